@@ -104,6 +104,17 @@ func (e *Engine) Members(id protocol.GroupID, dst []MemberView) []MemberView {
 	return dst
 }
 
+// Subscriptions returns the members of a classic group as its group leader sees them in the JoinGroup reply.
+// Callers must not modify their Metadata.
+func (e *Engine) Subscriptions(id protocol.GroupID) (list []protocol.JoinMember) {
+	if g := e.groupAt(id); g != nil {
+		for _, m := range g.members {
+			list = append(list, protocol.JoinMember{Member: m.name, Instance: m.instance, Metadata: m.metadata(g.protocol)})
+		}
+	}
+	return list
+}
+
 // MemberIDsOf returns the members that a request could act for. named is the member with the request's member id,
 // and static is the member with its group.instance.id. Each result is a member id, or "" if no such member exists.
 func (e *Engine) MemberIDsOf(group, member, instance string) (named, static string) {

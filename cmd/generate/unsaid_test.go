@@ -65,7 +65,7 @@ var unsaid = []struct{ word, reason string }{
 	{"{0} more group*", "see the one before"},
 	{"{0} more member*", "see the one before"},
 	{"Done. Time is paused*", "a room pauses, a script does not"},
-	{"The clock stands still.*", "see the one before"},
+	{"Time is paused. When it runs again*", "see the one before"},
 	{"there is nothing left to undo", "a script that is refused is no story: engine/script/testdata/undo.txt"},
 	{"a client from outside takes part in this cluster*", "a room has those"},
 	{"there is nothing notable before this", "what the buttons of a timeline say: engine/sim/timeline_next.go"},

@@ -7,7 +7,7 @@ import "partita/engine/protocol"
 // The versions follow from the keys of the messages and from the names, types and order of their fields.
 const (
 	TabVersion uint32 = 0x8ee46a51 // the commands and replies of tabs
-	RunVersion        = "a74b0d03" // the commands in saved runs
+	RunVersion        = "554cc510" // the commands in saved runs
 )
 
 func newTabCommand(key byte) protocol.Command {
@@ -123,22 +123,46 @@ func newRunCommand(key byte) protocol.Command {
 		return new(protocol.AddOffsetsToTxn)
 	case 24:
 		return new(protocol.AddPartitionsToTxn)
+	case 254:
+		return new(protocol.AlterBrokerConfig)
+	case 44:
+		return new(protocol.AlterConfig)
+	case 253:
+		return new(protocol.AlterGroupConfig)
+	case 49:
+		return new(protocol.AlterQuotas)
+	case 45:
+		return new(protocol.AlterReassignments)
 	case 91:
 		return new(protocol.AlterShareOffsets)
 	case 36:
 		return new(protocol.Authenticate)
+	case 30:
+		return new(protocol.CreateACLs)
 	case 37:
 		return new(protocol.CreatePartitions)
 	case 19:
 		return new(protocol.CreateTopic)
+	case 31:
+		return new(protocol.DeleteACLs)
+	case 42:
+		return new(protocol.DeleteGroups)
+	case 21:
+		return new(protocol.DeleteRecords)
+	case 92:
+		return new(protocol.DeleteShareOffsets)
 	case 20:
 		return new(protocol.DeleteTopic)
 	case 255:
 		return new(protocol.Disconnect)
+	case 43:
+		return new(protocol.ElectLeaders)
 	case 26:
 		return new(protocol.EndTxn)
 	case 22:
 		return new(protocol.InitProducerID)
+	case 47:
+		return new(protocol.OffsetDelete)
 	case 28:
 		return new(protocol.TxnOffsetCommit)
 	}
@@ -153,30 +177,66 @@ func (w *wire) runCommand(m protocol.Command) (key byte, known bool) {
 	case *protocol.AddPartitionsToTxn:
 		w.addPartitionsToTxn(m)
 		return 24, true
+	case *protocol.AlterBrokerConfig:
+		w.alterBrokerConfig(m)
+		return 254, true
+	case *protocol.AlterConfig:
+		w.alterConfig(m)
+		return 44, true
+	case *protocol.AlterGroupConfig:
+		w.alterGroupConfig(m)
+		return 253, true
+	case *protocol.AlterQuotas:
+		w.alterQuotas(m)
+		return 49, true
+	case *protocol.AlterReassignments:
+		w.alterReassignments(m)
+		return 45, true
 	case *protocol.AlterShareOffsets:
 		w.alterShareOffsets(m)
 		return 91, true
 	case *protocol.Authenticate:
 		w.authenticate(m)
 		return 36, true
+	case *protocol.CreateACLs:
+		w.createAcLs(m)
+		return 30, true
 	case *protocol.CreatePartitions:
 		w.createPartitions(m)
 		return 37, true
 	case *protocol.CreateTopic:
 		w.createTopic(m)
 		return 19, true
+	case *protocol.DeleteACLs:
+		w.deleteAcLs(m)
+		return 31, true
+	case *protocol.DeleteGroups:
+		w.deleteGroups(m)
+		return 42, true
+	case *protocol.DeleteRecords:
+		w.deleteRecords(m)
+		return 21, true
+	case *protocol.DeleteShareOffsets:
+		w.deleteShareOffsets(m)
+		return 92, true
 	case *protocol.DeleteTopic:
 		w.deleteTopic(m)
 		return 20, true
 	case *protocol.Disconnect:
 		w.disconnect(m)
 		return 255, true
+	case *protocol.ElectLeaders:
+		w.electLeaders(m)
+		return 43, true
 	case *protocol.EndTxn:
 		w.endTxn(m)
 		return 26, true
 	case *protocol.InitProducerID:
 		w.initProducerId(m)
 		return 22, true
+	case *protocol.OffsetDelete:
+		w.offsetDelete(m)
+		return 47, true
 	case *protocol.TxnOffsetCommit:
 		w.txnOffsetCommit(m)
 		return 28, true
@@ -485,6 +545,40 @@ func (w *wire) addPartitionsToTxn(m *protocol.AddPartitionsToTxn) {
 	w.flag(&m.VerifyOnly)
 }
 
+func (w *wire) alterBrokerConfig(m *protocol.AlterBrokerConfig) {
+	num(w, &m.Broker)
+	w.flag(&m.Static)
+	for i := range list(w, &m.Entries, 3) {
+		w.configEntry(&m.Entries[i])
+	}
+}
+
+func (w *wire) alterConfig(m *protocol.AlterConfig) {
+	w.text(&m.Topic)
+	for i := range list(w, &m.Entries, 3) {
+		w.configEntry(&m.Entries[i])
+	}
+}
+
+func (w *wire) alterGroupConfig(m *protocol.AlterGroupConfig) {
+	w.text(&m.Group)
+	for i := range list(w, &m.Entries, 3) {
+		w.configEntry(&m.Entries[i])
+	}
+}
+
+func (w *wire) alterQuotas(m *protocol.AlterQuotas) {
+	for i := range list(w, &m.Entries, 5) {
+		w.quota(&m.Entries[i])
+	}
+}
+
+func (w *wire) alterReassignments(m *protocol.AlterReassignments) {
+	for i := range list(w, &m.Partitions, 3) {
+		w.reassignment(&m.Partitions[i])
+	}
+}
+
 func (w *wire) alterShareOffsets(m *protocol.AlterShareOffsets) {
 	w.text(&m.Group)
 	for i := range list(w, &m.Offsets, 5) {
@@ -497,6 +591,12 @@ func (w *wire) authenticate(m *protocol.Authenticate) {
 	w.text(&m.Host)
 	w.text(&m.ClientID)
 	w.flag(&m.Super)
+}
+
+func (w *wire) createAcLs(m *protocol.CreateACLs) {
+	for i := range list(w, &m.Rules, 7) {
+		w.acl(&m.Rules[i])
+	}
 }
 
 func (w *wire) createPartitions(m *protocol.CreatePartitions) {
@@ -519,11 +619,39 @@ func (w *wire) createTopic(m *protocol.CreateTopic) {
 	}
 }
 
+func (w *wire) deleteAcLs(m *protocol.DeleteACLs) {
+	for i := range list(w, &m.Filters, 7) {
+		w.acl(&m.Filters[i])
+	}
+}
+
+func (w *wire) deleteGroups(m *protocol.DeleteGroups) {
+	w.texts(&m.Groups)
+}
+
+func (w *wire) deleteRecords(m *protocol.DeleteRecords) {
+	num(w, &m.Topic)
+	num(w, &m.Partition)
+	num(w, &m.Before)
+}
+
+func (w *wire) deleteShareOffsets(m *protocol.DeleteShareOffsets) {
+	w.text(&m.Group)
+	w.texts(&m.Topics)
+}
+
 func (w *wire) deleteTopic(m *protocol.DeleteTopic) {
 	w.text(&m.Name)
 }
 
 func (w *wire) disconnect(m *protocol.Disconnect) {
+}
+
+func (w *wire) electLeaders(m *protocol.ElectLeaders) {
+	w.flag(&m.Unclean)
+	for i := range list(w, &m.Partitions, 2) {
+		w.topicPartition(&m.Partitions[i])
+	}
 }
 
 func (w *wire) endTxn(m *protocol.EndTxn) {
@@ -540,6 +668,13 @@ func (w *wire) initProducerId(m *protocol.InitProducerID) {
 	num(w, &m.TimeoutMs)
 	num(w, &m.ProducerID)
 	num(w, &m.Epoch)
+}
+
+func (w *wire) offsetDelete(m *protocol.OffsetDelete) {
+	w.text(&m.Group)
+	for i := range list(w, &m.Partitions, 2) {
+		w.topicPartition(&m.Partitions[i])
+	}
 }
 
 func (w *wire) txnOffsetCommit(m *protocol.TxnOffsetCommit) {
@@ -717,6 +852,30 @@ func (w *wire) configEntry(m *protocol.ConfigEntry) {
 	w.text(&m.Name)
 	w.text(&m.Value)
 	w.flag(&m.Unset)
+}
+
+func (w *wire) quota(m *protocol.Quota) {
+	w.text(&m.User)
+	w.text(&m.ClientID)
+	w.text(&m.Key)
+	num(w, &m.Value)
+	w.flag(&m.Remove)
+}
+
+func (w *wire) reassignment(m *protocol.Reassignment) {
+	w.text(&m.Topic)
+	num(w, &m.Partition)
+	nums(w, &m.Replicas)
+}
+
+func (w *wire) acl(m *protocol.ACL) {
+	w.text(&m.Resource)
+	w.text(&m.Name)
+	w.text(&m.Pattern)
+	w.text(&m.Principal)
+	w.text(&m.Host)
+	w.text(&m.Operation)
+	w.text(&m.Permission)
 }
 
 func (w *wire) consumerGroupDescription(m *protocol.ConsumerGroupDescription) {

@@ -90,7 +90,7 @@ func (c *DeleteRecords) about() Facts {
 
 // Commands about topics.
 
-func (c *Metadata) about() Facts { return Facts{Name: "Metadata", Participants: true} }
+func (c *Metadata) about() Facts { return Facts{Name: "Metadata", Participants: !c.Create} }
 func (c *CreateTopic) about() Facts {
 	return Facts{Name: "CreateTopics", Right: onTopic(OpCreate, c.Name)}
 }

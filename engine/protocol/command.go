@@ -38,6 +38,7 @@ type (
 
 	// AlterConfig changes topic settings (protocol key 44, IncrementalAlterConfigs).
 	// All entries are applied, or none. Codes: UnknownTopicOrPartition, InvalidConfig.
+	//wire:44 runs
 	AlterConfig struct {
 		Topic   string
 		Entries []ConfigEntry
@@ -254,6 +255,7 @@ type (
 	}
 
 	// DeleteGroups removes groups without members (protocol key 42). Body: *DeleteGroupsReply.
+	//wire:42 runs
 	DeleteGroups struct{ Groups []string }
 
 	// Disconnect ends a session and drops its delayed requests. It has no reply. The session's group members

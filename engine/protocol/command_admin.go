@@ -4,6 +4,7 @@ package protocol
 type (
 	// DeleteRecords advances the log start offset (protocol key 21). Reply.Offset is the new log start offset.
 	// Error codes: OffsetOutOfRange, and PolicyViolation for a topic with only cleanup.policy=compact.
+	//wire:21 runs
 	DeleteRecords struct {
 		Topic     TopicID
 		Partition Partition
@@ -12,6 +13,7 @@ type (
 
 	// OffsetDelete removes committed offsets of a group (protocol key 47). Body:
 	// *CodesReply. Codes: GroupIDNotFound, NonEmptyGroup, GroupSubscribedToTopic.
+	//wire:47 runs
 	OffsetDelete struct {
 		Group      string
 		Partitions []TopicPartition
@@ -28,10 +30,12 @@ type (
 	}
 
 	// CreateACLs adds access rules (protocol key 30). Body: *CodesReply.
+	//wire:30 runs
 	CreateACLs struct{ Rules []ACL }
 
 	// DeleteACLs removes the rules that match any filter (protocol key 31). Body:
 	// *DeleteACLsReply.
+	//wire:31 runs
 	DeleteACLs struct{ Filters []ACL }
 
 	// DescribeACLs lists the rules that match (protocol key 29). Body: *DescribeACLsReply.
@@ -49,6 +53,7 @@ type (
 	}
 
 	// AlterQuotas sets quotas of clients (protocol key 49). Body: *CodesReply.
+	//wire:49 runs
 	AlterQuotas struct{ Entries []Quota }
 
 	// DescribeQuotas lists all quotas (protocol key 48). Body: *DescribeQuotasReply.

@@ -6,6 +6,7 @@ type (
 	// ElectLeaders elects the preferred replica as leader (protocol key 43). With Unclean, it instead elects any
 	// live replica if no in-sync replica is left. Body: *ElectLeadersReply. Error codes per partition:
 	// ElectionNotNeeded, PreferredLeaderNotAvailable, EligibleLeadersNotAvailable.
+	//wire:43 runs
 	ElectLeaders struct {
 		Unclean    bool
 		Partitions []TopicPartition // empty means all partitions
@@ -13,6 +14,7 @@ type (
 
 	// AlterReassignments moves partitions to other replicas (protocol key 45, KIP-455). Body:
 	// *AlterReassignmentsReply. Error codes per partition: InvalidReplicaAssignment, NoReassignmentInProgress.
+	//wire:45 runs
 	AlterReassignments struct{ Partitions []Reassignment }
 
 	// Reassignment holds the target replicas of one partition. If Replicas is nil, the ongoing reassignment is
@@ -52,6 +54,7 @@ type (
 	//
 	// Error codes: InvalidConfig, and InvalidRequest for an unknown broker or a setting that cannot be changed
 	// this way.
+	//wire:254 runs
 	AlterBrokerConfig struct {
 		Broker  int32
 		Static  bool

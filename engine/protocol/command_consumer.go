@@ -55,6 +55,7 @@ type (
 	// The settings include consumer.session.timeout.ms, consumer.heartbeat.interval.ms, share.session.timeout.ms,
 	// share.heartbeat.interval.ms, share.record.lock.duration.ms, share.delivery.count.limit,
 	// share.isolation.level and share.auto.offset.reset (latest, earliest, by_duration:PT1H).
+	//wire:253 runs
 	AlterGroupConfig struct {
 		Group   string
 		Entries []ConfigEntry
@@ -213,6 +214,7 @@ type (
 	// DeleteShareOffsets deletes the state of topics from a share group that has no members (protocol key 92).
 	// Body: *CodesReply, with one code per topic. A topic without state also gets UnknownTopicOrPartition. Error
 	// codes: NonEmptyGroup, GroupIDNotFound.
+	//wire:92 runs
 	DeleteShareOffsets struct {
 		Group  string
 		Topics []string

@@ -9,7 +9,7 @@
 // sizes (sizes.go) and the codec (package codec).
 //
 // If a message is sent to another process, its comment ends with one of two directives. The number is Kafka's
-// protocol key:
+// protocol key. A command without a key of its own has a number from 255 downward:
 //
 //   - "//wire:8 tabs": consumers in tabs send this command, or get this reply. Saved runs can contain the command
 //     too.

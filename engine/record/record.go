@@ -75,8 +75,8 @@ func (r *Run) Command(broker int32, from protocol.Session, tok protocol.Token, c
 	}
 	var fits bool
 	if r.bytes, fits = codec.AppendRecorded(r.bytes[:0], cmd); !fits {
-		// The command has no encoding, so the recording ends here. That is rare: it happens when a presenter
-		// changes settings or ACLs with Kafka's tools.
+		// A replay without this command would differ. TestEveryCommandHasItsPlace checks that clients cannot send
+		// such a command.
 		r.ended = true
 		return
 	}

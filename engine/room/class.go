@@ -39,17 +39,21 @@ func (r *Room) Guest(id Session) (g Guest, ok bool) {
 
 func (s *session) guest() Guest {
 	g := Guest{Visitor: s.who, Session: s.id, Called: s.name}
-	switch {
-	case s.tab == nil:
-	case s.tab.key == "": // a tab without a key cannot reconnect
-		g.Seat = "session " + itoa(int32(s.id))
-	default:
-		g.Seat = s.tab.key
-	}
-	if g.Person = g.Seat; g.Seat != "" && s.who.Standing == Participant && s.who.Browser != "" {
-		g.Person = s.who.Browser
+	if s.tab != nil {
+		g.Seat, g.Person = Identify(&s.who, s.tab.key, s.id)
 	}
 	return g
+}
+
+// Identify returns Guest.Seat and Guest.Person for a visitor's tab with the given key and session.
+func Identify(who *Visitor, key string, id Session) (seat, person string) {
+	if seat = key; key == "" { // a tab without a key cannot reconnect
+		seat = "session " + itoa(int32(id))
+	}
+	if who.Standing == Participant && who.Browser != "" {
+		return seat, who.Browser
+	}
+	return seat, seat
 }
 
 // Order reports whether the script is a single line that begins with word, and returns the rest of that line.

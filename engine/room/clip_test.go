@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"partita/engine/room"
+
 	"partita/engine/protocol"
 	"partita/engine/sim"
 )
@@ -12,7 +14,7 @@ import (
 // questions, script lines and Kafka's tools. A shortened name that matches no group must be rejected.
 func TestClippedNamesAreOfUse(t *testing.T) {
 	h := newHall(t)
-	guest := h.guest("eve", "")
+	guest := h.rawTab(room.Owner, "eve", "")
 	long := func(end string) string { return strings.Repeat(`a "b" \c `, 3000) + end }
 	for _, group := range []string{long("1"), long("2"), "odd\u202ename"} {
 		guest.request(&protocol.JoinGroup{Group: group, ProtocolType: "consumer", SessionTimeoutMs: 6_000, RebalanceTimeoutMs: 6_000, Protocols: []protocol.JoinProtocol{{Name: "range"}}})

@@ -27,11 +27,14 @@ func (r *Result) Phrase() string { return r.phrase }
 type Script struct {
 	Results []Result
 	Denied  int // number of lines refused because only presenters may run them
-	lines   []string
-	next    int
-	looked  bool // true if all lines so far were read-only
-	cut     bool // true if Cut removed lines
-	said    int  // bytes of output and errors so far
+	// Sent, if not nil, is called with the key and the value of each record that the script sends.
+	Sent func(key, value []byte)
+
+	lines  []string
+	next   int
+	looked bool // true if all lines so far were read-only
+	cut    bool // true if Cut removed lines
+	said   int  // bytes of output and errors so far
 }
 
 // Output limits in a live room, in bytes: saidMost for one line, and scriptSaidMost for a whole script.
@@ -68,13 +71,14 @@ func (r *Room) Run(now protocol.Time, who *Visitor, s *Script, enough func() boo
 	r.Advance(now, packetMost)
 	r.world.SetAuthor(who.signature())
 	r.runner.Participant, r.runner.Muted, r.order.by = who.Standing == Participant, r.order.whyMuted(who), who.signature()
+	r.runner.Sent = s.Sent
 	paused := r.paused
 	defer func() {
 		if r.paused != paused {
 			r.opening.halted = r.paused
 		}
 		r.world.SetAuthor("")
-		r.runner.Participant, r.runner.Muted = false, ""
+		r.runner.Participant, r.runner.Muted, r.runner.Sent = false, "", nil
 		r.looked = s.looked
 		r.changed = r.changed || !r.looked
 	}()

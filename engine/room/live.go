@@ -83,13 +83,13 @@ func tabsTopic(config *Config) string {
 func (r *Room) openGroup(now protocol.Time) error {
 	r.submit(0, sim.AdminSession, 0, &protocol.FindCoordinator{Key: TabsGroup}) // creates __consumer_offsets
 	r.Advance(now, 0)
-	topic, _ := r.world.Engine().Topic(TabsTopic)
+	topic, _ := r.world.Engine().Topic(r.order.topics[0])
 	if _, there := r.world.Engine().Group(TabsGroup); there || topic.Partitions == 0 {
 		return nil // The room's script has created the group or deleted the topic.
 	}
 	commit := &protocol.OffsetCommit{Group: TabsGroup, Generation: -1}
 	for p := range protocol.Partition(topic.Partitions) {
-		commit.Offsets = append(commit.Offsets, protocol.CommitOffset{Topic: TabsTopic, Partition: p, LeaderEpoch: -1})
+		commit.Offsets = append(commit.Offsets, protocol.CommitOffset{Topic: topic.Name, Partition: p, LeaderEpoch: -1})
 	}
 	r.submit(0, sim.AdminSession, 0, commit)
 	if _, there := r.world.Engine().Group(TabsGroup); !there {

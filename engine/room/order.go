@@ -30,6 +30,9 @@ type order struct {
 	speaks  string // the group.protocol for all tabs; empty: each tab chooses
 	muted   string // why all participants are muted, as translatable text; empty: not muted
 	rulings []ruling
+
+	topics       []string // the topics that seats read; never empty
+	topicsChosen bool     // true if a presenter has chosen the topics
 }
 
 // ruling holds the presenters' decisions about one browser.
@@ -66,6 +69,9 @@ func (o *order) ensureRuling(browser string) *ruling {
 func (o *order) whyMuted(who *Visitor) string {
 	if who.Standing != Participant {
 		return ""
+	}
+	if who.Muted != "" {
+		return who.Muted
 	}
 	if r := o.findRuling(who.Browser); r != nil && r.muted != "" {
 		return r.muted

@@ -10,7 +10,7 @@ func (o *order) Crash(name string) string {
 	s, wrong := o.findTab(name)
 	if s != nil {
 		o.r.unfreeze(s.tab)
-		o.r.sendOrder(s, orderCrash, "", sim.Say("{0} let your consumer crash. Press Start again to come back.", o.author()))
+		o.r.sendOrder(s, orderCrash, "", sim.Say("{0} crashed your consumer. Press Start again to come back.", o.author()))
 	}
 	return wrong
 }

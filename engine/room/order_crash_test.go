@@ -20,7 +20,7 @@ func TestPresenterCrashesASeat(t *testing.T) {
 		t.Fatal(wrong)
 	}
 	h.run(2000)
-	if !his.showsPlainText("let your consumer crash") || h.names() != "Bo,Ann," {
+	if !his.showsPlainText("crashed your consumer") || his.showsPlainText("You crashed") || h.names() != "Bo,Ann," {
 		t.Errorf("2 s after the crash: got members %s and page %q, want both members and a crash notice", h.names(), his.page)
 	}
 	h.run(6000)

@@ -15,9 +15,10 @@ func (o *order) Protocol(name string) string {
 	o.speaks = name
 	for _, s := range o.r.sessions {
 		if s.tab != nil {
-			o.r.sendOrder(s, orderProtocol, name, sim.Say("{0} has everybody join again, with group.protocol={1}.", o.author(), name))
+			o.r.sendOrder(s, orderProtocol, name, "")
 		}
 	}
+	o.r.Announce(sim.Say("{0} has everybody join again, with group.protocol={1}.", o.author(), name))
 	return ""
 }
 

@@ -1,6 +1,7 @@
 package room
 
 import (
+	"slices"
 	"strings"
 
 	"partita/engine/protocol"
@@ -16,11 +17,11 @@ type WrongLine struct {
 func (w *WrongLine) Error() string { return "line " + itoa(int32(w.Line)) + ": " + w.Why }
 
 // NewPrepared is like NewLive, but runs a script before the room opens. It creates TabsTopic only if the script
-// does not. If a line fails, the error is a *WrongLine for the first such line.
+// needs it. If a line fails, the error is a *WrongLine for the first such line.
 func NewPrepared(config Config, lines string) (*Room, error) {
 	r, err := newLive(config, func(r *Room, now protocol.Time) error {
 		r.Advance(now, 0)
-		if !makesTopic(lines) {
+		if needsTabsTopic(lines) {
 			r.Script(now, tabsTopic(&config))
 		}
 		for _, result := range r.Script(now, lines) {
@@ -36,12 +37,23 @@ func NewPrepared(config Config, lines string) (*Room, error) {
 	return r, err
 }
 
-// makesTopic reports whether a script creates TabsTopic.
-func makesTopic(script string) bool {
+// needsTabsTopic reports whether the room must create TabsTopic before a script runs. That is the case if the
+// script creates no topic, or uses TabsTopic without creating it.
+func needsTabsTopic(script string) bool {
+	createsTopics, usesIt := false, false
 	for line := range strings.SplitSeq(script, "\n") {
-		if words := strings.Fields(line); len(words) > 2 && words[0] == "topic" && words[1] == "create" && words[2] == TabsTopic {
-			return true
+		words := strings.FieldsFunc(line, func(c rune) bool { return c <= ' ' || strings.ContainsRune(`=,:"`, c) })
+		if len(words) == 0 || words[0][0] == '#' {
+			continue
 		}
+		creates := len(words) > 2 && words[0] == "topic" && words[1] == "create" || words[0] == "kafka-topics" && slices.Contains(words, "--create")
+		names := slices.ContainsFunc(words, func(word string) bool {
+			return word == TabsTopic || strings.TrimRight(word, "0123456789") == TabsTopic+"-"
+		})
+		if creates && names && !usesIt {
+			return false
+		}
+		createsTopics, usesIt = createsTopics || creates, usesIt || names
 	}
-	return false
+	return usesIt || !createsTopics
 }

@@ -42,9 +42,9 @@
 //	             uint32 and bytes. In the DEFLATE stream it follows the same part of the previous packet
 //	FromError    text: what was wrong and what to do. The session can continue
 //	FromOrder    text: a presenter's order to a tab. The first line is empty or one of "out", "crash",
-//	             "poll", "thaw", "name NAME", "protocol GROUP.PROTOCOL", "cluster NAME" and "freeze MS"
-//	             (the time already frozen). The second line is an optional message for the user;
-//	             for "freeze" it is the presenter's name
+//	             "poll", "thaw", "wait", "clear", "announce", "name NAME", "protocol GROUP.PROTOCOL",
+//	             "topics NAMES", "cluster NAME" and "freeze MS" (the time already frozen). The second line
+//	             is an optional message for the user; for "freeze" it is the presenter's name
 //	FromAnswer   number uint32, failed uint8, text
 //	FromClass    the current question for the class, as JSON (web/class); empty when it has ended
 //	FromKeep     text: lesson state that a presenter's page stores and later sends back; empty

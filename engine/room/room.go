@@ -70,6 +70,7 @@ type Room struct {
 	beside  besides
 	order   order
 	opening opening
+	news    announcement
 	failed  error // the error of the opening script
 
 	sessions      []*session
@@ -117,7 +118,7 @@ func New(config Config) (*Room, error) {
 		Topics: config.Topics, Partitions: config.Partitions, Open: config.Open, Memory: config.Memory})
 	r.runner = &script.Runner{World: r.world, Live: config.Live, Clock: clock{r}}
 	r.runner.Cluster, r.runner.Open = r.Cluster(), config.Open
-	if r.order = (order{r: r, seats: seatsUsual}); config.Live {
+	if r.order = (order{r: r, seats: seatsUsual, topics: []string{TabsTopic}}); config.Live {
 		r.runner.Seats = &r.order
 	}
 	r.builder = scene.NewBuilder(r.world)
@@ -175,7 +176,10 @@ func (r *Room) handleEvent(ev *protocol.Event) {
 	case protocol.KindMemberIDGiven, protocol.KindMemberJoined, protocol.KindMemberReplaced:
 		r.addMembership(ev)
 	case protocol.KindMemberLeft, protocol.KindMemberRemoved:
+		r.announceIntruder(ev)
 		r.removeMembership(ev.Member)
+	case protocol.KindTopicCreated:
+		r.order.followNewTopic(string(ev.Bytes))
 	}
 }
 
@@ -294,6 +298,7 @@ func (r *Room) Picture(cells uint16, topic string) *scene.Frame {
 	r.builder.Build(&r.frame, scene.Viewport{Cells: int(cells), Topic: topic, Tabs: r})
 	other, what := r.runner.Other()
 	r.builder.Compare(&r.frame, other, what)
+	r.showAnnouncement(&r.frame)
 	return &r.frame
 }
 

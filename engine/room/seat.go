@@ -51,6 +51,12 @@ type Seat struct {
 	evicted   string // why the room removed or refused the seat, as translatable text; may be empty
 	pause     pause  // set while a presenter has frozen the seat
 
+	unadmitted  bool     // the server has told the seat to wait, and evicted has the reason
+	participant bool     // the user is a participant, so the room sets the topics and timeouts
+	ownTopics   bool     // the user has chosen other topics than TabsTopic
+	roomTopics  []string // the topics that the room wants seats to read; nil until the room sends them
+	news        announcement
+
 	cluster  string         // the name of the room's cluster; empty until the room sends it
 	starts   protocol.Token // the number of the current consumer, shifted into startBits
 	outdated bool           // the protocol or the cluster has changed, so the consumer must be replaced
@@ -85,17 +91,16 @@ type Seat struct {
 func NewSeat(settings string) (*Seat, error) {
 	s := &Seat{config: client.DefaultConsumerConfig(), polling: true, total: -1}
 	s.config.AutoOffsetReset = "earliest"
-	// Use short intervals, so that users soon see a member join or leave, or a new partition. A session timeout of
-	// 10 s was Kafka's default up to 2.8; today's 45 s is too long for a class. Only classic members can choose
-	// their timeouts, and classic is still the default of Kafka's clients. "seat protocol consumer" changes the
-	// protocol for a room.
-	s.config.SessionTimeoutMs, s.config.HeartbeatIntervalMs, s.config.MetadataMaxAgeMs = 10_000, 300, 3_000
+	// Use short intervals, so that users soon see a member join or leave, or a new partition. Only classic members
+	// can choose their timeouts, and classic is still the default of Kafka's clients. "seat protocol consumer"
+	// changes the protocol for a room.
+	s.config.SessionTimeoutMs, s.config.HeartbeatIntervalMs, s.config.MetadataMaxAgeMs = sessionMs, 300, 3_000
 	// Do not re-create a topic that the presenter has deleted in order to replace it.
 	s.config.AllowAutoCreate = false
 	// Poll few records at a time, because the consumer can rejoin only at its next poll.
 	s.config.MaxPollRecords = 5
 	// Kafka's default of 5 min is too long for a class to wait for a member that has stopped polling.
-	s.config.MaxPollIntervalMs = 60_000
+	s.config.MaxPollIntervalMs = rebalanceMs
 	for _, line := range strings.Split(settings, "\n") {
 		name, value, _ := strings.Cut(line, "=")
 		var err error
@@ -111,7 +116,7 @@ func NewSeat(settings string) (*Seat, error) {
 			}
 			s.key = value
 		case "topics":
-			s.config.Topics = strings.Split(value, ",")
+			s.config.Topics, s.ownTopics = strings.Split(value, ","), value != TabsTopic
 		default:
 			if ms, bad := client.Duration(value); bad == nil && strings.HasSuffix(name, ".ms") {
 				value = strconv.FormatInt(ms, 10) // Durations such as 10s are allowed, as in scripts.
@@ -161,7 +166,7 @@ func (s *Seat) Order(now protocol.Time, line string) error {
 	case line == "offline":
 		s.handleDisconnect(now)
 	case line == "crash":
-		s.crash(now)
+		s.crash(now, "")
 	case line == "restart":
 		s.restart(now)
 	case line == "close":
@@ -205,14 +210,19 @@ func (s *Seat) handleDisconnect(now protocol.Time) {
 	}
 }
 
-func (s *Seat) crash(now protocol.Time) {
+// crash stops the consumer without leaving the group. by is a sentence that names the presenter who ordered the
+// crash, or "".
+func (s *Seat) crash(now protocol.Time, by string) {
 	if s.consumer == nil {
 		return
 	}
 	s.refreshView()
 	s.consumer, s.crashed = nil, true
 	s.waiting = s.waiting[:0]
-	s.note(now, sim.ToneBad, sim.Say("You crashed without leaving the group. The coordinator only notices when your session times out."))
+	if by == "" {
+		by = sim.Say("You crashed without leaving the group. The coordinator only notices when your session times out.")
+	}
+	s.note(now, sim.ToneBad, by)
 }
 
 func (s *Seat) leave(now protocol.Time) {
@@ -276,7 +286,8 @@ func (s *Seat) handleWelcome(now protocol.Time, body []byte) error {
 	if len(body) < 13 {
 		return errors.New("the room's welcome was cut short")
 	}
-	s.online = true
+	s.online, s.unadmitted, s.participant = true, false, Standing(body[12]) == Participant
+	s.followRoom()
 	s.reporter.connect(readUint32(body), now)
 	if s.hasQuestion {
 		s.unconfirmedSince = now // Keep showing the question until the room has had time to send it again.
@@ -291,41 +302,6 @@ func (s *Seat) handleWelcome(now protocol.Time, body []byte) error {
 	}
 	s.Tick(now)
 	return nil
-}
-
-// handleOrder executes the order in a FromOrder packet.
-func (s *Seat) handleOrder(now protocol.Time, order string) {
-	order, why, _ := strings.Cut(order, "\n")
-	order, rest, _ := strings.Cut(order, " ")
-	switch order {
-	case orderFreeze:
-		s.freeze(now, rest, why)
-		return
-	case orderThaw:
-		s.thaw(now)
-	case orderOut:
-		s.pause = pause{}
-		s.consumer, s.crashed, s.evicted = nil, false, why
-		s.waiting = s.waiting[:0]
-		s.out.bytes = append(s.out.bytes, ToBye) // Leave the group, in case a join is in flight.
-		s.out.end()
-	case orderCrash:
-		s.pause = pause{}
-		s.crash(now)
-	case orderPoll:
-		if s.polling = true; s.consumer != nil {
-			s.consumer.StopPolling(false)
-		}
-	case orderName:
-		s.config.ClientID = rest
-	case orderProtocol:
-		s.setProtocol(rest)
-	case orderCluster:
-		s.setCluster(now, rest)
-	}
-	if why != "" {
-		s.note(now, sim.ToneWarn, why)
-	}
 }
 
 // addNotes stores the notes of a FromNotes packet. Each line is one note, and its first byte is the tone.
@@ -410,7 +386,7 @@ func (s *Seat) Tick(now protocol.Time) protocol.Time {
 			next = min(next, at)
 		}
 		if s.consumer.Crashed() {
-			s.crash(now)
+			s.crash(now, "")
 			s.config.App.CrashAt = client.CrashNever // The next consumer must not crash again.
 			return next
 		}

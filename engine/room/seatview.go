@@ -293,10 +293,14 @@ func countdown(deadline, now protocol.Time, total int64) scene.Countdown {
 // title returns one or two sentences that describe the tab's state.
 func (s *Seat) title(now protocol.Time, owned int32) string {
 	switch {
+	case s.unadmitted:
+		return s.evicted
 	case !s.isRoomReachable(now):
 		return sim.Say("The room cannot be reached. This tab tries again by itself.")
 	case s.pause.by != "":
 		return s.frozenTitle(now)
+	case now < s.news.until && s.consumer != nil:
+		return s.news.text
 	case s.crashed:
 		return sim.Say("Your consumer crashed. Its partitions wait until the session times out.")
 	case s.consumer == nil && s.evicted != "":

@@ -3,6 +3,7 @@ package room
 import (
 	"errors"
 	"slices"
+	"strings"
 
 	"partita/engine"
 	"partita/engine/batch"
@@ -94,19 +95,23 @@ func (r *Room) leaveAll(s *session) {
 // leave removes a tab's dynamic members from their groups. If static is true, it also removes the static members.
 func (r *Room) leave(s *session, reason string, static bool) {
 	for _, m := range slices.Clone(s.tab.members) { // Iterate over a copy, because leaving changes the list.
-		if m.instance != "" && !static || !m.joined {
-			continue
+		if m.joined && (m.instance == "" || static) {
+			r.removeMember(s.id, &m, reason)
 		}
-		var cmd protocol.Command = &protocol.LeaveGroup{Group: m.group,
-			Members: []protocol.LeavingMember{{Member: m.member, Instance: m.instance, Reason: reason}}}
-		switch g, _ := r.world.Engine().Group(m.group); g.Kind {
-		case protocol.GroupConsumer:
-			cmd = &protocol.ConsumerGroupHeartbeat{Group: m.group, Member: m.member, Epoch: -1, RebalanceTimeoutMs: -1}
-		case protocol.GroupShare:
-			cmd = &protocol.ShareGroupHeartbeat{Group: m.group, Member: m.member, Epoch: -1}
-		}
-		r.submit(0, s.id, 0, cmd)
 	}
+}
+
+// removeMember sends the request with which a member leaves its group.
+func (r *Room) removeMember(from Session, m *membership, reason string) {
+	var cmd protocol.Command = &protocol.LeaveGroup{Group: m.group,
+		Members: []protocol.LeavingMember{{Member: m.member, Instance: m.instance, Reason: reason}}}
+	switch g, _ := r.world.Engine().Group(m.group); g.Kind {
+	case protocol.GroupConsumer:
+		cmd = &protocol.ConsumerGroupHeartbeat{Group: m.group, Member: m.member, Epoch: -1, RebalanceTimeoutMs: -1}
+	case protocol.GroupShare:
+		cmd = &protocol.ShareGroupHeartbeat{Group: m.group, Member: m.member, Epoch: -1}
+	}
+	r.submit(0, from, 0, cmd)
 }
 
 // Receive handles one packet from a session. An error means that the session violated the protocol, and the
@@ -183,7 +188,10 @@ func (r *Room) handleHello(s *session, body []byte) error {
 		s.who.Name = s.name
 	}
 	if s.tab != nil {
+		s.tab.person = s.guest().Person
 		r.sendOrder(s, orderCluster, r.Cluster(), "")
+		r.sendOrder(s, orderTopics, strings.Join(r.order.topics, ","), "")
+		r.repeatAnnouncement(s)
 	}
 	if s.tab != nil && s.tab.freeze.member != "" {
 		r.sendFreezeOrder(s) // Send this before FromWelcome, or the seat would thaw itself.
@@ -279,9 +287,8 @@ func (r *Room) handleCommand(s *session, body []byte) error {
 		return nil
 	}
 	code := r.refusal(s.tab, cmd)
-	if _, writes := cmd.(*protocol.Produce); writes && s.who.Standing == Participant {
-		// Participants can produce only through script lines, because those are counted against their limit.
-		code = protocol.TopicAuthorizationFailed
+	if code == protocol.None && s.who.Standing == Participant {
+		code = r.restrict(s.tab, cmd)
 	}
 	if code == protocol.None && r.refuseExtraSeat(s, cmd) {
 		code = protocol.GroupMaxSizeReached
@@ -307,6 +314,9 @@ func (r *Room) handleCommand(s *session, body []byte) error {
 		c.MaxBytes = min(c.MaxBytes, fetchBytesMost)
 	}
 	r.submit(int32(body[8]), s.id, token, cmd)
+	if s.who.Standing == Participant {
+		r.trimMembers(s.tab)
+	}
 	return nil
 }
 
@@ -373,6 +383,7 @@ func (r *Room) deliver(reply *protocol.Reply) {
 			body.Parts[i].Records = opened(r.config.Open, body.Parts[i].Records, &left)
 		}
 	}
+	r.world.MaskReply(reply)
 	r.noteTabReply(s, reply)
 	most := MaxPacket
 	switch reply.Body.(type) {

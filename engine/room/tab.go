@@ -30,6 +30,7 @@ const assignmentMost = 256 << 10
 // key and sends it only to the room.
 type tab struct {
 	key     string // empty: the tab cannot be recognized after a reconnect
+	person  string // Guest.Person of the newest session
 	members []membership
 	freeze  freeze
 }
@@ -84,12 +85,12 @@ func (r *Room) isOpen(t *tab, besides *session) bool {
 	return slices.ContainsFunc(r.sessions, func(s *session) bool { return s.tab == t && s != besides })
 }
 
-// forgetTabs removes the tabs that have no open session. It keeps a tab with a key while the tab has members, or
-// is frozen and may be reloaded.
+// forgetTabs removes the tabs that have no open session. It keeps a tab that still has members, and a frozen tab
+// that may be reloaded.
 func (r *Room) forgetTabs() {
 	var gone []*tab
 	r.tabs = slices.DeleteFunc(r.tabs, func(t *tab) bool {
-		if t.key != "" && (len(t.members) > 0 || r.awaitsReload(t)) || r.isOpen(t, nil) {
+		if len(t.members) > 0 || t.key != "" && r.awaitsReload(t) || r.isOpen(t, nil) {
 			return false
 		}
 		gone = append(gone, t)

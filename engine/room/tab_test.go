@@ -22,7 +22,12 @@ type guest struct {
 
 func (h *hall) guest(name, key string) *guest {
 	h.t.Helper()
-	g := &guest{h: h, session: h.r.Open(room.Visitor{Host: "127.0.0.9", Standing: room.Participant})}
+	return h.rawTab(room.Participant, name, key)
+}
+
+func (h *hall) rawTab(standing room.Standing, name, key string) *guest {
+	h.t.Helper()
+	g := &guest{h: h, session: h.r.Open(room.Visitor{Host: "127.0.0.9", Standing: standing})}
 	if err := h.r.Receive(h.now, g.session, room.AppendHello(nil, room.Hello{Role: room.RoleTab, Key: key, Name: name})); err != nil {
 		h.t.Fatal(err)
 	}
@@ -124,7 +129,7 @@ func TestOffsetsOfAnEmptyGroup(t *testing.T) {
 // joins with another client id.
 func TestTheRoomNamesItsTabs(t *testing.T) {
 	h := newHall(t)
-	eve := h.guest("eve", "")
+	eve := h.rawTab(room.Owner, "eve", "") // Participants cannot create groups.
 	for _, cmd := range []protocol.Command{
 		&protocol.JoinGroup{Group: "classic", ClientID: "Ms Kim (presenter)", ProtocolType: "consumer", SessionTimeoutMs: 10_000, RebalanceTimeoutMs: 10_000, Protocols: []protocol.JoinProtocol{{Name: "range"}}},
 		&protocol.JoinGroup{Group: "static", Instance: "Ms Kim (presenter)", ProtocolType: "consumer", SessionTimeoutMs: 10_000, RebalanceTimeoutMs: 10_000, Protocols: []protocol.JoinProtocol{{Name: "range"}}},

@@ -56,7 +56,7 @@ func TestOldTabsAreRefused(t *testing.T) {
 }
 
 // TestEveryCommandHasItsPlace checks that Speaks covers exactly the commands that tabs can send. It also checks
-// that every command of a participant can be recorded, because any other command ends the recording of a run.
+// that every request of a Kafka client can be recorded, because any other command ends the recording of a run.
 func TestEveryCommandHasItsPlace(t *testing.T) {
 	for m := range reflect.TypeFor[protocol.Handler]().Methods() {
 		cmd := reflect.New(m.Type.In(0).Elem()).Interface().(protocol.Command)
@@ -68,8 +68,9 @@ func TestEveryCommandHasItsPlace(t *testing.T) {
 		var run record.Run
 		run.Begin(sim.New(sim.Config{}), "main")
 		run.Command(0, sim.ExternalBase, 1, cmd)
-		if pieces, _, _ := run.File(); protocol.About(cmd).Participants && !bytes.HasSuffix(bytes.Join(pieces, nil), []byte(" .\n")) {
-			t.Errorf("a participant's %s ends the recording of a run. Write //wire:KEY runs above its struct, and run make generate", m.Name)
+		isFault := strings.HasSuffix(m.Name, "Broker") || strings.HasSuffix(m.Name, "Link") || m.Name == "FillDisk" // only script lines send these
+		if pieces, _, _ := run.File(); !isFault && !bytes.HasSuffix(bytes.Join(pieces, nil), []byte(" .\n")) {
+			t.Errorf("a client's %s ends the recording of a run. Write //wire:KEY runs above its struct, and run make generate", m.Name)
 		}
 	}
 }

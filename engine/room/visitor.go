@@ -24,6 +24,9 @@ type Visitor struct {
 	// Browser is an id that is unique to one browser and shared by all its pages and tabs. It is empty if not
 	// known.
 	Browser string
+	// Muted is the reason why the server accepts no records from this participant, as translatable text. It is
+	// empty if the server accepts them.
+	Muted string
 	Standing
 }
 

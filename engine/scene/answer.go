@@ -139,12 +139,8 @@ func (b *Builder) keyAt(topic protocol.TopicID, part protocol.Partition, offset 
 	if err != nil {
 		return nil, false
 	}
-	bytes = bytes[:h.Size()]
-	if h.Codec() != batch.None && b.Open != nil {
-		bytes = b.Open(bytes)
-	}
 	var r batch.Record
-	for it := batch.Records(bytes); it.Next(&r); {
+	for it := batch.Records(b.readable(&h, bytes[:h.Size()])); it.Next(&r); {
 		if protocol.Offset(h.BaseOffset)+protocol.Offset(r.OffsetDelta) == offset {
 			return r.Key, true
 		}

@@ -66,6 +66,9 @@ func NewBuilder(w *sim.World) *Builder { return &Builder{world: w} }
 // Clear drops the cached cells and the remembered user records. Call it after the world was cleared.
 func (b *Builder) Clear() { b.tapes, b.landed = b.tapes[:0], b.landed[:0] }
 
+// ClearNotes drops all notes. New notes continue the numbering.
+func (b *Builder) ClearNotes() { b.notes = nil }
+
 // Kept is the state of a Builder that cannot be derived from the world: the newest notes and user records. A
 // timeline stores it with each snapshot of the world.
 type Kept struct {
@@ -172,7 +175,7 @@ func (b *Builder) addLog(f *Frame, id protocol.TopicID, p protocol.Partition, pa
 	b.buildReplicas(s, id, p)
 	b.addRanges(s, id, p)
 	t := b.tapeOf(id, p)
-	t.update(b.world.Engine(), part, first, b.Open)
+	t.update(b.world.Engine(), part, first, b.readable)
 	for _, c := range t.done {
 		if c.end > first {
 			s.Ranges = append(s.Ranges, Range{Kind: RangeCommitted, First: int64(c.first), End: int64(c.end), Member: -1})

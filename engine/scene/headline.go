@@ -98,9 +98,9 @@ func (b *Builder) setNewsHeadline(f *Frame, since protocol.Time) {
 // pausedText returns the headline for a command that has no effect until the user resumes time.
 func (b *Builder) pausedText() string {
 	if b.world.Branched() {
-		return sim.Say("The clock stands still. Press play: this run goes another way from here, and the way that it went is kept.")
+		return sim.Say("Time is paused. When it runs again, this run takes another way from here. The earlier way is kept.")
 	}
-	return sim.Say("Done. Time is paused: press Play to see the effect.")
+	return sim.Say("Done. Time is paused: you see the effect when it runs again.")
 }
 
 // weigh returns the priority of an event for the headline, or 0 if the event is not to be shown. A problem that

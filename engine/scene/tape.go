@@ -55,7 +55,7 @@ const spansMost = 64
 
 // update reads the batches that were appended since the last call, limited to the newest tapeCells offsets. It
 // decodes cells only from offset first on, because few records of a fast partition are ever shown.
-func (t *tape) update(e *engine.Engine, part *engine.PartitionView, first protocol.Offset, open func([]byte) []byte) {
+func (t *tape) update(e *engine.Engine, part *engine.PartitionView, first protocol.Offset, open func(*batch.Header, []byte) []byte) {
 	if t.next > part.LogEnd || t.epoch != part.LeaderEpoch {
 		// The log was truncated or re-created, or it has a new leader. Start again.
 		t.drawn, t.next, t.epoch = 0, 0, part.LeaderEpoch
@@ -113,7 +113,7 @@ func (t *tape) trackTransaction(h *batch.Header, bytes []byte) {
 
 // draw decodes the cells from offset from to the end of a batch, and returns the offset after the batch. An offset
 // becomes a gap if compaction removed its record, or if its batch cannot be decompressed.
-func (t *tape) draw(h *batch.Header, bytes []byte, from protocol.Offset, open func([]byte) []byte) protocol.Offset {
+func (t *tape) draw(h *batch.Header, bytes []byte, from protocol.Offset, open func(*batch.Header, []byte) []byte) protocol.Offset {
 	end := protocol.Offset(h.NextOffset())
 	from = max(from, end-tapeCells)
 	for o := from; o < end; o++ {
@@ -128,11 +128,8 @@ func (t *tape) draw(h *batch.Header, bytes []byte, from protocol.Offset, open fu
 		}
 		return max(from, end)
 	}
-	if h.Codec() != batch.None && open != nil {
-		bytes = open(bytes)
-	}
 	var r batch.Record
-	it := batch.Records(bytes)
+	it := batch.Records(open(h, bytes))
 	if int64(h.Count) == h.NextOffset()-h.BaseOffset { // The batch has no gaps, so skip by count.
 		it.Skip(int64(from) - h.BaseOffset)
 	}
@@ -142,6 +139,14 @@ func (t *tape) draw(h *batch.Header, bytes []byte, from protocol.Offset, open fu
 		}
 	}
 	return max(from, end)
+}
+
+// readable returns a batch as users see it: decompressed if possible, and masked.
+func (b *Builder) readable(h *batch.Header, bytes []byte) []byte {
+	if h.Codec() != batch.None && b.Open != nil {
+		return b.Open(bytes)
+	}
+	return b.world.Masked(bytes)
 }
 
 // parseMarker reports whether a batch is a transaction marker (ok), and whether the marker is a commit.

@@ -95,6 +95,7 @@
 //	seat poll Hana              makes a tab that has stopped polling poll again
 //	seat crash Hana             her consumer stops without leaving the group, until she restarts it
 //	seat limit 3                the maximum number of seats for one participant's browser
+//	seat topics orders,payments all current and future tabs read these topics
 //	seat protocol consumer      sets group.protocol for all current and future tabs; current tabs rejoin
 //
 //	share add s1 group=crew topics=jobs process=200ms    adds a member of a share group.

@@ -98,7 +98,7 @@ func (r *Runner) visitRecords(id protocol.TopicID, p protocol.Partition, from pr
 				return
 			}
 			var rec batch.Record
-			for it := batch.Records(bytes[:h.Size()]); !h.IsControl() && it.Next(&rec); {
+			for it := batch.Records(r.World.Masked(bytes[:h.Size()])); !h.IsControl() && it.Next(&rec); {
 				o := protocol.Offset(h.BaseOffset) + protocol.Offset(rec.OffsetDelta)
 				if o >= from && !visit(o, h.Timestamp(&rec), &rec) {
 					return

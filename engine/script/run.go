@@ -31,6 +31,8 @@ type Runner struct {
 	// Muted is the reason why the author of the following lines may not send records, as a translatable phrase. It
 	// is empty if sending is allowed.
 	Muted string
+	// Sent is called with the key and the value of each record that a "send" line writes. It may be nil.
+	Sent  func(key, value []byte)
 	Seats Seats // the seats of a live room; nil outside a live room
 	// MaxWork limits the work of one line, in the units of World.Advance. 0 means 100 million.
 	MaxWork int64

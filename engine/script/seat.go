@@ -1,6 +1,10 @@
 package script
 
-import "partita/engine/sim"
+import (
+	"strings"
+
+	"partita/engine/sim"
+)
 
 // Seats controls the browser tabs that are consumers in a live room, and their users. The result wrong is an error
 // text as a translatable phrase, or "" on success.
@@ -20,6 +24,8 @@ type Seats interface {
 	Limit(seats int)
 	// Protocol sets group.protocol for all current and future tabs. Current tabs rejoin their group.
 	Protocol(name string) (wrong string)
+	// Topics sets the topics that all current and future tabs read. The topics must exist.
+	Topics(names []string) (wrong string)
 }
 
 // enabledSeatVerbs returns the "seat" verbs once EnableSeatVerbs was called, and nil before. The engine that runs
@@ -38,6 +44,7 @@ func seatVerbs() []verb {
 		onSeat("seat unmute", "w", "seat unmute Hana", func(s Seats, a *args) string { return s.Mute(muteTarget(a.words[0]), false) }),
 		onSeat("seat poll", "w", "seat poll Hana", func(s Seats, a *args) string { return s.Poll(a.words[0]) }),
 		onSeat("seat protocol", "w", "seat protocol consumer", func(s Seats, a *args) string { return s.Protocol(a.words[0]) }),
+		onSeat("seat topics", "w", "seat topics orders,payments", func(s Seats, a *args) string { return s.Topics(strings.Split(a.words[0], ",")) }),
 		onSeat("seat crash", "w", "seat crash Hana", func(s Seats, a *args) string { return s.Crash(a.words[0]) }),
 		{words: "seat limit", form: "w", example: "seat limit 3", same: same{text: seatEquivalent}, run: func(r *Runner, a *args) {
 			if n := r.number("how many seats a browser may have", a.words[0], 0, 1000); r.checkSeats() && r.err == nil {

@@ -20,8 +20,8 @@ var sendVerbs = []verb{
 func send(r *Runner, a *args) {
 	t := a.topic
 	r.writableTopic(t.Name)
-	if p, key, value, at := r.record(a, t); r.mayWrite() {
-		r.check(r.World.Send(t.Name, p, key, value, at))
+	if p, key, value, at := r.record(a, t); r.mayWrite() && r.check(r.World.Send(t.Name, p, key, value, at)) && r.Sent != nil {
+		r.Sent(key, value)
 	}
 }
 

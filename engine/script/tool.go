@@ -51,6 +51,7 @@ func (w toolWorld) Ask(calls []tools.Call) {
 			c.Reply.Code = code
 		} else {
 			c.Reply = w.r.World.Ask(c.Broker, c.Command)
+			w.r.World.MaskReply(&c.Reply)
 		}
 	}
 }

@@ -285,6 +285,28 @@ func (w *World) Announce(text string) {
 	}
 }
 
+// Masked returns record batches as users are allowed to see them; see Hooks.Mask.
+func (w *World) Masked(batches []byte) []byte {
+	if w.Mask == nil {
+		return batches
+	}
+	return w.Mask(batches)
+}
+
+// MaskReply masks the records in a Fetch or ShareFetch reply that users will see.
+func (w *World) MaskReply(reply *protocol.Reply) {
+	switch body := reply.Body.(type) {
+	case *protocol.FetchReply:
+		for i := range body.Parts {
+			body.Parts[i].Records = w.Masked(body.Parts[i].Records)
+		}
+	case *protocol.ShareFetchReply:
+		for i := range body.Parts {
+			body.Parts[i].Records = w.Masked(body.Parts[i].Records)
+		}
+	}
+}
+
 // announceAuthor reports the running line and its author to OnNote. It does so once, before any other sentence
 // about the line.
 func (w *World) announceAuthor() {

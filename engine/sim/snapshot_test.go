@@ -20,6 +20,7 @@ var worldFields = statetest.Fields{
 	"World.Hooks.OnBreach":        statetest.Buffer,
 	"World.Hooks.Permit":          statetest.Buffer,
 	"World.Hooks.Called":          statetest.Buffer,
+	"World.Hooks.Mask":            statetest.Buffer,
 	"World.Hooks.Halt":            statetest.Buffer,
 	"World.brokers":               statetest.Buffer,
 	"World.offsets":               statetest.Buffer,

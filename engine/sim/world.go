@@ -71,6 +71,9 @@ type Hooks struct {
 	// OnNote receives a sentence for each cluster event (Sentence) or consumer action (FactSentence) that is worth
 	// showing to the user.
 	OnNote func(at protocol.Time, tone Tone, text string)
+	// Mask returns record batches with the content hidden that users must not see. It must not modify its
+	// argument. If Mask is nil, nothing is hidden.
+	Mask func(batches []byte) []byte
 	// Halt is polled while time advances. If it returns true, the world stops early, as if the work budget were
 	// used up.
 	Halt func() bool

@@ -52,7 +52,7 @@ func (q *query) explainRecord(p place, o protocol.Offset) {
 		q.explainCompacted(p)
 		return
 	}
-	bytes = bytes[:h.Size()]
+	bytes = q.w.Masked(bytes[:h.Size()])
 	if h.IsControl() {
 		q.explainMarker(p, &h, bytes)
 		return

@@ -1,0 +1,68 @@
+package room
+
+import (
+	"slices"
+	"strings"
+
+	"partita/engine/sim"
+)
+
+// Seats read TabsTopic. In a room without that topic, they read the first topic that is created. A presenter can
+// choose other topics with "seat topics".
+
+// orderTopics sends the room's topics to a tab, separated by commas.
+const orderTopics = "topics"
+
+// Topics implements script.Seats. It makes all current and future seats read the given topics.
+func (o *order) Topics(names []string) string {
+	for _, name := range names {
+		if _, exists := o.r.world.Engine().Topic(name); !exists {
+			return sim.Say("the topic {0} does not exist: create it first", sim.Quote(name))
+		}
+	}
+	slices.Sort(names)
+	o.topicsChosen = true
+	o.setTopics(slices.Compact(names))
+	o.r.Announce(sim.Say("All seats read {0} now.", strings.Join(o.topics, ", ")))
+	return ""
+}
+
+// followNewTopic makes the seats read a topic that was just created, if they have nothing else to read. They also
+// return to TabsTopic, unless a presenter has chosen their topics.
+func (o *order) followNewTopic(name string) {
+	canRead := slices.ContainsFunc(o.topics, func(topic string) bool {
+		_, exists := o.r.world.Engine().Topic(topic)
+		return exists
+	})
+	if !strings.HasPrefix(name, "__") && (!canRead || name == TabsTopic && !o.topicsChosen) {
+		o.topicsChosen = false
+		o.setTopics([]string{name})
+	}
+}
+
+func (o *order) setTopics(names []string) {
+	o.topics = names
+	for _, s := range o.r.sessions {
+		if s.tab != nil {
+			o.r.sendOrder(s, orderTopics, strings.Join(names, ","), "")
+		}
+	}
+}
+
+// followRoom applies the room's topics to the seat, and for a participant also the room's timeouts, so that the
+// page shows the values that the coordinator uses. A presenter's seat keeps topics that its user has chosen.
+func (s *Seat) followRoom() {
+	if s.roomTopics == nil {
+		return // A room that shows a real cluster sends no topics.
+	}
+	c := &s.config
+	if (s.participant || !s.ownTopics) && !slices.Equal(c.Topics, s.roomTopics) {
+		c.Topics, s.outdated = s.roomTopics, true
+	}
+	if s.participant && c.SessionTimeoutMs > sessionMs {
+		c.SessionTimeoutMs, c.HeartbeatIntervalMs = sessionMs, min(c.HeartbeatIntervalMs, sessionMs/3)
+	}
+	if s.participant {
+		c.MaxPollIntervalMs = min(c.MaxPollIntervalMs, rebalanceMs)
+	}
+}

@@ -1,0 +1,143 @@
+package room
+
+import (
+	"slices"
+
+	"partita/engine/assign"
+	"partita/engine/client"
+	"partita/engine/protocol"
+)
+
+// In Kafka, the members of a group trust each other. One member can make all others wait, subscribe the group to
+// any topic, or assign no partitions as the group leader. A class cannot trust every tab, so the room sets these
+// values for participants. Presenters' tabs keep Kafka's freedom.
+
+// The longest timeouts of a participant's tab, in milliseconds. They are also the defaults of every seat.
+const (
+	// sessionMs was Kafka's default session.timeout.ms up to 2.8. Today's 45 s is too long for a class.
+	sessionMs = 10_000
+	// rebalanceMs is max.poll.interval.ms. A rebalance waits this long for a member that does not rejoin.
+	rebalanceMs = 60_000
+)
+
+// ownMembersMost is the maximum number of group members of one participant's tab. A seat has one member, and the
+// members of its crashed consumers until their sessions time out.
+const ownMembersMost = 3
+
+// subscriptionMost is the maximum size of one subscription in a participant's JoinGroup request, in bytes. It is
+// enough to list all partitions that a room can have twice, as the sticky assignors do.
+const subscriptionMost = 128 << 10
+
+// restrict replaces the timeouts, topics and assignments in a participant's command with the room's values. It
+// returns an error code if the command would do something that only presenters are allowed to do.
+func (r *Room) restrict(t *tab, cmd protocol.Command) protocol.Code {
+	switch c := cmd.(type) {
+	case *protocol.Produce: // Participants send records through script lines, which have a rate limit.
+		return protocol.TopicAuthorizationFailed
+	case *protocol.Metadata:
+		c.Create = false
+	case *protocol.FindCoordinator:
+		if c.Transactional { // The request would create __transaction_state.
+			return protocol.TransactionalIDAuthorizationFailed
+		}
+	case *protocol.Fetch:
+		c.MaxWaitMs = min(c.MaxWaitMs, sessionMs)
+	case *protocol.ShareFetch:
+		c.MaxWaitMs = min(c.MaxWaitMs, sessionMs)
+	case *protocol.JoinGroup:
+		c.SessionTimeoutMs, c.RebalanceTimeoutMs = min(c.SessionTimeoutMs, sessionMs), min(c.RebalanceTimeoutMs, rebalanceMs)
+		if !r.restrictProtocols(c) {
+			return protocol.InconsistentGroupProtocol
+		}
+		return r.checkGroup(c.Group, false)
+	case *protocol.SyncGroup:
+		c.Assignments = r.assignAsLeader(t, c.Group)
+	case *protocol.ConsumerGroupHeartbeat:
+		c.RebalanceTimeoutMs = min(c.RebalanceTimeoutMs, rebalanceMs)
+		if c.Subscribed || c.Matching {
+			c.Subscribed, c.Topics, c.Matching, c.Regex = true, slices.Clone(r.order.topics), false, ""
+		}
+		return r.checkGroup(c.Group, false)
+	case *protocol.ShareGroupHeartbeat:
+		if c.Topics != nil {
+			c.Topics = slices.Clone(r.order.topics)
+		}
+		return r.checkGroup(c.Group, true)
+	case *protocol.OffsetCommit:
+		for i := range c.Offsets {
+			if !slices.Contains(r.order.topics, c.Offsets[i].Topic) {
+				return protocol.TopicAuthorizationFailed
+			}
+		}
+		return r.checkGroup(c.Group, false)
+	}
+	return protocol.None
+}
+
+// checkGroup returns GroupAuthorizationFailed if a participant's request would create a group, or turn a group
+// into a share group. Only TabsGroup can be created, because a presenter may have deleted it.
+func (r *Room) checkGroup(name string, share bool) protocol.Code {
+	g, exists := r.world.Engine().Group(name)
+	if share && g.Kind != protocol.GroupShare || !exists && name != TabsGroup {
+		return protocol.GroupAuthorizationFailed
+	}
+	return protocol.None
+}
+
+// restrictProtocols subscribes a joining member to the room's topics. It reports whether the request is one that a
+// consumer sends, and offers one of the default assignors. With other assignors only, the first member of a group
+// would lock out all other seats.
+func (r *Room) restrictProtocols(c *protocol.JoinGroup) bool {
+	shared := false
+	for i := range c.Protocols {
+		p := &c.Protocols[i]
+		repeated := slices.ContainsFunc(c.Protocols[:i], func(o protocol.JoinProtocol) bool { return o.Name == p.Name })
+		if _, known := assign.Named(p.Name); !known || repeated {
+			return false
+		}
+		s, err := assign.ParseSubscription(p.Metadata)
+		if err != nil || len(p.Metadata) > subscriptionMost {
+			s = assign.Subscription{Generation: -1} // A malformed subscription would stop the group leader's consumer.
+		}
+		s.Topics = r.order.topics
+		p.Metadata = s.Append(nil, assign.ProtocolVersion)
+		shared = shared || slices.Contains(client.DefaultConsumerConfig().Assignors, p.Name)
+	}
+	return shared && c.ProtocolType == "consumer"
+}
+
+// assignAsLeader runs the group's assignor in place of a tab that is the group leader. It returns nil if the
+// coordinator does not wait for an assignment from this tab.
+func (r *Room) assignAsLeader(t *tab, group string) (list []protocol.MemberAssignment) {
+	e := r.world.Engine()
+	g, _ := e.Group(group)
+	assignor, known := assign.Named(g.Protocol)
+	if !known || g.State != protocol.GroupCompletingRebalance || !t.has(e.MemberName(g.Leader)) {
+		return nil
+	}
+	var members []assign.Member
+	var topics []assign.Topic
+	for _, m := range e.Subscriptions(g.ID) {
+		s, _ := assign.ParseSubscription(m.Metadata) // A member with a malformed subscription gets no partitions.
+		members = append(members, assign.Member{ID: m.Member, Instance: m.Instance, Subscription: s})
+		for _, name := range s.Topics {
+			if topic, exists := e.Topic(name); exists && !slices.ContainsFunc(topics, func(o assign.Topic) bool { return o.Name == name }) {
+				topics = append(topics, assign.Topic{Name: name, Partitions: int32(topic.Partitions)})
+			}
+		}
+	}
+	for _, given := range assignor.Assign(members, topics) {
+		a := assign.Assignment{Partitions: given.Partitions}
+		list = append(list, protocol.MemberAssignment{Member: given.Member, Bytes: a.Append(nil, assign.ProtocolVersion)})
+	}
+	return list
+}
+
+// trimMembers removes the oldest member of a tab that has more than ownMembersMost. One command adds at most one
+// member.
+func (r *Room) trimMembers(t *tab) {
+	if len(t.members) > ownMembersMost {
+		oldest := t.members[0]
+		r.removeMember(oldest.session, &oldest, "the tab has too many members")
+	}
+}
