@@ -85,15 +85,31 @@ func (g *group) view() GroupView {
 	return v
 }
 
+// memberTiming returns a member's session timeout and heartbeat interval. In the new protocols, the group's
+// settings define both values.
+func (e *Engine) memberTiming(g *group, m *member) (sessionMs, heartbeatMs int32) {
+	if !m.modern {
+		return m.sessionTimeoutMs, m.beatsMs
+	}
+	heartbeat, session := g.timingSettings()
+	return int32(e.groupSetting(g.name, session)), int32(e.groupSetting(g.name, heartbeat))
+}
+
+// SessionTimeoutMs returns the session timeout of a group's member, or 0 if the member does not exist.
+func (e *Engine) SessionTimeoutMs(group protocol.GroupID, id protocol.MemberID) (ms int32) {
+	if g := e.groupAt(group); g != nil {
+		if m := g.member(e.MemberName(id)); m != nil {
+			ms, _ = e.memberTiming(g, m)
+		}
+	}
+	return ms
+}
+
 // Members appends the members of a group to dst, in the order in which they joined.
 func (e *Engine) Members(id protocol.GroupID, dst []MemberView) []MemberView {
 	if g := e.groupAt(id); g != nil {
-		heartbeat, session := g.timingSettings()
 		for _, m := range g.members {
-			timeout, beats := m.sessionTimeoutMs, m.beatsMs
-			if m.modern { // in the new protocols, the group's settings define both values
-				timeout, beats = int32(e.groupSetting(g.name, session)), int32(e.groupSetting(g.name, heartbeat))
-			}
+			timeout, beats := e.memberTiming(g, m)
 			dst = append(dst, MemberView{ID: m.id, Name: m.name, Instance: m.instance, ClientID: m.clientID,
 				Host: m.host, Rack: m.rack, Session: m.session, Assignment: m.assignment, SessionTimeoutMs: timeout,
 				RebalanceTimeoutMs: m.rebalanceTimeoutMs, HeartbeatMs: beats, Deadline: m.deadline,

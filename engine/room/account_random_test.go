@@ -227,8 +227,14 @@ func (c *class) compare() (missed int64) {
 	if got.Duplicated > again || got.Duplicated < again && d.Unknown() == 0 {
 		c.t.Fatalf("got %d real duplicates, but the room has the totals %+v and the doubts %+v", again, got, d)
 	}
-	if got.Lost+got.Skipped > int64(len(c.passed)) {
-		c.t.Fatalf("only %d records were really missed, but the room counts more as lost or skipped: %+v", len(c.passed), got)
+	stillMissed := int64(0)
+	for at := range c.passed {
+		if w.Processed(room.TabsGroup, topic.ID, at.partition, at.offset) == 0 {
+			stillMissed++
+		}
+	}
+	if got.Lost+got.Skipped > stillMissed {
+		c.t.Fatalf("only %d records are still missed, but the room counts more as lost or skipped: %+v", stillMissed, got)
 	}
 	return missed
 }

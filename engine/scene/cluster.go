@@ -140,7 +140,7 @@ func (b *Builder) buildLedger(f *Frame) {
 	for _, a := range list[max(0, len(list)-NotesMost):] {
 		f.Ledger.Alarms = append(f.Ledger.Alarms, Alarm{At: int64(a.At), Verdict: a.Verdict.String(), Client: a.Client, Group: a.Group,
 			Partition: protocol.TopicPartition{Topic: b.world.Engine().TopicName(a.Topic), Partition: a.Partition}.String(),
-			Offset:    int64(a.Offset), Records: a.Records, Setting: a.Setting})
+			Offset:    int64(a.Offset), Records: a.Remaining(), Setting: a.Setting})
 	}
 }
 

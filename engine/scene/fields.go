@@ -5,8 +5,8 @@ package scene
 // The version of an encoded picture follows from its definition, so that a page from before a
 // change is told to reload.
 const (
-	FrameVersion uint32 = 0xb373e2e2
-	SeatVersion  uint32 = 0xe032d3c0
+	FrameVersion uint32 = 0x03023bdb
+	SeatVersion  uint32 = 0x9c8be921
 )
 
 func (e *encoder) putBroker(b *Broker) {

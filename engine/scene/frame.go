@@ -246,6 +246,7 @@ const (
 	RangeHandedOver                    // a record that a group could not process and wrote to another topic
 	RangeArchiving                     // records whose dead letter is being written
 	RangeGivenUp                       // records that a share group gave up on, and whose dead letters could not be written
+	RangeSkipped                       // records that a group has not read, because it started at a later offset
 )
 
 // A cell is a uint32 that describes one offset of a log. Bits 0-15 hold the label from the record's key, bits
@@ -393,7 +394,7 @@ type Mark struct {
 	Member    int32  // the owner's index into the group's Members; -1: no owner
 	Committed int64  // the committed offset; -1: none
 	Position  int64  // the owner's position; -1: not known
-	Lag       int64  // see engine.PartitionView.Lag
+	Lag       int64  // see sim.World.Lag
 	Processed int64  // the offset after the last record that the owner processed; -1: not known
 	From      string // the previous owner, for a few seconds after a change; otherwise empty
 }

@@ -13,8 +13,8 @@ import (
 // newest ranges are kept.
 const misreadMost = 32
 
-// buildMisread marks the records that a group processed more than once, committed without processing, or failed to
-// process.
+// buildMisread marks the records that a group processed more than once, skipped, committed without processing, or
+// failed to process.
 func (b *Builder) buildMisread(f *Frame) {
 	for i := range f.Marks {
 		m := &f.Marks[i]
@@ -22,7 +22,9 @@ func (b *Builder) buildMisread(f *Frame) {
 		list := b.world.Misread(f.Groups[m.Group].Name, b.topicAt[s.Topic], protocol.Partition(s.Partition), protocol.Offset(s.First))
 		for _, run := range list[max(0, len(list)-misreadMost):] {
 			r := Range{Kind: RangeRepeated, First: int64(run.First), End: int64(run.End), Group: m.Group, Member: -1, Count: int32(run.Times)}
-			if run.Times == 0 {
+			if run.Skipped {
+				r.Kind = RangeSkipped
+			} else if run.Times == 0 {
 				r.Kind = RangeMissed
 			}
 			s.Ranges = append(s.Ranges, r)
@@ -94,13 +96,15 @@ func (b *Builder) markOutOfView(f *Frame, h *sim.Happening) {
 		switch {
 		case a.Verdict == sim.Duplicated && a.Group != "":
 			kind, ok = RangeRepeated, true
+		case a.Verdict == sim.Skipped:
+			kind, ok = RangeSkipped, true
 		case a.Verdict == sim.Lost && a.Group != "" && !ok:
 			kind, ok = RangeMissed, true
 		case a.Verdict == sim.Lost && !ok:
 			kind, ok = RangeLost, true
 		}
 		s := &f.Logs[at]
-		r := Range{Kind: kind, First: int64(a.Offset), End: int64(a.Offset) + a.Records, Group: uint16(max(b.groupIndex(f, a.Group), 0)), Member: -1}
+		r := Range{Kind: kind, First: int64(a.Offset) + a.Healed, End: int64(a.Offset) + a.Records, Group: uint16(max(b.groupIndex(f, a.Group), 0)), Member: -1}
 		if !ok || r.End > s.First || r.First < s.LogStart && kind != RangeUnread || slices.Contains(s.Ranges, r) {
 			continue
 		}
@@ -116,8 +120,11 @@ func (b *Builder) markOutOfView(f *Frame, h *sim.Happening) {
 }
 
 // isSameIncident reports whether a breach belongs in the headline for h. It must have the same verdict, group and
-// topic, and be within headlineMs of h.
+// topic, and be within headlineMs of h. If the headline names a client, the breach must also have that client.
 func isSameIncident(a *sim.Breach, h *sim.Happening) bool {
+	if (h.Verdict == sim.Duplicated || h.Verdict == sim.Disordered) && a.Client != h.Who {
+		return false
+	}
 	return a.Verdict == h.Verdict && a.Group == h.Group && a.Topic == h.Event.Topic && max(a.At-h.Event.At, h.Event.At-a.At) <= headlineMs
 }
 
@@ -131,12 +138,18 @@ func (b *Builder) logOf(f *Frame, a *sim.Breach) int {
 // harmText returns the headline for records that were lost, duplicated or reordered.
 func (b *Builder) harmText(f *Frame, h *sim.Happening) string {
 	records, where := b.countHarmed(f, h)
-	n := sim.Count(records, "{0} record", "{0} records")
+	n, heir := sim.Count(records, "{0} record", "{0} records"), b.heirOf(f, b.world.BreachOf(h))
 	switch {
 	case h.Verdict == sim.Lost && h.Setting == sim.Retention:
 		return sim.Say("{0} missed {1} of {2}: deleted before anybody in the group had read that far.", h.Group, n, where)
 	case h.Verdict == sim.Lost && h.Group != "":
 		return sim.Say("{0} missed {1} of {2}: committed, but never processed.", h.Group, n, where)
+	case h.Verdict == sim.Skipped && h.Who != "":
+		return sim.Say("{0} skipped {1} of {2}: {3} started at a later offset.", h.Group, n, where, h.Who)
+	case h.Verdict == sim.Skipped:
+		return sim.Say("{0} skipped {1} of {2}: its committed offset was moved forward.", h.Group, n, where)
+	case heir != "":
+		return sim.Say("{0} processes {1} of {2} again, although {3} has taken over.", h.Who, n, where, heir)
 	case h.Verdict == sim.Lost:
 		return sim.Say("Lost: {0} of {1} that had been acknowledged.", n, where)
 	case h.Verdict == sim.Duplicated && h.Group != "" && h.Setting != sim.ByHand:
@@ -152,35 +165,44 @@ func (b *Builder) harmText(f *Frame, h *sim.Happening) string {
 	return text
 }
 
+// heirOf returns the new owner of a partition in which the former owner processed records twice. It returns "" for
+// every other breach.
+func (b *Builder) heirOf(f *Frame, a *sim.Breach) string {
+	log, group := b.logOf(f, a), b.groupIndex(f, a.Group)
+	for _, m := range f.Marks {
+		if a.ByOusted && int(m.Log) == log && int(m.Group) == group && m.Member >= 0 && f.Groups[group].Members[m.Member].Name != a.Client {
+			return f.Groups[group].Members[m.Member].Name
+		}
+	}
+	return ""
+}
+
 // causeText returns sentences that say why records were lost, duplicated or reordered, and which setting allowed
 // it. It returns "" if no setting is to blame.
-func causeText(h *sim.Happening) string {
-	if h.Setting == "" || h.Setting == sim.ByHand || h.Setting == sim.Retention {
+func causeText(a *sim.Breach) string {
+	if a.Setting == "" || a.Setting == sim.ByHand || a.Setting == sim.Retention {
 		return ""
 	}
-	with := sim.Say("This can happen with {0}.", h.Setting)
-	switch {
-	case h.Verdict == sim.Duplicated && h.Group != "":
-		return sim.Say("These records had been read before, but the committed offset was missing or earlier. {0}", with)
-	case h.Verdict == sim.Lost && h.Group == "" && h.Setting == "acks=1":
-		return sim.Say("The new partition leader had not copied them yet. {0}", with)
+	with := sim.Say("This can happen with {0}.", a.Setting)
+	if cause := a.Cause(); cause != "" {
+		return sim.Say("{0} {1}", cause, with)
 	}
 	return with
 }
 
 // countHarmed returns the number of records in one incident, and the name of their partition, or of their topic if
-// several partitions are affected. The count can have grown since h was recorded.
+// several partitions are affected. The count can have changed since h was recorded.
 func (b *Builder) countHarmed(f *Frame, h *sim.Happening) (records int64, where string) {
 	one := true
 	for list, i := b.world.Breaches(), len(b.world.Breaches())-1; i >= 0; i-- {
 		a := &list[i]
 		if isSameIncident(a, h) {
-			records += a.Records
+			records += a.Remaining()
 			one = one && a.Partition == h.Event.Partition
 		}
 	}
 	if !one {
 		return records, b.world.Engine().TopicName(h.Event.Topic)
 	}
-	return max(records, h.Event.Aux), b.partition(f, h.Event.Topic, h.Event.Partition)
+	return records, b.partition(f, h.Event.Topic, h.Event.Partition)
 }

@@ -83,7 +83,7 @@ func (b *Builder) setNewsHeadline(f *Frame, since protocol.Time) {
 			f.Headline.Why = "note " + itoa(h.Note)
 		}
 		if h.What == sim.Breached {
-			f.Headline.Instead, f.Headline.Cause = sim.SaferSettings(h.Setting), causeText(h)
+			f.Headline.Instead, f.Headline.Cause = sim.SaferSettings(h.Setting), causeText(b.world.BreachOf(h))
 			b.markOutOfView(f, h)
 		}
 		f.Headline.Tone, f.Headline.Text = b.headlineOf(f, h, list[:best])
@@ -113,8 +113,12 @@ func (b *Builder) weigh(f *Frame, h *sim.Happening) uint8 {
 		return weightShared
 	case h.Event.Topic != 0 && b.world.Engine().TopicName(h.Event.Topic) == "":
 		return 0 // The topic has been deleted since.
+	case h.What == sim.Breached && b.world.BreachOf(h) == nil:
+		return 0 // The records have been processed since, or newer breaches have replaced this one.
 	case h.What == sim.Breached:
 		return weightHarm
+	case h.What == sim.Healed:
+		return weightShared
 	case h.What == sim.Crash || h.What == sim.Freeze:
 		if isStoppedOwner(f, h.Who) {
 			return 0

@@ -464,8 +464,7 @@ func (b *Builder) addLags(f *Frame, gi int, group *Group) {
 			continue
 		}
 		s := &f.Logs[mark.Log]
-		part := engine.PartitionView{LogStart: protocol.Offset(s.LogStart), HighWatermark: protocol.Offset(s.HW)}
-		mark.Lag = part.Lag(protocol.Offset(mark.Committed))
+		mark.Lag = b.world.Lag(group.Name, b.topicAt[s.Topic], protocol.Partition(s.Partition), protocol.Offset(mark.Committed))
 		group.Lag += mark.Lag
 		if mark.Member >= 0 {
 			group.Members[mark.Member].Lag += mark.Lag

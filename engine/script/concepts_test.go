@@ -56,6 +56,7 @@ var concepts = []struct{ concept, goldens string }{
 	{"transactions: commit, abort, read_committed, the last stable offset", "transaction"},
 	{"zombies are fenced; transactions time out", "zombie transaction_timeout late_transaction late_abort"},
 	{"retention; OFFSET_OUT_OF_RANGE; deleting records", "retention delete_records small_segments"},
+	{"skipped records stop counting when the group processes them", "losses_heal"},
 	{"compaction and tombstones", "compaction"},
 	{"timestamps: CreateTime, LogAppendTime, clock skew, dates", "timestamps wrong_clock dates"},
 	{"what one has done last can be undone", "undo"},

@@ -184,8 +184,8 @@
 //	expect records orders truck-1 2             the number of records with the key
 //	expect processed billing orders-0 5 times=2
 //	expect duplicates billing 2                 records processed again
-//	expect lost billing 1                       records that were committed but never processed
-//	expect skipped billing 1                    records that were never read, because the group started after them
+//	expect lost billing 1                       records that were committed but not processed so far
+//	expect skipped billing 1                    records not read so far, because the group started after them
 //	expect revoked billing 3                    partitions given up in rebalances
 //	expect dropped billing 1                    partitions lost without a chance to commit
 //	expect order billing                        every consumer processed every partition in offset order
@@ -193,7 +193,7 @@
 //	expect state c2 crashed                     see expect.go for the states
 //	expect sent p1 10                           records acknowledged
 //	expect failed p1 0                          records that the producer gave up on
-//	expect disorder billing 0                   records processed after a later record with the same key
+//	expect disorder billing 0                   records processed after a later record with the same key, in any partition
 //	expect effects billing 10                   external effects of consumers with sink=plain or sink=idempotent
 //	expect repeats billing 0                    effects that were repeated for the same record
 //	expect leader orders-0 102                  or none

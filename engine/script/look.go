@@ -54,7 +54,7 @@ func (r *Runner) groupPartitionAt(g *engine.GroupView, at *place) groupPartition
 		s.committed = o.Offset
 	}
 	v, _ := r.World.Engine().Partition(at.id, at.Partition)
-	s.end, s.lag = v.HighWatermark, v.Lag(s.committed)
+	s.end, s.lag = v.HighWatermark, r.World.Lag(g.Name, at.id, at.Partition, s.committed)
 	return s
 }
 

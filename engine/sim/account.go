@@ -17,23 +17,52 @@ type account struct {
 	end       protocol.Offset // one past the newest offset in the window
 	counts    ring            // processing count per offset; empty while every offset was processed exactly once
 	committed protocol.Offset
-	skipped   int64 // committed but unprocessed records that left the window and are not yet counted as lost
+	resumed   protocol.Offset // the position that auto.offset.reset chose since the last commit, or 0
+	polled    protocol.Offset // the offset after the last record that a simulated consumer polled
+	mishaps   *mishaps        // nil in most accounts; see ownMishaps
 	last      protocol.Offset
 	by        *Consumer // the consumer that processed the last record; nil after an assignment or offset reset
 	owner     *Consumer // the consumer that the partition was last assigned to
 	moved     bool      // true if the partition has a new owner whose position is not known yet
-	told      stretches // records that were already counted as lost or skipped
 	handed    stretches // records that were written to an error topic instead of being processed
 	unknown   stretches // records that may have been processed more often than counts shows
 	sent      stretches // the newest ranges of records that real Kafka clients of the group have fetched
 	pending   bool      // true if a real Kafka client has committed an offset in a transaction that is still open
 	// back names the setting or tool option that moved the group back before its committed offset. It is cleared
-	// when the group reads a new record.
+	// when the group gets beyond all records that it had processed.
 	back     string
 	unread   bool // true if the partition was revoked or its owner stopped; the field since holds the time
 	since    protocol.Time
 	progress progress
 	failures []Failure // records that the application failed to process, oldest first
+}
+
+// mishaps is the part of an account that exists only after a group has missed records or ousted a member.
+type mishaps struct {
+	lost, skipped missed
+	unreported    int64   // records in lost that left the window, and that the ledger's totals do not include yet
+	gap           stretch // offsets that are known to be unprocessed; see nextProcessed
+	ousting       ousting
+}
+
+// ousting describes how the previous owner of a partition lost it while it was running.
+type ousting struct {
+	name    string          // the previous owner
+	setting string          // PollTimeout or SessionTimeout
+	end     protocol.Offset // the previous owner had polled the records before this offset
+}
+
+// ownMishaps returns a.mishaps, and creates it if needed.
+func (a *account) ownMishaps() *mishaps {
+	if a.mishaps == nil {
+		a.mishaps = &mishaps{}
+	}
+	return a.mishaps
+}
+
+// isMissed reports whether the record at offset o counts as lost or skipped.
+func (a *account) isMissed(o protocol.Offset) bool {
+	return a.mishaps != nil && (a.mishaps.lost.offsets.has(o) || a.mishaps.skipped.offsets.has(o))
 }
 
 // find returns the account of a partition, or nil if it has none. The ledger may be nil.
@@ -61,6 +90,19 @@ func (a *account) count(o protocol.Offset) uint8 {
 	return a.counts.count(o)
 }
 
+// nextProcessed returns the first offset after o that is counted as processed, or a.end. It remembers the gap, so
+// that a group that fills a large gap searches it only once.
+func (a *account) nextProcessed(o protocol.Offset) protocol.Offset {
+	gap := &a.ownMishaps().gap
+	if o < gap.first || o >= gap.end {
+		*gap = stretch{o, max(o+1, a.base)}
+		for gap.end < a.end && a.count(gap.end) == 0 {
+			gap.end++
+		}
+	}
+	return max(gap.end, a.base)
+}
+
 // unseen returns the offsets from first to end that are not counted as processed.
 func (a *account) unseen(first, end protocol.Offset) (list stretches) {
 	list = list.add(first, min(end, a.base))
@@ -82,6 +124,9 @@ func (a *account) markUnknown(first, end protocol.Offset) int64 {
 // add counts the record at offset o as processed once more. If o is beyond the window, the window moves forward.
 func (a *account) add(o protocol.Offset) {
 	a.open(o)
+	if m := a.mishaps; m != nil && o >= m.gap.first && o < m.gap.end {
+		m.gap.first = o + 1
+	}
 	if o < a.base {
 		return // the offset has already left the window
 	}
@@ -140,7 +185,12 @@ func (a *account) markProcessedOnce(first, end protocol.Offset) {
 // these offsets.
 func (a *account) truncate(end protocol.Offset) {
 	a.removeFailures(end, math.MaxInt64)
-	for _, list := range [...]*stretches{&a.told, &a.handed, &a.unknown, &a.sent} {
+	a.resumed = min(a.resumed, end)
+	if m := a.mishaps; m != nil {
+		m.lost.offsets, m.skipped.offsets = m.lost.offsets.within(0, end), m.skipped.offsets.within(0, end)
+		m.gap, m.ousting.end = stretch{}, min(m.ousting.end, end)
+	}
+	for _, list := range [...]*stretches{&a.handed, &a.unknown, &a.sent} {
 		*list = list.without(end, math.MaxInt64)
 	}
 	if end >= a.end {
@@ -172,8 +222,9 @@ func (a *account) extendWindow(end protocol.Offset) {
 		span := a.counts.span(a.end, end)
 		for i := range span {
 			if a.end-a.base >= window {
-				if span[i] == 0 && a.base < a.committed && !a.told.has(a.base) && !a.handed.has(a.base) && !a.unknown.has(a.base) {
-					a.skipped++
+				if span[i] == 0 && a.base < a.committed && !a.isMissed(a.base) && !a.handed.has(a.base) && !a.unknown.has(a.base) {
+					a.ownMishaps().lost.add(stretches{{a.base, a.base + 1}})
+					a.mishaps.unreported++
 				}
 				a.base++
 			}

@@ -50,6 +50,7 @@ const (
 	SendError // a producer gave up on sending Event.Aux records
 	Achieved  // a goal was reached
 	Chance    // a RequestFault dropped or delayed a request or its response
+	Healed    // a group has processed the last of the records that it had lost or skipped in a partition
 )
 
 // Happening is one entry of a world's history.

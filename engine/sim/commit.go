@@ -159,13 +159,13 @@ func (w *World) noteCommit(ev *protocol.Event) {
 	w.weighLedger(l)
 	b := Breach{Verdict: Skipped, Group: l.group, Topic: ev.Topic, Partition: ev.Partition}
 	before, byTool := a.committed, ev.Session == AdminSession || ev.Session >= WireBase && ev.Member == 0
-	if byTool && ev.Offset < before {
-		a.back = "--reset-offsets"
+	if byTool && (ev.Offset < before || before < 0 && ev.Offset < a.end) {
+		a.back = OffsetsReset
 	}
 	if ev.Session == AdminSession {
 		w.countPassedOver(l, a, ev.Offset, &b)
 	}
-	a.committed = ev.Offset
+	a.committed, a.resumed = ev.Offset, 0
 	// For simulated consumers, noteLoss does this check when they give up the partition.
 	if ev.Session >= ExternalBase || ev.Session == 0 && a.pending {
 		if a.pending = false; before >= 0 && ev.Offset > before && !byTool {

@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"slices"
+
 	"partita/engine/client"
 	"partita/engine/lists"
 	"partita/engine/protocol"
@@ -314,7 +316,13 @@ func (w *World) dropConsumer(c *Consumer) {
 // Do calls a function on a consumer's client, as the application would. It then handles the resulting requests and
 // facts.
 func (w *World) Do(c *Consumer, call func(m *client.Consumer, now protocol.Time)) {
+	before := slices.Clone(c.View().Partitions)
 	call(c.machine, w.now)
+	for i, v := range c.View().Partitions {
+		if a := c.ledger.find(v.ID, v.Partition); a != nil && i < len(before) && v.Position >= 0 && v.Position < before[i].Processed {
+			a.back = Seek
+		}
+	}
 	w.drainMachine(c.link)
 }
 

@@ -32,8 +32,26 @@ type Breach struct {
 	Partition protocol.Partition
 	Offset    protocol.Offset // offset of the first record; -1 if unknown or never assigned
 	Records   int64
+	Healed    int64  // how many of the lost or skipped records the group has processed since
 	Setting   string // the setting that allowed the breach, as in Kafka or a script; may be empty
+	Ousted    string // for a duplicate, the running member that lost the partition; may be empty
+	ByOusted  bool   // Client is Ousted, and had not joined again when it processed the records
 }
+
+// Remaining returns the number of records that have not healed. It is positive for every entry of Breaches.
+func (b *Breach) Remaining() int64 { return b.Records - b.Healed }
+
+// These values of Breach.Setting are causes in a group, other than the consumer's commit policy.
+const (
+	ByHand         = "assign()"                   // a consumer reads the partition outside the group's assignment
+	Seek           = "seek()"                     // the application moved its position back
+	Retention      = "retention"                  // retention deleted the records before the group read them
+	ShareLimit     = "share.delivery.count.limit" // a share group delivered the records again
+	OffsetsReset   = "--reset-offsets"            // a tool moved the committed offset back
+	OffsetsDeleted = "--delete-offsets"           // a tool deleted the committed offset
+	GroupDeleted   = "--delete"                   // a tool deleted the group, with its committed offsets
+	OffsetsExpired = "offsets.retention.minutes"  // the committed offset expired
+)
 
 // Totals counts what became of all records. Like Breaches, it covers both the breaches in logs and the breaches in
 // groups.
@@ -72,6 +90,8 @@ type partitionCustody struct {
 	held    heldList
 	newest  []serial  // the highest serial of each producer
 	fetched stretches // offsets that were sent to any external Kafka client
+	// scatteredBy is the setting by which a key of the topic can be in several partitions. Only partition 0 has it.
+	scatteredBy string
 }
 
 // serial identifies a batch by its producer and its position in that producer's send order.
@@ -162,7 +182,7 @@ func (w *World) reportBreach(b *Breach) {
 	list := w.custody.breaches
 	for i := max(0, len(list)-8); i < len(list); i++ {
 		if o := &list[i]; o.Verdict == b.Verdict && o.Group == b.Group && o.Topic == b.Topic && o.Partition == b.Partition &&
-			o.Client == b.Client && o.Setting == b.Setting && b.Offset >= 0 && b.Offset == o.Offset+protocol.Offset(o.Records) {
+			o.Client == b.Client && o.Setting == b.Setting && o.Ousted == b.Ousted && b.Offset >= 0 && b.Offset == o.Offset+protocol.Offset(o.Records) {
 			o.Records += b.Records
 			return
 		}
@@ -197,8 +217,34 @@ func (w *World) reportBreach(b *Breach) {
 		n: b.Records, at: b.Offset, text: b.Setting})
 }
 
-// Breaches returns the newest breaches, at most 64. The slice is valid until the world changes.
+// readingBreachesMost limits the breaches that one reading can report, because each breach sends a sentence to
+// every tab. Further records are only counted.
+const readingBreachesMost = 4
+
+// breachEach reports one breach for each of the first readingBreachesMost ranges in list.
+func (w *World) breachEach(list stretches, b Breach) {
+	for _, s := range list[:min(len(list), readingBreachesMost)] {
+		b.Offset, b.Records = s.first, int64(s.end-s.first)
+		w.reportBreach(&b)
+	}
+}
+
+// Breaches returns the newest breaches that have not healed, at most 64. The slice is valid until the world
+// changes.
 func (w *World) Breaches() []Breach { return w.custody.breaches }
+
+// BreachOf returns the breach that a happening announced. It returns nil if the breach has healed or is no longer
+// among Breaches.
+func (w *World) BreachOf(h *Happening) *Breach {
+	for i := range w.custody.breaches {
+		b, ev := &w.custody.breaches[i], &h.Event
+		if h.What == Breached && b.At == ev.At && b.Verdict == h.Verdict && b.Group == h.Group && b.Client == h.Who &&
+			b.Topic == ev.Topic && b.Partition == ev.Partition && b.Offset == ev.Offset {
+			return b
+		}
+	}
+	return nil
+}
 
 // Totals returns the counts of what became of all records.
 func (w *World) Totals() Totals {

@@ -57,6 +57,7 @@ func (w *World) noteAppended(ev *protocol.Event) {
 		return
 	}
 	w.custody.totals.Appended += int64(h.Count)
+	w.notePlacement(ev, &h)
 	if ev.Session >= WireBase && h.ProducerID < 0 {
 		w.outside.doubts.Unnumbered += int64(h.Count)
 	}

@@ -43,8 +43,10 @@ func (w *World) noteFailed(c *Consumer, l *ledger, f *client.Fact) {
 	switch {
 	case known, c.cfg.Share: // already counted, or the share group redelivers or dead-letters it
 	case remedy == client.RemedySkip:
-		a.told = a.told.cover(f.Offset, f.End)
-		l.counts.Lost++
+		if a.count(f.Offset) > 0 || a.isMissed(f.Offset) {
+			break // the group has processed the record before, or the record already counts
+		}
+		l.countMissed(a, stretches{{f.Offset, f.Offset + 1}}, Lost)
 		w.reportBreach(&Breach{Verdict: Lost, Client: c.Name, Group: c.Group, Topic: f.ID, Partition: f.Partition, Offset: f.Offset, Records: 1, Setting: SkipSetting})
 	case remedy == client.RemedyTopic:
 		w.handsOver = true

@@ -49,9 +49,7 @@ func (w *World) groupLag(g *engine.GroupView) (sum int64) {
 		if !ok {
 			continue
 		}
-		if v, ok := w.engine.Partition(t.ID, o.Partition); ok {
-			sum += v.Lag(o.Offset)
-		}
+		sum += w.Lag(g.Name, t.ID, o.Partition, o.Offset)
 	}
 	return sum
 }

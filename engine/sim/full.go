@@ -94,7 +94,7 @@ func (w *World) Retain() {
 
 // weighLedger recomputes the memory of a ledger, and updates the total for all ledgers.
 func (w *World) weighLedger(l *ledger) {
-	now := size.Of[ledger]() + int64(len(l.group)) + size.List(l.topics) + size.Of[account]()*int64(l.accounts) + size.List(l.eras)
+	now := size.Of[ledger]() + int64(len(l.group)) + size.List(l.topics) + size.Of[account]()*int64(l.accounts) + size.List(l.eras) + size.List(l.keys)
 	for i := range l.eras {
 		now += size.List(l.eras[i].Owners)
 	}

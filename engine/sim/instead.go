@@ -7,8 +7,9 @@ var saferSettingsByPrefix = [...][2]string{
 	{"acks=", "acks=all"},
 	{"enable.auto.commit=true", "auto.commit.interval.ms=100 max.poll.records=1"}, // auto-commit happens only in poll
 	{"enable.auto.commit=false", "commit=after"},
-	{"commit after", "max.poll.records=1"},
-	{"commit before", "commit=after"},
+	{"commit=after", "max.poll.records=1"},
+	{"commit=before", "commit=after"},
+	{PollTimeout, "max.poll.records=1"},
 	{"unclean.leader.election.enable=", "unclean.leader.election.enable=false"},
 	{"enable.idempotence=", "enable.idempotence=true"},
 	{"min.insync.replicas=", "min.insync.replicas=2"},
@@ -24,4 +25,35 @@ func SaferSettings(setting string) string {
 		}
 	}
 	return ""
+}
+
+// Cause returns a phrase that says how a breach came about. It returns "" if Setting alone says enough.
+func (b *Breach) Cause() string {
+	switch {
+	case b.Verdict == Lost && b.Group == "" && b.Setting == "acks=1":
+		return Say("The new partition leader had not copied them yet.")
+	case b.Setting == Repartitioned, b.Setting == OtherPartitioner:
+		return Say("The records of this key are in more than one partition.")
+	case b.Verdict != Duplicated || b.Group == "" || b.Setting == "" || b.Setting == ByHand:
+		return ""
+	case b.Ousted != "" && b.Setting == PollTimeout:
+		return Say("{0} took too long between two polls. It lost its partitions before it could commit its work.", b.Ousted)
+	case b.Ousted != "":
+		return Say("The heartbeats of {0} did not arrive. It lost its partitions before it could commit its work.", b.Ousted)
+	}
+	switch name, _, _ := strings.Cut(b.Setting, "="); name {
+	case OffsetsReset:
+		return Say("The group's committed offset was reset to an earlier record.")
+	case OffsetsExpired:
+		return Say("These records had been committed, but the committed offset has expired.")
+	case OffsetsDeleted, GroupDeleted:
+		return Say("These records had been committed, but the committed offset was deleted.")
+	case "auto.offset.reset":
+		return Say("The consumer's offset was outside the log, so the consumer went back to an earlier record.")
+	case Seek:
+		return Say("The application moved back to an earlier offset.")
+	case ShareLimit:
+		return Say("The share group received no acknowledgement for these records.")
+	}
+	return Say("These records had been processed, but not committed.")
 }

@@ -18,6 +18,7 @@ type ledger struct {
 	accounts int         // number of accounts, including those of deleted topics
 	counts   Tally
 	eras     []Era         // history of partition owners, oldest first
+	keys     []newestOfKey // sorted; see trackKeys
 	paused   protocol.Time // time without a reader, summed over all partitions
 	weight   int64         // memory in bytes; see weighLedger
 }
@@ -75,9 +76,9 @@ func (w *World) closeLedger(id protocol.GroupID) {
 	for _, parts := range l.topics {
 		for i := range parts {
 			if a := &parts[i]; a.committed >= 0 {
-				a.committed, a.back = -1, "--delete"
+				a.committed, a.back = -1, GroupDeleted
 			}
-			parts[i].owner, parts[i].unread = nil, false
+			parts[i].owner, parts[i].unread, parts[i].resumed = nil, false, 0
 		}
 	}
 	w.weighLedger(l)
@@ -101,19 +102,15 @@ func (w *World) ledgerNamed(group string) *ledger {
 // that offset.
 func (w *World) countPassedOver(l *ledger, a *account, to protocol.Offset, b *Breach) {
 	from := max(a.end, a.committed)
-	list := w.withoutLoans(stretches{}.add(from, to).minus(a.told).minus(a.unknown), l.group, b.Topic, b.Partition)
-	if !a.opened || len(list) == 0 {
+	list := w.withoutLoans(a.withoutCounted(stretches{}.add(from, to)).minus(a.unknown), l.group, b.Topic, b.Partition)
+	if !a.opened {
 		return
 	}
-	for _, s := range list {
-		a.told = a.told.cover(s.first, s.end)
+	if list = w.withoutHidden(list, b.Topic, b.Partition); len(list) == 0 {
+		return
 	}
+	l.countMissed(a, list, b.Verdict)
 	b.Offset, b.Records = list[0].first, list.count()
-	if b.Verdict == Lost {
-		l.counts.Lost += b.Records
-	} else {
-		l.counts.Skipped += b.Records
-	}
 	w.reportBreach(b)
 }
 
@@ -151,6 +148,11 @@ func (w *World) noteRun(c *Consumer, l *ledger, a *account, f *client.Fact) {
 		if c.sink != NoSink {
 			l.counts.Effects += n
 		}
+		b := Breach{Client: c.Name, Group: c.Group, Topic: f.ID, Partition: f.Partition}
+		w.healMissed(l, a, &b, f.Offset, f.End)
+		if !c.cfg.Share {
+			w.reportScattered(l, w.trackKeys(l, a, Offsets{f.ID, f.Partition, f.Offset, f.End}), b)
+		}
 		a.by, a.last, a.back = c, f.End-1, ""
 		a.removeFailures(f.Offset, f.End)
 		a.addRun(f.Offset, f.End)
@@ -177,6 +179,10 @@ func (w *World) noteProcessed(c *Consumer, l *ledger, a *account, f *client.Fact
 	if c.sink == PlainSink || c.sink == IdempotentSink && !again {
 		l.counts.Effects++
 	}
+	var scattered stretches
+	if !again && !c.cfg.Share {
+		scattered = w.trackKeys(l, a, Offsets{f.ID, f.Partition, f.Offset, f.Offset + 1})
+	}
 	switch {
 	case again:
 		l.counts.Duplicates++
@@ -186,17 +192,18 @@ func (w *World) noteProcessed(c *Consumer, l *ledger, a *account, f *client.Fact
 		if c.sink == PlainSink {
 			l.counts.Repeats++
 		}
-		if b.Verdict, b.Setting = Duplicated, a.back; a.back == "" {
-			if b.Setting = c.settingBehindBreach(); w.sharesPartitionByAssign(c, f) {
-				b.Setting = ByHand
-			}
+		if b.Verdict, b.Setting = Duplicated, c.settingBehindBreach(); w.sharesPartitionByAssign(c, f) {
+			b.Setting = ByHand
 		}
+		w.blameRepeat(a, &b)
 	case f.Offset < a.end-1 && !c.cfg.Share && w.isOvertaken(a, f):
 		l.counts.KeyDisorder++
 		b.Verdict, b.Setting = Disordered, c.settingBehindDisorder(a)
 	case w.isLateFromErrorTopic(f):
 		l.counts.KeyDisorder++
 		b.Verdict, b.Setting = Disordered, ErrorTopic
+	case len(scattered) > 0:
+		w.reportScattered(l, scattered, b)
 	}
 	if b.Verdict != Live {
 		told := b // only this copy escapes, so normal records allocate nothing
@@ -205,7 +212,10 @@ func (w *World) noteProcessed(c *Consumer, l *ledger, a *account, f *client.Fact
 	if a.by == c && f.Offset <= a.last {
 		l.counts.Disorder++
 	}
-	if a.by, a.last = c, f.Offset; !again {
+	if !again {
+		w.healMissed(l, a, &b, f.Offset, f.Offset+1)
+	}
+	if a.by, a.last = c, f.Offset; f.Offset >= a.end {
 		a.back = ""
 	}
 	a.removeFailures(f.Offset, f.End)
@@ -255,16 +265,6 @@ func (w *World) isLateFromErrorTopic(f *client.Fact) (late bool) {
 	return w.isOvertaken(l.account(t.ID, from.Partition), &from)
 }
 
-// ByHand is the value of Breach.Setting when a consumer reads a partition with assign(), outside the group's
-// assignment.
-const ByHand = "assign()"
-
-// shareLimit is the setting that lets a share group deliver a record again.
-const shareLimit = "share.delivery.count.limit"
-
-// Retention is the value of Breach.Setting when retention deleted records before the group read them.
-const Retention = "retention"
-
 // sharesPartitionByAssign reports whether another consumer of c's group also reads the partition of f, because one
 // of the two consumers uses assign().
 func (w *World) sharesPartitionByAssign(c *Consumer, f *client.Fact) bool {
@@ -285,11 +285,11 @@ func (c *Consumer) settingBehindDisorder(a *account) string {
 	case a.back != "":
 		return a.back
 	case a.by == c:
-		return "seek()"
+		return Seek
 	case c.View().State == client.OutOfGroup:
-		return "max.poll.interval.ms"
+		return PollTimeout
 	}
-	return "session.timeout.ms" // the partition has a new owner, and c has not noticed
+	return SessionTimeout // the partition has a new owner, and c has not noticed
 }
 
 // permittedBy maps a commit policy to the setting that explains a duplicated or lost record.
@@ -300,7 +300,7 @@ var permittedBy = [...]string{client.CommitAuto: "enable.auto.commit=true", clie
 func (c *Consumer) settingBehindBreach() string {
 	switch {
 	case c.cfg.Share:
-		return shareLimit
+		return ShareLimit
 	case c.cfg.App.Threads > 1 && c.cfg.App.CommitHighest:
 		return "threads.commit=highest"
 	case c.cfg.App.Output != "" && !c.cfg.App.ExactlyOnce:
@@ -311,25 +311,28 @@ func (c *Consumer) settingBehindBreach() string {
 	return permittedBy[c.cfg.App.Commit]
 }
 
-// isOvertaken reports whether a later record of the same key has already been processed.
-func (w *World) isOvertaken(a *account, f *client.Fact) (found bool) {
+// isOvertaken reports whether a later record of the same key has already been processed. It reads at most 256 KiB
+// of the log, starting at the next processed record.
+func (w *World) isOvertaken(a *account, f *client.Fact) bool {
 	if f.Key == nil {
 		return false
 	}
-	bytes, _ := w.engine.Read(f.ID, f.Partition, f.Offset, 1<<20)
-	for len(bytes) > 0 && !found {
+	bytes, _ := w.engine.Read(f.ID, f.Partition, a.nextProcessed(f.Offset), 1<<18)
+	for len(bytes) > 0 {
 		h, err := batch.Parse(bytes)
-		if err != nil {
+		if err != nil || protocol.Offset(h.BaseOffset) >= a.end {
 			break
 		}
 		var r batch.Record
 		for it := batch.Records(bytes[:h.Size()]); it.Next(&r); {
 			o := protocol.Offset(h.BaseOffset) + protocol.Offset(r.OffsetDelta)
-			found = found || o > f.Offset && a.count(o) > 0 && r.Key != nil && string(r.Key) == string(f.Key)
+			if o > f.Offset && r.Key != nil && string(r.Key) == string(f.Key) && a.count(o) > 0 {
+				return true
+			}
 		}
 		bytes = bytes[h.Size():]
 	}
-	return found
+	return false
 }
 
 // noteLoss is called when a consumer gives up a partition. It reports as lost the records that the group has
@@ -339,18 +342,18 @@ func (w *World) noteLoss(c *Consumer, id protocol.TopicID, p protocol.Partition)
 		return
 	}
 	a := c.ledger.account(id, p)
-	missed := w.missedOffsets(c.Group, id, p, a, 0).minus(a.told)
-	b := Breach{Verdict: Lost, Client: c.Name, Group: c.Group, Topic: id, Partition: p, Offset: -1, Records: a.skipped + missed.count(), Setting: c.settingBehindBreach()}
+	missed := a.withoutCounted(w.missedOffsets(c.Group, id, p, a, 0))
+	b := Breach{Verdict: Lost, Client: c.Name, Group: c.Group, Topic: id, Partition: p, Offset: -1, Records: missed.count(), Setting: c.settingBehindBreach()}
+	if m := a.mishaps; m != nil {
+		b.Records, c.ledger.counts.Lost, m.unreported = b.Records+m.unreported, c.ledger.counts.Lost+m.unreported, 0
+	}
 	if b.Records == 0 {
 		return
 	}
-	for i, s := range missed {
-		if a.told = a.told.cover(s.first, s.end); i == 0 {
-			b.Offset = s.first
-		}
+	if len(missed) > 0 {
+		b.Offset = missed[0].first
 	}
-	a.skipped = 0
-	c.ledger.counts.Lost += b.Records
+	c.ledger.countMissed(a, missed, Lost)
 	w.reportBreach(&b)
 }
 
@@ -385,16 +388,16 @@ func (w *World) noteOffsetGone(ev *protocol.Event) {
 		return
 	}
 	a := l.account(ev.Topic, ev.Partition)
-	if a.committed, a.back = -1, "--delete-offsets"; ev.Kind == protocol.KindOffsetExpired {
-		a.back = "offsets.retention.minutes"
+	if a.committed, a.back = -1, OffsetsDeleted; ev.Kind == protocol.KindOffsetExpired {
+		a.back = OffsetsExpired
 	}
 }
 
 // Tally holds the totals of one group's ledger.
 type Tally struct {
 	Duplicates  int64 // how many times a record was processed again
-	Lost        int64 // records committed but never processed, and no longer in any consumer
-	Skipped     int64 // records never read, because the group started at a later offset
+	Lost        int64 // records committed but not processed so far, and no longer in any consumer
+	Skipped     int64 // records not read so far, because the group started at a later offset
 	Disorder    int64 // records that a consumer processed after a later record of the partition
 	KeyDisorder int64 // records processed after a later record of the same key
 	Effects     int64 // side effects outside the cluster, by consumers with a sink

@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"math"
+
 	"partita/engine/batch"
 	"partita/engine/protocol"
 )
@@ -9,11 +11,12 @@ import (
 type Stretch struct {
 	First, End protocol.Offset // End is exclusive
 	Times      int             // how often each record was processed, at most 255
+	Skipped    bool            // Times is 0 because the group started at a later offset
 }
 
 // Misread returns the offsets, starting at from, that a group did not process exactly once. These records were
-// processed several times, or committed without being processed. It covers simulated consumers and the reports of
-// tabs, for the last 65,536 offsets.
+// processed several times, skipped, or committed without being processed. It covers simulated consumers and the
+// reports of tabs, for the last 65,536 offsets.
 func (w *World) Misread(group string, id protocol.TopicID, p protocol.Partition, from protocol.Offset) (list []Stretch) {
 	a := w.ledgerNamed(group).find(id, p)
 	if a == nil {
@@ -25,12 +28,21 @@ func (w *World) Misread(group string, id protocol.TopicID, p protocol.Partition,
 			if last := len(list) - 1; last >= 0 && list[last].End == o && list[last].Times == n {
 				list[last].End++
 			} else if n > 1 {
-				list = append(list, Stretch{o, o + 1, n})
+				list = append(list, Stretch{First: o, End: o + 1, Times: n})
 			}
 		}
 	}
-	for _, s := range w.missedOffsets(group, id, p, a, from) {
-		list = append(list, Stretch{s.first, s.end, 0})
+	var skipped stretches
+	if a.mishaps != nil {
+		skipped = a.mishaps.skipped.offsets.within(from, math.MaxInt64)
+	}
+	for _, s := range w.missedOffsets(group, id, p, a, from).minus(skipped) {
+		list = append(list, Stretch{First: s.first, End: s.end})
+	}
+	for _, skip := range skipped {
+		for _, s := range w.withoutHidden(a.unseen(skip.first, skip.end), id, p) {
+			list = append(list, Stretch{First: s.first, End: s.end, Skipped: true})
+		}
 	}
 	return list
 }

@@ -7,10 +7,13 @@ import (
 
 // memberName holds the display name of a group member.
 type memberName struct {
-	id       protocol.MemberID
-	name     string
-	consumer *Consumer        // nil for an external client
-	session  protocol.Session // session of the process that joined
+	id        protocol.MemberID
+	name      string
+	consumer  *Consumer        // nil for an external client
+	session   protocol.Session // session of the process that joined
+	joined    bool             // false while the member has only received its id
+	sessionMs int32            // session.timeout.ms at the member's last assignment
+	oustedBy  string           // the timeout that ended the membership: PollTimeout, SessionTimeout or empty
 }
 
 // uuidLength is the length of "-" and a UUID at the end of a member id.

@@ -59,7 +59,9 @@ func (w *World) noteFact(c *Consumer, f *client.Fact) {
 	}
 	switch f.Kind {
 	case client.FactPolled:
-		l.account(f.ID, f.Partition).open(f.Offset)
+		a := l.account(f.ID, f.Partition)
+		a.open(f.Offset)
+		a.polled, a.resumed = f.End, min(a.resumed, f.Offset)
 	case client.FactProcessed:
 		c.processed += int64(f.End - f.Offset)
 		if c.cfg.App.ExactlyOnce { // count the record only when its transaction commits
@@ -72,6 +74,8 @@ func (w *World) noteFact(c *Consumer, f *client.Fact) {
 		} else {
 			w.noteProcessed(c, l, a, f)
 		}
+	case client.FactPollTimeout, client.FactJoined:
+		w.notePollTimeout(c, f.Kind == client.FactPollTimeout)
 	case client.FactFailed:
 		w.noteFailed(c, l, f)
 	case client.FactProducerID: // the previous process's transaction has ended by now
@@ -107,7 +111,7 @@ func (w *World) noteFact(c *Consumer, f *client.Fact) {
 		a.owner, a.by = c, nil
 	case client.FactOffsetReset:
 		a := l.account(f.ID, f.Partition)
-		a.by = nil
+		a.by, a.resumed = nil, f.Offset
 		if f.Offset < a.committed {
 			a.back = "auto.offset.reset=" + c.cfg.AutoOffsetReset
 		}
@@ -132,15 +136,21 @@ func (w *World) noteEvent(ev *protocol.Event) {
 			old.inGroup, old.memberGone = false, ev.At
 		}
 		w.nameMember(ev)
+		w.findMember(ev.Member).joined = true
 		if c := w.MemberConsumer(ev.Member); c != nil {
 			c.inGroup, c.memberGone = true, 0
 		}
 	case protocol.KindMemberLeft, protocol.KindMemberRemoved:
-		if c := w.MemberConsumer(ev.Member); c != nil && c.member == ev.Member {
+		c := w.MemberConsumer(ev.Member)
+		if c != nil && c.member == ev.Member {
 			c.inGroup, c.memberGone = false, ev.At
 		}
+		w.noteMemberGone(ev, c)
 		w.outside.noteLeft(ev.Member)
 	case protocol.KindAssigned:
+		if m := w.findMember(ev.Member); m != nil {
+			m.sessionMs = w.engine.SessionTimeoutMs(ev.Group, ev.Member)
+		}
 		w.noteAssigned(ev)
 		w.noteClientAssigned(ev)
 	case protocol.KindShareAcquired:
@@ -176,6 +186,9 @@ func (w *World) noteEvent(ev *protocol.Event) {
 	case protocol.KindTopicCreated, protocol.KindPartitionsCreated:
 		w.consoleStale = true
 		w.openNewPartitions(ev.Topic, ev.Aux)
+		if ev.Kind == protocol.KindPartitionsCreated {
+			w.custody.at(ev.Topic, 0).scatteredBy = Repartitioned
+		}
 	case protocol.KindTopicDeleted:
 		w.consoleStale = true
 		for _, l := range w.ledgers {

@@ -5,10 +5,6 @@ import (
 	"partita/engine/protocol"
 )
 
-// readingBreachesMost limits the breaches that one reading can report, because each breach sends a sentence to
-// every tab. Further records are only counted.
-const readingBreachesMost = 4
-
 // noteReport updates the ledger with a tab's report that it processed or dropped records.
 func (w *World) noteReport(r *Reading) bool {
 	taken := w.removeLoans(r)
@@ -20,7 +16,7 @@ func (w *World) noteReport(r *Reading) bool {
 		}
 		b := Breach{Client: w.tabName(r.Reader), Group: l.group, Topic: s.Topic, Partition: s.Partition, Setting: at(permittedBy[:], int64(r.Commit))}
 		if g, _ := w.engine.Group(l.group); g.Kind == protocol.GroupShare {
-			b.Setting = shareLimit
+			b.Setting = ShareLimit
 		}
 		if r.Kind == TabDropped {
 			b.Verdict = Lost
@@ -42,7 +38,7 @@ func (w *World) noteTabRun(l *ledger, a *account, s *Offsets, b Breach, prompt b
 	for o := first; o < min(s.End, a.end); o++ {
 		if a.count(o) > 0 {
 			again = again.add(o, o+1)
-		} else if b.Setting != shareLimit { // a share group guarantees no order
+		} else if b.Setting != ShareLimit { // a share group guarantees no order
 			behind = behind.add(o, o+1)
 		}
 	}
@@ -53,18 +49,31 @@ func (w *World) noteTabRun(l *ledger, a *account, s *Offsets, b Breach, prompt b
 		}
 		late = nil
 	}
+	var scattered stretches
+	if prompt && b.Setting != ShareLimit {
+		scattered = w.trackKeys(l, a, *s).minus(late)
+	}
+	for _, one := range (stretches{{s.First, s.End}}).minus(again) {
+		w.healMissed(l, a, &b, one.first, one.end)
+	}
+	beyond := s.End > a.end
 	for o := first; o < s.End; o++ {
 		a.add(o)
 	}
+	w.reportScattered(l, scattered, b)
 	l.counts.Duplicates += again.count()
 	l.counts.KeyDisorder += late.count()
-	if b.Verdict = Duplicated; a.back != "" {
-		b.Setting = a.back
+	if len(again) > 0 {
+		repeat := b
+		repeat.Verdict, repeat.Offset = Duplicated, again[0].first
+		w.blameRepeat(a, &repeat)
+		w.breachEach(again, repeat)
 	}
-	w.breachEach(again, b)
-	b.Verdict, b.Setting = Disordered, a.back
+	if b.Verdict, b.Setting = Disordered, a.back; len(late) > 0 && a.back == "" {
+		b.Setting = w.oustedBy(b.Client)
+	}
 	w.breachEach(late, b)
-	if again.count() < int64(s.End-first) {
+	if beyond {
 		a.back = ""
 	}
 }
@@ -108,28 +117,14 @@ func (w *World) overtakenAmong(a *account, s *Offsets, list stretches) (late str
 	return late, true
 }
 
-// breachEach reports one breach for each of the first readingBreachesMost ranges in list.
-func (w *World) breachEach(list stretches, b Breach) {
-	for _, s := range list[:min(len(list), readingBreachesMost)] {
-		b.Offset, b.Records = s.first, int64(s.end-s.first)
-		w.reportBreach(&b)
-	}
-}
-
 // judgeMissed counts the records from first to end that the group has committed past and that no consumer has
 // processed or can still process. b.Verdict selects Lost or Skipped. No record is counted twice.
 func (w *World) judgeMissed(l *ledger, a *account, first, end protocol.Offset, b Breach) {
-	list := w.unprocessed(l.group, b.Topic, b.Partition, a, first, end).minus(a.told)
+	list := w.withoutHidden(a.withoutCounted(w.unprocessed(l.group, b.Topic, b.Partition, a, first, end)), b.Topic, b.Partition)
 	if len(list) == 0 {
 		return
 	}
-	for _, s := range list {
-		a.told = a.told.cover(s.first, s.end)
-	}
-	if list = w.withoutHidden(list, b.Topic, b.Partition); b.Verdict == Skipped {
-		l.counts.Skipped += list.count()
-	} else {
-		l.counts.Lost += list.count()
+	if l.countMissed(a, list, b.Verdict); b.Verdict == Lost {
 		v, _ := w.engine.Partition(b.Topic, b.Partition)
 		deleted := b
 		deleted.Setting = Retention

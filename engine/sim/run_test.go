@@ -129,8 +129,8 @@ func TestAccountOfRuns(t *testing.T) {
 			many.addRun(at, at+n)
 			at += n
 			for _, a := range []*account{&one, &many} {
-				if a.base != ring.base || a.end != ring.end || a.skipped != ring.skipped {
-					t.Fatalf("run %d: base %d, end %d, skipped %d; want %d, %d, %d", i, a.base, a.end, a.skipped, ring.base, ring.end, ring.skipped)
+				if a.base != ring.base || a.end != ring.end || a.ownMishaps().unreported != ring.ownMishaps().unreported {
+					t.Fatalf("run %d: base %d, end %d, unreported %d; want %d, %d, %d", i, a.base, a.end, a.mishaps.unreported, ring.base, ring.end, ring.mishaps.unreported)
 				}
 				for o := max(0, a.base-2); o < a.end+2; o++ {
 					if a.count(o) != ring.count(o) {

@@ -60,6 +60,8 @@ var groupBreachSentences = [...]sentence{
 
 var movedPastSentence = sentence{ToneWarn, "{0} skips {1} of {2}, from offset {3} on: somebody moved its committed offset.", fields{theGroup, nRecords, theParts, theAt}}
 
+var healedSentence = sentence{ToneGood, "{0} has now processed all the records of {1} that it had missed.", fields{theGroup, theParts}}
+
 // These sentences are for tabs and Kafka clients, where the setting that caused a breach is unknown.
 var (
 	unfetchedSentence = sentence{ToneBad, "{0} missed {1} of {2}: committed, but never processed.", fields{theGroup, nRecords, theParts}}

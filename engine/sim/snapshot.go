@@ -181,6 +181,7 @@ func (k *copier) packet(p, c *packet) {
 
 func (k *copier) ledger(l, c *ledger) {
 	*c = *l
+	c.keys = slices.Clone(l.keys)
 	c.eras = append(l.eras[:0:0], l.eras...) // Era.Owners is shared, because it is never changed in place
 	c.topics = append(l.topics[:0:0], l.topics...)
 	for i := range c.topics {
@@ -188,7 +189,11 @@ func (k *copier) ledger(l, c *ledger) {
 		for j := range c.topics[i] {
 			a := &c.topics[i][j]
 			a.counts, a.failures = l.topics[i][j].counts.share(), append(a.failures[:0:0], a.failures...)
-			a.told, a.handed, a.unknown, a.sent = slices.Clone(a.told), slices.Clone(a.handed), slices.Clone(a.unknown), slices.Clone(a.sent)
+			if a.mishaps != nil {
+				m := *a.mishaps
+				m.lost.offsets, m.skipped.offsets, a.mishaps = slices.Clone(m.lost.offsets), slices.Clone(m.skipped.offsets), &m
+			}
+			a.handed, a.unknown, a.sent = slices.Clone(a.handed), slices.Clone(a.unknown), slices.Clone(a.sent)
 			a.by, a.owner = k.consumer(a.by), k.consumer(a.owner)
 		}
 	}

@@ -102,7 +102,10 @@ var worldFields = statetest.Fields{
 	"ledger.topics":               statetest.Copied,
 	"account.counts.pages":        statetest.Listed,
 	"account.counts.own":          statetest.Buffer, // cleared by a copy, so that shared pages are read-only
-	"account.told":                statetest.Copied,
+	"ledger.keys":                 statetest.Copied,
+	"account.mishaps":             statetest.Copied,
+	"mishaps.lost.offsets":        statetest.Copied,
+	"mishaps.skipped.offsets":     statetest.Copied,
 	"account.handed":              statetest.Copied,
 	"account.unknown":             statetest.Copied,
 	"account.sent":                statetest.Copied,

@@ -94,3 +94,32 @@ func (s stretches) count() (n int64) {
 	}
 	return n
 }
+
+// missed holds the records of one partition that count as lost, or as skipped, for a group.
+type missed struct {
+	offsets stretches // may contain extra offsets; see stretches.cover
+	records int64     // the exact number of records
+}
+
+func (m *missed) add(list stretches) {
+	for _, s := range list {
+		m.offsets = m.offsets.cover(s.first, s.end)
+	}
+	m.records += list.count()
+}
+
+// remove removes the offsets in [first, end), and returns how many of them were counted.
+func (m *missed) remove(first, end protocol.Offset) int64 {
+	n := min(m.records, m.offsets.within(first, end).count())
+	if n == 0 {
+		return 0
+	}
+	// A full list is not split. The offsets stay in it, but the account's counts show that they were processed.
+	if rest := m.offsets.without(first, end); len(rest) <= 2*stretchesMost {
+		m.offsets = rest
+	}
+	if m.records -= n; m.records == 0 {
+		m.offsets = nil
+	}
+	return n
+}

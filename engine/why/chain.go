@@ -142,6 +142,14 @@ func (q *query) causeOfGroupBreach(h *sim.Happening) *sim.Happening {
 	if h.Verdict == sim.Skipped {
 		return q.findEvent(h, sameWho|sameGroup, protocol.KindAssigned, protocol.KindMemberStable)
 	}
+	if b := q.w.BreachOf(h); b != nil && b.Ousted != "" {
+		return q.last(h, func(o *sim.Happening) bool {
+			return o.Group == h.Group && o.Who == b.Ousted && o.What == sim.ByCluster && isStop(o)
+		})
+	}
+	if h.Setting == sim.Repartitioned {
+		return q.findEvent(h, sameTopic, protocol.KindPartitionsCreated)
+	}
 	by := q.last(h, func(o *sim.Happening) bool {
 		switch {
 		case h.Verdict == sim.Lost && o.Who == h.Who && o.Group == h.Group:

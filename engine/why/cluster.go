@@ -155,11 +155,8 @@ func (q *query) putRelated(h *sim.Happening) {
 	name := q.e.TopicName(ev.Topic)
 	switch {
 	case h.What == sim.Breached:
-		for i := range q.w.Breaches() {
-			if b := &q.w.Breaches()[i]; b.At == ev.At && b.Group == h.Group && b.Topic == ev.Topic && b.Partition == ev.Partition && b.Verdict == h.Verdict {
-				q.explainBreachSetting(b)
-				break
-			}
+		if b := q.w.BreachOf(h); b != nil {
+			q.explainBreachSetting(b)
 		}
 	case h.What == sim.ByCluster && ev.Kind == protocol.KindMemberRemoved || h.What == sim.ByClient:
 		if c := q.w.Consumer(h.Who); c != nil {

@@ -97,10 +97,14 @@ func (q *query) explainMemberTakeover(stop *sim.Happening) {
 		return // the member had no partitions
 	}
 	q.put('h', "Who took over, and when?")
+	silence, timedOut := q.w.SilenceBefore(stop)
 	for _, h := range list {
-		if h.name == stop.Who {
+		switch {
+		case timedOut: // the removal is the first known event, but the member had stopped a session timeout earlier
+			q.put('n', "{0} took over {1}: {2} s after the last heartbeat of {3}.", h.name, h.parts, seconds(h.after.Plus(silence)), stop.Who)
+		case h.name == stop.Who:
 			q.put('n', "{0} itself has {1} again: {2} s after it had stopped.", h.name, h.parts, seconds(h.after))
-		} else {
+		default:
 			q.put('n', "{0} took over {1}: {2} s after {3} had stopped.", h.name, h.parts, seconds(h.after), stop.Who)
 		}
 	}

@@ -42,8 +42,8 @@ func (q *query) explainGroup(name string) {
 	sum := ""
 	for _, o := range q.e.Offsets(g.ID, nil) {
 		t, _ := q.e.Topic(o.Topic)
-		if v, ok := q.e.Partition(t.ID, o.Partition); ok {
-			one := v.Lag(o.Offset)
+		if _, ok := q.e.Partition(t.ID, o.Partition); ok {
+			one := q.w.Lag(g.Name, t.ID, o.Partition, o.Offset)
 			lag += one
 			if partitions++; partitions <= 12 {
 				sum += " + " + itoa(one)

@@ -172,9 +172,11 @@ func (q *query) explainProgress(group string, p place) {
 	}
 	q.put('t', "{0} in {1}", group, p.String())
 	committed, given := q.e.Committed(g.ID, p.Topic, p.Partition)
-	lag, end := itoa(p.v.Lag(committed.Offset)), itoa(p.v.HighWatermark)
+	lag, end := itoa(q.w.Lag(group, p.id, p.Partition, committed.Offset)), itoa(p.v.HighWatermark)
 	q.put('h', "Why is the lag {0}?", lag)
-	if given {
+	if start := q.w.LagStart(group, p.id, p.Partition, committed.Offset); start != committed.Offset {
+		q.put('=', "lag = high watermark {0} − offset {1}, where auto.offset.reset started the consumer = {2}", end, itoa(start), lag)
+	} else if given {
 		q.put('=', "lag = high watermark {0} − committed {1} = {2}", end, itoa(committed.Offset), lag)
 	} else {
 		q.put('=', "lag = high watermark {0} − log start offset {1} = {2}, for nothing is committed", end, itoa(p.v.LogStart), lag)

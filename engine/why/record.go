@@ -279,6 +279,9 @@ func (q *query) explainProcessing(p place, o protocol.Offset, group string, id p
 	told := false
 	for i := range q.w.Breaches() {
 		if b := &q.w.Breaches()[i]; b.Group == group && b.Topic == p.id && b.Partition == p.Partition && b.Offset >= 0 && o >= b.Offset && o < b.Offset+protocol.Offset(b.Records) {
+			if times > 0 && (b.Verdict == sim.Lost || b.Verdict == sim.Skipped) {
+				continue // the group has processed the record since
+			}
 			q.explainBreach(b)
 			told = true
 		}

@@ -61,10 +61,15 @@ func (q *query) explainBreachSetting(b *sim.Breach) {
 	if b.Setting == "" {
 		return
 	}
+	if cause := b.Cause(); cause != "" {
+		q.put('n', "{0}", cause)
+	}
 	q.put('n', "This can happen with {0}.", b.Setting)
 	name, value, _ := strings.Cut(b.Setting, "=")
 	value, _, _ = strings.Cut(value, " ")
-	if c := q.w.Consumer(b.Client); c != nil && b.Verdict == sim.Skipped {
+	if c := q.w.Consumer(b.Ousted); c != nil {
+		q.consumerSettings(c, name, "max.poll.records")
+	} else if c := q.w.Consumer(b.Client); c != nil && b.Verdict == sim.Skipped {
 		q.consumerSettings(c, name, "metadata.max.age.ms")
 	} else if c != nil {
 		q.consumerSettings(c, name, "enable.auto.commit", "auto.commit.interval.ms")
@@ -99,7 +104,9 @@ var advice = [...][2]string{
 	{"enable.auto.commit=false", "Nobody commits: the next owner starts where the last commit was, or where auto.offset.reset says."},
 	{"session.timeout.ms", "A member that the coordinator does not hear of loses its partitions. What it has in hand it processes all the same, as it cannot know."},
 	{"max.poll.interval.ms", "A member that does not poll in time leaves its group. What it has in hand it processes all the same, beside the next owner."},
-	{"seek()", "Somebody has set the consumer back to records that it had passed over."},
+	{sim.Seek, "The application has moved the consumer back to an earlier offset."},
+	{sim.Repartitioned, "Kafka keeps order only within a partition. Before you add partitions, stop the producers until the groups have caught up."},
+	{sim.OtherPartitioner, "Kafka keeps order only within a partition. All producers of a topic must choose the same partition for a key."},
 	{"share.delivery.count.limit", "A share group delivers a record again when it was released, or not acknowledged in time, up to share.delivery.count.limit times. Whoever processes it must be able to do so twice."},
 	{sim.ByHand, "With assign() an application chooses partitions itself, and nothing keeps others away from them. With subscribe() the group gives each partition to one member."},
 	{"--reset-offsets", "Somebody has set the group back, so that it reads these records once more."},

@@ -177,7 +177,7 @@ func viewGroup(w *sim.World, g engine.GroupView, left *int) Group {
 		}
 		view.Members = append(view.Members, member)
 	}
-	view.Partitions = standings(w.Engine(), g.ID, owners)
+	view.Partitions = standings(w, g.ID, owners)
 	if *left -= len(view.Partitions); *left < 0 {
 		return cutGroup(w, g)
 	}
@@ -207,7 +207,8 @@ func briefGroup(w *sim.World, g engine.GroupView) Group {
 
 // standings returns the group's position in each partition that has an owner or a committed offset. It skips
 // partitions of deleted topics.
-func standings(e *engine.Engine, g protocol.GroupID, owners map[TopicPartition]string) []Standing {
+func standings(w *sim.World, g protocol.GroupID, owners map[TopicPartition]string) []Standing {
+	e := w.Engine()
 	committed := map[TopicPartition]int64{}
 	for _, o := range e.Offsets(g, nil) {
 		committed[TopicPartition{o.Topic, int32(o.Partition)}] = int64(o.Offset)
@@ -228,10 +229,12 @@ func standings(e *engine.Engine, g protocol.GroupID, owners map[TopicPartition]s
 		if !ok {
 			continue
 		}
-		s := Standing{TopicPartition: at, EndOffset: int64(p.HighWatermark), Lag: p.Lag(-1), Owner: optional(owners[at])}
+		s := Standing{TopicPartition: at, EndOffset: int64(p.HighWatermark), Owner: optional(owners[at])}
+		from := protocol.Offset(-1)
 		if offset, ok := committed[at]; ok {
-			s.CommittedOffset, s.Lag = &offset, p.Lag(protocol.Offset(offset))
+			s.CommittedOffset, from = &offset, protocol.Offset(offset)
 		}
+		s.Lag = w.Lag(w.GroupName(g), topic.ID, protocol.Partition(at.Partition), from)
 		list = append(list, s)
 	}
 	return list

@@ -131,7 +131,7 @@ func (c *Class) finishNight() {
 	n, w := c.night, c.stage.room.World()
 	is := w.Totals()
 	n.Took = w.RecoveredSince() - n.Since
-	n.Lost, n.Twice = is.Lost+is.Skipped-n.was.Lost-n.was.Skipped, is.Duplicated-n.was.Duplicated
+	n.Lost, n.Twice = max(0, is.Lost+is.Skipped-n.was.Lost-n.was.Skipped), is.Duplicated-n.was.Duplicated
 	c.stage.room.Script(c.stage.now, "pause\nspeed 1")
 	c.setPhase(Seen)
 }

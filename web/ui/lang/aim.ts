@@ -31,6 +31,7 @@ export const words = {
   isRead: say("read, not committed"),
   isUnread: say("still to read"),
   isRepeated: (times: number) => (times === 2 ? say("processed twice") : say("processed {0} times", times)),
+  isSkipped: say("skipped: the group started later"),
   isMissed: say("committed, and never processed"),
   isHandedOver: (topic: string) => (topic ? say("written to {0}", topic) : say("written to another topic")),
   isGivenUp: say("given up, without a dead letter"),

@@ -21,7 +21,7 @@ export const words = {
   tried: (n: number) => (n === 1 ? say("thing tried") : say("things tried")),
   was: (line: string) => say("The last one: {0}", line),
   shown: say("You were shown how."),
-  but: say("But a promise is broken for good. Try another way?"),
+  but: say("But a promise is still broken. Try another way?"),
   wrong: say("What was wrong:"),
   replay: say("Show the repair"),
   else: say("What else could one do?"),

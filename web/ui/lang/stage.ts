@@ -66,6 +66,7 @@ export const words = {
   ownHere: say("not in the leader's log: will be truncated"),
   ownShort: say("to be truncated"),
   readAgain: (times: number) => (times === 2 ? say("read twice") : say("read {0} times", times)),
+  skipped: say("skipped"),
   neverProcessed: say("never processed"),
   failed: (times: number) => say("failed {0}×", times),
   handedOver: (topic: string) => (topic ? say("to {0}", topic) : say("to another topic")),

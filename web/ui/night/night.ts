@@ -205,7 +205,7 @@ export class PartitaNight extends LitElement {
 
   private get lost(): number {
     const all = ({ ledger }: Frame): number => ledger.lost + ledger.skipped;
-    return all(this.end!) - all(this.first!);
+    return Math.max(0, all(this.end!) - all(this.first!)); // losses from before the alert can heal
   }
 
   protected override updated(): void {

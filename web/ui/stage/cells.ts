@@ -26,7 +26,9 @@ export function drawCells(b: Brush): void {
   const committed = committedOf(b);
   const from = Math.max(log.first, Math.floor(b.tape.end + 1 - (l.right - l.left) / l.cellW));
   const left = Math.round((at(b, from) + gap * l.unit) * sprites.ratio) / sprites.ratio;
-  const missed = log.ranges.filter((r) => r.kind === RangeKind.missed && showsGroupOf(b, r));
+  const missed = log.ranges.filter(
+    (r) => (r.kind === RangeKind.missed || r.kind === RangeKind.skipped) && showsGroupOf(b, r),
+  );
   const looks: number[] = [];
   for (let o = from; o < log.first + log.cells.length; o++) {
     const cell = log.cells[o - log.first]!;

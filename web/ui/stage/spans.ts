@@ -62,6 +62,8 @@ function spanOf(b: Brush, range: Range): Span | null {
       return harmSpan(b, range, span, words.readAgain(count));
     case RangeKind.missed:
       return harmSpan(b, range, span, words.neverProcessed);
+    case RangeKind.skipped:
+      return harmSpan(b, range, span, words.skipped);
     case RangeKind.failed:
       return harmSpan(b, range, span, words.failed(count));
     case RangeKind.handedOver:

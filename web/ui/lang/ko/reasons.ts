@@ -192,8 +192,16 @@ export const reasons: Record<string, string> = {
     "하트비트가 끊긴 멤버는 파티션을 빼앗깁니다. 멤버는 그 사실을 모르니, 이미 가져간 레코드는 그대로 처리합니다.",
   "A member that does not poll in time leaves its group. What it has in hand it processes all the same, beside the next owner.":
     "제때 poll하지 않는 멤버는 그룹을 떠납니다. 그래도 이미 가져간 레코드는 다음 담당 멤버와 동시에 그대로 처리합니다.",
-  "Somebody has set the consumer back to records that it had passed over.":
-    "누군가 컨슈머를 건너뛴 레코드로 되돌려 놓았습니다.",
+  "The application has moved the consumer back to an earlier offset.":
+    "애플리케이션이 컨슈머를 더 앞의 오프셋으로 되돌렸습니다.",
+  "Kafka keeps order only within a partition. Before you add partitions, stop the producers until the groups have caught up.":
+    "Kafka는 파티션 안에서만 순서를 지킵니다. 파티션을 늘리기 전에 그룹이 따라잡을 때까지 프로듀서를 멈추세요.",
+  "Kafka keeps order only within a partition. All producers of a topic must choose the same partition for a key.":
+    "Kafka는 파티션 안에서만 순서를 지킵니다. 토픽의 모든 프로듀서가 같은 키에 같은 파티션을 골라야 합니다.",
+  "{0} took over {1}: {2} s after the last heartbeat of {3}.":
+    "{0}[이/가] {1}[을/를] 이어받았습니다. {3}의 마지막 하트비트로부터 {2}초 뒤입니다.",
+  "lag = high watermark {0} − offset {1}, where auto.offset.reset started the consumer = {2}":
+    "랙 = 하이 워터마크 {0} − auto.offset.reset으로 시작한 오프셋 {1} = {2}",
   "A share group delivers a record again when it was released, or not acknowledged in time, up to share.delivery.count.limit times. Whoever processes it must be able to do so twice.":
     "공유 그룹은 반납되었거나 제때 확인 응답이 오지 않은 레코드를 share.delivery.count.limit번까지 다시 전달합니다. 처리하는 쪽은 같은 레코드를 두 번 처리해도 괜찮아야 합니다.",
   "Somebody has deleted the group's committed offset, so that it begins where auto.offset.reset says.":

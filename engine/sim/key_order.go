@@ -1,0 +1,118 @@
+package sim
+
+import (
+	"cmp"
+
+	"partita/engine/batch"
+	"partita/engine/lists"
+	"partita/engine/protocol"
+)
+
+// This file checks the order of a key whose records are in several partitions. Offsets do not order such records,
+// so the check compares their timestamps. It runs only for topics in which a key can have changed its partition,
+// and costs nothing for other topics.
+
+// Repartitioned and OtherPartitioner are the values of Breach.Setting when the records of one key are in several
+// partitions: the topic got more partitions, or a producer does not use Java's default partitioner.
+const (
+	Repartitioned    = "kafka-topics --alter --partitions"
+	OtherPartitioner = "partitioner.class"
+)
+
+// keysMost is the maximum number of keys that a ledger tracks. With more keys, a new key replaces an old key, and
+// some late records are not detected.
+const keysMost = 2048
+
+// newestOfKey describes the newest record of one key that a group has processed.
+type newestOfKey struct {
+	hash      uint32 // murmur2 of the key
+	check     uint32 // FNV-1a of the key, which makes a collision of two keys unlikely
+	topic     protocol.TopicID
+	partition protocol.Partition
+	timestamp int64
+}
+
+func (k *newestOfKey) compare(o *newestOfKey) int {
+	return cmp.Or(cmp.Compare(k.hash, o.hash), cmp.Compare(k.check, o.check), cmp.Compare(k.topic, o.topic))
+}
+
+// scatteredBy returns the setting by which a key of the topic can be in several partitions, or "".
+func (k *custody) scatteredBy(id protocol.TopicID) string {
+	if int(id) < len(k.topics) && len(k.topics[id]) > 0 {
+		return k.topics[id][0].scatteredBy
+	}
+	return ""
+}
+
+// notePlacement checks whether the first record of an appended batch is in the default partition of its key.
+func (w *World) notePlacement(ev *protocol.Event, h *batch.Header) {
+	var r batch.Record
+	if h.Codec() != batch.None || w.custody.scatteredBy(ev.Topic) != "" {
+		return
+	}
+	if it := batch.Records(ev.Bytes); !it.Next(&r) || r.Key == nil {
+		return
+	}
+	if t, ok := w.engine.Topic(w.engine.TopicName(ev.Topic)); ok && protocol.PartitionForKey(r.Key, t.Partitions) != int32(ev.Partition) {
+		w.custody.at(ev.Topic, 0).scatteredBy = OtherPartitioner
+	}
+}
+
+// trackKeys stores the keys of the records in s, which a group is about to count as processed. It returns the
+// records that are late: the group has processed a newer record of the same key in another partition.
+func (w *World) trackKeys(l *ledger, a *account, s Offsets) (late stretches) {
+	if w.custody.scatteredBy(s.Topic) == "" {
+		return nil
+	}
+	var r batch.Record
+	for next := s.First; next < s.End; {
+		bytes := w.engine.Peek(s.Topic, s.Partition, next, 1)
+		h, err := batch.Parse(bytes)
+		if err != nil {
+			break
+		}
+		next = protocol.Offset(h.NextOffset())
+		if h.IsControl() || h.Codec() != batch.None {
+			continue
+		}
+		for it := batch.Records(bytes[:h.Size()]); it.Next(&r); {
+			o := protocol.Offset(h.BaseOffset) + protocol.Offset(r.OffsetDelta)
+			if o >= s.End {
+				break
+			}
+			if o >= s.First && r.Key != nil && a.count(o) == 0 && l.trackKey(r.Key, &s, h.Timestamp(&r)) {
+				late = late.add(o, o+1)
+			}
+		}
+	}
+	return late
+}
+
+// trackKey stores a processed record as the newest of its key. If a newer record of the key is stored, it stores
+// nothing, and reports whether that record is in another partition.
+func (l *ledger) trackKey(key []byte, s *Offsets, timestamp int64) (late bool) {
+	k := newestOfKey{uint32(protocol.Murmur2(key)), 2166136261, s.Topic, s.Partition, timestamp}
+	for _, c := range key {
+		k.check = (k.check ^ uint32(c)) * 16777619
+	}
+	i, found := lists.Search(len(l.keys), func(i int) int { return l.keys[i].compare(&k) })
+	switch {
+	case found && l.keys[i].timestamp > timestamp:
+		return l.keys[i].partition != s.Partition
+	case found || len(l.keys) == keysMost: // replacing a neighbour keeps the list sorted
+		l.keys[min(i, len(l.keys)-1)] = k
+	default:
+		l.keys = lists.InsertAt(l.keys, i, k)
+	}
+	return false
+}
+
+// reportScattered counts and reports the late records that trackKeys returned. b names the consumer and partition.
+func (w *World) reportScattered(l *ledger, late stretches, b Breach) {
+	if len(late) == 0 {
+		return
+	}
+	l.counts.KeyDisorder += late.count()
+	b.Verdict, b.Setting = Disordered, w.custody.scatteredBy(b.Topic)
+	w.breachEach(late, b)
+}

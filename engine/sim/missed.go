@@ -1,0 +1,77 @@
+package sim
+
+import (
+	"slices"
+
+	"partita/engine/protocol"
+)
+
+// This file tracks the records that a group lost or skipped. Such a loss can heal: if the records are still in the
+// log and the group processes them later, they no longer count.
+
+// withoutCounted removes from list the offsets that already count as lost or skipped.
+func (a *account) withoutCounted(list stretches) stretches {
+	if m := a.mishaps; m != nil {
+		return list.minus(m.lost.offsets).minus(m.skipped.offsets)
+	}
+	return list
+}
+
+// countMissed counts the records in list as Lost or as Skipped.
+func (l *ledger) countMissed(a *account, list stretches, verdict Verdict) {
+	if verdict == Skipped {
+		a.ownMishaps().skipped.add(list)
+		l.counts.Skipped += list.count()
+	} else {
+		a.ownMishaps().lost.add(list)
+		l.counts.Lost += list.count()
+	}
+}
+
+// healMissed is called when a group processes the records in b's partition from first to end for the first time.
+// Those records no longer count as lost or skipped.
+func (w *World) healMissed(l *ledger, a *account, b *Breach, first, end protocol.Offset) {
+	m := a.mishaps
+	if m == nil || m.lost.records+m.skipped.records == 0 {
+		return
+	}
+	skipped, lost := m.skipped.remove(first, end), int64(0)
+	if skipped < int64(end-first) {
+		lost = m.lost.remove(first, end)
+	}
+	if skipped+lost == 0 {
+		return
+	}
+	unreported := min(lost, m.unreported)
+	m.unreported -= unreported
+	l.counts.Skipped -= skipped
+	l.counts.Lost -= lost - unreported
+	w.custody.healBreaches(b, Skipped, end, skipped)
+	w.custody.healBreaches(b, Lost, end, lost-unreported)
+	if m.lost.records+m.skipped.records == 0 {
+		h := Happening{What: Healed, Event: protocol.Event{At: w.now, Topic: b.Topic, Partition: b.Partition}}
+		w.say(h, healedSentence, &words{who: b.Client, group: l.group, parts: partitionName(w.engine.TopicName(b.Topic), b.Partition)})
+	}
+}
+
+// healBreaches marks n records before offset end as healed, in the breaches with the group and partition of like.
+// It starts with the breach that is nearest to end, and removes each breach that has healed completely.
+func (k *custody) healBreaches(like *Breach, verdict Verdict, end protocol.Offset, n int64) {
+	for n > 0 {
+		nearest := -1
+		for i := range k.breaches {
+			if b := &k.breaches[i]; b.Verdict == verdict && b.Group == like.Group && b.Topic == like.Topic && b.Partition == like.Partition &&
+				b.Offset < end && (nearest < 0 || b.Offset > k.breaches[nearest].Offset) {
+				nearest = i
+			}
+		}
+		if nearest < 0 {
+			return
+		}
+		b := &k.breaches[nearest]
+		healed := min(n, b.Remaining())
+		if b.Healed, n = b.Healed+healed, n-healed; b.Remaining() == 0 {
+			k.breaches = slices.Delete(k.breaches, nearest, nearest+1)
+		}
+	}
+}

@@ -1,0 +1,94 @@
+package sim
+
+import (
+	"partita/engine/protocol"
+)
+
+// This file finds the cause when a group processes records twice because a running member lost its partitions.
+// Such a member is ousted: it cannot commit, but it goes on with the records of its last poll.
+
+// PollTimeout and SessionTimeout are the values of Breach.Setting when a running member lost its partitions.
+const (
+	PollTimeout    = "max.poll.interval.ms"
+	SessionTimeout = "session.timeout.ms"
+)
+
+// notePollTimeout records that max.poll.interval.ms has expired for a simulated consumer. If expired is false, it
+// records that the consumer has joined its group again.
+func (w *World) notePollTimeout(c *Consumer, expired bool) {
+	if m := w.findMember(c.member); m != nil {
+		if m.oustedBy = ""; expired {
+			m.oustedBy = PollTimeout
+		}
+	}
+}
+
+// noteMemberGone records which timeout, if any, ended a membership. c is nil for an external client.
+func (w *World) noteMemberGone(ev *protocol.Event, c *Consumer) {
+	m := w.findMember(ev.Member)
+	if m == nil {
+		return
+	}
+	switch removal := protocol.Removal(ev.Aux); {
+	case m.oustedBy != "":
+	case ev.Kind == protocol.KindMemberRemoved && removal == protocol.RemovedSessionTimeout:
+		m.oustedBy = SessionTimeout
+	case ev.Kind == protocol.KindMemberRemoved && removal == protocol.RemovedRebalanceTimeout,
+		// If a tab leaves and processes records afterwards, it left because of this timeout.
+		ev.Kind == protocol.KindMemberLeft && c == nil:
+		m.oustedBy = PollTimeout
+	}
+	if c == nil || c.ledger == nil || c.member != ev.Member {
+		return
+	}
+	running := m.oustedBy != "" && c.state == Running && !w.Outlived(ev.Member)
+	for _, parts := range c.ledger.topics {
+		for p := range parts {
+			switch a := &parts[p]; {
+			case a.owner == c && running:
+				a.ownMishaps().ousting = ousting{c.Name, m.oustedBy, a.polled}
+			case a.owner == c && a.mishaps != nil:
+				a.mishaps.ousting = ousting{}
+			}
+		}
+	}
+}
+
+// oustedBy returns the timeout by which the named consumer lost its membership. It returns "" if the consumer has
+// joined again, or ended its membership in another way.
+func (w *World) oustedBy(name string) string {
+	for i := len(w.members) - 1; i >= 0; i-- {
+		// A member that has only received its id has no assignment yet, so its process still has the old records.
+		if m := &w.members[i]; m.name == name && m.joined {
+			return m.oustedBy
+		}
+	}
+	return ""
+}
+
+// blameRepeat sets the cause of a duplicate that begins at b.Offset. b.Setting must hold the consumer's commit
+// policy, which remains the cause if nothing else explains the duplicate.
+func (w *World) blameRepeat(a *account, b *Breach) {
+	if a.back != "" {
+		b.Setting = a.back
+		return
+	}
+	if b.Setting == ShareLimit || b.Setting == ByHand {
+		return
+	}
+	if setting := w.oustedBy(b.Client); setting != "" {
+		b.Setting, b.Ousted, b.ByOusted = setting, b.Client, true
+	} else if m := a.mishaps; m != nil && b.Offset < m.ousting.end {
+		b.Setting, b.Ousted = m.ousting.setting, m.ousting.name
+	}
+}
+
+// SilenceBefore returns how long a member had sent no heartbeat, if h is its removal after a session timeout. ok is
+// false for every other happening.
+func (w *World) SilenceBefore(h *Happening) (ms protocol.Time, ok bool) {
+	m := w.findMember(h.Event.Member)
+	if m == nil || h.What != ByCluster || h.Event.Kind != protocol.KindMemberRemoved || protocol.Removal(h.Event.Aux) != protocol.RemovedSessionTimeout {
+		return 0, false
+	}
+	return protocol.Time(m.sessionMs), true
+}
