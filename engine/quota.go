@@ -46,6 +46,20 @@ func (e *Engine) quotaFor(p *caller, key string) (q *protocol.Quota, of string) 
 	return nil, ""
 }
 
+// QuotaOf returns the quota with the given key that applies to a session, and the session's client id. ok is false
+// if the session has ended or no such quota applies.
+func (e *Engine) QuotaOf(s protocol.Session, key string) (quota protocol.Quota, clientID string, ok bool) {
+	at, open := e.findCaller(s)
+	if !open {
+		return quota, "", false
+	}
+	p := e.access.callers[at]
+	if q, _ := e.quotaFor(p, key); q != nil {
+		return *q, p.clientID, true
+	}
+	return quota, "", false
+}
+
 func (h *handler) AlterQuotas(c *protocol.AlterQuotas, req protocol.Request) {
 	e := (*Engine)(h)
 	body := &protocol.CodesReply{Codes: make([]protocol.Code, len(c.Entries))}

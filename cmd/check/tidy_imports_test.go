@@ -28,8 +28,9 @@ var allowedImports = map[string][]string{
 	"engine":           {"engine/protocol", "engine/assign", "engine/pattern"},
 	"engine/client":    {"engine/protocol", "engine/assign", "engine/pattern"},
 	"engine/sim":       {"engine", "engine/client"},
-	"engine/why":       {"engine/sim"},
+	"engine/why":       {"engine/diagnosis"},
 	"engine/trouble":   {"engine/sim"},
+	"engine/diagnosis": {"engine/sim"},
 	"engine/codec":     {"engine/protocol"},
 	"engine/table":     {"engine/protocol"},
 	"engine/reset":     {"engine/table"},
@@ -69,7 +70,7 @@ var allowedImports = map[string][]string{
 }
 
 // testSupport lists the packages that only tests may import. They may import any package of the project.
-var testSupport = []string{"engine/vectortest", "engine/statetest", "engine/trouble/troubletest", "static/statictest", "web/lang/told", "web/e2e", "web/kafka/referee", "web/siege", "web/watch/watchtest"}
+var testSupport = []string{"engine/vectortest", "engine/statetest", "engine/diagnosis/troubletest", "static/statictest", "web/lang/told", "web/e2e", "web/kafka/referee", "web/siege", "web/watch/watchtest"}
 
 // owners maps each third-party module to the package that may import it. testOwners lists further packages whose
 // tests may import the module.

@@ -4,9 +4,9 @@ import (
 	"errors"
 	"strings"
 
+	"partita/engine/diagnosis"
 	"partita/engine/script"
 	"partita/engine/sim"
-	"partita/engine/trouble"
 	"partita/engine/why"
 )
 
@@ -41,7 +41,8 @@ func (r *Room) Ask(question string) (answer string, err error) {
 	case "same":
 		return (&script.Runner{World: world}).Equivalent(rest), nil
 	case "waits":
-		return trouble.Waits(trouble.Of(world), rest), nil
+		report := diagnosis.Of(world)
+		return report.RebalanceWait(rest), nil
 	case "members":
 		g, _ := world.Engine().Group(rest)
 		return itoa(int32(g.MemberCount)), nil

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
+	"partita/engine/diagnosis"
 	"partita/engine/scene"
 	"partita/engine/sim"
-	"partita/engine/trouble"
 )
 
 // TestWhoIsWaitedForHasAName stops the polling of one tab and lets another tab join, which blocks the rebalance.
@@ -27,7 +27,7 @@ func TestWhoIsWaitedForHasAName(t *testing.T) {
 	h.takeSeat("")
 	h.run(9000)
 	f := h.r.Picture(24, "")
-	if got := sim.Plain(f.Headline.Text); !strings.HasPrefix(got, "Nobody in tabs reads: its rebalance waits for Hana") || !strings.Contains(sim.Plain(f.Troubles[0].Ends), "or without it in 52 s") {
+	if got := sim.Plain(f.Headline.Text); !strings.HasPrefix(got, "tabs cannot finish its rebalance: it waits for Hana") || !strings.Contains(sim.Plain(f.Troubles[0].Advice), "or without it in 52 s") {
 		t.Errorf("got headline %q and troubles %+v, want the rebalance to wait for Hana for another 52 s", got, f.Troubles)
 	}
 	if !b.showsText("its rebalance waits for \x02Hana") || !b.showsText("or without it in ") || !a.showsText("The others wait for you: press Poll again.") {
@@ -66,8 +66,8 @@ func TestSilenceIsToldSoon(t *testing.T) {
 			}
 			h.run(1000)
 			f := h.r.Picture(24, "")
-			if got := sim.Plain(f.Headline.Text); !strings.HasPrefix(got, "Nobody in tabs reads partitions ") || !strings.HasSuffix(got, ": no heartbeat comes from Hana.") ||
-				!strings.HasPrefix(sim.Plain(f.Troubles[0].Ends), "The session ends in 8 s.") {
+			if got := sim.Plain(f.Headline.Text); got != "No heartbeat comes from Hana." || !strings.HasPrefix(sim.Plain(f.Troubles[0].Follows), "Nobody in tabs reads partitions ") ||
+				!strings.HasPrefix(sim.Plain(f.Troubles[0].Advice), "The session ends in 8 s.") {
 				t.Errorf("2.5 s after the crash: got headline %q and troubles %+v, want Hana's missing heartbeat and 8 s left", got, f.Troubles)
 			}
 			for _, m := range f.Groups[0].Members {
@@ -100,9 +100,9 @@ func TestSlowHeartbeatsAreNoSilence(t *testing.T) {
 // If a group does fall behind, the reported start must not include an earlier idle period.
 func TestBacklogIsNotFallingBehind(t *testing.T) {
 	h := newHall(t)
-	behind := func() *trouble.Trouble {
-		list := trouble.Of(h.r.World())
-		if i := slices.IndexFunc(list, func(one trouble.Trouble) bool { return one.Kind == trouble.Behind }); i >= 0 {
+	behind := func() *diagnosis.Cause {
+		list := diagnosis.Of(h.r.World()).Causes
+		if i := slices.IndexFunc(list, func(one diagnosis.Cause) bool { return one.Kind == diagnosis.Behind }); i >= 0 {
 			return &list[i]
 		}
 		return nil

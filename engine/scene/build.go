@@ -3,9 +3,9 @@ package scene
 import (
 	"partita/engine"
 	"partita/engine/client"
+	"partita/engine/diagnosis"
 	"partita/engine/protocol"
 	"partita/engine/sim"
-	"partita/engine/trouble"
 )
 
 // Builder builds the frames of one world. It stores the notes and caches decoded cells, so that the cost of a
@@ -30,7 +30,9 @@ type Builder struct {
 	topicAt  []protocol.TopicID // the id of each topic in Frame.Topics
 	groupAt  []protocol.GroupID // the id of each group in Frame.Groups
 
-	trouble trouble.Finder
+	observer diagnosis.Observer
+	cluster  *diagnosis.Cluster // the facts behind the frame that is being built
+	report   diagnosis.Report
 
 	landed []landed      // the newest records that a user sent
 	begun  protocol.Time // the time of the last ShowWelcome call
@@ -104,6 +106,7 @@ func (b *Builder) Note(at protocol.Time, tone sim.Tone, text string) *Note {
 func (b *Builder) Build(f *Frame, v Viewport) {
 	w := b.world
 	f.Time = int64(w.Now())
+	b.cluster = b.observer.Observe(w)
 	b.buildBrokers(f)
 	b.buildTopics(f, v)
 	b.buildProducers(f)
@@ -120,7 +123,8 @@ func (b *Builder) Build(f *Frame, v Viewport) {
 	f.Notes, f.LastNote = b.notes, b.noted
 	b.buildAnswers(f)
 	b.buildKey(f)
-	b.buildHeadline(f, b.buildTroubles(f))
+	b.buildTroubles(f)
+	b.buildHeadline(f)
 	if f.Goals = f.Goals[:0]; len(b.world.Goals()) > 0 {
 		b.buildGoals(f)
 	}

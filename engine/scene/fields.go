@@ -5,8 +5,8 @@ package scene
 // The version of an encoded picture follows from its definition, so that a page from before a
 // change is told to reload.
 const (
-	FrameVersion uint32 = 0x03023bdb
-	SeatVersion  uint32 = 0x9c8be921
+	FrameVersion uint32 = 0x75ef30ce
+	SeatVersion  uint32 = 0xe0d7c648
 )
 
 func (e *encoder) putBroker(b *Broker) {
@@ -83,6 +83,7 @@ func (e *encoder) putLog(l *Log) {
 	for i := range e.list(len(l.Ranges)) {
 		e.putRange(&l.Ranges[i])
 	}
+	e.text(l.Problem)
 }
 
 func (e *encoder) putChip(c *Chip) {
@@ -121,6 +122,8 @@ func (e *encoder) putMember(m *Member) {
 	e.u8(uint8(m.RanOut))
 	e.number(m.Processed)
 	e.flag(m.Muted)
+	e.flag(m.Running)
+	e.text(m.Problem)
 }
 
 func (e *encoder) putEraCell(x *EraCell) {
@@ -247,11 +250,18 @@ func (e *encoder) putHeadline(h *Headline) {
 	e.text(h.News)
 }
 
+func (e *encoder) putAction(a *Action) {
+	e.text(a.Label)
+	e.text(a.Line)
+}
+
 func (e *encoder) putTrouble(t *Trouble) {
 	e.number(t.Since)
-	e.text(t.Text)
-	e.text(t.Ends)
 	e.flag(t.Longer)
+	e.text(t.Text)
+	e.text(t.Follows)
+	e.text(t.Advice)
+	e.putAction(&t.Action)
 }
 
 func (e *encoder) putAnswer(a *Answer) {

@@ -90,12 +90,20 @@ type Headline struct {
 	News    string // a recent event, shown below a headline about a current problem; may be empty
 }
 
-// Trouble is a current problem of the cluster. See package trouble.
+// Trouble is the cause of a current problem, with its consequences. See diagnosis.Cause.
 type Trouble struct {
-	Since  int64  // when the problem began, in ms
-	Text   string // says which clients are affected, and why
-	Ends   string // says how the problem can end
-	Longer bool   // the problem is older than Since, which is when Partita began to watch a real cluster
+	Since   int64  // when the problem began, in ms
+	Longer  bool   // the problem is older than Since, which is when Partita began to watch a real cluster
+	Text    string // says what is wrong
+	Follows string // says what follows from it; may be empty
+	Advice  string // says how the problem can end; may be empty
+	Action  Action // the button that follows Advice; empty if no script can
+}
+
+// Action is a button.
+type Action struct {
+	Label string
+	Line  string // the script that the button runs; may have several lines
 }
 
 const TroublesMost = 16 // maximum number of troubles in a frame
@@ -183,6 +191,7 @@ type Log struct {
 	Cells       []uint32
 	Replicas    []Replica // all replicas, with the preferred leader first
 	Ranges      []Range   // marked offset ranges, such as transactions or lost records
+	Problem     string    // a few words about what is wrong here, such as "no leader"; may be empty
 }
 
 // Replica is the state of one replica of a partition on its broker.
@@ -338,6 +347,9 @@ type Member struct {
 
 	Processed int64 // number of records processed, including repeats; 0 unless simulated
 	Muted     bool  // a presenter has forbidden this tab's user to send records
+
+	Running bool   // the process of a simulated consumer runs, even if it is not a member now
+	Problem string // a few words about the fault of this member, such as "over its quota"; may be empty
 }
 
 // MemberKind says where a member's process runs.

@@ -4,10 +4,10 @@ import (
 	"strconv"
 	"strings"
 
+	"partita/engine/diagnosis"
 	"partita/engine/lists"
 	"partita/engine/protocol"
 	"partita/engine/sim"
-	"partita/engine/trouble"
 )
 
 // The headline is computed from the world's history and its current state, so a seek to the same time always gives
@@ -107,6 +107,8 @@ func (b *Builder) pausedText() string {
 // still exists gets 0, because it is shown as a trouble.
 func (b *Builder) weigh(f *Frame, h *sim.Happening) uint8 {
 	switch {
+	case b.isSuperseded(h):
+		return 0
 	case h.What == sim.SendError && (h.Event.Code == protocol.UnknownTopicOrPartition || h.Event.Code == protocol.NotLeaderOrFollower):
 		// A topic deletion or a leader change caused this error. Give the error the same priority as a leader
 		// change.
@@ -119,10 +121,6 @@ func (b *Builder) weigh(f *Frame, h *sim.Happening) uint8 {
 		return weightHarm
 	case h.What == sim.Healed:
 		return weightShared
-	case h.What == sim.Crash || h.What == sim.Freeze:
-		if isStoppedOwner(f, h.Who) {
-			return 0
-		}
 	case h.What == sim.ByCluster:
 		switch h.Event.Kind {
 		case protocol.KindAssigned, protocol.KindMemberStable, protocol.KindGroupEmpty:
@@ -139,8 +137,9 @@ func (b *Builder) weigh(f *Frame, h *sim.Happening) uint8 {
 		case protocol.KindPartitionsCreated:
 			return weightShared
 		case protocol.KindLeaderChanged:
-			if h.Event.End < 0 || h.Event.End == h.Event.Offset { // No leader, or the same leader in a new epoch.
-				return 0
+			part, _ := b.world.Engine().Partition(h.Event.Topic, h.Event.Partition)
+			if to := int32(h.Event.End); to < 0 || to != part.Leader || h.Event.End == h.Event.Offset {
+				return 0 // No leader, a leader that was replaced since, or the same leader in a new epoch.
 			}
 			return weightShared
 		case protocol.KindReassignment:
@@ -154,7 +153,7 @@ func (b *Builder) weigh(f *Frame, h *sim.Happening) uint8 {
 			case protocol.BrokerUnfenced:
 				return weightShared
 			case protocol.BrokerSlowed:
-				if h.Event.Offset >= trouble.SlowMs {
+				if h.Event.Offset >= diagnosis.SlowMs {
 					return 0
 				}
 			default:
@@ -205,17 +204,6 @@ func (b *Builder) headlineOf(f *Frame, h *sim.Happening, before []sim.Happening)
 	}
 	text, tone = b.world.SentenceFor(h)
 	return tone, text
-}
-
-// isStoppedOwner reports whether the named member has crashed or is frozen, and still owns partitions.
-func isStoppedOwner(f *Frame, name string) bool {
-	return lists.Any(len(f.Groups), func(i int) bool {
-		members := f.Groups[i].Members
-		return lists.Any(len(members), func(i int) bool {
-			m := &members[i]
-			return m.Name == name && (m.State == MemberCrashed || m.State == MemberFrozen) && len(m.Chips) > 0
-		})
-	})
 }
 
 // assignmentHeadline returns the headline that says which member joined or left a group, and how the partitions
@@ -304,7 +292,7 @@ func (b *Builder) newPartitionsText(h *sim.Happening) string {
 // distributionText returns text that says how a group's partitions are distributed over its members.
 func (b *Builder) distributionText(g *Group) string {
 	least, most, all, members := 1<<30, 0, 0, 0
-	idle, one, missing := "", "", ""
+	idle, one := "", ""
 	for i := range g.Members {
 		m := &g.Members[i]
 		if m.State == MemberGone || m.State == MemberJoining {
@@ -313,7 +301,7 @@ func (b *Builder) distributionText(g *Group) string {
 		n := len(m.Chips)
 		members, all, least, most = members+1, all+n, min(least, n), max(most, n)
 		if one = m.Name; n == 0 {
-			idle, missing = m.Name, b.missingTopic(m)
+			idle = m.Name
 		}
 	}
 	switch {
@@ -325,12 +313,8 @@ func (b *Builder) distributionText(g *Group) string {
 		return sim.Say("{0} reads {1}", one, sim.Count(int64(all), "{0} partition", "{0} partitions"))
 	case g.Kind == KindShare && all > partitionsOf(g):
 		return sim.Say("{0} members take turns at the records of {1}", itoa(int64(members)), sim.Count(int64(partitionsOf(g)), "{0} partition", "{0} partitions"))
-	case missing != "":
-		return sim.Say("{0} has nothing to read: there is no topic {1}", idle, missing)
 	case all == 0:
 		return sim.Say("there is nothing to read")
-	case idle != "" && all < members:
-		return sim.Say("{0} has nothing to read: {1}, {2}", idle, sim.Count(int64(all), "{0} partition", "{0} partitions"), sim.Count(int64(members), "{0} member", "{0} members"))
 	case idle != "":
 		return sim.Say("{0} has nothing to read", idle)
 	case least == most && most == 1:

@@ -143,7 +143,7 @@ func TestTroubleThatIsOver(t *testing.T) {
 	s := newStage(t, "cluster brokers=3 latency=2ms broker.session.timeout.ms=5s")
 	s.w.OnNote = func(protocol.Time, sim.Tone, string) {}
 	s.run("topic create orders\nadvance 1s")
-	s.wantHeadline("broker crash 101\nadvance 8s", "Nobody can write to or read partition 0: there is no partition leader.")
+	s.wantHeadline("broker crash 101\nadvance 8s", "Broker 101 is down.")
 	s.wantHeadline("broker start 101\nadvance 8s", "Broker 101 now leads partition 0")
 }
 

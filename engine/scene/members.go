@@ -6,9 +6,9 @@ import (
 
 	"partita/engine"
 	"partita/engine/client"
+	"partita/engine/diagnosis"
 	"partita/engine/protocol"
 	"partita/engine/sim"
-	"partita/engine/trouble"
 )
 
 // These phrases are built once, because most members have one of them in every frame.
@@ -80,11 +80,10 @@ func (b *Builder) addGroup(f *Frame, v Viewport, name, state string, g engine.Gr
 		Kind:    GroupKind(g.Kind.String()), Eras: group.Eras[:0]}
 	b.addTally(f, group)
 	b.members = b.world.Engine().Members(g.ID, b.members[:0])
-	partitions := 0
 	for i := range b.members {
-		m := b.addMember(f, v, group, &b.members[i], g.Leader)
-		partitions += len(m.Chips)
+		b.addMember(f, v, group, &b.members[i], g.Leader)
 	}
+	partitions := subscribedPartitions(f, group)
 	for _, c := range b.world.Consumers() {
 		if c.Group == name && b.world.Shown(c) && !b.isMember(c) {
 			b.addNonMember(f, group, c)
@@ -93,7 +92,7 @@ func (b *Builder) addGroup(f *Frame, v Viewport, name, state string, g engine.Gr
 	for i := range b.world.Outsiders() {
 		b.addOutsider(group, &b.world.Outsiders()[i])
 	}
-	group.Detail = groupDetail(group, partitions)
+	group.Detail = groupDetail(group)
 	for i := range group.Members {
 		if m := &group.Members[i]; m.State == MemberIdle {
 			m.Status = b.whyIdle(group, m, partitions, g.Kind != protocol.GroupClassic && g.AssignmentEpoch < g.Generation)
@@ -107,7 +106,7 @@ func (b *Builder) whyIdle(g *Group, m *Member, partitions int, behind bool) stri
 	if missing := b.missingTopic(m); missing != "" {
 		return sim.Say("idle: there is no topic {0}", missing)
 	}
-	if behind {
+	if behind || len(m.Awaiting) > 0 {
 		return sim.Say("waiting for its assignment")
 	}
 	if members := len(b.members); partitions < members || g.Protocol == "" {
@@ -124,7 +123,7 @@ func (b *Builder) missingTopic(m *Member) string {
 	return ""
 }
 
-func groupDetail(g *Group, partitions int) string {
+func groupDetail(g *Group) string {
 	switch {
 	case g.State == "Empty" && len(g.Members) == 0:
 		return sim.Say("nobody is in it; its committed offsets stay")
@@ -151,7 +150,7 @@ func (b *Builder) isMember(c *sim.Consumer) bool {
 
 // addMember adds one member to a group. It combines the coordinator's view with the state of the member's own
 // process.
-func (b *Builder) addMember(f *Frame, v Viewport, group *Group, mv *engine.MemberView, leader protocol.MemberID) *Member {
+func (b *Builder) addMember(f *Frame, v Viewport, group *Group, mv *engine.MemberView, leader protocol.MemberID) {
 	group.Members = extend(group.Members)
 	m := &group.Members[len(group.Members)-1]
 	*m = Member{Name: sim.ClientName(mv.ClientID), ID: mv.Name, Instance: mv.Instance, Host: mv.Host, Rack: mv.Rack, Leader: mv.ID == leader,
@@ -175,6 +174,7 @@ func (b *Builder) addMember(f *Frame, v Viewport, group *Group, mv *engine.Membe
 	}
 	c := b.world.MemberConsumer(mv.ID)
 	if c != nil {
+		m.Running = c.State() == sim.Running
 		m.Rack = c.Config().ClientRack // The coordinator does not know the rack of a classic member.
 	}
 	if c != nil && b.world.Outlived(mv.ID) {
@@ -185,12 +185,11 @@ func (b *Builder) addMember(f *Frame, v Viewport, group *Group, mv *engine.Membe
 	} else {
 		b.fillForeign(f, v, group, m, mv)
 	}
-	return m
 }
 
 // fillForeign sets the state and name of a member that is not simulated: a browser tab or an external client.
 func (b *Builder) fillForeign(f *Frame, v Viewport, group *Group, m *Member, mv *engine.MemberView) {
-	if trouble.MissesHeartbeats(mv, b.world.Now()) {
+	if diagnosis.MissesHeartbeats(mv, b.world.Now()) {
 		m.State, m.Status = MemberCrashed, sim.Say("no heartbeat comes")
 	}
 	if v.Tabs == nil {
@@ -312,7 +311,7 @@ func (b *Builder) addNonMember(f *Frame, group *Group, c *sim.Consumer) {
 	group.Members = extend(group.Members)
 	m, cfg := &group.Members[len(group.Members)-1], c.Config()
 	*m = Member{Name: c.Name, Instance: cfg.GroupInstanceID, Rack: cfg.ClientRack, Kind: MemberSim, State: MemberGone,
-		Settings: c.Settings, Chips: m.Chips[:0], Epoch: -1}
+		Settings: c.Settings, Chips: m.Chips[:0], Epoch: -1, Running: c.State() == sim.Running}
 	switch s := c.State(); {
 	case cfg.Assigned != nil && s == sim.Crashed:
 		m.State, m.Status = MemberCrashed, sim.Say("crashed: nobody takes over")
@@ -362,121 +361,4 @@ func (b *Builder) fillManualAssignment(f *Frame, group *Group, m *Member, c *sim
 	}
 	b.fillSimulated(f, group, m, c)
 	m.Status = sim.Say("reads by hand, outside the group")
-}
-
-// buildMarks adds each group's progress in each partition in view, and computes the lag of groups and members from
-// it.
-func (b *Builder) buildMarks(f *Frame) {
-	e := b.world.Engine()
-	for gi := range f.Groups {
-		group := &f.Groups[gi]
-		b.addOwnedMarks(f, gi)
-		b.offsets = e.Offsets(b.groupAt[gi], b.offsets[:0])
-		for i := range b.offsets {
-			o := &b.offsets[i]
-			topic := b.topicIndex(o.Topic, f)
-			if log := b.logIndex(f, topic, o.Partition); log >= 0 {
-				mark := b.markOf(f, gi, log)
-				mark.Committed = int64(o.Offset)
-			}
-		}
-		b.addLags(f, gi, group)
-		b.addFormer(f, gi)
-	}
-}
-
-// formerMs is how long a frame shows the previous owner or leader of a partition after a change.
-const formerMs = 6000
-
-// addFormer sets Mark.From for partitions whose owner changed within the last formerMs. In a KIP-848 group the
-// change comes later than the start of the epoch, because the new owner waits until the old owner has revoked the
-// partition.
-func (b *Builder) addFormer(f *Frame, gi int) {
-	eras := b.world.Eras(f.Groups[gi].Name)
-	if len(eras) < 2 {
-		return
-	}
-	now, before := &eras[len(eras)-1], &eras[len(eras)-2]
-	for i := range before.Owners {
-		was := &before.Owners[i]
-		name, who, since := b.world.MemberName(was.Member), "", now.At
-		if o := now.Owner(was.TopicPartition); o != nil {
-			who, since = b.world.MemberName(o.Member), o.At
-		}
-		if name == who || f.Time-int64(since) > formerMs {
-			continue
-		}
-		log := b.logIndex(f, b.topicIndex(was.Topic, f), was.Partition)
-		for mi := range f.Marks {
-			if m := &f.Marks[mi]; int(m.Group) == gi && int(m.Log) == log {
-				m.From = name
-			}
-		}
-	}
-}
-
-// addOwnedMarks adds a mark for each partition that a member owns, even if the partition has no committed offset.
-func (b *Builder) addOwnedMarks(f *Frame, gi int) {
-	members := f.Groups[gi].Members
-	for mi := range members {
-		for _, chip := range members[mi].Chips {
-			if log := b.logIndex(f, int(chip.Topic), protocol.Partition(chip.Partition)); log >= 0 {
-				// A group member has priority over a consumer that uses assign().
-				if mark := b.markOf(f, gi, log); mark.Member < 0 || members[mi].ID != "" {
-					mark.Member = int32(mi)
-				}
-			}
-		}
-	}
-	for i := range b.reading {
-		r := &b.reading[i]
-		if r.group != gi {
-			continue
-		}
-		for ti, id := range b.topicAt {
-			if id != r.topic {
-				continue
-			}
-			if log := b.logIndex(f, ti, r.part); log >= 0 {
-				if mark := b.markOf(f, gi, log); mark.Member == int32(r.member) || members[r.member].ID != "" {
-					mark.Position, mark.Processed = int64(r.offset), int64(r.done)
-				}
-			}
-		}
-	}
-}
-
-func (b *Builder) markOf(f *Frame, gi, log int) *Mark {
-	for i := len(f.Marks) - 1; i >= 0 && int(f.Marks[i].Group) == gi; i-- {
-		if int(f.Marks[i].Log) == log {
-			return &f.Marks[i]
-		}
-	}
-	f.Marks = append(f.Marks, Mark{Log: uint16(log), Group: uint16(gi), Member: -1, Committed: -1, Position: -1, Processed: -1})
-	return &f.Marks[len(f.Marks)-1]
-}
-
-// addLags sums the lag of the marks in view, by group and by owner.
-func (b *Builder) addLags(f *Frame, gi int, group *Group) {
-	for i := range f.Marks {
-		mark := &f.Marks[i]
-		if int(mark.Group) != gi {
-			continue
-		}
-		s := &f.Logs[mark.Log]
-		mark.Lag = b.world.Lag(group.Name, b.topicAt[s.Topic], protocol.Partition(s.Partition), protocol.Offset(mark.Committed))
-		group.Lag += mark.Lag
-		if mark.Member >= 0 {
-			group.Members[mark.Member].Lag += mark.Lag
-		}
-	}
-	for i := range group.Members {
-		m := &group.Members[i]
-		if m.State != MemberActive || m.Status != "" {
-			continue
-		}
-		if m.Status = statusCaughtUp; m.Lag > 0 {
-			m.Status = statusReading
-		}
-	}
 }

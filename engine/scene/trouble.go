@@ -1,60 +1,138 @@
 package scene
 
 import (
+	"slices"
+
+	"partita/engine/diagnosis"
+	"partita/engine/protocol"
 	"partita/engine/sim"
-	"partita/engine/trouble"
 )
 
-// buildTroubles adds the cluster's current problems to a frame. It returns the most severe problem, or nil if the
-// cluster is healthy.
-func (b *Builder) buildTroubles(f *Frame) *trouble.Trouble {
-	f.Troubles = f.Troubles[:0]
-	list := b.trouble.Find(b.world)
-	for i := range list[:min(len(list), TroublesMost)] {
-		t := &list[i]
-		f.Troubles = append(f.Troubles, Trouble{Since: int64(t.Since), Text: t.Text, Ends: t.Ends, Longer: t.Longer})
-		b.markAwaited(f, t)
+// Report returns the diagnosis that the last built frame shows.
+func (b *Builder) Report() *diagnosis.Report { return &b.report }
+
+// buildTroubles diagnoses the world and adds the result to a frame. A lesson asks the user to find the remedy, so
+// its frames have no button that changes a setting, and no advice while the question is open.
+func (b *Builder) buildTroubles(f *Frame) {
+	b.cluster.Live = f.Live
+	b.report = diagnosis.Diagnose(b.cluster)
+	f.ShowDiagnosis(&b.report)
+	for i := range f.Troubles {
+		t, remedies := &f.Troubles[i], b.report.Causes[i].Remedies
+		if b.theirs > 0 && len(remedies) > 0 && remedies[0].Reconfigures {
+			t.Action = Action{}
+		}
 		if b.theirs > 0 && b.asks == b.world.Now() {
-			f.Troubles[i].Ends = "" // Hide the remedy while a lesson may be asking for it.
+			t.Advice = ""
 		}
 	}
-	if len(list) == 0 {
-		return nil
-	}
-	return &list[0]
 }
 
-// markAwaited sets Member.Awaited for the members that a trouble's group is waiting for.
-func (b *Builder) markAwaited(f *Frame, t *trouble.Trouble) {
-	for _, id := range t.For {
-		name := b.world.Engine().MemberName(id)
-		for g := range f.Groups {
-			for i := range f.Groups[g].Members {
-				if m := &f.Groups[g].Members[i]; m.ID == name {
-					m.Awaited = b.countdown(t.Until, int64(t.Until-t.Since))
-				}
+// ShowDiagnosis lists the causes of a report in the frame, and marks the partitions and members that they name.
+// The frame must already have its time, logs and groups.
+func (f *Frame) ShowDiagnosis(r *diagnosis.Report) {
+	f.Troubles = f.Troubles[:0]
+	for i := range r.Causes {
+		c := &r.Causes[i]
+		if i < TroublesMost {
+			t := Trouble{Since: int64(c.Since.At), Longer: c.Since.Longer, Text: c.Text, Follows: c.Follows, Advice: c.Advice}
+			if len(c.Remedies) > 0 && len(c.Remedies[0].Lines) <= sim.TextMost { // a longer text would be cut
+				t.Action = Action{c.Remedies[0].Label, c.Remedies[0].Lines}
+			}
+			f.Troubles = append(f.Troubles, t)
+		}
+		for j := range c.Effects {
+			f.markLogs(&c.Effects[j])
+		}
+		for _, ref := range c.Members {
+			f.markMember(c, &ref)
+		}
+	}
+}
+
+// markLogs writes an effect's label beside its partitions, unless they have the label of a more severe effect.
+func (f *Frame) markLogs(e *diagnosis.Effect) {
+	for i := range f.Logs {
+		s := &f.Logs[i]
+		if e.Label != "" && s.Problem == "" &&
+			slices.Contains(e.Partitions, protocol.TopicPartition{Topic: f.Topics[s.Topic].Name, Partition: protocol.Partition(s.Partition)}) {
+			s.Problem = e.Label
+		}
+	}
+}
+
+// markMember writes a cause's label on the card of a member, and starts the countdown if the group waits for it.
+func (f *Frame) markMember(c *diagnosis.Cause, ref *diagnosis.MemberRef) {
+	group, id, name := sim.Name(ref.Group), sim.Name(ref.ID), sim.Name(ref.Name)
+	g := slices.IndexFunc(f.Groups, func(g Group) bool { return g.Name == group })
+	if g < 0 {
+		return
+	}
+	for i := range f.Groups[g].Members {
+		m := &f.Groups[g].Members[i]
+		if m.ID != id || id == "" && m.Name != name {
+			continue
+		}
+		if m.Problem == "" && c.Label != "" {
+			if m.Problem = c.Label; m.State == MemberActive {
+				m.Status = c.Label // instead of "reading" or "caught up"
 			}
 		}
+		if total := min(int64(ref.Until-ref.From), 1<<31-1); ref.Until > 0 && total > 0 {
+			m.Awaited = Countdown{Left: int32(max(0, min(int64(ref.Until)-f.Time, total))), Total: int32(total)}
+		}
 	}
 }
 
-// buildHeadline sets the headline of an otherwise complete frame. A current problem has priority over a recent
-// event, and a recent event over the welcome. The exception is that lost or duplicated records have priority over
-// a problem that has caused no harm yet.
-//
-// The line below a problem shows only events since the problem began, because older events may contradict it.
-func (b *Builder) buildHeadline(f *Frame, wrong *trouble.Trouble) {
-	if wrong == nil {
+// LeadWith makes a cause the headline. The previous headline becomes the news below it.
+func (f *Frame) LeadWith(c *diagnosis.Cause) {
+	f.Headline = Headline{Seq: int64(c.Since.At) + 1, Tone: c.Tone, Text: c.Text, Why: c.Why, Instead: f.Headline.Instead, News: f.Headline.Text}
+}
+
+// buildHeadline sets the headline of an otherwise complete frame. A cause has priority over a recent event, and a
+// recent event over the welcome. The exception is that lost or duplicated records have priority over a cause that
+// stops nothing.
+func (b *Builder) buildHeadline(f *Frame) {
+	if len(b.report.Causes) == 0 {
 		b.setNewsHeadline(f, 0)
 		return
 	}
-	since := wrong.Since
-	if wrong.Kind == trouble.Late || wrong.Kind == trouble.Moving {
-		since++ // Skip the event that began the problem: it says the same.
+	c := &b.report.Causes[0]
+	if b.setNewsHeadline(f, c.Since.At); f.Headline.Tone != sim.ToneBad || c.Tone == sim.ToneBad {
+		f.LeadWith(c)
 	}
-	if b.setNewsHeadline(f, since); f.Headline.Tone == sim.ToneBad && wrong.Kind.Tone() != sim.ToneBad {
-		return
+}
+
+// isSuperseded reports whether a current cause says more about the subject of an event than the event does. Such an
+// event is not news: it would repeat the cause, or contradict it.
+func (b *Builder) isSuperseded(h *sim.Happening) bool {
+	ev := &h.Event
+	tp := protocol.TopicPartition{Topic: b.world.Engine().TopicName(ev.Topic), Partition: ev.Partition}
+	for i := range b.report.Causes {
+		c := &b.report.Causes[i]
+		superseded := false
+		switch {
+		case h.What == sim.Breached: // a long batch explains why records are processed again or late
+			superseded = c.Kind == diagnosis.LongBatch && h.Verdict != sim.Lost && slices.Contains(c.Groups, h.Group)
+		case h.What == sim.SendError:
+			superseded = c.Kind == diagnosis.Rejected && slices.Contains(c.Producers, h.Who)
+		case h.Group != "":
+			superseded = c.Tone == sim.ToneBad && h.What == sim.ByCluster || slices.Contains(c.Groups, h.Group) && (c.Tone == sim.ToneBad || len(c.Members) > 0)
+		case ev.Kind == protocol.KindThrottled:
+			superseded = c.Kind == diagnosis.Throttled
+		case ev.Kind == protocol.KindBrokerChanged:
+			superseded = slices.Contains(c.Brokers, int32(ev.Aux)) || c.Has(diagnosis.Leaderless)
+		case ev.Kind == protocol.KindControllerMoved:
+			superseded = c.Tone == sim.ToneBad
+		case ev.Topic != 0:
+			// A new leader is still news in a partition that only lacks a replica.
+			superseded = slices.Contains(c.Partitions, tp) || slices.ContainsFunc(c.Effects, func(e diagnosis.Effect) bool {
+				return (e.Kind != diagnosis.Late || ev.Kind != protocol.KindLeaderChanged) && slices.Contains(e.Partitions, tp)
+			})
+		}
+		if superseded {
+			return true
+		}
 	}
-	f.Headline = Headline{Seq: int64(wrong.Since) + 1, Tone: wrong.Kind.Tone(), Text: wrong.Text, Why: wrong.Why,
-		Instead: f.Headline.Instead, News: f.Headline.Text}
+	return false
 }

@@ -1,14 +1,15 @@
 package scene_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
+	"partita/engine/diagnosis/troubletest"
 	"partita/engine/protocol"
 	"partita/engine/scene"
 	"partita/engine/script"
 	"partita/engine/sim"
-	"partita/engine/trouble/troubletest"
 	"partita/engine/why"
 )
 
@@ -26,12 +27,9 @@ func TestTroubleStaysInSight(t *testing.T) {
 				said += sim.Plain(s.f.Headline.Text) + "\n" + secondaryText(&s.f)
 			}
 			for second := range row.Lasts {
-				h, ends := &s.f.Headline, ""
-				if len(s.f.Troubles) > 0 {
-					ends = sim.Plain(s.f.Troubles[0].Ends)
-				}
-				if got := sim.Plain(h.Text); !strings.HasPrefix(got, row.Says) || !strings.Contains(ends, row.Ends) || h.Why == "" {
-					t.Fatalf("after %d s: got headline %q and remedy %q, want the row's Says and Ends and a Why", second, got, ends)
+				h := &s.f.Headline
+				if problem := mismatch(&s.f, &row); problem != "" {
+					t.Fatalf("after %d s: %s", second, problem)
 				}
 				if _, err := (&why.Asker{World: s.w}).Why(h.Why); err != nil {
 					t.Fatalf("the headline's question %q failed: %v", h.Why, err)
@@ -44,7 +42,7 @@ func TestTroubleStaysInSight(t *testing.T) {
 				}
 				s.run("advance 1s")
 			}
-			if row.Ends != "" {
+			if row.Advice != "" {
 				s.run("topic create elsewhere partitions=1\nadvance 1ms")
 				s.b.Build(&s.f, scene.Viewport{Cells: 8, Topic: "elsewhere"})
 				if len(s.f.Troubles) == 0 {
@@ -68,9 +66,26 @@ func TestTroubleStaysInSight(t *testing.T) {
 	}
 }
 
+// mismatch compares the headline, the text below it and the button with a row. It returns "" if they match.
+func mismatch(f *scene.Frame, row *troubletest.Row) string {
+	var first scene.Trouble
+	if len(f.Troubles) > 0 && row.Advice != "" {
+		first = f.Troubles[0]
+	}
+	says, follows, advice, button := sim.Plain(f.Headline.Text), sim.Plain(first.Follows), sim.Plain(first.Advice), sim.Plain(first.Action.Label)
+	if strings.HasPrefix(says, row.Says) && strings.Contains(follows, row.Follows) && strings.Contains(advice, row.Advice) && button == row.Button && f.Headline.Why != "" {
+		return ""
+	}
+	return fmt.Sprintf("got headline %q, consequences %q, advice %q, button %q and question %q\nwant %q, %q, %q, %q and a question",
+		says, follows, advice, button, f.Headline.Why, row.Says, row.Follows, row.Advice, row.Button)
+}
+
 // secondaryText returns the line below the headline and the status lines of all members.
 func secondaryText(f *scene.Frame) string {
 	text := sim.Plain(f.Headline.News) + "\n"
+	for _, t := range f.Troubles {
+		text += sim.Plain(t.Follows) + "\n"
+	}
 	for _, g := range f.Groups {
 		for _, m := range g.Members {
 			text += m.Name + ": " + sim.Plain(m.Status) + "\n"
@@ -106,15 +121,15 @@ advance 40s`)
 // TestLessonsAskFirst checks that a frame hides the remedy of a trouble while a lesson asks its question.
 func TestLessonsAskFirst(t *testing.T) {
 	s := newStage(t, "topic create orders partitions=1\nconsumer add c1 group=billing topics=orders\nconsumer add c2 group=billing topics=orders\nadvance 10s")
-	if len(s.f.Troubles) != 1 || s.f.Troubles[0].Ends == "" {
+	if len(s.f.Troubles) != 1 || s.f.Troubles[0].Advice == "" {
 		t.Fatalf("%+v", s.f.Troubles)
 	}
 	s.b.ForgetAnswers()
-	if s.run("show brokers"); len(s.f.Troubles) != 1 || s.f.Troubles[0].Ends != "" {
-		t.Errorf("while the lesson asks: got troubles %+v, want one with an empty Ends", s.f.Troubles)
+	if s.run("show brokers"); len(s.f.Troubles) != 1 || s.f.Troubles[0].Advice != "" {
+		t.Errorf("while the lesson asks: got troubles %+v, want one with an empty Advice", s.f.Troubles)
 	}
-	if s.run("advance 1s"); s.f.Troubles[0].Ends == "" {
-		t.Error("Ends is still empty after time has advanced, want the remedy")
+	if s.run("advance 1s"); s.f.Troubles[0].Advice == "" {
+		t.Error("Advice is still empty after time has advanced, want the remedy")
 	}
 }
 

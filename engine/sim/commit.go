@@ -165,7 +165,9 @@ func (w *World) noteCommit(ev *protocol.Event) {
 	if ev.Session == AdminSession {
 		w.countPassedOver(l, a, ev.Offset, &b)
 	}
-	a.committed, a.resumed = ev.Offset, 0
+	if a.committed, a.resumed = ev.Offset, 0; ev.Offset != before {
+		a.progress.moved = w.now
+	}
 	// For simulated consumers, noteLoss does this check when they give up the partition.
 	if ev.Session >= ExternalBase || ev.Session == 0 && a.pending {
 		if a.pending = false; before >= 0 && ev.Offset > before && !byTool {

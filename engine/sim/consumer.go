@@ -47,7 +47,9 @@ type Consumer struct {
 	memberGone protocol.Time // when the coordinator removed the member
 	moving     int           // partitions taken over from another consumer that have no position yet
 	sink       Sink
-	processed  int64       // records processed, across all restarts
+	processed  int64 // records processed, across all restarts
+	batch      int64 // records in the last poll that returned any
+	overruns   Overruns
 	sender                 // tracks the batches written to the output topic
 	inTxn      []processed // records processed in the current transaction
 	// The outcome of the current transaction: KindTxnPrepareCommit, KindTxnPrepareAbort, or 0 if undecided.
@@ -190,6 +192,7 @@ func (w *World) startConsumer(c *Consumer) {
 	c.link.consumer = c
 	w.authenticate(c.link)
 	c.state, c.since, c.removing, c.moving = Running, w.now, false, 0
+	c.batch, c.overruns = 0, Overruns{}
 	c.machine.Tick(w.now)
 	w.drainMachine(c.link)
 	if every := c.cfg.App.DeployMs; every > 0 {

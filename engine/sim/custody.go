@@ -90,6 +90,7 @@ type partitionCustody struct {
 	held    heldList
 	newest  []serial  // the highest serial of each producer
 	fetched stretches // offsets that were sent to any external Kafka client
+	onsets  PartitionOnsets
 	// scatteredBy is the setting by which a key of the topic can be in several partitions. Only partition 0 has it.
 	scatteredBy string
 }

@@ -13,6 +13,7 @@ import (
 type Failure struct {
 	Offset protocol.Offset
 	Times  int32         // number of failed attempts
+	Since  protocol.Time // time of the first failed attempt
 	Remedy client.Remedy // how the consumer handled the last failure
 	Shared bool          // the group is a share group, which redelivers or discards the record
 	Topic  string        // the error topic or dead-letter topic, even if the write failed
@@ -38,6 +39,9 @@ func (w *World) noteFailed(c *Consumer, l *ledger, f *client.Fact) {
 	app := &c.machine.Config().App
 	remedy := app.Remedy()
 	failure, known := a.failure(f.Offset)
+	if !known {
+		failure.Since = w.now
+	}
 	known = known && failure.Remedy == remedy
 	failure.Times, failure.Remedy, failure.Topic, failure.Shared = failure.Times+1, remedy, app.ErrorTopic, c.cfg.Share
 	switch {

@@ -26,6 +26,7 @@ func (w *World) networkOf(name string) *network {
 func (w *World) SetFaults(client string, broker int32, out, in bool, set func(f *Faults)) bool {
 	c := w.networkOf(client)
 	if c != nil {
+		c.noteOnset(w.now)
 		c.each(broker, func(f *[2]Faults, _ *[2]bool) {
 			if out {
 				set(&f[Out])
@@ -46,6 +47,7 @@ func (w *World) Cut(client string, broker int32, out, in, cut bool) bool {
 	if c == nil {
 		return false
 	}
+	c.noteOnset(w.now)
 	c.each(broker, func(_ *[2]Faults, now *[2]bool) {
 		if out {
 			now[Out] = cut
@@ -134,7 +136,8 @@ func (w *World) SetUser(client, principal string) bool {
 // Fault describes a current fault or cut in a client's network, for display.
 type Fault struct {
 	Client string
-	Broker int32 // 0 means all brokers without an entry of their own
+	Broker int32         // 0 means all brokers without an entry of their own
+	Since  protocol.Time // when the first of the client's current faults and cuts began
 	Cut    [2]bool
 	Faults [2]Faults
 	Chosen RequestFault // if set, only this field and Client are used
@@ -144,7 +147,7 @@ type Fault struct {
 func (w *World) FaultsNow() (list []Fault) {
 	w.eachNetwork(func(name string, c *network) {
 		for i := -1; i < len(c.ways); i++ {
-			f := Fault{Client: name, Cut: c.cut, Faults: c.faults}
+			f := Fault{Client: name, Since: c.since, Cut: c.cut, Faults: c.faults}
 			if i >= 0 {
 				f.Broker, f.Cut, f.Faults = c.ways[i].broker, c.ways[i].cut, c.ways[i].faults
 			}

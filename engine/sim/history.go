@@ -72,9 +72,10 @@ type Era struct {
 type Owner struct {
 	protocol.TopicPartition
 	Member protocol.MemberID
-	At     protocol.Time // when the member got the partition; may differ per member in non-classic groups
-	Moved  bool          // the partition had a different owner before
-	Paused protocol.Time // how long the partition had no reader before this owner
+	At     protocol.Time   // when the member got the partition; may differ per member in non-classic groups
+	End    protocol.Offset // the partition's high watermark at time At
+	Moved  bool            // the partition had a different owner before
+	Paused protocol.Time   // how long the partition had no reader before this owner
 }
 
 // noteAssigned adds an assignment to the history of a group.
@@ -112,10 +113,12 @@ func (w *World) noteAssigned(ev *protocol.Event) {
 	}
 	first, fresh := len(kept), map[protocol.TopicPartition]int{} // fresh maps each new partition to its index in kept
 	for _, t := range w.Assigned(ev.Bytes) {
+		topic, _ := w.engine.Topic(t.Topic)
 		for _, p := range t.Partitions {
 			tp := protocol.TopicPartition{Topic: t.Topic, Partition: protocol.Partition(p)}
 			fresh[tp] = len(kept)
-			kept = append(kept, Owner{TopicPartition: tp, Member: ev.Member, At: ev.At})
+			part, _ := w.engine.Partition(topic.ID, tp.Partition)
+			kept = append(kept, Owner{TopicPartition: tp, Member: ev.Member, At: ev.At, End: part.HighWatermark})
 		}
 	}
 	before := make([]protocol.MemberID, len(kept)-first)

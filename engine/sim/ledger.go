@@ -21,6 +21,7 @@ type ledger struct {
 	keys     []newestOfKey // sorted; see trackKeys
 	paused   protocol.Time // time without a reader, summed over all partitions
 	weight   int64         // memory in bytes; see weighLedger
+	onsets   GroupOnsets
 }
 
 // Sink is the kind of side effect that an application has outside the cluster for each record.

@@ -33,7 +33,8 @@ type network struct {
 	ways    []way
 	chosen  []RequestFault
 	chance  rand.PCG
-	turn    uint8 // round-robin position for pickBroker
+	turn    uint8         // round-robin position for pickBroker
+	since   protocol.Time // when the first of the current faults and cuts began
 }
 
 // way is the route from a client to one broker.

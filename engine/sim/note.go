@@ -38,6 +38,7 @@ func (w *World) handleConsumerFacts(c *Consumer, facts []client.Fact) {
 		if facts[i].Kind == client.FactAssigned {
 			w.noteResumed(c, facts[i:end])
 		}
+		w.noteBatch(c, facts[i:end])
 		text, tone := FactSentence(w, c, facts[i:end])
 		w.chronicleFacts(c, facts[i:end], text, tone)
 		i = end
@@ -126,6 +127,7 @@ func (w *World) noteFact(c *Consumer, f *client.Fact) {
 // noteEvent updates the world's ledgers, custody and names with an event of the cluster.
 func (w *World) noteEvent(ev *protocol.Event) {
 	w.stirred = true
+	w.noteOnset(ev)
 	switch ev.Kind {
 	case protocol.KindGroupCreated:
 		w.openLedger(ev.Group, string(ev.Bytes))

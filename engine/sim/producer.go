@@ -47,6 +47,9 @@ type Producer struct {
 	next  protocol.Time // when the next record is scheduled; -1 if none is
 	key   []byte
 	value counting
+
+	rejection protocol.Code // the error that stops the producer or makes all its writes fail
+	troubled  protocol.Time // when that error began or the producer was fenced; 0: neither
 }
 
 // Generator returns the description of the records that the producer creates.
@@ -309,6 +312,7 @@ func (p *Producer) ensureTransaction(now protocol.Time) bool {
 }
 
 func (w *World) noteSent(p *Producer, f *client.Fact) {
+	w.noteRejection(p, f)
 	switch f.Kind {
 	case client.FactSent:
 		p.sent += int64(f.End - f.Offset)

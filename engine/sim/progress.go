@@ -19,6 +19,7 @@ type progress struct {
 	end       protocol.Offset // the high watermark at the last sample
 	lag       int64
 	behind    bool
+	moved     protocol.Time // when the committed offset last changed
 }
 
 func (p *progress) update(now protocol.Time, v *engine.PartitionView, offset protocol.Offset) {
@@ -43,11 +44,17 @@ func (l *ledger) progressOf(id protocol.TopicID, p protocol.Partition) *progress
 	return nil
 }
 
-// FallsBehind reports whether a group's lag in a partition keeps growing although the group commits, and since
-// when.
-func (w *World) FallsBehind(group protocol.GroupID, id protocol.TopicID, p protocol.Partition) (since protocol.Time, falls bool) {
+// Trend describes how a group's lag in a partition develops.
+type Trend struct {
+	Grows bool          // the lag keeps growing although the group commits
+	Since protocol.Time // the time since which the lag has only grown
+	Moved protocol.Time // when the committed offset last changed; 0 if the current owner has not changed it
+}
+
+// Trend returns the trend of a group's lag in a partition.
+func (w *World) Trend(group protocol.GroupID, id protocol.TopicID, p protocol.Partition) Trend {
 	if a := w.ledgerAt(group).progressOf(id, p); a != nil {
-		return a.since, a.behind
+		return Trend{a.behind, a.since, a.moved}
 	}
-	return 0, false
+	return Trend{}
 }

@@ -28,6 +28,7 @@ var worldFields = statetest.Fields{
 	"partitionCustody.doomed":     statetest.Copied,
 	"World.after":                 statetest.Buffer,
 	"Consumer.inTxn":              statetest.Copied,
+	"World.onsets.throttles":      statetest.Copied,
 	"World.exchanges":             statetest.Copied,
 	"World.Hooks.OnFrozen":        statetest.Buffer,
 	"World.Hooks.OnBegin":         statetest.Buffer,

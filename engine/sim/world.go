@@ -116,6 +116,7 @@ type World struct {
 	outside      outside
 	custody      custody
 	chronicle    chronicle
+	onsets       onsets
 	exchanges    []Exchange          // recent coordinator requests and responses, newest last
 	brokers      []engine.BrokerView // reusable buffer
 	offsets      []protocol.FetchedOffset
@@ -164,7 +165,7 @@ func (w *World) reset(now protocol.Time, c Cluster) {
 	w.outsiders, w.wires, w.outside = nil, nil, outside{}
 	w.chronicle.dropHistory()
 	w.senders, w.networks, w.made, w.members, w.membersMost, w.ledgers, w.early, w.stirred = 0, 0, 0, nil, 0, nil, nil, true
-	w.books, w.closed = 0, nil
+	w.books, w.closed, w.onsets = 0, nil, onsets{}
 	w.Weigh(w.most)
 }
 

@@ -249,7 +249,8 @@ func (f *Finder) checkLag(g *engine.GroupView, parts []part) {
 	helps := false
 	for _, p := range parts {
 		topic, _ := f.w.Engine().Topic(p.at.Topic)
-		at, falls := f.w.FallsBehind(g.ID, topic.ID, p.at.Partition)
+		trend := f.w.Trend(g.ID, topic.ID, p.at.Partition)
+		at, falls := trend.Since, trend.Grows
 		if s, _ := f.silenceOf(&f.members[p.owner]); !falls || s != responsive {
 			continue
 		}

@@ -3,7 +3,7 @@ package e2e
 import (
 	"testing"
 
-	"partita/engine/trouble/troubletest"
+	"partita/engine/diagnosis/troubletest"
 )
 
 // TestTroubles checks each cluster problem in troubletest.Rows on a laptop and on a phone. The headline must name
@@ -22,15 +22,15 @@ func TestTroubles(t *testing.T) {
 			if b.eval(&found, `partitaTest.overlaps(document.querySelector("partita-stage"))`); len(found) > 0 {
 				t.Errorf("%s: these texts overlap: %q", row.Name, found)
 			}
-			if row.Ends == "" {
+			if row.Advice == "" {
 				continue
 			}
 			var seen bool
 			b.eval(&seen, `(() => {
 				const small = document.querySelector(".headline small"), text = document.createRange();
 				text.setStart(small, 0);
-				text.setEndBefore(small.querySelector("span"));
-				return small.innerText.includes(`+quote(row.Ends)+`) && text.getBoundingClientRect().bottom <= small.getBoundingClientRect().bottom + 1;
+				text.setEndBefore(small.querySelector(".more"));
+				return small.innerText.includes(`+quote(row.Advice)+`) && text.getBoundingClientRect().bottom <= small.getBoundingClientRect().bottom + 1;
 			})()`)
 			if !seen {
 				t.Errorf("%s: at a width of %d px, the suggested fix is missing or cut off", row.Name, size.width)

@@ -172,7 +172,7 @@ func (p *snapshot) prependUnreachable() {
 func (p *snapshot) addTroubles(f *scene.Frame) {
 	for i := range p.troubles[:min(len(p.troubles), scene.TroublesMost)] {
 		t := &p.troubles[i]
-		f.Troubles = append(f.Troubles, scene.Trouble{Since: int64(t.Since), Text: t.Text, Ends: t.Ends, Longer: t.Longer})
+		f.Troubles = append(f.Troubles, scene.Trouble{Since: int64(t.Since), Text: t.Text, Advice: t.Ends, Longer: t.Longer})
 	}
 	if len(p.troubles) > 0 {
 		t, news := &p.troubles[0], f.Headline.Text

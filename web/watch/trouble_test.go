@@ -13,7 +13,7 @@ import (
 	"partita/engine/room"
 	"partita/engine/sim"
 	"partita/engine/trouble"
-	"partita/engine/trouble/troubletest"
+	"partita/engine/diagnosis/troubletest"
 	"partita/web/remote"
 	"partita/web/watch/watchtest"
 )
@@ -74,7 +74,7 @@ func TestTroubleLasts(t *testing.T) {
 		f := was.frame("orders", 8)
 		was.addTroubles(f)
 		for _, wrong := range f.Troubles {
-			if told = append(told, sim.Plain(wrong.Text)); f.Time-wrong.Since != 45_000 || wrong.Longer || wrong.Ends == "" {
+			if told = append(told, sim.Plain(wrong.Text)); f.Time-wrong.Since != 45_000 || wrong.Longer || wrong.Advice == "" {
 				t.Errorf("%q has lasted %d ms, want 45000 ms, Longer false and a non-empty Ends: %+v", told, f.Time-wrong.Since, wrong)
 			}
 		}

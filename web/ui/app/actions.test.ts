@@ -5,6 +5,7 @@ import { render } from "lit";
 import frameBytes from "../../../engine/scene/testdata/frame.bin";
 import { BrokerState, type Frame, GroupKind, MemberKind, MemberState, Tone } from "../source/frame.ts";
 import { FrameReader } from "../source/reader.ts";
+import { trouble } from "../testing/cluster.ts";
 import { actions, actionsFor, lineNow } from "./actions.ts";
 
 /** Returns the test frame that Go encoded, changed to have healthy brokers and enough partitions for all members. */
@@ -16,23 +17,11 @@ function roomy(): Frame {
   return frame;
 }
 
-test("where somebody is idle a partition is offered, and no consumer that would be idle, too", () => {
-  const offered = (frame: Frame): string[] => actionsFor(frame).map((a) => a.line);
-  const frame = roomy();
-  frame.groups[0]!.members[1]!.state = MemberState.idle;
-  assert.ok(offered(frame).some((line) => line.startsWith("consumer add")));
-  for (const topic of frame.topics) topic.partitions = 1;
-  assert.ok(!offered(frame).some((line) => line.startsWith("consumer add")));
-  assert.ok(
-    offered(frame).some((line) => /^topic partitions .* 2$/.test(line)),
-    offered(frame).join("; "),
-  );
-});
-
 test("a new consumer is like those that are there, under a name of its own, and one that reads may be crashed", () => {
   const frame = roomy();
   const member = frame.groups[0]!.members[1]!;
   member.settings = "group=x topics=y commit=after process=2s group.instance.id=one";
+  member.running = true;
   member.chips = [{ topic: 0, partition: 0, paused: false }];
   frame.groups[0]!.members[0]!.kind = MemberKind.tab;
   for (const m of frame.groups.flatMap((g) => g.members))
@@ -45,7 +34,9 @@ test("a new consumer is like those that are there, under a name of its own, and 
     lines().join("; "),
   );
   assert.ok(lines().includes("consumer crash c2"), lines().join("; "));
-  member.state = MemberState.crashed;
+  member.state = MemberState.gone; // out of its group, but the process comes back by itself
+  assert.ok(lines().includes("consumer crash c2"), lines().join("; "));
+  Object.assign(member, { state: MemberState.crashed, running: false });
   assert.ok(
     !lines().includes("consumer crash c2") && lines().includes("consumer restart c2"),
     lines().join("; "),
@@ -73,16 +64,6 @@ test("who presses a button before it is drawn anew gets a name that is free", ()
   assert.ok(!lineNow(frame, drawn).includes(` ${name} `), lineNow(frame, drawn));
 });
 
-test("a broker whose disk is full gets room before anybody starts it", () => {
-  const frame = roomy();
-  const broker = frame.brokers[0]!;
-  broker.state = BrokerState.down;
-  const lines = (): string[] => actionsFor(frame).map((a) => a.line);
-  broker.diskFull = true;
-  assert.ok(lines().includes(`broker disk-free ${broker.id}`), lines().join("; "));
-  broker.diskFull = false;
-  assert.ok(lines().includes(`broker start ${broker.id}`), lines().join("; "));
-});
 test("where something is gravely wrong, one more record is not the first thing to do", () => {
   const frame = roomy();
   const first = (tone: Tone): boolean => {
@@ -96,42 +77,6 @@ test("where something is gravely wrong, one more record is not the first thing t
   };
   assert.ok(first(Tone.plain));
   assert.ok(!first(Tone.bad));
-});
-
-test("what is wrong with a broker can be ended by a button, the worst first", () => {
-  const frame = roomy();
-  const well = frame.brokers[0]!;
-  frame.brokers = [101, 102, 103].map((id) => ({ ...well, id }));
-  const offered = (): string[] => actionsFor(frame).map((a) => a.line);
-  const ends: [Partial<Frame["brokers"][number]>, string][] = [
-    [{ slowMs: 200 }, "broker slow 102 0"],
-    [{ state: BrokerState.suspended }, "broker resume 102"],
-    [{ state: BrokerState.down }, "broker start 102"],
-    [{ state: BrokerState.down, diskFull: true }, "broker disk-free 102"],
-  ];
-  for (const [wrong, line] of ends) {
-    assert.ok(!offered().includes(line), offered().join("; "));
-    frame.brokers[2]!.slowMs = 500;
-    frame.brokers[1] = { ...well, id: 102, ...wrong };
-    assert.ok(offered().includes(line), `${JSON.stringify(wrong)}: ${offered().join("; ")}`);
-    frame.brokers[1] = { ...well, id: 102 };
-    frame.brokers[2]!.slowMs = 0;
-  }
-});
-
-test("another consumer is for the group that the headline is about", () => {
-  const frame = roomy();
-  const [first] = frame.groups;
-  for (const m of first!.members) m.kind = MemberKind.sim;
-  frame.groups = [
-    { ...first!, name: "billing" },
-    { ...first!, name: "audit" },
-  ];
-  const added = (): string => actionsFor(frame).find((a) => a.line.startsWith("consumer add"))!.line;
-  frame.headline = { ...frame.headline, why: "" };
-  assert.match(added(), / group=billing /);
-  frame.headline = { ...frame.headline, why: "group audit" };
-  assert.match(added(), / group=audit /);
 });
 
 test("in a room records are made to come, to rest, and to come again, by the same place", () => {
@@ -153,4 +98,29 @@ test("in a room records are made to come, to rest, and to come again, by the sam
   );
   frame.live = false;
   assert.doesNotMatch(actionsFor(frame)[0]!.line, /^producer/);
+});
+
+test("the remedy of the headline's trouble is the primary button, and replaces the experiment in its position", () => {
+  const frame = roomy();
+  const remedy = (label: string, line: string) => trouble({ action: { label, line } });
+  frame.troubles = [
+    remedy("Start broker 103", "broker start 103"),
+    remedy("Process faster", "consumer set c1 process=1ms"),
+    remedy("Start c7 again", "consumer restart c7"),
+  ];
+  assert.deepEqual(
+    actionsFor(frame)
+      .slice(-2)
+      .map((a) => a.label),
+    ["Start broker 103", "Start c7 again"],
+  );
+  const page = document.createElement("div");
+  render(
+    actions({ frame, guest: false, taught: true }, () => {}),
+    page,
+  );
+  assert.deepEqual(
+    [...page.querySelectorAll(".primary")].map((button) => button.textContent),
+    ["Start broker 103"],
+  );
 });

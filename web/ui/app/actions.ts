@@ -1,10 +1,10 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { lineOf } from "../common/lines.ts";
-import { brokerRepairAction } from "../common/mend-broker.ts";
 import { newConsumer } from "../common/new-consumer.ts";
 import { toggleProducersAction } from "../common/turn-producers.ts";
 import { words } from "../lang/actions.ts";
 import {
+  type Action,
   BrokerState,
   type Frame,
   type Group,
@@ -14,46 +14,44 @@ import {
   type Topic,
 } from "../source/frame.ts";
 
-/** An action that the user can take now: a button label and the script line that the button runs. */
-export interface Action {
-  label: string;
-  line: string;
-}
+export type { Action };
 
 /**
  * Returns up to three actions that suit the current frame. Each kind of action has a fixed position, so that
  * pressing the same button again undoes the action. The row is right-aligned, so the consumer's crash or restart
- * button comes last.
+ * button comes last. A remedy from the frame replaces the experiment that is otherwise in its position.
  */
 export function actionsFor(frame: Frame): Action[] {
   const topic = frame.topics.find((t) => t.inView) ?? frame.topics[0];
   if (!topic) return [];
   const group = frame.groups.find((g) => g.members.some((m) => m.kind === MemberKind.sim)) ?? frame.groups[0];
-  // A new consumer should join the group that the headline is about.
-  const told = /^group (.+)/.exec(frame.headline.why)?.[1];
-  const busy =
-    frame.groups.find((g) => g.name === told && g.members.some((m) => m.kind === MemberKind.sim)) ?? group;
-  const silent = frame.groups
-    .flatMap((g) => g.members)
-    .find((m) => m.kind === MemberKind.sim && m.state >= MemberState.crashed);
-  const more: Action =
-    brokerRepairAction(frame.brokers) ??
-    (frame.brokers.some((b) => b.cut)
-      ? { label: words.mendNetwork, line: "link heal" }
-      : (morePartitions(busy, topic, frame.troubles.length > 0) ?? {
-          label: words.addConsumer,
-          line: newConsumer(frame, busy, topic.name),
-        }));
-  const victim = victimOf(group);
-  const consumer: Action | null = silent
-    ? { label: words.startAgain(silent.name), line: lineOf(["consumer", "restart", silent.name]) }
-    : victim
-      ? { label: words.crash(victim), line: lineOf(["consumer", "crash", victim]) }
-      : null;
-  const first = timeOrBroker(frame, topic, silent?.session.left ?? 0);
-  const list = [first, more, consumer].filter((a) => a !== null);
+  const list = [
+    producerOrBroker(frame, topic),
+    { label: words.addConsumer, line: newConsumer(frame, group, topic.name) },
+    consumerAction(frame, group),
+  ]
+    .map((action, i) => frame.troubles.find((t) => positionOf(t.action) === i)?.action ?? action)
+    .filter((a) => a !== null);
   const flows = frame.live && frame.producers.length > 0 && list.length < 3; // only rooms need this button: their clock cannot be paused
   return flows ? [toggleProducersAction(frame.producers), ...list] : list;
+}
+
+/** Returns the position of a remedy's button, or -1 if the trouble has no remedy. */
+const positionOf = ({ line }: Action): number =>
+  !line ? -1 : line.startsWith("advance") ? 0 : line.startsWith("consumer restart") ? 2 : 1;
+
+/** Returns the action that restarts a stopped consumer, or else crashes the first consumer that has partitions. */
+function consumerAction(frame: Frame, group: Group | undefined): Action | null {
+  const stopped = frame.groups
+    .flatMap((g) => g.members)
+    .find((m) => m.kind === MemberKind.sim && !m.running && m.state >= MemberState.crashed);
+  if (stopped)
+    return { label: words.startAgain(stopped.name), line: lineOf(["consumer", "restart", stopped.name]) };
+  const running = group?.members.filter((m) => m.running) ?? [];
+  const victim = running.find((m) => m.chips.length > 0 || m.state === MemberState.gone);
+  return victim
+    ? { label: words.crash(victim.name), line: lineOf(["consumer", "crash", victim.name]) }
+    : null;
 }
 
 /**
@@ -70,30 +68,9 @@ export const letFlow = ({ name, partitions }: Topic): Action => ({
   }),
 });
 
-/**
- * Returns an "add partition" action if the group has too few partitions, so that another consumer would be idle.
- * Otherwise returns null.
- */
-const morePartitions = (
-  group: Group | undefined,
-  { name, partitions }: Topic,
-  wrong: boolean,
-): Action | null =>
-  group &&
-  ((group.members.length > partitions && group.members.some((m) => m.state === MemberState.idle)) ||
-    (wrong &&
-      group.members.length === partitions &&
-      group.members.every((m) => m.state === MemberState.active)))
-    ? { label: words.addPartition, line: lineOf(["topic", "partitions", name, String(partitions + 1)]) }
-    : null;
-
-/**
- * Returns the first action that applies: add a producer to a room that has none, skip the `left` ms until a silent
- * consumer's session expires, or crash the broker that leads the most partitions.
- */
-function timeOrBroker(frame: Frame, topic: Topic, left: number): Action | null {
+/** Returns the action that adds a producer to a room without one, or else crashes the busiest broker. */
+function producerOrBroker(frame: Frame, topic: Topic): Action | null {
   if (frame.live && frame.producers.length === 0) return letFlow(topic);
-  if (left > 0 && !frame.live) return { label: words.skip, line: lineOf(["advance", `${left}ms`]) };
   if (frame.brokers.length < 2 || frame.brokers.some((b) => b.state === BrokerState.down)) return null;
   const leads = (id: number): number => frame.logs.filter((s) => s.leader === id).length;
   const most = frame.brokers.filter((b) => b.up).reduce((a, b) => (leads(b.id) > leads(a.id) ? b : a));
@@ -106,11 +83,6 @@ function timeOrBroker(frame: Frame, topic: Topic, left: number): Action | null {
  */
 export const lineNow = (newest: Frame | null, action: Action): string =>
   (newest && actionsFor(newest).find((a) => a.label === action.label)?.line) || action.line;
-
-/** Returns the name of the member to offer for crashing: the first running simulated consumer that has partitions. */
-const victimOf = (group: Group | undefined): string =>
-  group?.members.find((m) => m.kind === MemberKind.sim && m.state <= MemberState.idle && m.chips.length > 0)
-    ?.name ?? "";
 
 /**
  * The context for the action row. A guest may only send records. `taught` is true in a lesson, which gives its own
@@ -147,6 +119,7 @@ const exampleOf = ({ frame, taught }: Person): string => (example ||= (taught &&
 export function actions(person: Person, run: (line: string) => void): TemplateResult {
   const { frame, guest, taught } = person;
   const other = frame && !guest && !taught && !frame.live && !frame.compared ? frame.headline.instead : "";
+  const advised = (!guest && frame?.troubles[0]?.action.line) || ""; // the script that follows the headline's advice
   const grave = frame?.headline.tone === Tone.bad; // during a serious problem, "Send" is not the primary button
   const topic = frame?.topics.find((t) => t.inView)?.name ?? frame?.topics[0]?.name;
   const send = (event: SubmitEvent): void => {
@@ -158,17 +131,17 @@ export function actions(person: Person, run: (line: string) => void): TemplateRe
     ${
       topic
         ? html`<form @submit=${send}><label>${words.key} <input name="key" value=${exampleOf(person)} @focus=${(e: FocusEvent) => (e.target as HTMLInputElement).select()} autocomplete="off" spellcheck="false" maxlength="200"></label>
-      <button class=${other || grave ? "" : "primary"}>${words.send}</button></form>`
+      <button class=${other || grave || advised ? "" : "primary"}>${words.send}</button></form>`
         : html`<span></span>`
     }
     ${other ? compareForm(other, run) : nothing}
     ${
       frame && !guest
         ? actionsFor(frame)
-            .slice(other ? -1 : 0)
+            .filter((a, i, all) => !other || (advised ? a.line === advised : i === all.length - 1))
             .map(
               (a) =>
-                html`<button type="button" title=${a.line} @click=${(e: MouseEvent) => e.detail < 2 && run(lineNow(person.frame, a))}>${a.label}</button>`,
+                html`<button type="button" class=${a.line === advised && !other ? "primary" : ""} title=${a.line} @click=${(e: MouseEvent) => e.detail < 2 && run(lineNow(person.frame, a))}>${a.label}</button>`,
             )
         : nothing
     }</section>`;

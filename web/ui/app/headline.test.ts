@@ -2,7 +2,7 @@ import "../testing/dom.ts";
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { type Frame, type Headline, Tone } from "../source/frame.ts";
-import { cluster } from "../testing/cluster.ts";
+import { cluster, trouble } from "../testing/cluster.ts";
 import { buttonsIn, press, show, textOf } from "../testing/page.ts";
 import { headline } from "./headline.ts";
 
@@ -59,16 +59,21 @@ test("the way back to the run before stands beside the news", (t) => {
 });
 
 test("below what is wrong stands for how long, what would end it, what else is wrong, and the news", (t) => {
-  const frame = says({ text: "Nobody reads.", tone: Tone.bad, news: "c3 joins." });
+  const frame = says({ text: "c1 crashed.", tone: Tone.bad, news: "c3 joins." });
   frame.time = 20_400;
   frame.troubles = [
-    { since: 5000, text: "Nobody reads.", ends: "The session ends in 6 s.", longer: false },
-    { since: 0, text: "c4 is idle.", ends: "Add partitions.", longer: false },
+    trouble({
+      since: 5000,
+      text: "c1 crashed.",
+      follows: "Nobody reads.",
+      advice: "The session ends in 6 s.",
+    }),
+    trouble({ text: "c4 is idle.", advice: "Add partitions." }),
   ];
   const small = shown(t, frame).querySelector("small");
   assert.equal(
     small && textOf(small),
-    "The session ends in 6 s. It has been so for 15 s. c4 is idle. c3 joins.",
+    "Nobody reads. The session ends in 6 s. It has been so for 15 s. c4 is idle. c3 joins.",
   );
   frame.troubles[0]!.longer = true; // on a real cluster, the problem may predate the first poll
   assert.match(textOf(shown(t, frame)), /for at least 15 s/);

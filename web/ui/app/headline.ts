@@ -18,20 +18,20 @@ const lastsFrom = 10_000;
 export const welcomeLive = (): string => (inTabs() ? words.welcomeTabs : words.welcomeLive);
 
 /**
- * Returns the text below the headline when the cluster has a problem. `ends` has the cause, what would end the
- * problem, and its duration. `more` has other problems and the latest event, and is shown only if it fits.
+ * Returns the text below the headline when the cluster has a problem. `follows` has the consequences, `advice` what
+ * would end the problem and its duration, and `more` other problems and the latest event.
  */
-export function headlineDetails(frame: Frame): { ends: string; more: string } {
+export function headlineDetails(frame: Frame): { follows: string; advice: string; more: string } {
   const [first, ...others] = frame.troubles;
   const { cause, text, news } = frame.headline;
-  if (!first) return { ends: cause, more: "" };
+  if (!first) return { follows: cause, advice: "", more: "" };
   const lasts = frame.time - first.since;
   const since = lasts < lastsFrom ? "" : (first.longer ? words.lastsLonger : words.lasts)(duration(lasts));
-  const about = [first.ends, since];
-  const rest = [...others.map((trouble) => trouble.text), news];
-  return text === first.text // the headline already shows this problem, so do not repeat it
-    ? { ends: joined([cause, ...about]), more: joined(rest) }
-    : { ends: cause, more: joined([first.text, ...about, ...rest]) };
+  return {
+    follows: text === first.text ? first.follows : joined([cause, first.text]), // lost records can take the headline
+    advice: joined([first.advice, since]),
+    more: joined([...others.map((trouble) => trouble.text), news]),
+  };
 }
 
 const joined = (texts: string[]): string => texts.filter((text) => text).join(" ");
@@ -47,15 +47,15 @@ export function headline(
   const welcome = live ? welcomeLive() : frame?.groups.length === 0 ? words.arrive : words.welcome;
   const text = news?.text || welcome;
   const letters = text.length + (goBack ? words.goBack.length : 0); // the "go back" button takes space from the text
-  const { ends, more } = frame ? headlineDetails(frame) : { ends: "", more: "" };
+  const { follows = "", advice = "", more = "" } = frame ? headlineDetails(frame) : {};
   const begins =
     text === words.welcome &&
     html`<span class="inline">${words.about}</span> <a href=${at("/article")}>${words.newHere}</a>`;
-  const below = begins || ends || more;
+  const below = begins || follows || advice || more;
   const long = letters > (below ? longWrongFrom : longFrom);
   const longest = letters > (below ? longestWrongFrom : longestFrom);
   return html`<section class="headline ${news?.tone === Tone.bad ? "grave" : ""} ${below ? "wrong" : ""}">
-    <div><p class=${longest ? "longest" : long ? "long" : ""}>${text}</p>${below ? html`<small>${begins || html`${ends} <span>${more}</span>`}</small>` : nothing}</div>
+    <div><p class=${longest ? "longest" : long ? "long" : ""}>${text}</p>${below ? html`<small>${begins || html`${follows ? html`<span class="follows">${follows}</span> ` : nothing}${advice} <span class="more">${more}</span>`}</small>` : nothing}</div>
     ${goBack ? html`<button type="button" class="plain why" @click=${goBack}>${words.goBack}</button>` : nothing}
     ${news?.why ? html`<button type="button" class="plain why" @click=${() => ask(news.why)}>${words.why}</button>` : nothing}</section>`;
 }

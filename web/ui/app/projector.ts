@@ -55,8 +55,8 @@ export function projector(frame: Frame, { room, others, standing, link, run }: P
   const members = group?.members.filter((member) => member.state !== MemberState.gone) ?? [];
   const idle = members.filter((member) => member.chips.length === 0);
   const { headline } = frame;
-  const { ends, more } = headlineDetails(frame);
-  const below = `${ends} ${more}`.trim();
+  const { follows, advice, more } = headlineDetails(frame);
+  const below = `${follows} ${advice} ${more}`.trim();
   const away = "why" in link ? `${link.why} ${link.kind === "failed" ? "" : app.tryingAgain}` : ""; // set while disconnected, when the frame is stale
   const [open, closed] = projectorAddresses;
   const joins = !inTabs() && location.hash !== closed;
@@ -118,9 +118,7 @@ function place(
   const besideOwner =
     owner && silent(owner)
       ? words.silent(Math.ceil(owner.session.left / 1000))
-      : mark && mark.lag > 0
-        ? words.lag(mark.lag)
-        : "";
+      : log.problem || owner?.problem || (mark && mark.lag > 0 ? words.lag(mark.lag) : "");
   return html`<div class="place"><span class="number">${label}</span>
     <span class="newest" aria-hidden="true" .style=${`--cells:${most}`}>${[...log.cells.subarray(first)].map(
       (cell, i) => {

@@ -143,7 +143,7 @@ function memberActions(m: Member, e: InspectorEvents): TemplateResult | typeof n
     line: lineOf(["consumer", verb, m.name]),
     danger,
   });
-  if (m.state === MemberState.crashed || m.state === MemberState.gone)
+  if (!m.running && (m.state === MemberState.crashed || m.state === MemberState.gone))
     return actions([say(words.restart, "restart"), say(words.remove, "remove")], e);
   if (m.state === MemberState.frozen)
     return actions([say(words.thaw, "thaw"), say(words.crash, "crash", true)], e);

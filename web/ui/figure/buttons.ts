@@ -1,5 +1,4 @@
 import type { Action } from "../app/actions.ts";
-import { brokerRepairAction } from "../common/mend-broker.ts";
 import { newConsumer } from "../common/new-consumer.ts";
 import { words } from "../lang/actions.ts";
 import { BrokerState, type Frame } from "../source/frame.ts";
@@ -25,7 +24,7 @@ function button(frame: Frame, text: string): Action {
     const id = Number(name);
     const broker = frame.brokers.find((b) => b.id === id);
     return broker?.state === BrokerState.down
-      ? brokerRepairAction([broker])!
+      ? { label: words.startBroker(id), line: `broker start ${id}` }
       : { label: words.crashBroker(id), line: `broker crash ${id}` };
   }
   return { label: text, line: text };

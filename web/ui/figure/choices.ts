@@ -15,8 +15,8 @@ export const choosable = (frame: Frame | null, thing: Thing | null): Member | un
     : undefined;
 
 /** Returns the actions for a consumer in its current state: restart, or crash and leave. */
-export function choices({ name, state }: Member): Action[] {
-  if (state >= MemberState.crashed)
+export function choices({ name, state, running }: Member): Action[] {
+  if (!running && state >= MemberState.crashed)
     return [{ label: actions.startAgain(name), line: lineOf(["consumer", "restart", name]) }];
   return [
     { label: actions.crash(name), line: lineOf(["consumer", "crash", name]) },

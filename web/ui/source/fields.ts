@@ -71,6 +71,7 @@ export const readLog = (r: FieldReader): frame.Log => ({
   cells: r.cells(),
   replicas: r.list(readReplica),
   ranges: r.list(readRange),
+  problem: r.text(),
 });
 
 export const readChip = (r: FieldReader): frame.Chip => ({
@@ -103,6 +104,8 @@ export const readMember = (r: FieldReader): frame.Member => ({
   ranOut: r.u8() as frame.Clock,
   processed: r.number(),
   muted: r.flag(),
+  running: r.flag(),
+  problem: r.text(),
 });
 
 export const readEraCell = (r: FieldReader): frame.EraCell => ({
@@ -219,11 +222,18 @@ export const readHeadline = (r: FieldReader): frame.Headline => ({
   news: r.text(),
 });
 
+export const readAction = (r: FieldReader): frame.Action => ({
+  label: r.text(),
+  line: r.text(),
+});
+
 export const readTrouble = (r: FieldReader): frame.Trouble => ({
   since: r.number(),
-  text: r.text(),
-  ends: r.text(),
   longer: r.flag(),
+  text: r.text(),
+  follows: r.text(),
+  advice: r.text(),
+  action: readAction(r),
 });
 
 export const readAnswer = (r: FieldReader): frame.Answer => ({

@@ -198,6 +198,7 @@ const lateFrom = 10;
 
 /** Returns why a running member is not reading, or "" if it is reading. */
 function standstill(m: Member): string {
+  if (m.problem) return m.problem;
   if (m.awaited.total > 0) return words.late;
   return m.state === MemberState.joining ? words.waiting : "";
 }
@@ -244,7 +245,7 @@ function idleFooter(
         ? { kind: "member", group: group.name, name, id: m.id }
         : { kind: "group", group: name };
       return html`<button type="button" class="own member idle g${group.hue}" data-thing=${m ? `${group.name} ${name}` : name} aria-pressed=${isPicked(selected, group, m)} title=${m?.status ?? nothing} @click=${() => pick(thing)}>
-      <b>${m && m.state >= MemberState.crashed ? html`<s>${name}</s>` : name}</b> <small>${m ? idleReason(frame, m) : words.groupLag(group.lag)}</small></button>`;
+      <b>${m && !m.running && m.state >= MemberState.crashed ? html`<s>${name}</s>` : name}</b> <small>${m ? idleReason(frame, m) : words.groupLag(group.lag)}</small></button>`;
     },
   )}${next === undefined ? nothing : html`<button type="button" class="plain" @click=${() => pick({ kind: "group", group: next })}>${words.andMore(all.length - shown.length)}</button>`}</div>`;
 }

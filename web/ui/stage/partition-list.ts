@@ -44,7 +44,7 @@ export function partitionList(
     <div class="grid ${several ? "several" : ""}" data-stop>${list.map((item) => {
       const log = frame.logs[item.log]!;
       const label = (several ? `${frame.topics[log.topic]?.name ?? ""}-` : "") + log.partition;
-      return html`<button type="button" aria-pressed=${item.log === here} aria-label=${words.listed(label, item.owner, item.lag)} @click=${() => choose(item.log)}>
-        <b>${label}</b> <span>${item.owner}</span>${item.lag < 0 ? html`<em>?</em>` : nothing}<i .style=${`width:${item.lag > 0 ? Math.max(2, (100 * item.lag) / most) : 0}%`}></i></button>`;
+      return html`<button type="button" aria-pressed=${item.log === here} class=${log.problem ? "bad" : ""} aria-label=${`${words.listed(label, item.owner, item.lag)} ${log.problem}`.trim()} @click=${() => choose(item.log)}>
+        <b>${label}</b> <span>${log.problem || item.owner}</span>${item.lag < 0 ? html`<em>?</em>` : nothing}<i .style=${`width:${item.lag > 0 ? Math.max(2, (100 * item.lag) / most) : 0}%`}></i></button>`;
     })}</div></section>`;
 }

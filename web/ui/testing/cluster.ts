@@ -7,6 +7,7 @@ import {
   MemberState,
   ReplicaState,
   type Seat,
+  type Trouble,
 } from "../source/frame.ts";
 import { FrameReader } from "../source/reader.ts";
 
@@ -27,6 +28,19 @@ export function member(change: Partial<Member> = {}): Member {
     chips: [{ topic: 0, partition: 0, paused: false }],
     awaiting: [],
     revoking: [],
+    ...change,
+  };
+}
+
+/** Returns a trouble without texts and without a remedy. */
+export function trouble(change: Partial<Trouble> = {}): Trouble {
+  return {
+    since: 0,
+    longer: false,
+    text: "",
+    follows: "",
+    advice: "",
+    action: { label: "", line: "" },
     ...change,
   };
 }

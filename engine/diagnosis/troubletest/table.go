@@ -11,12 +11,14 @@ import (
 
 // Row is the test scenario for one problem.
 type Row struct {
-	Name  string // the scenario's name; also used in file names
-	Begin string // the script that causes the problem
-	Says  string // the expected headline while the problem lasts
-	Ends  string // part of the expected advice; empty if the damage is already done
-	Lasts int    // the minimum duration of the problem, in seconds
-	Mend  string // a script after which the headline no longer shows the problem
+	Name    string // the scenario's name; also used in file names
+	Begin   string // the script that causes the problem
+	Says    string // the expected headline while the problem lasts
+	Follows string // part of the expected consequences
+	Advice  string // part of the expected advice; empty if the damage is already done
+	Button  string // the label of the button that follows the advice; empty: none
+	Lasts   int    // the minimum duration of the problem, in seconds
+	Mend    string // a script after which the headline no longer shows the problem
 	// Never is text that would contradict the headline. It must not appear in the news or on a member's card while
 	// the problem lasts. If Never is empty, nothing is checked.
 	Never string

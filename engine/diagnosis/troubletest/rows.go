@@ -13,7 +13,7 @@ producer add p1 topic=orders rate=6/s keys=truck-10..truck-15
 consumer add c1 group=billing topics=orders session.timeout.ms=10s
 consumer add c2 group=billing topics=orders session.timeout.ms=10s
 advance 12s
-consumer crash c1`, Says: "Nobody in billing reads partitions 0, 1: c1 has crashed.", Ends: "Then the others take over.", Lasts: 6,
+consumer crash c1`, Says: "c1 has crashed.", Follows: "Nobody in billing reads partitions 0, 1.", Button: "Skip the wait", Advice: "Then the others take over.", Lasts: 6,
 		Mend: "advance 8s", Never: "each member", Stage: hasMember(scene.MemberCrashed)},
 	{Name: "frozen", Begin: `topic create orders partitions=2
 producer add p1 topic=orders rate=6/s keys=truck-10..truck-15
@@ -21,14 +21,14 @@ consumer add c1 group=billing topics=orders group.protocol=consumer
 consumer add c2 group=billing topics=orders group.protocol=consumer
 advance 15s
 consumer freeze c1
-advance 2s`, Says: "Nobody in billing reads partition 0: c1 is frozen.", Ends: "Then the others take over.", Lasts: 30,
+advance 2s`, Says: "c1 is frozen.", Follows: "Nobody in billing reads partition 0.", Button: "Let c1 go on", Advice: "or the others take over in", Lasts: 30,
 		Mend: "advance 20s", Never: "each member", Stage: hasMember(scene.MemberFrozen)},
 	{Name: "nobody-left", Begin: `topic create orders partitions=2
 producer add p1 topic=orders rate=6/s keys=truck-10..truck-15
 consumer add c1 group=billing topics=orders session.timeout.ms=6s
 advance 8s
 consumer crash c1
-advance 7s`, Says: "Nobody reads for billing: c1 has crashed.", Ends: "Start c1 again", Lasts: 60,
+advance 7s`, Says: "c1 has crashed.", Follows: "Nobody reads for billing, and its lag is ", Button: "Start c1 again", Advice: "nobody else takes over", Lasts: 60,
 		Mend: "consumer restart c1\nadvance 8s", Never: "each member", Live: `topic create orders partitions=2
 group reset billing orders-0 0
 group reset billing orders-1 0
@@ -37,14 +37,14 @@ consumer add c1 group=billing topics=orders session.timeout.ms=6s
 consumer add c2 group=billing topics=orders session.timeout.ms=6s
 await
 consumer crash c1
-consumer crash c2`, Outside: "Nobody reads for billing: it has no members, and records wait in ", Stage: hasMember(scene.MemberGone)},
+consumer crash c2`, Outside: "billing has no members.", Stage: hasMember(scene.MemberGone)},
 	{Name: "rebalance-waits", Begin: `topic create orders partitions=4
 producer add p1 topic=orders rate=6/s keys=truck-10..truck-19
 consumer add c1 group=billing topics=orders
 consumer add c2 group=billing topics=orders process=3s max.poll.records=20
 advance 15s
 consumer add c3 group=billing topics=orders
-advance 9s`, Says: "Nobody in billing reads: its rebalance waits for c2.", Ends: "It goes on when c2 polls, or without it in 4 min", Lasts: 20,
+advance 9s`, Says: "billing cannot finish its rebalance: it waits for c2.", Follows: "Until then nobody in billing reads.", Advice: "It goes on when c2 polls, or without it in 4 min", Lasts: 20,
 		Mend: "consumer leave c2\nconsumer set c2 process=0\nadvance 70s", Never: "each member", Live: `topic create orders partitions=2
 consumer add c1 group=billing topics=orders
 consumer add c2 group=billing topics=orders
@@ -57,8 +57,8 @@ consumer add c1 group=billing topics=orders partition.assignment.strategy=cooper
 consumer add c2 group=billing topics=orders partition.assignment.strategy=cooperative-sticky process=3s max.poll.records=20
 advance 15s
 consumer add c3 group=billing topics=orders partition.assignment.strategy=cooperative-sticky
-advance 9s`, Says: "billing cannot finish its rebalance: it waits for c2.", Ends: "It goes on when c2 polls", Lasts: 20,
-		Mend: "consumer set c2 process=0\nadvance 90s", Never: "Nobody in billing reads", Stage: hasMember(scene.MemberJoining)},
+advance 9s`, Says: "billing cannot finish its rebalance: it waits for c2.", Advice: "It goes on when c2 polls", Lasts: 20,
+		Mend: "consumer set c2 process=0\nadvance 90s", Never: "nobody in billing reads", Stage: hasMember(scene.MemberJoining)},
 	{Name: "processed-twice", Begin: `topic create orders partitions=2
 producer add p1 topic=orders rate=4/s keys=truck-10..truck-15
 consumer add c1 group=billing topics=orders auto.commit.interval.ms=5s session.timeout.ms=6s process=50ms
@@ -108,7 +108,8 @@ consumer add c1 group=billing topics=orders
 advance 8s
 broker stop 102
 broker stop 103
-advance 2s`, Says: "Producers with acks=all cannot write to partitions 0, 1: 1 replica in sync, and min.insync.replicas is 2.", Ends: "one of these brokers is back: 102, 103.", Lasts: 60,
+advance 2s`, Says: "Brokers 102, 103 are down.", Follows: "Producers with acks=all cannot write to partitions 0, 1: 1 replica in sync, and min.insync.replicas is 2.",
+		Button: "Start brokers 102, 103", Advice: "the replicas catch up by themselves.", Lasts: 60,
 		Mend: "broker start 102\nbroker start 103\nadvance 10s", Never: "joined", Live: `topic create orders partitions=2 replication=3 min.insync.replicas=2
 broker stop 102
 broker stop 103`, Stage: hasReplica(scene.ReplicaOffline)},
@@ -116,15 +117,16 @@ broker stop 103`, Stage: hasReplica(scene.ReplicaOffline)},
 topic create orders
 advance 1s
 broker crash 101
-advance 8s`, Says: "Nobody can write to or read partition 0: there is no partition leader.", Ends: "Start broker 101:", Lasts: 60,
+advance 8s`, Says: "Broker 101 is down.", Follows: "Nobody can write to or read partition 0: there is no partition leader.",
+		Button: "Start broker 101", Advice: "may lead.", Lasts: 60,
 		Mend: "broker start 101\nadvance 8s", Never: "now leads", Live: `topic create orders replicas=103
-broker stop 103`, Stage: hasLeaderless},
+broker stop 103`, Outside: "Broker 103 is down.", Stage: hasLeaderless},
 	{Name: "broker-down", Begin: `cluster brokers=3
 topic create orders partitions=2 replication=3
 producer add p1 topic=orders rate=4/s acks=all keys=truck-10..truck-15
 advance 5s
 broker crash 103
-advance 12s`, Says: "Broker 103 is down.", Ends: "it catches up by itself.", Lasts: 60,
+advance 12s`, Says: "Broker 103 is down.", Follows: "Fewer replicas of partitions 0, 1 are in sync.", Button: "Start broker 103", Advice: "the replicas catch up by themselves.", Lasts: 60,
 		Mend: "broker start 103\nadvance 10s", Never: "is back", Live: `topic create orders partitions=2 replication=3
 broker stop 103`, Stage: hasReplica(scene.ReplicaOffline)},
 	{Name: "one-key", Begin: `topic create orders partitions=3
@@ -132,24 +134,25 @@ producer add p1 topic=orders rate=12/s keys=truck-15,truck-15,truck-15,truck-15,
 consumer add c1 group=billing topics=orders process=150ms
 consumer add c2 group=billing topics=orders process=150ms
 consumer add c3 group=billing topics=orders process=150ms
-advance 25s`, Says: "billing falls behind in partition 0: records come faster than it reads them.", Ends: "Another consumer would not help", Lasts: 30,
+advance 25s`, Says: "The key truck-15 brings more records than c1 can process.", Follows: "billing falls behind in partition 0",
+		Button: "Process faster", Advice: "More consumers or partitions would not help", Lasts: 30,
 		Mend: "producer pause p1\nconsumer set c1 process=0\nconsumer set c2 process=0\nconsumer set c3 process=0\nadvance 5m", Never: "joined", Stage: hasHighLag},
 	{Name: "idle", Begin: `topic create orders partitions=2
 producer add p1 topic=orders rate=4/s keys=truck-10..truck-15
 consumer add c1 group=billing topics=orders
 consumer add c2 group=billing topics=orders
 consumer add c3 group=billing topics=orders
-advance 10s`, Says: "c3 has nothing to read: 2 partitions, 3 members.", Ends: "More partitions would give them work.", Lasts: 60,
+advance 10s`, Says: "c3 has nothing to read: 2 partitions, 3 members.", Button: "Add a partition", Advice: "one more consumer would be idle, too.", Lasts: 60,
 		Mend: "topic partitions orders 3\nadvance 6m", Never: "each member", Stage: hasMember(scene.MemberIdle)},
 	{Name: "stopped-polling", Begin: `topic create orders partitions=1
 producer add p1 topic=orders rate=1/s
 consumer add c1 group=billing topics=orders process=20s max.poll.records=10
-advance 70s`, Says: "c1 has not polled for long: it still works on the records of its last poll.", Ends: "It must poll within", Lasts: 20,
+advance 70s`, Says: "c1 has not polled for long: it still works on the records of its last poll.", Advice: "It must poll within", Lasts: 20,
 		Mend: "consumer set c1 process=0\nproducer pause p1\nadvance 30s", Never: "caught up", Stage: hasHighLag},
 	{Name: "fails-at-a-record", Begin: `topic create orders partitions=2
 consumer add c1 group=billing topics=orders commit=after auto.offset.reset=earliest fail.key=truck-12
 producer add p1 topic=orders rate=2/s keys=truck-10..truck-13
-advance 12s`, Says: "billing is stuck at offset 3 of orders-0: c1 fails there.", Ends: "or puts it aside.", Lasts: 30,
+advance 12s`, Says: "billing is stuck at offset 3 of orders-0: c1 fails there.", Follows: "behind that record.", Button: "Put the record aside", Advice: "in a dead-letter topic.", Lasts: 30,
 		Mend: "consumer set c1 fail.key=\nadvance 20s", Never: "caught up", Stage: hasRange(scene.RangeFailed)},
 	{Name: "replica-being-built", Begin: `cluster brokers=3 latency=150ms replica.fetch.max.bytes=1
 topic create orders replicas=101:102
@@ -157,7 +160,7 @@ producer add p1 topic=orders rate=10/s keys=truck-10..truck-15 acks=all
 consumer add c1 group=billing topics=orders
 advance 10s
 reassign orders-0 101,103
-advance 6s`, Says: "A reassignment moves partition 0: broker 103 copies the records.", Ends: "Until then the old ones stay.", Lasts: 10,
+advance 6s`, Says: "A reassignment moves partition 0: broker 103 copies the records.", Advice: "Until then the old ones stay.", Lasts: 10,
 		Mend: "advance 5m", Live: `topic create orders replicas=102:101
 link cut 103 102
 reassign orders-0 102,103`, Stage: hasReplica(scene.ReplicaAdded)},
@@ -167,7 +170,7 @@ producer add p1 topic=orders rate=4/s acks=all keys=truck-10..truck-15
 consumer add c1 group=billing topics=orders
 advance 10s
 broker slow 102 2s
-advance 1s`, Says: "Broker 102 is slow: each answer takes more than half a second.", Ends: "Look at its load", Lasts: 30,
+advance 1s`, Says: "Broker 102 is slow: each answer takes more than half a second.", Follows: "All writes and reads wait in partition 1.", Button: "Speed up broker 102", Advice: "Speed up", Lasts: 30,
 		Mend: "broker slow 102 0\nadvance 10s", Stage: func(f *scene.Frame) bool {
 			return slices.ContainsFunc(f.Brokers, func(b scene.Broker) bool { return b.SlowMs > 0 })
 		}},
@@ -177,7 +180,7 @@ producer add p1 topic=orders rate=6/s keys=truck-10..truck-15 acks=all
 consumer add c1 group=billing topics=orders
 advance 15s
 link cut 102
-advance 1s`, Says: "Broker 102 is cut off from the other brokers.", Ends: "Repair the network.", Lasts: 60,
+advance 1s`, Says: "Broker 102 is cut off from the other brokers.", Button: "Repair the network", Advice: "Repair", Lasts: 60,
 		Mend: "link heal\nadvance 60s", Never: "is back", Stage: func(f *scene.Frame) bool {
 			return slices.ContainsFunc(f.Brokers, func(b scene.Broker) bool { return b.Cut })
 		}},
@@ -187,6 +190,6 @@ producer add p1 topic=orders rate=10/s keys=truck-10..truck-15 acks=all
 consumer add c1 group=billing topics=orders
 advance 10s
 broker slow 103 450ms
-advance 40s`, Says: "Broker 103 is too far behind in partition 0: it is out of the ISR.", Ends: "It is in sync again when it has every record.", Lasts: 60,
+advance 40s`, Says: "Broker 103 is too far behind in partition 0: it is out of the ISR.", Button: "Speed up broker 103", Advice: "in sync again when it has every record.", Lasts: 60,
 		Mend: "broker slow 103 0\nadvance 30s", Never: "is back", Stage: hasReplica(scene.ReplicaCatchesUp)},
 }

@@ -1,11 +1,11 @@
-package trouble_test
+package diagnosis_test
 
 import (
 	"testing"
 
 	"partita/engine"
+	"partita/engine/diagnosis"
 	"partita/engine/protocol"
-	"partita/engine/trouble"
 )
 
 // TestWhenAMemberIsSilent checks that the time until a member counts as silent depends on its heartbeat interval,
@@ -24,10 +24,10 @@ func TestWhenAMemberIsSilent(t *testing.T) {
 	} {
 		const heard = 1_000_000
 		m := engine.MemberView{SessionTimeoutMs: c.session, HeartbeatMs: c.beat, Deadline: heard + protocol.Time(c.session)}
-		if trouble.MissesHeartbeats(&m, heard+c.talks) || !trouble.MissesHeartbeats(&m, heard+c.isUnheard) {
+		if diagnosis.MissesHeartbeats(&m, heard+c.talks) || !diagnosis.MissesHeartbeats(&m, heard+c.isUnheard) {
 			t.Errorf("%s: want the member to become silent exactly %d ms after its last heartbeat", c.name, c.isUnheard)
 		}
-		if m.AwaitingSync = true; trouble.MissesHeartbeats(&m, heard+c.isUnheard) {
+		if m.AwaitingSync = true; diagnosis.MissesHeartbeats(&m, heard+c.isUnheard) {
 			t.Errorf("%s: the member counts as silent while it waits for a SyncGroup response", c.name)
 		}
 	}

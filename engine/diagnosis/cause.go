@@ -1,0 +1,159 @@
+package diagnosis
+
+import (
+	"slices"
+
+	"partita/engine/protocol"
+	"partita/engine/sim"
+)
+
+// Verdict is the overall answer about a cluster.
+type Verdict uint8
+
+// The verdicts.
+const (
+	Well       Verdict = iota // every broker, topic and group was read, and no cause does harm
+	Wrong                     // at least one cause does harm
+	CannotTell                // no harm was found, but a part of the cluster could not be read
+)
+
+// String returns "well", "wrong" or "unknown".
+func (v Verdict) String() string { return [...]string{"well", "wrong", "unknown"}[v] }
+
+// Report is the result of Diagnose.
+type Report struct {
+	Verdict Verdict
+	Causes  []Cause // most severe first
+}
+
+// Kind is the type of a cause or of an effect.
+type Kind uint8
+
+// The kinds. Causes of equal tone are reported in this order. A kind that is marked "effect" is a cause of its own
+// only if no other cause explains it.
+const (
+	Unreachable   Kind = iota // a real cluster cannot be read at all
+	Down                      // a broker is down
+	Silent                    // a broker is frozen or does not answer
+	DiskFailed                // a running broker has lost a disk
+	Uncontrolled              // no controller answers
+	Cut                       // some brokers cannot reach each other
+	Slow                      // a broker responds slowly
+	Leaderless                // effect: a partition has no working leader
+	Refused                   // effect: acks=all is rejected, because the ISR is below min.insync.replicas
+	Uncoordinated             // effect: a group cannot commit or rebalance
+	Delayed                   // effect: acks=all waits for a replica in the ISR
+	Late                      // effect: a replica is out of the ISR
+	Disconnected              // a client's network is cut or unreliable
+	BadRecord                 // a consumer keeps failing on one record
+	LongBatch                 // a consumer's batch takes longer than max.poll.interval.ms
+	Stopped                   // a consumer has crashed, is frozen, hangs or has failed
+	Waiting                   // effect: a rebalance waits for a member
+	Unread                    // effect: no member reads some of a group's partitions
+	Rejected                  // a producer is fenced, or the brokers reject all its records
+	OpenTxn                   // an open transaction holds back read_committed consumers
+	Throttled                 // a client is over its quota
+	Ahead                     // a committed offset is beyond the end of the log
+	HotKey                    // one key has more records than one consumer can process
+	Behind                    // effect: a group's lag grows, or records wait long for a commit
+	Busy                      // a consumer has been processing one batch for a long time
+	NoTopic                   // a member subscribes to a topic that does not exist
+	Unknown                   // a part of the cluster cannot be read
+	Idle                      // a member has no partition
+	Moving                    // a reassignment is taking a long time
+)
+
+var kindNames = [...]string{"unreachable", "down", "silent", "disk", "uncontrolled", "cut", "slow", "leaderless", "refused",
+	"uncoordinated", "delayed", "late", "disconnected", "bad_record", "long_batch", "stopped", "waiting", "unread", "rejected",
+	"open_transaction", "throttled", "ahead", "hot_key", "behind", "busy", "no_topic", "unknown", "idle", "moving"}
+
+// KindNames returns the names of all kinds, indexed by Kind. The caller must not modify the slice.
+func KindNames() []string { return kindNames[:] }
+
+// String returns the machine-readable name of the kind, such as "leaderless".
+func (k Kind) String() string { return kindNames[k] }
+
+// Harms reports whether a cause of this kind makes the verdict Wrong.
+func (k Kind) Harms() bool { return k != Unreachable && k < Unknown }
+
+// Cause is one thing that is wrong, together with its consequences. All texts are phrases; see sim.Say.
+type Cause struct {
+	Kind    Kind
+	Tone    sim.Tone // ToneBad if records cannot be written or read
+	Text    string   // the headline: what is wrong
+	Follows string   // the most severe consequences; may be empty
+	Advice  string   // how the cause can end; describes Remedies[0] if the cause has remedies
+	Label   string   // a few words for the cards of Members, such as "over its quota"; may be empty
+	Why     string   // a question for package why, such as "broker 102"
+	Since   Onset
+
+	// The following fields say where the cause is.
+	Brokers    []int32
+	Partitions []protocol.TopicPartition
+	Members    []MemberRef
+
+	// The following fields say which clients are affected, and how.
+	Groups    []string
+	Producers []string
+	Effects   []Effect // most severe first
+
+	Remedies []Remedy // best first; empty unless Cluster.Scripted is set
+}
+
+// MemberRef identifies a member that is at fault.
+type MemberRef struct {
+	Group, Name string
+	ID          string        // empty if the consumer is not a member now
+	From, Until protocol.Time // the period for which the group waits for the member; Until is 0 if it does not wait
+}
+
+// Effect is one consequence of a cause.
+type Effect struct {
+	Kind       Kind
+	Text       string // a sentence that stands alone
+	Label      string // a few words to show beside each of Partitions, such as "no leader"; may be empty
+	Partitions []protocol.TopicPartition
+	Group      string // the affected group; empty if the effect is on the partitions themselves
+}
+
+// Remedy is a way to end a cause.
+type Remedy struct {
+	Label        string // a phrase for a button, such as "Start broker 103"
+	Lines        string // lines of script, separated by newlines
+	Reconfigures bool   // the lines change a setting, instead of undoing a fault or adding capacity
+}
+
+// Has reports whether a cause is of the given kind, or has an effect of that kind.
+func (c *Cause) Has(kind Kind) bool {
+	return c.Kind == kind || slices.ContainsFunc(c.Effects, func(e Effect) bool { return e.Kind == kind })
+}
+
+// Count returns the number of causes that have each kind (see Cause.Has), indexed by Kind.
+func (r *Report) Count() []int {
+	counts := make([]int, len(kindNames))
+	for i := range r.Causes {
+		for kind := range counts {
+			if r.Causes[i].Has(Kind(kind)) {
+				counts[kind]++
+			}
+		}
+	}
+	return counts
+}
+
+// RebalanceWait returns a phrase that says which members a group's rebalance waits for, and for how long at most.
+// It returns "" if the group is not waiting.
+func (r *Report) RebalanceWait(group string) string {
+	for i := range r.Causes {
+		c := &r.Causes[i]
+		if c.Kind == Waiting && slices.Contains(c.Groups, group) {
+			return sim.Say("{0} {1}", c.Text, c.Advice)
+		}
+		for _, e := range c.Effects {
+			if e.Kind == Waiting && e.Group == group {
+				return sim.Say("{0} {1}", e.Text, c.Advice)
+			}
+		}
+	}
+	return ""
+}

@@ -1,0 +1,116 @@
+package diagnosis
+
+import (
+	"slices"
+
+	"partita/engine/protocol"
+	"partita/engine/sim"
+)
+
+// This file finds the faults that any client can have (a bad network, a quota), and the faults of producers.
+
+// examineLinks adds one cause for each client whose network is faulty. Groups and producers add the effects later.
+func (x *examination) examineLinks() {
+	for _, l := range x.Links {
+		if x.links[l.Client] != nil {
+			continue
+		}
+		c := x.add(Cause{Kind: Disconnected, Since: l.Since, Label: sim.Say("cut off")})
+		c.Advice = sim.Say("{0}.", c.offer(sim.Say("Repair the network"), "link heal"))
+		if from := x.unreachableFrom(l.Client); from != "" {
+			c.Text = sim.Say("{0} is cut off from {1}.", l.Client, from)
+		} else {
+			c.Text, c.Label = sim.Say("The network of {0} loses or delays packets.", l.Client), sim.Say("bad network")
+		}
+		if x.links == nil {
+			x.links = map[string]*Cause{}
+		}
+		x.links[l.Client] = c
+	}
+}
+
+// isCutOff reports whether no packet passes between a client and a broker. Broker 0 means all brokers.
+func (x *examination) isCutOff(client string, broker int32) bool {
+	return slices.ContainsFunc(x.Links, func(l Link) bool {
+		return l.Cut && l.Client == client && (l.Broker == 0 || l.Broker == broker)
+	})
+}
+
+// unreachableFrom returns a phrase for the brokers that a client cannot reach, or "" if it reaches all of them.
+func (x *examination) unreachableFrom(client string) string {
+	var ids []int32
+	for i := range x.Brokers {
+		if id := x.Brokers[i].ID; x.isCutOff(client, id) {
+			ids = append(ids, id)
+		}
+	}
+	switch {
+	case len(ids) == 0:
+		return ""
+	case len(ids) == len(x.Brokers):
+		return sim.Say("the cluster")
+	}
+	return brokerPhrase(ids)
+}
+
+// examineQuotas adds one cause for each client that a quota throttles.
+func (x *examination) examineQuotas() {
+	for _, q := range x.Quotas {
+		if x.quotas[q.Client] != nil {
+			continue
+		}
+		c := x.add(Cause{Kind: Throttled, Since: q.Since, Label: sim.Say("over its quota"),
+			Text: sim.Say("{0} is over its quota: {1} is {2}.", q.Client, q.Rule.Key, itoa(q.Rule.Value))})
+		c.addEffect(Effect{Kind: Throttled, Text: sim.Say("The brokers delay its requests.")})
+		line := "quota"
+		if q.Rule.ClientID != "" {
+			line += " " + word(q.Rule.ClientID)
+		}
+		if q.Rule.User != "" {
+			line += " user=" + word(q.Rule.User)
+		}
+		c.Advice = sim.Say("{0}, or raise it.", c.offerSetting(sim.Say("Remove the quota"), line+" "+q.Rule.Key+"="))
+		if x.quotas == nil {
+			x.quotas = map[string]*Cause{}
+		}
+		x.quotas[q.Client] = c
+	}
+}
+
+// examineProducer adds a producer to the causes that affect it, and reports if its records are rejected.
+func (x *examination) examineProducer(p *Producer) {
+	why := "producer " + word(p.Name)
+	for _, c := range x.causes {
+		if slices.ContainsFunc(c.Effects, func(e Effect) bool { return e.affects(p) }) {
+			c.Producers = append(c.Producers, p.Name)
+		}
+	}
+	for _, c := range [...]*Cause{x.links[p.Name], x.quotas[p.Name]} {
+		if c != nil {
+			c.Why, c.Producers = why, appendOnce(c.Producers, p.Name)
+		}
+	}
+	if from := x.unreachableFrom(p.Name); from != "" {
+		x.links[p.Name].addEffect(Effect{Kind: Delayed,
+			Text: sim.Say("Records for {0} wait in {1}, and fail after delivery.timeout.ms.", from, p.Name)})
+	}
+	if p.FencedBy == "" && p.Error == protocol.None {
+		return
+	}
+	c := x.add(Cause{Kind: Rejected, Tone: sim.ToneBad, Since: p.Since, Why: why, Producers: []string{p.Name}})
+	c.addEffect(Effect{Kind: Rejected, Text: sim.Say("The brokers refuse every record of {0}.", p.Name)})
+	if p.FencedBy == "" {
+		c.Text = sim.Say("{0} cannot write: {1}.", p.Name, p.Error.String())
+		c.Advice = sim.Say("Remove the reason for this error, then start {0} again.", p.Name)
+		return
+	}
+	c.Text = sim.Say("{0} is fenced: {1} has taken over its transactional.id, {2}.", p.Name, p.FencedBy, p.TransactionalID)
+	label := c.offerSetting(sim.Say("Give {0} its own id", p.Name), "producer set "+word(p.Name)+" transactional.id="+word(p.TransactionalID+"-"+p.Name))
+	c.Advice = sim.Say("{0}: a restart would only fence {1}.", label, p.FencedBy)
+}
+
+// affects reports whether an effect on partitions stops or delays the writes of a producer.
+func (e *Effect) affects(p *Producer) bool {
+	return (e.Kind == Leaderless || p.AcksAll && (e.Kind == Refused || e.Kind == Delayed)) &&
+		slices.ContainsFunc(e.Partitions, func(tp protocol.TopicPartition) bool { return tp.Topic == p.Topic })
+}

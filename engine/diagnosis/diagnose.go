@@ -1,0 +1,155 @@
+// Package diagnosis decides what is wrong with a cluster. It is the only place that does: the headline, the marks
+// and buttons of the stage, Why, the command "partita health", the JSON API and the metrics all show its Report.
+//
+// The input is a Cluster: plain facts that simulated, live and real clusters can all provide. Diagnose first looks
+// for faults of brokers and clients. It then attributes each symptom, such as a partition without a leader or a
+// growing lag, to the fault that explains it. A symptom becomes a cause of its own only if no fault explains it. So
+// a crashed broker is one cause with several effects, and the effects disappear together with it.
+//
+// Diagnose has no memory. The input carries the time at which each state began.
+package diagnosis
+
+import (
+	"slices"
+
+	"partita/engine/protocol"
+	"partita/engine/sim"
+)
+
+// PatienceMs is how long a rebalance, an election, a reassignment or a replica's catch-up may take before it counts
+// as a problem. Members detect a rebalance through their heartbeats, which are 3 s apart by default.
+const PatienceMs = 5000
+
+// examination holds the state of one call of Diagnose.
+type examination struct {
+	*Cluster
+	causes  []*Cause
+	several bool // the cluster has several topics, so sentences name the topic of each partition
+
+	blocked       map[protocol.TopicPartition]*Cause // the fault that stops or delays the records of a partition
+	uncoordinated map[protocol.Partition]*Cause      // the fault that disables a partition of __consumer_offsets
+	links         map[string]*Cause                  // the network fault of each client
+	quotas        map[string]*Cause                  // the quota that throttles each client
+}
+
+// Diagnose returns the verdict about a cluster, and the causes of all its problems. The report shares no memory
+// with c.
+func Diagnose(c *Cluster) Report {
+	x := &examination{Cluster: c}
+	topics := 0
+	for i := range c.Topics {
+		if !c.Topics[i].Internal {
+			topics++
+		}
+	}
+	x.several = topics > 1
+	x.examineBrokers()
+	x.examineLinks()
+	x.examineQuotas()
+	for i := range c.Groups {
+		x.examineGroup(&c.Groups[i])
+	}
+	for i := range c.Producers {
+		x.examineProducer(&c.Producers[i])
+	}
+	x.examineGaps()
+	return x.report()
+}
+
+// add adds a cause and returns it for further changes. The default tone is ToneWarn.
+func (x *examination) add(c Cause) *Cause {
+	if c.Tone == sim.TonePlain && c.Kind != Moving {
+		c.Tone = sim.ToneWarn
+	}
+	x.causes = append(x.causes, &c)
+	return &c
+}
+
+// lasted reports whether a state has existed for at least ms milliseconds.
+func (x *examination) lasted(since Onset, ms int64) bool { return int64(x.Now-since.At) >= ms }
+
+// earliest returns the earlier of two onsets.
+func earliest(a, b Onset) Onset {
+	if b.At < a.At {
+		return b
+	}
+	return a
+}
+
+// examineGaps adds a cause for each part of the cluster that could not be read.
+func (x *examination) examineGaps() {
+	for _, gap := range x.Gaps {
+		c := x.add(Cause{Kind: Unknown, Text: gap.Text, Advice: gap.Advice, Since: gap.Since})
+		if gap.Total {
+			c.Kind, c.Tone = Unreachable, sim.ToneBad
+		}
+	}
+}
+
+// addEffect adds a consequence to a cause. An effect that stops records raises the cause's tone.
+func (c *Cause) addEffect(e Effect) {
+	c.Effects = append(c.Effects, e)
+	if e.Group != "" {
+		c.Groups = appendOnce(c.Groups, e.Group)
+	}
+	switch e.Kind {
+	case Leaderless, Refused, Uncoordinated, Waiting, Unread:
+		c.Tone = sim.ToneBad
+	}
+}
+
+// summarize sorts the effects and sets Follows. Follows has the most severe effect, and one more if that effect
+// adds something: rejected writes always do, and a lack of replicas never does.
+func (c *Cause) summarize() {
+	slices.SortStableFunc(c.Effects, func(a, b Effect) int { return int(a.Kind) - int(b.Kind) })
+	effects := c.Effects
+	if len(effects) > 0 && effects[0].Text == c.Text {
+		effects = effects[1:] // the effect is itself the cause
+	}
+	if len(effects) == 0 {
+		return
+	}
+	c.Follows = effects[0].Text
+	for _, e := range effects[1:] {
+		if e.Kind == Refused || effects[0].Kind > Refused && e.Kind != Late {
+			c.Follows = sim.Say("{0} {1}", c.Follows, e.Text)
+			return
+		}
+	}
+}
+
+// report completes and sorts the causes, and derives the verdict from them.
+func (x *examination) report() (r Report) {
+	slices.SortStableFunc(x.causes, func(a, b *Cause) int {
+		if grave := a.Tone == sim.ToneBad; grave != (b.Tone == sim.ToneBad) {
+			if grave {
+				return -1
+			}
+			return 1
+		}
+		return int(a.Kind) - int(b.Kind)
+	})
+	for _, c := range x.causes {
+		c.summarize()
+		if !x.Scripted {
+			c.Remedies = nil
+		}
+		r.Causes = append(r.Causes, *c)
+	}
+	switch {
+	case len(r.Causes) > 0 && r.Causes[0].Kind == Unreachable: // the other causes are out of date
+		r.Verdict = CannotTell
+	case slices.ContainsFunc(x.causes, func(c *Cause) bool { return c.Kind.Harms() }):
+		r.Verdict = Wrong
+	case len(x.Gaps) > 0:
+		r.Verdict = CannotTell
+	}
+	return r
+}
+
+func appendOnce[T comparable](list []T, item T) []T {
+	if slices.Contains(list, item) {
+		return list
+	}
+	return append(list, item)
+}

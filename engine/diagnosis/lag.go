@@ -1,0 +1,343 @@
+package diagnosis
+
+import (
+	"slices"
+
+	"partita/engine/protocol"
+	"partita/engine/sim"
+)
+
+// This file explains why records wait for a group whose members have no fault.
+
+// Limits on how long records may wait. A lag alone says little: a group that commits every five seconds has one.
+const (
+	// StalledMs is how long records may wait for a commit. Kafka Connect commits once a minute.
+	StalledMs = 120_000
+	// DesertedMs is how long records may wait for a group without members. Its only member may be restarting.
+	DesertedMs = 10_000
+	// WaitingLeast is the smallest lag that counts. A single offset may be a transaction marker, which nobody reads.
+	WaitingLeast = 2
+	// busyMs is how long a consumer may process one batch, and how long a producer may keep a transaction open if
+	// it commits by itself.
+	busyMs = 30_000
+)
+
+// A load is the share of its time that one consumer needs for some records, in thousandths.
+const (
+	fullLoad = 950 // above this load, a consumer cannot catch up
+	safeLoad = 700 // the load that remedies aim at
+)
+
+// isStalled reports whether records have waited in a partition for at least ms milliseconds.
+func (g *groupExam) isStalled(p *Progress, ms int64) bool {
+	return p.Waiting && !p.Paused && p.Lag() >= WaitingLeast && g.lasted(p.WaitingSince, ms)
+}
+
+// isHeldBack reports whether a partition's owner waits at an open transaction. The isolation level of an external
+// consumer is not known, so it counts if its committed offset has stayed exactly there for long.
+func (g *groupExam) isHeldBack(p *Progress) bool {
+	m := g.owner(p)
+	switch {
+	case p.Open == nil || m == nil:
+		return false
+	case m.App != nil:
+		return m.App.ReadCommitted && p.Processed >= p.Open.First && p.End > p.Open.First
+	}
+	return max(p.Committed, p.Start) == p.Open.First && g.isStalled(p, StalledMs)
+}
+
+// examineTransactions finds the open transactions that hold back read_committed consumers.
+func (g *groupExam) examineTransactions() {
+	for held := g.unexplained(g.isHeldBack); len(held) > 0; held = g.unexplained(g.isHeldBack) {
+		txn := held[0].Open
+		held = slices.DeleteFunc(held, func(p *Progress) bool { return p.Open.ID != txn.ID })
+		g.explain(held)
+		var writer *Producer
+		for i := range g.Producers {
+			if p := &g.Producers[i]; p.TransactionalID == txn.ID && p.Running && p.FencedBy == "" && p.Error == protocol.None {
+				writer = p
+			}
+		}
+		if g.lasted(txn.Since, busyMs) || g.lasted(txn.Since, PatienceMs) && (writer == nil || !writer.Commits) {
+			g.reportTransaction(txn, writer, held)
+		}
+	}
+}
+
+// reportTransaction reports an open transaction. writer is its producer, or nil if that is not running.
+func (g *groupExam) reportTransaction(txn *Transaction, writer *Producer, held []*Progress) {
+	text := sim.Say("The transaction {0} is still open.", txn.ID)
+	switch {
+	case txn.ID == "":
+		text = sim.Say("A transaction is still open.")
+	case writer != nil:
+		text = sim.Say("The transaction of {0} is still open.", writer.Name)
+	}
+	var c *Cause
+	if i := slices.IndexFunc(g.causes, func(c *Cause) bool { return c.Kind == OpenTxn && c.Text == text }); i >= 0 {
+		c = g.causes[i] // the transaction also holds back another group
+	} else {
+		c = g.addCause(Cause{Kind: OpenTxn, Since: txn.Since, Text: text, Why: "lso " + held[0].TopicPartition.String()})
+		g.adviseTransaction(c, txn, writer)
+	}
+	var waiting int64
+	for _, p := range held {
+		waiting += int64(p.End - p.Open.First)
+		c.Partitions = appendOnce(c.Partitions, p.TopicPartition)
+	}
+	c.addEffect(Effect{Kind: Behind, Group: g.Name, Partitions: namesOf(held), Label: sim.Say("open transaction"),
+		Text: sim.Say("{0} uses read_committed, so it cannot read the last {1} of {2} yet.", g.Name, sim.Count(waiting, "{0} record", "{0} records"), g.partitionList(namesOf(held)))})
+}
+
+func (g *groupExam) adviseTransaction(c *Cause, txn *Transaction, writer *Producer) {
+	var label string
+	if writer != nil {
+		label = c.offer(sim.Say("Commit the transaction"), "producer commit "+word(writer.Name))
+		c.Producers = []string{writer.Name}
+	}
+	abort := c.offer(sim.Say("Abort the transaction"), "kafka-transactions forceTerminateTransaction --transactionalId "+word(txn.ID))
+	if writer == nil {
+		label = abort
+	}
+	if c.Advice = sim.Say("{0}.", label); txn.Until > g.Now {
+		c.Advice = sim.Say("{0}, or it times out in {1}.", label, g.timeLeft(txn.Until))
+	}
+}
+
+// examineOffsets finds committed offsets beyond the end of the log, for example after a topic was created again.
+func (g *groupExam) examineOffsets() {
+	ahead := g.unexplained(func(p *Progress) bool {
+		end := p.End + protocol.Offset(p.Unreadable)
+		return p.End >= 0 && p.Committed > end && (p.Processed < 0 || p.Processed > end)
+	})
+	if len(ahead) == 0 {
+		return
+	}
+	g.explain(ahead)
+	p := ahead[0]
+	c := g.addCause(Cause{Kind: Ahead, Since: p.AheadSince, Partitions: namesOf(ahead),
+		Text: sim.Say("{0} has committed offset {1} of {2}, but the log ends at {3}.", g.Name, itoa(p.Committed), p.TopicPartition.String(), itoa(p.End))})
+	c.addEffect(Effect{Kind: Ahead, Group: g.Name, Partitions: c.Partitions, Label: sim.Say("offset beyond the end"),
+		Text: sim.Say("The lag shows 0, but the group may skip records in {0}.", g.partitionList(c.Partitions))})
+	var lines []string
+	for _, p := range ahead {
+		c.Since = earliest(c.Since, p.AheadSince)
+		if !slices.ContainsFunc(g.members, func(m *Member) bool { return m.ID != "" }) {
+			lines = append(lines, "group reset "+word(g.Name)+" "+p.TopicPartition.String()+" earliest")
+		}
+	}
+	c.Advice = sim.Say("{0} while the group has no members.", c.offerSetting(sim.Say("Reset the offsets"), lines...))
+}
+
+// examineLag finds the remaining reasons for which records wait.
+func (g *groupExam) examineLag() {
+	if !slices.ContainsFunc(g.members, func(m *Member) bool { return m.ID != "" || m.State == MemberRunning }) {
+		g.examineDeserted()
+		return
+	}
+	growing := g.unexplained(func(p *Progress) bool {
+
+		m := g.owner(p)
+		return p.Growing && !p.Paused && m != nil && m.State == MemberRunning && !g.isCatchingUp(m)
+	})
+	if len(growing) > 0 {
+		g.reportGrowth(growing)
+	}
+	g.examineBusy()
+	g.examineStalled()
+	if len(growing) == 0 && g.Scripted { // in a real cluster, idle members are a reserve
+		g.examineIdle()
+	}
+}
+
+// isCatchingUp reports whether a member has time to spare, and works off the backlog of one partition while its
+// other partitions wait.
+func (g *groupExam) isCatchingUp(m *Member) bool {
+	return m.App != nil && m.App.ProcessMs > 0 && g.loadOn(m) < fullLoad &&
+		slices.ContainsFunc(g.owned[m], func(p *Progress) bool { return !p.Growing && p.Lag() > WaitingLeast+p.Rate*PatienceMs/1_000_000 })
+}
+
+// examineDeserted reports a group without members for which records wait.
+func (g *groupExam) examineDeserted() {
+	waiting := g.unexplained(func(p *Progress) bool { return g.isStalled(p, DesertedMs) })
+	if len(waiting) == 0 || g.Retired {
+		return
+	}
+	g.addAbandoned(g.addCause(Cause{Kind: Unread, Since: g.Since, Partitions: namesOf(waiting), Text: sim.Say("{0} has no members.", g.Name),
+		Advice: sim.Say("Start its consumers again, or delete the group if nobody needs it.")}))
+}
+
+// reportGrowth reports partitions whose lag grows because their owners process too slowly.
+func (g *groupExam) reportGrowth(growing []*Progress) {
+	names := namesOf(growing)
+	c := g.addCause(Cause{Kind: Behind, Since: growing[0].GrowingSince, Partitions: names,
+		Text: sim.Say("{0} falls behind in {1}: records come faster than it reads them.", g.Name, g.partitionList(names))})
+	var owners []*Member
+	for _, p := range growing {
+		c.Since, owners = earliest(c.Since, p.GrowingSince), appendOnce(owners, g.owner(p))
+	}
+	g.explain(g.ownedBy(owners...))
+	text := sim.Say("The lag there is {0} and grows.", itoa(lagOf(growing)))
+	busiest := slices.MaxFunc(growing, func(a, b *Progress) int { return int(g.loadOf(a) - g.loadOf(b)) })
+	switch {
+	case g.isHot(busiest):
+		c.Kind, text = HotKey, sim.Say("{0} falls behind in {1}: the lag there is {2}.", g.Name, g.partitionList(names), itoa(lagOf(growing)))
+		c.Text = sim.Say("The key {0} brings more records than {1} can process.", busiest.TopKey, g.owner(busiest).Name)
+		c.Advice = sim.Say("{0}. More consumers or partitions would not help: one key has one partition, and so one reader.", g.offerSpeed(c, owners))
+	case g.loadOf(busiest) < fullLoad && slices.ContainsFunc(owners, func(m *Member) bool { return len(g.owned[m]) > 1 }) && g.missingReaders(busiest) > 0:
+		c.Advice = sim.Say("{0} to share the work, or process faster.", g.offerReaders(c, g.owner(busiest), g.missingReaders(busiest)))
+		g.offerSpeed(c, owners)
+	default:
+		c.Advice = sim.Say("{0}. Another consumer would not help: a partition has one reader.", g.offerSpeed(c, owners))
+		if n := len(g.readers()); n > g.partitionCount(busiest.Topic) {
+			c.offer(sim.Say("Add partitions"), "topic partitions "+busiest.Topic+" "+itoa(n))
+		}
+	}
+	c.addEffect(Effect{Kind: Behind, Group: g.Name, Partitions: names, Text: text})
+}
+
+// loadOf returns the load that a partition puts on its owner, or 0 if the processing time is not known.
+func (g *groupExam) loadOf(p *Progress) int64 {
+	if app := g.owner(p).App; app != nil {
+		return p.Rate * app.ProcessMs / 1000
+	}
+	return 0
+}
+
+// loadOn returns the load of all partitions of a member.
+func (g *groupExam) loadOn(m *Member) (load int64) {
+	for _, p := range g.owned[m] {
+		load += g.loadOf(p)
+	}
+	return load
+}
+
+// isHot reports whether one key alone overloads a partition's owner, and makes the partition at least twice as busy
+// as the average of the topic's other partitions.
+func (g *groupExam) isHot(p *Progress) bool {
+	var rate, others int64
+	for i := range g.Progress {
+		if o := &g.Progress[i]; o != p && o.Topic == p.Topic {
+			rate, others = rate+o.Rate, others+1
+		}
+	}
+	return p.TopKey != "" && others > 0 && p.Rate*others >= 2*rate && (g.owner(p).App == nil || g.loadOf(p)*p.KeyShare/100 >= fullLoad)
+}
+
+// readers returns the members that are in the group and running.
+func (g *groupExam) readers() []*Member {
+	return g.membersWhere(func(m *Member) bool { return m.ID != "" && m.State == MemberRunning })
+}
+
+// missingReaders returns how many more consumers the group needs, if each partition is as busy as p. The member
+// with the most partitions sets the pace, so one more consumer is often not enough.
+func (g *groupExam) missingReaders(p *Progress) int {
+	have, partitions := len(g.readers()), g.partitionCount(p.Topic)
+	need := have + 1
+	for need < partitions && int64((partitions+need-1)/need)*g.loadOf(p) > safeLoad {
+		need++
+	}
+	return min(need, partitions) - have
+}
+
+// offerReaders offers to restart the group's stopped consumers, or else to add n consumers.
+func (g *groupExam) offerReaders(c *Cause, like *Member, n int) (label string) {
+	if down := g.membersWhere(func(m *Member) bool { return m.ID == "" && m.State == MemberCrashed && m.App != nil }); len(down) > 0 {
+		return c.offer(sim.Say("Start {0} again", memberList(down)), consumerLines("restart", down, "")...)
+	}
+	return c.offer(byNumber(n, sim.Say("Add a consumer"), sim.Say("Add {0} consumers", itoa(n))), g.newConsumerLines(like, n)...)
+}
+
+// offerSpeed offers to shorten the processing time of lagging and overloaded members. The new time gives a safe
+// load, and is at most half of the old time.
+func (g *groupExam) offerSpeed(c *Cause, lagging []*Member) (label string) {
+	var lines []string
+	for _, m := range g.readers() {
+		if load := g.loadOn(m); m.App != nil && m.App.ProcessMs > 0 && (load >= fullLoad || slices.Contains(lagging, m)) {
+			ms := m.App.ProcessMs * safeLoad / max(load, 2*safeLoad)
+			lines = append(lines, "consumer set "+word(m.Name)+" process="+itoa(ms)+"ms")
+		}
+	}
+	return c.offerSetting(sim.Say("Process faster"), lines...)
+}
+
+// examineBusy finds simulated consumers that have been processing one batch for long.
+func (g *groupExam) examineBusy() {
+	for _, m := range g.members {
+		app := m.App
+		if app == nil || app.Polled <= 0 || m.State != MemberRunning || m.ID == "" || g.blamed[m] || !g.lasted(Onset{At: app.Polled}, busyMs) ||
+			!slices.ContainsFunc(g.owned[m], func(p *Progress) bool { return !g.explained[p] }) {
+			continue
+		}
+		until := app.Polled.Plus(protocol.Time(app.MaxPollMs))
+		c := g.addCause(Cause{Kind: Busy, Since: Onset{At: app.Polled},
+			Text:   sim.Say("{0} has not polled for long: it still works on the records of its last poll.", m.Name),
+			Advice: sim.Say("It must poll within {0} (max.poll.interval.ms), or others take over.", g.timeLeft(until))})
+		g.blame(c, m)
+		c.Members[0].From, c.Members[0].Until = app.Polled, until
+	}
+}
+
+// examineStalled reports partitions in which records have waited long for a commit, for no known reason.
+func (g *groupExam) examineStalled() {
+	stalled := g.unexplained(func(p *Progress) bool { return g.isStalled(p, StalledMs) })
+	if len(stalled) == 0 {
+		return
+	}
+	names := namesOf(stalled)
+	c := g.addCause(Cause{Kind: Behind, Since: stalled[0].WaitingSince, Partitions: names,
+		Text:   sim.Say("{0} is behind: records wait for long in {1}.", g.Name, g.partitionList(names)),
+		Advice: sim.Say("If its lag does not shrink, look at its members: one may hang, fail at a record, or be too slow.")})
+	var owners []*Member
+	for _, p := range stalled {
+		if c.Since = earliest(c.Since, p.WaitingSince); g.owner(p) != nil {
+			owners = appendOnce(owners, g.owner(p))
+		}
+	}
+	if !slices.ContainsFunc(stalled, func(p *Progress) bool { return p.Committed >= 0 }) {
+		c.Text = sim.Say("{0} has never committed an offset in {1}.", g.Name, g.partitionList(names))
+	}
+	c.addEffect(Effect{Kind: Behind, Group: g.Name, Partitions: names, Text: sim.Say("The lag there is {0}.", itoa(lagOf(stalled)))})
+	if len(owners) > 0 {
+		c.Advice = sim.Say("If its lag does not shrink, look at {0}: does it hang, fail at a record, or is it too slow?", memberList(owners))
+	}
+}
+
+// examineIdle finds members without partitions, if the group has more members than partitions or lacks a topic.
+func (g *groupExam) examineIdle() {
+	idle := slices.DeleteFunc(g.readers(), func(m *Member) bool { return len(g.owned[m]) > 0 || m.Expects || g.blamed[m] })
+	if len(idle) == 0 || g.Phase != Settled {
+		return
+	}
+	var topics []string
+	partitions := 0
+	for i := range g.Progress {
+		if p := &g.Progress[i]; p.Owner >= 0 && !slices.Contains(topics, p.Topic) {
+			topics, partitions = append(topics, p.Topic), partitions+g.partitionCount(p.Topic)
+		}
+	}
+	lacking := slices.DeleteFunc(slices.Clone(idle), func(m *Member) bool { return m.App == nil || m.App.MissingTopic == "" })
+	members := len(g.readers())
+	var c *Cause
+	var reason string
+	switch {
+	case len(lacking) > 0:
+		topic := lacking[0].App.MissingTopic
+		c, idle, reason = g.addCause(Cause{Kind: NoTopic}), lacking, sim.Say("there is no topic {0}", topic)
+		c.Advice = sim.Say("{0}, or subscribe to another one.", c.offer(sim.Say("Create the topic"), "topic create "+word(topic)))
+	case partitions == 0:
+		c, reason = g.addCause(Cause{Kind: NoTopic}), sim.Say("no subscribed topic was found")
+		c.Advice = sim.Say("{0}, or subscribe to another one.", sim.Say("Create the topic"))
+	case members > partitions:
+		c, reason = g.addCause(Cause{Kind: Idle}), sim.Say("{0}, {1}", sim.Count(int64(partitions), "{0} partition", "{0} partitions"), sim.Count(int64(members), "{0} member", "{0} members"))
+		label := c.offer(sim.Say("Add a partition"), "topic partitions "+topics[0]+" "+itoa(g.partitionCount(topics[0])+1))
+		c.Advice = sim.Say("{0}: one more consumer would be idle, too.", label)
+	default:
+		return
+	}
+	names := memberList(idle)
+	c.Since, c.Text = g.Since, byNumber(len(idle), sim.Say("{0} has nothing to read: {1}.", names, reason), sim.Say("{0} have nothing to read: {1}.", names, reason))
+	for _, m := range idle {
+		c.Members = append(c.Members, MemberRef{Group: g.Name, Name: m.Name, ID: m.ID})
+	}
+}

@@ -1,0 +1,260 @@
+package diagnosis
+
+import (
+	"slices"
+
+	"partita/engine/protocol"
+	"partita/engine/sim"
+)
+
+// This file finds the faults of a group's members.
+
+// examineBadRecords finds the records on which the application keeps failing.
+func (g *groupExam) examineBadRecords() {
+	for i := range g.Progress {
+		p := &g.Progress[i]
+		if p.Failure == nil || p.Failure.Offset < max(p.Start, p.Committed, p.Processed) || g.Share {
+			continue // the group has moved past the record, or can leave it to another delivery
+		}
+		suspects := g.membersWhere(func(m *Member) bool {
+			return m.App != nil && (p.Failure.Crashes && m.State == MemberCrashed && m.Since.At >= p.Failure.Since.At ||
+				!p.Failure.Crashes && m.State == MemberRunning && m == g.owner(p))
+		})
+		if len(suspects) > 0 {
+			g.reportBadRecord(p, suspects)
+		}
+	}
+}
+
+func (g *groupExam) reportBadRecord(p *Progress, members []*Member) {
+	offset, names := itoa(p.Failure.Offset), memberList(members)
+	c := g.addCause(Cause{Kind: BadRecord, Tone: sim.ToneBad, Since: p.Failure.Since, Partitions: namesOf([]*Progress{p}),
+		Text: sim.Say("{0} is stuck at offset {1} of {2}: {3} fails there.", g.Name, offset, p.TopicPartition.String(), names)})
+	g.blame(c, members...)
+	g.explained[p], c.Why = true, "record "+p.TopicPartition.String()+" "+offset
+	c.addEffect(Effect{Kind: BadRecord, Group: g.Name, Partitions: c.Partitions, Label: sim.Say("stuck"),
+		Text: sim.Say("The group cannot get to the {0} behind that record.", sim.Count(int64(max(0, p.End-p.Failure.Offset-1)), "{0} record", "{0} records"))})
+	dead := p.Topic + "-dead"
+	var lines []string
+	if g.partitionCount(dead) == 0 {
+		lines = []string{"topic create " + dead}
+	}
+	lines = append(lines, consumerLines("set", g.membersWhere(func(m *Member) bool { return m.State != MemberClosed }), " on.error.topic="+dead)...)
+	if p.Failure.Crashes {
+		c.Text = sim.Say("The record at offset {0} of {1} has crashed {2}.", offset, p.TopicPartition.String(), names)
+		c.Effects[0].Text = sim.Say("Each member that takes over the partition crashes there too.")
+		lines = append(lines, consumerLines("restart", members, "")...)
+		g.explainAll()
+	}
+	label := c.offerSetting(sim.Say("Put the record aside"), lines...)
+	c.Advice = sim.Say("{0} in a dead-letter topic. A restart or another consumer would fail there too.", label)
+	if !p.Failure.Crashes {
+		c.offerSetting(sim.Say("Skip the record"), consumerLines("seek", members, " "+p.TopicPartition.String()+" "+itoa(p.Failure.Offset+1))...)
+	}
+}
+
+// longBatch returns the size of a member's batch that takes longer than max.poll.interval.ms, or 0.
+func longBatch(m *Member) (records int64) {
+	if a := m.App; a != nil && m.State == MemberRunning && a.Threads <= 1 && !a.Assigns {
+		if records = max(a.Batch, a.OverrunBatch); records*a.ProcessMs > a.MaxPollMs {
+			return records
+		}
+	}
+	return 0
+}
+
+// examineLongBatches finds the consumers that cannot poll in time, because their batches take too long.
+func (g *groupExam) examineLongBatches() {
+	slow := g.membersWhere(func(m *Member) bool { return !g.blamed[m] && !g.Share && longBatch(m) > 0 })
+	if len(slow) == 0 {
+		return
+	}
+	m := slices.MaxFunc(slow, func(a, b *Member) int { return int(a.App.Overruns - b.App.Overruns) })
+	app := m.App
+	c := g.addCause(Cause{Kind: LongBatch, Since: Onset{At: app.Polled}, Label: sim.Say("batch too long"),
+		Text: sim.Say("{0} takes {1} for a batch, but max.poll.interval.ms allows {2}.", m.Name, sim.Span(longBatch(m)*app.ProcessMs), sim.Span(app.MaxPollMs))})
+	g.blame(c, slow...)
+	c.Why = "member " + word(g.Name) + " " + word(m.Name)
+	text := sim.Say("So it will drop out of {0} in {1}.", g.Name, g.timeLeft(app.Polled.Plus(protocol.Time(app.MaxPollMs))))
+	if app.Overruns > 0 {
+		c.Tone, c.Since = sim.ToneBad, app.OverrunSince
+		text = sim.Say("So it drops out of {0} and cannot commit the batch.", g.Name)
+		if app.Repeated > 0 {
+			text = sim.Say("So it drops out of {0} and cannot commit the batch: the group has processed {1} again.", g.Name, sim.Count(app.Repeated, "{0} record", "{0} records"))
+		}
+		g.explainAll() // each exit and return disturbs all members
+	}
+	c.addEffect(Effect{Kind: LongBatch, Group: g.Name, Text: text})
+	g.addWait(c, slow...)
+	g.offerShorterBatches(c, app)
+}
+
+// offerShorterBatches advises settings under which a batch takes half of max.poll.interval.ms. They apply to all
+// consumers that could have the same problem, because those consumers inherit the backlog.
+func (g *groupExam) offerShorterBatches(c *Cause, app *App) {
+	all := g.membersWhere(func(m *Member) bool {
+		return m.App != nil && m.State == MemberRunning && m.App.MaxPollRecords*m.App.ProcessMs > m.App.MaxPollMs
+	})
+	var label string
+	if fit := app.MaxPollMs / 2 / app.ProcessMs; fit > 0 {
+		label = c.offerSetting(sim.Say("Set max.poll.records to {0}", itoa(fit)), consumerLines("set", all, " max.poll.records="+itoa(fit))...)
+	}
+	longer := c.offerSetting(sim.Say("Raise max.poll.interval.ms"), consumerLines("set", all, " max.poll.interval.ms="+itoa(min(2*app.MaxPollRecords*app.ProcessMs, 1<<31-1)))...)
+	if label == "" {
+		label = longer
+	}
+	c.Advice = sim.Say("{0}. A restart or another consumer would not help.", label)
+}
+
+// examineNetworks adds the effects of faulty networks on the group's running members.
+func (g *groupExam) examineNetworks() {
+	for _, m := range g.members {
+		c := g.links[m.Name]
+		if c == nil || m.State != MemberRunning && m.State != MemberUnheard {
+			continue
+		}
+		g.blame(c, m)
+		unreachable := slices.DeleteFunc(slices.Clone(g.owned[m]), func(p *Progress) bool { return !g.isCutOff(m.Name, p.Leader) })
+		switch {
+		case g.addWait(c, m), g.addUnread(c, unreachable):
+		case !g.isCutOff(m.Name, g.Broker):
+			g.addGrowth(c, m)
+		case m.ID != "" || m.App != nil && m.App.Assigns:
+			c.addEffect(Effect{Kind: Uncoordinated, Group: g.Name, Text: sim.Say("Its heartbeats and commits do not reach the group coordinator.")})
+		case g.hasWorker():
+			c.addEffect(Effect{Kind: Uncoordinated, Group: g.Name, Text: sim.Say("{0} goes on without it: the other members have its partitions.", g.Name)})
+		default:
+			g.addAbandoned(c)
+		}
+	}
+}
+
+// examineThrottled adds the effects of quotas on the group's members.
+func (g *groupExam) examineThrottled() {
+	for _, m := range g.members {
+		if c := g.quotas[m.Name]; c != nil && m.State == MemberRunning {
+			g.blame(c, m)
+			g.addGrowth(c, m)
+		}
+	}
+}
+
+// addGrowth adds the effect that a member's partitions fall behind, if they do.
+func (g *groupExam) addGrowth(c *Cause, m *Member) {
+	if owned := g.owned[m]; slices.ContainsFunc(owned, func(p *Progress) bool { return p.Growing }) {
+		c.addEffect(Effect{Kind: Behind, Group: g.Name, Partitions: namesOf(owned),
+			Text: sim.Say("{0} falls behind in {1}: the lag there is {2}.", g.Name, g.partitionList(namesOf(owned)), itoa(lagOf(owned)))})
+	}
+}
+
+// examineStopped adds one cause for each way in which consumers have stopped. A stopped consumer is a problem while
+// it holds partitions or delays a rebalance, or if no other consumer is left.
+func (g *groupExam) examineStopped() {
+	deserted := !g.hasWorker()
+	for state := MemberCrashed; state < MemberClosed; state++ {
+		stopped := g.membersWhere(func(m *Member) bool {
+			return m.State == state && !g.blamed[m] && (state != MemberUnheard || !g.orphaned) &&
+				(deserted || len(g.owned[m]) > 0 || g.waitsFor(m))
+		})
+		if len(stopped) == 0 {
+			continue
+		}
+		c := g.addCause(Cause{Kind: Stopped, Since: stopped[0].Since, Text: describeStop(stopped)})
+		if state == MemberHung {
+			c.Label = sim.Say("stopped polling")
+		}
+		g.blame(c, stopped...)
+		var until protocol.Time // when the last of the members is removed; 0: none is in the group
+		for _, m := range stopped {
+			c.Since = earliest(c.Since, m.Since)
+			if m.ID != "" {
+				until = max(until, g.removalOf(m))
+			}
+		}
+		if !g.addWait(c, stopped...) && (deserted && until == 0 || !g.addUnread(c, g.ownedBy(stopped...))) {
+			g.addAbandoned(c)
+		}
+		g.adviseStopped(c, stopped, until, deserted)
+	}
+}
+
+// removalOf returns when the coordinator goes on without a stopped member.
+func (g *groupExam) removalOf(m *Member) protocol.Time {
+	switch {
+	case g.waitsFor(m) && m.State != MemberHung:
+		return g.deadlineFor(m)
+	case m.State == MemberHung && m.App != nil:
+		return m.App.Polled.Plus(protocol.Time(m.App.MaxPollMs))
+	}
+	return m.Session
+}
+
+// describeStop returns the sentence about members that have all stopped in the same way.
+func describeStop(members []*Member) string {
+	n, names := len(members), memberList(members)
+	switch m := members[0]; m.State {
+	case MemberCrashed:
+		return byNumber(n, sim.Say("{0} has crashed.", names), sim.Say("{0} have crashed.", names))
+	case MemberReplaced:
+		return sim.Say("The old process of {0} ended without leaving the group.", names)
+	case MemberFrozen:
+		return byNumber(n, sim.Say("{0} is frozen.", names), sim.Say("{0} are frozen.", names))
+	case MemberHung:
+		return byNumber(n, sim.Say("{0} has stopped polling.", names), sim.Say("{0} have stopped polling.", names))
+	case MemberFailed:
+		return sim.Say("An error has stopped {0}: {1}.", names, m.Error.String())
+	}
+	return sim.Say("No heartbeat comes from {0}.", names)
+}
+
+// adviseStopped sets the advice for stopped members, which the coordinator removes at time until. While a dead
+// member's session runs, waiting is better than a restart: a joining process stops a classic group until then.
+func (g *groupExam) adviseStopped(c *Cause, members []*Member, until protocol.Time, deserted bool) {
+	m, names, left := members[0], memberList(members), g.timeLeft(until)
+	restart := func() string {
+		return c.offer(sim.Say("Start {0} again", names), consumerLines("restart", members, "")...)
+	}
+	var resume string
+	switch {
+	case m.App == nil:
+	case m.State == MemberFrozen:
+		resume = c.offer(sim.Say("Let {0} go on", names), consumerLines("thaw", members, "")...)
+	case m.State == MemberHung:
+		resume = c.offer(sim.Say("Let {0} poll again", names), consumerLines("poll", members, "")...)
+	}
+	switch alone := deserted || until == 0; {
+	case resume != "" && alone:
+		c.Advice = sim.Say("{0}: nobody else takes over.", resume)
+	case resume != "":
+		c.Advice = sim.Say("{0}, or the others take over in {1}.", resume, left)
+		g.offerWait(c, until)
+	case m.State == MemberFailed:
+		c.Advice = sim.Say("Remove the reason for this error, then start {0} again.", names)
+	case m.State == MemberReplaced && m.App != nil && m.App.Deployed:
+		g.offerPoliteDeploys(c)
+	case m.State == MemberReplaced:
+		c.Advice = sim.Say("The old session ends in {0}. Then the group goes on.", left)
+		g.offerWait(c, until)
+	case alone && m.App != nil:
+		c.Advice = sim.Say("{0}: nobody else takes over.", restart())
+	case until == 0:
+		c.Advice = sim.Say("Start its consumers again, or delete the group if nobody needs it.")
+	case deserted:
+		c.Advice = sim.Say("The session ends in {0}, and nobody else is there to take over.", left)
+	default:
+		if c.Advice = sim.Say("The session ends in {0}. Then the others take over.", left); g.offerWait(c, until) {
+			restart()
+		}
+	}
+}
+
+// offerPoliteDeploys advises settings under which a deploy does not leave a dead member behind.
+func (g *groupExam) offerPoliteDeploys(c *Cause) {
+	deployed := g.membersWhere(func(m *Member) bool { return m.App != nil && m.App.Deployed })
+	var static []string
+	for _, m := range deployed {
+		static = appendOnce(static, "consumer set "+word(m.Name)+" group.instance.id="+word(m.Name))
+	}
+	c.Advice = sim.Say("{0}: after a deploy the new process then gets its partitions at once.", c.offerSetting(sim.Say("Make the members static"), static...))
+	c.offerSetting(sim.Say("Close consumers before a deploy"), consumerLines("set", deployed, " deploy.close=true")...)
+}

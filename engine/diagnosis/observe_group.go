@@ -1,0 +1,139 @@
+package diagnosis
+
+import (
+	"slices"
+	"strings"
+
+	"partita/engine"
+	"partita/engine/client"
+	"partita/engine/protocol"
+	"partita/engine/sim"
+)
+
+// observeGroups adds the groups of the coordinators, and the groups that so far exist only in their consumers.
+func (o *Observer) observeGroups() {
+	outside := map[string][]*sim.Consumer{} // the simulated consumers of each group that are not members now
+	for _, c := range o.w.Consumers() {
+		if id, in := c.Member(); !in || o.w.Outlived(id) {
+			outside[c.Group] = append(outside[c.Group], c)
+		}
+	}
+	o.w.Engine().Groups(func(v engine.GroupView) bool {
+		o.observeGroup(&v, outside[v.Name])
+		delete(outside, v.Name)
+		return true
+	})
+	for _, c := range o.w.Consumers() {
+		if list := outside[c.Group]; list != nil {
+			o.observeGroup(&engine.GroupView{Name: c.Group}, list)
+			delete(outside, c.Group)
+		}
+	}
+}
+
+func (o *Observer) observeGroup(v *engine.GroupView, outside []*sim.Consumer) {
+	c, since := &o.cluster, o.w.GroupOnsets(v.ID)
+	c.Groups = slices.Grow(c.Groups, 1)[:len(c.Groups)+1] // the element may hold buffers from the last call
+	g := &c.Groups[len(c.Groups)-1]
+	*g = Group{Name: v.Name, Share: v.Kind == protocol.GroupShare, Cooperative: strings.HasPrefix(v.Protocol, "cooperative"),
+		Since: Onset{At: since.Phase}, Retired: !since.Expired, Members: g.Members[:0], Progress: g.Progress[:0]}
+	switch v.State {
+	case protocol.GroupPreparingRebalance:
+		g.Phase = Joining
+	case protocol.GroupCompletingRebalance:
+		g.Phase = Syncing
+	}
+	o.members = o.w.Engine().Members(v.ID, o.members[:0])
+	for i := range o.members {
+		g.Members = append(g.Members, o.observeMember(g, v, &o.members[i]))
+	}
+	for _, consumer := range outside {
+		m := Member{Name: consumer.Name}
+		o.observeConsumer(&m, consumer)
+		g.Members = append(g.Members, m)
+	}
+	o.observeCoordinator(g)
+	o.observeProgress(g, v.ID, outside)
+}
+
+func (o *Observer) observeMember(g *Group, group *engine.GroupView, v *engine.MemberView) Member {
+	m := Member{ID: v.Name, Name: o.w.MemberName(v.ID), Session: v.Deadline, RebalanceMs: int64(v.RebalanceTimeoutMs),
+		Late:    g.Phase == Joining && !v.AwaitingJoin || g.Phase == Syncing && v.ID == group.Leader && !v.AwaitingSync,
+		Expects: len(v.Target) > 0 || v.Modern && group.AssignmentEpoch < group.Generation}
+	for _, t := range v.Revoking {
+		for _, p := range t.Partitions {
+			m.Revoking = append(m.Revoking, protocol.TopicPartition{Topic: o.w.Engine().TopicName(t.Topic), Partition: p})
+		}
+	}
+	switch c := o.w.MemberConsumer(v.ID); {
+	case c != nil:
+		if o.observeConsumer(&m, c); o.w.Outlived(v.ID) {
+			m.State, m.Since = MemberReplaced, Onset{At: c.Since()}
+		}
+	case slices.ContainsFunc(o.w.Outsiders(), func(out sim.Outsider) bool { return out.Member == v.Name }):
+		m.State, m.Since = MemberFrozen, Onset{At: lastHeartbeat(v)}
+	case MissesHeartbeats(v, o.w.Now()):
+		m.State, m.Since = MemberUnheard, Onset{At: lastHeartbeat(v)}
+	}
+	return m
+}
+
+// observeConsumer adds the state of a simulated consumer's process to its member.
+func (o *Observer) observeConsumer(m *Member, c *sim.Consumer) {
+	cfg, view, overruns := c.Config(), c.View(), o.w.Overruns(c)
+	o.apps = append(o.apps, App{Settings: c.Settings, MissingTopic: o.w.MissingTopic(c), Assigns: cfg.Assigned != nil, ReadCommitted: cfg.ReadCommitted,
+		Deployed: cfg.App.DeployMs > 0 && !cfg.App.DeployCloses, ProcessMs: cfg.App.ProcessMs, Threads: cfg.App.Threads,
+		MaxPollRecords: cfg.MaxPollRecords, MaxPollMs: cfg.MaxPollIntervalMs,
+		Overruns: overruns.Count, OverrunSince: Onset{At: overruns.First}, OverrunBatch: overruns.Records})
+	app := &o.apps[len(o.apps)-1]
+	if view.PollDeadline > 0 {
+		app.Polled = view.PollDeadline - protocol.Time(cfg.MaxPollIntervalMs)
+	}
+	if view.InHand > 0 {
+		app.Batch = c.Batch()
+	}
+	if overruns.Count > 0 {
+		app.Repeated = o.w.Tally(c.Group).Duplicates - overruns.Duplicates
+	}
+	m.App, m.Since = app, Onset{At: c.Since()}
+	switch state := c.State(); {
+	case state == sim.Crashed:
+		m.State = MemberCrashed
+	case state == sim.Frozen:
+		m.State = MemberFrozen
+	case view.State == client.Failed || view.State == client.Fenced:
+		m.State, m.Error = MemberFailed, view.Fatal
+	case state == sim.Left:
+		m.State = MemberClosed
+	case !view.Polling:
+		m.State, m.Since = MemberHung, Onset{At: max(app.Polled, c.Since())}
+	}
+}
+
+// A member counts as silent when it has missed more than missedMost heartbeats and more than hiccupMs have passed.
+// hiccupMs allows for a short network outage.
+const (
+	missedMost = 3
+	hiccupMs   = 2000
+)
+
+// MissesHeartbeats reports whether several heartbeats of a member are overdue. For a member with a short heartbeat
+// interval, this is true long before the session times out.
+func MissesHeartbeats(m *engine.MemberView, now protocol.Time) bool {
+	// A member sends no heartbeats while it waits for a JoinGroup or SyncGroup response.
+	if m.Deadline <= 0 || m.AwaitingJoin || m.AwaitingSync {
+		return false
+	}
+	// According to Kafka's documentation of heartbeat.interval.ms, a member sends at least three heartbeats per
+	// session timeout.
+	most := int64(m.SessionTimeoutMs) * 2 / 3
+	if m.HeartbeatMs > 0 {
+		most = min(most, max(hiccupMs, missedMost*int64(m.HeartbeatMs)))
+	}
+	return int64(now-lastHeartbeat(m)) > most
+}
+
+// lastHeartbeat returns the time when the coordinator last renewed a member's session.
+func lastHeartbeat(m *engine.MemberView) protocol.Time {
+	return m.Deadline - protocol.Time(m.SessionTimeoutMs)
+}

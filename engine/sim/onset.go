@@ -1,0 +1,192 @@
+package sim
+
+import (
+	"slices"
+
+	"partita/engine"
+	"partita/engine/client"
+	"partita/engine/protocol"
+)
+
+// This file stores the time at which each lasting state began. The chronicle cannot answer that question, because
+// it forgets old events.
+
+// BrokerOnsets holds the times at which the current states of a broker began.
+type BrokerOnsets struct {
+	State protocol.Time // when the broker stopped, froze, started, resumed or was unfenced
+	Slow  protocol.Time // when its delay was last changed
+	Cut   protocol.Time // when the first of its current cuts began
+	cuts  uint16        // one bit for each broker to which it cannot send
+}
+
+// PartitionOnsets holds the times of the last changes of a partition.
+type PartitionOnsets struct{ Leader, ISR, Reassignment protocol.Time }
+
+// GroupOnsets holds the times at which the current states of a group began.
+type GroupOnsets struct {
+	Phase   protocol.Time // the start of the current rebalance phase, target assignment or time without members
+	Expired bool          // the last member that went was removed by the coordinator, and did not leave
+}
+
+// Overruns describes the recent batches that took a consumer longer than max.poll.interval.ms.
+type Overruns struct {
+	Count       int64
+	First, Last protocol.Time // when the consumer left its group for the first and the last time
+	Records     int64         // the size of the last such batch
+	Duplicates  int64         // Tally.Duplicates of the group at time First
+}
+
+// Throttle is a period in which a quota has delayed the requests of a session again and again.
+type Throttle struct {
+	Session      protocol.Session
+	Key          string // the quota's key, such as "consumer_byte_rate"
+	Since, Until protocol.Time
+}
+
+const (
+	overrunGraceMs  = 30_000 // how long a consumer must poll in time until its overruns are forgotten
+	throttleGraceMs = 5000   // the longest break within one Throttle
+	throttlesMost   = 64
+)
+
+// onsets holds the onsets that do not belong to a partition, a group or a client.
+type onsets struct {
+	brokers   [engine.MaxBrokers]BrokerOnsets
+	throttles []Throttle
+}
+
+// noteOnset stores the time of an event that begins a lasting state.
+func (w *World) noteOnset(ev *protocol.Event) {
+	switch ev.Kind {
+	case protocol.KindBrokerChanged:
+		switch b := &w.onsets.brokers[int32(ev.Aux)-protocol.FirstBroker]; protocol.BrokerChange(ev.Epoch) {
+		case protocol.BrokerSlowed:
+			b.Slow = ev.At
+		case protocol.BrokerStarted, protocol.BrokerUnfenced, protocol.BrokerStopped, protocol.BrokerCrashed, protocol.BrokerPaused, protocol.BrokerResumed:
+			b.State = ev.At
+		}
+	case protocol.KindLinkChanged:
+		b, bit := &w.onsets.brokers[int32(ev.Offset)-protocol.FirstBroker], uint16(1)<<(int32(ev.End)-protocol.FirstBroker)
+		if b.cuts == 0 {
+			b.Cut = ev.At
+		}
+		if b.cuts &^= bit; ev.Aux != 0 {
+			b.cuts |= bit
+		}
+	case protocol.KindLeaderChanged:
+		w.custody.at(ev.Topic, ev.Partition).onsets.Leader = ev.At
+	case protocol.KindISRChanged:
+		w.custody.at(ev.Topic, ev.Partition).onsets.ISR = ev.At
+	case protocol.KindReassignment:
+		w.custody.at(ev.Topic, ev.Partition).onsets.Reassignment = ev.At
+	case protocol.KindRebalance, protocol.KindGeneration, protocol.KindGroupStable, protocol.KindTargetAssigned, protocol.KindGroupEmpty:
+		if l := w.ledgerAt(ev.Group); l != nil {
+			l.onsets.Phase = ev.At
+		}
+	case protocol.KindMemberLeft, protocol.KindMemberRemoved:
+		if l := w.ledgerAt(ev.Group); l != nil {
+			l.onsets.Expired = ev.Kind == protocol.KindMemberRemoved
+		}
+	case protocol.KindTxnFenced, protocol.KindProducerID:
+		for _, p := range w.producers {
+			if v := p.View(); p.troubled == 0 && v.ProducerID == ev.Aux && int32(v.Epoch) < ev.Epoch {
+				p.troubled = ev.At
+			}
+		}
+	case protocol.KindThrottled:
+		w.noteThrottle(ev)
+	}
+}
+
+func (w *World) noteThrottle(ev *protocol.Event) {
+	list := slices.DeleteFunc(w.onsets.throttles, func(t Throttle) bool { return t.Until.Plus(throttleGraceMs) < ev.At })
+	until := ev.At.Plus(protocol.Time(ev.Aux))
+	if i := slices.IndexFunc(list, func(t Throttle) bool { return t.Session == ev.Session && t.Key == string(ev.Bytes) }); i >= 0 {
+		list[i].Until = max(list[i].Until, until)
+	} else if len(list) < throttlesMost {
+		list = append(list, Throttle{ev.Session, string(ev.Bytes), ev.At, until})
+	}
+	w.onsets.throttles = list
+}
+
+// noteOnset must be called before a fault is added to the network.
+func (c *network) noteOnset(now protocol.Time) {
+	if c.isHealthy() {
+		c.since = now
+	}
+}
+
+// noteBatch tracks the size of a consumer's batches, and the batches that took too long. All facts have one kind.
+func (w *World) noteBatch(c *Consumer, facts []client.Fact) {
+	switch facts[0].Kind {
+	case client.FactPolled:
+		c.batch = 0
+		for i := range facts {
+			c.batch += int64(facts[i].End - facts[i].Offset)
+		}
+		c.batch = min(c.batch, c.cfg.MaxPollRecords) // the offsets can have gaps
+	case client.FactPollTimeout:
+		if c.batch*c.cfg.App.ProcessMs <= c.cfg.MaxPollIntervalMs {
+			return // the application has stopped polling
+		}
+		if c.overruns = w.Overruns(c); c.overruns.Count == 0 {
+			c.overruns.First, c.overruns.Duplicates = w.now, w.Tally(c.Group).Duplicates
+		}
+		c.overruns.Count++
+		c.overruns.Last, c.overruns.Records = w.now, c.batch
+	}
+}
+
+// noteRejection tracks since when all writes of a producer have failed for a reason that a retry cannot remove.
+func (w *World) noteRejection(p *Producer, f *client.Fact) {
+	switch {
+	case f.Kind == client.FactSent, f.Kind == client.FactProducerID:
+		p.troubled, p.rejection = 0, protocol.None
+	case f.Kind == client.FactFatal, f.Kind == client.FactSendFailed && f.Code == protocol.TopicAuthorizationFailed:
+		if p.rejection = f.Code; p.troubled == 0 {
+			p.troubled = w.now
+		}
+	}
+}
+
+// BrokerOnsets returns the onsets of a broker of the cluster.
+func (w *World) BrokerOnsets(id int32) BrokerOnsets { return w.onsets.brokers[id-protocol.FirstBroker] }
+
+// PartitionOnsets returns the onsets of a partition. A time is 0 if that change has never happened.
+func (w *World) PartitionOnsets(id protocol.TopicID, p protocol.Partition) PartitionOnsets {
+	if topics := w.custody.topics; int(id) < len(topics) && int(p) < len(topics[id]) {
+		return topics[id][p].onsets
+	}
+	return PartitionOnsets{}
+}
+
+// GroupOnsets returns the onsets of a group.
+func (w *World) GroupOnsets(id protocol.GroupID) GroupOnsets {
+	if l := w.ledgerAt(id); l != nil {
+		return l.onsets
+	}
+	return GroupOnsets{}
+}
+
+// Batch returns the number of records in the consumer's last poll that returned any.
+func (c *Consumer) Batch() int64 { return c.batch }
+
+// Overruns returns the recent overruns of a consumer's current process. Count is 0 if it has none.
+func (w *World) Overruns(c *Consumer) Overruns {
+	o := c.overruns
+	if w.now > o.Last.Plus(protocol.Time(o.Records*c.cfg.App.ProcessMs+overrunGraceMs)) {
+		return Overruns{}
+	}
+	return o
+}
+
+// Throttles returns the sessions that a quota delays now, or has delayed a moment ago.
+func (w *World) Throttles() []Throttle {
+	return slices.DeleteFunc(slices.Clone(w.onsets.throttles), func(t Throttle) bool { return t.Until.Plus(throttleGraceMs) < w.now })
+}
+
+// Rejection returns the error that stops a producer or makes all its writes fail, or protocol.None. since is when
+// the error began, or when the producer was fenced.
+func (p *Producer) Rejection() (code protocol.Code, since protocol.Time) {
+	return p.rejection, p.troubled
+}
