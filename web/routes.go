@@ -188,6 +188,9 @@ func (s *Server) seat(w http.ResponseWriter, r *http.Request) {
 		}
 		view := page.Seat(lang.Of(r), code, group, topics, f)
 		view.Name = name
+		if s.isRealCluster(code) { // guests get this page, and the picture shows topics and groups that are not for seats
+			view.First = page.First{}
+		}
 		return page.SeatPage(view)
 	})
 }

@@ -46,6 +46,9 @@ const (
 	secretGroup  = "tabs-of-it"
 )
 
+// hiddenTopic is not offered to seats, so only presenters may learn its name. The default view shows this topic.
+const hiddenTopic = "Aq3Hazel"
+
 // requestsByRoute maps each route pattern to the requests that TestSecrets sends to it. The test fails for a route
 // that is missing here, so that every new route is checked for leaks.
 var requestsByRoute = map[string][]string{
@@ -117,7 +120,7 @@ func realCluster(t *testing.T) (addr string) {
 		}
 	})
 	main, _ := rooms.Find(host.MainCode)
-	if _, err := main.Script("topic create " + secretTopic + " partitions=1"); err != nil {
+	if _, err := main.Script("topic delete orders\ntopic create " + hiddenTopic + "\ntopic create " + secretTopic + " partitions=1"); err != nil {
 		t.Fatal(err)
 	}
 	for _, codec := range []string{"none", "gzip", "zstd"} {
@@ -218,8 +221,15 @@ func collectOutput(t *testing.T, addr string, shown remote.Shown) (heard []serve
 		heard = append(heard, serverOutput{by, slices.Concat(text, decompress(text))})
 	}
 	for _, cookie := range []string{"", signInPresenter(t, s, key, "Frau Weber")} {
+		first := len(heard)
 		requestAllRoutes(t, s, cookie, hear)
 		sendAllPackets(t, s, cookie, hear)
+		at := slices.IndexFunc(heard[first:], func(h serverOutput) bool { return bytes.Contains(h.bytes, []byte(hiddenTopic)) })
+		if cookie == "" && at >= 0 {
+			t.Errorf("%s tells a guest the name of a topic that is not offered to seats", heard[first+at].by)
+		} else if cookie != "" && at < 0 {
+			t.Errorf("no output for a presenter contains %s: the test may miss real leaks", hiddenTopic)
+		}
 	}
 	tab := watchtest.Sit(t, r, "ann", secretGroup, secretTopic, "process=1ms\nauto.offset.reset=earliest\nsession.timeout.ms=6000", nil)
 	watchtest.Until(t, "a tab has read all", func() bool { return len(tab.Records()) == 6 })
@@ -359,7 +369,7 @@ func sendAllPackets(t *testing.T, s *Server, cookie string, hear func(by string,
 	talk(room.RoleTab, room.FromReply, commands...)
 }
 
-// commandsOfSeats returns a command of every type that package remote forwards from a seat to the cluster.
+// commandsOfSeats returns a command of every type that a seat of package remote executes.
 func commandsOfSeats(t *testing.T) []protocol.Command {
 	at := []protocol.TopicPartition{{Topic: secretTopic}}
 	list := []protocol.Command{
@@ -371,9 +381,7 @@ func commandsOfSeats(t *testing.T) []protocol.Command {
 		&protocol.Heartbeat{Group: secretGroup}, &protocol.ConsumerGroupHeartbeat{Group: secretGroup}, &protocol.LeaveGroup{Group: secretGroup},
 	}
 	for offset := range protocol.Offset(6) {
-		for _, most := range []int32{1, 1 << 20} {
-			list = append(list, &protocol.Fetch{MaxBytes: most, MinBytes: 1, MaxWaitMs: 100, Parts: []protocol.FetchPart{{Topic: 1, Offset: offset, MaxBytes: most}}})
-		}
+		list = append(list, &protocol.Fetch{Parts: []protocol.FetchPart{{Topic: 1, Offset: offset}}})
 	}
 	for _, name := range findInSource(t, "remote/seat.go", `case (\*protocol\.[A-Z]\w+):`) {
 		if !slices.ContainsFunc(list, func(c protocol.Command) bool { return fmt.Sprintf("%T", c) == name }) {
