@@ -25,7 +25,13 @@ var translators = []struct {
 		"each partition of a request becomes a command": "ListOffsets.Parts OffsetForLeaderEpoch.Parts",
 	}},
 	{"web/remote", "seat*.go", map[string]string{
-		"the seat's connection decides it":                "JoinGroup.ClientID JoinGroup.Host JoinGroup.Version ConsumerGroupHeartbeat.ClientID ConsumerGroupHeartbeat.Host OffsetCommit.Version",
+		"the seat's connection decides it": "JoinGroup.ClientID JoinGroup.Host JoinGroup.Version ConsumerGroupHeartbeat.ClientID ConsumerGroupHeartbeat.Host OffsetCommit.Version",
+		"the server writes it, not the guest": `JoinGroup.ProtocolType SyncGroup.Instance SyncGroup.ProtocolType SyncGroup.Protocol SyncGroup.Assignments
+			Heartbeat.Instance LeavingMember.Instance LeavingMember.Reason ConsumerGroupHeartbeat.Rack ConsumerGroupHeartbeat.Matching
+			OffsetCommit.Instance CommitOffset.Metadata Fetch.MinBytes Fetch.MaxBytes Fetch.MaxWaitMs Fetch.Rack FetchPart.MaxBytes`,
+		"a guest does not get this text":                  "FetchedOffset.Metadata BrokerMetadata.Rack JoinMember.Instance LeftMember.Instance",
+		"a seat reads from partition leaders only":        "FetchedPart.Preferred",
+		"the code of the reply covers the only member":    "LeftMember.Code",
 		"a seat only consumes, and only in its own group": "Metadata.Create ListOffsets.As",
 		"Kafka's Metadata has no such field":              "PartitionMetadata.ELR PartitionMetadata.LastELR",
 		"a seat names its partitions in Parts": `ListOffsets.Topic ListOffsets.Partition ListOffsets.CheckEpoch ListOffsets.LeaderEpoch

@@ -9,100 +9,113 @@ import (
 	"partita/engine/protocol"
 )
 
-// This file translates a seat's commands for committed offsets, log offsets and records.
+// This file writes a seat's requests for committed offsets, log offsets and records.
 
-// fetchMost is the size limit for one Fetch response, in bytes.
-const fetchMost = 1 << 20
+// Settings of every Fetch request of a seat.
+const (
+	fetchMost   = 128 << 10 // bytes in one response; a broker always returns the first batch
+	fetchWaitMs = 500
+)
 
-func (s *Seat) fetchCommitted(ctx context.Context, broker int32, c *protocol.OffsetFetch, r *protocol.Reply) error {
-	if c.Group != s.group || c.All {
-		return errOutOfScope
+func (s *Seat) fetchCommitted(ctx context.Context, c *protocol.OffsetFetch, r *protocol.Reply) error {
+	if c.Group != s.scope.group || c.All {
+		return kerr.GroupAuthorizationFailed
 	}
-	q := kmsg.NewPtrOffsetFetchRequest()
-	group := kmsg.NewOffsetFetchRequestGroup()
-	q.Group, group.Group, q.RequireStable = c.Group, c.Group, c.RequireStable
-	if group.MemberEpoch = Unknown; c.Member != "" {
-		group.MemberID, group.MemberEpoch = &c.Member, c.Epoch
-	}
-	// Add each partition to both Topics and Groups, because old and new request versions use different fields.
-	for _, at := range c.Partitions {
-		number := s.topicNumber(at.Topic, [16]byte{})
-		if number == 0 {
-			return errOutOfScope
-		}
-		t, _ := s.topic(number)
-		q.Topics = append(q.Topics, kmsg.OffsetFetchRequestTopic{Topic: t.name, Partitions: []int32{int32(at.Partition)}})
-		group.Topics = append(group.Topics, kmsg.OffsetFetchRequestGroupTopic{Topic: t.name, TopicID: t.id, Partitions: []int32{int32(at.Partition)}})
-	}
-	q.Groups = append(q.Groups, group)
-	answer, err := s.request(ctx, broker, q)
+	sel, err := s.scope.selectPartitions(len(c.Partitions), func(i int) (protocol.TopicID, protocol.Partition) {
+		return s.scope.number(c.Partitions[i].Topic), c.Partitions[i].Partition
+	})
 	if err != nil {
 		return err
 	}
-	a := answer.(*kmsg.OffsetFetchResponse)
-	r.Code = protocol.Code(a.ErrorCode)
-	found := map[protocol.TopicPartition]protocol.FetchedOffset{}
-	take := func(topic string, p, epoch int32, offset int64, metadata *string, code int16) {
-		found[protocol.TopicPartition{Topic: topic, Partition: protocol.Partition(p)}] = protocol.FetchedOffset{Topic: topic, Partition: protocol.Partition(p),
-			Code: protocol.Code(code), Offset: protocol.Offset(offset), LeaderEpoch: epoch, Metadata: stringOrEmpty(metadata)}
-	}
-	for _, t := range a.Topics {
-		for _, p := range t.Partitions {
-			take(t.Topic, p.Partition, p.LeaderEpoch, p.Offset, p.Metadata, p.ErrorCode)
+	q := &kmsg.OffsetFetchRequest{Group: s.scope.group, RequireStable: c.RequireStable}
+	group := kmsg.OffsetFetchRequestGroup{Group: s.scope.group, MemberEpoch: Unknown}
+	if c.Member != "" {
+		state, err := s.ownMember(c.Group, c.Member)
+		if err != nil {
+			return err
 		}
-	}
-	for _, g := range a.Groups {
-		r.Code = protocol.Code(g.ErrorCode)
-		for _, t := range g.Topics {
-			topic, _ := s.topic(s.topicNumber(t.Topic, t.TopicID))
-			for _, p := range t.Partitions {
-				take(topic.name, p.Partition, p.LeaderEpoch, p.Offset, p.Metadata, p.ErrorCode)
-			}
-		}
+		group.MemberID, group.MemberEpoch = &state.id, c.Epoch
 	}
 	body := &protocol.OffsetFetchReply{}
-	for _, at := range c.Partitions {
-		o, ok := found[at]
-		if !ok {
-			o = protocol.FetchedOffset{Topic: at.Topic, Partition: at.Partition, Offset: Unknown, LeaderEpoch: Unknown}
-		}
-		body.Offsets = append(body.Offsets, o)
+	// Add each partition to both Topics and Groups, because old and new request versions use different fields.
+	for _, p := range sel.parts {
+		q.Topics = append(q.Topics, kmsg.OffsetFetchRequestTopic{Topic: p.Name, Partitions: []int32{p.index}})
+		group.Topics = append(group.Topics, kmsg.OffsetFetchRequestGroupTopic{Topic: p.Name, TopicID: p.ID, Partitions: []int32{p.index}})
+		body.Offsets = append(body.Offsets, protocol.FetchedOffset{Topic: p.Name, Partition: protocol.Partition(p.index), Offset: Unknown, LeaderEpoch: Unknown})
 	}
-	r.Body = body
+	q.Groups = append(q.Groups, group)
+	answer, err := s.askCoordinator(ctx, q)
+	if err != nil {
+		return err
+	}
+	r.Code, r.Body = copyCommitted(body.Offsets, sel, answer.(*kmsg.OffsetFetchResponse)), body
 	return nil
 }
 
-func (s *Seat) commit(ctx context.Context, broker int32, c *protocol.OffsetCommit, r *protocol.Reply) error {
-	if c.Group != s.group {
-		return errOutOfScope
-	}
-	q := kmsg.NewPtrOffsetCommitRequest()
-	q.Group, q.MemberID, q.InstanceID, q.Generation = c.Group, c.Member, nilIfEmpty(c.Instance), c.Generation
-	for _, o := range c.Offsets {
-		t, ok := s.topic(s.topicNumber(o.Topic, [16]byte{}))
-		if !ok {
-			return errOutOfScope
+// copyCommitted copies the offsets of a response to the selected partitions, and returns the group's error code. It
+// leaves out the metadata of the offsets, which an application may have written.
+func copyCommitted(to []protocol.FetchedOffset, sel *selection, a *kmsg.OffsetFetchResponse) protocol.Code {
+	take := func(topic string, id [16]byte, p kmsg.OffsetFetchResponseTopicPartition) {
+		if i, ok := sel.position(topic, id, p.Partition); ok {
+			to[i].Code, to[i].Offset, to[i].LeaderEpoch = protocol.Code(p.ErrorCode), protocol.Offset(p.Offset), p.LeaderEpoch
 		}
-		p := kmsg.NewOffsetCommitRequestTopicPartition()
-		p.Partition, p.Offset, p.LeaderEpoch, p.Metadata = int32(o.Partition), int64(o.Offset), o.LeaderEpoch, kmsg.StringPtr(o.Metadata)
-		q.Topics = append(q.Topics, kmsg.OffsetCommitRequestTopic{Topic: t.name, TopicID: t.id, Partitions: []kmsg.OffsetCommitRequestTopicPartition{p}})
 	}
-	answer, err := s.request(ctx, broker, q)
+	for _, t := range a.Topics {
+		for _, p := range t.Partitions {
+			take(t.Topic, [16]byte{}, p)
+		}
+	}
+	code := a.ErrorCode
+	for _, g := range a.Groups {
+		code = g.ErrorCode
+		for _, t := range g.Topics {
+			for _, p := range t.Partitions {
+				take(t.Topic, t.TopicID, kmsg.OffsetFetchResponseTopicPartition(p))
+			}
+		}
+	}
+	return protocol.Code(code)
+}
+
+func (s *Seat) commit(ctx context.Context, c *protocol.OffsetCommit, r *protocol.Reply) error {
+	state, err := s.ownMember(c.Group, c.Member)
+	if err != nil {
+		return err
+	} else if c.Generation < 0 { // Kafka would accept this commit from any client while the group is empty
+		return kerr.IllegalGeneration
+	}
+	sel, err := s.scope.selectPartitions(len(c.Offsets), func(i int) (protocol.TopicID, protocol.Partition) {
+		return s.scope.number(c.Offsets[i].Topic), c.Offsets[i].Partition
+	})
 	if err != nil {
 		return err
 	}
-	codes := map[protocol.TopicPartition]protocol.Code{}
-	for _, t := range answer.(*kmsg.OffsetCommitResponse).Topics {
-		topic, _ := s.topic(s.topicNumber(t.Topic, t.TopicID))
-		for _, p := range t.Partitions {
-			codes[protocol.TopicPartition{Topic: topic.name, Partition: protocol.Partition(p.Partition)}] = protocol.Code(p.ErrorCode)
+	q := kmsg.NewPtrOffsetCommitRequest()
+	q.Group, q.MemberID, q.InstanceID, q.Generation = s.scope.group, state.id, s.member.instanceID(state), c.Generation
+	for i, at := range sel.parts {
+		o := c.Offsets[i]
+		if o.Offset < 0 || o.Offset > offsetMost {
+			return kerr.InvalidRequest
 		}
+		if o.LeaderEpoch < 0 || o.LeaderEpoch > at.Partitions[at.index].Epoch { // the next consumer would wait for a future epoch
+			o.LeaderEpoch = Unknown
+		}
+		p := kmsg.NewOffsetCommitRequestTopicPartition()
+		p.Partition, p.Offset, p.LeaderEpoch, p.Metadata = at.index, int64(o.Offset), o.LeaderEpoch, new("")
+		q.Topics = append(q.Topics, kmsg.OffsetCommitRequestTopic{Topic: at.Name, TopicID: at.ID, Partitions: []kmsg.OffsetCommitRequestTopicPartition{p}})
 	}
-	body := &protocol.OffsetCommitReply{}
-	for _, o := range c.Offsets {
-		code := codes[protocol.TopicPartition{Topic: o.Topic, Partition: o.Partition}]
-		if body.Codes = append(body.Codes, code); isGroupError(code) {
-			r.Code = code
+	answer, err := s.askCoordinator(ctx, q)
+	if err != nil {
+		return err
+	}
+	body := &protocol.OffsetCommitReply{Codes: make([]protocol.Code, len(sel.parts))}
+	for _, t := range answer.(*kmsg.OffsetCommitResponse).Topics {
+		for _, p := range t.Partitions {
+			if i, ok := sel.position(t.Topic, t.TopicID, p.Partition); ok {
+				if body.Codes[i] = protocol.Code(p.ErrorCode); isGroupError(body.Codes[i]) {
+					r.Code = body.Codes[i]
+				}
+			}
 		}
 	}
 	r.Body = body
@@ -123,24 +136,19 @@ func isGroupError(code protocol.Code) bool {
 // offsetLookup matches the partitions of a ListOffsets or OffsetForLeaderEpoch response to the requested
 // partitions.
 type offsetLookup struct {
-	names []string                        // topic name of each requested partition
-	at    map[protocol.TopicPartition]int // index of each partition in body.Parts
-	body  protocol.FoundOffsetsReply
+	*selection
+	body protocol.FoundOffsetsReply
 }
 
 // newOffsetLookup returns a lookup for parts, or an error if the seat may not read one of them. Each partition has
 // the code UnknownServerError until its result is set.
 func (s *Seat) newOffsetLookup(parts []protocol.AskedPart) (*offsetLookup, error) {
-	if len(parts) == 0 {
-		return nil, kerr.InvalidRequest
+	sel, err := s.scope.selectPartitions(len(parts), func(i int) (protocol.TopicID, protocol.Partition) { return parts[i].Topic, parts[i].Partition })
+	if err != nil {
+		return nil, err
 	}
-	f := &offsetLookup{at: map[protocol.TopicPartition]int{}}
-	for i, p := range parts {
-		t, ok := s.topic(p.Topic)
-		if !ok {
-			return nil, kerr.TopicAuthorizationFailed
-		}
-		f.names, f.at[protocol.TopicPartition{Topic: t.name, Partition: p.Partition}] = append(f.names, t.name), i
+	f := &offsetLookup{selection: sel}
+	for range parts {
 		f.body.Parts = append(f.body.Parts, protocol.FoundOffset{Code: protocol.UnknownServerError, Offset: -1, Epoch: -1})
 	}
 	return f, nil
@@ -148,12 +156,15 @@ func (s *Seat) newOffsetLookup(parts []protocol.AskedPart) (*offsetLookup, error
 
 // setResult stores the cluster's result for a partition. It ignores partitions that were not requested.
 func (f *offsetLookup) setResult(topic string, partition int32, code int16, offset int64, epoch int32) {
-	if i, ok := f.at[protocol.TopicPartition{Topic: topic, Partition: protocol.Partition(partition)}]; ok {
+	if i, ok := f.position(topic, [16]byte{}, partition); ok {
 		f.body.Parts[i] = protocol.FoundOffset{Code: protocol.Code(code), Offset: protocol.Offset(offset), Epoch: epoch}
 	}
 }
 
-func (s *Seat) listOffsets(ctx context.Context, broker int32, c *protocol.ListOffsets, r *protocol.Reply) error {
+func (s *Seat) listOffsets(ctx context.Context, c *protocol.ListOffsets, r *protocol.Reply) error {
+	if c.Timestamp < protocol.TimestampEarliest { // a consumer needs none of the other special timestamps
+		return kerr.InvalidRequest
+	}
 	f, err := s.newOffsetLookup(c.Parts)
 	if err != nil {
 		return err
@@ -162,15 +173,15 @@ func (s *Seat) listOffsets(ctx context.Context, broker int32, c *protocol.ListOf
 	if c.Committed {
 		q.IsolationLevel = 1
 	}
-	for i, asked := range c.Parts {
-		if i == 0 || f.names[i] != f.names[i-1] {
-			q.Topics = append(q.Topics, kmsg.ListOffsetsRequestTopic{Topic: f.names[i]})
+	for i, at := range f.parts {
+		if i == 0 || at.Topic != f.parts[i-1].Topic {
+			q.Topics = append(q.Topics, kmsg.ListOffsetsRequestTopic{Topic: at.Name})
 		}
 		t, p := &q.Topics[len(q.Topics)-1], kmsg.NewListOffsetsRequestTopicPartition()
-		p.Partition, p.Timestamp, p.CurrentLeaderEpoch = int32(asked.Partition), c.Timestamp, asked.Current
+		p.Partition, p.Timestamp, p.CurrentLeaderEpoch = at.index, c.Timestamp, c.Parts[i].Current
 		t.Partitions = append(t.Partitions, p)
 	}
-	answer, err := s.request(ctx, broker, q)
+	answer, err := s.askLeader(ctx, f.selection, q)
 	if err != nil {
 		return err
 	}
@@ -183,22 +194,22 @@ func (s *Seat) listOffsets(ctx context.Context, broker int32, c *protocol.ListOf
 	return nil
 }
 
-func (s *Seat) epochEnd(ctx context.Context, broker int32, c *protocol.OffsetForLeaderEpoch, r *protocol.Reply) error {
+func (s *Seat) epochEnd(ctx context.Context, c *protocol.OffsetForLeaderEpoch, r *protocol.Reply) error {
 	f, err := s.newOffsetLookup(c.Parts)
 	if err != nil {
 		return err
 	}
 	q := kmsg.NewPtrOffsetForLeaderEpochRequest()
 	q.ReplicaID = Unknown
-	for i, asked := range c.Parts {
-		if i == 0 || f.names[i] != f.names[i-1] {
-			q.Topics = append(q.Topics, kmsg.OffsetForLeaderEpochRequestTopic{Topic: f.names[i]})
+	for i, at := range f.parts {
+		if i == 0 || at.Topic != f.parts[i-1].Topic {
+			q.Topics = append(q.Topics, kmsg.OffsetForLeaderEpochRequestTopic{Topic: at.Name})
 		}
 		t, p := &q.Topics[len(q.Topics)-1], kmsg.NewOffsetForLeaderEpochRequestTopicPartition()
-		p.Partition, p.LeaderEpoch, p.CurrentLeaderEpoch = int32(asked.Partition), asked.Epoch, asked.Current
+		p.Partition, p.LeaderEpoch, p.CurrentLeaderEpoch = at.index, c.Parts[i].Epoch, c.Parts[i].Current
 		t.Partitions = append(t.Partitions, p)
 	}
-	answer, err := s.request(ctx, broker, q)
+	answer, err := s.askLeader(ctx, f.selection, q)
 	if err != nil {
 		return err
 	}
@@ -211,61 +222,24 @@ func (s *Seat) epochEnd(ctx context.Context, broker int32, c *protocol.OffsetFor
 	return nil
 }
 
-func (s *Seat) fetch(ctx context.Context, broker int32, c *protocol.Fetch, r *protocol.Reply) error {
-	q := kmsg.NewPtrFetchRequest()
-	q.ReplicaID, q.MaxWaitMillis, q.MinBytes, q.MaxBytes, q.SessionEpoch, q.Rack = Unknown, c.MaxWaitMs, c.MinBytes, min(c.MaxBytes, fetchMost), Unknown, c.Rack
-	if c.Committed {
-		q.IsolationLevel = 1
-	}
-	hidden := false
-	type key struct {
-		topic protocol.TopicID
-		part  protocol.Partition
-	}
-	at := map[key]int{}
-	body := &protocol.FetchReply{Parts: make([]protocol.FetchedPart, len(c.Parts))}
-	s.mu.Lock()
-	s.fetches++
-	first := s.fetches
-	s.mu.Unlock()
-	for i := range c.Parts {
-		// Rotate the order of the partitions, because the response may have room only for the first.
-		i = (first + i) % len(c.Parts)
-		part := &c.Parts[i]
-		t, ok := s.topic(part.Topic)
-		if !ok {
-			return kerr.TopicAuthorizationFailed
-		}
-		p := kmsg.NewFetchRequestTopicPartition()
-		if p.Partition, p.FetchOffset, p.PartitionMaxBytes = int32(part.Partition), int64(part.Offset), part.MaxBytes; part.CheckEpoch {
-			p.CurrentLeaderEpoch = part.LeaderEpoch
-		}
-		if !s.shown.ShowsAll(t.name) {
-			hidden, p.PartitionMaxBytes = true, 1
-		}
-		if n := len(q.Topics); n == 0 || q.Topics[n-1].Topic != t.name {
-			q.Topics = append(q.Topics, kmsg.FetchRequestTopic{Topic: t.name})
-		}
-		topic := &q.Topics[len(q.Topics)-1]
-		topic.Partitions = append(topic.Partitions, p)
-		at[key{part.Topic, part.Partition}] = i
-		body.Parts[i] = protocol.FetchedPart{Topic: part.Topic, Partition: part.Partition, HighWatermark: Unknown, LastStableOffset: Unknown, LogStartOffset: Unknown}
-	}
-	if hidden {
-		// The number of records that fit in a size limit would reveal the size of the hidden data. A limit of 1
-		// byte makes the broker return only the first batch, whatever its size.
-		q.MinBytes, q.MaxBytes = 1, 1
-	}
-	answer, err := s.request(ctx, broker, q)
+func (s *Seat) fetch(ctx context.Context, c *protocol.Fetch, r *protocol.Reply) error {
+	sel, err := s.scope.selectPartitions(len(c.Parts), func(i int) (protocol.TopicID, protocol.Partition) { return c.Parts[i].Topic, c.Parts[i].Partition })
 	if err != nil {
 		return err
 	}
+	answer, err := s.askLeader(ctx, sel, s.fetchRequest(c, sel))
+	if err != nil {
+		return err
+	}
+	body := &protocol.FetchReply{}
+	for _, part := range c.Parts {
+		body.Parts = append(body.Parts, protocol.FetchedPart{Topic: part.Topic, Partition: part.Partition, HighWatermark: Unknown, LastStableOffset: Unknown, LogStartOffset: Unknown})
+	}
 	a := answer.(*kmsg.FetchResponse)
 	for _, t := range a.Topics {
-		number := s.topicNumber(t.Topic, [16]byte{})
-		for i := range t.Partitions {
-			if j, ok := at[key{number, protocol.Partition(t.Partitions[i].Partition)}]; ok {
-				s.copyFetchedPart(&body.Parts[j], &t.Partitions[i])
+		for j := range t.Partitions {
+			if i, ok := sel.position(t.Topic, t.TopicID, t.Partitions[j].Partition); ok {
+				s.copyFetchedPart(&body.Parts[i], &t.Partitions[j])
 			}
 		}
 	}
@@ -273,13 +247,42 @@ func (s *Seat) fetch(ctx context.Context, broker int32, c *protocol.Fetch, r *pr
 	return nil
 }
 
+func (s *Seat) fetchRequest(c *protocol.Fetch, sel *selection) *kmsg.FetchRequest {
+	q := kmsg.NewPtrFetchRequest()
+	q.ReplicaID, q.MaxWaitMillis, q.MinBytes, q.MaxBytes, q.SessionEpoch = Unknown, fetchWaitMs, 1, fetchMost, Unknown
+	if c.Committed {
+		q.IsolationLevel = 1
+	}
+	s.mu.Lock()
+	s.fetches++
+	first := s.fetches
+	s.mu.Unlock()
+	for i := range sel.parts {
+		// Rotate the order of the partitions, because the response may have room only for the first.
+		i = (first + i) % len(sel.parts)
+		at, part := sel.parts[i], &c.Parts[i]
+		p := kmsg.NewFetchRequestTopicPartition()
+		if p.Partition, p.FetchOffset, p.PartitionMaxBytes = at.index, int64(part.Offset), fetchMost; part.CheckEpoch {
+			p.CurrentLeaderEpoch = part.LeaderEpoch
+		}
+		if !s.scope.cluster.Shown().ShowsAll(at.Name) {
+			// The number of records that fit in a size limit would reveal the size of the hidden data. A limit
+			// of 1 byte makes the broker return only the first batch, whatever its size.
+			q.MaxBytes, p.PartitionMaxBytes = 1, 1
+		}
+		if n := len(q.Topics); n == 0 || q.Topics[n-1].Topic != at.Name {
+			q.Topics = append(q.Topics, kmsg.FetchRequestTopic{Topic: at.Name})
+		}
+		topic := &q.Topics[len(q.Topics)-1]
+		topic.Partitions = append(topic.Partitions, p)
+	}
+	return q
+}
+
 // copyFetchedPart copies one partition of a Fetch response to the engine's reply.
 func (s *Seat) copyFetchedPart(to *protocol.FetchedPart, p *kmsg.FetchResponseTopicPartition) {
 	to.Code, to.HighWatermark, to.LastStableOffset, to.LogStartOffset = protocol.Code(p.ErrorCode), protocol.Offset(p.HighWatermark), protocol.Offset(p.LastStableOffset), protocol.Offset(p.LogStartOffset)
 	to.Records = p.RecordBatches
-	if p.PreferredReadReplica >= 0 {
-		to.Preferred = s.brokerNumber(p.PreferredReadReplica)
-	}
 	if p.CurrentLeader.LeaderID >= 0 && p.ErrorCode != 0 {
 		to.Leader, to.LeaderEpoch = s.brokerNumber(p.CurrentLeader.LeaderID), p.CurrentLeader.LeaderEpoch
 	}

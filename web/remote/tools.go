@@ -26,6 +26,8 @@ import (
 type ToolCluster struct {
 	// ValidateOnly makes brokers validate changes to topics and settings without applying them.
 	ValidateOnly bool
+	// Limit bounds the rate of requests. It may be nil.
+	Limit *Limiter
 
 	c         *Cluster
 	ctx       context.Context
@@ -48,6 +50,11 @@ func (c *Cluster) ForTools(ctx context.Context) *ToolCluster {
 func (t *ToolCluster) Connect() (int32, error) {
 	if t.first != Unknown {
 		return t.first, nil
+	}
+	for range 2 { // the two requests below
+		if err := t.Limit.Wait(t.ctx); err != nil {
+			return Unknown, t.c.Explain(err)
+		}
 	}
 	known := append(t.c.client.DiscoveredBrokers(), t.c.client.SeedBrokers()...)
 	m, _, err := firstAnswer(t.ctx, t.c.opts.Timeout, len(known), func(ctx context.Context, i int) (Metadata, error) {
@@ -278,6 +285,9 @@ func (b brokerOf) Request(ctx context.Context, q kmsg.Request) (a kmsg.Response,
 	t.mu.Unlock()
 	if err != nil {
 		return nil, err
+	}
+	if t.Limit.Wait(ctx) != nil {
+		return nil, &tools.Error{Code: protocol.RequestTimedOut, Reason: "The command ended before all its requests were sent."}
 	}
 	ctx, stop := context.WithTimeout(ctx, t.c.opts.Timeout)
 	defer stop()

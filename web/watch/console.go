@@ -14,6 +14,7 @@ import (
 	"partita/engine/room"
 	"partita/engine/sim"
 	"partita/engine/tools"
+	"partita/web/remote"
 )
 
 // Limits for the requests of viewers.
@@ -21,7 +22,31 @@ const (
 	linesMost  = 20 // the maximum number of lines in one script
 	foundMost  = 30 // the maximum number of topics and groups in a search result
 	linePeriod = 20 * time.Second
+	// lineBytesMost limits the names in a line, which become part of requests.
+	lineBytesMost = 1000
+	// questionsMost is how many questions of one session may wait for brokers.
+	questionsMost = 4
 )
+
+// Rates of the requests that consoles send to the cluster, per second.
+const (
+	consoleRate     = 100 // one session
+	allConsolesRate = 200
+	consoleBurst    = 5 // seconds of the rate that can be used at once
+)
+
+// console limits the work that one session can cause in the cluster.
+type console struct {
+	scripts   chan struct{} // semaphore: one script at a time
+	questions chan struct{} // semaphore: the questions that wait for brokers
+	limit     *remote.Limiter
+}
+
+func (r *Room) newConsole() *console {
+	return &console{make(chan struct{}, 1), make(chan struct{}, questionsMost), remote.NewLimiter(consoleRate, consoleBurst*consoleRate, r.consoleLimit)}
+}
+
+var errBusy = sim.Refusal(sim.Say("wait for the answer to the line before"))
 
 var errLook = sim.Refusal(sim.Say("this is a real cluster, and here one only looks: kafka-topics --describe, kafka-consumer-groups --describe --group …"))
 
@@ -40,7 +65,10 @@ var offers = []struct{ line, hint string }{
 }
 
 // runLine runs one console line. It can return both output and an error.
-func (r *Room) runLine(ctx context.Context, text string) (string, error) {
+func (r *Room) runLine(ctx context.Context, limit *remote.Limiter, text string) (string, error) {
+	if len(text) > lineBytesMost {
+		return "", sim.Refusal(sim.Say("a line has at most {0} bytes, this one has {1}", strconv.Itoa(lineBytesMost), strconv.Itoa(len(text))))
+	}
 	var out []string
 	switch words := strings.Fields(text); {
 	case words[0] == "help" && len(words) > 1 && tools.Find(words[1]) != nil:
@@ -53,7 +81,9 @@ func (r *Room) runLine(ctx context.Context, text string) (string, error) {
 	case !tools.IsLine(text):
 		return "", errLook
 	}
-	console := tools.Console{Cluster: r.cluster.ForTools(ctx), ReadOnly: string(errLook), Print: func(line string) bool {
+	cluster := r.cluster.ForTools(ctx)
+	cluster.Limit = limit
+	console := tools.Console{Cluster: cluster, ReadOnly: string(errLook), Print: func(line string) bool {
 		out = append(out, sim.Plain(line))
 		return true
 	}}
@@ -68,22 +98,22 @@ func (r *Room) explain(s *session, packet []byte) {
 	text := string(packet[5:])
 	if packet[0] == room.ToAsk {
 		if at, offset, ok := parseRecordQuestion(text); ok {
-			go r.answerSlowly(s, number, func(ctx context.Context) (string, error) { return r.record(ctx, at, offset) })
+			r.answerSlowly(s, number, func(ctx context.Context) (string, error) { return r.record(ctx, at, offset) })
 		} else if text == "lags" {
-			go r.answerSlowly(s, number, r.lags)
+			r.answerSlowly(s, number, r.lags)
 		} else {
 			answerSender(s, number)(r.guardText(func() (string, error) { return r.answer(text) }))
 		}
 		return
 	}
 	select {
-	case s.lines <- struct{}{}:
+	case s.console.scripts <- struct{}{}:
 	default:
-		s.peer.Send(resultPacket(number, []string{""}, []error{sim.Refusal(sim.Say("wait for the answer to the line before"))}))
+		s.peer.Send(resultPacket(number, []string{""}, []error{errBusy}))
 		return
 	}
 	go func() {
-		ctx, cancel := context.WithTimeout(r.ctx, linePeriod)
+		ctx, cancel := context.WithTimeout(s.ctx, linePeriod)
 		defer cancel()
 		var outputs []string
 		var errs []error
@@ -91,20 +121,35 @@ func (r *Room) explain(s *session, packet []byte) {
 			if line = strings.TrimSpace(line); line == "" || line[0] == '#' || len(outputs) == linesMost {
 				continue
 			}
-			output, err := r.guardText(func() (string, error) { return r.runLine(ctx, line) })
+			output, err := r.guardText(func() (string, error) { return r.runLine(ctx, s.console.limit, line) })
 			outputs, errs = append(outputs, output), append(errs, err)
 		}
 		// Release the slot before sending the result, because the next script can arrive right after it.
-		<-s.lines
+		<-s.console.scripts
 		s.peer.Send(resultPacket(number, outputs, errs))
 	}()
 }
 
-// answerSlowly answers a question that needs requests to the brokers. It gives up after linePeriod.
+// answerSlowly starts a goroutine that answers a question with requests to the brokers. The goroutine gives up after
+// linePeriod. It outlives the session, because all viewers share the result of the question "lags".
 func (r *Room) answerSlowly(s *session, number []byte, ask func(ctx context.Context) (string, error)) {
-	ctx, cancel := context.WithTimeout(r.ctx, linePeriod)
-	defer cancel()
-	answerSender(s, number)(r.guardText(func() (string, error) { return ask(ctx) }))
+	send := answerSender(s, number)
+	select {
+	case s.console.questions <- struct{}{}:
+	default:
+		send("", errBusy)
+		return
+	}
+	go func() {
+		ctx, cancel := context.WithTimeout(r.ctx, linePeriod)
+		defer cancel()
+		text, err := "", s.console.limit.Wait(s.ctx)
+		if err == nil {
+			text, err = r.guardText(func() (string, error) { return ask(ctx) })
+		}
+		<-s.console.questions
+		send(text, err)
+	}()
 }
 
 // answerSender returns a function that sends the answer to the session's question with the given number.

@@ -45,12 +45,12 @@ func (f *liarRoom) untilWhole(t *testing.T) {
 func TestNegativePartition(t *testing.T) {
 	t.Parallel()
 	f := newLiarRoom(t, newTwin(t, Config{}, quietCluster), "demo", watchtest.Most, kafka.Open)
-	seat, err := f.cluster.Seat("ann", "demo", []string{"places"})
+	seat, err := f.scope.Seat(t.Context(), "ann", f.scope.NewMember())
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer seat.Close()
-	seat.Ask(t.Context(), 0, &protocol.OffsetFetch{Group: "demo", Partitions: []protocol.TopicPartition{{Topic: "places", Partition: -7}}})
+	seat.Ask(t.Context(), &protocol.OffsetFetch{Group: "demo", Partitions: []protocol.TopicPartition{{Topic: "places", Partition: -7}}})
 	if frame := f.pollOnce(t.Context()); frame.Trouble != "" {
 		t.Errorf("after a seat's invalid request, got the cluster problem %s, want none", frame.Trouble)
 	}
@@ -59,9 +59,9 @@ func TestNegativePartition(t *testing.T) {
 			m.Topics[0].Partitions[0].Partition = -1
 		}
 	})
-	if reply := seat.Ask(t.Context(), 0, &protocol.Metadata{Names: []string{"places"}}); reply.Code != protocol.NetworkException {
-		t.Errorf("the seat got the error code %v, want NetworkException", reply.Code)
-	}
+	watchtest.Until(t, "the seat's cached metadata expires, and the seat gets NetworkException", func() bool {
+		return seat.Ask(t.Context(), &protocol.Metadata{Names: []string{"places"}}).Code == protocol.NetworkException
+	})
 	for range 2 {
 		if frame := f.pollOnce(t.Context()); !strings.Contains(frame.Trouble, "Metadata: Partition is -1") || !strings.Contains(frame.Headline.Text, couldNotRead) {
 			t.Errorf("got the headline %q and the problem %q, want both to report the invalid response", frame.Headline.Text, frame.Trouble)

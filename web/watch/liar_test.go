@@ -144,7 +144,7 @@ func surviveLies(t *testing.T, w *twin, seed uint64) map[kmsg.Key]int {
 	f.liar.Lie(seed)
 	watchtest.Sit(t, f.Room, "ann", group, "places", quick, nil)
 	watchtest.Sit(t, f.Room, "bob", group, "places", "process=1ms\ngroup.protocol=consumer", nil)
-	seat, err := f.cluster.Seat("cat", group, []string{"places"})
+	seat, err := f.scope.Seat(t.Context(), "cat", f.scope.NewMember())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -156,7 +156,7 @@ func surviveLies(t *testing.T, w *twin, seed uint64) map[kmsg.Key]int {
 		round.Go(func() { _ = f.guard(func() { f.publish(f.makeRequestsDue().poll(ctx, wishes)) }) })
 		round.Go(func() { f.askEverything(ctx) })
 		for _, cmd := range seatCommands(group) {
-			round.Go(func() { codec.AppendReply(nil, seat.Ask(ctx, 0, cmd)) })
+			round.Go(func() { codec.AppendReply(nil, seat.Ask(ctx, cmd)) })
 		}
 		round.Wait()
 		stop()
@@ -173,7 +173,7 @@ func (f *liarRoom) askEverything(ctx context.Context) {
 	defer all.Wait()
 	for _, line := range []string{"kafka-topics --describe", "kafka-consumer-groups --describe --all-groups", "kafka-consumer-groups --describe --all-groups --members --verbose", "kafka-transactions list",
 		"kafka-share-groups --describe --all-groups", "kafka-configs --describe --all --topic places", "kafka-get-offsets", "kafka-transactions find-hanging --topic places"} {
-		all.Go(func() { _ = f.guard(func() { _, _ = f.runLine(ctx, line) }) })
+		all.Go(func() { _ = f.guard(func() { _, _ = f.runLine(ctx, nil, line) }) })
 	}
 	all.Go(func() { _ = f.guard(func() { f.newest().survey(ctx, f.cluster) }) })
 	all.Go(func() { _ = f.guard(func() { _, _ = f.record(ctx, protocol.TopicPartition{Topic: "places"}, 1) }) })
@@ -191,10 +191,7 @@ func (f *liarRoom) askEverything(ctx context.Context) {
 func seatCommands(group string) []protocol.Command {
 	return []protocol.Command{
 		&protocol.Metadata{Names: []string{"places"}}, &protocol.FindCoordinator{Key: group},
-		&protocol.Heartbeat{Group: group, Member: "m"}, &protocol.SyncGroup{Group: group, Member: "m"}, &protocol.LeaveGroup{Group: group, Members: []protocol.LeavingMember{{Member: "m"}}},
-		&protocol.DescribeGroups{}, &protocol.ConsumerGroupDescribe{},
 		&protocol.OffsetFetch{Group: group, Partitions: []protocol.TopicPartition{{Topic: "places"}}},
-		&protocol.OffsetCommit{Group: group, Member: "m", Offsets: []protocol.CommitOffset{{Topic: "places", Offset: 1}}},
 		&protocol.ListOffsets{Timestamp: protocol.TimestampLatest, Parts: []protocol.AskedPart{{Topic: 1, Current: -1}}},
 		&protocol.OffsetForLeaderEpoch{Parts: []protocol.AskedPart{{Topic: 1, Current: -1}}},
 	}

@@ -57,6 +57,10 @@ type Room struct {
 	told     int64           // sequence number of the newest news item
 	frames   map[view][]byte // cache of encoded frames for the current snapshot
 
+	scope        *remote.SeatScope
+	groupIsFree  remote.Cached[struct{}] // the result of checkGroupIsFree
+	consoleLimit *remote.Limiter         // shared by the consoles of all sessions
+
 	surveys surveyCache
 	panics  sync.Map // code locations whose panic has been logged
 
@@ -79,12 +83,16 @@ type session struct {
 	waits bool // a frame request is pending
 	seen  int64
 	asked time.Time
-	lines chan struct{} // semaphore: one script at a time per session
 
-	name     string // the seat's name; empty for a viewer
-	tab      *tab
-	seat     *remote.Seat  // nil until the tab has been given a seat
-	commands chan struct{} // semaphore: one entry per request in flight
+	ctx     context.Context // ends with the session, and cancels the requests that still wait
+	cancel  context.CancelFunc
+	console *console
+
+	name         string       // the seat's name; empty for a viewer
+	tab          *tab         // nil for a viewer
+	seat         *remote.Seat // nil until the tab has been given a seat
+	commands     int          // number of unanswered commands
+	commandBytes int          // size of the unanswered commands
 }
 
 // Config configures a room's logging, seats and background polling.
@@ -99,6 +107,7 @@ type Config struct {
 func New(ctx context.Context, cluster *remote.Cluster, config Config) (*Room, error) {
 	r := &Room{cluster: cluster, config: config, log: config.Log.With("room", Code), wake: make(chan struct{}, 1), wish: make(chan struct{}, 1), done: make(chan struct{}),
 		sessions: map[room.Session]*session{}, next: 1, published: make(chan struct{})}
+	r.scope, r.consoleLimit = cluster.SeatScope(config.Seats.Group, config.Seats.Topics), remote.NewLimiter(allConsolesRate, consoleBurst*allConsolesRate, nil)
 	p := r.round(ctx, &poller{cluster: cluster, config: &r.config, hour: hour{every: config.Every}}, []string{""})
 	first := r.newest()
 	if first == nil {

@@ -14,6 +14,7 @@ import (
 	"partita/engine/protocol"
 	"partita/engine/room"
 	"partita/engine/sim"
+	"partita/engine/table"
 	"partita/engine/trouble"
 	"partita/web/host"
 	"partita/web/remote"
@@ -32,6 +33,8 @@ const (
 	seatsMost = 200
 	// maxInFlight is the maximum number of unanswered requests per tab.
 	maxInFlight = 64
+	// maxBytesInFlight is the maximum size of a tab's unanswered commands. It is enough for 1,500 partitions.
+	maxBytesInFlight = 128 << 10
 	// goodbyeMost is the timeout for leaving the group after a tab has closed.
 	goodbyeMost = 5 * time.Second
 )
@@ -39,10 +42,10 @@ const (
 // takeSeat checks that the group is free and then gives the tab a seat. It waits for the cluster, so it must run
 // in its own goroutine, without holding mu.
 func (r *Room) takeSeat(id room.Session, s *session, name string) {
-	err := r.checkGroupIsFree()
+	_, err := r.groupIsFree.Get(func() (struct{}, error) { return struct{}{}, r.checkGroupIsFree() })
 	var seat *remote.Seat
 	if err == nil {
-		seat, err = r.cluster.Seat(name, r.config.Seats.Group, r.config.Seats.Topics)
+		seat, err = r.scope.Seat(s.ctx, name, s.tab.member)
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -74,7 +77,7 @@ func (r *Room) checkGroupIsFree() error {
 	defer cancel()
 	list, err := r.cluster.Groups(ctx)
 	if err != nil {
-		return fmt.Errorf("nobody knows who is in group %s: %w", r.config.Seats.Group, r.cluster.Explain(err))
+		return r.unknownMembersError(err)
 	}
 	for _, g := range list {
 		if g.Name != r.config.Seats.Group {
@@ -82,7 +85,7 @@ func (r *Room) checkGroupIsFree() error {
 		}
 		groups, err := r.cluster.Describe(ctx, []remote.Listed{g})
 		if err != nil {
-			return fmt.Errorf("nobody knows who is in group %s: %w", g.Name, r.cluster.Explain(err))
+			return r.unknownMembersError(err)
 		}
 		for i := range groups {
 			for j := range groups[i].Members {
@@ -95,11 +98,18 @@ func (r *Room) checkGroupIsFree() error {
 	return nil
 }
 
+// unknownMembersError logs why the group's members could not be listed, and returns the error for the tab. Only the
+// log gets the cause, which can contain the cluster's addresses and the server's user name.
+func (r *Room) unknownMembersError(cause error) error {
+	r.log.Warn("a tab got no seat, because the group could not be described", "error", r.cluster.Explain(cause))
+	return fmt.Errorf("the members of group %s cannot be listed: try again later", r.config.Seats.Group)
+}
+
 // seatName returns a name for a tab that is based on name and unique in the room. The caller holds mu.
 func (r *Room) seatName(name string) string {
 	return room.FreeName(host.PlainName(name), func(name string) bool {
 		for _, s := range r.sessions {
-			if host.SameName(s.name, name) {
+			if s.name != "" && host.SameName(s.name, name) {
 				return true
 			}
 		}
@@ -117,47 +127,58 @@ func (r *Room) Seats() (group string, topics []string) {
 // rebalance. It uses the latest snapshot, so these questions add no load to the cluster. The caller holds mu.
 func (r *Room) answerSeat(question string) string {
 	name := r.config.Seats.Group
-	if !strings.HasPrefix(question, "members ") {
-		return trouble.Waits(r.picture.troubles, name)
-	}
+	var members []table.Member
 	if g := r.picture.groups[name]; g != nil && g.Group.Group != nil {
-		return strconv.Itoa(len(g.Members))
+		members = g.Members
 	}
-	return "0"
+	switch {
+	case strings.HasPrefix(question, "members "):
+		return strconv.Itoa(len(members))
+	case slices.ContainsFunc(members, r.readsHiddenTopic): // the answer can name the partitions of a member
+		return ""
+	}
+	return trouble.Waits(r.picture.troubles, name)
 }
 
-// forwardCommand sends a tab's command to the cluster in a new goroutine, and sends the reply back to the tab. The
+// readsHiddenTopic reports whether a member has or gets a partition of a topic that is not offered to seats.
+func (r *Room) readsHiddenTopic(m table.Member) bool {
+	isHidden := func(at protocol.TopicPartition) bool { return !slices.Contains(r.config.Seats.Topics, at.Topic) }
+	return slices.ContainsFunc(m.Now, isHidden) || slices.ContainsFunc(m.Next, isHidden)
+}
+
+// executeCommand gives a tab's command to its seat in a new goroutine, and sends the reply back to the tab. The
 // caller holds mu.
-func (r *Room) forwardCommand(s *session, body []byte) error {
-	if s.seat == nil {
+func (r *Room) executeCommand(s *session, body []byte) error {
+	switch {
+	case s.seat == nil:
 		return errors.New("only a tab that has a seat sends commands")
-	}
-	if len(body) < 10 {
+	case len(body) < 10:
 		return errors.New("a command that is too short")
+	case s.commands == maxInFlight || s.commandBytes+len(body) > maxBytesInFlight:
+		return errors.New("the unanswered requests of this tab are too many or too large")
 	}
-	token, broker := protocol.Token(binary.LittleEndian.Uint64(body)), int32(body[8])
-	cmd, err := codec.DecodeCommand(body[9:])
+	token := protocol.Token(binary.LittleEndian.Uint64(body))
+	cmd, err := codec.DecodeCommand(body[9:]) // body[8] is the tab's choice of a broker, but the seat chooses
 	if err != nil {
 		return err
 	}
-	if len(s.commands) == cap(s.commands) {
-		return errors.New("too many requests of this tab wait for their answers")
-	}
-	if code := r.refusal(s.tab, cmd); code != protocol.None {
-		s.peer.Send(codec.AppendReply([]byte{room.FromReply}, &protocol.Reply{Token: token, Code: code, Offset: -1, At: -1}))
-		return nil
-	}
-	s.commands <- struct{}{}
+	size := len(body)
+	s.commands, s.commandBytes = s.commands+1, s.commandBytes+size
 	go func() {
-		defer func() { <-s.commands }()
-		carry := func() {
-			reply := s.seat.Ask(r.ctx, broker, cmd)
+		// After a panic, report a network error so that the tab retries.
+		failure := &protocol.Reply{Code: protocol.NetworkException, Offset: -1, At: -1}
+		reply := failure
+		_ = r.guard(func() { reply = s.seat.Ask(s.ctx, cmd) })
+		// Release the slot before sending the reply, because the next command can arrive right after it.
+		r.mu.Lock()
+		s.commands, s.commandBytes = s.commands-1, s.commandBytes-size
+		r.mu.Unlock()
+		send := func(reply *protocol.Reply) {
 			reply.Token = token
-			r.recordMemberID(s.tab, cmd, reply)
 			s.peer.Send(codec.AppendReply([]byte{room.FromReply}, reply))
 		}
-		if r.guard(carry) != nil { // after a panic, report a network error so that the tab retries
-			s.peer.Send(codec.AppendReply([]byte{room.FromReply}, &protocol.Reply{Token: token, Code: protocol.NetworkException, Offset: -1, At: -1}))
+		if r.guard(func() { send(reply) }) != nil {
+			send(failure)
 		}
 	}()
 	return nil

@@ -97,7 +97,7 @@ func TestOthersGroup(t *testing.T) {
 func TestSeatAsksSideBySide(t *testing.T) {
 	t.Parallel()
 	w := newTwin(t, demo, "topic delete orders\ntopic create places partitions=4")
-	seat, err := w.outside.cluster.Seat("ann", demo.Seats.Group, demo.Seats.Topics)
+	seat, err := w.outside.scope.Seat(t.Context(), "ann", w.outside.scope.NewMember())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -107,13 +107,13 @@ func TestSeatAsksSideBySide(t *testing.T) {
 		&protocol.Metadata{Names: demo.Seats.Topics},
 		&protocol.FindCoordinator{Key: demo.Seats.Group},
 		&protocol.ListOffsets{Timestamp: protocol.TimestampLatest, Parts: []protocol.AskedPart{{Topic: 1, Current: -1}}},
-		&protocol.OffsetFetch{Group: demo.Seats.Group},
+		&protocol.OffsetFetch{Group: demo.Seats.Group, Partitions: []protocol.TopicPartition{{Topic: "places"}}},
 	}
 	var all sync.WaitGroup
 	for _, cmd := range commands {
 		all.Go(func() {
-			for range 50 {
-				if r := seat.Ask(t.Context(), 0, cmd); r.Code != protocol.None {
+			for range 20 {
+				if r := seat.Ask(t.Context(), cmd); r.Code != protocol.None {
 					t.Errorf("%T: got error code %v, want none", cmd, r.Code)
 				}
 			}
@@ -122,52 +122,23 @@ func TestSeatAsksSideBySide(t *testing.T) {
 	all.Wait()
 }
 
-// TestSeatEndsItsPattern checks that an empty regular expression ends a pattern subscription. If the seat sent it
-// as null, the subscription would stay unchanged.
-func TestSeatEndsItsPattern(t *testing.T) {
-	t.Parallel()
-	w := newTwin(t, demo, "topic delete orders\ntopic create places partitions=4")
-	seat, err := w.outside.cluster.Seat("ann", demo.Seats.Group, demo.Seats.Topics)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer seat.Close()
-	epoch := int32(0)
-	partitions := func(pattern string) (n int) {
-		t.Helper()
-		r := seat.Ask(t.Context(), 0, &protocol.ConsumerGroupHeartbeat{Group: demo.Seats.Group, Member: "ann", Epoch: epoch, RebalanceTimeoutMs: 60_000,
-			Subscribed: true, Matching: true, Regex: pattern, Owns: true})
-		body, ok := r.Body.(*protocol.ConsumerGroupHeartbeatReply)
-		if !ok || r.Code != protocol.None || !body.Assigned {
-			return -1
-		}
-		epoch = body.Epoch
-		for _, topic := range body.Assignment {
-			n += len(topic.Partitions)
-		}
-		return n
-	}
-	watchtest.Until(t, "the pattern brings four partitions", func() bool { return partitions("pla.*") == 4 })
-	watchtest.Until(t, "the partitions are taken away", func() bool { return partitions("") == 0 })
-}
-
 // TestHiddenRecordsComeInTurn checks that a tab gets one batch per fetch when record contents are hidden, and that
 // its partitions take turns. Otherwise the number of batches that fit into MaxBytes would reveal their size.
 func TestHiddenRecordsComeInTurn(t *testing.T) {
 	t.Parallel()
 	w := newTwin(t, demo, "topic delete orders\ntopic create places partitions=4\n"+strings.Repeat("send places secret partition=0\nsend places secret partition=3\n", 3))
-	seat, err := w.outside.cluster.Seat("ann", demo.Seats.Group, demo.Seats.Topics)
+	seat, err := w.outside.scope.Seat(t.Context(), "ann", w.outside.scope.NewMember())
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer seat.Close()
-	parts := seat.Ask(t.Context(), 0, &protocol.Metadata{Names: demo.Seats.Topics}).Body.(*protocol.MetadataReply).Topics[0].Partitions
+	parts := seat.Ask(t.Context(), &protocol.Metadata{Names: demo.Seats.Topics}).Body.(*protocol.MetadataReply).Topics[0].Partitions
 	if parts[0].Leader != parts[3].Leader {
 		t.Fatalf("the test needs the same leader for partitions 0 and 3, got %+v", parts)
 	}
 	came := map[protocol.Partition]int{}
 	watchtest.Until(t, "both partitions give records, again and again", func() bool {
-		r := seat.Ask(t.Context(), parts[0].Leader, &protocol.Fetch{MaxBytes: 1 << 20, MinBytes: 1 << 20, MaxWaitMs: 100, Parts: []protocol.FetchPart{{Topic: 1, MaxBytes: 1 << 20}, {Topic: 1, Partition: 3, MaxBytes: 1 << 20}}})
+		r := seat.Ask(t.Context(), &protocol.Fetch{MaxBytes: 1 << 20, MinBytes: 1 << 20, MaxWaitMs: 100, Parts: []protocol.FetchPart{{Topic: 1, MaxBytes: 1 << 20}, {Topic: 1, Partition: 3, MaxBytes: 1 << 20}}})
 		body, ok := r.Body.(*protocol.FetchReply)
 		if !ok {
 			t.Fatal(r.Code)

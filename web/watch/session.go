@@ -1,6 +1,7 @@
 package watch
 
 import (
+	"context"
 	"encoding/binary"
 	"errors"
 	"math"
@@ -33,7 +34,9 @@ func (r *Room) Open(peer host.Peer, who room.Visitor) (room.Session, error) {
 	}
 	id := r.next
 	r.next++
-	r.sessions[id] = &session{peer: peer, who: who, lines: make(chan struct{}, 1)}
+	s := &session{peer: peer, who: who, console: r.newConsole()}
+	s.ctx, s.cancel = context.WithCancel(r.ctx)
+	r.sessions[id] = s
 	return id, nil
 }
 
@@ -42,8 +45,12 @@ func (r *Room) Close(id room.Session, polite bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	s := r.sessions[id]
+	if s == nil {
+		return
+	}
 	delete(r.sessions, id)
-	if s != nil && s.seat != nil {
+	s.cancel()
+	if s.seat != nil {
 		// Stay in the group if the tab has reconnected: its old connection can close after the new one has opened.
 		leaves := polite && !r.isOpen(s.tab)
 		go r.guard(func() { r.endSeat(s.seat, leaves) })
@@ -74,7 +81,7 @@ func (r *Room) receive(id room.Session, packet []byte) error {
 	case room.ToHello:
 		return r.handleHello(id, s, body)
 	case room.ToCommand:
-		return r.forwardCommand(s, body)
+		return r.executeCommand(s, body)
 	case room.ToPull:
 		if err := r.CheckAccess(s.who.Standing, false); err != nil {
 			return err
@@ -85,7 +92,7 @@ func (r *Room) receive(id room.Session, packet []byte) error {
 		r.handlePull(s, view{string(body[2:]), binary.LittleEndian.Uint16(body)})
 		return nil
 	case room.ToScript, room.ToAsk:
-		if s.commands != nil && len(body) >= 4 {
+		if s.tab != nil && len(body) >= 4 {
 			answerSender(s, slices.Clone(body[:4]))(r.answerSeat(string(body[4:])), nil)
 			return nil
 		}
@@ -113,13 +120,13 @@ func (r *Room) handleHello(id room.Session, s *session, body []byte) error {
 		return err
 	}
 	switch {
-	case tab && s.commands != nil:
+	case tab && s.tab != nil:
 		return errors.New("a second hello")
 	case tab && r.seatCount() >= seatsMost:
 		return errors.New("every seat is taken")
 	case tab:
 		s.tab = r.tabOf(hello.Key)
-		s.name, s.commands, s.view.wish = r.seatName(hello.Name), make(chan struct{}, maxInFlight), groupWish+r.config.Seats.Group
+		s.name, s.view.wish = r.seatName(hello.Name), groupWish+r.config.Seats.Group
 		name := s.name
 		go func() {
 			if panicked := r.guard(func() { r.takeSeat(id, s, name) }); panicked != nil {
@@ -139,7 +146,7 @@ var ErrNoSeats = errors.New("nobody takes a seat in this room: its groups are re
 // seatCount returns the number of sessions that have a seat or are waiting for one.
 func (r *Room) seatCount() (n int) {
 	for _, s := range r.sessions {
-		if s.commands != nil {
+		if s.tab != nil {
 			n++
 		}
 	}

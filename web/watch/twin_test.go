@@ -42,6 +42,9 @@ func newTwinFor(t *testing.T, config Config, users map[string]string, script str
 	quiet := slog.New(slog.DiscardHandler)
 	// A short session timeout, so that tests do not wait long for a frozen tab to be removed.
 	settings := []protocol.ConfigEntry{{Name: "group.consumer.session.timeout.ms", Value: "6000"}}
+	if config.Seats.Group != "" {
+		settings = append(settings, protocol.ConfigEntry{Name: "group.initial.rebalance.delay.ms", Value: "0"})
+	}
 	if users != nil {
 		settings = append(settings, protocol.ConfigEntry{Name: "authorizer.class.name", Value: "StandardAuthorizer"},
 			protocol.ConfigEntry{Name: "super.users", Value: "User:main"})

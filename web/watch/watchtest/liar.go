@@ -26,6 +26,7 @@ type Liar struct {
 	random *rand.Rand      // chooses the random corruptions; nil disables them
 	edit   func(kmsg.Response)
 	lies   map[kmsg.Key]int
+	record func(Request)
 }
 
 // NewLiar starts a proxy that forwards correct responses until Lie or Edit is called. The proxy stops when the
@@ -53,6 +54,41 @@ func (l *Liar) Edit(edit func(kmsg.Response)) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.edit = edit
+}
+
+// Request is a request that has passed the proxy.
+type Request struct {
+	kmsg.Request
+	ClientID string
+	Bytes    []byte // the whole request, as it was sent
+}
+
+// Record sets a function that receives every request. The proxy makes one call at a time.
+func (l *Liar) Record(record func(Request)) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.record = record
+}
+
+// recordRequest decodes a request and passes it to the function that Record has set.
+func (l *Liar) recordRequest(frame []byte) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.record == nil {
+		return
+	}
+	const clientIDAt = 4 + 2 + 2 + 4 + 2 // behind the size, key, version, correlation id and the id's length
+	q := kmsg.RequestForKey(int16(binary.BigEndian.Uint16(frame[4:])))
+	q.SetVersion(int16(binary.BigEndian.Uint16(frame[6:])))
+	end := clientIDAt + max(0, int(int16(binary.BigEndian.Uint16(frame[clientIDAt-2:]))))
+	body := frame[end:]
+	if q.IsFlexible() {
+		body, _ = shape.SkipTags(body)
+	}
+	if err := q.ReadFrom(body); err != nil {
+		l.t.Errorf("a client sent a malformed %s request: %v", kmsg.NameForKey(q.Key()), err)
+	}
+	l.record(Request{q, string(frame[clientIDAt:end]), frame})
 }
 
 // Lies returns the number of randomly corrupted responses for each API key.
@@ -92,6 +128,7 @@ func (l *Liar) serve(client net.Conn, port int32) {
 	}
 	defer broker.Close()
 	for request := readFrame(client); request != nil; request = readFrame(client) {
+		l.recordRequest(request)
 		broker.Write(request) // a write error makes the read below fail
 		answer := readFrame(broker)
 		if answer == nil {
