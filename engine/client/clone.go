@@ -77,7 +77,7 @@ func (c *Consumer) Clone() *Consumer {
 	}
 	for _, p := range parts.made {
 		p.unfinished = append(p.unfinished[:0:0], p.unfinished...)
-		p.skipped, p.acks, p.shared = append(p.skipped[:0:0], p.skipped...), append(p.acks[:0:0], p.acks...), append(p.shared[:0:0], p.shared...)
+		p.aborted.skipped, p.acks, p.shared = append(p.aborted.skipped[:0:0], p.aborted.skipped...), append(p.acks[:0:0], p.acks...), append(p.shared[:0:0], p.shared...)
 	}
 	return &d
 }

@@ -141,7 +141,7 @@ func (c *Consumer) handleFetchReply(k *call, r *protocol.Reply) {
 			}
 			if len(got.Records) > 0 {
 				empty = false
-				p.bytes, p.aborted, p.from = got.Records, got.Aborted, k.fetch.Parts[i].Topic
+				p.bytes, p.aborted.Ahead, p.from = got.Records, got.Aborted, k.fetch.Parts[i].Topic
 				c.queue, p.queued = append(c.queue, p), true
 			}
 		case p.preferred != 0: // The follower returned an error: fall back to the leader.

@@ -1,8 +1,6 @@
 package client
 
 import (
-	"slices"
-
 	"partita/engine/batch"
 	"partita/engine/lists"
 	"partita/engine/protocol"
@@ -42,12 +40,11 @@ type part struct {
 	at         []byte           // the batch being read
 	header     batch.Header
 	records    batch.Iterator
-	left       int32                 // number of unread records in the current batch
-	aborted    []protocol.AbortedTxn // aborted transactions not yet reached (read_committed only)
-	unfinished []protocol.Offset     // offsets that are queued or running in the thread pool, oldest first
-	shared     []fetched             // share group: acquired records that poll has not returned
-	acks       []protocol.ShareAck   // share group: acknowledgements waiting to be sent
-	skipped    []int64               // producer ids whose batches are skipped until their abort marker
+	left       int32 // number of unread records in the current batch
+	aborted    AbortFilter
+	unfinished []protocol.Offset   // offsets that are queued or running in the thread pool, oldest first
+	shared     []fetched           // share group: acquired records that poll has not returned
+	acks       []protocol.ShareAck // share group: acknowledgements waiting to be sent
 }
 
 // positionState is the state of the lookup of a partition's position.
@@ -73,7 +70,7 @@ func (c *Consumer) discardFetched(p *part) {
 
 // forgetFetched is like discardFetched, but leaves the update of the queue to the caller.
 func (p *part) forgetFetched() {
-	p.bytes, p.at, p.left, p.aborted, p.skipped, p.shared, p.queued = nil, nil, 0, nil, nil, nil, false
+	p.bytes, p.at, p.left, p.aborted, p.shared, p.queued = nil, nil, 0, AbortFilter{}, nil, false
 }
 
 // setPosition moves a partition's position to o, and discards its buffered and queued records.
@@ -141,36 +138,13 @@ func (p *part) openNextBatch() bool {
 	p.header, p.left = h, h.Count
 	p.records = batch.Records(p.bytes)
 	p.at, p.bytes = p.bytes[:h.Size()], p.bytes[h.Size():]
-	if p.isAborted() || h.IsControl() {
+	if p.aborted.Hides(&p.header) {
 		p.left = 0 // Applications never see aborted records or control records.
 	}
 	if p.left == 0 {
 		p.advancePastBatch()
 	}
 	return true
-}
-
-// isAborted reports whether the current batch belongs to an aborted transaction. A read_committed fetch reply
-// lists where these transactions start, and each ends at its marker.
-func (p *part) isAborted() bool {
-	h := &p.header
-	if h.ProducerID < 0 {
-		return false
-	}
-	begun := func(a protocol.AbortedTxn) bool { return int64(a.First) <= h.LastOffset() }
-	if lists.Any(len(p.aborted), func(i int) bool { return begun(p.aborted[i]) }) {
-		p.aborted = lists.RemoveFunc(append(p.aborted[:0:0], p.aborted...), func(a protocol.AbortedTxn) bool {
-			if begun(a) {
-				p.skipped = append(p.skipped, a.ProducerID)
-			}
-			return begun(a)
-		})
-	}
-	i := slices.Index(p.skipped, h.ProducerID)
-	if i >= 0 && h.IsControl() {
-		p.skipped = lists.RemoveAt(p.skipped, i)
-	}
-	return i >= 0 && h.IsTransactional()
 }
 
 // advancePastBatch moves the position to the end of the current batch. This is needed because compaction may have
