@@ -59,11 +59,11 @@ func (q *Request) Plan(c Cluster, group string, current []protocol.FetchedOffset
 	var silent []string
 	for i, at := range parts {
 		now, has := committed[at]
-		if q.scenario == shiftBy && !has && leaderless == nil {
+		if q.scenario == ShiftBy && !has && leaderless == nil {
 			return Plan{}, &Refusal{Text: "Cannot shift offset for partition " + at.String() + " since there is no current committed offset"}
 		}
 		to, warning := q.target(group, at, logs[i], now, has)
-		if l := logs[i]; min(l.start, l.end, l.atTime) == Unanswered || q.scenario == shiftBy && !has {
+		if l := logs[i]; min(l.start, l.end, l.atTime) == Unanswered || q.scenario == ShiftBy && !has {
 			to, warning, silent = Unanswered, "", append(silent, at.String())
 		}
 		plan.Offsets = append(plan.Offsets, protocol.CommitOffset{Topic: at.Topic, Partition: at.Partition, Offset: to, LeaderEpoch: -1})
@@ -80,7 +80,7 @@ func (q *Request) Plan(c Cluster, group string, current []protocol.FetchedOffset
 // partitions returns the partitions to reset, sorted. --from-file overrides --topic and --all-topics.
 func (q *Request) partitions(c Cluster, group string, committed map[protocol.TopicPartition]protocol.Offset) (parts []protocol.TopicPartition, err error) {
 	chosen := committed
-	if q.scenario == fromFile {
+	if q.scenario == FromFile {
 		if chosen = q.file[group]; chosen == nil {
 			return nil, &Refusal{Text: "Error: No reset plan for group " + group + " found."}
 		}
@@ -101,7 +101,7 @@ type log struct{ start, end, atTime protocol.Offset }
 
 func (q *Request) logs(c Cluster, parts []protocol.TopicPartition) ([]log, error) {
 	timestamps := []int64{protocol.TimestampEarliest, protocol.TimestampLatest}
-	if q.scenario == toDatetime || q.scenario == byDuration {
+	if q.scenario == ToDatetime || q.scenario == ByDuration {
 		// Query the timestamp after the log end. In the opposite order, a record that arrives between the two
 		// queries would be skipped.
 		timestamps = append(timestamps, q.number)
@@ -126,25 +126,25 @@ func (q *Request) logs(c Cluster, parts []protocol.TopicPartition) ([]log, error
 // clamped to the log's range. --to-current keeps an offset even if it is out of range.
 func (q *Request) target(group string, at protocol.TopicPartition, l log, now protocol.Offset, committed bool) (to protocol.Offset, warning string) {
 	switch q.scenario {
-	case toEarliest:
+	case ToEarliest:
 		return l.start, ""
-	case toLatest:
+	case ToLatest:
 		return l.end, ""
-	case toCurrent:
+	case ToCurrent:
 		if committed {
 			return now, ""
 		}
 		return l.end, ""
-	case toDatetime, byDuration:
+	case ToDatetime, ByDuration:
 		if l.atTime >= 0 {
 			return l.atTime, ""
 		}
 		return l.end, "Warn: Partition " + strconv.Itoa(int(at.Partition)) + " from topic " + at.Topic + " is empty. Falling back to latest known offset."
 	}
 	asked := protocol.Offset(q.number)
-	if q.scenario == shiftBy {
+	if q.scenario == ShiftBy {
 		asked += now // may overflow, like Java's long
-	} else if q.scenario == fromFile {
+	} else if q.scenario == FromFile {
 		asked = q.file[group][at]
 	}
 	to, side := l.end, "higher than latest"

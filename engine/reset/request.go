@@ -4,6 +4,7 @@
 package reset
 
 import (
+	"strconv"
 	"strings"
 
 	"partita/engine/ascii"
@@ -24,19 +25,19 @@ func (r *Refusal) Error() string { return r.Text }
 
 // The flags that select the new offsets. Kafka's tools call them scenarios.
 const (
-	toOffset   = "to-offset"
-	toDatetime = "to-datetime"
-	byDuration = "by-duration"
-	toEarliest = "to-earliest"
-	toLatest   = "to-latest"
-	toCurrent  = "to-current"
-	shiftBy    = "shift-by"
-	fromFile   = "from-file"
+	ToOffset   = "to-offset"
+	ToDatetime = "to-datetime"
+	ByDuration = "by-duration"
+	ToEarliest = "to-earliest"
+	ToLatest   = "to-latest"
+	ToCurrent  = "to-current"
+	ShiftBy    = "shift-by"
+	FromFile   = "from-file"
 )
 
 var (
-	groupScenarios = []string{toOffset, toDatetime, byDuration, toEarliest, toLatest, toCurrent, shiftBy, fromFile}
-	shareScenarios = []string{fromFile, toCurrent, toDatetime, toEarliest, toLatest, toOffset}
+	groupScenarios = []string{ToOffset, ToDatetime, ByDuration, ToEarliest, ToLatest, ToCurrent, ShiftBy, FromFile}
+	shareScenarios = []string{FromFile, ToCurrent, ToDatetime, ToEarliest, ToLatest, ToOffset}
 )
 
 // Flags returns the values of a command-line flag, one for each occurrence. name has no leading dashes.
@@ -60,7 +61,7 @@ type Request struct {
 // time in Unix milliseconds. The error is a *Refusal. With --from-file, call ReadFile next.
 func Parse(flags Flags, share bool, now int64) (*Request, error) {
 	q := &Request{Execute: flags.has("execute"), Implied: !flags.has("execute") && !flags.has("dry-run"), share: share}
-	topics, all, file := flags.has("topic"), flags.has("all-topics"), flags.has(fromFile)
+	topics, all, file := flags.has("topic"), flags.has("all-topics"), flags.has(FromFile)
 	switch {
 	case q.Execute && flags.has("dry-run"):
 		return nil, &Refusal{Text: "Option [reset-offsets] only accepts one of [execute] and [dry-run]"}
@@ -71,9 +72,9 @@ func Parse(flags Flags, share bool, now int64) (*Request, error) {
 	case share && topics && all:
 		return nil, conflict("topic", "all-topics")
 	case share && file && topics:
-		return nil, conflict("topic", fromFile)
+		return nil, conflict("topic", FromFile)
 	case share && file && all:
-		return nil, conflict("all-topics", fromFile)
+		return nil, conflict("all-topics", FromFile)
 	case !topics && !all && !file:
 		return nil, &Refusal{Text: "One of the reset scopes should be defined: --all-topics, --topic."}
 	case !all: // for consumer groups, --all-topics overrules --topic
@@ -83,6 +84,12 @@ func Parse(flags Flags, share bool, now int64) (*Request, error) {
 		return nil, err
 	}
 	return q, q.readValue(flags(q.scenario), now)
+}
+
+// OnePartition returns the Request that resets one partition of a consumer group or share group. scenario is any
+// flag except FromFile. number is the offset, the shift, or the time in Unix milliseconds.
+func OnePartition(at protocol.TopicPartition, scenario string, number int64) *Request {
+	return &Request{Execute: true, topics: []string{at.Topic + ":" + strconv.Itoa(int(at.Partition))}, scenario: scenario, number: number}
 }
 
 func conflict(a, b string) error {
@@ -117,13 +124,13 @@ const datedFrom = 365 * 86_400_000
 func (q *Request) readValue(values []string, now int64) error {
 	value, ok, want := values[0], true, ""
 	switch q.scenario {
-	case toOffset, shiftBy:
+	case ToOffset, ShiftBy:
 		n, err := ascii.ParseInt(value, 64)
 		q.number, ok, want = n, err == nil, "write a whole number"
-	case toDatetime:
+	case ToDatetime:
 		q.number, ok = Datetime(value)
 		want = "write it as 2026-12-18T09:30:00.000, which is UTC, or with a zone such as +09:00 behind it"
-	case byDuration:
+	case ByDuration:
 		q.number, ok = duration(value)
 		if q.number, want = now-q.number, "write it as PT1H30M or 1h30m"; now < datedFrom {
 			q.number = max(q.number, 0)
@@ -134,7 +141,7 @@ func (q *Request) readValue(values []string, now int64) error {
 	switch {
 	case len(values) > 1:
 		return &Refusal{Text: "Option --" + q.scenario + " is given twice"}
-	case ok && q.number < 0 && (q.scenario == toDatetime || q.scenario == byDuration):
+	case ok && q.number < 0 && (q.scenario == ToDatetime || q.scenario == ByDuration):
 		want = "brokers know no time before 1970; use --to-earliest"
 	case ok:
 		return nil

@@ -2,6 +2,7 @@ package script
 
 import (
 	"partita/engine/protocol"
+	"partita/engine/reset"
 	"partita/engine/sim"
 )
 
@@ -33,50 +34,85 @@ func deleteGroup(r *Runner, a *args) {
 	}
 }
 
-// resetGroup runs "group reset", which sets a committed offset of a group without members. The target is an
-// offset, earliest, latest, a time or a shift. The group need not exist yet, so this can also prepare its first
-// start.
+// resetGroup runs "group reset", which sets a committed offset of a group without members. The group need not
+// exist yet, so this can also prepare its first start. Package reset has the rules, as for --reset-offsets.
 func resetGroup(r *Runner, a *args) {
-	g, there := r.World.Engine().Group(a.words[0])
-	if !there {
+	g, exists := r.World.Engine().Group(a.words[0])
+	state, current := "", protocol.FetchedOffset{Topic: a.at.Topic, Partition: a.at.Partition, Offset: -1}
+	if exists {
+		state, current.Offset = g.State.String(), r.groupPartitionAt(&g, a.at).committed
+	} else {
 		g.Name = r.checkName(a.words[0])
 	}
-	at := a.at
-	offset := at.view.LogStart
+	q := r.parseReset(a)
+	if q.CheckState(g.Name, state) != nil {
+		r.failWithCode(protocol.UnknownMemberID, sim.Say("{0} has members, and only they may commit: let them leave first", g.Name))
+	}
+	if r.err != nil {
+		return
+	}
+	plan, err := q.Plan(resetWorld{r.World, a.at}, g.Name, []protocol.FetchedOffset{current})
+	switch {
+	case err != nil:
+		r.fail(err.Error())
+	case g.Kind == protocol.GroupShare:
+		r.callForCodes(&protocol.AlterShareOffsets{Group: g.Name, Offsets: plan.Offsets})
+	default:
+		r.failWithCode(r.World.Call(&protocol.OffsetCommit{Group: g.Name, Generation: -1, Offsets: plan.Offsets}, nil), refuses)
+	}
+	for _, warning := range plan.Warnings {
+		r.say(warning)
+	}
+}
+
+// parseReset parses the target of "group reset": an offset, earliest, latest, a time or a shift.
+func (r *Runner) parseReset(a *args) *reset.Request {
+	scenario, number := reset.ToEarliest, int64(0)
 	time, byTime := a.setting("time")
 	shift, byShift := a.setting("shift")
 	switch to := a.word(2); {
-	case len(a.words) == 3 && len(a.Settings) > 0 || len(a.words) == 2 && len(a.Settings) != 1:
+	case len(a.words)+len(a.Settings) != 3:
 		r.fail(sim.Say("group reset needs one of an offset, earliest, latest, time=12s (since the beginning) and shift=-5"))
 	case byTime:
-		r.World.Call(&protocol.ListOffsets{Topic: at.id, Partition: at.Partition, Timestamp: r.World.Wall() - int64(r.World.Now()) + r.duration(time)}, func(reply *protocol.Reply) {
-			if offset = reply.Offset; offset < 0 {
-				offset = at.view.HighWatermark // no record is at or after that time
+		scenario, number = reset.ToDatetime, r.World.Wall()-int64(r.World.Now())+r.duration(time)
+	case byShift:
+		scenario, number = reset.ShiftBy, r.number("shift", shift, -1<<53, 1<<53)
+	case to == "latest":
+		scenario = reset.ToLatest
+	case to != "earliest":
+		scenario, number = reset.ToOffset, r.number("an offset", to, 0, 1<<53)
+	}
+	return reset.OnePartition(a.at.TopicPartition, scenario, number)
+}
+
+// resetWorld implements reset.Cluster for one partition of a world. Unlike a tool, it needs no broker's metadata,
+// so a script can reset a group right after creating the topic.
+type resetWorld struct {
+	world *sim.World
+	at    *place
+}
+
+func (w resetWorld) Leaders(string) ([]bool, error) {
+	leaders := make([]bool, w.at.Partition+1)
+	leaders[w.at.Partition] = w.at.view.Leader >= 0
+	return leaders, nil
+}
+
+func (w resetWorld) Offsets(_ []protocol.TopicPartition, timestamp int64) ([]protocol.Offset, error) {
+	offset := reset.Unanswered
+	switch timestamp {
+	case protocol.TimestampEarliest:
+		offset = w.at.view.LogStart
+	case protocol.TimestampLatest:
+		offset = w.at.view.HighWatermark
+	default:
+		w.world.Call(&protocol.ListOffsets{Topic: w.at.id, Partition: w.at.Partition, Timestamp: timestamp}, func(reply *protocol.Reply) {
+			if reply.Code == protocol.None {
+				offset = reply.Offset
 			}
 		})
-	case byShift:
-		by, from := protocol.Offset(r.number("shift", shift, -1<<53, 1<<53)), r.groupPartitionAt(&g, at).committed
-		if from < 0 {
-			r.fail(sim.Say("{0} has no committed offset for {1} that could be shifted", clip(g.Name), at.String()))
-		}
-		offset = min(max(from+by, at.view.LogStart), at.view.HighWatermark)
-	case to == "earliest":
-	case to == "latest":
-		offset = at.view.HighWatermark
-	default:
-		offset = protocol.Offset(r.number("an offset", to, int64(offset), int64(at.view.HighWatermark)))
 	}
-	if g.MemberCount > 0 {
-		r.failWithCode(protocol.UnknownMemberID, sim.Say("{0} has members, and only they may commit: let them leave first", g.Name))
-	}
-	offsets := []protocol.CommitOffset{{Topic: at.Topic, Partition: at.Partition, Offset: offset, LeaderEpoch: -1}}
-	switch {
-	case r.err != nil:
-	case g.Kind == protocol.GroupShare:
-		r.callForCodes(&protocol.AlterShareOffsets{Group: g.Name, Offsets: offsets})
-	default:
-		r.failWithCode(r.World.Call(&protocol.OffsetCommit{Group: g.Name, Generation: -1, Offsets: offsets}, nil), refuses)
-	}
+	return []protocol.Offset{offset}, nil
 }
 
 // forgetOffset deletes a committed offset. The group must not be subscribed to the topic.
