@@ -34,7 +34,6 @@ type twin struct {
 	ids   map[int32]int32 // real broker id to simulated broker id
 	names map[string]bool // client names already used in the script
 	rates float64         // scale factor for produce rates; 1 means the real rate
-	lags  float64         // scale factor for lags
 }
 
 func (p *picture) write(out io.Writer) error {
