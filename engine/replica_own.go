@@ -37,15 +37,15 @@ func (h *handler) DescribeLogDirs(c *protocol.DescribeLogDirs, req protocol.Requ
 	if broker == 0 {
 		broker = e.cluster.controller
 	}
-	body := &protocol.DescribeLogDirsReply{}
+	dir := protocol.LogDir{Path: protocol.DefaultLogDir}
 	e.eachPartition(func(p *partition) {
 		if r, ok := p.replicaOn(broker); ok {
 			l, high := p.logOf(r), p.highWatermark()
 			if r != nil {
 				high = r.hw
 			}
-			body.Replicas = append(body.Replicas, protocol.HeldReplica{Topic: p.topic.id, Partition: p.index, Bytes: l.Bytes, Lag: int64(max(0, high-l.End))})
+			dir.Replicas = append(dir.Replicas, protocol.HeldReplica{Topic: p.topic.id, Partition: p.index, Bytes: l.Bytes, Lag: int64(max(0, high-l.End))})
 		}
 	})
-	e.reply(req, protocol.None, body)
+	e.reply(req, protocol.None, &protocol.DescribeLogDirsReply{Dirs: []protocol.LogDir{dir}})
 }

@@ -43,7 +43,7 @@ func TestOwnLogEnd(t *testing.T) {
 	}
 
 	held := func(broker int32) protocol.HeldReplica {
-		for _, r := range c.bodies[c.at(broker, &protocol.DescribeLogDirs{})].Body.(*protocol.DescribeLogDirsReply).Replicas {
+		for _, r := range c.bodies[c.at(broker, &protocol.DescribeLogDirs{})].Body.(*protocol.DescribeLogDirsReply).Dirs[0].Replicas {
 			if r.Topic == id {
 				return r
 			}

@@ -124,7 +124,8 @@ func realCluster(t *testing.T) (addr string) {
 		t.Fatal(err)
 	}
 	for _, codec := range []string{"none", "gzip", "zstd"} {
-		p := remote.Production{Topic: secretTopic, Key: secretKey, HasKey: true, Headers: []string{"trace=" + secretHeader}, Partition: -1, Acks: "all", Partitioner: "default", Compression: codec}
+		p := remote.Production{Production: tools.Production{Topic: secretTopic, Partition: -1, Acks: "all", Compression: codec},
+			Key: new(secretKey), Headers: []string{"trace=" + secretHeader}, Partitioner: "default"}
 		more, err := p.Options()
 		if err != nil {
 			t.Fatal(err)

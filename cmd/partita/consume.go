@@ -2,19 +2,18 @@ package main
 
 import (
 	"fmt"
-	"os"
-	"os/signal"
-	"syscall"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
-	"partita/web/remote"
+	"partita/engine/tools"
 )
 
 func (p *program) consume() *cobra.Command {
-	s := &remote.Consumption{}
-	var since string
+	s := &tools.Consumption{}
+	var since, format string
+	var idle time.Duration
 	cmd := &cobra.Command{
 		Use: "consume TOPIC…", Short: "Write the records of topics to the output", Args: requireNames(1, -1, "topic"),
 		Example: `  partita consume orders --from-beginning --format full
@@ -30,38 +29,32 @@ func (p *program) consume() *cobra.Command {
 	f.BoolVar(&s.FromBeginning, "from-beginning", false, "start at the log start offset where nothing is committed")
 	f.Int32Var(&s.Partition, "partition", -1, "only this partition")
 	f.StringVar(&s.Offset, "offset", "", "of --partition: a number, earliest or latest")
-	f.IntVar(&s.Last, "last", 0, "only the last so many records of each partition; then stop")
+	f.Int64Var(&s.Last, "last", 0, "only the last so many records of each partition; then stop")
 	f.StringVar(&since, "since", "", "start at the first record of the last so long, as in 15m, or from a local time on: 2006-01-02T15:04:05")
 	f.IntVar(&s.Most, "max-messages", 0, "stop after so many records; 0: never")
-	f.DurationVar(&s.Idle, "idle", 0, "stop when nothing came for so long; 0: never")
+	f.DurationVar(&idle, "idle", 0, "stop when nothing came for so long; 0: never")
 	f.BoolVar(&s.Committed, "read-committed", false, "isolation.level=read_committed")
-	f.StringVar(&s.Format, "format", "value", "value, key, full, json, or a template as kcat's: %t %p %o %k %s %h %T")
+	f.StringVar(&format, "format", "value", "value, key, full, json, or a template as kcat's: %t %p %o %k %s %h %T")
 	completeFlag(cmd, "format", "value", "key", "full", "json")
 	completeFlag(cmd, "offset", "earliest", "latest")
 	_ = cmd.RegisterFlagCompletionFunc("group", groupNames(o))
-	cmd.RunE = func(cmd *cobra.Command, topics []string) error {
-		s.Topics = topics
-		var err error
+	cmd.RunE = func(cmd *cobra.Command, topics []string) (err error) {
+		s.Topics, s.IdleMs = topics, (idle + time.Millisecond - 1).Milliseconds()
+		if s.Format, err = parseRecordFormat(format); err != nil {
+			return err
+		}
 		if since != "" {
-			if s.Since, err = parseSince(since); err != nil {
+			start, err := parseSince(since)
+			if err != nil {
 				return err
 			}
+			s.Since = max(1, start.UnixMilli())
 		}
-		opts, err := s.Options()
-		if err != nil {
+		return p.withConsole(cmd.Context(), o, s.Group != "", func(c *tools.Console) error {
+			written, err := c.Consume(s)
+			fmt.Fprintf(p.errors, "Processed a total of %d messages\n", written)
 			return err
-		}
-		// Catch SIGPIPE, so that a closed pipe does not kill the process before the member has left its group.
-		if s.Group != "" {
-			pipe := make(chan os.Signal, 1)
-			signal.Notify(pipe, syscall.SIGPIPE)
-			defer signal.Stop(pipe)
-		}
-		return withCluster(cmd.Context(), o, func(c *remote.Cluster) error {
-			read, err := c.Consume(cmd.Context(), p.records, s)
-			fmt.Fprintf(p.errors, "Processed a total of %d messages\n", read)
-			return err
-		}, opts...)
+		})
 	}
 	return cmd
 }
@@ -77,4 +70,22 @@ func parseSince(text string) (time.Time, error) {
 		}
 	}
 	return time.Time{}, fmt.Errorf("--since %s: write it as 2006-01-02T15:04:05, or how long ago, as in 15m", text)
+}
+
+// parseRecordFormat parses --format: the name of a format, or a template as in kcat.
+func parseRecordFormat(format string) (tools.Format, error) {
+	switch format {
+	case "json":
+		return appendRecordJSON, nil
+	case "value":
+		format = `%s\n`
+	case "key":
+		format = `%k\t%s\n`
+	case "full":
+		format = `%t-%p@%o\t%T\t%h\t%k\t%s\n`
+	}
+	if !strings.Contains(format, "%") {
+		return nil, fmt.Errorf(`--format %s: use value, key, full, json, or a template such as '%%t-%%p@%%o %%k=%%s\n'`, format)
+	}
+	return tools.Template(format, "null")
 }

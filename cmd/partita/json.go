@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"maps"
 	"slices"
+	"unicode/utf8"
 
 	"partita/engine/protocol"
 	"partita/engine/setting"
@@ -146,4 +147,34 @@ func groupJSON(g *table.Group, offsets map[protocol.TopicPartition]table.Offset)
 		j.Partitions = append(j.Partitions, one)
 	}
 	return j
+}
+
+type jsonRecord struct {
+	jsonTopicPartition
+	Offset    int64          `json:"offset"`
+	Timestamp int64          `json:"timestamp"`
+	Key       any            `json:"key"`
+	Value     any            `json:"value"`
+	Headers   map[string]any `json:"headers,omitempty"`
+}
+
+// appendRecordJSON appends a record as one line of JSON.
+func appendRecordJSON(dst []byte, r *tools.Record) []byte {
+	j := jsonRecord{jsonTopicPartition{r.Topic, int32(r.Partition)}, r.Offset, r.Timestamp, bytesJSON(r.Key), bytesJSON(r.Value), map[string]any{}}
+	for _, h := range r.Headers {
+		j.Headers[string(h.Key)] = bytesJSON(h.Value)
+	}
+	line, _ := json.Marshal(j) // marshalling this type cannot fail
+	return append(append(dst, line...), '\n')
+}
+
+// bytesJSON returns the JSON value for a key or value: null, a string, or {"base64": "…"} if b is not valid UTF-8.
+func bytesJSON(b []byte) any {
+	switch {
+	case b == nil:
+		return nil
+	case utf8.Valid(b):
+		return string(b)
+	}
+	return map[string][]byte{"base64": b}
 }

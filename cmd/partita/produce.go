@@ -23,9 +23,9 @@ func (p *program) produce() *cobra.Command {
 	f := cmd.Flags()
 	f.StringVar(&file, "file", "-", "where lines come from; - is the standard input")
 	f.StringVar(&r.KeySeparator, "key-separator", "", "splits a line into key and value")
-	f.StringVar(&r.Key, "key", "", "one key for all records")
+	f.Func("key", "one `key` for all records", func(text string) error { r.Key = &text; return nil })
 	f.StringArrayVar(&r.Headers, "header", nil, "a header, name=value; may be given again")
-	f.StringVar(&r.NullMarker, "null-marker", "", "a key or value that is exactly this is null")
+	f.Func("null-marker", "a key or value with exactly this `text` is null", func(text string) error { r.NullMarker = &text; return nil })
 	f.Int32Var(&r.Partition, "partition", -1, "send to this partition; -1: the partitioner's choice")
 	f.StringVar(&r.Acks, "acks", "all", "0, 1 or all")
 	f.StringVar(&r.Partitioner, "partitioner", "default", "default, roundrobin or sticky")
@@ -36,7 +36,7 @@ func (p *program) produce() *cobra.Command {
 	completeFlag(cmd, "partitioner", "default", "roundrobin", "sticky")
 	completeFlag(cmd, "compression-codec", "none", "gzip", "snappy", "lz4", "zstd")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		r.Topic, r.HasKey = args[0], cmd.Flags().Changed("key")
+		r.Topic = args[0]
 		if r.Acks != "all" && r.Acks != "-1" && r.Idempotent && cmd.Flags().Changed("idempotent") {
 			return fmt.Errorf("--idempotent needs --acks all: other producers cannot know what was written")
 		}

@@ -1,12 +1,15 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"fmt"
-	"io"
 	"os"
+	"os/signal"
 	"slices"
 	"strconv"
+	"strings"
+	"syscall"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -82,48 +85,95 @@ func (t *toolCommand) line(option string, values ...string) []string {
 // run runs tool command lines against the cluster. If there are several, it first runs all of them in
 // validate-only mode, so that a rejected line does not leave the change half done.
 func (t *toolCommand) run(lines ...[]string) error {
-	ctx := t.Context()
-	return withCluster(ctx, t.cluster, func(c *remote.Cluster) error {
-		cluster := c.ForTools(ctx)
-		all := func(out, warnings io.Writer) (failed error) {
-			console := t.console(cluster, out, warnings, &failed)
-			for i := 0; i < len(lines) && failed == nil; i++ {
-				err := console.RunArgs(lines[i]...)
-				failed = errors.Join(failed, err)
-			}
-			return failed
+	all := func(c *tools.Console) (err error) {
+		for i := 0; i < len(lines) && err == nil; i++ {
+			err = c.RunArgs(lines[i]...)
 		}
-		if cluster.ValidateOnly = len(lines) > 1; cluster.ValidateOnly {
-			if err := all(io.Discard, io.Discard); err != nil {
+		return err
+	}
+	return t.p.withConsole(t.Context(), t.cluster, false, func(c *tools.Console) error {
+		c.Literal = true
+		if cluster := c.Cluster.(*remote.ToolCluster); len(lines) > 1 {
+			cluster.ValidateOnly = true
+			if err := all(&tools.Console{Cluster: cluster, Literal: true, Hint: c.Hint, Print: func(string) bool { return true }}); err != nil {
 				return err
 			}
+			cluster.ValidateOnly = false
 		}
-		cluster.ValidateOnly = false
-		return all(t.p.out, t.p.errors)
+		if t.format != nil && t.format.json() {
+			printJSON(c, t.Name() == "describe")
+		}
+		return all(c)
 	})
 }
 
-// console returns a tools.Console that prints to out and warnings. It stores the first write error of out in
-// *failed.
-func (t *toolCommand) console(cluster tools.Cluster, out, warnings io.Writer, failed *error) *tools.Console {
-	c := &tools.Console{Cluster: cluster, Literal: true,
-		Print: func(line string) bool {
-			if *failed == nil {
-				_, *failed = fmt.Fprintln(out, line)
-			}
-			return *failed == nil
-		},
-		Warn: func(line string) { fmt.Fprintln(warnings, line) },
-		Hint: func(kind, _ string) string { return "`partita " + kind + "s list` shows the " + kind + "s" },
-		ReadFile: func(name string) (string, error) {
-			text, err := os.ReadFile(name)
-			return string(text), err
-		},
+// withConsole connects to a cluster and calls do with a console that uses the program's input, output and files.
+// Set member if the command can join a group.
+func (p *program) withConsole(ctx context.Context, o *remote.Options, member bool, do func(c *tools.Console) error) error {
+	if member { // catch SIGPIPE, so that a closed pipe does not kill the process before the member has left its group
+		pipe := make(chan os.Signal, 1)
+		signal.Notify(pipe, syscall.SIGPIPE)
+		defer signal.Stop(pipe)
 	}
-	if t.format != nil && t.format.json() {
-		printJSON(c, t.Name() == "describe")
+	return withCluster(ctx, o, func(c *remote.Cluster) error {
+		var failed error // the first write error
+		err := do(&tools.Console{Cluster: c.ForTools(ctx), Clients: c.Clients(ctx, p.in, p.records),
+			Print: func(line string) bool {
+				if failed == nil {
+					_, failed = fmt.Fprintln(p.out, line)
+				}
+				return failed == nil
+			},
+			Warn: func(line string) { fmt.Fprintln(p.errors, line) },
+			Hint: func(kind, _ string) string { return "`partita " + kind + "s list` shows the " + kind + "s" },
+			ReadFile: func(name string) (string, error) {
+				text, err := os.ReadFile(name)
+				return string(text), err
+			},
+		})
+		return errors.Join(failed, err)
+	})
+}
+
+// anyTool returns the command "tool", which runs any of Kafka's tools with that tool's own command line.
+func (p *program) anyTool() *cobra.Command {
+	cmd := &cobra.Command{
+		Use: "tool NAME [OPTION…]", Short: "Run one of Kafka's command line tools, without Java", Args: requireNames(1, -1, "tool"),
+		Example: `  partita tool kafka-metadata-quorum describe --status
+  partita tool --user admin kafka-acls --list --bootstrap-server broker:9092`,
 	}
-	return c
+	o := remoteFlags(cmd)
+	cmd.Flags().SetInterspersed(false) // the options after the name belong to the tool
+	for _, tool := range tools.All() {
+		cmd.ValidArgs = append(cmd.ValidArgs, tool.Name+"\t"+tools.Help(tool.Name))
+	}
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if name, _ := tools.CutName(args[0]); tools.Find(name) == nil || slices.Contains(args, "--help") { // needs no cluster
+			return (&tools.Console{Print: func(line string) bool { fmt.Fprintln(p.out, line); return true }}).RunArgs(name, "--help")
+		}
+		if err := applyConnectionOptions(cmd, args); err != nil {
+			return err
+		}
+		return p.withConsole(cmd.Context(), o, strings.Contains(args[0], "console-"), func(c *tools.Console) error { return c.RunArgs(args...) })
+	}
+	return cmd
+}
+
+// applyConnectionOptions sets the flags of cmd from the options of a tool that choose the cluster.
+func applyConnectionOptions(cmd *cobra.Command, args []string) (err error) {
+	for i := 1; i < len(args) && err == nil; i++ {
+		name, value, given := strings.Cut(args[i], "=")
+		if rest, ok := strings.CutPrefix(args[i], "-b"); ok && strings.HasSuffix(args[0], "kcat") {
+			name, value, given = "--bootstrap-server", rest, rest != ""
+		}
+		if !given && i+1 < len(args) {
+			value = args[i+1]
+		}
+		if name == "--bootstrap-server" || name == "--command-config" {
+			err = cmd.Flags().Set(name[2:], value)
+		}
+	}
+	return err
 }
 
 // completer returns a shell completion function that offers the names that the tool command list prints. It offers

@@ -56,7 +56,7 @@ type (
 	}
 
 	// Produce appends one RecordBatch v2 to one partition (protocol key 0). The caller must have checked the CRC
-	// (batch.Verify). The engine copies the bytes.
+	// (batch.CheckCRC). The engine copies the bytes.
 	//
 	// The reply has no body. Its Offset is the base offset, and At is the log append time or -1. A duplicate of
 	// one of the producer's last five batches is acknowledged with its original offset. With Acks 0, only a

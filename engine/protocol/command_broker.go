@@ -178,8 +178,15 @@ type (
 	// request names no broker, the controller answers. Body: *DescribeLogDirsReply.
 	DescribeLogDirs struct{}
 
-	// DescribeLogDirsReply lists the replicas of one broker, sorted by topic and partition.
-	DescribeLogDirsReply struct{ Replicas []HeldReplica }
+	// DescribeLogDirsReply lists the log directories of one broker. The engine's brokers have only DefaultLogDir.
+	DescribeLogDirsReply struct{ Dirs []LogDir }
+
+	// LogDir is one log directory of a broker.
+	LogDir struct {
+		Path     string
+		Code     Code          // KafkaStorageError if the directory is offline
+		Replicas []HeldReplica // sorted by topic and partition
+	}
 
 	// HeldReplica is one replica in a broker's log directory.
 	HeldReplica struct {
@@ -187,5 +194,9 @@ type (
 		Partition Partition
 		Bytes     int64 // total size of the replica's segments
 		Lag       int64 // how far the replica's log end offset is behind the high watermark
+		Future    bool  // the replica is a copy that is moving to this directory (KIP-113)
 	}
 )
+
+// DefaultLogDir is Kafka's default of log.dirs.
+const DefaultLogDir = "/tmp/kafka-logs"

@@ -326,7 +326,10 @@ func SizeOfBody(m Body) int64 {
 			}
 		}
 	case *DescribeLogDirsReply:
-		n = 24 + 24*len(m.Replicas)
+		n = 24 + 48*len(m.Dirs)
+		for i := range m.Dirs {
+			n += len(m.Dirs[i].Path) + 32*len(m.Dirs[i].Replicas)
+		}
 	case *DescribeProducersReply:
 		n = 24 + 40*len(m.Producers)
 	case *DescribeQuotasReply:

@@ -1,7 +1,6 @@
 package script
 
 import (
-	"partita/engine"
 	"partita/engine/protocol"
 	"partita/engine/sim"
 	"partita/engine/tools"
@@ -72,33 +71,45 @@ func (w toolWorld) TopicUUID(id protocol.TopicID) [16]byte {
 }
 
 // Send writes a record by running a "send" line, so that the permission checks for participants apply.
-func (w toolWorld) Send(topic string, partition int64, key, value *string) error {
+func (w toolWorld) Send(topic string, partition int32, key, value []byte) error {
 	l := Line{Words: []string{"send", topic}}
 	if key != nil {
-		l.Settings = append(l.Settings, Setting{Name: "key", Value: *key})
+		l.Settings = append(l.Settings, Setting{Name: "key", Value: string(key)})
 	}
 	if partition >= 0 {
-		l.Settings = append(l.Settings, Setting{Name: "partition", Value: itoa(partition)})
+		l.Settings = append(l.Settings, Setting{Name: "partition", Value: itoa(int64(partition))})
 	}
 	if value == nil {
 		l.Settings = append(l.Settings, Setting{Name: "value", Value: "null"})
 	} else {
-		l.Words = append(l.Words, *value)
+		l.Words = append(l.Words, string(value))
 	}
 	w.r.do(&l)
 	return w.r.err
 }
 
-func (w toolWorld) Open(batches []byte) []byte {
+func (w toolWorld) Decompress(batches []byte) []byte {
 	if w.r.Open == nil {
 		return batches
 	}
 	return w.r.Open(batches)
 }
 
-func (w toolWorld) Quorum() engine.Quorum { return w.r.World.Engine().Quorum() }
+func (w toolWorld) Quorum() (tools.Quorum, error) {
+	now := w.r.World.Engine().Quorum()
+	q := tools.Quorum{Leader: now.Leader, Epoch: now.Epoch}
+	for _, v := range now.Voters {
+		q.Voters = append(q.Voters, tools.QuorumReplica{ID: v.ID, End: max(0, v.End), LastFetch: -1, LastCaughtUp: -1})
+		q.HighWatermark = q.Voters[0].End
+	}
+	return q, nil
+}
 
-func (w toolWorld) GroupsWithSettings() []string { return w.r.World.Engine().GroupsWithSettings() }
+func (w toolWorld) Features() ([]protocol.Feature, int64, error) { return protocol.Features[:], 0, nil }
+
+func (w toolWorld) GroupsWithSettings() ([]string, error) {
+	return w.r.World.Engine().GroupsWithSettings(), nil
+}
 
 func (w toolWorld) Whole(word string) string { return w.r.World.NameOfShown(word) }
 

@@ -33,18 +33,14 @@ func toolACLs(r *runner, o *options) {
 	rules := r.aclRules(o, patterns)
 	switch {
 	case r.err != nil:
+	case lists.Any(len(rules), func(i int) bool { return rules[i].Name == "" || rules[i].Principal == "" || rules[i].Host == "" }):
+		r.fail("The resource name, principal and host of an ACL cannot be empty.") // an empty field would match all ACLs
 	case len(rules) == 0:
 		r.fail("You must specify one of: --allow-principal, --deny-principal when trying to add ACLs.")
 	case o.has("add"):
-		r.changed = true
-		reply := c.request(c.first, &protocol.CreateACLs{Rules: rules})
-		if body, ok := reply.Body.(*protocol.CodesReply); !ok {
-			c.failOnCode("", reply.Code, reply.Reason)
-		} else if i := lists.Index(len(body.Codes), func(i int) bool { return body.Codes[i] != protocol.None }); i >= 0 {
-			c.failOnCode("", body.Codes[i], "")
-		} else {
-			r.printACLs("Adding ACLs for resource `", "`: ", " ", rules)
-		}
+		r.addACLs(c, patterns, rules)
+	case r.Model == nil && !o.has("force"):
+		r.fail("Partita cannot ask for confirmation. Add --force to remove these ACLs.")
 	default:
 		r.changed = true
 		reply := c.request(c.first, &protocol.DeleteACLs{Filters: rules})
@@ -136,26 +132,64 @@ func (r *runner) aclOperations(o *options, resource string) (list []string) {
 	return list
 }
 
+// findACLs returns the ACLs that match any of the filters, or fails the command.
+func (c *admin) findACLs(filters []protocol.ACL) (rules []protocol.ACL) {
+	for _, filter := range filters {
+		reply := c.request(c.first, &protocol.DescribeACLs{Filter: filter})
+		if body, ok := reply.Body.(*protocol.DescribeACLsReply); ok {
+			rules = append(rules, body.Rules...)
+		}
+		c.failOnCode("", reply.Code, reply.Reason)
+	}
+	return rules
+}
+
+// addACLs creates the rules that do not exist yet. patterns holds the resources of the rules.
+func (r *runner) addACLs(c *admin, patterns, rules []protocol.ACL) {
+	existing, cmd := c.findACLs(patterns), &protocol.CreateACLs{}
+	for i := range rules {
+		if a := &rules[i]; lists.Any(len(existing), func(j int) bool { return existing[j] == *a }) {
+			r.say("Acl (pattern=" + aclResourceText(a) + ", entry=" + aclEntryText(a) + ") already exists.")
+		} else {
+			cmd.Rules = append(cmd.Rules, *a)
+		}
+	}
+	if r.err != nil || cmd.Rules == nil {
+		return
+	}
+	r.changed = true
+	if reply := c.request(c.first, cmd); !c.failOnReply("", &reply) {
+		r.printACLs("Adding ACLs for resource `", "`: ", " ", cmd.Rules)
+	}
+}
+
 // listACLs prints the ACLs that match the resource patterns. Without patterns, it prints all ACLs.
 func (r *runner) listACLs(c *admin, o *options, patterns []protocol.ACL) {
 	if len(patterns) == 0 {
 		patterns = []protocol.ACL{{Pattern: "Any"}}
 	}
-	for _, filter := range patterns {
-		reply := c.request(c.first, &protocol.DescribeACLs{Filter: filter})
-		body, ok := reply.Body.(*protocol.DescribeACLsReply)
-		if !ok {
-			c.failOnCode("", reply.Code, reply.Reason)
-			return
-		}
-		var rules []protocol.ACL
-		for _, rule := range body.Rules {
-			if who := o.all("principal"); len(who) == 0 || lists.Any(len(who), func(i int) bool { return who[i] == rule.Principal }) {
-				rules = append(rules, rule)
-			}
-		}
+	rules := c.findACLs(patterns)
+	if !o.has("principal") {
 		r.printACLs("Current ACLs for resource `", "`:", "", rules)
 	}
+	for _, principal := range o.all("principal") {
+		var own []protocol.ACL
+		for i := range rules {
+			if rules[i].Principal == principal {
+				own = append(own, rules[i])
+			}
+		}
+		r.say("ACLs for principal `" + principal + "`")
+		r.printACLs("Current ACLs for resource `", "`:", "", own)
+	}
+}
+
+func aclResourceText(a *protocol.ACL) string {
+	return "ResourcePattern(resourceType=" + upperSnakeCase(a.Resource) + ", name=" + a.Name + ", patternType=" + upperSnakeCase(a.Pattern) + ")"
+}
+
+func aclEntryText(a *protocol.ACL) string {
+	return "(principal=" + a.Principal + ", host=" + a.Host + ", operation=" + upperSnakeCase(a.Operation) + ", permissionType=" + upperSnakeCase(a.Permission) + ")"
 }
 
 // printACLs prints ACLs, with a heading for each resource.
@@ -163,7 +197,7 @@ func (r *runner) printACLs(before, after, indent string, rules []protocol.ACL) {
 	said := ""
 	for i := range rules {
 		a := &rules[i]
-		resource := "ResourcePattern(resourceType=" + upperSnakeCase(a.Resource) + ", name=" + a.Name + ", patternType=" + upperSnakeCase(a.Pattern) + ")"
+		resource := aclResourceText(a)
 		if resource != said {
 			if said != "" {
 				r.say("")
@@ -171,7 +205,7 @@ func (r *runner) printACLs(before, after, indent string, rules []protocol.ACL) {
 			r.say(before + resource + after)
 			said = resource
 		}
-		r.say(indent + "\t(principal=" + a.Principal + ", host=" + a.Host + ", operation=" + upperSnakeCase(a.Operation) + ", permissionType=" + upperSnakeCase(a.Permission) + ")")
+		r.say(indent + "\t" + aclEntryText(a))
 	}
 	if said != "" {
 		r.say("")

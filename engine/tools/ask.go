@@ -17,9 +17,8 @@ type admin struct {
 // admin connects to the cluster. If no broker answers, it fails the command.
 func (r *runner) admin() *admin {
 	a, err := NewAdmin(r.Cluster)
-	if a.createsNone = r.ReadOnly != "" && r.Model == nil; err != nil {
-		r.fail(phrase(err))
-	}
+	a.createsNone = r.ReadOnly != "" && r.Model == nil
+	r.check(err)
 	return &admin{a, r}
 }
 
@@ -38,6 +37,23 @@ func (c *admin) failOnCode(before string, code protocol.Code, reason string) boo
 	return true
 }
 
+// failOnReply fails the command if a reply or any of its entries has an error code, and reports whether the
+// command has failed.
+func (c *admin) failOnReply(before string, reply *protocol.Reply) bool {
+	c.failOnCode(before, reply.Code, reply.Reason)
+	var codes []protocol.Code
+	switch body := reply.Body.(type) {
+	case *protocol.OffsetCommitReply:
+		codes = body.Codes
+	case *protocol.CodesReply:
+		codes = body.Codes
+	}
+	for _, code := range codes {
+		c.failOnCode(before, code, "")
+	}
+	return c.r.err != nil
+}
+
 // failOnError fails the command if err is an *Error, and reports whether it did.
 func (c *admin) failOnError(before string, err error) bool {
 	e, ok := err.(*Error)
@@ -54,13 +70,14 @@ func (c *admin) deferFailures(before string, errs []error) {
 
 // sendChange sends a request to the controller and reports whether it succeeded. It sends nothing if the command
 // has already failed.
-func (c *admin) sendChange(before string, cmd protocol.Command) bool {
+func (c *admin) sendChange(before string, call Call) bool {
 	if c.r.err != nil {
 		return false
 	}
-	c.r.changed = true
-	reply := c.request(Controller, cmd)
-	return !c.failOnCode(before, reply.Code, reply.Reason)
+	c.r.changed, call.Broker = true, Controller
+	calls := []Call{call}
+	c.cluster.Ask(calls)
+	return !c.failOnCode(before, calls[0].Reply.Code, calls[0].Reply.Reason)
 }
 
 func (c *admin) brokers() []protocol.BrokerMetadata {
@@ -82,14 +99,28 @@ func (c *admin) topic(name string) *protocol.TopicMetadata {
 	return c.known[name]
 }
 
-// offset returns the offset of one partition at a timestamp. It returns -1 if the partition has no leader or does
-// not exist.
-func (c *admin) offset(at protocol.TopicPartition, timestamp int64) protocol.Offset {
-	o := c.Offsets([]protocol.TopicPartition{at}, timestamp)[0]
-	if !isLeaderless(o.Err) {
-		c.failOnError("", o.Err)
+// requirePartitions returns one partition of a topic, or all partitions if only is -1. It fails the command if
+// the topic or the partition does not exist.
+func (c *admin) requirePartitions(topic string, only int32) (list []protocol.TopicPartition) {
+	if c.r.err != nil {
+		return nil
 	}
-	return o.Offset
+	t := c.topic(topic)
+	switch missing := t.Code == protocol.UnknownTopicOrPartition || t.Code == protocol.InvalidTopic; {
+	case missing && c.r.Model != nil:
+		c.r.fail(c.r.Hint("topic", topic))
+	case missing:
+		c.r.failMissing("Topic '"+clip(topic)+"' does not exist", "topic", topic)
+	case c.failOnCode(clip(topic)+": ", t.Code, ""):
+	case int(only) >= len(t.Partitions):
+		c.r.fail(sim.Say("there is no {0}: {1} has the partitions 0 to {2}", clip(topic+"-"+itoa(int64(only))), topic, itoa(int64(len(t.Partitions))-1)))
+	}
+	for p := range protocol.Partition(len(t.Partitions)) {
+		if only < 0 || int32(p) == only {
+			list = append(list, protocol.TopicPartition{Topic: topic, Partition: p})
+		}
+	}
+	return list
 }
 
 // isLeaderless reports whether an error means that a partition has no leader or does not exist.

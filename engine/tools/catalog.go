@@ -12,10 +12,9 @@ type Tool struct {
 	Name string // the command name without ".sh"
 	// Space-separated option names, each followed by its Kind character. If empty, the tool parses its own
 	// arguments.
-	flags      string
-	actions    []action
-	needsModel bool
-	run        func(r *runner, o *options)
+	flags   string
+	actions []action
+	run     func(r *runner, o *options)
 }
 
 // action is an option that selects the tool's operation, such as --list, together with the options that it
@@ -71,31 +70,31 @@ func fillCatalog() {
 			flags: "list! describe! delete! delete-offsets! reset-offsets! group* all-groups! topic* all-topics! members! offsets! state? verbose! execute! dry-run! to-earliest! to-latest! to-current! to-offset to-datetime timeout_ export! from-file"},
 		{Name: "kafka-groups", run: toolAllGroups,
 			flags: "list! group-type protocol consumer! share! streams!"},
-		{Name: "kafka-console-producer", run: toolProducer, needsModel: true,
+		{Name: "kafka-console-producer", run: toolProducer,
 			flags: "topic property* reader-property* request-required-acks sync! producer-property* command-property* compression-codec? batch-size_ timeout_ message-send-max-retries_ retry-backoff-ms_ request-timeout-ms_ metadata-expiry-ms_ max-block-ms_ max-memory-bytes_ max-partition-memory-bytes_ socket-buffer-size_ producer.config_ line-reader~ reader-config~"},
-		{Name: "kafka-console-consumer", run: toolConsumer, needsModel: true,
+		{Name: "kafka-console-consumer", run: toolConsumer,
 			flags: "topic partition offset from-beginning! max-messages property* formatter-property* isolation-level group timeout-ms consumer-property* command-property* skip-message-on-error! enable-systest-events! consumer.config_ include~ formatter~ formatter-config~ key-deserializer~ value-deserializer~"},
-		{Name: "kafka-console-share-consumer", run: toolShareConsumer, needsModel: true,
+		{Name: "kafka-console-share-consumer", run: toolShareConsumer,
 			flags: "topic group max-messages timeout-ms reject! release! reject-message-on-error! property* formatter-property* consumer-property* command-property* enable-systest-events! consumer-config_ formatter~ formatter-config~ key-deserializer~ value-deserializer~"},
-		{Name: "kafka-leader-election", run: toolElection, needsModel: true,
+		{Name: "kafka-leader-election", run: toolElection,
 			flags: "election-type topic partition all-topic-partitions! admin.config_ path-to-json-file~"},
 		{Name: "kafka-transactions", run: toolTransactions,
 			flags: "transactional-id topic partition broker-id start-offset max-transaction-timeout duration-filter transactional-id-pattern transactionalId producer-id~ producer-epoch~ coordinator-epoch~"},
 		{Name: "kafka-get-offsets", run: toolGetOffsets,
 			flags: "topic partitions topic-partitions time exclude-internal-topics! broker-list~"},
-		{Name: "kafka-log-dirs", run: toolLogDirs, needsModel: true,
+		{Name: "kafka-log-dirs", run: toolLogDirs,
 			flags: "describe! topic-list broker-list"},
-		{Name: "kafka-features", run: toolFeatures, needsModel: true,
+		{Name: "kafka-features", run: toolFeatures,
 			flags: "feature_ release-version_ metadata_ dry-run! unsafe!"},
-		{Name: "kafka-metadata-quorum", run: toolQuorum, needsModel: true,
+		{Name: "kafka-metadata-quorum", run: toolQuorum,
 			flags: "status! replication! human-readable! bootstrap-controller~"},
-		{Name: "kafka-acls", run: toolACLs, needsModel: true,
+		{Name: "kafka-acls", run: toolACLs,
 			flags: "add! remove! list! force! allow-principal* deny-principal* allow-host* deny-host* principal* operation* topic* group* cluster! transactional-id* resource-pattern-type producer! consumer! idempotent! delegation-token~ user-principal~"},
-		{Name: "kafka-delete-records", run: toolDeleteRecords, needsModel: true,
+		{Name: "kafka-delete-records", run: toolDeleteRecords,
 			flags: "offset-json-file"},
-		{Name: "kafka-reassign-partitions", run: toolReassign, needsModel: true,
+		{Name: "kafka-reassign-partitions", run: toolReassign,
 			flags: "execute! verify! list! cancel! generate! reassignment-json-file topics-to-move-json-file broker-list throttle_ replica-alter-log-dirs-throttle_ additional! preserve-throttles! disable-rack-aware! timeout_"},
-		{Name: "kcat", run: toolKcat, needsModel: true},
+		{Name: "kcat", run: toolKcat},
 	}
 }
 
@@ -111,7 +110,7 @@ const (
 	OptionalValue Kind = '?' // takes an optional value
 	Values        Kind = '*' // takes a value and can be repeated
 	Ignored       Kind = '_' // takes a value, which is ignored
-	Refused       Kind = '~' // not supported; refusalReason says why
+	Refused       Kind = '~' // not supported; refuseOption says why
 )
 
 // Option is an option of a tool.
@@ -163,27 +162,28 @@ func (t *Tool) OptionsOf(name string) (list []Option) {
 // commonFlags lists the flags that every tool recognizes. Flags that Kafka has removed are refused (suffix "~").
 const commonFlags = " bootstrap-server command-config broker-list~ zookeeper~"
 
-// refusalReason returns the error message for a flag of Kafka's tools that Partita does not support.
-func refusalReason(name string) string {
+// refuseOption fails the command because of an option of Kafka's tools that Partita does not support.
+func (r *runner) refuseOption(name string) {
+	advice := sim.Say("--{0} needs a file, and there are none behind this console", name)
 	switch name {
 	case "broker-list":
-		return sim.Say("--broker-list was removed in Kafka 4.0: use --bootstrap-server localhost:9092")
+		r.fail(sim.Say("--broker-list was removed in Kafka 4.0: use --bootstrap-server localhost:9092"))
 	case "zookeeper":
-		return sim.Say("--zookeeper was removed in Kafka 3.0, and ZooKeeper in 4.0: use --bootstrap-server localhost:9092")
+		r.fail(sim.Say("--zookeeper was removed in Kafka 3.0, and ZooKeeper in 4.0: use --bootstrap-server localhost:9092"))
 	case "delete-config":
-		return sim.Say("kafka-topics --alter no longer changes settings: use {0}", "kafka-configs --alter --entity-type topics --entity-name orders --delete-config …")
+		r.fail(sim.Say("kafka-topics --alter no longer changes settings: use {0}", "kafka-configs --alter --entity-type topics --entity-name orders --delete-config …"))
 	case "bootstrap-controller":
-		return sim.Say("controllers have no port of their own here: write --bootstrap-server localhost:9092")
+		advice = sim.Say("controllers have no port of their own here: write --bootstrap-server localhost:9092")
 	case "client", "client-defaults", "user", "user-defaults":
-		return sim.Say("--{0}: quotas are set by {1} here", name, "quota p1 producer_byte_rate=1000")
+		advice = sim.Say("--{0}: quotas are set by {1} here", name, "quota p1 producer_byte_rate=1000")
 	case "ip", "ip-defaults", "broker-logger", "client-metrics":
-		return sim.Say("--{0}: this cluster does not have that, only {1}", name, "topics, brokers, groups")
+		advice = sim.Say("--{0}: this cluster does not have that, only {1}", name, "topics, brokers, groups")
 	case "include":
-		return sim.Say("one topic can be read at a time here: write --topic orders")
+		advice = sim.Say("one topic can be read at a time here: write --topic orders")
 	case "producer-id", "producer-epoch", "coordinator-epoch":
-		return sim.Say("--{0} is for brokers before 3.0: use --start-offset", name)
+		advice = sim.Say("--{0} is for brokers before 3.0: use --start-offset", name)
 	case "validate-regex", "line-reader", "formatter", "key-deserializer", "value-deserializer":
-		return sim.Say("--{0} needs Java, which does not run here", name)
+		advice = sim.Say("--{0} needs Java, which does not run here", name)
 	}
-	return sim.Say("--{0} needs a file, and there are none behind this console", name)
+	r.failUnsupported("--"+name, advice)
 }

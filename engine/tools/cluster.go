@@ -13,7 +13,6 @@ import (
 	"cmp"
 	"errors"
 
-	"partita/engine"
 	"partita/engine/protocol"
 	"partita/engine/setting"
 )
@@ -37,6 +36,17 @@ type Cluster interface {
 	TopicName(id protocol.TopicID) string
 	// TopicUUID returns the UUID that identifies a topic in the Kafka protocol.
 	TopicUUID(id protocol.TopicID) [16]byte
+	// Decompress returns a record batch without compression. If that fails, it returns the batch unchanged.
+	Decompress(batch []byte) []byte
+
+	// The engine has no commands for the following requests. Call Connect first. The errors are of type *Error.
+
+	// Quorum returns the state of the controller quorum (DescribeQuorum).
+	Quorum() (Quorum, error)
+	// Features returns the features, sorted by name, and the epoch of their levels or -1 (ApiVersions).
+	Features() (list []protocol.Feature, epoch int64, err error)
+	// GroupsWithSettings returns the names of the groups that have settings of their own (ListConfigResources).
+	GroupsWithSettings() ([]string, error)
 }
 
 // Controller is the value of Call.Broker for commands that change topics or settings. The Cluster decides which
@@ -50,6 +60,9 @@ type Call struct {
 	// If true, the reply includes eligible leader replicas (Metadata) or synonyms (DescribeConfigs). The replicas
 	// can cost a second request.
 	Full bool
+	// If true, a command about broker settings means the defaults of all brokers. The engine uses the broker id 0
+	// for that, but a real cluster can have a broker 0.
+	Defaults bool
 
 	Reply protocol.Reply // the response; callers must not modify its body
 	// Synonyms has a list for each entry of a DescribeConfigsReply. If it is nil, the tool derives the synonyms
@@ -57,21 +70,26 @@ type Call struct {
 	Synonyms [][]setting.Synonym
 }
 
-// Model holds the operations that only Partita's own engine offers. Tools that need them refuse to run on other
-// clusters.
+// Model holds the operations that only Partita's own engine offers.
 type Model interface {
 	// Send produces one record. A nil key or value means null. Partition -1 lets the producer choose.
-	Send(topic string, partition int64, key, value *string) error
-	// Open decompresses record batches. If it cannot, it returns them unchanged.
-	Open(batches []byte) []byte
-	// Quorum returns the state of the controller quorum.
-	Quorum() engine.Quorum
-	// GroupsWithSettings returns the names of the groups that have settings of their own.
-	GroupsWithSettings() []string
+	Send(topic string, partition int32, key, value []byte) error
 	// Whole returns the full name for a name that the page shows shortened. It returns any other word unchanged.
 	Whole(word string) string
 	// Explain returns a better explanation of an error code than Kafka's default text, or "" if it has none.
 	Explain(code protocol.Code) string
+}
+
+// Clients runs producers and consumers at a real cluster, with the input and output of a process. Only these
+// clients can wait for records and be members of a group while time passes.
+type Clients interface {
+	// Produce sends each line of the input as a record, and waits for the acknowledgements.
+	Produce(p *Production) error
+	// Follow writes records as they arrive, until a limit of s is reached or the user interrupts. It returns the
+	// number of records that were written completely. In a group, it commits or acknowledges only these records.
+	Follow(s *Consumption) (written int, err error)
+	// WriteRecord writes one formatted record to the output, byte for byte.
+	WriteRecord(text []byte) error
 }
 
 // Error describes a command that the cluster rejected or did not answer.

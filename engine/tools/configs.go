@@ -18,9 +18,6 @@ func toolConfigs(r *runner, o *options) {
 		return
 	}
 	kind, name, named := o.entity(r)
-	if kind != "topics" && r.Model == nil {
-		r.fail(sim.Say("--entity-type {0}: here there are {1}", kind, "topics"))
-	}
 	c := r.admin()
 	switch {
 	case r.err != nil:
@@ -56,7 +53,7 @@ func (o *options) entity(r *runner) (kind, name string, named bool) {
 	switch kind {
 	case "topics", "brokers", "groups":
 	case "users", "clients":
-		r.fail(refusalReason(strings.TrimSuffix(kind, "s")))
+		r.refuseOption(strings.TrimSuffix(kind, "s"))
 	default:
 		if !given {
 			r.fail("At least one entity type must be specified")
@@ -79,7 +76,11 @@ func (c *admin) entities(kind string) (names []string) {
 		for _, g := range c.groups() {
 			names = append(names, g.Group)
 		}
-		for _, name := range c.r.Model.GroupsWithSettings() {
+		configured, err := c.cluster.GroupsWithSettings()
+		if Code(err) != protocol.UnsupportedVersion { // brokers before Kafka 4.1 cannot list these groups
+			c.failOnError("", err)
+		}
+		for _, name := range configured {
 			if !slices.Contains(names, name) {
 				names = append(names, name)
 			}
@@ -102,7 +103,7 @@ func (c *admin) configs(kind, name string) (entries []protocol.DescribedConfig, 
 	case kind == "groups":
 		call.Command, own = &protocol.DescribeGroupConfig{Group: name}, setting.DynamicGroup
 	case kind == "brokers" && name == "":
-		call.Command, own = &protocol.DescribeBrokerConfigs{}, setting.DynamicDefaultBroker
+		call.Command, call.Defaults, own = &protocol.DescribeBrokerConfigs{}, true, setting.DynamicDefaultBroker
 	case kind == "brokers":
 		call.Broker, own = c.r.parseBroker(name), setting.DynamicBroker
 		call.Command = &protocol.DescribeBrokerConfigs{Broker: call.Broker}
@@ -180,12 +181,14 @@ func (r *runner) alterConfigs(c *admin, o *options, kind, name string) {
 		cmd = &protocol.AlterGroupConfig{Group: name, Entries: entries}
 	case kind == "brokers" && name == "":
 		cmd = &protocol.AlterBrokerConfig{Entries: entries}
-	// Reject broker 0, because AlterBrokerConfig treats 0 as all brokers.
 	case kind == "brokers":
-		cmd = &protocol.AlterBrokerConfig{Broker: int32(r.parseNumber("a broker", name, 1, math.MaxInt32)), Entries: entries}
+		id := r.parseBroker(name)
+		if cmd = (&protocol.AlterBrokerConfig{Broker: id, Entries: entries}); id == 0 && r.Model != nil {
+			r.parseNumber("a broker", name, 1, math.MaxInt32) // the engine would change all brokers
+		}
 	}
 	switch {
-	case !c.sendChange("", cmd):
+	case !c.sendChange("", Call{Command: cmd, Defaults: name == ""}):
 	case name == "":
 		r.say("Completed updating default config for " + kind + " in the cluster.")
 	default:

@@ -18,8 +18,10 @@ import (
 type Console struct {
 	Cluster Cluster // the cluster that receives the requests
 	Model   Model   // nil for a real cluster
+	// If Clients is nil, a consumer prints the records that the cluster has now, at most 500, and then exits.
+	Clients Clients
 
-	// Print receives a line of output, and reports whether it can accept more lines.
+	// Print receives a line of output, and reports whether the line was written.
 	Print func(line string) bool
 	// Warn receives the lines that Kafka's tools write to standard error. If Warn is nil, these lines go to Print.
 	Warn func(line string)
@@ -54,7 +56,7 @@ type runner struct {
 }
 
 // Run splits a line as a shell would and runs it, for example: echo hello | kafka-console-producer --topic orders.
-// changed reports whether the command may have changed the cluster. The error is a sim.Refusal. A command can
+// changed reports whether the command may have changed the cluster. Without Clients, the error is a sim.Refusal. A command can
 // print output and still fail.
 func (c *Console) Run(line string) (changed bool, err error) {
 	r := &runner{Console: c}
@@ -81,12 +83,10 @@ func (r *runner) run(words []shellWord) {
 		return
 	}
 	name, _ := CutName(words[0].text)
-	if o.tool = Find(name); o.tool == nil || o.tool.needsModel && r.Model == nil {
+	if o.tool = Find(name); o.tool == nil {
 		list := ""
 		for _, t := range All() {
-			if !t.needsModel || r.Model != nil {
-				list += ", " + t.Name
-			}
+			list += ", " + t.Name
 		}
 		r.fail(sim.Say("no tool called {0} here: there are {1}", clip(name), list[2:]))
 		return
@@ -113,6 +113,13 @@ func (r *runner) fail(text string) {
 	}
 }
 
+// check fails the command if err is not nil.
+func (r *runner) check(err error) {
+	if err != nil {
+		r.fail(phrase(err))
+	}
+}
+
 // runPart runs one independent part of a command, such as the work for one group. If the part fails, the command
 // continues and reports the error when it ends.
 func (r *runner) runPart(do func()) {
@@ -126,13 +133,12 @@ func (r *runner) runPart(do func()) {
 
 // result combines all failures of the command into one error, with a line for each failure.
 func (r *runner) result() error {
-	if r.err != nil {
+	if r.failures == nil {
+		return r.err
+	} else if r.err != nil {
 		r.failures = append(r.failures, phrase(r.err))
 	}
-	switch r.failures = slices.Compact(r.failures); len(r.failures) {
-	case 0:
-		return nil
-	case 1:
+	if r.failures = slices.Compact(r.failures); len(r.failures) == 1 {
 		return sim.Refusal(r.failures[0])
 	}
 	for i, text := range r.failures {
@@ -167,12 +173,21 @@ func (r *runner) failMissing(text, kind, name string) {
 	r.fail(text)
 }
 
-// failNoTopic fails the command with the error for a topic that does not exist.
-func (r *runner) failNoTopic(name string) {
-	if r.Hint != nil {
-		r.fail(r.Hint("topic", name))
+// failUnsupported fails the command because Partita lacks a feature of Kafka's tool. On Partita's own engine the
+// message is advice, which names the alternative there.
+func (r *runner) failUnsupported(feature, advice string) {
+	if r.Model == nil {
+		advice = sim.Say("Partita does not support {0} on a real cluster. Use Kafka's own tool.", feature)
 	}
-	r.fail(defaultErrorText(protocol.UnknownTopicOrPartition))
+	r.fail(advice)
+}
+
+// warnIgnored warns that an option has no effect. Partita's own engine has no use for these options, so the
+// warning appears only on a real cluster.
+func (r *runner) warnIgnored(option string) {
+	if r.Model == nil {
+		r.warn("Warning: Partita ignores " + clip(option) + ".")
+	}
 }
 
 func (r *runner) say(text string) { r.cut = !r.Print(text) }

@@ -1,6 +1,8 @@
 package tools
 
 import (
+	"strings"
+
 	"partita/engine/ascii"
 	"partita/engine/protocol"
 	"partita/engine/sim"
@@ -13,16 +15,12 @@ func toolElection(r *runner, o *options) {
 	if !cmd.Unclean && kind != "preferred" {
 		r.fail(sim.Say("--election-type {0}: there are preferred and unclean", clip(kind)))
 	}
-	if !o.has("all-topic-partitions") {
-		cmd.Partitions = []protocol.TopicPartition{o.partition(r)}
-	}
 	c := r.admin()
-	for _, at := range cmd.Partitions {
-		if t := c.topic(at.Topic); t.Code != protocol.None {
-			r.failNoTopic(at.Topic)
-		} else if int(at.Partition) >= len(t.Partitions) {
-			r.fail(sim.Say("there is no {0}: {1} has the partitions 0 to {2}", clip(at.String()), at.Topic, itoa(int64(len(t.Partitions))-1)))
-		}
+	if o.has("topic") == o.has("all-topic-partitions") {
+		r.fail("One and only one of the following options is required: topic, all-topic-partitions, path-to-json-file")
+	} else if o.has("topic") || o.has("partition") {
+		at := o.partition(r)
+		cmd.Partitions = c.requirePartitions(at.Topic, int32(at.Partition))
 	}
 	if r.err != nil {
 		return
@@ -35,13 +33,16 @@ func toolElection(r *runner, o *options) {
 		return
 	}
 	done, valid, failed := "", "", ""
+	kind = strings.ToUpper(kind)
 	for _, p := range body.Partitions {
 		name := protocol.TopicPartition{Topic: p.Topic, Partition: p.Partition}.String()
 		switch p.Code {
 		case protocol.None:
 			done += ", " + name
 		case protocol.ElectionNotNeeded:
-			valid += ", " + name
+			if cmd.Partitions != nil { // with --all-topic-partitions, Kafka's brokers leave these partitions out
+				valid += ", " + name
+			}
 		default:
 			failed += "\nError completing leader election (" + kind + ") for partition: " + name + ": " + p.Code.String()
 		}
@@ -53,6 +54,6 @@ func toolElection(r *runner, o *options) {
 		r.say("Valid replica already elected for partitions " + valid[2:])
 	}
 	if failed != "" {
-		r.say(failed[1:])
+		r.fail(failed[1:])
 	}
 }

@@ -41,7 +41,7 @@ var helps = [...][2]string{
 	{"topics-with-overrides", "only topics with settings of their own"}, {"topic-id", "a topic by its id"}, {"skip-message-on-error", "changes nothing here"}, {"enable-systest-events", "changes nothing here"},
 	{"broker-defaults", "settings of all brokers"}, {"type", "classic, consumer: by type"}, {"group-type", "classic, consumer or share"}, {"protocol", "the members' protocol: consumer …"},
 	{"consumer", "consumer groups, or what a consumer needs"}, {"share", "share groups"}, {"streams", "streams groups, which are not modelled"},
-	{"command-property", "name=value of the client"}, {"compression-codec", "changes nothing here"}, {"broker-id", "a replica's own broker"}, {"start-offset", "where the transaction begins"},
+	{"command-property", "name=value of the client"}, {"compression-codec", "compresses records for a real cluster"}, {"broker-id", "a replica's own broker"}, {"start-offset", "where the transaction begins"},
 	{"max-transaction-timeout", "in minutes: only older ones (15)"}, {"duration-filter", "in ms: only older ones"}, {"transactional-id-pattern", "a regular expression"}, {"transactionalId", "whose transaction"},
 	{"topic-partitions", "orders:0-2,clicks:1"}, {"time", "latest, earliest, max-timestamp, or a time in ms"}, {"exclude-internal-topics", "without internal topics"},
 	{"topic-list", "names of topics"}, {"broker-list", "ids of brokers"}, {"status", "controller and voters"}, {"replication", "how far the voters are"}, {"human-readable", "times as text"},
@@ -67,7 +67,7 @@ func Help(name string) string {
 func (r *runner) toolHelp(t *Tool) {
 	r.say(t.Name + ": " + Help(t.Name))
 	if t.flags == "" {
-		r.say("-t TOPIC  -p PARTITION  -o beginning|end|OFFSET|-N  -c COUNT  -K SEPARATOR (keys)  -f FORMAT (%t %p %o %k %s %T)  -b BROKERS")
+		r.say("-t TOPIC  -p PARTITION  -o beginning|end|OFFSET|-N  -c COUNT  -e (stop at the end)  -K SEPARATOR (keys)  -f FORMAT (%t %p %o %k %s %h %T)  -b BROKERS")
 		return
 	}
 	r.row("Option", "Description")

@@ -1,14 +1,16 @@
 package tools
 
 import (
+	"math"
 	"strings"
 
+	"partita/engine/lists"
 	"partita/engine/protocol"
 	"partita/engine/sim"
 )
 
-// This file implements the tools that read a JSON file. The console has no files, so the user passes the JSON text
-// instead of a file name.
+// This file implements the tools that read a JSON file. The user can also pass the JSON text instead of a file
+// name, because the console has no files.
 
 // moveEntry is an element of the "partitions" array in a tool's JSON input.
 type moveEntry struct {
@@ -17,56 +19,69 @@ type moveEntry struct {
 	replicas []int32
 }
 
-// parseEntries parses JSON of the form {"partitions":[{"topic":"orders","partition":0, …}],"version":1}.
-func (r *runner) parseEntries(flag, text string) (list []moveEntry) {
-	text = strings.TrimSpace(text)
-	if !strings.HasPrefix(text, "{") {
+// parseEntries parses the JSON of a flag: {"partitions":[{"topic":"orders","partition":0, …}],"version":1}. Each
+// entry must also have the field required, which is "offset" or "replicas".
+func (r *runner) parseEntries(o *options, flag, required string) (list []moveEntry) {
+	text := strings.TrimSpace(o.require(r, flag))
+	switch {
+	case r.err != nil, strings.HasPrefix(text, "{"):
+	case r.ReadFile == nil && o.input == nil:
 		r.fail(sim.Say("--{0}: there are no files behind this console. Write what would be in it, between quotes: {1}", flag,
 			`'{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[102,103],"offset":5}]}'`))
-		return nil
+	default:
+		text = o.file(r, flag)
 	}
-	_, text, found := strings.Cut(text, `"partitions"`)
-	for _, one := range strings.Split(text, "{")[1:] {
-		at := moveEntry{offset: -1}
-		at.Topic = strings.Trim(jsonField(one, "topic"), `"`)
-		if at.Topic == "" || jsonField(one, "partition") == "" {
-			r.fail("Each of the \"partitions\" needs a \"topic\" and a \"partition\".")
-			return nil
+	// No valid value contains white space.
+	_, text, _ = strings.Cut(strings.Join(strings.Fields(text), ""), `"partitions":`)
+	seen := map[protocol.TopicPartition]bool{}
+	for _, object := range strings.Split(text, "{")[1:] {
+		at := r.parseEntry(object, required)
+		if seen[at.TopicPartition] {
+			r.fail("The JSON contains duplicate topic partitions: " + clip(at.String()))
 		}
-		at.Partition = protocol.Partition(r.parseNumber("a partition", jsonField(one, "partition"), 0, protocol.MaxPartitions-1))
-		if text := jsonField(one, "offset"); text != "" {
-			at.offset = r.parseNumber("an offset", text, -1, 1<<53)
-		}
-		for _, id := range strings.Split(strings.Trim(jsonField(one, "replicas"), "[]"), ",") {
-			if id = strings.TrimSpace(id); id != "" {
-				at.replicas = append(at.replicas, int32(r.parseNumber("a broker", id, 0, 1<<31-1)))
-			}
-		}
-		list = append(list, at)
+		list, seen[at.TopicPartition] = append(list, at), true
 	}
-	if !found || len(list) == 0 {
+	if len(list) == 0 {
 		r.fail("The JSON has no \"partitions\".")
 	}
 	return list
 }
 
-// jsonField returns the raw text of the named field in a flat JSON object.
+func (r *runner) parseEntry(object, required string) (at moveEntry) {
+	at.Topic = strings.Trim(jsonField(object, "topic"), `"`)
+	value := jsonField(object, required)
+	if at.Topic == "" || jsonField(object, "partition") == "" || value == "" {
+		r.fail("Each of the \"partitions\" needs \"topic\", \"partition\" and \"" + required + "\".")
+	}
+	at.Partition = protocol.Partition(r.parseNumber("a partition", jsonField(object, "partition"), 0, math.MaxInt32))
+	if required == "offset" {
+		at.offset = r.parseNumber("an offset", value, -1, 1<<53)
+		return at
+	}
+	for _, id := range strings.Split(value, ",") {
+		at.replicas = append(at.replicas, r.parseBroker(id))
+	}
+	if r.Model == nil && !listContainsAll(`"any"`, jsonField(object, "log_dirs")) {
+		r.failUnsupported("log_dirs", "")
+	}
+	return at
+}
+
+// jsonField returns the text of the named field in a flat JSON object without white space. It returns an array
+// without its brackets, and "" for a missing field.
 func jsonField(object, name string) string {
-	_, value, _ := strings.Cut(object, `"`+name+`"`)
-	value = strings.TrimLeft(value, ": \t\n")
+	_, value, _ := strings.Cut(object, `"`+name+`":`)
+	value, isArray := strings.CutPrefix(value, "[")
 	end := strings.IndexAny(value, ",}")
-	if strings.HasPrefix(value, "[") {
-		end = strings.IndexByte(value, ']') + 1
+	if isArray {
+		end = strings.IndexByte(value, ']')
 	}
-	if end < 0 {
-		return ""
-	}
-	return strings.TrimSpace(value[:end])
+	return value[:max(0, end)]
 }
 
 // toolDeleteRecords implements kafka-delete-records.
 func toolDeleteRecords(r *runner, o *options) {
-	list := r.parseEntries("offset-json-file", o.require(r, "offset-json-file"))
+	list := r.parseEntries(o, "offset-json-file", "offset")
 	c := r.admin()
 	if r.err != nil {
 		return
@@ -75,96 +90,141 @@ func toolDeleteRecords(r *runner, o *options) {
 	r.say("Executing records delete operation")
 	r.say("Records delete operation completed:")
 	for _, at := range list {
-		t := c.topic(at.Topic)
-		if t.Code != protocol.None || int(at.Partition) >= len(t.Partitions) {
-			r.say("partition: " + at.String() + "\terror: " + defaultErrorText(protocol.UnknownTopicOrPartition))
-			continue
+		var reply protocol.Reply
+		topic, leader, err := c.Leader(at.TopicPartition)
+		if err == nil {
+			reply = c.request(leader, &protocol.DeleteRecords{Topic: topic, Partition: at.Partition, Before: protocol.Offset(at.offset)})
+			err = failure(reply.Code, reply.Reason)
 		}
-		reply := c.request(t.Partitions[at.Partition].Leader, &protocol.DeleteRecords{Topic: t.Topic, Partition: at.Partition, Before: protocol.Offset(at.offset)})
-		if reply.Code != protocol.None {
-			r.say("partition: " + at.String() + "\terror: " + defaultErrorText(reply.Code))
-			continue
+		if err != nil {
+			r.say("partition: " + at.String() + "\terror: " + err.Error())
+		} else {
+			r.say("partition: " + at.String() + "\tlow_watermark: " + itoa(int64(reply.Offset)))
 		}
-		r.say("partition: " + at.String() + "\tlow_watermark: " + itoa(int64(reply.Offset)))
 	}
 }
 
 // toolReassign implements kafka-reassign-partitions.
 func toolReassign(r *runner, o *options) {
-	if !o.requireOne(r, "execute", "verify", "cancel", "list", "generate") {
-		return
+	if o.requireOne(r, "execute", "verify", "cancel", "list", "generate") && o.has("generate") {
+		r.failUnsupported("--generate", sim.Say("--generate draws replicas by chance: say yourself where they are to be, as in: {0}", "reassign orders-0 102,103"))
+	} else if r.Model == nil && o.has("throttle") { // a reassignment without its throttle could overload the brokers
+		r.failUnsupported("--throttle", "")
 	}
-	if o.has("generate") {
-		r.fail(sim.Say("--generate draws replicas by chance: say yourself where they are to be, as in: {0}", "reassign orders-0 102,103"))
-		return
+	var list []moveEntry
+	if !o.has("list") {
+		list = r.parseEntries(o, "reassignment-json-file", "replicas")
 	}
+	lists.SortBy(len(list), func(i, j int) bool {
+		return list[i].Topic < list[j].Topic || list[i].Topic == list[j].Topic && list[i].Partition < list[j].Partition
+	}, func(i, j int) { list[i], list[j] = list[j], list[i] })
 	c := r.admin()
-	if o.has("list") {
-		r.listMoves(c)
-		return
-	}
-	list := r.parseEntries("reassignment-json-file", o.require(r, "reassignment-json-file"))
 	if r.err != nil {
 		return
 	}
-	if o.has("verify") {
-		r.verifyMoves(c, list)
+	ongoing, err := c.reassignments()
+	moving := map[protocol.TopicPartition]bool{}
+	for i := range ongoing {
+		moving[protocol.TopicPartition{Topic: ongoing[i].Topic, Partition: ongoing[i].Partition}] = true
+	}
+	switch {
+	case c.failOnError("", err):
+	case o.has("list"):
+		r.listMoves(ongoing)
+	case o.has("verify"):
+		r.verifyMoves(c, list, moving)
+	case o.has("cancel"):
+		r.cancelMoves(c, list, moving)
+	case len(ongoing) > 0 && !o.has("additional"):
+		r.fail("Cannot execute because there is an existing partition assignment.  Use --additional to override this and create a new partition assignment in addition to the existing one.")
+	default:
+		r.startMoves(c, list)
+	}
+	if r.err == nil && r.Model == nil && (o.has("verify") || o.has("cancel")) && !o.has("preserve-throttles") {
+		r.warn("Warning: Unlike Kafka's tool, Partita does not clear replication throttles.")
+	}
+}
+
+// replicas returns the brokers of a partition, or fails the command.
+func (c *admin) replicas(at protocol.TopicPartition) []int32 {
+	if c.requirePartitions(at.Topic, int32(at.Partition)); c.r.err != nil {
+		return nil
+	}
+	return c.topic(at.Topic).Partitions[at.Partition].Replicas
+}
+
+// startMoves starts reassignments, and prints the JSON that reverts them.
+func (r *runner) startMoves(c *admin, list []moveEntry) {
+	var before []string
+	for _, at := range list {
+		now := c.replicas(at.TopicPartition)
+		before = append(before, `{"topic":"`+at.Topic+`","partition":`+itoa(int64(at.Partition))+`,"replicas":[`+ids(now)+
+			`],"log_dirs":[`+strings.TrimPrefix(strings.Repeat(`,"any"`, len(now)), ",")+`]}`)
+	}
+	if r.err != nil {
 		return
 	}
-	cmd := &protocol.AlterReassignments{}
-	before, names := "", ""
+	// Print the JSON first, because the controller can accept some partitions and reject others.
+	r.say("Current partition replica assignment\n\n{\"version\":1,\"partitions\":[" + strings.Join(before, ",") + "]}\n\nSave this to use as the --reassignment-json-file option during rollback")
+	c.alterReassignments(list, "Error reassigning partition(s):", "Successfully started partition reassignment", " for ")
+}
+
+// cancelMoves cancels the reassignments in list that are in progress.
+func (r *runner) cancelMoves(c *admin, list []moveEntry, moving map[protocol.TopicPartition]bool) {
+	var active []moveEntry
 	for _, at := range list {
-		t := c.topic(at.Topic)
-		if t.Code != protocol.None || int(at.Partition) >= len(t.Partitions) {
-			r.fail("Error: " + defaultErrorText(protocol.UnknownTopicOrPartition))
-			return
+		if moving[at.TopicPartition] {
+			active = append(active, moveEntry{TopicPartition: at.TopicPartition})
 		}
-		before += `,{"topic":"` + at.Topic + `","partition":` + itoa(int64(at.Partition)) + `,"replicas":[` + ids(t.Partitions[at.Partition].Replicas) + `]}`
-		names += "," + at.String()
-		move := protocol.Reassignment{Topic: at.Topic, Partition: at.Partition}
-		if o.has("execute") {
-			move.Replicas = at.replicas
-		}
-		cmd.Partitions = append(cmd.Partitions, move)
 	}
-	r.changed = true
+	if active == nil {
+		r.say("None of the specified partition reassignments are active.")
+	} else {
+		c.alterReassignments(active, "Error cancelling partition reassignment for:", "Successfully cancelled partition reassignment", " for: ")
+	}
+	r.say("None of the specified partition moves are active.") // the line is about moves between log directories
+}
+
+// alterReassignments sends the entries to the controller. An entry without replicas cancels a reassignment. On
+// success it prints done, with a plural "s" if needed, then separator and the partitions. failed begins an error.
+func (c *admin) alterReassignments(list []moveEntry, failed, done, separator string) {
+	cmd := &protocol.AlterReassignments{}
+	var names []string
+	for _, at := range list {
+		cmd.Partitions, names = append(cmd.Partitions, protocol.Reassignment{Topic: at.Topic, Partition: at.Partition, Replicas: at.replicas}), append(names, at.String())
+	}
+	c.r.changed = true
 	reply := c.request(c.first, cmd)
 	body, ok := reply.Body.(*protocol.AlterReassignmentsReply)
 	if !ok {
-		c.failOnCode("", reply.Code, reply.Reason)
+		c.failOnError("", missingBodyError(reply.Code, reply.Reason))
 		return
 	}
+	rejected := ""
 	for _, p := range body.Partitions {
-		if p.Code != protocol.None {
-			c.failOnCode("Error reassigning partition(s):\n"+protocol.TopicPartition{Topic: p.Topic, Partition: p.Partition}.String()+": ", p.Code, p.Why)
-			return
+		if err := failure(p.Code, p.Why); err != nil {
+			rejected += "\n" + protocol.TopicPartition{Topic: p.Topic, Partition: p.Partition}.String() + ": " + err.Error()
 		}
 	}
-	if o.has("cancel") {
-		r.say("Successfully cancelled partition reassignments for: " + names[1:])
+	if rejected != "" {
+		c.r.fail(failed + rejected)
 		return
 	}
-	r.say("Current partition replica assignment\n\n{\"version\":1,\"partitions\":[" + before[1:] + "]}\n\nSave this to use as the --reassignment-json-file option during rollback")
-	plural := ""
 	if len(list) > 1 {
-		plural = "s"
+		done += "s"
 	}
-	r.say("Successfully started partition reassignment" + plural + " for " + names[1:])
+	c.r.say(done + separator + strings.Join(names, ","))
 }
 
 // listMoves prints the partition reassignments that are in progress.
-func (r *runner) listMoves(c *admin) {
-	if r.err != nil {
-		return
-	}
-	body, ok := c.request(c.first, &protocol.ListReassignments{}).Body.(*protocol.ListReassignmentsReply)
-	if !ok || len(body.Partitions) == 0 {
+func (r *runner) listMoves(ongoing []protocol.OngoingReassignment) {
+	if len(ongoing) == 0 {
 		r.say("No partition reassignments found.")
 		return
 	}
 	r.say("Current partition reassignments:")
-	for i := range body.Partitions {
-		p := &body.Partitions[i]
+	for i := range ongoing {
+		p := &ongoing[i]
 		text := p.Topic + "-" + itoa(int64(p.Partition)) + ": replicas: " + ids(p.Replicas) + "."
 		if len(p.Adding) > 0 {
 			text += " adding: " + ids(p.Adding) + "."
@@ -177,27 +237,19 @@ func (r *runner) listMoves(c *admin) {
 }
 
 // verifyMoves prints the status of each reassignment in list.
-func (r *runner) verifyMoves(c *admin, list []moveEntry) {
+func (r *runner) verifyMoves(c *admin, list []moveEntry, moving map[protocol.TopicPartition]bool) {
 	r.say("Status of partition reassignment:")
-	under := c.reassignments()
 	for _, at := range list {
-		t := c.topic(at.Topic)
-		name := at.String()
-		if t.Code != protocol.None || int(at.Partition) >= len(t.Partitions) {
-			r.say("Reassignment of partition " + name + " is not there.")
-			continue
-		}
-		moving := false
-		for _, m := range under {
-			moving = moving || m.Topic == at.Topic && m.Partition == at.Partition
-		}
-		switch now := ids(t.Partitions[at.Partition].Replicas); {
-		case moving:
-			r.say("Reassignment of partition " + name + " is still in progress.")
-		case now != ids(at.replicas):
-			r.say("There is no active reassignment of partition " + name + ", but replica set is " + now + " rather than " + ids(at.replicas) + ".")
-		default:
-			r.say("Reassignment of partition " + name + " is completed.")
-		}
+		r.runPart(func() {
+			switch now := ids(c.replicas(at.TopicPartition)); {
+			case r.err != nil:
+			case moving[at.TopicPartition]:
+				r.say("Reassignment of partition " + at.String() + " is still in progress.")
+			case now != ids(at.replicas):
+				r.say("There is no active reassignment of partition " + at.String() + ", but replica set is " + now + " rather than " + ids(at.replicas) + ".")
+			default:
+				r.say("Reassignment of partition " + at.String() + " is completed.")
+			}
+		})
 	}
 }

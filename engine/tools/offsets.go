@@ -97,7 +97,8 @@ func (c *admin) resetGroup(o *options, q *reset.Request, group string, current [
 		if o.tool.Name == "kafka-share-groups" {
 			cmd = &protocol.AlterShareOffsets{Group: group, Offsets: plan.Offsets}
 		}
-		if c.alterOffsets(o, group, cmd); c.r.err != nil {
+		c.r.changed = true
+		if reply := c.askGroup(group, cmd); c.failOnReply(o.failurePrefix(), &reply) {
 			return nil
 		}
 	}
@@ -109,24 +110,6 @@ func (c *admin) resetGroup(o *options, q *reset.Request, group string, current [
 		c.r.warn(line)
 	}
 	return []reset.Plan{plan}
-}
-
-// alterOffsets sends new offsets to the group's coordinator. It fails the command if the coordinator rejects any
-// offset.
-func (c *admin) alterOffsets(o *options, group string, cmd protocol.Command) {
-	c.r.changed = true
-	reply := c.askGroup(group, cmd)
-	c.failOnCode(o.failurePrefix(), reply.Code, reply.Reason)
-	var codes []protocol.Code
-	switch body := reply.Body.(type) {
-	case *protocol.OffsetCommitReply:
-		codes = body.Codes
-	case *protocol.CodesReply:
-		codes = body.Codes
-	}
-	for _, code := range codes {
-		c.failOnCode(o.failurePrefix(), code, "")
-	}
 }
 
 // printReset prints the new offsets as a table, or as CSV with --export. It prints nothing if the reset failed for

@@ -45,6 +45,32 @@ func (o *options) require(r *runner, name string) string {
 	return value
 }
 
+// number returns the value of a numeric flag in the range [least, most], or otherwise if the flag is not set.
+func (o *options) number(r *runner, name string, least, most, otherwise int64) int64 {
+	if text, ok := o.get(name); ok {
+		return r.parseNumber("--"+name, text, least, most)
+	}
+	return otherwise
+}
+
+// properties calls visit for each name=value of a flag. old is the flag's name before Kafka 4.2 (KIP-1147).
+func (o *options) properties(flag, old string, visit func(name, value string)) {
+	for _, text := range append(o.all(old), o.all(flag)...) {
+		name, value, _ := strings.Cut(text, "=")
+		visit(name, value)
+	}
+}
+
+// warnDeprecated prints a warning for each given flag that Kafka 4.2 renamed (KIP-1147). names holds pairs of an
+// old and a new name.
+func (o *options) warnDeprecated(r *runner, before string, names ...string) {
+	for i := 0; i < len(names); i += 2 {
+		if o.has(names[i]) {
+			r.warn(before + names[i] + " is deprecated and will be removed in a future version. Use --" + names[i+1] + " instead.")
+		}
+	}
+}
+
 // IsLine reports whether a command line calls one of Kafka's tools.
 func IsLine(line string) bool {
 	name, _ := CutName(line)
@@ -116,7 +142,7 @@ func (o *options) parse(r *runner, words []shellWord) {
 				r.fail(w + " is not a recognized option of " + o.tool.Name)
 				return
 			case kind == Refused:
-				r.fail(refusalReason(name))
+				r.refuseOption(name)
 				return
 			case kind == Switch, kind == OptionalValue && !given && (i+1 == len(words) || strings.HasPrefix(words[i+1].text, "--")):
 			case !given && i+1 == len(words):
@@ -128,6 +154,8 @@ func (o *options) parse(r *runner, words []shellWord) {
 			}
 			if kind == Value && o.has(name) {
 				r.fail(sim.Say("Option --{0} is given twice", name))
+			} else if kind == Ignored {
+				r.warnIgnored("--" + name)
 			}
 			o.names, o.value = append(o.names, name), append(o.value, value)
 		}

@@ -1,142 +1,196 @@
 package tools
 
 import (
-	"slices"
+	"cmp"
+	"errors"
+	"strings"
 
 	"partita/engine/batch"
-	"partita/engine/lists"
+	"partita/engine/client"
 	"partita/engine/protocol"
 	"partita/engine/sim"
 )
 
-// Limits in bytes: the size of one fetch, and the total size of a partition's records after decompression.
+// Limits in bytes: the size of one fetch, and the size of all decompressed batches of one command without Clients.
 const (
 	fetchMost    = 1 << 20
 	unpackedMost = 32 << 20
 )
 
-// readPartition fetches a partition starting at offset from, and calls visit for each record that a consumer would
-// receive. It stops when visit returns false or no more records are available.
-func (c *admin) readPartition(at protocol.TopicPartition, from protocol.Offset, committed bool, visit func(o protocol.Offset, h *batch.Header, rec *batch.Record) bool) {
-	t := c.topic(at.Topic)
-	reader := reader{r: c.r, from: from, visit: visit}
-	for c.r.err == nil {
-		reply := c.request(t.Partitions[at.Partition].Leader, &protocol.Fetch{MaxBytes: fetchMost, Committed: committed,
-			Parts: []protocol.FetchPart{{Topic: t.Topic, Partition: at.Partition, Offset: reader.from, MaxBytes: fetchMost}}})
+// printer prints the records that a cluster has now, for one Consumption.
+type printer struct {
+	*admin
+	*Consumption
+	most, count int // the limit for printed records, and their number so far
+	unpacked    int // the size of the decompressed batches so far, in bytes
+}
+
+// hasRoom reports whether another record can be printed.
+func (p *printer) hasRoom() bool { return p.count < p.most && !p.r.cut && p.r.err == nil }
+
+// printRecord prints a record and reports whether the record was written. Only such a record may be committed.
+func (p *printer) printRecord(rec *Record) bool {
+	r := p.r
+	if !p.hasRoom() {
+		return false
+	}
+	if r.Most > 0 {
+		rec.Key, rec.Value = rec.Key[:min(len(rec.Key), r.Most)], rec.Value[:min(len(rec.Value), r.Most)]
+	}
+	if text := p.Format(nil, rec); r.Clients != nil {
+		r.err = r.Clients.WriteRecord(text)
+		r.cut = r.err != nil
+	} else {
+		r.say(string([]rune(strings.TrimSuffix(string(text), "\n")))) // the conversion replaces invalid UTF-8
+	}
+	if !r.cut {
+		p.count++
+	}
+	return !r.cut
+}
+
+// offsetRange is the part of a partition that is still to be printed.
+type offsetRange struct {
+	at         protocol.TopicPartition
+	start      int64 // the log start offset
+	next, end  int64 // the next offset to print, and the first offset not to print
+	deliveries int32 // the delivery count of the records in a share group
+}
+
+// findRanges returns the range to print for each partition, up to the current high watermark. A partition that
+// cannot be read is left out and reported when the command ends.
+func (p *printer) findRanges(parts []protocol.TopicPartition) (list []offsetRange) {
+	starts, ends := p.Offsets(parts, protocol.TimestampEarliest), p.Offsets(parts, protocol.TimestampLatest)
+	for i, at := range parts {
+		g := offsetRange{at: at, start: int64(starts[i].Offset), end: int64(ends[i].Offset)}
+		offset, timestamp := p.Start()
+		switch err := cmp.Or(starts[i].Err, ends[i].Err); {
+		case err != nil:
+			p.deferFailure(at, err)
+			continue
+		case offset >= 0 && (offset < g.start || offset > g.end):
+			p.r.runPart(func() {
+				p.r.fail("--offset " + p.Offset + ": the log of " + at.String() + " goes from " + itoa(g.start) + " to " + itoa(g.end))
+			})
+			continue
+		case offset >= 0:
+			g.next = offset
+		case timestamp == protocol.TimestampEarliest:
+			g.next = g.start
+		default:
+			g.next = max(g.start, g.end-p.Last)
+		}
+		list = append(list, g)
+	}
+	return list
+}
+
+// deferFailure records that a partition could not be read, unless err is nil. The command continues.
+func (p *printer) deferFailure(at protocol.TopicPartition, err error) {
+	if err != nil {
+		p.r.runPart(func() { p.r.fail(at.String() + " was not read: " + err.Error()) })
+	}
+}
+
+// readRanges prints the records of the ranges, and advances each range past its printed records.
+func (p *printer) readRanges(list []offsetRange) {
+	for i := range list {
+		p.deferFailure(list[i].at, p.readRange(&list[i]))
+	}
+}
+
+func (p *printer) readRange(g *offsetRange) error {
+	topic, leader, err := p.Leader(g.at)
+	// With read_committed, an open transaction ends the loop: the fetch then makes no progress.
+	for before := int64(-1); err == nil && before < g.next && g.next < g.end && p.hasRoom(); {
+		before = g.next
+		reply := p.request(leader, &protocol.Fetch{MaxBytes: fetchMost, Committed: p.Committed,
+			Parts: []protocol.FetchPart{{Topic: topic, Partition: g.at.Partition, Offset: protocol.Offset(g.next), MaxBytes: fetchMost}}})
 		body, ok := reply.Body.(*protocol.FetchReply)
 		if !ok {
-			c.failOnCode("", reply.Code, reply.Reason)
-			return
+			return missingBodyError(reply.Code, reply.Reason)
 		}
-		part := &body.Parts[0]
-		if c.failOnCode("", part.Code, "") || len(part.Records) == 0 || !reader.visitRecords(part) {
-			return
+		if err = failure(body.Parts[0].Code, ""); err == nil {
+			err = p.printBatches(g, body.Parts[0].Records, body.Parts[0].Aborted)
 		}
 	}
+	return err
 }
 
-// reader iterates over fetched records. It skips transaction markers and aborted transactions.
-type reader struct {
-	r       *runner
-	size    int // bytes read so far, after decompression
-	from    protocol.Offset
-	visit   func(o protocol.Offset, h *batch.Header, rec *batch.Record) bool
-	skipped []int64 // ids of the producers whose current transaction is aborted
-}
-
-// visitRecords calls visit for each visible record in a fetch response. It returns false if visit returned false,
-// a batch is invalid, or the size limit is exceeded.
-func (r *reader) visitRecords(part *protocol.FetchedPart) bool {
-	for bytes := part.Records; len(bytes) > 0; {
-		h, err := batch.Parse(bytes)
-		if err != nil {
-			return false
+// printBatches prints the fetched records that are in a range, and advances the range. It skips transaction
+// markers and the records of aborted transactions.
+func (p *printer) printBatches(g *offsetRange, batches []byte, aborted []protocol.AbortedTxn) error {
+	filter := client.AbortFilter{Ahead: aborted}
+	for g.next < g.end {
+		h, err := batch.Parse(batches)
+		if errors.Is(err, batch.ErrShort) { // brokers truncate the last batch
+			return nil
+		} else if err != nil {
+			return err
 		}
-		if !r.shouldSkip(&h, part.Aborted) {
-			one := bytes[:h.Size()]
-			if h.Codec() != batch.None {
-				one = r.r.Model.Open(one)
-			}
-			if r.size += len(one); r.size > unpackedMost {
-				r.r.fail(sim.Say("these records take more than 32 MB: ask for fewer with --max-messages"))
-				return false
-			}
-			var rec batch.Record
-			for it := batch.Records(one); it.Next(&rec); {
-				o := protocol.Offset(h.BaseOffset) + protocol.Offset(rec.OffsetDelta)
-				if o >= r.from && !r.visit(o, &h, &rec) {
-					return false
-				}
+		if !filter.Hides(&h) && h.NextOffset() > g.next {
+			if whole, err := p.printBatch(g, &h, batches[:h.Size()]); !whole {
+				return err
 			}
 		}
-		r.from, bytes = protocol.Offset(h.NextOffset()), bytes[h.Size():]
+		g.next, batches = min(max(g.next, h.NextOffset()), g.end), batches[h.Size():]
 	}
-	return true
+	return nil
 }
 
-// shouldSkip reports whether a batch is a transaction marker or belongs to an aborted transaction. Only fetches
-// with read_committed return the list of aborted transactions.
-func (r *reader) shouldSkip(h *batch.Header, aborted []protocol.AbortedTxn) bool {
-	for _, a := range aborted {
-		if a.ProducerID == h.ProducerID && int64(a.First) == h.BaseOffset && !slices.Contains(r.skipped, a.ProducerID) {
-			r.skipped = append(r.skipped, a.ProducerID)
-		}
+// printBatch prints the records of one batch that are in a range. whole reports whether all of them were written.
+func (p *printer) printBatch(g *offsetRange, h *batch.Header, bytes []byte) (whole bool, err error) {
+	if h.Codec() != batch.None {
+		bytes = p.cluster.Decompress(bytes)
 	}
-	i := slices.Index(r.skipped, h.ProducerID)
-	if h.IsControl() {
-		if i >= 0 {
-			r.skipped = lists.RemoveAt(r.skipped, i)
-		}
-		return true
+	if p.unpacked += len(bytes); p.unpacked > unpackedMost && p.r.Clients == nil {
+		p.r.fail(sim.Say("these records take more than 32 MB: ask for fewer with --max-messages"))
+		return false, nil
 	}
-	return i >= 0 && h.IsTransactional()
-}
-
-// readInGroup prints a topic's records as if the tool were the only member of a group, and then commits its
-// position. It starts at the committed offsets. Partitions without a valid committed offset start at from
-// (earliest or latest).
-func (r *runner) readInGroup(group, topic, from string, committed bool, s *outputFormat) {
-	c := r.admin()
-	if r.err != nil {
-		return
-	}
-	t, g := c.topic(topic), c.findGroup(group)
-	switch {
-	case g == nil:
-		return
-	case t.Code != protocol.None:
-		r.failNoTopic(topic)
-		return
-	case len(g.Members) > 0:
-		r.fail(sim.Say("group {0} has members, and would give this one a part of the partitions. Let it join with {1}", clip(group), "consumer add c9 group="+group+" topics="+topic))
-		return
-	}
-	before := c.committed(group)
-	var commit []protocol.CommitOffset
-	for p := range t.Partitions {
-		at := protocol.TopicPartition{Topic: topic, Partition: protocol.Partition(p)}
-		if t.Partitions[p].Leader < 0 || r.err != nil {
+	it := batch.Records(bytes)
+	for in := (batch.Record{}); it.Next(&in); {
+		rec := Record{TopicPartition: g.at, Offset: h.BaseOffset + int64(in.OffsetDelta), Timestamp: h.Timestamp(&in), LogAppendTime: h.IsLogAppendTime(),
+			Key: in.Key, Value: in.Value, Deliveries: g.deliveries}
+		if rec.Offset < g.next || rec.Offset >= g.end {
 			continue
 		}
-		next := protocol.Offset(-1)
-		if old := committedAt(before, &at); old != nil && old.Offset >= c.offset(at, protocol.TimestampEarliest) {
-			next = old.Offset
-		} else {
-			next = c.startOffset(at, from)
+		for headers, one := in.Headers(), (batch.RecordHeader{}); headers.Next(&one); {
+			rec.Headers = append(rec.Headers, one)
 		}
-		if s.count < s.most && !r.cut {
-			c.readPartition(at, next, committed, func(o protocol.Offset, h *batch.Header, rec *batch.Record) bool {
-				s.count++
-				next = o + 1
-				r.say(s.line(topic, at.Partition, o, h, rec))
-				return s.count < s.most && !r.cut
-			})
+		if !p.printRecord(&rec) {
+			return false, nil
 		}
-		commit = append(commit, protocol.CommitOffset{Topic: topic, Partition: at.Partition, Offset: next, LeaderEpoch: -1})
+		g.next = rec.Offset + 1
 	}
-	if r.err == nil && len(commit) > 0 {
-		r.changed = true
-		reply := c.askGroup(group, &protocol.OffsetCommit{Group: group, Generation: -1, Offsets: commit})
-		c.failOnCode("", reply.Code, reply.Reason)
+	return it.Err() == nil, it.Err()
+}
+
+// readInGroup prints records as if the tool were the only member of a group, and then commits the offsets after
+// the printed records. A valid committed offset overrides the start of the Consumption.
+func (p *printer) readInGroup(parts []protocol.TopicPartition) {
+	group := p.Group
+	if g := p.findGroup(group); g != nil && len(g.Members) > 0 {
+		p.r.fail(sim.Say("group {0} has members, and would give this one a part of the partitions. Let it join with {1}", clip(group), "consumer add c9 group="+group+" topics="+parts[0].Topic))
+	}
+	committed := p.committed(group)
+	if p.r.err != nil {
+		return
+	}
+	list := p.findRanges(parts)
+	for i := range list {
+		g := &list[i]
+		if old := committedAt(committed, &g.at); old != nil && int64(old.Offset) >= g.start && int64(old.Offset) <= g.end {
+			g.next = int64(old.Offset)
+		}
+	}
+	p.readRanges(list)
+	cmd := &protocol.OffsetCommit{Group: group, Generation: -1}
+	for _, g := range list {
+		cmd.Offsets = append(cmd.Offsets, protocol.CommitOffset{Topic: g.at.Topic, Partition: g.at.Partition, Offset: protocol.Offset(g.next), LeaderEpoch: -1})
+	}
+	if cmd.Offsets != nil {
+		p.r.changed = true
+		reply := p.askGroup(group, cmd)
+		p.failOnReply("", &reply)
 	}
 }

@@ -33,7 +33,7 @@ func toolTopics(r *runner, o *options) {
 		r.addPartitions(c, o)
 	default:
 		for _, t := range c.requireTopics(o) {
-			r.runPart(func() { c.sendChange(topicFailed, &protocol.DeleteTopic{Name: t.Name}) })
+			r.runPart(func() { c.sendChange(topicFailed, Call{Command: &protocol.DeleteTopic{Name: t.Name}}) })
 		}
 	}
 }
@@ -196,6 +196,6 @@ func (r *runner) addPartitions(c *admin, o *options) {
 		if replicas != nil {
 			cmd.Replicas = replicas[min(len(replicas), len(t.Partitions)):]
 		}
-		r.runPart(func() { c.sendChange(topicFailed, cmd) })
+		r.runPart(func() { c.sendChange(topicFailed, Call{Command: cmd}) })
 	}
 }

@@ -54,18 +54,20 @@ func (t *Topic) changedSettings() (text string, minISR int) {
 	return strings.TrimPrefix(text, ","), minISR
 }
 
-// reassignments returns the ongoing partition reassignments. Like Kafka's tool, it ignores errors.
-func (c *admin) reassignments() []protocol.OngoingReassignment {
-	if body, ok := c.request(c.first, &protocol.ListReassignments{}).Body.(*protocol.ListReassignmentsReply); ok {
-		return body.Partitions
+// reassignments returns the ongoing partition reassignments, sorted by topic and partition.
+func (a *Admin) reassignments() ([]protocol.OngoingReassignment, error) {
+	reply := a.request(a.first, &protocol.ListReassignments{})
+	if body, ok := reply.Body.(*protocol.ListReassignmentsReply); ok {
+		return body.Partitions, nil
 	}
-	return nil
+	return nil, missingBodyError(reply.Code, reply.Reason)
 }
 
 // topicDetails converts topic metadata to Topic values, with UUIDs and ongoing reassignments.
 func (c *admin) topicDetails(topics []protocol.TopicMetadata) []Topic {
 	moving := map[string][]protocol.OngoingReassignment{}
-	for _, m := range c.reassignments() {
+	all, _ := c.reassignments() // Kafka's tool ignores this error too
+	for _, m := range all {
 		moving[m.Topic] = append(moving[m.Topic], m)
 	}
 	list := make([]Topic, len(topics))

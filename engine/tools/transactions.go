@@ -81,10 +81,7 @@ func (c *admin) transactionsOf(producer int64) []listedTransaction {
 }
 
 func (r *runner) listTransactions(c *admin, o *options) {
-	cmd := protocol.ListTransactions{}
-	if text, ok := o.get("duration-filter"); ok {
-		cmd.OlderThanMs = r.parseNumber("--duration-filter", text, -1, 1<<53)
-	}
+	cmd := protocol.ListTransactions{OlderThanMs: o.number(r, "duration-filter", -1, 1<<53, 0)}
 	like, some := o.get("transactional-id-pattern")
 	r.row("TransactionalId", "Coordinator", "ProducerId", "TransactionState")
 	list, failed := c.transactions(cmd)
@@ -202,10 +199,7 @@ func (r *runner) findHanging(c *admin, o *options) {
 	if o.has("partition") && !o.has("topic") {
 		r.fail("The --partition argument requires --topic to be provided")
 	}
-	minutes := int64(15)
-	if text, ok := o.get("max-transaction-timeout"); ok {
-		minutes = r.parseNumber("--max-transaction-timeout", text, 0, 1<<31)
-	}
+	minutes := o.number(r, "max-transaction-timeout", 0, 1<<31, 15)
 	r.row("Topic", "Partition", "ProducerId", "ProducerEpoch", "CoordinatorEpoch", "StartOffset", "LastTimestamp", "Duration(min)")
 	for _, at := range c.partitionsToSearch(o) {
 		for _, p := range c.producers(o, at) {
@@ -227,7 +221,7 @@ func (c *admin) partitionsToSearch(o *options) (list []protocol.TopicPartition) 
 	if o.has("partition") {
 		return []protocol.TopicPartition{o.partition(c.r)}
 	}
-	broker := int32(0)
+	broker := int32(-1)
 	if text, ok := o.get("broker-id"); ok {
 		broker = c.r.parseBroker(text)
 	}
@@ -239,7 +233,7 @@ func (c *admin) partitionsToSearch(o *options) (list []protocol.TopicPartition) 
 	for i := range topics {
 		for p := range topics[i].Partitions {
 			for _, id := range topics[i].Partitions[p].Replicas {
-				if id == broker || broker == 0 && id == topics[i].Partitions[p].Replicas[0] {
+				if id == broker || broker < 0 && id == topics[i].Partitions[p].Replicas[0] {
 					list = append(list, protocol.TopicPartition{Topic: topics[i].Name, Partition: protocol.Partition(p)})
 				}
 			}
@@ -278,6 +272,9 @@ func (r *runner) abortHanging(c *admin, o *options) {
 	for _, p := range c.producers(o, at) {
 		if p.TxnStart != start {
 			continue
+		}
+		if r.Model == nil {
+			r.failUnsupported("kafka-transactions abort", "")
 		}
 		for _, t := range c.transactionsOf(p.ProducerID) {
 			r.fail(sim.Say("this transaction does not hang, and only its coordinator can end it here: {0}", "kafka-transactions forceTerminateTransaction --transactionalId "+t.TransactionalID))

@@ -31,7 +31,7 @@ func alterReplicaLogDirs(c *call, q *kmsg.AlterReplicaLogDirsRequest, a *kmsg.Al
 				switch {
 				case !allowed:
 					code = int16(protocol.ClusterAuthorizationFailed)
-				case q.Dirs[i].Dir != logDir:
+				case q.Dirs[i].Dir != protocol.DefaultLogDir:
 					code = codeLogDirNotFound
 				case !held[key]:
 					code = int16(c.missingReplicaCode(key))
@@ -52,7 +52,7 @@ func (c *call) localReplicas() map[partKey]bool {
 	held := map[partKey]bool{}
 	if body, ok := c.apply(&protocol.DescribeLogDirs{}).Body.(*protocol.DescribeLogDirsReply); ok {
 		c.withEngine(func(e *engine.Engine) {
-			for _, r := range body.Replicas {
+			for _, r := range body.Dirs[0].Replicas {
 				held[partKey{topic: e.TopicName(r.Topic), partition: int32(r.Partition)}] = true
 			}
 		})

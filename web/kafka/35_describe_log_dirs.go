@@ -15,9 +15,6 @@ import (
 //   - v5 reports whether the directory accepts new partitions.
 func init() { on(35, 0, 5, describeLogDirs) }
 
-// logDir is Kafka's default of log.dirs.
-const logDir = "/tmp/kafka-logs"
-
 func describeLogDirs(c *call, q *kmsg.DescribeLogDirsRequest, a *kmsg.DescribeLogDirsResponse) {
 	r := c.apply(&protocol.DescribeLogDirs{})
 	body, ok := r.Body.(*protocol.DescribeLogDirsReply)
@@ -32,10 +29,10 @@ func describeLogDirs(c *call, q *kmsg.DescribeLogDirsRequest, a *kmsg.DescribeLo
 		}
 	}
 	dir := kmsg.NewDescribeLogDirsResponseDir()
-	dir.Dir = logDir
+	dir.Dir, dir.ErrorCode = body.Dirs[0].Path, int16(body.Dirs[0].Code)
 	last := protocol.TopicID(0)
 	c.withEngine(func(e *engine.Engine) {
-		for _, held := range body.Replicas {
+		for _, held := range body.Dirs[0].Replicas {
 			name := e.TopicName(held.Topic)
 			if q.Topics != nil && !wanted[partKey{topic: name, partition: int32(held.Partition)}] {
 				continue
@@ -44,7 +41,7 @@ func describeLogDirs(c *call, q *kmsg.DescribeLogDirsRequest, a *kmsg.DescribeLo
 				dir.Topics, last = append(dir.Topics, kmsg.DescribeLogDirsResponseDirTopic{Topic: name}), held.Topic
 			}
 			t := &dir.Topics[len(dir.Topics)-1]
-			t.Partitions = append(t.Partitions, kmsg.DescribeLogDirsResponseDirTopicPartition{Partition: int32(held.Partition), Size: held.Bytes, OffsetLag: held.Lag})
+			t.Partitions = append(t.Partitions, kmsg.DescribeLogDirsResponseDirTopicPartition{Partition: int32(held.Partition), Size: held.Bytes, OffsetLag: held.Lag, IsFuture: held.Future})
 		}
 	})
 	a.Dirs = append(a.Dirs, dir)

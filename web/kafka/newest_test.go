@@ -98,7 +98,7 @@ func TestLogDirs(t *testing.T) {
 		t.Fatalf("DescribeLogDirs: got %v, %+v, want results from 2 brokers", err, all)
 	}
 	all.Each(func(d kadm.DescribedLogDir) {
-		if size := d.Size(); d.Err != nil || d.Dir != logDir || len(d.Topics["held"]) != 2 || size < 60 || size > 200 {
+		if size := d.Size(); d.Err != nil || d.Dir != protocol.DefaultLogDir || len(d.Topics["held"]) != 2 || size < 60 || size > 200 {
 			t.Errorf("broker %d: got %+v with %d bytes, want 2 partitions with 60 to 200 bytes in total", d.Broker, d, size)
 		}
 	})

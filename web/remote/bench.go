@@ -14,6 +14,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
 
+	"partita/engine/tools"
+
 	"partita/engine/table"
 )
 
@@ -46,7 +48,7 @@ func (b Bench) Run(ctx context.Context, o Options, out io.Writer) (err error) {
 	if b.Records < 1 || b.Size < 1 {
 		return errors.New("--records and --size count from 1")
 	}
-	production, err := Production{Topic: b.Topic, Partition: -1, Acks: b.Acks, Partitioner: "default", Compression: "none", Idempotent: true}.Options()
+	production, err := Production{Production: tools.Production{Topic: b.Topic, Partition: -1, Acks: b.Acks, Compression: "none"}, Partitioner: "default", Idempotent: true}.Options()
 	if err != nil {
 		return err
 	}

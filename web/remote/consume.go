@@ -3,152 +3,164 @@ package remote
 import (
 	"context"
 	"errors"
-	"fmt"
 	"io"
-	"strconv"
 	"sync/atomic"
 	"syscall"
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kgo"
+
+	"partita/engine/protocol"
+	"partita/engine/tools"
 )
 
-// Consumption describes which records to read and how to print them.
-type Consumption struct {
-	Topics        []string
-	Group         string
-	FromBeginning bool
-	Offset        string        // start offset in one partition: a number, earliest or latest
-	Partition     int32         // -1 means all partitions
-	Since         time.Time     // if set, start at the first record at or after this time
-	Last          int           // if > 0, read only the last Last records of each partition
-	Most          int           // if > 0, stop after this number of records
-	Idle          time.Duration // if > 0, stop when no record has arrived for this long
-	Committed     bool          // isolation.level=read_committed
-	Format        string        // value, key, full, json or a template as in kcat
-
-	pipeClosed atomic.Bool // the output pipe was closed; no more offsets are committed
+// ToolClients implements tools.Clients. Each producer or consumer gets its own connection, because the client
+// library takes its options only when it connects.
+type ToolClients struct {
+	c   *Cluster
+	ctx context.Context
+	in  io.Reader
+	out io.Writer
 }
 
-// Options validates s and returns the client options for it.
-func (s *Consumption) Options() ([]kgo.Opt, error) {
-	from := kgo.NewOffset().AtEnd()
-	if s.FromBeginning {
-		from = kgo.NewOffset().AtStart()
+// Clients returns the producers and consumers for one command line. A producer reads lines from in, and a consumer
+// writes records to out. Cancelling ctx stops them.
+func (c *Cluster) Clients(ctx context.Context, in io.Reader, out io.Writer) *ToolClients {
+	return &ToolClients{c, ctx, in, out}
+}
+
+// dial opens another connection to the cluster.
+func (t *ToolClients) dial(opts []kgo.Opt) (*Cluster, error) {
+	c, err := Dial(t.ctx, t.c.opts, opts...)
+	if err == nil {
+		c.EndWith(t.ctx)
 	}
-	if !s.Since.IsZero() {
-		from = kgo.NewOffset().AfterMilli(s.Since.UnixMilli())
+	return c, err
+}
+
+// WriteRecord writes one formatted record. After an interrupt it returns the context's error.
+func (t *ToolClients) WriteRecord(text []byte) error {
+	if err := t.ctx.Err(); err != nil {
+		return err
 	}
-	switch {
-	case s.Most < 0:
-		return nil, fmt.Errorf("--max-messages %d: write a number from 1 on, or 0 to go on for ever", s.Most)
-	case s.Idle < 0:
-		return nil, fmt.Errorf("--idle %s: write a time, or 0 to go on for ever", s.Idle)
-	case s.Partition < -1:
-		return nil, fmt.Errorf("--partition %d: partitions count from 0; -1 stands for all", s.Partition)
-	case s.Last < 0:
-		return nil, fmt.Errorf("--last %d: write a number from 1 on", s.Last)
-	case s.Last > 0 && (s.Group != "" || s.Offset != "" || s.FromBeginning):
-		return nil, errors.New("--last says where to start: leave out --group, --offset and --from-beginning")
-	case !s.Since.IsZero() && (s.Group != "" || s.Offset != "" || s.FromBeginning || s.Last > 0):
-		return nil, errors.New("--since says where to start: leave out --group, --offset, --from-beginning and --last")
+	return writeUntil(t.ctx, func() error {
+		_, err := t.out.Write(text)
+		return err
+	})
+}
+
+// follower is a consumer that writes the records of one Consumption.
+type follower struct {
+	*tools.Consumption
+	c          *Cluster
+	out        io.Writer
+	written    atomic.Int64 // number of completely written records
+	pipeClosed atomic.Bool  // the output pipe was closed; no more offsets are committed
+}
+
+// Follow writes records until the context ends, s.Most records are written, or no record arrives for s.IdleMs. It
+// returns the number of completely written records. In a group, it commits or acknowledges exactly these records.
+func (t *ToolClients) Follow(s *tools.Consumption) (written int, err error) {
+	f := &follower{Consumption: s, out: t.out}
+	if f.c, err = t.dial(f.options()); err != nil {
+		return 0, err
+	}
+	defer f.c.Close() // a member of a share group releases its other records and leaves
+	member := s.Group != "" && s.Ack == 0
+	if member && s.IdleMs > 0 {
+		f.c.waitUntilJoined(t.ctx)
+	}
+	err = f.c.runUntilUnreadable(t.ctx, f.copyRecords)
+	done, stop := context.WithTimeout(context.WithoutCancel(t.ctx), f.c.opts.Timeout)
+	defer stop()
+	if client := f.c.client; member {
+		err = errors.Join(err, f.c.Explain(f.commit(done, client)))
+		client.AllowRebalance()
+		_ = client.LeaveGroupContext(done) // if leaving fails, the member's session times out
+	} else if s.Ack != 0 {
+		err = errors.Join(err, f.c.Explain(client.FlushAcks(done)))
+	}
+	return int(f.written.Load()), err
+}
+
+// options returns the client options for the Consumption.
+func (f *follower) options() []kgo.Opt {
+	from := kgo.NewOffset()
+	switch offset, timestamp := f.Start(); {
+	case offset >= 0:
+		from = from.At(offset)
+	case timestamp == protocol.TimestampEarliest:
+		from = from.AtStart()
+	case timestamp == protocol.TimestampLatest:
+		from = from.AtEnd()
+	default:
+		from = from.AfterMilli(timestamp)
 	}
 	opts := []kgo.Opt{kgo.FetchMaxWait(500 * time.Millisecond)}
-	if s.Committed {
+	if f.Ack != 0 {
+		// Acquire no more records than will be written, because each acquisition counts as a delivery.
+		return append(opts, kgo.ShareGroup(f.Group), kgo.ConsumeTopics(f.Topics...), kgo.ShareMaxRecords(int32(f.pollSize())), kgo.ShareMaxRecordsStrict())
+	} else if f.Committed {
 		opts = append(opts, kgo.FetchIsolationLevel(kgo.ReadCommitted()))
 	}
-	switch {
-	case s.Last > 0:
-		return opts, nil // Consume finds the start offsets itself
-	case s.Group != "" && (s.Partition >= 0 || s.Offset != ""):
-		return nil, errors.New("--group takes partitions and offsets from the group: leave out --partition and --offset, or the group")
-	case s.Group != "":
+	if f.Partition >= 0 {
+		parts := map[string]map[int32]kgo.Offset{}
+		for _, topic := range f.Topics {
+			parts[topic] = map[int32]kgo.Offset{f.Partition: from}
+		}
+		return append(opts, kgo.ConsumePartitions(parts))
+	}
+	if f.Group != "" {
 		// Block rebalances until the polled records are written and marked for commit. Marking them after a
 		// rebalance would commit offsets for a partition that another member owns.
-		return append(opts, kgo.ConsumerGroup(s.Group), kgo.ConsumeTopics(s.Topics...), kgo.ConsumeResetOffset(from),
-			kgo.AutoCommitMarks(), kgo.BlockRebalanceOnPoll(), kgo.OnPartitionsRevoked(func(ctx context.Context, client *kgo.Client, _ map[string][]int32) {
-				_ = s.commit(ctx, client) // if the commit fails, the next owner reads the records again
-			})), nil
-	case s.Partition >= 0:
-		at, err := s.start(from)
-		if err != nil {
-			return nil, err
-		}
-		parts := map[string]map[int32]kgo.Offset{}
-		for _, topic := range s.Topics {
-			parts[topic] = map[int32]kgo.Offset{s.Partition: at}
-		}
-		return append(opts, kgo.ConsumePartitions(parts)), nil
-	case s.Offset != "":
-		return nil, errors.New("--offset needs --partition: an offset is a place in one partition")
+		opts = append(opts, kgo.ConsumerGroup(f.Group), kgo.AutoCommitMarks(), kgo.BlockRebalanceOnPoll(),
+			kgo.OnPartitionsRevoked(func(ctx context.Context, client *kgo.Client, _ map[string][]int32) {
+				_ = f.commit(ctx, client) // if the commit fails, the next owner reads the records again
+			}))
 	}
-	return append(opts, kgo.ConsumeTopics(s.Topics...), kgo.ConsumeResetOffset(from)), nil
-}
-
-func (s *Consumption) start(otherwise kgo.Offset) (kgo.Offset, error) {
-	switch s.Offset {
-	case "":
-		return otherwise, nil
-	case "earliest", "beginning":
-		return kgo.NewOffset().AtStart(), nil
-	case "latest", "end":
-		return kgo.NewOffset().AtEnd(), nil
-	}
-	n, err := strconv.ParseInt(s.Offset, 10, 64)
-	if err != nil || n < 0 {
-		return otherwise, fmt.Errorf("--offset %s: write a number from 0 on, earliest or latest; --last 5 shows the last five records", s.Offset)
-	}
-	return kgo.NewOffset().At(n), nil
+	return append(opts, kgo.ConsumeTopics(f.Topics...), kgo.ConsumeResetOffset(from))
 }
 
 // commit commits the offsets of the records that were written. It commits nothing if the output pipe was closed,
 // because the pipe's reader may not have read them.
-func (s *Consumption) commit(ctx context.Context, client *kgo.Client) error {
-	if s.pipeClosed.Load() {
+func (f *follower) commit(ctx context.Context, client *kgo.Client) error {
+	if f.pipeClosed.Load() {
 		return nil
 	}
 	return client.CommitMarkedOffsets(ctx)
 }
 
-// pollMost is the maximum number of records per poll, like max.poll.records in Java. A rebalance can happen only
-// between polls.
-const pollMost = 500
+// pollSize returns the number of records to poll next. It is 0 when Most records are written.
+func (f *follower) pollSize() int {
+	if f.Most > 0 {
+		return min(pollMost, f.Most-int(f.written.Load()))
+	}
+	return pollMost
+}
 
-// Consume writes records to out until ctx ends, s.Most records are written, or no record arrives for s.Idle. It
-// returns the number of completely written records. In a group, it commits exactly these records. The cluster must
-// have been dialled with s.Options.
-func (c *Cluster) Consume(ctx context.Context, out io.Writer, s *Consumption) (written int, err error) {
-	show, err := formatter(s.Format)
-	if err != nil {
-		return 0, err
+// copyRecords polls records and writes them until ctx ends, a limit is reached, or an error occurs.
+func (f *follower) copyRecords(ctx context.Context) error {
+	for {
+		f.c.client.AllowRebalance()
+		poll, stop := ctx, context.CancelFunc(func() {})
+		if f.IdleMs > 0 {
+			poll, stop = context.WithTimeout(ctx, time.Duration(f.IdleMs)*time.Millisecond)
+		}
+		fetches := f.c.client.PollRecords(poll, f.pollSize())
+		stop()
+		if err := f.write(ctx, fetches.Records()); err != nil && !errors.Is(err, context.Canceled) {
+			f.pipeClosed.Store(errors.Is(err, syscall.EPIPE))
+			return err
+		}
+		switch err := fetches.Err(); {
+		case ctx.Err() != nil, f.pollSize() == 0:
+			return nil
+		case errors.Is(err, context.DeadlineExceeded) && f.IdleMs > 0 && fetches.NumRecords() == 0:
+			return nil
+		case err != nil && !errors.Is(err, context.DeadlineExceeded):
+			return f.c.Explain(err)
+		}
 	}
-	r, err := c.findPartitions(ctx, s.Topics, s.Partition)
-	if err == nil {
-		err = r.checkOffset(s.Offset)
-	}
-	if err != nil {
-		return 0, err
-	}
-	w := &recordWriter{out: out, show: show}
-	if s.Last > 0 {
-		err := r.copyLast(ctx, w, s)
-		return int(w.written.Load()), err
-	}
-	if s.Group != "" && s.Idle > 0 {
-		c.waitUntilJoined(ctx)
-	}
-	if s.Group != "" {
-		w.mark = c.client.MarkCommitRecords
-	}
-	err = c.runUntilUnreadable(ctx, func(ctx context.Context) error { return c.copyRecords(ctx, w, s) })
-	if s.Group != "" {
-		done, stop := context.WithTimeout(context.WithoutCancel(ctx), c.opts.Timeout)
-		defer stop()
-		err = errors.Join(err, c.Explain(s.commit(done, c.client)))
-		c.client.AllowRebalance()
-		_ = c.client.LeaveGroupContext(done) // if leaving fails, the member's session times out
-	}
-	return int(w.written.Load()), err
 }
 
 // runUntilUnreadable calls do with a context that is cancelled by the first invalid response, and then returns the
@@ -170,35 +182,6 @@ func (c *Cluster) runUntilUnreadable(ctx context.Context, do func(ctx context.Co
 	return err
 }
 
-// copyRecords polls records and writes them until ctx ends, a limit in s is reached, or an error occurs.
-func (c *Cluster) copyRecords(ctx context.Context, w *recordWriter, s *Consumption) error {
-	for {
-		c.client.AllowRebalance()
-		poll, stop := ctx, context.CancelFunc(func() {})
-		if s.Idle > 0 {
-			poll, stop = context.WithTimeout(ctx, s.Idle)
-		}
-		most := pollMost
-		if s.Most > 0 {
-			most = min(most, s.Most-int(w.written.Load()))
-		}
-		fetches := c.client.PollRecords(poll, most)
-		stop()
-		if err := w.write(ctx, fetches.Records()); err != nil {
-			s.pipeClosed.Store(errors.Is(err, syscall.EPIPE))
-			return err
-		}
-		switch err := fetches.Err(); {
-		case ctx.Err() != nil, s.Most > 0 && int(w.written.Load()) == s.Most:
-			return nil
-		case errors.Is(err, context.DeadlineExceeded) && s.Idle > 0 && fetches.NumRecords() == 0:
-			return nil
-		case err != nil && !errors.Is(err, context.DeadlineExceeded):
-			return c.Explain(err)
-		}
-	}
-}
-
 // waitUntilJoined waits until the client has joined its group, so that the time to join does not count as idle
 // time.
 func (c *Cluster) waitUntilJoined(ctx context.Context) {
@@ -217,3 +200,7 @@ func (c *Cluster) waitUntilJoined(ctx context.Context) {
 		}
 	}
 }
+
+// pollMost is the maximum number of records per poll, like max.poll.records in Java. A rebalance can happen only
+// between polls.
+const pollMost = 500

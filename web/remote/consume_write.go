@@ -2,11 +2,13 @@ package remote
 
 import (
 	"context"
-	"io"
-	"sync/atomic"
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kgo"
+
+	"partita/engine/batch"
+	"partita/engine/protocol"
+	"partita/engine/tools"
 )
 
 const (
@@ -17,25 +19,11 @@ const (
 	lastWriteMost = time.Second
 )
 
-// recordWriter writes records to out. It marks a record for commit only after the record's last byte is written.
-type recordWriter struct {
-	out     io.Writer
-	show    formatFunc
-	mark    func(records ...*kgo.Record) // marks records for commit; nil without a group
-	written atomic.Int64                 // number of completely written records
-}
-
-// write writes records until ctx ends, and returns the write error, if any. After ctx has ended, a write may still
-// be blocked, so w must not be used again.
-func (w *recordWriter) write(ctx context.Context, records []*kgo.Record) error {
+// writeUntil calls write and returns its error. If ctx has ended and write still blocks, writeUntil returns
+// context.Canceled, and the output must not be used again.
+func writeUntil(ctx context.Context, write func() error) error {
 	result := make(chan error, 1)
-	go func() {
-		var err error
-		for len(records) > 0 && err == nil && ctx.Err() == nil {
-			records, err = w.writeChunk(records)
-		}
-		result <- err
-	}()
+	go func() { result <- write() }()
 	select {
 	case err := <-result:
 		return err
@@ -45,25 +33,50 @@ func (w *recordWriter) write(ctx context.Context, records []*kgo.Record) error {
 	case err := <-result:
 		return err
 	case <-time.After(lastWriteMost):
-		return nil
+		return context.Canceled
 	}
 }
 
-// writeChunk writes about chunkBytes of records in one Write call, and returns the remaining records.
-func (w *recordWriter) writeChunk(records []*kgo.Record) (rest []*kgo.Record, err error) {
+// write writes records until ctx ends, and returns the write error, if any.
+func (f *follower) write(ctx context.Context, records []*kgo.Record) error {
+	return writeUntil(ctx, func() (err error) {
+		for len(records) > 0 && err == nil && ctx.Err() == nil {
+			records, err = f.writeChunk(records)
+		}
+		return err
+	})
+}
+
+// writeChunk writes about chunkBytes of records in one Write call, and returns the remaining records. It marks a
+// record for commit, or acknowledges it, only after the record's last byte is written.
+func (f *follower) writeChunk(records []*kgo.Record) (rest []*kgo.Record, err error) {
 	chunk := make([]byte, 0, 2*chunkBytes)
 	var ends []int // where each record ends in the chunk
-	for len(ends) < len(records) && len(chunk) < chunkBytes {
-		chunk = w.show(chunk, records[len(ends)])
+	for record := (tools.Record{}); len(ends) < len(records) && len(chunk) < chunkBytes; {
+		record = toolRecord(records[len(ends)])
+		chunk = f.Format(chunk, &record)
 		ends = append(ends, len(chunk))
 	}
-	accepted, err := w.out.Write(chunk)
+	accepted, err := f.out.Write(chunk)
 	whole := 0
 	for whole < len(ends) && ends[whole] <= accepted {
 		whole++
 	}
-	if w.written.Add(int64(whole)); w.mark != nil {
-		w.mark(records[:whole]...)
+	switch f.written.Add(int64(whole)); {
+	case whole == 0: // without records, MarkAcks would acknowledge the whole poll
+	case f.Ack != 0:
+		f.c.client.MarkAcks(kgo.AckStatus(f.Ack), records[:whole]...)
+	case f.Group != "":
+		f.c.client.MarkCommitRecords(records[:whole]...)
 	}
 	return records[whole:], err
+}
+
+func toolRecord(r *kgo.Record) tools.Record {
+	record := tools.Record{TopicPartition: protocol.TopicPartition{Topic: r.Topic, Partition: protocol.Partition(r.Partition)}, Offset: r.Offset,
+		Timestamp: r.Timestamp.UnixMilli(), LogAppendTime: r.Attrs.TimestampType() == 1, Key: r.Key, Value: r.Value, Deliveries: r.DeliveryCount()}
+	for _, h := range r.Headers {
+		record.Headers = append(record.Headers, batch.RecordHeader{Key: []byte(h.Key), Value: h.Value})
+	}
+	return record
 }

@@ -145,6 +145,10 @@ func (g *gate) rewriteResponse(a kmsg.Response) (changed bool) {
 		g.shown.strip(fetch)
 		changed = true
 	}
+	if dirs, ok := a.(*kmsg.DescribeLogDirsResponse); ok && g.shown != nil {
+		g.shown.hideSizes(dirs)
+		changed = true
+	}
 	if throttled, ok := a.(kmsg.ThrottleResponse); ok && g.throttleMost > 0 {
 		if ms, _ := throttled.Throttle(); ms > g.throttleMost {
 			a.(kmsg.SetThrottleResponse).SetThrottle(g.throttleMost)
@@ -186,6 +190,18 @@ func (s *Shown) strip(a *kmsg.FetchResponse) {
 			var err error
 			if p.RecordBatches, err = s.filterBatches(t.Topic, p.RecordBatches, &left); err != nil && p.ErrorCode == 0 {
 				p.ErrorCode = recordsErrorCode(err)
+			}
+		}
+	}
+}
+
+// hideSizes sets the log sizes of topics with hidden data to -1. The growth of a log would reveal the length of a
+// hidden record.
+func (s *Shown) hideSizes(a *kmsg.DescribeLogDirsResponse) {
+	for _, dir := range a.Dirs {
+		for _, t := range dir.Topics {
+			for i := 0; i < len(t.Partitions) && !s.ShowsAll(t.Topic); i++ {
+				t.Partitions[i].Size = Unknown
 			}
 		}
 	}

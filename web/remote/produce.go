@@ -2,7 +2,6 @@ package remote
 
 import (
 	"bufio"
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -12,34 +11,48 @@ import (
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kgo"
+
+	"partita/engine/tools"
 )
 
 // lineMost is the maximum length of an input line, in bytes.
 const lineMost = 16 << 20
 
-// Production describes how input lines are turned into records and sent.
+// Production adds the options that only "partita produce" has to those of Kafka's console producer.
 type Production struct {
-	Topic        string
-	KeySeparator string   // splits a line into key and value; empty: no keys
-	Key          string   // the key of every record, if HasKey is set
-	HasKey       bool     // whether Key is used
-	Headers      []string // headers for every record, as name=value
-	NullMarker   string   // a key or value equal to this becomes null; empty disables this
-	Partition    int32    // -1 lets the partitioner choose
-	Acks         string   // 0, 1 or all
-	Partitioner  string   // default, roundrobin or sticky
-	Compression  string   // none, gzip, snappy, lz4 or zstd
-	Rate         float64  // records per second; 0 means unlimited
-	Idempotent   bool
+	tools.Production
+	Key         *string  // the key of every record, unless KeySeparator is set
+	Headers     []string // headers for every record, as name=value
+	Partitioner string   // default, roundrobin or sticky
+	Rate        float64  // records per second; 0 means unlimited
+	Idempotent  bool     // enable.idempotence; applies only with acks=all
+}
+
+// Produce sends each line of the input as a record, with the defaults of Kafka's console producer.
+func (t *ToolClients) Produce(basic *tools.Production) error {
+	p, in := Production{Production: *basic, Partitioner: "default", Idempotent: true}, t.in
+	if p.Lines != nil {
+		in = strings.NewReader(strings.Join(p.Lines, "\n") + "\n")
+	}
+	opts, err := p.Options()
+	if err != nil {
+		return err
+	}
+	c, err := t.dial(opts)
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	_, err = c.Produce(t.ctx, in, p)
+	return err
 }
 
 // Options validates p and returns the client options for it.
 func (p Production) Options() ([]kgo.Opt, error) {
 	opts := []kgo.Opt{kgo.ProducerLinger(5 * time.Millisecond), kgo.DefaultProduceTopic(p.Topic), kgo.RecordDeliveryTimeout(30 * time.Second)}
-	switch {
-	case p.Partition < -1:
-		return nil, fmt.Errorf("--partition %d: partitions count from 0; -1 leaves the choice to the partitioner", p.Partition)
-	case p.Rate < 0:
+	if err := p.Check(); err != nil {
+		return nil, err
+	} else if p.Rate < 0 {
 		return nil, fmt.Errorf("--rate %v: write records a second, or 0 for as fast as they come", p.Rate)
 	}
 	switch p.Acks {
@@ -52,14 +65,8 @@ func (p Production) Options() ([]kgo.Opt, error) {
 		opts = append(opts, kgo.RequiredAcks(kgo.LeaderAck()), kgo.DisableIdempotentWrite())
 	case "0":
 		opts = append(opts, kgo.RequiredAcks(kgo.NoAck()), kgo.DisableIdempotentWrite())
-	default:
-		return nil, fmt.Errorf("--acks %s: there are 0 (do not wait), 1 (the partition leader) and all (the in-sync replicas)", p.Acks)
 	}
-	codec, ok := codecs[p.Compression]
-	if !ok {
-		return nil, fmt.Errorf("--compression-codec %s: there are none, gzip, snappy, lz4 and zstd", p.Compression)
-	}
-	opts = append(opts, kgo.ProducerBatchCompression(codec))
+	opts = append(opts, kgo.ProducerBatchCompression(codecs[p.Compression]))
 	switch {
 	case p.Partition >= 0:
 		opts = append(opts, kgo.RecordPartitioner(kgo.ManualPartitioner()))
@@ -98,11 +105,14 @@ func (c *Cluster) Produce(ctx context.Context, in io.Reader, p Production) (sent
 	}
 	var results acknowledgements
 	for number := 1; lines.Scan() && results.failed() == nil; number++ {
-		record, err := p.record(lines.Bytes(), number)
+		key, value, err := p.Split(lines.Text(), number)
 		if err != nil {
 			return results.wait(c, err)
 		}
-		record.Headers = headers
+		if p.Key != nil && p.KeySeparator == "" {
+			key = []byte(*p.Key)
+		}
+		record := &kgo.Record{Topic: p.Topic, Partition: max(p.Partition, 0), Key: key, Value: value, Headers: headers}
 		if tick != nil {
 			select {
 			case <-tick:
@@ -130,34 +140,6 @@ func (p Production) headers() (list []kgo.RecordHeader, err error) {
 	}
 	return list, nil
 }
-
-// record converts one input line to a record. number is the line number, for errors.
-func (p Production) record(line []byte, number int) (*kgo.Record, error) {
-	r := &kgo.Record{Topic: p.Topic, Partition: max(p.Partition, 0)}
-	value := bytes.Clone(line)
-	if value == nil {
-		value = []byte{}
-	}
-	if p.HasKey {
-		r.Key = []byte(p.Key)
-	}
-	if p.KeySeparator != "" {
-		key, rest, ok := bytes.Cut(value, []byte(p.KeySeparator))
-		if !ok {
-			return nil, fmt.Errorf("line %d has no %q between a key and a value", number, p.KeySeparator)
-		}
-		r.Key, value = key, rest
-		if p.isNull(key) {
-			r.Key = nil
-		}
-	}
-	if !p.isNull(value) {
-		r.Value = value
-	}
-	return r, nil
-}
-
-func (p Production) isNull(b []byte) bool { return p.NullMarker != "" && string(b) == p.NullMarker }
 
 // acknowledgements counts acknowledged records and keeps the first produce error.
 type acknowledgements struct {

@@ -178,54 +178,83 @@ func (t *ToolCluster) send(batch []*tools.Call) (err error) {
 	call := batch[0]
 	to, r := brokerOf{t, call.Broker}, &call.Reply
 	switch cmd := call.Command.(type) {
-	case *protocol.ListOffsets:
-		return t.listOffsets(to, cmd.Timestamp, batch)
-	case *protocol.DescribeConfigs, *protocol.DescribeBrokerConfigs:
-		return t.describeConfigs(to, batch)
 	case *protocol.DescribeCluster:
 		r.Body, err = t.describeCluster(to)
+	case *protocol.DescribeLogDirs:
+		r.Body, err = t.describeLogDirs(to)
 	case *protocol.Metadata:
 		r.Body, err = t.describeTopics(to, cmd, call.Full)
-	case *protocol.ListReassignments:
-		r.Body, err = t.listReassignments(to)
 	case *protocol.CreateTopic:
 		return t.createTopic(cmd)
 	case *protocol.DeleteTopic:
 		return t.deleteTopic(cmd)
 	case *protocol.CreatePartitions:
 		return t.createPartitions(cmd)
-	case *protocol.AlterConfig:
-		return t.alterConfig(cmd)
-	case *protocol.FindCoordinator:
-		r.Body, err = t.findCoordinator(to, cmd)
-	case *protocol.ListGroups:
-		r.Body, err = t.listGroups(to, cmd)
-	case *protocol.DescribeGroups:
-		r.Body, err = t.describeClassic(to, cmd)
-	case *protocol.ConsumerGroupDescribe:
-		r.Body, err = t.describeConsumers(to, cmd)
-	case *protocol.ShareGroupDescribe:
-		r.Body, err = t.describeSharers(to, cmd)
-	case *protocol.DeleteGroups:
-		return t.deleteGroup(to, cmd)
-	case *protocol.OffsetFetch:
-		r.Body, err = t.fetchOffsets(to, cmd)
-	case *protocol.OffsetCommit:
-		r.Body, err = t.commitOffsets(to, cmd)
-	case *protocol.OffsetDelete:
-		r.Body, err = t.deleteOffsets(to, cmd)
-	case *protocol.DescribeShareOffsets:
-		r.Body, err = t.shareOffsets(to, cmd)
-	case *protocol.ListTransactions:
-		r.Body, err = t.listTransactions(to, cmd)
-	case *protocol.DescribeTransactions:
-		r.Body, err = t.describeTransaction(to, cmd)
-	case *protocol.DescribeProducers:
-		r.Body, err = t.describeProducers(to, cmd)
+	case *protocol.DescribeConfigs, *protocol.DescribeBrokerConfigs, *protocol.DescribeGroupConfig:
+		return t.describeConfigs(to, batch)
+	case *protocol.AlterConfig, *protocol.AlterBrokerConfig, *protocol.AlterGroupConfig:
+		return t.alterConfigs(call)
+	case *protocol.ListOffsets:
+		return t.listOffsets(to, cmd.Timestamp, batch)
+	case *protocol.Fetch:
+		r.Body, err = t.fetch(to, cmd)
+	case *protocol.DeleteRecords:
+		r.Offset, err = t.deleteRecords(to, cmd)
+	case *protocol.ElectLeaders:
+		r.Body, err = t.electLeaders(cmd)
+	case *protocol.ListReassignments:
+		r.Body, err = t.listReassignments(to)
+	case *protocol.AlterReassignments:
+		r.Body, err = t.alterReassignments(cmd)
+	case *protocol.DescribeACLs:
+		r.Body, err = t.describeACLs(to, cmd)
+	case *protocol.CreateACLs:
+		return t.createACLs(to, cmd)
+	case *protocol.DeleteACLs:
+		return t.deleteACLs(to, cmd)
 	default:
-		return &tools.Error{Code: protocol.UnsupportedVersion, Reason: "Partita cannot send " + protocol.About(cmd).Name + " to a real cluster."}
+		r.Body, err = t.sendToCoordinator(to, cmd)
 	}
 	return err
+}
+
+// sendToCoordinator is the part of send for the commands about groups and transactions.
+func (t *ToolCluster) sendToCoordinator(to brokerOf, command protocol.Command) (protocol.Body, error) {
+	switch cmd := command.(type) {
+	case *protocol.FindCoordinator:
+		return t.findCoordinator(to, cmd)
+	case *protocol.ListGroups:
+		return t.listGroups(to, cmd)
+	case *protocol.DescribeGroups:
+		return t.describeClassic(to, cmd)
+	case *protocol.ConsumerGroupDescribe:
+		return t.describeConsumers(to, cmd)
+	case *protocol.ShareGroupDescribe:
+		return t.describeSharers(to, cmd)
+	case *protocol.DeleteGroups:
+		return nil, t.deleteGroup(to, cmd)
+	case *protocol.OffsetFetch:
+		return t.fetchOffsets(to, cmd)
+	case *protocol.OffsetCommit:
+		return t.commitOffsets(to, cmd)
+	case *protocol.OffsetDelete:
+		return t.deleteOffsets(to, cmd)
+	case *protocol.DescribeShareOffsets:
+		return t.shareOffsets(to, cmd)
+	case *protocol.AlterShareOffsets:
+		return t.alterShareOffsets(to, cmd)
+	case *protocol.DeleteShareOffsets:
+		return t.deleteShareOffsets(to, cmd)
+	case *protocol.ListTransactions:
+		return t.listTransactions(to, cmd)
+	case *protocol.DescribeTransactions:
+		return t.describeTransaction(to, cmd)
+	case *protocol.DescribeProducers:
+		return t.describeProducers(to, cmd)
+	case *protocol.InitProducerID:
+		return nil, t.initProducer(to, cmd)
+	}
+	return nil, &tools.Error{Code: protocol.UnsupportedVersion, Reason: "Partita cannot send " + protocol.About(command).Name + " to a real cluster."}
 }
 
 // codeError returns the error for a Kafka error code, or nil if the code is 0.
@@ -255,6 +284,24 @@ func (t *ToolCluster) errorReply(broker int32, err error) protocol.Reply {
 		return protocol.Reply{Code: protocol.UnsupportedVersion, Reason: who + " does not know this request."}
 	}
 	return protocol.Reply{Code: codeOf(err), Reason: fmt.Sprintf("%s: %v", who, err)}
+}
+
+// toolError converts an error of a request to the bootstrap broker to a *tools.Error.
+func (t *ToolCluster) toolError(err error) error {
+	reply := t.errorReply(t.first, err)
+	return &tools.Error{Code: reply.Code, Reason: reply.Reason}
+}
+
+// topicRuns splits a list into runs of neighbouring elements that have the same topic, because Kafka's requests
+// nest partitions in topics.
+func topicRuns[T any](list []T, topic func(T) string) (runs [][]T) {
+	for i, element := range list {
+		if i == 0 || topic(element) != topic(list[i-1]) {
+			runs = append(runs, nil)
+		}
+		runs[len(runs)-1] = append(runs[len(runs)-1], element)
+	}
+	return runs
 }
 
 // isUnsupportedAPI reports whether err says that the broker lacks an API. It matches the text, because the client

@@ -242,3 +242,46 @@ func (t *ToolCluster) shareOffsets(to brokerOf, cmd *protocol.DescribeShareOffse
 	})
 	return body, codeError(a.Groups[0].ErrorCode, a.Groups[0].ErrorMessage)
 }
+
+func (t *ToolCluster) alterShareOffsets(to brokerOf, cmd *protocol.AlterShareOffsets) (protocol.Body, error) {
+	q := &kmsg.AlterShareGroupOffsetsRequest{GroupID: cmd.Group}
+	var parts []protocol.TopicPartition
+	for _, run := range topicRuns(cmd.Offsets, func(o protocol.CommitOffset) string { return o.Topic }) {
+		topic := kmsg.AlterShareGroupOffsetsRequestTopic{Topic: run[0].Topic}
+		for _, o := range run {
+			topic.Partitions = append(topic.Partitions, kmsg.AlterShareGroupOffsetsRequestTopicPartition{Partition: int32(o.Partition), StartOffset: int64(o.Offset)})
+			parts = append(parts, protocol.TopicPartition{Topic: o.Topic, Partition: o.Partition})
+		}
+		q.Topics = append(q.Topics, topic)
+	}
+	a, err := q.RequestWith(t.ctx, to)
+	if err != nil {
+		return nil, err
+	}
+	all := partitionCodes{}
+	for _, topic := range a.Topics {
+		for _, p := range topic.Partitions {
+			all[protocol.TopicPartition{Topic: topic.Topic, Partition: protocol.Partition(p.Partition)}] = p.ErrorCode
+		}
+	}
+	codes, err := all.of(parts)
+	return &protocol.CodesReply{Codes: codes}, cmp.Or(codeError(a.ErrorCode, a.ErrorMessage), err)
+}
+
+func (t *ToolCluster) deleteShareOffsets(to brokerOf, cmd *protocol.DeleteShareOffsets) (protocol.Body, error) {
+	q := &kmsg.DeleteShareGroupOffsetsRequest{GroupID: cmd.Group}
+	var topics []protocol.TopicPartition // only the topic names are set
+	for _, name := range cmd.Topics {
+		q.Topics, topics = append(q.Topics, kmsg.DeleteShareGroupOffsetsRequestTopic{Topic: name}), append(topics, protocol.TopicPartition{Topic: name})
+	}
+	a, err := q.RequestWith(t.ctx, to)
+	if err != nil {
+		return nil, err
+	}
+	all := partitionCodes{}
+	for _, topic := range a.Topics {
+		all[protocol.TopicPartition{Topic: topic.Topic}] = topic.ErrorCode
+	}
+	codes, err := all.of(topics)
+	return &protocol.CodesReply{Codes: codes}, cmp.Or(codeError(a.ErrorCode, a.ErrorMessage), err)
+}

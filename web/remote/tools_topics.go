@@ -2,22 +2,16 @@ package remote
 
 import (
 	"cmp"
-	"context"
-	"errors"
 	"maps"
 	"slices"
-	"strconv"
-	"strings"
 
-	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"partita/engine/protocol"
-	"partita/engine/setting"
 	"partita/engine/tools"
 )
 
-// This file sends the requests of Kafka's tools about brokers, topics and settings.
+// This file sends the requests of Kafka's tools about topics.
 
 func (t *ToolCluster) askMetadata(to brokerOf, cmd *protocol.Metadata) (*kmsg.MetadataResponse, error) {
 	q := kmsg.NewPtrMetadataRequest() // by default, this request does not auto-create topics
@@ -34,19 +28,6 @@ func (t *ToolCluster) askMetadata(to brokerOf, cmd *protocol.Metadata) (*kmsg.Me
 		}
 	}
 	return a, err
-}
-
-func (t *ToolCluster) describeCluster(to brokerOf) (protocol.Body, error) {
-	a, err := t.askMetadata(to, &protocol.Metadata{})
-	if err != nil {
-		return nil, err
-	}
-	body := &protocol.DescribeClusterReply{Controller: a.ControllerID}
-	for _, b := range a.Brokers {
-		body.Brokers = append(body.Brokers, protocol.BrokerMetadata{ID: b.NodeID, Rack: stringOrEmpty(b.Rack)})
-	}
-	slices.SortFunc(body.Brokers, func(a, b protocol.BrokerMetadata) int { return cmp.Compare(a.ID, b.ID) })
-	return body, nil
 }
 
 func (t *ToolCluster) describeTopics(to brokerOf, cmd *protocol.Metadata, withELR bool) (protocol.Body, error) {
@@ -113,91 +94,6 @@ func (t *ToolCluster) addELR(to brokerOf, topics map[string]protocol.TopicMetada
 	}
 }
 
-// listReassignments lists the reassignments in progress. The broker forwards this request to the controller. The
-// request has its own timeout, so that a missing controller does not mark the broker as unresponsive.
-func (t *ToolCluster) listReassignments(to brokerOf) (protocol.Body, error) {
-	ctx, stop := context.WithTimeout(t.ctx, min(anyMost, t.c.opts.Timeout))
-	defer stop()
-	all, err := fetchReassignments(ctx, t.c.client.Broker(int(to.id)))
-	if errors.Is(err, kerr.NotController) {
-		all, err = fetchReassignments(ctx, t.c.client)
-	}
-	body := &protocol.ListReassignmentsReply{}
-	for at, m := range all {
-		body.Partitions = append(body.Partitions, protocol.OngoingReassignment{Topic: at.Topic, Partition: at.Partition, Replicas: m.Replicas, Adding: m.Adding, Removing: m.Removing})
-	}
-	return body, err
-}
-
-func (t *ToolCluster) listOffsets(to brokerOf, timestamp int64, batch []*tools.Call) error {
-	parts := make([]protocol.TopicPartition, len(batch))
-	for i, call := range batch {
-		cmd := call.Command.(*protocol.ListOffsets)
-		parts[i] = protocol.TopicPartition{Topic: t.TopicName(cmd.Topic), Partition: cmd.Partition}
-	}
-	offsets, refused, err := listOffsets(t.ctx, to, Place{at: timestamp}, parts)
-	for i := 0; i < len(batch) && err == nil; i++ {
-		if batch[i].Reply = (protocol.Reply{Offset: protocol.Offset(offsets[i])}); refused[i] != nil {
-			batch[i].Reply = t.errorReply(to.id, refused[i])
-		}
-	}
-	return err
-}
-
-// describeConfigs describes the settings of topics, or of one broker.
-func (t *ToolCluster) describeConfigs(to brokerOf, batch []*tools.Call) error {
-	q := kmsg.NewPtrDescribeConfigsRequest()
-	for _, call := range batch {
-		r := kmsg.DescribeConfigsRequestResource{ResourceType: kmsg.ConfigResourceTypeBroker, ResourceName: strconv.Itoa(int(to.id))}
-		if cmd, ok := call.Command.(*protocol.DescribeConfigs); ok {
-			r.ResourceType, r.ResourceName = kmsg.ConfigResourceTypeTopic, cmd.Topic
-		}
-		q.Resources, q.IncludeSynonyms = append(q.Resources, r), q.IncludeSynonyms || call.Full
-	}
-	a, err := q.RequestWith(t.ctx, to)
-	if err != nil {
-		return err
-	}
-	found := map[string]*kmsg.DescribeConfigsResponseResource{}
-	for i := range a.Resources {
-		found[a.Resources[i].ResourceName] = &a.Resources[i]
-	}
-	for i, call := range batch {
-		switch r := found[q.Resources[i].ResourceName]; {
-		case r == nil:
-			call.Reply = t.errorReply(to.id, errIncomplete)
-		case r.ErrorCode != 0:
-			call.Reply = t.errorReply(to.id, codeError(r.ErrorCode, r.ErrorMessage))
-		default:
-			call.Reply.Body, call.Synonyms = describedConfigs(r.Configs)
-		}
-	}
-	return nil
-}
-
-// nullValue is what Kafka's tools print for a setting that is unset or sensitive.
-const nullValue = "null"
-
-// describedConfigs returns the settings sorted by name, and the synonyms of each setting.
-func describedConfigs(configs []kmsg.DescribeConfigsResponseResourceConfig) (protocol.Body, [][]setting.Synonym) {
-	value := func(v *string) string { return *cmp.Or(v, kmsg.StringPtr(nullValue)) }
-	source := func(s kmsg.ConfigSource) setting.Source {
-		if s < 0 || setting.Source(s) > setting.DynamicGroup { // a source that package setting does not define
-			return 0
-		}
-		return setting.Source(s)
-	}
-	slices.SortFunc(configs, func(a, b kmsg.DescribeConfigsResponseResourceConfig) int { return strings.Compare(a.Name, b.Name) })
-	body, synonyms := &protocol.DescribeConfigsReply{}, make([][]setting.Synonym, len(configs))
-	for i, c := range configs {
-		body.Entries = append(body.Entries, protocol.DescribedConfig{Name: c.Name, Value: value(c.Value), Source: source(c.Source), Sensitive: c.IsSensitive})
-		for _, s := range c.ConfigSynonyms {
-			synonyms[i] = append(synonyms[i], setting.Synonym{Name: s.Name, Value: value(s.Value), Source: source(s.Source)})
-		}
-	}
-	return body, synonyms
-}
-
 // sendToController calls send with the broker that Connect found, which forwards the request to the controller
 // (KIP-590). On NOT_CONTROLLER, it retries and lets the client library find the controller.
 func (t *ToolCluster) sendToController(send func(to kmsg.Requestor) error) error {
@@ -259,24 +155,5 @@ func (t *ToolCluster) createPartitions(cmd *protocol.CreatePartitions) error {
 			return cmp.Or(err, errIncomplete)
 		}
 		return codeError(a.Topics[0].ErrorCode, a.Topics[0].ErrorMessage)
-	})
-}
-
-func (t *ToolCluster) alterConfig(cmd *protocol.AlterConfig) error {
-	resource := kmsg.IncrementalAlterConfigsRequestResource{ResourceType: kmsg.ConfigResourceTypeTopic, ResourceName: cmd.Topic}
-	for _, e := range cmd.Entries {
-		config := kmsg.IncrementalAlterConfigsRequestResourceConfig{Name: e.Name, Op: kmsg.IncrementalAlterConfigOpSet, Value: &e.Value}
-		if e.Unset {
-			config.Op, config.Value = kmsg.IncrementalAlterConfigOpDelete, nil
-		}
-		resource.Configs = append(resource.Configs, config)
-	}
-	q := &kmsg.IncrementalAlterConfigsRequest{Resources: []kmsg.IncrementalAlterConfigsRequestResource{resource}, ValidateOnly: t.ValidateOnly}
-	return t.sendToController(func(to kmsg.Requestor) error {
-		a, err := q.RequestWith(t.ctx, to)
-		if err != nil || len(a.Resources) != 1 {
-			return cmp.Or(err, errIncomplete)
-		}
-		return codeError(a.Resources[0].ErrorCode, a.Resources[0].ErrorMessage)
 	})
 }

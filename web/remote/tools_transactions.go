@@ -62,3 +62,13 @@ func (t *ToolCluster) describeProducers(to brokerOf, cmd *protocol.DescribeProdu
 	}
 	return body, codeError(in.ErrorCode, in.ErrorMessage)
 }
+
+// initProducer fences the producer that has a transactional id, which aborts the producer's open transaction.
+func (t *ToolCluster) initProducer(to brokerOf, cmd *protocol.InitProducerID) error {
+	q := &kmsg.InitProducerIDRequest{TransactionalID: &cmd.TransactionalID, TransactionTimeoutMillis: cmd.TimeoutMs, ProducerID: cmd.ProducerID, ProducerEpoch: cmd.Epoch}
+	a, err := q.RequestWith(t.ctx, to)
+	if err != nil {
+		return err
+	}
+	return codeError(a.ErrorCode, nil)
+}

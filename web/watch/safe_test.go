@@ -51,7 +51,10 @@ func TestOnlyLooks(t *testing.T) {
 		"kafka-topics --delete --topic orders", "topic delete orders", "kafka-topics --create --topic new", "producer add p1 topic=orders",
 		"kafka-configs --alter --topic orders --add-config retention.ms=1", "kafka-consumer-groups --reset-offsets --group g --topic orders --to-latest --execute",
 		"kafka-consumer-groups --delete --group g", "kafka-consumer-groups --describe --group g", "kafka-share-groups --describe --group g",
-		"kafka-transactions describe --transactional-id t", "echo a | kafka-console-producer --topic orders"} {
+		"kafka-transactions describe --transactional-id t", "echo a | kafka-console-producer --topic orders",
+		"echo a | kcat -t orders", "kafka-console-consumer --topic orders --group g --max-messages 1", "kafka-console-share-consumer --topic orders",
+		"kafka-console-consumer --topic orders --from-beginning", "kafka-acls --list", "kafka-acls --add --allow-principal User:a --topic orders",
+		"kafka-leader-election --election-type unclean --all-topic-partitions", "kafka-log-dirs --describe", "kafka-configs --describe --entity-type groups"} {
 		runConsoleLine(v, line)
 	}
 	if err := (&tools.Console{Cluster: cluster.ForTools(t.Context())}).RunArgs("kafka-topics", "--delete", "--topic", "orders"); err == nil {
@@ -99,9 +102,11 @@ func TestConsole(t *testing.T) {
 		"kafka-consumer-groups --reset-offsets --group new --topic places --to-latest --execute":   "!one only looks",
 		"kafka-consumer-groups --describe --group billing --group nobody":                          "!CURRENT-OFFSET",
 		"kafka-transactions forceTerminateTransaction --transactionalId t":                         "!one only looks",
-		"kafka-console-consumer --topic places --from-beginning":                                   "!no tool called",
+		"kafka-console-consumer --topic places --from-beginning":                                   "Processed a total of 0",
+		"kafka-console-consumer --topic places --group billing":                                    "!one only looks",
+		"kafka-log-dirs --describe --topic-list places":                                            `"partition":"places-0","size":-1,`,
 		"kafka-configs --describe --all --topic places":                                            "retention.ms=",
-		"kafka-configs --describe --all --broker 101":                                              "!here there are",
+		"kafka-configs --describe --all --broker 101":                                              "log.retention.ms=",
 		"kafka-get-offsets --topic places":                                                         "places:1:",
 		"kafka-transactions describe-producers --topic places --partition 2000000 --broker-id 101": "!does not host this topic-partition",
 		"consumer crash c1": "!one only looks",

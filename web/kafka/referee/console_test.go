@@ -142,13 +142,14 @@ var ignoredOutput = []struct {
 }{
 	{regexp.MustCompile(`(?m)^Error while executing config command with args .*\n([\w.$]+: )+`), "it repeats the command"},
 	{regexp.MustCompile(`(?m)^(java|org)\.[\w.$]+: .*|^\s+at .*|^\s*\.\.\. \d+ more|^Caused by: .*`), "stack traces help nobody who cannot read the code"},
-	{regexp.MustCompile(`(?m)^\[main\] ERROR .*|^New offset .* Value will be set to \d+$`), "what a tool logs depends on its settings; the console says what matters"},
+	{regexp.MustCompile(`(?m)^\[(main|kafka-admin-client-thread .*?)\] ERROR .*|^New offset .* Value will be set to \d+$`), "what a tool logs depends on its settings; the console says what matters"},
 	{regexp.MustCompile(`(java|org\.apache\.kafka)[\w.$]*(Exception|Error): `), "names of Java's classes do not help either"},
 	{regexp.MustCompile(`(?s)\nOption +Description.*`), "after a wrong option Kafka's tools print all there are; here that is --help"},
 	{regexp.MustCompile(` Enable debug logging for additional detail\.`), "there is no such log"},
 	{regexp.MustCompile(` \(no (group|topic) called .*\)`), "the console adds what there is instead"},
 	{regexp.MustCompile(`(?m)^ClusterId: .*`), "the console is in the cluster that it speaks of"},
 	{regexp.MustCompile(`(?m)^GROUP +TOPIC +PARTITION +NEW-OFFSET *\n*\z`), "a table without rows says nothing"},
+	{regexp.MustCompile(`(?m)^The consumer rebalance protocol \(KIP-848\) is production-ready!.*`), "advice about the Java consumer"},
 	{regexp.MustCompile(` In version 5\.0, this command will require .*`), "a warning about a release that is not there yet"},
 }
 
@@ -242,10 +243,6 @@ func waitForExpectation(t *testing.T, h *host.Host, expectation string) {
 	}
 }
 
-// consoleOnly matches commands that are not repeated with Partita's tool over the network, because they need
-// Partita's own engine or create something.
-var consoleOnly = regexp.MustCompile(`#|--entity-type (brokers|groups)|election|console-consumer|quorum`)
-
 // compareConsole runs a command with Kafka's tool, in the console, and with Partita's tool over the network, and
 // compares the outputs. On a busy machine a member's session can time out between two runs. After a mismatch it
 // therefore waits for the state to return and retries.
@@ -263,7 +260,7 @@ func compareConsole(t *testing.T, p *target, h *host.Host, m moment, command str
 			return
 		}
 		want = name.Replace(normalizeOutput(command, real.errs+"\n"+real.out))
-		if got = name.Replace(normalizeOutput(command, results[0].Output+"\n"+results[0].Error)); got == want && !consoleOnly.MatchString(command) {
+		if got = name.Replace(normalizeOutput(command, results[0].Output+"\n"+results[0].Error)); got == want && !strings.Contains(command, "#") { // a line with # creates something, so it runs only once
 			who, got = "over the network", name.Replace(normalizeOutput(command, overNetwork(own)))
 		}
 		if got == want {

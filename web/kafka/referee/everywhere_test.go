@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -22,7 +23,8 @@ import (
 )
 
 // everywhere lists command lines that must print the same output on every kind of cluster. They run in order. Each
-// run replaces # with its own letter, and FILE:text with a file that contains text. The topic every-#-log has two
+// run replaces # with its own letter, and FILE:text with a file that contains text. A line with
+// <<< writes one record to every-#-one. The topic every-#-log has two
 // records in partition 0.
 var everywhere = []string{
 	"kafka-topics --create --topic every-#-a --partitions 2 --config retention.ms=60000",
@@ -61,11 +63,103 @@ var everywhere = []string{
 	"kafka-consumer-groups --delete --group every-#-g",
 	"kafka-share-groups --describe --group every-#-nobody --state",
 	"kafka-groups --list --protocol nobodys",
-	"kafka-transactions list --transactional-id-pattern every-.*",
+	"kafka-transactions list --transactional-id-pattern every-#-.*",
 	"kafka-transactions describe-producers --topic every-#-a --partition 0",
 	"kafka-transactions find-hanging --topic every-#-log",
+	"kafka-transactions forceTerminateTransaction --transactionalId every-#-t",
+	"kafka-transactions describe --transactional-id every-#-t",
+	"kafka-configs --alter --group every-#-s --add-config share.auto.offset.reset=earliest",
+	"kafka-configs --describe --group every-#-s",
+	"kafka-configs --alter --broker 101 --add-config log.cleaner.delete.retention.ms=86400000",
+	"kafka-configs --describe --broker 101",
+	"kafka-configs --alter --broker 101 --delete-config log.cleaner.delete.retention.ms",
+	"kafka-configs --describe --broker-defaults",
+
+	"kafka-topics --create --topic every-#-one --partitions 1",
+	"kafka-log-dirs --describe --topic-list every-#-one",
+	"kafka-log-dirs --describe --broker-list 7",
+	"kafka-console-producer --topic every-#-one --sync --reader-property parse.key=true --reader-property key.separator=: <<< k:first",
+	"kafka-console-producer --topic every-#-one --sync --compression-codec zstd --reader-property null.marker=NULL <<< NULL",
+	"kcat -P -t every-#-one -K : <<< j:third",
+	"kafka-console-consumer --topic every-#-one --from-beginning --max-messages 3 --formatter-property print.key=true --formatter-property print.offset=true --formatter-property print.headers=true",
+	"kafka-console-consumer --topic every-#-one --partition 0 --offset 2 --max-messages 1 --isolation-level read_committed",
+	"kafka-console-consumer --topic every-#-one --partition 0 --offset last",
+	"kafka-console-consumer --topic every-#-one --partition 0 --offset 1 --from-beginning",
+	"kafka-console-consumer --topic every-#-one --partition 0 --group every-#-c",
+	"kafka-console-consumer --topic every-#-one --group every-#-c --from-beginning --max-messages 2",
+	"kafka-consumer-groups --describe --group every-#-c",
+	"kcat -C -t every-#-one -e -q -K :",
+	"kcat -C -t every-#-one -e -q -o -1 -f %t-%p@%o:%s",
+	"kcat -L -t every-#-one",
+	"kafka-share-groups --reset-offsets --group every-#-s --topic every-#-one --to-earliest --execute",
+	"kafka-share-groups --delete-offsets --group every-#-s --topic every-#-one",
+	"kafka-share-groups --reset-offsets --group every-#-s --topic every-#-one --to-offset 1 --execute",
+	"kafka-console-share-consumer --topic every-#-one --group every-#-s --max-messages 2 --formatter-property print.offset=true --formatter-property print.delivery=true",
+	`kafka-delete-records --offset-json-file FILE:{"version":1,"partitions":[{"topic":"every-#-one","partition":0,"offset":1}]}`,
+	`kafka-delete-records --offset-json-file FILE:{"version":1,"partitions":[{"topic":"every-#-one","partition":0,"offset":9}]}`,
+	"kafka-get-offsets --topic every-#-one --time earliest",
+
+	"kafka-leader-election --election-type preferred --topic every-#-one --partition 0",
+	"kafka-leader-election --election-type unclean --topic every-#-one --partition 0 --all-topic-partitions",
+	"kafka-reassign-partitions --execute --reassignment-json-file " + oneReassignment,
+	"kafka-reassign-partitions --verify --preserve-throttles --reassignment-json-file " + oneReassignment,
+	"kafka-reassign-partitions --cancel --preserve-throttles --reassignment-json-file " + oneReassignment,
+	"kafka-reassign-partitions --list",
+	"kafka-acls --add --allow-principal User:ann --operation Write --transactional-id every-#-x --resource-pattern-type prefixed",
+	"kafka-acls --add --allow-principal User:ann --operation Write --transactional-id every-#-x --resource-pattern-type prefixed",
+	"kafka-acls --list --principal User:ann --transactional-id every-#-xy --resource-pattern-type match",
+	"kafka-acls --remove --force --allow-principal User:ann --operation Write --transactional-id every-#-x --resource-pattern-type prefixed",
+	"kafka-acls --list --transactional-id every-#-x --resource-pattern-type any",
+	"kafka-features describe",
+	"kafka-metadata-quorum describe --status",
+	"kafka-metadata-quorum describe --replication",
+
 	"kafka-topics --delete --topic every-#-a",
 	"kafka-topics --describe --topic every-#-a",
+}
+
+const oneReassignment = `FILE:{"version":1,"partitions":[{"topic":"every-#-one","partition":0,"replicas":[101]}]}`
+
+// TestEveryToolIsCompared checks that everywhere has a line for each tool.
+func TestEveryToolIsCompared(t *testing.T) {
+	for _, tool := range kafkatools.All() {
+		if !slices.ContainsFunc(everywhere, func(line string) bool { return strings.HasPrefix(line, tool.Name+" ") }) {
+			t.Errorf("%s is not compared with Kafka's tool. Add a line to everywhere in web/kafka/referee/everywhere_test.go", tool.Name)
+		}
+	}
+}
+
+// mask replaces text that cannot be equal in two outputs.
+type mask struct {
+	of *regexp.Regexp
+	by string
+}
+
+// variesByRun lists the output that differs between two runs on one cluster.
+var variesByRun = []mask{
+	{regexp.MustCompile(`TopicId: \S{22}`), "TopicId: ID"},
+	{regexp.MustCompile(`\(from broker .*\):`), "(from a broker):"},                                 // kcat can ask before it knows the broker's id
+	{regexp.MustCompile(`"log_dirs":\[[^\]]*\]`), `"log_dirs":[DIRS]`},                              // Partita's tool does not pin replicas to directories
+	{regexp.MustCompile(`(-t\s+)\d+(\s+0\s+Empty)`), "${1}PRODUCER$2"},                              // each transactional id has its own producer id
+	{regexp.MustCompile(`(HighWatermark:\s+|  Epoch: )\d+`), "${1}OFFSET"},                          // the metadata log grows all the time
+	{regexp.MustCompile(`(\S{22}\s+)\d+(\s+0)\s+\S+\s+\S+(\s+Leader)`), "${1}OFFSET$2 TIME TIME$3"}, // the same in --replication
+}
+
+// variesByCluster lists the output that also differs between Apache Kafka and Partita's engine.
+var variesByCluster = []mask{
+	{regexp.MustCompile(`"logDir":"[^"]*"`), `"logDir":DIR`},
+	{regexp.MustCompile(`LeaderEpoch: +\d+`), "LeaderEpoch: EPOCH"},  // the engine has its own history of elections
+	{regexp.MustCompile(`Feature: streams.version .*`), ""},          // the engine has no streams groups
+	{regexp.MustCompile(`(kraft.version.*Level: +)\d`), "${1}LEVEL"}, // the referee's quorum is static
+	{regexp.MustCompile(`, "endpoints": \[[^\]]*\]`), ""},            // the engine's controllers have no listener
+}
+
+// normalize prepares the output of a line of everywhere for comparison.
+func normalize(line, text string, masks []mask) string {
+	for _, m := range masks {
+		text = m.of.ReplaceAllString(text, m.by)
+	}
+	return normalizeOutput(line, text)
 }
 
 var fileArgument = regexp.MustCompile(`FILE:(\S+)`)
@@ -93,23 +187,34 @@ func TestToolsEverywhere(t *testing.T) {
 		}
 	}
 	want := runEverywhere(t, "k", apache, atApache(kafkasTools(t, apache)))
-	if silent := len(slices.DeleteFunc(slices.Clone(want), func(text string) bool { return text != "" })); silent > len(want)/6 {
+	silent := 0
+	for i, line := range everywhere {
+		if normalize(line, want[i], nil) == "" {
+			silent++
+		}
+	}
+	if silent > len(want)/5 {
 		t.Fatalf("%d of %d commands have no output left after normalizing, so the test compares too little: %q", silent, len(want), want)
 	}
-	for who, got := range map[string][]string{
-		"at Apache Kafka":        runEverywhere(t, "r", apache, atApache(remoteTools(t, apache))),
-		"in a live room":         runEverywhere(t, "l", live, roomTools(t, live)),
-		"in a simulated cluster": runEverywhere(t, "s", nil, simulatedTools(t)),
+	onEngine := slices.Concat(variesByRun, variesByCluster)
+	for _, c := range []struct {
+		where string
+		got   []string
+		masks []mask
+	}{
+		{"at Apache Kafka", runEverywhere(t, "r", apache, atApache(remoteTools(t, apache))), variesByRun},
+		{"in a live room", runEverywhere(t, "l", live, roomTools(t, live)), onEngine},
+		{"in a simulated cluster", runEverywhere(t, "s", nil, simulatedTools(t)), onEngine},
 	} {
 		for i, line := range everywhere {
-			if got[i] != want[i] {
-				t.Errorf("%s\n-- Kafka's tool:\n%s\n-- Partita's tool %s:\n%s", line, want[i], who, got[i])
+			if got, want := normalize(line, c.got[i], c.masks), normalize(line, want[i], c.masks); got != want {
+				t.Errorf("%s\n-- Kafka's tool:\n%s\n-- Partita's tool %s:\n%s", line, want, c.where, got)
 			}
 		}
 	}
 }
 
-// runEverywhere runs all lines of everywhere and returns the normalized output of each. at is nil for a simulated
+// runEverywhere runs all lines of everywhere and returns the output of each. at is nil for a simulated
 // cluster, which has no port.
 func runEverywhere(t *testing.T, letter string, at *target, run func(line string) string) (printed []string) {
 	log := "every-" + letter + "-log"
@@ -121,9 +226,21 @@ func runEverywhere(t *testing.T, letter string, at *target, run func(line string
 			t.Fatal(err)
 		}
 	}
+	// The first request to a coordinator creates its internal topic. Only Kafka's clients wait for that.
+	for _, line := range []string{"kafka-transactions forceTerminateTransaction --transactionalId warm-" + letter,
+		"kafka-share-groups --reset-offsets --group warm-" + letter + " --topic " + log + " --to-earliest --execute"} {
+		watchtest.Until(t, "the coordinator is ready", func() bool { return !strings.Contains(run(line), "COORDINATOR") })
+	}
+	ends := "kafka-get-offsets --topic every-" + letter + "-one"
 	for _, line := range everywhere {
-		text := run(strings.ReplaceAll(line, "#", letter))
-		printed = append(printed, normalizeOutput(line, volatileText[0].of.ReplaceAllString(strings.ReplaceAll(text, "every-"+letter, "every-#"), volatileText[0].name)))
+		before, produces := "", strings.Contains(line, "<<<")
+		if produces {
+			before = run(ends)
+		}
+		printed = append(printed, strings.ReplaceAll(run(strings.ReplaceAll(line, "#", letter)), "every-"+letter, "every-#"))
+		if produces { // a room's producer sends the record after the line has ended
+			watchtest.Until(t, "the record of this line arrives: "+line, func() bool { return run(ends) != before })
+		}
 	}
 	return printed
 }
@@ -174,6 +291,9 @@ func kafkasTools(t *testing.T, at *target) func(line string) string {
 	printed := bufio.NewReader(out)
 	return func(line string) string {
 		name, rest, _ := strings.Cut(line, " ")
+		if name == "kcat" {
+			return runKcat(t, at, rest)
+		}
 		fmt.Fprintln(in, tools[name], rest)
 		text, err := printed.ReadString('\f')
 		if err != nil {
@@ -181,6 +301,18 @@ func kafkasTools(t *testing.T, at *target) func(line string) string {
 		}
 		return strings.TrimSuffix(text, "\f")
 	}
+}
+
+// runKcat runs the real kcat and returns its output. The arguments can end with <<< and a line of input.
+func runKcat(t *testing.T, at *target, arguments string) string {
+	arguments, input, _ := strings.Cut(arguments, " <<< ")
+	cmd := exec.CommandContext(timeoutContext(t), "kcat", append(strings.Fields(arguments), "-b", at.addr)...)
+	cmd.Stdin = strings.NewReader(input + "\n")
+	text, err := cmd.CombinedOutput()
+	if err != nil {
+		t.Fatalf("kcat %s: %v\n%s", arguments, err, text)
+	}
+	return string(text)
 }
 
 // remoteTools returns a function that runs a command line with Partita's tools over the network. Partita's CLI and
@@ -191,18 +323,19 @@ func remoteTools(t *testing.T, at *target) func(line string) string {
 		t.Fatal(err)
 	}
 	t.Cleanup(c.Close)
-	return func(line string) (printed string) {
-		console := kafkatools.Console{Cluster: c.ForTools(timeoutContext(t)),
-			Print: func(line string) bool { printed += line + "\n"; return true },
+	return func(line string) string {
+		var printed strings.Builder
+		console := kafkatools.Console{Cluster: c.ForTools(timeoutContext(t)), Clients: c.Clients(timeoutContext(t), nil, &printed),
+			Print: func(line string) bool { printed.WriteString(line + "\n"); return true },
 			ReadFile: func(name string) (string, error) {
 				text, err := os.ReadFile(name)
 				return string(text), err
 			},
 		}
 		if _, err := console.Run(line); err != nil {
-			printed += err.Error()
+			printed.WriteString(err.Error())
 		}
-		return printed
+		return printed.String()
 	}
 }
 
@@ -213,7 +346,7 @@ func roomTools(t *testing.T, at *target) func(line string) string {
 		t.Fatal(err)
 	}
 	return func(line string) string {
-		results, err := h.Script(fileArgument.ReplaceAllString(line, "/dev/stdin <<< $1"))
+		results, err := h.Script(fileArgument.ReplaceAllString(line, "/dev/stdin <<< '$1'"))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -229,7 +362,7 @@ func simulatedTools(t *testing.T) func(line string) string {
 		cluster += " " + s.Name + "=" + s.Value
 	}
 	run := func(line string) string {
-		out, err := r.Run(fileArgument.ReplaceAllString(line, "/dev/stdin <<< $1"))
+		out, err := r.Run(fileArgument.ReplaceAllString(line, "/dev/stdin <<< '$1'"))
 		if err != nil {
 			out += "\n" + err.Error()
 		}

@@ -133,6 +133,8 @@ var tools = map[string]string{
 	"kafka-get-offsets":            "org.apache.kafka.tools.GetOffsetShell",
 	"kafka-delete-records":         "org.apache.kafka.tools.DeleteRecordsCommand",
 	"kafka-metadata-quorum":        "org.apache.kafka.tools.MetadataQuorumCommand",
+	"kafka-log-dirs":               "org.apache.kafka.tools.LogDirsCommand",
+	"kafka-features":               "org.apache.kafka.tools.FeatureCommand",
 	"kafka-broker-api-versions":    "org.apache.kafka.tools.BrokerApiVersionsCommand",
 }
 

@@ -22,6 +22,7 @@ const hints: Record<string, string> = {
   "only those that must not lose one more replica": "복제본을 하나라도 더 잃으면 안 되는 것만",
   "only topics with settings of their own": "자체 설정이 있는 토픽만",
   "a topic by its id": "ID로 고른 토픽",
+  "compresses records for a real cluster": "실제 클러스터로 보내는 레코드를 압축합니다",
   "changes nothing here": "여기서는 아무것도 바꾸지 않습니다",
   "settings of all brokers": "모든 브로커의 설정",
   "classic, consumer: by type": "classic, consumer: 종류별로",

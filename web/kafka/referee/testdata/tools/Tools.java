@@ -4,8 +4,8 @@ import java.lang.reflect.InvocationTargetException;
 import org.apache.kafka.common.utils.internals.Exit;
 
 /**
- * Runs one Kafka tool for each input line. A line has the tool's class and its arguments. A form feed is printed
- * after each tool's output.
+ * Runs one Kafka tool for each input line. A line has the tool's class and its arguments, and can end with <<<
+ * and the tool's input. A form feed is printed after each tool's output.
  */
 public class Tools {
     static class Ended extends Error {}
@@ -22,6 +22,9 @@ public class Tools {
         });
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in));
         for (String line; (line = input.readLine()) != null; ) {
+            String[] parts = line.split(" <<< ");
+            line = parts[0];
+            System.setIn(new java.io.ByteArrayInputStream((parts.length > 1 ? parts[1] + "\n" : "").getBytes()));
             int blank = line.indexOf(' ');
             String[] flags = ("--bootstrap-server " + args[0] + line.substring(blank)).split(" +");
             try {

@@ -1,0 +1,134 @@
+package tools
+
+import (
+	"cmp"
+	"math"
+	"strings"
+
+	"partita/engine/protocol"
+	"partita/engine/sim"
+)
+
+// parseKcat moves the arguments of kcat to its options, whose names then look like "-t".
+func (o *options) parseKcat(r *runner) {
+	for i := 0; i < len(o.verbs) && r.err == nil; i++ {
+		w := o.verbs[i]
+		if len(w) < 2 || w[0] != '-' {
+			r.fail(sim.Say("kcat does not know what to do with {0}", clip(w)))
+			return
+		}
+		name, value := w[:2], w[2:]
+		switch {
+		case strings.IndexByte("PCLequ", w[1]) >= 0:
+		case strings.IndexByte("tpocKfbX", w[1]) < 0:
+			r.fail(sim.Say("kcat {0} is not known here: there are {1}", name, "-P, -C, -L, -t, -p, -o, -c, -e, -K, -f"))
+		case value == "" && i+1 == len(o.verbs):
+			r.fail(sim.Say("kcat: {0} needs a value", w))
+		case value == "":
+			i++
+			value = o.verbs[i]
+		}
+		o.names, o.value = append(o.names, name), append(o.value, value)
+	}
+}
+
+// toolKcat implements kcat: -P produces, -C consumes, and -L lists metadata.
+func toolKcat(r *runner, o *options) {
+	o.parseKcat(r)
+	topic, _ := o.get("-t")
+	separator, _ := o.get("-K")
+	partition, committed := int32(-1), true // librdkafka's default is read_committed
+	if text, ok := o.get("-p"); ok {
+		partition = int32(r.parseNumber("-p", text, 0, math.MaxInt32))
+	}
+	o.properties("-X", "", func(name, value string) {
+		if name == "isolation.level" {
+			committed = r.parseIsolation(value)
+		} else {
+			r.warnIgnored(name)
+		}
+	})
+	switch {
+	case r.err != nil:
+	case o.has("-L"):
+		r.kcatList(topic)
+	case topic == "":
+		r.fail(sim.Say("kcat needs a topic: -t orders"))
+	case o.has("-P") || !o.has("-C") && len(o.input) > 0:
+		r.produce(o, &Production{Topic: topic, Partition: partition, KeySeparator: separator, Acks: "all", Compression: "none"})
+	default:
+		r.kcatConsume(o, &Consumption{Topics: []string{topic}, Partition: partition, Committed: committed, StopAtEnd: o.has("-e")}, separator)
+	}
+}
+
+// kcatConsume completes s with the options of kcat -C, and prints the records.
+func (r *runner) kcatConsume(o *options, s *Consumption, separator string) {
+	template, ok := o.get("-f")
+	if !ok {
+		if template = `%s\n`; separator != "" {
+			template = "%k" + strings.ReplaceAll(separator, "%", "%%") + template
+		}
+	}
+	format, err := Template(template, "")
+	s.Format = format
+	r.check(err)
+	if text, ok := o.get("-c"); ok {
+		s.Most = int(r.parseNumber("-c", text, 1, r.countMost()))
+	}
+	switch from, _ := o.get("-o"); from {
+	case "", "beginning":
+		s.FromBeginning = true
+	case "end":
+	default:
+		if s.Last = max(0, -r.parseNumber("an offset", from, -1<<53, 1<<53)); s.Last == 0 {
+			s.Offset = from
+		}
+	}
+	r.consume(s)
+}
+
+// kcatList prints the brokers and one topic, or all topics if name is empty.
+func (r *runner) kcatList(name string) {
+	c := r.admin()
+	if r.err != nil {
+		return
+	}
+	reply := c.request(c.first, &protocol.DescribeCluster{})
+	cluster, ok := reply.Body.(*protocol.DescribeClusterReply)
+	if !ok {
+		c.failOnError("", missingBodyError(reply.Code, reply.Reason))
+		return
+	}
+	var topics []protocol.TopicMetadata
+	if name == "" {
+		topics = c.topics()
+	} else if c.requirePartitions(name, -1); r.err == nil {
+		topics = append(topics, *c.topic(name))
+	}
+	if r.err != nil {
+		return
+	}
+	first := itoa(int64(c.first))
+	r.say("Metadata for " + cmp.Or(name, "all topics") + " (from broker " + first + ": " + r.Cluster.Address(c.first) + "/" + first + "):")
+	r.say(" " + itoa(int64(len(cluster.Brokers))) + " brokers:")
+	for _, b := range cluster.Brokers {
+		line := "  broker " + itoa(int64(b.ID)) + " at " + r.Cluster.Address(b.ID)
+		if b.ID == cluster.Controller {
+			line += " (controller)"
+		}
+		r.say(line)
+	}
+	r.say(" " + itoa(int64(len(topics))) + " topics:")
+	for i := range topics {
+		t := &topics[i]
+		r.say("  topic \"" + t.Name + "\" with " + itoa(int64(len(t.Partitions))) + " partitions:")
+		for p := range t.Partitions {
+			m := &t.Partitions[p]
+			line := "    partition " + itoa(int64(p)) + ", leader " + itoa(int64(m.Leader)) + ", replicas: " + ids(m.Replicas) + ", isrs: " + ids(m.ISR)
+			if m.Code != protocol.None {
+				line += ", Broker: Leader not available"
+			}
+			r.say(line)
+		}
+	}
+}
