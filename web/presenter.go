@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"partita/engine/room"
+	"partita/web/door"
 	"partita/web/host"
 	"partita/web/lang"
 	"partita/web/page"
@@ -49,8 +50,6 @@ type presenters struct {
 	pass   string // the cookie value: an HMAC that does not reveal the key
 	first  string // the secret of the link that is printed at startup
 
-	wrong host.LogLimiter // rate-limits log messages about wrong keys
-
 	mu    sync.Mutex
 	links map[string]time.Time // unused link secrets and their expiry; zero means never
 }
@@ -62,8 +61,8 @@ func newPresenters(key string, alone bool) (*presenters, error) {
 		return &presenters{}, nil
 	case !p.chosen:
 		p.key = rand.Text()
-	case len(key) < host.SecretLeast:
-		return nil, fmt.Errorf("the presenters' key is too short: others could guess it. Take %d characters or more", host.SecretLeast)
+	case len(key) < door.SecretLeast:
+		return nil, fmt.Errorf("the presenters' key is too short: others could guess it. Take %d characters or more", door.SecretLeast)
 	}
 	mac := hmac.New(sha256.New, []byte(p.key))
 	mac.Write([]byte(presentCookie))
@@ -77,7 +76,7 @@ func (p *presenters) standing(r *http.Request) room.Standing {
 	if p.key == "" {
 		return room.Owner
 	}
-	// Key checks need no rate limit, because the key is too long to guess (see host.Guesses).
+	// Key checks need no rate limit, because the key is too long to guess (see door.Guesses).
 	if key, ok := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer "); ok && equalSecrets(key, p.key) {
 		return room.Presenter
 	}
@@ -145,7 +144,7 @@ func (s *Server) visitor(r *http.Request) room.Visitor {
 		who.Host = "/" + ip // Kafka shows a member's host with a leading slash
 	}
 	if c, err := r.Cookie(browserCookie); err == nil && len(c.Value) == len(rand.Text()) {
-		who.Browser = c.Value
+		who.Browser = strings.Clone(c.Value) // a session must not keep the whole header in memory
 	}
 	if c, err := r.Cookie(nameCookie); err == nil {
 		if name, err := url.QueryUnescape(c.Value); err == nil {
@@ -167,7 +166,7 @@ func (s *Server) ensureBrowserCookie(w http.ResponseWriter, r *http.Request) {
 func (s *Server) forPresenters(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if s.presenters.standing(r) == room.Participant {
-			s.rooms.CountRefusal("rights")
+			s.rooms.Door().CountRefusal("rights")
 			w.Header().Set("WWW-Authenticate", "Bearer")
 			http.Error(w, "This is for presenters: send their key, which the server printed when it started unless somebody has chosen one, as in: Authorization: Bearer KEY", http.StatusUnauthorized)
 			return
@@ -184,7 +183,6 @@ func (s *Server) presentPage(w http.ResponseWriter, r *http.Request) {
 // present handles the form at /present. Depending on the form's fields, it signs a presenter in with a secret,
 // signs a presenter out, or creates a link for another device.
 func (s *Server) present(w http.ResponseWriter, r *http.Request) {
-	r.Body = http.MaxBytesReader(w, r.Body, 4<<10)
 	view := page.Present(lang.Of(r), s.visitor(r))
 	switch {
 	case s.Alone() || r.PostFormValue("leave") != "":
@@ -199,10 +197,8 @@ func (s *Server) present(w http.ResponseWriter, r *http.Request) {
 		s.setCookie(w, nameCookie, url.QueryEscape(host.PlainName(r.PostFormValue("name"))))
 		http.Redirect(w, r, s.reach.base+mainRoom, http.StatusSeeOther)
 	default:
-		if more, may := s.presenters.wrong.Allow(); may {
-			s.log.Warn("a wrong presenters' key", "from", r.RemoteAddr, "others before", more)
-		}
-		s.rooms.CountRefusal("presenters' keys")
+		s.rooms.Door().Warn("a wrong presenters' key", r.RemoteAddr, "it is neither the key nor the secret of a link")
+		s.rooms.Door().CountRefusal("presenters' keys")
 		view.Wrong = true
 		s.render(w, r, http.StatusForbidden, page.PresentPage(view))
 	}

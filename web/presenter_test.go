@@ -19,7 +19,7 @@ import (
 	"partita/engine/room"
 	"partita/engine/scene"
 	"partita/engine/sim"
-	"partita/web/host"
+	"partita/web/door"
 	"partita/web/page"
 )
 
@@ -53,7 +53,7 @@ func startSharedServer(t *testing.T) (s *Server, key string, log *safeBuffer) {
 func secretOf(t *testing.T, s *Server, link string) string {
 	t.Helper()
 	secret, ok := strings.CutPrefix(link, s.URL()+"/present#")
-	if !ok || len(secret) < host.SecretLeast {
+	if !ok || len(secret) < door.SecretLeast {
 		t.Fatalf("got presenter link %q, want /present# followed by a long secret", link)
 	}
 	return secret

@@ -14,6 +14,7 @@ import (
 	"partita/engine/trouble"
 	"partita/static"
 	"partita/web/api"
+	"partita/web/door"
 	"partita/web/host"
 	"partita/web/lang"
 	"partita/web/metric"
@@ -50,7 +51,7 @@ func (s *Server) Handler() http.Handler {
 	if s.reach.origin != "" {
 		ours.AddTrustedOrigin(s.reach.origin) // behind a proxy, the Host header can differ from the origin
 	}
-	return s.reach.addHeaders(s.recoverPanics(s.reach.prepareRequest(s.reach.checkFraming(ours.Handler(mux)))))
+	return s.reach.addHeaders(s.recoverPanics(s.reach.prepareRequest(s.reach.checkFraming(ours.Handler(s.rooms.Door().Handler(mux, s.visitor))))))
 }
 
 // addAPIRoutes adds the routes for programs: the JSON API and the metrics.
@@ -230,7 +231,7 @@ func (s *Server) serveRoomPage(w http.ResponseWriter, r *http.Request, under str
 		s.render(w, r, http.StatusForbidden, page.ErrorPage(page.Error(l, l.Text("This room shows a real cluster"), l.Text("Only presenters may look at it."), page.Way{URL: presentPath, Text: l.Text("Be a presenter")}, main)))
 	case errors.Is(err, watch.ErrNoSeats):
 		s.render(w, r, http.StatusForbidden, page.ErrorPage(page.Error(l, l.Text("There are no seats here"), l.Text("The groups of this room are real. Whoever runs the server can name one for seats, with --seats."), main)))
-	case errors.Is(err, host.ErrTooMany):
+	case errors.Is(err, door.ErrTooMany):
 		s.render(w, r, http.StatusServiceUnavailable, page.ErrorPage(page.Error(l, l.Text("This server has no room left"), explainRoomError(l, err), main)))
 	default:
 		again := page.Way{URL: "/room/" + code + under, Text: l.Text("Try again")}
@@ -243,9 +244,9 @@ func explainRoomError(l lang.Lang, err error) string {
 	switch {
 	case errors.Is(err, host.ErrCode):
 		return l.Text("A room's code has 1 to 32 characters: letters, digits and hyphens.")
-	case errors.Is(err, host.ErrTooMany):
+	case errors.Is(err, door.ErrTooMany):
 		return l.Text("This server has as many rooms open as it can keep. A room closes half an hour after the last person has left it.")
-	case errors.Is(err, host.ErrRooms):
+	case errors.Is(err, door.ErrRooms):
 		return l.Text("Your address has too many rooms open. Use one of them, or wait until one closes.")
 	case errors.Is(err, host.ErrStopping):
 		return l.Text("The server is stopping.")

@@ -14,7 +14,6 @@ import (
 	"net/netip"
 	"net/url"
 	"strings"
-	"sync"
 	"syscall"
 	"time"
 
@@ -27,14 +26,8 @@ import (
 	"partita/web/watch"
 )
 
-// Limits for HTTP requests and for shutdown. The request limits stop applying after an upgrade to WebSocket.
-const (
-	requestTimeout  = 30 * time.Second // time limit for reading a request with its body
-	answerTimeout   = 60 * time.Second
-	idleTimeout     = 120 * time.Second
-	headerBytesMost = 64 << 10
-	shutdownTimeout = 5 * time.Second
-)
+// shutdownTimeout is how long Close waits for connections to end.
+const shutdownTimeout = 5 * time.Second
 
 // DefaultAddr is the default listen address.
 const DefaultAddr = "127.0.0.1:8080"
@@ -67,7 +60,6 @@ type Server struct {
 	secure bool // whether the server uses TLS
 
 	presenters *presenters
-	conns      sync.Map // open HTTP connections: net.Conn to *host.Asker
 	rooms      *host.Rooms
 	sockets    *live.Sockets
 	cluster    *watch.Room // room that shows a real cluster, or nil
@@ -103,7 +95,7 @@ func New(config Config) (*Server, error) {
 	if s.rooms, err = host.NewRoomsOf(host.Config{Log: s.log, Brokers: config.Brokers, Settings: config.Settings, Limits: config.Limits, Lessons: config.Lessons, Scripts: config.Scripts}); err != nil {
 		return nil, err
 	}
-	s.reach.refused, s.reach.warn = s.rooms.CountRefusal, func(text string) { s.log.Warn(text) }
+	s.reach.refused, s.reach.warn = s.rooms.Door().CountRefusal, func(text string) { s.log.Warn(text) }
 	for _, doubt := range config.Reach.startupWarnings() {
 		s.log.Warn(doubt)
 	}
@@ -111,18 +103,8 @@ func New(config Config) (*Server, error) {
 	if s.cluster = config.Cluster; s.cluster != nil {
 		s.sockets.Add(watch.Code, s.cluster)
 	}
-	s.http = &http.Server{
-		Handler:           s.trackBusy(s.Handler()),
-		ReadHeaderTimeout: s.rooms.Limits().FirstRequest,
-		ReadTimeout:       requestTimeout,
-		WriteTimeout:      answerTimeout,
-		IdleTimeout:       idleTimeout,
-		MaxHeaderBytes:    headerBytesMost,
-		TLSConfig:         config.TLS,
-		ConnState:         s.trackConn,
-		ConnContext:       func(ctx context.Context, c net.Conn) context.Context { return context.WithValue(ctx, connection{}, c) },
-		ErrorLog:          slog.NewLogLogger(s.log.Handler(), slog.LevelWarn),
-	}
+	s.http = s.rooms.Door().NewHTTPServer(s.Handler())
+	s.http.TLSConfig = config.TLS
 	return s, nil
 }
 
@@ -137,7 +119,7 @@ func (s *Server) Listen() error {
 	case err != nil:
 		return fmt.Errorf("cannot listen on %s (an address is host:port, like %s): %w", s.addr, DefaultAddr, err)
 	}
-	s.listener = listener
+	s.listener = s.rooms.Door().Listen(listener, s.reach.trusts)
 	return nil
 }
 
@@ -205,40 +187,6 @@ func (s *Server) WatchedCluster() (group, trouble string, watches bool) {
 	}
 	group, _ = s.cluster.Seats()
 	return group, s.cluster.Trouble(), true
-}
-
-// trackConn counts a connection against the limits until it closes or becomes a WebSocket. Package live counts the
-// WebSockets.
-func (s *Server) trackConn(c net.Conn, state http.ConnState) {
-	switch state {
-	case http.StateNew:
-		from := c.RemoteAddr().String()
-		// Count connections per IP address, except for a trusted proxy, which serves many clients.
-		if at, err := netip.ParseAddrPort(from); err == nil && !s.reach.trusts(at.Addr()) {
-			from = at.Addr().String()
-		}
-		s.conns.Store(c, s.rooms.AdmitRequests(from, func() { c.Close() }))
-	case http.StateHijacked, http.StateClosed:
-		if a, ok := s.conns.LoadAndDelete(c); ok && !a.(*host.HTTPConn).Leave() && state == http.StateHijacked {
-			// The connection was already chosen for eviction. Close it now, before a client relies on the
-			// WebSocket.
-			c.Close()
-		}
-	}
-}
-
-// connection is the context key for a request's net.Conn.
-type connection struct{}
-
-// trackBusy wraps next so that a connection is marked as busy while a request on it is handled.
-func (s *Server) trackBusy(next http.Handler) http.Handler {
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if a, ok := s.conns.Load(r.Context().Value(connection{})); ok {
-			a.(*host.HTTPConn).SetBusy(true)
-			defer a.(*host.HTTPConn).SetBusy(false)
-		}
-		next.ServeHTTP(w, r)
-	})
 }
 
 // Serve handles requests until ctx is done, then shuts down gracefully.

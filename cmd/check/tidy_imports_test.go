@@ -46,8 +46,9 @@ var allowedImports = map[string][]string{
 	"wasm/port":        {},
 
 	"web/store":    {"engine"},
+	"web/door":     {"engine/room"},
 	"web/class":    {"engine/room", "engine/lesson", "web/lang", "web/markdown"},
-	"web/host":     {"engine/record", "engine/lesson", "web/class"},
+	"web/host":     {"engine/record", "engine/lesson", "web/class", "web/door"},
 	"web/live":     {"web/host"},
 	"web/shape":    {},
 	"web/kafka":    {"web/host", "web/shape"},

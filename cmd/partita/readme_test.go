@@ -122,7 +122,7 @@ func TestOperatingPage(t *testing.T) {
 		fmt.Sprintf("takes at most %d GB", (usual.Memory()+1e9-1)/1e9),
 	} {
 		if !bytes.Contains(text, []byte(figure)) {
-			t.Errorf("OPERATING.md does not contain %s. Update it to match the limits in web/host/limits.go", figure)
+			t.Errorf("OPERATING.md does not contain %s. Update it to match the limits in web/host/limits.go and web/door/door.go", figure)
 		}
 	}
 }

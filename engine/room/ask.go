@@ -10,8 +10,8 @@ import (
 	"partita/engine/why"
 )
 
-// questionMost is the maximum size of a question, in bytes.
-const questionMost = 8192
+// MaxQuestion is the maximum size of a question, in bytes.
+const MaxQuestion = 8192
 
 // Ask answers a read-only question from a page. The answer is text, with one line per item and tabs between
 // fields. The questions are:
@@ -82,7 +82,7 @@ func (r *Room) answer(s *session, body []byte) error {
 		return errors.New("a question that is too short")
 	}
 	text, err := "", error(sim.Refusal(sim.Say("a question has at most 8 kB")))
-	if len(body) <= questionMost {
+	if len(body) <= MaxQuestion {
 		text, err = r.Ask(string(body[4:]))
 	}
 	if len(text) > MaxPacket {

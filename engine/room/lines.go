@@ -45,7 +45,7 @@ const (
 
 // NewScript splits a text into the lines of a script. It keeps at most linesMost lines.
 func NewScript(text string) *Script {
-	s := &Script{lines: strings.Split(text, "\n"), looked: true}
+	s := &Script{lines: strings.SplitN(text, "\n", linesMost+1), looked: true}
 	if len(s.lines) > linesMost {
 		s.Cut(linesMost)
 	}

@@ -274,6 +274,15 @@ func (r *Room) Deadline() (protocol.Time, bool) {
 // so that many viewers share one frame.
 var buckets = [...]uint16{8, 12, 16, 20, 24, 32, 40, 48, 64, 96, 128, 200}
 
+// Viewport returns the viewport whose frame answers a request. Requests with equal results get equal frames: the
+// width is one of a few fixed sizes, and all topics that do not exist have the same name.
+func (r *Room) Viewport(cells uint16, topic string) (uint16, string) {
+	if _, exists := r.world.Engine().Topic(topic); !exists && topic != "" {
+		topic = "?" // not a valid topic name
+	}
+	return cellBucket(cells), topic
+}
+
 // Frame appends a FromFrame packet to dst. The frame shows at most cells cells per log of the given topic. If
 // topic is empty, the room chooses the topics. The packet is cached for each viewport until the world changes.
 func (r *Room) Frame(dst []byte, cells uint16, topic string) []byte {

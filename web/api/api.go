@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"errors"
 	"net/http"
-	"runtime"
 	"time"
 
 	"partita/engine/room"
@@ -18,10 +17,9 @@ const Prefix = "/api/"
 
 // handler serves the API requests for the live rooms.
 type handler struct {
-	rooms  *host.Rooms
-	who    func(r *http.Request) room.Visitor
-	real   *Real
-	making chan struct{} // semaphore: one token for each response that is being built
+	rooms *host.Rooms
+	who   func(r *http.Request) room.Visitor
+	real  *Real
 }
 
 // Real is a room that shows a real cluster. For such a room the API reports only problems; Kafka's own tools
@@ -40,9 +38,10 @@ type Seen struct {
 }
 
 // Handler returns the handler for all paths under Prefix. The function who identifies the sender of a request.
-// real is nil if the server shows no real cluster.
+// real is nil if the server shows no real cluster. The handler has no limits of its own: serve it behind
+// door.Door.Handler.
 func Handler(rooms *host.Rooms, who func(r *http.Request) room.Visitor, real *Real) http.Handler {
-	h := &handler{rooms, who, real, make(chan struct{}, runtime.GOMAXPROCS(0))}
+	h := &handler{rooms, who, real}
 	mux := http.NewServeMux()
 	route := func(pattern, method string, answer func(r *http.Request) (any, error)) {
 		mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
@@ -51,13 +50,12 @@ func Handler(rooms *host.Rooms, who func(r *http.Request) room.Visitor, real *Re
 				fail(w, &problem{http.StatusMethodNotAllowed, "this address takes " + method + ", not " + r.Method})
 				return
 			}
-			// A script can run for a long time, so run it before h.answer takes a semaphore token.
-			if method == http.MethodPost {
-				done, err := answer(r)
-				h.answer(w, r, func(*http.Request) (any, error) { return done, err })
+			view, err := answer(r)
+			if err != nil {
+				fail(w, err)
 				return
 			}
-			h.answer(w, r, answer)
+			send(w, http.StatusOK, marshal(view))
 		})
 	}
 	route("/api/rooms/{code}", http.MethodGet, h.room)
@@ -69,38 +67,6 @@ func Handler(rooms *host.Rooms, who func(r *http.Request) room.Visitor, real *Re
 		fail(w, &problem{http.StatusNotFound, "there is no such address; web/README.md of the project lists them"})
 	})
 	return mux
-}
-
-// answer builds a response and sends it. At most GOMAXPROCS responses are built at once. No response is built
-// while slow readers use all the memory for responses; see host.Answers.
-func (h *handler) answer(w http.ResponseWriter, r *http.Request, view func(r *http.Request) (any, error)) {
-	held := h.rooms.Answers().Track(func() { http.NewResponseController(w).SetWriteDeadline(time.Now()) })
-	defer held.SetSize(0)
-	text, err := h.buildResponse(r, view, held)
-	if err != nil {
-		fail(w, err)
-		return
-	}
-	send(w, http.StatusOK, text)
-}
-
-func (h *handler) buildResponse(r *http.Request, view func(r *http.Request) (any, error), held *host.Answer) (text []byte, err error) {
-	gone := r.Context().Done()
-	select {
-	case h.making <- struct{}{}:
-		defer func() { <-h.making }()
-	case <-gone:
-		return nil, r.Context().Err()
-	}
-	if !h.rooms.Answers().Wait(gone) {
-		return nil, r.Context().Err()
-	}
-	shown, err := view(r)
-	if err == nil {
-		text = marshal(shown)
-		held.SetSize(len(text))
-	}
-	return text, err
 }
 
 // problem is an error with an HTTP status.

@@ -32,12 +32,13 @@ func serve(t *testing.T) http.Handler {
 			t.Error(err)
 		}
 	})
-	return Handler(rooms, func(*http.Request) room.Visitor { return room.Visitor{} }, &Real{"cluster", func(r *http.Request) (Seen, error) {
+	owner := func(*http.Request) room.Visitor { return room.Visitor{} }
+	return rooms.Door().Handler(Handler(rooms, owner, &Real{"cluster", func(r *http.Request) (Seen, error) {
 		if r.URL.Query().Has("stranger") {
 			return Seen{}, errors.New("to presenters only")
 		}
 		return Seen{[]trouble.Trouble{{Kind: trouble.Down, Since: 2000, Text: "Broker 2 is down."}}, time.UnixMilli(3000), []string{"it went"}}, nil
-	}})
+	}}), owner)
 }
 
 // request sends one request, checks the status and decodes the JSON response into into.

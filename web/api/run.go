@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"net/http"
 	"strings"
-	"time"
 
 	"partita/engine/room"
 )
@@ -13,7 +12,7 @@ import (
 // run sends the recorded history of a room as a file that the playground can open.
 func (h *handler) run(w http.ResponseWriter, r *http.Request) {
 	if who := h.who(r); who.Standing == room.Participant {
-		h.rooms.CountRefusal("rights")
+		h.rooms.Door().CountRefusal("rights")
 		fail(w, &problem{http.StatusForbidden, "only presenters can take a room's run home: they can hand it out"})
 		return
 	}
@@ -22,21 +21,11 @@ func (h *handler) run(w http.ResponseWriter, r *http.Request) {
 		fail(w, err)
 		return
 	}
-	held := h.rooms.Answers().Track(func() { http.NewResponseController(w).SetWriteDeadline(time.Now()) })
-	defer held.SetSize(0)
-	if !h.rooms.Answers().Wait(r.Context().Done()) {
-		return
-	}
 	file, from, to, err := found.Run()
 	if err != nil {
 		fail(w, err)
 		return
 	}
-	size := 0
-	for _, piece := range file {
-		size += len(piece)
-	}
-	held.SetSize(size)
 	w.Header().Set("Content-Type", "text/plain; charset=utf-8")
 	w.Header().Set("Cache-Control", "no-store")
 	w.Header().Set("Content-Disposition", fmt.Sprintf(`attachment; filename="%s.partita"`, found.Code()))

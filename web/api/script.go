@@ -10,9 +10,6 @@ import (
 	"strings"
 )
 
-// bodyMost is the maximum size of a request body, in bytes.
-const bodyMost = 1 << 20
-
 // scriptRequest is the body of POST …/script. Exactly one of its fields must be set.
 type scriptRequest struct {
 	Lines  []string `json:"lines"`
@@ -61,16 +58,8 @@ func readScript(r *http.Request) (string, error) {
 	if kind, _, err := mime.ParseMediaType(r.Header.Get("Content-Type")); err != nil || kind != "application/json" {
 		return "", &problem{http.StatusUnsupportedMediaType, "the body must be JSON, with the header Content-Type: application/json"}
 	}
-	body, err := io.ReadAll(http.MaxBytesReader(nil, r.Body, bodyMost))
-	var large *http.MaxBytesError
-	switch {
-	case errors.As(err, &large):
-		return "", &problem{http.StatusRequestEntityTooLarge, "the body may have at most 1 MiB"}
-	case err != nil:
-		return "", &problem{http.StatusBadRequest, "the body ended too early"}
-	}
 	var request scriptRequest
-	if err := decode(body, &request); err != nil {
+	if err := decode(r.Body, &request); err != nil {
 		return "", &problem{http.StatusBadRequest, err.Error()}
 	}
 	switch {
@@ -91,8 +80,8 @@ func readScript(r *http.Request) (string, error) {
 
 // decode decodes exactly one JSON value and rejects unknown fields and trailing data. Its error messages are
 // written for users.
-func decode(body []byte, into any) error {
-	d := json.NewDecoder(strings.NewReader(string(body)))
+func decode(body io.Reader, into any) error {
+	d := json.NewDecoder(body)
 	d.DisallowUnknownFields()
 	err := d.Decode(into)
 	var wrong *json.UnmarshalTypeError

@@ -14,15 +14,17 @@ import (
 // cluster on the lesson's page. A page that reaches the goals submits its whole run. The server replays that run
 // to verify it, because a browser's claim cannot be trusted.
 
-// Limits for verifying a submitted run: its size in bytes, the work and the memory of its world, and the attempts
+// Limits for verifying a submitted run: its size in bytes, the work of its world, and the attempts
 // per participant. patience is how long to wait for the goals after the last line, in virtual time.
 const (
 	proofMost              = 16 << 10
 	workMost, workAtOnce   = 2_000_000, 10_000
-	memoryMost             = 64 << 20
 	triesMost              = 10
 	patience, patienceStep = protocol.Time(5 * 60_000), protocol.Time(1000)
 )
+
+// ProofMemory is the memory limit of the world in which a run is verified, in bytes.
+const ProofMemory = 64 << 20
 
 // Proof is a run that a participant submitted to show that it reaches the goals of a question.
 type Proof struct {
@@ -109,7 +111,7 @@ func linesAfter(run string, begin protocol.Time, trial []string) (lines []string
 	return lines
 }
 
-// boundedRunner runs script lines within the limits workMost and memoryMost.
+// boundedRunner runs script lines within the limits workMost and ProofMemory.
 type boundedRunner struct {
 	*script.Runner
 	yield func()
@@ -144,7 +146,7 @@ func (w *boundedRunner) advance(ms protocol.Time) bool {
 
 func (w *boundedRunner) withinLimits() bool {
 	w.yield()
-	return w.World.Worked() < workMost && w.World.Weigh(memoryMost) < memoryMost
+	return w.World.Worked() < workMost && w.World.Weigh(ProofMemory) < ProofMemory
 }
 
 // firstGoalsReached reports whether the first n goals of the world are reached. These are the lesson's goals.

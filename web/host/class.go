@@ -17,6 +17,7 @@ import (
 	"partita/engine/script"
 	"partita/engine/sim"
 	"partita/web/class"
+	"partita/web/door"
 )
 
 // classState holds the lesson that a room's class is doing, and the state that was last sent to each session.
@@ -40,10 +41,6 @@ type sentState struct {
 // classUpdateInterval is the minimum time between two class updates. It limits the traffic that votes cause.
 const classUpdateInterval = 100 * time.Millisecond
 
-// proofLoad is the load at which the replay of a student's run is scheduled. Rooms with less load run first; see
-// turns.
-const proofLoad = 100 * time.Millisecond
-
 // classWord is the first word of the commands that control the class (web/class). Such a command must be the only
 // line of its script.
 const classWord = "class"
@@ -60,7 +57,7 @@ func (rs *Rooms) lessonsFolder() fs.FS {
 // runClassCommand runs a "class ..." command. Only presenters are allowed to run it, over any transport.
 func (h *Host) runClassCommand(who *room.Visitor, runClassCommand string) (said string, err error) {
 	if !class.CanPresent(who) {
-		h.rooms.CountRefusal("rights")
+		h.rooms.door.CountRefusal("rights")
 		return "", sim.Refusal(script.ForPresenters)
 	}
 	verb, rest, _ := strings.Cut(runClassCommand, " ")
@@ -135,7 +132,7 @@ func (h *Host) handleClassPacket(s room.Session, text string) error {
 // withClass calls act with the running lesson and the session's guest, if both exist. act returns true if it
 // changed the class state.
 func (h *Host) withClass(s room.Session, act func(c *class.Class, g *room.Guest) bool) error {
-	return h.do(func(r *room.Room) {
+	return h.doFor(s, 0, func(r *room.Room) {
 		g, here := r.Guest(s)
 		if h.taught.class != nil && here && act(h.taught.class, &g) {
 			h.taught.stale, h.touched = true, true
@@ -155,7 +152,7 @@ func (h *Host) verifyRepair(s room.Session, step int, run string) error {
 	if err != nil || proof == nil {
 		return err
 	}
-	holds := h.replayProof(proof)
+	holds := h.replayProof(h.senderOf(s), proof)
 	return h.withClass(s, func(c *class.Class, _ *room.Guest) bool {
 		if holds {
 			c.AcceptProof(proof)
@@ -164,12 +161,21 @@ func (h *Host) verifyRepair(s room.Session, step int, run string) error {
 	})
 }
 
-// replayProof replays a student's run and reports whether the run reaches the goals. It regularly yields its turn,
-// so that rooms with little load run first.
-func (h *Host) replayProof(proof *class.Proof) (holds bool) {
-	turns := &h.rooms.turns
-	turns.acquire(proofLoad)
-	defer turns.release()
+// replayProof replays a student's run and reports whether the run reaches the goals. Only Limits.Proofs replays
+// exist at a time, and their memory counts against Limits.ServerMemory. Together they get the processor time of
+// one room.
+func (h *Host) replayProof(sender door.Guest, proof *class.Proof) (holds bool) {
+	d, proofs := h.rooms.door, door.Guest{Address: "/proofs", Person: sender.Person}
+	defer d.Proofs.Enter(sender, 0).Leave()
+	select {
+	case <-h.quit:
+		return false
+	default:
+	}
+	h.rooms.held.Add(class.ProofMemory)
+	defer h.rooms.held.Add(-class.ProofMemory)
+	turn := d.Processors.Enter(proofs, 0)
+	defer func() { turn.Leave() }()
 	defer func() {
 		if cause := recover(); cause != nil {
 			h.log.Error("a run that was to be proved broke down", "cause", cause, "stack", string(debug.Stack()))
@@ -179,8 +185,8 @@ func (h *Host) replayProof(proof *class.Proof) (holds bool) {
 	began := time.Now()
 	return proof.Verify(func() {
 		if time.Since(began) > holdMost {
-			turns.release()
-			turns.acquire(proofLoad)
+			turn.Leave()
+			turn = d.Processors.Enter(proofs, 0)
 			began = time.Now()
 		}
 	})

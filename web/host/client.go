@@ -7,6 +7,7 @@ import (
 	"partita/engine/protocol"
 	"partita/engine/room"
 	"partita/engine/sim"
+	"partita/web/door"
 )
 
 // Client is the transport side of a Kafka client's session, which uses engine commands instead of packets. Its
@@ -71,6 +72,12 @@ func (h *Host) At(s room.Session, work func(d Desk)) error {
 		h.version++
 		h.replan()
 	})
+}
+
+// AtInTurn is like At, for a request of the given size in bytes. It first waits for the guest's turn.
+func (h *Host) AtInTurn(g door.Guest, bytes int, s room.Session, work func(d Desk)) error {
+	defer h.queue.Enter(g, bytes).Leave()
+	return h.At(s, work)
 }
 
 // notifyFaults notifies every Kafka client that the set of frozen clients or of network faults has changed.

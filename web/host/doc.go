@@ -5,5 +5,7 @@
 // packet to the room. The room's goroutine takes the lock when a deadline or a frame is due. Output for a session
 // goes to its Peer, which only queues it, so no I/O happens under the lock.
 //
+// Guests wait for the lock in a fair queue (package door), so that a flood of requests delays only its sender.
+//
 // Lock order: take a room's lock before the lock of Rooms, never the reverse.
 package host

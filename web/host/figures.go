@@ -1,8 +1,6 @@
 package host
 
 import (
-	"maps"
-	"sync"
 	"time"
 
 	"partita/engine"
@@ -16,6 +14,7 @@ type Figures struct {
 	Rooms           []RoomFigures
 	Connections     int // open WebSocket and Kafka client connections
 	PageConnections int
+	RequestBytes    int64            // memory of the requests that are arriving or waiting
 	Refusals        map[string]int64 // total refusals since the start, by kind
 }
 
@@ -31,28 +30,9 @@ type RoomFigures struct {
 	Behind        time.Duration // how far the room's time lags behind the wall clock
 }
 
-// refusals counts refused requests and connections by kind.
-type refusals struct {
-	mu sync.Mutex
-	of map[string]int64
-}
-
-// CountRefusal counts one refusal for the metrics. kind must be a short constant text.
-func (rs *Rooms) CountRefusal(kind string) {
-	rs.refusals.mu.Lock()
-	defer rs.refusals.mu.Unlock()
-	if rs.refusals.of == nil {
-		rs.refusals.of = map[string]int64{}
-	}
-	rs.refusals.of[kind]++
-}
-
 // Figures returns the server's current metrics.
 func (rs *Rooms) Figures() Figures {
-	f := Figures{Connections: rs.sockets.count(), PageConnections: rs.asking.count()}
-	rs.refusals.mu.Lock()
-	f.Refusals = maps.Clone(rs.refusals.of)
-	rs.refusals.mu.Unlock()
+	f := Figures{Connections: rs.door.Connections.Count(), PageConnections: rs.door.PageConnections.Count(), RequestBytes: rs.door.RequestBytes(), Refusals: rs.door.Refusals()}
 	rs.mu.Lock()
 	open := make([]*Host, 0, len(rs.hosts))
 	for _, h := range rs.hosts {

@@ -10,6 +10,7 @@ import (
 	"partita/engine/room"
 	"partita/engine/scene"
 	"partita/engine/sim"
+	"partita/web/door"
 )
 
 // TestOneFloodsARoom checks that a participant who sends thousands of records does not use up the rate limit of
@@ -44,7 +45,7 @@ func TestOneFloodsARoom(t *testing.T) {
 			t.Errorf("another browser at the same address sent two records: got results %v, error %v, want success", results, err)
 		}
 		time.Sleep(5 * time.Second)
-		if n, most := sent(), protocol.Offset(Usual.GuestLines*guestBurst+2); n != most {
+		if n, most := sent(), protocol.Offset(Usual.GuestLines*door.GuestBurst+2); n != most {
 			t.Errorf("got %d records after a flood of 9000, want %d", n, most)
 		}
 		h.Picture(24, func(f *scene.Frame) {

@@ -13,6 +13,7 @@ import (
 	"partita/engine/room"
 	"partita/engine/scene"
 	"partita/engine/sim"
+	"partita/web/door"
 )
 
 // Peer is the transport side of one session. Its methods are called with the room locked, so they must not block
@@ -61,6 +62,9 @@ type Host struct {
 	wake    chan struct{}
 	quit    chan struct{} // closed when the room has ended
 
+	queue   *door.Queue // orders the guests that wait for mu
+	senders sync.Map    // maps a page's room.Session to its door.Guest
+
 	mu     sync.Mutex
 	room   *room.Room
 	ended  error // why the room ended; nil while it is open
@@ -68,42 +72,34 @@ type Host struct {
 	wires  map[room.Session]Client
 	used   time.Time // time of the last activity
 
-	visited  bool                // whether a page has ever opened a session
-	touched  bool                // whether a visitor has changed the room
-	lines    map[bool]*allowance // script rate limits: true for presenters, false for others
-	unpacked allowance           // rate limit for decompressed record bytes
+	visited  bool                  // whether a page has ever opened a session
+	touched  bool                  // whether a visitor has changed the room
+	lines    map[bool]*door.Bucket // script rate limits: true for presenters, false for others
+	unpacked door.Bucket           // rate limit for decompressed record bytes
 
-	effort effort     // recent work time of the room's goroutine
 	weighs time.Time  // earliest time for the next checkMemory
 	holds  int64      // memory use in bytes at the last checkMemory
 	record record.Run // recording of the room, which visitors can download
 
 	planned protocol.Time // when the room's goroutine will wake up next
 
-	version   uint64 // incremented on each change that viewers should see soon
-	published time.Time
-	shown     int64               // total frames sent
-	frames    map[viewport][]byte // frame cache for the current round of publishing
-	packer    packer
+	version uint64 // incremented on each change that viewers should see soon
+	publisher
 
 	taught classState // state of the lesson that a presenter runs
 }
 
 // guest holds the host's state for one page session.
 type guest struct {
-	peer  Peer
-	waits bool     // whether a frame request is pending
-	view  viewport // the viewport of the last frame request
-	seen  uint64   // Host.version when the last frame was sent
+	peer    Peer
+	session room.Session
+	waits   bool     // whether a frame request is pending
+	view    viewport // the viewport of the last frame request
+	served  viewport // the fixed viewport of the last frame; see room.Room.Viewport
+	seen    uint64   // Host.version when the last frame was sent
 
 	unpacks bool   // whether the page accepts compressed frames
 	last    uint64 // id of the last frame sent, if it was compressed
-}
-
-// viewport is the part of a room that a viewer requested. Viewers with the same viewport share a frame.
-type viewport struct {
-	cells uint16
-	topic string
 }
 
 // newHost creates a room. The caller starts the room's goroutine with run.
@@ -112,9 +108,9 @@ func newHost(code string, rooms *Rooms) (*Host, error) {
 	h := &Host{
 		code: code, rooms: rooms, log: rooms.log.With("room", code),
 		start: start, zero: protocol.Time(start.UnixMilli()), used: start,
-		wake: make(chan struct{}, 1), quit: make(chan struct{}),
-		guests: map[room.Session]*guest{}, wires: map[room.Session]Client{}, frames: map[viewport][]byte{}, version: 1,
-		lines: map[bool]*allowance{false: {}, true: {}},
+		wake: make(chan struct{}, 1), quit: make(chan struct{}), queue: door.NewQueue(1),
+		guests: map[room.Session]*guest{}, wires: map[room.Session]Client{}, version: 1,
+		lines: map[bool]*door.Bucket{false: {}, true: {}},
 	}
 	config := room.Config{
 		Code: code, Recorder: &h.record, Seed: rooms.seed(), Start: h.zero, Script: rooms.startScript(),
@@ -148,9 +144,11 @@ func (h *Host) Cluster() string { return h.cluster }
 
 // Open starts a session for a visitor. If the room has ended, it returns the reason as an error.
 func (h *Host) Open(peer Peer, who room.Visitor) (s room.Session, err error) {
-	err = h.do(func(r *room.Room) {
+	sender := door.GuestOf(&who)
+	err = h.doInTurn(sender, 0, func(r *room.Room) {
 		s = r.Open(who)
-		h.guests[s], h.visited = &guest{peer: peer}, true
+		h.senders.Store(s, sender)
+		h.guests[s], h.visited = &guest{peer: peer, session: s}, true
 		h.markChanged()
 	})
 	return s, err
@@ -159,13 +157,13 @@ func (h *Host) Open(peer Peer, who room.Visitor) (s room.Session, err error) {
 // Receive handles one packet from a session. An error means that the session must end, because the packet was
 // malformed or the room has ended.
 func (h *Host) Receive(s room.Session, packet []byte) error {
-	if len(packet) > 0 && packet[0] == room.ToScript && len(packet) <= room.MaxPacket {
+	if len(packet) > 0 && packet[0] == room.ToScript {
 		if done, err := h.handleScriptPacket(s, packet); done {
 			return err
 		}
 	}
 	if len(packet) == 1 && packet[0] == room.ToUnpack {
-		return h.do(func(*room.Room) {
+		return h.doFor(s, 0, func(*room.Room) {
 			if g := h.guests[s]; g != nil {
 				g.unpacks = true
 			}
@@ -175,17 +173,14 @@ func (h *Host) Receive(s room.Session, packet []byte) error {
 		return h.handleClassPacket(s, string(packet[1:]))
 	}
 	var broken error
-	err := h.do(func(r *room.Room) {
+	err := h.doFor(s, len(packet), func(r *room.Room) {
 		broken = r.Receive(h.now(), s, packet)
 		switch {
 		case len(packet) > 0 && packet[0] == room.ToHello:
 			h.taught.stale = true
 			h.markChanged()
 		case len(packet) > 0 && packet[0] == room.ToPull:
-			if g := h.guests[s]; g != nil {
-				g.view.cells, g.view.topic, g.waits = r.ConsumePull(s)
-				h.wakeLoop()
-			}
+			h.notePull(r, s)
 		case len(packet) > 0 && packet[0] == room.ToAsk:
 			h.used = time.Now() // a query changes nothing, so viewers need no new frame
 		case len(packet) > 0 && packet[0] == room.ToCommand:
@@ -203,19 +198,20 @@ func (h *Host) Receive(s room.Session, packet []byte) error {
 func (h *Host) handleScriptPacket(s room.Session, packet []byte) (done bool, err error) {
 	var who room.Visitor
 	var lines *room.Script
-	err = h.do(func(r *room.Room) { who, lines, done = r.ParseScriptPacket(s, packet) })
+	err = h.doFor(s, len(packet), func(r *room.Room) { who, lines, done = r.ParseScriptPacket(s, packet) })
 	if !done || err != nil {
 		return done, err
 	}
 	return true, h.runScript(&who, lines, func() error {
-		return h.do(func(r *room.Room) { r.AddResults(s, packet, lines) })
+		return h.doFor(s, 0, func(r *room.Room) { r.AddResults(s, packet, lines) })
 	})
 }
 
 // Close ends a session. If polite is true, the tab's consumers leave their groups at once. Otherwise they stay
 // until their session timeout.
 func (h *Host) Close(s room.Session, polite bool) {
-	h.do(func(r *room.Room) {
+	defer h.senders.Delete(s)
+	h.doFor(s, 0, func(r *room.Room) {
 		delete(h.guests, s)
 		r.Close(h.now(), s, polite)
 		h.taught.stale = true
@@ -266,6 +262,25 @@ func (h *Host) Picture(cells uint16, look func(f *scene.Frame)) error {
 		r.Advance(h.now(), lookMost)
 		look(r.Picture(cells, ""))
 	})
+}
+
+// doFor is like doInTurn, for the guest behind a page's session.
+func (h *Host) doFor(s room.Session, bytes int, work func(r *room.Room)) error {
+	return h.doInTurn(h.senderOf(s), bytes, work)
+}
+
+// senderOf returns the guest behind a page's session, or the zero Guest if the session has ended.
+func (h *Host) senderOf(s room.Session) door.Guest {
+	found, _ := h.senders.Load(s)
+	sender, _ := found.(door.Guest)
+	return sender
+}
+
+// doInTurn is like do, for a guest's request of the given size in bytes. Only one such request competes for the
+// lock at a time, so a flood of requests delays neither the room's goroutine nor the other guests.
+func (h *Host) doInTurn(g door.Guest, bytes int, work func(r *room.Room)) error {
+	defer h.queue.Enter(g, bytes).Leave()
+	return h.do(work)
 }
 
 // do runs work with the room locked, and then sends the resulting packets to the sessions. A panic in work ends

@@ -14,6 +14,7 @@ import (
 	"partita/engine/room"
 	"partita/engine/scene"
 	"partita/engine/sim"
+	"partita/web/door"
 )
 
 // open creates the rooms for one test and returns them with a buffer that holds their log.
@@ -274,7 +275,7 @@ func TestTooManyRooms(t *testing.T) {
 	for i := range Usual.Rooms - 1 {
 		visit(t, rooms, "r"+strings.Repeat("x", i%30)+strings.Repeat("y", i/30))
 	}
-	if _, err := rooms.Visit("more"); !errors.Is(err, ErrTooMany) {
+	if _, err := rooms.Visit("more"); !errors.Is(err, door.ErrTooMany) {
 		t.Errorf("Visit above the room limit returned %v, want ErrTooMany", err)
 	}
 	if visit(t, rooms, "RX").Code() != "rx" {

@@ -40,7 +40,7 @@ func (h *Host) restoreLesson(s room.Session, text string) error {
 		g, here := r.Guest(s)
 		switch {
 		case !here || g.Seat != "" || !class.CanPresent(&g.Visitor):
-			h.rooms.CountRefusal("rights")
+			h.rooms.door.CountRefusal("rights")
 			return
 		case wrong == nil && t.class != nil && t.lesson == k.ID:
 			wanted = t.class.Merge(&k)

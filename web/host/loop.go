@@ -5,6 +5,7 @@ import (
 
 	"partita/engine/protocol"
 	"partita/engine/room"
+	"partita/web/door"
 )
 
 // run is the room's goroutine. It advances time and publishes frames until the room ends.
@@ -24,12 +25,7 @@ func (h *Host) run() {
 
 // turn does the room's due work and returns the time until more work is due.
 func (h *Host) turn() (wait time.Duration) {
-	h.rooms.turns.acquire(h.effort.load)
-	began := time.Now()
-	defer func() {
-		h.effort.add(time.Since(began))
-		h.rooms.turns.release()
-	}()
+	defer h.rooms.door.Processors.Enter(door.Guest{Address: h.code}, 0).Leave() // each room has the share of one address
 	h.do(func(r *room.Room) {
 		if h.isIdle() {
 			h.end(ErrIdle)
@@ -52,61 +48,6 @@ func (h *Host) turn() (wait time.Duration) {
 		h.planned = now + protocol.Time(wait.Milliseconds())
 	})
 	return wait
-}
-
-// publish sends frames to the viewers that have requested a frame, and returns the time until the next frames are
-// due. If nothing has changed, a viewer still gets a frame after stillInterval, because the timers in the picture
-// count down.
-func (h *Host) publish(r *room.Room, moving bool) time.Duration {
-	began := time.Now()
-	since := began.Sub(h.published)
-	next, sent := idleCheck, false
-	for s, g := range h.guests {
-		if !g.waits {
-			continue
-		}
-		// Send the class state before any frame, or the page would assume that the lesson has ended.
-		if h.taught.isUpdatePending(s) {
-			next = min(next, frameInterval)
-			continue
-		}
-		interval := stillInterval
-		if moving || g.seen != h.version {
-			interval = frameInterval
-		}
-		if since < interval {
-			next = min(next, interval-since)
-			continue
-		}
-		g.waits, g.seen, sent = false, h.version, true
-		h.shown++
-		packet := h.frame(r, g.view)
-		if g.unpacks {
-			packet, g.last = h.packer.pack(g.view, packet, g.last)
-		}
-		g.peer.Show(packet)
-		if time.Since(began) > holdMost {
-			next = frameInterval // the remaining viewers get their frames in the next round
-			break
-		}
-	}
-	if sent {
-		clear(h.frames)
-		clear(h.packer.round)
-		h.published = time.Now()
-	}
-	return next
-}
-
-// frame returns the encoded frame for a viewport, and caches it for the current round of publishing. The buffer is
-// never reused, because a slow socket can hold it for a long time.
-func (h *Host) frame(r *room.Room, view viewport) []byte {
-	packet := h.frames[view]
-	if packet == nil {
-		packet = r.Frame(nil, view.cells, view.topic)
-		h.frames[view] = packet
-	}
-	return packet
 }
 
 // isIdle reports whether the room has been empty for long enough to be closed. A room that no visitor has changed

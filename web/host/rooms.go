@@ -19,6 +19,7 @@ import (
 	"partita/engine/room"
 	"partita/engine/scene"
 	"partita/engine/script"
+	"partita/web/door"
 )
 
 func init() { script.EnableSeatVerbs() }
@@ -96,12 +97,8 @@ func (rs *Rooms) startScript() string {
 	return ""
 }
 
-// Errors for a room that cannot be opened. Visit can also return ErrStopping.
-var (
-	ErrCode    = errors.New("a room's code has 1 to 32 characters: letters, digits and hyphens")
-	ErrTooMany = errors.New("as many rooms are open as this server keeps; a room closes half an hour after the last person left it")
-	ErrRooms   = errors.New("as many rooms are open from your address as this server keeps for one: use one of them, or wait until one closes")
-)
+// ErrCode is the error for an invalid room code.
+var ErrCode = errors.New("a room's code has 1 to 32 characters: letters, digits and hyphens")
 
 // Rooms is the registry of all live rooms of a server.
 type Rooms struct {
@@ -112,16 +109,8 @@ type Rooms struct {
 	scripts map[string]string // initial scripts, by room code; see Config.Scripts
 	lessons fs.FS             // lesson folder; nil for the built-in lessons
 
-	refusals refusals
+	door *door.Door
 
-	rooms   places // limits the open rooms, not counting the main room
-	sockets places // limits WebSocket and Kafka client connections
-	asking  httpConns
-	answers *Answers
-
-	lines  lineLimiter // script rate limit for each address
-	guests lineLimiter // script rate limit for each participant's browser
-	turns  turns
 	held   atomic.Int64   // memory use of all rooms, in bytes
 	opened atomic.Int64   // number of open rooms
 	wait   sync.WaitGroup // waits for the rooms' goroutines
@@ -160,11 +149,7 @@ func NewRoomsOf(config Config) (*Rooms, error) {
 	if config.Limits != nil {
 		rs.limits = *config.Limits
 	}
-	l := &rs.limits
-	rs.rooms = places{most: l.Rooms - 1, each: l.AddressRooms, kind: "rooms", full: ErrTooMany, crowd: ErrRooms}
-	rs.sockets = places{most: l.Connections, each: l.AddressConnections, kind: "connections", full: ErrFull, crowd: ErrCrowd}
-	rs.turns = newTurns(rs.limits.Processors)
-	rs.answers = NewAnswers(rs.limits.AnswerMemory)
+	rs.door = door.New(rs.limits.Budgets, rs.log)
 	if err := rs.checkScripts(); err != nil {
 		return nil, err
 	}
@@ -175,8 +160,8 @@ func NewRoomsOf(config Config) (*Rooms, error) {
 // Limits returns the server's limits.
 func (rs *Rooms) Limits() *Limits { return &rs.limits }
 
-// Answers returns the memory limiter for large responses, which all connections share.
-func (rs *Rooms) Answers() *Answers { return rs.answers }
+// Door returns the door that admits the guests of these rooms on all ports.
+func (rs *Rooms) Door() *door.Door { return rs.door }
 
 // OpenWith sets the function that decompresses record batches for viewers and seats, which have no codecs. The
 // function returns the batches either uncompressed or unchanged.
@@ -202,11 +187,11 @@ func ParseCode(text string) (string, error) {
 }
 
 // Visit returns the room with the given code, and creates it if it does not exist. The error is ErrCode,
-// ErrTooMany or ErrStopping.
+// door.ErrTooMany or ErrStopping.
 func (rs *Rooms) Visit(code string) (*Host, error) { return rs.VisitBy(&room.Visitor{}, code) }
 
 // VisitBy is like Visit, but a new room also counts against Limits.AddressRooms for the visitor's address. Above
-// that limit it returns ErrRooms.
+// that limit it returns door.ErrRooms.
 func (rs *Rooms) VisitBy(who *room.Visitor, code string) (*Host, error) {
 	code, err := ParseCode(code)
 	if err != nil {
@@ -222,7 +207,7 @@ func (rs *Rooms) VisitBy(who *room.Visitor, code string) (*Host, error) {
 	}
 	leave := func() {}
 	if code != MainCode {
-		if leave, err = rs.rooms.acquire(rs, who); err != nil {
+		if leave, err = rs.door.Rooms.Acquire(door.GuestOf(who)); err != nil {
 			return nil, err
 		}
 	}
@@ -254,9 +239,9 @@ func (rs *Rooms) Picture(who *room.Visitor, code string, cells uint16, look func
 	switch {
 	case stopped:
 		return ErrStopping
-	case !rs.rooms.hasFreeSlot(who):
-		rs.CountRefusal("rooms")
-		return ErrTooMany
+	case !rs.door.Rooms.HasFree(door.GuestOf(who)):
+		rs.door.CountRefusal("rooms")
+		return door.ErrTooMany
 	}
 	rs.sample.Lock()
 	defer rs.sample.Unlock()

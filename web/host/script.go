@@ -5,6 +5,7 @@ import (
 
 	"partita/engine/room"
 	"partita/web/class"
+	"partita/web/door"
 )
 
 // holdMost is how long a script can hold the room's lock before it must let other goroutines run.
@@ -42,19 +43,20 @@ func (h *Host) runScript(who *room.Visitor, s *room.Script, answer func() error)
 // runLines runs the lines of a script within the rate limits. A long script releases the room's lock between
 // lines.
 func (h *Host) runLines(who *room.Visitor, s *room.Script) error {
-	granted := h.rooms.grantLines(who, int64(s.Len()))
+	sender := door.GuestOf(who)
+	granted := h.rooms.door.GrantLines(sender, int64(s.Len()))
 	for first, done := true, false; !done; first = false {
-		err := h.do(func(r *room.Room) {
+		err := h.doInTurn(sender, 0, func(r *room.Room) {
 			if h.mustWait(who) {
 				s.Answer("", class.ErrHeld)
 				done = true
 				return
 			}
 			if rate := int64(h.rooms.limits.RoomLines); first && who.Host != "" {
-				granted = h.lines[budgetKeyOf(who).presenter].acquire(granted, rate, rate*lineBurst)
+				granted = h.lines[sender.Presenter].Take(granted, rate, rate*door.LineBurst)
 			}
 			if first && granted < int64(s.Len()) {
-				h.rooms.CountRefusal("lines of script")
+				h.rooms.door.CountRefusal("lines of script")
 				s.Cut(int(granted))
 			}
 			began := time.Now()
@@ -69,7 +71,7 @@ func (h *Host) runLines(who *room.Visitor, s *room.Script) error {
 		}
 	}
 	for range s.Denied {
-		h.rooms.CountRefusal("rights")
+		h.rooms.door.CountRefusal("rights")
 	}
 	return nil
 }

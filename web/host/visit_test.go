@@ -10,6 +10,7 @@ import (
 
 	"partita/engine/room"
 	"partita/engine/scene"
+	"partita/web/door"
 )
 
 // TestLookingMakesNoRoom checks that a preview does not open a room, and that an unchanged room closes when its
@@ -129,7 +130,7 @@ func TestRoomsOfOneAddress(t *testing.T) {
 		for _, c := range []struct {
 			from, code string
 			want       error
-		}{{"a", "one", nil}, {"a", "two", nil}, {"a", "three", ErrRooms}, {"a", "two", nil}, {"b", "three", nil}, {"a", "three", nil}, {"b", "four", nil}, {"c", "five", ErrTooMany}} {
+		}{{"a", "one", nil}, {"a", "two", nil}, {"a", "three", door.ErrRooms}, {"a", "two", nil}, {"b", "three", nil}, {"a", "three", nil}, {"b", "four", nil}, {"c", "five", door.ErrTooMany}} {
 			if _, err := rooms.VisitBy(guestAt(c.from), c.code); err != c.want {
 				t.Errorf("address %s visits room %s: got error %v, want %v", c.from, c.code, err, c.want)
 			}

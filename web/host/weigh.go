@@ -65,3 +65,17 @@ func (rs *Rooms) budget() int64 {
 	}
 	return rs.limits.RoomMemory
 }
+
+// unpack decompresses record batches for the parts of a room that have no codecs. If the room has used up its
+// decompression budget, it returns the batches unchanged. The decompressed size is known only afterwards, so a
+// batch can exceed the budget. The room then waits longer for the refill.
+func (h *Host) unpack(batches []byte) []byte {
+	if rate := int64(h.rooms.limits.Unpacked); h.unpacked.Refill(rate, rate) <= 0 {
+		return batches
+	}
+	opened := h.rooms.open(batches)
+	if len(opened) != len(batches) {
+		h.unpacked.Spend(int64(len(opened)))
+	}
+	return opened
+}

@@ -91,26 +91,3 @@ func TestStopDoesNotWait(t *testing.T) {
 	}
 	h.mu.Unlock()
 }
-
-// TestTurns checks that the waiting room with the lowest load gets the next turn.
-func TestTurns(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		turns := turns{free: 1}
-		turns.acquire(0)
-		order := make(chan time.Duration, 3)
-		for _, load := range []time.Duration{3, 1, 2} {
-			go func() {
-				turns.acquire(load)
-				order <- load
-				turns.release()
-			}()
-			synctest.Wait()
-		}
-		turns.release()
-		for want := range time.Duration(3) {
-			if got := <-order; got != want+1 {
-				t.Errorf("turn %d went to the room with load %d, want the rooms in order of load", want+1, got)
-			}
-		}
-	})
-}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"partita/web/door"
 	"partita/web/host"
 )
 
@@ -37,7 +38,7 @@ func saslAuthenticate(c *call, q *kmsg.SASLAuthenticateRequest, a *kmsg.SASLAuth
 }
 
 // authenticate verifies the client's password and connects the client to the user's room. It may first wait
-// because of earlier wrong passwords; see host.Guesses.
+// because of earlier wrong passwords; see door.Guesses.
 func (c *call) authenticate(p *proof) error {
 	address, guesses := strings.TrimPrefix(c.from, "/"), c.server.guesses
 	right, wait := guesses.Check(address, p.user, p.long, p.right)
@@ -49,12 +50,14 @@ func (c *call) authenticate(p *proof) error {
 		right, wait = guesses.Check(address, p.user, p.long, p.right)
 	}
 	if !right {
-		c.server.rooms.CountRefusal("passwords")
+		c.server.door.CountRefusal("passwords")
 		return errPassword
 	}
 	c.super = c.server.super[p.user]
+	c.guest = c.identify(p.user)
+	c.account.SetGuest(c.guest)
 	room, _, _ := strings.Cut(p.user, "/")
-	if err := c.admit(room); errors.Is(err, host.ErrCode) || errors.Is(err, host.ErrTooMany) {
+	if err := c.admit(room); errors.Is(err, host.ErrCode) || errors.Is(err, door.ErrTooMany) {
 		return err
 	} else if err != nil {
 		// Close the connection, because a retry can succeed. Clients do not retry after an authentication error.

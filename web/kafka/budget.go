@@ -10,7 +10,7 @@ import "partita/engine/protocol"
 //     each item in it. A request above answerMost is rejected.
 //   - The engine's replies are counted as they arrive. Above answerMost, the API handler gets POLICY_VIOLATION for
 //     this item and all later items, and reports the error in its response.
-//   - The memory of an answer counts against host.Limits.AnswerMemory until the answer is written. While that
+//   - The memory of an answer counts against door.Budgets.AnswerMemory until the answer is written. While that
 //     budget is used up, no further request is submitted to the engine.
 //
 // An item that a request names twice is answered once (see dedupe), or in the way that Kafka answers it.
@@ -41,7 +41,7 @@ func (c *call) decodeWithinBudget() error {
 	if q.weight > answerMost {
 		return errParts
 	}
-	if q.weight > smallMost && c.server.rooms.Answers().Full() {
+	if q.weight > smallMost && c.server.door.Answers.Full() {
 		if c.waitForAnswerMemory(); c.gone {
 			return errGone
 		}
@@ -59,7 +59,7 @@ func (c *call) waitForAnswerMemory() {
 	if c.flush() == nil {
 		c.handOverReading()
 		c.updateAnswerMemory()
-		c.gone = !c.server.rooms.Answers().Wait(c.conn.gone)
+		c.gone = !c.server.door.Answers.Wait(c.conn.gone)
 		return
 	}
 	c.gone = true
@@ -80,7 +80,7 @@ func (c *call) countReplies() {
 		size := copiesOfReply * int(protocol.SizeOfBody(r.Body))
 		if _, records := r.Body.(*protocol.ShareFetchReply); !records && size > answerEach && c.weight+size > answerMost {
 			if !c.full {
-				c.server.rooms.CountRefusal("large answers")
+				c.server.door.CountRefusal("large answers")
 			}
 			c.full = true
 			c.refuseAsTooLarge(r)

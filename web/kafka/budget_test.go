@@ -104,7 +104,7 @@ func TestLargeAnswers(t *testing.T) {
 	if a.Resources[0].ErrorCode != 0 || a.Resources[last].ErrorCode != int16(protocol.PolicyViolation) || len(a.Resources) != len(q.Resources) {
 		t.Errorf("got %d resources, the first with code %d and the last with code %d; want 60000, with no error first and POLICY_VIOLATION last", len(a.Resources), a.Resources[0].ErrorCode, a.Resources[last].ErrorCode)
 	}
-	if held := s.rooms.Answers(); held.Full() {
+	if held := s.rooms.Door().Answers; held.Full() {
 		t.Error("the response memory is still full after the client has read the response")
 	}
 	meta := kmsg.NewPtrMetadataRequest()
@@ -150,7 +150,7 @@ func TestAnswersCountTogether(t *testing.T) {
 		go r.Write(bytesOf(all, 1))
 		ends = append(ends, ended)
 	}
-	for limit := time.After(testMost); !rooms.Answers().Full(); {
+	for limit := time.After(testMost); !rooms.Door().Answers.Full(); {
 		select {
 		case <-time.After(time.Millisecond):
 		case <-limit:

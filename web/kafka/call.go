@@ -35,8 +35,8 @@ func (c *call) apply(cmd protocol.Command) protocol.Reply {
 func (c *call) applyAll(n int, command func(d host.Desk, i int) protocol.Command) []protocol.Reply {
 	delayed := false
 	for c.busy = true; c.busy && !c.gone && !c.full; {
-		err := c.host.At(c.session, func(d host.Desk) {
-			if c.busy = c.isBudgeted() && c.server.rooms.Answers().Full(); !c.busy {
+		err := c.withDesk(func(d host.Desk) {
+			if c.busy = c.isBudgeted() && c.server.door.Answers.Full(); !c.busy {
 				delayed = c.submit(d, n, command)
 			}
 		})
@@ -64,6 +64,15 @@ func (c *call) applyAll(n int, command func(d host.Desk, i int) protocol.Command
 	}
 	c.countReplies()
 	return c.replies
+}
+
+// withDesk calls work with the room locked. An ordinary Produce or Fetch takes the lock at once, because its size
+// bounds its work and a queue would cost throughput. Any other request waits for its guest's turn.
+func (c *call) withDesk(work func(d host.Desk)) error {
+	if c.request.response != nil {
+		return c.host.At(c.session, work)
+	}
+	return c.host.AtInTurn(c.guest, c.request.size, c.session, work)
 }
 
 // submit sends n commands to the engine and reports whether any reply is still pending. The room must be locked.
@@ -144,7 +153,7 @@ func (c *call) endTrial() {
 
 // withEngine calls at with the room locked, so that at sees a consistent state of the cluster.
 func (c *call) withEngine(at func(e *engine.Engine)) {
-	if !c.gone && c.host.At(c.session, func(d host.Desk) { at(d.Engine()) }) != nil {
+	if !c.gone && c.withDesk(func(d host.Desk) { at(d.Engine()) }) != nil {
 		c.gone = true
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"partita/engine"
 	"partita/engine/protocol"
 	"partita/engine/room"
+	"partita/web/door"
 	"partita/web/host"
 )
 
@@ -24,8 +25,11 @@ type conn struct {
 	net    net.Conn
 	from   string // the client's address as Kafka shows it: /127.0.0.1
 
+	guest    door.Guest      // the sender in the door's budgets; used only by the answering goroutine
+	account  *door.Account   // counts the memory of requests until they are answered
+	stranger *door.LobbyConn // counts the connection until it is admitted
+
 	leave      func()       // frees the connection's slot in the server's limit; nil if it has no slot
-	hangUp     func()       // the method value c.end, stored to allocate it only once
 	lastReadAt atomic.Int64 // when reading of the latest request began, in Unix nanoseconds
 	login      *time.Timer  // closes the connection if authentication takes too long
 
@@ -53,7 +57,7 @@ type conn struct {
 	out     output    // responses that are not written yet
 	expires time.Time // the current write deadline
 
-	answers   *host.Answer // accounts for the memory of responses until they are written
+	answers   *door.Answer // accounts for the memory of responses until they are written
 	call      call         // the request that is being answered
 	producing producing
 	fetching  fetching
@@ -74,7 +78,7 @@ func (c *conn) begin() error {
 	defer c.end()
 	limits := c.server.rooms.Limits()
 	c.net.SetDeadline(time.Now().Add(limits.FirstRequest)) // also a write deadline, because the TLS handshake writes
-	c.buffer, c.hangUp = bufio.NewReaderSize(c.net, readBytes), c.end
+	c.buffer = bufio.NewReaderSize(c.net, readBytes)
 	if _, err := c.buffer.Peek(4); err != nil {
 		return errGone
 	}
@@ -114,6 +118,13 @@ func (c *conn) visitor() room.Visitor {
 		who.Standing = room.Presenter
 	}
 	return who
+}
+
+// identify returns the guest for this connection with the given user.
+func (c *conn) identify(user string) door.Guest {
+	who := c.visitor()
+	who.Browser = user
+	return door.GuestOf(&who)
 }
 
 // enterRoom opens a session in the room with the given code, and closes the session in the previous room.
@@ -216,8 +227,11 @@ func (c *conn) read() (*request, error) {
 	if size > smallMost && !c.reserveLarge(size) {
 		return nil, errGone
 	}
+	if c.account.Claim(size, c.gone) != nil {
+		return nil, errGone
+	}
 	q := requests.Get().(*request)
-	q.claim = c.server.memory.acquire(size, c.hangUp, c.gone)
+	q.size = size
 	if c.buffer.Buffered() < size {
 		c.net.SetReadDeadline(time.Now().Add(c.server.limits.frame))
 	}
@@ -225,8 +239,7 @@ func (c *conn) read() (*request, error) {
 	if size <= atOnceMost {
 		room = size
 	}
-	err = q.read(c.buffer, size, room)
-	c.server.memory.markArrived(q.claim)
+	err = q.read(c.buffer, room, c.account)
 	c.largest = max(c.largest, len(q.frame))
 	switch {
 	case err != nil:

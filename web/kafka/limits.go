@@ -12,13 +12,10 @@ const (
 	// plainMost is the maximum size of any request other than Produce, in bytes. The limit is low because decoding
 	// can take many times the request's size.
 	plainMost = 2 << 20
-	// paceLeast is the minimum rate at which a large request must arrive while other requests wait for memory, in
-	// bytes per second.
-	paceLeast = 1 << 20
 	// pieceMost is the maximum number of bytes read from a large request between two updates of its progress.
 	pieceMost = 128 << 10
-	// smallMost is the maximum size of a small request, in bytes. Small requests do not count against
-	// host.Limits.RequestMemory.
+	// smallMost is the maximum size of a request before authentication, in bytes. Larger requests count against
+	// heldMost.
 	smallMost = 64 << 10
 	// heldMost is the maximum total size of one connection's unanswered large requests, in bytes. A single request
 	// can exceed it.
@@ -26,7 +23,7 @@ const (
 	// aheadMost is how many requests a connection queues while an earlier request is being answered.
 	aheadMost = 8
 	// atOnceMost is the largest request whose buffer is allocated in full before the data arrives, in bytes. It
-	// fits a typical Produce with batches for several partitions. host.Limits.RequestMemory limits the total of
+	// fits a typical Produce with batches for several partitions. door.Budgets.RequestMemory limits the total of
 	// these buffers.
 	atOnceMost = 8 << 20
 	// firstBytes is the initial buffer size for a request above atOnceMost. The buffer starts small because the

@@ -2,8 +2,6 @@ package kafka
 
 import (
 	"encoding/binary"
-	"slices"
-	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -14,122 +12,13 @@ import (
 	"partita/web/host"
 )
 
-// TestMemory checks that a large request waits until memory is released, and that a small request never waits.
-func TestMemory(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		m := newMemory(1 << 20)
-		c := m.acquire(1<<20, func() {}, nil)
-		m.acquire(smallMost, nil, nil)
-		waited := false
-		go func() { m.acquire(smallMost+1, nil, nil); waited = true }()
-		time.Sleep(time.Hour)
-		if synctest.Wait(); waited {
-			t.Error("acquire returned although the budget was used up")
-		}
-		m.release(c)
-		if synctest.Wait(); !waited {
-			t.Error("acquire still blocks after the memory was released")
-		}
-	})
-}
-
-// TestLargerThanBudget checks that a request larger than the whole budget waits only until all other requests have
-// released their memory.
-func TestLargerThanBudget(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		m := newMemory(1 << 20)
-		other := m.acquire(smallMost+1, func() {}, nil)
-		came := false
-		go func() { m.release(m.acquire(requestMost, func() {}, nil)); came = true }()
-		if synctest.Wait(); came {
-			t.Error("the oversized request acquired memory while another request held some")
-		}
-		m.release(other)
-		if synctest.Wait(); !came || m.left != 1<<20 {
-			t.Errorf("oversized request finished: %v, free bytes: %d; want true and 1 MiB", came, m.left)
-		}
-	})
-}
-
-// TestStalledClaims checks that clients that send large requests too slowly keep their memory until another
-// request needs it. Then they are evicted, but a client that sends fast enough is not.
-func TestStalledClaims(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		m := newMemory(4 << 20)
-		var gone sync.Map
-		claims := func(name string, pace int) {
-			stopped := make(chan struct{})
-			c := m.acquire(1<<20, func() { gone.Store(name, true); close(stopped) }, nil)
-			go func() {
-				defer m.release(c)
-				for {
-					select {
-					case <-stopped:
-						return
-					case <-t.Context().Done():
-						return
-					case <-time.After(time.Second / 8):
-						c.bytesReceived.Add(int64(pace / 8))
-					}
-				}
-			}()
-		}
-		claims("silent", 0)
-		claims("slow", paceLeast/2)
-		claims("fair", paceLeast*2)
-		claims("silent too", 0)
-		time.Sleep(time.Minute / 2)
-		if synctest.Wait(); len(keysOf(&gone)) > 0 {
-			t.Errorf("%v were evicted although no request waits for memory", keysOf(&gone))
-		}
-		start := time.Now()
-		m.acquire(3<<20, nil, nil)
-		if synctest.Wait(); !slices.Equal(keysOf(&gone), []string{"silent", "silent too", "slow"}) {
-			t.Errorf("%v were evicted, want the two silent clients and the slow client", keysOf(&gone))
-		}
-		if took := time.Since(start); took > 0 {
-			t.Errorf("acquire waited %v, want stalled clients to be evicted at once", took)
-		}
-	})
-	synctest.Test(t, func(t *testing.T) { // a new claim is not evicted before evictAfter has passed
-		m := newMemory(1 << 20)
-		var c *claim
-		c = m.acquire(1<<20, func() { m.release(c) }, nil)
-		start := time.Now()
-		m.acquire(1<<20, nil, nil)
-		if took := time.Since(start); took != evictAfter {
-			t.Errorf("acquire waited %v, want exactly evictAfter", took)
-		}
-	})
-}
-
-// keysOf returns the sorted keys of m.
-func keysOf(m *sync.Map) (list []string) {
-	m.Range(func(name, _ any) bool { list = append(list, name.(string)); return true })
-	slices.Sort(list)
-	return list
-}
-
-// TestHeldClaims checks that fully received requests keep their memory until another request needs it. Then the
-// oldest are evicted, and only as many as necessary.
-func TestHeldClaims(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		m := newMemory(4 << 20)
-		var gone sync.Map
-		for _, name := range []string{"first", "second", "third", "fourth"} {
-			var c *claim
-			c = m.acquire(1<<20, func() { gone.Store(name, true); m.release(c) }, nil)
-			m.markArrived(c)
-			time.Sleep(time.Minute)
-		}
-		if synctest.Wait(); len(keysOf(&gone)) > 0 {
-			t.Errorf("%v were evicted although no request waits for memory", keysOf(&gone))
-		}
-		m.acquire(3<<19, nil, nil)
-		if synctest.Wait(); !slices.Equal(keysOf(&gone), []string{"first", "second"}) {
-			t.Errorf("%v were evicted, want first and second", keysOf(&gone))
-		}
-	})
+// pipesWithRequestMemory returns a server with the given budget in bytes, of which large requests can use three
+// quarters.
+func pipesWithRequestMemory(t *testing.T, bytes int64) *Server {
+	limits := host.Usual
+	limits.RequestMemory = bytes
+	s, _ := pipesWith(t, limits, Config{})
+	return s
 }
 
 // largeProduce returns a Produce request with one record of size bytes, to use the memory budget for large
@@ -160,8 +49,7 @@ func TestWaitingRequests(t *testing.T) {
 		"behind that join": {join, largeProduce(1e6), largeProduce(1e6)},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s, _ := pipes(t)
-			s.memory = newMemory(3_500_000)
+			s := pipesWithRequestMemory(t, 4_700_000)
 			for range 4 {
 				r, _ := pipe(t, s)
 				go func() {
@@ -178,9 +66,7 @@ func TestWaitingRequests(t *testing.T) {
 				case <-limit:
 					t.Fatal("timed out: the waiting requests never used up the memory budget")
 				}
-				s.memory.mu.Lock()
-				full = s.memory.left < 1e6
-				s.memory.mu.Unlock()
+				full = s.door.RequestBytes() > 3e6
 			}
 			good, _ := pipe(t, s)
 			if a := roundTrip(good, largeProduce(1e6), kmsg.NewPtrProduceResponse()); a.Topics[0].Partitions[0].ErrorCode != 0 {
@@ -194,8 +80,7 @@ func TestWaitingRequests(t *testing.T) {
 // budget and then send nothing.
 func TestStalledClients(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s, _ := pipes(t)
-		s.memory = newMemory(2 << 20)
+		s := pipesWithRequestMemory(t, 2_850_000)
 		var ends []chan struct{}
 		for range 2 {
 			r, ended := pipe(t, s)

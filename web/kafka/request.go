@@ -9,6 +9,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"partita/web/door"
 	"partita/web/host"
 	"partita/web/shape"
 )
@@ -26,7 +27,7 @@ type request struct {
 	checked      []produced // a Produce's validated batches, by topic and partition
 	bare         bool       // the frame is a SASL token without a request header
 	kept         bool       // the engine may still reference part of frame
-	claim        *claim     // the share of the memory budget; nil for a small request
+	size         int        // the announced size in bytes, which the connection's account counts
 
 	// Reusable structs for a decoded Produce or Fetch request and its response.
 	produce         kmsg.ProduceRequest
@@ -74,11 +75,11 @@ func (q *request) recycle() {
 
 const apiVersionsKey = 18
 
-// read reads the size bytes that follow a request's length prefix. It allocates about room bytes at first and
-// grows the buffer as data arrives, because the client may never send the announced size. For a large request, it
-// records the progress in q.claim.
-func (q *request) read(r *bufio.Reader, size, room int) error {
-	least, dst := 0, []byte(nil)
+// read reads the q.size bytes that follow a request's length prefix. It allocates about room bytes at first and
+// grows the buffer as data arrives, because the client may never send the announced size. It reports the
+// progress to account.
+func (q *request) read(r *bufio.Reader, room int, account *door.Account) error {
+	size, least, dst := q.size, 0, []byte(nil)
 	if key, err := r.Peek(min(2, size)); err == nil && size > 2 && key[0] == 0 && key[1] <= 1 {
 		least, dst = frameLeast, q.frame[:0] // Produce and Fetch requests reuse the previous buffer
 	}
@@ -98,9 +99,7 @@ func (q *request) read(r *bufio.Reader, size, room int) error {
 		if err != nil {
 			return err
 		}
-		if q.claim != nil {
-			q.claim.bytesReceived.Add(int64(n))
-		}
+		account.Received(n)
 	}
 	q.frame = dst
 	return nil

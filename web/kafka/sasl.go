@@ -17,7 +17,7 @@ import (
 	"strings"
 	"sync"
 
-	"partita/web/host"
+	"partita/web/door"
 )
 
 // Kafka's error codes for SASL. They are defined here because the engine does not handle passwords.
@@ -63,7 +63,7 @@ type scramSecret struct {
 	salt                 []byte
 	iterations           int
 	storedKey, serverKey []byte
-	long                 bool // the password is known to have at least host.SecretLeast characters
+	long                 bool // the password is known to have at least door.SecretLeast characters
 }
 
 func (m scramMechanism) secret(salted, salt []byte, iterations int) *scramSecret {
@@ -134,7 +134,7 @@ func newUsers(list map[string]string) (*users, error) {
 				return nil, err
 			}
 			secret := m.secret(salted, salt, scramLeast)
-			secret.long = len(password) >= host.SecretLeast
+			secret.long = len(password) >= door.SecretLeast
 			u.set(name, m, secret)
 		}
 	}
@@ -194,7 +194,7 @@ type exchange interface {
 // proof holds the user name that a client claims, and a function that verifies the client's password.
 type proof struct {
 	user  string
-	long  bool // the password has at least host.SecretLeast characters, too many to guess
+	long  bool // the password has at least door.SecretLeast characters, too many to guess
 	right func() bool
 }
 
@@ -220,7 +220,7 @@ func (p plainExchange) step(token []byte) ([]byte, *proof, error) {
 		return nil, nil, errPassword
 	}
 	want, known := p.users.plain[parts[1]]
-	return nil, &proof{parts[1], len(want) >= host.SecretLeast, func() bool {
+	return nil, &proof{parts[1], len(want) >= door.SecretLeast, func() bool {
 		a, b := sha256.Sum256([]byte(want)), sha256.Sum256([]byte(parts[2])) // hash first, to compare values of equal length
 		return subtle.ConstantTimeCompare(a[:], b[:]) == 1 && known
 	}}, nil

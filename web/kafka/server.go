@@ -12,6 +12,7 @@ import (
 	"syscall"
 
 	"partita/engine/protocol"
+	"partita/web/door"
 	"partita/web/host"
 )
 
@@ -47,38 +48,36 @@ type Server struct {
 	addr      string
 	log       *slog.Logger
 	listeners []net.Listener // one for each broker; index 0 is protocol.FirstBroker
-	memory    *memory
+	door      *door.Door
+	strangers *door.Lobby // connections that are not admitted yet
 	limits    limits
 	users     *users // nil if clients do not authenticate
 	// accounts holds the credentials that the SCRAM admin APIs manage. It equals users if clients authenticate.
 	// Otherwise no login checks these credentials.
-	accounts   *users
-	secrets    map[string]string
-	super      map[string]bool // the names of the users who are presenters
-	open       bool
-	advertise  []string
-	outside    []endpoint // Config.Advertised, one entry for each broker; nil if not set
-	tls        *tls.Config
-	sessions   fetchSessions
-	guesses    *host.Guesses
-	complaints host.LogLimiter
-	serving    sync.WaitGroup
-	closing    chan struct{} // closed when the server stops
-	trying     chan struct{} // semaphore that allows one copy of a cluster at a time, for validate-only requests
+	accounts  *users
+	secrets   map[string]string
+	super     map[string]bool // the names of the users who are presenters
+	open      bool
+	advertise []string
+	outside   []endpoint // Config.Advertised, one entry for each broker; nil if not set
+	tls       *tls.Config
+	sessions  fetchSessions
+	guesses   *door.Guesses
+	serving   sync.WaitGroup
+	closing   chan struct{} // closed when the server stops
+	trying    chan struct{} // semaphore that allows one copy of a cluster at a time, for validate-only requests
 
-	mu        sync.Mutex
-	conns     map[*conn]struct{}
-	strangers []*conn // connections that are not admitted yet, oldest first
+	mu    sync.Mutex
+	conns map[*conn]struct{}
 }
 
 // New returns a server that is not listening yet.
 func New(rooms *host.Rooms, config Config) *Server {
-	budgets := rooms.Limits()
 	s := &Server{
 		rooms: rooms, room: config.Room, addr: config.Addr, log: config.Log,
 		listeners: make([]net.Listener, rooms.Brokers()),
 		secrets:   config.Users, super: map[string]bool{}, open: config.Open, advertise: config.Advertised, tls: config.TLS,
-		memory: newMemory(int(budgets.RequestMemory)), guesses: rooms.Guesses(),
+		door: rooms.Door(), guesses: rooms.Door().NewGuesses(), strangers: rooms.Door().NewLobby(strangersMost, strangersMost),
 		accounts: &users{scram: map[string]map[scramMechanism]*scramSecret{}}, limits: usual, conns: map[*conn]struct{}{}, closing: make(chan struct{}),
 		trying: make(chan struct{}, 1),
 	}

@@ -149,16 +149,15 @@ func (c *conn) reserveLarge(size int) bool {
 	return !c.over
 }
 
-// releaseClaim returns a large request's memory to the budgets of the server and the connection.
+// releaseClaim returns a request's memory to the budgets of the server and the connection.
 func (c *conn) releaseClaim(q *request) {
-	if q.claim == nil {
+	c.account.Release(q.size)
+	if q.size <= smallMost {
 		return
 	}
-	c.server.memory.release(q.claim)
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.held -= q.claim.size
-	q.claim = nil
+	c.held -= q.size
 	c.free.Signal()
 }
 

@@ -2,6 +2,7 @@ package live
 
 import (
 	"fmt"
+	"log/slog"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -14,7 +15,7 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"partita/web/host"
+	"partita/web/door"
 )
 
 // BenchmarkFanOut sends a 1 kB frame to many sockets over loopback TCP. It sends the next frame when all clients
@@ -26,6 +27,7 @@ func BenchmarkFanOut(b *testing.B) {
 }
 
 func fanOut(b *testing.B, count, size int) {
+	d := door.New(door.Usual, slog.New(slog.DiscardHandler))
 	opened := make(chan *socket, count)
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		conn, err := New(nil, "", nil).upgrader.Upgrade(w, r, nil)
@@ -33,7 +35,7 @@ func fanOut(b *testing.B, count, size int) {
 			b.Error(err)
 			return
 		}
-		s := newSocket(conn, host.NewAnswers(1<<30))
+		s := newSocket(conn, d, door.Guest{})
 		go s.write()
 		opened <- s
 	}))

@@ -10,6 +10,7 @@ import (
 	"github.com/gorilla/websocket"
 
 	"partita/engine/room"
+	"partita/web/door"
 	"partita/web/host"
 )
 
@@ -31,10 +32,16 @@ type Room interface {
 	Close(s room.Session, polite bool)
 }
 
+// otherRoom is a room that host.Rooms does not manage, with the queue in which its guests' packets wait.
+type otherRoom struct {
+	Room
+	queue *door.Queue
+}
+
 // Sockets is an HTTP handler that accepts WebSockets and connects them to rooms.
 type Sockets struct {
 	rooms    *host.Rooms
-	others   map[string]Room // rooms registered with Add, by code; looked up first
+	others   map[string]*otherRoom // rooms registered with Add, by code; looked up first
 	who      func(r *http.Request) room.Visitor
 	upgrader websocket.Upgrader
 	open     sync.WaitGroup
@@ -45,7 +52,7 @@ type Sockets struct {
 // header must be absent, match the request's host, or equal public (the origin behind a proxy). Other requests get
 // status 403. The function who identifies the visitor of a request.
 func New(rooms *host.Rooms, public string, who func(r *http.Request) room.Visitor) *Sockets {
-	return &Sockets{rooms: rooms, others: map[string]Room{}, who: who, upgrader: websocket.Upgrader{
+	return &Sockets{rooms: rooms, others: map[string]*otherRoom{}, who: who, upgrader: websocket.Upgrader{
 		HandshakeTimeout: handshakeTimeout,
 		ReadBufferSize:   1 << 10,
 		WriteBufferSize:  256,
@@ -59,12 +66,13 @@ func New(rooms *host.Rooms, public string, who func(r *http.Request) room.Visito
 }
 
 // Add registers a room that host.Rooms does not manage. Call it before the first socket is served.
-func (l *Sockets) Add(code string, r Room) { l.others[code] = r }
+func (l *Sockets) Add(code string, r Room) { l.others[code] = &otherRoom{r, door.NewQueue(1)} }
 
 // ServeHTTP accepts a WebSocket for the room in the path parameter {code}, and creates the room if needed. If the
 // room is not available, the reason is sent in a close frame, because a page cannot see why a handshake failed.
 func (l *Sockets) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	code, who := r.PathValue("code"), l.who(r)
+	code, _ := host.ParseCode(r.PathValue("code")) // an invalid code becomes "", which openSession refuses
+	code, who := strings.Clone(code), l.who(r)
 	// Count the socket before the handshake completes, because the server can stop right after it.
 	l.open.Add(1)
 	conn, err := l.upgrader.Upgrade(w, r, nil)
@@ -72,8 +80,8 @@ func (l *Sockets) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		l.open.Done()
 		return // Upgrade has already sent the error response
 	}
-	s := newSocket(conn, l.rooms.Answers())
-	name := r.URL.Query().Get("tab")
+	s := newSocket(conn, l.rooms.Door(), door.GuestOf(&who))
+	name := tabName(r)
 	if name != "" {
 		l.named.Store(name, s)
 	}
@@ -90,10 +98,19 @@ func (l *Sockets) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 // Goodbye handles the request that a page sends when it closes. It ends the socket that was opened with the same
 // ?tab= parameter. This is needed because WebKit keeps the sockets of a closed tab open.
 func (l *Sockets) Goodbye(w http.ResponseWriter, r *http.Request) {
-	if s, ok := l.named.Load(r.URL.Query().Get("tab")); ok {
+	if s, ok := l.named.Load(tabName(r)); ok {
 		s.(*socket).markLeaving()
 	}
 	w.WriteHeader(http.StatusNoContent)
+}
+
+// maxTabName is the maximum length of the parameter "tab", in bytes.
+const maxTabName = 64
+
+// tabName returns a copy of the parameter "tab", so that an open socket does not keep the whole URL in memory.
+func tabName(r *http.Request) string {
+	name := r.URL.Query().Get("tab")
+	return strings.Clone(name[:min(len(name), maxTabName)])
 }
 
 // Wait waits until every socket is closed or ctx is done. Call it after Rooms.Stop.

@@ -12,6 +12,7 @@ import (
 	"github.com/gorilla/websocket"
 
 	"partita/engine/room"
+	"partita/web/door"
 	"partita/web/host"
 )
 
@@ -92,8 +93,8 @@ func TestRoomsThatCannotBeHad(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if text := s.dial("one-more").expectClose(websocket.CloseTryAgainLater); !strings.HasPrefix(host.ErrTooMany.Error(), text[:40]) {
-			t.Errorf("too many rooms: got the close reason %q, want host.ErrTooMany", text)
+		if text := s.dial("one-more").expectClose(websocket.CloseTryAgainLater); !strings.HasPrefix(door.ErrTooMany.Error(), text[:40]) {
+			t.Errorf("too many rooms: got the close reason %q, want door.ErrTooMany", text)
 		}
 	})
 }

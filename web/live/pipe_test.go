@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"net/netip"
 	"strings"
 	"sync"
 	"testing"
@@ -52,9 +53,9 @@ func start(t *testing.T) *server {
 	s.close = sync.OnceFunc(func() { close(s.closed) })
 	mux := http.NewServeMux()
 	mux.Handle("GET /room/{code}/socket", s.sockets)
-	web := &http.Server{Handler: mux}
+	web := rooms.Door().NewHTTPServer(mux)
 	ended := make(chan error, 1)
-	go func() { ended <- web.Serve(s) }()
+	go func() { ended <- web.Serve(rooms.Door().Listen(s, func(netip.Addr) bool { return false })) }()
 	t.Cleanup(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 		defer cancel()

@@ -1,27 +1,26 @@
 package live
 
 import (
-	"bytes"
 	"errors"
-	"io"
 	"time"
 
 	"github.com/gorilla/websocket"
 
 	"partita/engine/room"
+	"partita/web/door"
 )
 
 // read runs the socket's reader goroutine. It opens a session, passes incoming packets to the room, and closes the
 // session when the socket ends.
 func (s *socket) read(l *Sockets, code string, who room.Visitor) {
 	s.extendDeadline()
-	rooms := l.rooms
+	rooms, guest := l.rooms, door.GuestOf(&who)
 	var (
 		h       Room
 		session room.Session
 		err     error
 	)
-	leave, refusal := rooms.Admit(&who)
+	leave, refusal := rooms.Door().Connections.Acquire(guest)
 	if refusal == nil {
 		defer leave()
 		h, session, refusal = s.openSession(l, code, who)
@@ -33,13 +32,20 @@ func (s *socket) read(l *Sockets, code string, who room.Visitor) {
 		silent := time.AfterFunc(rooms.Limits().FirstRequest, func() { s.End(errSilent) })
 		err = s.readPackets(func(packet []byte) error {
 			silent.Stop()
+			if other, ok := h.(*otherRoom); ok {
+				defer other.queue.Enter(guest, len(packet)).Leave()
+			}
 			return h.Receive(session, packet)
 		})
 		silent.Stop()
 		h.Close(session, s.closedCleanly(err))
 	}
+	s.input.Close()
+	if errors.Is(err, door.ErrNoise) {
+		s.End(err)
+	}
 	var goodbye *websocket.CloseError
-	if !errors.As(err, &goodbye) {
+	if !errors.As(err, &goodbye) && !s.isClosing() {
 		s.conn.Close() // the connection failed, so no close frame can be sent
 	}
 	s.End(nil) // answer the client's close frame and stop the writer
@@ -53,9 +59,9 @@ func (s *socket) read(l *Sockets, code string, who room.Visitor) {
 // openSession opens a session in the room with the given code. It tries twice, so that a room that has just closed
 // is created again.
 func (s *socket) openSession(l *Sockets, code string, who room.Visitor) (h Room, session room.Session, err error) {
-	if h = l.others[code]; h != nil {
-		session, err = h.Open(s, who)
-		return h, session, err
+	if other := l.others[code]; other != nil {
+		session, err = other.Open(s, who)
+		return other, session, err
 	}
 	for range 2 {
 		if h, err = l.rooms.VisitBy(&who, code); err != nil {
@@ -71,7 +77,11 @@ func (s *socket) openSession(l *Sockets, code string, who room.Visitor) (h Room,
 // readPackets passes packets to receive until the socket ends, and returns the read error. If receive returns an
 // error, the socket starts to close. After that, packets are discarded until the client's close frame arrives.
 func (s *socket) readPackets(receive func(packet []byte) error) error {
-	scratch := make([]byte, 0, 512)
+	handle := func(packet []byte) {
+		if err := receive(packet); err != nil {
+			s.End(err)
+		}
+	}
 	for {
 		kind, message, err := s.conn.NextReader()
 		if err != nil {
@@ -81,41 +91,16 @@ func (s *socket) readPackets(receive func(packet []byte) error) error {
 		if s.isClosing() {
 			continue
 		}
-		scratch, err = readPacket(scratch[:0], message)
-		switch {
-		case errors.Is(err, errLarge):
-		case err != nil:
-			return err
-		case kind != websocket.BinaryMessage:
-			err = errText
-		default:
-			err = receive(bytes.Clone(scratch)) // clone, because the room can keep parts of the packet
+		if kind != websocket.BinaryMessage {
+			s.End(errText)
+			continue
 		}
-		if err != nil {
+		switch err := s.input.ReadPacket(message, handle); {
+		case err == nil:
+		case errors.Is(err, door.ErrMemory), errors.As(err, new(*door.TooLargeError)):
 			s.End(err)
-		}
-		if cap(scratch) > maxReusedBuffer {
-			scratch = make([]byte, 0, 512)
-		}
-	}
-}
-
-// readPacket appends one WebSocket message to dst. It returns errLarge if the message is larger than
-// room.MaxPacket.
-func readPacket(dst []byte, message io.Reader) ([]byte, error) {
-	for {
-		if len(dst) == cap(dst) {
-			dst = append(dst, 0)[:len(dst)]
-		}
-		n, err := message.Read(dst[len(dst):cap(dst)])
-		dst = dst[:len(dst)+n]
-		switch {
-		case len(dst) > room.MaxPacket:
-			return dst[:0], errLarge
-		case err == io.EOF:
-			return dst, nil
-		case err != nil:
-			return dst[:0], err
+		default:
+			return err
 		}
 	}
 }

@@ -8,15 +8,15 @@ import (
 
 	"github.com/gorilla/websocket"
 
+	"partita/web/door"
 	"partita/web/host"
 )
 
 // Errors with which the server closes a socket. The client gets the text as the close reason.
 var (
-	errSlow  = errors.New("this tab did not read for so long that more than 1 MiB waited for it")
-	errLarge = errors.New("a packet may have at most 1 MiB and 64 KiB")
-	errText  = errors.New("packets are binary")
-	errBusy  = errors.New("so much waits for others who read slowly that the server has no memory for this answer: try again later")
+	errSlow = errors.New("this tab did not read for so long that more than 1 MiB waited for it")
+	errText = errors.New("packets are binary")
+	errBusy = errors.New("so much waits for others who read slowly that the server has no memory for this answer: try again later")
 
 	errSilent = errors.New("this tab said nothing after it had come")
 )
@@ -28,8 +28,9 @@ type socket struct {
 	wake chan struct{} // signals the writer goroutine that data is queued
 	done chan struct{} // closed when the writer goroutine has ended
 
-	answers     *host.Answers // the server-wide memory budget for unsent responses
-	budgetShare *host.Answer  // this socket's share of the memory budget
+	input       *door.Socket  // reads packets within the server's budgets
+	answers     *door.Answers // the server-wide memory budget for unsent responses
+	budgetShare *door.Answer  // this socket's share of the memory budget
 
 	mu      sync.Mutex
 	out     []byte // encoded WebSocket frames that are waiting to be written
@@ -41,9 +42,10 @@ type socket struct {
 
 var _ host.Peer = (*socket)(nil)
 
-func newSocket(conn *websocket.Conn, answers *host.Answers) *socket {
-	s := &socket{conn: conn, raw: conn.NetConn(), wake: make(chan struct{}, 1), done: make(chan struct{}), answers: answers}
-	s.budgetShare = answers.Track(func() { s.End(errSlow) })
+func newSocket(conn *websocket.Conn, d *door.Door, guest door.Guest) *socket {
+	s := &socket{conn: conn, wake: make(chan struct{}, 1), done: make(chan struct{}), answers: d.Answers}
+	s.input, s.raw = d.OpenSocket(conn.NetConn(), guest, s.interrupt, s.done)
+	s.budgetShare = d.Answers.Track(func() { s.End(errSlow) })
 	// Disable the library's reply to a close frame. The reader goroutine queues the reply.
 	conn.SetCloseHandler(func(int, string) error { return nil })
 	conn.SetPingHandler(func(data string) error {
@@ -125,6 +127,12 @@ func (s *socket) End(why error) {
 	s.queueClose(why)
 }
 
+// interrupt is like End, but also ends a read that waits for the rest of a packet.
+func (s *socket) interrupt(why error) {
+	s.End(why)
+	s.conn.SetReadDeadline(time.Now())
+}
+
 // queueClose queues the close frame, after which nothing is sent. The caller must hold s.mu.
 func (s *socket) queueClose(why error) {
 	if s.closing {
@@ -150,9 +158,9 @@ func closeCode(why error) int {
 		return websocket.CloseGoingAway
 	case errors.Is(why, host.ErrBroken):
 		return websocket.CloseInternalServerErr
-	case errors.Is(why, host.ErrTooMany), errors.Is(why, host.ErrRooms), errors.Is(why, host.ErrFull), errors.Is(why, host.ErrCrowd), errors.Is(why, errSlow), errors.Is(why, errBusy), errors.Is(why, errSilent):
+	case door.IsTemporary(why), errors.Is(why, errSlow), errors.Is(why, errBusy), errors.Is(why, errSilent):
 		return websocket.CloseTryAgainLater
-	case errors.Is(why, errLarge):
+	case errors.As(why, new(*door.TooLargeError)):
 		return websocket.CloseMessageTooBig
 	case errors.Is(why, errText):
 		return websocket.CloseUnsupportedData

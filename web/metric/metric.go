@@ -34,9 +34,10 @@ func newDesc(name, help string, labels ...string) *prometheus.Desc {
 }
 
 var (
-	rooms       = newDesc("rooms", "Rooms that are open.")
-	connections = newDesc("connections", "Connections that are open: of pages' sockets and Kafka clients (clients), and by which pages and JSON are asked for (requests).", "of")
-	refusals    = newDesc("refusals_total", "What was refused because of a budget or for lack of a right.", "kind")
+	rooms        = newDesc("rooms", "Rooms that are open.")
+	connections  = newDesc("connections", "Connections that are open: of pages' sockets and Kafka clients (clients), and by which pages and JSON are asked for (requests).", "of")
+	requestBytes = newDesc("request_bytes", "Memory of the requests that are arriving or waiting for their response.")
+	refusals     = newDesc("refusals_total", "What was refused because of a budget or for lack of a right.", "kind")
 
 	troubles = newDesc("room_troubles", "What is wrong in a room's cluster now, by kind: "+strings.Join(trouble.Kinds(), ", ")+".", "room", "kind")
 
@@ -58,6 +59,7 @@ var (
 func (roomCollector) Describe(to chan<- *prometheus.Desc) {
 	to <- rooms
 	to <- connections
+	to <- requestBytes
 	to <- refusals
 	to <- troubles
 	for i := range ofRooms {
@@ -70,6 +72,7 @@ func (f roomCollector) Collect(to chan<- prometheus.Metric) {
 	to <- prometheus.MustNewConstMetric(rooms, prometheus.GaugeValue, float64(len(now.Rooms)))
 	to <- prometheus.MustNewConstMetric(connections, prometheus.GaugeValue, float64(now.Connections), "clients")
 	to <- prometheus.MustNewConstMetric(connections, prometheus.GaugeValue, float64(now.PageConnections), "requests")
+	to <- prometheus.MustNewConstMetric(requestBytes, prometheus.GaugeValue, float64(now.RequestBytes))
 	for kind, n := range now.Refusals {
 		to <- prometheus.MustNewConstMetric(refusals, prometheus.CounterValue, float64(n), kind)
 	}

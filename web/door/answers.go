@@ -1,4 +1,4 @@
-package host
+package door
 
 import (
 	"sync"
@@ -16,7 +16,7 @@ const (
 )
 
 // Answers limits the memory of responses that are being built or that wait for a slow reader
-// (Limits.AnswerMemory). Kafka clients, pages and the JSON API share this one limit.
+// (Budgets.AnswerMemory).
 //
 // Callers check Full before they build a response. If the limit is reached, a caller either rejects the request or
 // calls Wait. Wait closes the connections that have held memory the longest.
@@ -29,8 +29,8 @@ type Answers struct {
 	free chan struct{}        // closed and replaced whenever a connection releases memory
 }
 
-// NewAnswers returns an Answers with the given limit in bytes.
-func NewAnswers(most int64) *Answers {
+// newAnswers returns an Answers with the given limit in bytes.
+func newAnswers(most int64) *Answers {
 	return &Answers{most: max(most, 1), by: map[*Answer]struct{}{}, free: make(chan struct{})}
 }
 

@@ -1,4 +1,4 @@
-package host
+package door
 
 import (
 	"hash/maphash"
@@ -44,9 +44,9 @@ type guess struct {
 	known bool      // whether the user has logged in from this address
 }
 
-// Guesses returns a new password throttle that uses the delays in the server's Limits.
-func (rs *Rooms) Guesses() *Guesses {
-	return newGuesses(rs.limits.WrongPassword, rs.limits.WrongPasswordMost)
+// NewGuesses returns a password throttle with the delays of the door's budgets.
+func (d *Door) NewGuesses() *Guesses {
+	return newGuesses(d.budgets.WrongPassword, d.budgets.WrongPasswordMost)
 }
 
 func newGuesses(first, most time.Duration) *Guesses {

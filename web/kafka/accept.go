@@ -3,15 +3,14 @@ package kafka
 import (
 	"errors"
 	"net"
-	"slices"
 	"time"
 
-	"partita/web/host"
+	"partita/web/door"
 )
 
 const (
 	// strangersMost is the maximum number of open connections that are not admitted yet, because they have sent no
-	// data or no password. At the limit, a new connection closes the oldest of them.
+	// data or no password. See door.Lobby.
 	strangersMost = 500
 	// quietLeast is how long a connection must be idle before a new connection can take its slot.
 	quietLeast = 10 * time.Second
@@ -49,11 +48,12 @@ func (s *Server) ServeConn(socket net.Conn, broker int32) {
 		server: s, broker: broker, net: socket, from: address(socket.RemoteAddr()),
 		gone: make(chan struct{}), signal: make(chan struct{}, 1), changed: make(chan struct{}, 1),
 	}
-	c.answers = s.rooms.Answers().Track(c.end)
 	if !s.add(c) {
 		socket.Close()
 		return
 	}
+	c.guest, c.answers, c.stranger = c.identify(""), s.door.Answers.Track(c.end), s.strangers.Enter(c.from, c.end)
+	c.account = s.door.OpenAccount(c.guest, func(why error) { c.end(); s.logClose(c, why) })
 	defer s.remove(c)
 	if err := c.begin(); err != nil && !errors.Is(err, errGone) {
 		s.logClose(c, err)
@@ -62,9 +62,7 @@ func (s *Server) ServeConn(socket net.Conn, broker int32) {
 
 // logClose logs why a connection was closed. The log message is rate-limited.
 func (s *Server) logClose(c *conn, why error) {
-	if more, may := s.complaints.Allow(); may {
-		s.log.Warn("a Kafka client's connection was closed", "from", c.from, "why", why, "others before", more)
-	}
+	s.door.Warn("a Kafka client's connection was closed", c.from, why)
 }
 
 func (s *Server) stopped() bool {
@@ -84,11 +82,6 @@ func (s *Server) add(c *conn) bool {
 		return false
 	}
 	s.conns[c] = struct{}{}
-	if len(s.strangers) == strangersMost {
-		go s.strangers[0].end()
-		s.strangers = slices.Delete(s.strangers, 0, 1)
-	}
-	s.strangers = append(s.strangers, c)
 	return true
 }
 
@@ -96,17 +89,11 @@ func (s *Server) remove(c *conn) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	delete(s.conns, c)
-	s.removeStranger(c)
+	c.stranger.Leave()
+	c.account.Close()
 	if c.leave != nil {
 		c.leave()
 		c.leave = nil
-	}
-}
-
-// removeStranger removes c from the list of connections that are not admitted yet.
-func (s *Server) removeStranger(c *conn) {
-	if i := slices.Index(s.strangers, c); i >= 0 {
-		s.strangers = slices.Delete(s.strangers, i, i+1)
 	}
 }
 
@@ -115,15 +102,14 @@ func (s *Server) removeStranger(c *conn) {
 func (s *Server) admit(c *conn) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.removeStranger(c)
-	who := c.visitor()
-	leave, err := s.rooms.Admit(&who)
+	c.stranger.Leave()
+	leave, err := s.door.Connections.Acquire(c.guest)
 	if err != nil {
-		if quiet := s.longestIdle(c, errors.Is(err, host.ErrCrowd)); quiet != nil {
+		if quiet := s.longestIdle(c, errors.Is(err, door.ErrCrowd)); quiet != nil {
 			quiet.leave()
 			quiet.leave = nil
 			go quiet.end()
-			leave, err = s.rooms.Admit(&who)
+			leave, err = s.door.Connections.Acquire(c.guest)
 		}
 	}
 	c.leave = leave

@@ -1,4 +1,4 @@
-package host
+package door
 
 import (
 	"testing"
@@ -10,7 +10,7 @@ import (
 // reached. The connection that has held memory the longest must be closed first.
 func TestAnswers(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		a := NewAnswers(3 << 20)
+		a := newAnswers(3 << 20)
 		ended := ""
 		hold := func(name string, size int) *Answer {
 			var h *Answer
@@ -42,7 +42,7 @@ func TestAnswers(t *testing.T) {
 		}
 	})
 	synctest.Test(t, func(t *testing.T) { // Wait returns as soon as memory is released.
-		a := NewAnswers(1 << 20)
+		a := newAnswers(1 << 20)
 		h := a.Track(func() { t.Error("a connection was closed before answerPatience had passed") })
 		h.SetSize(1 << 20)
 		go h.SetSize(0)

@@ -1,0 +1,173 @@
+package door
+
+import (
+	"errors"
+	"log/slog"
+	"net/netip"
+	"runtime"
+	"strings"
+	"time"
+
+	"partita/engine/room"
+)
+
+// Budgets holds the limits on guests. Presenters have separate budgets of the same size for rooms, connections,
+// seats and script lines, so participants cannot lock them out.
+type Budgets struct {
+	// RequestMemory is the memory limit for all requests that are arriving or waiting for their response, in bytes.
+	// See Account.
+	RequestMemory int64
+	// AnswerMemory is the memory limit for all large responses that are being built or are not yet read, in bytes.
+	// HTTP responses have a quarter of it, and sockets and Kafka clients have the rest. See Answers.
+	AnswerMemory int64
+
+	// Processors is the number of CPUs that all rooms together can use for simulated clients, frames and proofs. 0
+	// means half of the available CPUs. A room that needs more than its share falls behind the wall clock.
+	Processors int
+	// Proofs is the number of runs from classes that the server replays at the same time.
+	Proofs int
+	// Lines is the number of script lines a second that one address can run, and RoomLines is the number for one
+	// room. Bursts of up to LineBurst seconds' worth are allowed. Lines over the limit are not run.
+	Lines, RoomLines int
+	// GuestLines is the number of script lines a second that one participant's browser can run. Participants use
+	// these lines to send records. Bursts of up to GuestBurst seconds' worth are allowed.
+	GuestLines int
+	// WrongPassword is the delay after the first wrong password for a user from one address. The delay doubles
+	// with each further wrong password, up to WrongPasswordMost. See Guesses for the exceptions.
+	WrongPassword, WrongPasswordMost time.Duration
+
+	// Rooms is the maximum number of open rooms, including the main room. AddressRooms is the maximum number of
+	// open rooms that were created from one address, which a whole school can share.
+	Rooms, AddressRooms int
+	// Connections is the maximum number of open WebSocket and Kafka client connections together.
+	// AddressConnections is the maximum for one address.
+	Connections, AddressConnections int
+	// PageConnections is the maximum number of HTTP connections for pages and JSON, and AddressPageConnections is
+	// the maximum for one address. A browser keeps up to six connections open for a while. See Lobby.
+	PageConnections, AddressPageConnections int
+	// AddressSeats is the maximum number of seats for one address in one room.
+	AddressSeats int
+	// FirstRequest is the timeout for a connection's first request, and Login is the timeout for its
+	// authentication. The server closes the connection when either expires.
+	FirstRequest, Login time.Duration
+}
+
+// Usual holds the default budgets. They are sized for a class of 200 on a machine with two CPUs and 4 GB of memory.
+var Usual = Budgets{
+	RequestMemory: 256 << 20,
+	AnswerMemory:  128 << 20,
+
+	Proofs:            2,
+	Lines:             50,
+	RoomLines:         200,
+	GuestLines:        2,
+	WrongPassword:     250 * time.Millisecond,
+	WrongPasswordMost: 30 * time.Second,
+
+	Rooms:                  64,
+	AddressRooms:           32,
+	Connections:            4000,
+	AddressConnections:     1000,
+	PageConnections:        4000,
+	AddressPageConnections: 2000,
+	AddressSeats:           200,
+	FirstRequest:           10 * time.Second,
+	Login:                  30 * time.Second,
+}
+
+// Refusals of the people budget.
+var (
+	ErrFull    = errors.New("this server has as many connections open as it takes: try again later")
+	ErrCrowd   = errors.New("as many connections are open from your address as this server takes from one: close some tabs or clients")
+	ErrTooMany = errors.New("as many rooms are open as this server keeps; a room closes half an hour after the last person left it")
+	ErrRooms   = errors.New("as many rooms are open from your address as this server keeps for one: use one of them, or wait until one closes")
+	ErrSeats   = errors.New("all seats for your network address are taken: close a seat, or wait until one is free")
+)
+
+// IsTemporary reports whether err is a refusal after which the guest can try again later.
+func IsTemporary(err error) bool {
+	for _, refusal := range []error{ErrFull, ErrCrowd, ErrTooMany, ErrRooms, ErrSeats, ErrMemory, ErrNoise} {
+		if errors.Is(err, refusal) {
+			return true
+		}
+	}
+	return false
+}
+
+// Door holds the budgets of one server. It is safe for concurrent use.
+type Door struct {
+	Connections     *Places  // WebSocket and Kafka client connections
+	Rooms           *Places  // open rooms, without the main room
+	PageConnections *Lobby   // HTTP connections
+	Answers         *Answers // unread responses of sockets and Kafka clients
+	Processors      *Queue   // the work of rooms and proofs
+	Proofs          *Queue   // whole proofs, each of which holds a world in memory
+
+	budgets  Budgets
+	memory   memory
+	handlers *Queue   // HTTP handlers
+	pages    *Answers // unread HTTP responses
+
+	addressLines, browserLines rates
+	journal
+}
+
+// New returns a door with the given budgets. It writes warnings to log.
+func New(b Budgets, log *slog.Logger) *Door {
+	cpus := runtime.GOMAXPROCS(0)
+	if b.Processors <= 0 {
+		b.Processors = cpus / 2
+	}
+	d := &Door{
+		Answers: newAnswers(b.AnswerMemory - b.AnswerMemory/4), pages: newAnswers(b.AnswerMemory / 4),
+		Processors: NewQueue(b.Processors), Proofs: NewQueue(b.Proofs), handlers: NewQueue(cpus),
+		budgets: b, journal: journal{log: log},
+	}
+	d.memory = memory{door: d, limit: b.RequestMemory, accounts: map[*Account]struct{}{}}
+	d.Connections = &Places{door: d, limit: b.Connections, addressLimit: b.AddressConnections, kind: "connections", errFull: ErrFull, errCrowd: ErrCrowd}
+	d.Rooms = &Places{door: d, limit: b.Rooms - 1, addressLimit: b.AddressRooms, kind: "rooms", errFull: ErrTooMany, errCrowd: ErrRooms}
+	d.PageConnections = d.NewLobby(b.PageConnections, b.AddressPageConnections)
+	return d
+}
+
+// NewSeats returns the seats of one room, with Budgets.AddressSeats for each address.
+func (d *Door) NewSeats() *Places {
+	return &Places{door: d, limit: d.budgets.Connections, addressLimit: d.budgets.AddressSeats, kind: "seats", errFull: ErrFull, errCrowd: ErrSeats}
+}
+
+// Guest identifies the sender of a request. The zero Guest is the server itself.
+type Guest struct {
+	// Address is the IP address. For IPv6 it is the /64 network, because one machine can have that many addresses.
+	Address string
+	// Person is a browser id or a Kafka user. Senders without one count as one person at their address. A guest can
+	// get any number of browser ids, so Person only divides the share of an address and never enlarges it.
+	Person string
+	// Presenter is true for a sender that has shown the presenters' key or is a Kafka super user.
+	Presenter bool
+	// Trusted is true for a sender with full rights: a presenter, or any user of a local-only server.
+	Trusted bool
+}
+
+// GuestOf returns the guest for a visitor of a room.
+func GuestOf(who *room.Visitor) Guest {
+	return Guest{
+		Address: addressKey(who.Host), Person: who.Browser,
+		Presenter: who.Standing == room.Presenter, Trusted: who.Standing == room.Presenter || who.Standing == room.Owner,
+	}
+}
+
+// atAddress returns the key that g shares with all guests of the same role at the same address.
+func (g Guest) atAddress() Guest { return Guest{Address: g.Address, Presenter: g.Presenter} }
+
+// addressKey returns the Guest.Address for an IP address, which can have Kafka's leading slash.
+func addressKey(address string) string {
+	address = strings.TrimPrefix(address, "/")
+	if !strings.Contains(address, ":") {
+		return address
+	}
+	if ip, err := netip.ParseAddr(address); err == nil && ip.Unmap().Is6() {
+		network, _ := ip.WithZone("").Prefix(64)
+		return network.String()
+	}
+	return address
+}

@@ -1,0 +1,135 @@
+package door
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/json"
+	"errors"
+	"io"
+	"net"
+	"net/http"
+	"strings"
+	"sync"
+	"time"
+
+	"partita/engine/room"
+)
+
+// Maximum sizes of HTTP bodies, in bytes.
+const (
+	maxBody          = 4 << 10
+	maxTrustedScript = 1 << 20
+)
+
+// maxTurn is how long a handler can keep other requests waiting. A handler that waits for a busy room or for a real
+// cluster continues without its turn.
+const maxTurn = 250 * time.Millisecond
+
+// bodyLimit returns the maximum size of a request's body. Only a script can be larger than a small form.
+func bodyLimit(r *http.Request, g Guest) int {
+	switch {
+	case !strings.HasSuffix(r.URL.Path, "/script"):
+		return maxBody
+	case g.Trusted:
+		return maxTrustedScript
+	}
+	return maxParticipantScript
+}
+
+// Handler admits HTTP requests to next. who identifies the sender of a request.
+//
+// The body is in memory and within its maximum before next runs, so reading the body never blocks or fails. next
+// runs in a turn of a Queue, until it starts to write. A large response counts against Budgets.AnswerMemory while
+// it is written.
+func (d *Door) Handler(next http.Handler, who func(*http.Request) room.Visitor) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		visitor := who(r)
+		g, control := GuestOf(&visitor), http.NewResponseController(w)
+		closed := settleHeader(r)
+		var body []byte
+		if r.ContentLength != 0 {
+			account := d.OpenAccount(g, func(error) { control.SetReadDeadline(time.Now()) })
+			defer account.Close()
+			var err error
+			if body, err = account.readBody(r, bodyLimit(r, g), closed); err != nil {
+				d.refuse(w, r, err)
+				return
+			}
+			r.Body = io.NopCloser(bytes.NewReader(body))
+		}
+		turn := d.handlers.Enter(g, len(body))
+		leave := sync.OnceFunc(turn.Leave)
+		defer leave()
+		if !d.pages.Wait(r.Context().Done()) {
+			return
+		}
+		defer time.AfterFunc(maxTurn, leave).Stop()
+		next.ServeHTTP(&response{w, leave, d.pages.Track(func() { control.SetWriteDeadline(time.Now()) })}, r)
+	})
+}
+
+// readBody reads a request's body of at most limit bytes. It claims memory only for bytes that have arrived.
+func (a *Account) readBody(r *http.Request, limit int, closed <-chan struct{}) (body []byte, err error) {
+	for r.ContentLength <= int64(limit) && len(body) <= limit {
+		if err == io.EOF {
+			return body, nil
+		}
+		if body, err = a.growIfFull(body, limit, closed); err != nil {
+			return nil, err
+		}
+		var n int
+		n, err = r.Body.Read(body[len(body):cap(body)])
+		body = body[:len(body)+n]
+		a.Received(n)
+		if err != nil && err != io.EOF {
+			if a.isEvicted() {
+				return nil, ErrMemory
+			}
+			return nil, errors.New("the body ended too early")
+		}
+	}
+	return nil, &TooLargeError{limit}
+}
+
+// refuse responds with the reason why a body was not admitted. The response is JSON if the body was JSON.
+func (d *Door) refuse(w http.ResponseWriter, r *http.Request, why error) {
+	status := http.StatusBadRequest
+	if _, large := errors.AsType[*TooLargeError](why); large {
+		status = http.StatusRequestEntityTooLarge
+		d.CountRefusal("large requests")
+	} else if IsTemporary(why) {
+		status = http.StatusServiceUnavailable
+	}
+	w.Header().Set("Connection", "close")
+	if !strings.HasPrefix(r.Header.Get("Content-Type"), "application/json") {
+		http.Error(w, why.Error(), status)
+		return
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.Header().Set("Cache-Control", "no-store")
+	w.WriteHeader(status)
+	json.NewEncoder(w).Encode(map[string]string{"error": why.Error()})
+}
+
+// response is an http.ResponseWriter that ends the handler's turn before it can block on a slow client.
+type response struct {
+	http.ResponseWriter
+	leaveTurn func()
+	unread    *Answer
+}
+
+func (w *response) Write(p []byte) (int, error) {
+	w.unread.SetSize(len(p))
+	defer w.unread.SetSize(0)
+	w.leaveTurn()
+	return w.ResponseWriter.Write(p)
+}
+
+// Hijack implements http.Hijacker, for the upgrade to WebSocket.
+func (w *response) Hijack() (net.Conn, *bufio.ReadWriter, error) {
+	w.leaveTurn()
+	return http.NewResponseController(w.ResponseWriter).Hijack()
+}
+
+// Unwrap gives http.ResponseController access to the original writer.
+func (w *response) Unwrap() http.ResponseWriter { return w.ResponseWriter }

@@ -1,0 +1,162 @@
+package door
+
+import (
+	"maps"
+	"slices"
+	"sync"
+	"time"
+)
+
+// expectedPerByte is the work that a Queue expects for each byte of a request. Small requests therefore go first,
+// even if their senders are new.
+const expectedPerByte = 20 * time.Nanosecond
+
+// Queue lets a fixed number of goroutines work at the same time, and divides the time fairly among the others.
+//
+// Addresses get equal shares, and the people at one address divide its share equally. A guest that needs less than
+// its share goes first, so it waits for about one turn however many requests other guests have queued. The method
+// is fair queuing (Demers, Keshav and Shenker, 1989) on two levels: the turn that would finish first in virtual time
+// goes first. While no goroutine waits, the queue keeps no accounts.
+type Queue struct {
+	mu      sync.Mutex
+	free    int
+	root    share
+	waiting []*waiter
+	spare   []*waiter // reusable waiters, so that waiting allocates nothing
+}
+
+// share is the account of an address or a person in a Queue. The root share contains the addresses.
+type share struct {
+	used    time.Duration // the virtual time of the parent up to which this share is spent
+	last    time.Duration // duration of the last turn, which is also expected of the next turn
+	waiters int
+
+	// The remaining fields describe the children: the addresses of the root, or the people at an address.
+	now      time.Duration // the virtual time: the work that each waiting child is entitled to so far
+	latest   time.Duration // the highest used of all children
+	active   int           // number of children with waiters
+	children map[Guest]*share
+	kept     int // number of children after the last pruning
+}
+
+// waiter is a goroutine that waits for its turn.
+type waiter struct {
+	address, person *share
+	expected        time.Duration
+	ready           chan struct{}
+}
+
+// Turn is the permission to work. It ends with Leave.
+type Turn struct {
+	queue *Queue
+	guest Guest
+	began time.Duration // time since epoch
+}
+
+// NewQueue returns a queue that allows n turns at the same time, or one turn if n is less than 1.
+func NewQueue(n int) *Queue { return &Queue{free: max(1, n)} }
+
+// Enter waits for a turn to handle a guest's request of the given size in bytes.
+func (q *Queue) Enter(g Guest, bytes int) Turn {
+	q.mu.Lock()
+	if q.free > 0 {
+		q.free--
+		q.mu.Unlock()
+		return Turn{q, g, time.Since(epoch)}
+	}
+	if len(q.spare) == 0 {
+		q.spare = append(q.spare, &waiter{ready: make(chan struct{}, 1)})
+	}
+	w := q.spare[len(q.spare)-1]
+	q.spare = q.spare[:len(q.spare)-1]
+	w.address = q.root.child(g.atAddress())
+	w.person, w.expected = w.address.child(g), time.Duration(bytes)*expectedPerByte
+	q.root.addWaiters(w.address, 1)
+	w.address.addWaiters(w.person, 1)
+	q.waiting = append(q.waiting, w)
+	q.mu.Unlock()
+
+	<-w.ready
+	q.mu.Lock()
+	q.spare = append(q.spare, w)
+	q.mu.Unlock()
+	return Turn{q, g, time.Since(epoch)}
+}
+
+// Leave ends the turn, and charges its duration to the guest if other goroutines wait.
+func (t Turn) Leave() {
+	q := t.queue
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if len(q.waiting) == 0 {
+		q.free++
+		return
+	}
+	took := time.Since(epoch) - t.began
+	address := q.root.child(t.guest.atAddress())
+	q.root.charge(address, took)
+	address.charge(address.child(t.guest), took)
+
+	next := 0
+	for i, w := range q.waiting {
+		if w.goesBefore(q.waiting[next]) {
+			next = i
+		}
+	}
+	w := q.waiting[next]
+	q.waiting = slices.Delete(q.waiting, next, next+1)
+	q.root.addWaiters(w.address, -1)
+	w.address.addWaiters(w.person, -1)
+	w.ready <- struct{}{}
+}
+
+// goesBefore reports whether w gets its turn before a waiter that came earlier.
+func (w *waiter) goesBefore(earlier *waiter) bool {
+	if w.address != earlier.address {
+		return w.address.used+w.address.last < earlier.address.used+earlier.address.last
+	}
+	return w.person.used+max(w.person.last, w.expected) < earlier.person.used+max(earlier.person.last, earlier.expected)
+}
+
+// child returns the share of an address or a person, and creates it if necessary.
+func (s *share) child(key Guest) *share {
+	if c := s.children[key]; c != nil {
+		return c
+	}
+	if len(s.children) >= max(pruneLeast, 2*s.kept) {
+		maps.DeleteFunc(s.children, func(_ Guest, c *share) bool { return c.waiters == 0 })
+		s.kept = len(s.children)
+	}
+	if s.children == nil {
+		s.children = map[Guest]*share{}
+	}
+	c := &share{used: s.now}
+	s.children[key] = c
+	return c
+}
+
+// addWaiters changes the number of waiters of the child c. A child cannot save up the time that it did not use,
+// and its debt ends when no child waits.
+func (s *share) addWaiters(c *share, n int) {
+	if s.active == 0 {
+		s.now = max(s.now, s.latest)
+	}
+	if c.waiters == 0 {
+		c.used = max(c.used, s.now)
+		s.active++
+	}
+	if c.waiters += n; c.waiters == 0 {
+		s.active--
+	}
+}
+
+// charge adds work to the child c, and advances the virtual time by an equal share of that work.
+func (s *share) charge(c *share, took time.Duration) {
+	competitors := s.active
+	if c.waiters == 0 {
+		competitors++
+	}
+	c.used, c.last = c.used+took, took
+	s.latest = max(s.latest, c.used)
+	s.now += took / time.Duration(competitors)
+}
