@@ -105,3 +105,16 @@ func TestGroupResetMatchesTool(t *testing.T) {
 			"expect committed verb orders-0 "+c[2], "expect committed tool orders-0 "+c[2])
 	}
 }
+
+// TestTemplateOutputIsLimited checks that a template cannot multiply a few megabytes of records without limit.
+func TestTemplateOutputIsLimited(t *testing.T) {
+	r := NewStandalone(1, 10)
+	runAll(t, r, "topic create orders partitions=1")
+	for range 400 {
+		runAll(t, r, "send orders "+strings.Repeat("x", 3000))
+	}
+	runAll(t, r, "advance 1s")
+	if _, err := r.Run("kcat -C -t orders -f " + strings.Repeat("%s", 32)); err == nil || !strings.Contains(err.Error(), "32 MB") {
+		t.Errorf("got the error %v, want the limit of 32 MB", err)
+	}
+}

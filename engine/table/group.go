@@ -54,66 +54,27 @@ func (g *Group) CoordinatorCell() string {
 
 // Describe returns the lines that kafka-consumer-groups --describe --state prints.
 func (g *Group) Describe(verbose bool) []string {
-	t := &table{}
-	t.column("GROUP", 15)
-	t.column("COORDINATOR (ID)", 25)
-	t.column("ASSIGNMENT-STRATEGY", 20)
-	t.column("STATE", 20)
-	if verbose {
-		t.column("GROUP-EPOCH", 15)
-		t.column("TARGET-ASSIGNMENT-EPOCH", 25)
-	}
-	t.column("#MEMBERS", 0)
-	t.row(g.Name, g.CoordinatorCell(), orDash(g.Assignor), g.State)
-	if verbose {
-		t.row(OrNone(int64(g.Epoch)), OrNone(int64(g.Target)))
-	}
-	t.row(strconv.Itoa(len(g.Members)))
-	return t.lines()
+	return Columns([]string{
+		"GROUP", "COORDINATOR (ID)", "ASSIGNMENT-STRATEGY", "STATE", "GROUP-EPOCH", "TARGET-ASSIGNMENT-EPOCH", "#MEMBERS",
+		g.Name, g.CoordinatorCell(), orDash(g.Assignor), g.State, OrNone(int64(g.Epoch)), OrNone(int64(g.Target)), strconv.Itoa(len(g.Members)),
+	}, 7, 15, 25, 20, 20, ShownIf(verbose, 15), ShownIf(verbose, 25))
 }
 
 // DescribeMembers returns the lines that kafka-consumer-groups --describe --members prints. verbose adds each
 // member's current and target assignment.
 func (g *Group) DescribeMembers(verbose bool) []string {
 	static, classic, modern := false, false, false
+	cells := []string{"GROUP", "CONSUMER-ID", "GROUP-INSTANCE-ID", "HOST", "CLIENT-ID", "#PARTITIONS",
+		"CURRENT-EPOCH", "CURRENT-ASSIGNMENT", "TARGET-EPOCH", "TARGET-ASSIGNMENT", "UPGRADED"}
 	for i := range g.Members {
 		m := &g.Members[i]
 		static = static || m.Instance != ""
 		classic, modern = classic || m.Upgraded == "false", modern || m.Upgraded == "true"
+		cells = append(cells, g.Name, m.ID, m.Instance, m.Host, m.Client, strconv.Itoa(len(m.Now)),
+			OrNone(int64(m.Epoch)), Assignment(m.Now), OrNone(int64(g.Target)), Assignment(m.Next), m.Upgraded)
 	}
-	t := &table{}
-	t.column("GROUP", 15)
-	t.column("CONSUMER-ID", 15)
-	if static {
-		t.column("GROUP-INSTANCE-ID", 17)
-	}
-	t.column("HOST", 15)
-	t.column("CLIENT-ID", 15)
-	t.column("#PARTITIONS", 15)
-	if verbose {
-		t.column("CURRENT-EPOCH", 15)
-		t.column("CURRENT-ASSIGNMENT", 20)
-		t.column("TARGET-EPOCH", 15)
-		t.column("TARGET-ASSIGNMENT", 20)
-	}
-	if verbose && classic && modern {
-		t.column("UPGRADED", 0)
-	}
-	for i := range g.Members {
-		m := &g.Members[i]
-		t.row(g.Name, m.ID)
-		if static {
-			t.row(m.Instance)
-		}
-		t.row(m.Host, m.Client, strconv.Itoa(len(m.Now)))
-		if verbose {
-			t.row(OrNone(int64(m.Epoch)), Assignment(m.Now), OrNone(int64(g.Target)), Assignment(m.Next))
-		}
-		if verbose && classic && modern {
-			t.row(m.Upgraded)
-		}
-	}
-	return t.lines()
+	return Columns(cells, 11, 15, 15, ShownIf(static, 17), 15, 15, 15,
+		ShownIf(verbose, 15), ShownIf(verbose, 20), ShownIf(verbose, 15), ShownIf(verbose, 20), ShownIf(verbose && classic && modern, 0))
 }
 
 // Assignment formats sorted partitions as "orders:0,1;notes:0". It returns "-" for an empty list.
@@ -133,26 +94,14 @@ func Assignment(list []protocol.TopicPartition) string {
 // with the most partitions come first, and unassigned partitions last. committed lists the partitions that have a
 // committed offset, sorted by topic and partition. of returns the offsets of one partition.
 func (g *Group) Offsets(committed []protocol.TopicPartition, of func(protocol.TopicPartition) Offset, verbose bool) []string {
-	t := &table{}
-	t.column("GROUP", 15)
-	t.column("TOPIC", 15)
-	t.column("PARTITION", 10)
-	if verbose {
-		t.column("LEADER-EPOCH", 15)
-	}
-	for _, title := range [...]string{"CURRENT-OFFSET", "LOG-END-OFFSET", "LAG", "CONSUMER-ID", "HOST", "CLIENT-ID"} {
-		t.column(title, 15)
-	}
+	titles := []string{"GROUP", "TOPIC", "PARTITION", "LEADER-EPOCH", "CURRENT-OFFSET", "LOG-END-OFFSET", "LAG", "CONSUMER-ID", "HOST", "CLIENT-ID"}
+	var cells []string
 	row := func(at protocol.TopicPartition, id, host, client string) {
 		o, lag := of(at), "-"
 		if o.Committed >= 0 && o.End >= 0 {
 			lag = strconv.FormatInt(o.End-o.Committed, 10)
 		}
-		t.row(g.Name, at.Topic, strconv.Itoa(int(at.Partition)))
-		if verbose {
-			t.row(OrNone(int64(o.Epoch)))
-		}
-		t.row(OrNone(o.Committed), OrNone(o.End), lag, id, host, client)
+		cells = append(cells, g.Name, at.Topic, strconv.Itoa(int(at.Partition)), OrNone(int64(o.Epoch)), OrNone(o.Committed), OrNone(o.End), lag, id, host, client)
 	}
 	var owned []protocol.TopicPartition
 	for _, i := range g.byPartitions() {
@@ -171,10 +120,10 @@ func (g *Group) Offsets(committed []protocol.TopicPartition, of func(protocol.To
 			row(at, "-", "-", "-")
 		}
 	}
-	if len(t.cells) == len(t.least) {
+	if cells == nil {
 		return nil
 	}
-	return t.lines()
+	return Columns(append(titles, cells...), len(titles), 15, 15, 10, ShownIf(verbose, 15))
 }
 
 // byPartitions returns the indexes of the members, sorted by their number of partitions, most first.

@@ -10,42 +10,38 @@ import (
 
 // Columns formats cells as left-aligned rows of n columns, and returns one line per row. Each column is as wide as
 // its widest cell, and at least as wide as its entry in least. The default minimum is 15, as in Kafka's tools.
+// A column with a negative minimum is left out; see ShownIf.
 func Columns(cells []string, n int, least ...int) (lines []string) {
-	width := make([]int, n)
+	width, last := make([]int, n), 0 // last is the last column that is shown
 	for i := range width {
 		if width[i] = 15; i < len(least) {
 			width[i] = least[i]
 		}
 	}
 	for i, cell := range cells {
-		width[i%n] = max(width[i%n], utf8.RuneCountInString(cell))
+		if width[i%n] >= 0 {
+			width[i%n], last = max(width[i%n], utf8.RuneCountInString(cell)), max(last, i%n)
+		}
 	}
 	line := ""
 	for i, cell := range cells {
-		if i%n == n-1 {
+		if i%n == last {
 			lines = append(lines, line+cell)
 			line = ""
-		} else {
+		} else if width[i%n] >= 0 {
 			line += cell + strings.Repeat(" ", width[i%n]-utf8.RuneCountInString(cell)+1)
 		}
 	}
 	return lines
 }
 
-// table collects cells for Columns. A row can be added at once or in several parts.
-type table struct {
-	cells []string
-	least []int
+// ShownIf returns the minimum width of an optional column for Columns: least if shown is true, and -1 otherwise.
+func ShownIf(shown bool, least int) int {
+	if shown {
+		return least
+	}
+	return -1
 }
-
-// column adds a column with a title and a minimum width. Call it before adding rows.
-func (t *table) column(title string, least int) {
-	t.cells, t.least = append(t.cells, title), append(t.least, least)
-}
-
-func (t *table) row(cells ...string) { t.cells = append(t.cells, cells...) }
-
-func (t *table) lines() []string { return Columns(t.cells, len(t.least), t.least...) }
 
 // OrNone formats a number, or returns "-" if the number is negative.
 func OrNone(n int64) string {

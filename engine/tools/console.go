@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"partita/engine/ascii"
+	"partita/engine/pattern"
 	"partita/engine/protocol"
 	"partita/engine/sim"
 	"partita/engine/table"
@@ -224,6 +225,15 @@ func (r *runner) parseNumber(what, text string, least, most int64) int64 {
 		return least
 	}
 	return n
+}
+
+// matchesPattern reports whether a regular expression matches all of text. An invalid expression fails the command.
+func (r *runner) matchesPattern(expression, text string) bool {
+	matches, ok := pattern.Match(expression, text)
+	if !ok {
+		r.fail(sim.Say("{0} is not a regular expression that is understood here", clip(expression)))
+	}
+	return matches
 }
 
 // parseBroker parses a broker id.

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"partita/engine/ascii"
-	"partita/engine/pattern"
 	"partita/engine/protocol"
 	"partita/engine/sim"
 	"partita/engine/table"
@@ -86,11 +85,7 @@ func (r *runner) matches(rules, topic string, partition int64) bool {
 		} else if first != "" && !isRange {
 			to = from + 1
 		}
-		fits, ok := pattern.Match(name, topic)
-		if !ok {
-			r.fail(sim.Say("{0} is not a regular expression that is understood here", clip(name)))
-		}
-		if (name == "" || fits) && from <= partition && partition < to {
+		if (name == "" || r.matchesPattern(name, topic)) && from <= partition && partition < to {
 			return true
 		}
 	}

@@ -38,10 +38,13 @@ func toolGroups(r *runner, o *options) {
 // groupsFailed is the prefix of fatal errors of kafka-consumer-groups.
 const groupsFailed = "Error: Executing consumer group command failed due to "
 
+// isShare reports whether the tool is kafka-share-groups, which shares most code with kafka-consumer-groups.
+func (o *options) isShare() bool { return o.tool.Name == "kafka-share-groups" }
+
 // failurePrefix returns the prefix of fatal errors for the current tool: kafka-share-groups or
 // kafka-consumer-groups.
 func (o *options) failurePrefix() string {
-	if o.tool.Name == "kafka-share-groups" {
+	if o.isShare() {
 		return sharesFailed
 	}
 	return groupsFailed
@@ -79,9 +82,12 @@ func listContainsAll(list, words string) bool {
 	return words == "" || !slices.ContainsFunc(strings.Split(words, ","), func(word string) bool { return !listContains(list, strings.TrimSpace(word)) })
 }
 
-// consumerGroups lists the consumer groups. A classic group counts if its members are consumers, or if no member
-// has joined it yet.
-func (c *admin) consumerGroups() (list []protocol.ListedGroup) {
+// groupsOfTool lists the share groups or the consumer groups, depending on the tool. A classic group is a consumer
+// group if its members are consumers, or if no member has joined it yet.
+func (c *admin) groupsOfTool(o *options) (list []protocol.ListedGroup) {
+	if o.isShare() {
+		return c.groups("Share")
+	}
 	for _, g := range c.groups("Classic", "Consumer") {
 		if isConsumerProtocol(g.ProtocolType) {
 			list = append(list, g)
@@ -93,43 +99,26 @@ func (c *admin) consumerGroups() (list []protocol.ListedGroup) {
 func (r *runner) listGroups(c *admin, o *options) {
 	states, byState := o.get("state")
 	types, byType := o.get("type")
-	list := c.consumerGroups()
-	widest, n := 15, 1
-	r.row("GROUP")
-	if byType {
-		r.row("TYPE")
-		n++
+	asTable, widest := (byState || byType) && r.OnGroup == nil, 15
+	if asTable {
+		r.row("GROUP", "TYPE", "STATE")
 	}
-	if byState {
-		r.row("STATE")
-		n++
-	}
-	for i := range list {
-		g := &list[i]
+	for _, g := range c.groupsOfTool(o) {
 		switch {
 		case !listContains(states, g.State) || !listContains(types, g.Type):
-			continue
 		case r.OnGroup != nil:
 			r.OnGroup(&table.Group{Name: g.Group, State: g.State}, nil)
-			continue
-		case n == 1:
+		case asTable:
+			widest = max(widest, len(g.Group))
+			r.row(g.Group, g.Type, g.State)
+		default:
 			r.say(g.Group)
-			continue
-		}
-		widest = max(widest, len(g.Group))
-		r.row(g.Group)
-		if byType {
-			r.row(g.Type)
-		}
-		if byState {
-			r.row(g.State)
 		}
 	}
-	if n == 1 || r.OnGroup != nil {
-		r.cells = r.cells[:0]
-		return
+	if !o.isShare() {
+		widest += 10
 	}
-	r.printTable(n, widest+10, 20, 20)
+	r.printTable(3, widest, table.ShownIf(byType, 20), table.ShownIf(byState, 20))
 }
 
 // listContains reports whether a comma-separated list contains word, ignoring case. An empty list matches every
@@ -146,14 +135,16 @@ func listContains(list, word string) bool {
 	return false
 }
 
-// groups returns the names given with --group, or all consumer groups with --all-groups. The names are sorted and
+// groups returns the names given with --group, or all groups of the tool with --all-groups. The names are sorted and
 // unique.
 func (o *options) groups(c *admin) []string {
 	names := o.all("group")
 	if o.has("all-groups") {
-		for _, g := range c.consumerGroups() {
+		for _, g := range c.groupsOfTool(o) {
 			names = append(names, g.Group)
 		}
+	} else {
+		o.require(c.r, "group")
 	}
 	lists.SortStrings(names)
 	return slices.Compact(names)

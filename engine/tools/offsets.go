@@ -94,7 +94,7 @@ func (c *admin) resetGroup(o *options, q *reset.Request, group string, current [
 	}
 	if q.Execute && len(plan.Offsets) > 0 {
 		cmd := protocol.Command(&protocol.OffsetCommit{Group: group, Generation: -1, Offsets: plan.Offsets})
-		if o.tool.Name == "kafka-share-groups" {
+		if o.isShare() {
 			cmd = &protocol.AlterShareOffsets{Group: group, Offsets: plan.Offsets}
 		}
 		c.r.changed = true

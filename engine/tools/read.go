@@ -11,7 +11,8 @@ import (
 	"partita/engine/sim"
 )
 
-// Limits in bytes: the size of one fetch, and the size of all decompressed batches of one command without Clients.
+// Limits in bytes: the size of one fetch, and the size of the decompressed batches or of the printed text of one
+// command without Clients.
 const (
 	fetchMost    = 1 << 20
 	unpackedMost = 32 << 20
@@ -21,12 +22,20 @@ const (
 type printer struct {
 	*admin
 	*Consumption
-	most, count int // the limit for printed records, and their number so far
-	unpacked    int // the size of the decompressed batches so far, in bytes
+	most, count       int // the limit for printed records, and their number so far
+	unpacked, printed int // the sizes of the decompressed batches and of the printed text so far, in bytes
 }
 
 // hasRoom reports whether another record can be printed.
 func (p *printer) hasRoom() bool { return p.count < p.most && !p.r.cut && p.r.err == nil }
+
+// failIfTooLarge fails the command if it has read or printed more than unpackedMost, and reports whether it did.
+func (p *printer) failIfTooLarge() bool {
+	if max(p.unpacked, p.printed) > unpackedMost && p.r.Clients == nil {
+		p.r.fail(sim.Say("these records take more than 32 MB: ask for fewer with --max-messages"))
+	}
+	return p.r.err != nil
+}
 
 // printRecord prints a record and reports whether the record was written. Only such a record may be committed.
 func (p *printer) printRecord(rec *Record) bool {
@@ -37,7 +46,10 @@ func (p *printer) printRecord(rec *Record) bool {
 	if r.Most > 0 {
 		rec.Key, rec.Value = rec.Key[:min(len(rec.Key), r.Most)], rec.Value[:min(len(rec.Value), r.Most)]
 	}
-	if text := p.Format(nil, rec); r.Clients != nil {
+	text := p.Format(nil, rec)
+	if p.printed += len(text); p.failIfTooLarge() {
+		return false
+	} else if r.Clients != nil {
 		r.err = r.Clients.WriteRecord(text)
 		r.cut = r.err != nil
 	} else {
@@ -143,8 +155,7 @@ func (p *printer) printBatch(g *offsetRange, h *batch.Header, bytes []byte) (who
 	if h.Codec() != batch.None {
 		bytes = p.cluster.Decompress(bytes)
 	}
-	if p.unpacked += len(bytes); p.unpacked > unpackedMost && p.r.Clients == nil {
-		p.r.fail(sim.Say("these records take more than 32 MB: ask for fewer with --max-messages"))
+	if p.unpacked += len(bytes); p.failIfTooLarge() {
 		return false, nil
 	}
 	it := batch.Records(bytes)

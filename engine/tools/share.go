@@ -48,11 +48,11 @@ func toolShareGroups(r *runner, o *options) {
 	switch {
 	case r.err != nil:
 	case o.has("list"):
-		r.listShareGroups(c, o)
+		r.listGroups(c, o)
 	case o.has("describe"):
 		r.describeShareGroups(c, o)
 	case o.has("delete"):
-		r.deleteGroups(c, "share", o.shareGroups(r, c))
+		r.deleteGroups(c, "share", o.groups(c))
 	case o.has("reset-offsets"):
 		r.resetShareOffsets(c, o)
 	default:
@@ -60,39 +60,11 @@ func toolShareGroups(r *runner, o *options) {
 	}
 }
 
-func (o *options) shareGroups(r *runner, c *admin) (names []string) {
-	if names = o.all("group"); o.has("all-groups") {
-		for _, g := range c.groups("Share") {
-			names = append(names, g.Group)
-		}
-	} else if len(names) == 0 {
-		r.fail("Missing required argument \"[group]\"")
-	}
-	lists.SortStrings(names)
-	return names
-}
-
-func (r *runner) listShareGroups(c *admin, o *options) {
-	states, byState := o.get("state")
-	r.row("GROUP", "STATE")
-	for _, g := range c.groups("Share") {
-		if !byState {
-			r.say(g.Group)
-		} else if listContains(states, g.State) {
-			r.row(g.Group, g.State)
-		}
-	}
-	if byState {
-		r.printTable(2)
-	}
-	r.cells = r.cells[:0]
-}
-
 func (r *runner) describeShareGroups(c *admin, o *options) {
 	if !o.atMostOne(r, "describe", "members", "offsets", "state") {
 		return
 	}
-	for _, name := range o.shareGroups(r, c) {
+	for _, name := range o.groups(c) {
 		r.runPart(func() { r.describeShareGroup(c, o, name) })
 	}
 }
@@ -116,39 +88,21 @@ func (r *runner) describeShareGroup(c *admin, o *options, name string) {
 
 func (r *runner) printShareState(g *table.Group, verbose bool) {
 	r.say("")
-	if verbose {
-		r.row("GROUP", "COORDINATOR (ID)", "STATE", "GROUP-EPOCH", "ASSIGNMENT-EPOCH", "#MEMBERS")
-		r.row(g.Name, g.CoordinatorCell(), g.State, table.OrNone(int64(g.Epoch)), table.OrNone(int64(g.Target)), itoa(int64(len(g.Members))))
-		r.printTable(6, 15, 25, 15, 12, 17)
-		return
-	}
-	r.row("GROUP", "COORDINATOR (ID)", "STATE", "#MEMBERS")
-	r.row(g.Name, g.CoordinatorCell(), g.State, itoa(int64(len(g.Members))))
-	r.printTable(4, 15, 25, 15)
+	r.row("GROUP", "COORDINATOR (ID)", "STATE", "GROUP-EPOCH", "ASSIGNMENT-EPOCH", "#MEMBERS")
+	r.row(g.Name, g.CoordinatorCell(), g.State, table.OrNone(int64(g.Epoch)), table.OrNone(int64(g.Target)), itoa(int64(len(g.Members))))
+	r.printTable(6, 15, 25, 15, table.ShownIf(verbose, 12), table.ShownIf(verbose, 17))
 }
 
 func (r *runner) printShareMembers(g *table.Group, verbose bool) {
 	list := g.Members
 	lists.SortBy(len(list), func(i, j int) bool { return list[i].ID < list[j].ID }, func(i, j int) { list[i], list[j] = list[j], list[i] })
 	r.say("")
-	r.row("GROUP", "CONSUMER-ID", "HOST", "CLIENT-ID", "#PARTITIONS")
-	if verbose {
-		r.row("MEMBER-EPOCH")
-	}
-	r.row("ASSIGNMENT")
+	r.row("GROUP", "CONSUMER-ID", "HOST", "CLIENT-ID", "#PARTITIONS", "MEMBER-EPOCH", "ASSIGNMENT")
 	for i := range list {
 		m := &list[i]
-		r.row(g.Name, m.ID, m.Host, m.Client, itoa(int64(len(m.Now))))
-		if verbose {
-			r.row(table.OrNone(int64(m.Epoch)))
-		}
-		r.row(strings.TrimPrefix(table.Assignment(m.Now), "-"))
+		r.row(g.Name, m.ID, m.Host, m.Client, itoa(int64(len(m.Now))), table.OrNone(int64(m.Epoch)), strings.TrimPrefix(table.Assignment(m.Now), "-"))
 	}
-	if verbose {
-		r.printTable(7, 15, 15, 15, 15, 12, 13)
-		return
-	}
-	r.printTable(6, 15, 15, 15, 15, 12)
+	r.printTable(7, 15, 15, 15, 15, 12, table.ShownIf(verbose, 13))
 }
 
 // printShareOffsets prints a share group's start offset and lag for each partition, as reported by the
@@ -163,22 +117,10 @@ func (r *runner) printShareOffsets(c *admin, g *table.Group, verbose bool) {
 		r.say("Share group '" + g.Name + "' has no offset information.")
 		return
 	}
-	r.row("GROUP", "TOPIC", "PARTITION")
-	if verbose {
-		r.row("LEADER-EPOCH")
-	}
-	r.row("START-OFFSET", "LAG")
+	r.row("GROUP", "TOPIC", "PARTITION", "LEADER-EPOCH", "START-OFFSET", "LAG")
 	for i := range offsets {
 		s := &offsets[i]
-		r.row(g.Name, s.TopicPartition.Topic, itoa(int64(s.Partition)))
-		if verbose {
-			r.row(itoa(int64(s.LeaderEpoch)))
-		}
-		r.row(table.OrNone(int64(s.Start)), table.OrNone(s.Lag))
+		r.row(g.Name, s.TopicPartition.Topic, itoa(int64(s.Partition)), itoa(int64(s.LeaderEpoch)), table.OrNone(int64(s.Start)), table.OrNone(s.Lag))
 	}
-	if verbose {
-		r.printTable(6, 15, 15, 10, 13, 13)
-		return
-	}
-	r.printTable(5, 15, 15, 10, 13)
+	r.printTable(6, 15, 15, 10, table.ShownIf(verbose, 13), 13)
 }

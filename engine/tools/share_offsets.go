@@ -1,9 +1,6 @@
 package tools
 
-import (
-	"partita/engine/protocol"
-	"partita/engine/table"
-)
+import "partita/engine/protocol"
 
 // resetShareOffsets resets the start offsets of a share group without members. It creates the group if the group
 // does not exist.
@@ -69,8 +66,7 @@ func (r *runner) deleteShareOffsets(c *admin, o *options) {
 		}
 		r.row(topic, status)
 	}
-	r.printLines(table.Columns(r.cells, 2, 15))
-	if r.cells = r.cells[:0]; all != "" {
+	if r.printTable(2); all != "" {
 		r.fail("Error: " + all)
 	}
 }

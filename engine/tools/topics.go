@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"partita/engine/lists"
-	"partita/engine/pattern"
 	"partita/engine/protocol"
 	"partita/engine/sim"
 )
@@ -76,12 +75,10 @@ func (c *admin) selectedTopics(o *options) (list []protocol.TopicMetadata) {
 	like = strings.ReplaceAll(strings.ReplaceAll(like, " ", ""), ",", "|")
 	id, byID := o.get("topic-id")
 	for _, t := range c.topics() {
-		fits, ok := pattern.Match(like, t.Name)
-		switch {
-		case some && !ok:
-			c.r.fail(sim.Say("{0} is not a regular expression that is understood here", clip(like)))
+		switch fits := !some || c.r.matchesPattern(like, t.Name); {
+		case c.r.err != nil:
 			return nil
-		case byID && uuidText(c.cluster.TopicUUID(t.Topic)) != id, !byID && some && !fits, t.Internal && o.has("exclude-internal"):
+		case byID && uuidText(c.cluster.TopicUUID(t.Topic)) != id, !byID && !fits, t.Internal && o.has("exclude-internal"):
 		default:
 			list = append(list, t)
 		}

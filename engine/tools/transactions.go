@@ -4,7 +4,6 @@ import (
 	"math"
 	"strings"
 
-	"partita/engine/pattern"
 	"partita/engine/protocol"
 	"partita/engine/sim"
 )
@@ -87,11 +86,7 @@ func (r *runner) listTransactions(c *admin, o *options) {
 	list, failed := c.transactions(cmd)
 	c.deferFailures(listFailed, failed)
 	for _, t := range list {
-		fits, ok := pattern.Match(like, t.TransactionalID)
-		if some && !ok {
-			r.fail(sim.Say("{0} is not a regular expression that is understood here", clip(like)))
-		}
-		if !some || fits {
+		if !some || r.matchesPattern(like, t.TransactionalID) {
 			r.row(t.TransactionalID, itoa(int64(t.coordinator)), itoa(t.ProducerID), t.State)
 		}
 	}

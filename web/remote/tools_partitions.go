@@ -36,6 +36,9 @@ func (t *ToolCluster) listOffsets(to brokerOf, timestamp int64, calls []*tools.C
 // listReassignments lists the reassignments in progress. The broker forwards this request to the controller. The
 // request has its own timeout, so that a missing controller does not mark the broker as unresponsive.
 func (t *ToolCluster) listReassignments(to brokerOf) (protocol.Body, error) {
+	if err := t.Limit.Wait(t.ctx); err != nil {
+		return nil, err
+	}
 	ctx, stop := context.WithTimeout(t.ctx, min(anyMost, t.c.opts.Timeout))
 	defer stop()
 	all, err := fetchReassignments(ctx, t.c.client.Broker(int(to.id)))
