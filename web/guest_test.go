@@ -115,7 +115,7 @@ func TestGuestsChangeNothing(t *testing.T) {
 	for _, line := range lines {
 		said := [2]string{runLine(t, s, line), bySocket(line)}
 		for _, text := range said {
-			if strings.Contains(text, "only presenters can do this: participants can") && strings.Contains(text, "the link that makes you a presenter") {
+			if strings.Contains(text, "Only presenters can do this. Participants can") && strings.Contains(text, "for the presenter link") {
 				refused++
 			}
 		}

@@ -28,7 +28,7 @@ func TestBadLessonSpoilsNothing(t *testing.T) {
 		"/learn":       {200, "half.md"},
 		"/learn/good":  {200, "Who decides which partition"},
 		"/learn/half":  {500, "that ends this block is missing"},
-		"/learn/stuck": {500, "no topic called rides"},
+		"/learn/stuck": {500, "No topic is called rides"},
 		"/learn/none":  {404, "There is no such lesson"},
 	} {
 		response, body := request(t, s.Handler(), "GET", path)

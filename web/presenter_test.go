@@ -120,7 +120,7 @@ func roomNotes(t *testing.T, s *Server) (text string) {
 // name the author of each change.
 func TestPresenters(t *testing.T) {
 	s, key, log := startSharedServer(t)
-	const forbidden, refused = "topic create more partitions=1", "only presenters can do this"
+	const forbidden, refused = "topic create more partitions=1", "Only presenters can do this"
 	for _, header := range [][]string{nil, {"Authorization", "Bearer " + key + "x"}, {"Authorization", key}, {"Cookie", presentCookie + "=" + key}, {"Cookie", presentCookie + "="}} {
 		if text := runLine(t, s, forbidden, header...); !strings.Contains(text, refused) {
 			t.Errorf("presenter command with header %q: got %s, want a refusal", header, text)
@@ -195,7 +195,7 @@ func TestARightKeyNeverWaits(t *testing.T) {
 func TestLinksWorkOnce(t *testing.T) {
 	s, key, log := startSharedServer(t)
 	first := secretOf(t, s, s.PresenterLink())
-	if text := runLine(t, s, "topic create more partitions=1", "Authorization", "Bearer "+first); !strings.Contains(text, "only presenters can do this") {
+	if text := runLine(t, s, "topic create more partitions=1", "Authorization", "Bearer "+first); !strings.Contains(text, "Only presenters can do this") {
 		t.Errorf("a link secret was accepted as a bearer token, want a refusal: %s", text)
 	}
 	ann := signInPresenter(t, s, first, "Ann")
@@ -285,7 +285,7 @@ func TestPresentersSockets(t *testing.T) {
 		for line, open := range map[string]bool{"broker slow 101 1ms": false, "kafka-topics --create --topic t" + fmt.Sprint(want): false, "send orders hello": true, "kafka-topics --list": true} {
 			got := answer(room.FromResult, append([]byte{room.ToScript, 1, 0, 0, 0}, line...)...)
 			failed, text := got[5] != 0, string(got[14:][:binary.LittleEndian.Uint32(got[10:])])
-			if failed != (want == room.Participant && !open) || failed && !strings.Contains(text, "only presenters") {
+			if failed != (want == room.Participant && !open) || failed && !strings.Contains(text, "Only presenters") {
 				t.Errorf("command %s with role %d: got failed=%v, text %s; want a refusal only if a participant sends a presenter command", line, want, failed, text)
 			}
 		}

@@ -44,9 +44,9 @@ func (c *Consumer) Commit(now protocol.Time) error {
 	case c.ended != 0:
 		return errEnded
 	case c.cfg.Share:
-		return errors.New("a share consumer commits no offsets: it acknowledges records")
+		return errors.New("A share consumer cannot commit offsets. It acknowledges records instead.")
 	case c.commitPositions(commitAsked) == nil:
-		return errors.New("nothing to commit: no partition with a position is assigned")
+		return errors.New("Nothing can be committed, because no assigned partition has a position.")
 	}
 	c.due = 0
 	return nil

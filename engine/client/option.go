@@ -38,7 +38,7 @@ func find(options []option, name, of string) (*option, error) {
 			return &options[i], nil
 		}
 	}
-	return nil, errors.New(name + " is not a setting of a " + of + ", or is not modelled")
+	return nil, errors.New(name + " is not a setting of a " + of + ", or is not modelled.")
 }
 
 func (o *option) set(value string) error {
@@ -103,7 +103,7 @@ func Duration(text string) (ms int64, err error) {
 	}
 	n, err := ascii.ParseInt(number, 32)
 	if err != nil || n < 0 || n*unit > 86_400_000 {
-		return 0, errors.New("\"" + text + "\" is not a time from 0 to a day, as in 200ms, 2s or 1m")
+		return 0, errors.New("\"" + text + "\" is not a duration from 0 to one day. Use 200ms, 2s or 1m.")
 	}
 	return n * unit, nil
 }

@@ -294,7 +294,7 @@ func (c *ProducerConfig) Set(name, value string) error {
 	}
 	if o.special == isCompression {
 		if _, err = o.wordIndex(codecs, value); err == nil && value != "none" {
-			err = errors.New("compression.type " + value + " is not modelled: producers here write batches without compression, which none stands for")
+			err = errors.New("compression.type " + value + " is not modelled, because simulated producers do not compress. Use: compression.type=none")
 		}
 		return err
 	}
@@ -340,31 +340,31 @@ func (c *ConsumerConfig) Check() error {
 			") must be less than session.timeout.ms (" + itoa(c.SessionTimeoutMs) + "): the heartbeat must be set lower than the session timeout")
 	}
 	if c.App.Acknowledge != 1 && !(c.Share && c.ShareExplicit) {
-		return errors.New("acknowledge is for share=true with share.acknowledgement.mode=explicit: others accept every record with the next poll")
+		return errors.New("acknowledge needs share=true and share.acknowledgement.mode=explicit. In implicit mode the next poll accepts every record.")
 	}
 	if c.Share && c.Pattern != "" {
-		return errors.New("share consumers subscribe to topics by their names, not by a pattern")
+		return errors.New("A share consumer cannot subscribe to a pattern. Use the names of the topics.")
 	}
 	if c.Share && c.App.Output != "" {
-		return errors.New("output is not for share consumers: their acknowledgements cannot be part of a transaction")
+		return errors.New("A share consumer cannot have output=, because its acknowledgements cannot be part of a transaction.")
 	}
 	if c.App.Threads > 1 && (c.Share || c.App.Output != "" || c.App.Commit == CommitBefore) {
-		return errors.New("threads is for consumers that commit offsets after they processed records, and do not write to a topic: without share, output and commit=before")
+		return errors.New("threads cannot be combined with share, output or commit=before.")
 	}
 	if c.App.canFail() && c.App.Threads > 1 {
-		return errors.New("fail.key and fail.every are for consumers that process one record after the other: without threads")
+		return errors.New("fail.key and fail.every cannot be combined with threads.")
 	}
 	if c.App.canFail() && c.Share && !c.ShareExplicit {
-		return errors.New("with fail.key and fail.every a member of a share group releases or rejects records: it needs share.acknowledgement.mode=explicit")
+		return errors.New("With fail.key or fail.every, a share consumer must release or reject records. Add: share.acknowledgement.mode=explicit")
 	}
 	if c.App.ErrorTopic != "" && c.Share {
-		return errors.New("the brokers write the dead letters of a share group: group config crew errors.deadletterqueue.topic.name=dlq.jobs")
+		return errors.New("The brokers write the dead letters of a share group, not its consumers. Example: group config crew errors.deadletterqueue.topic.name=dlq.jobs")
 	}
 	if c.App.ErrorTopic != "" && c.App.Threads > 1 {
-		return errors.New("on.error.topic is for consumers that process one record after the other: without threads")
+		return errors.New("on.error.topic cannot be combined with threads.")
 	}
 	if c.App.ExactlyOnce && c.App.Output == "" {
-		return errors.New("processing.guarantee=exactly_once is about what is written to a topic: it needs output=TOPIC")
+		return errors.New("processing.guarantee=exactly_once covers only records that are written to a topic. Add: output=TOPIC")
 	}
 	return nil
 }

@@ -21,7 +21,7 @@ var fixedSettings = [...][2]string{{"default.api.timeout.ms", "60000"}, {"exclud
 func checkUnmodelledSetting(name, value string) (done bool, err error) {
 	for _, a := range fixedSettings {
 		if a[0] == name && a[1] != value {
-			return true, errors.New(name + " is always " + a[1] + " here: no other value is modelled")
+			return true, errors.New(name + " is always " + a[1] + " here. No other value is modelled.")
 		} else if a[0] == name {
 			return true, nil
 		}

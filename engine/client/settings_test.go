@@ -72,7 +72,7 @@ func TestSettingsRefuse(t *testing.T) {
 		{consumer.Set, "group.id", "", "String must be non-empty"},
 		{consumer.Set, "partition.assignment.strategy", "range,uniform", "range, roundrobin, sticky, cooperative-sticky"},
 		{consumer.Set, "commit", "never", "auto, after, before, none"},
-		{consumer.Set, "process", "2 weeks", "is not a time"},
+		{consumer.Set, "process", "2 weeks", "is not a duration"},
 		{consumer.Set, "acks", "all", "acks is not a setting of a consumer"},
 		{producer.Set, "acks", "2", "String must be one of: 0, 1, all, -1"},
 		{producer.Set, "partitioner.class", "mine", "sarama-hash"},

@@ -29,7 +29,7 @@ func (r *Room) Ask(question string) (answer string, err error) {
 	world := r.world
 	if verb == "other" {
 		if world, _ = r.runner.Other(); world == nil {
-			return "", sim.Refusal(sim.Say("there is no other run now"))
+			return "", sim.Refusal(sim.Say("No second run has started."))
 		}
 		verb, rest, _ = strings.Cut(rest, " ")
 	}
@@ -49,7 +49,7 @@ func (r *Room) Ask(question string) (answer string, err error) {
 	case "settings":
 		return settings(world, rest)
 	}
-	return "", sim.Refusal(sim.Say("this room does not know how to answer that: is the page out of date? Reload it"))
+	return "", sim.Refusal(sim.Say("This room does not understand the question. The page may be out of date: reload it."))
 }
 
 func completionAnswer(w *sim.World, line string) string {
@@ -79,9 +79,9 @@ func settings(w *sim.World, of string) (answer string, err error) {
 
 func (r *Room) answer(s *session, body []byte) error {
 	if len(body) < 4 {
-		return errors.New("a question that is too short")
+		return errors.New("the question packet is too short")
 	}
-	text, err := "", error(sim.Refusal(sim.Say("a question has at most 8 kB")))
+	text, err := "", error(sim.Refusal(sim.Say("A question can have at most 8 kB.")))
 	if len(body) <= MaxQuestion {
 		text, err = r.Ask(string(body[4:]))
 	}

@@ -16,7 +16,7 @@ func TestPresenterFreezesATab(t *testing.T) {
 	his := h.seatVisitor(student, "a", "Bo")
 	h.seatVisitor(student, "b", "Ann")
 	h.wantOwned(3, 3)
-	if wrong := h.runAs(student, "member freeze tabs Ann"); !strings.Contains(wrong, "only presenters") {
+	if wrong := h.runAs(student, "member freeze tabs Ann"); !strings.Contains(wrong, "Only presenters") {
 		t.Errorf("a participant tried to freeze another tab: got %q, want a refusal", wrong)
 	}
 	if wrong := h.runAs(teacher, "member freeze tabs Bo"); wrong != "" {
@@ -27,7 +27,7 @@ func TestPresenterFreezesATab(t *testing.T) {
 		t.Errorf("2 s after the freeze: got members %s and page %q, want both members and a freeze notice", h.names(), his.page)
 	}
 	for _, line := range []string{"commit", "crash", "restart", "process=1ms"} {
-		if err := his.seat.Order(h.now, line); err == nil || !strings.Contains(err.Error(), "a presenter can let it go on") {
+		if err := his.seat.Order(h.now, line); err == nil || !strings.Contains(err.Error(), "Ask a presenter to thaw it") {
 			t.Errorf("order %s on a frozen seat: got error %v, want a refusal", line, err)
 		}
 	}

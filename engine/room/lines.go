@@ -100,7 +100,7 @@ func (r *Room) Run(now protocol.Time, who *Visitor, s *Script, enough func() boo
 		}
 	}
 	if s.cut {
-		told := sim.Say("nothing from line {0} on was run: there were too many lines at once. Wait a minute, and send fewer", itoa(int32(s.next+1)))
+		told := sim.Say("Too many lines came at once, so nothing from line {0} on was run. Wait a minute, then send fewer lines.", itoa(int32(s.next+1)))
 		s.Results = append(s.Results, Result{Line: s.next + 1, Error: sim.Plain(told), phrase: told})
 		s.cut = false
 	}
@@ -115,7 +115,7 @@ func (s *Script) countOutput(result *Result, cut bool) {
 		return
 	}
 	s.said = max(s.said, scriptSaidMost)
-	told := sim.Say("from line {0} on you see only what went wrong: these lines say too much together. They are run all the same", itoa(int32(result.Line+1)))
+	told := sim.Say("The output is too long, so only errors are shown from line {0} on. All lines still run.", itoa(int32(result.Line+1)))
 	s.Results = append(s.Results, Result{Line: result.Line, Output: sim.Plain(told), phrase: told})
 }
 
@@ -148,7 +148,7 @@ func (r *Room) WasReadOnly() bool { return r.looked }
 
 func (r *Room) runScript(now protocol.Time, s *session, body []byte) error {
 	if len(body) < 4 {
-		return errors.New("a script packet that is too short")
+		return errors.New("the script packet is too short")
 	}
 	lines := NewScript(string(body[4:]))
 	r.Run(now, &s.who, lines, nil)

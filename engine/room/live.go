@@ -93,7 +93,7 @@ func (r *Room) openGroup(now protocol.Time) error {
 	}
 	r.submit(0, sim.AdminSession, 0, commit)
 	if _, there := r.world.Engine().Group(TabsGroup); !there {
-		return errors.New("group " + TabsGroup + " could not be made")
+		return errors.New("group " + TabsGroup + " could not be created")
 	}
 	return nil
 }

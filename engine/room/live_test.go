@@ -59,8 +59,8 @@ func TestPrepared(t *testing.T) {
 		t.Errorf("script that deletes the tabs' topic: got error %v, want none", err)
 	}
 	for script, want := range map[string]WrongLine{
-		"# a\ntopic crate x":        {2, "no topic crate"},
-		"send orders a\nadvance 5s": {2, "this room follows the wall clock"},
+		"# a\ntopic crate x":        {2, "topic crate is not a command"},
+		"send orders a\nadvance 5s": {2, "This room follows the wall clock"},
 	} {
 		_, err := prepared(script)
 		if wrong, is := err.(*WrongLine); !is || wrong.Line != want.Line || !strings.HasPrefix(wrong.Why, want.Why) {

@@ -96,7 +96,7 @@ func (o *order) findTab(name string) (s *session, wrong string) {
 			return s, ""
 		}
 	}
-	return nil, sim.Say("nobody called {0} has a seat here", sim.Quote(name))
+	return nil, sim.Say("Nobody called {0} has a seat here.", sim.Quote(name))
 }
 
 // Remove implements script.Seats. It removes the named tab from its groups.
@@ -127,7 +127,7 @@ func (o *order) Rename(name, to string) string {
 		to = o.r.config.Name(to)
 	}
 	if to == "" {
-		return sim.Say("a name has letters: up to four words of them")
+		return sim.Say("A name must have letters, and at most four words.")
 	}
 	if to == s.name {
 		return ""
@@ -162,7 +162,7 @@ func (o *order) Mute(name string, muted bool) string {
 	case s == nil:
 		return wrong
 	case s.who.Standing != Participant:
-		return sim.Say("{0} is no participant's: who may do everything cannot be muted", s.name)
+		return sim.Say("{0} is a presenter. Presenters cannot be muted.", s.name)
 	}
 	o.ensureRuling(s.who.Browser).muted = why
 	said := sim.Say("{0}.", why)

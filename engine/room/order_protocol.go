@@ -10,7 +10,7 @@ const orderProtocol = "protocol"
 // Protocol implements script.Seats. It sets the group.protocol of all current and future tabs.
 func (o *order) Protocol(name string) string {
 	if name != "classic" && name != "consumer" {
-		return sim.Say("group.protocol is classic or consumer (KIP-848)")
+		return sim.Say("group.protocol must be classic or consumer (KIP-848).")
 	}
 	o.speaks = name
 	for _, s := range o.r.sessions {

@@ -29,7 +29,7 @@ func TestPresenterChoosesTheProtocol(t *testing.T) {
 	if wrong := h.runAs(student, "seat protocol consumer"); wrong == "" {
 		t.Error("a participant could change the protocol, want a refusal")
 	}
-	if wrong := h.runAs(teacher, "seat protocol eager"); wrong != "group.protocol is classic or consumer (KIP-848)" {
+	if wrong := h.runAs(teacher, "seat protocol eager"); wrong != "group.protocol must be classic or consumer (KIP-848)." {
 		t.Error(wrong)
 	}
 	if wrong := h.runAs(teacher, "seat protocol consumer"); wrong != "" {

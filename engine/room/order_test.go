@@ -130,12 +130,12 @@ func TestNobodyElseKeepsOrder(t *testing.T) {
 	h := newHall(t)
 	h.seatVisitor(room.Visitor{Standing: room.Participant, Browser: "theirs"}, "b", "Ann")
 	for _, line := range []string{"seat remove Ann", "seat rename Ann Cow", "seat mute all", "seat unmute all", "seat poll Ann", "seat limit 99"} {
-		if wrong := h.runAs(student, line); !strings.Contains(wrong, "only presenters can do this") {
+		if wrong := h.runAs(student, line); !strings.Contains(wrong, "Only presenters can do this") {
 			t.Errorf("%s by a participant: got %q, want a refusal", line, wrong)
 		}
 	}
 	for line, want := range map[string]string{
-		"seat remove Nobody": `nobody called "Nobody" has a seat here`, `seat rename Ann ""`: "a name has letters", "seat limit x": "how many seats",
+		"seat remove Nobody": `Nobody called "Nobody" has a seat here`, `seat rename Ann ""`: "A name must have letters", "seat limit x": "how many seats",
 	} {
 		if wrong := h.runAs(teacher, line); !strings.Contains(wrong, want) {
 			t.Errorf("%s: got error %q, want %q", line, wrong, want)

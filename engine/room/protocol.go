@@ -122,13 +122,13 @@ func ReadHello(body []byte) (h Hello, err error) {
 	}
 	switch {
 	case len(body) <= at || len(body) <= at+int(body[at]):
-		return h, errors.New("a hello that is too short")
+		return h, errors.New("the hello packet is too short")
 	case body[1] > RoleTab:
-		return h, errors.New("a hello with an unknown role")
+		return h, errors.New("the hello packet has an unknown role")
 	case body[1] == RoleTab && readUint32(body[2:]) != codec.TabVersion:
 		return h, ErrOutdated
 	case body[at] != 0 && (body[at] < KeyLeast || body[at] > KeyMost):
-		return h, errors.New("a key of a tab has 16 to 64 bytes")
+		return h, errors.New("a tab's key must have 16 to 64 bytes")
 	}
 	end := at + 1 + int(body[at])
 	return Hello{Role: body[1], Key: string(body[at+1 : end]), Name: string(body[end:])}, nil

@@ -98,7 +98,7 @@ func (r *Room) noteTabReply(s *session, reply *protocol.Reply) {
 // handleReport handles the body of a ToReport packet.
 func (r *Room) handleReport(s *session, body []byte) error {
 	if s.role != RoleTab {
-		return errors.New("only a tab that is a consumer sends reports")
+		return errors.New("only a seat can send reports")
 	}
 	p, err := readReport(body)
 	if err != nil {

@@ -72,7 +72,7 @@ func parseReplay(config Config) (Config, error) {
 	lines := strings.Split(strings.TrimSpace(rest), "\n")
 	run, at := &replay{}, protocol.Time(-1)
 	wrong := func(line int) (Config, error) {
-		return config, sim.Refusal(sim.Say("line {0} of the script: {1}", itoa(int32(line+2)), sim.Say("this is no run as Partita saves one")))
+		return config, sim.Refusal(sim.Say("line {0} of the script: {1}", itoa(int32(line+2)), sim.Say("This is not a run that Partita saved.")))
 	}
 	head, err := script.Parse(lines[0])
 	if err != nil || len(head.Words) > 0 {

@@ -56,7 +56,7 @@ func readPlace(b []byte) sim.Offsets {
 	return sim.Offsets{Topic: protocol.TopicID(readUint32(b)), Partition: protocol.Partition(readUint32(b[4:])), First: protocol.Offset(readUint64(b[8:]) << 2 >> 2)}
 }
 
-var errReport = errors.New("a report with a wrong length")
+var errReport = errors.New("the report has the wrong length")
 
 func readReport(b []byte) (p report, err error) {
 	if len(b) < reportHeadBytes {

@@ -26,7 +26,7 @@ func TestScriptsSaySoMuch(t *testing.T) {
 			notes++
 		}
 	}
-	if first := results[0].Output; len(first) < saidMost/2 || len(first) > saidMost+200 || !strings.HasSuffix(first, "ask for less") {
+	if first := results[0].Output; len(first) < saidMost/2 || len(first) > saidMost+200 || !strings.HasSuffix(first, "Ask for less.") {
 		t.Errorf("the first output has %d bytes and ends with %q, want about saidMost bytes and a truncation notice", len(first), first[max(0, len(first)-80):])
 	}
 	if size < scriptSaidMost/2 || size > scriptSaidMost+10_000 || notes != 1 {

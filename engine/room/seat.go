@@ -112,7 +112,7 @@ func NewSeat(settings string) (*Seat, error) {
 			s.config.ClientID = value
 		case "key":
 			if len(value) < KeyLeast || len(value) > KeyMost {
-				err = errors.New("a key of a tab has 16 to 64 bytes")
+				err = errors.New("a tab's key must have 16 to 64 bytes")
 			}
 			s.key = value
 		case "topics":
@@ -131,7 +131,7 @@ func NewSeat(settings string) (*Seat, error) {
 		return nil, err
 	}
 	if s.config.App.Output != "" {
-		return nil, errors.New("a seat reads: output is for simulated consumers")
+		return nil, errors.New("a seat cannot have output=; only simulated consumers can")
 	}
 	if s.config.GroupID == "" || len(s.config.Topics) == 0 {
 		return nil, errors.New("a seat needs group.id and topics")
@@ -145,7 +145,7 @@ func (s *Seat) Order(now protocol.Time, line string) error {
 	name, value, setting := strings.Cut(line, "=")
 	switch {
 	case s.pause.by != "" && line != "online" && line != "offline" && !strings.HasPrefix(line, "class "):
-		return sim.Refusal(sim.Say("your consumer is frozen: a presenter can let it go on"))
+		return sim.Refusal(sim.Say("Your consumer is frozen. Ask a presenter to thaw it."))
 	case strings.HasPrefix(line, "class "):
 		s.out.bytes = append(append(s.out.bytes, ToClass), line[len("class "):]...)
 		s.out.end()
@@ -155,7 +155,7 @@ func (s *Seat) Order(now protocol.Time, line string) error {
 			return err
 		}
 		if name != "process" {
-			return errors.New(name + " can be set before the consumer starts, not while it runs")
+			return errors.New(name + " cannot be changed while the consumer runs")
 		}
 		s.config = config
 		if s.consumer != nil {
@@ -174,7 +174,7 @@ func (s *Seat) Order(now protocol.Time, line string) error {
 		s.out.bytes = append(s.out.bytes, ToBye)
 		s.out.end()
 	case s.consumer == nil:
-		return errors.New("there is no consumer now: restart it first")
+		return errors.New("the consumer is not running; restart it first")
 	case line == "commit":
 		s.consumer.Commit(now)
 	case line == "stop" || line == "poll":
@@ -183,7 +183,7 @@ func (s *Seat) Order(now protocol.Time, line string) error {
 	case line == "leave":
 		s.leave(now)
 	default:
-		return errors.New("a seat does not know " + sim.Quote(line))
+		return errors.New("a seat does not understand " + sim.Quote(line))
 	}
 	s.drawn = 0
 	s.Tick(now)

@@ -123,9 +123,9 @@ func (r *Room) Receive(now protocol.Time, id Session, packet []byte) error {
 	case s == nil:
 		return errors.New("this session has ended")
 	case len(packet) == 0:
-		return errors.New("an empty packet")
+		return errors.New("the packet is empty")
 	case len(packet) > MaxPacket:
-		return errors.New("a packet of more than 1 MiB")
+		return errors.New("the packet is larger than 1 MiB")
 	case !s.hello && packet[0] != ToHello:
 		return errors.New("the first packet must be a hello")
 	}
@@ -143,7 +143,7 @@ func (r *Room) Receive(now protocol.Time, id Session, packet []byte) error {
 		return r.handleCommand(s, body)
 	case ToPull:
 		if len(body) < 2 {
-			return errors.New("a pull that is too short")
+			return errors.New("the pull packet is too short")
 		}
 		s.cells, s.topic, s.credit = readUint16(body), string(body[2:]), true
 		return nil
@@ -158,7 +158,7 @@ func (r *Room) Receive(now protocol.Time, id Session, packet []byte) error {
 	case ToAsk:
 		return r.answer(s, body)
 	}
-	return errors.New("a packet of a type that this room does not know: is the page out of date? Reload it")
+	return errors.New("the packet has an unknown type; the page may be out of date, so reload it")
 }
 
 func (r *Room) handleHello(s *session, body []byte) error {
@@ -167,7 +167,7 @@ func (r *Room) handleHello(s *session, body []byte) error {
 	case err != nil:
 		return err
 	case s.hello:
-		return errors.New("a second hello")
+		return errors.New("the session has already sent its hello")
 	}
 	s.hello, s.role = true, hello.Role
 	if s.role == RoleTab {
@@ -272,10 +272,10 @@ func (r *Room) ConsumeComparisonPull(id Session) (cells uint16, topic string, ok
 
 func (r *Room) handleCommand(s *session, body []byte) error {
 	if s.role != RoleTab {
-		return errors.New("only a tab that is a consumer sends commands")
+		return errors.New("only a seat can send commands")
 	}
 	if len(body) < 10 {
-		return errors.New("a command that is too short")
+		return errors.New("the command packet is too short")
 	}
 	token := protocol.Token(readUint64(body))
 	// Decode a copy, because the engine keeps references to the command's bytes.
@@ -298,7 +298,7 @@ func (r *Room) handleCommand(s *session, body []byte) error {
 		return nil
 	}
 	if !r.isWithinPartitionLimit(cmd) {
-		return errors.New("a request for too many partitions")
+		return errors.New("the request names too many partitions")
 	}
 	switch c := cmd.(type) { // Do not trust the host, client id and size limit that the tab sent.
 	case *protocol.JoinGroup:

@@ -47,7 +47,7 @@ func TestScriptAgain(t *testing.T) {
 // TestWrongScript checks that the error for a wrong script includes the line number.
 func TestWrongScript(t *testing.T) {
 	_, err := room.New(room.Config{Script: "topic create orders partitions=3\n\nnonsense here\n"})
-	if err == nil || !strings.HasPrefix(err.Error(), "line 3 of the script: no command called nonsense") {
+	if err == nil || !strings.HasPrefix(err.Error(), "line 3 of the script: No command is called nonsense") {
 		t.Errorf("%v", err)
 	}
 }

@@ -58,7 +58,7 @@ func (r *Runner) parseACL(words []string, a *args) (parseACL protocol.ACL) {
 				}
 			}
 			if parseACL.Operation == "" {
-				r.fail(sim.Say("{0} is not an operation: there are {1}", clip(word), strings.Join(tools.Operations[:], ", ")))
+				r.fail(sim.Say("{0} is not an operation. Choose from: {1}", clip(word), strings.Join(tools.Operations[:], ", ")))
 			}
 		case 2:
 			kind, name, _ := strings.Cut(word, ":")
@@ -74,7 +74,7 @@ func (r *Runner) parseACL(words []string, a *args) (parseACL protocol.ACL) {
 				parseACL.Name = "kafka-cluster"
 			}
 			if parseACL.Resource == "" || parseACL.Name == "" {
-				r.fail(sim.Say("{0} is not a resource: write topic:orders, topic:ord*, group:billing, transactional-id:t1 or cluster", clip(word)))
+				r.fail(sim.Say("{0} is not a resource. Use topic:orders, topic:ord*, group:billing, transactional-id:t1 or cluster.", clip(word)))
 			}
 		}
 	}
@@ -148,7 +148,7 @@ func quota(r *Runner, a *args) {
 		cmd.Entries = append(cmd.Entries, q)
 	}
 	if cmd.Entries == nil || user == "" && a.word(0) == "" {
-		r.fail(sim.Say("quota needs a client or a user, and a limit, as in: quota p1 producer_byte_rate=1000"))
+		r.fail(sim.Say("quota needs a client or a user, and a limit. Example: quota p1 producer_byte_rate=1000"))
 	}
 	if r.err == nil {
 		r.callForCodes(cmd)

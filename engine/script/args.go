@@ -110,7 +110,7 @@ func (r *Runner) place(text string) *place {
 	}
 	v, ok := r.World.Engine().Partition(t.ID, p)
 	if !ok {
-		r.failUnmet(sim.Say("there is no {0}: {1} has the partitions 0 to {2}", clip(text), name, itoa(int64(t.Partitions)-1)))
+		r.failUnmet(sim.Say("Partition {0} does not exist. {1} has partitions 0 to {2}.", clip(text), name, itoa(int64(t.Partitions)-1)))
 		return nil
 	}
 	return &place{protocol.TopicPartition{Topic: name, Partition: p}, t.ID, v}
@@ -178,13 +178,13 @@ func (m *missing) text() string {
 	what, name := m.what, clip(m.name)
 	switch {
 	case m.n == 0:
-		return sim.Say("no {0} called {1}: there are none yet", what, name)
+		return sim.Say("No {0} is called {1}. None exists yet.", what, name)
 	case m.n == 1:
-		return sim.Say("no {0} called {1}: there is {2}", what, name, m.list[2:])
+		return sim.Say("No {0} is called {1}. The only one is {2}.", what, name, m.list[2:])
 	case m.n > 12:
 		m.list = sim.Say("{0} and more", m.list[2:])
 	default:
 		m.list = m.list[2:]
 	}
-	return sim.Say("no {0} called {1}: there are {2}", what, name, m.list)
+	return sim.Say("No {0} is called {1}. Choose from: {2}", what, name, m.list)
 }

@@ -12,23 +12,23 @@ func brokerVerbs() []verb {
 	return []verb{
 		{words: "cluster", settings: "*", run: cluster, time: true, example: "cluster brokers=3 racks=a,b,c",
 			same: same{text: "kafka-storage format, and kafka-server-start for each broker"}},
-		brokerVerb("crash", "|w", " unsynced", "kill -9, of the process of broker @2", func(a *args) protocol.Command {
+		brokerVerb("crash", "|w", " unsynced", sim.Say("{0}, of the process of broker {1}", "kill -9", "@2"), func(a *args) protocol.Command {
 			return &protocol.CrashBroker{Broker: a.broker, LoseUnsynced: a.word(1) == "unsynced"}
 		}),
-		brokerVerb("stop", "", "", "kafka-server-stop, on broker @2", func(a *args) protocol.Command { return &protocol.StopBroker{Broker: a.broker} }),
-		brokerVerb("start", "", "", "kafka-server-start server.properties, on broker @2", func(a *args) protocol.Command {
+		brokerVerb("stop", "", "", sim.Say("{0}, on broker {1}", "kafka-server-stop", "@2"), func(a *args) protocol.Command { return &protocol.StopBroker{Broker: a.broker} }),
+		brokerVerb("start", "", "", sim.Say("{0}, on broker {1}", "kafka-server-start server.properties", "@2"), func(a *args) protocol.Command {
 			return &protocol.StartBroker{Broker: a.broker}
 		}),
-		brokerVerb("pause", "", "", "kill -STOP, of the process of broker @2", func(a *args) protocol.Command {
+		brokerVerb("pause", "", "", sim.Say("{0}, of the process of broker {1}", "kill -STOP", "@2"), func(a *args) protocol.Command {
 			return &protocol.PauseBroker{Broker: a.broker}
 		}),
-		brokerVerb("resume", "", "", "kill -CONT, of the process of broker @2", func(a *args) protocol.Command {
+		brokerVerb("resume", "", "", sim.Say("{0}, of the process of broker {1}", "kill -CONT", "@2"), func(a *args) protocol.Command {
 			return &protocol.ResumeBroker{Broker: a.broker}
 		}),
 		{words: "broker slow", form: "bw", run: slowBroker, example: "broker slow 102 200ms",
-			same: same{text: "no Kafka setting: a slow disk, or a machine with too much to do"}},
-		fillDisk("broker disk-full", true, "no Kafka setting: the disk is full"),
-		fillDisk("broker disk-free", false, "no Kafka setting: somebody makes room on the disk"),
+			same: same{text: sim.Say("no Kafka setting: a slow disk, or a machine with too much to do")}},
+		fillDisk("broker disk-full", true, sim.Say("no Kafka setting: the disk is full")),
+		fillDisk("broker disk-free", false, sim.Say("no Kafka setting: somebody makes room on the disk")),
 		{words: "broker config", form: "w", settings: "*", run: configBroker, example: "broker config 102 replica.lag.time.max.ms=10s",
 			same: same{write: sameBrokerConfig}},
 		elect("preferred", false),
@@ -52,7 +52,7 @@ func cluster(r *Runner, a *args) {
 			cfg.Racks = strings.Split(s.Value, ",")
 		case "latency":
 			if cfg.LatencyMs = r.duration(s.Value); cfg.LatencyMs > maxLatency {
-				r.fail(sim.Say("latency is at most 1m"))
+				r.fail(sim.Say("The latency must be at most 1m."))
 			}
 		case "date":
 			cfg.Date = protocol.Time(r.date(s.Value)) - r.World.Now()
@@ -66,7 +66,7 @@ func cluster(r *Runner, a *args) {
 	switch {
 	case r.err != nil:
 	case !r.World.SetCluster(cfg):
-		r.fail(sim.Say("a cluster gets its shape before there is anything in it: clear comes first"))
+		r.fail(sim.Say("The cluster is not empty, so its shape cannot change. First use: clear"))
 	}
 }
 
@@ -75,7 +75,7 @@ func brokerVerb(second, form, more, text string, cmd func(a *args) protocol.Comm
 	words := "broker " + second
 	return verb{words: words, form: "b" + form, example: words + " 102" + more, same: same{text: text}, run: func(r *Runner, a *args) {
 		if a.word(1) != "" && a.word(1) != "unsynced" {
-			r.fail(sim.Say("broker crash knows unsynced only: what was not flushed to its disk is gone"))
+			r.fail(sim.Say("The only option of broker crash is unsynced, which loses the data that was not flushed to disk."))
 		}
 		r.brokerCall(cmd(a), second)
 	}}
@@ -84,7 +84,7 @@ func brokerVerb(second, form, more, text string, cmd func(a *args) protocol.Comm
 func slowBroker(r *Runner, a *args) {
 	ms := r.duration(a.words[1])
 	if ms > maxLatency {
-		r.fail(sim.Say("a broker is slow by at most 1m"))
+		r.fail(sim.Say("A broker can be slowed by at most 1m."))
 	}
 	r.brokerCall(&protocol.SlowBroker{Broker: a.broker, DelayMs: ms}, "be slow")
 }
@@ -105,9 +105,9 @@ func (r *Runner) brokerCall(cmd protocol.Command, doing string) {
 	text := refuses
 	switch code {
 	case protocol.BrokerNotAvailable, protocol.InvalidRequest:
-		text = sim.Say("there is no such broker, or it is not in a state to {0}", or(doing, "do this"))
+		text = sim.Say("The broker does not exist, or cannot {0} in its current state. Use: show brokers", or(doing, "do this"))
 	case protocol.InvalidConfig:
-		text = sim.Say("a setting is not known to this cluster, or its value is out of range")
+		text = sim.Say("A setting is unknown, or its value is out of range.")
 	}
 	r.failWithCode(code, or(reason, text))
 }
@@ -124,7 +124,7 @@ func configBroker(r *Runner, a *args) {
 		cmd.Entries = append(cmd.Entries, entry(s))
 	}
 	if cmd.Entries == nil {
-		r.fail(sim.Say("broker config needs a setting, as in: broker config 102 replica.lag.time.max.ms=10s"))
+		r.fail(sim.Say("broker config needs a setting. Example: broker config 102 replica.lag.time.max.ms=10s"))
 	}
 	r.brokerCall(&cmd, "take this")
 }
@@ -185,7 +185,7 @@ func (r *Runner) partitionsCall(cmd protocol.Command) {
 	r.failWithCode(code, refuses)
 	for _, p := range list {
 		if p.Code != protocol.ElectionNotNeeded || len(list) == 1 {
-			r.failWithCode(p.Code, sim.Say("{0} ({1})", partitionRefusal(cmd, p.Code), protocol.TopicPartition{Topic: p.Topic, Partition: p.Partition}.String()))
+			r.failWithCode(p.Code, sim.Say("{0}: {1}", protocol.TopicPartition{Topic: p.Topic, Partition: p.Partition}.String(), partitionRefusal(cmd, p.Code)))
 		}
 	}
 }
@@ -193,18 +193,18 @@ func (r *Runner) partitionsCall(cmd protocol.Command) {
 func partitionRefusal(cmd protocol.Command, code protocol.Code) string {
 	switch code {
 	case protocol.ElectionNotNeeded:
-		return sim.Say("the partition leader is the right one already")
+		return sim.Say("The partition already has the right leader.")
 	case protocol.PreferredLeaderNotAvailable:
-		return sim.Say("the preferred replica is not up and in sync")
+		return sim.Say("The preferred replica is down or out of sync.")
 	case protocol.InvalidReplicaAssignment:
 		if c, ok := cmd.(*protocol.AlterReassignments); ok && c.Partitions[0].Replicas == nil {
-			return sim.Say("none of the old replicas is in sync, so cancelling would lose records")
+			return sim.Say("None of the old replicas is in sync, so cancelling would lose records.")
 		}
-		return sim.Say("these are not different brokers of this cluster")
+		return sim.Say("The replicas must be different brokers of this cluster.")
 	case protocol.NoReassignmentInProgress:
-		return sim.Say("it is not being reassigned")
+		return sim.Say("The partition is not being reassigned.")
 	}
-	return sim.Say("no replica that may lead is up")
+	return sim.Say("No replica that is allowed to lead is up.")
 }
 
 // reassign moves a partition to other replicas. The argument "cancel" cancels a running reassignment.
@@ -229,7 +229,7 @@ func deleteRecords(r *Runner, a *args) {
 		if code.Retriable() {
 			r.failWithCode(code, notNow)
 		}
-		r.failWithCode(code, sim.Say("records go up to an offset between log start and high watermark, and not from a topic that is only compacted"))
+		r.failWithCode(code, sim.Say("The offset must be between the log start offset and the high watermark, and the topic must not be compacted only."))
 	}
 }
 

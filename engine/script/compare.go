@@ -64,7 +64,7 @@ func (r *Runner) SyncOther(budget int) bool {
 // the current time.
 func (r *Runner) syncOtherOrFail() bool {
 	if !r.SyncOther(r.budget()) {
-		r.fail(sim.Say("too much happens in the other run: its time stopped at {0}", seconds(r.beside.run.World.Now())))
+		r.fail(sim.Say("Too much happens in the other run. Its time stopped at {0}.", seconds(r.beside.run.World.Now())))
 	}
 	return r.err == nil
 }
@@ -72,7 +72,7 @@ func (r *Runner) syncOtherOrFail() bool {
 // compareSet starts a comparison run that repeats this run's lines with the given settings changed.
 func compareSet(r *Runner, a *args) {
 	if len(a.Settings) == 0 {
-		r.fail(sim.Say("compare set needs a setting, as in: compare set acks=all"))
+		r.fail(sim.Say("compare set needs a setting. Example: compare set acks=all"))
 		return
 	}
 	what := ""
@@ -121,7 +121,7 @@ func (r *Runner) compare(b *beside, branch int) {
 		}
 	})
 	if !there {
-		r.fail(sim.Say("there is no such fork: fork list shows them"))
+		r.fail(sim.Say("That fork does not exist. Use: fork list"))
 	}
 	if r.err != nil {
 		return
@@ -189,7 +189,7 @@ func (r *Runner) runInOther(line string) {
 }
 
 func (r *Runner) failNoOther() {
-	r.fail(sim.Say("there is no second run yet: compare set acks=all starts one, and so does compare begin"))
+	r.fail(sim.Say("No second run has started. Use compare set acks=all or compare begin."))
 }
 
 // runOnlyInOther runs a line in the comparison run only.
@@ -200,7 +200,7 @@ func (r *Runner) runOnlyInOther(line string) {
 		return
 	}
 	if l, err := Parse(line); err == nil && len(l.Words) > 0 && (l.Words[0] == "compare" || l.Words[0] == "other") {
-		r.fail(sim.Say("only two runs can be compared at a time"))
+		r.fail(sim.Say("Only two runs can be compared at a time."))
 		return
 	}
 	if !r.syncOtherOrFail() {

@@ -15,7 +15,7 @@ import (
 // Candidate is one possible completion of the last word of a line.
 type Candidate struct {
 	Text string // the whole completed word; the name of a setting ends in "="
-	Hint string // what the command or option does, or the setting's default
+	Hint string // what the command or option does, or the setting's default; plain text or a phrase
 }
 
 // candidatesMost is the maximum number of candidates that Complete returns.
@@ -209,7 +209,7 @@ func (c *completion) addNames(kind byte, noun string) {
 				c.add(protocol.TopicPartition{Topic: t.Name, Partition: protocol.Partition(p)}.String(), "")
 			}
 			if kind == isTopic && !t.Internal {
-				c.add(t.Name, plural(int64(t.Partitions), "partition"))
+				c.add(t.Name, sim.Count(int64(t.Partitions), "{0} partition", "{0} partitions"))
 			}
 			return true
 		})
@@ -231,7 +231,7 @@ func (c *completion) addNames(kind byte, noun string) {
 		}
 		for _, name := range c.e.ClientIDsFrom(sim.WireBase) {
 			if kind == isClient {
-				c.add(name, "a Kafka client")
+				c.add(name, sim.Say("a Kafka client"))
 			}
 		}
 		if kind == isPlace {
@@ -319,7 +319,7 @@ func (c *completion) visitSettings(v *verb, visit func(name, hint string)) {
 	c.visitKafkaSettings(v.noun(), visit)
 }
 
-const noKafkaSetting = "no Kafka setting"
+var noKafkaSetting = sim.Say("no Kafka setting")
 
 // visitKafkaSettings calls visit with the name and default of each Kafka setting of a consumer, producer, topic or
 // broker, as selected by noun.

@@ -21,10 +21,10 @@ func consumerVerbs() []verb {
 				flags: "topics=--topic group=--group process= acknowledge="}},
 		{words: "consumer set", form: "c", settings: "*", run: setConsumer, example: "consumer set c1 process=2s", same: same{write: sameConsumer}},
 		processVerb("leave", "consumer.close()", (*sim.World).Close, sim.Running),
-		processVerb("crash", "kill -9, of the process of @2", (*sim.World).Crash, sim.Running, sim.Frozen),
-		processVerb("restart", "a new process of @2", (*sim.World).Restart, sim.Running, sim.Frozen, sim.Crashed, sim.Left),
-		processVerb("freeze", "kill -STOP, of the process of @2", (*sim.World).Freeze, sim.Running),
-		processVerb("thaw", "kill -CONT, of the process of @2", (*sim.World).Thaw, sim.Frozen),
+		processVerb("crash", sim.Say("{0}, of the process of {1}", "kill -9", "@2"), (*sim.World).Crash, sim.Running, sim.Frozen),
+		processVerb("restart", sim.Say("a new process of {0}", "@2"), (*sim.World).Restart, sim.Running, sim.Frozen, sim.Crashed, sim.Left),
+		processVerb("freeze", sim.Say("{0}, of the process of {1}", "kill -STOP", "@2"), (*sim.World).Freeze, sim.Running),
+		processVerb("thaw", sim.Say("{0}, of the process of {1}", "kill -CONT", "@2"), (*sim.World).Thaw, sim.Frozen),
 		processVerb("remove", "consumer.close()", (*sim.World).Remove, sim.Running, sim.Frozen, sim.Crashed, sim.Left),
 		applicationVerb("stop", "no consumer.poll() for a while", "", func(m *client.Consumer, _ *call) error {
 			m.StopPolling(true)
@@ -88,14 +88,14 @@ func (r *Runner) checkState(c *sim.Consumer, second string, from []sim.State) bo
 			return true
 		}
 	}
-	text := sim.Say("first, consumer restart {0}", c.Name)
+	text := sim.Say("First use: consumer restart {0}", c.Name)
 	switch c.State() {
 	case sim.Running:
-		text = sim.Say("it is already running")
+		text = sim.Say("It is already running.")
 	case sim.Frozen:
-		text = sim.Say("first, consumer thaw {0}", c.Name)
+		text = sim.Say("First use: consumer thaw {0}", c.Name)
 	}
-	r.fail(sim.Say("{0} is {1}, so it cannot {2}: {3}", c.Name, sim.Say(stateNames[c.State()]), second, text))
+	r.fail(sim.Say("{0} is {1}, so it cannot {2}. {3}", c.Name, sim.Say(stateNames[c.State()]), second, text))
 	return false
 }
 
@@ -161,10 +161,10 @@ func (r *Runner) consumerConfig(name string, settings []Setting) (client.Consume
 			case "idempotent":
 				sink = sim.IdempotentSink
 			default:
-				r.fail(sim.Say("sink is plain or idempotent: what the application does outside the cluster"))
+				r.fail(sim.Say("sink must be plain or idempotent. It sets what the application does outside the cluster."))
 			}
 		case "client.id", "group.id":
-			r.fail(sim.Say("client.id is the consumer's name, and group.id is written group="))
+			r.fail(sim.Say("client.id and group.id cannot be set here. Use the consumer's name and group= instead."))
 		case "topics":
 			subscribes = true
 			r.subscribe(&cfg, s.Value)
@@ -176,11 +176,11 @@ func (r *Runner) consumerConfig(name string, settings []Setting) (client.Consume
 	}
 	switch {
 	case cfg.Assigned != nil && (cfg.Share || subscribes):
-		r.fail(sim.Say("topics= subscribes, and the group shares the partitions out; assign= takes partitions without the group: write one of the two"))
+		r.fail(sim.Say("topics= and assign= cannot be combined. Use topics= to get partitions from the group, or assign= to pick them without the group."))
 	case cfg.GroupID == "" || cfg.Topics == nil && cfg.Pattern == "":
-		r.fail(sim.Say("consumer add needs a group and topics, as in: consumer add c1 group=billing topics=orders"))
+		r.fail(sim.Say("consumer add needs a group and topics. Example: consumer add c1 group=billing topics=orders"))
 	case len(cfg.GroupID) > maxGroup:
-		r.fail(sim.Say("a group's name has at most 255 bytes here"))
+		r.fail(sim.Say("A group's name can have at most 255 bytes here."))
 	}
 	return cfg, sink
 }
@@ -213,9 +213,9 @@ func (r *Runner) subscribe(cfg *client.ConsumerConfig, text string) {
 	case understood && right == 0 && text != "":
 		cfg.Topics, cfg.Pattern = nil, text
 	case understood && text != "":
-		r.fail(sim.Say("{0} is a pattern, which stands alone: write all of it as one, as in topics=orders|rides.*", clip(wrong)))
+		r.fail(sim.Say("{0} is a pattern, so it cannot be part of a list. Write one pattern for all topics: topics=orders|rides.*", clip(wrong)))
 	default:
-		r.failWithCode(protocol.InvalidTopic, sim.Say("{0} cannot be the name of a topic: it has up to 249 letters, digits, dots, _ and -", clip(wrong)))
+		r.failWithCode(protocol.InvalidTopic, sim.Say("{0} is not a valid topic name. Use up to 249 letters, digits, dots, _ and -.", clip(wrong)))
 	}
 }
 
@@ -243,7 +243,7 @@ func addShare(r *Runner, a *args) {
 func setConsumer(r *Runner, a *args) {
 	c := a.consumer
 	if len(a.Settings) == 0 {
-		r.fail(sim.Say("consumer set needs a setting, as in: consumer set c1 process=2s"))
+		r.fail(sim.Say("consumer set needs a setting. Example: consumer set c1 process=2s"))
 		return
 	}
 	all := mergeSettings(c.Settings, a.Settings)
@@ -256,7 +256,7 @@ func setConsumer(r *Runner, a *args) {
 	}
 	for _, s := range a.Settings {
 		if s.Name == "group" || s.Name == "topics" || s.Name == "assign" {
-			r.fail(sim.Say("{0} cannot be changed: add another consumer", s.Name))
+			r.fail(sim.Say("{0} cannot be changed. Add another consumer instead.", s.Name))
 		}
 	}
 	l, _ := Parse(all)
@@ -271,9 +271,9 @@ func onlyProcess(l *Line) bool { return len(l.Settings) == 1 && l.Settings[0].Na
 
 func sameConsumer(l *Line) string {
 	if len(l.Settings) == 1 && strings.Contains(" sink "+applicationSettings+" ", " "+l.Settings[0].Name+" ") {
-		return "no Kafka setting: what your own program does"
+		return sim.Say("no Kafka setting: what your own program does")
 	}
-	return "consumer.properties: " + configsText(l) + ", and a new process"
+	return sim.Say("consumer.properties: {0}, and a new process", whole(configsText(l)))
 }
 
 // configsText formats the settings of a line as Kafka properties, separated by commas.

@@ -129,7 +129,7 @@ func settingsExpectation(second, form, names, example string, got func(r *Runner
 			r.expect(s.Name, strings.Join(a.words, ", "), got(r, a, s.Name), s.Value)
 		}
 		if a.Settings == nil {
-			r.fail(sim.Say("{0} needs a setting, as in: {1} {2}", words, words, example))
+			r.fail(sim.Say("{0} needs a setting. Example: {1} {2}", words, words, example))
 		}
 	}}
 }
@@ -215,7 +215,7 @@ func position(_ *Runner, a *args) string {
 // of each key were then processed in the order in which they were written.
 func expectOrder(r *Runner, a *args) {
 	if n := r.World.Tally(a.group.Name).Disorder; n > 0 {
-		r.failUnmet(sim.Say("{0} of {1} came after a later one of the same partition", plural(n, "record"), a.group.Name))
+		r.failUnmet(sim.Say("{0} of {1} came after a later record of the same partition.", sim.Count(n, "{0} record", "{0} records"), a.group.Name))
 	}
 }
 
@@ -248,9 +248,9 @@ func (r *Runner) requireFailure(line, code string) {
 	r.err = nil
 	switch {
 	case err == nil:
-		r.fail(sim.Say("this was expected to fail, and it worked: {0}", clip(line)))
+		r.fail(sim.Say("This line was expected to fail, but it succeeded: {0}", clip(line)))
 	case !strings.HasPrefix(err.Error(), code):
-		r.fail(sim.Say("this was expected to fail with {0}: {1}", clip(code), ErrorPhrase(err)))
+		r.fail(sim.Say("This line was expected to fail with {0}, but it failed with: {1}", clip(code), ErrorPhrase(err)))
 	default:
 		r.say(err.Error())
 	}

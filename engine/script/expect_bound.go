@@ -41,7 +41,7 @@ func (r *Runner) checkBound(want string) {
 }
 
 func noBound(text string) string {
-	return sim.Say("{0} is not a comparison: <= and >= take a number, as in lag<=5", clip(text))
+	return sim.Say("{0} is not a comparison. <= and >= need a number. Example: lag<=5", clip(text))
 }
 
 // shortfallText describes why a goal is not reached yet. The page parses this format and turns it into a sentence

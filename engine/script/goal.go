@@ -23,10 +23,10 @@ func setGoal(r *Runner, a *args) {
 	second := a.Line.word(2)
 	// The sentence is missing, or the quotes around it are.
 	if second != "expect" && !isExpectation(second) && !strings.Contains(a.Words[1], " ") {
-		r.fail(sim.Say("a {0} begins with a sentence in quotes: {1} \"All is read\" group billing lag=0", a.Words[0], a.Words[0]))
+		r.fail(sim.Say("A {0} must begin with a sentence in quotes. Example: {1} \"All is read\" group billing lag=0", a.Words[0], a.Words[0]))
 	}
 	if len(r.World.Goals()) == sim.GoalsMost {
-		r.fail(sim.Say("there are 32 goals, and a run has no more"))
+		r.fail(sim.Say("A run can have at most 32 goals."))
 	}
 	if second == "expect" { // allow an optional "expect" before the condition
 		a.Words = slices.Delete(append(a.Words[:0:0], a.Words...), 2, 3)
@@ -69,7 +69,7 @@ const counts = " members generation lag partitions records start end hw lso leo 
 // reached.
 func (r *Runner) checkCount(name, want string) {
 	if _, bound := splitSign(want); strings.Contains(counts, " "+name+" ") && bound != "none" && strings.Trim(bound, "0123456789") != "" {
-		r.fail(sim.Say("{0} is not a number, and {1} needs one: this goal could never be reached", clip(want), name))
+		r.fail(sim.Say("{0} is not a number, but {1} needs one. This goal could never be reached.", clip(want), name))
 	}
 }
 

@@ -26,7 +26,7 @@ func deleteGroup(r *Runner, a *args) {
 	})
 	switch {
 	case code == protocol.NonEmptyGroup:
-		r.failWithCode(code, sim.Say("{0} still has members: let them leave first", clip(name)))
+		r.failWithCode(code, sim.Say("{0} still has members. Make them leave first.", clip(name)))
 	case code.Retriable():
 		r.failWithCode(code, notNow)
 	default:
@@ -46,7 +46,7 @@ func resetGroup(r *Runner, a *args) {
 	}
 	q := r.parseReset(a)
 	if q.CheckState(g.Name, state) != nil {
-		r.failWithCode(protocol.UnknownMemberID, sim.Say("{0} has members, and only they may commit: let them leave first", g.Name))
+		r.failWithCode(protocol.UnknownMemberID, sim.Say("{0} has members, and only members can commit. Make them leave first.", g.Name))
 	}
 	if r.err != nil {
 		return
@@ -72,7 +72,7 @@ func (r *Runner) parseReset(a *args) *reset.Request {
 	shift, byShift := a.setting("shift")
 	switch to := a.word(2); {
 	case len(a.words)+len(a.Settings) != 3:
-		r.fail(sim.Say("group reset needs one of an offset, earliest, latest, time=12s (since the beginning) and shift=-5"))
+		r.fail(sim.Say("group reset needs one target. Use an offset, earliest, latest, time=12s (since the run began) or shift=-5."))
 	case byTime:
 		scenario, number = reset.ToDatetime, r.World.Wall()-int64(r.World.Now())+r.duration(time)
 	case byShift:
@@ -131,10 +131,10 @@ func configGroup(r *Runner, a *args) {
 		cmd.Entries = append(cmd.Entries, entry(s))
 	}
 	if cmd.Entries == nil {
-		r.fail(sim.Say("group config needs a setting, as in: group config crew share.auto.offset.reset=earliest"))
+		r.fail(sim.Say("group config needs a setting. Example: group config crew share.auto.offset.reset=earliest"))
 	}
 	if r.err == nil {
-		r.failWithCode(r.World.Call(&cmd, nil), sim.Say("a setting is not one of a group, or its value is out of range"))
+		r.failWithCode(r.World.Call(&cmd, nil), sim.Say("A setting is not a group setting, or its value is out of range."))
 	}
 }
 
@@ -145,7 +145,7 @@ func sameReset(l *Line) string {
 		return s.expand(l)
 	}
 	if _, ok := l.setting("time"); ok || len(l.Words) < 5 {
-		s := same{text: kafkaGroups + " --group @2 --topic %3 --reset-offsets --to-datetime (a time) --execute"}
+		s := same{text: kafkaGroups + " --group @2 --topic %3 --reset-offsets --to-datetime YYYY-MM-DDThh:mm:ss.sss --execute"}
 		s.flags = "time="
 		return s.expand(l)
 	}

@@ -10,9 +10,9 @@ import (
 func linkVerbs() []verb {
 	return []verb{
 		{words: "link cut", form: "w|w", settings: "direction", run: cutLink, example: "link cut c1 102 direction=out",
-			same: same{text: "iptables -A INPUT -s (the other end) -j DROP"}},
+			same: same{text: sim.Say("iptables -A INPUT -s (the other end) -j DROP")}},
 		{words: "link heal", form: "|ww", settings: "direction", run: cutLink, example: "link heal c1 102",
-			same: same{text: "iptables -D INPUT -s (the other end) -j DROP"}},
+			same: same{text: sim.Say("iptables -D INPUT -s (the other end) -j DROP")}},
 		faultVerb("drop", "10%", func(f *sim.Faults, n, _ int64) { f.Drop = n }),
 		faultVerb("duplicate", "10%", func(f *sim.Faults, n, _ int64) { f.Duplicate = n }),
 		faultVerb("reorder", "10%", func(f *sim.Faults, n, _ int64) { f.Reorder = n }),
@@ -23,7 +23,7 @@ func linkVerbs() []verb {
 		}),
 		faultVerb("jitter", "20ms", func(f *sim.Faults, n, _ int64) { f.JitterMs = n }),
 		{words: "link", settings: "latency", run: link, example: "link latency=50ms"},
-		{words: "skew", form: "ww", run: skew, example: "skew p1 -5s", same: same{text: "date -s (a wrong time), on the machine of @1"}},
+		{words: "skew", form: "ww", run: skew, example: "skew p1 -5s", same: same{text: sim.Say("date -s (a wrong time), on the machine of {0}", "@1")}},
 	}
 }
 
@@ -70,7 +70,7 @@ func (r *Runner) directions(a *args) (out, in bool) {
 	direction, given := a.setting("direction")
 	out, in = direction != "in", direction != "out"
 	if given && out && in {
-		r.fail(sim.Say("direction is out or in; without it, both"))
+		r.fail(sim.Say("direction must be out or in. Omit it for both directions."))
 	}
 	return out, in
 }
@@ -102,7 +102,7 @@ func faultVerb(second, example string, set func(f *sim.Faults, n, by int64)) ver
 		known = "by times direction"
 	}
 	return verb{words: words, form: "ww|w", settings: known, example: words + " p1 " + example,
-		same: same{text: "tc qdisc add dev eth0 root netem " + second + ", on the machine of @2"}, run: func(r *Runner, a *args) {
+		same: same{text: sim.Say("tc qdisc add dev eth0 root netem {0}, on the machine of {1}", second, "@2")}, run: func(r *Runner, a *args) {
 			broker := int32(0)
 			last := a.words[len(a.words)-1]
 			if len(a.words) == 3 {
@@ -124,13 +124,13 @@ func faultVerb(second, example string, set func(f *sim.Faults, n, by int64)) ver
 			case second == "jitter":
 				n = min(r.duration(last), maxLatency)
 			case times:
-				r.fail(sim.Say("times= is for requests by their name, as in: {0} p1 Produce times=2", words))
+				r.fail(sim.Say("times= needs the name of a request. Example: {0} p1 Produce times=2", words))
 			default:
 				n = r.percent(last)
 			}
 			out, in := r.directions(a)
 			if (second == "duplicate" || second == "reorder") && r.World.IsOutsideClient(a.words[0]) {
-				r.fail(sim.Say("TCP brings what {0} sends once and in order: try link drop, delay, jitter or cut", clip(a.words[0])))
+				r.fail(sim.Say("TCP delivers the data of {0} once and in order. Use link drop, delay, jitter or cut.", clip(a.words[0])))
 			}
 			if r.err == nil && !r.World.SetFaults(a.words[0], broker, out, in, func(f *sim.Faults) { set(f, n, by) }) {
 				r.fail(r.noClient(a.words[0]))
@@ -147,10 +147,10 @@ func (r *Runner) setRequestFault(a *args, next sim.RequestFault) {
 	}
 	direction, given := a.setting("direction")
 	if next.Answer = direction == "in"; given && !next.Answer && direction != "out" {
-		r.fail(sim.Say("direction is out, for a request, or in, for the answer to it"))
+		r.fail(sim.Say("direction must be out (the request) or in (its answer)."))
 	}
 	if !strings.Contains(" "+sim.Requests+" ", " "+next.Request+" ") {
-		r.fail(sim.Say("{0} is neither a share, as in 10%, nor a request of a client: there are {1}", clip(next.Request), sim.Requests))
+		r.fail(sim.Say("{0} is neither a percentage nor a client's request. Use a value such as 10%, or choose from: {1}", clip(next.Request), sim.Requests))
 	}
 	if r.err == nil && !r.World.SetRequestFault(a.words[0], next) {
 		r.fail(r.noClient(a.words[0]))
@@ -162,7 +162,7 @@ func (r *Runner) percent(text string) int64 {
 	number, _ := strings.CutSuffix(text, "%")
 	n, ok := thousandths(number)
 	if !ok || n > 100_000 {
-		r.fail(sim.Say("{0} is not a share: write 10% or 0%", clip(text)))
+		r.fail(sim.Say("{0} is not a percentage. Use a value such as 10% or 0%.", clip(text)))
 	}
 	return n / 100
 }

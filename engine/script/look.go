@@ -89,7 +89,7 @@ func (r *Runner) offsetCount(t *engine.TopicView) (n int64) {
 func (r *Runner) visitRecords(id protocol.TopicID, p protocol.Partition, from protocol.Offset, visit func(o protocol.Offset, at int64, rec *batch.Record) bool) {
 	for {
 		bytes, code := r.World.Engine().Read(id, p, from, 1<<16)
-		if r.failWithCode(code, sim.Say("there is no offset {0} in this partition", itoa(int64(from)))) || len(bytes) == 0 {
+		if r.failWithCode(code, sim.Say("This partition has no offset {0}.", itoa(int64(from)))) || len(bytes) == 0 {
 			return
 		}
 		for len(bytes) > 0 {
@@ -174,6 +174,10 @@ func text(b []byte) string {
 
 // row adds cells to the table that r.table prints next.
 func (r *Runner) row(cells ...string) { r.cells = append(r.cells, cells...) }
+
+// titles adds column titles, which begin a table. They must be string literals, because the page looks them up in
+// the catalogue of sentences.
+func (r *Runner) titles(titles ...string) { r.row(titles...) }
 
 // table prints the cells collected by row in aligned columns. The first row is the header. Numeric columns are
 // aligned to the right.

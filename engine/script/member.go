@@ -7,8 +7,8 @@ import (
 
 // memberVerbs are the verbs for group members that are not simulated: real Kafka clients and browser tabs.
 var memberVerbs = []verb{
-	{words: "member freeze", form: "gw", run: freezeMember, example: "member freeze billing kcat", same: same{text: "kill -STOP, of the process of @3"}},
-	{words: "member thaw", form: "ww", run: thawMember, example: "member thaw billing kcat", same: same{text: "kill -CONT, of the process of @3"}},
+	{words: "member freeze", form: "gw", run: freezeMember, example: "member freeze billing kcat", same: same{text: sim.Say("{0}, of the process of {1}", "kill -STOP", "@3")}},
+	{words: "member thaw", form: "ww", run: thawMember, example: "member thaw billing kcat", same: same{text: sim.Say("{0}, of the process of {1}", "kill -CONT", "@3")}},
 }
 
 // freezeMember runs "member freeze": the brokers stop answering the requests of a real Kafka client or a browser
@@ -19,9 +19,9 @@ func freezeMember(r *Runner, a *args) {
 	case m == nil:
 	case r.World.MemberConsumer(m.ID) != nil:
 		name := r.World.MemberConsumer(m.ID).Name
-		r.fail(sim.Say("{0} is a consumer of this cluster: use consumer freeze {1}", clip(name), name))
+		r.fail(sim.Say("{0} is a simulated consumer. Use: consumer freeze {1}", clip(name), name))
 	case r.World.BlocksRequest(0, m.Name):
-		r.fail(sim.Say("{0} is frozen already", clip(a.words[1])))
+		r.fail(sim.Say("{0} is already frozen.", clip(a.words[1])))
 	default:
 		r.World.FreezeOutsider(a.group.Name, m)
 	}
@@ -56,7 +56,7 @@ func (r *Runner) member(g *engine.GroupView, word string) *engine.MemberView {
 			return m
 		case m.ClientID != word:
 		case found != nil:
-			r.fail(sim.Say("several members of {0} are called {1}: use the member id of one", clip(g.Name), clip(word)))
+			r.fail(sim.Say("Several members of {0} are called {1}. Use a member id instead.", clip(g.Name), clip(word)))
 			return nil
 		default:
 			found = m

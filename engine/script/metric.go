@@ -20,7 +20,7 @@ func addMetric(r *Runner, a *args) {
 	name := a.words[0]
 	about, all, ok := sim.MetricOf(name)
 	if !ok {
-		r.fail(sim.Say("there is no metric {0}: the page can follow {1}", clip(name), strings.Join(sim.MetricNames(), ", ")))
+		r.fail(sim.Say("No metric is called {0}. Choose from: {1}", clip(name), strings.Join(sim.MetricNames(), ", ")))
 		return
 	}
 	of := ""
@@ -29,11 +29,11 @@ func addMetric(r *Runner, a *args) {
 	}
 	switch {
 	case len(r.World.Metrics()) == sim.MetricsMost:
-		r.fail(sim.Say("there are 8 metrics, and a run has no more"))
+		r.fail(sim.Say("A run can have at most 8 metrics."))
 	case about == "" && of != "":
-		r.fail(sim.Say("{0} is of the whole cluster: write only {1}", name, "metric "+name))
+		r.fail(sim.Say("{0} measures the whole cluster, so it takes no name. Use: {1}", name, "metric "+name))
 	case of == "" && !all:
-		r.fail(sim.Say("{0} is of a {1}: name it after the metric", name, about))
+		r.fail(sim.Say("{0} measures one {1}. Write its name after the metric.", name, about))
 	// The lookup has already failed the line if the group, topic or producer does not exist.
 	case of != "" && (about == "group" && r.group(of) == nil || about == "topic" && r.topic(of) == nil || about == "producer" && r.producer(of) == nil):
 	default:
@@ -78,5 +78,5 @@ func expectMetric(r *Runner, a *args) {
 			return
 		}
 	}
-	r.fail(sim.Say("{0} is not followed: write a line before that begins with {1}", clip(a.words[0]), "metric "+clip(a.words[0])))
+	r.fail(sim.Say("{0} is not being measured. Add an earlier line that begins with: {1}", clip(a.words[0]), "metric "+clip(a.words[0])))
 }

@@ -16,12 +16,12 @@ func producerVerbs() []verb {
 				tail: " --producer-props bootstrap.servers=localhost:9092", props: " ",
 				flags: "topic=--topic rate=--throughput keys= value= transaction="}},
 		{words: "producer set", form: "d", settings: "*", run: setProducer, example: "producer set p1 rate=20/s", same: same{write: sameProducer}},
-		onProducer("pause", "no Kafka setting: your code does not call send() for a while", func(w *sim.World, p *sim.Producer) { w.SetPaused(p, true) }),
-		onProducer("resume", "no Kafka setting: your code calls send() again", func(w *sim.World, p *sim.Producer) { w.SetPaused(p, false) }),
+		onProducer("pause", sim.Say("no Kafka setting: your code does not call send() for a while"), func(w *sim.World, p *sim.Producer) { w.SetPaused(p, true) }),
+		onProducer("resume", sim.Say("no Kafka setting: your code calls send() again"), func(w *sim.World, p *sim.Producer) { w.SetPaused(p, false) }),
 		onProducer("remove", "producer.close()", (*sim.World).RemoveProducer),
-		onProducer("crash", "kill -9, of the process of @2", (*sim.World).CrashProducer),
-		freezeVerb("freeze", "kill -STOP, of the process of @2", (*sim.World).FreezeProducer),
-		freezeVerb("thaw", "kill -CONT, of the process of @2", (*sim.World).ThawProducer),
+		onProducer("crash", sim.Say("{0}, of the process of {1}", "kill -9", "@2"), (*sim.World).CrashProducer),
+		freezeVerb("freeze", sim.Say("{0}, of the process of {1}", "kill -STOP", "@2"), (*sim.World).FreezeProducer),
+		freezeVerb("thaw", sim.Say("{0}, of the process of {1}", "kill -CONT", "@2"), (*sim.World).ThawProducer),
 		{words: "producer send", form: "d|w", settings: "key partition value timestamp", run: sendBy, example: "producer send p1 \"a value\" key=truck-7", same: same{text: "producer.send(new ProducerRecord(topic, key, value))"}},
 		transactionVerb("begin", "beginTransaction", (*client.Producer).Begin),
 		transactionVerb("commit", "commitTransaction", (*client.Producer).Commit),
@@ -45,7 +45,7 @@ func freezeVerb(second, text string, do func(*sim.World, *sim.Producer)) verb {
 				do(r.World, p)
 			}
 		} else if !r.World.FreezeOutside(name, second == "freeze") {
-			r.fail(sim.Say("{0} is so already", clip(name)))
+			r.fail(sim.Say("{0} is already in that state.", clip(name)))
 		}
 	}
 	return v
@@ -83,9 +83,9 @@ func (r *Runner) applyGeneratorSetting(gen *sim.Generator, s Setting) bool {
 	case "rate":
 		var ok bool
 		if gen.Rate, ok = thousandths(strings.TrimSuffix(s.Value, "/s")); !ok {
-			r.fail(sim.Say("{0} is not a rate: write 5/s for five records a second", clip(s.Value)))
+			r.fail(sim.Say("{0} is not a rate. Use 5/s for five records a second.", clip(s.Value)))
 		} else if gen.Rate > sim.MaxRate {
-			r.fail(sim.Say("rate is at most 100000/s"))
+			r.fail(sim.Say("The rate must be at most 100000/s."))
 		}
 	case "keys":
 		stem, every := strings.CutSuffix(s.Value, "*")
@@ -109,7 +109,7 @@ func (r *Runner) applyGeneratorSetting(gen *sim.Generator, s Setting) bool {
 // checkLength fails the line if the value of a setting is longer than maxValue.
 func (r *Runner) checkLength(s Setting) {
 	if len(s.Value) > maxValue {
-		r.fail(sim.Say("{0} has at most 1024 bytes", s.Name))
+		r.fail(sim.Say("{0} can have at most 1024 bytes.", s.Name))
 	}
 }
 
@@ -132,14 +132,14 @@ func (r *Runner) producerConfig(name string, settings []Setting) (client.Produce
 		switch {
 		case r.applyGeneratorSetting(&gen, s):
 		case s.Name == "client.id":
-			r.fail(sim.Say("client.id is the producer's name"))
+			r.fail(sim.Say("client.id cannot be set here. It is always the producer's name."))
 		default:
 			r.checkLength(s)
 			r.check(cfg.Set(s.Name, kafkaValue(s)))
 		}
 	}
 	if gen.Topic == "" {
-		r.fail(sim.Say("producer add needs a topic, as in: producer add p1 topic=orders"))
+		r.fail(sim.Say("producer add needs a topic. Example: producer add p1 topic=orders"))
 	}
 	return cfg, gen
 }
@@ -178,7 +178,7 @@ func changesOnlyGenerator(l *Line) bool {
 
 func sameProducer(l *Line) string {
 	if changesOnlyGenerator(l) {
-		return "no Kafka setting: what your own code gives to send(), and how often"
+		return sim.Say("no Kafka setting: what your own code gives to send(), and how often")
 	}
 	return "producer.properties: " + configsText(l) + ", and a new process"
 }

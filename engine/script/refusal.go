@@ -18,7 +18,7 @@ func ErrorPhrase(err error) string {
 }
 
 // notNow is the error text for a request whose responsible broker is not available.
-var notNow = sim.Say("the broker in charge cannot answer now. Kafka's own tool would keep asking for a minute: let some time pass, then try again")
+var notNow = sim.Say("The broker in charge cannot answer now. Kafka's own tool would retry for a minute. Let some time pass, then try again.")
 
 // refuses is the error text for a request that the cluster rejects without a reason.
-var refuses = sim.Say("the cluster refuses this")
+var refuses = sim.Say("The cluster refused the request.")

@@ -75,7 +75,7 @@ acl allow * Describe cluster
 acl allow * DescribeConfigs cluster`
 
 // ForPresenters is the error text for a participant who tries something that only presenters may do.
-var ForPresenters = sim.Say("only presenters can do this: participants can look, take a seat and send records. Whoever runs the server has the link that makes you a presenter")
+var ForPresenters = sim.Say("Only presenters can do this. Participants can look, take a seat and send records. Ask the server's operator for the presenter link.")
 
 // restrictCommands makes the world reject the commands that participants may not send. It returns a function that
 // removes the restriction.

@@ -108,8 +108,8 @@ func TestParticipant(t *testing.T) {
 		"kafka-consumer-groups --delete --group billing", "kafka-consumer-groups --reset-offsets --group billing --topic orders --to-earliest --execute",
 		"kafka-consumer-groups --delete-offsets --group billing --topic orders", "kafka-transactions forceTerminateTransaction --transactionalId t",
 		"kafka-leader-election --election-type preferred --all-topic-partitions"} {
-		if _, err := r.Run(line); err == nil || !strings.Contains(err.Error(), "only presenters") {
-			t.Errorf("a participant ran %s: got error %v, want \"only presenters\"", line, err)
+		if _, err := r.Run(line); err == nil || !strings.Contains(err.Error(), "Only presenters") {
+			t.Errorf("a participant ran %s: got error %v, want \"Only presenters\"", line, err)
 		}
 	}
 	if r.World.Engine().Digest() != before {

@@ -150,7 +150,7 @@ func (r *Runner) runAny(line string) {
 			r.recordEdit(line)
 		}
 	case len(l.Settings) > 0:
-		r.fail(sim.Say("a line begins with a command: there are {0}", nouns()))
+		r.fail(sim.Say("A line must begin with a command. Choose from: {0}", nouns()))
 	}
 }
 
@@ -172,7 +172,7 @@ func (r *Runner) Said() string {
 func (r *Runner) Cut() bool { return r.cut }
 
 // TooMuch is the notice that replaces the truncated part of an output.
-var TooMuch = sim.Say("That is too much to show at once: ask for less")
+var TooMuch = sim.Say("The answer is too long to show. Ask for less.")
 
 // Looked reports whether the last call to Run only read the world and changed nothing.
 func (r *Runner) Looked() bool { return r.looked }
@@ -180,7 +180,7 @@ func (r *Runner) Looked() bool { return r.looked }
 func (r *Runner) do(l *Line) {
 	v := r.find(l)
 	if v != nil && v.time && r.Live {
-		r.fail(sim.Say("this room follows the wall clock: {0} works only in a world of its own", v.words))
+		r.fail(sim.Say("This room follows the wall clock. {0} works only in a run with its own clock, such as the playground.", v.words))
 	}
 	if r.err != nil || !r.permitted(l) {
 		return
@@ -258,17 +258,17 @@ func (r *Runner) find(l *Line) *verb {
 	}
 	switch word := spellingSuggestion(noun, nouns()); {
 	case others == "" && (noun == "class" || noun == "seat"): // packages web/class and room handle these lines
-		r.fail(sim.Say("{0} works in a live room only, in a line by itself", noun))
+		r.fail(sim.Say("{0} works only in a live room, and only on a line of its own.", noun))
 	case others == "" && word != "":
-		r.fail(sim.Say("no command called {0}: did you mean {1}?", clip(noun), word))
+		r.fail(sim.Say("No command is called {0}. Did you mean {1}?", clip(noun), word))
 	case others == "":
-		r.fail(sim.Say("no command called {0}. A line is written like this: {1}. Type help for an example of each", clip(noun), "topic create orders partitions=3"))
+		r.fail(sim.Say("No command is called {0}. A line looks like this: {1}. Type help for more examples.", clip(noun), "topic create orders partitions=3"))
 	case len(l.Words) == 1:
-		r.fail(sim.Say("{0} what? There are {1}", noun, others[2:]))
+		r.fail(sim.Say("{0} needs a second word. Choose from: {1}", noun, others[2:]))
 	case near != "":
-		r.fail(sim.Say("no {0} {1}: did you mean {2}?", noun, clip(l.Words[1]), noun+" "+near))
+		r.fail(sim.Say("{0} {1} is not a command. Did you mean {2}?", noun, clip(l.Words[1]), noun+" "+near))
 	default:
-		r.fail(sim.Say("no {0} {1}: there are {2}", noun, clip(l.Words[1]), others[2:]))
+		r.fail(sim.Say("{0} {1} is not a command. Choose the second word from: {2}", noun, clip(l.Words[1]), others[2:]))
 	}
 	return nil
 }
@@ -279,17 +279,17 @@ func (r *Runner) checkForm(v *verb, l *Line) {
 	switch n := len(l.Words); {
 	case v.form == anyWords && n > 1:
 	case n < v.count()+len(least):
-		r.fail(sim.Say("{0} needs more words, as in: {1}", v.words, v.example))
+		r.fail(sim.Say("{0} needs more words. Example: {1}", v.words, v.example))
 	case n > most && v.same.settingForOption(l, most) != "":
-		r.fail(sim.Say("write {0} in place of {1}", v.same.settingForOption(l, most), clip(l.Words[most])))
+		r.fail(sim.Say("Use {0} instead of {1}.", v.same.settingForOption(l, most), clip(l.Words[most])))
 	case n > most && strings.ContainsAny(l.Words[most], "<>") && l.Words[0] == "expect":
 		r.fail(noBound(l.Words[most]))
 	case n > most:
-		r.fail(sim.Say("{0} does not know what to do with {1}. It is written like this: {2}", v.words, clip(l.Words[most]), v.example))
+		r.fail(sim.Say("{0} does not expect the word {1}. Example: {2}", v.words, clip(l.Words[most]), v.example))
 	}
 	for _, s := range l.Settings {
 		if v.settings != "*" && !strings.Contains(" "+v.settings+" ", " "+s.Name+" ") {
-			r.fail(sim.Say("{0} has no setting {1}. It is written like this: {2}", v.words, clip(s.Name), v.example))
+			r.fail(sim.Say("{0} has no setting {1}. Example: {2}", v.words, clip(s.Name), v.example))
 		}
 	}
 }

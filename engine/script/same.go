@@ -21,7 +21,7 @@ type same struct {
 const server = " --bootstrap-server localhost:9092"
 
 // Equivalent returns the Kafka tool command or Java call that has the same effect as a script line. It returns ""
-// if Kafka has no equivalent or the line is invalid.
+// if Kafka has no equivalent or the line is invalid. A result that contains English words is a phrase (sim.Say).
 func Equivalent(line string) string {
 	verbsOnce.Do(loadVerbs)
 	var r Runner

@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"partita/engine/script"
+	"partita/engine/sim"
 )
 
 func TestParse(t *testing.T) {
@@ -38,17 +39,17 @@ func TestParseErrors(t *testing.T) {
 		many += " s" + strings.Repeat("x", len(many)%97) + "=1"
 	}
 	for _, c := range []struct{ line, want string }{
-		{`send orders "a`, "column 13: the quote that opens here is never closed"},
-		{`send orders key="a`, "column 17: the quote that opens here is never closed"},
-		{`send orders a"b"`, "column 14: quotes go around a whole word"},
-		{`send orders "a"b`, "column 16: a blank must follow the closing quote"},
-		{`send orders =b`, "column 13: a setting needs a name"},
-		{`topic create partitions=3 orders`, "column 27: words come before settings"},
-		{`topic create ö partitions=3 partitions=4`, "column 29: partitions is set twice"},
-		{"send orders \x00", "column 13: this character cannot stand in a line"},
-		{"send orders \xff", "column 13: this character cannot stand in a line"},
-		{"topic create orders\ntopic delete orders", "column 20: this character cannot stand in a line"},
-		{strings.Repeat("a", script.MaxLine+1), "a line has at most 65536 bytes"},
+		{`send orders "a`, "column 13: The quote that opens here is never closed."},
+		{`send orders key="a`, "column 17: The quote that opens here is never closed."},
+		{`send orders a"b"`, "column 14: Quotes must enclose a whole word"},
+		{`send orders "a"b`, "column 16: A space must follow the closing quote."},
+		{`send orders =b`, "column 13: A setting needs a name"},
+		{`topic create partitions=3 orders`, "column 27: Words must come before settings"},
+		{`topic create ö partitions=3 partitions=4`, "column 29: partitions is set twice."},
+		{"send orders \x00", "column 13: This character is not allowed in a line."},
+		{"send orders \xff", "column 13: This character is not allowed in a line."},
+		{"topic create orders\ntopic delete orders", "column 20: This character is not allowed in a line."},
+		{strings.Repeat("a", script.MaxLine+1), "A line can have at most 65536 bytes"},
 	} {
 		if _, err := script.Parse(c.line); err == nil || !strings.HasPrefix(err.Error(), c.want) {
 			t.Errorf("Parse(%.40q): got error %v, want %q", c.line, err, c.want)
@@ -86,7 +87,7 @@ func TestEquivalent(t *testing.T) {
 		{"topic", ""},
 		{"\"", ""},
 	} {
-		if got := script.Equivalent(c.line); got != c.want {
+		if got := sim.Plain(script.Equivalent(c.line)); got != c.want {
 			t.Errorf("%s\n got: %s\nwant: %s", c.line, got, c.want)
 		}
 	}
@@ -149,7 +150,7 @@ func TestHelp(t *testing.T) {
 	}
 	for _, example := range strings.Split(out, "\n") {
 		_, err := r.Run(example)
-		if err != nil && (strings.Contains(err.Error(), "needs more words") || strings.Contains(err.Error(), "no setting") || strings.Contains(err.Error(), "know what to do")) {
+		if err != nil && (strings.Contains(err.Error(), "needs more words") || strings.Contains(err.Error(), "no setting") || strings.Contains(err.Error(), "does not expect")) {
 			t.Errorf("the example %s does not fit its own verb: %v. Correct the verb's example or form", example, err)
 		}
 		words := strings.Fields(example)

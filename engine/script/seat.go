@@ -77,7 +77,7 @@ func muteTarget(name string) string {
 
 func (r *Runner) checkSeats() bool {
 	if r.Seats == nil {
-		r.fail(sim.Say("only a live room has seats"))
+		r.fail(sim.Say("Only a live room has seats."))
 	}
 	return r.Seats != nil
 }

@@ -8,7 +8,7 @@ func init() { EnableSeatVerbs() }
 func TestSeatsAreOfRooms(t *testing.T) {
 	r := NewStandalone(1, 10)
 	for _, line := range []string{"seat remove Hana", "seat mute all", "seat limit 3"} {
-		if _, err := r.Run(line); err == nil || err.Error() != "only a live room has seats" {
+		if _, err := r.Run(line); err == nil || err.Error() != "Only a live room has seats." {
 			t.Errorf("%s: got error %v, want \"only a live room has seats\"", line, err)
 		}
 	}

@@ -38,7 +38,7 @@ func (r *Runner) record(a *args, t *engine.TopicView) (p protocol.Partition, key
 	}
 	value = []byte(a.word(1))
 	if text, ok := a.setting("value"); ok == (len(a.words) == 2) || ok && text != "null" {
-		r.fail(sim.Say("send needs one value: a word or \"some words\", or value=null for a tombstone"))
+		r.fail(sim.Say("send needs one value. Use a word, \"some words\", or value=null for a tombstone."))
 	} else if ok {
 		value = nil
 	}
@@ -58,7 +58,7 @@ func (r *Runner) timestamp(text string) int64 {
 		at = r.date(text)
 	}
 	if at < 0 {
-		r.fail(sim.Say("timestamp={0} is before 1970, and Kafka takes none of those: give the cluster a date first, as in: cluster date=2026-12-18", clip(text)))
+		r.fail(sim.Say("timestamp={0} is before 1970, which Kafka refuses. Give the cluster a date first. Example: cluster date=2026-12-18", clip(text)))
 	}
 	return at
 }
@@ -73,7 +73,7 @@ func (r *Runner) date(text string) int64 {
 	}
 	ms, ok := reset.Datetime(whole)
 	if !ok {
-		r.fail(sim.Say("{0} is not a time: write 2026-12-18T09:30:00.000, which is read as UTC", clip(text)))
+		r.fail(sim.Say("{0} is not a time. Use a UTC time such as 2026-12-18T09:30:00.000.", clip(text)))
 	}
 	return ms
 }

@@ -48,7 +48,7 @@ func (r *Runner) Settings(kind, name string) (list []SettingRow, err error) {
 			}
 		}
 	}
-	return nil, refusal(sim.Say("there is no {0} {1} now", kindName(kind), clip(name)))
+	return nil, refusal(sim.Say("The {0} {1} does not exist now.", kindName(kind), clip(name)))
 }
 
 // kindName returns the translatable name of a kind of object that has settings.

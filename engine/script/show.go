@@ -32,12 +32,13 @@ var showVerbs = []verb{
 // partition.
 func showGroup(r *Runner, a *args) {
 	g := a.group
-	title := g.Name + " is " + g.State.String() + ", generation " + itoa(int64(g.Generation)) + ", " + plural(int64(g.MemberCount), "member")
+	title := sim.Say("{0} is {1}, generation {2}, {3}", whole(g.Name), g.State.String(), itoa(int64(g.Generation)),
+		sim.Count(int64(g.MemberCount), "{0} member", "{0} members"))
 	if g.State == protocol.GroupStable {
-		title += ", " + g.Protocol
+		title = sim.Say("{0}, {1}", title, g.Protocol)
 	}
 	r.say(title)
-	r.row("partition", "committed", "end", "lag", "owner")
+	r.titles("partition", "committed", "end", "lag", "owner")
 	list := r.groupPartitions(g)
 	for i := range list {
 		s := &list[i]
@@ -45,12 +46,12 @@ func showGroup(r *Runner, a *args) {
 	}
 	r.table(5)
 	for _, name := range r.idleMembers(g) {
-		r.say(name + " has no partition")
+		r.say(sim.Say("{0} has no partition", whole(name)))
 	}
 }
 
 func showGroups(r *Runner, _ *args) {
-	r.row("group", "state", "assignor", "members", "lag")
+	r.titles("group", "state", "assignor", "members", "lag")
 	r.World.Engine().Groups(func(g engine.GroupView) bool {
 		r.row(g.Name, g.State.String(), or(g.Protocol, "none"), itoa(int64(g.MemberCount)), itoa(r.lag(&g)))
 		return true
@@ -68,11 +69,11 @@ func showTopic(r *Runner, a *args) {
 		list := r.replicas(&place{id: t.ID, TopicPartition: protocol.TopicPartition{Partition: p}}, eligibleReplica)
 		eligible, some = append(eligible, list), some || list != "none"
 	}
-	title := []string{"partition", "start", "end", "high watermark", "leader"}
+	r.titles("partition", "start", "end", "high watermark", "leader")
 	if some {
-		title = append(title, "eligible")
+		r.titles("eligible")
 	}
-	r.row(title...)
+	columns := len(r.cells)
 	for p := range protocol.Partition(t.Partitions) {
 		v, _ := r.World.Engine().Partition(t.ID, p)
 		r.row(protocol.TopicPartition{Topic: t.Name, Partition: p}.String(),
@@ -81,11 +82,11 @@ func showTopic(r *Runner, a *args) {
 			r.row(eligible[p])
 		}
 	}
-	r.table(len(title))
+	r.table(columns)
 }
 
 func showTopics(r *Runner, _ *args) {
-	r.row("topic", "partitions", "records")
+	r.titles("topic", "partitions", "records")
 	r.World.Engine().Topics(func(t engine.TopicView) bool {
 		r.row(t.Name, itoa(int64(t.Partitions)), itoa(r.offsetCount(&t)))
 		return true
@@ -98,7 +99,7 @@ func showConfig(r *Runner, a *args) {
 		for _, c := range reply.Body.(*protocol.DescribeConfigsReply).Entries {
 			text := c.Name + "=" + c.Value
 			if !c.Default {
-				text += "  (set on the topic)"
+				text = sim.Say("{0}  (set on the topic)", whole(text))
 			}
 			r.say(text)
 		}
@@ -111,7 +112,7 @@ const maxRecords = 50
 func showRecords(r *Runner, a *args) {
 	at := a.at
 	from := max(a.offset, at.view.LogStart)
-	r.row("offset", "key", "value")
+	r.titles("offset", "key", "value")
 	r.visitRecords(at.id, at.Partition, from, func(o protocol.Offset, _ int64, rec *batch.Record) bool {
 		r.row(offset(o), text(rec.Key), text(rec.Value))
 		return len(r.cells) <= 3*maxRecords
@@ -141,8 +142,9 @@ func state(c *sim.Consumer) string {
 func showConsumer(r *Runner, a *args) {
 	c := a.consumer
 	v := c.View()
-	r.say(c.Name + " is " + state(c) + ", generation " + itoa(int64(v.Generation)) + ", " + plural(int64(v.InHand), "record") + " in hand")
-	r.row("partition", "position", "processed", "committed", "high watermark")
+	r.say(sim.Say("{0} is {1}, generation {2}, {3} in hand", whole(c.Name), state(c), itoa(int64(v.Generation)),
+		sim.Count(int64(v.InHand), "{0} record", "{0} records")))
+	r.titles("partition", "position", "processed", "committed", "high watermark")
 	for i := range v.Partitions {
 		p := &v.Partitions[i]
 		r.row(protocol.TopicPartition{Topic: p.Topic, Partition: p.Partition}.String(),
@@ -162,7 +164,7 @@ func showLog(r *Runner, a *args) {
 			own = append(own, i)
 		}
 	}
-	r.row("time", "what")
+	r.titles("time", "what")
 	for _, i := range own[max(0, len(own)-most):] {
 		text, _ := r.World.SentenceFor(&list[i])
 		r.row(seconds(list[i].Event.At), sim.Plain(text))
@@ -171,7 +173,7 @@ func showLog(r *Runner, a *args) {
 }
 
 func showProducers(r *Runner, _ *args) {
-	r.row("producer", "topic", "sent", "failed")
+	r.titles("producer", "topic", "sent", "failed")
 	for _, p := range r.World.Producers() {
 		r.row(p.Name, p.Generator().Topic, itoa(p.Sent()), itoa(p.Failed()))
 	}

@@ -26,7 +26,7 @@ var clusterShows = []verb{
 }
 
 func showBrokers(r *Runner, _ *args) {
-	r.row("broker", "rack", "state", "role")
+	r.titles("broker", "rack", "state", "role")
 	for _, b := range r.World.Engine().Brokers(nil) {
 		role := "-"
 		switch {
@@ -54,7 +54,7 @@ func condition(b *engine.BrokerView) string {
 
 // showReplicas prints one row for each replica of a topic. In each partition, the preferred leader comes first.
 func showReplicas(r *Runner, a *args) {
-	r.row("partition", "broker", "state", "in sync", "start", "end", "high watermark", "diverges at")
+	r.titles("partition", "broker", "state", "in sync", "start", "end", "high watermark", "diverges at")
 	for p := range protocol.Partition(a.topic.Partitions) {
 		list := r.World.Engine().Replicas(a.topic.ID, p, nil)
 		for i := range list {
@@ -67,7 +67,7 @@ func showReplicas(r *Runner, a *args) {
 }
 
 func showTransactions(r *Runner, _ *args) {
-	r.row("transactional id", "state", "producer id", "epoch", "partitions")
+	r.titles("transactional id", "state", "producer id", "epoch", "partitions")
 	r.World.Engine().Transactions(func(v engine.TransactionView) bool {
 		r.row(v.TransactionalID, v.State.String(), itoa(v.ProducerID), itoa(int64(v.Epoch)), itoa(int64(len(v.Partitions))))
 		return true
@@ -78,54 +78,54 @@ func showTransactions(r *Runner, _ *args) {
 // showRecord prints one record in full, with its producer, its replication state and how often each group
 // processed it.
 func showRecord(r *Runner, a *args) {
-	found, by := false, "from outside"
+	found, by := false, sim.Say("from outside")
 	r.visitRecords(a.at.id, a.at.Partition, a.offset, func(o protocol.Offset, at int64, rec *batch.Record) bool {
 		if o == a.offset {
 			found = true
-			r.say("key: " + fullText(rec.Key))
-			r.say("value: " + fullText(rec.Value))
-			r.say("timestamp: " + itoa(at))
+			r.say(sim.Say("key: {0}", fullText(rec.Key)))
+			r.say(sim.Say("value: {0}", fullText(rec.Value)))
+			r.say(sim.Say("timestamp: {0}", itoa(at)))
 			var h batch.RecordHeader
 			for it := rec.Headers(); it.Next(&h); {
 				if string(h.Key) == client.HeaderTopic {
-					by = "a broker" // a dead letter; a simulated consumer may also have written it
+					by = sim.Say("a broker") // a dead letter; a simulated consumer may also have written it
 				}
-				r.say("header " + string(h.Key) + ": " + fullText(h.Value))
+				r.say(sim.Say("header {0}: {1}", whole(string(h.Key)), fullText(h.Value)))
 			}
 		}
 		return false
 	})
 	if !found {
-		r.fail(sim.Say("there is no record at offset {0}: it was compacted away, or is a marker of a transaction, or is not readable yet", itoa(int64(a.offset))))
+		r.fail(sim.Say("Offset {0} has no readable record. The record was compacted away, is a transaction marker, or is not readable yet.", itoa(int64(a.offset))))
 		return
 	}
 	if c, ok := r.World.Custody(a.at.id, a.at.Partition, a.offset); ok {
-		r.say("producer: " + or(c.Producer, by) + ", acknowledged: " + boolText(c.Acked) + ", replicated: " + boolText(c.Replicated) +
-			", aborted: " + boolText(c.Aborted) + ", a copy: " + boolText(c.Copy) + ", late: " + boolText(c.Late))
+		r.say(sim.Say("producer: {0}, acknowledged: {1}, replicated: {2}, aborted: {3}, a copy: {4}, late: {5}",
+			or(c.Producer, by), boolText(c.Acked), boolText(c.Replicated), boolText(c.Aborted), boolText(c.Copy), boolText(c.Late)))
 	}
 	r.World.Engine().Groups(func(g engine.GroupView) bool {
 		n := r.World.Processed(g.Name, a.at.id, a.at.Partition, a.offset)
 		if r.World.Unsure(g.Name, a.at.id, a.at.Partition, a.offset) {
-			r.say("processed in " + g.Name + ": " + itoa(int64(n)) + " or more")
+			r.say(sim.Say("processed in {0}: {1} or more", whole(g.Name), itoa(int64(n))))
 		} else if n > 0 {
-			r.say("processed in " + g.Name + ": " + itoa(int64(n)))
+			r.say(sim.Say("processed in {0}: {1}", whole(g.Name), itoa(int64(n))))
 		}
 		return true
 	})
 }
 
-// fullText returns a record's key or value as text without shortening it, or "null" for nil.
+// fullText returns a record's key or value as a phrase without shortening it, or "null" for nil.
 func fullText(b []byte) string {
 	if b == nil {
 		return "null"
 	}
-	return string([]rune(string(b)))
+	return whole(string([]rune(string(b))))
 }
 
 func showLedger(r *Runner, _ *args) {
 	t := r.World.Totals()
-	r.say("sent " + itoa(t.Sent) + ", acknowledged " + itoa(t.Acked) + ", given up " + itoa(t.Failed) + ", in logs " + itoa(t.Appended))
-	r.say("lost " + itoa(t.Lost) + ", skipped " + itoa(t.Skipped) + ", duplicated " + itoa(t.Duplicated) + ", out of order " + itoa(t.Disordered))
+	r.say(sim.Say("sent {0}, acknowledged {1}, given up {2}, in logs {3}", itoa(t.Sent), itoa(t.Acked), itoa(t.Failed), itoa(t.Appended)))
+	r.say(sim.Say("lost {0}, skipped {1}, duplicated {2}, out of order {3}", itoa(t.Lost), itoa(t.Skipped), itoa(t.Duplicated), itoa(t.Disordered)))
 	doubts := r.World.Doubts()
 	for _, sentence := range doubts.Sentences() {
 		r.say(sentence)
@@ -134,7 +134,7 @@ func showLedger(r *Runner, _ *args) {
 	if len(list) == 0 {
 		return
 	}
-	r.row("time", "verdict", "records", "partition", "offset", "client", "group", "permitted by")
+	r.titles("time", "verdict", "records", "partition", "offset", "client", "group", "permitted by")
 	for i := range list {
 		b := &list[i]
 		by := or(b.Setting, "nothing")
@@ -150,7 +150,7 @@ func showLedger(r *Runner, _ *args) {
 }
 
 func showLinks(r *Runner, _ *args) {
-	r.row("client", "broker", "requests", "replies", "drop", "duplicate", "reorder", "delay", "jitter")
+	r.titles("client", "broker", "requests", "replies", "drop", "duplicate", "reorder", "delay", "jitter")
 	list := r.World.FaultsNow()
 	for _, f := range list {
 		if f.Chosen.Times > 0 {
@@ -175,7 +175,7 @@ func showLinks(r *Runner, _ *args) {
 	}
 	for _, b := range r.World.Engine().Brokers(nil) {
 		for _, to := range b.Cut {
-			r.say("nothing gets from " + brokerText(b.ID) + " to " + brokerText(to))
+			r.say(sim.Say("nothing gets from {0} to {1}", brokerText(b.ID), brokerText(to)))
 		}
 	}
 }
@@ -240,13 +240,13 @@ func showBroker(r *Runner, a *args) {
 			}
 		}
 		if !said {
-			r.say("all of its settings are Kafka's defaults")
+			r.say(sim.Say("all of its settings are Kafka's defaults"))
 		}
-	}), sim.Say("there is no such broker"))
+	}), sim.Say("That broker does not exist. Use: show brokers"))
 }
 
 func showACLs(r *Runner, _ *args) {
-	r.row("principal", "permission", "operation", "resource", "name", "pattern")
+	r.titles("principal", "permission", "operation", "resource", "name", "pattern")
 	r.World.Call(&protocol.DescribeACLs{}, func(reply *protocol.Reply) {
 		if body, ok := reply.Body.(*protocol.DescribeACLsReply); ok {
 			for _, c := range body.Rules {
@@ -258,7 +258,7 @@ func showACLs(r *Runner, _ *args) {
 }
 
 func showQuotas(r *Runner, _ *args) {
-	r.row("user", "client", "quota", "value")
+	r.titles("user", "client", "quota", "value")
 	r.World.Call(&protocol.DescribeQuotas{}, func(reply *protocol.Reply) {
 		if body, ok := reply.Body.(*protocol.DescribeQuotasReply); ok {
 			for _, q := range body.Entries {
@@ -274,7 +274,7 @@ var shareStates = [...]string{engine.ShareAvailable: "available", engine.ShareAc
 
 // showShare prints the in-flight records of a share group.
 func showShare(r *Runner, a *args) {
-	r.row("partition", "records", "state", "deliveries", "member")
+	r.titles("partition", "records", "state", "deliveries", "member")
 	for _, v := range r.World.Engine().SharePartitions(a.group.ID, nil) {
 		at := protocol.TopicPartition{Topic: r.World.Engine().TopicName(v.Topic), Partition: v.Partition}.String()
 		r.row(at, "from "+offset(v.Start), "start", "-", "-")

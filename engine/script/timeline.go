@@ -33,7 +33,7 @@ func (r *Runner) Record(limit int64, save func() any, load func(any)) {
 func (r *Runner) tape() *sim.Timeline {
 	t := r.World.Tape()
 	if t == nil {
-		r.fail(sim.Say("the past is not kept here: time only goes forward"))
+		r.fail(sim.Say("This run does not keep its past, so time only moves forward."))
 	}
 	return t
 }
@@ -53,7 +53,7 @@ func seek(r *Runner, a *args) {
 	to := protocol.Time(r.duration(a.words[0]))
 	t := r.tape()
 	if to > r.World.Now().Plus(maxAdvance) {
-		r.fail(sim.Say("one line advances by at most 30 days"))
+		r.fail(sim.Say("One line can advance time by at most 30 days."))
 	}
 	if r.err == nil {
 		r.moveWithoutTrace(func() error { return t.Seek(to, r.budget()) })
@@ -69,7 +69,7 @@ func (r *Runner) goTo(move func(t *sim.Timeline, budget int) error) {
 
 func step(r *Runner, _ *args) {
 	if t := r.tape(); t != nil && !t.Step() {
-		r.fail(sim.Say("nothing more will happen"))
+		r.fail(sim.Say("Nothing more will happen."))
 	}
 }
 

@@ -10,7 +10,7 @@ import (
 // may have changed the world.
 func (r *Runner) runTool(line string) (changed bool) {
 	if len(line) > MaxLine {
-		r.fail(sim.Say("a line has at most {0} bytes, this one has {1}", itoa(MaxLine), itoa(int64(len(line)))))
+		r.fail(sim.Say("A line can have at most {0} bytes. This line has {1}.", itoa(MaxLine), itoa(int64(len(line)))))
 		return false
 	}
 	console := tools.Console{Cluster: toolWorld{r}, Model: toolWorld{r}, Most: r.Most,
@@ -40,7 +40,7 @@ func (w toolWorld) Connect() (int32, error) {
 			return b.ID, nil
 		}
 	}
-	return 0, refusal(sim.Say("no broker answers: Kafka's own tool would keep trying until one does"))
+	return 0, refusal(sim.Say("No broker answers. Kafka's own tool would retry until a broker does."))
 }
 
 func (w toolWorld) Ask(calls []tools.Call) {

@@ -37,7 +37,7 @@ func createTopic(r *Runner, a *args) {
 			}
 		default:
 			if own := spellingSuggestion(s.Name, "partitions, replication, replicas"); own != "" {
-				r.fail(sim.Say("write {0} in place of {1}", own+"="+s.Value, clip(s.Name)))
+				r.fail(sim.Say("Use {0} instead of {1}.", own+"="+s.Value, clip(s.Name)))
 			}
 			cmd.Config = append(cmd.Config, entry(s))
 		}
@@ -48,7 +48,7 @@ func createTopic(r *Runner, a *args) {
 func addPartitions(r *Runner, a *args) {
 	cmd := protocol.CreatePartitions{Name: a.words[0], Count: int32(r.number("the number of partitions", a.words[1], 1, protocol.MaxPartitions))}
 	t, _ := r.World.Engine().Topic(cmd.Name)
-	r.topicCall(&cmd, cmd.Name, sim.Say("{0} has {1} partitions, and that number can only grow", cmd.Name, itoa(int64(t.Partitions))))
+	r.topicCall(&cmd, cmd.Name, sim.Say("{0} has {1} partitions, and that number can only grow.", cmd.Name, itoa(int64(t.Partitions))))
 }
 
 func configTopic(r *Runner, a *args) {
@@ -57,7 +57,7 @@ func configTopic(r *Runner, a *args) {
 		cmd.Entries = append(cmd.Entries, entry(s))
 	}
 	if cmd.Entries == nil {
-		r.fail(sim.Say("topic config needs a setting, as in: topic config orders retention.ms=60000"))
+		r.fail(sim.Say("topic config needs a setting. Example: topic config orders retention.ms=60000"))
 	}
 	r.topicCall(&cmd, cmd.Topic, "")
 }
@@ -78,9 +78,9 @@ func (r *Runner) limitMessage() string {
 	})
 	mostTopics, mostPartitions := r.World.Engine().TopicLimits()
 	if topics >= mostTopics {
-		return sim.Say("there can be at most {0} topics: delete one first", itoa(int64(mostTopics)))
+		return sim.Say("The cluster can have at most {0} topics. Delete one first.", itoa(int64(mostTopics)))
 	}
-	return sim.Say("there can be at most {0} partitions, and there are {1} already", itoa(int64(mostPartitions)), itoa(partitions))
+	return sim.Say("The cluster can have at most {0} partitions, and already has {1}.", itoa(int64(mostPartitions)), itoa(partitions))
 }
 
 // topicCall sends a command about a topic, and fails the line with an explanation if the cluster rejects it.
@@ -94,11 +94,11 @@ func (r *Runner) topicCall(cmd protocol.Command, topic, partitions string) {
 	text := refuses
 	switch code {
 	case protocol.TopicAlreadyExists:
-		text = sim.Say("there is already a topic called {0}", clip(topic))
+		text = sim.Say("A topic called {0} already exists.", clip(topic))
 	case protocol.UnknownTopicOrPartition:
 		text = r.noTopic(topic)
 	case protocol.InvalidTopic:
-		text = sim.Say("{0} cannot be the name here: a topic's name has up to 249 letters, digits, dots, _ and -, and internal topics are left alone", clip(topic))
+		text = sim.Say("{0} is not a valid topic name, or is an internal topic. Use up to 249 letters, digits, dots, _ and -.", clip(topic))
 	case protocol.InvalidPartitions:
 		text = partitions
 	case protocol.PolicyViolation:
@@ -108,7 +108,7 @@ func (r *Runner) topicCall(cmd protocol.Command, topic, partitions string) {
 	case protocol.InvalidReplicaAssignment:
 		text = sim.Say("Each partition needs the same number of different brokers, and one of them must be running. Example: replicas=101:102,102:103")
 	case protocol.InvalidConfig:
-		text = or(reason, sim.Say("a setting is not known to this cluster, or its value is out of range"))
+		text = or(reason, sim.Say("A setting is unknown, or its value is out of range."))
 	}
 	r.failWithCode(code, text)
 }
@@ -139,7 +139,7 @@ func configText(l *Line, entity string) string {
 func (r *Runner) writableTopic(name string) *engine.TopicView {
 	t := r.topic(name)
 	if t != nil && t.Internal {
-		r.fail(sim.Say("{0} is the cluster's own: nobody else writes to it", name))
+		r.fail(sim.Say("{0} is an internal topic. Only the cluster writes to it.", name))
 		return nil
 	}
 	return t

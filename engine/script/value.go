@@ -27,7 +27,7 @@ func thousandths(text string) (int64, bool) {
 func (r *Runner) duration(text string) int64 {
 	ms, ok := milliseconds(text)
 	if !ok {
-		r.fail(sim.Say("{0} is not a time: write 200ms, 2s, 1m or plain milliseconds", clip(text)))
+		r.fail(sim.Say("{0} is not a duration. Use 200ms, 2s, 1m or a number of milliseconds.", clip(text)))
 	}
 	return ms
 }
@@ -62,7 +62,7 @@ func milliseconds(text string) (int64, bool) {
 func (r *Runner) number(what, text string, min, max int64) int64 {
 	n, err := ascii.ParseInt(text, 64)
 	if err != nil || n < min || n > max {
-		r.fail(sim.Say("{0} is a whole number from {1} to {2}, not {3}", what, itoa(min), itoa(max), clip(text)))
+		r.fail(sim.Say("{0} must be a whole number from {1} to {2}, not {3}.", what, itoa(min), itoa(max), clip(text)))
 		return min
 	}
 	return n
@@ -72,7 +72,7 @@ func (r *Runner) number(what, text string, min, max int64) int64 {
 func (r *Runner) splitPartition(text string) (topic string, p protocol.Partition) {
 	tp, ok := sim.PartitionNamed(text)
 	if !ok {
-		r.fail(sim.Say("{0} is not a partition: write the topic, a dash and the number, as in orders-0", clip(text)))
+		r.fail(sim.Say("{0} is not a partition. Write the topic, a dash and the number. Example: orders-0", clip(text)))
 		return "", 0
 	}
 	return tp.Topic, tp.Partition
@@ -94,7 +94,7 @@ func (r *Runner) keys(text string) (list []string) {
 		a, errA := ascii.ParseUint(from[len(stem):], math.MaxInt32)
 		b, errB := ascii.ParseUint(last, math.MaxInt32)
 		if !same || errA != nil || errB != nil || b < a {
-			r.fail(sim.Say("keys={0} is not a range: both ends share their beginning, as in truck-1..truck-6", clip(text)))
+			r.fail(sim.Say("keys={0} is not a range. Both ends need the same prefix. Example: truck-1..truck-6", clip(text)))
 			return nil
 		}
 		for ; a <= b && len(list) <= maxKeys; a++ {
@@ -102,7 +102,7 @@ func (r *Runner) keys(text string) (list []string) {
 		}
 	}
 	if len(list) > maxKeys {
-		r.fail(sim.Say("a producer has at most 10,000 keys"))
+		r.fail(sim.Say("A producer can have at most 10,000 keys."))
 	}
 	return list
 }
@@ -124,18 +124,14 @@ func kafkaValue(s Setting) string {
 // any name.
 func (r *Runner) checkName(name string) string {
 	if name == "" || len(name) > 64 || name == "none" || strings.ContainsAny(name, " ,\t") {
-		r.fail(sim.Say("{0} cannot be a name: use up to 64 bytes without blanks and commas", clip(name)))
+		r.fail(sim.Say("{0} is not a valid name. Use up to 64 bytes without spaces or commas.", clip(name)))
 	}
 	return name
 }
 
 // plural returns a count with its noun, as in "1 member" or "3 members".
-func plural(n int64, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return itoa(n) + " " + what + "s"
-}
+// whole wraps text, so that sim.Say does not shorten it as an argument.
+func whole(text string) string { return sim.Fill("{0}", sim.Plain(text)) }
 
 func or(s, other string) string {
 	if s == "" {

@@ -167,14 +167,14 @@ func (w *World) Consumer(name string) *Consumer {
 func (w *World) AddConsumer(cfg client.ConsumerConfig, settings string) (*Consumer, error) {
 	if old := w.Consumer(cfg.ClientID); old != nil {
 		if !w.Hidden(old) {
-			return nil, Refusal(Say("there is already a consumer called {0}", cfg.ClientID))
+			return nil, Refusal(Say("A consumer called {0} already exists.", cfg.ClientID))
 		}
 		w.dropConsumer(old)
 	}
 	if len(w.consumers) >= MaxConsumers {
 		i := lists.Index(len(w.consumers), func(i int) bool { return w.Hidden(w.consumers[i]) })
 		if i < 0 {
-			return nil, Refusal(Say("there can be at most 200 consumers: remove some first"))
+			return nil, Refusal(Say("A run can have at most 200 consumers. Remove some first."))
 		}
 		w.dropConsumer(w.consumers[i])
 	}

@@ -86,10 +86,10 @@ func (w *World) Producer(name string) *Producer {
 // AddProducer starts a producer named cfg.ClientID.
 func (w *World) AddProducer(cfg client.ProducerConfig, gen Generator, settings string) (*Producer, error) {
 	if w.Producer(cfg.ClientID) != nil {
-		return nil, Refusal(Say("there is already a producer called {0}", cfg.ClientID))
+		return nil, Refusal(Say("A producer called {0} already exists.", cfg.ClientID))
 	}
 	if len(w.producers) >= MaxProducers {
-		return nil, Refusal(Say("there can be at most 50 producers: remove some first"))
+		return nil, Refusal(Say("A run can have at most 50 producers. Remove some first."))
 	}
 	p := w.newProducer(cfg)
 	p.Settings, p.gen, p.value = settings, gen, counting{}

@@ -20,7 +20,7 @@ func (w *World) Settle(budget int) (done bool, why string) {
 	left := int64(budget)
 	for _, p := range w.producers {
 		if p.Busy() {
-			return false, p.Name + " goes on producing: pause it first, or use advance"
+			return false, p.Name + " keeps producing. Pause it first, or use advance."
 		}
 	}
 	w.stirred = true

@@ -190,7 +190,7 @@ func (t *Timeline) Seek(to protocol.Time, budget int) error {
 			return err
 		}
 		if to < t.milestones[0].at {
-			return Refusal(Say("the timeline starts at {0} ms", itoa(int64(t.milestones[0].at))))
+			return Refusal(Say("The timeline starts at {0} ms.", itoa(int64(t.milestones[0].at))))
 		}
 	}
 	here, best := t.place(), t.latestMilestone(func(m *milestone) bool { return m.at <= to })
@@ -198,14 +198,14 @@ func (t *Timeline) Seek(to protocol.Time, budget int) error {
 		t.rewind(best)
 	}
 	if got := w.Advance(to, budget); got < to {
-		return Refusal(Say("too much happens on the way there: time stopped at {0} ms", itoa(int64(got))))
+		return Refusal(Say("Too much happens before that moment. Time stopped at {0} ms.", itoa(int64(got))))
 	}
 	return nil
 }
 
 func (t *Timeline) mayGoBack() error {
 	if t.outside {
-		return Refusal(Say("a client from outside takes part in this cluster, and cannot go back in time with it"))
+		return Refusal(Say("Time cannot go back, because a client from outside is connected to this cluster."))
 	}
 	return nil
 }
@@ -273,7 +273,7 @@ func (t *Timeline) StepBack() error {
 		return err
 	}
 	if w.moments <= t.milestones[0].state.world.moments {
-		return Refusal(Say("this is where the timeline starts"))
+		return Refusal(Say("The timeline starts here."))
 	}
 	target := w.moments - 1
 	t.rewind(t.latestMilestone(func(m *milestone) bool { return m.state.world.moments < target })) // a milestone at target itself may be too late
@@ -314,7 +314,7 @@ func (w *World) Branched() bool {
 // end if that is earlier.
 func (t *Timeline) Go(branch, budget int) error {
 	if branch < 0 || branch >= len(t.branches) {
-		return Refusal(Say("there is no such fork"))
+		return Refusal(Say("That fork does not exist. Use: fork list"))
 	}
 	if err := t.mayGoBack(); err != nil {
 		return err

@@ -27,7 +27,7 @@ func (t *Timeline) Next(budget int) error {
 				return err
 			}
 		}
-		return Refusal(Say("nothing but reading and writing happens in the next ten minutes"))
+		return Refusal(Say("Nothing but reading and writing happens in the next ten minutes."))
 	}
 	return nil
 }
@@ -43,5 +43,5 @@ func (t *Timeline) Previous(budget int) error {
 			return t.Seek(h.Event.At, budget)
 		}
 	}
-	return Refusal(Say("there is nothing notable before this"))
+	return Refusal(Say("Nothing notable happened before this moment."))
 }

@@ -12,7 +12,7 @@ func (t *Timeline) Undo(budget int) (line string, err error) {
 	b := &t.branches[t.branch]
 	n := t.done - 1
 	if n < t.given {
-		return "", Refusal(Say("there is nothing left to undo"))
+		return "", Refusal(Say("Nothing is left to undo."))
 	}
 	last := b.entries[n]
 	fork := place{last.steps, n, last.at}

@@ -121,7 +121,7 @@ func (r *runner) aclOperations(o *options, resource string) (list []string) {
 	for _, text := range o.all("operation") {
 		i := lists.Index(len(Operations), func(i int) bool { return ascii.Lower(Operations[i]) == ascii.Lower(text) })
 		if i < 0 {
-			r.fail(sim.Say("{0} is not an operation: there are {1}", clip(text), strings.Join(Operations[:], ", ")))
+			r.fail(sim.Say("{0} is not an operation. Choose from: {1}", clip(text), strings.Join(Operations[:], ", ")))
 			return nil
 		}
 		add(Operations[i])

@@ -113,7 +113,7 @@ func (c *admin) requirePartitions(topic string, only int32) (list []protocol.Top
 		c.r.failMissing("Topic '"+clip(topic)+"' does not exist", "topic", topic)
 	case c.failOnCode(clip(topic)+": ", t.Code, ""):
 	case int(only) >= len(t.Partitions):
-		c.r.fail(sim.Say("there is no {0}: {1} has the partitions 0 to {2}", clip(topic+"-"+itoa(int64(only))), topic, itoa(int64(len(t.Partitions))-1)))
+		c.r.fail(sim.Say("Partition {0} does not exist. {1} has partitions 0 to {2}.", clip(topic+"-"+itoa(int64(only))), topic, itoa(int64(len(t.Partitions))-1)))
 	}
 	for p := range protocol.Partition(len(t.Partitions)) {
 		if only < 0 || int32(p) == only {

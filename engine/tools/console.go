@@ -221,7 +221,7 @@ func (r *runner) printTable(n int, least ...int) {
 func (r *runner) parseNumber(what, text string, least, most int64) int64 {
 	n, err := ascii.ParseInt(text, 64)
 	if err != nil || n < least || n > most {
-		r.fail(sim.Say("{0} is a whole number from {1} to {2}, not {3}", what, itoa(least), itoa(most), clip(text)))
+		r.fail(sim.Say("{0} must be a whole number from {1} to {2}, not {3}.", what, itoa(least), itoa(most), clip(text)))
 		return least
 	}
 	return n

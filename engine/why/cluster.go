@@ -9,7 +9,7 @@ import (
 func (q *query) explainTopic(name string) {
 	t, ok := q.e.Topic(name)
 	if !ok {
-		q.bad = sim.Say("there is no {0} {1} now", sim.Say("topic"), name)
+		q.bad = sim.Say("The {0} {1} does not exist now.", sim.Say("topic"), name)
 		return
 	}
 	q.put('t', "topic {0}", name)
@@ -36,7 +36,7 @@ func (q *query) explainTopic(name string) {
 func (q *query) explainProducer(name string) {
 	p := q.w.Producer(name)
 	if p == nil {
-		q.bad = sim.Say("there is no {0} {1} now", sim.Say("producer"), name)
+		q.bad = sim.Say("The {0} {1} does not exist now.", sim.Say("producer"), name)
 		return
 	}
 	cfg := p.Config()
@@ -80,7 +80,7 @@ func (q *query) explainBroker(id int32) {
 		}
 	}
 	if b == nil {
-		q.bad = sim.Say("there is no {0} {1} now", sim.Say("broker"), itoa(id))
+		q.bad = sim.Say("The {0} {1} does not exist now.", sim.Say("broker"), itoa(id))
 		return
 	}
 	q.put('t', "broker {0}", itoa(id))

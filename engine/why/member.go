@@ -13,7 +13,7 @@ import (
 func (q *query) explainGroup(name string) {
 	g, ok := q.e.Group(name)
 	if !ok {
-		q.bad = sim.Say("there is no {0} {1} now", sim.Say("group"), name)
+		q.bad = sim.Say("The {0} {1} does not exist now.", sim.Say("group"), name)
 		return
 	}
 	members := q.e.Members(g.ID, nil)

@@ -16,7 +16,7 @@ func (q *query) explainOwnership(group string, p place, epoch int32) {
 	i := lists.Index(len(eras), func(i int) bool { return eras[i].Epoch == epoch })
 	g, ok := q.e.Group(group)
 	if !ok {
-		q.bad = sim.Say("there is no {0} {1} now", sim.Say("group"), group)
+		q.bad = sim.Say("The {0} {1} does not exist now.", sim.Say("group"), group)
 		return
 	}
 	q.put('t', "{0} in {1}, generation {2}", p.String(), group, itoa(epoch))

@@ -167,7 +167,7 @@ func (q *query) explainLogStart(p place) {
 func (q *query) explainProgress(group string, p place) {
 	g, ok := q.e.Group(group)
 	if !ok {
-		q.bad = sim.Say("there is no {0} {1} now", sim.Say("group"), group)
+		q.bad = sim.Say("The {0} {1} does not exist now.", sim.Say("group"), group)
 		return
 	}
 	q.put('t', "{0} in {1}", group, p.String())

@@ -170,7 +170,7 @@ func (q *query) parsePlace(text string) (p place, ok bool) {
 		}
 	}
 	if !ok {
-		q.bad = sim.Say("there is no {0} {1} now", sim.Say("partition"), text)
+		q.bad = sim.Say("The {0} {1} does not exist now.", sim.Say("partition"), text)
 	}
 	return p, ok
 }

@@ -20,7 +20,7 @@ func TestCompare(t *testing.T) {
 	b.click("dialog[open] button", "Compare two runs")
 	b.until("what to compare is asked", `document.querySelector("dialog[open] [data-pair]")`)
 	b.fill("dialog[open] input", "Setting", "nonsense=1 acks"+kb.Enter)
-	b.until("a wrong setting is told", `document.querySelector("dialog[open] .wrong")?.innerText.includes("words come before settings")`)
+	b.until("a wrong setting is told", `document.querySelector("dialog[open] .wrong")?.innerText.includes("Words must come before settings")`)
 	b.click("dialog[open] [data-pair=eager]", "")
 	b.until("two stages stand there", `document.querySelectorAll("partita-stage").length === 2 && !document.querySelector("dialog[open]")`)
 	b.until("the other run is drawn", `partitaTest.beside?.groups.length === 1`)
@@ -137,7 +137,7 @@ func TestRunFiles(t *testing.T) {
 			return input.dispatchEvent(new Event("change"));
 		})()`, quote(base64.StdEncoding.EncodeToString(bytes)), quote(name)))
 	}
-	for text, want := range map[string]string{"\xff\xfe": "is not text", "topic create a\nnonsense": "line 2 of the script: no command called nonsense",
+	for text, want := range map[string]string{"\xff\xfe": "is not text", "topic create a\nnonsense": "line 2 of the script: No command is called nonsense",
 		"partita run 1\nseed=1\n0 .": "This run was saved by another version of Partita"} {
 		open("bad.txt", []byte(text))
 		b.until("it is told: "+want, `document.querySelector(".banner")?.innerText.includes(`+"`"+want+"`"+`)`)

@@ -40,10 +40,10 @@ func TestPlaygroundBadLinks(t *testing.T) {
 		{"#run=AA!A", "its character 8, “!”, cannot be part of a link", "8번째 글자 “!”"},
 		{"#script.0abc1p=topic%20create%20ord", "the end of the link is missing", "링크가 중간에 잘려"},
 		{"#script.0abcc=topic%20create", "a part of the link was changed", "링크 일부가 전달 중에 바뀌었습니다"},
-		{"#script=topic%20create%20orders%0Anonsense", "line 2 of the script: no command called nonsense", "스크립트 2번째 줄: nonsense"},
+		{"#script=topic%20create%20orders%0Anonsense", "line 2 of the script: No command is called nonsense", "스크립트 2번째 줄: nonsense"},
 		{"#script=%E0%A4%A", "is no text", "텍스트가 아닙니다"},
-		{"#script=send%20%3Cscript%3E%20x", "line 1 of the script: no topic called <script>", "스크립트 1번째 줄: <script>"},
-		{"#script=send%20a%20" + strings.Repeat("b", 70_000), "line 1 of the script: a line has at most", "스크립트 1번째 줄: 한 줄은"},
+		{"#script=send%20%3Cscript%3E%20x", "line 1 of the script: No topic is called <script>", "스크립트 1번째 줄: <script>"},
+		{"#script=send%20a%20" + strings.Repeat("b", 70_000), "line 1 of the script: A line can have at most", "스크립트 1번째 줄: 한 줄은"},
 	} {
 		for path, want := range map[string]string{"/": c.english, "/?lang=ko": c.korean} {
 			if testing.Short() && (i%2 == 0) == (path == "/") { // in short mode, test each link in one language only
@@ -74,13 +74,13 @@ func TestPlaygroundMends(t *testing.T) {
 	b.until("it fits a phone", `partitaTest.wide().extra === 0 && document.querySelector("dialog.mend").getBoundingClientRect().width <= innerWidth`)
 	b.typeKeys("producer oops")
 	b.click("dialog.mend button", "Play it")
-	b.until("what is wrong now is told", `document.querySelector("dialog.mend .bad").innerText.includes("line 2 of the script: no producer oops")`)
+	b.until("what is wrong now is told", `document.querySelector("dialog.mend .bad").innerText.includes("line 2 of the script: producer oops is not a command")`)
 	b.typeKeys("send mended first")
 	b.click("dialog.mend button", "Play it")
 	b.until("it plays", `!document.querySelector("dialog.mend[open], .banner") && partitaTest.frame.topics.some((t) => t.name === "mended")`)
 	b.until("the address carries it", `decodeURIComponent(location.hash).includes("send mended first")`)
 	b.eval(nil, `location.hash = "#script=nothing%20here"`)
-	b.until("another link in the same tab is read too", `document.querySelector(".banner")?.innerText.includes("line 1 of the script: no command called nothing")`)
+	b.until("another link in the same tab is read too", `document.querySelector(".banner")?.innerText.includes("line 1 of the script: No command is called nothing")`)
 	b.until("and the run stays", `partitaTest.frame.topics.some((t) => t.name === "mended")`)
 }
 

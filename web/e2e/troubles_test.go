@@ -44,7 +44,7 @@ func TestTroubles(t *testing.T) {
 func TestBannerLeavesTheHeadline(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
-	b.eval(nil, `document.querySelector("partita-app").warn("line 3 of the script: no command called nothing")`)
+	b.eval(nil, `document.querySelector("partita-app").warn("line 3 of the script: No command is called nothing")`)
 	for _, size := range []screen{laptop, phone} {
 		b.do(size.resize)
 		b.untilDrawn()

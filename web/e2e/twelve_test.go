@@ -125,7 +125,7 @@ func (c *classroom) next(on *tab, label string) {
 }
 
 // attackScript is JavaScript that simulates a participant who knows the protocol. It tries presenter commands and
-// votes with made-up keys. It returns the command results that are not the expected "only presenters" error.
+// votes with made-up keys. It returns the command results that are not the expected "Only presenters" error.
 const attackScript = `(async (step) => {
 	const said = [];
 	for (const line of ["class next", "class close", "class open all", "member freeze tabs Student2", "seat remove Student2", "topic delete orders"]) {
@@ -142,7 +142,7 @@ const attackScript = `(async (step) => {
 		socket.send(new Uint8Array([9, ...text.encode("vote " + step + " 1")]));
 		socket.close(1000);
 	}
-	return said.filter((error) => !error.includes("only presenters can do this"));
+	return said.filter((error) => !error.includes("Only presenters can do this"));
 })(Number(document.querySelector(".ballot").dataset.step))`
 
 // TestTwelveStudents checks that all pages agree with the room's JSON after every step of three lessons. The
@@ -203,7 +203,7 @@ func TestTwelveStudents(t *testing.T) {
 	hello := room.AppendHello(nil, room.Hello{Role: room.RoleTab}) // its last byte is the length of the key
 	wrecker.eval(&heard, fmt.Sprintf(attackScript, strings.ReplaceAll(fmt.Sprint(hello[:len(hello)-1]), " ", ",")))
 	if len(heard) > 0 {
-		t.Errorf("a participant ran presenter commands and got %q, want the \"only presenters\" error for each", heard)
+		t.Errorf("a participant ran presenter commands and got %q, want the \"Only presenters\" error for each", heard)
 	}
 	reloads.do(chromedp.Reload())
 	wrecker.tap(3)

@@ -153,8 +153,8 @@ func TestClassRights(t *testing.T) {
 		rooms, _ := open(t)
 		h := visit(t, rooms, "main")
 		for _, line := range []string{"class open all", "class list en", "class next"} {
-			if wrong := order(t, h, room.Participant, line); !strings.Contains(wrong, "only presenters") {
-				t.Errorf("a participant ran %s and got error %q, want \"only presenters\"", line, wrong)
+			if wrong := order(t, h, room.Participant, line); !strings.Contains(wrong, "Only presenters") {
+				t.Errorf("a participant ran %s and got error %q, want \"Only presenters\"", line, wrong)
 			}
 		}
 		order(t, h, room.Presenter, "class open at-least-once")

@@ -76,7 +76,7 @@ func TestLines(t *testing.T) {
 					ran++
 				}
 			}
-			if last := results[len(results)-1]; ran != want || (want < lines) != strings.Contains(last.Error, "too many") {
+			if last := results[len(results)-1]; ran != want || (want < lines) != strings.Contains(last.Error, "Too many") {
 				t.Errorf("%d of %d lines from address %s were run, want %d; last error: %s", ran, lines, from, want, last.Error)
 			}
 		}

@@ -58,11 +58,11 @@ func TestFaultsOfStrangers(t *testing.T) {
 		t.Fatal(err)
 	}
 	for line, says := range map[string]string{
-		"link drop shpo 10%":      "there is shop",
+		"link drop shpo 10%":      "The only one is shop",
 		"link duplicate shop 10%": "once and in order",
-		"skew shop 5s":            "no consumer or producer called shop",
-		"producer thaw shop":      "so already",
-		"producer pause shop":     "no producer called shop",
+		"skew shop 5s":            "No consumer or producer is called shop",
+		"producer thaw shop":      "already in that state",
+		"producer pause shop":     "No producer is called shop",
 	} {
 		if got := p.refusal(line); !strings.Contains(got, says) {
 			t.Errorf("%s: got the error %q, want it to contain %q", line, got, says)

@@ -64,7 +64,7 @@ func TestFreeze(t *testing.T) {
 			}
 		}
 	})
-	if got := p.refusal("member freeze g kgo"); !strings.Contains(got, "several members of g are called kgo") {
+	if got := p.refusal("member freeze g kgo"); !strings.Contains(got, "Several members of g are called kgo") {
 		t.Errorf("freezing by a name that two members share: got %q, want an error about the ambiguous name", got)
 	}
 	if got := p.refusal("consumer freeze alone"); got != "alone is run from elsewhere: what works on it is member freeze g alone, and member thaw" {
@@ -78,7 +78,7 @@ func TestFreeze(t *testing.T) {
 			t.Errorf("the stage shows %q, want it to include %q", shown, want)
 		}
 	}
-	if got := p.refusal("member freeze g alone"); got != "alone is frozen already" {
+	if got := p.refusal("member freeze g alone"); got != "alone is already frozen." {
 		t.Errorf("freezing a frozen member: got %q, want an error that it is already frozen", got)
 	}
 	if got := p.waitForOwners("cold", 4, 1); got[0] != "kgo" {
@@ -90,7 +90,7 @@ func TestFreeze(t *testing.T) {
 	p.script("member thaw g alone")
 	p.script("member thaw g kgo")
 	p.waitForOwners("cold", 4, 3)
-	if got := p.refusal("member thaw g alone"); got != "no frozen member called alone: there are none yet" {
+	if got := p.refusal("member thaw g alone"); got != "No frozen member is called alone. None exists yet." {
 		t.Errorf("thawing a member twice: got %q, want an error that no such member is frozen", got)
 	}
 }

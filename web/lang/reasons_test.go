@@ -76,50 +76,6 @@ func TestHints(t *testing.T) {
 	}
 }
 
-// TestAnswers checks that web/ui/lang/ko/answers.ts translates the column titles and the sentences that the show
-// commands print.
-func TestAnswers(t *testing.T) {
-	known, korean := catalogue(t, "answers")
-	titles, words := 0, 0
-	for _, file := range []string{"show.go", "show_cluster.go"} {
-		parsed, err := parser.ParseFile(token.NewFileSet(), "../../engine/script/"+file, nil, 0)
-		if err != nil {
-			t.Fatal(err)
-		}
-		ast.Inspect(parsed, func(n ast.Node) bool {
-			call, ok := n.(*ast.CallExpr)
-			if !ok {
-				return true
-			}
-			if name := told.LastName(call.Fun); name == "row" {
-				for _, cell := range call.Args {
-					if lit, ok := cell.(*ast.BasicLit); !ok || unquoted(lit) == "-" {
-						return true // this row is data, not column titles
-					}
-				}
-				for _, cell := range call.Args {
-					if titles++; !known[unquoted(cell.(*ast.BasicLit))] {
-						t.Errorf("the column title %s has no translation: add it to web/ui/lang/ko/answers.ts", cell.(*ast.BasicLit).Value)
-					}
-				}
-			} else if name == "say" {
-				ast.Inspect(call, func(n ast.Node) bool {
-					if lit, ok := n.(*ast.BasicLit); ok && letter.MatchString(unquoted(lit)) {
-						if words++; !strings.Contains(korean, unquoted(lit)) {
-							t.Errorf("%s has no translation: add it to web/ui/lang/ko/answers.ts", lit.Value)
-						}
-					}
-					return true
-				})
-			}
-			return true
-		})
-	}
-	if titles < 60 || words < 20 {
-		t.Errorf("found only %d column titles and %d sentences, want at least 60 and 20: adapt this test to engine/script/show*.go", titles, words)
-	}
-}
-
 // reasons returns the English templates that the why command uses in its answers. It finds them as string literals
 // in the Go source.
 func reasons(t *testing.T) (list []string) {

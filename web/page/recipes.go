@@ -172,7 +172,7 @@ func eventsOf(l lang.Lang) []Attribute {
 		{"partita-asked", `{ line: "consumer crash c1" }`, l.Text("The reader did something: the line of script that it was")},
 		{"partita-goal", `{ id: 1, says: "Three share the work", at: 15600 }`, l.Text("A goal is reached")},
 		{"partita-solved", "{ goals: 1 }", l.Text("All goals are reached")},
-		{"partita-error", `{ text: "no topic called trips", line: 3 }`, l.Text("Something is wrong, mostly with the script")},
+		{"partita-error", `{ text: "No topic is called trips.", line: 3 }`, l.Text("Something is wrong, mostly with the script")},
 	}
 }
 

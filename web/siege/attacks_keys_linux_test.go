@@ -144,7 +144,7 @@ func TestAFullServerTakesPresenters(t *testing.T) {
 	over("a guest's sockets", func(int) error { return full("main") })
 	over("a guest's lines", func(int) error {
 		status, text, err := guest.request(t.Context(), "POST", "/api/rooms/main/script", `{"script": "`+strings.Repeat(`show topics\n`, 20)+`"}`, "Content-Type", "application/json")
-		if err != nil || status != http.StatusOK || strings.Contains(text, "too many") {
+		if err != nil || status != http.StatusOK || strings.Contains(text, "Too many") {
 			return errors.Join(err, errors.New(text))
 		}
 		return nil

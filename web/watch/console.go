@@ -67,7 +67,7 @@ var offers = []struct{ line, hint string }{
 // runLine runs one console line. It can return both output and an error.
 func (r *Room) runLine(ctx context.Context, limit *remote.Limiter, text string) (string, error) {
 	if len(text) > lineBytesMost {
-		return "", sim.Refusal(sim.Say("a line has at most {0} bytes, this one has {1}", strconv.Itoa(lineBytesMost), strconv.Itoa(len(text))))
+		return "", sim.Refusal(sim.Say("A line can have at most {0} bytes. This line has {1}.", strconv.Itoa(lineBytesMost), strconv.Itoa(len(text))))
 	}
 	var out []string
 	switch words := strings.Fields(text); {

@@ -78,6 +78,12 @@ func collect(n ast.Node, found map[string]bool) error {
 		switch LastName(n.Fun) {
 		case "Say":
 			return addTemplate(n.Args[0], len(n.Args)-1, found)
+		case "titles": // the column titles of a table in engine/script
+			for _, title := range n.Args {
+				if err := addTemplate(title, 0, found); err != nil {
+					return err
+				}
+			}
 		case "Count":
 			if len(n.Args) == 3 { // strings.Count and bytes.Count have two arguments
 				return errors.Join(addTemplate(n.Args[1], 1, found), addTemplate(n.Args[2], 1, found))

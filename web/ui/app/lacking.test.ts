@@ -21,7 +21,7 @@ test("what is missing is said as people say it", () => {
     "type is Classic, goal: Consumer": "It still uses classic.",
     "epoch is 3, goal: <=2": "epoch is 3, and should be at most 2.",
     "owner is c2, goal: !=c2": "owner is c2, and should be something else than c2.",
-    "no group called audit: there is billing": "There is no group audit yet.",
+    "No group is called audit. The only one is billing.": "There is no group audit yet.",
     "this is already true: it counts once it has changed and is true again":
       "this is already true: it counts once it has changed and is true again",
   };

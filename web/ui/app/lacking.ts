@@ -20,7 +20,7 @@ const tooMany: Record<string, (n: number, more: boolean) => string> = {
  * into a sentence for users. Text in an unknown format is returned unchanged.
  */
 export function lacking(text: string): string {
-  const absent = /^no (\w+) called ([^:]+): /.exec(text);
+  const absent = /^No (\w+) is called (.+?)\. /.exec(text);
   if (absent) return words.absent(absent[1]!, absent[2]!);
   const found = /^(\w+) is (.*), goal: (?:([<>!])=)?(.*)$/.exec(text);
   if (!found) return text;

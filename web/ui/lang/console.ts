@@ -1,4 +1,5 @@
 import { count, language, say } from "./lang.ts";
+import { translate } from "./sentences.ts";
 
 /** Texts for the console, which shows script lines and their output. */
 export const words = {
@@ -15,8 +16,8 @@ export const words = {
       ? say("The answer has one long line. The console shows only the beginning.")
       : say("The answer has {0} lines. The console shows only the beginning.", count(lines)),
   save: say("Save all as a file"),
-  /** Translates a completion hint or the Kafka equivalent of a line. English returns the engine's text unchanged. */
-  say: (text: string) => language?.hint(text) ?? text,
+  /** Translates a completion hint or the Kafka equivalent of a line. */
+  say: (text: string) => language?.hint(text) ?? translate(text),
   /** Translates the output of script lines into a list of texts and tables. A table's first row is its header. */
   answer: (text: string, asked: string): (string | string[][])[] => language?.answer(text, asked) ?? [text],
 };

@@ -24,7 +24,7 @@ function asPhrase([english, korean]: [string, string]): [string, string] {
   sentences: new Map([...Object.entries(reasons).map(asPhrase), ...Object.entries(sentences)]),
   reasons: new Map(Object.entries(reasons)),
   inflect: josa,
-  hint: (text) => reasons[text] ?? hint(text),
+  hint,
   answer,
   synonyms,
 };

@@ -11,7 +11,7 @@ export interface Language {
   reasons: Catalogue;
   /** Chooses the word endings that depend on the arguments of a text. */
   inflect(text: string): string;
-  /** Translates a completion hint or the Kafka equivalent of a line. Returns undefined if it has no translation. */
+  /** Translates the description of a Kafka tool or of its flag. Returns undefined if it has no translation. */
   hint(text: string): string | undefined;
   /** Translates the output of script lines into a list of texts and tables. A table's first row is its header. */
   answer(text: string, asked: string): (string | string[][])[];

@@ -146,23 +146,9 @@ const hints: Record<string, string> = {
   "what a producer needs": "프로듀서에게 필요한 권한",
   "what an idempotent producer needed before 2.8": "2.8 이전에 멱등 프로듀서에게 필요하던 권한",
   "without asking": "묻지 않고",
+  "-t TOPIC  -p PARTITION  -o beginning|end|OFFSET|-N  -c COUNT  -K SEPARATOR (keys)  -f FORMAT (%t %p %o %k %s %T)  -b BROKERS":
+    "-t 토픽  -p 파티션  -o beginning|end|오프셋|-N  -c 개수  -K 키 구분자  -f 형식 (%t %p %o %k %s %T)  -b 브로커",
 };
 
-/** Patterns that translate the English words around a command or a name. */
-const around: [RegExp, string][] = [
-  [/^(kill .*), of the process of broker (.+)$/, "$1 (브로커 $2의 프로세스)"],
-  [/^(kill .*), of the process of (.+)$/, "$1 ($2의 프로세스)"],
-  [/^(tc .*|date .*), on the machine of (.+)$/, "$1 ($2의 서버에서)"],
-  [/^(.*), on broker (.+)$/, "$1 (브로커 $2에서)"],
-  [/^a new process of (.+)$/, "$1의 새 프로세스"],
-  [/\(the other end\)/, "(상대 주소)"],
-  [/\(a wrong time\)/, "(틀린 시각)"],
-  [/\(a time\)/, "(시각)"],
-  [/^(\d+) partitions?$/, "파티션 $1개"],
-];
-
-/** Translates a completion hint or the Kafka equivalent of a line. Returns undefined if nothing needs translation. */
-export function hint(text: string): string | undefined {
-  const said = hints[text] ?? around.reduce((now, [what, korean]) => now.replace(what, korean), text);
-  return said === text ? undefined : said;
-}
+/** Translates the description of a tool or a flag. Returns undefined if it has no translation. */
+export const hint = (text: string): string | undefined => hints[text];
