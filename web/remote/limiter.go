@@ -37,10 +37,14 @@ func (l *Limiter) Wait(ctx context.Context) error {
 	case <-ctx.Done():
 		return ctx.Err()
 	}
-	select {
-	case <-time.After(time.Until(l.next)):
-	case <-ctx.Done():
-		return ctx.Err()
+	if delay := time.Until(l.next); delay > 0 {
+		select {
+		case <-time.After(delay):
+		case <-ctx.Done():
+		}
+	}
+	if err := ctx.Err(); err != nil {
+		return err
 	}
 	if err := l.shared.Wait(ctx); err != nil {
 		return err
