@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"partita/engine/diagnosis/troubletest"
 	"partita/engine/lesson"
 	"partita/engine/protocol"
 	"partita/engine/scene"
@@ -176,6 +177,14 @@ func (s *coverage) play(l *layout, lines []string, latencyMs int64) {
 		b.Build(&f, scene.Viewport{Cells: 32})
 		s.groups = f.Groups
 		s.walk(l, "", reflect.ValueOf(f))
+		for _, cause := range b.Report().Causes { // a frame has only the first remedy and the most severe effects
+			for _, remedy := range cause.Remedies {
+				s.recordText(remedy.Label)
+			}
+			for _, effect := range cause.Effects {
+				s.recordText(effect.Text)
+			}
+		}
 	}
 	r.World.OnNote = func(at protocol.Time, tone sim.Tone, text string) { s.recordText(text); b.Note(at, tone, text) }
 	r.World.OnSent, r.World.OnClear, r.World.OnEvent = b.NoteSent, b.Clear, s.recordEvent
@@ -238,7 +247,7 @@ func vocabulary(t *testing.T, l *layout, loaded *loader) (words []string) {
 			words = append(words, "event "+typ.Name()+"="+v.text)
 		}
 	}
-	phrases, err := told.Phrases("../..", "engine/sim", "engine/scene", "engine/trouble")
+	phrases, err := told.Phrases("../..", "engine/sim", "engine/scene", "engine/diagnosis")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -290,6 +299,9 @@ func TestEverythingIsSaid(t *testing.T) {
 			}
 		}
 		s.play(l, lines, 0)
+	}
+	for _, row := range slices.Concat(troubletest.Rows, troubletest.Storm, troubletest.Causes) {
+		s.play(l, strings.Split(row.Begin, "\n"), 10)
 	}
 	for seed := range uint64(seeds) {
 		s.play(l, swarm.Run(seed+1, swarm.Options{Keep: true, Event: s.recordEvent}).Script, int64(seed))

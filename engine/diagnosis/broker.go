@@ -112,7 +112,7 @@ func describeDown(x *examination, f *fault) {
 	default:
 		f.Advice = sim.Say("{0}: the replicas catch up by themselves.", label)
 	}
-	offerLessSafety(f)
+	x.offerLessSafety(f)
 }
 
 // hasSuccessors reports whether each of the partitions has a running replica in the ISR.
@@ -123,8 +123,14 @@ func (s *sufferers) hasSuccessors(x *examination) bool {
 }
 
 // offerLessSafety offers to accept a single replica, and to elect any running replica where none leads. An unclean
-// election alone does not help, because the new leader is still below min.insync.replicas.
-func offerLessSafety(f *fault) (label string) {
+// election alone does not help, because the new leader is still below min.insync.replicas. It returns ""
+// if a partition has no running replica that could be elected.
+func (x *examination) offerLessSafety(f *fault) (label string) {
+	if slices.ContainsFunc(f.has[noLeader].partitions, func(p *Partition) bool {
+		return !slices.ContainsFunc(p.Replicas, func(r Replica) bool { return x.isRunning(r.Broker) })
+	}) {
+		return ""
+	}
 	var lines []string
 	for _, p := range slices.Concat(f.has[noLeader].partitions, f.has[tooFewInSync].partitions) {
 		if p.MinISR > 1 {
@@ -188,7 +194,7 @@ func describeSlow(x *examination, f *fault) {
 }
 
 // describeLeaderless describes partitions that have no leader although no broker that could lead them is faulty.
-func describeLeaderless(_ *examination, f *fault) {
+func describeLeaderless(x *examination, f *fault) {
 	has := &f.has[noLeader]
 	f.Partitions = has.names()
 	f.Text, f.Why = f.Effects[0].Text, "partition "+f.Partitions[0].String()
@@ -196,7 +202,9 @@ func describeLeaderless(_ *examination, f *fault) {
 	if slices.ContainsFunc(has.partitions, func(p *Partition) bool {
 		return !slices.ContainsFunc(p.Replicas, func(r Replica) bool { return r.Awaited })
 	}) {
-		f.Advice = sim.Say("{0}: no replica surely has every committed record, so records may be lost.", offerLessSafety(f))
+		if label := x.offerLessSafety(f); label != "" {
+			f.Advice = sim.Say("{0}: no replica surely has every committed record, so records may be lost.", label)
+		}
 	}
 }
 

@@ -56,6 +56,7 @@ const (
 	Ahead                     // a committed offset is beyond the end of the log
 	HotKey                    // one key has more records than one consumer can process
 	Behind                    // effect: a group's lag grows, or records wait long for a commit
+	Missed                    // a group has recently skipped records that are still in the log
 	Busy                      // a consumer has been processing one batch for a long time
 	NoTopic                   // a member subscribes to a topic that does not exist
 	Unknown                   // a part of the cluster cannot be read
@@ -65,7 +66,7 @@ const (
 
 var kindNames = [...]string{"unreachable", "down", "silent", "disk", "uncontrolled", "cut", "slow", "leaderless", "refused",
 	"uncoordinated", "delayed", "late", "disconnected", "bad_record", "long_batch", "stopped", "waiting", "unread", "rejected",
-	"open_transaction", "throttled", "ahead", "hot_key", "behind", "busy", "no_topic", "unknown", "idle", "moving"}
+	"open_transaction", "throttled", "ahead", "hot_key", "behind", "missed", "busy", "no_topic", "unknown", "idle", "moving"}
 
 // KindNames returns the names of all kinds, indexed by Kind. The caller must not modify the slice.
 func KindNames() []string { return kindNames[:] }
@@ -83,7 +84,7 @@ type Cause struct {
 	Text    string   // the headline: what is wrong
 	Follows string   // the most severe consequences; may be empty
 	Advice  string   // how the cause can end; describes Remedies[0] if the cause has remedies
-	Label   string   // a few words for the cards of Members, such as "over its quota"; may be empty
+	Label   string   // a few words for Members and Producers if they are at fault, such as "over its quota"; may be empty
 	Why     string   // a question for package why, such as "broker 102"
 	Since   Onset
 

@@ -102,8 +102,10 @@ func (x *examination) examineProducer(p *Producer) {
 	if p.FencedBy == "" {
 		c.Text = sim.Say("{0} cannot write: {1}.", p.Name, p.Error.String())
 		c.Advice = sim.Say("Remove the reason for this error, then start {0} again.", p.Name)
+		c.Label = sim.Say("refused")
 		return
 	}
+	c.Label = sim.Say("fenced")
 	c.Text = sim.Say("{0} is fenced: {1} has taken over its transactional.id, {2}.", p.Name, p.FencedBy, p.TransactionalID)
 	label := c.offerSetting(sim.Say("Give {0} its own id", p.Name), "producer set "+word(p.Name)+" transactional.id="+word(p.TransactionalID+"-"+p.Name))
 	c.Advice = sim.Say("{0}: a restart would only fence {1}.", label, p.FencedBy)

@@ -167,6 +167,7 @@ type App struct {
 	MissingTopic  string // a subscribed topic, if none of the subscribed topics exists
 	Assigns       bool   // the consumer uses assign()
 	ReadCommitted bool
+	Static        bool  // the consumer has a group.instance.id
 	Deployed      bool  // deploys kill and replace the process
 	ProcessMs     int64 // the time to process one record
 	Threads       int64
@@ -214,6 +215,7 @@ type Progress struct {
 
 	Open    *Transaction // the oldest open transaction; nil: none
 	Failure *Failure     // the oldest record on which the group's application keeps failing; nil: none
+	Missed  *Skip        // the skipped records that are still in the log; nil: none
 }
 
 // Lag returns the number of offsets from the committed offset to the high watermark, without skipped records.
@@ -237,6 +239,13 @@ type Transaction struct {
 	First protocol.Offset // the first offset, which is the partition's last stable offset
 	Since Onset
 	Until protocol.Time // when transaction.timeout.ms expires; 0: not known
+}
+
+// Skip describes records that a group has not read because it continued at a later offset.
+type Skip struct {
+	First   protocol.Offset
+	Records int64
+	Since   Onset
 }
 
 // Failure is a record that a consumer's application cannot process.

@@ -48,6 +48,7 @@ func (x *examination) examineGroup(group *Group) {
 	if !g.Share { // members of a share group have neither their own partitions nor committed offsets
 		g.examineTransactions()
 		g.examineOffsets()
+		g.examineMissed()
 		g.examineLag()
 	}
 }
@@ -182,7 +183,7 @@ func (g *groupExam) addAbandoned(c *Cause) {
 		}
 	}
 	if deleted > 0 {
-		c.addEffect(Effect{Kind: Behind, Group: g.Name, Text: sim.Say("The log no longer has the oldest {0} of that lag.", sim.Count(deleted, "{0} record", "{0} records"))})
+		c.addEffect(Effect{Kind: Behind, Group: g.Name, Text: sim.Say("The log no longer has the oldest {0} of that lag.", countRecords(deleted))})
 	}
 }
 

@@ -28,12 +28,12 @@ func (g *groupExam) examineBadRecords() {
 
 func (g *groupExam) reportBadRecord(p *Progress, members []*Member) {
 	offset, names := itoa(p.Failure.Offset), memberList(members)
-	c := g.addCause(Cause{Kind: BadRecord, Tone: sim.ToneBad, Since: p.Failure.Since, Partitions: namesOf([]*Progress{p}),
+	c := g.addCause(Cause{Kind: BadRecord, Tone: sim.ToneBad, Since: p.Failure.Since, Partitions: namesOf([]*Progress{p}), Label: sim.Say("stuck"),
 		Text: sim.Say("{0} is stuck at offset {1} of {2}: {3} fails there.", g.Name, offset, p.TopicPartition.String(), names)})
 	g.blame(c, members...)
 	g.explained[p], c.Why = true, "record "+p.TopicPartition.String()+" "+offset
 	c.addEffect(Effect{Kind: BadRecord, Group: g.Name, Partitions: c.Partitions, Label: sim.Say("stuck"),
-		Text: sim.Say("The group cannot get to the {0} behind that record.", sim.Count(int64(max(0, p.End-p.Failure.Offset-1)), "{0} record", "{0} records"))})
+		Text: sim.Say("The group cannot get past that record, so the lag there is {0}.", itoa(p.Lag()))})
 	dead := p.Topic + "-dead"
 	var lines []string
 	if g.partitionCount(dead) == 0 {
@@ -80,7 +80,7 @@ func (g *groupExam) examineLongBatches() {
 		c.Tone, c.Since = sim.ToneBad, app.OverrunSince
 		text = sim.Say("So it drops out of {0} and cannot commit the batch.", g.Name)
 		if app.Repeated > 0 {
-			text = sim.Say("So it drops out of {0} and cannot commit the batch: the group has processed {1} again.", g.Name, sim.Count(app.Repeated, "{0} record", "{0} records"))
+			text = sim.Say("So it drops out of {0} and cannot commit the batch: the group has processed {1} again.", g.Name, countRecords(app.Repeated))
 		}
 		g.explainAll() // each exit and return disturbs all members
 	}

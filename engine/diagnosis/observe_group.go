@@ -82,7 +82,7 @@ func (o *Observer) observeMember(g *Group, group *engine.GroupView, v *engine.Me
 func (o *Observer) observeConsumer(m *Member, c *sim.Consumer) {
 	cfg, view, overruns := c.Config(), c.View(), o.w.Overruns(c)
 	o.apps = append(o.apps, App{Settings: c.Settings, MissingTopic: o.w.MissingTopic(c), Assigns: cfg.Assigned != nil, ReadCommitted: cfg.ReadCommitted,
-		Deployed: cfg.App.DeployMs > 0 && !cfg.App.DeployCloses, ProcessMs: cfg.App.ProcessMs, Threads: cfg.App.Threads,
+		Static: cfg.GroupInstanceID != "", Deployed: cfg.App.DeployMs > 0 && !cfg.App.DeployCloses, ProcessMs: cfg.App.ProcessMs, Threads: cfg.App.Threads,
 		MaxPollRecords: cfg.MaxPollRecords, MaxPollMs: cfg.MaxPollIntervalMs,
 		Overruns: overruns.Count, OverrunSince: Onset{At: overruns.First}, OverrunBatch: overruns.Records})
 	app := &o.apps[len(o.apps)-1]

@@ -39,6 +39,7 @@ func (o *Observer) observeProgress(g *Group, id protocol.GroupID, outside []*sim
 	for i := range g.Progress {
 		o.observeLog(g, id, &g.Progress[i])
 	}
+	o.observeSkips(g)
 	g.Progress = slices.DeleteFunc(g.Progress, func(p Progress) bool { return p.End < 0 }) // the topic was deleted
 	slices.SortFunc(g.Progress, func(a, b Progress) int {
 		if a.Topic != b.Topic {
@@ -166,6 +167,27 @@ func (o *Observer) observeLog(g *Group, group protocol.GroupID, p *Progress) {
 		retries := f.Remedy == client.RemedyRetry && f.Times >= 2 // a single failed attempt is not a problem
 		if (retries || f.Remedy == client.RemedyCrash) && f.Offset >= max(p.Start, p.Committed, p.Processed) && p.Failure == nil {
 			p.Failure = &Failure{Offset: f.Offset, Crashes: !retries, Since: Onset{At: f.Since}}
+		}
+	}
+}
+
+// observeSkips adds the records that the group has skipped and can still read.
+func (o *Observer) observeSkips(g *Group) {
+	for _, b := range o.w.Breaches() {
+		if b.Verdict != sim.Skipped || b.Group != g.Name {
+			continue
+		}
+		i, ok := o.places[protocol.TopicPartition{Topic: o.w.Engine().TopicName(b.Topic), Partition: b.Partition}]
+		if !ok {
+			continue
+		}
+		p := &g.Progress[i]
+		end := b.Offset + protocol.Offset(b.Records)
+		if records := min(b.Remaining(), int64(end-p.Start)); records > 0 {
+			if p.Missed == nil {
+				p.Missed = &Skip{First: end - protocol.Offset(records), Since: Onset{At: b.At}}
+			}
+			p.Missed.First, p.Missed.Records = min(p.Missed.First, end-protocol.Offset(records)), p.Missed.Records+records
 		}
 	}
 }

@@ -239,7 +239,8 @@ func describeRefusal(partitions []*Partition, where string) string {
 	if unreadable == 0 {
 		return text
 	}
-	return sim.Say("{0} Consumers cannot read the last {1} yet, so the lag leaves them out.", text, sim.Count(unreadable, "{0} record", "{0} records"))
+	return sim.Say("{0} {1}", text, byNumber(int(unreadable), sim.Say("The last record is not readable yet, so it is not lag."),
+		sim.Say("The last {0} records are not readable yet, so they are not lag.", itoa(unreadable))))
 }
 
 func brokersOf(replicas []Replica) (ids []int32) {

@@ -61,6 +61,8 @@ func memberList(members []*Member) string {
 	return strings.Join(names, ", ")
 }
 
+func countRecords(n int64) string { return sim.Count(n, "{0} record", "{0} records") }
+
 // byNumber returns singular if n is 1, and plural otherwise.
 func byNumber(n int, singular, plural string) string {
 	if n == 1 {

@@ -5,8 +5,8 @@ package scene
 // The version of an encoded picture follows from its definition, so that a page from before a
 // change is told to reload.
 const (
-	FrameVersion uint32 = 0x75ef30ce
-	SeatVersion  uint32 = 0xe0d7c648
+	FrameVersion uint32 = 0x716cbe11
+	SeatVersion  uint32 = 0x6a590d3b
 )
 
 func (e *encoder) putBroker(b *Broker) {
@@ -45,6 +45,7 @@ func (e *encoder) putProducer(p *Producer) {
 	e.number(p.ProducerID)
 	e.i32(p.Epoch)
 	e.u8(uint8(p.State))
+	e.text(p.Problem)
 }
 
 func (e *encoder) putReplica(r *Replica) {

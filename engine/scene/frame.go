@@ -174,6 +174,7 @@ type Producer struct {
 	ProducerID      int64       // -1 if the producer has no id
 	Epoch           int32       // the producer epoch
 	State           MemberState // active, frozen or crashed
+	Problem         string      // a few words about the fault of this producer, such as "fenced"; may be empty
 }
 
 // Log is one partition.

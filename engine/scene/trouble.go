@@ -28,7 +28,7 @@ func (b *Builder) buildTroubles(f *Frame) {
 	}
 }
 
-// ShowDiagnosis lists the causes of a report in the frame, and marks the partitions and members that they name.
+// ShowDiagnosis lists the causes of a report in the frame, and marks the partitions and clients that they name.
 // The frame must already have its time, logs and groups.
 func (f *Frame) ShowDiagnosis(r *diagnosis.Report) {
 	f.Troubles = f.Troubles[:0]
@@ -46,6 +46,11 @@ func (f *Frame) ShowDiagnosis(r *diagnosis.Report) {
 		}
 		for _, ref := range c.Members {
 			f.markMember(c, &ref)
+		}
+		for j := range f.Producers {
+			if p := &f.Producers[j]; p.Problem == "" && slices.Contains(c.Producers, p.Name) {
+				p.Problem = c.Label
+			}
 		}
 	}
 }
@@ -86,7 +91,11 @@ func (f *Frame) markMember(c *diagnosis.Cause, ref *diagnosis.MemberRef) {
 
 // LeadWith makes a cause the headline. The previous headline becomes the news below it.
 func (f *Frame) LeadWith(c *diagnosis.Cause) {
-	f.Headline = Headline{Seq: int64(c.Since.At) + 1, Tone: c.Tone, Text: c.Text, Why: c.Why, Instead: f.Headline.Instead, News: f.Headline.Text}
+	news := f.Headline
+	f.Headline = Headline{Seq: int64(c.Since.At) + 1, Tone: c.Tone, Text: c.Text, Why: c.Why, News: news.Text}
+	if len(c.Remedies) == 0 { // otherwise the remedy is the next step
+		f.Headline.Instead = news.Instead
+	}
 }
 
 // buildHeadline sets the headline of an otherwise complete frame. A cause has priority over a recent event, and a
@@ -113,7 +122,8 @@ func (b *Builder) isSuperseded(h *sim.Happening) bool {
 		superseded := false
 		switch {
 		case h.What == sim.Breached: // a long batch explains why records are processed again or late
-			superseded = c.Kind == diagnosis.LongBatch && h.Verdict != sim.Lost && slices.Contains(c.Groups, h.Group)
+			superseded = slices.Contains(c.Groups, h.Group) && (c.Kind == diagnosis.LongBatch && h.Verdict != sim.Lost ||
+				c.Kind == diagnosis.Missed && h.Verdict == sim.Skipped)
 		case h.What == sim.SendError:
 			superseded = c.Kind == diagnosis.Rejected && slices.Contains(c.Producers, h.Who)
 		case h.Group != "":

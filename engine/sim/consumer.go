@@ -138,12 +138,14 @@ func (w *World) Shown(c *Consumer) bool {
 	if !w.Hidden(c) {
 		return true
 	}
+	newer := false // o was created after c, which decides if both ended at the same time
 	for _, o := range w.consumers {
-		switch {
+		newer = newer || o == c
+		switch later := o.since > c.since || o.since == c.since && newer; {
 		case o == c || o.Group != c.Group:
-		case c.hasFailed() && o.hasFailed() && o.since >= c.since:
+		case c.hasFailed() && o.hasFailed() && later:
 			return false
-		case !c.hasFailed() && (o.since >= c.since || o.state != Crashed && o.state != Left):
+		case !c.hasFailed() && (later || o.state != Crashed && o.state != Left):
 			return false
 		}
 	}

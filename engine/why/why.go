@@ -116,6 +116,7 @@ func (a *Asker) Why(thing string) (answer string, err error) {
 	if q.bad != "" {
 		return "", sim.Refusal(q.bad)
 	}
+	q.insertCauses(words)
 	return string(q.out), nil
 }
 

@@ -29,7 +29,7 @@ func TestTroubles(t *testing.T) {
 			b.eval(&seen, `(() => {
 				const small = document.querySelector(".headline small"), text = document.createRange();
 				text.setStart(small, 0);
-				text.setEndBefore(small.querySelector(".more"));
+				text.setEndBefore(small.querySelector("i"));
 				return small.innerText.includes(`+quote(row.Advice)+`) && text.getBoundingClientRect().bottom <= small.getBoundingClientRect().bottom + 1;
 			})()`)
 			if !seen {

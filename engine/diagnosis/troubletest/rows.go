@@ -152,7 +152,7 @@ advance 70s`, Says: "c1 has not polled for long: it still works on the records o
 	{Name: "fails-at-a-record", Begin: `topic create orders partitions=2
 consumer add c1 group=billing topics=orders commit=after auto.offset.reset=earliest fail.key=truck-12
 producer add p1 topic=orders rate=2/s keys=truck-10..truck-13
-advance 12s`, Says: "billing is stuck at offset 3 of orders-0: c1 fails there.", Follows: "behind that record.", Button: "Put the record aside", Advice: "in a dead-letter topic.", Lasts: 30,
+advance 12s`, Says: "billing is stuck at offset 3 of orders-0: c1 fails there.", Follows: "cannot get past that record", Button: "Put the record aside", Advice: "in a dead-letter topic.", Lasts: 30,
 		Mend: "consumer set c1 fail.key=\nadvance 20s", Never: "caught up", Stage: hasRange(scene.RangeFailed)},
 	{Name: "replica-being-built", Begin: `cluster brokers=3 latency=150ms replica.fetch.max.bytes=1
 topic create orders replicas=101:102

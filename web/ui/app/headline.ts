@@ -11,6 +11,9 @@ const longestFrom = 100;
 const longWrongFrom = 60;
 const longestWrongFrom = 90;
 
+/** Longer consequences share their last line with the advice, so that both fit into two lines. */
+const ownLineUpTo = 130;
+
 /** The headline shows the duration of a problem once the problem has lasted this long, in ms. */
 const lastsFrom = 10_000;
 
@@ -55,7 +58,7 @@ export function headline(
   const long = letters > (below ? longWrongFrom : longFrom);
   const longest = letters > (below ? longestWrongFrom : longestFrom);
   return html`<section class="headline ${news?.tone === Tone.bad ? "grave" : ""} ${below ? "wrong" : ""}">
-    <div><p class=${longest ? "longest" : long ? "long" : ""}>${text}</p>${below ? html`<small>${begins || html`${follows ? html`<span class="follows">${follows}</span> ` : nothing}${advice} <span class="more">${more}</span>`}</small>` : nothing}</div>
+    <div><p class=${longest ? "longest" : long ? "long" : ""}>${text}</p>${below ? html`<small>${begins || html`<span class=${follows.length < ownLineUpTo ? "line" : ""}>${follows}</span> ${advice} <i>${more}</i>`}</small>` : nothing}</div>
     ${goBack ? html`<button type="button" class="plain why" @click=${goBack}>${words.goBack}</button>` : nothing}
     ${news?.why ? html`<button type="button" class="plain why" @click=${() => ask(news.why)}>${words.why}</button>` : nothing}</section>`;
 }

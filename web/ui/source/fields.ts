@@ -37,6 +37,7 @@ export const readProducer = (r: FieldReader): frame.Producer => ({
   producerId: r.number(),
   epoch: r.i32(),
   state: r.u8() as frame.MemberState,
+  problem: r.text(),
 });
 
 export const readReplica = (r: FieldReader): frame.Replica => ({

@@ -56,7 +56,7 @@ function writers(
   pick: Pick,
 ): TemplateResult | typeof nothing {
   const list = frame.producers.filter((p) => p.topic === name);
-  return html`<i class="writers" ?hidden=${hidden}>, ${words.partitionCount(partitions)}${list.length === 0 ? nothing : html`, ${words.writtenBy} ${list.slice(0, 3).map((p, i) => html`${i > 0 ? ", " : ""}<button type="button" class="plain producer" @click=${() => pick({ kind: "producer", name: p.name })}>${p.name}</button>`)}${list.length > 3 ? ` +${list.length - 3}` : ""}`}</i>`;
+  return html`<i class="writers" ?hidden=${hidden}>, ${words.partitionCount(partitions)}${list.length === 0 ? nothing : html`, ${words.writtenBy} ${list.slice(0, 3).map((p, i) => html`${i > 0 ? ", " : ""}<button type="button" class="plain producer" @click=${() => pick({ kind: "producer", name: p.name })}>${p.name}</button>${p.problem ? html` <span class="bad">(${p.problem})</span>` : nothing}`)}${list.length > 3 ? ` +${list.length - 3}` : ""}`}</i>`;
 }
 
 /** Renders the legend: a cell shows its key, a pale cell is committed, and a bar is a follower's copy. */

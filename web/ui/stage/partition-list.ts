@@ -11,10 +11,11 @@ export interface Listed {
   log: number;
   owner: string;
   lag: number;
+  problem: string;
 }
 
 export function listed(frame: Frame, group: number): Listed[] {
-  const list = frame.logs.map((_, log) => ({ log, owner: "", lag: 0 }));
+  const list = frame.logs.map(({ problem }, log) => ({ log, owner: "", lag: 0, problem }));
   for (const mark of frame.marks) {
     const item = mark.group === group ? list[mark.log] : undefined;
     if (!item) continue;
@@ -24,8 +25,12 @@ export function listed(frame: Frame, group: number): Listed[] {
   return list;
 }
 
-/** Returns the partition with the largest lag. It is drawn in full until the user chooses a partition. */
+/**
+ * Returns the first partition with a problem, or else the partition with the largest lag. It is drawn in full until
+ * the user chooses a partition.
+ */
 export const mostLagging = (list: Listed[]): number =>
+  list.find((item) => item.problem)?.log ??
   list.reduce((best, item) => (item.lag > (list[best]?.lag ?? 0) ? item.log : best), 0);
 
 export function partitionList(

@@ -183,6 +183,7 @@ export const reasons: Record<string, string> = {
   "Nobody, for {0}: no other replica was in the ISR.":
     "{0}[은/는] 이어받은 브로커가 없습니다. ISR에 다른 복제본이 없었습니다.",
   "How did it come to this?": "어떻게 이렇게 되었나요?",
+  "What is wrong?": "무엇이 잘못되었나요?",
   "What led to this?": "무엇 때문인가요?",
   "The group had no committed offset that is still valid, so it began at the oldest record.":
     "그룹에 아직 유효한 커밋된 오프셋이 없어서, 가장 오래된 레코드부터 시작했습니다.",

@@ -1,0 +1,119 @@
+package diagnosis_test
+
+import (
+	"strings"
+	"testing"
+
+	"partita/engine/diagnosis"
+	"partita/engine/protocol"
+)
+
+const now = 1_000_000
+
+// ago returns the onset of a state that began ms milliseconds ago.
+func ago(ms protocol.Time) diagnosis.Onset { return diagnosis.Onset{At: now - ms} }
+
+// healthy returns the facts that an observer of a real cluster could report: three brokers, two partitions with
+// three replicas each, and a group with one member that has read everything.
+func healthy() *diagnosis.Cluster {
+	c := &diagnosis.Cluster{Now: now, Brokers: []diagnosis.Broker{{ID: 1}, {ID: 2}, {ID: 3}}, Topics: []diagnosis.Topic{{Name: "orders", Partitions: 2}},
+		Groups: []diagnosis.Group{{Name: "billing", Since: ago(600_000), Members: []diagnosis.Member{{ID: "a-1", Name: "a"}}}}}
+	for p := range protocol.Partition(2) {
+		tp := protocol.TopicPartition{Topic: "orders", Partition: p}
+		c.Partitions = append(c.Partitions, diagnosis.Partition{TopicPartition: tp, Leader: int32(p) + 1, MinISR: 2,
+			Replicas: []diagnosis.Replica{{Broker: 1, InSync: true}, {Broker: 2, InSync: true}, {Broker: 3, InSync: true}}})
+		c.Groups[0].Progress = append(c.Groups[0].Progress, diagnosis.Progress{TopicPartition: tp, Committed: 50, Processed: -1, End: 50})
+	}
+	return c
+}
+
+// wait lets 30 records wait for a group in partition 0.
+func wait(g *diagnosis.Group, ms protocol.Time) {
+	p := &g.Progress[0]
+	p.End, p.Waiting, p.WaitingSince = 80, true, ago(ms)
+}
+
+func desert(g *diagnosis.Group) { g.Members, g.Progress[0].Owner, g.Progress[1].Owner = nil, -1, -1 }
+
+// TestFacts checks the verdict and the causes for facts that mostly only real clusters and external clients have.
+func TestFacts(t *testing.T) {
+	type cluster = diagnosis.Cluster
+	type group = diagnosis.Group
+	const well, wrong, unknown = diagnosis.Well, diagnosis.Wrong, diagnosis.CannotTell
+	hidden := diagnosis.Gap{Text: "Groups are hidden."}
+	for _, test := range []struct {
+		name    string
+		change  func(c *cluster, g *group)
+		verdict diagnosis.Verdict
+		want    string
+	}{
+		{"healthy", func(*cluster, *group) {}, well, ""},
+		{"a gap", func(c *cluster, _ *group) { c.Gaps = []diagnosis.Gap{hidden} }, unknown, "Groups are hidden."},
+		{"a gap and a fault", func(c *cluster, _ *group) { c.Gaps, c.NoController = []diagnosis.Gap{hidden}, true }, wrong,
+			"No controller answers. No partition gets another leader, and no topic can be created or changed.\nGroups are hidden."},
+		{"an old fault of an unreachable cluster", func(c *cluster, _ *group) {
+			c.Gaps, c.NoController = []diagnosis.Gap{{Text: "No answer.", Total: true}}, true
+		}, unknown, "No answer.\nNo controller answers. No partition gets another leader, and no topic can be created or changed."},
+		{"a new election", func(c *cluster, _ *group) { c.NoController, c.ControllerSince = true, ago(1000) }, well, ""},
+		{"a silent leader", func(c *cluster, g *group) { c.Brokers[0].State = diagnosis.BrokerSilent; wait(g, 300_000) }, wrong,
+			"Broker 1 does not answer. Nobody can write to or read partition 0: the partition leader does not answer."},
+		{"a silent follower", func(c *cluster, _ *group) { c.Brokers[2].State = diagnosis.BrokerSilent }, wrong,
+			"Broker 3 does not answer. Writes with acks=all wait in partitions 0, 1, because they need every replica in the ISR."},
+		{"two brokers down", func(c *cluster, _ *group) {
+			c.Brokers[1].State, c.Brokers[2].State, c.Partitions[1].Leader = diagnosis.BrokerDown, diagnosis.BrokerDown, -1
+			c.Partitions[0].Replicas[1].InSync, c.Partitions[0].Replicas[2].InSync = false, false
+		}, wrong, "Brokers 2, 3 are down. Nobody can write to or read partition 1: there is no partition leader. " +
+			"Producers with acks=all cannot write to partition 0: 1 replica in sync, and min.insync.replicas is 2."},
+		{"a failed disk", func(c *cluster, _ *group) { c.Partitions[0].Replicas[2] = diagnosis.Replica{Broker: 3, Offline: true} }, wrong,
+			"A disk of broker 3 has failed or is full. Fewer replicas of partition 0 are in sync."},
+		{"no eligible replica", func(c *cluster, _ *group) { c.Partitions[0].Leader = -1 }, wrong,
+			"Nobody can write to or read partition 0: there is no partition leader."},
+		{"two late replicas", func(c *cluster, _ *group) {
+			c.Partitions[0].Replicas[2].InSync, c.Partitions[1].Replicas[0].InSync = false, false
+		}, wrong,
+			"Brokers 1, 3 are too far behind in partitions 0, 1: they are out of the ISR."},
+		{"a reassignment", func(c *cluster, _ *group) { c.Partitions[0].Moving = true }, well, "A reassignment moves partition 0."},
+		{"records wait for a moment", func(_ *cluster, g *group) { wait(g, 60_000) }, well, ""},
+		{"records wait for long", func(_ *cluster, g *group) { wait(g, 130_000) }, wrong,
+			"billing is behind: records wait for long in partition 0. The lag there is 30."},
+		{"no commit yet", func(_ *cluster, g *group) { wait(g, 130_000); g.Progress[0].Committed = -1 }, wrong,
+			"billing has never committed an offset in partition 0. The lag there is 80."},
+		{"stalled at a transaction", func(_ *cluster, g *group) { wait(g, 130_000); g.Progress[0].Open = &diagnosis.Transaction{First: 50} }, wrong,
+			"A transaction is still open. billing uses read_committed, so it cannot read the last 30 records of partition 0 yet."},
+		{"an offset beyond the end", func(_ *cluster, g *group) { g.Progress[0].End = 7 }, wrong,
+			"billing has committed offset 50 of orders-0, but the log ends at 7. The lag shows 0, but the group may skip records in partition 0."},
+		{"an offset behind the high watermark", func(_ *cluster, g *group) { g.Progress[0].End, g.Progress[0].Unreadable = 45, 5 }, well, ""},
+		{"no members", func(_ *cluster, g *group) { desert(g); wait(g, 20_000) }, wrong, "billing has no members. Nobody reads for billing, and its lag is 30."},
+		{"a retired group", func(_ *cluster, g *group) { desert(g); wait(g, 20_000); g.Retired = true }, well, ""},
+		{"a rebalance that waits for an unknown member", func(_ *cluster, g *group) { g.Phase, g.Unsure, g.Cooperative = diagnosis.Joining, true, true }, wrong,
+			"billing cannot finish its rebalance."},
+		{"a rebalance that waits for one of two members", func(_ *cluster, g *group) {
+			g.Phase, g.Unsure, g.Members = diagnosis.Joining, true, []diagnosis.Member{{ID: "a-1", Name: "a", Late: true}, {ID: "b-1", Name: "b", Late: true}}
+		}, wrong, "billing cannot finish its rebalance: it waits for one or more of a, b. Until then nobody in billing reads."},
+		{"a late group leader", func(_ *cluster, g *group) { g.Phase, g.Cooperative, g.Members[0].Late = diagnosis.Syncing, true, true }, wrong,
+			"billing cannot finish its rebalance: a, the group leader, has not assigned the partitions yet."},
+		{"no heartbeat", func(_ *cluster, g *group) {
+			g.Members[0].State, g.Members[0].Session = diagnosis.MemberUnheard, now+5000
+			wait(g, 130_000)
+		}, wrong,
+			"No heartbeat comes from a. Nobody in billing reads partitions 0, 1."},
+		{"no coordinator", func(c *cluster, g *group) {
+			c.Brokers = append(c.Brokers, diagnosis.Broker{ID: 4, State: diagnosis.BrokerDown})
+			c.Partitions = append(c.Partitions, diagnosis.Partition{TopicPartition: protocol.TopicPartition{Topic: protocol.OffsetsTopic}, Leader: -1, Replicas: []diagnosis.Replica{{Broker: 4}}})
+			g.Members[0].State = diagnosis.MemberUnheard
+			wait(g, 130_000)
+		}, wrong, "Broker 4 is down. billing cannot commit or rebalance: its group coordinator is not available."},
+	} {
+		c := healthy()
+		test.change(c, &c.Groups[0])
+		report := diagnosis.Diagnose(c)
+		if got := strings.TrimSpace(describe(report.Causes)); got != test.want || report.Verdict != test.verdict {
+			t.Errorf("%s: got verdict %s and causes\n%s\nwant verdict %s and causes\n%s", test.name, report.Verdict, got, test.verdict, test.want)
+		}
+		for _, cause := range report.Causes {
+			if len(cause.Remedies) > 0 {
+				t.Errorf("%s: got remedies %v, want none for a cluster that scripts cannot change", test.name, cause.Remedies)
+			}
+		}
+	}
+}

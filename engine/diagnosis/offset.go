@@ -1,0 +1,78 @@
+package diagnosis
+
+import (
+	"slices"
+
+	"partita/engine/protocol"
+	"partita/engine/sim"
+)
+
+// This file finds committed offsets that are in the wrong place.
+
+// examineOffsets finds committed offsets beyond the end of the log, for example after a topic was created again.
+func (g *groupExam) examineOffsets() {
+	ahead := g.unexplained(func(p *Progress) bool {
+		end := p.End + protocol.Offset(p.Unreadable)
+		return p.End >= 0 && p.Committed > end && (p.Processed < 0 || p.Processed > end)
+	})
+	if len(ahead) == 0 {
+		return
+	}
+	g.explain(ahead)
+	p := ahead[0]
+	c := g.addCause(Cause{Kind: Ahead, Since: p.AheadSince, Partitions: namesOf(ahead),
+		Text: sim.Say("{0} has committed offset {1} of {2}, but the log ends at {3}.", g.Name, itoa(p.Committed), p.TopicPartition.String(), itoa(p.End))})
+	c.addEffect(Effect{Kind: Ahead, Group: g.Name, Partitions: c.Partitions, Label: sim.Say("offset beyond the end"),
+		Text: sim.Say("The lag shows 0, but the group may skip records in {0}.", g.partitionList(c.Partitions))})
+	var lines []string
+	for _, p := range ahead {
+		c.Since = earliest(c.Since, p.AheadSince)
+		lines = append(lines, "group reset "+word(g.Name)+" "+p.TopicPartition.String()+" earliest")
+	}
+	c.Advice = sim.Say("{0} while the group has no members.", g.offerReset(c, lines))
+}
+
+// A group can skip records on purpose, and no observer can tell. So only a recent and large skip is reported.
+const (
+	missedMs    = 10 * 60_000
+	missedLeast = 10
+)
+
+// examineMissed finds records that a group has skipped after its offsets were reset or had expired, and that it can
+// still read.
+func (g *groupExam) examineMissed() {
+	var list []*Progress
+	var records int64
+	for i := range g.Progress {
+		if p := &g.Progress[i]; p.Missed != nil && !g.lasted(p.Missed.Since, missedMs) && p.Committed > p.Missed.First {
+			list, records = append(list, p), records+p.Missed.Records
+		}
+	}
+	if records < missedLeast {
+		return
+	}
+	c := g.addCause(Cause{Kind: Missed, Since: list[0].Missed.Since, Partitions: namesOf(list),
+		Text: sim.Say("{0} has skipped {1} of {2}.", g.Name, countRecords(records), g.partitionList(namesOf(list)))})
+	c.addEffect(Effect{Kind: Missed, Group: g.Name, Partitions: c.Partitions, Text: sim.Say("They are still in the log, but the lag does not count them.")})
+	var lines []string
+	for _, p := range list {
+		c.Since = earliest(c.Since, p.Missed.Since)
+		lines = append(lines, "group reset "+word(g.Name)+" "+p.TopicPartition.String()+" "+itoa(p.Missed.First))
+	}
+	c.Advice = sim.Say("{0} while the group has no members.", g.offerReset(c, lines))
+}
+
+// offerReset offers lines that reset offsets. The coordinator accepts them only from a group without members, so
+// the remedy closes the consumers first. It has no lines if that takes time or is impossible.
+func (g *groupExam) offerReset(c *Cause, resets []string) (label string) {
+	members := g.membersWhere(func(m *Member) bool { return m.ID != "" })
+	if len(members) > 0 {
+		resets = slices.Concat(consumerLines("leave", members, ""), []string{"advance 5s"}, resets, consumerLines("restart", members, ""))
+	}
+	if slices.ContainsFunc(members, func(m *Member) bool { // a static member stays in the group after it closes
+		return g.Live || m.App == nil || m.App.Static || m.State != MemberRunning || g.blamed[m] || g.orphaned
+	}) {
+		resets = nil
+	}
+	return c.offerSetting(sim.Say("Reset the offsets"), resets...)
+}

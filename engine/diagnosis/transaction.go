@@ -1,0 +1,79 @@
+package diagnosis
+
+import (
+	"slices"
+
+	"partita/engine/protocol"
+	"partita/engine/sim"
+)
+
+// isHeldBack reports whether a partition's owner waits at an open transaction. The isolation level of an external
+// consumer is not known, so it counts if its committed offset has stayed exactly there for long.
+func (g *groupExam) isHeldBack(p *Progress) bool {
+	m := g.owner(p)
+	switch {
+	case p.Open == nil || m == nil:
+		return false
+	case m.App != nil:
+		return m.App.ReadCommitted && p.Processed >= p.Open.First && p.End > p.Open.First
+	}
+	return max(p.Committed, p.Start) == p.Open.First && g.isStalled(p, StalledMs)
+}
+
+// examineTransactions finds the open transactions that hold back read_committed consumers.
+func (g *groupExam) examineTransactions() {
+	for held := g.unexplained(g.isHeldBack); len(held) > 0; held = g.unexplained(g.isHeldBack) {
+		txn := held[0].Open
+		held = slices.DeleteFunc(held, func(p *Progress) bool { return p.Open.ID != txn.ID })
+		g.explain(held)
+		var writer *Producer
+		for i := range g.Producers {
+			if p := &g.Producers[i]; p.TransactionalID == txn.ID && p.Running && p.FencedBy == "" && p.Error == protocol.None {
+				writer = p
+			}
+		}
+		if g.lasted(txn.Since, busyMs) || g.lasted(txn.Since, PatienceMs) && (writer == nil || !writer.Commits) {
+			g.reportTransaction(txn, writer, held)
+		}
+	}
+}
+
+// reportTransaction reports an open transaction. writer is its producer, or nil if that is not running.
+func (g *groupExam) reportTransaction(txn *Transaction, writer *Producer, held []*Progress) {
+	text := sim.Say("The transaction {0} is still open.", txn.ID)
+	switch {
+	case txn.ID == "":
+		text = sim.Say("A transaction is still open.")
+	case writer != nil:
+		text = sim.Say("The transaction of {0} is still open.", writer.Name)
+	}
+	var c *Cause
+	if i := slices.IndexFunc(g.causes, func(c *Cause) bool { return c.Kind == OpenTxn && c.Text == text }); i >= 0 {
+		c = g.causes[i] // the transaction also holds back another group
+	} else {
+		c = g.addCause(Cause{Kind: OpenTxn, Since: txn.Since, Text: text, Why: "lso " + held[0].TopicPartition.String()})
+		g.adviseTransaction(c, txn, writer)
+	}
+	var waiting int64
+	for _, p := range held {
+		waiting += int64(p.End - p.Open.First)
+		c.Partitions = appendOnce(c.Partitions, p.TopicPartition)
+	}
+	c.addEffect(Effect{Kind: Behind, Group: g.Name, Partitions: namesOf(held), Label: sim.Say("open transaction"),
+		Text: sim.Say("{0} uses read_committed, so it cannot read the last {1} of {2} yet.", g.Name, countRecords(waiting), g.partitionList(namesOf(held)))})
+}
+
+func (g *groupExam) adviseTransaction(c *Cause, txn *Transaction, writer *Producer) {
+	var label string
+	if writer != nil {
+		label = c.offer(sim.Say("Commit the transaction"), "producer commit "+word(writer.Name))
+		c.Producers = []string{writer.Name}
+	}
+	abort := c.offer(sim.Say("Abort the transaction"), "kafka-transactions forceTerminateTransaction --transactionalId "+word(txn.ID))
+	if writer == nil {
+		label = abort
+	}
+	if c.Advice = sim.Say("{0}.", label); txn.Until > g.Now {
+		c.Advice = sim.Say("{0}, or it times out in {1}.", label, g.timeLeft(txn.Until))
+	}
+}

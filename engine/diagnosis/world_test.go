@@ -1,0 +1,139 @@
+package diagnosis_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"partita/engine/diagnosis"
+	"partita/engine/diagnosis/troubletest"
+	"partita/engine/protocol"
+	"partita/engine/script"
+	"partita/engine/sim"
+	"partita/engine/why"
+)
+
+// world runs scripts on a simulated cluster.
+type world struct {
+	t *testing.T
+	*script.Runner
+}
+
+func newWorld(t *testing.T, lines string) world {
+	t.Helper()
+	w := world{t, script.NewStandalone(1, 10)}
+	w.World.OnNote = func(protocol.Time, sim.Tone, string) {}
+	w.run(lines)
+	return w
+}
+
+// run runs script lines and returns the causes afterwards.
+func (w world) run(lines string) []diagnosis.Cause {
+	w.t.Helper()
+	for line := range strings.Lines(lines) {
+		if _, err := w.Run(strings.TrimSpace(line)); err != nil {
+			w.t.Fatalf("%s: %v", strings.TrimSpace(line), err)
+		}
+	}
+	return diagnosis.Of(w.World).Causes
+}
+
+// describe returns the English text of each cause with its consequences, one on a line.
+func describe(causes []diagnosis.Cause) (text string) {
+	for i := range causes {
+		text += strings.TrimSpace(sim.Plain(causes[i].Text+" "+causes[i].Follows)) + "\n"
+	}
+	return text
+}
+
+// TestCausesAndRemedies checks the first cause of each row, and runs each of its remedies on a copy. Every remedy
+// must run without an error. The first remedy must be the advice, and must end the cause as it was described.
+func TestCausesAndRemedies(t *testing.T) {
+	for _, row := range slices.Concat(troubletest.Storm, troubletest.Causes) {
+		t.Run(row.Name, func(t *testing.T) {
+			w := newWorld(t, row.Begin)
+			report := diagnosis.Of(w.World)
+			if report.Verdict != diagnosis.Wrong {
+				t.Fatalf("got verdict %s with causes %q, want wrong", report.Verdict, describe(report.Causes))
+			}
+			c, button := report.Causes[0], ""
+			if len(c.Remedies) > 0 {
+				button = sim.Plain(c.Remedies[0].Label)
+			}
+			text, follows, advice := sim.Plain(c.Text), sim.Plain(c.Follows), sim.Plain(c.Advice)
+			if !strings.HasPrefix(text, row.Says) || !strings.Contains(follows, row.Follows) || !strings.Contains(advice, row.Advice) || button != row.Button {
+				t.Fatalf("got %q, %q, %q and button %q\nwant %q, %q, %q and button %q", text, follows, advice, button, row.Says, row.Follows, row.Advice, row.Button)
+			}
+			if !strings.HasPrefix(advice, button) && button != "Skip the wait" {
+				t.Errorf("the advice %q does not begin with its button %q", advice, button)
+			}
+			if answer, err := (&why.Asker{World: w.World}).Why(c.Why); err != nil || !strings.Contains(why.Text(answer), text) {
+				t.Errorf("why %s: got %q and error %v, want an answer that contains the headline", c.Why, why.Text(answer), err)
+			}
+			before := w.World.Capture()
+			for i, remedy := range c.Remedies {
+				w.World.Restore(before)
+				w.run(remedy.Lines)
+				if i == 0 && slices.ContainsFunc(w.run("advance 60s"), func(left diagnosis.Cause) bool { return left.Text == c.Text }) {
+					t.Errorf("the cause %q is still there a minute after:\n%s", text, remedy.Lines)
+				}
+			}
+		})
+	}
+}
+
+// TestSymptomsAreFolded checks that a cause which makes a group fall behind is the only cause.
+func TestSymptomsAreFolded(t *testing.T) {
+	for _, row := range slices.Concat(troubletest.Storm, troubletest.Causes) {
+		if slices.Contains([]string{"open-transaction", "poison-pill", "slow-follower", "consumer-quota", "hung", "too-few-partitions", "joins-behind-a-crash"}, row.Name) {
+			if causes := newWorld(t, row.Begin).run("advance 20s"); len(causes) != 1 {
+				t.Errorf("%s: got %d causes, want 1:\n%s", row.Name, len(causes), describe(causes))
+			}
+		}
+	}
+}
+
+// TestSinceIsStored checks that the start of a cause does not change when the chronicle forgets the event.
+func TestSinceIsStored(t *testing.T) {
+	for _, fault := range []string{"broker crash 103", "broker pause 103", "broker slow 103 1s", "link cut 103", "link cut p1", "consumer stop c1"} {
+		w := newWorld(t, "cluster brokers=3\ntopic create orders partitions=2 replication=3\nproducer add p1 topic=orders rate=1/s\nconsumer add c1 group=billing topics=orders\nadvance 10s")
+		first := w.run(fault + "\nadvance 20s")[0]
+		if first.Since.At < 9000 || first.Since.At > 10_000 {
+			t.Errorf("%s: the cause began at %d ms, want the time of the fault", fault, first.Since.At)
+		}
+		last := w.run(strings.Repeat("topic config orders retention.ms=100000\ntopic config orders retention.ms=200000\n", 600) + "advance 1s")[0]
+		if w.World.Happenings()[0].Event.At <= first.Since.At {
+			t.Fatal("the chronicle still has the fault. Run more lines in this test")
+		}
+		if last.Since != first.Since {
+			t.Errorf("%s: the start of the cause moved from %d ms to %d ms", fault, first.Since.At, last.Since.At)
+		}
+	}
+}
+
+// TestHandOverIsNotIdleness checks that partitions between two owners count when members are compared with them.
+func TestHandOverIsNotIdleness(t *testing.T) {
+	w := newWorld(t, script.Opening+`
+consumer add c3 group=billing topics=orders group.protocol=consumer
+consumer add c4 group=billing topics=orders group.protocol=consumer
+advance 10s
+consumer crash c1`)
+	for range 150 {
+		if text := describe(w.run("advance 100ms")); strings.Contains(text, "2 partitions, ") {
+			t.Fatalf("orders has 3 partitions, but the diagnosis is:\n%s", text)
+		}
+	}
+}
+
+// TestPassedRecordIsForgotten checks that a failing record is no cause once the group has moved past it.
+func TestPassedRecordIsForgotten(t *testing.T) {
+	for _, pass := range []string{"consumer seek c1 orders-0 1", "records delete orders-0 1"} {
+		w := newWorld(t, "topic create orders\nconsumer add c1 group=billing topics=orders fail.key=bad auto.offset.reset=earliest\nsend orders one key=bad\nsend orders two")
+		if causes := w.run("advance 10s"); len(causes) != 1 || causes[0].Kind != diagnosis.BadRecord {
+			t.Fatalf("got causes %q, want only the failing record", describe(causes))
+		}
+		if causes := w.run(pass + "\nadvance 5s"); len(causes) != 0 {
+			t.Errorf("after %s: got causes %q, want none", pass, describe(causes))
+		}
+	}
+}
