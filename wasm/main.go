@@ -45,11 +45,11 @@ func stop() { local = nil }
 func start(n int32, at float64) (code int32) {
 	defer port.Guard(&code, stop)
 	now = protocol.Time(at)
-	text := string(port.In(n))
+	text, memory := string(port.In(n)), int64(room.LinkMemory)
 	if text == "" {
-		text = script.Opening
+		text, memory = script.Opening, 0
 	}
-	return begin(room.New(room.Config{Code: "playground", Seed: 1, Start: now, Script: text, Patience: patience}))
+	return begin(room.New(room.Config{Code: "playground", Seed: 1, Start: now, Script: text, Patience: patience, MemoryBudget: memory}))
 }
 
 // startLive creates a live room. The room's code is the n bytes in the input buffer, and at is the current time in

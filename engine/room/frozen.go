@@ -50,11 +50,11 @@ func (r *Room) syncFrozenTabs() {
 		switch {
 		case at >= 0 && t.freeze.member == "":
 			t.freeze = freeze{member: r.world.Outsiders()[at].Member, by: r.order.author(), since: r.world.Now()}
-			r.eachSessionOf(t, r.sendFreezeOrder)
+			t.eachSession(r.sendFreezeOrder)
 		case at < 0 && t.freeze.member != "":
 			held := t.freeze.held
 			t.freeze = freeze{}
-			r.eachSessionOf(t, func(s *session) {
+			t.eachSession(func(s *session) {
 				r.sendOrder(s, orderThaw, "", sim.Say("{0} lets your consumer go on.", r.order.author()))
 			})
 			for _, h := range held {
@@ -69,12 +69,10 @@ func (r *Room) syncFrozenTabs() {
 	}
 }
 
-// eachSessionOf calls do for each open session of a tab.
-func (r *Room) eachSessionOf(t *tab, do func(s *session)) {
-	for _, s := range r.sessions {
-		if s.tab == t {
-			do(s)
-		}
+// eachSession calls do for each open session of a tab.
+func (t *tab) eachSession(do func(s *session)) {
+	for _, s := range t.open {
+		do(s)
 	}
 }
 

@@ -191,7 +191,9 @@ func (r *Room) queueResults(s *session, number []byte, results []Result) {
 // clock lets the script commands play, pause and speed control the room's time.
 type clock struct{ r *Room }
 
-func (c clock) Play() { c.r.paused, c.r.until, c.r.changed = false, protocol.Forever, true }
+func (c clock) Play() {
+	c.r.paused, c.r.until, c.r.changed, c.r.overBudget = false, protocol.Forever, true, ""
+}
 
 func (c clock) PlayFor(ms protocol.Time) {
 	c.Play()

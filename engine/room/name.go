@@ -11,37 +11,41 @@ func (r *Room) freeName(wanted string, s *session) string {
 	if s.role != RoleTab {
 		return wanted
 	}
-	return FreeName(wanted, func(name string) bool { return r.isNameTaken(name, s) })
+	return FreeName(wanted, r.takenNames(s))
 }
 
-// isNameTaken reports whether session s must not use a name because another tab, a presenter or a simulated client
-// has it.
-func (r *Room) isNameTaken(name string, s *session) bool {
-	same := r.config.Same
-	if same == nil {
-		same = func(a, b string) bool { return a == b }
+// takenNames returns a function that reports whether session s must not use a name, because another tab, a presenter
+// or a simulated client has it. The function takes constant time, because FreeName can call it once for each tab.
+func (r *Room) takenNames(s *session) func(name string) bool {
+	key := r.config.NameKey
+	if key == nil {
+		key = func(name string) string { return name }
 	}
+	taken := map[string]bool{}
 	for _, other := range r.sessions {
-		if other.role == RoleTab && other.tab != s.tab && same(other.name, name) {
-			return true
+		if other.role == RoleTab && other.tab != s.tab {
+			taken[key(other.name)] = true
 		}
-		if other.who.Standing == Presenter && s.who.Standing != Presenter && same(other.who.Name, name) {
-			return true
+		if other.who.Standing == Presenter && s.who.Standing != Presenter {
+			taken[key(other.who.Name)] = true
 		}
 	}
-	return r.world.Consumer(name) != nil || r.world.Producer(name) != nil
+	return func(name string) bool {
+		return taken[key(name)] || r.world.Consumer(name) != nil || r.world.Producer(name) != nil
+	}
 }
 
 // SuggestName returns an unused name for a user who is about to take a seat. It rotates through the names, so that
 // users who join at the same time get different suggestions.
 func (r *Room) SuggestName() string {
+	taken := r.takenNames(&session{})
 	for range friendly {
 		r.suggested++
-		if name := friendly[r.suggested%len(friendly)]; !r.isNameTaken(name, &session{}) {
+		if name := friendly[r.suggested%len(friendly)]; !taken(name) {
 			return name
 		}
 	}
-	return r.freeName("", &session{role: RoleTab})
+	return FreeName("", taken)
 }
 
 // FreeName returns wanted, with a number appended if that name is taken. If wanted is empty, FreeName picks an

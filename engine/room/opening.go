@@ -29,7 +29,7 @@ func (r *Room) OpeningError() error { return r.failed }
 func (r *Room) runOpening(budget int) error {
 	o := &r.opening
 	for left := int64(budget); o.next < len(o.lines); o.next++ {
-		if budget > 0 && left <= 0 {
+		if budget > 0 && left <= 0 || r.overBudget != "" || o.next%linesPerWeighing == 0 && r.pauseIfOverBudget() {
 			return nil
 		}
 		before := r.world.Worked()
@@ -41,7 +41,9 @@ func (r *Room) runOpening(budget int) error {
 				return nil
 			}
 			o.leaping = false
-		} else if _, err := r.runLine(o.lines[o.next]); err != nil {
+		} else if _, err := r.runLine(o.lines[o.next]); err != nil && r.overBudget != "" {
+			return nil // The line was interrupted, and runs again after Play.
+		} else if err != nil {
 			return sim.Refusal(sim.Say("line {0} of the script: {1}", itoa(int32(o.next+1)), script.ErrorPhrase(err)))
 		}
 		left -= 1 + r.world.Worked() - before

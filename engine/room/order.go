@@ -1,7 +1,6 @@
 package room
 
 import (
-	"partita/engine/lists"
 	"partita/engine/protocol"
 	"partita/engine/script"
 	"partita/engine/sim"
@@ -207,8 +206,8 @@ func (r *Room) refuseExtraSeat(s *session, cmd protocol.Command) bool {
 	}
 	seats := 0
 	// Count each tab once: a tab that has reconnected can have two sessions for a while.
-	for i, o := range r.sessions {
-		if o.tab != nil && o.tab != s.tab && o.who.Browser == s.who.Browser && len(o.tab.members) > 0 && !lists.Any(i, func(j int) bool { return r.sessions[j].tab == o.tab }) {
+	for _, o := range r.sessions {
+		if o.tab != nil && o.tab != s.tab && o.who.Browser == s.who.Browser && len(o.tab.members) > 0 && o == o.tab.open[0] {
 			seats++
 		}
 	}

@@ -55,6 +55,9 @@ func (r *Room) BehindMs() protocol.Time {
 // Trouble returns a message that says why the room is not running normally and what would help. It returns "" if
 // the room runs normally.
 func (r *Room) Trouble() string {
+	if r.overBudget != "" {
+		return r.overBudget
+	}
 	if line, lines, done := r.OpeningProgress(); !done {
 		return sim.Say("This run takes long to get to its end: it is at line {0} of {1}. Pause stops it there.", itoa(int32(line+1)), itoa(int32(lines)))
 	}

@@ -24,6 +24,8 @@ type Config struct {
 	// Patience is the work budget of New for Script, in the units of Advance. Later calls of Advance run the
 	// remaining lines, and OpeningError reports a line that fails. If Patience is 0, New runs the whole script.
 	Patience int
+	// MemoryBudget is the number of bytes at which a room that is not live pauses. 0 means no limit.
+	MemoryBudget int64
 
 	LatencyMs int64                  // one-way latency of simulated clients
 	Broker    []protocol.ConfigEntry // broker settings, by Kafka's names
@@ -36,9 +38,9 @@ type Config struct {
 	// Name cleans up the name that a tab asks for, so that it is safe to show to other users. If Name is nil,
 	// names are used unchanged.
 	Name func(string) string
-	// Same reports whether two names look alike, in which case the later name gets a number. If Same is nil, only
-	// equal names match.
-	Same func(a, b string) bool
+	// NameKey returns the same text for names that look alike, in which case the later name gets a number. If
+	// NameKey is nil, only equal names match.
+	NameKey func(name string) string
 	// Open decompresses record batches, or returns them unchanged if it cannot. Viewers, tabs and the log cleaner
 	// need it because they have no codecs. If Open is nil, batches stay compressed.
 	Open func(batches []byte) []byte
@@ -62,19 +64,21 @@ type Room struct {
 	// OnFrozen is called after a client was frozen or thawed (see sim.Hooks.OnFrozen).
 	OnFrozen func()
 
-	config  Config
-	world   *sim.World
-	runner  *script.Runner
-	builder *scene.Builder
-	frame   scene.Frame
-	beside  besides
-	order   order
-	opening opening
-	news    announcement
-	failed  error // the error of the opening script
+	config     Config
+	world      *sim.World
+	runner     *script.Runner
+	builder    *scene.Builder
+	frame      scene.Frame
+	beside     besides
+	order      order
+	opening    opening
+	news       announcement
+	overBudget string // why the room paused itself, as translatable text; empty after the next Play
+	failed     error  // the error of the opening script
 
 	sessions      []*session
 	tabs          []*tab
+	formerTabs    map[Session]*tab // the tabs of closed sessions that still have members
 	readers       []*reader
 	reading       sim.Reading // a reused buffer, so that a fetch allocates nothing
 	nextSession   Session
@@ -112,7 +116,7 @@ func New(config Config) (*Room, error) {
 	if config.Live {
 		start, config.liveID = config.Start, liveID(config.Seed, config.Start)
 	}
-	r := &Room{config: config, nextSession: sim.ExternalBase, clock: config.Start, speed: 1000, until: protocol.Forever}
+	r := &Room{config: config, nextSession: sim.ExternalBase, formerTabs: map[Session]*tab{}, clock: config.Start, speed: 1000, until: protocol.Forever}
 	r.world = sim.New(sim.Config{Seed: config.Seed, LiveID: config.liveID, Start: start, LatencyMs: config.LatencyMs, Broker: config.Broker, Cluster: config.Cluster,
 		Buffer: config.Buffer, Super: config.Live || config.run != nil, Readings: true,
 		Topics: config.Topics, Partitions: config.Partitions, Open: config.Open, Memory: config.Memory})
@@ -123,6 +127,9 @@ func New(config Config) (*Room, error) {
 	}
 	r.builder = scene.NewBuilder(r.world)
 	r.builder.Open = config.Open
+	if config.MemoryBudget > 0 {
+		r.world.Halt = r.pauseIfOverBudget
+	}
 	r.world.OnReply = r.deliver
 	r.world.OnEvent = r.handleEvent
 	r.world.OnNote = r.addNote

@@ -8,6 +8,7 @@ import (
 	"partita/engine"
 	"partita/engine/batch"
 	"partita/engine/codec"
+	"partita/engine/lists"
 	"partita/engine/protocol"
 	"partita/engine/scene"
 )
@@ -49,13 +50,17 @@ func (r *Room) Open(who Visitor) Session {
 	return s.id
 }
 
+// session returns an open session, or nil.
 func (r *Room) session(id Session) *session {
-	for _, s := range r.sessions {
-		if s.id == id {
-			return s
-		}
+	if i, open := r.findSession(id); open {
+		return r.sessions[i]
 	}
 	return nil
+}
+
+// findSession returns the index of a session in r.sessions, which is sorted by id.
+func (r *Room) findSession(id Session) (index int, open bool) {
+	return lists.Search(len(r.sessions), func(i int) int { return int(int64(r.sessions[i].id) - int64(id)) })
 }
 
 // Close ends a session. If polite is true, the tab's dynamic members leave their groups at once, as after a
@@ -70,14 +75,11 @@ func (r *Room) Close(now protocol.Time, id Session, polite bool) {
 		r.leaveAll(s)
 	}
 	r.submit(0, s.id, 0, &protocol.Disconnect{})
-	for i := range r.sessions {
-		if r.sessions[i] == s {
-			r.sessions = append(r.sessions[:i], r.sessions[i+1:]...)
-			break
-		}
-	}
+	i, _ := r.findSession(id)
+	r.sessions = lists.RemoveAt(r.sessions, i)
 	if s.tab != nil {
 		s.tab.freeze.closed = r.world.Now()
+		r.detachSession(s)
 	}
 	r.forgetTabs()
 	r.forgetReaders()
@@ -87,7 +89,7 @@ func (r *Room) Close(now protocol.Time, id Session, polite bool) {
 // leaveAll removes a tab's dynamic members from their groups. It does nothing if the tab is frozen, or if the tab
 // has already reconnected and the room only now sees the old connection close.
 func (r *Room) leaveAll(s *session) {
-	if s.tab != nil && s.tab.freeze.member == "" && !r.isOpen(s.tab, s) {
+	if s.tab != nil && s.tab.freeze.member == "" && len(s.tab.open) == 1 {
 		r.leave(s, "the tab was closed", false)
 	}
 }
@@ -172,6 +174,7 @@ func (r *Room) handleHello(s *session, body []byte) error {
 	s.hello, s.role = true, hello.Role
 	if s.role == RoleTab {
 		s.tab = r.tabOf(hello.Key)
+		s.tab.open = append(s.tab.open, s)
 	}
 	if s.who.Browser == "" {
 		s.who.Browser = hello.Key // Without a browser id, fall back to the tab's key.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"partita/engine/batch"
+	"partita/engine/lists"
 	"partita/engine/protocol"
 )
 
@@ -32,6 +33,8 @@ type tab struct {
 	key     string // empty: the tab cannot be recognized after a reconnect
 	person  string // Guest.Person of the newest session
 	members []membership
+	open    []*session // the open sessions, oldest first; more than one only around a reconnect
+	closed  []Session  // the closed sessions that are keys of Room.formerTabs
 	freeze  freeze
 }
 
@@ -72,17 +75,29 @@ func (r *Room) tabSession(id Session) *session {
 		}
 		return s
 	}
-	for _, s := range r.sessions {
-		if s.tab != nil && slices.ContainsFunc(s.tab.members, func(m membership) bool { return m.session == id }) {
-			return s
-		}
+	if t := r.formerTabs[id]; t != nil && len(t.open) > 0 && t.joinedOn(id) {
+		return t.open[0]
 	}
 	return nil
 }
 
-// isOpen reports whether a tab has an open session other than besides.
-func (r *Room) isOpen(t *tab, besides *session) bool {
-	return slices.ContainsFunc(r.sessions, func(s *session) bool { return s.tab == t && s != besides })
+// joinedOn reports whether one of the tab's members joined on the given session.
+func (t *tab) joinedOn(id Session) bool {
+	return slices.ContainsFunc(t.members, func(m membership) bool { return m.session == id })
+}
+
+// detachSession removes a closed session from its tab. The room remembers the tab of a closed session only while
+// the session has members.
+func (r *Room) detachSession(s *session) {
+	t := s.tab
+	t.open = lists.RemoveAt(t.open, lists.Index(len(t.open), func(i int) bool { return t.open[i] == s }))
+	r.formerTabs[s.id] = t
+	t.closed = lists.RemoveFunc(append(t.closed, s.id), func(id Session) bool {
+		if !t.joinedOn(id) {
+			delete(r.formerTabs, id)
+		}
+		return r.formerTabs[id] == nil
+	})
 }
 
 // forgetTabs removes the tabs that have no open session. It keeps a tab that still has members, and a frozen tab
@@ -90,7 +105,7 @@ func (r *Room) isOpen(t *tab, besides *session) bool {
 func (r *Room) forgetTabs() {
 	var gone []*tab
 	r.tabs = slices.DeleteFunc(r.tabs, func(t *tab) bool {
-		if len(t.members) > 0 || t.key != "" && r.awaitsReload(t) || r.isOpen(t, nil) {
+		if len(t.members) > 0 || t.key != "" && r.awaitsReload(t) || len(t.open) > 0 {
 			return false
 		}
 		gone = append(gone, t)
@@ -98,6 +113,9 @@ func (r *Room) forgetTabs() {
 	})
 	for _, t := range gone {
 		r.unfreeze(t)
+		for _, id := range t.closed {
+			delete(r.formerTabs, id)
+		}
 	}
 }
 

@@ -15,17 +15,26 @@ const loansMost = 4096
 // the next NoteReading.
 func (w *World) Loans() []Loan { return w.outside.loans }
 
+// findTab returns the index at which a tab is, or belongs, in the sorted list of tabs.
+func (w *World) findTab(id protocol.Session) (index int, found bool) {
+	return lists.Search(len(w.outside.tabs), func(i int) int { return int(int64(w.outside.tabs[i].id) - int64(id)) })
+}
+
+// tabAt returns the index of a tab, or -1.
 func (w *World) tabAt(id protocol.Session) int {
-	return lists.Index(len(w.outside.tabs), func(i int) bool { return w.outside.tabs[i].id == id })
+	if i, found := w.findTab(id); found {
+		return i
+	}
+	return -1
 }
 
 func (w *World) tabName(id protocol.Session) string { return w.outside.tabs[w.tabAt(id)].name }
 
 func (w *World) nameTab(r *Reading) bool {
 	o, tab := &w.outside, tabReader{r.Reader, r.Group, r.Name}
-	switch i := w.tabAt(r.Reader); {
-	case i < 0:
-		o.tabs = append(o.tabs, tab)
+	switch i, found := w.findTab(r.Reader); {
+	case !found:
+		o.tabs = lists.InsertAt(o.tabs, i, tab)
 	case o.tabs[i] == tab:
 		return false
 	default:

@@ -8,8 +8,8 @@ import (
 
 // outside holds the world's state for external consumers: tabs and real Kafka clients.
 type outside struct {
-	tabs    []tabReader
-	loans   []Loan // oldest first
+	tabs    []tabReader // sorted by id
+	loans   []Loan      // oldest first
 	clients []groupClient
 	doubts  Doubts // excludes the open loans, which World.Doubts adds
 }

@@ -114,7 +114,7 @@ func newHost(code string, rooms *Rooms) (*Host, error) {
 	}
 	config := room.Config{
 		Code: code, Recorder: &h.record, Seed: rooms.seed(), Start: h.zero, Script: rooms.startScript(),
-		Broker: append(rooms.retention(), rooms.config...), Cluster: sim.Cluster{Brokers: rooms.brokers}, Open: h.unpack, Name: PlainName, Same: SameName,
+		Broker: append(rooms.retention(), rooms.config...), Cluster: sim.Cluster{Brokers: rooms.brokers}, Open: h.unpack, Name: PlainName, NameKey: NameKey,
 		Topics: rooms.limits.Topics, Partitions: rooms.limits.Partitions, Memory: Memory,
 		Buffer: rooms.limits.RoomMemory / 2 / sim.MaxProducers,
 	}

@@ -1,6 +1,7 @@
 package host
 
 import (
+	"cmp"
 	"strings"
 	"unicode"
 )
@@ -69,9 +70,9 @@ func endsInAbbreviation(name []rune) bool {
 	return n > 0 && n <= shortWord
 }
 
-// SameName reports whether two names look alike. It ignores case, accents, spaces and punctuation, and treats
-// letters that look like Latin letters as those letters.
-func SameName(a, b string) bool { return a == b || skeleton(a) != "" && skeleton(a) == skeleton(b) }
+// NameKey returns the same text for names that look alike. It ignores case, accents, spaces and punctuation, and
+// treats letters that look like Latin letters as those letters.
+func NameKey(name string) string { return cmp.Or(skeleton(name), name) }
 
 // looks lists groups of letters that look alike. The first letter of each group represents the group.
 var looks = strings.Fields(`aàáâãäåāăąаαɑ bвβь cçćčсϲ dďđԁ eèéêëēęěеєεё gğģɡ hһн jјʝ kķкκ lłļiìíîïīįıіїιӏ1| mм nñńňпηո

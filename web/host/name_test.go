@@ -23,15 +23,15 @@ func TestPlainName(t *testing.T) {
 	}
 }
 
-func TestSameName(t *testing.T) {
+func TestNameKey(t *testing.T) {
 	for _, pair := range [][2]string{{"Ms Kim", "ms  kim"}, {"Ms Kim", "Ms. Кіm"}, {"Hana", "Hаnа"}, {"Bill", "BiIl"}, {"Zoé", "Zoe"}, {"Leo", "Le0"}} {
-		if !SameName(pair[0], pair[1]) {
-			t.Errorf("SameName(%q, %q) = false, want true", pair[0], pair[1])
+		if NameKey(pair[0]) != NameKey(pair[1]) {
+			t.Errorf("%q and %q have different keys, want the same key", pair[0], pair[1])
 		}
 	}
 	for _, pair := range [][2]string{{"Ann", "Anna"}, {"tab-1", "tab-2"}, {"김민수", "김민주"}, {"हिन्दी", "हन्दी"}, {"李雷", "李磊"}} {
-		if SameName(pair[0], pair[1]) {
-			t.Errorf("SameName(%q, %q) = true, want false", pair[0], pair[1])
+		if NameKey(pair[0]) == NameKey(pair[1]) {
+			t.Errorf("%q and %q have the same key, want different keys", pair[0], pair[1])
 		}
 	}
 }

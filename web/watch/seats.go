@@ -107,14 +107,11 @@ func (r *Room) unknownMembersError(cause error) error {
 
 // seatName returns a name for a tab that is based on name and unique in the room. The caller holds mu.
 func (r *Room) seatName(name string) string {
-	return room.FreeName(host.PlainName(name), func(name string) bool {
-		for _, s := range r.sessions {
-			if s.name != "" && host.SameName(s.name, name) {
-				return true
-			}
-		}
-		return false
-	})
+	taken := map[string]bool{}
+	for _, s := range r.sessions {
+		taken[host.NameKey(s.name)] = true
+	}
+	return room.FreeName(host.PlainName(name), func(name string) bool { return taken[host.NameKey(name)] })
 }
 
 // Seats returns the group that tabs may join and the topics that they may read. The group is empty if seats are

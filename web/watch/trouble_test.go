@@ -9,11 +9,11 @@ import (
 	"testing"
 	"time"
 
+	"partita/engine/diagnosis/troubletest"
 	"partita/engine/protocol"
 	"partita/engine/room"
 	"partita/engine/sim"
 	"partita/engine/trouble"
-	"partita/engine/diagnosis/troubletest"
 	"partita/web/remote"
 	"partita/web/watch/watchtest"
 )

@@ -1,0 +1,29 @@
+package room
+
+import "partita/engine/sim"
+
+// LinkMemory is the Config.MemoryBudget for a script from a link, whose author the user may not know.
+const LinkMemory = 256 << 20
+
+// linesPerWeighing is the number of opening lines between two checks of the memory budget.
+const linesPerWeighing = 64
+
+// pauseIfOverBudget pauses the room and its opening script if the run holds more than Config.MemoryBudget, and
+// reports whether it did. It doubles the budget, so that the user can continue and is asked again later.
+func (r *Room) pauseIfOverBudget() bool {
+	budget := r.config.MemoryBudget
+	if budget == 0 {
+		return false
+	}
+	held := r.world.Weigh(0)
+	if other, _ := r.runner.Other(); other != nil {
+		held += other.Weigh(0)
+	}
+	if held <= budget {
+		return false
+	}
+	clock{r}.Pause()
+	r.opening.halted, r.config.MemoryBudget = true, 2*budget
+	r.overBudget = sim.Say("This run has filled {0} MB of memory, so time is paused. Press Play to give it {1} MB.", itoa(int32(budget>>20)), itoa(int32(budget>>19)))
+	return true
+}
