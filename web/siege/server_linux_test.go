@@ -51,6 +51,7 @@ type server struct {
 	how         error         // the process's exit error; nil for a clean exit
 	stopping    atomic.Bool   // SIGTERM was sent, so the server may refuse requests
 	quitting    atomic.Bool   // SIGQUIT was sent; keep all output, for the goroutine dump
+	lines       atomic.Int64  // number of lines in the server's output so far
 
 	mu  sync.Mutex
 	log []string // the last lines of the server's output
@@ -141,6 +142,7 @@ func start(t *testing.T, flags ...string) *server {
 // in them.
 func (s *server) readOutput(out io.Reader, ready chan struct{}) {
 	for lines := bufio.NewScanner(out); lines.Scan(); {
+		s.lines.Add(1)
 		s.mu.Lock()
 		if len(s.log) >= 40 && !s.quitting.Load() {
 			s.log = s.log[1:]
