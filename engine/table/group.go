@@ -79,15 +79,15 @@ func (g *Group) DescribeMembers(verbose bool) []string {
 
 // Assignment formats sorted partitions as "orders:0,1;notes:0". It returns "-" for an empty list.
 func Assignment(list []protocol.TopicPartition) string {
-	text := ""
+	var text strings.Builder
 	for i := range list {
 		sep := ","
 		if i == 0 || list[i].Topic != list[i-1].Topic {
 			sep = ";" + list[i].Topic + ":"
 		}
-		text += sep + strconv.Itoa(int(list[i].Partition))
+		text.WriteString(sep + strconv.Itoa(int(list[i].Partition)))
 	}
-	return orDash(strings.TrimPrefix(text, ";"))
+	return orDash(strings.TrimPrefix(text.String(), ";"))
 }
 
 // Offsets returns the lines that kafka-consumer-groups --describe prints, or nil if the table has no rows. Members

@@ -32,28 +32,28 @@ func toolElection(r *runner, o *options) {
 		c.failOnCode("", reply.Code, reply.Reason)
 		return
 	}
-	done, valid, failed := "", "", ""
+	var done, valid, failed []string
 	kind = strings.ToUpper(kind)
 	for _, p := range body.Partitions {
 		name := protocol.TopicPartition{Topic: p.Topic, Partition: p.Partition}.String()
 		switch p.Code {
 		case protocol.None:
-			done += ", " + name
+			done = append(done, name)
 		case protocol.ElectionNotNeeded:
 			if cmd.Partitions != nil { // with --all-topic-partitions, Kafka's brokers leave these partitions out
-				valid += ", " + name
+				valid = append(valid, name)
 			}
 		default:
-			failed += "\nError completing leader election (" + kind + ") for partition: " + name + ": " + p.Code.String()
+			failed = append(failed, "Error completing leader election ("+kind+") for partition: "+name+": "+p.Code.String())
 		}
 	}
-	if done != "" {
-		r.say("Successfully completed leader election (" + kind + ") for partitions " + done[2:])
+	if done != nil {
+		r.say("Successfully completed leader election (" + kind + ") for partitions " + strings.Join(done, ", "))
 	}
-	if valid != "" {
-		r.say("Valid replica already elected for partitions " + valid[2:])
+	if valid != nil {
+		r.say("Valid replica already elected for partitions " + strings.Join(valid, ", "))
 	}
-	if failed != "" {
-		r.fail(failed[1:])
+	if failed != nil {
+		r.fail(strings.Join(failed, "\n"))
 	}
 }

@@ -200,14 +200,14 @@ func (c *admin) alterReassignments(list []moveEntry, failed, done, separator str
 		c.failOnError("", missingBodyError(reply.Code, reply.Reason))
 		return
 	}
-	rejected := ""
+	var rejected []string
 	for _, p := range body.Partitions {
 		if err := failure(p.Code, p.Why); err != nil {
-			rejected += "\n" + protocol.TopicPartition{Topic: p.Topic, Partition: p.Partition}.String() + ": " + err.Error()
+			rejected = append(rejected, "\n"+protocol.TopicPartition{Topic: p.Topic, Partition: p.Partition}.String()+": "+err.Error())
 		}
 	}
-	if rejected != "" {
-		c.r.fail(failed + rejected)
+	if rejected != nil {
+		c.r.fail(failed + strings.Join(rejected, ""))
 		return
 	}
 	if len(list) > 1 {

@@ -128,15 +128,15 @@ func (r *runner) describeTransaction(c *admin, id string) {
 	if t == nil || c.failOnCode("Failed to describe transaction state of transactional-id `"+clip(id)+"`: ", t.Code, reason) {
 		return
 	}
-	start, lasted, parts := "None", "None", ""
+	start, lasted, parts := "None", "None", []string(nil)
 	if t.Start >= 0 {
 		start, lasted = itoa(int64(t.Start)), itoa(r.Cluster.Now()-int64(t.Start))
 	}
 	for _, p := range t.Partitions {
-		parts += "," + p.String()
+		parts = append(parts, p.String())
 	}
 	r.row("CoordinatorId", "TransactionalId", "ProducerId", "ProducerEpoch", "TransactionState", "TransactionTimeoutMs", "CurrentTransactionStartTimeMs", "TransactionDurationMs", "TopicPartitions")
-	r.row(itoa(int64(coordinator)), id, itoa(t.ProducerID), itoa(int64(t.Epoch)), t.State, itoa(int64(t.TimeoutMs)), start, lasted, strings.TrimPrefix(parts, ","))
+	r.row(itoa(int64(coordinator)), id, itoa(t.ProducerID), itoa(int64(t.Epoch)), t.State, itoa(int64(t.TimeoutMs)), start, lasted, strings.Join(parts, ","))
 	r.printCompactTable(9)
 }
 

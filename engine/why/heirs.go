@@ -1,6 +1,8 @@
 package why
 
 import (
+	"strings"
+
 	"partita/engine"
 	"partita/engine/lists"
 	"partita/engine/protocol"
@@ -51,9 +53,24 @@ func addTakeover(list []successor, name string, after protocol.Time, part string
 	if i < 0 {
 		return append(list, successor{name: name, after: after, parts: part})
 	}
-	list[i].parts += ", " + part
+	list[i].parts = addListed(list[i].parts, part)
 	list[i].after = max(list[i].after, after)
 	return list
+}
+
+// maxListBytes is the size at which a list of partitions in a sentence ends with an ellipsis.
+const maxListBytes = 1000
+
+// addListed appends a comma and a name to a list. A member or a broker can have thousands of partitions, so a long
+// list stops growing.
+func addListed(list, name string) string {
+	switch {
+	case len(list) < maxListBytes:
+		return list + ", " + name
+	case strings.HasSuffix(list, "…"):
+		return list
+	}
+	return list + ", …"
 }
 
 // explainTakeover explains which members or brokers took over the partitions after the event stop.
@@ -85,7 +102,7 @@ func (q *query) explainMemberTakeover(stop *sim.Happening) {
 		}
 		name, at := nextOwner(q.w, eras[next:], o)
 		if name == "" {
-			waiting += ", " + o.TopicPartition.String()
+			waiting = addListed(waiting, o.TopicPartition.String())
 			continue
 		}
 		if h := q.findMove(stop, name, o.TopicPartition); h != nil {
@@ -168,7 +185,7 @@ func (q *query) explainBrokerTakeover(stop *sim.Happening) {
 		switch {
 		case h.Seq < stop.Seq || h.What != sim.ByCluster || ev.Kind != protocol.KindLeaderChanged || int64(ev.Offset) != stop.Event.Aux:
 		case ev.End < 0:
-			without += ", " + q.partitionName(ev.Topic, ev.Partition)
+			without = addListed(without, q.partitionName(ev.Topic, ev.Partition))
 		default:
 			list = addTakeover(list, itoa(ev.End), ev.At-stop.Event.At, q.partitionName(ev.Topic, ev.Partition))
 		}

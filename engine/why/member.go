@@ -166,7 +166,7 @@ func (q *query) explainAssignment(g *engine.GroupView, members []engine.MemberVi
 			for _, p := range t.Partitions {
 				if members[i].ID == m.ID {
 					own++
-					list += ", " + protocol.TopicPartition{Topic: t.Topic, Partition: protocol.Partition(p)}.String()
+					list = addListed(list, protocol.TopicPartition{Topic: t.Topic, Partition: protocol.Partition(p)}.String())
 				}
 			}
 		}
