@@ -227,10 +227,7 @@ func (c *conn) read() (*request, error) {
 	if size > smallMost && !c.reserveLarge(size) {
 		return nil, errGone
 	}
-	if c.account.Claim(size, c.gone) != nil {
-		return nil, errGone
-	}
-	q := requests.Get().(*request)
+	q := requestPool(size).Get().(*request)
 	q.size = size
 	if c.buffer.Buffered() < size {
 		c.net.SetReadDeadline(time.Now().Add(c.server.limits.frame))
@@ -239,7 +236,7 @@ func (c *conn) read() (*request, error) {
 	if size <= atOnceMost {
 		room = size
 	}
-	err = q.read(c.buffer, room, c.account)
+	err = q.read(c.buffer, room, c.account, c.gone)
 	c.largest = max(c.largest, len(q.frame))
 	switch {
 	case err != nil:

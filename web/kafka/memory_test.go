@@ -108,3 +108,22 @@ func firstOf(two []chan struct{}) chan struct{} {
 	}()
 	return any
 }
+
+// TestSmallRequestsCount checks that a small request counts while it waits, and that it does not keep the buffer of
+// an earlier large request.
+func TestSmallRequestsCount(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s, _ := pipes(t)
+		r, _ := pipe(t, s)
+		large := produceOf(1)
+		large.Topics[0].Partitions[0].Records = make([]byte, 500_000) // invalid, so the log does not keep the buffer
+		roundTrip(r, large, kmsg.NewPtrProduceResponse())
+		fetch := kmsg.NewPtrFetchRequest()
+		fetch.Version, fetch.MinBytes, fetch.MaxWaitMillis = 11, 1, 60_000
+		fetch.Topics = []kmsg.FetchRequestTopic{{Topic: host.TabsTopic, Partitions: []kmsg.FetchRequestTopicPartition{kmsg.NewFetchRequestTopicPartition()}}}
+		r.Write(bytesOf(fetch, 1))
+		if synctest.Wait(); s.door.RequestBytes() == 0 || s.door.RequestBytes() > 4*frameLeast {
+			t.Errorf("a waiting Fetch counts %d bytes, want more than 0 and at most %d", s.door.RequestBytes(), 4*frameLeast)
+		}
+	})
+}

@@ -27,7 +27,8 @@ type request struct {
 	checked      []produced // a Produce's validated batches, by topic and partition
 	bare         bool       // the frame is a SASL token without a request header
 	kept         bool       // the engine may still reference part of frame
-	size         int        // the announced size in bytes, which the connection's account counts
+	size         int        // the announced size in bytes
+	claimed      int        // the bytes that the connection's account counts: the size, or the capacity of a reused buffer
 
 	// Reusable structs for a decoded Produce or Fetch request and its response.
 	produce         kmsg.ProduceRequest
@@ -38,8 +39,19 @@ type request struct {
 	txn             string        // storage for a Produce's transactional id
 }
 
-// requests is the pool of reusable request structs.
-var requests = sync.Pool{New: func() any { return new(request) }}
+// requestPools holds reusable request structs, for small and for large requests. With one pool, a small Fetch could
+// hold the buffer of a large Produce during its long poll.
+var requestPools = [2]sync.Pool{{New: newRequest}, {New: newRequest}}
+
+func newRequest() any { return new(request) }
+
+// requestPool returns the pool for requests of size bytes.
+func requestPool(size int) *sync.Pool {
+	if size <= 4*frameLeast {
+		return &requestPools[0]
+	}
+	return &requestPools[1]
+}
 
 // elementsMost is the maximum number of topics and partitions in an ordinary Produce or Fetch. A request struct
 // that held more is not returned to the pool.
@@ -70,21 +82,24 @@ func (q *request) recycle() {
 	}
 	q.api, q.body, q.response, q.checked = nil, nil, nil, q.checked[:0]
 	q.rest, q.weight, q.clientID, q.bare, q.kept = nil, 0, "", false, false
-	requests.Put(q)
+	requestPool(q.size).Put(q)
 }
 
 const apiVersionsKey = 18
 
 // read reads the q.size bytes that follow a request's length prefix. It allocates about room bytes at first and
-// grows the buffer as data arrives, because the client may never send the announced size. It reports the
-// progress to account.
-func (q *request) read(r *bufio.Reader, room int, account *door.Account) error {
+// grows the buffer as data arrives, because the client may never send the announced size. It claims the
+// memory from account first.
+func (q *request) read(r *bufio.Reader, room int, account *door.Account, gone <-chan struct{}) error {
 	size, least, dst := q.size, 0, []byte(nil)
 	if key, err := r.Peek(min(2, size)); err == nil && size > 2 && key[0] == 0 && key[1] <= 1 {
 		least, dst = frameLeast, q.frame[:0] // Produce and Fetch requests reuse the previous buffer
 	}
-	q.frame = nil
-	if cap(dst) < size {
+	q.frame, q.claimed = nil, 0
+	if account.Claim(max(size, cap(dst)), gone) != nil {
+		return errGone
+	}
+	if q.claimed = max(size, cap(dst)); cap(dst) < size {
 		dst = host.Memory(max(least, min(size, room)))
 	}
 	for len(dst) < size {

@@ -151,7 +151,7 @@ func (c *conn) reserveLarge(size int) bool {
 
 // releaseClaim returns a request's memory to the budgets of the server and the connection.
 func (c *conn) releaseClaim(q *request) {
-	c.account.Release(q.size)
+	c.account.Release(q.claimed)
 	if q.size <= smallMost {
 		return
 	}
