@@ -88,7 +88,7 @@ FIRST := install packed
 IN_TURN := types style source generated vet bare race siege kafka smoke e2e
 ENGINE_ASIDE := wasm swarm
 ASIDE := ui newest next fuzz
-SLOW := slow-kafka slow-hosts
+SLOW := slow-siege slow-kafka slow-hosts
 
 LOGS := bin/check
 SUBMAKE := env MAKEFLAGS= $(MAKE) --no-print-directory --silent
@@ -149,6 +149,9 @@ test-race: #: live rooms under the race detector, with real Kafka clients
 
 test-siege: #: a server is attacked on all its ports while honest visitors use it
 	$(SUM) $(GOTEST) -tags=siege ./web/siege
+
+test-slow-siege: #: the raids on the door with all their sockets, for two minutes
+	$(SUM) env PARTITA_SOAK=2m $(GOTEST) -tags=siege -run='^TestDoor$$' ./web/siege
 
 # These tests start Kafka's command-line tools hundreds of times, so they have a separate step.
 SLOW_KAFKA := '^Test(ResetOffsets|ToolsEverywhere)$$'
@@ -241,7 +244,7 @@ test-change: ## what a change must pass; installs on Debian what that needs: bro
 	@$(SUBMAKE) -j2 with-site engine-aside IN_TURN="$(IN_TURN)"
 	$(call finish,$(FIRST) $(IN_TURN) $(ENGINE_ASIDE) $(ASIDE))
 
-test-all: ## that, and what takes longest: long comparisons with Kafka's tools, and tools of authors
+test-all: ## that, and what takes longest: a long siege, long comparisons with Kafka's tools, and tools of authors
 	@$(SUBMAKE) test-change IN_TURN="$(IN_TURN) $(SLOW)"
 
 lint: ## types, vet, formatting, generated code

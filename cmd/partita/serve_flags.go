@@ -163,7 +163,7 @@ func (f *roomFlags) settings() (list []protocol.ConfigEntry, err error) {
 	return list, nil
 }
 
-// budgetFlags holds the resource limits that operators can set. web/host/limits.go has the full list of limits.
+// budgetFlags holds the resource limits that operators can set. web/host/limits.go and web/door/door.go list all limits.
 type budgetFlags struct {
 	host.Limits
 	roomMiB, serverMiB, requestMiB, answerMiB int64
@@ -182,7 +182,7 @@ func (f *budgetFlags) register(flags *pflag.FlagSet) {
 	flags.IntVar(&f.AddressConnections, "max-address-connections", f.AddressConnections, "those of one address, which may be a whole school's")
 	flags.IntVar(&f.PageConnections, "max-page-connections", f.PageConnections, "connections for pages and JSON that may be open")
 	flags.IntVar(&f.AddressPageConnections, "max-address-page-connections", f.AddressPageConnections, "those of one address; a browser has up to six for a while")
-	flags.Int64Var(&f.requestMiB, "max-request-memory", f.RequestMemory>>20, "`MiB` that large requests of Kafka clients may hold together")
+	flags.Int64Var(&f.requestMiB, "max-request-memory", f.RequestMemory>>20, "`MiB` that all HTTP requests, packets of pages and Kafka requests may hold together")
 	flags.Int64Var(&f.answerMiB, "max-answer-memory", f.AnswerMemory>>20, "`MiB` that large answers may take together until they are read")
 	flags.IntVar(&f.Lines, "max-lines", f.Lines, "lines of script a second from one address")
 	flags.IntVar(&f.RoomLines, "max-room-lines", f.RoomLines, "lines of script a second in one room")

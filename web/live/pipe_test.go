@@ -43,9 +43,12 @@ func (s *server) Close() error   { s.close(); return nil }
 func (s *server) Addr() net.Addr { return &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 80} }
 
 // start starts a WebSocket server that runs until the test ends.
-func start(t *testing.T) *server {
+func start(t *testing.T) *server { return startWith(t, &host.Usual) }
+
+// startWith is like start, with the given limits.
+func startWith(t *testing.T, limits *host.Limits) *server {
 	t.Helper()
-	rooms, err := host.NewRooms(slog.New(slog.DiscardHandler))
+	rooms, err := host.NewRoomsOf(host.Config{Log: slog.New(slog.DiscardHandler), Limits: limits})
 	if err != nil {
 		t.Fatal(err)
 	}
