@@ -211,7 +211,7 @@ func (o *Observer) openTransaction(id protocol.TopicID, p protocol.Partition) *T
 	var txn *Transaction
 	o.w.Engine().Transactions(func(v engine.TransactionView) bool {
 		if v.ProducerID == open[0].ProducerID && v.Start >= 0 {
-			began := v.Start - protocol.Time(o.w.Wall()) + o.w.Now() // Start is on the wall clock
+			began := o.w.Now() - (protocol.Time(o.w.Wall()) - v.Start) // Start is on the wall clock
 			txn = &Transaction{ID: v.TransactionalID, First: open[0].First, Since: Onset{At: began}, Until: began.Plus(protocol.Time(v.TimeoutMs))}
 		}
 		return txn == nil

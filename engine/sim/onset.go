@@ -137,18 +137,6 @@ func (w *World) noteBatch(c *Consumer, facts []client.Fact) {
 	}
 }
 
-// noteRejection tracks since when all writes of a producer have failed for a reason that a retry cannot remove.
-func (w *World) noteRejection(p *Producer, f *client.Fact) {
-	switch {
-	case f.Kind == client.FactSent, f.Kind == client.FactProducerID:
-		p.troubled, p.rejection = 0, protocol.None
-	case f.Kind == client.FactFatal, f.Kind == client.FactSendFailed && f.Code == protocol.TopicAuthorizationFailed:
-		if p.rejection = f.Code; p.troubled == 0 {
-			p.troubled = w.now
-		}
-	}
-}
-
 // BrokerOnsets returns the onsets of a broker of the cluster.
 func (w *World) BrokerOnsets(id int32) BrokerOnsets { return w.onsets.brokers[id-protocol.FirstBroker] }
 
@@ -183,10 +171,4 @@ func (w *World) Overruns(c *Consumer) Overruns {
 // Throttles returns the sessions that a quota delays now, or has delayed a moment ago.
 func (w *World) Throttles() []Throttle {
 	return slices.DeleteFunc(slices.Clone(w.onsets.throttles), func(t Throttle) bool { return t.Until.Plus(throttleGraceMs) < w.now })
-}
-
-// Rejection returns the error that stops a producer or makes all its writes fail, or protocol.None. since is when
-// the error began, or when the producer was fenced.
-func (p *Producer) Rejection() (code protocol.Code, since protocol.Time) {
-	return p.rejection, p.troubled
 }

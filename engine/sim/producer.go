@@ -335,6 +335,24 @@ func (w *World) noteSent(p *Producer, f *client.Fact) {
 	}
 }
 
+// noteRejection tracks since when all writes of a producer have failed for a reason that a retry cannot remove.
+func (w *World) noteRejection(p *Producer, f *client.Fact) {
+	switch {
+	case f.Kind == client.FactSent, f.Kind == client.FactProducerID:
+		p.troubled, p.rejection = 0, protocol.None
+	case f.Kind == client.FactFatal, f.Kind == client.FactSendFailed && f.Code == protocol.TopicAuthorizationFailed:
+		if p.rejection = f.Code; p.troubled == 0 {
+			p.troubled = w.now
+		}
+	}
+}
+
+// Rejection returns the error that stops a producer or makes all its writes fail, or protocol.None. since is when
+// the error began, or when the producer was fenced.
+func (p *Producer) Rejection() (code protocol.Code, since protocol.Time) {
+	return p.rejection, p.troubled
+}
+
 const consoleName = "console"
 
 // consoleConfig returns the settings of the producer that Send uses.
