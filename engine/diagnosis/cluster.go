@@ -1,6 +1,8 @@
 package diagnosis
 
 import (
+	"slices"
+
 	"partita/engine"
 	"partita/engine/protocol"
 )
@@ -36,7 +38,7 @@ type Onset struct {
 
 // Gap is a part of the cluster that could not be read. A cluster with a gap is never called well.
 type Gap struct {
-	Text   string // a phrase that says what could not be read, and why
+	Text   string // a phrase that says what could not be read; unless Total is set, it follows "Cannot tell:"
 	Advice string // a phrase that says how to close the gap; may be empty
 	Since  Onset
 	Total  bool // nothing could be read, so all other facts are from an earlier time
@@ -123,6 +125,8 @@ type Group struct {
 	// Unsure is true if the rebalance waits for only some of the members that are marked Late. The coordinator of
 	// a real classic group does not reveal which members have joined again.
 	Unsure bool
+	// MembersUnknown is true if the group has members that could not be listed, as in a streams group (KIP-1071).
+	MembersUnknown bool
 	// Coordinator is the group's partition of __consumer_offsets; see protocol.CoordinatorPartition.
 	Coordinator protocol.Partition
 	Broker      int32 // the broker that is the group coordinator; needed only if Cluster.Links is not empty
@@ -231,6 +235,16 @@ func (g *Group) Lag() (lag int64) {
 		lag += g.Progress[i].Lag()
 	}
 	return lag
+}
+
+// HasLag reports whether Lag is meaningful: the end of the log is known, and the commit is not beyond it.
+func (p *Progress) HasLag() bool {
+	return p.End >= 0 && p.Committed <= p.End+protocol.Offset(p.Unreadable)
+}
+
+// HasLag reports whether Lag is meaningful in all partitions of the group.
+func (g *Group) HasLag() bool {
+	return !slices.ContainsFunc(g.Progress, func(p Progress) bool { return !p.HasLag() })
 }
 
 // Transaction is an open transaction in a partition.

@@ -42,7 +42,7 @@ func Diagnose(c *Cluster) Report {
 			topics++
 		}
 	}
-	x.several = topics > 1
+	x.several = topics > 1 || !c.Scripted // the command line and the history of a real cluster show no topic
 	x.examineBrokers()
 	x.examineLinks()
 	x.examineQuotas()
@@ -79,9 +79,10 @@ func earliest(a, b Onset) Onset {
 // examineGaps adds a cause for each part of the cluster that could not be read.
 func (x *examination) examineGaps() {
 	for _, gap := range x.Gaps {
-		c := x.add(Cause{Kind: Unknown, Text: gap.Text, Advice: gap.Advice, Since: gap.Since})
+		c := x.add(Cause{Kind: Unknown, Text: sim.Say("Cannot tell: {0}", gap.Text), Advice: gap.Advice, Since: gap.Since})
 		if gap.Total {
-			c.Kind, c.Tone = Unreachable, sim.ToneBad
+			c.Kind, c.Tone, c.Text = Unreachable, sim.ToneBad, gap.Text
+			c.Follows = sim.Say("Partita cannot tell whether all is well.")
 		}
 	}
 }

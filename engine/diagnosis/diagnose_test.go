@@ -27,7 +27,7 @@ func healthy() *diagnosis.Cluster {
 	return c
 }
 
-// wait lets 30 records wait for a group in partition 0.
+// wait lets 30 records wait for a group in orders-0.
 func wait(g *diagnosis.Group, ms protocol.Time) {
 	p := &g.Progress[0]
 	p.End, p.Waiting, p.WaitingSince = 80, true, ago(ms)
@@ -48,40 +48,40 @@ func TestFacts(t *testing.T) {
 		want    string
 	}{
 		{"healthy", func(*cluster, *group) {}, well, ""},
-		{"a gap", func(c *cluster, _ *group) { c.Gaps = []diagnosis.Gap{hidden} }, unknown, "Groups are hidden."},
+		{"a gap", func(c *cluster, _ *group) { c.Gaps = []diagnosis.Gap{hidden} }, unknown, "Cannot tell: Groups are hidden."},
 		{"a gap and a fault", func(c *cluster, _ *group) { c.Gaps, c.NoController = []diagnosis.Gap{hidden}, true }, wrong,
-			"No controller answers. No partition gets another leader, and no topic can be created or changed.\nGroups are hidden."},
+			"No controller answers. No partition gets another leader, and no topic can be created or changed.\nCannot tell: Groups are hidden."},
 		{"an old fault of an unreachable cluster", func(c *cluster, _ *group) {
 			c.Gaps, c.NoController = []diagnosis.Gap{{Text: "No answer.", Total: true}}, true
-		}, unknown, "No answer.\nNo controller answers. No partition gets another leader, and no topic can be created or changed."},
+		}, unknown, "No answer. Partita cannot tell whether all is well.\nNo controller answers. No partition gets another leader, and no topic can be created or changed."},
 		{"a new election", func(c *cluster, _ *group) { c.NoController, c.ControllerSince = true, ago(1000) }, well, ""},
 		{"a silent leader", func(c *cluster, g *group) { c.Brokers[0].State = diagnosis.BrokerSilent; wait(g, 300_000) }, wrong,
-			"Broker 1 does not answer. Nobody can write to or read partition 0: the partition leader does not answer."},
+			"Broker 1 does not answer. Nobody can write to or read orders-0: the partition leader does not answer."},
 		{"a silent follower", func(c *cluster, _ *group) { c.Brokers[2].State = diagnosis.BrokerSilent }, wrong,
-			"Broker 3 does not answer. Writes with acks=all wait in partitions 0, 1, because they need every replica in the ISR."},
+			"Broker 3 does not answer. Writes with acks=all wait in orders-0, orders-1, because they need every replica in the ISR."},
 		{"two brokers down", func(c *cluster, _ *group) {
 			c.Brokers[1].State, c.Brokers[2].State, c.Partitions[1].Leader = diagnosis.BrokerDown, diagnosis.BrokerDown, -1
 			c.Partitions[0].Replicas[1].InSync, c.Partitions[0].Replicas[2].InSync = false, false
-		}, wrong, "Brokers 2, 3 are down. Nobody can write to or read partition 1: there is no partition leader. " +
-			"Producers with acks=all cannot write to partition 0: 1 replica in sync, and min.insync.replicas is 2."},
+		}, wrong, "Brokers 2, 3 are down. Nobody can write to or read orders-1: there is no partition leader. " +
+			"Producers with acks=all cannot write to orders-0: 1 replica in sync, and min.insync.replicas is 2."},
 		{"a failed disk", func(c *cluster, _ *group) { c.Partitions[0].Replicas[2] = diagnosis.Replica{Broker: 3, Offline: true} }, wrong,
-			"A disk of broker 3 has failed or is full. Fewer replicas of partition 0 are in sync."},
+			"A disk of broker 3 has failed or is full. Fewer replicas of orders-0 are in sync."},
 		{"no eligible replica", func(c *cluster, _ *group) { c.Partitions[0].Leader = -1 }, wrong,
-			"Nobody can write to or read partition 0: there is no partition leader."},
+			"Nobody can write to or read orders-0: there is no partition leader."},
 		{"two late replicas", func(c *cluster, _ *group) {
 			c.Partitions[0].Replicas[2].InSync, c.Partitions[1].Replicas[0].InSync = false, false
 		}, wrong,
-			"Brokers 1, 3 are too far behind in partitions 0, 1: they are out of the ISR."},
-		{"a reassignment", func(c *cluster, _ *group) { c.Partitions[0].Moving = true }, well, "A reassignment moves partition 0."},
+			"Brokers 1, 3 are too far behind in orders-0, orders-1: they are out of the ISR."},
+		{"a reassignment", func(c *cluster, _ *group) { c.Partitions[0].Moving = true }, well, "A reassignment moves orders-0."},
 		{"records wait for a moment", func(_ *cluster, g *group) { wait(g, 60_000) }, well, ""},
 		{"records wait for long", func(_ *cluster, g *group) { wait(g, 130_000) }, wrong,
-			"billing is behind: records wait for long in partition 0. The lag there is 30."},
+			"billing is behind: records wait for long in orders-0. The lag there is 30."},
 		{"no commit yet", func(_ *cluster, g *group) { wait(g, 130_000); g.Progress[0].Committed = -1 }, wrong,
-			"billing has never committed an offset in partition 0. The lag there is 80."},
+			"billing has never committed an offset in orders-0. The lag there is 80."},
 		{"stalled at a transaction", func(_ *cluster, g *group) { wait(g, 130_000); g.Progress[0].Open = &diagnosis.Transaction{First: 50} }, wrong,
-			"A transaction is still open. billing uses read_committed, so it cannot read the last 30 records of partition 0 yet."},
+			"A transaction is still open. billing uses read_committed, so it cannot read the last 30 records of orders-0 yet."},
 		{"an offset beyond the end", func(_ *cluster, g *group) { g.Progress[0].End = 7 }, wrong,
-			"billing has committed offset 50 of orders-0, but the log ends at 7. The lag shows 0, but the group may skip records in partition 0."},
+			"billing has committed offset 50 of orders-0, but the log ends at 7. The group may skip records in orders-0, and its lag there means nothing."},
 		{"an offset behind the high watermark", func(_ *cluster, g *group) { g.Progress[0].End, g.Progress[0].Unreadable = 45, 5 }, well, ""},
 		{"no members", func(_ *cluster, g *group) { desert(g); wait(g, 20_000) }, wrong, "billing has no members. Nobody reads for billing, and its lag is 30."},
 		{"a retired group", func(_ *cluster, g *group) { desert(g); wait(g, 20_000); g.Retired = true }, well, ""},
@@ -96,7 +96,7 @@ func TestFacts(t *testing.T) {
 			g.Members[0].State, g.Members[0].Session = diagnosis.MemberUnheard, now+5000
 			wait(g, 130_000)
 		}, wrong,
-			"No heartbeat comes from a. Nobody in billing reads partitions 0, 1."},
+			"No heartbeat comes from a. Nobody in billing reads orders-0, orders-1."},
 		{"no coordinator", func(c *cluster, g *group) {
 			c.Brokers = append(c.Brokers, diagnosis.Broker{ID: 4, State: diagnosis.BrokerDown})
 			c.Partitions = append(c.Partitions, diagnosis.Partition{TopicPartition: protocol.TopicPartition{Topic: protocol.OffsetsTopic}, Leader: -1, Replicas: []diagnosis.Replica{{Broker: 4}}})

@@ -50,6 +50,8 @@ func (x *examination) examineGroup(group *Group) {
 		g.examineOffsets()
 		g.examineMissed()
 		g.examineLag()
+	} else if !g.Scripted { // in a real cluster, only the lag shows that a share group has stopped
+		g.examineLag()
 	}
 }
 

@@ -35,7 +35,7 @@ func (g *groupExam) isStalled(p *Progress, ms int64) bool {
 
 // examineLag finds the remaining reasons for which records wait.
 func (g *groupExam) examineLag() {
-	if !slices.ContainsFunc(g.members, func(m *Member) bool { return m.ID != "" || m.State == MemberRunning }) {
+	if !g.MembersUnknown && !slices.ContainsFunc(g.members, func(m *Member) bool { return m.ID != "" || m.State == MemberRunning }) {
 		g.examineDeserted()
 		return
 	}
@@ -49,7 +49,7 @@ func (g *groupExam) examineLag() {
 	}
 	g.examineBusy()
 	g.examineStalled()
-	if len(growing) == 0 && g.Scripted { // in a real cluster, idle members are a reserve
+	if len(growing) == 0 {
 		g.examineIdle()
 	}
 }
@@ -211,6 +211,10 @@ func (g *groupExam) examineStalled() {
 func (g *groupExam) examineIdle() {
 	idle := slices.DeleteFunc(g.readers(), func(m *Member) bool { return len(g.owned[m]) > 0 || m.Expects || g.blamed[m] })
 	if len(idle) == 0 || g.Phase != Settled {
+		return
+	}
+	// In a real cluster, idle members are a reserve. They count only if the whole group has no partition.
+	if !g.Scripted && (len(idle) < len(g.members) || !g.Since.Longer && !g.lasted(g.Since, PatienceMs)) {
 		return
 	}
 	var topics []string

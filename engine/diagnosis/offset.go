@@ -23,7 +23,7 @@ func (g *groupExam) examineOffsets() {
 	c := g.addCause(Cause{Kind: Ahead, Since: p.AheadSince, Partitions: namesOf(ahead),
 		Text: sim.Say("{0} has committed offset {1} of {2}, but the log ends at {3}.", g.Name, itoa(p.Committed), p.TopicPartition.String(), itoa(p.End))})
 	c.addEffect(Effect{Kind: Ahead, Group: g.Name, Partitions: c.Partitions, Label: sim.Say("offset beyond the end"),
-		Text: sim.Say("The lag shows 0, but the group may skip records in {0}.", g.partitionList(c.Partitions))})
+		Text: sim.Say("The group may skip records in {0}, and its lag there means nothing.", g.partitionList(c.Partitions))})
 	var lines []string
 	for _, p := range ahead {
 		c.Since = earliest(c.Since, p.AheadSince)

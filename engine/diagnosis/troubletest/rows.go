@@ -163,7 +163,7 @@ reassign orders-0 101,103
 advance 6s`, Says: "A reassignment moves partition 0: broker 103 copies the records.", Advice: "Until then the old ones stay.", Lasts: 10,
 		Mend: "advance 5m", Live: `topic create orders replicas=102:101
 link cut 103 102
-reassign orders-0 102,103`, Stage: hasReplica(scene.ReplicaAdded)},
+reassign orders-0 102,103`, Outside: "A reassignment moves orders-0: broker 103 copies the records.", Stage: hasReplica(scene.ReplicaAdded)},
 	{Name: "broker-slow", Begin: `cluster brokers=3
 topic create orders partitions=2 replication=3
 producer add p1 topic=orders rate=4/s acks=all keys=truck-10..truck-15
