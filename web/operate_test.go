@@ -34,7 +34,7 @@ func TestMetrics(t *testing.T) {
 	if r.StatusCode != 200 || !strings.HasPrefix(r.Header.Get("Content-Type"), "text/plain") {
 		t.Fatal(r.StatusCode, text)
 	}
-	for _, want := range []string{"partita_rooms 1", `partita_room_viewers{room="main"} 1`, `partita_room_members{room="main"} 0`, `partita_room_records{room="main"} `, `partita_room_behind_seconds{room="main"} `, `partita_room_troubles{kind="unread",room="main"} 0`,
+	for _, want := range []string{"partita_rooms 1", `partita_room_viewers{room="main"} 1`, `partita_room_members{room="main"} 0`, `partita_room_records{room="main"} `, `partita_room_behind_seconds{room="main"} `, `partita_room_troubles{kind="unread",room="main"} 0`, `partita_room_verdict{room="main"} 0`,
 		`partita_connections{of="clients"} 1`, `partita_connections{of="requests"} `, `partita_refusals_total{kind="host names"} 1`, `partita_refusals_total{kind="rights"} 2`, "process_resident_memory_bytes ", "go_goroutines "} {
 		if !strings.Contains(text, "\n"+want) {
 			t.Errorf("/metrics has no line that starts with %s", want)

@@ -11,7 +11,6 @@ import (
 	"strings"
 
 	"partita/engine/scene"
-	"partita/engine/trouble"
 	"partita/static"
 	"partita/web/api"
 	"partita/web/door"
@@ -57,22 +56,22 @@ func (s *Server) Handler() http.Handler {
 // addAPIRoutes adds the routes for programs: the JSON API and the metrics.
 func (s *Server) addAPIRoutes(mux *http.ServeMux) {
 	var real *api.Real
-	var wrong func() (string, []trouble.Trouble)
+	var watched func() metric.Cluster
 	if s.cluster != nil {
 		real = &api.Real{Code: watch.Code, Look: func(r *http.Request) (api.Seen, error) {
 			if err := s.cluster.CheckAccess(s.visitor(r).Standing, false); err != nil {
 				return api.Seen{}, err
 			}
-			list, at := s.cluster.Troubles(r.Context())
-			return api.Seen{Troubles: list, At: at, Hour: s.cluster.Hour().Plain()}, nil
+			status := s.cluster.Status(r.Context())
+			return api.Seen{Report: status.Report, Lags: status.Lags, At: status.At, Hour: s.cluster.Hour().Plain()}, nil
 		}}
-		wrong = func() (string, []trouble.Trouble) {
-			list, _ := s.cluster.Troubles(context.Background())
-			return watch.Code, list
+		watched = func() metric.Cluster {
+			status := s.cluster.Status(context.Background())
+			return metric.Cluster{Room: watch.Code, Report: status.Report, Lags: status.Lags}
 		}
 	}
 	mux.Handle(api.Prefix, api.Handler(s.rooms, s.visitor, real))
-	mux.Handle("GET /metrics", s.forPresenters(metric.Handler(s.rooms, wrong)))
+	mux.Handle("GET /metrics", s.forPresenters(metric.Handler(s.rooms, watched)))
 }
 
 // reservedPaths lists the first path segments of the server's routes.

@@ -29,14 +29,13 @@ var allowedImports = map[string][]string{
 	"engine/client":    {"engine/protocol", "engine/assign", "engine/pattern"},
 	"engine/sim":       {"engine", "engine/client"},
 	"engine/why":       {"engine/diagnosis"},
-	"engine/trouble":   {"engine/sim"},
 	"engine/diagnosis": {"engine/sim"},
 	"engine/codec":     {"engine/protocol"},
 	"engine/table":     {"engine/protocol"},
 	"engine/reset":     {"engine/table"},
 	"engine/tools":     {"engine/sim", "engine/reset"},
 	"engine/script":    {"engine/why", "engine/tools"},
-	"engine/scene":     {"engine/script", "engine/trouble"},
+	"engine/scene":     {"engine/script", "engine/diagnosis"},
 	"engine/room":      {"engine/codec", "engine/script", "engine/scene", "engine/why"},
 	"engine/record":    {"engine/room"},
 	"engine/swarm":     {"engine/script"},
@@ -101,7 +100,7 @@ var (
 	testOwners = map[string][]string{
 		"github.com/andybalholm/brotli": {"static/statictest"}, // measures the compressed size of pages
 		"github.com/gorilla/websocket":  {"web", "web/e2e", "web/siege"},
-		"github.com/twmb/franz-go":      {"web/e2e", "web/kafka", "web/kafka/referee", "web/siege", "web/watch", "cmd/partita"},
+		"github.com/twmb/franz-go":      {"web/e2e", "web/kafka", "web/kafka/referee", "web/siege", "web/watch", "web/watch/watchtest", "cmd/partita"},
 		// The referee tests send the same raw requests to Apache Kafka and to Partita. The siege tests send
 		// requests that no real client would send.
 		"github.com/twmb/franz-go/pkg/kmsg": {"web/kafka/referee", "web/siege", "web/watch", "web/watch/watchtest", "cmd/partita"},

@@ -1,11 +1,14 @@
 package main
 
 import (
-	"errors"
 	"fmt"
+	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
+	"partita/engine/diagnosis"
 	"partita/engine/sim"
 	"partita/web/remote"
 	"partita/web/watch"
@@ -14,40 +17,46 @@ import (
 func (p *program) health() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "health", Short: "Say what is wrong with a cluster, by a line and by the exit code", Args: cobra.NoArgs,
-		Long: "Says what is wrong with a cluster, a line for each trouble, the gravest first: partitions without a\n" +
-			"leader, writes that are refused, groups that nobody reads for or that are far behind, a rebalance that\n" +
-			"does not end, brokers that are down, slow or behind.\n" +
-			"The exit code is 1 then, and 1 when no broker answers; else it is 0. A reassignment has a line, too,\n" +
-			"and is no trouble. Only requests that change nothing are sent.",
-		Example: "  partita health --bootstrap-server broker:9092 || echo 'wake somebody'",
+		Long: "Prints one line for each cause of trouble, the most severe first: the cause, its consequences, and advice.\n" +
+			"Only requests that change nothing are sent. The exit code is the verdict:\n\n" +
+			"  0  well: every broker, topic and group was read, and nothing is wrong. A reassignment is not trouble.\n" +
+			"  1  wrong: for example, a broker is down, writes are refused, or a group does not read.\n" +
+			"  2  cannot tell: no trouble was found, but a part of the cluster could not be read. For example, no broker\n" +
+			"     answers, or the user is not allowed to see all topics. An invalid command line also exits with 2.",
+		Example: "  partita health --bootstrap-server broker:9092 --ignore-group 'console-consumer-*' || echo 'wake somebody'",
 	}
 	o := remoteFlags(cmd)
+	var ignored watch.GroupPatterns
+	registerIgnoreGroup(cmd.Flags(), &ignored)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		o.Only = remote.Looking
 		return withCluster(cmd.Context(), o, func(c *remote.Cluster) error {
-			list, unseen, err := watch.Health(cmd.Context(), c)
+			status, err := watch.Health(cmd.Context(), c, ignored)
 			if err != nil {
 				return err
 			}
-			if unseen != "" {
-				fmt.Fprintln(p.errors, sim.Plain(unseen))
+			for i := range status.Causes {
+				c := &status.Causes[i]
+				sentences := slices.DeleteFunc([]string{sim.Plain(c.Text), sim.Plain(c.Follows), sim.Plain(c.Advice)}, func(s string) bool { return s == "" })
+				fmt.Fprintln(p.out, strings.Join(sentences, " "))
 			}
-			wrong := 0
-			for i := range list {
-				t := &list[i]
-				if t.Kind.Tone() != sim.TonePlain {
-					wrong++
-				}
-				fmt.Fprintln(p.out, sim.Plain(t.Text), sim.Plain(t.Ends))
+			if status.Verdict != diagnosis.Well {
+				return exitError{logged{fmt.Errorf("the verdict is %s", status.Verdict)}, int(status.Verdict)}
 			}
-			switch {
-			case wrong > 0:
-				return logged{errors.New("the cluster is in trouble")} // the details are already printed
-			case len(list) == 0:
-				fmt.Fprintln(p.out, "Nothing is wrong.")
-			}
+			fmt.Fprintln(p.out, "Nothing is wrong.")
 			return nil
 		})
 	}
 	return cmd
+}
+
+// registerIgnoreGroup adds the flag --ignore-group, which "health" and "serve" share.
+func registerIgnoreGroup(flags *pflag.FlagSet, to *watch.GroupPatterns) {
+	flags.StringArrayVar((*[]string)(to), "ignore-group", nil, "leave the groups with this `name` out of the verdict and the lags; * stands for any text; may be given again")
+}
+
+// healthFailure returns the error of "partita health" for a failure that prevented a verdict. Exit code 1 would
+// claim that the cluster is in trouble.
+func healthFailure(err error) error {
+	return exitError{fmt.Errorf("cannot tell: %w", err), int(diagnosis.CannotTell)}
 }

@@ -22,8 +22,27 @@ func main() {
 		if _, told := errors.AsType[logged](err); !told {
 			fmt.Fprintln(escaper{os.Stderr}, "partita:", err)
 		}
-		os.Exit(1)
+		os.Exit(exitCode(err))
 	}
+}
+
+// exitError is an error that sets the exit code of the program.
+type exitError struct {
+	error
+	code int
+}
+
+func (e exitError) Unwrap() error { return e.error }
+
+// exitCode returns the exit code for the result of a command: 0 for nil, and 1 for an ordinary error.
+func exitCode(err error) int {
+	if exit, ok := errors.AsType[exitError](err); ok {
+		return exit.code
+	}
+	if err != nil {
+		return 1
+	}
+	return 0
 }
 
 // program holds the input and output of one run of partita, so that tests can run commands without a new process.
@@ -42,7 +61,11 @@ type program struct {
 func (p *program) run(ctx context.Context, args ...string) error {
 	root := p.withEscaping().commands()
 	root.SetArgs(args)
-	return root.ExecuteContext(ctx)
+	cmd, err := root.ExecuteContextC(ctx)
+	if _, hasCode := errors.AsType[exitError](err); err != nil && !hasCode && cmd.Name() == "health" {
+		return healthFailure(err)
+	}
+	return err
 }
 
 // commands returns the root command with all subcommands.

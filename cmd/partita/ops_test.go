@@ -8,9 +8,12 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/twmb/franz-go/pkg/kadm"
+	"github.com/twmb/franz-go/pkg/kgo"
 )
 
-// TestHealth checks that "partita health" prints one line for each problem, and fails if it finds a problem.
+// TestHealth checks the output and the exit code of "partita health" for each verdict.
 func TestHealth(t *testing.T) {
 	t.Parallel()
 	begin := func(script string) string {
@@ -20,16 +23,40 @@ func TestHealth(t *testing.T) {
 		}
 		return startKafkaServer(t, "--brokers", "3", "--room-script", file)
 	}
-	if out := mustRun(t, begin("topic create trips partitions=2 replication=3\n"), "", "health"); out != "Nothing is wrong.\n" {
-		t.Errorf("healthy cluster: got %q, want \"Nothing is wrong.\"", out)
+	ahead := begin("topic create trips\n")
+	commitBeyondTheEnd(t, ahead, "old", "trips")
+	for _, one := range []struct {
+		name, server, flags string
+		code                int
+		says                string
+	}{
+		{"a broker is down", begin("topic create trips replicas=103\nbroker stop 103\n"), "", 1, "Broker 103 is down. Nobody can write to or read trips-0: "},
+		{"a commit is beyond the end", ahead, "", 1, "old has committed offset 50 of trips-0"},
+		{"that group is left out", ahead, "--ignore-group o*", 0, "Nothing is wrong.\n"},
+		{"no broker answers", "127.0.0.1:1", "--timeout 1s", 2, "cannot tell: no broker answers"},
+		{"a flag is unknown", ahead, "--ignore", 2, "cannot tell: "},
+	} {
+		out, err := command(t, one.server, "", append([]string{"health"}, strings.Fields(one.flags)...)...)
+		if _, printed := errors.AsType[logged](err); err != nil && !printed {
+			out += err.Error()
+		}
+		if exitCode(err) != one.code || !strings.Contains(out, one.says) {
+			t.Errorf("%s: got exit code %d and %q, want %d and %q", one.name, exitCode(err), out, one.code, one.says)
+		}
 	}
-	out, err := command(t, begin("topic create trips replicas=103\nbroker stop 103\n"), "", "health")
-	lines := strings.Split(out, "\n")
-	if _, told := errors.AsType[logged](err); !told || len(lines) != 3 || !strings.HasPrefix(lines[0], "Nobody can write to or read trips-0: ") || !strings.HasPrefix(lines[1], "Broker 103 is down. ") {
-		t.Errorf("with broker 103 down: got error %v and %q, want a failure and two lines", err, out)
+}
+
+// commitBeyondTheEnd commits offset 50 in partition 0 of an empty topic.
+func commitBeyondTheEnd(t *testing.T, server, group, topic string) {
+	client, err := kgo.NewClient(kgo.SeedBrokers(server))
+	if err != nil {
+		t.Fatal(err)
 	}
-	if _, err := command(t, "127.0.0.1:1", "", "health", "--timeout", "1s"); err == nil {
-		t.Error("health succeeded although no broker is reachable")
+	defer client.Close()
+	var offsets kadm.Offsets
+	offsets.AddOffset(topic, 0, 50, -1)
+	if err := kadm.NewClient(client).CommitAllOffsets(t.Context(), group, offsets); err != nil {
+		t.Fatal(err)
 	}
 }
 

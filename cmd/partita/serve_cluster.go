@@ -22,6 +22,7 @@ type clusterFlags struct {
 	records string
 	masks   []string
 	every   time.Duration
+	ignored watch.GroupPatterns
 }
 
 func (f *clusterFlags) register(flags *pflag.FlagSet) {
@@ -34,6 +35,8 @@ func (f *clusterFlags) register(flags *pflag.FlagSet) {
 	flags.StringVar(&f.records, "records", "none", "what anybody sees of records, on the stage and in seats: none, keys or values")
 	flags.StringArrayVar(&f.masks, "mask", nil, "`topic:$.field` of JSON values that nobody sees: orders:$.card; may be given again")
 	flags.DurationVar(&f.every, "look-every", 30*time.Second, "look at the cluster so often while nobody does, so that the page can tell what happened in the last hour; 0: never")
+	registerIgnoreGroup(flags, &f.ignored)
+	requireOneOf(flags, "ignore-group", "only the groups of a real cluster can be left out", "bootstrap-server")
 	requireOneOf(flags, "look-every", "there is no cluster to look at", "bootstrap-server")
 	requireOneOf(flags, "records", "there is no cluster to read", "bootstrap-server")
 	requireOneOf(flags, "mask", "no values are shown", "records")
@@ -74,7 +77,7 @@ func (f *clusterFlags) open(ctx context.Context, log *slog.Logger) (*watch.Room,
 	if err != nil {
 		return nil, fmt.Errorf("--bootstrap-server: %w", err)
 	}
-	r, err := watch.New(ctx, cluster, watch.Config{Log: log, Seats: f.Seats, Every: f.every})
+	r, err := watch.New(ctx, cluster, watch.Config{Log: log, Seats: f.Seats, Every: f.every, Ignored: f.ignored})
 	if err != nil {
 		cluster.Close()
 		return nil, fmt.Errorf("--bootstrap-server: %w", err)

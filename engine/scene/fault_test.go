@@ -40,7 +40,7 @@ advance 20s`)
 		case told && known:
 			t.Errorf("%s is now reported as %q. Remove it from harmlessFaults in this file", fault.Line, sim.Plain(s.f.Troubles[0].Text))
 		case !told && why == "":
-			t.Errorf("%s: no trouble was reported within a minute. Report the fault in engine/trouble, or add it with a reason to harmlessFaults in this file", fault.Line)
+			t.Errorf("%s: no trouble was reported within a minute. Report the fault in engine/diagnosis, or add it with a reason to harmlessFaults in this file", fault.Line)
 		}
 	}
 }

@@ -6,9 +6,9 @@ import (
 	"net/http"
 	"time"
 
+	"partita/engine/diagnosis"
 	"partita/engine/room"
 	"partita/engine/sim"
-	"partita/engine/trouble"
 	"partita/web/host"
 )
 
@@ -22,8 +22,8 @@ type handler struct {
 	real  *Real
 }
 
-// Real is a room that shows a real cluster. For such a room the API reports only problems; Kafka's own tools
-// provide all other data.
+// Real is a room that shows a real cluster. For such a room the API reports only the diagnosis and the lags.
+// Kafka's own tools provide all other data.
 type Real struct {
 	Code string
 	// Look returns the state of the cluster, or an error if the sender of the request is not allowed to see it.
@@ -32,9 +32,10 @@ type Real struct {
 
 // Seen is the observed state of a real cluster.
 type Seen struct {
-	Troubles []trouble.Trouble // current problems, the most severe first
-	At       time.Time         // time at which the cluster was queried
-	Hour     any               // events of the last hour, ready for JSON encoding
+	Report diagnosis.Report
+	Lags   map[string]int64 // the known lags, by group
+	At     time.Time        // time at which the cluster was queried
+	Hour   any              // events of the last hour, ready for JSON encoding
 }
 
 // Handler returns the handler for all paths under Prefix. The function who identifies the sender of a request.
@@ -133,7 +134,7 @@ func (h *handler) room(r *http.Request) (any, error) {
 		if err != nil {
 			return nil, &problem{http.StatusForbidden, err.Error()}
 		}
-		return RealView{code, seen.At.UnixMilli(), viewTroubles(seen.Troubles), seen.Hour}, nil
+		return RealView{code, seen.At.UnixMilli(), viewDiagnosis(seen.Report), seen.Lags, seen.Hour}, nil
 	}
 	room, err := h.find(r)
 	if err != nil {

@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
+	"partita/engine/diagnosis"
 	"partita/engine/room"
-	"partita/engine/trouble"
 	"partita/web/host"
 )
 
@@ -37,7 +37,8 @@ func serve(t *testing.T) http.Handler {
 		if r.URL.Query().Has("stranger") {
 			return Seen{}, errors.New("to presenters only")
 		}
-		return Seen{[]trouble.Trouble{{Kind: trouble.Down, Since: 2000, Text: "Broker 2 is down."}}, time.UnixMilli(3000), []string{"it went"}}, nil
+		return Seen{diagnosis.Diagnose(&diagnosis.Cluster{Now: 3000, Brokers: []diagnosis.Broker{{ID: 2, State: diagnosis.BrokerDown, Since: diagnosis.Onset{At: 2000}}}}),
+			map[string]int64{"billing": 7}, time.UnixMilli(3000), []string{"it went"}}, nil
 	}}), owner)
 }
 
@@ -100,9 +101,9 @@ func run(t *testing.T, h http.Handler, lines ...string) Script {
 func TestShapes(t *testing.T) {
 	h := serve(t)
 	for path, want := range map[string]string{
-		"/api/rooms/main": `code,groups,groups.tabs,groups.tabs.generation,groups.tabs.leader,groups.tabs.members,groups.tabs.name,` +
+		"/api/rooms/main": `causes,code,groups,groups.tabs,groups.tabs.generation,groups.tabs.leader,groups.tabs.members,groups.tabs.name,` +
 			`groups.tabs.partitions,groups.tabs.protocol,groups.tabs.protocolType,groups.tabs.state,time,topics,` +
-			`topics.__consumer_offsets,topics.orders,troubles`,
+			`topics.__consumer_offsets,topics.orders,verdict`,
 		"/api/rooms/main/topics":      `topics,topics.__consumer_offsets,topics.orders`,
 		"/api/rooms/main/groups/tabs": `generation,leader,members,name,partitions,protocol,protocolType,state`,
 	} {

@@ -27,24 +27,32 @@ advance 1s`, "\n") {
 	view, _ := viewRoom("main", w)
 	var f scene.Frame
 	scene.NewBuilder(w).Build(&f, scene.Viewport{Cells: 8})
-	if len(view.Troubles) != 1 || view.Troubles[0].Kind != "unread" || view.Troubles[0].Since != view.Time-1000 || view.Troubles[0].Text != sim.Plain(f.Headline.Text) {
-		t.Errorf("the API reports %+v, want one problem of kind unread with the page's text %q", view.Troubles, sim.Plain(f.Headline.Text))
+	if view.Verdict != "wrong" || len(view.Causes) != 1 {
+		t.Fatalf("got %+v, want the verdict wrong and one cause", view.Diagnosis)
 	}
-	if _, err := r.Run("advance 15s"); err != nil {
+	if c := view.Causes[0]; c.Kind != "stopped" || c.Since != view.Time-1000 || c.Text != sim.Plain(f.Headline.Text) ||
+		c.Effects[0].Kind != "unread" || c.Groups[0] != "billing" || c.Remedies[0].Script != f.Troubles[0].Action.Line {
+		t.Errorf("got the cause %+v, want a stopped consumer with the page's text %q and the page's button", c, sim.Plain(f.Headline.Text))
+	}
+	if _, err := r.Run("consumer restart c1"); err != nil {
 		t.Fatal(err)
 	}
-	if view, _ := viewRoom("main", w); len(view.Troubles) != 0 {
-		t.Errorf("got problems %+v, want none after c2 has taken over the partitions", view.Troubles)
+	if _, err := r.Run("advance 20s"); err != nil {
+		t.Fatal(err)
+	}
+	if view, _ := viewRoom("main", w); view.Verdict != "well" || len(view.Causes) != 0 {
+		t.Errorf("got %+v, want the verdict well after c1 has restarted", view.Diagnosis)
 	}
 }
 
 // TestTroublesOfARealCluster checks that the response for a real cluster has only the room code, the time, the
-// problems and the recent events.
+// diagnosis, the lags and the recent events.
 func TestTroublesOfARealCluster(t *testing.T) {
 	var view map[string]any
 	request(t, serve(t), "GET", "/api/rooms/cluster", "", 200, &view)
 	text, _ := json.Marshal(view)
-	if want := `{"code":"cluster","lastHour":["it went"],"time":3000,"troubles":[{"ends":"","kind":"down","since":2000,"text":"Broker 2 is down."}]}`; string(text) != want {
+	if want := `{"causes":[{"advice":"Start broker 2: the replicas catch up by themselves.","brokers":[2],"effects":[],"kind":"down","since":2000,"text":"Broker 2 is down."}],` +
+		`"code":"cluster","lags":{"billing":7},"lastHour":["it went"],"time":3000,"verdict":"wrong"}`; string(text) != want {
 		t.Errorf("got %s, want %s", text, want)
 	}
 }

@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"partita/engine"
+	"partita/engine/diagnosis"
 	"partita/engine/protocol"
 	"partita/engine/sim"
-	"partita/engine/trouble"
 	"partita/web/class"
 )
 
@@ -20,11 +20,9 @@ type Room struct {
 	// Trouble says why the room does not run normally: its clock is behind, or its memory is full. It is omitted
 	// if the room runs normally.
 	Trouble string `json:"trouble,omitempty"`
-	// Troubles lists the current problems of the cluster, the most severe first, with the same text as the room's
-	// page.
-	Troubles []Trouble        `json:"troubles"`
-	Topics   map[string]Topic `json:"topics"`
-	Groups   map[string]Group `json:"groups"`
+	Diagnosis
+	Topics map[string]Topic `json:"topics"`
+	Groups map[string]Group `json:"groups"`
 	// Class is the room's current lesson, limited to the parts that the requester is allowed to see. It is omitted
 	// if no lesson is running.
 	Class *class.View `json:"class,omitempty"`
@@ -32,18 +30,12 @@ type Room struct {
 
 // RealView is the JSON view of a room that shows a real cluster.
 type RealView struct {
-	Code     string    `json:"code"`
-	Time     int64     `json:"time"` // time of the last query, in Unix milliseconds
-	Troubles []Trouble `json:"troubles"`
-	LastHour any       `json:"lastHour"` // events of the last hour; see watch.Hour
-}
-
-// Trouble is a current problem of the cluster. It is listed until it ends.
-type Trouble struct {
-	Kind  string `json:"kind"`  // name of a trouble.Kind, such as "unread"
-	Since int64  `json:"since"` // start of the problem, in Unix milliseconds
-	Text  string `json:"text"`  // the effect of the problem and its cause
-	Ends  string `json:"ends"`  // how the problem can be resolved
+	Code string `json:"code"`
+	Time int64  `json:"time"` // time of the last query, in Unix milliseconds
+	Diagnosis
+	// Lags has the total lag of each group. It omits a group whose lag is not known in every partition.
+	Lags     map[string]int64 `json:"lags"`
+	LastHour any              `json:"lastHour"` // events of the last hour; see watch.Hour
 }
 
 // Topics holds a room's topics by name, including the internal topics.
@@ -117,7 +109,7 @@ type Standing struct {
 // used. whole is false if the room has more than rowsMost groups.
 func viewRoom(code string, w *sim.World) (view Room, whole bool) {
 	e := w.Engine()
-	view = Room{Code: code, Time: int64(w.Now()), Troubles: viewTroubles(trouble.Of(w)), Topics: viewTopics(e), Groups: map[string]Group{}}
+	view = Room{Code: code, Time: int64(w.Now()), Diagnosis: viewDiagnosis(diagnosis.Of(w)), Topics: viewTopics(e), Groups: map[string]Group{}}
 	left := rowsMost
 	e.Groups(func(g engine.GroupView) bool {
 		group := viewGroup(w, g, &left)
@@ -125,14 +117,6 @@ func viewRoom(code string, w *sim.World) (view Room, whole bool) {
 		return len(view.Groups) <= rowsMost
 	})
 	return view, len(view.Groups) <= rowsMost
-}
-
-func viewTroubles(list []trouble.Trouble) []Trouble {
-	view := []Trouble{}
-	for _, t := range list {
-		view = append(view, Trouble{t.Kind.String(), int64(t.Since), sim.Plain(t.Text), sim.Plain(t.Ends)})
-	}
-	return view
 }
 
 func viewTopics(e *engine.Engine) map[string]Topic {

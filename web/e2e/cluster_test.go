@@ -106,7 +106,8 @@ func TestClusterInTrouble(t *testing.T) {
 	b.until("two members share the work", `partitaTest.frame?.groups[0]?.members.filter((m) => m.chips.length === 1).length === 2`)
 	s.script("main", "broker stop 102", "broker stop 103")
 	const says = "Producers with acks=all cannot write to payments-0, payments-1: 1 replica in sync, and min.insync.replicas is 2."
-	b.until("the page says it", `document.querySelector(".headline p").innerText === `+quote(says))
+	b.until("the page says it", `document.querySelector(".headline p").innerText === "Brokers 102, 103 are down." &&
+		document.querySelector(".headline").textContent.includes(`+quote(says)+`)`)
 	for _, size := range []screen{laptop, phone} {
 		b.picture(t, "cluster-in-trouble", size, "light")
 		b.audit("a real cluster in trouble")
@@ -119,7 +120,7 @@ func TestClusterInTrouble(t *testing.T) {
 		}
 	}
 	s.script("main", "broker start 102", "broker start 103")
-	b.until("it is over", `partitaTest.frame.troubles.length === 0 && !document.querySelector(".headline p").innerText.includes("acks=all")`)
+	b.until("it is over", `partitaTest.frame.troubles.length === 0 && !document.querySelector(".headline").textContent.includes("acks=all")`)
 }
 
 // TestClusterOnCall checks that the cluster overview lists the worst entries first, and that each entry links to

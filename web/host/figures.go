@@ -4,9 +4,9 @@ import (
 	"time"
 
 	"partita/engine"
+	"partita/engine/diagnosis"
 	"partita/engine/protocol"
 	"partita/engine/room"
-	"partita/engine/trouble"
 )
 
 // Figures holds the server's metrics for operators.
@@ -21,13 +21,14 @@ type Figures struct {
 // RoomFigures holds the metrics of one room.
 type RoomFigures struct {
 	Code          string
-	Viewers, Tabs int           // pages that only watch, and tabs that are consumers
-	Members       int           // total members of all groups
-	Records       int64         // records stored in all topics
-	Bytes         int64         // size of the records in all topics
-	Frames        int64         // total frames sent
-	Troubles      []int         // number of current problems, indexed by trouble.Kind
-	Behind        time.Duration // how far the room's time lags behind the wall clock
+	Viewers, Tabs int   // pages that only watch, and tabs that are consumers
+	Members       int   // total members of all groups
+	Records       int64 // records stored in all topics
+	Bytes         int64 // size of the records in all topics
+	Frames        int64 // total frames sent
+	Report        diagnosis.Report
+	Lags          map[string]int64 // the total lag of each group whose lag is meaningful
+	Behind        time.Duration    // how far the room's time lags behind the wall clock
 }
 
 // Figures returns the server's current metrics.
@@ -50,7 +51,13 @@ func (h *Host) figures(r *room.Room) RoomFigures {
 	e := r.World().Engine()
 	f := RoomFigures{Code: h.code, Frames: h.shown, Behind: time.Duration(r.BehindMs()) * time.Millisecond}
 	f.Viewers, f.Tabs = r.Visitors()
-	f.Troubles = trouble.Count(trouble.Of(r.World()))
+	facts := new(diagnosis.Observer).Observe(r.World())
+	f.Report, f.Lags = diagnosis.Diagnose(facts), make(map[string]int64, len(facts.Groups))
+	for i := range facts.Groups {
+		if g := &facts.Groups[i]; g.HasLag() {
+			f.Lags[g.Name] = g.Lag()
+		}
+	}
 	e.Topics(func(t engine.TopicView) bool {
 		for p := range protocol.Partition(t.Partitions) {
 			if v, ok := e.Partition(t.ID, p); ok {

@@ -9,14 +9,21 @@ import (
 	"github.com/prometheus/client_golang/prometheus/collectors"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
-	"partita/engine/trouble"
+	"partita/engine/diagnosis"
 	"partita/web/host"
 )
 
+// Cluster is the state of the cluster in one room.
+type Cluster struct {
+	Room   string // the room's code
+	Report diagnosis.Report
+	Lags   map[string]int64 // the known lags, by group
+}
+
 // Handler returns an HTTP handler that serves the metrics of the rooms and of the process (memory, goroutines and
-// file descriptors). If a room shows a real cluster, real returns that room's code and the cluster's problems.
+// file descriptors). If a room shows a real cluster, real returns the state of that cluster.
 // Otherwise real is nil.
-func Handler(rooms *host.Rooms, real func() (code string, troubles []trouble.Trouble)) http.Handler {
+func Handler(rooms *host.Rooms, real func() Cluster) http.Handler {
 	r := prometheus.NewRegistry()
 	r.MustRegister(roomCollector{rooms, real}, collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
 	return promhttp.HandlerFor(r, promhttp.HandlerOpts{})
@@ -26,7 +33,7 @@ func Handler(rooms *host.Rooms, real func() (code string, troubles []trouble.Tro
 // counters is needed, and a closed room has no time series.
 type roomCollector struct {
 	rooms *host.Rooms
-	real  func() (code string, troubles []trouble.Trouble)
+	real  func() Cluster
 }
 
 func newDesc(name, help string, labels ...string) *prometheus.Desc {
@@ -39,7 +46,9 @@ var (
 	requestBytes = newDesc("request_bytes", "Memory of the requests that are arriving or waiting for their response.")
 	refusals     = newDesc("refusals_total", "What was refused because of a budget or for lack of a right.", "kind")
 
-	troubles = newDesc("room_troubles", "What is wrong in a room's cluster now, by kind: "+strings.Join(trouble.Kinds(), ", ")+".", "room", "kind")
+	verdict  = newDesc("room_verdict", "The verdict about a room's cluster: 0 well, 1 wrong, 2 cannot tell.", "room")
+	troubles = newDesc("room_troubles", "Causes of trouble that are of a kind or have it as an effect: "+strings.Join(diagnosis.KindNames(), ", ")+".", "room", "kind")
+	groupLag = newDesc("group_lag", "Offsets between a group's commits and the high watermarks. Absent while the lag is unknown.", "room", "group")
 
 	ofRooms = []struct {
 		desc  *prometheus.Desc
@@ -61,7 +70,9 @@ func (roomCollector) Describe(to chan<- *prometheus.Desc) {
 	to <- connections
 	to <- requestBytes
 	to <- refusals
+	to <- verdict
 	to <- troubles
+	to <- groupLag
 	for i := range ofRooms {
 		to <- ofRooms[i].desc
 	}
@@ -77,20 +88,31 @@ func (f roomCollector) Collect(to chan<- prometheus.Metric) {
 		to <- prometheus.MustNewConstMetric(refusals, prometheus.CounterValue, float64(n), kind)
 	}
 	if f.real != nil {
-		code, list := f.real()
-		collectTroubles(to, code, trouble.Count(list))
+		f.real().collect(to)
 	}
 	for i := range now.Rooms {
-		collectTroubles(to, now.Rooms[i].Code, now.Rooms[i].Troubles)
+		Cluster{now.Rooms[i].Code, now.Rooms[i].Report, now.Rooms[i].Lags}.collect(to)
 		for _, m := range ofRooms {
 			to <- prometheus.MustNewConstMetric(m.desc, m.kind, m.value(&now.Rooms[i]), now.Rooms[i].Code)
 		}
 	}
 }
 
-// collectTroubles sends one gauge for each kind of problem, with the number of such problems in the room.
-func collectTroubles(to chan<- prometheus.Metric, room string, counts []int) {
-	for kind, n := range counts {
-		to <- prometheus.MustNewConstMetric(troubles, prometheus.GaugeValue, float64(n), room, trouble.Kind(kind).String())
+// collect sends the verdict, the number of causes of each kind, and the lag of each group.
+func (c Cluster) collect(to chan<- prometheus.Metric) {
+	to <- prometheus.MustNewConstMetric(verdict, prometheus.GaugeValue, float64(c.Report.Verdict), c.Room)
+	for kind, n := range c.Report.Count() {
+		to <- prometheus.MustNewConstMetric(troubles, prometheus.GaugeValue, float64(n), c.Room, diagnosis.Kind(kind).String())
+	}
+	// Clients choose the names of groups. A label that is invalid UTF-8 or occurs twice would fail the whole scrape.
+	lags := make(map[string]int64, len(c.Lags))
+	for group, lag := range c.Lags {
+		lags[strings.ToValidUTF8(group[:min(len(group), labelMost)], "\uFFFD")] += lag
+	}
+	for group, lag := range lags {
+		to <- prometheus.MustNewConstMetric(groupLag, prometheus.GaugeValue, float64(lag), c.Room, group)
 	}
 }
+
+// labelMost is the maximum length of a group's name in a label, in bytes.
+const labelMost = 255

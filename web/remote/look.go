@@ -3,7 +3,6 @@ package remote
 import (
 	"context"
 	"errors"
-	"math"
 	"slices"
 	"strings"
 	"time"
@@ -130,24 +129,6 @@ func (c *Cluster) Ping(ctx context.Context, broker int32) (took time.Duration, e
 	return time.Since(began), err
 }
 
-// describe is the bit for Kafka's AclOperation.DESCRIBE in a bit set of authorized operations.
-const describe = 1 << 8
-
-// SeesGroups reports whether this user can list all groups. Kafka silently omits groups that the user may not
-// describe, so SeesGroups checks the user's authorized operations (KIP-430).
-func (c *Cluster) SeesGroups(ctx context.Context) (bool, error) {
-	sees, _, err := askAnyBroker(ctx, c, func(ctx context.Context, to kmsg.Requestor) (bool, error) {
-		q := kmsg.NewPtrDescribeClusterRequest()
-		q.IncludeClusterAuthorizedOperations = true
-		a, err := q.RequestWith(ctx, to)
-		if err == nil {
-			err = kerr.ErrorForCode(a.ErrorCode)
-		}
-		return err == nil && (a.ClusterAuthorizedOperations == math.MinInt32 || a.ClusterAuthorizedOperations&describe != 0), err
-	})
-	return sees, err
-}
-
 // Place selects which offset of a partition a ListOffsets request returns.
 type Place struct {
 	// read the broker's own replica, even on a follower (KIP-392's debugging replica id)
@@ -167,17 +148,19 @@ var (
 	OwnLogEnd     = Place{at: -1, own: true} // not supported by Redpanda
 )
 
-// Offsets asks a broker for the offset at place in each partition. A partition that fails has the offset Unknown.
-// refused joins the errors of these partitions, and err is the error of the whole request.
-func (c *Cluster) Offsets(ctx context.Context, broker int32, place Place, parts []protocol.TopicPartition) (offsets []int64, refused, err error) {
-	offsets, each, err := listOffsets(ctx, c.client.Broker(int(broker)), place, parts)
-	for _, e := range each {
-		if code, ok := errors.AsType[*tools.Error](e); ok {
-			e = kerr.ErrorForCode(int16(code.Code))
-		}
-		refused = errors.Join(refused, e)
+// Offsets asks a broker for the offset at place in each partition. A partition that fails has the offset Unknown
+// and an entry in errs. If the whole request fails, every partition has its error.
+func (c *Cluster) Offsets(ctx context.Context, broker int32, place Place, parts []protocol.TopicPartition) (offsets []int64, errs []error) {
+	offsets, errs, err := listOffsets(ctx, c.client.Broker(int(broker)), place, parts)
+	if err != nil {
+		return offsets, slices.Repeat([]error{err}, len(parts))
 	}
-	return offsets, refused, err
+	for i := range errs {
+		if code, ok := errors.AsType[*tools.Error](errs[i]); ok {
+			errs[i] = kerr.ErrorForCode(int16(code.Code))
+		}
+	}
+	return offsets, errs
 }
 
 // listOffsets sends one ListOffsets request. For each partition it returns an offset, or Unknown and an error.
@@ -230,15 +213,16 @@ const (
 	Classic  = "Classic"
 	Consumer = "Consumer"
 	Share    = "Share"
+	Streams  = "Streams" // KIP-1071; Describe omits these groups
 )
 
 // Listed is one entry of a ListGroups response.
 type Listed struct {
 	Name, State string
-	Kind        string // Classic, Consumer or Share
+	Kind        string // Classic, Consumer, Share or Streams
 }
 
-// Groups returns the cluster's consumer groups and share groups, sorted by name. If a coordinator does not
+// Groups returns the cluster's groups that read topics, sorted by name. If a coordinator does not
 // respond, its groups are missing and err is set.
 func (c *Cluster) Groups(ctx context.Context) (list []Listed, err error) {
 	for _, shard := range c.client.RequestSharded(ctx, kmsg.NewPtrListGroupsRequest()) {
@@ -260,7 +244,8 @@ func sortListed(list []Listed) {
 	slices.SortFunc(list, func(a, b Listed) int { return strings.Compare(a.Name, b.Name) })
 }
 
-// parseListedGroups returns the consumer groups and share groups in one broker's ListGroups response.
+// parseListedGroups returns the groups that read topics from one broker's ListGroups response. It omits other
+// groups, such as the workers of Kafka Connect.
 func parseListedGroups(answer kmsg.Response, failed error) (list []Listed, err error) {
 	if failed != nil {
 		return nil, failed
@@ -268,9 +253,9 @@ func parseListedGroups(answer kmsg.Response, failed error) (list []Listed, err e
 	a := answer.(*kmsg.ListGroupsResponse)
 	for _, g := range a.Groups {
 		switch g.ProtocolType {
-		case "", "consumer", "share":
+		case "", "consumer", "share", "streams":
 			kind := Classic // brokers before Kafka 3.8 have only classic groups
-			for _, other := range []string{Consumer, Share} {
+			for _, other := range []string{Consumer, Share, Streams} {
 				if strings.EqualFold(g.GroupType, other) {
 					kind = other
 				}
@@ -326,57 +311,6 @@ func (c *Cluster) Describe(ctx context.Context, list []Listed) (groups []Group, 
 		}
 	}
 	return groups, err
-}
-
-// Everything is a special committed offset. It means that the group has read to the end of the log.
-const Everything = math.MaxInt64
-
-// Committed returns the committed offsets by group and partition. For a share group it returns the start offset,
-// below which all records are settled. Kafka 4.4 advances the start offset with a delay, so a lag of 0 is returned
-// as Everything.
-func (c *Cluster) Committed(ctx context.Context, list []Listed) (all map[string]map[protocol.TopicPartition]int64, err error) {
-	all = make(map[string]map[protocol.TopicPartition]int64, len(list))
-	var names, shares []string
-	for _, g := range list {
-		all[g.Name] = map[protocol.TopicPartition]int64{}
-		if g.Kind == Share {
-			shares = append(shares, g.Name)
-		} else {
-			names = append(names, g.Name)
-		}
-	}
-	if names != nil {
-		for name, of := range c.admin.FetchManyOffsets(ctx, names...) {
-			if of.Err != nil {
-				err = errors.Join(err, of.Err)
-			}
-			of.Fetched.Each(func(o kadm.OffsetResponse) {
-				if o.Err == nil && o.At >= 0 && all[name] != nil { // a response can contain a group that was not requested
-					all[name][protocol.TopicPartition{Topic: o.Topic, Partition: protocol.Partition(o.Partition)}] = o.At
-				}
-			})
-		}
-	}
-	if shares != nil {
-		described, failed := c.admin.DescribeShareGroupOffsets(ctx, shares...)
-		err = errors.Join(err, failed)
-		for name, of := range described {
-			err = errors.Join(err, of.Err)
-			for topic, parts := range of.Offsets {
-				for p, o := range parts {
-					at := protocol.TopicPartition{Topic: topic, Partition: protocol.Partition(p)}
-					switch {
-					case o.Err != nil || o.StartOffset < 0 || all[name] == nil:
-					case o.Lag == 0:
-						all[name][at] = Everything
-					default:
-						all[name][at] = o.StartOffset
-					}
-				}
-			}
-		}
-	}
-	return all, err
 }
 
 // Open is a transaction that is open in a partition.

@@ -99,8 +99,6 @@ func (r *Room) explain(s *session, packet []byte) {
 	if packet[0] == room.ToAsk {
 		if at, offset, ok := parseRecordQuestion(text); ok {
 			r.answerSlowly(s, number, func(ctx context.Context) (string, error) { return r.record(ctx, at, offset) })
-		} else if text == "lags" {
-			r.answerSlowly(s, number, r.lags)
 		} else {
 			answerSender(s, number)(r.guardText(func() (string, error) { return r.answer(text) }))
 		}
@@ -196,9 +194,8 @@ func resultPacket(number []byte, outputs []string, errs []error) []byte {
 //	complete LINE   completions of the line's last word, as in room.Ask
 //	same LINE       an empty answer, because the line is already a Kafka command
 //	overview        the brokers and partitions that an on-call engineer needs (overview.go)
+//	lags            all groups by lag, the largest first (overview.go)
 //	hour            the events of the last hour (hour.go)
-//
-// The question "lags" needs brokers, so explain handles it.
 func (r *Room) answer(question string) (string, error) {
 	verb, rest, _ := strings.Cut(question, " ")
 	switch verb {
@@ -208,6 +205,8 @@ func (r *Room) answer(question string) (string, error) {
 		return r.picture.complete(rest), nil
 	case "overview":
 		return r.picture.overview()
+	case "lags":
+		return r.picture.lagList()
 	case "hour":
 		text, err := json.Marshal(r.hourLocked())
 		return string(text), err

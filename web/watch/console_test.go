@@ -38,7 +38,7 @@ func TestConsolesHaveARate(t *testing.T) {
 	}
 	watchtest.Until(t, "the first question reaches the cluster", func() bool { return len(r.sent(kmsg.Fetch)) > 0 })
 	checkRate(t, "fetches", len(r.sent(kmsg.Fetch)), began, 1, 2)
-	if got, failed := runConsoleLine(v, "kafka-configs --describe --topic "+strings.Repeat("a", lineBytesMost)); !failed || !strings.Contains(got, "a line has at most") {
+	if got, failed := runConsoleLine(v, "kafka-configs --describe --topic "+strings.Repeat("a", lineBytesMost)); !failed || !strings.Contains(got, "A line can have at most") {
 		t.Errorf("a long line: got %.100q, want a refusal", got)
 	}
 }

@@ -8,6 +8,12 @@
 // poller sends only read-only requests, and package remote blocks all other requests at the connection. A hundred
 // viewers put the same load on the cluster as one viewer.
 //
+// # Diagnosis
+//
+// This package only collects facts; package diagnosis decides what is wrong. A survey reads the progress of all
+// groups (survey.go, progress.go), and everything that could not be read becomes a gap (gaps.go). facts.go passes
+// both to the diagnosis, with the time at which each state began.
+//
 // # Failures
 //
 // Package remote rejects invalid responses. A panic ends only the current task, not the server (guard.go).

@@ -41,6 +41,13 @@ func (p *snapshot) neverAnswered() bool { return p.trouble != "" && p.brokers ==
 
 // warning returns why the picture is stale or incomplete, or "" if it is neither.
 func (p *snapshot) warning() string {
+	hidden := slices.Clone(p.denied)
+	if p.hidden.Groups {
+		hidden = append(hidden, sim.Say("groups"))
+	}
+	if p.hidden.Topics {
+		hidden = append(hidden, sim.Say("topics"))
+	}
 	switch {
 	case p.unread != nil:
 		return sim.Say("Partita could not read the cluster, so this picture may be old or incomplete: {0}", p.unread.Error())
@@ -48,10 +55,10 @@ func (p *snapshot) warning() string {
 		return sim.Say("The cluster does not answer yet: {0}", p.trouble)
 	case p.trouble != "":
 		return sim.Say("The cluster does not answer, so this is how it was: {0}", p.trouble)
-	case len(p.hidden) == 1:
-		return sim.Say("This user may not see everything. Left out: {0}.", p.hidden[0])
-	case len(p.hidden) > 1:
-		return sim.Say("This user may not see everything. Left out: {0} and {1}.", p.hidden[0], sim.Count(int64(len(p.hidden)-1), "{0} other thing", "{0} other things"))
+	case len(hidden) == 1:
+		return sim.Say("This user may not see everything. Left out: {0}.", hidden[0])
+	case len(hidden) > 1:
+		return sim.Say("This user may not see everything. Left out: {0} and {1}.", hidden[0], sim.Count(int64(len(hidden)-1), "{0} other thing", "{0} other things"))
 	}
 	return ""
 }
@@ -195,9 +202,9 @@ func (p *snapshot) addGroup(f *scene.Frame, in *group) {
 	}
 	for i := range f.Logs {
 		at := protocol.TopicPartition{Topic: f.Topics[f.Logs[i].Topic].Name, Partition: protocol.Partition(f.Logs[i].Partition)}
-		committed, some := in.committed[at]
-		if committed == remote.Everything {
-			committed = f.Logs[i].HW
+		committed, some := in.committed.Offsets[at]
+		if lag, reported := in.committed.Lags[at]; reported && lag == 0 {
+			committed = max(committed, f.Logs[i].HW) // a share group's start offset advances with a delay
 		}
 		by, has := owned[at]
 		if !some && !has {
@@ -219,49 +226,17 @@ func (p *snapshot) addGroup(f *scene.Frame, in *group) {
 	f.Groups = append(f.Groups, g)
 }
 
-// lag returns a group's lag in a partition at the time when its offsets were requested. It returns remote.Unknown
-// if the high watermark is unknown.
+// lag returns a group's lag in a partition at the time when its offsets were read. It returns remote.Unknown if
+// the commits or the high watermark could not be read, or if the commit is beyond the end of the log.
 func (p *snapshot) lag(g *group, at protocol.TopicPartition, committed int64) int64 {
 	to := p.places[at]
-	if to == nil || to.high < 0 {
+	if to == nil || to.high < 0 || g.committed.Err != nil {
 		return remote.Unknown
 	}
-	return max(0, to.highWatermarkAt(g.asked)-max(committed, to.start))
-}
-
-// lagging says whether a group keeps up with the producers.
-type lagging uint8
-
-const (
-	keepsUp lagging = iota
-	behind          // records have waited for longer than commitsWithin
-	unclear         // the group has lag, but was observed for less than commitsWithin
-)
-
-// commitsWithin is the time within which a group that keeps up commits a record. By default, consumers commit
-// every five seconds (auto.commit.interval.ms).
-const commitsWithin = 10 * time.Second
-
-// lagStatus returns whether a group keeps up in the partitions that are in view.
-func (p *snapshot) lagStatus(group string) lagging {
-	g, how := p.groups[group], keepsUp
-	if g == nil {
-		return unclear // the frame has a shortened name, so the lookup failed
+	if known := p.progressIn(g.Name, at); known != nil && known.End >= 0 && known.Committed > known.End && committed > to.high {
+		return remote.Unknown
 	}
-	for at, committed := range g.committed {
-		to := p.places[at]
-		if to == nil || len(to.stands) == 0 || p.lag(g, at, committed) == 0 {
-			continue
-		}
-		then := g.asked.Add(-commitsWithin)
-		switch {
-		case to.stands[0].at.After(then):
-			how = max(how, unclear)
-		case to.highWatermarkAt(then) > max(committed, to.start):
-			return behind
-		}
-	}
-	return how
+	return max(0, to.highWatermarkAfter(g.asked)-max(committed, to.start))
 }
 
 // sum returns a + b, or remote.Unknown if either value is unknown.
@@ -324,14 +299,14 @@ func (p *snapshot) summary(f *scene.Frame) string {
 		}
 	}
 	switch {
-	case worst != nil && p.lagStatus(worst.Name) == unclear:
-		return sim.Say("{0} reads {1} with {2}.", worst.Name, topic, sim.Count(int64(len(worst.Members)), "{0} member", "{0} members"))
-	case worst != nil && p.lagStatus(worst.Name) == behind:
+	case worst != nil && p.keepsUp(worst.Name):
+		return sim.Say("{0} reads {1} with {2} and keeps up.", worst.Name, topic, sim.Count(int64(len(worst.Members)), "{0} member", "{0} members"))
+	case worst != nil && worst.Lag > 0:
 		return sim.Say("{0} reads {1} with {2} and is {3} behind.", worst.Name, topic, sim.Count(int64(len(worst.Members)), "{0} member", "{0} members"), sim.Count(worst.Lag, "{0} record", "{0} records"))
 	case worst != nil:
-		return sim.Say("{0} reads {1} with {2} and keeps up.", worst.Name, topic, sim.Count(int64(len(worst.Members)), "{0} member", "{0} members"))
+		return sim.Say("{0} reads {1} with {2}.", worst.Name, topic, sim.Count(int64(len(worst.Members)), "{0} member", "{0} members"))
 	}
-	if p.blind {
+	if p.hidden.Groups {
 		return sim.Say("This user may not see who reads {0}.", topic)
 	}
 	return sim.Say("Nobody reads {0} now.", topic)

@@ -14,7 +14,7 @@ import (
 // room runs under guard, or passes its panic to a goroutine that does (job, remote.Goroutines). Code that can
 // panic must release its lock with defer.
 
-// unreadFor is how long the page shows that a response could not be read. It exceeds backlogEvery, so the message
+// unreadFor is how long the page shows that a response could not be read. It exceeds maxCooldown, so the message
 // stays visible while an infrequent request keeps getting an invalid response.
 const unreadFor = 15 * time.Second
 
@@ -70,23 +70,11 @@ func (r *Room) round(ctx context.Context, p *poller, wishes []string) *poller {
 	now := time.Now()
 	fresh := &poller{cluster: p.cluster, config: p.config, first: p.first, hour: p.hour, unread: panicked, unreadAt: now}
 	// If publishing panics too, the event history may be the cause, so retry without it.
-	if r.guard(func() { r.publish(fresh.failedSnapshot(r.lastWhole(), panicked, now)) }) != nil {
+	if r.guard(func() { r.publish(fresh.failedSnapshot(r.newest(), panicked, now)) }) != nil {
 		fresh.hour = hour{every: p.config.Every}
 		_ = r.guard(func() { r.publish(fresh.failedSnapshot(nil, panicked, now)) })
 	}
 	return fresh
-}
-
-// lastWhole returns the newest picture without the problem that a failed poll has prepended. It returns nil if no
-// picture exists.
-func (r *Room) lastWhole() *snapshot {
-	last := r.newest()
-	if last == nil || last.trouble == "" {
-		return last
-	}
-	whole := *last
-	whole.troubles = whole.troubles[1:]
-	return &whole
 }
 
 // recentReadError returns the error of the last unreadable response, or nil if that is older than unreadFor.
@@ -113,9 +101,9 @@ func (r *Room) drawSafely(v view) (f *scene.Frame) {
 		return f
 	}
 	empty := &snapshot{at: r.picture.time(), controller: remote.Unknown, trouble: panicked.Error(), unread: panicked}
-	empty.prependUnreachable()
+	empty.diagnoseFailure()
 	f = empty.frame("", 1)
 	f.Room, f.Viewers, f.LastNote = Code, int32(len(r.sessions)), r.told
-	empty.addTroubles(f)
+	empty.showDiagnosis(f)
 	return f
 }

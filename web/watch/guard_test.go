@@ -67,7 +67,7 @@ func TestNegativePartition(t *testing.T) {
 			t.Errorf("got the headline %q and the problem %q, want both to report the invalid response", frame.Headline.Text, frame.Trouble)
 		}
 	}
-	if _, _, err := Health(t.Context(), f.cluster); !errors.Is(err, remote.ErrUnreadable) {
+	if _, err := Health(t.Context(), f.cluster, nil); !errors.Is(err, remote.ErrUnreadable) {
 		t.Errorf("the health check returned %v, want ErrUnreadable", err)
 	}
 	if log := f.log.String(); strings.Count(log, "\n") != 1 {

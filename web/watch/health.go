@@ -3,48 +3,132 @@ package watch
 import (
 	"context"
 	"errors"
-	"slices"
 	"time"
 
-	"partita/engine/trouble"
+	"partita/engine/diagnosis"
+	"partita/engine/scene"
+	"partita/engine/sim"
 	"partita/web/remote"
 )
 
-// Health returns the problems of a cluster, the most serious first. It usually polls once, but keeps polling for a
-// few seconds while the result is unclear, such as during a rebalance. unseen describes the data that this user is
-// not authorized to see, and is empty if the user can see everything.
-func Health(ctx context.Context, cluster *remote.Cluster) (list []trouble.Trouble, unseen string, err error) {
-	p := &poller{cluster: cluster, config: &Config{}}
+// Status is the diagnosis of a cluster at one time.
+type Status struct {
+	diagnosis.Report
+	At time.Time // when the cluster was last polled
+	// Lags has the total lag of each group, by name. It omits a group whose lag is not known in every partition.
+	Lags map[string]int64
+}
+
+// status returns the diagnosis of a snapshot. After a failed poll, no lag is known.
+func (p *snapshot) status() Status {
+	s := Status{Report: p.report, At: p.time(), Lags: map[string]int64{}}
+	for i := range p.progress {
+		if g := &p.facts.Groups[i]; p.trouble == "" && p.progress[i].read && !p.hidden.Topics && g.HasLag() {
+			s.Lags[g.Name] = g.Lag()
+		}
+	}
+	return s
+}
+
+// settleMost is how long polls are repeated to get a final verdict. Some problems count only if they last, such as
+// a rebalance or a missing first commit.
+const settleMost = commitsWithin + 2*time.Second
+
+// Health returns the diagnosis of a cluster, without the ignored groups. It usually polls once, but keeps polling
+// for up to settleMost while the verdict is not final. It returns an error if the cluster cannot be read at all.
+func Health(ctx context.Context, cluster *remote.Cluster, ignored GroupPatterns) (Status, error) {
+	p := &poller{cluster: cluster, config: &Config{Ignored: ignored}, alone: true}
 	for {
 		var now *snapshot
 		if panicked := remote.Try(func() { now = p.poll(ctx, []string{""}) }); panicked != nil {
-			return nil, "", panicked
+			return Status{}, panicked
 		}
-		if now.unread != nil {
-			return nil, "", now.unread
-		}
-		if now.trouble != "" {
-			return nil, "", errors.New(now.trouble)
-		}
-		if p.settled(now) {
-			return now.troubles, now.warning(), nil
+		switch {
+		case now.unread != nil:
+			return Status{}, now.unread
+		case now.trouble != "":
+			return Status{}, errors.New(now.trouble)
+		case p.settled(now) || p.surveyor.covered && !now.awaitsPatience() && now.at.Sub(p.first) > settleMost,
+			now.at.Sub(p.first) > 2*settleMost:
+			return now.status(), nil
 		}
 		select {
 		case <-time.After(lookEvery): // a few extra polls put little load on the cluster
 		case <-ctx.Done():
-			return nil, "", ctx.Err()
+			return Status{}, ctx.Err()
 		}
 	}
 }
 
-// settled reports whether the result is final, so that more polls would add no information.
+// settled reports whether the verdict is final, so that more polls would add no information.
 func (p *poller) settled(now *snapshot) bool {
 	for _, b := range now.brokers {
 		if !p.peers[b.ID].isStatusKnown() {
 			return false
 		}
 	}
-	young := func(since time.Time) bool { return !since.IsZero() && now.at.Sub(since) < stuckAfter }
-	return p.whole.hasFinishedOnce() && p.backlog.job.hasFinishedOnce() && !(now.headless && young(now.since[atHeadless].at)) &&
-		!slices.ContainsFunc(now.stuck, func(s pendingRebalance) bool { return young(s.since) })
+	for _, state := range p.surveyor.tracker.uncommitted {
+		if state.end > 0 && p.surveyor.last.at.Sub(state.since) < commitsWithin {
+			return false
+		}
+	}
+	return p.surveyor.covered && !p.surveyor.doubted && p.surveyor.job.answer == nil && p.whole.answer == nil && !now.awaitsPatience()
+}
+
+// awaitsPatience reports whether a rebalance or a missing controller is too recent to count as a problem.
+func (p *snapshot) awaitsPatience() bool {
+	recent := func(since diagnosis.Onset) bool { return p.facts.Now-since.At < diagnosis.PatienceMs }
+	for i := range p.progress {
+		if g := &p.progress[i]; g.read && isRebalancing(g.State) && recent(p.facts.Groups[i].Since) {
+			return true
+		}
+	}
+	return p.headless && recent(p.facts.ControllerSince)
+}
+
+// lookedMost is the maximum age of a snapshot that Status uses without a new poll. It is also the timeout for that
+// poll.
+const lookedMost = 5 * time.Second
+
+// Status returns the diagnosis of the cluster. If the latest snapshot is older than lookedMost, it waits for a new
+// poll first.
+func (r *Room) Status(ctx context.Context) Status {
+	ctx, cancel := context.WithTimeout(ctx, lookedMost)
+	defer cancel()
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for asked := time.Now(); !r.ended && ctx.Err() == nil && asked.Sub(r.looked) > lookedMost; {
+		r.asked = true
+		next := r.published
+		r.mu.Unlock()
+		select {
+		case r.wake <- struct{}{}:
+		default:
+		}
+		select {
+		case <-next:
+		case <-ctx.Done():
+		case <-r.ctx.Done():
+		}
+		r.mu.Lock()
+	}
+	if time.Since(r.looked) > surveyValid { // the poll is still waiting for a cluster that was last read long ago
+		stale := snapshot{at: r.looked, tried: time.Now(), trouble: context.DeadlineExceeded.Error()}
+		stale.diagnoseFailure()
+		return stale.status()
+	}
+	return r.picture.status()
+}
+
+// showDiagnosis adds the causes to a frame. The most severe cause becomes the headline, and the news is shown
+// below it.
+func (p *snapshot) showDiagnosis(f *scene.Frame) {
+	if f.ShowDiagnosis(&p.report); len(p.report.Causes) == 0 {
+		return
+	}
+	if f.Headline.Tone == sim.ToneBad {
+		f.Headline = scene.Headline{} // omit bad news: it only announces the same problem
+	}
+	f.LeadWith(&p.report.Causes[0])
+	f.Headline.Why = "" // package why cannot answer questions about a real cluster
 }

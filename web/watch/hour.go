@@ -75,7 +75,6 @@ type row struct {
 	begins int64  // the initial value of Event.At; the sort key
 	key    string // equal for repetitions of the same event
 	wounds int    // the number of still affected brokers, partitions or groups (hour_troubles.go)
-	brief  bool   // whether the problem is reported only if it lasts for stuckAfter
 }
 
 // last returns the latest recorded time of the event, in Unix ms.
@@ -88,6 +87,8 @@ type hour struct {
 	tried   time.Time     // the time of the last poll, successful or not
 	rows    []*row
 	lasting map[symptom]*row
+	// The intervals that the latest polls covered, the newest last. A cause can be reported some polls after its onset.
+	polls []interval
 }
 
 // add records an event and returns its row. A frequently repeated event is merged into its previous row.
@@ -144,9 +145,7 @@ func (h *hour) snapshot(now time.Time) Hour {
 	h.prune(now)
 	all := Hour{Since: h.since.UnixMilli(), Events: []Event{}}
 	for _, r := range slices.Backward(h.rows) {
-		if !r.brief || !r.Lasts || now.UnixMilli()-r.At >= stuckAfter.Milliseconds() {
-			all.Events = append(all.Events, r.Event)
-		}
+		all.Events = append(all.Events, r.Event)
 	}
 	return all
 }
@@ -173,12 +172,12 @@ func (h *hour) recordSilence(now time.Time) Hour {
 func (h *hour) recordFailure(now time.Time, text string) Hour {
 	after := h.tried
 	h.recordPoll(now)
-	if nobody := (symptom{kind: unanswered}); h.lasting[nobody] == nil {
+	if h.lasting[unanswered] == nil {
 		r := &row{Event: Event{At: now.UnixMilli(), Lasts: true, Tone: sim.ToneBad, Text: text}, key: "silent"}
 		if !after.IsZero() {
 			r.After = after.UnixMilli()
 		}
-		h.openSymptom(nobody, h.add(r))
+		h.openSymptom(unanswered, h.add(r))
 	}
 	return h.snapshot(now)
 }

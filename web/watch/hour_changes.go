@@ -4,10 +4,10 @@ import (
 	"slices"
 	"time"
 
+	"partita/engine/diagnosis"
 	"partita/engine/protocol"
 	"partita/engine/sim"
 	"partita/engine/table"
-	"partita/engine/trouble"
 	"partita/web/remote"
 )
 
@@ -18,12 +18,12 @@ func (h *hour) recordChanges(was, is *snapshot, after int64) {
 		h.add(&row{Event: Event{After: after, At: is.at.UnixMilli(), Tone: tone, Text: text, About: about}, key: text})
 	}
 	for _, b := range is.brokers {
-		if !was.isBrokerLive(b.ID) && !slices.Contains(was.hurt.Down.Brokers, b.ID) {
+		if !was.isBrokerLive(b.ID) && !was.isBrokerDown(b.ID) {
 			tell(sim.ToneGood, sim.Say("Broker {0} is there.", number(b.ID)), "broker "+number(b.ID))
 		}
 	}
 	for _, b := range was.brokers {
-		if !is.isBrokerLive(b.ID) && !slices.Contains(is.hurt.Down.Brokers, b.ID) {
+		if !is.isBrokerLive(b.ID) && !is.isBrokerDown(b.ID) {
 			tell(sim.ToneWarn, sim.Say("Broker {0} is gone.", number(b.ID)), "broker "+number(b.ID))
 		}
 	}
@@ -101,15 +101,15 @@ func (l *leaderChanges) note(was, is *remote.Topic) {
 }
 
 func (l *leaderChanges) text() string {
-	which := trouble.Places(l.parts, true)
+	which := diagnosis.PartitionList(l.parts, true)
 	if len(l.from)+len(l.to) == 2 {
 		return leaderChangeText(l.to[0], which, l.from[0])
 	}
-	before := trouble.Affected{Brokers: l.from}
+	before := diagnosis.BrokerList(l.from)
 	if len(l.from) == 1 {
-		return sim.Say("Other brokers lead {0} now; it was broker {1}.", which, before.List())
+		return sim.Say("Other brokers lead {0} now; it was broker {1}.", which, before)
 	}
-	return sim.Say("Other brokers lead {0} now; it was brokers {1}.", which, before.List())
+	return sim.Say("Other brokers lead {0} now; it was brokers {1}.", which, before)
 }
 
 func (l *leaderChanges) about() string {
@@ -140,12 +140,4 @@ func (h *hour) recordGroupChanges(l *listing, now *remote.Group, asked time.Time
 // hasMember reports whether the group has a member with this id. g can be nil.
 func (g *group) hasMember(member string) bool {
 	return g != nil && slices.ContainsFunc(g.Members, func(m table.Member) bool { return m.ID == member })
-}
-
-// owner returns the name of the member that owned a partition when the group was last stable. g can be nil.
-func (g *group) owner(at protocol.TopicPartition) string {
-	if g == nil {
-		return ""
-	}
-	return g.settled[at].name
 }

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
+	"partita/engine/diagnosis"
 	"partita/engine/protocol"
 	"partita/engine/sim"
-	"partita/engine/trouble"
 	"partita/web/remote"
 )
 
@@ -24,7 +24,7 @@ type hourFixture struct {
 func (n *hourFixture) observe(after time.Duration, change func(p *snapshot, g *group)) {
 	next := sampleSnapshot(after, change)
 	next.listed = next.at
-	next.computeTroubles(n.last)
+	next.diagnose(n.last)
 	n.told = n.hour.update(n.last, next)
 	n.last = next
 }
@@ -78,21 +78,23 @@ func TestLastHour(t *testing.T) {
 		}, says: "27..60 over 87..120: Broker 2 is too far behind in orders-0: it is out of the ISR. [topic orders]\n" +
 			"27..60 over 87..120: Producers with acks=all cannot write to orders-0: 1 replica in sync, and min.insync.replicas is 2. [topic orders]"},
 		{name: "a broker hangs", since: func(p *snapshot, _ *group) { p.silent = []int32{2} },
-			says: "27..60 over 87..120: Nobody can write to or read orders-1: the partition leader, broker 2, does not answer. [topic orders]"},
+			says: "27..60 over 87..120: Broker 2 does not answer. [broker 2]\n" +
+				"27..60 over 87..120: Nobody can write to or read orders-1: the partition leader does not answer. [topic orders]"},
 		{name: "a disk fails", since: func(p *snapshot, _ *group) { p.topics[0].Partitions[0].Offline = []int32{2} },
-			says: "27..60 over 87..120: A disk of broker 2 has failed or is full: its replicas of orders-0 are offline. [topic orders]"},
-		{name: "a broker is slow", since: func(p *snapshot, _ *group) { p.slow = []int32{0} },
-			says: "27..60 over 87..120: Broker 0 is slow: each answer takes more than half a second. [broker 0]"},
+			says: "27..60 over 87..120: A disk of broker 2 has failed or is full. [broker 2]"},
+		{name: "a broker is slow", since: func(p *snapshot, _ *group) { p.slow = map[int32]time.Duration{2: time.Second} },
+			says: "27..60 over 87..120: Broker 2 is slow: each answer takes more than half a second. [broker 2]"},
 		{name: "there is no controller", since: func(p *snapshot, _ *group) { p.headless = true },
-			says: "27..60 over 87..120: No controller answers: no partition gets another leader, and no topic can be made or changed. []"},
+			says: "27..60 over 87..120: No controller answers. []"},
 		{name: "a topic comes", since: func(p *snapshot, _ *group) { p.topics = append(p.topics, remote.Topic{Name: "places"}) },
 			says: "87..120: Deleted: topic places. []\n27..60: New: topic places. [topic places]"},
 		{name: "a topic is deleted and made again", since: func(p *snapshot, _ *group) { p.topics[0].ID[0] = 7 },
 			says: "87..120: Deleted and made again: topic orders. [topic orders]\n27..60: Deleted and made again: topic orders. [topic orders]"},
 		{name: "a topic gets a partition", before: cut, says: "-3..30: orders has 1 more partition. [topic orders]"},
 		{name: "a group falls behind", since: func(p *snapshot, _ *group) {
-			p.behind = []trouble.Trouble{laggingGroupTrouble("billing", protocol.Time(p.at.Add(-10*time.Second).UnixMilli()), []protocol.TopicPartition{{Topic: "orders"}}, nil)}
-		}, says: "?..50 over 87..120: billing is behind: records wait for long in orders-0. [group billing]"},
+			p.progress = []groupProgress{{Listed: remote.Listed{Name: "billing", State: "Stable"}, read: true, members: []diagnosis.Member{{ID: "a-1", Name: "a"}},
+				partitions: []diagnosis.Progress{{TopicPartition: protocol.TopicPartition{Topic: "orders"}, Processed: -1, End: 9, Waiting: true, WaitingSince: onsetAt(p.at.Add(-3*time.Minute), true)}}}}
+		}, says: "?..-120 over 87..120: billing is behind: records wait for long in orders-0. [group billing]"},
 	} {
 		n := hourFixture{}
 		n.observe(0, one.before)

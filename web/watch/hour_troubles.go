@@ -2,70 +2,142 @@ package watch
 
 import (
 	"slices"
-	"strings"
 	"time"
 
+	"partita/engine/diagnosis"
 	"partita/engine/protocol"
-	"partita/engine/trouble"
+	"partita/engine/sim"
 )
 
-// symptom is a problem with a single broker, partition or group. Partition symptoms of the same kind that begin in
-// the same poll form one event. The event ends when all its symptoms have ended.
+// symptom is the part of a cause or effect that concerns a single broker, partition or group. The symptoms that
+// one sentence first reports in the same poll form one event. The event ends when all its symptoms have ended.
 type symptom struct {
-	kind   int // an index into clusterProblems.hurts, or a constant below
+	kind   diagnosis.Kind
 	at     protocol.TopicPartition
 	broker int32
-	group  string // the group's display name
+	group  string
 }
 
-// Symptom kinds in addition to the indexes of clusterProblems.hurts.
-const (
-	unanswered = kinds + iota // the cluster does not respond
-	ofGroups                  // a group symptom has the kind ofGroups + its trouble.Kind
-)
+// unanswered is the symptom of a cluster that does not respond.
+var unanswered = symptom{kind: diagnosis.Unreachable}
+
+// interval is the period in which the changes that one poll found have happened, in Unix ms.
+type interval struct{ after, at int64 }
+
+// pollsKept is the number of intervals that the history remembers.
+const pollsKept = 32
 
 // update adds the differences between the previous and the current snapshot to the history, and returns the
 // history. On the first poll, was is nil.
 func (h *hour) update(was, is *snapshot) Hour {
-	nobody := symptom{kind: unanswered}
-	if r := h.lasting[nobody]; r != nil {
-		h.closeSymptom(nobody, r, h.tried.UnixMilli(), is.at)
+	if r := h.lasting[unanswered]; r != nil {
+		h.closeSymptom(unanswered, r, h.tried.UnixMilli(), is.at)
 	}
 	h.recordPoll(is.at)
-	after := int64(0)
+	poll := interval{at: is.at.UnixMilli()}
 	if was != nil {
-		after = was.listed.Add(-oldest).UnixMilli()
-		h.recordChanges(was, is, after)
+		poll.after = was.listed.Add(-oldest).UnixMilli()
+		h.recordChanges(was, is, poll.after)
 	}
-	h.updateTroubles(is, after)
+	h.polls = append(h.polls[max(0, len(h.polls)-pollsKept+1):], poll)
+	present := map[symptom]bool{}
+	for i := range is.report.Causes {
+		h.recordCause(&is.report.Causes[i], present)
+	}
+	for w, r := range h.lasting {
+		// The problem of a group that could not be read may still exist.
+		if g := is.progressOf(w.group); !present[w] && (g == nil || g.read) {
+			h.closeSymptom(w, r, poll.after, is.at)
+		}
+	}
 	return h.snapshot(is.at)
 }
 
-// updateTroubles adds events for the new symptoms in a snapshot, and closes the symptoms that have ended.
-func (h *hour) updateTroubles(is *snapshot, after int64) {
-	now := is.symptoms()
-	known := map[symptom]bool{}
-	var fresh []symptom
-	for _, w := range now {
-		if !known[w] && h.lasting[w] == nil {
-			fresh = append(fresh, w)
-		}
-		known[w] = true
+// recordCause adds an event for a cause and for each effect that stops writes or commits, if they have new
+// symptoms. It adds all their symptoms to present. Gaps and idle members are not events.
+func (h *hour) recordCause(c *diagnosis.Cause, present map[symptom]bool) {
+	if !c.Kind.Harms() && c.Kind != diagnosis.Moving {
+		return
 	}
-	for w, r := range h.lasting {
-		if !known[w] && !is.unheard[w.group] {
-			h.closeSymptom(w, r, after, is.at)
+	symptoms := causeSymptoms(c)
+	began := h.polls[len(h.polls)-1]
+	if !slices.ContainsFunc(symptoms, func(w symptom) bool { return h.lasting[w] != nil }) {
+		began = h.intervalOf(c.Since)
+	}
+	for _, e := range c.Effects {
+		if e.Kind == diagnosis.Leaderless || e.Kind == diagnosis.Refused || e.Kind == diagnosis.Uncoordinated {
+			h.recordSymptoms(symptomsIn(e.Kind, e.Group, e.Partitions), Event{After: began.after, At: began.at, Tone: c.Tone, Text: e.Text}, present)
 		}
 	}
-	for len(fresh) > 0 {
-		n := symptomsInFirstEvent(fresh)
-		r := is.troubleRow(fresh[:n], after)
-		kept := h.add(r)
-		for _, w := range fresh[:n] {
-			h.openSymptom(w, kept)
-		}
-		fresh = fresh[n:]
+	h.recordSymptoms(symptoms, Event{After: began.after, At: began.at, Tone: c.Tone, Text: c.Text}, present)
+}
+
+// intervalOf returns the interval in which a state with the given onset began.
+func (h *hour) intervalOf(onset diagnosis.Onset) interval {
+	at := int64(onset.At)
+	if i := slices.IndexFunc(h.polls, func(poll interval) bool { return poll.at == at }); i >= 0 {
+		return h.polls[i]
 	}
+	if onset.Longer {
+		return interval{at: at}
+	}
+	return interval{at, at}
+}
+
+// causeSymptoms returns the symptoms of a cause without those of its effects.
+func causeSymptoms(c *diagnosis.Cause) (list []symptom) {
+	switch {
+	case c.Kind == diagnosis.Uncontrolled:
+		return []symptom{{kind: c.Kind, broker: -1}}
+	case c.Kind <= diagnosis.Slow:
+		for _, id := range c.Brokers {
+			list = append(list, symptom{kind: c.Kind, broker: id})
+		}
+		return list
+	case c.Kind > diagnosis.Late && c.Kind != diagnosis.Moving && len(c.Groups) > 0:
+		return symptomsIn(c.Kind, c.Groups[0], nil)
+	}
+	return symptomsIn(c.Kind, "", c.Partitions)
+}
+
+// symptomsIn returns one symptom for a group. If group is empty, it returns one symptom for each partition.
+func symptomsIn(kind diagnosis.Kind, group string, parts []protocol.TopicPartition) (list []symptom) {
+	if group != "" {
+		return []symptom{{kind: kind, group: group}}
+	}
+	for _, at := range parts {
+		list = append(list, symptom{kind: kind, at: at})
+	}
+	return list
+}
+
+// recordSymptoms adds one event for the symptoms that are not open yet, and adds all symptoms to present.
+func (h *hour) recordSymptoms(symptoms []symptom, e Event, present map[symptom]bool) {
+	var r *row
+	// Begin with the last symptom, because the event links to its subject and Kafka's internal topics sort first.
+	for _, w := range slices.Backward(symptoms) {
+		if present[w] = true; h.lasting[w] != nil {
+			continue
+		}
+		if r == nil {
+			e.Lasts, e.About = true, w.subject()
+			r = h.add(&row{Event: e, key: w.kind.String() + " " + e.About})
+		}
+		h.openSymptom(w, r)
+	}
+}
+
+// subject returns the selection that shows a symptom on the stage, or "" if the symptom has no place there.
+func (w symptom) subject() string {
+	switch {
+	case w.group != "":
+		return groupWish + sim.Name(w.group)
+	case w.at.Topic != "":
+		return "topic " + w.at.Topic
+	case w.broker >= 0:
+		return brokerWish + number(w.broker)
+	}
+	return ""
 }
 
 func (h *hour) openSymptom(w symptom, r *row) {
@@ -79,91 +151,9 @@ func (h *hour) openSymptom(w symptom, r *row) {
 // closeSymptom marks a symptom as ended. If it was the last open symptom of its event, the event ends too.
 func (h *hour) closeSymptom(w symptom, r *row, after int64, now time.Time) {
 	delete(h.lasting, w)
-	if r.wounds--; r.wounds > 0 {
+	if r.wounds--; r.wounds == 0 {
+		r.Lasts, r.Left, r.OverAfter, r.Over = false, 0, max(after, r.After), now.UnixMilli()
+	} else if w.at.Topic != "" {
 		r.Left = r.wounds
-		return
 	}
-	r.Lasts, r.Left, r.OverAfter, r.Over = false, 0, max(after, r.After), now.UnixMilli()
-	if r.brief && r.Over-r.At < stuckAfter.Milliseconds() {
-		h.rows = slices.DeleteFunc(h.rows, func(other *row) bool { return other == r })
-	}
-}
-
-// symptoms returns all symptoms in the snapshot. Symptoms of the same broker or partition problem are adjacent.
-func (p *snapshot) symptoms() (list []symptom) {
-	for kind, hurt := range p.hurt.hurts() {
-		for i, at := range hurt.Parts {
-			w := symptom{kind: kind, at: at}
-			if at.Topic == "" && i < len(hurt.Brokers) {
-				w.broker = hurt.Brokers[i]
-			}
-			list = append(list, w)
-		}
-	}
-	for i := range p.troubles {
-		if group, ok := strings.CutPrefix(p.troubles[i].Why, groupWish); ok {
-			list = append(list, symptom{kind: ofGroups + int(p.troubles[i].Kind), group: group})
-		}
-	}
-	return list
-}
-
-// symptomsInFirstEvent returns how many symptoms at the start of list form one event. Partition symptoms of the
-// same kind share an event. Every other symptom gets its own.
-func symptomsInFirstEvent(list []symptom) int {
-	first := list[0]
-	if n := slices.IndexFunc(list, func(w symptom) bool { return w.kind != first.kind }); first.at.Topic == "" {
-		return 1
-	} else if n > 0 {
-		return n
-	}
-	return len(list)
-}
-
-// troubleRow returns the event for symptoms that began together. The event has the same text as the matching
-// trouble.Trouble.
-func (p *snapshot) troubleRow(list []symptom, after int64) *row {
-	w := list[0]
-	if w.kind >= ofGroups {
-		return p.groupRow(w)
-	}
-	var c clusterProblems
-	for _, w := range list {
-		if w.at.Topic == "" {
-			c.hurts()[w.kind].Add(w.at, 0, w.broker)
-		} else {
-			p.addPartitionProblems(&c, w.at, &p.topic(w.at.Topic).Partitions[w.at.Partition])
-		}
-	}
-	p.findOrphanedGroups(&c)
-	for kind, hurt := range c.hurts() {
-		if kind != w.kind {
-			*hurt = trouble.Affected{}
-		}
-	}
-	c.Several = true
-	t := c.troubles()[0]
-	about := ""
-	switch {
-	case w.at.Topic != "":
-		// Link to the last topic, because Kafka's internal topics sort first.
-		about = "topic " + list[len(list)-1].at.Topic
-	// All remaining kinds are about a broker. Broker id 0 is valid.
-	case w.kind != atHeadless:
-		about = "broker " + number(w.broker)
-	}
-	return &row{Event: Event{After: after, At: p.at.UnixMilli(), Lasts: true, Tone: t.Kind.Tone(), Text: t.Text, About: about}, key: t.Text,
-		brief: slices.Contains([]int{atLate, atMoving, atHeadless}, w.kind)}
-}
-
-// groupRow returns the event for a problem of a group. The event starts when the condition began, which can be
-// long before it was reported as a problem.
-func (p *snapshot) groupRow(w symptom) *row {
-	i := slices.IndexFunc(p.troubles, func(t trouble.Trouble) bool { return t.Why == groupWish+w.group && ofGroups+int(t.Kind) == w.kind })
-	t := &p.troubles[i]
-	r := &row{Event: Event{At: int64(t.Since), Lasts: true, Tone: t.Kind.Tone(), Text: t.Text, About: t.Why}, key: t.Why + t.Kind.String()}
-	if !t.Longer {
-		r.After = int64(t.Since)
-	}
-	return r
 }

@@ -90,7 +90,7 @@ var wishes = []string{"", "group billing", "broker 102"}
 // makeRequestsDue resets the poller's cooldowns, so that the next poll sends its requests immediately.
 func (f *liarRoom) makeRequestsDue() *poller {
 	p := f.poller
-	p.topicsDue, p.whole.due, p.backlog.job.due = time.Time{}, time.Time{}, time.Time{}
+	p.topicsDue, p.whole.due, p.surveyor.job.due = time.Time{}, time.Time{}, time.Time{}
 	for _, b := range p.peers {
 		b.offsets.due, b.groups.due = time.Time{}, time.Time{}
 	}
@@ -175,11 +175,10 @@ func (f *liarRoom) askEverything(ctx context.Context) {
 		"kafka-share-groups --describe --all-groups", "kafka-configs --describe --all --topic places", "kafka-get-offsets", "kafka-transactions find-hanging --topic places"} {
 		all.Go(func() { _ = f.guard(func() { _, _ = f.runLine(ctx, nil, line) }) })
 	}
-	all.Go(func() { _ = f.guard(func() { f.newest().survey(ctx, f.cluster) }) })
 	all.Go(func() { _ = f.guard(func() { _, _ = f.record(ctx, protocol.TopicPartition{Topic: "places"}, 1) }) })
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	for _, question := range []string{"overview", "hour", "find p", "complete kafka-topics --topic "} {
+	for _, question := range []string{"overview", "lags", "hour", "find p", "complete kafka-topics --topic "} {
 		_ = f.guard(func() { _, _ = f.answer(question) })
 	}
 	for _, wish := range []string{"places", "group billing", "group crew", "broker 102"} {

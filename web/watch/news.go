@@ -194,3 +194,20 @@ func partitionsText(topic string, list []int) string {
 }
 
 func number(n int32) string { return strconv.Itoa(int(n)) }
+
+// latestHeadline returns the newest news item that is relevant to the frame, as a headline. The headline is empty
+// if no such item is younger than headlineMs.
+func latestHeadline(f *scene.Frame, news []newsItem) (h scene.Headline) {
+	for i := range news {
+		if n := &news[i]; f.Time-n.At < headlineMs && inView(f, n) {
+			h = scene.Headline{Seq: n.Seq, Tone: n.Tone, Text: n.Text}
+		}
+	}
+	return h
+}
+
+// inView reports whether a news item is relevant to the topics and groups that a frame shows.
+func inView(f *scene.Frame, n *newsItem) bool {
+	return (n.topic == "" || topicIn(f, n.topic) >= 0) &&
+		(n.group == "" || slices.ContainsFunc(f.Groups, func(g scene.Group) bool { return g.Name == n.group }))
+}

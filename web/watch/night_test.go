@@ -80,7 +80,7 @@ func TestNightIsCheap(t *testing.T) {
 	sent.count = map[string]int{}
 	sent.mu.Unlock()
 	// Make all requests due, as they would be half a minute later.
-	p.topicsDue, p.whole.due, p.backlog.job.due = time.Time{}, time.Time{}, time.Time{}
+	p.topicsDue, p.whole.due, p.surveyor.job.due = time.Time{}, time.Time{}, time.Time{}
 	for _, b := range p.peers {
 		b.offsets.due, b.groups.due, b.asker.due = time.Time{}, time.Time{}, time.Time{}
 	}

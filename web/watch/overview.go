@@ -2,14 +2,11 @@ package watch
 
 import (
 	"cmp"
-	"context"
 	"encoding/json"
-	"maps"
 	"slices"
 	"strings"
-	"sync"
-	"time"
 
+	"partita/engine/diagnosis"
 	"partita/engine/protocol"
 	"partita/engine/sim"
 	"partita/web/remote"
@@ -28,6 +25,7 @@ type overview struct {
 	Leaderless      partitionSummary `json:"leaderless"`
 	UnderReplicated partitionSummary `json:"underReplicated"`
 	Moving          partitionSummary `json:"moving"` // partitions that are being reassigned
+	Partly          bool             `json:"partly"` // a part of the cluster could not be read, so a count of 0 proves nothing
 }
 
 // partitionSummary counts a set of partitions and lists the first few, grouped by topic.
@@ -64,83 +62,58 @@ func summarizePartitions(parts []protocol.TopicPartition) partitionSummary {
 
 // overview returns the cluster overview as JSON. It uses only the snapshot and sends no requests.
 func (p *snapshot) overview() (string, error) {
-	c := p.findProblems()
-	var lacking []protocol.TopicPartition
-	for i := range p.topics {
-		for j := range p.topics[i].Partitions {
-			at := protocol.TopicPartition{Topic: p.topics[i].Name, Partition: protocol.Partition(j)}
-			if p.topics[i].Partitions[j].IsUnderReplicated(p.moving[at]) {
-				lacking = append(lacking, at)
-			}
+	down := []int32{}
+	for _, b := range p.facts.Brokers {
+		if b.State == diagnosis.BrokerDown {
+			down = append(down, b.ID)
 		}
 	}
-	slices.Sort(c.Down.Brokers)
-	text, err := json.Marshal(overview{append([]int32{}, c.Down.Brokers...), summarizePartitions(c.Gone.Parts), summarizePartitions(lacking), summarizePartitions(c.Moving.Parts)})
+	var leaderless, lacking, moving []protocol.TopicPartition
+	for at, part := range p.allPartitions() {
+		reassignment, moves := p.moving[at]
+		if !part.HasLiveLeader(p.brokers) {
+			leaderless = append(leaderless, at)
+		}
+		if part.IsUnderReplicated(reassignment) {
+			lacking = append(lacking, at)
+		}
+		if moves {
+			moving = append(moving, at)
+		}
+	}
+	partly := p.trouble != "" || len(p.silent) > 0 || p.hasGap(gapTopics, gapTopic)
+	text, err := json.Marshal(overview{down, summarizePartitions(leaderless), summarizePartitions(lacking), summarizePartitions(moving), partly})
 	return string(text), err
 }
 
 // groupLag is the total lag of a group over all partitions that it reads.
 type groupLag struct {
 	Name   string   `json:"name"`
-	State  string   `json:"state"`  // empty if the group's coordinator does not respond
+	State  string   `json:"state"`  // empty if the group could not be read
 	Lag    *int64   `json:"lag"`    // sum over the partitions with a known lag; null if there are none
 	Partly bool     `json:"partly"` // the lag of some partitions is unknown
 	Topics []string `json:"topics"`
 }
 
-// survey lists the lag of all groups, the largest first.
-type survey struct {
+// lagList lists the lag of all groups, the largest first.
+type lagList struct {
 	Count  int        `json:"count"`
 	Groups []groupLag `json:"groups"`
+	Partly bool       `json:"partly"` // the cluster may have more groups
 }
 
-// surveyCache holds the latest survey for all viewers, so that more viewers add no load to the cluster.
-type surveyCache struct {
-	mu   sync.Mutex
-	last string
-	due  time.Time
-}
-
-// surveyEvery is the minimum time for which a survey is cached.
-const surveyEvery = 5 * time.Second
-
-// lags returns the lag of all groups as JSON. It queries the cluster only if the cached survey has expired.
-func (r *Room) lags(ctx context.Context) (string, error) {
-	r.surveys.mu.Lock()
-	defer r.surveys.mu.Unlock()
-	if ctx.Err() != nil {
-		return "", ctx.Err()
+// lagList returns the lag of all groups as JSON. It uses only the snapshot and sends no requests.
+func (p *snapshot) lagList() (string, error) {
+	groups := []groupLag{}
+	for i := range p.progress {
+		groups = append(groups, p.progress[i].lag(p.hidden.Topics))
 	}
-	if time.Now().Before(r.surveys.due) {
-		return r.surveys.last, nil
-	}
-	began := time.Now()
-	text, err := json.Marshal(r.newest().survey(ctx, r.cluster))
-	r.surveys.last, r.surveys.due = string(text), time.Now().Add(max(surveyEvery, cooldown(time.Since(began))))
-	return r.surveys.last, err
-}
-
-// survey fetches the offsets of all groups from the cluster and computes their lag.
-func (p *snapshot) survey(ctx context.Context, cluster *remote.Cluster) survey {
-	all := p.fetchGroupOffsets(ctx, cluster)
-	s := survey{Groups: []groupLag{}}
-	told := map[string]bool{}
-	for _, g := range all.groups {
-		told[g.Name] = true
-	}
-	for _, name := range p.known {
-		if !told[name] {
-			all.groups = append(all.groups, remote.Listed{Name: name})
-		}
-	}
-	for _, g := range all.groups {
-		s.Groups = append(s.Groups, lagOf(g, all.committed[g.Name], all.ends))
-	}
-	slices.SortFunc(s.Groups, func(a, b groupLag) int {
+	slices.SortFunc(groups, func(a, b groupLag) int {
 		return cmp.Or(cmp.Compare(b.sortKey(), a.sortKey()), strings.Compare(a.Name, b.Name))
 	})
-	s.Count, s.Groups = len(s.Groups), s.Groups[:min(len(s.Groups), groupsListed)]
-	return s
+	partly := p.trouble != "" || len(p.silent) > 0 || p.hasGap(gapNotYet, gapGroups, gapList)
+	text, err := json.Marshal(lagList{len(groups), groups[:min(len(groups), groupsListed)], partly})
+	return string(text), err
 }
 
 // sortKey returns the group's lag, or a negative value if the lag is unknown, so that such a group sorts last.
@@ -151,21 +124,24 @@ func (g *groupLag) sortKey() int64 {
 	return *g.Lag
 }
 
-func lagOf(g remote.Listed, committed, ends map[protocol.TopicPartition]int64) groupLag {
-	row, lag, known := groupLag{Name: sim.Name(g.Name), State: g.State, Topics: []string{}}, int64(0), false
-	topics := map[string]bool{}
-	for at, offset := range committed {
-		topics[at.Topic] = true
-		if end, ok := ends[at]; ok {
-			lag, known = lag+max(0, end-offset), true
+// lag returns the group's row in the list of lags. If topics are hidden, the group may lag in these too.
+func (g *groupProgress) lag(topicsHidden bool) groupLag {
+	row := groupLag{Name: sim.Name(g.Name), Topics: []string{}, Partly: topicsHidden}
+	if g.read {
+		row.State = g.State
+	}
+	total := int64(0)
+	for i := range g.partitions {
+		part := &g.partitions[i]
+		if len(row.Topics) < topicsListed && !slices.Contains(row.Topics, part.Topic) {
+			row.Topics = append(row.Topics, part.Topic)
+		}
+		if part.HasLag() {
+			total += part.Lag()
+			row.Lag = &total
 		} else {
 			row.Partly = true
 		}
 	}
-	if known {
-		row.Lag = &lag
-	}
-	names := slices.Sorted(maps.Keys(topics))
-	row.Topics = append(row.Topics, names[:min(len(names), topicsListed)]...)
 	return row
 }

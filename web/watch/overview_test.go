@@ -7,6 +7,7 @@ import (
 
 	"partita/engine/protocol"
 	"partita/engine/room"
+	"partita/engine/sim"
 	"partita/web/remote"
 	"partita/web/watch/watchtest"
 )
@@ -29,15 +30,20 @@ func TestOnCall(t *testing.T) {
 topic create bills replicas=101:102
 `+strings.Repeat("send trips hello partition=0\n", 5)+`send trips hello partition=1
 `)
-	watchtest.Until(t, "the records are there", func() bool {
-		results, err := w.inside.Script("group reset well trips-0 5")
-		return err == nil && results[0].Error == ""
+	watchtest.Until(t, "the records are there", func() (all bool) { // a reset does not go beyond the end of the log
+		w.inside.Look(func(w *sim.World) {
+			topic, _ := w.Engine().Topic("trips")
+			first, _ := w.Engine().Partition(topic.ID, 0)
+			second, _ := w.Engine().Partition(topic.ID, 1)
+			all = first.HighWatermark == 5 && second.HighWatermark == 1
+		})
+		return all
 	})
-	w.run(t, "group reset late trips-0 1\ngroup reset half trips-0 3\ngroup reset half trips-1 0\ngroup reset lost trips-1 0")
+	w.run(t, "group reset well trips-0 5\ngroup reset late trips-0 1\ngroup reset half trips-0 3\ngroup reset half trips-1 0\ngroup reset lost trips-1 0")
 	v := watchtest.Enter(t, w.outside, room.RoleViewer, room.Owner, "")
 	told := func() (all string) {
 		v.Pull("trips")
-		var s survey
+		var s lagList
 		askAndDecode(t, v, "lags", &s)
 		for _, g := range s.Groups {
 			if g.Name == "tabs" { // skip the group that the simulated room starts with
@@ -99,6 +105,7 @@ func TestOverviewIsBounded(t *testing.T) {
 		}
 		p.moving = map[protocol.TopicPartition]remote.Reassignment{{Topic: "tab", Partition: 3}: {Adding: []int32{8}}}
 	})
+	p.diagnose(nil)
 	text, err := p.overview()
 	var o overview
 	if err = json.Unmarshal([]byte(text), &o); err != nil || len(text) > 10_000 {

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"partita/engine/trouble"
+	"partita/engine/diagnosis"
 	"partita/web/remote"
 )
 
@@ -16,9 +16,16 @@ type peer struct {
 	groups  job[groupsAnswer]
 	asker   groupPoller // state of the groups job
 
+	hasListed bool  // the broker's list of groups has been requested, and the request has ended
+	listErr   error // why the last such request failed
+
 	ping   job[pong]
 	pongs  []time.Duration // the latest ping response times, the newest last
 	silent bool
+	// delay is the response time at which the broker was found slow. It is 0 if the broker is not slow.
+	delay time.Duration
+	// hesitated is when a ping last took at least half of slowFrom.
+	hesitated time.Time
 }
 
 // pong is the result of a ping, which shows whether a broker responds at all. Other requests cannot show that,
@@ -30,9 +37,12 @@ type pong struct {
 
 const (
 	// slowFrom is the ping response time at which a broker counts as slow.
-	slowFrom = trouble.SlowMs * time.Millisecond
+	slowFrom = diagnosis.SlowMs * time.Millisecond
 	// pongsMost is the number of pings that decide whether a broker is slow. A single ping can be late by chance.
 	pongsMost = 3
+	// calmFor is how long all pings of a slow broker must take less than half of slowFrom before the broker counts
+	// as healthy again. Without this margin, a broker near the threshold would change its state at every poll.
+	calmFor = 10 * time.Second
 )
 
 // updatePeers sets p.peers to the live brokers and returns the map. A broker that returns after an outage starts
@@ -68,41 +78,56 @@ func (p *poller) collectPings(ctx context.Context, next *snapshot) {
 		cancel()
 	}
 	defer cancel()
+	next.slow = map[int32]time.Duration{}
 	for _, b := range next.brokers {
 		at := p.peers[b.ID]
 		if answer, ok := at.ping.awaitResult(over); ok {
 			at.ping.due = time.Time{} // no cooldown: a ping is cheap enough for every poll
-			if at.silent = remote.IsNoResponse(answer.err); !at.silent {
-				at.pongs = append(at.pongs[max(0, len(at.pongs)-pongsMost+1):], answer.took)
-			}
+			at.recordPong(answer, time.Now())
 		} else if at.ping.answer != nil && time.Since(at.ping.began) > at.pingTimeout() {
 			at.silent = true
 		}
 		switch {
 		case at.silent:
 			next.silent = append(next.silent, b.ID)
-		case at.isSlow():
-			next.slow = append(next.slow, b.ID)
+		case at.delay > 0:
+			next.slow[b.ID] = at.delay
 		}
 	}
 }
 
-// pingTimeout returns how long a ping may take before the broker counts as silent. A broker whose last ping was
-// slow gets more time.
-func (b *peer) pingTimeout() time.Duration {
-	if n := len(b.pongs); n > 0 {
-		return lateAfter + 2*b.pongs[n-1]
+// recordPong updates the broker's state with the result of a ping.
+func (b *peer) recordPong(answer pong, now time.Time) {
+	if remote.IsNoResponse(answer.err) {
+		b.silent = true
+		return
 	}
-	return lateAfter
+	// A late response does not end the silence. The next ping shows whether the broker is slow or has recovered.
+	b.silent = b.silent && answer.took > b.pingTimeout()
+	b.pongs = append(b.pongs[max(0, len(b.pongs)-pongsMost+1):], answer.took)
+	if answer.took >= slowFrom/2 {
+		b.hesitated = now
+	}
+	slow := slices.DeleteFunc(slices.Clone(b.pongs), func(took time.Duration) bool { return took < slowFrom })
+	switch {
+	case answer.took >= slowFrom && len(slow) > pongsMost/2 && b.delay == 0:
+		b.delay = slices.Min(slow)
+	case now.Sub(b.hesitated) >= calmFor:
+		b.delay = 0
+	}
 }
 
-// isSlow reports whether the median of the broker's latest ping times is at least slowFrom.
-func (b *peer) isSlow() bool {
-	some := slices.Sorted(slices.Values(b.pongs))
-	return len(some) == pongsMost && some[pongsMost/2] >= slowFrom
+// pingTimeout returns how long a ping may take before the broker counts as silent. A broker whose recent pings
+// were slow gets more time.
+func (b *peer) pingTimeout() time.Duration {
+	longest := b.delay
+	for _, took := range b.pongs {
+		longest = max(longest, took)
+	}
+	return lateAfter + 2*longest
 }
 
 // isStatusKnown reports whether enough pings have finished to classify the broker as healthy, slow or silent.
 func (b *peer) isStatusKnown() bool {
-	return b.silent || len(b.pongs) > 0 && (b.pongs[0] < slowFrom || len(b.pongs) == pongsMost)
+	return b.silent || b.delay > 0 || len(b.pongs) > 0 && b.pongs[len(b.pongs)-1] < slowFrom
 }

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
+	"partita/engine/diagnosis"
 	"partita/engine/protocol"
 	"partita/engine/sim"
-	"partita/engine/trouble"
 	"partita/web/remote"
 )
 
@@ -28,32 +28,29 @@ type snapshot struct {
 	lived      []int32   // the live brokers in the last metadata response for all topics
 	tried      time.Time // when a later poll last failed; zero if none has failed
 	brokers    []remote.Broker
-	silent     []int32   // brokers that are in the metadata but do not respond
-	slow       []int32   // brokers that respond slowly to pings
-	headless   bool      // no controller responds
-	ruled      time.Time // the last time that no controller responded
+	silent     []int32                 // brokers that are in the metadata but do not respond
+	slow       map[int32]time.Duration // the ping response time of each slow broker
+	headless   bool                    // no controller responds
 	controller int32
 	topics     []remote.Topic      // all topics that the Kafka user may see, sorted by name
 	known      []string            // names of all groups
 	reads      map[string][]string // for each group, the topics that it reads or has read
 	places     map[protocol.TopicPartition]*logState
 	groups     map[string]*group // the groups that read a topic that a viewer sees
-	blind      bool              // the Kafka user may lack permission to see some groups
-	hidden     []string          // display names of the resources that the Kafka user may not see
+	denied     []string          // the resources in view that the Kafka user is not allowed to see, as phrases
 	trouble    string            // why the poll failed; if set, the other fields are from an earlier poll
 	unread     error             // a recent error from an invalid response or a panic in Partita
 
 	moving map[protocol.TopicPartition]remote.Reassignment // reassignments in progress
 	least  map[string]int                                  // min.insync.replicas of under-replicated topics
-	stuck  []pendingRebalance                              // rebalancing groups, the longest rebalance first
-	behind []trouble.Trouble                               // groups with long-unread records, sorted by name
-	since  [kinds]onset                                    // when each kind of broker or partition problem began
 
-	troubles []trouble.Trouble // the current problems, the most severe first
-	hurt     clusterProblems   // broker and partition problems, including those too recent to report
-
-	unheard map[string]bool // display names of the groups whose coordinator does not respond
-	hour    Hour            // the events of the last hour
+	hidden   remote.Filtered   // the lists that Kafka may shorten for this user
+	progress []groupProgress   // all groups that are not ignored, sorted by name
+	gaps     []gap             // the parts of the cluster that could not be read
+	onsets   onsets            // when each present state began
+	facts    diagnosis.Cluster // the input of the diagnosis
+	report   diagnosis.Report
+	hour     Hour // the events of the last hour
 }
 
 // time returns the time of the latest poll, whether that poll succeeded or failed.
@@ -83,16 +80,16 @@ type offsetSample struct {
 // polls of a group.
 const maxSamples = 16
 
-// highWatermarkAt returns the latest high watermark sampled at or before the given time. If all samples are later,
-// it returns the oldest. Without samples it returns remote.Unknown.
+// highWatermarkAfter returns the first high watermark that was sampled at or after the given time. If all samples
+// are older, it returns the newest. Without samples it returns remote.Unknown.
 //
-// Committed offsets and high watermarks come from different brokers at different times, and a lag is correct only
-// if both are from the same moment.
-func (to *logState) highWatermarkAt(at time.Time) int64 {
+// A lag needs a high watermark from just after the commit was read, as in kafka-consumer-groups. An older high
+// watermark can be below the commit, and a much newer one makes the lag too large.
+func (to *logState) highWatermarkAfter(at time.Time) int64 {
 	high := int64(remote.Unknown)
-	for i := range to.stands {
-		if i == 0 || !to.stands[i].at.After(at) {
-			high = to.stands[i].offset
+	for _, sample := range to.stands {
+		if high = sample.offset; !sample.at.Before(at) {
+			break
 		}
 	}
 	return high
@@ -101,8 +98,8 @@ func (to *logState) highWatermarkAt(at time.Time) int64 {
 // group is a group's description, with its committed offsets and its assignment history.
 type group struct {
 	remote.Group
-	committed map[protocol.TopicPartition]int64
-	asked     time.Time                         // when the committed offsets were requested
+	committed remote.Commits
+	asked     time.Time                         // when the committed offsets were received
 	eras      []era                             // the history of partition assignments, oldest first
 	settled   map[protocol.TopicPartition]owner // the assignment after the last completed rebalance
 }

@@ -38,11 +38,13 @@ type poller struct {
 	topicsDue time.Time
 	peers     map[int32]*peer     // the live brokers, by id
 	whole     job[wholeAnswer]    // requests for cluster-wide state, such as the controller
+	headless  bool                // the last request for the controller timed out
 	lacked    []string            // the under-replicated topics at the last cluster-wide request
-	backlog   backlog             // tracks how long the unread records of each group have waited
+	surveyor  surveyor            // requests for the progress of all groups
 	listed    map[string]*listing // all groups, by name
 	slow      time.Duration       // the slowest Metadata response of the current poll
-	hidden    []string
+	denied    []string            // the resources in view that the Kafka user is not allowed to see, as phrases
+	elected   time.Time           // when a controller last replaced a broker that did not answer
 
 	unread   error     // a recent error from an invalid response or a panic
 	unreadAt time.Time // when the error in unread last occurred
@@ -51,8 +53,8 @@ type poller struct {
 // checkAccess reports whether err is nil. If err is an authorization error, it adds what to the list of resources
 // that the Kafka user may not see.
 func (p *poller) checkAccess(what string, err error) bool {
-	if remote.IsAuthorizationError(err) && !slices.Contains(p.hidden, what) {
-		p.hidden = append(p.hidden, what)
+	if remote.IsAuthorizationError(err) && !slices.Contains(p.denied, what) {
+		p.denied = append(p.denied, what)
 	}
 	return err == nil
 }
@@ -67,20 +69,19 @@ func (p *poller) poll(ctx context.Context, wishes []string) *snapshot {
 	next := &snapshot{controller: remote.Unknown, places: map[protocol.TopicPartition]*logState{}, groups: map[string]*group{}}
 	if p.last != nil {
 		next.brokers, next.topics, next.known, next.reads = p.last.brokers, p.last.topics, p.last.known, p.last.reads
-		next.controller, next.blind, next.moving, next.least = p.last.controller, p.last.blind, p.last.moving, p.last.least
-		next.headless, next.listed, next.lived = p.last.headless, p.last.listed, p.last.lived
+		next.controller, next.moving, next.least = p.last.controller, p.last.moving, p.last.least
+		next.listed, next.lived = p.last.listed, p.last.lived
 	}
 	err := p.fill(ctx, next, wishes, now)
 	if next.unread = p.recentReadError(err); err != nil {
 		return p.failedSnapshot(p.last, p.cluster.Explain(err), now)
 	}
 	next.at = time.Now()
-	next.hidden = slices.Clone(p.hidden)
-	if next.blind {
-		next.hidden = append(next.hidden, sim.Say("groups"))
-	}
+	next.denied = slices.Clone(p.denied)
 	p.trackOwners(next)
-	next.computeTroubles(p.last)
+	p.noteController(next)
+	p.addSurvey(next)
+	next.diagnose(p.last)
 	next.hour = p.hour.update(p.last, next)
 	p.last = next
 	return next
@@ -93,7 +94,7 @@ func (p *poller) failedSnapshot(last *snapshot, why error, now time.Time) *snaps
 		old = *last
 	}
 	old.trouble, old.unread, old.tried = why.Error(), p.unread, now
-	old.prependUnreachable()
+	old.diagnoseFailure()
 	if p.unread != nil {
 		old.hour = p.hour.recordFailure(now, sim.Say("Partita could not read the cluster."))
 	} else {
@@ -121,8 +122,8 @@ func (p *poller) fill(ctx context.Context, next *snapshot, wishes []string, now 
 	}
 	peers = p.updatePeers(next.brokers)
 	p.pollOffsets(ctx, next, peers, view)
-	p.lookAtBacklogs(ctx, next)
 	p.collectPings(ctx, next)
+	p.pollSurvey(ctx, next)
 	return nil
 }
 
@@ -167,10 +168,9 @@ func (p *poller) refreshAllTopics(ctx context.Context, next *snapshot, now time.
 		next.lived = append(next.lived, b.ID)
 	}
 	partitions := 0
-	p.hidden = nil
+	p.denied = nil
 	for i := range next.topics {
 		partitions += len(next.topics[i].Partitions)
-		p.checkAccess(sim.Say("topic {0}", next.topics[i].Name), next.topics[i].Err)
 	}
 	p.topicsDue = now.Add(lookEvery + time.Duration(partitions)*listEach)
 	return nil

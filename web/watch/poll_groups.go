@@ -27,8 +27,8 @@ type groupsAnswer struct {
 	listed    []remote.Listed // all groups of the coordinator
 	refused   error           // the error from listing the groups
 	described []remote.Group
-	asked     time.Time // when the committed offsets were requested
-	committed map[string]map[protocol.TopicPartition]int64
+	asked     time.Time // when the committed offsets were received
+	committed map[string]remote.Commits
 }
 
 // listing is a group's entry in its coordinator's group list, with state that the poller tracks across polls.
@@ -36,9 +36,6 @@ type listing struct {
 	remote.Listed
 	broker int32
 	gone   time.Time // since when no coordinator lists the group; zero if it is listed
-	since  time.Time // when the current rebalance was first seen; zero if there is none
-	waits  []string  // names of the members that may be blocking the rebalance
-	left   time.Time // when the group became empty; zero if it has members or was always seen empty
 	rest   *group    // the group's last state outside a rebalance; nil if never seen
 }
 
@@ -70,7 +67,7 @@ func (p *poller) pollGroups(ctx context.Context, next *snapshot, peers map[int32
 	for _, b := range next.brokers {
 		if answer, ok := peers[b.ID].groups.awaitResult(over); ok {
 			peers[b.ID].groups.silent = remote.IsNoResponse(answer.refused)
-			p.checkAccess(sim.Say("groups"), answer.refused)
+			peers[b.ID].hasListed, peers[b.ID].listErr = true, answer.refused
 			p.applyGroupList(b.ID, &answer)
 			p.applyGroupDescriptions(next, &answer)
 		}
@@ -81,13 +78,6 @@ func (p *poller) pollGroups(ctx context.Context, next *snapshot, peers map[int32
 		if p.listed[name] == nil {
 			delete(next.reads, name)
 			delete(next.groups, name)
-		}
-	}
-	next.stuck = p.pendingRebalances()
-	next.unheard = map[string]bool{}
-	for name, l := range p.listed {
-		if at := peers[l.broker]; at == nil || at.groups.silent {
-			next.unheard[sim.Name(name)] = true
 		}
 	}
 }
@@ -111,18 +101,7 @@ func (p *poller) applyGroupList(broker int32, answer *groupsAnswer) {
 			p.listed[g.Name] = &listing{}
 		}
 		l := p.listed[g.Name]
-		switch before := l.State; {
-		case g.State != "Empty":
-			l.left = time.Time{}
-		case before != "Empty" && before != "":
-			l.left = now
-		}
 		l.Listed, l.broker, l.gone = g, broker, time.Time{}
-		if !isRebalancing(g.State) {
-			l.since = time.Time{}
-		} else if l.since.IsZero() {
-			l.since = now
-		}
 	}
 }
 
@@ -134,12 +113,11 @@ func (p *poller) applyGroupDescriptions(next *snapshot, answer *groupsAnswer) {
 			continue // keep the previous state: the coordinator may have just moved
 		}
 		one := &group{Group: g, committed: answer.committed[g.Name], asked: answer.asked}
-		if was := next.groups[g.Name]; was != nil && len(one.committed) == 0 {
+		if was := next.groups[g.Name]; was != nil && one.committed.Err != nil {
 			one.committed, one.asked = was.committed, was.asked
 		}
 		next.groups[g.Name], next.reads[g.Name] = one, one.topics()
 		if l := p.listed[g.Name]; l != nil {
-			l.findBlockingMembers(&g)
 			p.hour.recordGroupChanges(l, &g, answer.asked)
 		}
 	}
@@ -189,8 +167,8 @@ func (a *groupPoller) poll(ctx context.Context, cluster *remote.Cluster, broker 
 	// Errors are ignored: a group that is missing from the responses keeps its previous state.
 	if len(some) > 0 {
 		answer.described, _ = cluster.Describe(ctx, some)
+		answer.committed = cluster.Committed(ctx, some)
 		answer.asked = time.Now()
-		answer.committed, _ = cluster.Committed(ctx, some)
 	}
 	return answer
 }
@@ -202,7 +180,7 @@ func (g *group) topics() (list []string) {
 			list = slices.Insert(list, i, at.Topic)
 		}
 	}
-	for at := range g.committed {
+	for at := range g.committed.Offsets {
 		add(at)
 	}
 	for i := range g.Members {

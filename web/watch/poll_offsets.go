@@ -2,7 +2,6 @@ package watch
 
 import (
 	"context"
-	"errors"
 	"maps"
 	"slices"
 	"time"
@@ -16,7 +15,7 @@ import (
 type offsetsAnswer struct {
 	leads, has               []protocol.TopicPartition
 	start, stable, high, end []int64   // start, stable and high are indexed like leads, and end like has
-	at                       time.Time // when the high watermarks were received
+	at                       time.Time // when the high watermarks were requested
 	txns                     []remote.Open
 	refused                  map[string]error
 	failed                   bool // the broker did not respond
@@ -94,15 +93,16 @@ func (a *offsetsAnswer) poll(ctx context.Context, cluster *remote.Cluster, broke
 		if len(parts) == 0 {
 			return nil
 		}
-		offsets, refused, err := cluster.Offsets(ctx, broker, what, parts)
-		a.failed = a.failed || remote.IsNoResponse(err)
-		if err = errors.Join(refused, err); err != nil {
-			a.refused[sim.Say("offsets")] = err
+		offsets, errs := cluster.Offsets(ctx, broker, what, parts)
+		a.failed = a.failed || slices.ContainsFunc(errs, remote.IsNoResponse)
+		if i := slices.IndexFunc(errs, remote.IsAuthorizationError); i >= 0 {
+			a.refused[sim.Say("offsets")] = errs[i]
 		}
 		return offsets
 	}
-	a.start, a.stable, a.high = ask(remote.LogStart, a.leads), ask(remote.LastStable, a.leads), ask(remote.HighWatermark, a.leads)
+	a.start, a.stable = ask(remote.LogStart, a.leads), ask(remote.LastStable, a.leads)
 	a.at = time.Now()
+	a.high = ask(remote.HighWatermark, a.leads)
 	a.end = ask(remote.OwnLogEnd, a.has)
 	var behind []protocol.TopicPartition // partitions with an open transaction
 	for i, at := range a.leads {

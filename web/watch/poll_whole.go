@@ -22,7 +22,6 @@ const (
 type wholeAnswer struct {
 	controller int32
 	headless   bool // no controller responds
-	blind      bool // the Kafka user may lack permission to see some groups
 	moving     map[protocol.TopicPartition]remote.Reassignment
 	least      map[string]int // min.insync.replicas of under-replicated topics
 }
@@ -37,7 +36,7 @@ func (p *poller) pollClusterState(ctx context.Context, next *snapshot) {
 		// be rejected.
 		p.lacked, p.whole.due = troubled, time.Time{}
 	}
-	known := wholeAnswer{controller: next.controller, blind: next.blind, moving: next.moving, least: next.least}
+	known := wholeAnswer{controller: next.controller, moving: next.moving, least: next.least}
 	p.whole.start(func() wholeAnswer {
 		ctx, cancel := context.WithTimeout(ctx, answerMost)
 		defer cancel()
@@ -47,11 +46,6 @@ func (p *poller) pollClusterState(ctx context.Context, next *snapshot) {
 			id, err := p.cluster.Controller(ctx) // Redpanda does not report its controller
 			a.headless = errors.Is(err, remote.ErrNoController)
 			a.controller = id
-		})
-		all.Go(func() {
-			if sees, err := p.cluster.SeesGroups(ctx); err == nil {
-				a.blind = !sees
-			}
 		})
 		all.Go(func() {
 			// A user that may not see groups may not see reassignments either.
@@ -80,12 +74,34 @@ func (p *poller) pollClusterState(ctx context.Context, next *snapshot) {
 	}
 	defer cancel()
 	if a, ok := p.whole.awaitResult(over); ok {
-		next.controller, next.headless, next.blind, next.moving, next.least = a.controller, a.headless, a.blind, a.moving, a.least
+		next.controller, p.headless, next.moving, next.least = a.controller, a.headless, a.moving, a.least
 		if p.whole.due = time.Now().Add(max(wholeEvery, cooldown(p.whole.took))); a.headless {
 			// Skip the cooldown: the request was slow only because no controller responded.
 			p.whole.due = time.Now().Add(wholeEvery)
 		}
 	}
+}
+
+// forwardingStall is how long a broker keeps forwarding requests to a frozen controller after another controller
+// has taken over. It is the broker's default request.timeout.ms of 30 s, plus the timeout of one request.
+const forwardingStall = 35 * time.Second
+
+// noteController sets next.headless. Requests for the controller also time out during forwardingStall, so a
+// timeout proves nothing if the cluster has just fenced a broker or elected a leader: only a controller does that.
+// If another broker falls silent meanwhile, the quorum may be lost, and timeouts count again.
+func (p *poller) noteController(next *snapshot) {
+	if p.last != nil && (p.last.headless || len(p.last.silent) > 0) && next.hasOtherLeadersThan(p.last) {
+		p.elected = next.at
+	}
+	next.headless = p.headless && (next.at.Sub(p.elected) > forwardingStall || len(next.silent) > 0)
+}
+
+// hasOtherLeadersThan reports whether the live brokers or a partition's leader epoch differ between two snapshots.
+func (p *snapshot) hasOtherLeadersThan(was *snapshot) bool {
+	return !slices.Equal(p.brokers, was.brokers) || slices.ContainsFunc(p.topics, func(t remote.Topic) bool {
+		before := was.topic(t.Name)
+		return before != nil && !slices.EqualFunc(t.Partitions, before.Partitions, func(a, b remote.Partition) bool { return a.Epoch == b.Epoch })
+	})
 }
 
 // underReplicatedTopics returns the names of at most troubledMost topics that have an under-replicated partition.

@@ -31,13 +31,20 @@ acl allow main/ann Describe topic:places`)
 		})
 	}
 	sees("one topic, and nobody knows who reads it", func(f *scene.Frame) bool {
-		return len(f.Topics) == 1 && f.Logs[0].Leader > 0 && strings.Contains(sim.Plain(f.Headline.Text), "may not see who reads places") &&
+		return len(f.Topics) == 1 && f.Logs[0].Leader > 0 && strings.HasPrefix(sim.Plain(f.Headline.Text), "Cannot tell: ") &&
 			strings.Contains(sim.Plain(f.Trouble), "groups")
 	})
 	if unseen := sim.Plain(w.outside.Hour().Unseen); !strings.Contains(unseen, "groups") {
 		t.Errorf("got Hour.Unseen %q, want it to mention the hidden groups", unseen)
 	}
-	w.run(t, "acl allow main/ann Describe cluster\nacl allow main/ann Describe group:*")
+	var counts overview
+	var lags lagList
+	askAndDecode(t, v, "overview", &counts)
+	askAndDecode(t, v, "lags", &lags)
+	if !counts.Partly || !lags.Partly {
+		t.Errorf("got %+v and %+v, want both to be marked as incomplete", counts, lags)
+	}
+	w.run(t, "acl allow main/ann Describe cluster\nacl allow main/ann Describe group:*\nacl allow main/ann Describe topic:*")
 	sees("its reader", func(f *scene.Frame) bool {
 		return len(f.Groups) == 1 && len(f.Groups[0].Members) == 1 && len(f.Groups[0].Members[0].Chips) == 2 && f.Trouble == ""
 	})

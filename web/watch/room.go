@@ -61,8 +61,7 @@ type Room struct {
 	groupIsFree  remote.Cached[struct{}] // the result of checkGroupIsFree
 	consoleLimit *remote.Limiter         // shared by the consoles of all sessions
 
-	surveys surveyCache
-	panics  sync.Map // code locations whose panic has been logged
+	panics sync.Map // code locations whose panic has been logged
 
 	looked    time.Time     // when the last snapshot was published
 	asked     bool          // an extra poll was requested, not by a viewer
@@ -100,6 +99,8 @@ type Config struct {
 	Log   *slog.Logger
 	Seats Seats
 	Every time.Duration // poll interval without viewers; 0 disables these polls
+	// Ignored selects groups that the diagnosis and the lags leave out. The stage still draws these groups.
+	Ignored GroupPatterns
 }
 
 // New polls the cluster once and returns a room that keeps polling while it has viewers. A cluster that does not
@@ -171,16 +172,12 @@ func (r *Room) poll(p *poller) {
 				return
 			}
 			r.waitAfterPoll(p.slow)
-			if alone && p.unsettled && time.Since(began) < clearMost {
+			if alone && p.unsettled && time.Since(began) < settleMost {
 				r.requestPoll()
 			}
 		}
 	}
 }
-
-// clearMost is how long a room without viewers repeats its poll to confirm a suspected problem. For example, a
-// rebalance is a problem only if it lasts.
-const clearMost = stuckAfter + 2*time.Second
 
 // idleTimer returns a channel that fires when a room without viewers should poll, to keep the event history
 // complete. It returns nil if these polls are disabled.
@@ -299,7 +296,7 @@ func (r *Room) draw(v view) *scene.Frame {
 		}
 	}
 	f.Headline = latestHeadline(f, r.news)
-	if r.picture.addTroubles(f); f.Headline.Text == "" {
+	if r.picture.showDiagnosis(f); f.Headline.Text == "" {
 		f.Headline.Text, f.Headline.Cause = r.picture.summary(f), r.picture.hour.hint()
 	}
 	f.Notes = f.Notes[max(0, len(f.Notes)-scene.NotesMost):]

@@ -15,7 +15,6 @@ import (
 	"partita/engine/room"
 	"partita/engine/sim"
 	"partita/engine/table"
-	"partita/engine/trouble"
 	"partita/web/host"
 	"partita/web/remote"
 )
@@ -134,7 +133,7 @@ func (r *Room) answerSeat(question string) string {
 	case slices.ContainsFunc(members, r.readsHiddenTopic): // the answer can name the partitions of a member
 		return ""
 	}
-	return trouble.Waits(r.picture.troubles, name)
+	return r.picture.report.RebalanceWait(name)
 }
 
 // readsHiddenTopic reports whether a member has or gets a partition of a topic that is not offered to seats.

@@ -37,11 +37,11 @@ func newTwin(t *testing.T, config Config, script string) *twin {
 
 // newTwinFor is like newTwin, but enables passwords and ACLs if users is not nil. The user main is a super user,
 // and the watching room logs in as main/ann.
-func newTwinFor(t *testing.T, config Config, users map[string]string, script string) *twin {
+func newTwinFor(t *testing.T, config Config, users map[string]string, script string, settings ...protocol.ConfigEntry) *twin {
 	t.Helper()
 	quiet := slog.New(slog.DiscardHandler)
 	// A short session timeout, so that tests do not wait long for a frozen tab to be removed.
-	settings := []protocol.ConfigEntry{{Name: "group.consumer.session.timeout.ms", Value: "6000"}}
+	settings = append(settings, protocol.ConfigEntry{Name: "group.consumer.session.timeout.ms", Value: "6000"})
 	if config.Seats.Group != "" {
 		settings = append(settings, protocol.ConfigEntry{Name: "group.initial.rebalance.delay.ms", Value: "0"})
 	}

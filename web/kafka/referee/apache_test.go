@@ -132,15 +132,13 @@ func properties(id, port, away, control int, voters, data string) []byte {
 	return b.Bytes()
 }
 
-// advertisePort changes the broker's config to advertise port instead of its listening port own. Call it before
-// serve.
-func (a *apache) advertisePort(own, port int) error {
+// override appends lines to the broker's config, where the last value of a setting counts. Call it before serve.
+func (a *apache) override(lines string) error {
 	text, err := os.ReadFile(a.config)
 	if err != nil {
 		return err
 	}
-	const told = "advertised.listeners=PLAINTEXT://127.0.0.1:"
-	return os.WriteFile(a.config, bytes.Replace(text, fmt.Append(nil, told, own), fmt.Append(nil, told, port), 1), 0o600)
+	return os.WriteFile(a.config, append(text, lines...), 0o600)
 }
 
 // serve starts the broker under a shell. The shell kills the broker when its stdin closes, so the broker never
@@ -174,7 +172,7 @@ func (a *apache) shutDown() error {
 	return err
 }
 
-// signal sends the signal STOP or CONT to the broker's process.
+// signal sends a signal such as STOP, CONT or KILL to the broker's process.
 func (a *apache) signal(name string) error {
 	_, err := io.WriteString(a.in, name+"\n")
 	return err

@@ -35,16 +35,16 @@ func filterDifferences(all []page.Difference, cluster bool) []page.Difference {
 
 // apacheTrio starts three Apache Kafka brokers, each of which is also a controller.
 func apacheTrio(t *testing.T) *trio {
-	return apacheTrioBehind(t, func(_ int, port int) int { return port })
+	return apacheTrioWith(t, func(_, _, _ int) (string, error) { return "", nil })
 }
 
 // trios allows only one three-broker Apache Kafka cluster at a time, because more than three Kafka processes start
 // too slowly.
 var trios sync.Mutex
 
-// apacheTrioBehind is like apacheTrio, but broker i advertises the port told(i, port) instead of its listening
-// port.
-func apacheTrioBehind(t *testing.T, told func(i, port int) int) *trio {
+// apacheTrioWith is like apacheTrio, but broker i gets the lines that settings returns for its listening port and
+// its controller port. These lines override the usual settings.
+func apacheTrioWith(t *testing.T, settings func(i, port, control int) (string, error)) *trio {
 	trios.Lock()
 	t.Cleanup(trios.Unlock)
 	ctx := timeoutContext(t)
@@ -64,9 +64,13 @@ func apacheTrioBehind(t *testing.T, told func(i, port int) int) *trio {
 	var errs [3]error
 	var wait sync.WaitGroup
 	for i := range brokers {
+		lines, err := settings(i, ports[i], controls[i])
+		if err != nil {
+			t.Fatal(err)
+		}
 		wait.Go(func() {
 			if brokers[i], errs[i] = newApache(ctx, firstBroker+i, ports[i], 0, controls[i], strings.Join(voters, ",")); errs[i] == nil {
-				errs[i] = brokers[i].advertisePort(ports[i], told(i, ports[i]))
+				errs[i] = brokers[i].override(lines)
 			}
 			if errs[i] == nil {
 				errs[i] = brokers[i].serve(ctx)

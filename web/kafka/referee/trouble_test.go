@@ -73,9 +73,9 @@ func (f *delayProxy) forward(from, to net.Conn) {
 func TestTroubles(t *testing.T) {
 	t.Parallel()
 	ways := [3]*delayProxy{}
-	c := apacheTrioBehind(t, func(i, port int) int {
+	c := apacheTrioWith(t, func(i, port, _ int) (string, error) {
 		ways[i] = newDelayProxy(t, port)
-		return ways[i].Addr().(*net.TCPAddr).Port
+		return fmt.Sprintf("advertised.listeners=PLAINTEXT://%s,AWAY://%s\n", ways[i].Addr(), farAway), nil
 	})
 	ctx := timeoutContext(t)
 	worker := c.franz(t, kgo.DefaultProduceTopic("places"), kgo.RecordPartitioner(kgo.RoundRobinPartitioner()), kgo.ConsumerGroup("app"), kgo.ConsumeTopics("places"))
@@ -114,10 +114,8 @@ func TestTroubles(t *testing.T) {
 		r.Picture(8, func(f *scene.Frame) {
 			headline, bad = sim.Plain(f.Headline.Text), f.Headline.Tone == sim.ToneBad || f.Headline.Tone == sim.ToneWarn
 		})
-		list, _ := r.Troubles(t.Context())
-		for i := range list {
-			all += sim.Plain(list[i].Text) + " " + sim.Plain(list[i].Ends) + "\n"
-		}
+		status := r.Status(t.Context())
+		all = watchtest.Sentences(&status.Report)
 		if headline != last {
 			last = headline
 			t.Log(last)
@@ -137,7 +135,7 @@ func TestTroubles(t *testing.T) {
 	}{
 		{"stopped", func() error { return c.stop(id) }, func() error { return c.start(id) }, []string{"Broker 103 is down."}},
 		{"frozen", func() error { return broker.signal("STOP") }, func() error { return broker.signal("CONT") },
-			[]string{"the partition leader, broker 103, does not answer.", "Broker 103 does not answer.", "Broker 103 is down."}},
+			[]string{"Broker 103 does not answer.", "Broker 103 is down."}},
 		{"slow", func() error { ways[id-firstBroker].delay.Store(int64(400 * time.Millisecond)); return nil },
 			func() error { ways[id-firstBroker].delay.Store(0); return nil }, []string{"Broker 103 is slow"}},
 	} {

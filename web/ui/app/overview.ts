@@ -23,9 +23,13 @@ interface Overview {
   leaderless: Places;
   underReplicated: Places;
   moving: Places;
+  /** True if a part of the cluster could not be read, so a count of 0 proves nothing. */
+  partly: boolean;
 }
 
 interface Lags {
+  /** True if the cluster may have more groups than the list. */
+  partly: boolean;
   count: number;
   groups: { name: string; state: string; lag: number | null; partly: boolean; topics: string[] }[];
 }
@@ -86,20 +90,21 @@ export class PartitaOverview extends LitElement {
   }
 
   private fact(label: string, n: number, which: unknown, grave = true): TemplateResult {
-    return html`<li class=${n === 0 ? "" : grave ? "bad" : "some"}>${label}<b>${count(n)}</b>${n === 0 ? nothing : html`<small>${which}</small>`}</li>`;
+    return html`<li class=${n === 0 ? "" : grave ? "bad" : "some"}>${label}<b>${n === 0 && this.overview?.partly ? "?" : count(n)}</b>${n === 0 ? nothing : html`<small>${which}</small>`}</li>`;
   }
 
-  private table({ groups, count: all }: Lags): TemplateResult {
-    if (all === 0) return html`<p>${words.noGroups}</p>`;
+  private table({ groups, count: all, partly }: Lags): TemplateResult {
+    const note = partly ? html`<p>${words.groupsMissing}</p>` : nothing;
+    if (all === 0) return partly ? html`${note}` : html`<p>${words.noGroups}</p>`;
     return html`<table>
       <thead><tr><th scope="col">${words.group}</th><th scope="col" class="lag">${words.lag}</th><th scope="col">${words.state}</th><th scope="col">${words.topics}</th></tr></thead>
       <tbody>${groups.map(
         (g) => html`<tr>
         <th scope="row">${this.link("group", g.name)}</th>
-        <td class="lag">${g.lag === null ? (g.state && g.topics.length === 0 ? words.uncommitted : words.unknown) : g.partly ? words.atLeast(count(g.lag)) : count(g.lag)}</td>
+        <td class="lag">${g.lag === null ? (g.state && !g.partly ? words.uncommitted : words.unknown) : g.partly ? words.atLeast(count(g.lag)) : count(g.lag)}</td>
         <td>${g.state || words.silent}</td>
         <td>${g.topics.map((name, i) => html`${i ? ", " : ""}${this.link("topic", name)}`)}</td></tr>`,
-      )}</tbody></table>${all > groups.length ? html`<p>${words.moreGroups(all - groups.length)}</p>` : nothing}`;
+      )}</tbody></table>${all > groups.length ? html`<p>${words.moreGroups(all - groups.length)}</p>` : nothing}${note}`;
   }
 
   protected override render(): TemplateResult {

@@ -23,9 +23,10 @@ export const words = {
   unknown: say("unknown"),
   uncommitted: say("nothing committed"),
   atLeast: (n: string) => say("at least {0}", n),
-  silent: say("coordinator does not answer"),
+  silent: say("could not be read"),
   counting: say("Asking how far each group has read…"),
-  noGroups: say("There are no groups, or you may not see them."),
+  groupsMissing: say("Some groups may be missing here, because not all groups could be listed."),
+  noGroups: say("The cluster has no groups."),
   moreGroups: (n: number) => say("{0} more groups are less far behind.", n),
   happened: (since: string) => say("What happened since {0}", since),
   aboutHappened: say(

@@ -1,0 +1,230 @@
+package watch
+
+import (
+	"iter"
+	"maps"
+	"slices"
+	"time"
+
+	"partita/engine/diagnosis"
+	"partita/engine/protocol"
+	"partita/engine/sim"
+	"partita/web/remote"
+)
+
+// This file converts a snapshot to the input of package diagnosis, which alone decides what is wrong. It also
+// stores when each state began, because a cluster reports only its present state.
+
+// state identifies a state whose onset is stored. Fields that do not apply are zero.
+type state struct {
+	name      string // such as "down" or "leader"
+	number    int32  // a broker id or a gapKind
+	group     string
+	partition protocol.TopicPartition
+}
+
+// onsets maps each present state to the time at which a poll first saw it.
+type onsets map[state]diagnosis.Onset
+
+func onsetAt(t time.Time, longer bool) diagnosis.Onset {
+	return diagnosis.Onset{At: protocol.Time(t.UnixMilli()), Longer: longer}
+}
+
+// collector builds the facts of one snapshot.
+type collector struct {
+	*snapshot
+	before onsets          // the onsets of the previous snapshot
+	now    diagnosis.Onset // the onset of a state that the previous snapshot does not have
+}
+
+// since stores and returns the onset of a present state.
+func (c *collector) since(s state) diagnosis.Onset {
+	onset, continues := c.before[s]
+	if !continues {
+		onset = c.now
+	}
+	c.onsets[s] = onset
+	return onset
+}
+
+// diagnose sets the facts and the report of a snapshot. was is the previous successful snapshot, or nil.
+func (p *snapshot) diagnose(was *snapshot) {
+	c := collector{snapshot: p, now: onsetAt(p.at, was == nil || p.at.Sub(was.at) > awayAfter)}
+	if p.onsets = (onsets{}); was != nil {
+		c.before = was.onsets
+	}
+	p.facts = diagnosis.Cluster{Now: c.now.At, Live: true, Brokers: c.collectBrokers(), NoController: p.headless}
+	if p.headless {
+		p.facts.ControllerSince = c.since(state{name: "no controller"})
+	}
+	for i := range p.topics {
+		t := &p.topics[i]
+		p.facts.Topics = append(p.facts.Topics, diagnosis.Topic{Name: t.Name, Partitions: int32(len(t.Partitions)), Internal: t.Internal})
+	}
+	for at, part := range p.allPartitions() {
+		if _, moves := p.moving[at]; moves || !p.isHealthy(part) {
+			p.facts.Partitions = append(p.facts.Partitions, c.collectPartition(at, part))
+		}
+	}
+	for i := range p.progress {
+		p.facts.Groups = append(p.facts.Groups, c.collectGroup(&p.progress[i]))
+	}
+	for _, g := range p.gaps {
+		p.facts.Gaps = append(p.facts.Gaps, diagnosis.Gap{Text: g.text, Advice: g.advice, Since: c.since(state{name: "gap", number: int32(g.kind)})})
+	}
+	p.report = diagnosis.Diagnose(&p.facts)
+	if was != nil {
+		keepOnsets(&p.report, &was.report)
+	}
+}
+
+// keepOnsets gives each cause that continues its earlier onset. The facts alone would move the onset: the oldest
+// unread record of a slow group gets newer, and old samples are dropped.
+func keepOnsets(now, before *diagnosis.Report) {
+	type identity struct {
+		kind diagnosis.Kind
+		why  string
+	}
+	began := map[identity]diagnosis.Onset{}
+	for _, c := range slices.Backward(before.Causes) {
+		began[identity{c.Kind, c.Why}] = c.Since
+	}
+	for i := range now.Causes {
+		c := &now.Causes[i]
+		if onset, continues := began[identity{c.Kind, c.Why}]; continues && c.Kind != diagnosis.Unknown {
+			c.Since = onset
+		}
+	}
+}
+
+// diagnoseFailure sets the report of a snapshot whose poll failed. Only the failure is known, so the report has no
+// other cause.
+func (p *snapshot) diagnoseFailure() {
+	total := diagnosis.Gap{Total: true, Since: onsetAt(p.at, false), Text: sim.Say("The cluster does not answer. This is how it was."),
+		Advice: sim.Say("It is asked again and again, and shown as soon as it answers.")}
+	if p.unread != nil {
+		total.Text, total.Advice = sim.Say("Partita could not read the cluster."), sim.Say("Partita keeps asking. The server's log has the details.")
+	} else if p.neverAnswered() {
+		total.Text = sim.Say("The cluster does not answer yet.")
+	}
+	p.report = diagnosis.Diagnose(&diagnosis.Cluster{Now: protocol.Time(p.time().UnixMilli()), Live: true, Gaps: []diagnosis.Gap{total}})
+}
+
+// collectBrokers returns the live brokers and all other brokers that have a replica, sorted by id.
+func (c *collector) collectBrokers() (list []diagnosis.Broker) {
+	ids := map[int32]bool{}
+	for _, b := range c.brokers {
+		ids[b.ID] = true
+	}
+	for _, part := range c.allPartitions() {
+		for _, id := range part.Replicas {
+			ids[id] = true
+		}
+	}
+	for _, id := range slices.Sorted(maps.Keys(ids)) {
+		b := diagnosis.Broker{ID: id}
+		switch {
+		case !c.isBrokerLive(id):
+			b.State = diagnosis.BrokerDown
+		case slices.Contains(c.silent, id):
+			b.State = diagnosis.BrokerSilent
+		case c.slow[id] > 0:
+			b.DelayMs, b.SlowSince = c.slow[id].Milliseconds(), c.since(state{name: "slow", number: id})
+		}
+		if b.State != diagnosis.BrokerRunning { // a killed broker is first silent and then down, with one onset
+			b.Since = c.since(state{name: "away", number: id})
+		}
+		list = append(list, b)
+	}
+	return list
+}
+
+// isHealthy reports whether a partition has a leader, and all its replicas are in sync on healthy brokers.
+func (p *snapshot) isHealthy(part *remote.Partition) bool {
+	return part.HasLiveLeader(p.brokers) && len(part.InSync) >= len(part.Replicas) && len(part.Offline) == 0 &&
+		!slices.ContainsFunc(part.Replicas, func(id int32) bool {
+			return !p.isBrokerLive(id) || slices.Contains(p.silent, id) || p.slow[id] > 0
+		})
+}
+
+func (c *collector) collectPartition(at protocol.TopicPartition, part *remote.Partition) diagnosis.Partition {
+	moving, moves := c.moving[at]
+	out := diagnosis.Partition{TopicPartition: at, Leader: part.Leader, MinISR: int32(c.least[at.Topic]), Moving: moves}
+	if !part.HasLiveLeader(c.brokers) {
+		out.Leader = remote.Unknown
+	}
+	out.LeaderSince = c.since(state{name: "leader", number: out.Leader, partition: at})
+	out.ISRSince = c.since(state{name: "ISR size", number: int32(len(part.InSync)), partition: at})
+	if moves {
+		out.MovingSince = c.since(state{name: "moving", partition: at})
+	}
+	for _, id := range part.Replicas {
+		r := diagnosis.Replica{Broker: id, InSync: slices.Contains(part.InSync, id), Adding: slices.Contains(moving.Adding, id)}
+		r.Awaited = out.Leader < 0 && r.InSync && !c.isBrokerLive(id)
+		// An offline replica on a live broker means a failed disk. The broker must also have been live when the
+		// metadata was fetched, or it may just have restarted.
+		r.Offline = slices.Contains(part.Offline, id) && c.isBrokerLive(id) && slices.Contains(c.lived, id)
+		out.Replicas = append(out.Replicas, r)
+	}
+	return out
+}
+
+func (c *collector) collectGroup(in *groupProgress) diagnosis.Group {
+	g := diagnosis.Group{Name: in.Name, Share: in.Kind == remote.Share, Cooperative: in.cooperative, Unsure: in.Kind == remote.Classic,
+		MembersUnknown: in.Kind == remote.Streams && in.State != "Empty", Members: slices.Clone(in.members), Progress: slices.Clone(in.partitions)}
+	if t := c.topic(protocol.OffsetsTopic); t != nil && len(t.Partitions) > 0 {
+		g.Coordinator = protocol.Partition(protocol.CoordinatorPartition(in.Name, int32(len(t.Partitions))))
+	}
+	if !in.read {
+		return g
+	}
+	switch in.State {
+	case "PreparingRebalance":
+		g.Phase = diagnosis.Joining
+	case "CompletingRebalance":
+		g.Phase = diagnosis.Syncing
+	}
+	g.Since = c.since(state{name: in.State, group: in.Name})
+	for i := range g.Progress {
+		if one := &g.Progress[i]; one.End >= 0 && one.Committed > one.End {
+			one.AheadSince = c.since(state{name: "ahead", group: in.Name, partition: one.TopicPartition})
+		}
+	}
+	return g
+}
+
+// allPartitions yields every partition of every topic, sorted.
+func (p *snapshot) allPartitions() iter.Seq2[protocol.TopicPartition, *remote.Partition] {
+	return func(yield func(protocol.TopicPartition, *remote.Partition) bool) {
+		for i := range p.topics {
+			t := &p.topics[i]
+			for j := range t.Partitions {
+				if !yield(protocol.TopicPartition{Topic: t.Name, Partition: protocol.Partition(j)}, &t.Partitions[j]) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// partition returns the metadata of a partition, or nil if the partition does not exist.
+func (p *snapshot) partition(at protocol.TopicPartition) *remote.Partition {
+	if t := p.topic(at.Topic); t != nil && at.Partition >= 0 && int(at.Partition) < len(t.Partitions) {
+		return &t.Partitions[at.Partition]
+	}
+	return nil
+}
+
+// hasWorkingLeader reports whether a partition's leader is a live broker that responds.
+func (p *snapshot) hasWorkingLeader(part *remote.Partition) bool {
+	return part.HasLiveLeader(p.brokers) && !slices.Contains(p.silent, part.Leader)
+}
+
+func (p *snapshot) isBrokerLive(id int32) bool {
+	return slices.ContainsFunc(p.brokers, func(b remote.Broker) bool { return b.ID == id })
+}
+
+// isBrokerDown reports whether a broker has replicas but is not live.
+func (p *snapshot) isBrokerDown(id int32) bool {
+	return slices.ContainsFunc(p.facts.Brokers, func(b diagnosis.Broker) bool { return b.ID == id && b.State == diagnosis.BrokerDown })
+}

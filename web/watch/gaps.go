@@ -1,0 +1,155 @@
+package watch
+
+import (
+	"errors"
+	"maps"
+	"slices"
+
+	"partita/engine/diagnosis"
+	"partita/engine/protocol"
+	"partita/engine/sim"
+	"partita/engine/table"
+	"partita/web/remote"
+)
+
+// gap is a part of the cluster that could not be read. With a gap, the diagnosis cannot call the cluster well.
+type gap struct {
+	kind         gapKind
+	text, advice string // phrases; text continues the words "Cannot tell:"
+}
+
+// gapKind is the reason for a gap. A snapshot has at most one gap of each kind.
+type gapKind uint8
+
+const (
+	gapNotYet      gapKind = iota // the first responses have not arrived
+	gapTopics                     // Kafka may hide topics
+	gapGroups                     // Kafka may hide groups
+	gapPermissions                // the user's permissions could not be checked
+	gapDenied                     // the user is not allowed to describe some listed groups
+	gapTopic                      // the metadata of a topic has an error
+	gapList                       // a broker did not list its groups
+	gapGroup                      // a group could not be read
+	gapOffsets                    // the offsets of a partition could not be read
+	gapPosition                   // a group has no commit in a partition with records
+	gapResponse                   // a response was invalid
+)
+
+// hasGap reports whether the snapshot has a gap of one of the given kinds.
+func (p *snapshot) hasGap(kinds ...gapKind) bool {
+	return slices.ContainsFunc(p.gaps, func(g gap) bool { return slices.Contains(kinds, g.kind) })
+}
+
+// findGaps returns the gaps in a snapshot. s is the present survey, or nil if none has finished recently.
+func (p *poller) findGaps(next *snapshot, s *survey) (list []gap) {
+	add := func(kind gapKind, text, advice string) { list = append(list, gap{kind, text, advice}) }
+	if next.hidden.Topics {
+		add(gapTopics, sim.Say("Kafka may be hiding topics from this user."), sim.Say("Allow the user to Describe all topics."))
+	}
+	if next.hidden.Groups {
+		add(gapGroups, sim.Say("Kafka may be hiding groups from this user."), sim.Say("Allow the user to Describe the cluster and all groups."))
+	}
+	if next.unread != nil {
+		add(gapResponse, sim.Say("Partita could not read the cluster."), sim.Say("Partita keeps asking. The server's log has the details."))
+	}
+	if i := slices.IndexFunc(next.topics, func(t remote.Topic) bool { return t.Err != nil }); i >= 0 {
+		add(gapTopic, sim.Say("topic {0} could not be read.", sim.Name(next.topics[i].Name)), p.reason(next.topics[i].Err))
+	}
+	answered := true // every broker has answered a ping and a request for its groups, or is known to be silent
+	var unlisted []int32
+	for _, b := range next.brokers {
+		at := p.peers[b.ID]
+		if answered = answered && (at.silent || at.hasListed && len(at.pongs) > 0); at.listErr != nil && !at.silent {
+			unlisted = append(unlisted, b.ID)
+		}
+	}
+	if unlisted != nil {
+		add(gapList, sim.Say("the groups of broker {0} could not be listed.", number(unlisted[0])), p.reason(p.peers[unlisted[0]].listErr))
+	}
+	// After the first complete survey, a new group or broker is no gap: the next survey starts at once.
+	p.surveyor.covered = s != nil && (p.surveyor.covered || answered && p.whole.hasFinishedOnce() &&
+		!slices.ContainsFunc(next.progress, func(g groupProgress) bool { return s.groups[g.Name] == nil && p.listed[g.Name].gone.IsZero() }))
+	if !p.surveyor.covered {
+		add(gapNotYet, sim.Say("the cluster has not been read completely yet."), "")
+	}
+	if s != nil {
+		list = slices.Concat(list, p.findSurveyGaps(next, s), p.surveyor.tracker.findUnknownPositions(next, s))
+	}
+	return list
+}
+
+// findSurveyGaps returns a gap for each kind of request that failed in a survey.
+func (p *poller) findSurveyGaps(next *snapshot, s *survey) (list []gap) {
+	if s.hiddenErr != nil {
+		list = append(list, gap{gapPermissions, sim.Say("the permissions of this user could not be checked."), p.reason(s.hiddenErr)})
+	}
+	var denied, failed []string
+	for i := range next.progress {
+		switch g := s.groups[next.progress[i].Name]; {
+		case g == nil || g.err == nil:
+		case remote.IsAuthorizationError(g.err):
+			denied = append(denied, g.Name)
+		default:
+			failed = append(failed, g.Name)
+		}
+	}
+	if denied != nil {
+		list = append(list, gap{gapDenied, sim.Say("this user is not allowed to see {0}.", groupList(denied)), sim.Say("Allow the user to Describe the cluster and all groups.")})
+	}
+	if failed != nil {
+		list = append(list, gap{gapGroup, sim.Say("the members and commits of {0} could not be read.", groupList(failed)), p.reason(s.groups[failed[0]].err)})
+	}
+	// A partition that still has no working leader is reported as a cause.
+	parts := slices.DeleteFunc(slices.Collect(maps.Keys(s.logs)), func(at protocol.TopicPartition) bool {
+		part := next.partition(at)
+		return s.logs[at].err == nil || part == nil || !next.hasWorkingLeader(part)
+	})
+	if table.Sort(parts); len(parts) > 0 {
+		list = append(list, gap{gapOffsets, sim.Say("the offsets of {0} could not be read.", diagnosis.PartitionList(parts, true)), p.reason(s.logs[parts[0]].err)})
+	}
+	return list
+}
+
+// findUnknownPositions returns a gap if a group owns a partition with records but has no commit there. Kafka does
+// not reveal a consumer's position. So a consumer that is stuck at its first record looks the same as a consumer
+// that started at the end of the log. A new consumer has commitsWithin for its first commit.
+func (t *progressTracker) findUnknownPositions(next *snapshot, s *survey) []gap {
+	var groups []string
+	var parts []protocol.TopicPartition
+	for i := range next.progress {
+		g := &next.progress[i]
+		for j := range g.partitions {
+			one := &g.partitions[j]
+			state, ok := t.uncommitted[groupPartition{g.Name, one.TopicPartition}]
+			old := state.end > int64(one.Start) && (state.old || s.at.Sub(state.since) >= commitsWithin)
+			waited := one.Waiting && s.at.UnixMilli()-int64(one.WaitingSince.At) >= commitsWithin.Milliseconds()
+			// After StalledMs the diagnosis reports the waiting records as a cause.
+			stalled := one.Waiting && one.Lag() >= diagnosis.WaitingLeast && next.at.UnixMilli()-int64(one.WaitingSince.At) >= diagnosis.StalledMs
+			if ok && one.End > one.Start && (old || waited) && !stalled {
+				groups, parts = append(groups, g.Name), append(parts, one.TopicPartition)
+			}
+		}
+	}
+	if groups == nil {
+		return nil
+	}
+	table.Sort(parts)
+	return []gap{{gapPosition, sim.Say("{0} has no commit for the records in {1}.", groupList(slices.Compact(groups)), diagnosis.PartitionList(slices.Compact(parts), true)),
+		sim.Say("A consumer is stuck before its first commit, or it started after these records. Check its log.")}}
+}
+
+// reason returns a phrase that explains a failed request.
+func (p *poller) reason(err error) string {
+	if errors.Is(err, errNoBroker) || remote.IsNoResponse(err) && !errors.Is(err, remote.ErrUnreadable) {
+		return sim.Say("No broker answered the request.")
+	}
+	return sim.Say("The reason: {0}", p.cluster.Explain(err).Error())
+}
+
+// groupList returns a phrase with the name of a single group, or with the first name and the number of the others.
+func groupList(names []string) string {
+	if len(names) == 1 {
+		return sim.Say("group {0}", sim.Name(names[0]))
+	}
+	return sim.Say("group {0} (and {1} more)", sim.Name(names[0]), number(int32(len(names)-1)))
+}
