@@ -154,12 +154,12 @@ test-slow-siege: #: the raids on the door with all their sockets, for two minute
 	$(SUM) env PARTITA_SOAK=2m $(GOTEST) -tags=siege -run='^TestDoor$$' ./web/siege
 
 # These tests start Kafka's command-line tools hundreds of times, so they have a separate step.
-SLOW_KAFKA := '^Test(ResetOffsets|ToolsEverywhere)$$'
+SLOW_KAFKA := '^Test(ResetOffsets|ToolsEverywhere|Health)$$'
 test-kafka: #: Apache Kafka as referee: its tools, and the same work done there and here
 	$(INSTALL) kafka clients
 	$(SUM) $(GOTEST) $(WAITING) -timeout=12m -skip=$(SLOW_KAFKA) ./web/kafka/referee
 
-test-slow-kafka: #: all cases of reset-offsets and of our tools, compared with Kafka's tools
+test-slow-kafka: #: all cases of reset-offsets and of our tools, compared with Kafka's tools; health at three brokers
 	$(INSTALL) kafka clients
 	$(SUM) $(GOTEST) $(WAITING) -run=$(SLOW_KAFKA) ./web/kafka/referee
 
