@@ -106,6 +106,7 @@ type Door struct {
 	budgets  Budgets
 	memory   memory
 	handlers *Queue   // HTTP handlers
+	overdue  *Places  // HTTP handlers that continue without their turn
 	pages    *Answers // unread HTTP responses
 
 	addressLines, browserLines rates
@@ -126,6 +127,7 @@ func New(b Budgets, log *slog.Logger) *Door {
 	d.memory = memory{door: d, limit: b.RequestMemory, accounts: map[*Account]struct{}{}}
 	d.Connections = &Places{door: d, limit: b.Connections, addressLimit: b.AddressConnections, kind: "connections", errFull: ErrFull, errCrowd: ErrCrowd}
 	d.Rooms = &Places{door: d, limit: b.Rooms - 1, addressLimit: b.AddressRooms, kind: "rooms", errFull: ErrTooMany, errCrowd: ErrRooms}
+	d.overdue = &Places{door: d, limit: maxOverdue, addressLimit: maxOverdue / 4, kind: "slow requests", errFull: ErrFull, errCrowd: ErrCrowd}
 	d.PageConnections = d.NewLobby(b.PageConnections, b.AddressPageConnections)
 	return d
 }

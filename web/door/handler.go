@@ -21,9 +21,12 @@ const (
 	maxTrustedScript = 1 << 20
 )
 
-// maxTurn is how long a handler can keep other requests waiting. A handler that waits for a busy room or for a real
-// cluster continues without its turn.
-const maxTurn = 250 * time.Millisecond
+// A handler that takes longer than maxTurn continues without its turn, because it probably waits for a busy room or
+// for a real cluster. Only maxOverdue handlers can do so, and a quarter of them for one address.
+const (
+	maxTurn    = 250 * time.Millisecond
+	maxOverdue = 32
+)
 
 // bodyLimit returns the maximum size of a request's body. Only a script can be larger than a small form.
 func bodyLimit(r *http.Request, g Guest) int {
@@ -63,9 +66,26 @@ func (d *Door) Handler(next http.Handler, who func(*http.Request) room.Visitor) 
 		if !d.pages.Wait(r.Context().Done()) {
 			return
 		}
-		defer time.AfterFunc(maxTurn, leave).Stop()
-		next.ServeHTTP(&response{w, leave, d.pages.Track(func() { control.SetWriteDeadline(time.Now()) })}, r)
+		// A handler that has begun to write is not overdue, however long its client takes to read.
+		finish := sync.OnceFunc(d.leaveIfOverdue(g, leave))
+		defer finish()
+		unread := d.pages.Track(func() { control.SetWriteDeadline(time.Now()) })
+		next.ServeHTTP(&response{w, func() { finish(); leave() }, unread}, r)
 	})
+}
+
+// leaveIfOverdue calls leave after maxTurn, unless too many handlers are overdue. The caller must call finish when the
+// handler has written or returned.
+func (d *Door) leaveIfOverdue(g Guest, leave func()) (finish func()) {
+	finished := make(chan struct{})
+	timer := time.AfterFunc(maxTurn, func() {
+		if release, err := d.overdue.Acquire(g); err == nil {
+			leave()
+			<-finished
+			release()
+		}
+	})
+	return func() { timer.Stop(); close(finished) }
 }
 
 // readBody reads a request's body of at most limit bytes. It claims memory only for bytes that have arrived.

@@ -9,9 +9,11 @@ import (
 	"net/http/httptest"
 	"net/netip"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"testing/iotest"
 	"testing/synctest"
+	"time"
 
 	"partita/engine/room"
 )
@@ -132,4 +134,27 @@ func TestUnfinishedHTTPRequests(t *testing.T) {
 			})
 		})
 	}
+}
+
+// TestSlowHandlers checks that a few waiting handlers do not keep other requests out, and that one address cannot
+// run ever more handlers at once.
+func TestSlowHandlers(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		d, proceed := newDoor(func(*Budgets) {}), make(chan struct{})
+		d.handlers = NewQueue(2)
+		var running atomic.Int32
+		h := d.Handler(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { running.Add(1); <-proceed }),
+			func(*http.Request) room.Visitor { return room.Visitor{Host: "/school"} })
+		for range 100 {
+			go h.ServeHTTP(httptest.NewRecorder(), httptest.NewRequest("GET", "/", nil))
+		}
+		time.Sleep(time.Minute)
+		if got, want := running.Load(), int32(2+maxOverdue/4); got != want {
+			t.Errorf("%d handlers are running, want %d", got, want)
+		}
+		close(proceed)
+		if synctest.Wait(); running.Load() != 100 || d.overdue.Count() != 0 {
+			t.Errorf("%d of 100 handlers have run, and %d still count as overdue", running.Load(), d.overdue.Count())
+		}
+	})
 }

@@ -31,7 +31,7 @@ func fetch(c *call, q *kmsg.FetchRequest, a *kmsg.FetchResponse) {
 		return
 	}
 	defer c.server.sessions.end(s)
-	a.SessionID = s.id
+	a.SessionID, c.fetched = s.id, len(s.parts)
 	replies := c.applyAll(1, func(d host.Desk, _ int) protocol.Command { return c.fetchCommand(d.Engine(), q, s) })
 	c.fetching.more = c.fetching.more[:0]
 	body, ok := replies[0].Body.(*protocol.FetchReply)

@@ -14,6 +14,7 @@ type call struct {
 	request    *request
 	throttleMs int32
 	blamed     int  // number of rejected records listed so far in a Produce response
+	fetched    int  // number of partitions in a Fetch, including the partitions of its session
 	silent     bool // send no response, as for a Produce with acks=0
 	last       bool // close the connection after the response
 	gone       bool // the connection or the room has closed, so the call is abandoned
@@ -66,10 +67,10 @@ func (c *call) applyAll(n int, command func(d host.Desk, i int) protocol.Command
 	return c.replies
 }
 
-// withDesk calls work with the room locked. An ordinary Produce or Fetch takes the lock at once, because its size
-// bounds its work and a queue would cost throughput. Any other request waits for its guest's turn.
+// withDesk calls work with the room locked. A Produce or Fetch with few partitions takes the lock at once, because
+// its work is small and a queue would cost throughput. Any other request waits for its guest's turn.
 func (c *call) withDesk(work func(d host.Desk)) error {
-	if c.request.response != nil {
+	if c.request.response != nil && len(c.request.checked)+c.fetched <= fewPartitions {
 		return c.host.At(c.session, work)
 	}
 	return c.host.AtInTurn(c.guest, c.request.size, c.session, work)

@@ -20,6 +20,8 @@ const (
 	// heldMost is the maximum total size of one connection's unanswered large requests, in bytes. A single request
 	// can exceed it.
 	heldMost = 32 << 20
+	// fewPartitions is the largest number of partitions with which a Produce or Fetch does not wait for its turn.
+	fewPartitions = 128
 	// aheadMost is how many requests a connection queues while an earlier request is being answered.
 	aheadMost = 8
 	// atOnceMost is the largest request whose buffer is allocated in full before the data arrives, in bytes. It

@@ -26,6 +26,8 @@ func (s *socket) read(l *Sockets, code string, who room.Visitor) {
 		h, session, refusal = s.openSession(l, code, who)
 	}
 	if refusal != nil {
+		// A refused socket waits for the client's close frame. Until then it counts as an HTTP connection.
+		defer rooms.Door().PageConnections.Enter(who.Host, func() { s.conn.Close() }).Leave()
 		s.End(refusal)
 		err = s.readPackets(nil)
 	} else {
