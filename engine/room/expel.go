@@ -2,6 +2,7 @@ package room
 
 import (
 	"slices"
+	"strings"
 )
 
 // This file has the parts of Room with which the server keeps unwanted visitors out (web/host).
@@ -33,10 +34,11 @@ func (r *Room) Expel(expelled func(person string) bool) {
 }
 
 // Mask hides record content from all pages, seats and script lines from now on; see sim.Hooks.Mask. It also drops
-// the notes, which quote the lines that sent the records. The logs do not change, so Kafka clients still read the
+// the notes and the earlier lines that quote records. The logs do not change, so Kafka clients still read the
 // content.
 func (r *Room) Mask(mask func(batches []byte) []byte) {
 	r.world.Mask, r.changed = mask, true
+	r.world.MaskLines(sendsRecords, "send ****")
 	r.builder.Clear()
 	r.builder.ClearNotes()
 	for _, s := range r.sessions {
@@ -44,4 +46,10 @@ func (r *Room) Mask(mask func(batches []byte) []byte) {
 			r.sendOrder(s, orderClear, "", "")
 		}
 	}
+}
+
+// sendsRecords reports whether a script line writes records, directly or through one of Kafka's tools.
+func sendsRecords(line string) bool {
+	verb := strings.TrimLeft(line, `"' `)
+	return strings.HasPrefix(verb, "send") || strings.Contains(line, "kafka-console-producer") || strings.Contains(line, "kcat")
 }

@@ -241,7 +241,7 @@ func (s *Seat) paint(now protocol.Time) {
 	v, p := &s.view, &s.picture
 	*p = scene.Seat{
 		Room: s.room, Group: s.config.GroupID, Name: s.config.ClientID,
-		Online: s.isRoomReachable(now), Polling: s.polling,
+		Online: s.isRoomReachable(now), Waiting: s.unadmitted, Polling: s.polling,
 		ProcessMs: int32(s.config.App.ProcessMs), Processed: int64(len(s.history.rows)),
 		Generation: -1, Parts: p.Parts[:0], Notes: s.notes, LastNote: s.noted,
 	}

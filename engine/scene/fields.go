@@ -5,8 +5,8 @@ package scene
 // The version of an encoded picture follows from its definition, so that a page from before a
 // change is told to reload.
 const (
-	FrameVersion uint32 = 0x716cbe11
-	SeatVersion  uint32 = 0x6a590d3b
+	FrameVersion uint32 = 0x8e03486d
+	SeatVersion  uint32 = 0x53583e37
 )
 
 func (e *encoder) putBroker(b *Broker) {
@@ -369,6 +369,7 @@ func (e *encoder) putSeat(s *Seat) {
 	e.u8(uint8(s.State))
 	e.text(s.Title)
 	e.flag(s.Online)
+	e.flag(s.Waiting)
 	e.flag(s.Polling)
 	e.number(s.Uncommitted)
 	e.i32(s.ProcessMs)

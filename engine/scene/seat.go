@@ -9,6 +9,7 @@ type Seat struct {
 	State       MemberState
 	Title       string // the tab's state in words: "You own 2 of 6 partitions. 4 other tabs share the rest."
 	Online      bool   // the tab is connected and the room responds
+	Waiting     bool   // the server has not admitted the tab, and Title says why
 	Polling     bool
 	Uncommitted int64 // number of records processed but not committed
 	ProcessMs   int32

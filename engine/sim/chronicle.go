@@ -294,6 +294,19 @@ func (w *World) Masked(batches []byte) []byte {
 	return w.Mask(batches)
 }
 
+// MaskLines replaces the text of the script lines in the history that match. It copies the list, because snapshots
+// may share it.
+func (w *World) MaskLines(match func(line string) bool, text string) {
+	c := &w.chronicle
+	c.happened = slices.Clone(c.happened)
+	for i := range c.happened {
+		if h := &c.happened[i]; h.What == ByLine && match(h.Text) {
+			h.Text = text
+		}
+	}
+	c.recountTexts()
+}
+
 // MaskReply masks the records in a Fetch or ShareFetch reply that users will see.
 func (w *World) MaskReply(reply *protocol.Reply) {
 	switch body := reply.Body.(type) {

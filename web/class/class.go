@@ -8,7 +8,6 @@
 package class
 
 import (
-	"maps"
 	"strconv"
 	"strings"
 
@@ -36,9 +35,6 @@ var phases = [...]string{"situation", "vote", "talk", "again", "happens", "call"
 // String returns the name of the phase as used in JSON.
 func (p Phase) String() string { return phases[p] }
 
-// votersMost is the maximum number of voters for one question.
-const votersMost = 5000
-
 // Class is the state of a class that works through a list of questions.
 type Class struct {
 	questions []*Question
@@ -48,18 +44,15 @@ type Class struct {
 	news      int // change counter that tells the owner when to send updates
 	over      bool
 
-	shown  bool           // whether all users can see the vote counts
-	first  map[string]int // each voter's answer (from 1) before the discussion
-	again  map[string]int // each voter's answer (from 1) after the discussion
+	poll // the votes on the current question (votes.go)
+
+	shown  bool // whether all users can see the vote counts
 	talked bool
 	right  int // the right answer, from 1; 0 before the outcome, or if no answer is right
 	marks  []mark
 
-	repaired []solved       // participants that fixed the problem, the fastest first
-	claims   int            // number of solutions submitted for this question
-	tries    map[string]int // number of solutions submitted by each voter
-
-	seats int // number of possible voters: present now, or already voted
+	repaired []solved // participants that fixed the problem, the fastest first
+	claims   int      // number of solutions submitted for this question
 
 	stage *stage
 	night *OnCall // state of the on-call exercise; nil for a lesson
@@ -77,8 +70,8 @@ func New(now protocol.Time, questions []*Question) (*Class, error) {
 // beginQuestion resets the votes and starts the question with index at.
 func (c *Class) beginQuestion(now protocol.Time, at int) (err error) {
 	c.at, c.shown, c.talked, c.right = at, false, false, 0
-	c.first, c.again = map[string]int{}, map[string]int{}
-	c.repaired, c.claims, c.tries = nil, 0, map[string]int{}
+	c.poll = poll{ballots: map[string]*ballot{}, seats: c.seats}
+	c.repaired, c.claims = nil, 0
 	if c.night = nil; c.question().night != nil {
 		return c.beginNight(now)
 	}
@@ -104,7 +97,7 @@ func (c *Class) Over() bool { return c.over }
 // ErrOrder is the error for an invalid class command, and lists the valid commands. ErrNone is the error for a
 // class command in a room without a running lesson.
 var (
-	ErrOrder = sim.Refusal(sim.Say("say class next, see, show, hide, slowly, repair or close; and at any time class hold, pick, look, free or restart"))
+	ErrOrder = sim.Refusal(sim.Say("say class next, see, show, hide, slowly, repair or close; and at any time class hold, pick, look, free, door, remove or restart"))
 	ErrNone  = sim.Refusal(sim.Say("no lesson is on in this room: class open all begins the course, and class list says what there is"))
 )
 
@@ -208,11 +201,7 @@ func (c *Class) replay(now protocol.Time) (err error) {
 func (c *Class) markAnswer() {
 	c.right = c.stage.rightAnswer(c.question().conditions)
 	c.setPhase(Seen)
-	votes := c.tally(c.votes())
-	c.marks[c.at].Voted = len(c.votes())
-	if c.right > 0 {
-		c.marks[c.at].Right = votes[c.right-1]
-	}
+	c.recordResult()
 }
 
 // Advance runs the stage up to now, within the work budget. It reports whether more work is pending.
@@ -230,63 +219,3 @@ func (c *Class) Advance(now protocol.Time, budget int) (more bool) {
 // ChangeCount returns a counter that increases when the phase or the on-call exercise changes. The owner uses it
 // to detect changes that no command caused.
 func (c *Class) ChangeCount() int { return c.news }
-
-// Vote records a person's answer (from 1) and reports whether it was accepted. A later vote replaces an earlier
-// vote. A vote is ignored outside the voting phases, for another step, or for an answer that does not exist.
-func (c *Class) Vote(person string, step, answer int) (taken bool) {
-	votes := c.first
-	if c.phase == Again {
-		votes = c.again
-	}
-	who := voter(person)
-	_, known := votes[who]
-	if c.phase != Vote && c.phase != Again || step != c.step || answer < 1 || answer > len(c.question().conditions) ||
-		person == "" || !known && len(votes) >= votersMost {
-		return false
-	}
-	votes[who] = answer
-	return true
-}
-
-// votes returns each voter's latest answer. The first answer counts for a voter that did not vote again.
-func (c *Class) votes() map[string]int {
-	if len(c.again) == 0 {
-		return c.first
-	}
-	all := map[string]int{}
-	maps.Copy(all, c.first)
-	maps.Copy(all, c.again)
-	return all
-}
-
-// tally returns the number of votes for each answer.
-func (c *Class) tally(votes map[string]int) []int {
-	counts := make([]int, len(c.question().conditions))
-	for _, answer := range votes {
-		counts[answer-1]++
-	}
-	return counts
-}
-
-// CountSeats updates the number of possible voters. here lists the people that have a seat now, and can contain
-// duplicates.
-func (c *Class) CountSeats(here []string) {
-	votes := c.votes()
-	c.seats = len(votes)
-	counted := map[string]bool{}
-	for _, person := range here {
-		if _, voted := votes[voter(person)]; !voted && !counted[person] {
-			counted[person] = true
-			c.seats++
-		}
-	}
-}
-
-// round returns the second round's votes during Talk and Again. In all other phases it returns each voter's latest
-// answer.
-func (c *Class) round() map[string]int {
-	if c.phase == Talk || c.phase == Again {
-		return c.again
-	}
-	return c.votes()
-}

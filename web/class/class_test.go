@@ -84,7 +84,7 @@ func TestQuestion(t *testing.T) {
 		}
 	}
 	c.Vote("seat 0", c.step, 3) // replaces the earlier vote of seat 0
-	c.CountSeats([]string{"seat 0", "seat 1", "seat 9", "seat 9"})
+	c.SetPresent(0, []string{"seat 0", "seat 1", "seat 2", "seat 3", "seat 4", "seat 5", "seat 9"})
 	if v := c.View(presenter); v.Voted != 6 || v.Seats != 7 || !slices.Equal(v.Votes, []int{1, 1, 4}) {
 		t.Errorf("got %d of %d voted with counts %v, want 6 of 7 with [1 1 4]", v.Voted, v.Seats, v.Votes)
 	}
@@ -198,12 +198,6 @@ func TestWreckers(t *testing.T) {
 	}
 	refused("of nobody", "", asked, 1)
 	refused("for another step", "a", asked+1, 1)
-	for i := range votersMost + 10 {
-		c.Vote(fmt.Sprint(i), asked, 1)
-	}
-	if n := len(c.first); n != votersMost {
-		t.Errorf("got %d stored votes, want votersMost", n)
-	}
 	c.say(fmt.Sprint("next ", asked))
 	c.say(fmt.Sprint("next ", asked)) // a second remote control sends the same command
 	c.wantPhase(Talk)
@@ -245,5 +239,17 @@ func TestChosen(t *testing.T) {
 	list, err := List(lesson.Built(), "ko")
 	if err != nil || !strings.Contains(list, "# 브로커\ncopies\t") || strings.Count(list, "\n") != len(lessons)+len(nights)+len(course.Parts)-1 {
 		t.Error(list, err)
+	}
+}
+
+// TestNoHintNeedsAConsole checks that no text of a question tells the class to type a line. The projector and the
+// phones have no console.
+func TestNoHintNeedsAConsole(t *testing.T) {
+	for _, q := range open(t, "all").questions {
+		for language, text := range q.seen {
+			if q.night == nil && (strings.Contains(text.Told+text.Seen, "<code>why ") || text.Seen == "") {
+				t.Errorf("%s (%s): got %q. Put a hint about a why line into a sentence of its own, after the explanation", q.name, language, text.Told+text.Seen)
+			}
+		}
 	}
 }

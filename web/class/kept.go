@@ -39,10 +39,19 @@ func voter(person string) string {
 	return base64.RawURLEncoding.EncodeToString(sum[:12])
 }
 
-// Snapshot returns the state that Restore needs. The result shares its maps and slices with c, so it is valid only
+// Snapshot returns the state that Restore needs. The result shares its slices with c, so it is valid only
 // until c changes.
 func (c *Class) Snapshot() *Snapshot {
-	k := &Snapshot{Question: c.at, Phase: c.phase, Step: c.step, Shown: c.shown, Talked: c.talked, First: c.first, Again: c.again, Marks: c.marks, Repaired: c.repaired}
+	k := &Snapshot{Question: c.at, Phase: c.phase, Step: c.step, Shown: c.shown, Talked: c.talked, Marks: c.marks, Repaired: c.repaired,
+		First: map[string]int{}, Again: map[string]int{}}
+	for voter, b := range c.ballots {
+		if b.counts && b.first > 0 {
+			k.First[voter] = b.first
+		}
+		if b.counts && b.again > 0 {
+			k.Again[voter] = b.again
+		}
+	}
 	for _, q := range c.questions {
 		k.Lessons = append(k.Lessons, q.name)
 	}
@@ -69,7 +78,8 @@ func Restore(now protocol.Time, questions []*Question, k *Snapshot) (c *Class, e
 		return c, nil
 	}
 	c.phase, c.step, c.shown, c.talked, c.marks, c.repaired = k.Phase, k.Step, k.Shown, k.Talked, k.Marks, k.Repaired
-	c.addVotes(k)
+	c.restored = true
+	c.addVotes(now, k)
 	if len(c.repaired) > 0 {
 		c.claims = c.repaired[len(c.repaired)-1].Number
 	}
@@ -88,21 +98,28 @@ func Restore(now protocol.Time, questions []*Question, k *Snapshot) (c *Class, e
 
 // addVotes adds the snapshot's votes of voters that have no vote in that round yet, so that no voter is counted
 // twice.
-func (c *Class) addVotes(k *Snapshot) {
-	for _, round := range []struct{ from, to map[string]int }{{k.First, c.first}, {k.Again, c.again}} {
-		for voter, answer := range round.from {
-			if _, known := round.to[voter]; !known && answer >= 1 && answer <= len(c.question().conditions) && len(round.to) < votersMost {
-				round.to[voter] = answer
-			}
+func (c *Class) addVotes(now protocol.Time, k *Snapshot) {
+	add := func(voter string, answer int, round func(b *ballot) *int) {
+		if !c.isAnswer(answer) {
+			return
 		}
+		if b := c.ballotOf(voter); *round(b) == 0 {
+			*round(b), b.counts, b.awaitedUntil, c.cached = answer, true, now+restoredMs, nil
+		}
+	}
+	for voter, answer := range k.First {
+		add(voter, answer, func(b *ballot) *int { return &b.first })
+	}
+	for voter, answer := range k.Again {
+		add(voter, answer, func(b *ballot) *int { return &b.again })
 	}
 }
 
-// Merge adds the votes and solutions of another page's snapshot of the same lesson, if it is at the same step. It
-// reports whether the snapshot is at a later step than the class.
-func (c *Class) Merge(k *Snapshot) (further bool) {
-	if k.Step == c.step {
-		c.addVotes(k)
+// Merge adds the votes and solutions of another page's snapshot of the same lesson, if the class was restored and
+// is at the same step. It reports whether the snapshot is at a later step than the class.
+func (c *Class) Merge(now protocol.Time, k *Snapshot) (further bool) {
+	if k.Step == c.step && c.restored {
+		c.addVotes(now, k)
 		for _, s := range k.Repaired {
 			c.addSolver(s)
 		}

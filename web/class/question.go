@@ -119,11 +119,22 @@ func read(folder fs.FS, name string) (*Question, error) {
 		}
 		after := text
 		seen, _, _ = strings.Cut(seen, "\n\n") // later paragraphs are for a learner who works alone
-		after.Learned, after.Seen = markdown.Inline(one.Learned), markdown.HTML(seen)
+		after.Learned, after.Seen = markdown.Inline(one.Learned), markdown.HTML(withoutConsoleHints(seen))
 		after.Task = markdown.Inline(task)
 		q.texts[l], q.seen[l], q.titles[l] = &text, &after, one.Question
 	}
 	return q, nil
+}
+
+// withoutConsoleHints removes the sentences that tell the reader to ask a "why" question. The projector and the
+// phones of a class have no console.
+func withoutConsoleHints(paragraph string) string {
+	if !strings.Contains(paragraph, "`why ") {
+		return paragraph
+	}
+	sentences := strings.SplitAfter(strings.Join(strings.Fields(paragraph), " "), ". ")
+	sentences = slices.DeleteFunc(sentences, func(s string) bool { return strings.Contains(s, "`why ") })
+	return strings.Join(sentences, "")
 }
 
 func texts(lines []lesson.Line) []string {

@@ -44,13 +44,13 @@ type solved struct {
 // step, if a limit is exceeded, or if the participant has already fixed the problem.
 func (c *Class) NewProof(person, name string, step int, run string) *Proof {
 	who := voter(person)
-	if c.phase != Repair || step != c.step || person == "" || len(run) > proofMost || c.tries[who] >= triesMost || len(c.tries) >= votersMost {
+	if c.phase != Repair || step != c.step || person == "" || len(run) > proofMost || c.ballotOf(who).tries >= triesMost {
 		return nil
 	}
 	if slices.ContainsFunc(c.repaired, func(s solved) bool { return s.Voter == who }) {
 		return nil
 	}
-	c.tries[who]++
+	c.ballotOf(who).tries++
 	c.claims++
 	return &Proof{who, name, run, c.question(), c.claims}
 }

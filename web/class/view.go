@@ -12,7 +12,7 @@ import (
 // reveals the right answer.
 type View struct {
 	Step      int    `json:"step"`
-	Phase     string `json:"phase"`    // empty if no lesson is running and the view has only a notice
+	Phase     string `json:"phase"`    // empty if no lesson is running and the view has only a notice or the door
 	Question  int    `json:"question"` // number of the current question, from 1
 	Questions int    `json:"questions"`
 	Plays     bool   `json:"plays,omitempty"` // whether the stage is playing
@@ -44,6 +44,15 @@ type View struct {
 	Night  *OnCall             `json:"night,omitempty"` // state of the on-call exercise; nil for a lesson
 	Texts  map[lang.Lang]*Text `json:"texts,omitempty"`
 	Notice *Notice             `json:"notice,omitempty"`
+	Door   *Door               `json:"door,omitempty"` // nil for seats, and while the door is open and nobody is new
+}
+
+// Door says whether a room admits new participants. Only presenters get the numbers.
+type Door struct {
+	Closed    bool `json:"closed,omitempty"`
+	Newcomers int  `json:"newcomers,omitempty"` // number of people that "class remove" would remove
+	Earlier   bool `json:"earlier,omitempty"`   // whether their minute is over, because nobody could enter since
+	Waiting   int  `json:"waiting,omitempty"`   // number of tabs that wait for a seat
 }
 
 // Listed is one entry in the presenter's list of questions.
@@ -64,17 +73,20 @@ func (c *Class) View(who *room.Guest) *View {
 			night.Typed = nil // participants read the typed lines on the projector
 		}
 	}
-	me := voter(who.Person)
-	if me != "" {
-		v.Mine, v.Sent = c.votes()[me], c.round()[me] > 0
-	} else {
-		v.Voted, v.Seats, v.Shown, v.Presents = len(c.round()), c.seats, c.shown, CanPresent(&who.Visitor)
+	me, sums, secondRound := voter(who.Person), c.tally(), c.phase == Talk || c.phase == Again
+	if me == "" {
+		v.Voted, v.Seats, v.Shown, v.Presents = sums.voted, c.seats, c.shown, CanPresent(&who.Visitor)
+		if secondRound {
+			v.Voted = sums.votedAgain
+		}
+	} else if b := c.ballots[me]; b != nil {
+		v.Mine, v.Sent = b.latest(), b.again > 0 || b.first > 0 && !secondRound
 	}
 	if c.phase >= Seen || v.Shown || v.Presents {
-		v.Votes = c.tally(c.votes())
+		v.Votes = sums.latest
 	}
 	if c.phase >= Seen && c.talked {
-		v.Before = c.tally(c.first)
+		v.Before = sums.first
 	}
 	if c.phase == Repair {
 		v.Lesson = c.question().name

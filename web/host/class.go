@@ -27,6 +27,7 @@ type classState struct {
 	lesson string        // id of the running or most recent lesson; see class.Kept
 	rests  []string      // names of the producers that "class hold" has paused
 	told   map[room.Session]sentState
+	ticks  bool      // whether the class state changes with time, as absent voters and newcomers expire
 	stale  bool      // whether a session may need an update
 	at     time.Time // when the last update was sent
 }
@@ -40,6 +41,9 @@ type sentState struct {
 
 // classUpdateInterval is the minimum time between two class updates. It limits the traffic that votes cause.
 const classUpdateInterval = 100 * time.Millisecond
+
+// classTickInterval is the time between two class updates while only the passing of time changes the state.
+const classTickInterval = time.Second
 
 // classWord is the first word of the commands that control the class (web/class). Such a command must be the only
 // line of its script.
@@ -86,11 +90,16 @@ func (h *Host) runClassCommand(who *room.Visitor, runClassCommand string) (said 
 			}
 		case slices.Contains(noticeWords, verb):
 			err = h.notify(r, verb, strings.TrimSpace(rest))
+		case verb == "door":
+			err = h.moveDoor(r, strings.TrimSpace(rest))
+		case verb == "remove":
+			err = h.removeNewcomers(r, strings.TrimSpace(rest))
 		case t.class == nil:
 			err = class.ErrNone
 		case verb == "do":
 			err = t.class.Type(who.Name, strings.TrimSpace(rest))
 		default:
+			h.updatePeople(r) // The command may end the vote.
 			err = t.class.Order(h.now(), runClassCommand)
 		}
 		t.stale, t.at = true, time.Time{}
@@ -207,13 +216,15 @@ func (h *Host) advanceClass(r *room.Room, now protocol.Time) (wait time.Duration
 	if t.class != nil {
 		wait, moves = h.advanceLesson(now)
 	}
-	if !t.stale || t.class == nil && t.notice == nil && t.told == nil {
-		return wait, moves
+	if t.stale && time.Since(t.at) >= classUpdateInterval || t.ticks && time.Since(t.at) >= classTickInterval {
+		h.sendClassState(r)
 	}
-	if left := classUpdateInterval - time.Since(t.at); left > 0 {
-		return min(wait, left), moves
+	switch {
+	case t.stale:
+		wait = min(wait, classUpdateInterval-time.Since(t.at))
+	case t.ticks:
+		wait = min(wait, classTickInterval-time.Since(t.at))
 	}
-	h.sendClassState(r)
 	return wait, moves
 }
 
@@ -266,10 +277,11 @@ func (t *classState) isUpdatePending(s room.Session) bool {
 // sendClassState sends the current class state to every session whose copy is out of date. Presenters' pages also
 // get a backup of the lesson.
 func (h *Host) sendClassState(r *room.Room) {
-	t, guests := &h.taught, r.Guests()
+	votesExpire := h.updatePeople(r)
+	t, guests, doorState := &h.taught, r.Guests(), h.doorView()
+	t.ticks = votesExpire || doorState.Newcomers > 0 && !doorState.Earlier
 	text, kept := [2]int{}, []byte(nil)
 	if t.class != nil {
-		t.class.CountSeats(seatedPeople(guests))
 		text, kept = t.class.TextKey(), h.lessonBackupPacket()
 	}
 	was := t.told
@@ -279,7 +291,7 @@ func (h *Host) sendClassState(r *room.Room) {
 		if g == nil {
 			continue
 		}
-		view, knows := t.view(&guests[i]), was[guests[i].Session]
+		view, knows := withDoor(t.view(&guests[i]), &guests[i], doorState), was[guests[i].Session]
 		keeps := kept != nil && view.Presents
 		if keeps {
 			g.peer.Send(kept)
@@ -298,28 +310,30 @@ func (h *Host) sendClassState(r *room.Room) {
 		}
 		t.told[guests[i].Session] = sentState{packet, text, keeps}
 	}
-	if t.class == nil && t.notice == nil {
-		t.told = nil
-	}
 }
 
-// seatedPeople returns the Person ids of the guests that have a seat.
-func seatedPeople(guests []room.Guest) (people []string) {
-	for i := range guests {
-		if guests[i].Person != "" {
-			people = append(people, guests[i].Person)
-		}
+// withDoor adds the state of the door to a view, which may be nil. Seats do not get it, and other participants
+// learn only that the door is closed.
+func withDoor(view *class.View, guest *room.Guest, state class.Door) *class.View {
+	presents := class.CanPresent(&guest.Visitor)
+	if !presents {
+		state = class.Door{Closed: state.Closed}
 	}
-	return people
+	if guest.Seat != "" || state == (class.Door{}) {
+		return view
+	}
+	if view == nil {
+		view = &class.View{Presents: presents}
+	}
+	view.Door = &state
+	return view
 }
 
 // Class returns the running lesson and the current notice as the visitor is allowed to see them, or nil if the
 // room has neither.
 func (h *Host) Class(who room.Visitor) (view *class.View) {
 	h.do(func(r *room.Room) {
-		if c := h.taught.class; c != nil {
-			c.CountSeats(seatedPeople(r.Guests()))
-		}
+		h.updatePeople(r)
 		view = h.taught.view(&room.Guest{Visitor: who})
 	})
 	return view

@@ -98,7 +98,7 @@ func TestClassVotes(t *testing.T) {
 				t.Fatalf("seat %d got view %+v, want its own vote but no vote counts and no solution", i, v)
 			}
 		}
-		late := takeSeat(t, h, "somebody who comes late")
+		late := (&classroom{t: t, h: h}).sit("late") // at another address, because this one has 200 seats
 		later()
 		if v := late.lastClassView(t); v == nil || v.Phase != "vote" || v.Texts["en"].Asked == "" {
 			t.Errorf("a late seat got view %+v, want the phase \"vote\" with the question's text", v)
@@ -108,7 +108,7 @@ func TestClassVotes(t *testing.T) {
 		}
 		order(t, h, room.Presenter, "class close")
 		later()
-		if wall.lastClassView(t) != nil || late.lastClassView(t) != nil || h.Class(room.Visitor{}) != nil {
+		if wall.lastClassView(t).Phase != "" || late.lastClassView(t) != nil || h.Class(room.Visitor{}) != nil {
 			t.Error("a session still sees the lesson after \"class close\"")
 		}
 	})

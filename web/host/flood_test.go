@@ -25,6 +25,10 @@ func TestOneFloodsARoom(t *testing.T) {
 			t.Fatal(err)
 		}
 		flood, class := room.Visitor{Host: "/10.1.1.1", Standing: room.Participant, Browser: "one"}, room.Visitor{Host: "/10.1.1.1", Standing: room.Participant, Browser: "another"}
+		for _, who := range []room.Visitor{flood, class} {
+			(&classroom{t: t, h: h}).connect(who, room.Hello{Role: room.RoleViewer})
+		}
+		time.Sleep(settleTime)
 		sent := func() (n protocol.Offset) {
 			h.Look(func(w *sim.World) {
 				orders, _ := w.Engine().Topic("orders")

@@ -87,10 +87,17 @@ type Host struct {
 	publisher
 
 	taught classState // state of the lesson that a presenter runs
+
+	people    people
+	seats     *door.Places
+	seatFreed bool // whether a waiting tab may get a seat now
+	classDoor classDoor
+	masks     masks
 }
 
 // guest holds the host's state for one page session.
 type guest struct {
+	seating
 	peer    Peer
 	session room.Session
 	waits   bool     // whether a frame request is pending
@@ -110,7 +117,7 @@ func newHost(code string, rooms *Rooms) (*Host, error) {
 		start: start, zero: protocol.Time(start.UnixMilli()), used: start,
 		wake: make(chan struct{}, 1), quit: make(chan struct{}), queue: door.NewQueue(1),
 		guests: map[room.Session]*guest{}, wires: map[room.Session]Client{}, version: 1,
-		lines: map[bool]*door.Bucket{false: {}, true: {}},
+		lines: map[bool]*door.Bucket{false: {}, true: {}}, people: people{}, seats: rooms.door.NewSeats(),
 	}
 	config := room.Config{
 		Code: code, Recorder: &h.record, Seed: rooms.seed(), Start: h.zero, Script: rooms.startScript(),
@@ -148,7 +155,7 @@ func (h *Host) Open(peer Peer, who room.Visitor) (s room.Session, err error) {
 	err = h.doInTurn(sender, 0, func(r *room.Room) {
 		s = r.Open(who)
 		h.senders.Store(s, sender)
-		h.guests[s], h.visited = &guest{peer: peer, session: s}, true
+		h.guests[s], h.visited = &guest{seating: seating{who: who}, peer: peer, session: s}, true
 		h.markChanged()
 	})
 	return s, err
@@ -174,11 +181,12 @@ func (h *Host) Receive(s room.Session, packet []byte) error {
 	}
 	var broken error
 	err := h.doFor(s, len(packet), func(r *room.Room) {
-		broken = r.Receive(h.now(), s, packet)
+		if len(packet) > 0 && packet[0] == room.ToHello {
+			broken, h.taught.stale = h.handleHello(r, s, packet), true
+		} else {
+			broken = r.Receive(h.now(), s, packet)
+		}
 		switch {
-		case len(packet) > 0 && packet[0] == room.ToHello:
-			h.taught.stale = true
-			h.markChanged()
 		case len(packet) > 0 && packet[0] == room.ToPull:
 			h.notePull(r, s)
 		case len(packet) > 0 && packet[0] == room.ToAsk:
@@ -212,9 +220,7 @@ func (h *Host) handleScriptPacket(s room.Session, packet []byte) (done bool, err
 func (h *Host) Close(s room.Session, polite bool) {
 	defer h.senders.Delete(s)
 	h.doFor(s, 0, func(r *room.Room) {
-		delete(h.guests, s)
-		r.Close(h.now(), s, polite)
-		h.taught.stale = true
+		h.closeSession(r, s, polite)
 		h.markChanged()
 	})
 }

@@ -43,7 +43,7 @@ func (h *Host) restoreLesson(s room.Session, text string) error {
 			h.rooms.door.CountRefusal("rights")
 			return
 		case wrong == nil && t.class != nil && t.lesson == k.ID:
-			wanted = t.class.Merge(&k)
+			wanted = t.class.Merge(h.now(), &k)
 		case wrong == nil && t.lesson == "":
 			wanted = time.Duration(h.now()-k.At)*time.Millisecond < keptMost
 		}

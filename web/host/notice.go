@@ -90,3 +90,11 @@ func line(verb, producer string) string {
 func (h *Host) mustWait(who *room.Visitor) bool {
 	return who.Standing == room.Participant && h.taught.notice != nil && h.taught.notice.Kind == class.Hold
 }
+
+// restart ends the room, and makes its successor announce the restart.
+func (h *Host) restart() {
+	h.rooms.mu.Lock()
+	h.rooms.restarted[h.code] = true
+	h.rooms.mu.Unlock()
+	h.stop(ErrAgain)
+}

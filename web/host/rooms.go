@@ -19,6 +19,7 @@ import (
 	"partita/engine/room"
 	"partita/engine/scene"
 	"partita/engine/script"
+	"partita/engine/sim"
 	"partita/web/door"
 )
 
@@ -120,9 +121,10 @@ type Rooms struct {
 
 	opener atomic.Pointer[func(batches []byte) []byte]
 
-	mu      sync.Mutex
-	hosts   map[string]*Host
-	stopped bool
+	mu        sync.Mutex
+	hosts     map[string]*Host
+	restarted map[string]bool // codes of the rooms that a presenter has restarted, until they open again
+	stopped   bool
 }
 
 // Config holds the options for NewRoomsOf.
@@ -143,7 +145,7 @@ func NewRooms(log *slog.Logger) (*Rooms, error) { return NewRoomsOf(Config{Log: 
 // NewRoomsOf creates the registry with the given configuration, and opens the main room.
 func NewRoomsOf(config Config) (*Rooms, error) {
 	rs := &Rooms{
-		log: config.Log, brokers: min(max(config.Brokers, 1), engine.MaxBrokers), hosts: map[string]*Host{},
+		log: config.Log, brokers: min(max(config.Brokers, 1), engine.MaxBrokers), hosts: map[string]*Host{}, restarted: map[string]bool{},
 		config: config.Settings, limits: Usual, lessons: config.Lessons, scripts: config.Scripts, fresh: map[string]*Host{},
 	}
 	if config.Limits != nil {
@@ -217,6 +219,10 @@ func (rs *Rooms) VisitBy(who *room.Visitor, code string) (*Host, error) {
 		return nil, err
 	}
 	h.leave = leave
+	if rs.restarted[code] {
+		delete(rs.restarted, code)
+		h.room.Announce(sim.Say("The presenter has started the room again. Its topics and groups begin anew."))
+	}
 	rs.hosts[code] = h
 	rs.opened.Store(int64(len(rs.hosts)))
 	rs.wait.Go(h.run)

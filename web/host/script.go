@@ -30,7 +30,7 @@ func (h *Host) runScript(who *room.Visitor, s *room.Script, answer func() error)
 	if order, ok := s.Order(classWord); ok {
 		said, err := h.runClassCommand(who, order)
 		if err == ErrAgain {
-			defer h.stop(ErrAgain)
+			defer h.restart()
 			err = nil
 		}
 		s.Answer(said, err)
@@ -44,7 +44,11 @@ func (h *Host) runScript(who *room.Visitor, s *room.Script, answer func() error)
 // lines.
 func (h *Host) runLines(who *room.Visitor, s *room.Script) error {
 	sender := door.GuestOf(who)
-	granted := h.rooms.door.GrantLines(sender, int64(s.Len()))
+	payer, err := h.prepareSender(who, s)
+	if err != nil {
+		return err
+	}
+	granted := h.rooms.door.GrantLines(payer, int64(s.Len()))
 	for first, done := true, false; !done; first = false {
 		err := h.doInTurn(sender, 0, func(r *room.Room) {
 			if h.mustWait(who) {

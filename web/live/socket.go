@@ -154,7 +154,7 @@ func (s *socket) queueClose(why error) {
 // closeCode returns the WebSocket close code for an error. The page uses the code to decide whether to reconnect.
 func closeCode(why error) int {
 	switch {
-	case errors.Is(why, host.ErrStopping), errors.Is(why, host.ErrIdle), errors.Is(why, host.ErrAgain):
+	case errors.Is(why, host.ErrStopping), errors.Is(why, host.ErrIdle), errors.Is(why, host.ErrAgain), errors.Is(why, host.ErrUnseated):
 		return websocket.CloseGoingAway
 	case errors.Is(why, host.ErrBroken):
 		return websocket.CloseInternalServerErr

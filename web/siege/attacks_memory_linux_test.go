@@ -164,7 +164,7 @@ func TestFullRoom(t *testing.T) {
 	if code := commit("there"); code != 0 {
 		t.Errorf("OffsetCommit for an existing group in the full room: got error code %d, want 0", code)
 	}
-	seat, err := p.seat("full", "")
+	seat, err := p.seat("full", "", asPresenter...)
 	if err != nil {
 		t.Fatal(err)
 	}

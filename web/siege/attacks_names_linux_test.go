@@ -24,9 +24,12 @@ type guest struct {
 	token protocol.Token
 }
 
+// asPresenter is the header for a tab that must create groups or send its own assignments.
+var asPresenter = []string{"Authorization", "Bearer " + key}
+
 // takeSeat connects to a room as a seat and waits for the welcome packet.
-func (p *person) takeSeat(code, name string) (*guest, error) {
-	conn, err := p.seat(code, name)
+func (p *person) takeSeat(code, name string, header ...string) (*guest, error) {
+	conn, err := p.seat(code, name, header...)
 	if err != nil {
 		return nil, err
 	}
@@ -106,7 +109,7 @@ func longNames(e *enemy, n int) error {
 			return err
 		}
 	}
-	g, err := e.takeSeat("long", strings.Repeat("l", 30_000))
+	g, err := e.takeSeat("long", strings.Repeat("l", 30_000), asPresenter...)
 	if err != nil {
 		return nil // the server may refuse connections under load
 	}
@@ -185,7 +188,7 @@ func usurps(e *enemy, n int) error {
 
 // checkStaysInGroup checks that a seat that joins a group is not removed from it before it leaves.
 func checkStaysInGroup(p *person) error {
-	g, err := p.takeSeat("main", "pupil")
+	g, err := p.takeSeat("main", "pupil", asPresenter...)
 	if err != nil {
 		return err
 	}
@@ -217,7 +220,7 @@ func misassigns(e *enemy, n int) error {
 			return err
 		}
 	}
-	g, err := e.takeSeat("odd", "leader")
+	g, err := e.takeSeat("odd", "leader", asPresenter...)
 	if err != nil {
 		return nil
 	}

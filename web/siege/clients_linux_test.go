@@ -38,8 +38,8 @@ func (p *person) watch(code, name string, header ...string) (*websocket.Conn, er
 }
 
 // seat opens a room's WebSocket as a seat (a tab that is a consumer).
-func (p *person) seat(code, name string) (*websocket.Conn, error) {
-	return p.greet(code, room.Hello{Role: room.RoleTab, Name: name})
+func (p *person) seat(code, name string, header ...string) (*websocket.Conn, error) {
+	return p.greet(code, room.Hello{Role: room.RoleTab, Name: name}, header...)
 }
 
 // greet opens a room's WebSocket and sends the hello packet.

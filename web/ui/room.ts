@@ -17,6 +17,9 @@ addEventListener("partita-presents", () => {
   if (matchMedia("(max-width: 700px)").matches)
     told = told.then(async () => (await loadWithRetry(screen)).setRemoteMode());
 });
+addEventListener("partita-demoted", () => {
+  told = told.then(async () => (await loadWithRetry(screen)).setRemoteMode(false));
+});
 addEventListener("partita-choose", async () => (await import("./class/choose.ts")).choose());
 
 afterPicture(async () => {

@@ -1,5 +1,6 @@
 import { html, type TemplateResult } from "lit";
 import { unsafeSVG } from "lit/directives/unsafe-svg.js";
+import { forProjector } from "../common/class-view.ts";
 import { words } from "../lang/projector.ts";
 import { codeOf } from "../page/qr-code.ts";
 import { Standing } from "../shared/constants.ts";
@@ -20,6 +21,8 @@ export function join(room: string, others: string, standing: number): TemplateRe
   const { host, hostname } = new URL(base);
   const far = !ownNames.test(hostname);
   const seat = new URL(at(`/room/${room}/seat?name=`), base).href;
+  if (forProjector.doorClosed)
+    return html`<aside class="join" aria-label=${words.join}><h2>${words.doorClosed}</h2><p class="alone">${words.onlySeated}</p></aside>`;
   return html`<aside class="join" aria-label=${words.join}><h2>${words.join}</h2>
     <a class="qr" href=${seat} target="_blank" aria-label=${words.code}>${unsafeSVG(codeOf(seat))}</a>
     <p class="address">${host}<b>${at(`/room/${room}`)}</b></p>

@@ -1,6 +1,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import { addStyles } from "../common/add-styles.ts";
+import { forProjector, nameOfObject } from "../common/class-view.ts";
 import { toggleProducersAction } from "../common/turn-producers.ts";
 import { words as app } from "../lang/app.ts";
 import { words } from "../lang/projector.ts";
@@ -21,6 +22,8 @@ addStyles(css);
 /** Number of partitions in a column before another column is added. */
 const rowsWanted = 8;
 const columnsMost = 4;
+/** Maximum number of idle members that are named. More names would take the height that the partitions need. */
+const idleNamed = 8;
 /** Number of records that are shown per partition, indexed by the number of columns. */
 const cellsShown = [0, 22, 10, 5, 3];
 /** Like cellsShown, but for when the join column is visible. */
@@ -58,6 +61,8 @@ export function projector(frame: Frame, { room, others, standing, link, run }: P
   const { follows, advice, more } = headlineDetails(frame);
   const below = `${follows} ${advice} ${more}`.trim();
   const away = "why" in link ? `${link.why} ${link.kind === "failed" ? "" : app.tryingAgain}` : ""; // set while disconnected, when the frame is stale
+  const pointed = nameOfObject(forProjector.lookAt);
+  idle.sort((a, b) => Number(b.name === pointed) - Number(a.name === pointed)); // the marked member must be named
   const [open, closed] = projectorAddresses;
   const joins = !inTabs() && location.hash !== closed;
   return html`<section class="projector g${group?.hue ?? 1}" aria-label=${words.projector}>
@@ -71,20 +76,24 @@ export function projector(frame: Frame, { room, others, standing, link, run }: P
         group?.members[marks.get(i)?.member ?? -1],
         (joins ? cellsBeside : cellsShown)[columns]!,
         columns < 3, // whether the row has room for the lag next to the name
+        [
+          `${frame.topics[log.topic]?.name}-${log.partition}`,
+          group?.members[marks.get(i)?.member ?? -1]?.name,
+        ].includes(pointed),
       );
     })}</div>
     ${
       idle.length > 0
         ? html`<p class="idle">${words.without(frame.logs.length, members.length)} ${repeat(
-            idle,
+            idle.slice(0, idleNamed),
             (member) => member.id,
-            (member) => html`<b>${nameOf(member)}</b>`,
-          )}</p>`
+            (member) => html`<b class=${member.name === pointed ? "pointed" : ""}>${nameOf(member)}</b>`,
+          )}${idle.length > idleNamed ? words.andMore(idle.length - idleNamed) : nothing}</p>`
         : nothing
     }
     ${joins ? join(room, others, standing) : nothing}
     <footer><a class="button" href="#">${words.back}</a>${run ? html`${inTabs() ? nothing : html`<button type="button" @click=${() => dispatchEvent(new Event("partita-choose"))}>${words.askClass}</button>`}${producers(frame, run)}` : nothing}
-      <span class="count">${members.length > 0 ? words.members(members.length) : nothing}</span>
+      <span class="count">${pointed ? html`<mark>${words.lookAt(pointed)}</mark>` : nothing}${members.length > 0 ? words.members(members.length) : nothing}</span>
       ${joins || inTabs() ? nothing : html`<span class="address">${new URL(others || location.origin).host}${at("/room/")}<b>${room}</b></span>`}
       ${inTabs() ? nothing : joins ? html`<a class="button" href=${closed}>${words.close}</a>` : html`<a class="button primary" href=${open}>${words.joinShort}</a>`}</footer></section>`;
 }
@@ -113,13 +122,14 @@ function place(
   owner: Member | undefined,
   most: number,
   roomy: boolean,
+  pointed: boolean, // whether the presenter points at the partition or its owner
 ): TemplateResult {
   const first = Math.max(0, log.cells.length - most);
   const besideOwner =
     owner && silent(owner)
       ? words.silent(Math.ceil(owner.session.left / 1000))
       : log.problem || owner?.problem || (mark && mark.lag > 0 ? words.lag(mark.lag) : "");
-  return html`<div class="place"><span class="number">${label}</span>
+  return html`<div class="place ${pointed ? "pointed" : ""}"><span class="number">${label}</span>
     <span class="newest" aria-hidden="true" .style=${`--cells:${most}`}>${[...log.cells.subarray(first)].map(
       (cell, i) => {
         const read = mark && log.first + first + i < mark.committed;

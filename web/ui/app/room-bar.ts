@@ -14,8 +14,9 @@ export function ofRoom({ room, frame, standing, large }: BarOfRun): TemplateResu
   const where = inTabs()
     ? html`<span title=${words.aboutTabs}>${words.roomOfTabs}</span>`
     : html`${words.roomNamed} <b>${room}</b>`;
+  const asksName = guest || standing === Standing.watcher || !frame; // before the first frame the role is not known
   const seat = hasSeats()
-    ? html`<a class="button primary" href=${seatPage() + (guest || standing === Standing.watcher ? "?name=" : "")} target="_blank">${words.takeSeat}</a>`
+    ? html`<a class="button primary" href=${seatPage() + (asksName ? "?name=" : "")} target="_blank">${words.takeSeat}</a>`
     : nothing;
   if (standing === Standing.watcher)
     return html`<span class="room-pill" title=${words.aboutWatched}>${words.watched}</span>${seat}`;

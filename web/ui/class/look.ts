@@ -3,10 +3,9 @@ import type { Thing } from "../stage/thing.ts";
 import { desk } from "./desk.ts";
 
 // The "Look here" feature: every page of the room opens the details of the object that the presenter points at. A
-// user can close them to look at something else.
+// user can close them to look at something else. The projector view has no details, and marks the object instead.
 
 let shown = "";
-let hash = ""; // the URL hash to restore; the projector view cannot show details
 
 /** Returns the object that a description such as "member tabs Zoe" refers to, or null. */
 export function thingOf(what: string, frame: Frame): Thing | null {
@@ -41,11 +40,8 @@ async function firstFrame(): Promise<Frame> {
 /** Selects an object on the stage, as if the user had clicked it. "" clears the selection. */
 export async function lookAt(what: string): Promise<void> {
   if (what === shown) return;
-  if (!shown) hash = location.hash;
   shown = what;
   const thing = what ? thingOf(what, desk().frame ?? (await firstFrame())) : null;
-  if (thing && location.hash) location.hash = "";
-  else if (!what && hash) location.hash = hash;
   document
     .querySelector("partita-app partita-stage")
     ?.dispatchEvent(new CustomEvent("pick", { detail: thing, bubbles: true }));

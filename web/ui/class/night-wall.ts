@@ -9,8 +9,8 @@ import { translate } from "../lang/sentences.ts";
 import { board, clock, promises } from "../night/board.ts";
 import type { Frame } from "../source/frame.ts";
 import { desk } from "./desk.ts";
+import { remoteHead } from "./door.ts";
 import css from "./night.lazy.css";
-import { roomHead } from "./remote.ts";
 import { nextStep, otherSteps } from "./steps.ts";
 import { buttonOf, tally } from "./wall.ts";
 
@@ -69,7 +69,7 @@ export function nightRemote(
 ): TemplateResult {
   const { text } = asked;
   const last = asked.night!.typed?.at(-1);
-  return html`${roomHead()}
+  return html`${remoteHead(asked.door, say)}
     <h1>${unsafeHTML(text.title)}</h1>
     <p class="count">${timeSinceAlert(asked.night!, frame)} ${last ? html`<code>${last.line}</code>` : nothing}</p>${promises(frame)}
     ${text.hints?.map((hint) => html`<div class="hint">${unsafeHTML(hint)}</div>`)}

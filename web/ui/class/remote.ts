@@ -3,20 +3,17 @@ import { unsafeHTML } from "lit/directives/unsafe-html.js";
 import { type Asked, inLanguage } from "../common/class-view.ts";
 import { words } from "../lang/class.ts";
 import { words as night } from "../lang/night.ts";
+import { remoteHead } from "./door.ts";
 import { howItWent } from "./night-words.ts";
 import { nextStep, otherSteps } from "./steps.ts";
 import { buttonOf, quickest, tally, voteSummary } from "./wall.ts";
-
-/** Renders the header on the presenter's phone: the room's name and the role. */
-export const roomHead = (): TemplateResult =>
-  html`<header>${words.room} <b>${document.querySelector("partita-app")?.getAttribute("room")}</b><span>${words.presenter}</span></header>`;
 
 /** Renders a lesson on the presenter's phone: the current question, the votes, and the button for the next step. */
 export function remote(asked: Asked, say: (order: string) => Promise<void>): TemplateResult {
   const { text, phase, votes = [], right = 0, list = [], question } = asked;
   const voting = phase === "vote" || phase === "talk" || phase === "again";
   const secret = voting && !asked.shown;
-  return html`${roomHead()}
+  return html`${remoteHead(asked.door, say)}
     <h1>${unsafeHTML(phase === "situation" || asked.night ? text.title : text.asked)}</h1>
     <p class="count">${asked.night ? howItWent(asked.night) : phase === "seen" || phase === "repair" ? voteSummary(asked) : html`<b>${tally(asked)}.</b> ${secret ? words.onlyYou : nothing}`}</p>
     <ol class="tally">${text.answers.map(

@@ -1,17 +1,19 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { letFlow } from "../app/actions.ts";
-import type { Notice } from "../common/class-view.ts";
+import type { Door, Notice } from "../common/class-view.ts";
 import { freezeAction } from "../common/freezing.ts";
 import { lineOf } from "../common/lines.ts";
 import { toggleProducersAction } from "../common/turn-producers.ts";
 import { words } from "../lang/class.ts";
 import { words as member } from "../lang/inspector.ts";
 import { type Frame, type Group, GroupKind, type Member, MemberKind, MemberState } from "../source/frame.ts";
+import { remoteHead } from "./door.ts";
 
 /** The state and callbacks of the presenter's phone while no lesson is running. */
 export interface RoomDesk {
   frame: Frame | null;
   notice: Notice | undefined;
+  door: Door | undefined;
   open: string; // the member whose buttons are shown
   sure: boolean; // "restart" was pressed once and awaits a second press to confirm
   run(line: string): void;
@@ -21,12 +23,12 @@ export interface RoomDesk {
 }
 
 /** Renders the room on the presenter's phone: the list of members, and buttons that affect all of them. */
-export function roomDesk(room: string, desk: RoomDesk): TemplateResult {
+export function roomDesk(desk: RoomDesk): TemplateResult {
   const { frame, notice, run, turn, sure } = desk;
   const groups = frame?.groups.filter((group) => group.members.length > 0) ?? [];
   const button = (label: string, line: string, look = ""): TemplateResult =>
     html`<button type="button" class=${look} @click=${(e: MouseEvent) => e.detail < 2 && run(line)}>${label}</button>`;
-  return html`<header>${words.room} <b>${room}</b><span>${words.presenter}</span></header>
+  return html`${remoteHead(desk.door, (order) => run(`class ${order}`))}
     <h1 class="news">${frame?.headline.text || words.members}</h1>
     ${groups.length === 0 ? html`<p class="count">${words.nobody}</p>` : nothing}
     <ol class="list people">${groups.flatMap((group) => group.members.map((m) => person(frame!, group, m, desk)))}</ol>

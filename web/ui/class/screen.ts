@@ -1,7 +1,7 @@
 import { html, LitElement, nothing, type TemplateResult } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import { addStyles } from "../common/add-styles.ts";
-import { type Asked, ClassReader } from "../common/class-view.ts";
+import { type Asked, ClassReader, forProjector, pointedAt } from "../common/class-view.ts";
 import type { Frame } from "../source/frame.ts";
 import type { Session } from "../source/session.ts";
 import type { SourceState } from "../source/source.ts";
@@ -36,7 +36,8 @@ let carries = false; // this is a presenter's phone, showing the remote control
 export function applyClassUpdate(json: string): void {
   asked = reader.read(json);
   heard++;
-  void lookAt(asked?.notice?.kind === "look" && !carries ? asked.notice.what! : "");
+  Object.assign(forProjector, { lookAt: pointedAt(asked), doorClosed: asked?.door?.closed === true });
+  void lookAt(carries ? "" : pointedAt(asked));
   show();
 }
 
@@ -128,7 +129,7 @@ export class PartitaClass extends LitElement {
   };
 
   protected override render(): TemplateResult {
-    const far = phone.matches && (asked ? asked.presents === true : carries);
+    const far = asked?.phase || asked?.notice ? phone.matches && asked.presents === true : carries;
     this.className = `${far ? "remote" : "wall"}${asked?.phase === "call" ? " night" : ""}`;
     const trouble =
       this.link.kind === "reconnecting" || this.link.kind === "failed" ? this.link.why : this.wrong;
@@ -139,9 +140,10 @@ export class PartitaClass extends LitElement {
   private content(far: boolean): TemplateResult {
     const notice = asked?.notice;
     if (far && !asked?.phase)
-      return roomDesk(document.querySelector("partita-app")!.getAttribute("room")!, {
+      return roomDesk({
         frame: this.frame,
         notice,
+        door: asked?.door,
         open: this.open,
         sure: this.sure,
         run: (line) => void this.run(line),

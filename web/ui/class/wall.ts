@@ -17,7 +17,7 @@ export function wall(asked: Asked, say: Say, arranged: (event: Event) => void): 
   const [news, below] = headline(asked);
   return html`<h1 class="asked" aria-live="polite">${news}</h1><div class="told">${below}</div>
     <partita-stage .legend=${true} @arranged=${arranged}></partita-stage>
-    <aside>${asked.phase === "situation" ? join() : asked.phase === "repair" ? quickest(asked) : asked.night ? whatWasTyped(asked.night) : answers(asked)}</aside>
+    <aside>${asked.phase === "situation" ? (asked.door?.closed ? html`<p class="soon">${words.closedForNew}</p>` : join()) : asked.phase === "repair" ? quickest(asked) : asked.night ? whatWasTyped(asked.night) : answers(asked)}</aside>
     <footer>${asked.presents ? buttons(asked, say) : html`<a class="button primary" href=${`${seatPage()}?name=`} target="_blank">${words.takeSeat}</a>`}${asked.night ? nothing : round(asked)}<strong>${tally(asked)}</strong></footer>`;
 }
 

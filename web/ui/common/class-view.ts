@@ -36,6 +36,7 @@ export interface ClassView {
   list?: { titles: InLanguages<string>; asked?: boolean; voted?: number; right?: number }[];
   texts?: InLanguages<ClassText>;
   notice?: Notice;
+  door?: Door;
   night?: OnCall; // set if the class does an on-call exercise instead of a question
 }
 
@@ -58,6 +59,25 @@ export interface Notice {
   what?: string; // the picked student's name, or the object to look at, such as "member tabs Zoe"
   yours?: boolean; // true if the presenter picked this seat
 }
+
+/** Whether a room admits new participants (web/class/view.go). Only presenters get the numbers. */
+export interface Door {
+  closed?: boolean;
+  newcomers?: number; // the number of people that "class remove" would remove
+  earlier?: boolean; // true if their minute is over, because nobody could enter since
+  waiting?: number; // the number of tabs that wait for a seat
+}
+
+/** The parts of the class state that the projector view shows. class/screen.ts keeps them current. */
+export const forProjector = { lookAt: "", doorClosed: false };
+
+/** Returns the object that the presenter points at, such as "member tabs Zoe", or "". */
+export const pointedAt = (view: ClassView | null): string =>
+  view?.notice?.kind === "look" ? view.notice.what! : "";
+
+/** Returns the name of an object from pointedAt, such as "Zoe" or "orders-1". A broker keeps its kind. */
+export const nameOfObject = (what: string): string =>
+  what.replace(/^(member \S+|topic|partition|group) /, "");
 
 /** Returns the entry for the page's language, or the English entry if that is missing. */
 export const inLanguage = <T>(all: InLanguages<T>): T => all[document.documentElement.lang] ?? all["en"]!;

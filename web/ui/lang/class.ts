@@ -61,6 +61,7 @@ export const words = {
   yoursWas: (n: number) => say("You said {0}.", n),
   watchScreen: say("Watch the screen."),
 
+  starting: say("Your cluster is starting."),
   yourTurn: say("Can you repair it? This cluster is yours alone."),
   cluster: say("Your own cluster"),
   first: say("You had it first!"),
@@ -87,7 +88,20 @@ export const words = {
   members: say("Members"),
   nobody: say("Nobody has taken a seat yet."),
   lookHere: say("Look here"),
+  pointsAt: (name: string) => say("The presenter points at {0}.", name),
+  pointsAtYou: say("The presenter points at your consumer."),
   stopLooking: say("Everybody looks at this. Stop"),
+
+  // The buttons against unwanted participants, each with a line about the current state.
+  door: say("The door"),
+  closeDoor: say("Close the door"),
+  doorOpen: say("Anybody can join"),
+  openDoor: say("Open the door"),
+  doorClosed: (waiting: number) => (waiting > 0 ? say("Closed, {0} waiting", waiting) : say("Closed|door")),
+  removeNewcomers: say("Remove newcomers"),
+  newcomers: (n: number) => say("{0} in the last minute", n),
+  cameLast: (n: number) => say("{0} came last", n),
+  closedForNew: say("The door is closed. The question comes in a moment."),
 
   // Texts of the dialog in which the presenter chooses questions.
   choose: say("Questions for the class"),

@@ -13,6 +13,10 @@ export const words = {
   members: (n: number) => (n === 1 ? say("1 member") : say("{0} members", n)),
   back: say("Back to the room"),
   askClass: say("Ask the class a question"),
+  andMore: (n: number) => say("and {0} others", n),
+  lookAt: (name: string) => say("Look here: {0}", name),
+  doorClosed: say("The door is closed"),
+  onlySeated: say("Only people who have a seat can take part."),
   joinShort: say("Join"),
   close: say("Close"),
 

@@ -24,6 +24,7 @@ export const words = {
   generation: say("generation"),
   comes: say("Your consumer starts."),
   you: say("You"),
+  wait: say("Please wait at the door."),
   // The heading appends one of these texts to the seat's name.
   joins: say(": joining the group."),
   hasNone: say(", no partition is left for you."),

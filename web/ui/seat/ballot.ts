@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { addStyles } from "../common/add-styles.ts";
-import { type Asked, ClassReader } from "../common/class-view.ts";
+import { type Asked, ClassReader, nameOfObject, pointedAt } from "../common/class-view.ts";
 import { words } from "../lang/class.ts";
 import { words as night } from "../lang/night.ts";
 import { at } from "../source/address.ts";
@@ -20,8 +20,17 @@ export function applyClassState(json: string): boolean {
     const { step, text, sent, mine } = asked;
     if (step !== tapped.step || text.asked !== tapped.to || (sent && mine === tapped.answer)) tapped = null;
   }
-  // A "look" notice is shown on the projector, not on the seat.
+  // A "look" notice does not replace the seat; see pointer.
   return asked !== null && (asked.phase !== "" || asked.notice!.kind !== "look");
+}
+
+/** Returns a sentence about the object that the presenter points at, or "". `name` is the seat's own name. */
+export function pointer(name: string): string {
+  const what = pointedAt(asked);
+  if (!what) return "";
+  return what.startsWith("member ") && nameOfObject(what) === name
+    ? words.pointsAtYou
+    : words.pointsAt(nameOfObject(what));
 }
 
 /** Returns the line for the unconfirmed vote, or "". It must be sent again, because it may have been lost offline. */
@@ -87,6 +96,7 @@ function repair(
         const lesson = frame.document.querySelector<Lesson>("partita-lesson")!;
         // After a reload the lesson is already past the question and continues by itself.
         if (lesson.phase === "ask") void lesson.choose((mine || right) - 1);
+        frame.frameElement!.removeAttribute("inert");
       };
       app.addEventListener("frame", begin, { once: true });
     } else if (event.data?.partita === "solved") {
@@ -97,7 +107,7 @@ function repair(
   const first = repaired[0] ? words.firstWas(repaired[0]) : "";
   const said =
     place === 1 ? words.first : place > 1 ? `${words.place(place)} ${first}` : `${words.yourTurn} ${first}`;
-  return html`<section class="repair"><p role="status">${said}</p><iframe title=${words.cluster} src=${at(`/learn/${lesson}`)}></iframe></section>`;
+  return html`<section class="repair"><p role="status">${said}</p><p class="starting">${words.starting}</p><iframe inert title=${words.cluster} src=${at(`/learn/${lesson}`)}></iframe></section>`;
 }
 
 /** Returns the heading, the status of the student's vote, and an additional text for the current phase. */

@@ -47,6 +47,7 @@ export class PartitaSeat extends LitElement {
   @state() private naming = asksName();
   // Renders the class quiz. It is null while no quiz or notice is shown.
   @state() private ballot: typeof import("./ballot.ts").ballot | null = null;
+  private pointer: typeof import("./ballot.ts").pointer | null = null; // null until the first quiz update
   private source: SeatSource | null = null;
   private heard = Promise.resolve(); // resolves when all quiz updates so far are applied
   private heardAt = 0; // when the newest frame arrived
@@ -86,13 +87,15 @@ export class PartitaSeat extends LitElement {
    * over.
    */
   private async ask(json: string): Promise<void> {
-    if (!json && !this.ballot) return;
+    if (!json && !this.pointer) return;
     const {
       ballot,
       applyClassState: hear,
       unconfirmedVote: unsent,
+      pointer,
     } = await loadWithRetry(() => import("./ballot.ts"));
     this.ballot = hear(json) ? ballot : null;
+    this.pointer = pointer;
     if (this.ballot && unsent()) void this.order(unsent());
     this.requestUpdate();
   }
@@ -213,13 +216,17 @@ export class PartitaSeat extends LitElement {
     if (link.kind === "failed") {
       return html`<div class="banner bad" role="alert"><span>${link.why}</span><button type="button" @click=${() => location.reload()}>${words.reload}</button></div>`;
     }
-    if (link.kind === "reconnecting") {
+    if (link.kind === "reconnecting" && !this.seat?.waiting) {
       return html`<div class="banner" role="status"><span>${link.why} ${words.tryingAgain}</span></div>`;
     }
-    return nothing;
+    const pointed = this.pointer?.(this.seat?.name ?? "");
+    return pointed ? html`<div class="banner pointed" role="status"><b>${pointed}</b></div>` : nothing;
   }
 
   private body(seat: Seat): TemplateResult {
+    if (seat.waiting)
+      return html`<p class="where">${words.room} <b>${seat.room}</b></p><h1>${words.wait}</h1><p class="lead">${seat.title}</p>
+        <p class="ways"><a href=${roomPage()} target="_blank">${words.watch}</a></p>`;
     if (this.ballot && !this.frozen)
       return this.ballot(seat.room, seat.name, (line) => {
         void this.order(line);

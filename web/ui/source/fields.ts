@@ -311,6 +311,7 @@ export const readSeat = (r: FieldReader): frame.Seat => ({
   state: r.u8() as frame.MemberState,
   title: r.text(),
   online: r.flag(),
+  waiting: r.flag(),
   polling: r.flag(),
   uncommitted: r.number(),
   processMs: r.i32(),

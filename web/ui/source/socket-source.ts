@@ -86,10 +86,12 @@ export class SocketSource implements Source {
    */
   private handleStanding(standing: number): void {
     if (standing === Standing.presenter) dispatchEvent(new Event("partita-presents"));
-    if (this.standing === Standing.presenter && standing === Standing.participant)
+    if (this.standing === Standing.presenter && standing === Standing.participant) {
+      dispatchEvent(new Event("partita-demoted"));
       void import("../lang/projector.ts").then(({ words }) =>
         this.onpacket(new Uint8Array([From.error, ...new TextEncoder().encode(words.newKey)])),
       );
+    }
     this.standing = standing;
   }
 

@@ -104,6 +104,7 @@ export function seat(change: Partial<Seat> = {}): Seat {
     group: "tabs",
     state: MemberState.active,
     online: true,
+    waiting: false,
     polling: true,
     parts: [{ ...sample.parts[0]!, label: "orders-1" }],
     ...change,

@@ -1,0 +1,121 @@
+package host
+
+import (
+	"cmp"
+	"slices"
+	"time"
+)
+
+// This file tracks who is in a room. A person is a participant's browser, or a single tab (see room.Identify).
+//
+// A browser id costs nothing, so a script can invent any number of people. Time in a seat cannot be invented,
+// because an address has a limited number of seats. So a person's privileges grow with that time.
+
+// graceMost is the longest time for which a person counts as present after losing the connection. A person who sat
+// for a shorter time gets only that time.
+const graceMost = time.Minute
+
+// absentMost is the number of absent people above which a room forgets those that sat for the shortest time.
+const absentMost = 1000
+
+// person is a visitor with at least one page or seat in the room, now or earlier.
+type person struct {
+	id          string
+	address     string // the address of the newest connection, as the door counts it
+	participant bool
+	admitted    bool // whether the person can sit and send while the door is closed
+
+	pages     int       // number of open connections, including seats
+	openSince time.Time // since when pages is not 0
+
+	seats    int           // number of connected seats
+	cameAt   time.Time     // when the person took the first seat; zero if never
+	seatedAt time.Time     // since when seats is not 0
+	leftAt   time.Time     // when seats last became 0
+	sat      time.Duration // total time with a seat before seatedAt
+}
+
+// isPresent reports whether the person has a seat, or has lost it only a moment ago.
+func (p *person) isPresent(now time.Time) bool {
+	return p.seats > 0 || now.Sub(p.leftAt) < min(p.sat, graceMost)
+}
+
+// belongs reports whether the person is part of the class: present, or with a seat for a long time before.
+func (p *person) belongs(now time.Time) bool { return p.isPresent(now) || p.sat >= graceMost }
+
+func (p *person) sitDown(now time.Time) {
+	if !p.belongs(now) {
+		p.cameAt = now
+	}
+	if p.seats++; p.seats == 1 {
+		p.seatedAt = now
+	}
+}
+
+func (p *person) standUp(now time.Time) {
+	if p.seats--; p.seats == 0 {
+		p.sat, p.leftAt = p.sat+now.Sub(p.seatedAt), now
+	}
+}
+
+// people holds the people of one room by their ids.
+type people map[string]*person
+
+// connect counts a new connection of a person, and returns the person.
+func (all people) connect(id, address string, participant bool, now time.Time) *person {
+	p := all[id]
+	if p == nil {
+		p = &person{id: id}
+		all[id] = p
+	}
+	if p.pages++; p.pages == 1 {
+		p.openSince = now
+	}
+	p.address, p.participant = address, participant
+	return p
+}
+
+// present returns the ids of the people whose votes count. People without a connection are included only while
+// their address has fewer than seatsMost, the longest seated first. waiting is true if such people exist.
+func (all people) present(now time.Time, seatsMost int) (ids []string, waiting bool) {
+	var away []*person
+	seats := map[string]int{}
+	for id, p := range all {
+		if p.seats > 0 {
+			ids = append(ids, id)
+			seats[p.address]++
+		} else if p.isPresent(now) {
+			away = append(away, p)
+		}
+	}
+	slices.SortFunc(away, byTimeSeated)
+	for _, p := range away {
+		if seats[p.address]++; seats[p.address] <= seatsMost {
+			ids = append(ids, p.id)
+		}
+	}
+	return ids, len(away) > 0
+}
+
+// byTimeSeated orders absent people by their time with a seat, the longest first.
+func byTimeSeated(a, b *person) int {
+	return cmp.Or(cmp.Compare(b.sat, a.sat), cmp.Compare(a.id, b.id))
+}
+
+// forgetAbsent removes half of the absent people if the room has more than absentMost, and returns them.
+func (all people) forgetAbsent() []*person {
+	var absent []*person
+	for _, p := range all {
+		if p.pages == 0 {
+			absent = append(absent, p)
+		}
+	}
+	if len(absent) <= absentMost {
+		return nil
+	}
+	slices.SortFunc(absent, byTimeSeated)
+	for _, p := range absent[absentMost/2:] {
+		delete(all, p.id)
+	}
+	return absent[absentMost/2:]
+}
