@@ -158,3 +158,19 @@ func (r *Report) RebalanceWait(group string) string {
 	}
 	return ""
 }
+
+// Hindrance returns a phrase about the most severe cause that hinders a member through no fault of its application:
+// brokers that stop the member's group, or the member's own quota or network. It returns "" if no such cause exists.
+func (r *Report) Hindrance(group, member string) string {
+	for i := range r.Causes {
+		c := &r.Causes[i]
+		own := slices.ContainsFunc(c.Members, func(m MemberRef) bool { return m.Group == group && m.Name == member })
+		if own && (c.Kind == Throttled || c.Kind == Disconnected) || c.Kind < Disconnected && c.Tone == sim.ToneBad && slices.Contains(c.Groups, group) {
+			if c.Follows == "" {
+				return c.Text
+			}
+			return sim.Say("{0} {1}", c.Text, c.Follows)
+		}
+	}
+	return ""
+}

@@ -144,7 +144,11 @@ func (o *Observer) observeLimits() {
 		}
 	}
 	for _, t := range o.w.Throttles() {
-		if rule, client, ok := o.w.Engine().QuotaOf(t.Session, t.Key); ok && client != "" {
+		rule, client, ok := o.w.Engine().QuotaOf(t.Session, t.Key)
+		if client == "" && o.w.Called != nil {
+			client = o.w.Called(t.Session) // a tab has no client id at the brokers
+		}
+		if ok && client != "" {
 			c.Quotas = append(c.Quotas, Quota{Client: sim.ClientName(client), Rule: rule, Since: Onset{At: t.Since}})
 		}
 	}

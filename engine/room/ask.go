@@ -21,7 +21,8 @@ const MaxQuestion = 8192
 //	complete LINE      the last word of LINE, then one line per completion, with a hint
 //	same LINE          the equivalent of LINE in Kafka's own tools or client; empty if none exists
 //	waits GROUP        the members that the group's rebalance waits for, and the longest wait; may be empty
-//	members GROUP      the number of members; 0 if the group does not exist
+//	members GROUP      the number of members; 0 if the group does not exist. A seat gets a second line
+//	                   with the cause that hinders its consumer, which may be empty
 //	settings KIND NAME the settings of a consumer, producer, topic or broker: name, value, default,
 //	                   valid values and flags (k: a Kafka setting, l: cannot be changed now)
 func (r *Room) Ask(question string) (answer string, err error) {
@@ -41,8 +42,7 @@ func (r *Room) Ask(question string) (answer string, err error) {
 	case "same":
 		return (&script.Runner{World: world}).Equivalent(rest), nil
 	case "waits":
-		report := diagnosis.Of(world)
-		return report.RebalanceWait(rest), nil
+		return r.recentReport().RebalanceWait(rest), nil
 	case "members":
 		g, _ := world.Engine().Group(rest)
 		return itoa(int32(g.MemberCount)), nil
@@ -50,6 +50,19 @@ func (r *Room) Ask(question string) (answer string, err error) {
 		return settings(world, rest)
 	}
 	return "", sim.Refusal(sim.Say("This room does not understand the question. The page may be out of date: reload it."))
+}
+
+// reportMs is how long a diagnosis may answer the questions of seats. Each seat asks every few seconds, and a
+// diagnosis looks at all members.
+const reportMs = 250
+
+// recentReport returns a diagnosis of the room's world that is at most reportMs old.
+func (r *Room) recentReport() *diagnosis.Report {
+	if age := r.world.Now() - r.reportAt; r.report == nil || age < 0 || age > reportMs {
+		report := diagnosis.Of(r.world)
+		r.report, r.reportAt = &report, r.world.Now()
+	}
+	return r.report
 }
 
 func completionAnswer(w *sim.World, line string) string {
@@ -84,6 +97,9 @@ func (r *Room) answer(s *session, body []byte) error {
 	text, err := "", error(sim.Refusal(sim.Say("A question can have at most 8 kB.")))
 	if len(body) <= MaxQuestion {
 		text, err = r.Ask(string(body[4:]))
+		if group, ok := strings.CutPrefix(string(body[4:]), "members "); ok && s.tab != nil {
+			text += "\n" + r.recentReport().Hindrance(group, s.name)
+		}
 	}
 	if len(text) > MaxPacket {
 		text, err = "", sim.Refusal(script.TooMuch)

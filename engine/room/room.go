@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"partita/engine"
+	"partita/engine/diagnosis"
 	"partita/engine/protocol"
 	"partita/engine/scene"
 	"partita/engine/script"
@@ -96,6 +97,9 @@ type Room struct {
 	changed bool          // true if the cached frames are stale
 	looked  bool          // true if the last script was read-only
 	cached  []cachedFrame
+
+	report   *diagnosis.Report // see recentReport
+	reportAt protocol.Time
 }
 
 type cachedFrame struct {

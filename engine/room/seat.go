@@ -74,6 +74,7 @@ type Seat struct {
 	members int32  // the group's size in the room's last answer; 0: unknown
 	total   int32  // number of partitions of all subscribed topics; -1: unknown
 	waits   string // translatable text about the members that the group waits for; may be empty
+	cause   string // translatable text about a fault that hinders this consumer; may be empty
 
 	reporter reporter
 
@@ -440,8 +441,9 @@ func (s *Seat) handleAnswer(body []byte) {
 	case body[0] == askedWaits:
 		s.waits = string(body[5:])
 	case body[0] == askedMembers:
-		n, _ := ascii.ParseInt(string(body[5:]), 32)
-		s.members = int32(n)
+		count, cause, _ := strings.Cut(string(body[5:]), "\n")
+		n, _ := ascii.ParseInt(count, 32)
+		s.members, s.cause = int32(n), cause
 	}
 }
 

@@ -317,6 +317,8 @@ func (s *Seat) title(now protocol.Time, owned int32) string {
 		return sim.Say("The others wait for you: press Poll again.")
 	case s.waits != "":
 		return s.waits
+	case s.cause != "":
+		return s.cause
 	case s.view.State != client.Stable && owned == 0:
 		return sim.Say("Joining the group. A rebalance waits until every member has joined.")
 	}

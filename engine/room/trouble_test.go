@@ -30,7 +30,7 @@ func TestWhoIsWaitedForHasAName(t *testing.T) {
 	if got := sim.Plain(f.Headline.Text); !strings.HasPrefix(got, "tabs cannot finish its rebalance: it waits for Hana") || !strings.Contains(sim.Plain(f.Troubles[0].Advice), "or without it in 52 s") {
 		t.Errorf("got headline %q and troubles %+v, want the rebalance to wait for Hana for another 52 s", got, f.Troubles)
 	}
-	if !b.showsText("its rebalance waits for \x02Hana") || !b.showsText("or without it in ") || !a.showsText("The others wait for you: press Poll again.") {
+	if !b.showsText("its rebalance: it waits for \x02Hana") || !b.showsText("or without it in ") || !a.showsText("The others wait for you: press Poll again.") {
 		t.Errorf("got pages %q and %q, want both to say that the group waits for Hana", b.page, a.page)
 	}
 	if err := a.seat.Order(h.now, "poll"); err != nil {
@@ -146,5 +146,24 @@ func TestBacklogIsNotFallingBehind(t *testing.T) {
 	}
 	if f := h.r.Picture(24, ""); f.Groups[0].Lag < 100 {
 		t.Errorf("got lag %d, want at least 100, or the previous check proves nothing", f.Groups[0].Lag)
+	}
+}
+
+// TestSeatNamesItsQuota checks that the headline and a throttled seat name the quota. Tabs have no client id at
+// the brokers, so the quota is for their user.
+func TestSeatNamesItsQuota(t *testing.T) {
+	h := newHall(t)
+	hana := h.takeSeat("client.id=Hana\n")
+	h.script("producer add p1 topic=orders rate=50/s keys=truck-*\nquota user=ANONYMOUS consumer_byte_rate=100")
+	h.run(20_000)
+	if f := h.r.Picture(24, ""); sim.Plain(f.Headline.Text) != "Hana is over its quota: consumer_byte_rate is 100." {
+		t.Errorf("got headline %q, want it to name Hana's quota", sim.Plain(f.Headline.Text))
+	}
+	if !hana.showsText("is over its quota: ") {
+		t.Errorf("got page %q, want it to name the quota", hana.page)
+	}
+	h.script("quota user=ANONYMOUS consumer_byte_rate=")
+	if h.run(3000); hana.showsText("is over its quota: ") {
+		t.Error("the seat still names the quota after it was removed")
 	}
 }

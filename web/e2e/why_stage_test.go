@@ -23,7 +23,7 @@ pause`
 const findPointScript = `(() => {
 	const stage = document.querySelector("partita-stage"), box = stage.getBoundingClientRect();
 	for (let y = box.top; y < box.bottom; y += 3) for (let x = box.left; x < box.right; x += 3) {
-		const thing = stage.under({ clientX: x, clientY: y });
+		const thing = stage.thingUnderPointer({ clientX: x, clientY: y });
 		if (thing && %s && document.elementFromPoint(x, y)?.matches("canvas.tapes")) return [x, y];
 	}
 	return null;
