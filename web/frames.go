@@ -16,7 +16,7 @@ import (
 func ParseEmbedder(text string) (string, error) {
 	u, err := url.Parse(strings.TrimSuffix(text, "/"))
 	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" || socketSource(u.Host) == "" || text != u.Scheme+"://"+u.Host && text != u.Scheme+"://"+u.Host+"/" {
-		return "", fmt.Errorf("%q is no site: write https://school.example, without a path", text)
+		return "", fmt.Errorf("%q is not a site. Use an address without a path, such as https://school.example", text)
 	}
 	return u.Scheme + "://" + strings.ToLower(u.Host), nil
 }

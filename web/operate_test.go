@@ -66,7 +66,7 @@ func TestConnections(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer second.Close()
-	if _, _, err := second.ReadMessage(); !websocket.IsCloseError(err, websocket.CloseTryAgainLater) || !strings.Contains(err.Error(), "from your address") {
+	if _, _, err := second.ReadMessage(); !websocket.IsCloseError(err, websocket.CloseTryAgainLater) || !strings.Contains(err.Error(), "your address has too many") {
 		t.Errorf("second WebSocket from the same address: got error %v, want close code TryAgainLater", err)
 	}
 

@@ -62,7 +62,7 @@ func newPresenters(key string, alone bool) (*presenters, error) {
 	case !p.chosen:
 		p.key = rand.Text()
 	case len(key) < door.SecretLeast:
-		return nil, fmt.Errorf("the presenters' key is too short: others could guess it. Take %d characters or more", door.SecretLeast)
+		return nil, fmt.Errorf("the presenters' key is short enough to be guessed. Use %d characters or more", door.SecretLeast)
 	}
 	mac := hmac.New(sha256.New, []byte(p.key))
 	mac.Write([]byte(presentCookie))
@@ -168,7 +168,7 @@ func (s *Server) forPresenters(next http.Handler) http.Handler {
 		if s.presenters.standing(r) == room.Participant {
 			s.rooms.Door().CountRefusal("rights")
 			w.Header().Set("WWW-Authenticate", "Bearer")
-			http.Error(w, "This is for presenters: send their key, which the server printed when it started unless somebody has chosen one, as in: Authorization: Bearer KEY", http.StatusUnauthorized)
+			http.Error(w, "Only presenters can use this address. By default the server prints their key when it starts. Send the header: Authorization: Bearer KEY", http.StatusUnauthorized)
 			return
 		}
 		next.ServeHTTP(w, r)

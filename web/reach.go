@@ -33,9 +33,9 @@ func ParsePublic(text string) (*url.URL, error) {
 	u, err := url.Parse(text)
 	switch {
 	case err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Hostname() == "":
-		return nil, fmt.Errorf("%q is no address of a page: write https://kafka.school.example/lab/", text)
+		return nil, fmt.Errorf("%q is not the address of a page. Example: https://kafka.school.example/lab/", text)
 	case u.User != nil || u.RawQuery != "" || u.Fragment != "" || u.RawPath != "" || strings.Trim(u.Path, pathLetters) != "" || strings.Contains(u.Path, ".."):
-		return nil, fmt.Errorf("%q has more than a host and a plain path: write https://kafka.school.example/lab/", text)
+		return nil, fmt.Errorf("%q must have only a host and a plain path. Example: https://kafka.school.example/lab/", text)
 	}
 	// Normalize the host as browsers do in an origin: lowercase, and without the default port.
 	u.Host = strings.ToLower(u.Host)
@@ -44,7 +44,7 @@ func ParsePublic(text string) (*url.URL, error) {
 	}
 	u.Path = "/" + strings.Trim(u.Path, "/")
 	if first, _, _ := strings.Cut(u.Path[1:], "/"); slices.Contains(reservedPaths, first) {
-		return nil, fmt.Errorf("the path /%s is one of the server's own: choose another one for the proxy", first)
+		return nil, fmt.Errorf("the server itself uses the path /%s. Choose another path for the proxy", first)
 	}
 	return u, nil
 }
@@ -60,7 +60,7 @@ func ParseProxy(text string) (netip.Prefix, error) {
 	}
 	p, err := netip.ParsePrefix(text)
 	if err != nil {
-		return p, fmt.Errorf("%q is no address of a proxy: write 10.0.0.7, or 10.0.0.0/24 for a range", text)
+		return p, fmt.Errorf("%q is not the address of a proxy. Use an address such as 10.0.0.7, or 10.0.0.0/24 for a range", text)
 	}
 	return p.Masked(), nil
 }
@@ -128,7 +128,7 @@ func (r *reach) trusts(ip netip.Addr) bool {
 	return slices.ContainsFunc(r.proxies, func(p netip.Prefix) bool { return p.Contains(ip.Unmap().WithZone("")) })
 }
 
-var errForwarded = errors.New("X-Forwarded-For and Forwarded disagree about where this request comes from: let the proxy set one of them and remove the other")
+var errForwarded = errors.New("X-Forwarded-For and Forwarded disagree about where this request comes from. Make the proxy set one header and remove the other")
 
 // clientAddr returns the IP address of a request's client. This is the peer of the connection, unless the peer is
 // a trusted proxy. Then the address comes from the forwarding headers.
@@ -193,7 +193,7 @@ func (r *reach) prepareRequest(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, q *http.Request) {
 		if !r.allowsHost(q.Host) {
 			r.refused("host names")
-			http.Error(w, fmt.Sprintf("This server does not answer to the name %q. Whoever runs it can let it: --allowed-hosts %s", plainHost(q.Host), plainHost(q.Host)), http.StatusMisdirectedRequest)
+			http.Error(w, fmt.Sprintf("This server does not answer to the name %q. Its operator can allow the name with: --allowed-hosts %s", plainHost(q.Host), plainHost(q.Host)), http.StatusMisdirectedRequest)
 			return
 		}
 		from, err := r.clientAddr(q)

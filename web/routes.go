@@ -91,7 +91,7 @@ func (s *Server) render(w http.ResponseWriter, r *http.Request, status int, c co
 	var text bytes.Buffer
 	if err := c.Render(page.WithBasePath(r.Context(), s.reach.base), &text); err != nil {
 		s.log.Error("a page could not be made", "path", r.URL.Path, "error", err)
-		http.Error(w, "This page could not be made. The server's log says why.", http.StatusInternalServerError)
+		http.Error(w, "This page could not be rendered. The server's log says why.", http.StatusInternalServerError)
 		return
 	}
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")

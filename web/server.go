@@ -113,9 +113,9 @@ func (s *Server) Listen() error {
 	listener, err := net.Listen("tcp", s.addr)
 	switch {
 	case errors.Is(err, syscall.EADDRINUSE):
-		return fmt.Errorf("%s is in use: stop what listens there, or choose another address with --addr", s.addr)
+		return fmt.Errorf("%s is in use. Stop the program that listens there, or choose another address with --addr", s.addr)
 	case errors.Is(err, syscall.EACCES):
-		return fmt.Errorf("%s may not be opened by this user: choose a port above 1023 with --addr", s.addr)
+		return fmt.Errorf("this user is not allowed to listen on %s. Choose a port above 1023 with --addr", s.addr)
 	case err != nil:
 		return fmt.Errorf("cannot listen on %s (an address is host:port, like %s): %w", s.addr, DefaultAddr, err)
 	}

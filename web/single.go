@@ -26,7 +26,7 @@ import (
 // limit.
 const scriptBytesMost = 1_000_000
 
-var errLink = errors.New("this is no link to a run, or a part of it is missing: copy it again with Share")
+var errLink = errors.New("the link is incomplete, or is not a link to a run. Copy it again with Share")
 
 // Single is a figure or a lesson that is exported as one HTML file. The file loads no other resources, so it works
 // offline, from a disk and in a strict sandbox.

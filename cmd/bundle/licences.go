@@ -50,7 +50,7 @@ func (l licences) addFolders(name, root string, used ...string) error {
 		}
 	}
 	if !found {
-		return fmt.Errorf("%s has no licence that could go along with the program, so nobody may pass that on: use something else, or ask its authors for one", name)
+		return fmt.Errorf("%s has no licence file, so the program could not be distributed. Use another package, or ask its authors for a licence", name)
 	}
 	return nil
 }

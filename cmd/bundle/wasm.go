@@ -17,7 +17,7 @@ const (
 	wasmDataCount = 12
 )
 
-var errWasm = errors.New("this is not a WebAssembly module that Go made")
+var errWasm = errors.New("the file is not a WebAssembly module built by Go")
 
 // section is one section of a WebAssembly module. Its body shares memory with the module.
 type section struct {

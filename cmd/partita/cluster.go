@@ -21,15 +21,15 @@ const serversVariable = "PARTITA_BOOTSTRAP_SERVER"
 func remoteFlags(cmd *cobra.Command) *remote.Options {
 	o := &remote.Options{}
 	f := cmd.PersistentFlags()
-	f.StringSliceVar(&o.Servers, "bootstrap-server", strings.Split(cmp.Or(os.Getenv(serversVariable), "127.0.0.1:9092"), ","), "brokers to ask first, host:port,…; the variable "+serversVariable+" names them for all commands")
+	f.StringSliceVar(&o.Servers, "bootstrap-server", strings.Split(cmp.Or(os.Getenv(serversVariable), "127.0.0.1:9092"), ","), "brokers to ask first, host:port,…; the variable "+serversVariable+" sets the brokers for all commands")
 	f.DurationVar(&o.Timeout, "timeout", 10*time.Second, "how long to wait for an answer")
 	f.StringVar(&o.ClientID, "client-id", "partita", "client.id, as brokers and viewers see it")
-	f.StringVar(&o.User, "user", "", "SASL user; empty: none")
-	f.StringVar(&o.Password, "password", "", "its password. Others on this machine can read it there: better have it in the variable "+remote.PasswordVariable+", or in a file")
-	f.Func("command-config", "`file` of settings, as Kafka's own tools take it: security.protocol, sasl.jaas.config and the like. Flags behind it come first", o.ReadFile)
-	f.StringVar(&o.Mechanism, "sasl-mechanism", "", strings.Join(remote.Mechanisms, ", ")+"; empty: the first")
-	f.BoolVar(&o.TLS, "tls", false, "talk TLS")
-	f.StringVar(&o.CAFile, "tls-ca", "", "file of the certificates to trust, PEM; implies --tls")
+	f.StringVar(&o.User, "user", "", "SASL user name; empty for no authentication")
+	f.StringVar(&o.Password, "password", "", "SASL password. Other users of this machine can read the command line, so prefer the variable "+remote.PasswordVariable+" or a file")
+	f.Func("command-config", "`file` of client settings in the format of Kafka's tools, such as security.protocol and sasl.jaas.config. Later flags override it", o.ReadFile)
+	f.StringVar(&o.Mechanism, "sasl-mechanism", "", strings.Join(remote.Mechanisms, ", ")+"; the default is the first")
+	f.BoolVar(&o.TLS, "tls", false, "connect with TLS")
+	f.StringVar(&o.CAFile, "tls-ca", "", "PEM file of the certificates to trust; implies --tls")
 	completeFlag(cmd, "sasl-mechanism", remote.Mechanisms...)
 	return o
 }
@@ -42,7 +42,7 @@ func completeFlag(cmd *cobra.Command, flag string, values ...string) {
 // addFormatFlag adds the flag --format, which selects text or JSON output.
 func addFormatFlag(cmd *cobra.Command) *format {
 	f := format("text")
-	cmd.Flags().Var(&f, "format", "text, or json: an object a line")
+	cmd.Flags().Var(&f, "format", "text, or json with one object on each line")
 	completeFlag(cmd, "format", "text", "json")
 	return &f
 }
@@ -56,7 +56,7 @@ func (f *format) json() bool     { return *f == "json" }
 
 func (f *format) Set(text string) error {
 	if *f = format(text); text != "text" && text != "json" {
-		return errors.New("there are text and json")
+		return errors.New("use text or json")
 	}
 	return nil
 }

@@ -15,7 +15,7 @@ func (p *program) consume() *cobra.Command {
 	var since, format string
 	var idle time.Duration
 	cmd := &cobra.Command{
-		Use: "consume TOPIC…", Short: "Write the records of topics to the output", Args: requireNames(1, -1, "topic"),
+		Use: "consume TOPIC…", Short: "Print the records of topics", Args: requireNames(1, -1, "topic"),
 		Example: `  partita consume orders --from-beginning --format full
   partita consume orders --last 5
   partita consume orders --since 15m
@@ -25,16 +25,16 @@ func (p *program) consume() *cobra.Command {
 	o := remoteFlags(cmd)
 	cmd.ValidArgsFunction = topicNames(o)
 	f := cmd.Flags()
-	f.StringVar(&s.Group, "group", "", "join this group and commit what was written")
-	f.BoolVar(&s.FromBeginning, "from-beginning", false, "start at the log start offset where nothing is committed")
-	f.Int32Var(&s.Partition, "partition", -1, "only this partition")
-	f.StringVar(&s.Offset, "offset", "", "of --partition: a number, earliest or latest")
-	f.Int64Var(&s.Last, "last", 0, "only the last so many records of each partition; then stop")
-	f.StringVar(&since, "since", "", "start at the first record of the last so long, as in 15m, or from a local time on: 2006-01-02T15:04:05")
-	f.IntVar(&s.Most, "max-messages", 0, "stop after so many records; 0: never")
-	f.DurationVar(&idle, "idle", 0, "stop when nothing came for so long; 0: never")
+	f.StringVar(&s.Group, "group", "", "join this group and commit the offsets of printed records")
+	f.BoolVar(&s.FromBeginning, "from-beginning", false, "start at the log start offset if no offset is committed")
+	f.Int32Var(&s.Partition, "partition", -1, "read only this partition")
+	f.StringVar(&s.Offset, "offset", "", "first offset to read in --partition: a number, earliest or latest")
+	f.Int64Var(&s.Last, "last", 0, "read only the last `n` records of each partition, then stop")
+	f.StringVar(&since, "since", "", "start this long ago, such as 15m, or at a local time, such as 2006-01-02T15:04:05")
+	f.IntVar(&s.Most, "max-messages", 0, "stop after `n` records; 0 means no limit")
+	f.DurationVar(&idle, "idle", 0, "stop when no record arrives for this long; 0 means never")
 	f.BoolVar(&s.Committed, "read-committed", false, "isolation.level=read_committed")
-	f.StringVar(&format, "format", "value", "value, key, full, json, or a template as kcat's: %t %p %o %k %s %h %T")
+	f.StringVar(&format, "format", "value", "value, key, full, json, or a template in kcat's format: %t %p %o %k %s %h %T")
 	completeFlag(cmd, "format", "value", "key", "full", "json")
 	completeFlag(cmd, "offset", "earliest", "latest")
 	_ = cmd.RegisterFlagCompletionFunc("group", groupNames(o))
@@ -69,7 +69,7 @@ func parseSince(text string) (time.Time, error) {
 			return t, nil
 		}
 	}
-	return time.Time{}, fmt.Errorf("--since %s: write it as 2006-01-02T15:04:05, or how long ago, as in 15m", text)
+	return time.Time{}, fmt.Errorf("--since %s is neither a time nor a duration. Use a value such as 2006-01-02T15:04:05 or 15m", text)
 }
 
 // parseRecordFormat parses --format: the name of a format, or a template as in kcat.

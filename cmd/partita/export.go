@@ -21,17 +21,17 @@ func (p *program) export() *cobra.Command {
 	var single, scorm, taught, language string
 	cmd := &cobra.Command{
 		Use:   "export FOLDER | export --single FILE SCRIPT | export --scorm FILE SCRIPT",
-		Short: "Write the playground as files that any web server can serve, or a figure or a lesson as one file",
+		Short: "Export the playground as a static site, or a figure or a lesson as one file",
 		Long: "Write the playground as files into a folder. Any web server can serve them, under any path:\n" +
 			"the engine runs in the page. Links to a run work there as they do here, and so does embed.js\n" +
 			"for figures in other pages. Its live room is shared by the tabs of one browser; other people and\n" +
-			"Kafka clients need a server of Partita's.\n\n" +
+			"Kafka clients need partita serve.\n\n" +
 			"With --single, write one file that plays a script: offline, from a disk, in a sandbox. SCRIPT is\n" +
 			"a file, - for standard input, or a link to a run.\n\n" +
 			"With --scorm, write the same as a lesson for Moodle, Canvas and others that take SCORM 1.2. The\n" +
-			"share of the script's goals that a learner reaches is the score, and who reaches all has passed.\n\n" +
-			"Both take one of Partita's lessons, too, or one of your own: --lesson NAME or --lesson FILE stands\n" +
-			"in the place of SCRIPT. Its address at /learn ends with its name.",
+			"score is the share of the script's goals that a learner reaches. Reaching all goals is a pass.\n\n" +
+			"Both flags also accept a lesson instead of SCRIPT: --lesson NAME for a lesson of Partita, or\n" +
+			"--lesson FILE for your own. A lesson's name is the last part of its address under /learn.",
 		Example: `  partita export site
   partita export --single figure.html run.partita
   partita export --scorm rebalance.zip run.partita
@@ -41,11 +41,11 @@ func (p *program) export() *cobra.Command {
 			l := lang.Lang(language)
 			switch {
 			case len(args) == 0 && taught == "":
-				return errors.New("what is missing is a FOLDER for the site, or behind --single FILE or --scorm FILE the SCRIPT that the figure plays")
+				return errors.New("an argument is missing. Name a FOLDER for the site, or a SCRIPT after --single FILE or --scorm FILE")
 			case len(args) > 0 && taught != "":
-				return fmt.Errorf("one file shows either the lesson %s or %s: leave one of them out", taught, args[0])
+				return fmt.Errorf("one file cannot show both the lesson %s and %s. Omit one of them", taught, args[0])
 			case !slices.Contains(lang.All(), l):
-				return fmt.Errorf("--lang is one of %v, not %q", lang.All(), l)
+				return fmt.Errorf("--lang must be one of %v, not %q", lang.All(), l)
 			case single+scorm == "":
 				if err := web.Export(cmd.Context(), args[0]); err != nil {
 					return err
@@ -63,10 +63,10 @@ func (p *program) export() *cobra.Command {
 			return p.writeSingle(single, scorm, one, err)
 		},
 	}
-	cmd.Flags().StringVar(&single, "single", "", "write one `file` with a figure or a lesson instead")
-	cmd.Flags().StringVar(&scorm, "scorm", "", "write it for learning platforms instead: a zip `file`, whose name is a figure's title")
-	cmd.Flags().StringVar(&taught, "lesson", "", "what that file shows: the `name` of a lesson, as in idle-consumer, or the file of one of your own")
-	cmd.Flags().StringVar(&language, "lang", string(lang.English), "`language` of that file: en or ko")
+	cmd.Flags().StringVar(&single, "single", "", "write a figure or a lesson as one `file`")
+	cmd.Flags().StringVar(&scorm, "scorm", "", "write a zip `file` for learning platforms; the file's name becomes the figure's title")
+	cmd.Flags().StringVar(&taught, "lesson", "", "`name` of the lesson to export, such as idle-consumer, or the file of your own lesson")
+	cmd.Flags().StringVar(&language, "lang", string(lang.English), "`language` of the exported file: en or ko")
 	requireOneOf(cmd.Flags(), "lang", "the site has every language", "single", "scorm")
 	requireOneOf(cmd.Flags(), "lesson", "the site has all lessons", "single", "scorm")
 	cmd.MarkFlagsMutuallyExclusive("single", "scorm")
@@ -106,7 +106,7 @@ func singleLesson(l lang.Lang, name string) (*web.Single, error) {
 	one, err := lesson.Read(from, name, string(l))
 	switch {
 	case err != nil && !own:
-		return nil, fmt.Errorf("no lesson called %s: did you mean %s? One of your own is a file, as in --lesson who-decides.md", name, nearestLesson(name))
+		return nil, fmt.Errorf("no lesson is called %s. Did you mean %s? For your own lesson, name its file: --lesson who-decides.md", name, nearestLesson(name))
 	case err != nil:
 		return nil, err
 	}

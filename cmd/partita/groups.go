@@ -43,7 +43,7 @@ func (p *program) groupsList(o *remote.Options) *cobra.Command {
 			}
 		}
 		if len(more) > 0 {
-			return fmt.Errorf("groups list takes no name: `partita groups describe %s` shows one group", more[0])
+			return fmt.Errorf("groups list takes no name. To show one group, use: partita groups describe %s", more[0])
 		}
 		return t.run(t.line("group"))
 	}
@@ -51,11 +51,11 @@ func (p *program) groupsList(o *remote.Options) *cobra.Command {
 }
 
 func (p *program) groupsDescribe(o *remote.Options) *cobra.Command {
-	t := p.groupsCommand(o, &cobra.Command{Use: "describe [GROUP…]", Short: "Show committed offsets and lag, members or the state; of all groups without a name"})
+	t := p.groupsCommand(o, &cobra.Command{Use: "describe [GROUP…]", Short: "Show the committed offsets and lag, the members or the state of groups (default: all groups)"})
 	t.format = addFormatFlag(t.Command)
 	t.RunE = func(cmd *cobra.Command, groups []string) error {
 		if t.format.json() && (cmd.Flags().Changed("members") || cmd.Flags().Changed("state")) {
-			return errors.New("--format json has the members and the state: leave out --members and --state")
+			return errors.New("--format json always includes the members and the state. Omit --members and --state")
 		} else if len(groups) == 0 {
 			return t.run(t.line("all-groups", ""))
 		}
@@ -66,7 +66,7 @@ func (p *program) groupsDescribe(o *remote.Options) *cobra.Command {
 
 func (p *program) groupsReset(o *remote.Options) *cobra.Command {
 	return p.groupsCommand(o, &cobra.Command{
-		Use: "reset-offsets GROUP…", Short: "Commit other offsets for groups without members", Args: groupsOrAll,
+		Use: "reset-offsets GROUP…", Short: "Reset the committed offsets of groups that have no members", Args: groupsOrAll,
 		Example: `  partita groups reset-offsets billing --topic orders --to-earliest --execute
   partita groups reset-offsets billing --topic orders:0,1 --shift-by -10 --dry-run
   partita groups reset-offsets --all-groups --all-topics --to-current --dry-run --export`,
@@ -75,14 +75,14 @@ func (p *program) groupsReset(o *remote.Options) *cobra.Command {
 
 func (p *program) groupsDelete(o *remote.Options) *cobra.Command {
 	return p.groupsCommand(o, &cobra.Command{
-		Use: "delete GROUP…", Short: "Remove groups without members, with their offsets", Args: groupsOrAll,
+		Use: "delete GROUP…", Short: "Delete groups that have no members, and their offsets", Args: groupsOrAll,
 		Example: "partita groups delete billing",
 	}).Command
 }
 
 func (p *program) groupsDeleteOffsets(o *remote.Options) *cobra.Command {
 	return p.groupsCommand(o, &cobra.Command{
-		Use: "delete-offsets GROUP", Short: "Remove a group's committed offsets of topics that it does not read", Args: requireNames(1, 1, "group"),
+		Use: "delete-offsets GROUP", Short: "Delete a group's committed offsets for topics that it does not read", Args: requireNames(1, 1, "group"),
 		Example: "partita groups delete-offsets billing --topic orders:0,1",
 	}).Command
 }

@@ -13,7 +13,7 @@ import (
 func (p *program) importing() *cobra.Command {
 	var im remote.Import
 	cmd := &cobra.Command{
-		Use: "import", Short: "Write a cluster as a script: a twin to break at home", Args: cobra.NoArgs,
+		Use: "import", Short: "Write a script that rebuilds a cluster in the playground", Args: cobra.NoArgs,
 		Long: "Write a cluster as a script: its brokers, topics with their replicas and settings, groups with\n" +
 			"their members and committed offsets, scaled to what a world holds. The script runs in the\n" +
 			"playground and by `partita run`. Only requests that change nothing are sent; DESCRIBE on the\n" +
@@ -32,8 +32,8 @@ func (p *program) importing() *cobra.Command {
 			return err
 		})
 	}
-	cmd.Flags().StringArrayVar(&im.Topics, "topic", nil, "only this topic, or those that fit a pattern such as 'orders*'; may be given again")
-	cmd.Flags().StringArrayVar(&im.Groups, "group", nil, "likewise of groups")
-	cmd.Flags().DurationVar(&im.Watch, "watch", 2*time.Second, "how long to look at how fast topics grow; 0: not at all")
+	cmd.Flags().StringArrayVar(&im.Topics, "topic", nil, "import only this topic, or the topics that match a pattern such as 'orders*'; can be repeated")
+	cmd.Flags().StringArrayVar(&im.Groups, "group", nil, "import only this group, or the groups that match a pattern; can be repeated")
+	cmd.Flags().DurationVar(&im.Watch, "watch", 2*time.Second, "how long to measure the rate at which topics grow; 0 skips the measurement")
 	return cmd
 }

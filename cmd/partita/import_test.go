@@ -40,7 +40,7 @@ func testImport(t *testing.T, c target) {
 	if !strings.Contains(text, "topic create billing-events") || strings.Contains(text, "orders") || strings.Contains(text, "group reset") {
 		t.Errorf("with --topic and --group, want only billing-events and no group, got:\n%s", text)
 	}
-	if _, err := command(t, s, "", "import", "--topic", "[a"); err == nil || !strings.Contains(err.Error(), "no pattern") {
+	if _, err := command(t, s, "", "import", "--topic", "[a"); err == nil || !strings.Contains(err.Error(), "not a valid pattern") {
 		t.Errorf("invalid pattern: got the error %v, want \"no pattern\"", err)
 	}
 }

@@ -12,7 +12,7 @@ import (
 )
 
 func (p *program) lesson() *cobra.Command {
-	cmd := parentCommand(&cobra.Command{Use: "lesson", Short: "Begin and prove lessons of your own, for serve --lessons"})
+	cmd := parentCommand(&cobra.Command{Use: "lesson", Short: "Create and check your own lessons for serve --lessons"})
 	cmd.AddCommand(p.lessonNew(), p.lessonCheck())
 	return cmd
 }
@@ -20,13 +20,13 @@ func (p *program) lesson() *cobra.Command {
 func (p *program) lessonNew() *cobra.Command {
 	night := false
 	cmd := &cobra.Command{
-		Use: "new NAME", Short: "Write a first lesson into this folder, to be changed", Args: requireNames(1, 1, "lesson"),
+		Use: "new NAME", Short: "Create an example lesson in this folder, for you to edit", Args: requireNames(1, 1, "lesson"),
 		Example: "partita lesson new who-decides\npartita lesson new late-receipts --night",
 		RunE: func(_ *cobra.Command, args []string) error {
 			file := strings.TrimSuffix(args[0], ".md") + ".md"
 			out, err := os.OpenFile(file, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o666)
 			if errors.Is(err, os.ErrExist) {
-				return fmt.Errorf("there is a file %s already: choose another name", file)
+				return fmt.Errorf("the file %s already exists. Choose another name", file)
 			}
 			if err != nil {
 				return err
@@ -45,13 +45,13 @@ func (p *program) lessonNew() *cobra.Command {
 			return nil
 		},
 	}
-	cmd.Flags().BoolVar(&night, "night", false, "a night on call: somebody complains, and one finds out why")
+	cmd.Flags().BoolVar(&night, "night", false, "create an on-call exercise, in which the learner finds the cause of a complaint")
 	return cmd
 }
 
 func (p *program) lessonCheck() *cobra.Command {
 	return &cobra.Command{
-		Use: "check [FOLDER]", Short: "Prove that the lessons of a folder can be solved, are not solved already, and have one right answer", Args: cobra.MaximumNArgs(1),
+		Use: "check [FOLDER]", Short: "Check that each lesson of a folder can be solved, is not solved at the start, and has one right answer", Args: cobra.MaximumNArgs(1),
 		Example: "partita lesson check lessons",
 		RunE: func(_ *cobra.Command, args []string) error {
 			folder := "."
@@ -76,7 +76,7 @@ func (p *program) lessonCheck() *cobra.Command {
 				return err
 			}
 			if wrong > 0 {
-				return fmt.Errorf("%d of %d files are not good yet", wrong, files)
+				return fmt.Errorf("%d of %d files have problems", wrong, files)
 			}
 			return nil
 		},

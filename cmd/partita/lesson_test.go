@@ -42,7 +42,7 @@ func TestLessonOfOnesOwn(t *testing.T) {
 func TestLessonTravels(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for wrong, near := range map[string]string{"idle-consumr": "idle-consumer", "idle": "idle-consumer", "../retri": "retry"} {
-		if _, err := output(t, "export", "--single", "one.html", "--lesson", wrong); err == nil || !strings.Contains(err.Error(), "did you mean "+near+"?") {
+		if _, err := output(t, "export", "--single", "one.html", "--lesson", wrong); err == nil || !strings.Contains(err.Error(), "Did you mean "+near+"?") {
 			t.Errorf("--lesson %s: got the error %v, want a suggestion of the nearest name", wrong, err)
 		}
 	}

@@ -9,7 +9,7 @@ import (
 func (p *program) licences() *cobra.Command {
 	return &cobra.Command{
 		Use:   "licences",
-		Short: "Print the licences of all that the program is made of",
+		Short: "Print the licences of the program and its dependencies",
 		Args:  cobra.NoArgs,
 		RunE: func(*cobra.Command, []string) error {
 			text, err := static.Read("licences.txt")

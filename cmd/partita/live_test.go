@@ -134,7 +134,7 @@ func TestUsers(t *testing.T) {
 		{s, "topics list --user main --password wrong", `the broker refuses user "main": check --user and its password`},
 		{s, "topics create mine --user main/ann --password hers", "Topic authorization failed."},
 		{s, "topics list --user main --password secret --tls", "it may not speak TLS: leave out --tls"},
-		{open, "topics list --user main --password secret", "the broker does not know users, or not by PLAIN: leave out --user"},
+		{open, "topics list --user main --password secret", "the broker does not accept authentication by PLAIN. Omit --user"},
 	} {
 		if _, err := command(t, c.server, "line\n", append(strings.Fields(c.line), "--timeout", "5s")...); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("partita %s: got the error %v, want %q", c.line, err, c.want)

@@ -98,16 +98,16 @@ func TestFlagsWithoutEffect(t *testing.T) {
 		{"serve --kafka-tls-key a.pem", "--kafka-tls-key has no effect without --kafka-tls-cert"},
 		{"serve --kafka= --kafka-open", "--kafka-open has no effect with --kafka \"\""},
 		{"serve --kafka-open", "--kafka-open has no effect without --kafka"},
-		{"serve --kafka 127.0.0.1:0 --kafka-open --kafka-users " + users, "choose one"},
+		{"serve --kafka 127.0.0.1:0 --kafka-open --kafka-users " + users, "cannot be combined"},
 		{"serve --addr 127.0.0.1:0 --kafka 127.0.0.1:0 --kafka-super-users mian --kafka-users " + users, "names no such user"},
-		{"serve --addr 127.0.0.1:0 --kafka 127.0.0.1:0 --kafka-advertised example.org", "an address is host:port"},
+		{"serve --addr 127.0.0.1:0 --kafka 127.0.0.1:0 --kafka-advertised example.org", "is not host:port"},
 		{"serve --addr 127.0.0.1:0 --kafka 127.0.0.1:0 --kafka-advertised a:1,b:2", "2 addresses for 1 brokers"},
-		{"serve --addr 127.0.0.1:0 --brokers 3 --kafka 127.0.0.1:0 --kafka-advertised a:65534", "there are no 3 ports from there on"},
+		{"serve --addr 127.0.0.1:0 --brokers 3 --kafka 127.0.0.1:0 --kafka-advertised a:65534", "leaves no room for 3 consecutive ports"},
 		{"serve --tls-cert a.pem", "--tls-cert has no effect without --tls-key"},
 		{"serve --tls-key a.pem", "--tls-key has no effect without --tls-cert"},
 		{"serve --addr 127.0.0.1:0 --kafka= --presenter-key-file " + users, "--presenter-key-file has no effect: only this machine"},
-		{"topics list --password x", "has no effect without its user"},
-		{"topics list --sasl-mechanism PLAIN", "has no effect without its user"},
+		{"topics list --password x", "has no effect without a user"},
+		{"topics list --sasl-mechanism PLAIN", "has no effect without a user"},
 	} {
 		if _, err := output(t, strings.Fields(c.line)...); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("partita %s: got the error %v, want %s", c.line, err, c.want)
@@ -134,7 +134,7 @@ func TestKafkaPortTaken(t *testing.T) {
 	}
 	defer rooms.Stop(t.Context())
 	end, err := usual.serve(rooms, slog.New(slog.NewTextHandler(log, nil)))
-	if err != nil || !strings.Contains(log.String(), "stop what listens there, or choose another port with --kafka") {
+	if err != nil || !strings.Contains(log.String(), "Stop the program that listens there, or choose another port with --kafka") {
 		t.Fatalf("default port in use: got the error %v and the log %s, want only a warning", err, log)
 	}
 	end()

@@ -21,16 +21,16 @@ func (p *program) produce() *cobra.Command {
 	o := remoteFlags(cmd)
 	cmd.ValidArgsFunction = topicNames(o)
 	f := cmd.Flags()
-	f.StringVar(&file, "file", "-", "where lines come from; - is the standard input")
-	f.StringVar(&r.KeySeparator, "key-separator", "", "splits a line into key and value")
+	f.StringVar(&file, "file", "-", "`file` to read the lines from; - is standard input")
+	f.StringVar(&r.KeySeparator, "key-separator", "", "separator between the key and the value of a line")
 	f.Func("key", "one `key` for all records", func(text string) error { r.Key = &text; return nil })
-	f.StringArrayVar(&r.Headers, "header", nil, "a header, name=value; may be given again")
-	f.Func("null-marker", "a key or value with exactly this `text` is null", func(text string) error { r.NullMarker = &text; return nil })
-	f.Int32Var(&r.Partition, "partition", -1, "send to this partition; -1: the partitioner's choice")
-	f.StringVar(&r.Acks, "acks", "all", "0, 1 or all")
+	f.StringArrayVar(&r.Headers, "header", nil, "a header, name=value; can be repeated")
+	f.Func("null-marker", "`text` that stands for a null key or value", func(text string) error { r.NullMarker = &text; return nil })
+	f.Int32Var(&r.Partition, "partition", -1, "send to this partition; -1 lets the partitioner choose")
+	f.StringVar(&r.Acks, "acks", "all", "acknowledgements to wait for: 0, 1 or all")
 	f.StringVar(&r.Partitioner, "partitioner", "default", "default, roundrobin or sticky")
 	f.StringVar(&r.Compression, "compression-codec", "none", "none, gzip, snappy, lz4 or zstd")
-	f.Float64Var(&r.Rate, "rate", 0, "records a second; 0: as fast as they come")
+	f.Float64Var(&r.Rate, "rate", 0, "records a second; 0 means no limit")
 	f.BoolVar(&r.Idempotent, "idempotent", true, "enable.idempotence; only with --acks all")
 	completeFlag(cmd, "acks", "all", "1", "0")
 	completeFlag(cmd, "partitioner", "default", "roundrobin", "sticky")
@@ -38,7 +38,7 @@ func (p *program) produce() *cobra.Command {
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		r.Topic = args[0]
 		if r.Acks != "all" && r.Acks != "-1" && r.Idempotent && cmd.Flags().Changed("idempotent") {
-			return fmt.Errorf("--idempotent needs --acks all: other producers cannot know what was written")
+			return fmt.Errorf("--idempotent needs --acks all. Use --acks all or --idempotent=false")
 		}
 		in, err := p.input(file)
 		if err != nil {

@@ -21,11 +21,11 @@ func (p *program) script() *cobra.Command {
 	var save string
 	cmd := &cobra.Command{
 		Use:   "run FILE",
-		Short: "Run a script in a world of its own and print its output",
-		Long: "Run a script, line by line, in a world of its own whose time is virtual, and print what\n" +
-			"the lines have to say. It stops at the first line that fails. FILE - is standard input.\n" +
-			"What stands below a line, indented by four spaces, is what the line printed when the file\n" +
-			"was written: it is not run, and --check compares it.",
+		Short: "Run a script on a simulated cluster and print its output",
+		Long: "Run a script, line by line, on a simulated cluster in virtual time, and print the output.\n" +
+			"The run stops at the first line that fails. FILE - is standard input.\n" +
+			"Text that is indented by four spaces is the recorded output of the line above it.\n" +
+			"That text is not run. --check compares it with the actual output.",
 		Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			text, err := readFile(args[0], cmd.InOrStdin())
@@ -33,14 +33,14 @@ func (p *program) script() *cobra.Command {
 				return err
 			}
 			if save != "" && seed != 1 {
-				return errors.New("--save: a playground has seed 1, so what another one does cannot be opened there")
+				return errors.New("--save needs seed 1, because the playground always uses that seed. Omit --seed")
 			}
 			return p.play(cmd.Context(), args[0], script.Entries(text), seed, check, save)
 		},
 	}
-	cmd.Flags().Uint64Var(&seed, "seed", 1, "start of everything that is random")
-	cmd.Flags().StringVar(&save, "save", "", "`file` for the run as it went, up to the line that failed: a playground opens it")
-	cmd.Flags().BoolVar(&check, "check", false, "print only where a line says something else than the file has below it")
+	cmd.Flags().Uint64Var(&seed, "seed", 1, "seed of all random choices")
+	cmd.Flags().StringVar(&save, "save", "", "save the run, up to the line that failed, to a `file` that the playground opens")
+	cmd.Flags().BoolVar(&check, "check", false, "print only the lines whose output differs from their recorded output")
 	return cmd
 }
 
@@ -82,14 +82,14 @@ func (p *program) play(ctx context.Context, file string, lines []script.Entry, s
 			// Indented text counts as recorded output. Warn about it, because it may be commands that were indented by
 			// mistake.
 		} else if !check && at.Printed != "" {
-			fmt.Fprintf(p.errors, "%s:%d: what is indented below this line is taken for what it once printed, and not run\n", file, at.Number)
+			fmt.Fprintf(p.errors, "%s:%d: the indented text below this line is treated as recorded output, and is not run\n", file, at.Number)
 		}
 		if err != nil {
 			return fmt.Errorf("%s:%d: %w", file, at.Number, err)
 		}
 	}
 	if differ > 0 {
-		return fmt.Errorf("%s: %d of %d lines print something else than the file has", file, differ, len(lines))
+		return fmt.Errorf("%s: %d of %d lines differ from their recorded output", file, differ, len(lines))
 	}
 	return nil
 }

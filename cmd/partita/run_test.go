@@ -46,7 +46,7 @@ func TestRunRecorded(t *testing.T) {
 	write("topic create orders\n    topic create others\n")
 	var told bytes.Buffer
 	p := program{out: io.Discard, errors: &told}
-	if err := p.run(t.Context(), "run", file); err != nil || !strings.Contains(told.String(), file+":1: what is indented") {
+	if err := p.run(t.Context(), "run", file); err != nil || !strings.Contains(told.String(), file+":1: the indented text") {
 		t.Errorf("indented command: got stderr %q and error %v, want a warning", told.String(), err)
 	}
 }

@@ -91,7 +91,7 @@ func (p *program) serve() *cobra.Command {
 	clients.register(g.add("Kafka clients"))
 	cluster.register(g.add("A cluster of yours"))
 	budgets.register(g.add("Budgets"))
-	g.add("Log").StringVar(&format, "log-format", "text", "`text` for people or json for programs, one object a line, whatever the server says")
+	g.add("Log").StringVar(&format, "log-format", "text", "format of all server output: `text` for people, or json with one object on each line")
 	g.attachFlags()
 	return cmd
 }
@@ -143,5 +143,5 @@ func newLogger(format string, to io.Writer) (*slog.Logger, error) {
 	case "json":
 		return slog.New(slog.NewJSONHandler(to, nil)), nil
 	}
-	return nil, fmt.Errorf("--log-format is text or json, not %q", format)
+	return nil, fmt.Errorf("--log-format must be text or json, not %q", format)
 }

@@ -27,22 +27,22 @@ type clusterFlags struct {
 
 func (f *clusterFlags) register(flags *pflag.FlagSet) {
 	f.Options = remote.Options{Timeout: 10 * time.Second, ClientID: "partita", Later: true, Only: remote.Looking}
-	flags.StringSliceVar(&f.Servers, "bootstrap-server", nil, "`brokers` of a cluster of yours, host:port,…: the room cluster shows it, and changes nothing in it")
-	flags.StringVar(&f.file, "command-config", "", "`file` of settings for it, as Kafka's own tools take it: security.protocol, sasl.jaas.config and the like")
-	flags.StringVar(&f.Group, "seats", "", "`group` in which tabs may be real consumers; they take its partitions and commit what they read, so name one that nobody needs")
-	flags.StringSliceVar(&f.Seats.Topics, "seat-topics", nil, "`topics` that they read; of their records a tab gets what --records and --mask show")
-	flags.BoolVar(&f.Shared, "seats-among-others", false, "let tabs into that group also while it has members of others, whose partitions they take")
-	flags.StringVar(&f.records, "records", "none", "what anybody sees of records, on the stage and in seats: none, keys or values")
-	flags.StringArrayVar(&f.masks, "mask", nil, "`topic:$.field` of JSON values that nobody sees: orders:$.card; may be given again")
-	flags.DurationVar(&f.every, "look-every", 30*time.Second, "look at the cluster so often while nobody does, so that the page can tell what happened in the last hour; 0: never")
+	flags.StringSliceVar(&f.Servers, "bootstrap-server", nil, "`brokers` of a real cluster, host:port,…; /room/cluster shows that cluster and changes nothing in it")
+	flags.StringVar(&f.file, "command-config", "", "`file` of client settings for the real cluster in the format of Kafka's tools, such as security.protocol and sasl.jaas.config")
+	flags.StringVar(&f.Group, "seats", "", "`group` that tabs can join as real consumers. Tabs take partitions and commit offsets, so choose an unused group")
+	flags.StringSliceVar(&f.Seats.Topics, "seat-topics", nil, "`topics` that those tabs read; --records and --mask limit what a tab receives")
+	flags.BoolVar(&f.Shared, "seats-among-others", false, "let tabs join the --seats group even if it has other members, which then lose partitions")
+	flags.StringVar(&f.records, "records", "none", "parts of records that the stage and the seats show: none, keys or values")
+	flags.StringArrayVar(&f.masks, "mask", nil, "`topic:$.field` to hide in JSON values, such as orders:$.card; can be repeated")
+	flags.DurationVar(&f.every, "look-every", 30*time.Second, "how often to poll the cluster while no page shows it, for the history of the last hour; 0 means never")
 	registerIgnoreGroup(flags, &f.ignored)
 	requireOneOf(flags, "ignore-group", "only the groups of a real cluster can be left out", "bootstrap-server")
-	requireOneOf(flags, "look-every", "there is no cluster to look at", "bootstrap-server")
-	requireOneOf(flags, "records", "there is no cluster to read", "bootstrap-server")
+	requireOneOf(flags, "look-every", "no cluster is named", "bootstrap-server")
+	requireOneOf(flags, "records", "no cluster is named", "bootstrap-server")
 	requireOneOf(flags, "mask", "no values are shown", "records")
 	requireOneOf(flags, "seats", "tabs join a real group", "bootstrap-server")
-	requireOneOf(flags, "seat-topics", "nobody reads them without a group", "seats")
-	requireOneOf(flags, "seats-among-others", "there is no group for tabs", "seats")
+	requireOneOf(flags, "seat-topics", "tabs need a group to read topics", "seats")
+	requireOneOf(flags, "seats-among-others", "no group is named for tabs", "seats")
 	requireOneOf(flags, "command-config", "these settings are for a cluster", "bootstrap-server")
 }
 
@@ -55,10 +55,10 @@ func (f *clusterFlags) open(ctx context.Context, log *slog.Logger) (*watch.Room,
 		return nil, nil
 	}
 	if f.Group != "" && f.Seats.Topics == nil {
-		return nil, errors.New("--seats: name what tabs read with --seat-topics")
+		return nil, errors.New("--seats needs topics. Name them with --seat-topics")
 	}
 	if f.every != 0 && f.every < minLookInterval {
-		return nil, fmt.Errorf("--look-every %s: it is at least %s, or 0 for never", f.every, minLookInterval)
+		return nil, fmt.Errorf("--look-every %s is too short. Use at least %s, or 0 for never", f.every, minLookInterval)
 	}
 	if servers := f.Servers; f.file != "" {
 		if err := f.ReadFile(f.file); err != nil {
@@ -93,7 +93,7 @@ func (f *clusterFlags) recordVisibility() (r remote.Shown, err error) {
 	case "keys", "values":
 		r.Keys, r.Values = true, f.records == "values"
 	default:
-		return r, fmt.Errorf("--records is none, keys or values, not %q", f.records)
+		return r, fmt.Errorf("--records must be none, keys or values, not %q", f.records)
 	}
 	for _, text := range f.masks {
 		m, err := remote.ParseMask(text)

@@ -30,16 +30,16 @@ type pageFlags struct {
 
 func (f *pageFlags) register(flags *pflag.FlagSet) {
 	flags.StringVar(&f.addr, "addr", web.DefaultAddr, "`host:port` to listen on; port 0 takes any free one")
-	flags.StringSliceVar(&f.hosts, "allowed-hosts", nil, "`names` that others may call the server by, besides its addresses: kafka.school.example")
-	flags.StringVar(&f.public, "public-url", "", "`address` at which others find the server behind a proxy, with its path: https://kafka.school.example/lab/")
-	flags.StringSliceVar(&f.proxies, "trusted-proxies", nil, "`addresses` of proxies, or ranges of them, that are believed when they say where a request comes from (X-Forwarded-For, Forwarded)")
-	flags.StringSliceVar(&f.embedders, "embed-from", nil, "`sites` that may show live rooms in frames: https://school.example; figures (/embed) need no leave")
-	flags.StringVar(&f.lessons, "lessons", "", "`folder` with lessons of your own, in place of Partita's; what is saved there is seen at the next visit (partita lesson)")
-	flags.StringVar(&f.cert, "tls-cert", "", "`file` of the certificate that pages are encrypted with")
-	flags.StringVar(&f.key, "tls-key", "", "`file` of the key of that certificate")
-	flags.StringVar(&f.keyFile, "presenter-key-file", "", "`file` with the presenters' key, which is a new one at each start otherwise; "+keyVariable+" in the environment does the same")
-	requireOneOf(flags, "tls-cert", "a certificate is used with its key", "tls-key")
-	requireOneOf(flags, "tls-key", "a key is used with its certificate", "tls-cert")
+	flags.StringSliceVar(&f.hosts, "allowed-hosts", nil, "host `names` that the server accepts besides its addresses, such as kafka.school.example")
+	flags.StringVar(&f.public, "public-url", "", "public `address` of the server behind a proxy, with its path, such as https://kafka.school.example/lab/")
+	flags.StringSliceVar(&f.proxies, "trusted-proxies", nil, "`addresses` or ranges of the proxies whose X-Forwarded-For and Forwarded headers are trusted")
+	flags.StringSliceVar(&f.embedders, "embed-from", nil, "`sites` that are allowed to show live rooms in frames, such as https://school.example; any site can show figures (/embed)")
+	flags.StringVar(&f.lessons, "lessons", "", "`folder` with your own lessons, which replace Partita's; changes appear at the next visit (see partita lesson)")
+	flags.StringVar(&f.cert, "tls-cert", "", "`file` of the TLS certificate for pages")
+	flags.StringVar(&f.key, "tls-key", "", "`file` of the certificate's private key")
+	flags.StringVar(&f.keyFile, "presenter-key-file", "", "`file` with the presenters' key; by default each start creates a new key. The variable "+keyVariable+" can hold the key instead")
+	requireOneOf(flags, "tls-cert", "a certificate needs its key", "tls-key")
+	requireOneOf(flags, "tls-key", "a key needs its certificate", "tls-cert")
 }
 
 func (f *pageFlags) config() (c web.Config, err error) {
@@ -91,7 +91,7 @@ func (f *pageFlags) config() (c web.Config, err error) {
 // check returns an error if a presenter key file is set although only this machine can reach the server.
 func (f *pageFlags) check(server *web.Server) error {
 	if f.keyFile != "" && server.Alone() {
-		return errors.New("--presenter-key-file has no effect: only this machine reaches the server, and whoever uses it may do everything. Others come in with --addr, --allowed-hosts or --public-url")
+		return errors.New("--presenter-key-file has no effect: only this machine can reach the server, so every user is a presenter. To admit other machines, use --addr, --allowed-hosts or --public-url")
 	}
 	return nil
 }
@@ -106,9 +106,9 @@ type roomFlags struct {
 
 func (f *roomFlags) register(flags *pflag.FlagSet) {
 	flags.IntVar(&f.brokers, "brokers", 1, "how many brokers each room has, 1 to 9")
-	flags.StringVar(&f.script, "room-script", "", "`file` with which every room begins, as lines of script; also a room that is made again after a restart")
-	flags.StringArrayVar(&f.rooms, "room", nil, "`name=file` of a room that begins otherwise: demo=demo.txt; may be given again")
-	flags.StringArrayVar(&f.config, "config", nil, "`name=value` of a broker's setting, as in server.properties: num.partitions=3; may be given again")
+	flags.StringVar(&f.script, "room-script", "", "script `file` that every room runs when it opens or restarts")
+	flags.StringArrayVar(&f.rooms, "room", nil, "`name=file` gives one room its own opening script, such as demo=demo.txt; can be repeated")
+	flags.StringArrayVar(&f.config, "config", nil, "`name=value` of a broker's setting, as in server.properties: num.partitions=3; can be repeated")
 }
 
 // scripts reads the start scripts of rooms, for host.Config.Scripts. It also returns their file names. Both maps
@@ -135,9 +135,9 @@ func (f *roomFlags) scripts() (scripts, files map[string]string, err error) {
 		case err != nil:
 			return nil, nil, fmt.Errorf("--room %s: %w", text, err)
 		case file == "":
-			return nil, nil, fmt.Errorf("--room %s: write name=file, as in demo=demo.txt", text)
+			return nil, nil, fmt.Errorf("--room %s is not name=file. Example: --room demo=demo.txt", text)
 		case files[code] != "":
-			return nil, nil, fmt.Errorf("--room %s: this room begins with %s already", text, files[code])
+			return nil, nil, fmt.Errorf("--room %s: this room already has the script %s", text, files[code])
 		}
 		if err := read("--room "+name, code, file); err != nil {
 			return nil, nil, err
@@ -148,12 +148,12 @@ func (f *roomFlags) scripts() (scripts, files map[string]string, err error) {
 
 func (f *roomFlags) settings() (list []protocol.ConfigEntry, err error) {
 	if f.brokers < 1 || f.brokers > engine.MaxBrokers {
-		return nil, fmt.Errorf("--brokers is 1 to %d, not %d", engine.MaxBrokers, f.brokers)
+		return nil, fmt.Errorf("--brokers must be from 1 to %d, not %d", engine.MaxBrokers, f.brokers)
 	}
 	for _, text := range f.config {
 		name, value, ok := strings.Cut(text, "=")
 		if !ok {
-			return nil, fmt.Errorf("--config %s: write name=value, as in num.partitions=3", text)
+			return nil, fmt.Errorf("--config %s is not name=value. Example: --config num.partitions=3", text)
 		}
 		list = append(list, protocol.ConfigEntry{Name: strings.TrimSpace(name), Value: strings.TrimSpace(value)})
 	}
@@ -171,19 +171,19 @@ type budgetFlags struct {
 
 func (f *budgetFlags) register(flags *pflag.FlagSet) {
 	f.Limits = host.Usual
-	flags.IntVar(&f.Rooms, "max-rooms", f.Rooms, "rooms that may be open at one time")
-	flags.IntVar(&f.AddressRooms, "max-address-rooms", f.AddressRooms, "those that pages from one address may open")
-	flags.Int64Var(&f.roomMiB, "max-room-memory", f.RoomMemory>>20, "`MiB` that one room may hold")
-	flags.Int64Var(&f.serverMiB, "max-memory", f.ServerMemory>>20, "`MiB` that all rooms may hold together")
-	flags.IntVar(&f.Processors, "max-processors", f.Processors, "processors that simulated clients of all rooms may keep busy; 0 is half of them")
-	flags.IntVar(&f.Topics, "max-topics", f.Topics, "topics that a room may have")
-	flags.IntVar(&f.Partitions, "max-partitions", f.Partitions, "partitions that they may have together")
-	flags.IntVar(&f.Connections, "max-connections", f.Connections, "pages' sockets and Kafka clients' connections that may be open")
-	flags.IntVar(&f.AddressConnections, "max-address-connections", f.AddressConnections, "those of one address, which may be a whole school's")
-	flags.IntVar(&f.PageConnections, "max-page-connections", f.PageConnections, "connections for pages and JSON that may be open")
-	flags.IntVar(&f.AddressPageConnections, "max-address-page-connections", f.AddressPageConnections, "those of one address; a browser has up to six for a while")
-	flags.Int64Var(&f.requestMiB, "max-request-memory", f.RequestMemory>>20, "`MiB` that all HTTP requests, packets of pages and Kafka requests may hold together")
-	flags.Int64Var(&f.answerMiB, "max-answer-memory", f.AnswerMemory>>20, "`MiB` that large answers may take together until they are read")
+	flags.IntVar(&f.Rooms, "max-rooms", f.Rooms, "open rooms")
+	flags.IntVar(&f.AddressRooms, "max-address-rooms", f.AddressRooms, "open rooms for one address")
+	flags.Int64Var(&f.roomMiB, "max-room-memory", f.RoomMemory>>20, "`MiB` of memory for one room")
+	flags.Int64Var(&f.serverMiB, "max-memory", f.ServerMemory>>20, "`MiB` of memory for all rooms together")
+	flags.IntVar(&f.Processors, "max-processors", f.Processors, "processors for the simulated clients of all rooms; 0 means half of the machine's processors")
+	flags.IntVar(&f.Topics, "max-topics", f.Topics, "topics in one room")
+	flags.IntVar(&f.Partitions, "max-partitions", f.Partitions, "partitions in one room")
+	flags.IntVar(&f.Connections, "max-connections", f.Connections, "open WebSockets and Kafka connections")
+	flags.IntVar(&f.AddressConnections, "max-address-connections", f.AddressConnections, "open WebSockets and Kafka connections of one address, which a whole school can share")
+	flags.IntVar(&f.PageConnections, "max-page-connections", f.PageConnections, "open HTTP connections")
+	flags.IntVar(&f.AddressPageConnections, "max-address-page-connections", f.AddressPageConnections, "open HTTP connections of one address; a browser opens up to six")
+	flags.Int64Var(&f.requestMiB, "max-request-memory", f.RequestMemory>>20, "`MiB` of memory for all HTTP requests, packets of pages and Kafka requests together")
+	flags.Int64Var(&f.answerMiB, "max-answer-memory", f.AnswerMemory>>20, "`MiB` of memory for all large answers that clients have not read yet")
 	flags.IntVar(&f.Lines, "max-lines", f.Lines, "lines of script a second from one address")
 	flags.IntVar(&f.RoomLines, "max-room-lines", f.RoomLines, "lines of script a second in one room")
 }

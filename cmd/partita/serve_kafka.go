@@ -31,17 +31,17 @@ type kafkaFlags struct {
 }
 
 func (k *kafkaFlags) register(flags *pflag.FlagSet) {
-	flags.StringVar(&k.addr, "kafka", kafka.DefaultAddr, "`host:port` where Kafka clients find the first broker; the others have the ports after it; empty for none")
-	flags.StringVar(&k.users, "kafka-users", "", "`file` of users for SASL PLAIN and SCRAM, a line each: a room's code, or one with a slash and a name, a blank, and a password")
-	flags.StringSliceVar(&k.super, "kafka-super-users", nil, "`users` who may do everything, as presenters may; the others look, produce and consume, and what access rules allow besides")
-	flags.StringVar(&k.cert, "kafka-tls-cert", "", "`file` of the certificate that Kafka clients' connections are encrypted with")
-	flags.StringVar(&k.key, "kafka-tls-key", "", "`file` of the key of that certificate")
-	flags.BoolVar(&k.open, "kafka-open", false, "let Kafka clients of other machines in without a password")
-	flags.StringSliceVar(&k.advertised, "kafka-advertised", nil, "`host:port` where Kafka clients reach the first broker from outside, through a container's ports, a forwarder or a proxy; the others have the ports after it, or name one for each broker")
+	flags.StringVar(&k.addr, "kafka", kafka.DefaultAddr, "`host:port` of the first broker for Kafka clients; further brokers use the next ports; empty turns the Kafka port off")
+	flags.StringVar(&k.users, "kafka-users", "", "`file` of users for SASL PLAIN and SCRAM; each line is ROOM or ROOM/NAME, a space and a password")
+	flags.StringSliceVar(&k.super, "kafka-super-users", nil, "`users` with the rights of presenters; other users can look, produce, consume, and do what access rules allow")
+	flags.StringVar(&k.cert, "kafka-tls-cert", "", "`file` of the TLS certificate for Kafka clients")
+	flags.StringVar(&k.key, "kafka-tls-key", "", "`file` of the certificate's private key")
+	flags.BoolVar(&k.open, "kafka-open", false, "admit Kafka clients from other machines without a password")
+	flags.StringSliceVar(&k.advertised, "kafka-advertised", nil, "`host:port` at which Kafka clients reach the first broker through a container's ports or a proxy; further brokers use the next ports, unless you name an address for each")
 	requireOneOf(flags, "kafka-open", "nobody from elsewhere reaches "+kafka.DefaultAddr, "kafka")
-	requireOneOf(flags, "kafka-super-users", "who has no password cannot be told from the others", "kafka-users")
-	requireOneOf(flags, "kafka-tls-cert", "a certificate is used with its key", "kafka-tls-key")
-	requireOneOf(flags, "kafka-tls-key", "a key is used with its certificate", "kafka-tls-cert")
+	requireOneOf(flags, "kafka-super-users", "users without a password cannot be told apart", "kafka-users")
+	requireOneOf(flags, "kafka-tls-cert", "a certificate needs its key", "kafka-tls-key")
+	requireOneOf(flags, "kafka-tls-key", "a key needs its certificate", "kafka-tls-cert")
 }
 
 // check returns an error if flags contradict each other. It also records whether --kafka was set.
@@ -49,11 +49,11 @@ func (k *kafkaFlags) check(flags *pflag.FlagSet) (err error) {
 	k.named = flags.Changed("kafka")
 	flags.Visit(func(f *pflag.Flag) {
 		if strings.HasPrefix(f.Name, "kafka-") && k.addr == "" {
-			err = fmt.Errorf("--%s has no effect with --kafka \"\": no Kafka client comes in", f.Name)
+			err = fmt.Errorf("--%s has no effect with --kafka \"\": the Kafka port is off", f.Name)
 		}
 	})
 	if err == nil && k.open && k.users != "" {
-		err = errors.New("--kafka-open lets everybody in, and --kafka-users only who has a password: choose one")
+		err = errors.New("--kafka-open and --kafka-users cannot be combined. Use --kafka-open to admit every client, or --kafka-users to require a password")
 	}
 	return err
 }

@@ -122,8 +122,8 @@ func TestServeWrong(t *testing.T) {
 		t.Fatal(err)
 	}
 	for line, want := range map[string]string{
-		"--room-script " + wrong:                                  wrong + ":4: no topic crate",
-		"--room demo=" + wrong:                                    wrong + ":4: no topic crate",
+		"--room-script " + wrong:                                  wrong + ":4: topic crate is not a command",
+		"--room demo=" + wrong:                                    wrong + ":4: topic crate is not a command",
 		"--room demo":                                             "demo=demo.txt",
 		"--room a/b=" + wrong:                                     "a room's code has",
 		"--room demo=/nothing.txt":                                "/nothing.txt",

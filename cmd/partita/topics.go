@@ -19,7 +19,7 @@ func (p *program) topics() *cobra.Command {
 
 func (p *program) topicsCreate(o *remote.Options) *cobra.Command {
 	t := p.toolCommand(o, &cobra.Command{
-		Use: "create NAME…", Short: "Make topics", Args: requireNames(1, -1, "topic"),
+		Use: "create NAME…", Short: "Create topics", Args: requireNames(1, -1, "topic"),
 		Example: "partita topics create orders --partitions 6 --config retention.ms=60000",
 	}, "kafka-topics", "create", "topic")
 	t.RunE = func(_ *cobra.Command, names []string) error {
@@ -35,7 +35,7 @@ func (p *program) topicsCreate(o *remote.Options) *cobra.Command {
 func (p *program) topicsList(o *remote.Options) *cobra.Command {
 	t := p.toolCommand(o, &cobra.Command{Use: "list", Short: "List topics", Args: cobra.NoArgs}, "kafka-topics", "list", "topic")
 	t.format = addFormatFlag(t.Command)
-	internal := t.Flags().Bool("internal", false, "internal topics too")
+	internal := t.Flags().Bool("internal", false, "include internal topics")
 	t.RunE = func(*cobra.Command, []string) error {
 		if *internal {
 			return t.run(t.line("topic"))
@@ -47,17 +47,17 @@ func (p *program) topicsList(o *remote.Options) *cobra.Command {
 
 func (p *program) topicsDescribe(o *remote.Options) *cobra.Command {
 	t := p.toolCommand(o, &cobra.Command{
-		Use: "describe [NAME…]", Short: "Show partitions, leaders and replicas; without a name of all topics but internal ones",
+		Use: "describe [NAME…]", Short: "Show the partitions, leaders and replicas of topics (default: all but internal topics)",
 		ValidArgsFunction: topicNames(o),
 	}, "kafka-topics", "describe", "topic")
 	t.format = addFormatFlag(t.Command)
-	internal := t.Flags().Bool("internal", false, "without a name: internal topics too")
+	internal := t.Flags().Bool("internal", false, "include internal topics if no topic is named")
 	t.RunE = func(cmd *cobra.Command, names []string) error {
 		switch {
 		case t.format.json() && slices.ContainsFunc(t.given, func(o string) bool {
 			return strings.HasSuffix(o, "-partitions=") || strings.HasSuffix(o, "-overrides=")
 		}):
-			return errors.New("--format json shows whole topics: leave out the flags that select partitions or settings")
+			return errors.New("--format json shows whole topics. Omit the flags that select partitions or settings")
 		case len(names) > 0:
 			return t.run(t.line("topic", strings.Join(names, ",")))
 		case *internal:
@@ -75,8 +75,8 @@ func (p *program) topicsAlter(o *remote.Options) *cobra.Command {
 		Example:           "partita topics alter orders --partitions 12 --config retention.ms=60000 --delete-config segment.ms",
 		ValidArgsFunction: topicNames(o),
 	}, "kafka-topics", "alter", "topic", "if-exists")
-	set := t.Flags().StringArray("config", nil, "a setting, name=value; may be given again")
-	unset := t.Flags().StringArray("delete-config", nil, "a setting that goes back to its default")
+	set := t.Flags().StringArray("config", nil, "a setting, name=value; can be repeated")
+	unset := t.Flags().StringArray("delete-config", nil, "a setting to reset to its default")
 	t.RunE = func(_ *cobra.Command, names []string) error {
 		var lines [][]string
 		// Change the configs first: they can be changed back, but added partitions cannot be removed.
@@ -87,7 +87,7 @@ func (p *program) topicsAlter(o *remote.Options) *cobra.Command {
 			lines = append(lines, t.line("topic", names[0]))
 		}
 		if lines == nil {
-			return errors.New("say what to change: --partitions, --config or --delete-config")
+			return errors.New("topics alter needs a change. Use --partitions, --config or --delete-config")
 		}
 		return t.run(lines...)
 	}
@@ -112,7 +112,7 @@ func alterSettings(topic string, set, unset []string) []string {
 
 func (p *program) topicsDelete(o *remote.Options) *cobra.Command {
 	t := p.toolCommand(o, &cobra.Command{
-		Use: "delete NAME…", Short: "Remove topics and their records", Args: requireNames(1, -1, "topic"),
+		Use: "delete NAME…", Short: "Delete topics and their records", Args: requireNames(1, -1, "topic"),
 		Example:           "partita topics delete orders",
 		ValidArgsFunction: topicNames(o),
 	}, "kafka-topics", "delete", "topic")

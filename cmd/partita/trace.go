@@ -16,11 +16,11 @@ func (p *program) trace() *cobra.Command {
 	var script bool
 	cmd := &cobra.Command{
 		Use:   "trace",
-		Short: "Run a seed of the swarm and tell what happens",
-		Long: "Run what a seed draws: a cluster, its settings, clients, load and faults. Every invariant\n" +
-			"is checked all the time; at the end everything is mended and has to come to rest. It prints\n" +
-			"a sentence for each thing worth telling and a digest of all events, and fails when a promise\n" +
-			"was broken. With --seeds it runs many, quietly, up to the first that fails.",
+		Short: "Run one seed of the swarm and print what happens",
+		Long: "Run the random cluster, settings, clients, load and faults of a seed. Every invariant is\n" +
+			"checked throughout. At the end all faults are repaired, and the cluster must settle. trace\n" +
+			"prints the notable events and a digest of all events, and fails if an invariant was broken.\n" +
+			"With --seeds it runs many seeds quietly, and stops at the first seed that fails.",
 		Args: cobra.NoArgs,
 		RunE: func(*cobra.Command, []string) error {
 			if seeds > 0 {
@@ -41,7 +41,7 @@ func (p *program) trace() *cobra.Command {
 		},
 	}
 	cmd.Flags().Uint64Var(&seed, "seed", 1, "the seed, or the first of --seeds")
-	cmd.Flags().Uint64Var(&seeds, "seeds", 0, "run so many seeds, and print what they add up to")
+	cmd.Flags().Uint64Var(&seeds, "seeds", 0, "run `n` seeds and print their totals")
 	cmd.Flags().BoolVar(&script, "script", false, "print the run as a script instead")
 	return cmd
 }
@@ -59,7 +59,7 @@ func (p *program) swarm(from, seeds uint64) error {
 			excused[setting] += n
 		}
 		if r.Err != nil {
-			err = fmt.Errorf("seed %d: %w\nsee it: go run ./cmd/partita trace --seed %d", seed, r.Err, seed)
+			err = fmt.Errorf("seed %d: %w\nTo see the run, use: go run ./cmd/partita trace --seed %d", seed, r.Err, seed)
 		}
 	}
 	var settings []string

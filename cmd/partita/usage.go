@@ -15,9 +15,9 @@ func requireNames(least, most int, what string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		switch n := len(args); {
 		case n < least:
-			return fmt.Errorf("%s needs the name of a %s, as in: %s", path(cmd), what, firstExample(cmd))
+			return fmt.Errorf("%s needs the name of a %s. Example: %s", path(cmd), what, firstExample(cmd))
 		case most >= 0 && n > most:
-			return fmt.Errorf("%s takes one %s, and does not know what to do with %q. It is written like this: %s", path(cmd), what, args[most], firstExample(cmd))
+			return fmt.Errorf("%s takes one %s, and does not expect %q. Example: %s", path(cmd), what, args[most], firstExample(cmd))
 		}
 		return nil
 	}
@@ -48,7 +48,7 @@ func parentCommand(cmd *cobra.Command) *cobra.Command {
 				there = append(there, c.Name())
 			}
 		}
-		return fmt.Errorf("no command called %s %s: there are %s", path(cmd), args[0], strings.Join(there, ", "))
+		return fmt.Errorf("no command is called %s %s. Choose from: %s", path(cmd), args[0], strings.Join(there, ", "))
 	}
 	return cmd
 }
@@ -60,21 +60,21 @@ func flagError(cmd *cobra.Command, err error) error {
 	var bare *pflag.ValueRequiredError
 	switch {
 	case errors.As(err, &unknown) && unknown.GetSpecifiedShortnames() == "":
-		text := "no flag called --" + unknown.GetSpecifiedName()
+		text := "no flag is called --" + unknown.GetSpecifiedName()
 		if without := withoutDashes(cmd, unknown.GetSpecifiedName()); without != "" {
-			return fmt.Errorf("%s: write `%s`", text, without)
+			return fmt.Errorf("%s. Use: %s", text, without)
 		}
 		if near := nearestFlag(cmd, unknown.GetSpecifiedName()); near != "" {
-			return fmt.Errorf("%s: did you mean --%s?", text, near)
+			return fmt.Errorf("%s. Did you mean --%s?", text, near)
 		}
-		return fmt.Errorf("%s: `%s --help` shows which there are", text, cmd.CommandPath())
+		return fmt.Errorf("%s. To list the flags, use: %s --help", text, cmd.CommandPath())
 	case errors.As(err, &wrong):
 		how := map[string]string{
 			"int": "a whole number", "int16": "a whole number", "int32": "a whole number", "int64": "a whole number", "uint64": "a whole number",
-			"float64": "a number", "duration": "a time with its unit, as in 500ms, 30s or 1h30m", "bool": "true or false",
+			"float64": "a number", "duration": "a duration with its unit, such as 500ms, 30s or 1h30m", "bool": "true or false",
 		}[wrong.GetFlag().Value.Type()]
 		if how != "" {
-			return fmt.Errorf("--%s %s: write %s", wrong.GetFlag().Name, wrong.GetValue(), how)
+			return fmt.Errorf("--%s %s is not valid. Use %s", wrong.GetFlag().Name, wrong.GetValue(), how)
 		}
 	case errors.As(err, &bare):
 		return fmt.Errorf("--%s needs a value: %s", bare.GetSpecifiedName(), bare.GetFlag().Usage)

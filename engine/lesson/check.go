@@ -124,7 +124,7 @@ func (c *checker) checkUnsolved() (well bool) {
 		}
 	}
 	if l.Trial != nil && met == len(l.Goals) {
-		c.addProblem(l.Goals[0].Number, "the trial goes well before the learner has done anything")
+		c.addProblem(l.Goals[0].Number, "the trial succeeds before the learner has done anything")
 	}
 	return well
 }
@@ -176,7 +176,7 @@ func (c *checker) checkOtherNames() {
 		}
 	}
 	if renamed {
-		c.checkSolution(other, "this goal needs a name that the text does not tell: ")
+		c.checkSolution(other, "this goal needs a name that the text does not mention: ")
 	}
 }
 

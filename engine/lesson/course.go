@@ -86,12 +86,12 @@ func Load(dir fs.FS, language string) (*Course, error) {
 			if problems, ok := err.(Problems); ok {
 				c.Bad = append(c.Bad, Bad{line, problems})
 			} else if err != nil {
-				c.Bad = append(c.Bad, Bad{line, Problems{{orderFile, i + 1, "there is no lesson " + line + ".md"}}})
+				c.Bad = append(c.Bad, Bad{line, Problems{{orderFile, i + 1, "the lesson " + line + ".md does not exist"}}})
 			}
 		}
 	}
 	if c.Parts == nil && c.Bad == nil {
-		return nil, Problem{orderFile, 0, "there is no lesson in this folder"}
+		return nil, Problem{orderFile, 0, "this folder contains no lesson"}
 	}
 	return c, nil
 }

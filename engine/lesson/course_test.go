@@ -53,15 +53,15 @@ func TestAllIsTold(t *testing.T) {
 		"e.md": {Data: broken(`orders "ride 3" key=truck-10`+"\n```", `orders "ride 3" key=truck-7`+"\n```")},
 	})
 	for _, want := range []string{
-		"a.md" + line("minutes: 3") + "minutes is a number from 1 to 15",
-		"a.md" + line("send orders \"ride 2\"") + "a question has two answers or more",
-		"a.md" + line("> [!TIP]\n> Other") + "this hint says nothing",
+		"a.md" + line("minutes: 3") + "minutes must be a number from 1 to 15",
+		"a.md" + line("send orders \"ride 2\"") + "a question needs at least two answers",
+		"a.md" + line("> [!TIP]\n> Other") + "this hint is empty",
 		"b.md" + line("? In the next") + "none of these answers is right",
 		"b.md" + line("expect partition orders-0") + "log end offset of orders-0: 2, expected 3",
 		"b.md" + line("expect partition orders-1") + "log end offset of orders-1: 0, expected 1",
 		"c.md" + line("send orders \"ride 1\"") + "No topic is called rides",
 		"c.md" + line("advance 2s") + "soon is not a duration",
-		"d.md" + line("Write here") + `there is no picture "map.png" beside this file`,
+		"d.md" + line("Write here") + `the picture "map.png" is missing`,
 		"d.md" + line("Write here") + "a page loads no pictures from other hosts",
 		"e.md" + line("goal \"Partition 2") + "the solution does not reach this goal: end is 0, goal: >=1",
 	} {

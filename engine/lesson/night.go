@@ -91,7 +91,7 @@ func (n *Night) part(s *scanner) {
 	case n.Ways != nil && n.After.Markdown == "":
 		n.After = t
 	default:
-		s.addProblem(t.Number, "text stands above the start part, as a hint (> [!TIP]), or at the end")
+		s.addProblem(t.Number, "text is not allowed here: put it above the start part, in a hint (> [!TIP]), or at the end")
 	}
 	if s.at == len(s.lines) {
 		return
@@ -104,14 +104,14 @@ func (n *Night) part(s *scanner) {
 	switch word, lines, ends := s.fence(); {
 	case !ends:
 	case word == "start" && n.Start != nil:
-		s.addProblem(from, "there is a start part already")
+		s.addProblem(from, "the night already has a start part")
 	case word == "start":
 		n.Start = lines
 	case word != "way" && word != "trap":
-		s.addProblem(from, "a block of a night is ```partita start, way or trap, and not ```partita "+word)
+		s.addProblem(from, "a block of a night must be ```partita start, way or trap, not ```partita "+word)
 		s.lost = true
 	case len(lines) < 2 || !strings.HasPrefix(lines[0].Text, "# "):
-		s.addProblem(from, "a "+word+" has a title, as in: # A key for each truck, and lines below it")
+		s.addProblem(from, "a "+word+" needs a title and lines below it. Example of a title: # A key for each truck")
 	case word == "way":
 		n.Ways = append(n.Ways, Way{lines[0], lines[1:]})
 	default:
@@ -128,7 +128,7 @@ func (n *Night) checkComplete(s *scanner) {
 		s.addProblem(0, "a night needs a part ```partita start")
 	}
 	if n.Calls.Markdown == "" {
-		s.addProblem(0, "above the start part stands who complains, and what they say")
+		s.addProblem(0, "the complaint is missing: write it above the start part, with the name of the person who complains")
 	}
 	if n.Ways == nil {
 		s.addProblem(0, "a night needs a part ```partita way: lines after which the service is well again")

@@ -26,13 +26,13 @@ func (n *Night) Check(file string) []Problem {
 		return c.problems
 	}
 	if len(begin.World.Metrics()) == 0 {
-		c.addProblem(first, "one sees no figures: add a line like metric records-lag-max billing")
+		c.addProblem(first, "the night shows no metrics: add a line such as metric records-lag-max billing")
 	}
 	if _, err := begin.Run(n.Look); n.Look != "" && err != nil {
 		c.addProblem(0, "look: "+err.Error())
 	}
 	if c.waitForRecovery(begin) {
-		c.addProblem(first, "this mends itself while nobody does anything")
+		c.addProblem(first, "the service recovers although the learner does nothing")
 	}
 	for i := range n.Ways {
 		way := &n.Ways[i]
@@ -43,7 +43,7 @@ func (n *Night) Check(file string) []Problem {
 	for i := range n.Traps {
 		trap := &n.Traps[i]
 		if after, works := c.run(n.Start, trap.Lines); works && c.waitForRecovery(after) && brokenPromise(after) == "" {
-			c.addProblem(trap.Title.Number, "this is no trap: the service is well after it, and no promise is broken")
+			c.addProblem(trap.Title.Number, "this is not a trap: the service is well after it, and no promise is broken")
 		}
 	}
 	slices.SortStableFunc(c.problems, func(a, b Problem) int { return a.Line - b.Line })

@@ -88,7 +88,7 @@ func (p *parser) part() {
 	case p.at == len(p.lines):
 	case p.atHint():
 		if !p.lost && (p.last < goal || p.last >= solution) {
-			p.addProblem(p.at+1, "hints stand between the goal and the solution")
+			p.addProblem(p.at+1, "a hint is not allowed here: put it between the goal and the solution")
 		}
 		p.into.Hints = append(p.into.Hints, p.hint())
 	default:
@@ -114,12 +114,12 @@ func (p *parser) text(t Text) {
 		if p.lost {
 			return
 		}
-		p.addProblem(t.Number, "the last thing in a lesson is its recall part: put this text before it")
+		p.addProblem(t.Number, "the recall part must come last: put this text before it")
 	default:
 		if p.lost {
 			return
 		}
-		p.addProblem(t.Number, "text about the goal stands above it, or as a hint (> [!TIP]); what is told afterwards stands below the solution")
+		p.addProblem(t.Number, "text is not allowed here: put it above the goal, in a hint (> [!TIP]), or below the solution")
 	}
 }
 
@@ -131,12 +131,12 @@ func (p *parser) fence() {
 	switch {
 	case !ends:
 	case kind < 0:
-		p.addProblem(from, "a block is ```partita start, ask, goal, trial, solution or recall, and not "+strconv.Quote(word))
+		p.addProblem(from, "a block must be ```partita start, ask, goal, trial, solution or recall, not "+strconv.Quote(word))
 		p.lost = true
 	case p.seen[kind] > 0:
-		p.addProblem(from, "there is a "+word+" part already, in line "+strconv.Itoa(p.seen[kind]))
+		p.addProblem(from, "the lesson already has a "+word+" part, in line "+strconv.Itoa(p.seen[kind]))
 	case kind < p.last:
-		p.addProblem(from, "the "+word+" part stands before the "+kinds[p.last]+" part")
+		p.addProblem(from, "the "+word+" part must come before the "+kinds[p.last]+" part")
 	case len(lines) == 0:
 		p.addProblem(from, "the "+word+" part is empty")
 		p.last = kind
@@ -187,17 +187,17 @@ func (p *parser) choice(lines []Line) (c Choice) {
 		case n == 0:
 			c.Lines = append(c.Lines, line)
 		case !strings.HasPrefix(line.Text, "expect ") && !strings.HasPrefix(line.Text, "fails expect "):
-			p.addProblem(line.Number, "below an answer stand expect lines, which hold if it is the right one")
+			p.addProblem(line.Number, "only expect lines can follow an answer; they must hold if the answer is right")
 		default:
 			c.Options[n-1].Conditions = append(c.Options[n-1].Conditions, line)
 		}
 	}
 	if len(c.Options) < 2 {
-		p.addProblem(lines[0].Number, "a question has two answers or more, each a line like: ? It waits.")
+		p.addProblem(lines[0].Number, "a question needs at least two answers, each on a line such as: ? It waits.")
 	}
 	for _, o := range c.Options {
 		if o.Conditions == nil {
-			p.addProblem(o.Number, "below this answer stands no expect line: the engine could not tell whether it is right")
+			p.addProblem(o.Number, "this answer has no expect line: add one below it, so that the engine can tell whether the answer is right")
 		}
 	}
 	return c
@@ -218,9 +218,9 @@ func (p *parser) checkComplete() {
 		kind       int
 		text, what string
 	}{
-		{start, l.Intro.Markdown, "above the start part stands what the situation is"},
-		{ask, l.Before.Markdown, "above the ask part stands the question"},
-		{goal, l.Seen.Markdown, "above the goal part stands what the learner is to do"},
+		{start, l.Intro.Markdown, "the situation is missing: describe it above the start part"},
+		{ask, l.Before.Markdown, "the question is missing: write it above the ask part"},
+		{goal, l.Seen.Markdown, "the task is missing: write it above the goal part"},
 	} {
 		if p.seen[need.kind] > 0 && need.text == "" {
 			p.addProblem(p.seen[need.kind], need.what)

@@ -60,12 +60,12 @@ func pictureDataURL(dir fs.FS, address string) (data, wrong string) {
 	case strings.Contains(address, "://"):
 		return "", "a page loads no pictures from other hosts: put the file beside this one, as in ![what one sees](picture.png)"
 	case kind == "":
-		return "", "a picture is a file that ends in .png, .jpg, .gif, .webp or .svg, and not " + strconv.Quote(address)
+		return "", "a picture must be a file that ends in .png, .jpg, .gif, .webp or .svg, not " + strconv.Quote(address)
 	}
 	content, err := fs.ReadFile(dir, path.Clean(address))
 	switch {
 	case err != nil:
-		return "", "there is no picture " + strconv.Quote(address) + " beside this file"
+		return "", "the picture " + strconv.Quote(address) + " is missing: put it beside this file"
 	case len(content) > pictureMost:
 		return "", strconv.Quote(address) + " has more than " + strconv.Itoa(pictureMost>>20) + " MB: make it smaller"
 	}

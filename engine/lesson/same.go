@@ -21,14 +21,14 @@ func compareScripts(file string, translated, from scripted) (problems []Problem)
 			if i < len(there) {
 				want = there[i].Text
 			}
-			return []Problem{{file, line.Number, "the lesson itself has another line of script here: " + want}}
+			return []Problem{{file, line.Number, "the original lesson has a different line of script here: " + want}}
 		}
 	}
 	if len(here) < len(there) {
 		return []Problem{{file, 0, "this line of script is missing: " + there[len(here)].Text}}
 	}
 	if translated.hints() != from.hints() {
-		return []Problem{{file, 0, "the lesson itself has another number of hints"}}
+		return []Problem{{file, 0, "the original lesson has a different number of hints"}}
 	}
 	return nil
 }

@@ -27,7 +27,7 @@ func (s *scanner) addProblem(line int, what string) {
 // front reports whether parsing can continue.
 func (s *scanner) front(names string, set func(name, value string) bool) bool {
 	if s.lines[0] != "---" {
-		s.addProblem(1, "a lesson begins with a line ---, then question: and learned:, then --- again")
+		s.addProblem(1, "a lesson must begin with a line ---, then question: and learned:, then --- again")
 		return false
 	}
 	for s.at = 1; s.at < len(s.lines) && s.lines[s.at] != "---"; s.at++ {
@@ -60,7 +60,7 @@ func (s *scanner) requireKeys(names []string, there []bool) {
 func (s *scanner) minutes(value string) int {
 	n, err := strconv.Atoi(value)
 	if err != nil || n < 1 || n > minutesMost {
-		s.addProblem(s.at+1, "minutes is a number from 1 to "+strconv.Itoa(minutesMost))
+		s.addProblem(s.at+1, "minutes must be a number from 1 to "+strconv.Itoa(minutesMost))
 		return 1
 	}
 	return n
@@ -93,7 +93,7 @@ func (s *scanner) hint() Text {
 	}
 	hint.Markdown = strings.TrimSpace(strings.Join(lines, "\n"))
 	if hint.Markdown == "" {
-		s.addProblem(hint.Number-1, "this hint says nothing: its text begins on the next line, after > ")
+		s.addProblem(hint.Number-1, "this hint is empty: begin its text on the next line, after > ")
 	}
 	return hint
 }

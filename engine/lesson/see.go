@@ -44,7 +44,7 @@ func (c *checker) checkSeeLines(q *Choice, r *script.Runner) {
 // whyNotVisible returns why the subject of a see line is not visible in a frame, or "" if it is visible.
 func whyNotVisible(f *scene.Frame, what []string) string {
 	if len(what) < 2 {
-		return "see takes what and where, as in: see repeated orders-0, see record orders-0 3, see member c2, see broker 101"
+		return "see needs a kind of object and its place. Examples: see repeated orders-0, see record orders-0 3, see member c2, see broker 101"
 	}
 	kind, marked := marks[what[0]]
 	switch {
@@ -54,20 +54,20 @@ func whyNotVisible(f *scene.Frame, what []string) string {
 				return ""
 			}
 		}
-		return "no member is called " + what[1] + " when the answer falls"
+		return "no member is called " + what[1] + " when the answer is decided"
 	case what[0] == "broker":
 		if lists.Any(len(f.Brokers), func(i int) bool { return strconv.Itoa(int(f.Brokers[i].ID)) == what[1] }) {
 			return ""
 		}
-		return "there is no broker " + what[1]
+		return "broker " + what[1] + " does not exist"
 	case what[0] != "record" && !marked:
-		return "see knows member, broker, record and the marks below records, and not " + strconv.Quote(what[0])
+		return "see accepts member, broker, record and the marks below records, not " + strconv.Quote(what[0])
 	}
 	at := lists.Index(len(f.Logs), func(i int) bool {
 		return f.Topics[f.Logs[i].Topic].Name+"-"+strconv.Itoa(int(f.Logs[i].Partition)) == what[1]
 	})
 	if at < 0 {
-		return "partition " + what[1] + " is not in sight when the answer falls"
+		return "partition " + what[1] + " is not in sight when the answer is decided"
 	}
 	log, most := &f.Logs[at], int64(phoneCells)
 	if len(log.Replicas) > 1 {
@@ -76,7 +76,7 @@ func whyNotVisible(f *scene.Frame, what []string) string {
 	if !marked {
 		offset, err := strconv.ParseInt(strings.Join(what[2:], ""), 10, 64)
 		if err != nil || offset < max(log.First, log.LEO-most) || offset >= log.LEO {
-			return "this record is not among the newest " + strconv.FormatInt(most, 10) + " of " + what[1] + " when the answer falls: a phone does not show it"
+			return "this record is not among the newest " + strconv.FormatInt(most, 10) + " of " + what[1] + " when the answer is decided: a phone does not show it"
 		}
 		return ""
 	}
@@ -86,5 +86,5 @@ func whyNotVisible(f *scene.Frame, what []string) string {
 	}) {
 		return ""
 	}
-	return "nothing is marked as " + what[0] + " among the newest " + strconv.FormatInt(most, 10) + " records of " + what[1] + " when the answer falls: a phone does not show it"
+	return "nothing is marked as " + what[0] + " among the newest " + strconv.FormatInt(most, 10) + " records of " + what[1] + " when the answer is decided: a phone does not show it"
 }

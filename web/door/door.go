@@ -77,10 +77,10 @@ var Usual = Budgets{
 
 // Refusals of the people budget.
 var (
-	ErrFull    = errors.New("this server has as many connections open as it takes: try again later")
-	ErrCrowd   = errors.New("as many connections are open from your address as this server takes from one: close some tabs or clients")
-	ErrTooMany = errors.New("as many rooms are open as this server keeps; a room closes half an hour after the last person left it")
-	ErrRooms   = errors.New("as many rooms are open from your address as this server keeps for one: use one of them, or wait until one closes")
+	ErrFull    = errors.New("this server has too many open connections. Try again later")
+	ErrCrowd   = errors.New("your address has too many open connections. Close some tabs or clients")
+	ErrTooMany = errors.New("this server has too many open rooms. A room closes half an hour after the last person leaves it")
+	ErrRooms   = errors.New("your address has too many open rooms. Use one of them, or wait until one closes")
 	ErrSeats   = errors.New("all seats for your network address are taken: close a seat, or wait until one is free")
 )
 

@@ -25,20 +25,20 @@ type endpoint struct {
 // endpoints parses Config.Advertised and returns one endpoint for each broker. It returns nil for an empty list.
 func endpoints(list []string, brokers int) (all []endpoint, err error) {
 	if len(list) != 0 && len(list) != 1 && len(list) != brokers {
-		return nil, fmt.Errorf("--kafka-advertised has %d addresses for %d brokers: name the first one's, or one for each", len(list), brokers)
+		return nil, fmt.Errorf("--kafka-advertised has %d addresses for %d brokers. Name the first broker's address, or one address for each broker", len(list), brokers)
 	}
 	for _, text := range list {
 		name, number, err := net.SplitHostPort(text)
 		port, wrong := strconv.ParseUint(number, 10, 16)
 		if err != nil || wrong != nil || name == "" || port == 0 {
-			return nil, fmt.Errorf("--kafka-advertised %s: an address is host:port, like kafka.school.example:9092", text)
+			return nil, fmt.Errorf("--kafka-advertised %s is not host:port. Example: kafka.school.example:9092", text)
 		}
 		all = append(all, endpoint{name, int32(port)})
 	}
 	for len(all) > 0 && len(all) < brokers {
 		last := all[len(all)-1]
 		if last.port++; last.port > 65535 {
-			return nil, fmt.Errorf("--kafka-advertised %s: there are no %d ports from there on", list[0], brokers)
+			return nil, fmt.Errorf("--kafka-advertised %s leaves no room for %d consecutive ports. Use a lower port", list[0], brokers)
 		}
 		all = append(all, last)
 	}

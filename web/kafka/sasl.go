@@ -99,7 +99,7 @@ func ReadUsers(r io.Reader) (map[string]string, error) {
 		}
 		name, password, ok := strings.Cut(line, " ")
 		if !ok || strings.TrimSpace(password) == "" {
-			return nil, fmt.Errorf("line %d has no password: a line is a name, a blank and a password", n)
+			return nil, fmt.Errorf("line %d has no password. Write a name, a space and a password", n)
 		}
 		if err := checkUser(name); err != nil {
 			return nil, fmt.Errorf("line %d: %w", n, err)
@@ -113,9 +113,9 @@ func ReadUsers(r io.Reader) (map[string]string, error) {
 func checkUser(name string) error {
 	switch {
 	case name == "ANONYMOUS":
-		return errors.New("no user is called ANONYMOUS: access rules call those so who have no password, tabs among them")
+		return errors.New("a user cannot be called ANONYMOUS: access rules use that name for tabs and other clients without a password")
 	case name == "*":
-		return errors.New("no user is called *: in access rules that is everybody")
+		return errors.New("a user cannot be called *: in access rules that name matches every user")
 	case strings.Contains(name, ";"):
 		return fmt.Errorf("the user %s has a semicolon in the name, which separates users in super.users", name)
 	}

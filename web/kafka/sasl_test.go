@@ -179,7 +179,7 @@ func TestOnlyThisMachine(t *testing.T) {
 
 // TestNamesOfUsers checks that ReadUsers rejects names that have a special meaning in ACLs or in super.users.
 func TestNamesOfUsers(t *testing.T) {
-	for name, want := range map[string]string{"main/ann": "", "admin": "", "ANONYMOUS": "ANONYMOUS", "*": "everybody", "main/a;User:main": "semicolon"} {
+	for name, want := range map[string]string{"main/ann": "", "admin": "", "ANONYMOUS": "ANONYMOUS", "*": "every user", "main/a;User:main": "semicolon"} {
 		_, err := ReadUsers(strings.NewReader("# users\n" + name + " secret\n"))
 		if (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
 			t.Errorf("ReadUsers with the name %s: got the unexpected result %v", name, err)

@@ -114,7 +114,7 @@ func (s *Server) Listen() error {
 		}
 		s.accounts = s.users
 	} else if !s.open && !IsLocalOnly(s.addr) {
-		return fmt.Errorf("Kafka clients of other machines would come in at %s without a password: name users with --kafka-users, or let everybody in with --kafka-open", s.addr)
+		return fmt.Errorf("Kafka clients of other machines could connect to %s without a password. Name users with --kafka-users, or admit every client with --kafka-open", s.addr)
 	}
 	for i := range s.listeners {
 		at := first
@@ -129,9 +129,9 @@ func (s *Server) Listen() error {
 			open.Close()
 		}
 		if errors.Is(err, syscall.EADDRINUSE) {
-			return fmt.Errorf("Kafka clients cannot come in: %w; stop what listens there, or choose another port with --kafka", err)
+			return fmt.Errorf("cannot listen for Kafka clients: %w. Stop the program that listens there, or choose another port with --kafka", err)
 		}
-		return fmt.Errorf("Kafka clients cannot come in: %w; choose another address with --kafka", err)
+		return fmt.Errorf("cannot listen for Kafka clients: %w. Choose another address with --kafka", err)
 	}
 	return nil
 }

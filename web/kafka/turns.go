@@ -49,7 +49,7 @@ func (c *conn) serve() {
 	var err error
 	defer func() {
 		if cause := recover(); cause != nil {
-			err = fmt.Errorf("a mistake in Partita: %v\n%s", cause, debug.Stack())
+			err = fmt.Errorf("a bug in Partita: %v\n%s", cause, debug.Stack())
 		}
 		c.fail(err)
 	}()

@@ -14,11 +14,11 @@ import (
 
 // Errors with which the server closes a socket. The client gets the text as the close reason.
 var (
-	errSlow = errors.New("this tab did not read for so long that more than 1 MiB waited for it")
-	errText = errors.New("packets are binary")
-	errBusy = errors.New("so much waits for others who read slowly that the server has no memory for this answer: try again later")
+	errSlow = errors.New("this tab reads too slowly: more than 1 MiB was waiting for it")
+	errText = errors.New("packets must be binary")
+	errBusy = errors.New("the server has no memory for this answer, because other clients read slowly. Try again later")
 
-	errSilent = errors.New("this tab said nothing after it had come")
+	errSilent = errors.New("this tab connected, but sent no hello")
 )
 
 // socket is the server side of one WebSocket. It implements host.Peer.

@@ -46,7 +46,7 @@ const latencyRate = 1000
 // consuming, and the end-to-end latency.
 func (b Bench) Run(ctx context.Context, o Options, out io.Writer) (err error) {
 	if b.Records < 1 || b.Size < 1 {
-		return errors.New("--records and --size count from 1")
+		return errors.New("--records and --size must be at least 1")
 	}
 	production, err := Production{Production: tools.Production{Topic: b.Topic, Partition: -1, Acks: b.Acks, Compression: "none"}, Partitioner: "default", Idempotent: true}.Options()
 	if err != nil {

@@ -124,10 +124,10 @@ func isUnreachable(err error) bool {
 // clientOptions validates o and converts it to franz-go options.
 func (o Options) clientOptions() ([]kgo.Opt, error) {
 	if o.Timeout < timeoutLeast {
-		return nil, fmt.Errorf("--timeout %s: it is at least %s", o.Timeout, timeoutLeast)
+		return nil, fmt.Errorf("--timeout %s is too short. Use at least %s", o.Timeout, timeoutLeast)
 	}
 	if o.User == "" && o.Password+o.Mechanism != "" {
-		return nil, errors.New("a password or a SASL mechanism has no effect without its user: name it with --user")
+		return nil, errors.New("a password or a SASL mechanism has no effect without a user. Add --user")
 	}
 	o.Password = cmp.Or(o.Password, os.Getenv(PasswordVariable))
 	o.Mechanism = cmp.Or(o.Mechanism, Mechanisms[0])
@@ -205,7 +205,7 @@ func mechanism(o Options) (sasl.Mechanism, error) {
 	case "SCRAM-SHA-512":
 		return scram.Auth{User: o.User, Pass: o.Password}.AsSha512Mechanism(), nil
 	}
-	return nil, fmt.Errorf("no SASL mechanism called %q: there are %s", o.Mechanism, strings.Join(Mechanisms, ", "))
+	return nil, fmt.Errorf("no SASL mechanism is called %q. Choose from: %s", o.Mechanism, strings.Join(Mechanisms, ", "))
 }
 
 // Explain converts an error of the client library to an error with advice for the user.
@@ -222,7 +222,7 @@ func (c *Cluster) Explain(err error) error {
 	case errors.Is(err, kerr.SaslAuthenticationFailed):
 		return fmt.Errorf("the broker refuses user %q: check --user and its password (%w)", c.opts.User, err)
 	case errors.Is(err, kerr.IllegalSaslState) || errors.Is(err, kerr.UnsupportedSaslMechanism):
-		return fmt.Errorf("the broker does not know users, or not by %s: leave out --user, or choose another --sasl-mechanism (%w)", cmp.Or(c.opts.Mechanism, Mechanisms[0]), err)
+		return fmt.Errorf("the broker does not accept authentication by %s. Omit --user, or choose another --sasl-mechanism (%w)", cmp.Or(c.opts.Mechanism, Mechanisms[0]), err)
 	case strings.Contains(err.Error(), "closed the connection immediately"):
 		hint := "does it want TLS (--tls) or a user (--user and --password)?"
 		if c.opts.TLS || c.opts.CAFile != "" {

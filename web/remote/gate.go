@@ -84,7 +84,7 @@ func (r Requests) checkAllowed(kind requestKind) error {
 	switch {
 	case r == nil:
 	case !slices.Contains(r, kind.key):
-		return fmt.Errorf("a %s request was not sent: who looks at a cluster changes nothing in it", kind.key.Name())
+		return fmt.Errorf("a %s request was not sent: this connection is read-only", kind.key.Name())
 	case kind.key == kmsg.Fetch && kind.version > fetchVersion:
 		return fmt.Errorf("a Fetch request of version %d was not sent: its answer would not name the topics whose records are masked", kind.version)
 	}

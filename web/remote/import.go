@@ -62,7 +62,7 @@ type seenMember struct {
 func (c *Cluster) Import(ctx context.Context, out io.Writer, im Import) error {
 	for _, pattern := range slices.Concat(im.Topics, im.Groups) {
 		if _, err := path.Match(pattern, ""); err != nil {
-			return fmt.Errorf("%s is no pattern: write a name, or * and ? in it, as in orders.*", pattern)
+			return fmt.Errorf("%s is not a valid pattern. Use a name with the wildcards * and ?, such as orders.*", pattern)
 		}
 	}
 	p, err := c.readSnapshot(ctx, im)

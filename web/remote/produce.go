@@ -53,7 +53,7 @@ func (p Production) Options() ([]kgo.Opt, error) {
 	if err := p.Check(); err != nil {
 		return nil, err
 	} else if p.Rate < 0 {
-		return nil, fmt.Errorf("--rate %v: write records a second, or 0 for as fast as they come", p.Rate)
+		return nil, fmt.Errorf("--rate %v is not valid. Use a number of records a second, or 0 for no limit", p.Rate)
 	}
 	switch p.Acks {
 	case "all", "-1":
@@ -75,7 +75,7 @@ func (p Production) Options() ([]kgo.Opt, error) {
 	case p.Partitioner == "sticky":
 		opts = append(opts, kgo.RecordPartitioner(kgo.StickyPartitioner()))
 	case p.Partitioner != "default":
-		return nil, fmt.Errorf("--partitioner %s: there are default (murmur2 of the key, sticky without one), roundrobin and sticky", p.Partitioner)
+		return nil, fmt.Errorf("--partitioner %s is unknown. Use default (murmur2 of the key, sticky without a key), roundrobin or sticky", p.Partitioner)
 	}
 	return opts, nil
 }
@@ -134,7 +134,7 @@ func (p Production) headers() (list []kgo.RecordHeader, err error) {
 	for _, text := range p.Headers {
 		name, value, ok := strings.Cut(text, "=")
 		if !ok {
-			return nil, fmt.Errorf("--header %s: write it as name=value", text)
+			return nil, fmt.Errorf("--header %s has no value. Use name=value", text)
 		}
 		list = append(list, kgo.RecordHeader{Key: name, Value: []byte(value)})
 	}

@@ -32,7 +32,7 @@ var properties = map[string]func(o *Options, value string) error{
 			o.TLS = true
 		case "PLAINTEXT", "SASL_PLAINTEXT":
 		default:
-			return errors.New("there are PLAINTEXT, SSL, SASL_PLAINTEXT and SASL_SSL")
+			return errors.New("use PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL")
 		}
 		return nil
 	},
@@ -68,7 +68,7 @@ func (o *Options) ReadFile(name string) error {
 	for key, value := range parseProperties(string(text)) {
 		set := properties[key]
 		if set == nil {
-			return fmt.Errorf("%s sets %s, which means nothing here: there are %s", name, key, strings.Join(slices.Sorted(maps.Keys(properties)), ", "))
+			return fmt.Errorf("%s sets %s, which Partita does not support. Supported settings: %s", name, key, strings.Join(slices.Sorted(maps.Keys(properties)), ", "))
 		}
 		if err := set(o, value); err != nil {
 			return fmt.Errorf("%s in %s: %w", key, name, err)

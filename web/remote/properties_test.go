@@ -19,8 +19,8 @@ func TestProperties(t *testing.T) {
 		{"# who\n\nsecurity.protocol=SASL_SSL\nsasl.mechanism = SCRAM-SHA-512\r\nsasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required \\\n    username=\"main/ann\" \\\n  password=\"it's = hers\";\nssl.truststore.type=PEM\nssl.truststore.location: /tmp/ca.pem\n",
 			Options{User: "main/ann", Password: "it's = hers", Mechanism: "SCRAM-SHA-512", TLS: true, CAFile: "/tmp/ca.pem"}, ""},
 		{"bootstrap.servers=a:1,b:2\nsasl.username=main\nsasl.password=a\\\\b", Options{Servers: []string{"a:1", "b:2"}, User: "main", Password: `a\b`}, ""},
-		{"security.protocol=TLS", Options{}, "PLAINTEXT, SSL, SASL_PLAINTEXT and SASL_SSL"},
-		{"ssl.keystore.location=x", Options{}, "sets ssl.keystore.location, which means nothing here"},
+		{"security.protocol=TLS", Options{}, "PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL"},
+		{"ssl.keystore.location=x", Options{}, "sets ssl.keystore.location, which Partita does not support"},
 		{"sasl.jaas.config=com.example.Module required;", Options{}, "names no user"},
 		{"ssl.truststore.type=JKS", Options{}, "PEM files only"},
 	} {

@@ -45,7 +45,7 @@ type Mask struct {
 func ParseMask(text string) (m Mask, err error) {
 	topic, field, ok := strings.Cut(text, ":$")
 	if _, err = path.Match(topic, ""); !ok || topic == "" || err != nil || field != "" && field[0] != '.' || slices.Contains(strings.Split(field, ".")[1:], "") {
-		return m, errors.New("a mask is TOPIC:$.FIELD, as in orders:$.card or 'orders*:$.customer.email'; TOPIC:$ hides whole values")
+		return m, errors.New("a mask must be TOPIC:$.FIELD, such as orders:$.card or 'orders*:$.customer.email'; TOPIC:$ hides whole values")
 	}
 	return Mask{topic, splitPath(arrayIndex.ReplaceAllString(field, ""))}, nil
 }

@@ -266,7 +266,7 @@ func codeError(code int16, message *string) error {
 }
 
 // errIncomplete is the error for a response that lacks the requested entry.
-var errIncomplete = fmt.Errorf("%w: it leaves out what was asked for", ErrUnreadable)
+var errIncomplete = fmt.Errorf("%w: it omits a requested item", ErrUnreadable)
 
 // errorReply converts err to a reply. The code is NetworkException if no response arrived.
 func (t *ToolCluster) errorReply(broker int32, err error) protocol.Reply {
