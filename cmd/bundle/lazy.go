@@ -13,15 +13,17 @@ import (
 // chunks. To prevent this, a plugin makes each lazy module of the app import the whole app, which is already
 // loaded by then.
 
-// The modules that must not be split into chunks: the app, and the seat page. The lazy modules of each get a
-// wrapper that imports it.
+// The modules that must not be split into chunks: the app, the seat page, and the top bar that every page has. The
+// lazy modules of each get a wrapper that imports it.
 
 const (
 	app      = "app/app.ts"
 	seat     = "seat/seat.ts"
 	seatPage = "seat.ts"
+	topBar   = "page/top-bar.ts"
 	withApp  = "with-app" // esbuild namespaces of the wrappers around lazy modules
 	withSeat = "with-seat"
+	withBar  = "with-bar"
 )
 
 // singleChunkPlugin returns the esbuild plugin that keeps the app and the seat page in one file each. elsewhere
@@ -41,11 +43,11 @@ func singleChunkPlugin(options api.BuildOptions, elsewhere ...string) (api.Plugi
 			case importer == seat:
 				return api.OnResolveResult{Path: "./" + target, Namespace: withSeat}, nil
 			case outside[importer]:
-				return api.OnResolveResult{}, nil
+				return api.OnResolveResult{Path: "./" + target, Namespace: withBar}, nil
 			}
 			return api.OnResolveResult{Path: "./" + target, Namespace: withApp}, nil
 		})
-		for namespace, whole := range map[string]string{withApp: app, withSeat: seatPage} {
+		for namespace, whole := range map[string]string{withApp: app, withSeat: seatPage, withBar: topBar} {
 			build.OnLoad(api.OnLoadOptions{Filter: ".", Namespace: namespace}, func(args api.OnLoadArgs) (api.OnLoadResult, error) {
 				text := "import \"./" + whole + "\";\nexport * from \"" + args.Path + "\";\n"
 				return api.OnLoadResult{Contents: &text, ResolveDir: options.AbsWorkingDir, Loader: api.LoaderTS}, nil
