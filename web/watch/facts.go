@@ -38,7 +38,7 @@ type collector struct {
 }
 
 // since stores and returns the onset of a present state.
-func (c *collector) since(s state) diagnosis.Onset {
+func (c collector) since(s state) diagnosis.Onset {
 	onset, continues := c.before[s]
 	if !continues {
 		onset = c.now
@@ -111,7 +111,7 @@ func (p *snapshot) diagnoseFailure() {
 }
 
 // collectBrokers returns the live brokers and all other brokers that have a replica, sorted by id.
-func (c *collector) collectBrokers() (list []diagnosis.Broker) {
+func (c collector) collectBrokers() (list []diagnosis.Broker) {
 	ids := map[int32]bool{}
 	for _, b := range c.brokers {
 		ids[b.ID] = true
@@ -147,7 +147,7 @@ func (p *snapshot) isHealthy(part *remote.Partition) bool {
 		})
 }
 
-func (c *collector) collectPartition(at protocol.TopicPartition, part *remote.Partition) diagnosis.Partition {
+func (c collector) collectPartition(at protocol.TopicPartition, part *remote.Partition) diagnosis.Partition {
 	moving, moves := c.moving[at]
 	out := diagnosis.Partition{TopicPartition: at, Leader: part.Leader, MinISR: int32(c.least[at.Topic]), Moving: moves}
 	if !part.HasLiveLeader(c.brokers) {
@@ -169,8 +169,8 @@ func (c *collector) collectPartition(at protocol.TopicPartition, part *remote.Pa
 	return out
 }
 
-func (c *collector) collectGroup(in *groupProgress) diagnosis.Group {
-	g := diagnosis.Group{Name: in.Name, Share: in.Kind == remote.Share, Cooperative: in.cooperative, Unsure: in.Kind == remote.Classic,
+func (c collector) collectGroup(in *groupProgress) diagnosis.Group {
+	g := diagnosis.Group{Name: sim.Name(in.Name), Share: in.Kind == remote.Share, Cooperative: in.cooperative, Unsure: in.Kind == remote.Classic,
 		MembersUnknown: in.Kind == remote.Streams && in.State != "Empty", Members: slices.Clone(in.members), Progress: slices.Clone(in.partitions)}
 	if t := c.topic(protocol.OffsetsTopic); t != nil && len(t.Partitions) > 0 {
 		g.Coordinator = protocol.Partition(protocol.CoordinatorPartition(in.Name, int32(len(t.Partitions))))
@@ -184,6 +184,11 @@ func (c *collector) collectGroup(in *groupProgress) diagnosis.Group {
 	case "CompletingRebalance":
 		g.Phase = diagnosis.Syncing
 	}
+	// The state of a group that the previous poll could not read began at an unknown time.
+	read := state{name: "read", group: in.Name}
+	_, known := c.before[read]
+	c.now.Longer = c.now.Longer || !known // c is a copy
+	c.since(read)
 	g.Since = c.since(state{name: in.State, group: in.Name})
 	for i := range g.Progress {
 		if one := &g.Progress[i]; one.End >= 0 && one.Committed > one.End {

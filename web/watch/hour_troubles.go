@@ -6,7 +6,6 @@ import (
 
 	"partita/engine/diagnosis"
 	"partita/engine/protocol"
-	"partita/engine/sim"
 )
 
 // symptom is the part of a cause or effect that concerns a single broker, partition or group. The symptoms that
@@ -131,7 +130,7 @@ func (h *hour) recordSymptoms(symptoms []symptom, e Event, present map[symptom]b
 func (w symptom) subject() string {
 	switch {
 	case w.group != "":
-		return groupWish + sim.Name(w.group)
+		return groupWish + w.group
 	case w.at.Topic != "":
 		return "topic " + w.at.Topic
 	case w.broker >= 0:

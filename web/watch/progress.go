@@ -77,7 +77,7 @@ type uncommitted struct {
 	topic [16]byte  // the topic id
 	end   int64     // the high watermark when this state was first seen
 	since time.Time // when this state was first seen
-	old   bool      // the state existed at the first survey
+	old   bool      // the state may have existed long before since
 }
 
 // progressTracker holds the facts about progress that need more than one survey.
@@ -87,7 +87,8 @@ type progressTracker struct {
 }
 
 // record updates the tracker with a survey. A partition or group that could not be read keeps its history.
-func (t *progressTracker) record(s *survey) {
+// followsGap is true if the previous survey was missing or incomplete.
+func (t *progressTracker) record(s *survey, followsGap bool) {
 	next := progressTracker{map[protocol.TopicPartition]*samples{}, map[groupPartition]uncommitted{}}
 	for at, log := range s.logs {
 		if next.samples[at] = t.samples[at]; log.err == nil {
@@ -107,7 +108,7 @@ func (t *progressTracker) record(s *survey) {
 			}
 			state, known := t.uncommitted[key]
 			if !known || state.topic != log.topic {
-				state = uncommitted{log.topic, log.end, s.at, t.samples == nil}
+				state = uncommitted{log.topic, log.end, s.at, followsGap}
 			}
 			next.uncommitted[key] = state
 		}

@@ -35,7 +35,7 @@ func (f *surveyFixture) observe(after time.Duration, committed, end int64) *snap
 	p.config, p.listed = &Config{}, map[string]*listing{"billing": {Listed: g.Listed}}
 	p.updatePeers(next.brokers)
 	p.surveyor.last, p.surveyor.covered = s, true
-	p.surveyor.tracker.record(s)
+	p.surveyor.tracker.record(s, p.last == nil)
 	p.addSurvey(next)
 	next.diagnose(p.last)
 	p.last = next
@@ -112,6 +112,20 @@ func TestLogBeginsAnew(t *testing.T) {
 	f.change = func(_ *survey, _ *surveyedGroup, log *surveyedLog) { log.topic[0] = 1 }
 	if report := f.observe(time.Hour, 0, 200).report; report.Verdict != diagnosis.Well {
 		t.Errorf("got %s, want the verdict well for records that were just written", watchtest.Sentences(&report))
+	}
+}
+
+// TestGroupIsReadLate checks that a group without partitions is reported at once if the first poll could not read
+// it. The time before the second poll must not count as a fresh start of the group.
+func TestGroupIsReadLate(t *testing.T) {
+	t.Parallel()
+	f := surveyFixture{change: func(_ *survey, g *surveyedGroup, _ *surveyedLog) { g.err = errNoBroker }}
+	f.observe(0, 0, 0)
+	f.change = func(_ *survey, g *surveyedGroup, _ *surveyedLog) {
+		g.partitions, g.described.Members[0].Now, g.described.Members[1].Now = nil, nil, nil
+	}
+	if report := f.observe(time.Second, 0, 0).report; report.Verdict != diagnosis.Wrong {
+		t.Errorf("got the verdict %s, want wrong", report.Verdict)
 	}
 }
 

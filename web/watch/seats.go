@@ -133,7 +133,7 @@ func (r *Room) answerSeat(question string) string {
 	case slices.ContainsFunc(members, r.readsHiddenTopic): // the answer can name the partitions of a member
 		return ""
 	}
-	return r.picture.report.RebalanceWait(name)
+	return r.picture.report.RebalanceWait(sim.Name(name))
 }
 
 // readsHiddenTopic reports whether a member has or gets a partition of a topic that is not offered to seats.

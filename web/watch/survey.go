@@ -94,8 +94,8 @@ func (p *poller) pollSurvey(ctx context.Context, next *snapshot) {
 		s.job.silent, s.rested = false, s.job.due
 		s.job.due = time.Now().Add(max(surveyEvery, cooldown(s.job.took)))
 		s.doubted = result.hasFailure() && (s.last == nil || !s.last.hasFailure())
+		s.tracker.record(result, !s.covered || s.last.hasFailure())
 		s.last = result
-		s.tracker.record(result)
 	}
 }
 

@@ -65,6 +65,19 @@ func TestTroubleLasts(t *testing.T) {
 	}
 }
 
+// TestGroupNameIsNoPhrase checks that a client cannot put control characters or an unbounded text into a cause by
+// the name of its group.
+func TestGroupNameIsNoPhrase(t *testing.T) {
+	t.Parallel()
+	p := sampleSnapshot(0, func(p *snapshot, _ *group) {
+		p.progress = []groupProgress{{Listed: remote.Listed{Name: sim.Words + "\x1b" + strings.Repeat("a", 10_000), State: "Empty"}, read: true,
+			partitions: []diagnosis.Progress{{TopicPartition: protocol.TopicPartition{Topic: "orders"}, Owner: -1, Committed: 50, Processed: -1}}}}
+	})
+	if p.diagnose(nil); len(p.report.Causes) != 1 || len(p.report.Causes[0].Text) > 1000 || strings.Contains(p.report.Causes[0].Text, "\x1b") {
+		t.Errorf("got %.300q, want one cause with a shortened and cleaned name", watchtest.Sentences(&p.report))
+	}
+}
+
 // TestBackAgain checks that a broker that has just restarted is not reported as having a failed disk. Its replicas
 // are marked offline only because the broker was down at the last full metadata request.
 func TestBackAgain(t *testing.T) {

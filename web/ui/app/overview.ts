@@ -90,7 +90,8 @@ export class PartitaOverview extends LitElement {
   }
 
   private fact(label: string, n: number, which: unknown, grave = true): TemplateResult {
-    return html`<li class=${n === 0 ? "" : grave ? "bad" : "some"}>${label}<b>${n === 0 && this.overview?.partly ? "?" : count(n)}</b>${n === 0 ? nothing : html`<small>${which}</small>`}</li>`;
+    const unknown = n === 0 && this.overview?.partly;
+    return html`<li class=${unknown ? "some" : n === 0 ? "" : grave ? "bad" : "some"}>${label}<b>${unknown ? "?" : count(n)}</b>${n === 0 ? nothing : html`<small>${which}</small>`}</li>`;
   }
 
   private table({ groups, count: all, partly }: Lags): TemplateResult {
