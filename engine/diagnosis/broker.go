@@ -29,7 +29,7 @@ func (x *examination) examineBrokers() {
 		}
 	}
 	if x.NoController && x.lasted(x.ControllerSince, PatienceMs) {
-		x.add(Cause{Kind: Uncontrolled, Tone: sim.ToneBad, Since: x.ControllerSince,
+		x.add(&Cause{Kind: Uncontrolled, Tone: sim.ToneBad, Since: x.ControllerSince,
 			Text:    sim.Say("No controller answers."),
 			Effects: []Effect{{Kind: Uncontrolled, Text: sim.Say("No partition gets another leader, and no topic can be created or changed.")}},
 			Advice:  sim.Say("It ends when most of the controllers run and reach each other.")})

@@ -15,7 +15,7 @@ func (x *examination) examineLinks() {
 		if x.links[l.Client] != nil {
 			continue
 		}
-		c := x.add(Cause{Kind: Disconnected, Since: l.Since, Label: sim.Say("cut off")})
+		c := x.add(&Cause{Kind: Disconnected, Since: l.Since, Label: sim.Say("cut off")})
 		c.Advice = sim.Say("{0}.", c.offer(sim.Say("Repair the network"), "link heal"))
 		if from := x.unreachableFrom(l.Client); from != "" {
 			c.Text = sim.Say("{0} is cut off from {1}.", l.Client, from)
@@ -59,7 +59,7 @@ func (x *examination) examineQuotas() {
 		if x.quotas[q.Client] != nil {
 			continue
 		}
-		c := x.add(Cause{Kind: Throttled, Since: q.Since, Label: sim.Say("over its quota"),
+		c := x.add(&Cause{Kind: Throttled, Since: q.Since, Label: sim.Say("over its quota"),
 			Text: sim.Say("{0} is over its quota: {1} is {2}.", q.Client, q.Rule.Key, itoa(q.Rule.Value))})
 		c.addEffect(Effect{Kind: Throttled, Text: sim.Say("The brokers delay its requests.")})
 		line := "quota"
@@ -97,7 +97,7 @@ func (x *examination) examineProducer(p *Producer) {
 	if p.FencedBy == "" && p.Error == protocol.None {
 		return
 	}
-	c := x.add(Cause{Kind: Rejected, Tone: sim.ToneBad, Since: p.Since, Why: why, Producers: []string{p.Name}})
+	c := x.add(&Cause{Kind: Rejected, Tone: sim.ToneBad, Since: p.Since, Why: why, Producers: []string{p.Name}})
 	c.addEffect(Effect{Kind: Rejected, Text: sim.Say("The brokers refuse every record of {0}.", p.Name)})
 	if p.FencedBy == "" {
 		c.Text = sim.Say("{0} cannot write: {1}.", p.Name, p.Error.String())

@@ -57,12 +57,12 @@ func Diagnose(c *Cluster) Report {
 }
 
 // add adds a cause and returns it for further changes. The default tone is ToneWarn.
-func (x *examination) add(c Cause) *Cause {
+func (x *examination) add(c *Cause) *Cause {
 	if c.Tone == sim.TonePlain && c.Kind != Moving {
 		c.Tone = sim.ToneWarn
 	}
-	x.causes = append(x.causes, &c)
-	return &c
+	x.causes = append(x.causes, c)
+	return c
 }
 
 // lasted reports whether a state has existed for at least ms milliseconds.
@@ -79,7 +79,7 @@ func earliest(a, b Onset) Onset {
 // examineGaps adds a cause for each part of the cluster that could not be read.
 func (x *examination) examineGaps() {
 	for _, gap := range x.Gaps {
-		c := x.add(Cause{Kind: Unknown, Text: sim.Say("Cannot tell: {0}", gap.Text), Advice: gap.Advice, Since: gap.Since})
+		c := x.add(&Cause{Kind: Unknown, Text: sim.Say("Cannot tell: {0}", gap.Text), Advice: gap.Advice, Since: gap.Since})
 		if gap.Total {
 			c.Kind, c.Tone, c.Text = Unreachable, sim.ToneBad, gap.Text
 			c.Follows = sim.Say("Partita cannot tell whether all is well.")
@@ -102,7 +102,7 @@ func (c *Cause) addEffect(e Effect) {
 // summarize sorts the effects and sets Follows. Follows has the most severe effect, and one more if that effect
 // adds something: rejected writes always do, and a lack of replicas never does.
 func (c *Cause) summarize() {
-	slices.SortStableFunc(c.Effects, func(a, b Effect) int { return int(a.Kind) - int(b.Kind) })
+	sortByRank(c.Effects, func(e *Effect) int { return int(e.Kind) })
 	effects := c.Effects
 	if len(effects) > 0 && effects[0].Text == c.Text {
 		effects = effects[1:] // the effect is itself the cause
@@ -121,14 +121,11 @@ func (c *Cause) summarize() {
 
 // report completes and sorts the causes, and derives the verdict from them.
 func (x *examination) report() (r Report) {
-	slices.SortStableFunc(x.causes, func(a, b *Cause) int {
-		if grave := a.Tone == sim.ToneBad; grave != (b.Tone == sim.ToneBad) {
-			if grave {
-				return -1
-			}
-			return 1
+	sortByRank(x.causes, func(c **Cause) int {
+		if (*c).Tone == sim.ToneBad {
+			return int((*c).Kind) - len(kindNames)
 		}
-		return int(a.Kind) - int(b.Kind)
+		return int((*c).Kind)
 	})
 	for _, c := range x.causes {
 		c.summarize()
@@ -146,6 +143,16 @@ func (x *examination) report() (r Report) {
 		r.Verdict = CannotTell
 	}
 	return r
+}
+
+// sortByRank is a stable sort for short lists. Each use of the sorts in package slices adds about 2 kB to the
+// compressed WebAssembly binary.
+func sortByRank[T any](list []T, rank func(item *T) int) {
+	for i := range list {
+		for j := i; j > 0 && rank(&list[j]) < rank(&list[j-1]); j-- {
+			list[j], list[j-1] = list[j-1], list[j]
+		}
+	}
 }
 
 func appendOnce[T comparable](list []T, item T) []T {

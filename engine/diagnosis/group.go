@@ -12,17 +12,19 @@ import (
 type groupExam struct {
 	*examination
 	*Group
-	members   []*Member
-	owned     map[*Member][]*Progress
-	blamed    map[*Member]bool
-	explained map[*Progress]bool
-	orphaned  bool // the group has no working coordinator
+	members     []*Member
+	owned       map[*Member][]*Progress
+	blamed      map[*Member]bool
+	explained   map[*Progress]bool
+	orphaned    bool  // the group has no working coordinator
+	rebalanceMs int64 // the longest rebalance timeout of all members
 }
 
 func (x *examination) examineGroup(group *Group) {
 	g := &groupExam{examination: x, Group: group, owned: map[*Member][]*Progress{}, blamed: map[*Member]bool{}, explained: map[*Progress]bool{}}
 	for i := range group.Members {
 		g.members = append(g.members, &group.Members[i])
+		g.rebalanceMs = max(g.rebalanceMs, group.Members[i].RebalanceMs)
 	}
 	for i := range group.Progress {
 		p := &group.Progress[i]
@@ -97,8 +99,12 @@ func (g *groupExam) explainAll() {
 
 // ownedBy returns the partitions of the given members, in the order of Group.Progress.
 func (g *groupExam) ownedBy(members ...*Member) (list []*Progress) {
+	wanted := map[*Member]bool{}
+	for _, m := range members {
+		wanted[m] = true
+	}
 	for i := range g.Progress {
-		if p := &g.Progress[i]; slices.Contains(members, g.owner(p)) {
+		if p := &g.Progress[i]; wanted[g.owner(p)] {
 			list = append(list, p)
 		}
 	}
@@ -111,7 +117,7 @@ func (g *groupExam) hasWorker() bool {
 }
 
 // addCause adds a cause that concerns this group.
-func (g *groupExam) addCause(c Cause) *Cause {
+func (g *groupExam) addCause(c *Cause) *Cause {
 	if c.Groups = []string{g.Name}; c.Why == "" {
 		c.Why = "group " + word(g.Name)
 	}
@@ -139,10 +145,8 @@ func (g *groupExam) waitsFor(m *Member) bool {
 // deadlineFor returns when a rebalance goes on without a member, or 0 if that is not known. The coordinator waits
 // for the longest rebalance timeout of all members, but not beyond the session of a member without heartbeats.
 func (g *groupExam) deadlineFor(late *Member) (until protocol.Time) {
-	for _, m := range g.members {
-		if m.RebalanceMs > 0 {
-			until = max(until, g.Since.At.Plus(protocol.Time(m.RebalanceMs)))
-		}
+	if g.rebalanceMs > 0 {
+		until = g.Since.At.Plus(protocol.Time(g.rebalanceMs))
 	}
 	if late.State != MemberRunning && late.State != MemberHung && late.Session > 0 {
 		until = min(until, late.Session)
@@ -199,7 +203,7 @@ func (g *groupExam) examineRebalance() {
 	if len(late) == 0 && (!g.Unsure || len(g.blamed) > 0 || !g.lasted(g.Since, PatienceMs)) {
 		return
 	}
-	c := g.addCause(Cause{Kind: Waiting, Tone: sim.ToneBad, Since: g.Since})
+	c := g.addCause(&Cause{Kind: Waiting, Tone: sim.ToneBad, Since: g.Since})
 	names := memberList(late)
 	switch {
 	case len(late) == 0:
@@ -237,7 +241,7 @@ func (g *groupExam) examineRevocations() {
 		return
 	}
 	for _, m := range g.membersWhere(func(m *Member) bool { return len(m.Revoking) > 0 && !g.blamed[m] }) {
-		c := g.addCause(Cause{Kind: Waiting, Tone: sim.ToneBad, Since: g.Since, Partitions: slices.Clone(m.Revoking),
+		c := g.addCause(&Cause{Kind: Waiting, Tone: sim.ToneBad, Since: g.Since, Partitions: slices.Clone(m.Revoking),
 			Text:    sim.Say("{0} waits for {1} to give up {2}.", g.Name, m.Name, g.partitionList(m.Revoking)),
 			Members: []MemberRef{{Group: g.Name, Name: m.Name, ID: m.ID}}})
 		c.Advice = sim.Say("It goes on when {0} polls.", m.Name)

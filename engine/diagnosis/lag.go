@@ -67,14 +67,14 @@ func (g *groupExam) examineDeserted() {
 	if len(waiting) == 0 || g.Retired {
 		return
 	}
-	g.addAbandoned(g.addCause(Cause{Kind: Unread, Since: g.Since, Partitions: namesOf(waiting), Text: sim.Say("{0} has no members.", g.Name),
+	g.addAbandoned(g.addCause(&Cause{Kind: Unread, Since: g.Since, Partitions: namesOf(waiting), Text: sim.Say("{0} has no members.", g.Name),
 		Advice: sim.Say("Start its consumers again, or delete the group if nobody needs it.")}))
 }
 
 // reportGrowth reports partitions whose lag grows because their owners process too slowly.
 func (g *groupExam) reportGrowth(growing []*Progress) {
 	names := namesOf(growing)
-	c := g.addCause(Cause{Kind: Behind, Since: growing[0].GrowingSince, Partitions: names,
+	c := g.addCause(&Cause{Kind: Behind, Since: growing[0].GrowingSince, Partitions: names,
 		Text: sim.Say("{0} falls behind in {1}: records come faster than it reads them.", g.Name, g.partitionList(names))})
 	var owners []*Member
 	for _, p := range growing {
@@ -174,7 +174,7 @@ func (g *groupExam) examineBusy() {
 			continue
 		}
 		until := app.Polled.Plus(protocol.Time(app.MaxPollMs))
-		c := g.addCause(Cause{Kind: Busy, Since: Onset{At: app.Polled},
+		c := g.addCause(&Cause{Kind: Busy, Since: Onset{At: app.Polled},
 			Text:   sim.Say("{0} has not polled for long: it still works on the records of its last poll.", m.Name),
 			Advice: sim.Say("It must poll within {0} (max.poll.interval.ms), or others take over.", g.timeLeft(until))})
 		g.blame(c, m)
@@ -189,7 +189,7 @@ func (g *groupExam) examineStalled() {
 		return
 	}
 	names := namesOf(stalled)
-	c := g.addCause(Cause{Kind: Behind, Since: stalled[0].WaitingSince, Partitions: names,
+	c := g.addCause(&Cause{Kind: Behind, Since: stalled[0].WaitingSince, Partitions: names,
 		Text:   sim.Say("{0} is behind: records wait for long in {1}.", g.Name, g.partitionList(names)),
 		Advice: sim.Say("If its lag does not shrink, look at its members: one may hang, fail at a record, or be too slow.")})
 	var owners []*Member
@@ -231,13 +231,13 @@ func (g *groupExam) examineIdle() {
 	switch {
 	case len(lacking) > 0:
 		topic := lacking[0].App.MissingTopic
-		c, idle, reason = g.addCause(Cause{Kind: NoTopic}), lacking, sim.Say("there is no topic {0}", topic)
+		c, idle, reason = g.addCause(&Cause{Kind: NoTopic}), lacking, sim.Say("there is no topic {0}", topic)
 		c.Advice = sim.Say("{0}, or subscribe to another one.", c.offer(sim.Say("Create the topic"), "topic create "+word(topic)))
 	case partitions == 0:
-		c, reason = g.addCause(Cause{Kind: NoTopic}), sim.Say("no subscribed topic was found")
+		c, reason = g.addCause(&Cause{Kind: NoTopic}), sim.Say("no subscribed topic was found")
 		c.Advice = sim.Say("{0}, or subscribe to another one.", sim.Say("Create the topic"))
 	case members > partitions:
-		c, reason = g.addCause(Cause{Kind: Idle}), sim.Say("{0}, {1}", sim.Count(int64(partitions), "{0} partition", "{0} partitions"), sim.Count(int64(members), "{0} member", "{0} members"))
+		c, reason = g.addCause(&Cause{Kind: Idle}), sim.Say("{0}, {1}", sim.Count(int64(partitions), "{0} partition", "{0} partitions"), sim.Count(int64(members), "{0} member", "{0} members"))
 		label := c.offer(sim.Say("Add a partition"), "topic partitions "+topics[0]+" "+itoa(g.partitionCount(topics[0])+1))
 		c.Advice = sim.Say("{0}: one more consumer would be idle, too.", label)
 	default:

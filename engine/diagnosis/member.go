@@ -28,7 +28,7 @@ func (g *groupExam) examineBadRecords() {
 
 func (g *groupExam) reportBadRecord(p *Progress, members []*Member) {
 	offset, names := itoa(p.Failure.Offset), memberList(members)
-	c := g.addCause(Cause{Kind: BadRecord, Tone: sim.ToneBad, Since: p.Failure.Since, Partitions: namesOf([]*Progress{p}), Label: sim.Say("stuck"),
+	c := g.addCause(&Cause{Kind: BadRecord, Tone: sim.ToneBad, Since: p.Failure.Since, Partitions: namesOf([]*Progress{p}), Label: sim.Say("stuck"),
 		Text: sim.Say("{0} is stuck at offset {1} of {2}: {3} fails there.", g.Name, offset, p.TopicPartition.String(), names)})
 	g.blame(c, members...)
 	g.explained[p], c.Why = true, "record "+p.TopicPartition.String()+" "+offset
@@ -71,7 +71,7 @@ func (g *groupExam) examineLongBatches() {
 	}
 	m := slices.MaxFunc(slow, func(a, b *Member) int { return int(a.App.Overruns - b.App.Overruns) })
 	app := m.App
-	c := g.addCause(Cause{Kind: LongBatch, Since: Onset{At: app.Polled}, Label: sim.Say("batch too long"),
+	c := g.addCause(&Cause{Kind: LongBatch, Since: Onset{At: app.Polled}, Label: sim.Say("batch too long"),
 		Text: sim.Say("{0} takes {1} for a batch, but max.poll.interval.ms allows {2}.", m.Name, sim.Span(longBatch(m)*app.ProcessMs), sim.Span(app.MaxPollMs))})
 	g.blame(c, slow...)
 	c.Why = "member " + word(g.Name) + " " + word(m.Name)
@@ -159,7 +159,7 @@ func (g *groupExam) examineStopped() {
 		if len(stopped) == 0 {
 			continue
 		}
-		c := g.addCause(Cause{Kind: Stopped, Since: stopped[0].Since, Text: describeStop(stopped)})
+		c := g.addCause(&Cause{Kind: Stopped, Since: stopped[0].Since, Text: describeStop(stopped)})
 		if state == MemberHung {
 			c.Label = sim.Say("stopped polling")
 		}

@@ -2,11 +2,11 @@ package diagnosis
 
 import (
 	"slices"
-	"strings"
 
 	"partita/engine"
 	"partita/engine/batch"
 	"partita/engine/client"
+	"partita/engine/lists"
 	"partita/engine/protocol"
 	"partita/engine/sim"
 )
@@ -41,12 +41,10 @@ func (o *Observer) observeProgress(g *Group, id protocol.GroupID, outside []*sim
 	}
 	o.observeSkips(g)
 	g.Progress = slices.DeleteFunc(g.Progress, func(p Progress) bool { return p.End < 0 }) // the topic was deleted
-	slices.SortFunc(g.Progress, func(a, b Progress) int {
-		if a.Topic != b.Topic {
-			return strings.Compare(a.Topic, b.Topic)
-		}
-		return int(a.Partition - b.Partition)
-	})
+	list := g.Progress
+	lists.SortBy(len(list), func(i, j int) bool {
+		return list[i].Topic < list[j].Topic || list[i].Topic == list[j].Topic && list[i].Partition < list[j].Partition
+	}, func(i, j int) { list[i], list[j] = list[j], list[i] })
 	if slices.ContainsFunc(g.Progress, func(p Progress) bool { return p.Growing }) {
 		for i := range g.Progress {
 			o.observeTraffic(&g.Progress[i])

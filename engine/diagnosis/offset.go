@@ -20,7 +20,7 @@ func (g *groupExam) examineOffsets() {
 	}
 	g.explain(ahead)
 	p := ahead[0]
-	c := g.addCause(Cause{Kind: Ahead, Since: p.AheadSince, Partitions: namesOf(ahead),
+	c := g.addCause(&Cause{Kind: Ahead, Since: p.AheadSince, Partitions: namesOf(ahead),
 		Text: sim.Say("{0} has committed offset {1} of {2}, but the log ends at {3}.", g.Name, itoa(p.Committed), p.TopicPartition.String(), itoa(p.End))})
 	c.addEffect(Effect{Kind: Ahead, Group: g.Name, Partitions: c.Partitions, Label: sim.Say("offset beyond the end"),
 		Text: sim.Say("The group may skip records in {0}, and its lag there means nothing.", g.partitionList(c.Partitions))})
@@ -51,7 +51,7 @@ func (g *groupExam) examineMissed() {
 	if records < missedLeast {
 		return
 	}
-	c := g.addCause(Cause{Kind: Missed, Since: list[0].Missed.Since, Partitions: namesOf(list),
+	c := g.addCause(&Cause{Kind: Missed, Since: list[0].Missed.Since, Partitions: namesOf(list),
 		Text: sim.Say("{0} has skipped {1} of {2}.", g.Name, countRecords(records), g.partitionList(namesOf(list)))})
 	c.addEffect(Effect{Kind: Missed, Group: g.Name, Partitions: c.Partitions, Text: sim.Say("They are still in the log, but the lag does not count them.")})
 	var lines []string

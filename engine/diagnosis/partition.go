@@ -64,13 +64,13 @@ func (all *faults) explaining(replicas ...Replica) *fault {
 // addBroker adds a broker to the fault at *f, and creates the fault if necessary.
 func (x *examination) addBroker(f **fault, kind Kind, since Onset, ids ...int32) *fault {
 	if *f == nil {
-		*f = &fault{Cause: x.add(Cause{Kind: kind, Since: since})}
+		*f = &fault{Cause: x.add(&Cause{Kind: kind, Since: since})}
 	}
 	(*f).Since = earliest((*f).Since, since)
 	for _, id := range ids {
 		(*f).Brokers = appendOnce((*f).Brokers, id)
 	}
-	slices.Sort((*f).Brokers)
+	sortByRank((*f).Brokers, func(id *int32) int { return int(*id) })
 	return *f
 }
 
@@ -180,7 +180,7 @@ func (x *examination) addSymptom(f *fault, s symptom, p *Partition, replicas ...
 			has.brokers = appendOnce(has.brokers, r.Broker)
 		}
 	}
-	slices.Sort(has.brokers)
+	sortByRank(has.brokers, func(id *int32) int { return int(*id) })
 	if p.Topic == protocol.OffsetsTopic && f.Kind < Leaderless {
 		return
 	}

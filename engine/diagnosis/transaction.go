@@ -51,7 +51,7 @@ func (g *groupExam) reportTransaction(txn *Transaction, writer *Producer, held [
 	if i := slices.IndexFunc(g.causes, func(c *Cause) bool { return c.Kind == OpenTxn && c.Text == text }); i >= 0 {
 		c = g.causes[i] // the transaction also holds back another group
 	} else {
-		c = g.addCause(Cause{Kind: OpenTxn, Since: txn.Since, Text: text, Why: "lso " + held[0].TopicPartition.String()})
+		c = g.addCause(&Cause{Kind: OpenTxn, Since: txn.Since, Text: text, Why: "lso " + held[0].TopicPartition.String()})
 		g.adviseTransaction(c, txn, writer)
 	}
 	var waiting int64
