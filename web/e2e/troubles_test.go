@@ -32,6 +32,9 @@ func TestTroubles(t *testing.T) {
 				text.setEndBefore(small.querySelector("i"));
 				return small.innerText.includes(`+quote(row.Advice)+`) && text.getBoundingClientRect().bottom <= small.getBoundingClientRect().bottom + 1;
 			})()`)
+			if row.Button != "" {
+				b.until("the button that follows the advice is visible", `partitaTest.find(".actions .primary", `+quote(row.Button)+`)?.checkVisibility()`)
+			}
 			if !seen {
 				t.Errorf("%s: at a width of %d px, the suggested fix is missing or cut off", row.Name, size.width)
 			}

@@ -166,7 +166,7 @@ function card(
   return html`<div role="listitem"><button type="button" class="own member ${o.was ? "new" : ""} ${silent ? "free" : ""} ${low ? "low" : ""} ${member.name.length > (narrow ? 5 : 10) ? "long" : ""}" data-thing="${group.name} ${member.name}" aria-pressed=${on} .style=${style}
       @click=${() => pick({ kind: "member", group: group.name, name: member.name, id: member.id })}>
     <b>${silent ? html`<s>${member.name}</s>` : who || member.name}</b>
-    ${how ? html`<small class=${low || (tight && !narrow) ? "unseen" : ""}>${how}</small>` : nothing}<small class=${low ? (narrow ? "unseen" : "") : tight && (o.was || again || (narrow && how)) ? "unseen" : ""}>${words.lag(o.lag)}</small>
+    ${how ? html`<small class=${low || (tight && !narrow) ? "unseen" : how === member.problem ? "problem" : ""}>${how}</small>` : nothing}<small class=${low ? (narrow ? "unseen" : "") : tight && (o.was || again || (narrow && how)) ? "unseen" : ""}>${words.lag(o.lag)}</small>
     ${explains && !tight && !narrow ? html`<small class="means">${words.lagMeans}</small>` : nothing}
     ${o.was ? html`<small class="from">${o.moved.length > o.to - o.from ? words.from(o.was) : words.someFrom(o.moved.join(", "), o.was)}</small>` : again ? html`<small>${words.readsToo}</small>` : nothing}
     ${clocked.total > 0 ? clock(clocked, low || column.width < 130 * u) : nothing}
