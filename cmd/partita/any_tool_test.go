@@ -24,7 +24,7 @@ func TestAnyTool(t *testing.T) {
 		{"", "kafka-acls --remove --allow-principal User:ann --topic jobs", "!Add --force"},
 		{"", "kafka-reassign-partitions --execute --throttle 5", "!does not support --throttle on a real cluster"},
 		{"", "kafka-configs --describe --user ann", "!does not support --user on a real cluster"},
-		{"", "kafka-nothing", "!no tool called kafka-nothing"},
+		{"", "kafka-nothing", "!No tool is called kafka-nothing"},
 	} {
 		var out strings.Builder
 		p := program{in: strings.NewReader(c.input), out: &out, errors: io.Discard}

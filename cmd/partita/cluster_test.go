@@ -208,7 +208,7 @@ func testCommandErrors(t *testing.T, c target) {
 	}{
 		{"topics describe nothing", "Topic 'nothing' does not exist as expected (`partita topics list` shows"},
 		{"topics create orders", "Error while executing topic command : "},
-		{"topics create new --config retention", "--config retention is not name=value"},
+		{"topics create new --config retention", "--config retention is not name=value."},
 		{"topics alter orders", "topics alter needs a change"},
 		{"topics alter orders --partitions 2", "Error while executing topic command : "},
 		{"produce orders --acks 2", "String must be one of: all, -1, 0, 1"},

@@ -17,7 +17,7 @@ const orderTopics = "topics"
 func (o *order) Topics(names []string) string {
 	for _, name := range names {
 		if _, exists := o.r.world.Engine().Topic(name); !exists {
-			return sim.Say("the topic {0} does not exist: create it first", sim.Quote(name))
+			return sim.Say("The topic {0} does not exist. Create it first.", sim.Quote(name))
 		}
 	}
 	slices.Sort(names)

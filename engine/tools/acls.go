@@ -57,7 +57,7 @@ func (r *runner) aclPatterns(o *options) (list []protocol.ACL) {
 		case "literal", "prefixed", "any", "match":
 			kind = strings.ToUpper(kind[:1]) + kind[1:]
 		default:
-			r.fail(sim.Say("--resource-pattern-type {0}: there are {1}", clip(text), "literal, prefixed, match, any"))
+			r.fail(sim.Say("--resource-pattern-type {0} is unknown. Choose from: {1}", clip(text), "literal, prefixed, match, any"))
 		}
 	}
 	for _, one := range [...][2]string{{"topic", "Topic"}, {"group", "Group"}, {"transactional-id", "TransactionalId"}} {

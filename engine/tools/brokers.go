@@ -90,7 +90,7 @@ func (r *runner) logDirJSON(dir *protocol.LogDir, topics string) string {
 // toolFeatures implements kafka-features.
 func toolFeatures(r *runner, o *options) {
 	if len(o.verbs) != 1 || o.verbs[0] != "describe" {
-		r.failUnsupported(clip("kafka-features "+strings.Join(o.verbs, " ")), sim.Say("this cluster is as a new one of Kafka 4.4, and stays so: there is {0}", "kafka-features describe"))
+		r.failUnsupported(clip("kafka-features "+strings.Join(o.verbs, " ")), sim.Say("Feature levels cannot be changed here. Use: {0}", "kafka-features describe"))
 	}
 	c := r.admin()
 	if r.err != nil {
@@ -147,7 +147,7 @@ type QuorumReplica struct {
 func toolQuorum(r *runner, o *options) {
 	if len(o.verbs) != 1 || o.verbs[0] != "describe" {
 		r.failUnsupported(clip("kafka-metadata-quorum "+strings.Join(o.verbs, " ")),
-			sim.Say("the brokers are the controllers here, and none comes or goes alone: there is {0}", "kafka-metadata-quorum describe --status, --replication"))
+			sim.Say("Controllers cannot be added or removed here, because the brokers are the controllers. Use: {0}", "kafka-metadata-quorum describe --status, --replication"))
 	}
 	o.requireOne(r, "status", "replication")
 	c := r.admin()

@@ -164,26 +164,26 @@ const commonFlags = " bootstrap-server command-config broker-list~ zookeeper~"
 
 // refuseOption fails the command because of an option of Kafka's tools that Partita does not support.
 func (r *runner) refuseOption(name string) {
-	advice := sim.Say("--{0} needs a file, and there are none behind this console", name)
+	advice := sim.Say("--{0} needs a file, but this console has no files.", name)
 	switch name {
 	case "broker-list":
-		r.fail(sim.Say("--broker-list was removed in Kafka 4.0: use --bootstrap-server localhost:9092"))
+		r.fail(sim.Say("--broker-list was removed in Kafka 4.0. Use: --bootstrap-server localhost:9092"))
 	case "zookeeper":
-		r.fail(sim.Say("--zookeeper was removed in Kafka 3.0, and ZooKeeper in 4.0: use --bootstrap-server localhost:9092"))
+		r.fail(sim.Say("--zookeeper was removed in Kafka 3.0, and ZooKeeper in 4.0. Use: --bootstrap-server localhost:9092"))
 	case "delete-config":
-		r.fail(sim.Say("kafka-topics --alter no longer changes settings: use {0}", "kafka-configs --alter --entity-type topics --entity-name orders --delete-config …"))
+		r.fail(sim.Say("kafka-topics --alter no longer changes settings. Use: {0}", "kafka-configs --alter --entity-type topics --entity-name orders --delete-config …"))
 	case "bootstrap-controller":
-		advice = sim.Say("controllers have no port of their own here: write --bootstrap-server localhost:9092")
+		advice = sim.Say("Controllers have no port of their own here. Use: --bootstrap-server localhost:9092")
 	case "client", "client-defaults", "user", "user-defaults":
-		advice = sim.Say("--{0}: quotas are set by {1} here", name, "quota p1 producer_byte_rate=1000")
+		advice = sim.Say("--{0} is not supported here. To set a quota, use: {1}", name, "quota p1 producer_byte_rate=1000")
 	case "ip", "ip-defaults", "broker-logger", "client-metrics":
-		advice = sim.Say("--{0}: this cluster does not have that, only {1}", name, "topics, brokers, groups")
+		advice = sim.Say("--{0} is not supported here. This cluster has only: {1}", name, "topics, brokers, groups")
 	case "include":
-		advice = sim.Say("one topic can be read at a time here: write --topic orders")
+		advice = sim.Say("Only one topic can be read at a time here. Use: --topic orders")
 	case "producer-id", "producer-epoch", "coordinator-epoch":
-		advice = sim.Say("--{0} is for brokers before 3.0: use --start-offset", name)
+		advice = sim.Say("--{0} is for brokers before 3.0. Use: --start-offset", name)
 	case "validate-regex", "line-reader", "formatter", "key-deserializer", "value-deserializer":
-		advice = sim.Say("--{0} needs Java, which does not run here", name)
+		advice = sim.Say("--{0} needs Java, which does not run here.", name)
 	}
 	r.failUnsupported("--"+name, advice)
 }

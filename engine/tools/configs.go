@@ -58,7 +58,7 @@ func (o *options) entity(r *runner) (kind, name string, named bool) {
 		if !given {
 			r.fail("At least one entity type must be specified")
 		}
-		r.fail(sim.Say("--entity-type {0}: here there are {1}", clip(kind), "topics, brokers, groups"))
+		r.fail(sim.Say("--entity-type {0} is not supported here. Choose from: {1}", clip(kind), "topics, brokers, groups"))
 	}
 	name, named = o.get("entity-name")
 	return kind, name, named || o.has("entity-default")

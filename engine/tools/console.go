@@ -80,7 +80,7 @@ func (c *Console) RunArgs(args ...string) error {
 func (r *runner) run(words []shellWord) {
 	o := &options{}
 	if words = o.readPipe(words); len(words) == 0 {
-		r.fail(sim.Say("echo needs a pipe to one of Kafka's tools, as in: echo hello | kafka-console-producer --topic orders"))
+		r.fail(sim.Say("echo needs a pipe to one of Kafka's tools. Example: echo hello | kafka-console-producer --topic orders"))
 		return
 	}
 	name, _ := CutName(words[0].text)
@@ -89,7 +89,7 @@ func (r *runner) run(words []shellWord) {
 		for _, t := range All() {
 			list += ", " + t.Name
 		}
-		r.fail(sim.Say("no tool called {0} here: there are {1}", clip(name), list[2:]))
+		r.fail(sim.Say("No tool is called {0}. Choose from: {1}", clip(name), list[2:]))
 		return
 	}
 	for _, w := range words[1:] {
@@ -231,7 +231,7 @@ func (r *runner) parseNumber(what, text string, least, most int64) int64 {
 func (r *runner) matchesPattern(expression, text string) bool {
 	matches, ok := pattern.Match(expression, text)
 	if !ok {
-		r.fail(sim.Say("{0} is not a regular expression that is understood here", clip(expression)))
+		r.fail(sim.Say("{0} is not a supported regular expression.", clip(expression)))
 	}
 	return matches
 }

@@ -179,7 +179,7 @@ func toolConsumer(r *runner, o *options) {
 		s.Committed = r.parseIsolation(level)
 	}
 	if r.checkConsumption(s); r.Model != nil && s.Group != "" && s.Most == 0 && s.IdleMs == 0 {
-		r.fail(sim.Say("in a group it reads on until it is stopped: add --timeout-ms 5000, or let a member join that keeps running: {0}", "consumer add c9 group="+s.Group+" topics="+s.Topics[0]))
+		r.fail(sim.Say("A consumer in a group would never stop. Add --timeout-ms 5000, or add a member that keeps running: {0}", "consumer add c9 group="+s.Group+" topics="+s.Topics[0]))
 	}
 	r.runConsumer(s)
 }

@@ -13,7 +13,7 @@ func toolElection(r *runner, o *options) {
 	kind := ascii.Lower(o.require(r, "election-type"))
 	cmd := &protocol.ElectLeaders{Unclean: kind == "unclean"}
 	if !cmd.Unclean && kind != "preferred" {
-		r.fail(sim.Say("--election-type {0}: there are preferred and unclean", clip(kind)))
+		r.fail(sim.Say("--election-type {0} is unknown. Use preferred or unclean.", clip(kind)))
 	}
 	c := r.admin()
 	if o.has("topic") == o.has("all-topic-partitions") {

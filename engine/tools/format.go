@@ -104,7 +104,7 @@ func (r *runner) parseFormat(o *options) Format {
 		if on[name] = value == "true"; name == "key.separator" {
 			separator = cmp.Or(value, "\t")
 		} else if !slices.Contains(printProperties[:], name) {
-			r.fail(sim.Say("--property {0}: here there are {1}", clip(name), strings.Join(printProperties[:], ", ")+", key.separator"))
+			r.fail(sim.Say("--property {0} is not supported here. Choose from: {1}", clip(name), strings.Join(printProperties[:], ", ")+", key.separator"))
 		}
 	})
 	return func(dst []byte, rec *Record) []byte {

@@ -46,7 +46,7 @@ func (r *runner) offsetTime(text string) int64 {
 	}
 	at, err := ascii.ParseInt(text, 64)
 	if err != nil || at < 0 {
-		r.fail(sim.Say("--time {0}: there are {1}", clip(text), "latest, earliest, max-timestamp"))
+		r.fail(sim.Say("--time {0} is not supported. Choose from: {1}", clip(text), "latest, earliest, max-timestamp"))
 	}
 	return at
 }

@@ -14,16 +14,16 @@ func (o *options) parseKcat(r *runner) {
 	for i := 0; i < len(o.verbs) && r.err == nil; i++ {
 		w := o.verbs[i]
 		if len(w) < 2 || w[0] != '-' {
-			r.fail(sim.Say("kcat does not know what to do with {0}", clip(w)))
+			r.fail(sim.Say("kcat does not expect {0}.", clip(w)))
 			return
 		}
 		name, value := w[:2], w[2:]
 		switch {
 		case strings.IndexByte("PCLequ", w[1]) >= 0:
 		case strings.IndexByte("tpocKfbX", w[1]) < 0:
-			r.fail(sim.Say("kcat {0} is not known here: there are {1}", name, "-P, -C, -L, -t, -p, -o, -c, -e, -K, -f"))
+			r.fail(sim.Say("kcat {0} is not supported here. Choose from: {1}", name, "-P, -C, -L, -t, -p, -o, -c, -e, -K, -f"))
 		case value == "" && i+1 == len(o.verbs):
-			r.fail(sim.Say("kcat: {0} needs a value", w))
+			r.fail(sim.Say("kcat {0} needs a value.", w))
 		case value == "":
 			i++
 			value = o.verbs[i]
@@ -53,7 +53,7 @@ func toolKcat(r *runner, o *options) {
 	case o.has("-L"):
 		r.kcatList(topic)
 	case topic == "":
-		r.fail(sim.Say("kcat needs a topic: -t orders"))
+		r.fail(sim.Say("kcat needs a topic. Example: -t orders"))
 	case o.has("-P") || !o.has("-C") && len(o.input) > 0:
 		r.produce(o, &Production{Topic: topic, Partition: partition, KeySeparator: separator, Acks: "all", Compression: "none"})
 	default:

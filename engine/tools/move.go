@@ -26,7 +26,7 @@ func (r *runner) parseEntries(o *options, flag, required string) (list []moveEnt
 	switch {
 	case r.err != nil, strings.HasPrefix(text, "{"):
 	case r.ReadFile == nil && o.input == nil:
-		r.fail(sim.Say("--{0}: there are no files behind this console. Write what would be in it, between quotes: {1}", flag,
+		r.fail(sim.Say("--{0} cannot read a file in this console. Write the file's content in quotes: {1}", flag,
 			`'{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[102,103],"offset":5}]}'`))
 	default:
 		text = o.file(r, flag)
@@ -107,7 +107,7 @@ func toolDeleteRecords(r *runner, o *options) {
 // toolReassign implements kafka-reassign-partitions.
 func toolReassign(r *runner, o *options) {
 	if o.requireOne(r, "execute", "verify", "cancel", "list", "generate") && o.has("generate") {
-		r.failUnsupported("--generate", sim.Say("--generate draws replicas by chance: say yourself where they are to be, as in: {0}", "reassign orders-0 102,103"))
+		r.failUnsupported("--generate", sim.Say("--generate is not supported here. Name the replicas yourself. Example: {0}", "reassign orders-0 102,103"))
 	} else if r.Model == nil && o.has("throttle") { // a reassignment without its throttle could overload the brokers
 		r.failUnsupported("--throttle", "")
 	}

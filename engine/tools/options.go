@@ -103,7 +103,7 @@ func (o *options) file(r *runner, option string) string {
 	name, _ := o.get(option)
 	if r.ReadFile == nil {
 		if o.input == nil {
-			r.fail(sim.Say("--{0}: there are no files behind this console. Write what would be in it, between quotes: {1}", option, "--"+option+" /dev/stdin <<< 'orders,0,5'"))
+			r.fail(sim.Say("--{0} cannot read a file in this console. Write the file's content in quotes: {1}", option, "--"+option+" /dev/stdin <<< 'orders,0,5'"))
 		}
 		return strings.Join(o.input, "\n")
 	}
@@ -244,7 +244,7 @@ func (r *runner) shellWords(line string) (words []shellWord) {
 	}
 	end()
 	if quote != 0 {
-		r.fail(sim.Say("a quote is never closed"))
+		r.fail(sim.Say("A quote is never closed."))
 	}
 	return words
 }

@@ -70,7 +70,7 @@ func toolProducer(r *runner, o *options) {
 		case "ignore.error":
 			r.warnIgnored(name)
 		default:
-			r.fail(sim.Say("--property {0}: here there are {1}", clip(name), "parse.key, key.separator, null.marker"))
+			r.fail(sim.Say("--property {0} is not supported here. Choose from: {1}", clip(name), "parse.key, key.separator, null.marker"))
 		}
 	})
 	if !keys {
@@ -105,7 +105,7 @@ func (r *runner) produce(o *options, p *Production) {
 	case r.Model == nil:
 		r.failWithoutClients()
 	case len(p.Lines) == 0:
-		r.fail(sim.Say("there is no keyboard behind this tool: give it lines as in: echo 'k:v' | {0} …, or … <<< 'k:v'", o.tool.Name))
+		r.fail(sim.Say("This tool cannot read from the keyboard here. Give it lines with echo 'k:v' | {0} …, or with … <<< 'k:v'", o.tool.Name))
 	default:
 		for i := 0; i < len(p.Lines) && r.err == nil; i++ {
 			key, value, err := p.Split(p.Lines[i], i+1)

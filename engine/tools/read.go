@@ -32,7 +32,7 @@ func (p *printer) hasRoom() bool { return p.count < p.most && !p.r.cut && p.r.er
 // failIfTooLarge fails the command if it has read or printed more than unpackedMost, and reports whether it did.
 func (p *printer) failIfTooLarge() bool {
 	if max(p.unpacked, p.printed) > unpackedMost && p.r.Clients == nil {
-		p.r.fail(sim.Say("these records take more than 32 MB: ask for fewer with --max-messages"))
+		p.r.fail(sim.Say("These records take more than 32 MB. Ask for fewer with --max-messages."))
 	}
 	return p.r.err != nil
 }
@@ -181,7 +181,7 @@ func (p *printer) printBatch(g *offsetRange, h *batch.Header, bytes []byte) (who
 func (p *printer) readInGroup(parts []protocol.TopicPartition) {
 	group := p.Group
 	if g := p.findGroup(group); g != nil && len(g.Members) > 0 {
-		p.r.fail(sim.Say("group {0} has members, and would give this one a part of the partitions. Let it join with {1}", clip(group), "consumer add c9 group="+group+" topics="+parts[0].Topic))
+		p.r.fail(sim.Say("Group {0} has members, so this consumer would get only some of the partitions. To join the group, use: {1}", clip(group), "consumer add c9 group="+group+" topics="+parts[0].Topic))
 	}
 	committed := p.committed(group)
 	if p.r.err != nil {

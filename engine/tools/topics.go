@@ -51,7 +51,7 @@ func (o *options) topicsAction(r *runner) (name string) {
 	}
 	if name != "list" && name != "describe" {
 		if topic := o.require(r, "topic"); name == "alter" && o.has("config") {
-			r.fail(sim.Say("kafka-topics --alter no longer changes settings: use {0}", "kafka-configs --alter --entity-type topics --entity-name "+topic+" --add-config …"))
+			r.fail(sim.Say("kafka-topics --alter no longer changes settings. Use: {0}", "kafka-configs --alter --entity-type topics --entity-name "+topic+" --add-config …"))
 		}
 	}
 	allowed := o.tool.OptionsOf(name)
@@ -162,7 +162,7 @@ func (r *runner) createTopic(c *admin, o *options) {
 func (r *runner) configEntry(option, text string) protocol.ConfigEntry {
 	name, value, ok := strings.Cut(text, "=")
 	if !ok {
-		r.fail(sim.Say("{0} {1} is not name=value", option, clip(text)))
+		r.fail(sim.Say("{0} {1} is not name=value.", option, clip(text)))
 	}
 	return protocol.ConfigEntry{Name: strings.TrimSpace(name), Value: strings.TrimSpace(value)}
 }

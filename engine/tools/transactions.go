@@ -35,7 +35,7 @@ func toolTransactions(r *runner, o *options) {
 	case "forceTerminateTransaction":
 		r.terminate(c, o.require(r, "transactionalId"))
 	default:
-		r.fail(sim.Say("kafka-transactions needs to be told what: list, describe --transactional-id X, describe-producers --topic orders --partition 0, or find-hanging --broker-id 101"))
+		r.fail(sim.Say("kafka-transactions needs a command. Use list, describe --transactional-id X, describe-producers --topic orders --partition 0, or find-hanging --broker-id 101."))
 	}
 }
 
@@ -272,7 +272,7 @@ func (r *runner) abortHanging(c *admin, o *options) {
 			r.failUnsupported("kafka-transactions abort", "")
 		}
 		for _, t := range c.transactionsOf(p.ProducerID) {
-			r.fail(sim.Say("this transaction does not hang, and only its coordinator can end it here: {0}", "kafka-transactions forceTerminateTransaction --transactionalId "+t.TransactionalID))
+			r.fail(sim.Say("This transaction is not hanging, so only its coordinator can end it. Use: {0}", "kafka-transactions forceTerminateTransaction --transactionalId "+t.TransactionalID))
 		}
 	}
 	r.fail("Could not find any open transactions starting at offset " + itoa(int64(start)) + " on partition " + at.String())

@@ -111,7 +111,7 @@ func (a *Asker) Why(thing string) (answer string, err error) {
 			q.explainOwnership(words[1], p, int32(q.number(words[3])))
 		}
 	default:
-		q.bad = sim.Say("why does not know {0}: ask about a record, a partition, a place, a topic, a group, a member, a producer, a broker, a note, a verdict, a flight, an exchange, or who owned what", sim.Quote(words[0]))
+		q.bad = sim.Say("why cannot explain {0}. Ask about a record, a partition, a place, a topic, a group, a member, a producer, a broker, a note, a verdict, a flight, an exchange, or who owned what.", sim.Quote(words[0]))
 	}
 	if q.bad != "" {
 		return "", sim.Refusal(q.bad)

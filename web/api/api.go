@@ -65,7 +65,7 @@ func Handler(rooms *host.Rooms, who func(r *http.Request) room.Visitor, real *Re
 	route("/api/rooms/{code}/script", http.MethodPost, h.script)
 	mux.HandleFunc("GET /api/rooms/{code}/run", h.run)
 	mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) {
-		fail(w, &problem{http.StatusNotFound, "there is no such address; web/README.md of the project lists them"})
+		fail(w, &problem{http.StatusNotFound, "this address does not exist. The project's web/README.md lists the addresses"})
 	})
 	return mux
 }
@@ -125,7 +125,7 @@ func (h *handler) find(r *http.Request) (*host.Host, error) {
 	if room, ok := h.rooms.Find(code); ok {
 		return room, nil
 	}
-	return nil, &problem{http.StatusNotFound, "room " + code + " is not open: it opens when somebody comes in, by /room/" + code + " in a browser or with a Kafka client, not when its address is asked for"}
+	return nil, &problem{http.StatusNotFound, "room " + code + " is not open. To open it, visit /room/" + code + " in a browser, or connect a Kafka client"}
 }
 
 func (h *handler) room(r *http.Request) (any, error) {
@@ -145,7 +145,7 @@ func (h *handler) room(r *http.Request) (any, error) {
 	err = room.Look(func(w *sim.World) { view, whole = viewRoom(room.Code(), w) })
 	view.Class = room.Class(h.who(r))
 	if view.Trouble = room.Trouble(); err == nil && !whole {
-		err = &problem{http.StatusUnprocessableEntity, "this room has too many groups to tell of them at once: ask for " + Prefix + "rooms/" + room.Code() + "/topics, and for each group by its name"}
+		err = &problem{http.StatusUnprocessableEntity, "this room has too many groups for one answer. Ask for " + Prefix + "rooms/" + room.Code() + "/topics, and for each group by its name"}
 	}
 	return view, err
 }
@@ -173,10 +173,10 @@ func (h *handler) group(r *http.Request) (any, error) {
 		}
 	})
 	if err == nil && view.Cut {
-		err = &problem{http.StatusUnprocessableEntity, "the members of this group have too much to tell"}
+		err = &problem{http.StatusUnprocessableEntity, "the data of this group's members is too large for one answer"}
 	}
 	if err == nil && !found {
-		err = &problem{http.StatusNotFound, "there is no group " + sim.Name(r.PathValue("group")) + " in room " + room.Code()}
+		err = &problem{http.StatusNotFound, "no group is called " + sim.Name(r.PathValue("group")) + " in room " + room.Code()}
 	}
 	return view, err
 }

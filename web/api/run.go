@@ -13,7 +13,7 @@ import (
 func (h *handler) run(w http.ResponseWriter, r *http.Request) {
 	if who := h.who(r); who.Standing == room.Participant {
 		h.rooms.Door().CountRefusal("rights")
-		fail(w, &problem{http.StatusForbidden, "only presenters can take a room's run home: they can hand it out"})
+		fail(w, &problem{http.StatusForbidden, "only presenters can download a room's run. Ask a presenter for the file"})
 		return
 	}
 	found, err := h.find(r)

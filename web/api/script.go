@@ -72,7 +72,7 @@ func readScript(r *http.Request) (string, error) {
 	}
 	for i, line := range request.Lines {
 		if strings.ContainsAny(line, "\r\n") {
-			return "", &problem{http.StatusBadRequest, "lines[" + strconv.Itoa(i) + "] holds a line break: one string is one line"}
+			return "", &problem{http.StatusBadRequest, "lines[" + strconv.Itoa(i) + "] contains a line break. Use one string for each line"}
 		}
 	}
 	return strings.Join(request.Lines, "\n"), nil
@@ -98,7 +98,7 @@ func decode(body io.Reader, into any) error {
 		return errors.New("the body: " + strings.TrimPrefix(err.Error(), "json: "))
 	}
 	if _, err := d.Token(); !errors.Is(err, io.EOF) {
-		return errors.New("the body goes on after its JSON value")
+		return errors.New("the body has extra data after its JSON value")
 	}
 	return nil
 }

@@ -97,8 +97,8 @@ func (c *Class) Over() bool { return c.over }
 // ErrOrder is the error for an invalid class command, and lists the valid commands. ErrNone is the error for a
 // class command in a room without a running lesson.
 var (
-	ErrOrder = sim.Refusal(sim.Say("say class next, see, show, hide, slowly, repair or close; and at any time class hold, pick, look, free, door, remove or restart"))
-	ErrNone  = sim.Refusal(sim.Say("no lesson is on in this room: class open all begins the course, and class list says what there is"))
+	ErrOrder = sim.Refusal(sim.Say("This class command is unknown. Use class next, see, show, hide, slowly, repair or close. At any time you can use class hold, pick, look, free, door, remove or restart."))
+	ErrNone  = sim.Refusal(sim.Say("No lesson is running in this room. Use class open all to begin the course, or class list to see the lessons."))
 )
 
 // Order runs a presenter's command: next, wait, see, show, hide, slowly, repair or close. A step number can follow

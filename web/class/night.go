@@ -58,7 +58,7 @@ type Typed struct {
 }
 
 // ErrNight is the error for a line that is typed while no night is running.
-var ErrNight = sim.Refusal(sim.Say("nobody is on call now: class do is for a night that the room plays together"))
+var ErrNight = sim.Refusal(sim.Say("class do works only while the room plays a night on call."))
 
 // readNight loads a night in all languages. It returns nil if name is an ordinary lesson.
 func readNight(folder fs.FS, name string) (*Question, error) {

@@ -24,10 +24,10 @@ const (
 )
 
 // ErrHeld is the error for a participant's script lines while a presenter has put the room on hold.
-var ErrHeld = sim.Refusal(sim.Say("the presenter holds the room for a moment: try again when it goes on. Any presenter can let it go on"))
+var ErrHeld = sim.Refusal(sim.Say("The presenter has paused the room. Try again when a presenter resumes it."))
 
 // ErrNobody is the error for picking a participant in a room without seats.
-var ErrNobody = sim.Refusal(sim.Say("nobody has taken a seat yet"))
+var ErrNobody = sim.Refusal(sim.Say("Nobody has taken a seat yet."))
 
 // things lists the kinds of objects that a presenter can point at.
 var things = []string{"topic", "partition", "group", "member", "broker"}
@@ -40,5 +40,5 @@ func LookAt(thing string) (*Notice, error) {
 			return &Notice{Kind: Look, What: thing}, nil
 		}
 	}
-	return nil, sim.Refusal(sim.Say("say what to look at, as in: class look member tabs Zoe"))
+	return nil, sim.Refusal(sim.Say("class look needs an object. Example: class look member tabs Zoe"))
 }

@@ -88,7 +88,7 @@ func lessonNames(folder fs.FS, wanted string) (names []string, err error) {
 		}
 	}
 	if names == nil {
-		return nil, sim.Refusal(sim.Say("say which questions, as in: class open at-least-once next-offset; or class open all"))
+		return nil, sim.Refusal(sim.Say("class open needs questions. Use class open all, or name them: class open at-least-once next-offset"))
 	}
 	return names, nil
 }
@@ -102,7 +102,7 @@ func read(folder fs.FS, name string) (*Question, error) {
 			return nil, err
 		}
 		if err != nil {
-			return nil, sim.Refusal(sim.Say("there is no lesson called {0}: class list says which there are", sim.Quote(name)))
+			return nil, sim.Refusal(sim.Say("No lesson is called {0}. Use: class list", sim.Quote(name)))
 		}
 		if q.start == nil {
 			q.lesson = one

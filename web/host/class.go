@@ -118,7 +118,7 @@ func (h *Host) handleClassPacket(s room.Session, text string) error {
 		return h.restoreLesson(s, run)
 	}
 	words := strings.Fields(order)
-	broken := errors.New("a packet for the class that is none")
+	broken := errors.New("the class packet is malformed")
 	if len(words) < 2 {
 		return broken
 	}

@@ -32,8 +32,8 @@ type Peer interface {
 // Reasons why a room ends a session or refuses a request.
 var (
 	ErrStopping  = errors.New("the server is stopping")
-	ErrBroken    = errors.New("this room broke down because of a mistake in Partita, and was closed; it is made anew for the next visitor")
-	ErrForgotten = errors.New("there is no recording of this room: its memory was needed for what happens there now")
+	ErrBroken    = errors.New("this room was closed because of a bug in Partita. The next visitor gets a new room")
+	ErrForgotten = errors.New("the recording of this room was dropped, because the room needed its memory")
 	ErrIdle      = errors.New("this room was closed because nobody was in it")
 )
 

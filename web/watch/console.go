@@ -46,9 +46,9 @@ func (r *Room) newConsole() *console {
 	return &console{make(chan struct{}, 1), make(chan struct{}, questionsMost), remote.NewLimiter(consoleRate, consoleBurst*consoleRate, r.consoleLimit)}
 }
 
-var errBusy = sim.Refusal(sim.Say("wait for the answer to the line before"))
+var errBusy = sim.Refusal(sim.Say("The previous line is still running. Wait for its answer."))
 
-var errLook = sim.Refusal(sim.Say("this is a real cluster, and here one only looks: kafka-topics --describe, kafka-consumer-groups --describe --group …"))
+var errLook = sim.Refusal(sim.Say("This is a real cluster, so the console only reads. Examples: kafka-topics --describe, kafka-consumer-groups --describe --group …"))
 
 // offers lists the example commands for completion and help.
 var offers = []struct{ line, hint string }{
@@ -213,7 +213,7 @@ func (r *Room) answer(question string) (string, error) {
 	case "same":
 		return "", nil
 	}
-	return "", sim.Refusal(sim.Say("from outside a cluster does not tell why, and its settings are not changed here"))
+	return "", sim.Refusal(sim.Say("A real cluster does not report its reasons, and its settings cannot be changed here."))
 }
 
 // find lists the topics and groups whose names contain text. Names that start with text come first.

@@ -133,11 +133,11 @@ func displayText(b []byte) string {
 func (r *Room) record(ctx context.Context, at protocol.TopicPartition, offset int64) (string, error) {
 	shown := r.cluster.Shown()
 	if !shown.Keys {
-		return "", sim.Refusal(sim.Say("records of this cluster are not read; partita serve --records keys shows their keys, and --records values all of them"))
+		return "", sim.Refusal(sim.Say("The records of this cluster are not read. Use partita serve --records keys to show their keys, or --records values to show whole records."))
 	}
 	topic := r.newest().topic(at.Topic)
 	if topic == nil || int(at.Partition) >= len(topic.Partitions) {
-		return "", sim.Refusal(sim.Say("there is no partition {0}", at.String()))
+		return "", sim.Refusal(sim.Say("Partition {0} does not exist.", at.String()))
 	}
 	batches, err := r.cluster.Read(ctx, topic.Partitions[at.Partition].Leader, []remote.From{{At: at, Offset: offset}}, 1)
 	if err != nil {

@@ -33,7 +33,7 @@ const (
 )
 
 // ErrPresenters is returned when a visitor who is not a presenter tries to view the cluster.
-var ErrPresenters = errors.New("this room shows a real cluster, to presenters only: /present makes you one")
+var ErrPresenters = errors.New("only presenters can see this real cluster. To become a presenter, visit /present")
 
 // Room shows one real Kafka cluster to all its viewers.
 type Room struct {
@@ -116,7 +116,7 @@ func New(ctx context.Context, cluster *remote.Cluster, config Config) (*Room, er
 	}
 	for _, name := range config.Seats.Topics {
 		if !first.neverAnswered() && first.topic(name) == nil {
-			return nil, fmt.Errorf("there is no topic %s for seats that this user may see", name)
+			return nil, fmt.Errorf("the topic %s for seats does not exist, or this user is not allowed to see it", name)
 		}
 	}
 	r.ctx, r.cancel = context.WithCancel(context.WithoutCancel(ctx))

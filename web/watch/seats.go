@@ -147,9 +147,9 @@ func (r *Room) readsHiddenTopic(m table.Member) bool {
 func (r *Room) executeCommand(s *session, body []byte) error {
 	switch {
 	case s.seat == nil:
-		return errors.New("only a tab that has a seat sends commands")
+		return errors.New("only a seat can send commands")
 	case len(body) < 10:
-		return errors.New("a command that is too short")
+		return errors.New("the command packet is too short")
 	case s.commands == maxInFlight || s.commandBytes+len(body) > maxBytesInFlight:
 		return errors.New("the unanswered requests of this tab are too many or too large")
 	}

@@ -74,7 +74,7 @@ func (r *Room) receive(id room.Session, packet []byte) error {
 	case s == nil:
 		return errors.New("this session has ended")
 	case len(packet) == 0:
-		return errors.New("an empty packet")
+		return errors.New("the packet is empty")
 	}
 	body := packet[1:]
 	switch packet[0] {
@@ -87,7 +87,7 @@ func (r *Room) receive(id room.Session, packet []byte) error {
 			return err
 		}
 		if len(body) < 2 {
-			return errors.New("a pull that is too short")
+			return errors.New("the pull packet is too short")
 		}
 		r.handlePull(s, view{string(body[2:]), binary.LittleEndian.Uint16(body)})
 		return nil
@@ -100,14 +100,14 @@ func (r *Room) receive(id room.Session, packet []byte) error {
 			return err
 		}
 		if len(body) < 4 {
-			return errors.New("a question that is too short")
+			return errors.New("the question packet is too short")
 		}
 		r.explain(s, packet)
 		return nil
 	case room.ToUnpack, room.ToBeside, room.ToBye, room.ToReport:
 		return nil
 	}
-	return errors.New("a packet of a type that this room does not know: is the page out of date? Reload it")
+	return errors.New("the packet has an unknown type; the page may be out of date, so reload it")
 }
 
 func (r *Room) handleHello(id room.Session, s *session, body []byte) error {
@@ -121,7 +121,7 @@ func (r *Room) handleHello(id room.Session, s *session, body []byte) error {
 	}
 	switch {
 	case tab && s.tab != nil:
-		return errors.New("a second hello")
+		return errors.New("the session has already sent its hello")
 	case tab && r.seatCount() >= seatsMost:
 		return errors.New("every seat is taken")
 	case tab:
@@ -141,7 +141,7 @@ func (r *Room) handleHello(id room.Session, s *session, body []byte) error {
 }
 
 // ErrNoSeats is returned when a tab asks for a seat in a room that has no group for seats.
-var ErrNoSeats = errors.New("nobody takes a seat in this room: its groups are real. The server's operator can name one for seats")
+var ErrNoSeats = errors.New("this room has no seats, because its groups are real. The server's operator can name a group with --seats")
 
 // seatCount returns the number of sessions that have a seat or are waiting for one.
 func (r *Room) seatCount() (n int) {
@@ -164,7 +164,7 @@ func welcomePacket(id room.Session, standing room.Standing, name string) []byte 
 // poll starts early.
 func (r *Room) handlePull(s *session, v view) {
 	if s.view.wish != v.wish && r.exceedsSelectionLimit(v.wish) {
-		s.peer.Send(append([]byte{room.FromError}, sim.Say("as many different topics and groups are looked at as this room can follow: choose one that somebody else sees, or wait")...))
+		s.peer.Send(append([]byte{room.FromError}, sim.Say("this room already follows too many topics and groups. Choose one that another viewer has open, or wait")...))
 		v.wish = s.view.wish
 	}
 	if s.view != v {
