@@ -14,6 +14,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"partita/engine/sim"
 	"partita/engine/tools"
 	"partita/web/remote"
 )
@@ -36,7 +37,7 @@ func (p *program) toolCommand(o *remote.Options, cmd *cobra.Command, tool, actio
 		if slices.Contains(except, option.Name) {
 			continue
 		}
-		flag := cmd.Flags().VarPF(toolFlag{t, option}, option.Name, "", tools.Help(option.Name))
+		flag := cmd.Flags().VarPF(toolFlag{t, option}, option.Name, "", sim.Plain(tools.Help(option.Name)))
 		if option.Kind == tools.Switch || option.Kind == tools.OptionalValue {
 			flag.NoOptDefVal = "true"
 		}
@@ -145,7 +146,7 @@ func (p *program) anyTool() *cobra.Command {
 	o := remoteFlags(cmd)
 	cmd.Flags().SetInterspersed(false) // the options after the name belong to the tool
 	for _, tool := range tools.All() {
-		cmd.ValidArgs = append(cmd.ValidArgs, tool.Name+"\t"+tools.Help(tool.Name))
+		cmd.ValidArgs = append(cmd.ValidArgs, tool.Name+"\t"+sim.Plain(tools.Help(tool.Name)))
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if name, _ := tools.CutName(args[0]); tools.Find(name) == nil || slices.Contains(args, "--help") { // needs no cluster

@@ -156,7 +156,7 @@ func (c *completion) completeKcat(given []string) {
 		c.addNames(isTopic, "")
 		return
 	}
-	for i, flag := range []string{"-P", "-C", "-L", "-t", "-p", "-o", "-c", "-K", "-f", "-b"} {
-		c.add(flag, []string{"writes records", "prints records", "lists topics", "a topic", "a partition", "beginning, end, an offset, or the last -N", "how many", "separator of keys", "format: %t %p %o %k %s %T", "brokers"}[i])
+	for _, flag := range strings.Fields("-P -C -L -t -p -o -c -K -f -b") {
+		c.add(flag, tools.Help(flag))
 	}
 }

@@ -1,6 +1,8 @@
 package tools
 
-// helps holds a one-line help text for each tool and each flag.
+import "partita/engine/sim"
+
+// helps holds a one-line help text for each tool and each flag. The texts are translated like those of sim.Say.
 var helps = [...][2]string{
 	{"kafka-topics", "creates, changes, describes and deletes topics"},
 	{"kafka-configs", "describes and changes settings of topics and brokers"},
@@ -33,7 +35,7 @@ var helps = [...][2]string{
 	{"execute", "does it"}, {"dry-run", "only shows it (the default)"}, {"to-earliest", "to the log start"}, {"to-latest", "to the high watermark"}, {"to-current", "to where it is"},
 	{"to-offset", "to an offset"}, {"shift-by", "so many on, or back"}, {"to-datetime", "to a time, in UTC unless a zone follows: 2026-12-18T09:30:00.000"}, {"by-duration", "so long ago: PT1H30M"},
 	{"property", "name=value: parse.key, key.separator, print.key …"}, {"reader-property", "as --property"}, {"formatter-property", "as --property"},
-	{"request-required-acks", "acks"}, {"sync", "one batch at a time"}, {"producer-property", "name=value"}, {"consumer-property", "name=value"},
+	{"request-required-acks", "the setting acks"}, {"sync", "one batch at a time"}, {"producer-property", "name=value"}, {"consumer-property", "name=value"},
 	{"offset", "earliest, latest or a number"}, {"from-beginning", "from the log start"}, {"max-messages", "so many, then it ends"}, {"isolation-level", "read_uncommitted or read_committed"},
 	{"release", "gives back what it gets"}, {"reject-message-on-error", "changes nothing here"}, {"reject", "rejects what it gets"},
 	{"timeout-ms", "ends when nothing came for so long"}, {"election-type", "preferred or unclean"}, {"all-topic-partitions", "every partition"}, {"transactional-id", "whose transactions"},
@@ -43,21 +45,25 @@ var helps = [...][2]string{
 	{"consumer", "consumer groups, or what a consumer needs"}, {"share", "share groups"}, {"streams", "streams groups, which are not modelled"},
 	{"command-property", "name=value of the client"}, {"compression-codec", "compresses records for a real cluster"}, {"broker-id", "a replica's own broker"}, {"start-offset", "where the transaction begins"},
 	{"max-transaction-timeout", "in minutes: only older ones (15)"}, {"duration-filter", "in ms: only older ones"}, {"transactional-id-pattern", "a regular expression"}, {"transactionalId", "whose transaction"},
-	{"topic-partitions", "orders:0-2,clicks:1"}, {"time", "latest, earliest, max-timestamp, or a time in ms"}, {"exclude-internal-topics", "without internal topics"},
+	{"topic-partitions", "topics and partitions: orders:0-2,clicks:1"}, {"time", "latest, earliest, max-timestamp, or a time in ms"}, {"exclude-internal-topics", "without internal topics"},
 	{"topic-list", "names of topics"}, {"broker-list", "ids of brokers"}, {"status", "controller and voters"}, {"replication", "how far the voters are"}, {"human-readable", "times as text"},
 	{"add", "adds rules"}, {"remove", "removes rules"}, {"force", "without asking"}, {"allow-principal", "User:ann: may"}, {"deny-principal", "User:ann: may not"}, {"allow-host", "only from there"},
-	{"deny-host", "not from there"}, {"principal", "only rules about it"}, {"operation", "Read, Write, Describe …"}, {"cluster", "the cluster itself"}, {"resource-pattern-type", "literal or prefixed"},
+	{"deny-host", "not from there"}, {"principal", "only rules about it"}, {"operation", "an operation: Read, Write, Describe …"}, {"cluster", "the cluster itself"}, {"resource-pattern-type", "literal or prefixed"},
 	{"producer", "what a producer needs"}, {"idempotent", "what an idempotent producer needed before 2.8"}, {"offset-json-file", "the JSON itself, between quotes"}, {"reassignment-json-file", "the JSON itself, between quotes"},
 	{"verify", "says how far it is"}, {"cancel", "takes it back"}, {"generate", "needs a file"}, {"topics-to-move-json-file", "needs a file"}, {"additional", "beside those under way"},
 	{"preserve-throttles", "changes nothing here"}, {"disable-rack-aware", "changes nothing here"}, {"dry-run", "only shows it"}, {"unsafe", "changes nothing here"},
 	{"bootstrap-server", "there is one cluster here: localhost:9092"}, {"command-config", "is taken and not read"}, {"broker", "a broker's id"}, {"help", "prints this"},
+
+	{"-P", "writes records"}, {"-C", "prints records"}, {"-L", "lists topics"}, {"-t", "a topic"}, {"-p", "a partition"}, {"-o", "beginning, end, an offset, or the last -N"},
+	{"-c", "how many"}, {"-K", "separator of keys"}, {"-f", "format: %t %p %o %k %s %T"}, {"-b", "brokers"},
+	{"kcat --help", "-t TOPIC  -p PARTITION  -o beginning|end|OFFSET|-N  -c COUNT  -e (stop at the end)  -K SEPARATOR (keys)  -f FORMAT (%t %p %o %k %s %h %T)  -b BROKERS"},
 }
 
-// Help returns the short help text of a tool or an option. Pass an option's name without dashes.
+// Help returns the short help text of a tool or an option, as a phrase. Pass a long option's name without dashes.
 func Help(name string) string {
 	for i := range helps {
 		if helps[i][0] == name {
-			return helps[i][1]
+			return sim.Fill(helps[i][1])
 		}
 	}
 	return ""
@@ -65,9 +71,9 @@ func Help(name string) string {
 
 // toolHelp prints a tool's description and its options.
 func (r *runner) toolHelp(t *Tool) {
-	r.say(t.Name + ": " + Help(t.Name))
+	r.say(t.Name + ": " + sim.Plain(Help(t.Name)))
 	if t.flags == "" {
-		r.say("-t TOPIC  -p PARTITION  -o beginning|end|OFFSET|-N  -c COUNT  -e (stop at the end)  -K SEPARATOR (keys)  -f FORMAT (%t %p %o %k %s %h %T)  -b BROKERS")
+		r.say(sim.Plain(Help("kcat --help")))
 		return
 	}
 	r.row("Option", "Description")
@@ -81,7 +87,7 @@ func (r *runner) toolHelp(t *Tool) {
 		case OptionalValue:
 			option += " [value]"
 		}
-		r.row(option, Help(o.Name))
+		r.row(option, sim.Plain(Help(o.Name)))
 	}
 	r.printTable(2)
 }

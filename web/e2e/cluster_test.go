@@ -82,7 +82,7 @@ func TestCluster(t *testing.T) {
 	b.line("kafka-consumer-groups --describe --group billing")
 	b.untilText("CURRENT-OFFSET")
 	b.line("topic delete orders")
-	b.untilText("here one only looks")
+	b.untilText("the console only reads")
 
 	seat := v.open("/room/cluster/seat?process=1ms&session.timeout.ms=6000")
 	seat.untilText("You own 6 of 6 partitions.")

@@ -219,7 +219,7 @@ func TestNotices(t *testing.T) {
 		}
 		rooms, _ := open(t)
 		h := visit(t, rooms, "main")
-		if wrong := order(t, h, room.Presenter, "class pick"); !strings.Contains(wrong, "nobody has taken a seat") {
+		if wrong := order(t, h, room.Presenter, "class pick"); !strings.Contains(wrong, "Nobody has taken a seat") {
 			t.Error(wrong)
 		}
 		a, b := takeSeat(t, h, "the key of seat one"), takeSeat(t, h, "the key of seat two")
@@ -242,7 +242,7 @@ func TestNotices(t *testing.T) {
 		if v := a.lastClassView(t); v == nil || v.Notice == nil || v.Notice.Kind != class.Hold || v.Phase != "" || paused() != "p1;p2;off;" {
 			t.Errorf("after \"class hold\": got view %+v and paused producers %s, want a hold notice and all producers paused", v, paused())
 		}
-		if wrong := order(t, h, room.Participant, "send orders x"); !strings.Contains(wrong, "Any presenter can let it go on") {
+		if wrong := order(t, h, room.Participant, "send orders x"); !strings.Contains(wrong, "when a presenter resumes it") {
 			t.Errorf("a participant's send during a hold got error %q, want the hold message", wrong)
 		}
 		order(t, h, room.Presenter, "class pick")

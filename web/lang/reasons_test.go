@@ -14,11 +14,10 @@ import (
 	"partita/web/lang/told"
 )
 
-// catalogue reads a Korean translation file in web/ui/lang/ko. It returns the file's English keys, and the whole
-// file without backslashes.
-func catalogue(t *testing.T, name string) (known map[string]bool, text string) {
+// translatedReasons returns the English keys of web/ui/lang/ko/reasons.ts.
+func translatedReasons(t *testing.T) (known map[string]bool) {
 	t.Helper()
-	source, err := os.ReadFile("../ui/lang/ko/" + name + ".ts")
+	source, err := os.ReadFile("../ui/lang/ko/reasons.ts")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -30,13 +29,12 @@ func catalogue(t *testing.T, name string) (known map[string]bool, text string) {
 		}
 		known[key] = true
 	}
-	return known, strings.ReplaceAll(string(source), `\`, "")
+	return known
 }
 
-// TestReasons checks that web/ui/lang/ko/reasons.ts translates every template of package why, and the notes about
-// Kafka settings in package script.
+// TestReasons checks that web/ui/lang/ko/reasons.ts translates every template of package why.
 func TestReasons(t *testing.T) {
-	known, _ := catalogue(t, "reasons")
+	known := translatedReasons(t)
 	asked := 0
 	for _, text := range reasons(t) {
 		if !known[text] && regexp.MustCompile(`[A-Za-z]{2,} |[a-z]\?|^[a-z]+$`).MatchString(strings.ReplaceAll(text, "0x7fffffff ", "")) {
@@ -45,34 +43,7 @@ func TestReasons(t *testing.T) {
 		asked++
 	}
 	if asked < 120 || len(known) < 120 {
-		t.Errorf("found only %d templates and %d translations, want at least 120 of each: adapt reasons and catalogue to the source format", asked, len(known))
-	}
-}
-
-// TestHints checks that web/ui/lang/ko/hints.ts translates the console's help texts for Kafka's tools and their
-// flags.
-func TestHints(t *testing.T) {
-	known, _ := catalogue(t, "hints")
-	parsed, err := parser.ParseFile(token.NewFileSet(), "../../engine/tools/help.go", nil, 0)
-	if err != nil {
-		t.Fatal(err)
-	}
-	seen := 0
-	ast.Inspect(parsed, func(n ast.Node) bool {
-		spec, ok := n.(*ast.ValueSpec)
-		if !ok || spec.Names[0].Name != "helps" {
-			return true
-		}
-		for _, pair := range spec.Values[0].(*ast.CompositeLit).Elts {
-			says := unquoted(pair.(*ast.CompositeLit).Elts[1].(*ast.BasicLit))
-			if seen++; !known[says] {
-				t.Errorf("%q has no translation: add it to web/ui/lang/ko/hints.ts", says)
-			}
-		}
-		return false
-	})
-	if seen < 60 {
-		t.Errorf("found only %d help texts, want at least 60: adapt this test to the helps table in engine/tools/help.go", seen)
+		t.Errorf("found only %d templates and %d translations, want at least 120 of each: adapt reasons and translatedReasons to the source format", asked, len(known))
 	}
 }
 
@@ -131,15 +102,6 @@ func reasons(t *testing.T) (list []string) {
 			}
 			return true
 		})
-	}
-	lines, _ := filepath.Glob("../../engine/script/*.go")
-	for _, file := range lines {
-		text, _ := os.ReadFile(file)
-		for _, m := range regexp.MustCompile(`"(no Kafka setting[^"]*)"`).FindAllStringSubmatch(string(text), -1) {
-			if !strings.HasSuffix(file, "_test.go") {
-				list = append(list, m[1])
-			}
-		}
 	}
 	return list
 }

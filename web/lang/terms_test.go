@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"partita/web/lang/told"
 )
 
 // A rule forbids a pattern in Korean texts. Rules that a regular expression cannot check are in KOREAN.md.
@@ -146,13 +148,17 @@ func TestKoreanRules(t *testing.T) {
 	}
 }
 
-// TestHelpHasOneStyle checks that no help text in hints.ts uses the short Korean noun ending -ㅁ. All help texts
+// TestHelpHasOneStyle checks that no text of Kafka's tools uses the short Korean noun ending -ㅁ. All help texts
 // use the polite ending -ㅂ니다.
 func TestHelpHasOneStyle(t *testing.T) {
-	clipped := regexp.MustCompile(`(줌|움|김|함|림|됨|같음|출력|추가|삭제)",$`)
-	for _, k := range koreanTexts(t) {
-		if strings.Contains(k.at, "hints.ts") && clipped.MatchString(k.text) {
-			t.Errorf("%s ends with %q. Write: a verb in -ㅂ니다, as the other rows do", k.at, clipped.FindStringSubmatch(k.text)[1])
+	clipped := regexp.MustCompile(`(줌|움|김|함|림|됨|같음|출력|추가|삭제)$`)
+	keys, err := told.Phrases("../..", "engine/tools")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, key := range keys {
+		if ending := clipped.FindString(sentences[Korean][key]); ending != "" {
+			t.Errorf("the translation of %q ends with %q. Write: a verb in -ㅂ니다, as the other help texts do", key, ending)
 		}
 	}
 }

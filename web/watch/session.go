@@ -164,7 +164,7 @@ func welcomePacket(id room.Session, standing room.Standing, name string) []byte 
 // poll starts early.
 func (r *Room) handlePull(s *session, v view) {
 	if s.view.wish != v.wish && r.exceedsSelectionLimit(v.wish) {
-		s.peer.Send(append([]byte{room.FromError}, sim.Say("this room already follows too many topics and groups. Choose one that another viewer has open, or wait")...))
+		s.peer.Send(append([]byte{room.FromError}, sim.Say("This room already follows too many topics and groups. Choose one that another viewer has open, or wait.")...))
 		v.wish = s.view.wish
 	}
 	if s.view != v {

@@ -146,7 +146,7 @@ var ignoredOutput = []struct {
 	{regexp.MustCompile(`(java|org\.apache\.kafka)[\w.$]*(Exception|Error): `), "names of Java's classes do not help either"},
 	{regexp.MustCompile(`(?s)\nOption +Description.*`), "after a wrong option Kafka's tools print all there are; here that is --help"},
 	{regexp.MustCompile(` Enable debug logging for additional detail\.`), "there is no such log"},
-	{regexp.MustCompile(` \(no (group|topic) called .*\)`), "the console adds what there is instead"},
+	{regexp.MustCompile(` \(No (group|topic) is called .*\)`), "the console adds what there is instead"},
 	{regexp.MustCompile(`(?m)^ClusterId: .*`), "the console is in the cluster that it speaks of"},
 	{regexp.MustCompile(`(?m)^GROUP +TOPIC +PARTITION +NEW-OFFSET *\n*\z`), "a table without rows says nothing"},
 	{regexp.MustCompile(`(?m)^The consumer rebalance protocol \(KIP-848\) is production-ready!.*`), "advice about the Java consumer"},

@@ -90,6 +90,13 @@ func collect(n ast.Node, found map[string]bool) error {
 			}
 		}
 	case *ast.ValueSpec:
+		if n.Names[0].Name == "helps" { // the table of engine/tools, in which a name precedes each text
+			for _, pair := range n.Values[0].(*ast.CompositeLit).Elts {
+				if err := addTemplate(pair.(*ast.CompositeLit).Elts[1], 0, found); err != nil {
+					return err
+				}
+			}
+		}
 		if !slices.Contains(tables, n.Names[0].Name) {
 			return nil
 		}

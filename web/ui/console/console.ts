@@ -6,6 +6,7 @@ import { icons } from "../common/icons.ts";
 import { downloadFile } from "../common/save.ts";
 import { words as app } from "../lang/app.ts";
 import { words } from "../lang/console.ts";
+import { translate } from "../lang/sentences.ts";
 import type { Commands, Entry } from "./commands.ts";
 import css from "./console.lazy.css";
 import { paste, splitLines } from "./pasted.ts";
@@ -88,7 +89,7 @@ export class PartitaConsole extends LitElement {
 
   private entry(entry: Entry): TemplateResult {
     return html`<li class="sent">${entry.lines}</li>
-      ${entry.same?.map((line) => html`<li class="same"><span class="unseen">${words.same} </span>${words.say(line)}</li>`)}
+      ${entry.same?.map((line) => html`<li class="same"><span class="unseen">${words.same} </span>${translate(line)}</li>`)}
       ${entry.allLines ? shortenedNotice(entry.allLines, entry.file) : nothing}
       ${entry.results?.map((r) => (r.text ? html`<li class="${r.failed ? "wrong" : "answer"} ${!r.failed && columns.test(r.text) ? "table" : ""}">${r.failed ? html`<span class="unseen">${words.error} </span>` : nothing}${r.failed ? withCodes(r.text) : words.answer(r.text, entry.lines).map((part) => (typeof part === "string" ? withCodes(part) : table(part)))}</li>` : nothing))}`;
   }

@@ -1,6 +1,6 @@
 import { html, render } from "lit";
 import { addStyles } from "../common/add-styles.ts";
-import { words } from "../lang/console.ts";
+import { translate } from "../lang/sentences.ts";
 import type { Commands } from "./commands.ts";
 import { joinLines, lastOf } from "./pasted.ts";
 import css from "./typing.lazy.css";
@@ -224,7 +224,7 @@ export class Typing {
       @pointerdown=${(e: Event) => {
         e.preventDefault();
         this.acceptCompletion(i);
-      }}><b>${o.text}</b> <small>${words.say(o.hint)}</small></li>`,
+      }}><b>${o.text}</b> <small>${translate(o.hint)}</small></li>`,
       ),
       this.list,
     );

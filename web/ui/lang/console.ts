@@ -1,5 +1,4 @@
 import { count, language, say } from "./lang.ts";
-import { translate } from "./sentences.ts";
 
 /** Texts for the console, which shows script lines and their output. */
 export const words = {
@@ -16,8 +15,6 @@ export const words = {
       ? say("The answer has one long line. The console shows only the beginning.")
       : say("The answer has {0} lines. The console shows only the beginning.", count(lines)),
   save: say("Save all as a file"),
-  /** Translates a completion hint or the Kafka equivalent of a line. */
-  say: (text: string) => language?.hint(text) ?? translate(text),
   /** Translates the output of script lines into a list of texts and tables. A table's first row is its header. */
   answer: (text: string, asked: string): (string | string[][])[] => language?.answer(text, asked) ?? [text],
 };

@@ -3,7 +3,6 @@
 import sentences from "../../lang/ko/sentences.json";
 import ui from "../../lang/ko/ui.json";
 import { answer } from "./ko/answers.ts";
-import { hint } from "./ko/hints.ts";
 import { josa } from "./ko/josa.ts";
 import { reasons } from "./ko/reasons.ts";
 import { synonyms } from "./ko/synonyms.ts";
@@ -24,7 +23,6 @@ function asPhrase([english, korean]: [string, string]): [string, string] {
   sentences: new Map([...Object.entries(reasons).map(asPhrase), ...Object.entries(sentences)]),
   reasons: new Map(Object.entries(reasons)),
   inflect: josa,
-  hint,
   answer,
   synonyms,
 };

@@ -11,8 +11,6 @@ export interface Language {
   reasons: Catalogue;
   /** Chooses the word endings that depend on the arguments of a text. */
   inflect(text: string): string;
-  /** Translates the description of a Kafka tool or of its flag. Returns undefined if it has no translation. */
-  hint(text: string): string | undefined;
   /** Translates the output of script lines into a list of texts and tables. A table's first row is its header. */
   answer(text: string, asked: string): (string | string[][])[];
   /** Groups of synonyms for the search. */

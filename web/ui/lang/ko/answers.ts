@@ -2,10 +2,9 @@
 // the English text would not line up, because Korean letters are wider.
 
 import catalogue from "../../../lang/ko/sentences.json";
-import { hint } from "./hints.ts";
 
-/** The catalogue of sentences contains the column titles. Kafka's tools print two more. */
-const titles = new Map(Object.entries({ ...catalogue, Option: "옵션", Description: "설명" }));
+/** The catalogue of sentences contains the column titles and the help texts. Kafka's tools print two more titles. */
+const korean = new Map(Object.entries({ ...catalogue, Option: "옵션", Description: "설명" }));
 
 /** For each column header, the English word that the engine prints when a cell has no value. */
 const absent: Record<string, string> = {
@@ -33,7 +32,7 @@ export function answer(text: string, asked: string): (string | string[][])[] {
   const lines = text.split("\n");
   for (let i = 0; i < lines.length; i++) {
     const heads = lines[i]!.split(/ {2,}/);
-    if (heads.length < 2 || !heads.every((head) => titles.has(head))) {
+    if (heads.length < 2 || !heads.every((head) => korean.has(head))) {
       told.push(sentence(lines[i]!));
       continue;
     }
@@ -49,21 +48,22 @@ export function answer(text: string, asked: string): (string | string[][])[] {
 
 function sentence(line: string): string {
   const [, tool, what] = /^([\w-]+): (.+)$/.exec(line) ?? [];
-  const said = what && hint(what);
-  return said ? `${tool}: ${said}` : (hint(line) ?? line);
+  const said = what && korean.get(what);
+  return said ? `${tool}: ${said}` : (korean.get(line) ?? line);
 }
 
 function table(lines: string[], heads: string[]): string[][] {
   const rows = heads[0] === "Option" ? lines.slice(1).map(option) : cells(lines, heads).slice(1);
   return [
-    heads.map((head) => titles.get(head)!),
+    heads.map((head) => korean.get(head)!),
     ...rows.map((row) => row.map((cell, c) => (cell === absent[heads[c]!] ? "없음" : cell))),
   ];
 }
 
 function option(line: string): string[] {
-  const [, name = line, what = ""] = /^(--[\w-]+(?: <value>)?(?:, again)?) +(.+)$/.exec(line) ?? [];
-  return [name.replace("<value>", "<값>").replace(", again", ", 여러 번"), hint(what) ?? what];
+  const [, name = line, what = ""] =
+    /^(--[\w-]+(?: <value>| \[value\])?(?:, again)?) +(.+)$/.exec(line) ?? [];
+  return [name.replace(/(?<=[<[])value/, "값").replace(", again", ", 여러 번"), korean.get(what) ?? what];
 }
 
 /** Splits lines into cells at positions where all lines have two spaces. A cell may contain single spaces. */

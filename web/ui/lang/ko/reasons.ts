@@ -328,20 +328,9 @@ export const reasons: Record<string, string> = {
   "leads {0}, follows {1} in sync, {2} out of sync": "리더 {0}, 동기화된 팔로워 {1}, 뒤처진 팔로워 {2}",
 
   // Descriptions of the Kafka equivalents of script lines.
-  "no Kafka setting": "Kafka 설정 아님",
-  "no Kafka setting: what your own program does": "Kafka 설정 아님: 애플리케이션 코드가 하는 일",
-  "no Kafka setting: what your own code gives to send(), and how often":
-    "Kafka 설정 아님: 애플리케이션 코드가 send()에 무엇을 얼마나 자주 넘기는지",
-  "no Kafka setting: your code does not call send() for a while":
-    "Kafka 설정 아님: 애플리케이션 코드가 한동안 send()를 부르지 않음",
-  "no Kafka setting: your code calls send() again": "Kafka 설정 아님: 애플리케이션 코드가 다시 send()를 부름",
   "It runs, and everything takes it {0} ms longer.": "실행 중이지만 모든 일에 {0}ms씩 더 걸립니다.",
   "Its disk is full. Kafka ends when it cannot write, and does not start before there is room.":
     "디스크가 가득 찼습니다. Kafka는 쓸 수 없으면 종료하고, 공간이 생기기 전에는 시작하지 않습니다.",
-  "no Kafka setting: the disk is full": "Kafka 설정 아님: 디스크가 가득 참",
-  "no Kafka setting: somebody makes room on the disk": "Kafka 설정 아님: 누군가 디스크 공간을 비움",
-  "no Kafka setting: a slow disk, or a machine with too much to do":
-    "Kafka 설정 아님: 느린 디스크나 바쁜 머신",
 
   // Answers about lost, duplicated, reordered and skipped records.
   "This can happen with {0}.": "{0} 때문에 생길 수 있는 일입니다.",
