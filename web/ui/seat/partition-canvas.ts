@@ -114,6 +114,7 @@ export class PartitaPart extends LitElement {
       cells: part.cells,
       replicas: [],
       ranges: [],
+      problem: "",
     };
     const mark: NamedMark = {
       log: 0,
