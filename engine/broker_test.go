@@ -315,7 +315,7 @@ func TestUncleanElection(t *testing.T) {
 		c.wait(30_000)
 		if unclean == "false" {
 			if v := c.view(id); v.Leader != -1 || c.metadata(103, "orders").Code != protocol.LeaderNotAvailable {
-				t.Fatalf("%+v", v)
+				t.Fatalf("got the partition %+v, want no leader and LEADER_NOT_AVAILABLE", v)
 			}
 			c.wantCode(c.at(0, &protocol.Produce{Topic: id, Acks: 1, Batch: batchOf(0, "x")}), protocol.LeaderNotAvailable)
 			c.must(&protocol.StartBroker{Broker: 101})

@@ -100,7 +100,7 @@ func TestBrokerConfigs(t *testing.T) {
 	alter(0, "log.retention.ms", "", true, false)
 	check(topic, "retention.ms", "1000", setting.StaticBroker)
 	if d := described(t, e, all, "num.partitions"); !d.ReadOnly || d.Type != setting.Int || d.Min != 1 {
-		t.Errorf("%+v", d)
+		t.Errorf("got the setting %+v, want a read-only integer with the minimum 1", d)
 	}
 
 	for _, c := range []struct {
@@ -126,7 +126,7 @@ func TestBrokerConfigs(t *testing.T) {
 	alter(0, "log.retention.hours", "2", false, true)
 	check(all, "log.retention.ms", "7200000", setting.StaticBroker)
 	if r := request(t, e, 0, &protocol.CreateTopic{Name: "new", Partitions: -1}); r.Body.(*protocol.CreateTopicReply).Partitions != 4 {
-		t.Errorf("%+v", r.Body)
+		t.Errorf("got the reply %+v, want a topic with 4 partitions", r.Body)
 	}
 	if n := len(e.Ready().Events); n != 0 {
 		t.Errorf("got %d unhandled events at the end, want 0", n)

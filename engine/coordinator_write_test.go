@@ -87,7 +87,7 @@ func TestGroupIsSeenWhenReplicated(t *testing.T) {
 		t.Fatalf("before replication: ListGroups returned %+v, want only the old group", r.Groups)
 	}
 	if r := c.must(&protocol.DescribeGroups{Groups: []string{"new"}}).Body.(*protocol.DescribeGroupsReply); r.Groups[0].Code != protocol.GroupIDNotFound {
-		t.Fatalf("%+v", r.Groups)
+		t.Fatalf("got the groups %+v, want GROUP_ID_NOT_FOUND", r.Groups)
 	}
 	cmd.Member = c.bodies[join].Body.(*protocol.JoinGroupReply).Member
 	join = c.at(0, cmd)
@@ -100,13 +100,13 @@ func TestGroupIsSeenWhenReplicated(t *testing.T) {
 	c.wantPending(sync)
 	c.wantPending(beat)
 	if g, _ := c.e.Group("new"); g.State != protocol.GroupCompletingRebalance || c.e.Members(g.ID, nil)[0].Assignment != nil {
-		t.Fatalf("%+v", g)
+		t.Fatalf("got the group %+v, want CompletingRebalance without an assignment", g)
 	}
 	c.wait(1)
 	c.wantCode(sync, protocol.CoordinatorNotAvailable)
 	c.wantCode(beat, protocol.CoordinatorNotAvailable)
 	if g, _ := c.e.Group("new"); g.State != protocol.GroupPreparingRebalance {
-		t.Fatalf("%+v", g)
+		t.Fatalf("got the group %+v, want PreparingRebalance", g)
 	}
 	c.must(&protocol.StartBroker{Broker: away})
 	c.wait(1000)
@@ -147,7 +147,7 @@ func TestStaticMemberIsReplacedWhenStored(t *testing.T) {
 	c.wait(1000)
 	c.wantCode(again, protocol.None)
 	if r := c.bodies[again].Body.(*protocol.JoinGroupReply); r.Member == old || r.Generation != 1 || !r.SkipAssignment {
-		t.Fatalf("%+v", r)
+		t.Fatalf("got the join reply %+v, want a new member id, generation 1 and SkipAssignment", r)
 	}
 }
 

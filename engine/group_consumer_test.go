@@ -112,7 +112,7 @@ func TestConsumerGroupOfOne(t *testing.T) {
 	}
 	g := l.group()
 	if g.Kind != protocol.GroupConsumer || g.Generation != 2 || g.AssignmentEpoch != 2 || g.ProtocolType != "consumer" || g.MemberCount != 1 {
-		t.Errorf("%+v", g)
+		t.Errorf("got the group %+v, want a consumer group with 1 member, at group and assignment epoch 2", g)
 	}
 	if code := a.leave(-1); code != protocol.None || a.epoch != -1 {
 		t.Error(code, a.epoch)

@@ -54,7 +54,7 @@ func TestCoordinatorOfConsumerGroupsMoves(t *testing.T) {
 			t.Fatalf("after the crash: got group %+v, member epochs %d and %d, partitions %q and %q; want a Stable group with the old epoch %d and partitions %q", g, members[0].epoch, members[1].epoch, members[0].has(), members[1].has(), epoch, was)
 		}
 		if g, _ := l.e.Group("s"); g.MemberCount != 1 || share.member != 3 {
-			t.Errorf("%+v", g)
+			t.Errorf("got the group %+v, want 1 member, at member epoch 3", g)
 		}
 	}
 }

@@ -153,7 +153,7 @@ func TestShareStateIsReadBack(t *testing.T) {
 	reload(t, l.e)
 	l.wantShares("3: .0 .0 +1 +1 .1 x1")
 	if g, _ := l.e.Group("s"); g.MemberCount != 1 || g.Generation != 3 {
-		t.Errorf("%+v", g)
+		t.Errorf("got the group %+v, want 1 member and epoch 3", g)
 	}
 	l.check()
 }

@@ -383,7 +383,7 @@ func TestVoteForTheAssignor(t *testing.T) {
 	c := joining("", "")
 	c.Protocols = []protocol.JoinProtocol{{Name: "odd", Metadata: nil}}
 	if r := l.do(c); r.Code != protocol.InconsistentGroupProtocol {
-		t.Errorf("%v", r.Code)
+		t.Errorf("got the code %v, want INCONSISTENT_GROUP_PROTOCOL", r.Code)
 	}
 	l.sync()
 	d := l.do(&protocol.DescribeGroups{Groups: []string{"g", "none"}}).Body.(*protocol.DescribeGroupsReply).Groups
@@ -440,7 +440,7 @@ func TestGroupThatDoesNotFitIntoItsLog(t *testing.T) {
 	r := l.do(&protocol.SyncGroup{Group: "g", Member: members[0].Name, Generation: 1,
 		Assignments: []protocol.MemberAssignment{{Member: members[0].Name, Bytes: []byte("a")}, {Member: members[1].Name, Bytes: []byte("b")}}})
 	if r.Code != protocol.UnknownServerError {
-		t.Errorf("%v", r.Code)
+		t.Errorf("got the code %v, want UNKNOWN_SERVER_ERROR", r.Code)
 	}
 	_, replies := l.drainReady()
 	if len(replies) != 3 || replies[1].Code != protocol.UnknownServerError || replies[1].Body.(*protocol.SyncGroupReply).Assignment != nil {

@@ -56,7 +56,7 @@ func TestUpgradeAndBack(t *testing.T) {
 	}
 	r := l.do(classicJoin(old, []assign.TopicPartitions{{Topic: "orders", Partitions: []int32{0, 1, 2, 3}}}, 1)).Body.(*protocol.JoinGroupReply)
 	if r.Generation != 1 || r.Protocol != "cooperative-sticky" || len(r.Members) > 0 {
-		t.Fatalf("%+v", r)
+		t.Fatalf("got the join reply %+v, want generation 1, cooperative-sticky and no list of members", r)
 	}
 	if has, code := l.syncOf(old, 1); code != protocol.None || has != "orders-0 orders-1" {
 		t.Fatal(code, has)
@@ -69,7 +69,7 @@ func TestUpgradeAndBack(t *testing.T) {
 		t.Fatal(code)
 	}
 	if r := l.do(classicJoin(old, []assign.TopicPartitions{{Topic: "orders", Partitions: []int32{0, 1}}}, 1)).Body.(*protocol.JoinGroupReply); r.Generation != 2 {
-		t.Fatalf("%+v", r)
+		t.Fatalf("got the join reply %+v, want generation 2", r)
 	}
 	l.syncOf(old, 2)
 	a.beat()
@@ -86,13 +86,13 @@ func TestUpgradeAndBack(t *testing.T) {
 
 	a.leave(-1)
 	if g := l.group(); g.Kind != protocol.GroupClassic || g.State != protocol.GroupPreparingRebalance || g.Generation != 2 || g.MemberCount != 1 {
-		t.Fatalf("%+v", g)
+		t.Fatalf("got the group %+v, want a classic group with 1 member in PreparingRebalance, at generation 2", g)
 	}
 	if code := beat(2); code != protocol.RebalanceInProgress {
 		t.Error(code)
 	}
 	if r := l.do(classicJoin(old, []assign.TopicPartitions{{Topic: "orders", Partitions: []int32{0, 1}}}, 2)).Body.(*protocol.JoinGroupReply); r.Generation != 3 || r.Leader != old {
-		t.Errorf("%+v", r)
+		t.Errorf("got the join reply %+v, want generation 3 and the classic member as group leader", r)
 	}
 	l.check()
 }
@@ -126,7 +126,7 @@ func TestUpgradeIsRefused(t *testing.T) {
 		t.Error("an upgrade with a malformed subscription must return GroupIDNotFound, got", code)
 	}
 	if g := l.group(); g.Kind != protocol.GroupClassic || g.State != protocol.GroupStable {
-		t.Errorf("%+v", g)
+		t.Errorf("got the group %+v, want a stable classic group", g)
 	}
 }
 
@@ -140,7 +140,7 @@ func TestClassicMemberJoinsAConsumerGroup(t *testing.T) {
 	}
 	r := l.do(classicJoin(id, nil, -1))
 	if r.Code != protocol.None || r.Body.(*protocol.JoinGroupReply).Generation != 3 {
-		t.Fatalf("%+v", r)
+		t.Fatalf("got the reply %+v, want a join at generation 3", r)
 	}
 	if has, code := l.syncOf(id, 3); code != protocol.None || has != "" {
 		t.Fatal(has, code)
@@ -165,7 +165,7 @@ func TestClassicMemberJoinsAConsumerGroup(t *testing.T) {
 	left := l.do(&protocol.LeaveGroup{Group: "g", Members: []protocol.LeavingMember{{Member: "a"}, {Member: id}}}).Body.(*protocol.LeaveGroupReply).Members
 	// In Kafka 4.4, LeaveGroup removes members of both protocols.
 	if left[0].Code != protocol.None || left[1].Code != protocol.None {
-		t.Errorf("%+v", left)
+		t.Errorf("got the leave results %+v, want no error for either member", left)
 	}
 	l.want(protocol.GroupEmpty, 4, 0)
 }
@@ -189,7 +189,7 @@ func TestEmptyGroupsChangeKind(t *testing.T) {
 	a.leave(-1)
 	l.classicGroup()
 	if g := l.group(); g.Kind != protocol.GroupClassic {
-		t.Errorf("%+v", g)
+		t.Errorf("got the group %+v, want a classic group", g)
 	}
 	if r := l.do(&protocol.OffsetFetch{Group: "g", All: true}).Body.(*protocol.OffsetFetchReply); len(r.Offsets) != 1 {
 		t.Error("the committed offsets were lost when the group changed its kind")
@@ -234,10 +234,10 @@ func TestDescribeAndListModernGroups(t *testing.T) {
 	d := l.do(&protocol.ConsumerGroupDescribe{Groups: []string{"g", "none"}}).Body.(*protocol.ConsumerGroupDescribeReply).Groups
 	if g := d[0]; g.Code != protocol.None || g.State != "Reconciling" || g.Epoch != 3 || g.AssignmentEpoch != 3 || g.Assignor != "uniform" || len(g.Members) != 2 ||
 		l.ownedText(g.Members[0].Assignment) != "orders-0 orders-1 orders-2 orders-3" || l.ownedText(g.Members[1].Target) != "orders-2 orders-3" || g.Members[0].Epoch != 2 {
-		t.Errorf("%+v", g)
+		t.Errorf("got the description %+v, want Reconciling at epoch 3, the uniform assignor and both members", g)
 	}
 	if d[1].Code != protocol.GroupIDNotFound {
-		t.Errorf("%+v", d[1])
+		t.Errorf("got the description %+v, want GROUP_ID_NOT_FOUND", d[1])
 	}
 	l.do(joiningGroup("classic"))
 	list := func(c *protocol.ListGroups) (names string) {

@@ -103,7 +103,7 @@ func TestOffsetDelete(t *testing.T) {
 	commitOne(t, e, 0, protocol.OffsetCommit{Group: "g", Generation: -1}, 5)
 	r := request(t, e, 0, &protocol.OffsetDelete{Group: "g", Partitions: []protocol.TopicPartition{{Topic: "orders", Partition: 0}, {Topic: "orders", Partition: 1}}})
 	if codes := r.Body.(*protocol.CodesReply).Codes; !slices.Equal(codes, []protocol.Code{protocol.None, protocol.None}) {
-		t.Errorf("%v", codes)
+		t.Errorf("got the codes %v, want two without an error", codes)
 	}
 	if got := e.groupNamed("g").fetchedOffset("orders", 0, false).Offset; got != -1 {
 		t.Errorf("got committed offset %d after OffsetDelete, want -1", got)

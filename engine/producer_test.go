@@ -113,7 +113,7 @@ func TestProducersExpire(t *testing.T) {
 	}
 	e.Tick(86_400_000)
 	if len(e.partitionAt(id, 0).producers.List) != 0 || e.txns.expiringProducers {
-		t.Errorf("%+v", e.partitionAt(id, 0).producers)
+		t.Errorf("got the producers %+v, want none and no pending expiry", e.partitionAt(id, 0).producers)
 	}
 	p.seq = 7
 	if r := request(t, e, 86_400_000, &protocol.Produce{Topic: id, Acks: 1, Batch: p.batch(86_400_000, "a")}); r.Code != protocol.None || !e.txns.expiringProducers {

@@ -65,7 +65,7 @@ func TestConsumerQuota(t *testing.T) {
 	setQuota(t, e, "", "app", consumeRate, 1000)
 	fetch := &protocol.Fetch{Parts: []protocol.FetchPart{{Topic: id, MaxBytes: 1}}, MinBytes: 1, MaxBytes: 1, MaxWaitMs: 100}
 	if r := applyAs(t, e, alice, fetch); r.ThrottleMs != 0 || r.Body.(*protocol.FetchReply).Parts[0].Records == nil {
-		t.Fatalf("%+v", r)
+		t.Fatalf("got the reply %+v, want records and no throttling", r)
 	}
 	fetch.Parts[0].Offset = 1
 	r := applyAs(t, e, alice, fetch)
@@ -114,10 +114,10 @@ func TestQuotaPrecedence(t *testing.T) {
 		request(t, e, 0, &protocol.AlterQuotas{Entries: []protocol.Quota{q}})
 	}
 	if got, _ := e.quotaFor(e.callerOf(alice), produceRate); got != nil {
-		t.Errorf("%+v", got)
+		t.Errorf("got the quota %+v, want none", got)
 	}
 	if all := request(t, e, 0, &protocol.DescribeQuotas{}).Body.(*protocol.DescribeQuotasReply).Entries; len(all) != 1 || all[0].User != "bob" {
-		t.Errorf("%+v", all)
+		t.Errorf("got the quotas %+v, want only the quota of bob", all)
 	}
 	r := request(t, e, 0, &protocol.AlterQuotas{Entries: []protocol.Quota{{User: "a", Key: "bytes", Value: 1}, {Key: produceRate, Value: 1}, {User: "a", Key: produceRate}}})
 	for i, code := range r.Body.(*protocol.CodesReply).Codes {

@@ -234,7 +234,7 @@ func TestPowerFailure(t *testing.T) {
 		c.wantCode(tok, protocol.None)
 		c.must(&protocol.CrashBroker{Broker: 101, LoseUnsynced: true})
 		if ev := c.lastEventOf(protocol.KindTruncated, 0); ev == nil || ev.Code != protocol.KafkaStorageError || ev.Offset != 1 || ev.End != 2 {
-			t.Fatalf("%+v", ev)
+			t.Fatalf("got the event %+v, want a truncation from offset 2 to 1 with KAFKA_STORAGE_ERROR", ev)
 		}
 		c.wait(13_000)
 		c.must(&protocol.StartBroker{Broker: 101})
@@ -260,7 +260,7 @@ func TestRolledSegmentsAreOnDisk(t *testing.T) {
 	}
 	c.must(&protocol.CrashBroker{Broker: 101, LoseUnsynced: true})
 	if ev := c.lastEventOf(protocol.KindTruncated, 0); ev == nil || ev.Offset != 1 || ev.End != 2 {
-		t.Errorf("%+v", ev)
+		t.Errorf("got the event %+v, want a truncation from offset 2 to 1", ev)
 	}
 }
 
@@ -272,11 +272,11 @@ func TestFollowerLearnsHighWatermark(t *testing.T) {
 	c.produce(101, id, 1, "a")
 	c.wait(11)
 	if r := c.replica(id, 102); r.LEO != 1 || r.HW != 0 || c.view(id).HighWatermark != 1 {
-		t.Fatalf("%+v", r)
+		t.Fatalf("got the follower %+v, want log end offset 1 and high watermark 0, while the leader's high watermark is 1", r)
 	}
 	c.wait(520)
 	if r := c.replica(id, 102); r.HW != 1 {
-		t.Fatalf("%+v", r)
+		t.Fatalf("got the follower %+v, want high watermark 1", r)
 	}
 	c.wait(1000)
 	for _, timer := range c.e.timers.heap {

@@ -179,7 +179,7 @@ func TestAcknowledgementsAwaitReplication(t *testing.T) {
 	}
 	c.wait(100)
 	if _, ok := c.codes[tok]; !ok || code(tok) != protocol.None {
-		t.Fatalf("%v", c.bodies[tok])
+		t.Fatalf("got the reply %v, want one without an error", c.bodies[tok])
 	}
 	p := c.e.partitionAt(c.e.shares.topic, 0)
 	leader := c.e.partitionAt(id, 0).actingLeader()
@@ -225,7 +225,7 @@ func TestShareGroupThatIsDeletedUnderAFetch(t *testing.T) {
 		t.Fatal(code)
 	}
 	if replies := l.wait(500); len(replies) != 1 || replies[0].Code != protocol.GroupIDNotFound {
-		t.Errorf("%+v", replies)
+		t.Errorf("got the replies %+v, want one with GROUP_ID_NOT_FOUND", replies)
 	}
 }
 

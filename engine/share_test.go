@@ -252,7 +252,7 @@ func TestShareFetchWaitsForRecords(t *testing.T) {
 	a := l.sharer("a", "orders")
 	c := &protocol.ShareFetch{Group: "s", Member: "a", MaxWaitMs: 500, MinBytes: 1, MaxBytes: 1000, MaxRecords: 10, Parts: []protocol.SharePart{{Topic: l.e.topics.byName["orders"]}}}
 	if r := l.do(c); r != nil {
-		t.Fatalf("%+v", r)
+		t.Fatalf("got the reply %+v, want the request to wait", r)
 	}
 	l.drainReady()
 	l.fill(1)
@@ -266,7 +266,7 @@ func TestShareFetchWaitsForRecords(t *testing.T) {
 	c.SessionEpoch = 1
 	l.do(c)
 	if replies := l.wait(500); len(replies) != 1 || len(replies[0].Body.(*protocol.ShareFetchReply).Parts) != 0 {
-		t.Errorf("%+v", replies)
+		t.Errorf("got the replies %+v, want one without partitions", replies)
 	}
 	b := l.sharer("b", "orders")
 	c.Member, c.SessionEpoch = "b", 0
@@ -281,7 +281,7 @@ func TestShareFetchWaitsForRecords(t *testing.T) {
 	l.e.Apply(l.now, client, 0, &protocol.Disconnect{})
 	l.drainReady()
 	if replies := l.wait(500); len(replies) != 0 {
-		t.Errorf("%+v", replies)
+		t.Errorf("got the replies %+v, want none", replies)
 	}
 }
 
@@ -331,12 +331,12 @@ func TestShareSessionKeepsWhatIsYetUnknown(t *testing.T) {
 		return got.Parts[0]
 	}
 	if got := fetch(0, protocol.SharePart{Topic: orders, Partition: 7}); got.Code != protocol.UnknownTopicOrPartition {
-		t.Errorf("%+v", got)
+		t.Errorf("got the partition %+v, want UNKNOWN_TOPIC_OR_PARTITION", got)
 	}
 	l.do(&protocol.CreatePartitions{Name: "orders", Count: 8})
 	l.reply(&protocol.Produce{Topic: orders, Partition: 7, Acks: 1, Batch: records(int64(l.now), "a")})
 	if got := fetch(1); got.Code != protocol.None || len(got.Acquired) != 1 {
-		t.Errorf("%+v", got)
+		t.Errorf("got the partition %+v, want one acquired range", got)
 	}
 }
 
@@ -414,7 +414,7 @@ func TestShareGroupMembership(t *testing.T) {
 	l := newLab(t)
 	a := l.sharer("a", "orders")
 	if len(a.parts) != 1 || len(a.parts[0].Partitions) != 4 || a.member != 3 {
-		t.Fatalf("%+v", a)
+		t.Fatalf("got the member %+v, want 4 partitions of one topic at member epoch 3", a)
 	}
 	var list []*sharer
 	for _, id := range strings.Split("bcdefgh", "") {
@@ -424,7 +424,7 @@ func TestShareGroupMembership(t *testing.T) {
 	shared := map[protocol.Partition]int{}
 	for _, s := range list {
 		if s.beat(); len(s.parts) != 1 || len(s.parts[0].Partitions) != 1 {
-			t.Fatalf("%+v", s)
+			t.Fatalf("got the member %+v, want 1 partition", s)
 		}
 		shared[s.parts[0].Partitions[0]]++
 	}
@@ -435,7 +435,7 @@ func TestShareGroupMembership(t *testing.T) {
 	}
 	d := l.do(&protocol.ShareGroupDescribe{Groups: []string{"s"}}).Body.(*protocol.ConsumerGroupDescribeReply).Groups[0]
 	if d.State != "Stable" || len(d.Members) != 8 || d.Assignor != "simple" {
-		t.Errorf("%+v", d)
+		t.Errorf("got the description %+v, want a stable group with 8 members and the simple assignor", d)
 	}
 	if code := l.do(&protocol.JoinGroup{Group: "s", ProtocolType: "consumer", Protocols: []protocol.JoinProtocol{{Name: "range", Metadata: nil}}, SessionTimeoutMs: 10_000}).Code; code != protocol.InconsistentGroupProtocol {
 		t.Error(code)

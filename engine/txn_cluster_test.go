@@ -153,7 +153,7 @@ func TestCoordinatorCrashes(t *testing.T) {
 	c.wait(60_000)
 	now := c.e.txnNamed("tx")
 	if now == nil || now.state != TxnCompleteCommit || c.e.txnLog(now).leader() == old {
-		t.Fatalf("%+v", now)
+		t.Fatalf("got the transaction %+v, want CompleteCommit at a new coordinator", now)
 	}
 	for p := range protocol.Partition(3) {
 		if got := c.readCommitted(id, p); !slices.Equal(got, []string{"a"}) {
@@ -302,7 +302,7 @@ func TestProduceWaitsForItsPartition(t *testing.T) {
 				}
 			}
 			if s := c.e.txnNamed("tx"); len(s.partitions) != 2 {
-				t.Errorf("%+v", s)
+				t.Errorf("got the transaction %+v, want 2 partitions", s)
 			}
 			if code := x.end(true); code != protocol.None {
 				t.Errorf("EndTxn failed with %v", code)

@@ -64,14 +64,14 @@ func TestLaterCommitWins(t *testing.T) {
 	x.applyEndTxnReply(b.request(x.end(true)))
 	b.tick(b.now)
 	if f := b.committed("g", true); f.Offset != 9 {
-		t.Errorf("%+v", f)
+		t.Errorf("got the committed offset %+v, want 9", f)
 	}
 	b.must(x.commit("g", 5))
 	b.must(x.commit("g", 6))
 	x.applyEndTxnReply(b.request(x.end(true)))
 	b.tick(b.now)
 	if f := b.committed("g", true); f.Offset != 6 {
-		t.Errorf("%+v", f)
+		t.Errorf("got the committed offset %+v, want 6", f)
 	}
 }
 
@@ -89,7 +89,7 @@ func TestTransactionalOffsetsRefusals(t *testing.T) {
 	b.must(&protocol.AddOffsetsToTxn{TransactionalID: "tx", ProducerID: x.p.id, Epoch: x.p.epoch, Group: "g"})
 	b.must(old)
 	if d := b.state("tx"); !slices.Equal(d.Partitions, []protocol.TopicPartition{{Topic: protocol.OffsetsTopic, Partition: protocol.Partition(protocol.CoordinatorPartition("g", 50))}}) {
-		t.Errorf("%+v", d)
+		t.Errorf("got the transaction %+v, want the group's partition of __consumer_offsets in it", d)
 	}
 	wrong := x.commit("g", 1)
 	wrong.Generation, wrong.Member = 5, "nobody"
@@ -115,7 +115,7 @@ func TestDescribeProducers(t *testing.T) {
 		t.Errorf("DescribeProducers returned %+v, want %+v", got, want)
 	}
 	if r := b.request(&protocol.DescribeProducers{Topic: b.topic, Partition: 9}); r.Code != protocol.UnknownTopicOrPartition {
-		t.Errorf("%v", r.Code)
+		t.Errorf("got the code %v, want UNKNOWN_TOPIC_OR_PARTITION", r.Code)
 	}
 	if open := b.e.OpenTransactions(b.topic, 0); !slices.Equal(open, []TxnRange{{x.p.id, 0, -1}}) {
 		t.Errorf("got open transactions %+v, want one that starts at offset 0", open)

@@ -120,7 +120,7 @@ func TestTransactionCommits(t *testing.T) {
 	b.must(x.produce(b.topic, 1, "c"))
 	b.must(&protocol.Produce{Topic: b.topic, Partition: 1, Acks: 1, Batch: records(0, "plain")})
 	if d := b.state("tx"); d.State != "Ongoing" || !slices.Equal(d.Partitions, []protocol.TopicPartition{{Topic: "orders", Partition: 0}, {Topic: "orders", Partition: 1}}) {
-		t.Fatalf("%+v", d)
+		t.Fatalf("got the transaction %+v, want Ongoing with orders-0 and orders-1", d)
 	}
 	if v := b.view(1); v.LastStable != 0 || v.HighWatermark != 2 || len(b.read(1)) != 0 {
 		t.Errorf("the open transaction must block read_committed consumers: got %+v, want last stable offset 0 and high watermark 2", v)
@@ -145,7 +145,7 @@ func TestTransactionCommits(t *testing.T) {
 		t.Errorf("replies after the commit: got %+v, want one fetch reply with records", got)
 	}
 	if d := b.state("tx"); d.State != "CompleteCommit" || len(d.Partitions) != 0 || d.Epoch != 1 {
-		t.Errorf("%+v", d)
+		t.Errorf("got the transaction %+v, want CompleteCommit at epoch 1 without partitions", d)
 	}
 	if v := b.view(1); v.LastStable != 3 || !slices.Equal(b.read(1), []protocol.Offset{0, 1}) || !slices.Equal(b.read(0), []protocol.Offset{0, 1}) {
 		t.Errorf("after the commit: got partition %+v and visible offsets %v and %v, want last stable offset 3 and [0 1] twice", v, b.read(0), b.read(1))
@@ -384,7 +384,7 @@ func TestTransactionalIDExpires(t *testing.T) {
 	}
 	b.tick(604_800_000)
 	if d := b.state("tx"); d.Code != protocol.TransactionalIDNotFound {
-		t.Errorf("%+v", d)
+		t.Errorf("got the transaction %+v, want TRANSACTIONAL_ID_NOT_FOUND", d)
 	}
 	p := b.e.topics.byID[b.e.txns.topic].partitions[protocol.CoordinatorPartition("tx", 50)]
 	bytes := readToEnd(p, p.End-1, 1)
@@ -394,7 +394,7 @@ func TestTransactionalIDExpires(t *testing.T) {
 		t.Errorf("the last record of the expired transactional id is not a tombstone")
 	}
 	if d := b.state("used"); d.Code != protocol.None {
-		t.Errorf("%+v", d)
+		t.Errorf("got the transaction %+v, want it to still exist", d)
 	}
 }
 
@@ -461,10 +461,10 @@ func TestTopicIsDeletedInTransaction(t *testing.T) {
 	b.must(&protocol.DeleteTopic{Name: "orders"})
 	x.applyEndTxnReply(b.request(x.end(true)))
 	if b.tick(b.now); b.stateNow("tx") != TxnCompleteCommit {
-		t.Errorf("%v", b.stateNow("tx"))
+		t.Errorf("got the state %v, want CompleteCommit", b.stateNow("tx"))
 	}
 	if r := b.must(&protocol.OffsetFetch{Group: "g", All: true}); len(r.Body.(*protocol.OffsetFetchReply).Offsets) != 0 {
-		t.Errorf("%+v", r.Body)
+		t.Errorf("got the offsets %+v, want none", r.Body)
 	}
 }
 

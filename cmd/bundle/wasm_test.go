@@ -97,7 +97,7 @@ func compileSample(t *testing.T) []byte {
 	cmd := exec.Command("go", "build", "-o", "small.wasm", ".")
 	cmd.Dir, cmd.Env = dir, append(os.Environ(), "GOOS=js", "GOARCH=wasm", "GOFLAGS=-buildvcs=false", "GOWORK=off")
 	if text, err := cmd.CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, text)
+		t.Fatalf("the command failed: %v\n%s", err, text)
 	}
 	module, err := os.ReadFile(filepath.Join(dir, "small.wasm"))
 	if err != nil {

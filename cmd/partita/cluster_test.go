@@ -114,7 +114,7 @@ func testTopics(t *testing.T, c target) {
 	lines := strings.Split(strings.TrimSuffix(out, "\n"), "\n")
 	if len(lines) != 5 || !strings.HasPrefix(lines[0], "Topic: bills\tTopicId: ") || !strings.Contains(lines[0], "\tPartitionCount: 4\tReplicationFactor: 1\tConfigs: ") ||
 		!strings.Contains(lines[0], "segment.ms=1000") || strings.Contains(lines[0], "retention.ms=60000") {
-		t.Errorf("describe:\n%s", out)
+		t.Errorf("topics describe printed the wrong topic or partitions:\n%s", out)
 	}
 	if !strings.HasPrefix(lines[4], strings.ReplaceAll("\tTopic: bills\tPartition: 3\tLeader: 0\tReplicas: 0\tIsr: 0\tElr: ", " 0", " "+c.broker)) {
 		t.Errorf("topics describe printed the wrong line for partition 3: %q", lines[4])
@@ -145,7 +145,7 @@ func testProduceAndConsume(t *testing.T, c target) {
 	}
 	out = mustRun(t, s, "", "groups", "describe", "readers")
 	if !strings.Contains(out, "Consumer group 'readers' has no active members.") || !strings.Contains(out, "GROUP           TOPIC           PARTITION  CURRENT-OFFSET  LOG-END-OFFSET  LAG ") {
-		t.Errorf("describe:\n%s", out)
+		t.Errorf("groups describe printed the wrong group or table:\n%s", out)
 	}
 	if fields := strings.Fields(row(out, "orders          1")); len(fields) < 6 || fields[5] != "0" {
 		t.Errorf("want lag 0 for partition 1, got:\n%s", out)
@@ -185,7 +185,7 @@ func testGroups(t *testing.T, c target) {
 	} {
 		out := mustRun(t, s, "", append([]string{"groups", "reset-offsets", "g"}, c.args...)...)
 		if fields := strings.Fields(row(out, "orders          0")); len(fields) != 4 || fields[3] != c.want {
-			t.Errorf("%v:\n%s", c.args, out)
+			t.Errorf("the arguments %v printed the wrong new offset:\n%s", c.args, out)
 		}
 	}
 	mustRun(t, s, "", "groups", "reset-offsets", "g", "--topic", "orders", "--to-offset", "4", "--execute")

@@ -74,7 +74,7 @@ func TestLiveGroups(t *testing.T) {
 		t.Errorf("consume: %v", err)
 	}
 	if out := mustRun(t, s, "", "groups", "list", "--state", "empty,stable"); row(out, "classic") == "" || row(out, "next") == "" {
-		t.Errorf("list:\n%s", out)
+		t.Errorf("groups list omits the group classic or next:\n%s", out)
 	}
 }
 
@@ -104,7 +104,7 @@ func TestPasswordVariable(t *testing.T) {
 	}
 	t.Setenv(remote.PasswordVariable, "secret")
 	if out := mustRun(t, startKafkaServer(t, "--kafka-users", file), "", "topics", "list", "--user", "main"); out != "orders\n" {
-		t.Errorf("%q", out)
+		t.Errorf("topics list as the user main: got %q, want only orders", out)
 	}
 }
 

@@ -210,14 +210,14 @@ func TestVarints(t *testing.T) {
 func TestBigEndian(t *testing.T) {
 	b := AppendUint64(AppendUint32(AppendUint16(nil, 0x0102), 0x03040506), 0x0708090a0b0c0d0e)
 	if want := []byte{1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14}; !bytes.Equal(b, want) {
-		t.Fatalf("%x", b)
+		t.Fatalf("got the bytes %x, want 1 to 14 in order", b)
 	}
 	put := make([]byte, 14)
 	PutUint16(put, Uint16(b))
 	PutUint32(put[2:], Uint32(b[2:]))
 	PutUint64(put[6:], Uint64(b[6:]))
 	if !bytes.Equal(b, put) {
-		t.Errorf("%x", put)
+		t.Errorf("got the bytes %x, want the bytes that were read", put)
 	}
 }
 

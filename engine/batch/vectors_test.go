@@ -163,7 +163,7 @@ func checkRecords(t *testing.T, b []byte, h *Header, want *vectorBatch) []byte {
 				t.Errorf("marker %+v, %v; want %s of epoch %d", m, err, w.ControlType, w.CoordinatorEpoch)
 			}
 			if own := AppendEndTxn(nil, h.ProducerID, h.ProducerEpoch, h.MaxTimestamp, m); !bytes.Equal(own[atCRC:], b[atCRC:]) {
-				t.Errorf("AppendEndTxn:\n%x\nwant\n%x", own, b)
+				t.Errorf("AppendEndTxn: got\n%x\nwant\n%x", own, b)
 			}
 		}
 		delta := w.Timestamp - want.BaseTimestamp

@@ -95,11 +95,11 @@ func TestANewLeaderIsFoundAndThePositionValidated(t *testing.T) {
 	k.expect("OffsetForLeaderEpoch", "101", "102")
 	last := k.sent[slices.Index(k.saw, "OffsetForLeaderEpoch")].Command.(*protocol.OffsetForLeaderEpoch)
 	if last.Parts[0].Epoch != 1 || last.Parts[0].Current != 1 {
-		t.Errorf("%+v", last)
+		t.Errorf("got the request %+v, want leader epoch 1 and current epoch 1", last)
 	}
 	fetch := k.sent[len(k.saw)-1-slices.Index(reversed(k.saw), "Fetch")].Command.(*protocol.Fetch)
 	if p := fetch.Parts[0]; !p.CheckEpoch || p.LeaderEpoch != 2 {
-		t.Errorf("%+v", p)
+		t.Errorf("got the fetch of %+v, want a check of leader epoch 2", p)
 	}
 }
 

@@ -327,7 +327,7 @@ func TestRecordsOfEveryKindOfBatch(t *testing.T) {
 	var v client.ConsumerView
 	k.c.View(&v)
 	if p := v.Partitions[0]; p.Position != 26 || p.Processed != 26 || p.Committed != 26 || p.HighWatermark != 1000 {
-		t.Errorf("%+v", p)
+		t.Errorf("got the partition %+v, want position, processed and committed offset 26, and high watermark 1000", p)
 	}
 }
 

@@ -153,7 +153,7 @@ func TestStoppedPollingStillBeats(t *testing.T) {
 	}
 	w.run(26_000)
 	if v := a.see(); v.State != client.OutOfGroup {
-		t.Errorf("%+v", v)
+		t.Errorf("got the consumer %+v, want it out of the group", v)
 	}
 	a.c.StopPolling(false)
 	w.run(30_000)
@@ -185,7 +185,7 @@ func TestFencedByAnotherInstance(t *testing.T) {
 	w.start("b", "group.instance.id=one")
 	w.run(20_000)
 	if v := a.see(); v.State != client.Fenced || v.Fatal != protocol.FencedInstanceID || len(v.Partitions) != 0 {
-		t.Errorf("%+v", v)
+		t.Errorf("got the consumer %+v, want it fenced with FENCED_INSTANCE_ID and without partitions", v)
 	}
 	a.has(t, "fatal FENCED_INSTANCE_ID")
 	w.wantPartitionCounts(2, 2)

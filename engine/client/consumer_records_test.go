@@ -106,7 +106,7 @@ func TestAutoOffsetReset(t *testing.T) {
 	w.run(10_000)
 	a.has(t, "fatal OFFSET_OUT_OF_RANGE orders-0 -1")
 	if v := a.see(); v.State != client.Failed || len(w.group("g").Members) != 0 {
-		t.Errorf("%+v", v)
+		t.Errorf("got the consumer %+v, want it failed and out of the group", v)
 	}
 }
 
@@ -150,7 +150,7 @@ func TestSeekPutsRecordsInHandDown(t *testing.T) {
 		t.Error(err)
 	}
 	if v := a.see(); v.InHand != 0 || v.Partitions[0].Position != 1 || v.Partitions[0].Processed != 1 {
-		t.Errorf("%+v", v)
+		t.Errorf("got the consumer %+v, want no record in hand, and position and processed offset 1", v)
 	}
 	w.run(6_000)
 	if want := []string{"orders-0@0", "orders-0@1", "orders-0@2", "orders-0@1", "orders-0@2"}; !slices.Equal(a.log, want) {
@@ -179,7 +179,7 @@ func TestPause(t *testing.T) {
 	w.count("orders", 0, 5, 5, 0)
 	w.count("orders", 1, 3, 0, 0)
 	if v := a.see(); !v.Partitions[0].Paused || len(v.Partitions) != 2 {
-		t.Errorf("%+v", v)
+		t.Errorf("got the consumer %+v, want 2 partitions, the first one paused", v)
 	}
 	if err := a.c.Resume(w.now, "orders", 0); err != nil {
 		t.Error(err)

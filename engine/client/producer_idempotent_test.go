@@ -104,13 +104,13 @@ func TestAGapRaisesTheEpoch(t *testing.T) {
 	b.runBetween(20, 5_000)
 	down = false
 	if v := b.p.View(); v.Failed != 2 {
-		t.Errorf("%+v", v)
+		t.Errorf("got the producer %+v, want 2 failed records", v)
 	}
 	b.sendOneByOne(3, 3, 5_010)
 	b.runBetween(5_020, 8_000)
 	b.checkLog(numbers(6))
 	if v := b.p.View(); v.Epoch != 1 || v.Acked != 6 {
-		t.Errorf("%+v", v)
+		t.Errorf("got the producer %+v, want epoch 1 and 6 acknowledged records", v)
 	}
 }
 

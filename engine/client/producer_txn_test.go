@@ -117,7 +117,7 @@ func TestTransactionCallsInTheWrongState(t *testing.T) {
 	cfg := idempotentConfig()
 	b := newBench(t, cfg, 1)
 	if err := b.p.Begin(0); err == nil || err.Error() != "Cannot use transactional methods without enabling transactions by setting the transactional.id configuration property" {
-		t.Errorf("%v", err)
+		t.Errorf("Begin without transactional.id: got the error %v, want Kafka's message about that setting", err)
 	}
 	cfg.TransactionalID = "t"
 	b = newBench(t, cfg, 1)
@@ -163,7 +163,7 @@ func TestAZombieIsFenced(t *testing.T) {
 		t.Errorf("the old producer has view %+v, want FATAL_ERROR with PRODUCER_FENCED", v)
 	}
 	if err := b.p.Begin(2_500); err == nil || err.Error() != "Cannot execute transactional method because we are in an error state" {
-		t.Errorf("%v", err)
+		t.Errorf("Begin after an error: got the error %v, want Kafka's message about the error state", err)
 	}
 	b.p = fresh
 	if got := b.read("read_committed"); !slices.Equal(got, []string{"new"}) {
@@ -182,7 +182,7 @@ func TestARecordThatFailsMakesTheTransactionAbortable(t *testing.T) {
 	b.run(301)
 	b.runBetween(302, 400)
 	if v := b.p.View(); v.State != client.AbortableError || v.Fault != protocol.MessageTooLarge {
-		t.Fatalf("%+v", v)
+		t.Fatalf("got the producer %+v, want an abortable error with MESSAGE_TOO_LARGE", v)
 	}
 	if err := b.p.Commit(400); err == nil {
 		t.Error("Commit succeeded after a record failed, want an error")

@@ -27,6 +27,6 @@ func TestVectorsErrorCodes(t *testing.T) {
 
 func TestUnknownCodeNamesItsNumber(t *testing.T) {
 	if got := protocol.Code(9999).String(); got != "error 9999" {
-		t.Errorf("%q", got)
+		t.Errorf("an unknown code is called %q, want error 9999", got)
 	}
 }

@@ -133,7 +133,7 @@ func TestTwoGroupsWithOneClientID(t *testing.T) {
 	a.run(5_000)
 	a.send(7)
 	if d := a.r.World().Doubts(); d.Resent != 0 || d.Fetched != 14 {
-		t.Errorf("%+v", d)
+		t.Errorf("got the doubts %+v, want 14 fetched records and none resent", d)
 	}
 }
 

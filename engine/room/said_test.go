@@ -70,7 +70,7 @@ func TestLargeReplies(t *testing.T) {
 		return reply
 	}
 	if reply := ask("g", "h", "g"); reply.Code != protocol.None || len(reply.Body.(*protocol.DescribeGroupsReply).Groups) != 2 {
-		t.Errorf("%+v", reply)
+		t.Errorf("got the reply %+v, want descriptions of 2 groups", reply)
 	}
 	var many []string
 	for i := range 120_000 {

@@ -48,6 +48,6 @@ func TestScriptAgain(t *testing.T) {
 func TestWrongScript(t *testing.T) {
 	_, err := room.New(room.Config{Script: "topic create orders partitions=3\n\nnonsense here\n"})
 	if err == nil || !strings.HasPrefix(err.Error(), "line 3 of the script: No command is called nonsense") {
-		t.Errorf("%v", err)
+		t.Errorf("got the error %v, want one about the unknown command in line 3", err)
 	}
 }

@@ -121,7 +121,7 @@ func TestOffsetsOfAnEmptyGroup(t *testing.T) {
 	h := newHall(t)
 	commit := &protocol.OffsetCommit{Group: "tabs", Generation: -1, Offsets: []protocol.CommitOffset{{Topic: "orders", Offset: 7}}}
 	if r := h.guest("eve", "").request(commit); r == nil || r.Code != protocol.GroupAuthorizationFailed {
-		t.Errorf("%+v", r)
+		t.Errorf("got the reply %+v to a stranger's commit, want GROUP_AUTHORIZATION_FAILED", r)
 	}
 }
 

@@ -91,7 +91,7 @@ func TestSlowHeartbeatsAreNoSilence(t *testing.T) {
 	for range 300 {
 		h.run(100)
 		if f := h.r.Picture(24, ""); len(f.Troubles) != 0 {
-			t.Fatalf("%+v", f.Troubles)
+			t.Fatalf("got the troubles %+v, want none", f.Troubles)
 		}
 	}
 }

@@ -129,9 +129,9 @@ advance 1s`)
 	ranges := s.f.Logs[0].Ranges
 	if len(ranges) != 2 || ranges[0].Kind != scene.RangeOpen || ranges[1].Kind != scene.RangeCommitted ||
 		ranges[1].First != 0 || ranges[1].End != 3 || ranges[0].First != 3 {
-		t.Errorf("%+v", ranges)
+		t.Errorf("got the ranges %+v, want an open and a committed transaction", ranges)
 	}
 	if topic := s.f.Topics[0]; topic.Replicas != 1 || topic.MinISR != 1 {
-		t.Errorf("%+v", topic)
+		t.Errorf("got the topic %+v, want 1 replica and a minimum ISR of 1", topic)
 	}
 }

@@ -27,7 +27,7 @@ consumer add c1 group=billing topics=orders group.protocol=consumer
 consumer add c2 group=billing topics=orders group.protocol=consumer
 advance 20s`)
 		if len(s.f.Troubles) != 0 {
-			t.Fatalf("%+v", s.f.Troubles)
+			t.Fatalf("got the troubles %+v, want none", s.f.Troubles)
 		}
 		s.run(fault.Line)
 		for range 60 {

@@ -109,7 +109,7 @@ advance 40s`)
 	for range 30 {
 		if h := &s.f.Headline; strings.Contains(sim.Plain(h.Text), "audit missed ") {
 			if len(s.f.Troubles) == 0 || s.f.Troubles[0].Text == h.Text {
-				t.Errorf("%+v", s.f.Troubles)
+				t.Errorf("got the troubles %+v, want a first trouble that differs from the headline", s.f.Troubles)
 			}
 			return
 		}
@@ -122,7 +122,7 @@ advance 40s`)
 func TestLessonsAskFirst(t *testing.T) {
 	s := newStage(t, "topic create orders partitions=1\nconsumer add c1 group=billing topics=orders\nconsumer add c2 group=billing topics=orders\nadvance 10s")
 	if len(s.f.Troubles) != 1 || s.f.Troubles[0].Advice == "" {
-		t.Fatalf("%+v", s.f.Troubles)
+		t.Fatalf("got the troubles %+v, want one with advice", s.f.Troubles)
 	}
 	s.b.ForgetAnswers()
 	if s.run("show brokers"); len(s.f.Troubles) != 1 || s.f.Troubles[0].Advice != "" {
@@ -138,7 +138,7 @@ func TestLessonsAskFirst(t *testing.T) {
 func TestStaticMemberKeepsItsWork(t *testing.T) {
 	s := newStage(t, "topic create orders partitions=1\nconsumer add c1 group=billing topics=orders group.instance.id=one\nadvance 10s\nconsumer crash c1\nconsumer restart c1\nadvance 5s")
 	if len(s.f.Troubles) != 0 {
-		t.Errorf("%+v", s.f.Troubles)
+		t.Errorf("got the troubles %+v, want none", s.f.Troubles)
 	}
 }
 

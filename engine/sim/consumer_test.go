@@ -225,7 +225,7 @@ func TestOthersProcessToo(t *testing.T) {
 	w.Close(c)
 	settle(t, w)
 	if got := w.Tally("billing"); w.Processed("billing", 1, 0, 12) != 1 || got.Lost != 0 || got.Skipped != 0 {
-		t.Errorf("%+v", got)
+		t.Errorf("got the tally %+v, want offset 12 processed once, and nothing lost or skipped", got)
 	}
 	if d := w.Doubts(); d.Unknown() != 5 {
 		t.Errorf("got doubts %+v, want 5 unknown records: the external client committed past them", d)

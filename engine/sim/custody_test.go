@@ -35,7 +35,7 @@ func TestCustodyOfRecordsSentAgain(t *testing.T) {
 		t.Errorf("got %+v, want Acked == Sent and nothing lost", total)
 	}
 	if len(*list) == 0 || (*list)[0].Verdict != sim.Duplicated || (*list)[0].Setting != "enable.idempotence=false" {
-		t.Errorf("%+v", *list)
+		t.Errorf("got the breaches %+v, want a duplicate that enable.idempotence=false permits", *list)
 	}
 	topic, _ := w.Engine().Topic("orders")
 	c, ok := w.Custody(topic.ID, 0, end(w)-1)
@@ -62,7 +62,7 @@ func TestCustodyWithoutAcks(t *testing.T) {
 		t.Errorf("got %+v, want Lost > 0 and equal to Sent - Appended", total)
 	}
 	if len(*list) == 0 || (*list)[0].Verdict != sim.Lost || (*list)[0].Setting != "acks=0" {
-		t.Errorf("%+v", *list)
+		t.Errorf("got the breaches %+v, want a loss that acks=0 permits", *list)
 	}
 }
 
@@ -80,10 +80,10 @@ func TestCustodyOfOrder(t *testing.T) {
 	w.SetPaused(p, true)
 	w.Settle(0)
 	if total := w.Totals(); total.Disordered == 0 || total.Lost+total.Duplicated > 0 {
-		t.Errorf("%+v", total)
+		t.Errorf("got the totals %+v, want records out of order, and none lost or duplicated", total)
 	}
 	if len(*list) == 0 || (*list)[0].Verdict != sim.Disordered {
-		t.Errorf("%+v", *list)
+		t.Errorf("got the breaches %+v, want a record out of order", *list)
 	}
 }
 

@@ -70,7 +70,7 @@ func TestPlantedBugsAreFound(t *testing.T) {
 	}
 	out, err := exec.Command("go", "test", "-count=1", "-overlay="+overlay, "-tags=mutants", "-run=^TestMutants$", ".").CombinedOutput()
 	if err != nil || !strings.Contains(string(out), "ok") {
-		t.Errorf("%v\n%s", err, out)
+		t.Errorf("the test run did not pass: %v\n%s", err, out)
 	}
 }
 

@@ -27,7 +27,7 @@ func TestSameInWebAssembly(t *testing.T) {
 	cmd.Env = append(cmd.Env, "GOOS=js", "GOARCH=wasm")
 	out, err := cmd.CombinedOutput()
 	if err != nil {
-		t.Fatalf("%v\n%s", err, out)
+		t.Fatalf("the command failed: %v\n%s", err, out)
 	}
 	var got []string
 	for line := range strings.Lines(string(out)) {

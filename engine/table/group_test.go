@@ -32,7 +32,7 @@ func TestGroupInRebalance(t *testing.T) {
 		{g.Describe(false), "GROUP COORDINATOR (ID) ASSIGNMENT-STRATEGY STATE #MEMBERS billing localhost:9092 (101) - PreparingRebalance 2"},
 	} {
 		if got := strings.Join(strings.Fields(strings.Join(c.got, " ")), " "); got != strings.TrimSpace(c.want) {
-			t.Errorf("%s\nwant\n%s", got, c.want)
+			t.Errorf("got\n%s\nwant\n%s", got, c.want)
 		}
 	}
 	if rows := (&Group{Name: "nobody"}).Offsets(nil, of, true); rows != nil {

@@ -157,7 +157,7 @@ func TestScript(t *testing.T) {
 	h := serve(t)
 	answer := run(t, h, "topic create t partitions=2", "", "# a comment", "send t hello key=k partition=1", "no such verb", "show topics")
 	if len(answer.Results) != 4 || answer.Failed != 1 {
-		t.Fatalf("%+v", answer)
+		t.Fatalf("got the answer %+v, want 4 results with 1 failure", answer)
 	}
 	for i, want := range []struct {
 		line   int

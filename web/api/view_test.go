@@ -33,10 +33,10 @@ expect group billing state=PreparingRebalance`, "\n") {
 	g, _ := w.Engine().Group("billing")
 	view := viewGroup(w, g, new(rowsMost))
 	if len(view.Partitions) != 1 || view.Protocol != "" {
-		t.Fatalf("%+v", view)
+		t.Fatalf("got the group %+v, want 1 partition and no protocol", view)
 	}
 	if p := view.Partitions[0]; p.EndOffset != 1 || p.Lag != 0 || p.Owner == nil || !strings.HasPrefix(*p.Owner, "c1-") {
-		t.Errorf("%+v", p)
+		t.Errorf("got the partition %+v, want end offset 1, lag 0 and the owner c1", p)
 	}
 }
 

@@ -40,7 +40,7 @@ func TestNight(t *testing.T) {
 	t.Parallel()
 	c := openNight(t, "nobody-can-order")
 	if v := c.View(viewer); v.Night.Typed[0].Line != "kafka-topics --describe --topic orders" || v.Night.Typed[0].Told == "" || len(v.Texts["en"].Hints) > 0 {
-		t.Errorf("%+v", v.Night)
+		t.Errorf("got the night %+v, want the typed line with its output, and no hints", v.Night)
 	}
 	if v := c.View(seat("a")); v.Night.Typed != nil || v.Votes != nil {
 		t.Error("a seat's view has typed lines or vote counts, which a phone does not show")
@@ -52,12 +52,12 @@ func TestNight(t *testing.T) {
 	}
 	typed := c.night.Typed
 	if !typed[1].Failed || typed[2].Failed || typed[2].By != "Ines" || c.night.Tried != 2 {
-		t.Errorf("%+v", c.night)
+		t.Errorf("got the night %+v, want a failed second line, a third line by Ines, and 2 tries", c.night)
 	}
 	c.say("wait")
 	c.untilRecovered(60_000)
 	if n := c.View(viewer).Night; n.Took <= 0 || n.Took > 60_000 || n.Lost != 0 || n.Shown {
-		t.Errorf("%+v", n)
+		t.Errorf("got the night %+v, want a repair within a minute, without losses and without a shown solution", n)
 	}
 	if err := c.Type("Ines", "broker stop 101"); err != ErrNight {
 		t.Error("Type after the end of the night should return ErrNight, got", err)
@@ -116,7 +116,7 @@ func TestHelp(t *testing.T) {
 			c.say("next")
 			c.untilRecovered(120_000)
 			if !c.night.Shown || c.View(viewer).Texts["en"].Learned == "" {
-				t.Errorf("%+v", c.night)
+				t.Errorf("got the night %+v, want the solution shown, with the closing text", c.night)
 			}
 		})
 	}

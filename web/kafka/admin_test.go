@@ -55,7 +55,7 @@ func TestValidatedTopics(t *testing.T) {
 	q.Version, q.ValidateOnly, q.Topics = 7, true, []kmsg.CreateTopicsRequestTopic{topic}
 	a := roundTrip(p.dial(), q, kmsg.NewPtrCreateTopicsResponse())
 	if got := a.Topics[0]; got.ErrorCode != 0 || got.NumPartitions != 2 || got.ReplicationFactor != 1 || len(got.Configs) < 10 {
-		t.Errorf("%+v", got)
+		t.Errorf("got the topic %+v, want 2 partitions, 1 replica and at least 10 settings", got)
 	}
 	if topics, err := kadm.NewClient(p.franz()).ListTopics(within(t)); err != nil || topics.Has("maybe") {
 		t.Errorf("got topics %v and error %v, want no topic \"maybe\": it was only validated", topics.Names(), err)

@@ -109,7 +109,7 @@ func TestLargeAnswers(t *testing.T) {
 	}
 	meta := kmsg.NewPtrMetadataRequest()
 	if a := roundTrip(r, meta, kmsg.NewPtrMetadataResponse()); len(a.Brokers) != 1 {
-		t.Errorf("%+v", a)
+		t.Errorf("got the metadata %+v, want 1 broker", a)
 	}
 	for name, q := range map[string]kmsg.Request{
 		"a Metadata": &kmsg.MetadataRequest{Topics: make([]kmsg.MetadataRequestTopic, 900_000)},
@@ -159,7 +159,7 @@ func TestAnswersCountTogether(t *testing.T) {
 	}
 	good, _ := pipe(t, s)
 	if a := roundTrip(good, all, kmsg.NewPtrMetadataResponse()); len(a.Topics) == 0 {
-		t.Errorf("%+v", a)
+		t.Errorf("got the metadata %+v, want at least one topic", a)
 	}
 	waitForEnd(t, "one who does not read", firstOf(ends[:2]))
 }

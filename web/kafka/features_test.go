@@ -119,7 +119,7 @@ func TestQuorumOfOne(t *testing.T) {
 	q.Version, q.Topics = 2, []kmsg.DescribeQuorumRequestTopic{{Topic: metadataTopic, Partitions: []kmsg.DescribeQuorumRequestTopicPartition{{}}}}
 	a := roundTrip(start(t).dial(), q, kmsg.NewPtrDescribeQuorumResponse()).Topics[0].Partitions[0]
 	if a.HighWatermark < 0 || len(a.CurrentVoters) != 1 || a.CurrentVoters[0].LogEndOffset < 0 {
-		t.Errorf("%+v", a)
+		t.Errorf("got the quorum %+v, want 1 voter and known offsets", a)
 	}
 }
 
@@ -143,6 +143,6 @@ func TestQuorum(t *testing.T) {
 		ends[v.ReplicaID] = v.LogEndOffset
 	}
 	if a.LeaderID != a.CurrentVoters[0].ReplicaID || len(ends) != 3 || ends[a.LeaderID] != a.HighWatermark || ends[103] > a.HighWatermark-9 {
-		t.Errorf("%+v", a)
+		t.Errorf("got the quorum %+v, want 3 voters, the leader first and at the high watermark, and broker 103 behind", a)
 	}
 }

@@ -70,7 +70,7 @@ func TestWaitingRequests(t *testing.T) {
 			}
 			good, _ := pipe(t, s)
 			if a := roundTrip(good, largeProduce(1e6), kmsg.NewPtrProduceResponse()); a.Topics[0].Partitions[0].ErrorCode != 0 {
-				t.Errorf("%+v", a)
+				t.Errorf("got the reply %+v to a large Produce request, want no error", a)
 			}
 		})
 	}
@@ -90,7 +90,7 @@ func TestStalledClients(t *testing.T) {
 		good, _ := pipe(t, s)
 		a := kmsg.NewPtrProduceResponse()
 		if a = roundTrip(good, largeProduce(100<<10), a); a.Topics[0].Partitions[0].ErrorCode != 0 {
-			t.Errorf("%+v", a)
+			t.Errorf("got the reply %+v to a Produce request of 100 KiB, want no error", a)
 		}
 		waitForEnd(t, "at least one that claims and stalls", firstOf(ends))
 	})

@@ -142,7 +142,7 @@ func TestRenewAcks(t *testing.T) {
 	beat := kmsg.NewPtrShareGroupHeartbeatRequest()
 	beat.Version, beat.GroupID, beat.MemberID, beat.SubscribedTopicNames = 1, "crew", member, []string{"renew"}
 	if a := roundTrip(r, beat, kmsg.NewPtrShareGroupHeartbeatResponse()); a.ErrorCode != 0 {
-		t.Fatalf("%+v", a)
+		t.Fatalf("got the heartbeat reply %+v, want no error", a)
 	}
 	epoch := int32(0)
 	fetch := func(renews bool, most int32, types ...int8) *kmsg.ShareFetchResponse {

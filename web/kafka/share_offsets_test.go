@@ -128,7 +128,7 @@ func TestShareFetchHasNoNullRecords(t *testing.T) {
 		return &a.Topics[0].Partitions[0]
 	}
 	if got := fetch(0); len(got.AcquiredRecords) != 1 {
-		t.Fatalf("%+v", got)
+		t.Fatalf("got the partition %+v, want one acquired range", got)
 	}
 	if got := fetch(1, kmsg.ShareFetchRequestTopicPartitionAcknowledgementBatch{AcknowledgeTypes: []int8{1}}); got.Records == nil || len(got.Records) > 0 || got.AcknowledgeErrorCode != 0 {
 		t.Errorf("ShareFetch after the last record: got %+v, want empty, non-null records and no error", got)

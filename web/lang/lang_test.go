@@ -65,12 +65,12 @@ func TestParticles(t *testing.T) {
 
 func TestText(t *testing.T) {
 	if got := Korean.Text("Live room"); got != "라이브 룸" {
-		t.Errorf("%q", got)
+		t.Errorf("the Korean for a known text is %q, want its translation", got)
 	}
 	if got := Korean.Text("{1} of {0}, not translated", "a", "b"); got != "b of a, not translated" {
-		t.Errorf("%q", got)
+		t.Errorf("a text without a translation gives %q, want the English with its arguments", got)
 	}
 	if got := English.Text("Live room"); got != "Live room" {
-		t.Errorf("%q", got)
+		t.Errorf("the English for a text is %q, want the text itself", got)
 	}
 }

@@ -145,7 +145,7 @@ func TestPanicEndsOneRound(t *testing.T) {
 		}
 		f.untilWhole(t)
 		if log := f.log.String(); strings.Count(log, "has panicked") != 1 {
-			t.Errorf("%s:\n%s", name, log)
+			t.Errorf("%s: want exactly one panic in the log, got\n%s", name, log)
 		}
 	}
 }

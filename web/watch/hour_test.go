@@ -103,7 +103,7 @@ func TestLastHour(t *testing.T) {
 		n.observe(90*time.Second, one.since)
 		n.observe(120*time.Second, nil)
 		if got := n.formatEvents(); got != one.says {
-			t.Errorf("%s:\n%s\nwant\n%s", one.name, got, one.says)
+			t.Errorf("%s: got the events\n%s\nwant\n%s", one.name, got, one.says)
 		}
 	}
 }
@@ -130,7 +130,7 @@ func TestTurnsOfAGroup(t *testing.T) {
 		"60..90: a is in billing now. [group billing]\n" +
 		"0..60: a is not in billing any more. [group billing]"
 	if got := n.formatEvents(); got != want {
-		t.Errorf("%s\nwant\n%s", got, want)
+		t.Errorf("got the events\n%s\nwant\n%s", got, want)
 	}
 }
 
@@ -157,7 +157,7 @@ func TestNobodySaw(t *testing.T) {
 		"30..60 over 660..690: The cluster does not answer: what happens there meanwhile is not known. []\n" +
 		"?..0 over 0..30: The cluster does not answer: what happens there meanwhile is not known. []"
 	if got := n.formatEvents(); got != want {
-		t.Errorf("%s\nwant\n%s", got, want)
+		t.Errorf("got the events\n%s\nwant\n%s", got, want)
 	}
 	if since := n.told.Since; since != at(0).UnixMilli() {
 		t.Errorf("the history starts at %d, want the time of the first poll", since)
@@ -195,7 +195,7 @@ func TestHourIsBounded(t *testing.T) {
 		"27..60 over 57..90: Nobody can write to or read 10000 partitions: there is no partition leader. [topic t999]\n" +
 		"-3..30: Broker 2 leads 10000 partitions now; it was broker 1. [broker 1]"
 	if got := n.formatEvents(); got != want {
-		t.Errorf("%s\nwant\n%s", got, want)
+		t.Errorf("got the events\n%s\nwant\n%s", got, want)
 	}
 	for i := range 1000 { // another topic is created every second
 		n.observe(time.Duration(100+i)*time.Second, func(p *snapshot, _ *group) { p.topics[0].Name = fmt.Sprint("orders", i) })

@@ -112,6 +112,6 @@ func TestOverviewIsBounded(t *testing.T) {
 		t.Fatalf("got decode error %v and %d bytes, want valid JSON of at most 10000 bytes", err, len(text))
 	}
 	if o.Leaderless.Count != 10_000 || len(o.Leaderless.Topics) != topicsListed || o.Leaderless.Topics[0].Count != 100 || len(o.Leaderless.Topics[0].Partitions) != partitionsListed || !o.Moving.has("tab", 3) {
-		t.Errorf("%.500s", text)
+		t.Errorf("the overview has the wrong counts or lists: %.500s", text)
 	}
 }

@@ -19,7 +19,7 @@ func TestRetriableCodes(t *testing.T) {
 	}
 	out, err := cmd.Output()
 	if err != nil || strings.Count(string(out), "\n") < 130 {
-		t.Fatalf("%v\n%s", err, out)
+		t.Fatalf("listing Kafka's error codes failed (%v), or gave fewer than 130:\n%s", err, out)
 	}
 	for line := range strings.Lines(string(out)) {
 		var code protocol.Code

@@ -97,7 +97,7 @@ func compileJava(t *testing.T, from string) (to string) {
 		t.Fatal(err)
 	}
 	if text, err := compiler.CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, text)
+		t.Fatalf("compiling the Java client failed: %v\n%s", err, text)
 	}
 	return to
 }
