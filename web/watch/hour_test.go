@@ -78,12 +78,15 @@ func TestLastHour(t *testing.T) {
 		}, says: "27..60 over 87..120: Broker 2 is too far behind in orders-0: it is out of the ISR. [topic orders]\n" +
 			"27..60 over 87..120: Producers with acks=all cannot write to orders-0: 1 replica in sync, and min.insync.replicas is 2. [topic orders]"},
 		{name: "a broker hangs", since: func(p *snapshot, _ *group) { p.silent = []int32{2} },
-			says: "27..60 over 87..120: Broker 2 does not answer. [broker 2]\n" +
-				"27..60 over 87..120: Nobody can write to or read orders-1: the partition leader does not answer. [topic orders]"},
+			says: "27..60 over 87..120: Nobody can write to or read orders-1: the partition leader does not answer. [topic orders]\n" +
+				"27..60 over 87..120: Broker 2 does not answer. [broker 2]"},
 		{name: "a disk fails", since: func(p *snapshot, _ *group) { p.topics[0].Partitions[0].Offline = []int32{2} },
 			says: "27..60 over 87..120: A disk of broker 2 has failed or is full. [broker 2]"},
 		{name: "a broker is slow", since: func(p *snapshot, _ *group) { p.slow = map[int32]time.Duration{2: time.Second} },
 			says: "27..60 over 87..120: Broker 2 is slow: each answer takes more than half a second. [broker 2]"},
+		{name: "two brokers are slow", since: func(p *snapshot, _ *group) { p.slow = map[int32]time.Duration{1: time.Second, 2: time.Second} },
+			says: "27..60 over 87..120: Broker 2 is slow: each answer takes more than half a second. [broker 2]\n" +
+				"27..60 over 87..120: Broker 1 is slow: each answer takes more than half a second. [broker 1]"},
 		{name: "there is no controller", since: func(p *snapshot, _ *group) { p.headless = true },
 			says: "27..60 over 87..120: No controller answers. []"},
 		{name: "a topic comes", since: func(p *snapshot, _ *group) { p.topics = append(p.topics, remote.Topic{Name: "places"}) },

@@ -40,6 +40,13 @@ func (h *hour) update(was, is *snapshot) Hour {
 	}
 	h.polls = append(h.polls[max(0, len(h.polls)-pollsKept+1):], poll)
 	present := map[symptom]bool{}
+	// Each broker gets its own event, because each broker returns at its own time.
+	for i := range is.facts.Brokers {
+		alone := diagnosis.Diagnose(&diagnosis.Cluster{Now: is.facts.Now, Brokers: is.facts.Brokers[i : i+1]})
+		for j := range alone.Causes {
+			h.recordCause(&alone.Causes[j], present)
+		}
+	}
 	for i := range is.report.Causes {
 		h.recordCause(&is.report.Causes[i], present)
 	}
