@@ -11,7 +11,7 @@ import (
 // announcementMs is how long an announcement stays in the headline and at the top of every seat.
 const announcementMs = 10_000
 
-// orderAnnounce shows the order's sentence at the top of a seat.
+// orderAnnounce is an order that only has a sentence.
 const orderAnnounce = "announce"
 
 // announcement is news about the room itself. It takes the headline, because the rebalance that usually follows

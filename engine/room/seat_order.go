@@ -35,8 +35,6 @@ func (s *Seat) handleOrder(now protocol.Time, order string) {
 		for i := range s.tapes {
 			s.tapes[i].cells, s.tapes[i].offsets = nil, nil
 		}
-	case orderAnnounce:
-		s.news = announcement{why, now.Plus(announcementMs)}
 	case orderTopics:
 		s.roomTopics = strings.Split(rest, ",")
 		s.followRoom()
@@ -52,6 +50,8 @@ func (s *Seat) handleOrder(now protocol.Time, order string) {
 		s.setCluster(now, rest)
 	}
 	if why != "" {
+		// Show the sentence at the top too, because the notes of the next rebalance push it out of the list.
+		s.news = announcement{why, now.Plus(announcementMs)}
 		s.note(now, sim.ToneWarn, why)
 	}
 }

@@ -33,6 +33,7 @@ func (s *Seat) restart(now protocol.Time) {
 		return
 	}
 	s.start()
+	s.news = announcement{}
 	s.note(now, sim.TonePlain, sim.Say("A new consumer starts in this tab and asks to join {0}.", s.config.GroupID))
 }
 

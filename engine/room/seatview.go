@@ -264,7 +264,9 @@ func (s *Seat) paint(now protocol.Time) {
 			p.Uncommitted += int64(part.Processed - part.Committed)
 		}
 	}
-	p.Title = s.title(now, int32(len(v.Partitions)))
+	if p.Title = s.title(now, int32(len(v.Partitions))); now < s.news.until && s.pause.by == "" {
+		p.Title = sim.Say("{0} {1}", s.news.text, p.Title)
+	}
 }
 
 func (s *Seat) state() scene.MemberState {
@@ -299,8 +301,6 @@ func (s *Seat) title(now protocol.Time, owned int32) string {
 		return sim.Say("The room cannot be reached. This tab tries again by itself.")
 	case s.pause.by != "":
 		return s.frozenTitle(now)
-	case now < s.news.until && s.consumer != nil:
-		return s.news.text
 	case s.crashed:
 		return sim.Say("Your consumer crashed. Its partitions wait until the session times out.")
 	case s.consumer == nil && s.evicted != "":

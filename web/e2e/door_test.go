@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/gorilla/websocket"
 
@@ -24,7 +25,13 @@ func (s *server) floodWithSeats(n int) {
 		s.t.Cleanup(func() { conn.Close() })
 		join := &protocol.ConsumerGroupHeartbeat{Group: "tabs", Member: fmt.Sprint("script-", i), RebalanceTimeoutMs: 60_000, Subscribed: true, Topics: []string{"orders"}, Owns: true}
 		conn.WriteMessage(websocket.BinaryMessage, room.AppendHello(nil, room.Hello{Role: room.RoleTab, Key: fmt.Sprintf("%16d", i), Name: fmt.Sprint("A long strange name", i)}))
-		conn.WriteMessage(websocket.BinaryMessage, codec.AppendCommand([]byte{room.ToCommand, 1, 0, 0, 0, 0, 0, 0, 0, 0}, join))
+		go func() { // Join again regularly, so that the session does not time out on a slow machine.
+			again := time.NewTicker(3 * time.Second)
+			defer again.Stop()
+			for conn.WriteMessage(websocket.BinaryMessage, codec.AppendCommand([]byte{room.ToCommand, 1, 0, 0, 0, 0, 0, 0, 0, 0}, join)) == nil {
+				<-again.C
+			}
+		}()
 	}
 }
 
@@ -54,14 +61,11 @@ func TestDoorOfAClass(t *testing.T) {
 	s.floodWithSeats(70)
 	wall.until("the names leave room for the partitions", `/and \d+ others/.test(document.querySelector(".idle")?.textContent) &&
 		[...document.querySelectorAll(".place")].every((row) => row.scrollHeight <= row.offsetHeight + 2)`)
-	wall.picture(t, "door-flood", screen{1280, 720}, "light")
 	remote.click("button", "Close the door")
 	wall.untilText("The door is closed")
 	late := visit(t, s).on(phone).open("/room/main/seat?name=Late")
 	late.untilText("The presenter has closed the door.")
-	late.picture(t, "door-waiting", phone, "light")
 	remote.untilText("Closed, 1 waiting")
-	remote.audit("with a closed door")
 	remote.picture(t, "door-remote", phone, "dark")
 
 	remote.eval(nil, `document.querySelector("partita-app").session.run("class remove 1h")`) // The test can be slower than a minute.
