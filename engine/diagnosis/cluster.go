@@ -172,6 +172,7 @@ type App struct {
 	Assigns       bool   // the consumer uses assign()
 	ReadCommitted bool
 	Static        bool  // the consumer has a group.instance.id
+	Modern        bool  // the consumer uses the protocol of KIP-848
 	Deployed      bool  // deploys kill and replace the process
 	ProcessMs     int64 // the time to process one record
 	Threads       int64
@@ -277,6 +278,7 @@ type Producer struct {
 	Running         bool
 	TransactionalID string
 	Commits         bool          // the producer ends its transactions by itself
+	Ending          bool          // the producer is committing or aborting its transaction
 	FencedBy        string        // the producer that has taken over TransactionalID; empty: none
 	Error           protocol.Code // the error that stops the producer or makes all its writes fail
 	Since           Onset         // when the producer was fenced, or the error began

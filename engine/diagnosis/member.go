@@ -16,6 +16,9 @@ func (g *groupExam) examineBadRecords() {
 		if p.Failure == nil || p.Failure.Offset < max(p.Start, p.Committed, p.Processed) || g.Share {
 			continue // the group has moved past the record, or can leave it to another delivery
 		}
+		if !p.Failure.Crashes && !g.isRunning(p.Leader) {
+			continue // the group cannot fetch the record now, so a remedy would have no visible effect
+		}
 		suspects := g.membersWhere(func(m *Member) bool {
 			return m.App != nil && (p.Failure.Crashes && m.State == MemberCrashed && m.Since.At >= p.Failure.Since.At ||
 				!p.Failure.Crashes && m.State == MemberRunning && m == g.owner(p))
@@ -153,7 +156,7 @@ func (g *groupExam) examineStopped() {
 	deserted := !g.hasWorker()
 	for state := MemberCrashed; state < MemberClosed; state++ {
 		stopped := g.membersWhere(func(m *Member) bool {
-			return m.State == state && !g.blamed[m] && (state != MemberUnheard || !g.orphaned) &&
+			return m.State == state && !g.blamed[m] && (state != MemberUnheard && state != MemberReplaced || !g.orphaned) &&
 				(deserted || len(g.owned[m]) > 0 || g.waitsFor(m))
 		})
 		if len(stopped) == 0 {
@@ -222,7 +225,7 @@ func (g *groupExam) adviseStopped(c *Cause, members []*Member, until protocol.Ti
 	case m.State == MemberHung:
 		resume = c.offer(sim.Say("Let {0} poll again", names), consumerLines("poll", members, "")...)
 	}
-	switch alone := deserted || until == 0; {
+	switch alone := deserted || until == 0 || g.orphaned; { // no session ends without a coordinator
 	case resume != "" && alone:
 		c.Advice = sim.Say("{0}: nobody else takes over.", resume)
 	case resume != "":
@@ -251,10 +254,18 @@ func (g *groupExam) adviseStopped(c *Cause, members []*Member, until protocol.Ti
 // offerPoliteDeploys advises settings under which a deploy does not leave a dead member behind.
 func (g *groupExam) offerPoliteDeploys(c *Cause) {
 	deployed := g.membersWhere(func(m *Member) bool { return m.App != nil && m.App.Deployed })
+	politely := func() string {
+		return c.offerSetting(sim.Say("Close consumers before a deploy"), consumerLines("set", deployed, " deploy.close=true")...)
+	}
+	// Under KIP-848 a static member that did not leave keeps its id, and its successor gets UNRELEASED_INSTANCE_ID.
+	if slices.ContainsFunc(deployed, func(m *Member) bool { return m.App.Modern }) {
+		c.Advice = sim.Say("{0}: after a deploy the new process then gets its partitions at once.", politely())
+		return
+	}
 	var static []string
 	for _, m := range deployed {
 		static = appendOnce(static, "consumer set "+word(m.Name)+" group.instance.id="+word(m.Name))
 	}
 	c.Advice = sim.Say("{0}: after a deploy the new process then gets its partitions at once.", c.offerSetting(sim.Say("Make the members static"), static...))
-	c.offerSetting(sim.Say("Close consumers before a deploy"), consumerLines("set", deployed, " deploy.close=true")...)
+	politely()
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"partita/engine"
+	"partita/engine/client"
 	"partita/engine/protocol"
 	"partita/engine/sim"
 )
@@ -110,9 +111,10 @@ func (o *Observer) observeProducers() {
 	for _, p := range o.w.Producers() {
 		cfg, gen := p.Config(), p.Generator()
 		code, since := p.Rejection()
+		state := p.View().State
 		o.cluster.Producers = append(o.cluster.Producers, Producer{Name: p.Name, Topic: gen.Topic, AcksAll: cfg.Acks < 0,
 			Running: p.State() == sim.Running, TransactionalID: cfg.TransactionalID, Commits: gen.PerTxn > 0,
-			FencedBy: o.successorOf(p), Error: code, Since: Onset{At: since}})
+			Ending: state == client.Committing || state == client.Aborting, FencedBy: o.successorOf(p), Error: code, Since: Onset{At: since}})
 	}
 }
 

@@ -80,10 +80,10 @@ func (o *Observer) observeMember(g *Group, group *engine.GroupView, v *engine.Me
 
 // observeConsumer adds the state of a simulated consumer's process to its member.
 func (o *Observer) observeConsumer(m *Member, c *sim.Consumer) {
-	cfg, view, overruns := c.Config(), c.View(), o.w.Overruns(c)
+	cfg, view, overruns := c.ProcessConfig(), c.View(), o.w.Overruns(c)
 	o.apps = append(o.apps, App{Settings: c.Settings, MissingTopic: o.w.MissingTopic(c), Assigns: cfg.Assigned != nil, ReadCommitted: cfg.ReadCommitted,
 		Static: cfg.GroupInstanceID != "", Deployed: cfg.App.DeployMs > 0 && !cfg.App.DeployCloses, ProcessMs: cfg.App.ProcessMs, Threads: cfg.App.Threads,
-		MaxPollRecords: cfg.MaxPollRecords, MaxPollMs: cfg.MaxPollIntervalMs,
+		Modern: cfg.GroupProtocol == "consumer", MaxPollRecords: cfg.MaxPollRecords, MaxPollMs: cfg.MaxPollIntervalMs,
 		Overruns: overruns.Count, OverrunSince: Onset{At: overruns.First}, OverrunBatch: overruns.Records})
 	app := &o.apps[len(o.apps)-1]
 	if view.PollDeadline > 0 {

@@ -203,6 +203,10 @@ func (x *examination) addEffects(f *fault) {
 			continue
 		}
 		e := Effect{Partitions: has.names()}
+		// The stage does not show internal partitions, so a count includes them only if no others are affected.
+		if shown := slices.DeleteFunc(has.names(), func(tp protocol.TopicPartition) bool { return tp.Topic == protocol.OffsetsTopic }); len(shown) > 0 {
+			e.Partitions = shown
+		}
 		where := x.partitionList(e.Partitions)
 		switch s {
 		case noLeader:

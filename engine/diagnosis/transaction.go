@@ -32,6 +32,9 @@ func (g *groupExam) examineTransactions() {
 				writer = p
 			}
 		}
+		if writer != nil && writer.Ending {
+			continue // a fault of a broker or of the producer's network delays the end, and is reported as the cause
+		}
 		if g.lasted(txn.Since, busyMs) || g.lasted(txn.Since, PatienceMs) && (writer == nil || !writer.Commits) {
 			g.reportTransaction(txn, writer, held)
 		}

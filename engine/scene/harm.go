@@ -165,6 +165,13 @@ func (b *Builder) harmText(f *Frame, h *sim.Happening) string {
 	return text
 }
 
+// hasStoppedProcessing reports whether h says that a simulated consumer processes records again or late, and the
+// consumer has stopped since.
+func (b *Builder) hasStoppedProcessing(h *sim.Happening) bool {
+	c := b.world.Consumer(h.Who)
+	return (h.Verdict == sim.Duplicated || h.Verdict == sim.Disordered) && h.Group != "" && c != nil && c.State() != sim.Running
+}
+
 // heirOf returns the new owner of a partition in which the former owner processed records twice. It returns "" for
 // every other breach.
 func (b *Builder) heirOf(f *Frame, a *sim.Breach) string {

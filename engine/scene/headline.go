@@ -117,6 +117,8 @@ func (b *Builder) weigh(f *Frame, h *sim.Happening) uint8 {
 		return 0 // The topic has been deleted since.
 	case h.What == sim.Breached && b.world.BreachOf(h) == nil:
 		return 0 // The records have been processed since, or newer breaches have replaced this one.
+	case h.What == sim.Breached && b.hasStoppedProcessing(h):
+		return 0
 	case h.What == sim.Breached:
 		return weightHarm
 	case h.What == sim.Healed:

@@ -259,7 +259,7 @@ func (b *Builder) fillSimulated(f *Frame, group *Group, m *Member, c *sim.Consum
 		return
 	}
 	b.view = c.View()
-	cfg := c.Config()
+	cfg := c.ProcessConfig()
 	m.InHand = b.view.InHand
 	m.Pending = countUncommitted(&b.view)
 	m.Poll = b.countdown(b.view.PollDeadline, cfg.MaxPollIntervalMs)

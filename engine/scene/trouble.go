@@ -53,6 +53,31 @@ func (f *Frame) ShowDiagnosis(r *diagnosis.Report) {
 			}
 		}
 	}
+	f.markBlockedMembers(r)
+}
+
+// markBlockedMembers replaces "reading" and "caught up" on the card of each member whose partitions all lack a
+// working leader.
+func (f *Frame) markBlockedMembers(r *diagnosis.Report) {
+	leaderless := map[protocol.TopicPartition]bool{}
+	for i := range r.Causes {
+		for _, e := range r.Causes[i].Effects {
+			for j := 0; e.Kind == diagnosis.Leaderless && j < len(e.Partitions); j++ {
+				leaderless[e.Partitions[j]] = true
+			}
+		}
+	}
+	readable := func(c Chip) bool {
+		return !leaderless[protocol.TopicPartition{Topic: f.Topics[c.Topic].Name, Partition: protocol.Partition(c.Partition)}]
+	}
+	for g := 0; len(leaderless) > 0 && g < len(f.Groups); g++ {
+		for i := range f.Groups[g].Members {
+			m := &f.Groups[g].Members[i]
+			if (m.Status == statusReading || m.Status == statusCaughtUp) && len(m.Chips) > 0 && !slices.ContainsFunc(m.Chips, readable) {
+				m.Status = sim.Say("waiting for a partition leader")
+			}
+		}
+	}
 }
 
 // markLogs writes an effect's label beside its partitions, unless they have the label of a more severe effect.

@@ -17,7 +17,7 @@ type account struct {
 	end       protocol.Offset // one past the newest offset in the window
 	counts    ring            // processing count per offset; empty while every offset was processed exactly once
 	committed protocol.Offset
-	resumed   protocol.Offset // the position that auto.offset.reset chose since the last commit, or 0
+	resumed   protocol.Offset // the position that auto.offset.reset chose, unless the group went back since; or 0
 	polled    protocol.Offset // the offset after the last record that a simulated consumer polled
 	mishaps   *mishaps        // nil in most accounts; see ownMishaps
 	last      protocol.Offset

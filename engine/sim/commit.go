@@ -165,7 +165,7 @@ func (w *World) noteCommit(ev *protocol.Event) {
 	if ev.Session == AdminSession {
 		w.countPassedOver(l, a, ev.Offset, &b)
 	}
-	if a.committed, a.resumed = ev.Offset, 0; ev.Offset != before {
+	if a.committed, a.resumed = ev.Offset, min(a.resumed, ev.Offset); ev.Offset != before {
 		a.progress.moved = w.now
 	}
 	// For simulated consumers, noteLoss does this check when they give up the partition.

@@ -80,6 +80,10 @@ func (c *Consumer) Processed() int64 { return c.processed }
 // Config returns the consumer's current configuration.
 func (c *Consumer) Config() client.ConsumerConfig { return c.cfg }
 
+// ProcessConfig returns the configuration with which the consumer's newest process runs. It differs from Config if
+// the settings were changed and the consumer has not restarted yet.
+func (c *Consumer) ProcessConfig() client.ConsumerConfig { return *c.machine.Config() }
+
 // MissingTopic returns the first topic that c subscribes to, if none of its subscribed topics exists. Otherwise it
 // returns "".
 func (w *World) MissingTopic(c *Consumer) string {

@@ -4,7 +4,7 @@ import "partita/engine/protocol"
 
 // LagStart returns the offset from which a group's lag in a partition counts, or -1 for the log start offset. That
 // is normally the committed offset. If auto.offset.reset has moved a simulated consumer beyond that offset, the
-// lag counts from the new position until the next commit, because the group will not read the records in between.
+// lag counts from the new position until a commit is visible, because the group will not read the records in between.
 func (w *World) LagStart(group string, id protocol.TopicID, p protocol.Partition, committed protocol.Offset) protocol.Offset {
 	v, _ := w.engine.Partition(id, p)
 	if a := w.ledgerNamed(group).find(id, p); a != nil && a.resumed > max(committed, v.LogStart) {

@@ -389,7 +389,7 @@ func (w *World) noteOffsetGone(ev *protocol.Event) {
 		return
 	}
 	a := l.account(ev.Topic, ev.Partition)
-	if a.committed, a.back = -1, OffsetsDeleted; ev.Kind == protocol.KindOffsetExpired {
+	if a.committed, a.resumed, a.back = -1, 0, OffsetsDeleted; ev.Kind == protocol.KindOffsetExpired {
 		a.back = OffsetsExpired
 	}
 }
