@@ -149,5 +149,8 @@ consumer add c1 group=billing topics=orders auto.offset.reset=earliest session.t
 		if n := len(list) - 1; n < 0 || list[n].Client != c.who || !strings.Contains(sim.Plain(list[n].Cause()), c.cause) {
 			t.Errorf("after %q: got breaches %+v, want the last by %s with the cause %q", c.lines, list, c.who, c.cause)
 		}
+		if card := s.member("billing", "c1"); (card.RanOut == scene.ClockSession) != strings.Contains(c.cause, "heartbeats") {
+			t.Errorf("after %q: the card of c1 says %q, which does not fit the cause %q", c.lines, sim.Plain(card.Status), c.cause)
+		}
 	}
 }

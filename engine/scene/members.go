@@ -330,6 +330,9 @@ func (b *Builder) addNonMember(f *Frame, group *Group, c *sim.Consumer) {
 	switch b.view.State {
 	case client.OutOfGroup:
 		m.Status, m.RanOut = sim.Say("max.poll.interval.ms passed: it left"), ClockPoll
+		if b.world.OustedBy(c.Name) == sim.SessionTimeout {
+			m.Status, m.RanOut = sim.Say("its session timed out"), ClockSession
+		}
 	case client.Fenced:
 		m.Status = sim.Say("fenced: another consumer has its instance id")
 	case client.Failed:

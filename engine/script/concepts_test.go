@@ -57,6 +57,7 @@ var concepts = []struct{ concept, goldens string }{
 	{"zombies are fenced; transactions time out", "zombie transaction_timeout late_transaction late_abort"},
 	{"retention; OFFSET_OUT_OF_RANGE; deleting records", "retention delete_records small_segments"},
 	{"skipped records stop counting when the group processes them", "losses_heal"},
+	{"a consumer that thaws after its session timeout repeats the next owner's work", "late_thaw"},
 	{"compaction and tombstones", "compaction"},
 	{"timestamps: CreateTime, LogAppendTime, clock skew, dates", "timestamps wrong_clock dates"},
 	{"what one has done last can be undone", "undo"},

@@ -199,7 +199,7 @@ func (w *World) noteProcessed(c *Consumer, l *ledger, a *account, f *client.Fact
 		w.blameRepeat(a, &b)
 	case f.Offset < a.end-1 && !c.cfg.Share && w.isOvertaken(a, f):
 		l.counts.KeyDisorder++
-		b.Verdict, b.Setting = Disordered, c.settingBehindDisorder(a)
+		b.Verdict, b.Setting = Disordered, w.settingBehindDisorder(c, a)
 	case w.isLateFromErrorTopic(f):
 		l.counts.KeyDisorder++
 		b.Verdict, b.Setting = Disordered, ErrorTopic
@@ -279,7 +279,7 @@ func (w *World) sharesPartitionByAssign(c *Consumer, f *client.Fact) bool {
 
 // settingBehindDisorder returns the setting that let a consumer process a record after a later record of the same
 // key.
-func (c *Consumer) settingBehindDisorder(a *account) string {
+func (w *World) settingBehindDisorder(c *Consumer, a *account) string {
 	switch {
 	case c.cfg.App.Threads > 1:
 		return "threads.order=record"
@@ -287,7 +287,7 @@ func (c *Consumer) settingBehindDisorder(a *account) string {
 		return a.back
 	case a.by == c:
 		return Seek
-	case c.View().State == client.OutOfGroup:
+	case w.OustedBy(c.Name) == PollTimeout:
 		return PollTimeout
 	}
 	return SessionTimeout // the partition has a new owner, and c has not noticed

@@ -54,9 +54,9 @@ func (w *World) noteMemberGone(ev *protocol.Event, c *Consumer) {
 	}
 }
 
-// oustedBy returns the timeout by which the named consumer lost its membership. It returns "" if the consumer has
+// OustedBy returns the timeout by which the named consumer lost its membership. It returns "" if the consumer has
 // joined again, or ended its membership in another way.
-func (w *World) oustedBy(name string) string {
+func (w *World) OustedBy(name string) string {
 	for i := len(w.members) - 1; i >= 0; i-- {
 		// A member that has only received its id has no assignment yet, so its process still has the old records.
 		if m := &w.members[i]; m.name == name && m.joined {
@@ -76,7 +76,7 @@ func (w *World) blameRepeat(a *account, b *Breach) {
 	if b.Setting == ShareLimit || b.Setting == ByHand {
 		return
 	}
-	if setting := w.oustedBy(b.Client); setting != "" {
+	if setting := w.OustedBy(b.Client); setting != "" {
 		b.Setting, b.Ousted, b.ByOusted = setting, b.Client, true
 	} else if m := a.mishaps; m != nil && b.Offset < m.ousting.end {
 		b.Setting, b.Ousted = m.ousting.setting, m.ousting.name

@@ -70,7 +70,7 @@ func (w *World) noteTabRun(l *ledger, a *account, s *Offsets, b Breach, prompt b
 		w.breachEach(again, repeat)
 	}
 	if b.Verdict, b.Setting = Disordered, a.back; len(late) > 0 && a.back == "" {
-		b.Setting = w.oustedBy(b.Client)
+		b.Setting = w.OustedBy(b.Client)
 	}
 	w.breachEach(late, b)
 	if beyond {

@@ -134,6 +134,8 @@ func (q *query) explainNonMember(c *sim.Consumer) {
 		q.put('n', "It crashed without leaving the group, and its session timed out.")
 	case s == sim.Frozen:
 		q.put('n', "It is frozen: no heartbeat came for session.timeout.ms, and the coordinator took it out.")
+	case q.w.OustedBy(c.Name) == sim.SessionTimeout && (view.State == client.OutOfGroup || view.State == client.Stable):
+		q.put('n', "No heartbeat arrived for session.timeout.ms, and the coordinator removed the member.")
 	case view.State == client.OutOfGroup:
 		q.put('n', "It did not poll for max.poll.interval.ms, and left by itself. Its heartbeats went on all the time: they are another thread's.")
 		if cfg := c.Config(); cfg.App.ProcessMs*cfg.MaxPollRecords <= cfg.MaxPollIntervalMs {

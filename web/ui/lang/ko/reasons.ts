@@ -222,6 +222,8 @@ export const reasons: Record<string, string> = {
     "그룹에 알리지 못하고 죽었고, 세션이 만료되었습니다.",
   "It is frozen: no heartbeat came for session.timeout.ms, and the coordinator took it out.":
     "먹통입니다. session.timeout.ms 동안 하트비트가 없어 코디네이터가 그룹에서 제외했습니다.",
+  "No heartbeat arrived for session.timeout.ms, and the coordinator removed the member.":
+    "session.timeout.ms 동안 하트비트가 도착하지 않아 코디네이터가 멤버를 제외했습니다.",
   "It did not poll for max.poll.interval.ms, and left by itself. Its heartbeats went on all the time: they are another thread's.":
     "max.poll.interval.ms 동안 poll하지 않아 스스로 나갔습니다. 하트비트는 다른 스레드의 일이라 내내 계속되었습니다.",
   "time to process {0} ms × max.poll.records {1} > max.poll.interval.ms {2}":
