@@ -9,6 +9,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kgo"
 
+	"partita/engine/scene"
 	"partita/web/remote"
 	"partita/web/watch"
 	"partita/web/watch/watchtest"
@@ -69,11 +70,13 @@ func TestLastHour(t *testing.T) {
 			return told
 		})
 	}
-	watchtest.Until(t, "two members share the work", func() bool {
-		groups, err := admin.DescribeGroups(ctx, "billing")
-		return err == nil && groups["billing"].State == "Stable" && len(groups["billing"].Members) == 2
+	watchtest.Until(t, "the room has seen both members at work", func() (seen bool) {
+		r.Picture(8, func(f *scene.Frame) {
+			seen = len(f.Groups) == 1 && f.Groups[0].State == "Stable" && len(f.Groups[0].Members) == 2
+		})
+		return seen
 	})
-	create(1, "marker") // once the watcher has seen this topic, it has also seen both members
+	create(1, "marker")
 	tells("New: topic marker.", false)
 	second.Close()
 	tells("is not in billing any more", false)
