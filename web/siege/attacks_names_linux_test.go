@@ -72,6 +72,12 @@ func (g *guest) request(cmd protocol.Command) (protocol.Reply, error) {
 	}
 }
 
+// createGroup creates an empty group as a presenter, because a participant's tab can join only existing groups.
+func (p *person) createGroup(code, group string) error {
+	_, err := p.script(p.t.Context(), code, "kafka-consumer-groups --reset-offsets --to-earliest --execute --topic orders --group "+group)
+	return err
+}
+
 // join joins a group and returns the reply with the member id. It retries for the duration long, because the group
 // may have no coordinator yet, or may be full.
 func (g *guest) join(group string, long time.Duration) (*protocol.JoinGroupReply, error) {
@@ -165,7 +171,7 @@ func usurps(e *enemy, n int) error {
 	commands := []protocol.Command{&protocol.OffsetCommit{Group: "pupils", Generation: -1, Offsets: []protocol.CommitOffset{{Topic: "orders", Offset: 1}}}}
 	for _, m := range body.Groups[0].Members {
 		commands = append(commands, &protocol.LeaveGroup{Group: "pupils", Members: []protocol.LeavingMember{{Member: m.Member}}},
-			&protocol.JoinGroup{Group: "pupils", Member: m.Member, ProtocolType: "odd", SessionTimeoutMs: 60_000, Protocols: []protocol.JoinProtocol{{Name: "odd"}}},
+			&protocol.JoinGroup{Group: "pupils", Member: m.Member, ProtocolType: "consumer", SessionTimeoutMs: 60_000, Protocols: []protocol.JoinProtocol{{Name: "range"}}},
 			&protocol.ConsumerGroupHeartbeat{Group: "pupils", Member: m.Member, Epoch: -1, RebalanceTimeoutMs: -1})
 	}
 	for _, cmd := range commands {
@@ -193,6 +199,10 @@ func checkStaysInGroup(p *person) error {
 		return err
 	}
 	defer g.conn.Close()
+	defer p.web.CloseIdleConnections()
+	if err := p.createGroup("main", "pupils"); err != nil {
+		return err
+	}
 	me, err := g.join("pupils", patience)
 	if err != nil {
 		return err
@@ -226,6 +236,7 @@ func misassigns(e *enemy, n int) error {
 	}
 	e.keepOpen(g.conn.NetConn())
 	group := fmt.Sprint("odd-", n%10)
+	e.createGroup("odd", group)
 	me, err := g.join(group, time.Second)
 	if err != nil || me == nil {
 		return nil
