@@ -23,6 +23,7 @@ type classroom struct {
 	h      *Host
 	remote *guestPeer
 	pupils []*guestPeer
+	pass   func(d time.Duration) // lets virtual time pass, and waits until the room is idle
 }
 
 const schoolAddress = "/10.0.0.1"
@@ -36,6 +37,10 @@ func inClassroom(t *testing.T, test func(c *classroom)) {
 	synctest.Test(t, func(t *testing.T) {
 		rooms, _ := open(t)
 		c := &classroom{t: t, h: visit(t, rooms, "main")}
+		c.pass = func(d time.Duration) {
+			time.Sleep(d)
+			synctest.Wait()
+		}
 		c.remote = openViewer(t, c.h, room.Presenter)
 		for i := range 12 {
 			c.pupils = append(c.pupils, c.sit(fmt.Sprint("pupil ", i)))
@@ -66,11 +71,6 @@ func (c *classroom) connect(who room.Visitor, hello room.Hello) *guestPeer {
 	}
 	p.sendPacket(c.t, room.AppendHello(nil, hello)...)
 	return p
-}
-
-func (c *classroom) pass(d time.Duration) {
-	time.Sleep(d)
-	synctest.Wait()
 }
 
 func (c *classroom) present(line string) {
