@@ -78,7 +78,7 @@ func TestWhyByKeyboard(t *testing.T) {
 	b.until("by the assignor's arithmetic", `partitaTest.text(document.querySelector(".why-panel")).includes("1 to 2 each")`)
 	b.until("with the line that began it", `partitaTest.text(document.querySelector(".why-panel .chain")).includes("consumer add c2")`)
 
-	b.play("play\nconsumer crash c1\nadvance 1s")
+	b.play("consumer crash c1\nadvance 1s") // the clock stays paused, so the headline cannot change before Why is reached
 	b.tabTo("Why?")
 	b.typeKeys(kb.Enter)
 	b.until("what is wrong is explained, from the line that began it", `partitaTest.text(document.querySelector(".why-panel .chain")).includes("consumer crash c1")`)
