@@ -2,6 +2,7 @@ package scene
 
 import (
 	"slices"
+	"strings"
 
 	"partita/engine/diagnosis"
 	"partita/engine/protocol"
@@ -12,14 +13,15 @@ import (
 func (b *Builder) Report() *diagnosis.Report { return &b.report }
 
 // buildTroubles diagnoses the world and adds the result to a frame. A lesson asks the user to find the remedy, so
-// its frames have no button that changes a setting, and no advice while the question is open.
+// its frames have no button that changes a setting or chooses a number of consumers, and no advice while the
+// question is open.
 func (b *Builder) buildTroubles(f *Frame) {
 	b.cluster.Live = f.Live
 	b.report = diagnosis.Diagnose(b.cluster)
 	f.ShowDiagnosis(&b.report)
 	for i := range f.Troubles {
 		t, remedies := &f.Troubles[i], b.report.Causes[i].Remedies
-		if b.theirs > 0 && len(remedies) > 0 && remedies[0].Reconfigures {
+		if b.theirs > 0 && len(remedies) > 0 && (remedies[0].Reconfigures || strings.HasPrefix(remedies[0].Lines, "consumer add ")) {
 			t.Action = Action{}
 		}
 		if b.theirs > 0 && b.asks == b.world.Now() {

@@ -133,6 +133,21 @@ func TestLessonsAskFirst(t *testing.T) {
 	}
 }
 
+// TestLessonsKeepOnlyRepairs checks that a lesson has the button that undoes a fault, but no button that solves
+// its task.
+func TestLessonsKeepOnlyRepairs(t *testing.T) {
+	kept := map[string]bool{"disk-full": true, "too-few-consumers": false, "consumer-quota": false}
+	for _, row := range troubletest.Causes {
+		if want, ok := kept[row.Name]; ok {
+			s := newStage(t, row.Begin)
+			s.b.ForgetAnswers()
+			if action := s.run("advance 1ms").Troubles[0].Action; (action.Line != "") != want {
+				t.Errorf("%s: got the button %q in a lesson, want a button: %t", row.Name, sim.Plain(action.Label), want)
+			}
+		}
+	}
+}
+
 // TestStaticMemberKeepsItsWork checks that a restarted static member keeps its partition and is not reported as a
 // trouble.
 func TestStaticMemberKeepsItsWork(t *testing.T) {
