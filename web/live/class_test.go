@@ -32,8 +32,8 @@ func soak(t *testing.T) time.Duration {
 func TestClassOf200(t *testing.T) {
 	seats := int(statetest.Runs(200))
 	long := soak(t)
-	// The custody history, the event history and the recording have limits, and need half an hour to reach them. A
-	// long soak waits for that. A short test allows for their growth, which is about 0.7 MB a minute at this rate of records.
+	// The custody history reaches its limit after half an hour, and the recording (16 MB) after hours. A long soak
+	// waits for the first. A short test allows for their growth, about 0.7 MB at this rate of records.
 	settled, filling := 2*time.Minute, uint64(1_500_000)
 	if long > 10*time.Minute {
 		settled, filling = 40*time.Minute, 0
