@@ -15,8 +15,8 @@ func (e *Engine) requiredRight(cmd protocol.Command) protocol.Right {
 	return r
 }
 
-// replyIfUnauthorized sends an error reply if the session may not run the command, and reports whether it did. It
-// replaces a Fetch with a copy in which the unreadable partitions are marked.
+// replyIfUnauthorized sends an error reply if the session is not allowed to run the command, and reports whether
+// it replied. For a Fetch, it replaces *cmd with a copy that marks the denied partitions.
 func (e *Engine) replyIfUnauthorized(req protocol.Request, cmd *protocol.Command) bool {
 	n := e.requiredRight(*cmd)
 	code := protocol.None
@@ -77,8 +77,8 @@ func (e *Engine) checkReadAccess(from protocol.Session, id protocol.TopicID) pro
 	return e.checkAuthorization(from, protocol.OpRead, protocol.OnTopic, e.TopicName(id))
 }
 
-// markUnreadableParts returns a copy of the Fetch in which the partitions that the session may not read are marked
-// as denied.
+// markUnreadableParts returns a copy of the Fetch. In the copy, a partition is marked as denied if the session is
+// not allowed to read it.
 func (e *Engine) markUnreadableParts(from protocol.Session, c *protocol.Fetch) *protocol.Fetch {
 	marked := *c
 	marked.Parts = append([]protocol.FetchPart(nil), c.Parts...)

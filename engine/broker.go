@@ -34,23 +34,23 @@ type broker struct {
 	cleanings uint64 // epoch of the current log cleaner timer; older timers are stale
 
 	watch uint64 // epoch of the current liveness timer; older timers are stale
-	// heard is the start of the broker's session timeout: its last heartbeat before the controller lost contact,
-	// or the last change of controller. It is -1 at first.
+	// heard is the time from which the broker's session timeout is measured. This is the last heartbeat before the
+	// controller lost contact, or the last change of controller. It is -1 at first.
 	heard   protocol.Time
 	applied uint64        // number of metadata log records that the broker has applied
 	alive   uint16        // bit i is set if this broker considers broker i alive
 	believe int32         // id of the controller, according to this broker's metadata
 	fresh   bool          // true after a start, until the broker has loaded the metadata
 	unclean bool          // true after a crash, until the broker has registered again
-	coming  protocol.Time // arrival time of the latest metadata update, which left at sent
+	coming  protocol.Time // when the latest metadata update arrives; the field sent is when it was sent
 	sent    protocol.Time
 	queued  []queuedCommand
 	late    []timer          // timers that became due while the broker was paused
 	unsaid  []protocol.Reply // replies that are held back while the broker is paused
 }
 
-// brokerFaults holds the injected faults that last until they are removed. All fields are zero for a healthy
-// broker.
+// brokerFaults holds a broker's injected faults. Each fault lasts until it is removed. All fields are zero for a
+// healthy broker.
 type brokerFaults struct {
 	slow     protocol.Time // extra delay before the broker handles an incoming request
 	diskFull bool          // the disk is full, so the broker cannot run
@@ -140,7 +140,7 @@ func (e *Engine) delay(from, to int32) protocol.Time {
 	return e.cluster.latency.Plus(e.brokerAt(to).slow)
 }
 
-// without returns the elements of ids that are not in others.
+// without returns the elements of the first list that are not in the second list.
 func without(ids, others []int32) (kept []int32) {
 	for _, id := range ids {
 		if !slices.Contains(others, id) {

@@ -30,7 +30,7 @@ func (c *testCluster) isr(id protocol.TopicID) []int32 {
 	return isr
 }
 
-// lastEventOf returns the last event of a kind at index from or later, or nil.
+// lastEventOf returns the last event of a kind, or nil. It searches only c.events[from:].
 func (c *testCluster) lastEventOf(kind protocol.Kind, from int) *protocol.Event {
 	for i := len(c.events) - 1; i >= from; i-- {
 		if c.events[i].Kind == kind {

@@ -78,8 +78,8 @@ type ReplicaView struct {
 	Adding   bool // a running reassignment is adding this replica
 	Removing bool
 	Diverged protocol.Offset // the first offset at which this log differs from the leader's log, or -1
-	// The fetch response that is in flight to this replica. Broker From sent it at time Sent, and it arrives at
-	// time Due. Coming is its number of records.
+	// These fields describe the fetch response that is in flight to this replica. From is the sending broker, and
+	// Coming is the number of records. Sent and Due are the times of sending and of arrival.
 	From      int32
 	Coming    int64
 	Sent, Due protocol.Time

@@ -16,7 +16,8 @@ type caller struct {
 	host      string
 	clientID  string
 	identity  string // principal, host and client id in one string; see Engine.Identity
-	// For each broker (indexed by muteSlot), the time until which the broker reads no request of this session.
+	// muted holds, for each broker, the end of this session's throttle time. The broker reads no request of the
+	// session until then. The index is muteSlot.
 	muted [MaxBrokers + 1]protocol.Time
 	held  []mutedCommand
 }
@@ -63,7 +64,8 @@ func (e *Engine) ClientID(s protocol.Session) string {
 	return ""
 }
 
-// ClientIDsFrom returns the sorted, distinct client ids of all sessions whose number is at least from.
+// ClientIDsFrom returns the sorted, distinct client ids of all sessions with the given session number or a higher
+// one.
 func (e *Engine) ClientIDsFrom(from protocol.Session) (list []string) {
 	at, _ := e.findCaller(from)
 	for _, p := range e.access.callers[at:] {
@@ -106,8 +108,8 @@ func (e *Engine) forgetCaller(s protocol.Session) {
 	}
 }
 
-// updateAccessFlags sets the flags that turn on authorization and quota checks for commands. The flags make these
-// checks free while the cluster has no authorizer and no quotas.
+// updateAccessFlags sets the flags that turn on authorization and quota checks for commands. With the flags off,
+// these checks cost nothing in a cluster without an authorizer and without quotas.
 func (e *Engine) updateAccessFlags() {
 	e.access.authorizing = e.settings.Value[setting.Authorizer] != 0
 	e.access.metering = len(e.access.quotas) > 0

@@ -9,8 +9,8 @@ import (
 // MemoryCounted is the invariant that the cached memory sizes match the actual state.
 const MemoryCounted Invariant = "memory-counted"
 
-// checkMemory verifies the cached memory size of each group and transactional id. A size that has changed must be
-// marked for recounting.
+// checkMemory verifies the cached memory size of each group and transactional id. Each cached size must be
+// correct, or else marked for recounting.
 func (e *Engine) checkMemory() error {
 	if id := e.groups.tally.findUntouched(e.groups.groupBytes); id >= 0 {
 		return broken(MemoryCounted, "group "+strconv.Itoa(id), "it takes "+itoa(protocol.Offset(e.groups.groupBytes(id)))+" bytes, and "+itoa(protocol.Offset(e.groups.tally.each[id]))+" were counted")

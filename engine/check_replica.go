@@ -76,13 +76,14 @@ func (e *Engine) checkCopies(p *partition) error {
 	return nil
 }
 
-// checkCommitted verifies that certain replicas have all records below the leader's high watermark: each ISR
-// member that is up, and each eligible leader replica, up or down. The ISR is checked only if the acting leader is
-// in the controller's current epoch.
+// checkCommitted verifies that no record below the leader's high watermark is missing from an eligible leader
+// replica, or from an ISR member that is up. It checks the ISR only if the acting leader has the controller's
+// current leader epoch.
 func (e *Engine) checkCommitted(p *partition) error {
 	reg, main := p.rep.reg(), p.rep.main
 	for _, id := range reg.elr {
-		r, newest := p.rep.at(id), p.epoch == reg.epoch || p.epoch == reg.epoch-1 && reg.leader < 0 // main was the last leader
+		// The flag newest is true if the partition's log is from the most recently elected leader.
+		r, newest := p.rep.at(id), p.epoch == reg.epoch || p.epoch == reg.epoch-1 && reg.leader < 0
 		if newest && !e.brokerAt(id).unclean && (r == nil || r.sharedEnd() < main.hw) {
 			return p.broken(EligibleCommitted, "replica "+itoa(protocol.Offset(id))+" does not have all below the high watermark "+itoa(main.hw))
 		}

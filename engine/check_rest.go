@@ -11,8 +11,8 @@ import (
 // progress.
 const CommitInLog Invariant = "commit-in-log"
 
-// CheckAtRest verifies CommitInLog, which holds only when no write is in progress: each committed offset of a
-// group equals its newest record in OffsetsTopic. Offsets committed in transactions are not compared.
+// CheckAtRest verifies the invariant CommitInLog: each committed offset of a group equals its newest record in
+// OffsetsTopic. Call it only when no write is in progress. Offsets committed in transactions are not compared.
 func (e *Engine) CheckAtRest() error {
 	t := e.topicAt(e.groups.topic)
 	if e.groups.topic == 0 || t == nil {

@@ -77,7 +77,7 @@ func (s *logWriter) end(commit bool) {
 	s.e.append(0, s.p, b, &h, false)
 }
 
-// table returns the newest committed value of each key, using only the offsets for which has returns true.
+// table returns the newest committed value of each key. It uses only the offsets that the callback accepts.
 func (s *logWriter) table(has func(protocol.Offset) bool) map[string]string {
 	newest, table := map[string]protocol.Offset{}, map[string]string{}
 	for o := range s.p.End {

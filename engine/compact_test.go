@@ -15,7 +15,7 @@ type parsedBatch struct {
 	records []batch.Record
 }
 
-// readToEnd reads batches from offset o with a size limit of limit bytes. It ignores the high watermark.
+// readToEnd reads batches from offset o, up to the given size in bytes. It ignores the high watermark.
 func readToEnd(p *partition, o protocol.Offset, limit int64) []byte {
 	bytes, _ := p.Read(o, p.End, limit)
 	return bytes

@@ -11,7 +11,7 @@ type registration struct {
 	replicas []int32
 	isr      []int32
 	elr      []int32 // eligible leader replicas; see eligibleReplicas
-	last     int32   // the last leader while the partition has no leader; 0 if unknown
+	last     int32   // the previous leader, set only while the partition has no leader; 0 if unknown
 	adding   []int32 // the replicas that a running reassignment adds
 	removing []int32
 }

@@ -13,8 +13,8 @@ func (e *Engine) getsHeartbeats(b *broker) bool {
 }
 
 // updateLiveness sets the timer that fences or unfences a broker, after the broker's heartbeats have stopped or
-// resumed. heard says whether heartbeats arrived until now. The engine does not simulate single heartbeats, so a
-// healthy broker needs no timer.
+// resumed. The parameter heard is true if heartbeats arrived until now. The engine does not simulate single
+// heartbeats, so a healthy broker needs no timer.
 func (e *Engine) updateLiveness(b *broker, heard bool) {
 	b.watch++
 	if heard {
@@ -102,8 +102,8 @@ func (e *Engine) checkController(resigns bool) {
 	e.timers.set(timer{at: e.now.Plus(wait), kind: timerController, epoch: e.cluster.elections})
 }
 
-// votes returns how many running brokers the broker id can reach, including itself, and how many brokers are
-// running.
+// votes returns two numbers: the running brokers that the given broker can reach, including itself, and all
+// running brokers.
 func (e *Engine) votes(id int32) (reach, all int) {
 	for i := range e.cluster.brokers {
 		if b := &e.cluster.brokers[i]; b.isRunning() {

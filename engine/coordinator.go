@@ -70,8 +70,8 @@ func (h *handler) FindCoordinator(c *protocol.FindCoordinator, req protocol.Requ
 	e.reply(req, protocol.None, &protocol.FindCoordinatorReply{Broker: id})
 }
 
-// isCoordinator reports whether a broker leads p, a partition of a coordinator topic, and so coordinates the
-// groups or transactions in p. Broker 0 means any broker and always matches.
+// isCoordinator reports whether a broker leads p, a partition of an internal topic. That leader coordinates the
+// groups or transactions stored in p. Broker 0 means any broker and always matches.
 func (e *Engine) isCoordinator(broker int32, p *partition) bool {
 	switch {
 	case broker == 0:

@@ -142,8 +142,8 @@ func withErrorCode(codes []protocol.Code, code protocol.Code) []protocol.Code {
 }
 
 // delayReplyUntilReplicated delays the reply to req until all of the coordinator's writes are replicated. Even the
-// reply to a read can depend on these writes. Error replies are not delayed. The search for the reply starts at
-// index n of the ready replies.
+// reply to a read can depend on these writes. Error replies are not delayed. The reply must already be in
+// e.ready.Replies, at index n or later.
 func (e *Engine) delayReplyUntilReplicated(p *partition, req protocol.Request, cmd protocol.Command, n int) {
 	if p.highWatermark() >= p.End || !e.isServed(p) {
 		return

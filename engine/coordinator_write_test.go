@@ -6,7 +6,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// startBelowMinISR returns a cluster in which group g has committed offset 1. Broker away has crashed, so
+// startBelowMinISR returns a cluster in which group g has committed offset 1, and the id of a crashed broker.
 // __consumer_offsets is below min.insync.replicas until that broker restarts.
 func startBelowMinISR(t *testing.T, settings ...string) (c *testCluster, away int32) {
 	c = startCluster(t, 4, 1, append(settings, "offsets.topic.replication.factor=3", "offsets.topic.num.partitions=1", "min.insync.replicas=3")...)
@@ -151,8 +151,8 @@ func TestStaticMemberIsReplacedWhenStored(t *testing.T) {
 	}
 }
 
-// TestJoinFailsWhenTheGroupIsNotStored checks that the JoinGroup that created a group fails if the group's record
-// times out during the initial rebalance delay.
+// TestJoinFailsWhenTheGroupIsNotStored creates a group with a JoinGroup. The write of the group's record times out
+// during the initial rebalance delay. The test checks that the JoinGroup fails.
 func TestJoinFailsWhenTheGroupIsNotStored(t *testing.T) {
 	c, _ := startBelowMinISR(t, "group.initial.rebalance.delay.ms=10000")
 	join := c.at(0, joiningGroup("new"))

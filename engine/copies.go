@@ -9,7 +9,7 @@ import (
 
 // This file copies the mutable state that a snapshot must not share with the running engine.
 
-// copyEach returns a new list with a copy of each element. The function one copies an element.
+// copyEach returns a new list with a copy of each element. The callback copies a single element.
 func copyEach[P any](list []P, one func(P) P) []P {
 	c := make([]P, len(list))
 	for i, x := range list {
@@ -75,7 +75,8 @@ func (r *replica) copy() *replica {
 	return &c
 }
 
-// copy returns a deep copy of a group for the engine to. The topics of that engine must already be copied.
+// copy returns a deep copy of a group, for use in the given engine. The topics of that engine must already be
+// copied.
 func (g *group) copy(to *Engine) *group {
 	if g == nil {
 		return nil

@@ -16,8 +16,8 @@ func (e *Engine) updateLeaderAndISR(p *partition, how protocol.Election) {
 	e.elect(p, &next, how)
 }
 
-// elect chooses the leader in the new registration next, and commits next if it differs from the current
-// registration.
+// elect chooses a leader and sets it in the parameter next, the partition's new registration. It commits that
+// registration if it differs from the current registration.
 func (e *Engine) elect(p *partition, next *registration, how protocol.Election) {
 	old := p.rep.reg()
 	next.elr = e.eligibleReplicas(p, old, next)

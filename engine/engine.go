@@ -42,16 +42,16 @@ type Ready struct {
 	Replies []protocol.Reply
 }
 
-// Apply fires all timers that are due at or before at, in (deadline, id) order, and then applies cmd. It never
-// blocks and never fails: a rejected command gets a Reply with a Kafka error code. If at is earlier than Now,
-// Apply uses Now.
+// Apply fires all timers that are due by the given time, in (deadline, id) order, and then applies cmd. It never
+// blocks and never fails: a rejected command gets a Reply with a Kafka error code. If the given time is earlier
+// than e.Now(), Apply uses e.Now().
 func (e *Engine) Apply(at protocol.Time, from protocol.Session, tok protocol.Token, cmd protocol.Command) {
 	e.Tick(at)
 	e.receive(protocol.Request{Token: tok, From: from}, cmd)
 }
 
-// ApplyTo is like Apply, but sends the command to one broker, as Kafka's clients do. If to is 0, the engine
-// chooses the right broker. A broker that is not the partition's leader or the group's coordinator answers
+// ApplyTo is like Apply, but sends the command to one broker, as Kafka's clients do. If the broker id is 0, the
+// engine chooses the right broker. A broker that is not the partition's leader or the group's coordinator answers
 // NotLeaderOrFollower or NotCoordinator. A broker that is down answers NetworkException.
 //
 // A paused or slow broker queues the command. The caller must not modify cmd until it is answered, except for the
@@ -85,7 +85,7 @@ func (e *Engine) ApplyTo(at protocol.Time, to int32, from protocol.Session, tok 
 	}
 }
 
-// Tick fires all timers that are due at or before at, and moves the clock to at.
+// Tick fires all timers that are due by the given time, and moves the clock to that time.
 func (e *Engine) Tick(at protocol.Time) {
 	e.dropStale()
 	for len(e.timers.heap) > 0 && e.timers.heap[0].at <= at {
@@ -111,7 +111,7 @@ func (e *Engine) Now() protocol.Time { return e.now }
 func (e *Engine) Ready() Ready { return e.ready }
 
 // Advance discards the events and replies that Ready returned, and reuses their buffers. To save time it does not
-// zero the entries, so the data that they point to stays alive until they are overwritten.
+// zero the entries. Their data therefore cannot be garbage collected until they are overwritten.
 func (e *Engine) Advance() {
 	e.ready.Events = e.ready.Events[:0]
 	e.ready.Replies = e.ready.Replies[:0]

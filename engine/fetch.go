@@ -16,8 +16,8 @@ type delayedFetch struct {
 	cmd protocol.Fetch
 }
 
-// waitElsewhereMs is the longest throttle time, in ms, for a fetch that the broker has no memory to delay. The
-// client then waits instead of the broker.
+// waitElsewhereMs limits the throttle time, in ms, when the broker has no memory to delay a fetch. The broker then
+// replies at once with a throttle time, so that the client waits instead.
 const waitElsewhereMs = 500
 
 func (h *handler) Fetch(c *protocol.Fetch, req protocol.Request) {
@@ -54,8 +54,8 @@ func (e *Engine) countDelayed(parts []protocol.FetchPart, by int32) {
 	}
 }
 
-// readParts reads every partition of a fetch. It returns the reply and the number of bytes read. If failed is
-// true, a partition had an error and the fetch must be answered at once.
+// readParts reads every partition of a fetch. It returns the reply and the number of bytes read. If the result
+// failed is true, a partition had an error and the fetch must be answered at once.
 func (e *Engine) readParts(broker int32, c *protocol.Fetch) (body *protocol.FetchReply, size int64, failed bool) {
 	if body = c.Into; body == nil {
 		body = &protocol.FetchReply{}

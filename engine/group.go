@@ -180,7 +180,7 @@ func (g *group) remove(m *member) {
 	g.replaceLeader()
 }
 
-// removeAll removes all members for which gone returns true, in one pass.
+// removeAll removes all members for which the callback returns true, in one pass.
 func (g *group) removeAll(gone func(*member) bool) {
 	g.members = lists.RemoveFunc(g.members, func(m *member) bool {
 		if !gone(m) {
@@ -230,7 +230,7 @@ func (g *group) clearPendingSync(m *member) {
 	}
 }
 
-// vote adds a member's assignors to the group's counts if by is 1, and removes them if by is -1.
+// vote updates how many members offer each assignor. Pass 1 to add the assignors of m, and -1 to remove them.
 func (g *group) vote(m *member, by int) {
 	for i := range m.protocols {
 		name := m.protocols[i].Name

@@ -21,7 +21,7 @@ func (h *handler) DescribeGroups(c *protocol.DescribeGroups, req protocol.Reques
 		if g := e.groupNamed(name); d.Code != protocol.None {
 			d.State = ""
 		} else if !g.isVisible() || g.kind != protocol.GroupClassic {
-			d.Code = protocol.GroupIDNotFound // Kafka returns this code since version 6, and None in older versions
+			d.Code = protocol.GroupIDNotFound // Kafka uses this code since DescribeGroups v6, and None before
 		} else {
 			g.describe(d)
 		}

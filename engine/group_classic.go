@@ -110,8 +110,9 @@ func (e *Engine) syncConsumer(g *group, c *protocol.SyncGroup) (*protocol.SyncGr
 	return &protocol.SyncGroupReply{}, code
 }
 
-// heartbeatConsumer handles a classic Heartbeat request for a consumer group. The member must rejoin if there is a
-// new target assignment, if it must confirm a revocation, or if the partitions that it waits for are free.
+// heartbeatConsumer handles a classic Heartbeat request for a consumer group. The member must rejoin in three
+// cases: the target assignment is new, it must confirm a revocation, or other members have released its target
+// partitions.
 //
 // Since Kafka 4.3, a new group epoch alone does not cause a rejoin. So if the group has only classic members and
 // cannot be downgraded, no request triggers the new assignment.
@@ -149,8 +150,8 @@ func (e *Engine) leaveConsumer(g *group, c *protocol.LeaveGroup, body *protocol.
 	}
 }
 
-// checkClassic returns the member that a classic request to a consumer group names. It returns an error code
-// unless the member uses the classic protocol and the generation equals its epoch.
+// checkClassic returns the member for a classic request to a consumer group. The member must use the classic
+// protocol, and the request's generation must equal the member epoch. Otherwise it returns an error code.
 func (g *group) checkClassic(name, instance string, generation int32) (*member, protocol.Code) {
 	m, code := g.findMember(name, instance)
 	switch {
@@ -163,7 +164,8 @@ func (g *group) checkClassic(name, instance string, generation int32) (*member, 
 	return m, code
 }
 
-// isTargetFree reports whether all target partitions that the member still waits for have no owner.
+// isTargetFree reports whether the member can get the rest of its target assignment, because none of those
+// partitions has an owner.
 func (g *group) isTargetFree(m *member) bool {
 	for _, x := range filterPlaces(m.target, m.assigned, false) {
 		if g.owner[x] != 0 {

@@ -39,7 +39,7 @@ type groupTarget struct {
 	assignedAt protocol.Time
 	moderns    int                         // the number of members that do not use the classic protocol
 	subscribed []place                     // each existing topic that a member subscribes to, with its partition count
-	topicsSeen uint64                      // the value of topics.serial when subscribed was last updated
+	topicsSeen uint64                      // the value of topics.serial at the last update of the field subscribed
 	owner      map[place]protocol.MemberID // the owner of each partition, until its revocation is confirmed
 	patterns   []resolvedPattern           // the members' regular expressions; the list is replaced, never modified
 	shares     []*sharePartition           // a share group's share-partitions, sorted by topic and partition
@@ -52,7 +52,7 @@ type groupTarget struct {
 type memberTarget struct {
 	modern        bool // the member sends ConsumerGroupHeartbeat or ShareGroupHeartbeat
 	epoch         int32
-	previousEpoch int32 // still accepted, in case the reply with the current epoch was lost
+	previousEpoch int32 // the previous member epoch; still accepted, in case a reply was lost
 	progress      Progress
 	rack          string
 	assignor      string
@@ -60,7 +60,7 @@ type memberTarget struct {
 	regex         string   // the regular expression that the member subscribes to
 	assigned      []place
 	revoking      []place      // partitions removed from the assignment whose revocation is not confirmed yet
-	assignedIn    []assignedIn // the assignment epoch of each partition in assigned and revoking, sorted
+	assignedIn    []assignedIn // the epoch in which the member got each assigned or revoking partition, sorted
 	target        []place
 	due           protocol.Time // the deadline for the member to revoke, join or sync; 0 for no deadline
 }
@@ -281,7 +281,8 @@ func (e *Engine) updateModern(g *group, m *member, c *protocol.ConsumerGroupHear
 	}
 	m.session = from
 	for _, said := range [...]struct{ now, was *string }{{&c.ClientID, &m.clientID}, {&c.Host, &m.host}, {&c.Rack, &m.rack}} {
-		if *said.now != "" { // keep the old value: a client may send these fields only when it joins
+		// If the field is empty, keep the old value: some clients send these fields only when they join.
+		if *said.now != "" {
 			*said.was = *said.now
 		}
 	}

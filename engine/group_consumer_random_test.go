@@ -10,8 +10,8 @@ import (
 	"partita/engine/statetest"
 )
 
-// peer is a simulated consumer of the classic or the new protocol. owned holds the partitions that it could be
-// reading.
+// peer is a simulated consumer of the classic or the new protocol. The field owned holds the partitions that it
+// could be reading.
 type peer struct {
 	w              *peers
 	session        protocol.Session
@@ -313,7 +313,8 @@ func (w *peers) run(seed uint64) {
 	if seed%10 == 0 {
 		most = 50
 	}
-	mix := w.r.IntN(3) // 0: only the new protocol; 1: only classic in the first half; 2: both protocols
+	// The protocols of joining members. 0: new only; 1: classic for the first 200 steps, then new; 2: both.
+	mix := w.r.IntN(3)
 	for step := range 400 {
 		w.now += protocol.Time(w.r.IntN(1500))
 		w.e.Tick(w.now)

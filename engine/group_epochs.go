@@ -39,8 +39,8 @@ func sortAssignedIn(list []assignedIn) {
 }
 
 // nextAssignedIn returns the assignment epochs for a member's next assignment. New partitions get the given epoch,
-// and the other partitions keep their epochs. A partition that the member revoked and gets back counts as new
-// (CurrentAssignmentBuilder).
+// and the other partitions keep their epochs. If the member gets back a revoked partition, that partition counts
+// as new (CurrentAssignmentBuilder).
 func (m *member) nextAssignedIn(assigned, revoking []place, epoch int32) []assignedIn {
 	list := assignedAllIn(joinPlaces(assigned, revoking), epoch)
 	added := filterPlaces(assigned, m.assigned, false)

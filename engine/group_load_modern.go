@@ -127,7 +127,8 @@ func (e *Engine) loadModernMember(g *group, what int, name string, removed bool,
 		return
 	case m == nil && removed:
 		return
-	case m == nil: // after compaction, a member's records can be in any order
+	// Create the member here, because after compaction its records can be in any order.
+	case m == nil:
 		m = &member{id: e.memberNamed(name), name: name, timerAt: -1, memberTarget: memberTarget{modern: true}}
 		g.members = append(g.members, m)
 		g.byName[name] = m

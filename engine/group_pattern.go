@@ -21,7 +21,7 @@ const patternRefreshMs = 600_000
 type resolvedPattern struct {
 	regex   string
 	topics  []string
-	created int64         // the number of topic ids in use or retired at the time of the match
+	created int64         // the number of topics ever created, at the time of the match
 	at      protocol.Time // the wall-clock time of the match
 }
 

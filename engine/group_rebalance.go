@@ -46,7 +46,7 @@ func (e *Engine) joinOrWait(g *group, from protocol.Session) {
 }
 
 // tryCompleteJoin completes the join phase if all members have joined. It ends the initial rebalance delay early
-// only if initial is true, which callers pass after a member has timed out.
+// only if the parameter initial is true. Callers pass true after a member has timed out.
 func (e *Engine) tryCompleteJoin(g *group, from protocol.Session, initial bool) {
 	if g.state == protocol.GroupPreparingRebalance && (initial || g.previous != protocol.GroupEmpty) && g.allJoined() {
 		e.completeJoin(g, from)
@@ -58,8 +58,8 @@ func (e *Engine) setJoinTimer(g *group, ms int64) {
 	e.timers.set(timer{at: e.now.Plus(protocol.Time(ms)), kind: timerJoin, owner: uint32(g.id), epoch: g.joinEpoch})
 }
 
-// joinTimedOut completes the join phase. If members joined during the initial delay, it extends the delay instead,
-// up to a total of the rebalance timeout.
+// joinTimedOut completes the join phase. If members joined during the initial delay, it extends the delay instead.
+// The total delay is limited to the rebalance timeout.
 func (e *Engine) joinTimedOut(g *group) {
 	if g.initial && g.newMemberAdded && g.remainingMs != 0 {
 		g.newMemberAdded = false
@@ -103,8 +103,8 @@ func (e *Engine) completeJoin(g *group, from protocol.Session) {
 	}
 }
 
-// electLeader replaces a group leader that has not rejoined with a member that has. It reports whether the group
-// now has a leader that has rejoined.
+// electLeader replaces the group leader if the leader has not rejoined. The new leader is a member that has
+// rejoined. It reports whether the group now has a rejoined leader.
 func (g *group) electLeader() bool {
 	if g.leader == nil || g.leader.join.delayed {
 		return g.leader != nil

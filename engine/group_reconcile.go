@@ -32,8 +32,8 @@ func (e *Engine) advanceGroup(g *group, m *member, from protocol.Session, bump b
 }
 
 // assignmentDelay returns how long the next target assignment must wait, and the name of the setting that causes
-// the wait. Kafka has this interval since 4.3, so that many members joining at once cause two assignments instead
-// of one per member.
+// the wait. Kafka has this minimum interval between assignments since 4.3. With it, many members that join at once
+// cause two assignments, not one per member.
 func (e *Engine) assignmentDelay(g *group) (wait protocol.Time, what string) {
 	s := setting.GroupAssignMs
 	if g.kind == protocol.GroupShare {
@@ -155,8 +155,8 @@ func (g *group) serverAssignor() string {
 // member revokes the partitions that are not in its target, and confirms this by reporting its owned partitions.
 // Then it moves to the epoch of the target assignment and gets the target partitions that no other member owns.
 //
-// changed is true if the member has just changed its subscription. The member then loses the partitions of
-// unsubscribed topics at once, even if the next target assignment must wait.
+// The parameter changed is true if the member has just changed its subscription. The member then loses the
+// partitions of unsubscribed topics at once, even if the next target assignment must wait.
 func (e *Engine) reconcile(g *group, m *member, from protocol.Session, changed, owns bool, owned []place) {
 	if !owns {
 		owned = m.ownedPartitions() // the heartbeat lists no partitions, so assume that nothing was revoked

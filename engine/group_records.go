@@ -18,7 +18,7 @@ const (
 // recordWriter builds the record batches that coordinators write. It reuses its buffers.
 type recordWriter struct {
 	b                 batch.Builder
-	used              bool // a record was added since the last call of begin
+	used              bool // a record was added since the last call of begin()
 	batch, key, value []byte
 	fails             protocol.Code // set by tests to make every write fail with this code
 }
@@ -58,8 +58,8 @@ func (w *recordWriter) groupKey(group string) {
 	w.key = message.AppendString(batch.AppendUint16(w.key[:0], groupMetadataKey), group)
 }
 
-// groupValue builds the value of a group metadata record. If given is true, it uses the new assignments from the
-// group leader, and otherwise the current assignments.
+// groupValue builds the value of a group metadata record. If the parameter given is true, it uses the new
+// assignments from the group leader, and otherwise the current assignments.
 func (w *recordWriter) groupValue(g *group, given bool) {
 	v := batch.AppendUint16(w.value[:0], groupMetadataValue)
 	v = message.AppendString(v, g.protocolType)
@@ -137,9 +137,9 @@ func (e *Engine) writeGroup(from protocol.Session, g *group, given bool) protoco
 	return e.flushRecords(from, g)
 }
 
-// writeOffsets stores the offsets whose entry in codes is None, and returns the base offset of the batch. If by is
-// not nil, the batch is part of that producer's transaction. An offset whose metadata is too long gets the code
-// OffsetMetadataTooLarge.
+// writeOffsets stores the offsets whose error code is None, and returns the base offset of the batch. For a
+// transactional commit, the parameter "by" is the producer, and otherwise nil. An offset whose metadata is too
+// long gets the code OffsetMetadataTooLarge.
 func (e *Engine) writeOffsets(from protocol.Session, g *group, offsets []protocol.CommitOffset, codes []protocol.Code, by *txnProducer) (at protocol.Offset, code protocol.Code) {
 	w, most := &e.writer, e.settings.Value[setting.OffsetMetadataMaxBytes]
 	w.begin()

@@ -123,7 +123,7 @@ func (e *Engine) writeMember(g *group, m *member) {
 }
 
 // appendClassic appends ClassicMemberMetadata as tagged field 0. It omits the struct's last byte, a 0 for "no
-// tagged fields", because put appends that byte.
+// tagged fields", because Engine.put appends that byte.
 func appendClassic(v []byte, m *member) []byte {
 	var c []byte
 	c = append(c, 1) // marks the nullable struct as present

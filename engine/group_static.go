@@ -50,7 +50,8 @@ func (e *Engine) replaceStatic(g *group, m *member, id protocol.MemberID, name s
 		w.end = g.log.End
 		e.finishWhenReplicated(g.log, w, coordinatorTimeoutMs)
 	case g.canRebalance():
-		// In CompletingRebalance, the group leader may already be assigning partitions to the old member id.
+		// Rebalance even in CompletingRebalance, because the group leader may be assigning partitions to the old
+		// member id.
 		e.rebalance(g, req.From, protocol.CauseStaticReplaced, m.id)
 	default:
 		e.tryCompleteJoin(g, req.From, false)

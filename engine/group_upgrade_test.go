@@ -170,8 +170,8 @@ func TestClassicMemberJoinsAConsumerGroup(t *testing.T) {
 	l.want(protocol.GroupEmpty, 4, 0)
 }
 
-// settleClassic sends heartbeats for both members, so that member a revokes the partitions meant for the classic
-// member id.
+// settleClassic sends heartbeats for the new-protocol member a and for the classic member with the given id.
+// Member a then revokes the partitions that the classic member must get.
 func (l *lab) settleClassic(a *modern, id string) {
 	for range 3 {
 		a.beat()
@@ -263,8 +263,8 @@ func joiningGroup(name string) *protocol.JoinGroup {
 	return c
 }
 
-// TestLastNewMemberIsReplacedByAClassicOne checks that a consumer group becomes classic without a rebalance when
-// its last new-protocol member, a static one, restarts with the classic protocol.
+// TestLastNewMemberIsReplacedByAClassicOne restarts a static member with the classic protocol. It was the group's
+// last member of the new protocol. The group must become classic without a rebalance.
 func TestLastNewMemberIsReplacedByAClassicOne(t *testing.T) {
 	l := newLab(t)
 	a := l.modern("a", "orders")

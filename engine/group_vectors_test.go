@@ -76,7 +76,7 @@ type vectorRow struct {
 	Setup    []vectorStep
 	Request  vectorStep
 	Expect   vectorExpect
-	Internal bool     // requests cannot reach this state, so the row uses the op forceDead
+	Internal bool     // requests cannot reach this state, so the test case forces it (forceDead)
 	Optional []string // the fields that are not compared
 }
 
@@ -204,8 +204,8 @@ func (w *vectorWorld) command(s *vectorStep) protocol.Command {
 	return nil
 }
 
-// run executes one step. It returns the reply to the step's own request, or nil if that reply is delayed. It also
-// returns the replies to earlier requests that the step completed, by call name.
+// run executes one step. It returns the reply to the step's own request, or nil if that reply is delayed. The step
+// can also complete earlier requests. Their replies are in the second result, keyed by call name.
 func (w *vectorWorld) run(s *vectorStep) (own *protocol.Reply, completed map[string]protocol.Reply) {
 	w.steps++
 	tok := protocol.Token(w.steps)
@@ -427,7 +427,7 @@ func (w *vectorWorld) left(at string, want []json.RawMessage, got []protocol.Lef
 	}
 }
 
-// reach brings the group into the named state. It is used for rows that have no setup steps.
+// reach brings the group into the named state. It is used for test cases that have no setup steps.
 func (w *vectorWorld) reach(state string) {
 	join := vectorStep{Op: "join", As: "X", APIVersion: 3}
 	steps := map[string][]vectorStep{

@@ -131,8 +131,9 @@ func (e *Engine) Subscriptions(id protocol.GroupID) (list []protocol.JoinMember)
 	return list
 }
 
-// MemberIDsOf returns the members that a request could act for. named is the member with the request's member id,
-// and static is the member with its group.instance.id. Each result is a member id, or "" if no such member exists.
+// MemberIDsOf returns the members that a request could act for. The first result is the member with the given
+// member id. The second is the member with the given group.instance.id. Each result is a member id, or "" if no
+// such member exists.
 func (e *Engine) MemberIDsOf(group, member, instance string) (named, static string) {
 	g := e.groupNamed(group)
 	if g == nil {

@@ -50,11 +50,12 @@ func (c *sizeCounter) value(v reflect.Value, name string) {
 }
 
 // grows lists the fields that are allowed to grow: log segments, buffers, and a share group's in-flight records
-// (up to group.share.partition.max.record.locks). Lists indexed by id need no entry: ids of topics, groups and
-// transactional ids are never reused, but their empty slots are not counted.
+// (up to group.share.partition.max.record.locks). The slices of topics, groups and transactional ids also grow,
+// because ids are never reused. They need no entry here, because the test does not count empty slots.
 var grows = map[string]bool{"Log.segments": true, "Engine.kernel.ready": true, "Engine.writer": true, "sharePartition.records": true}
 
-// spare is the number of stale entries allowed in lists that are cleaned up only after they have doubled in size.
+// spare holds the allowed number of stale entries for some lists. The engine cleans these lists only after they
+// have doubled in size.
 var spare = map[string]int{"kernel.timers.heap": 2 * spareTimers, "groups.names.list": 2 * spareNames}
 
 // crowd simulates many clients that connect, send requests and disconnect.
@@ -84,8 +85,8 @@ func (c *crowd) pass(ms protocol.Time) {
 	c.e.Advance()
 }
 
-// visit simulates one client. The client sends many kinds of requests that can wait, and disconnects whether or
-// not they were answered.
+// visit simulates one client. The client sends many kinds of requests that the broker can delay. It then
+// disconnects without waiting for the replies.
 func (c *crowd) visit() {
 	c.turn++
 	n := strconv.Itoa(c.turn)

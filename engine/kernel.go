@@ -40,8 +40,9 @@ func (e *Engine) emit(ev protocol.Event) {
 	e.digestEvent(row)
 }
 
-// touch marks a group's memory size as stale, so that it is counted again. Emitting a group's event or writing its
-// record calls touch. Code that changes a group in another way must call touch itself.
+// touch marks a group's cached memory size as stale, so that it is counted again. This happens automatically when
+// a group emits an event or writes a record. Code that changes a group in another way must call this method
+// itself.
 func (e *Engine) touch(g protocol.GroupID) { e.groups.tally.touch(uint32(g)) }
 
 // nextReply appends an entry to the ready replies and returns it. The entry can contain old data, which the caller

@@ -11,7 +11,7 @@ import (
 
 const client = protocol.Session(7)
 
-// records returns a batch with one record per value. The timestamps start at at and are 1 ms apart.
+// records returns a batch with one record per value. The timestamps start at the given time and are 1 ms apart.
 func records(at int64, values ...string) []byte {
 	var b batch.Builder
 	b.Reset(nil)

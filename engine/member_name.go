@@ -20,7 +20,7 @@ type memberName struct {
 	name string
 }
 
-// spareNames is the number of newest names that are kept even if their members have left.
+// spareNames is how many of the newest member ids are kept even if their members have left.
 const spareNames = 64
 
 // MemberName returns Kafka's member id for a member number. The id stays available for a while after the member
@@ -62,7 +62,8 @@ func (e *Engine) forgetSpareNames() {
 	}
 }
 
-// forgetNames removes the names of members that have left, except for the newest spareNames names.
+// forgetNames removes the ids of members that have left. It keeps the newest ids; the constant spareNames says how
+// many.
 func (e *Engine) forgetNames() {
 	var ids []protocol.MemberID
 	for _, g := range e.groups.byID {

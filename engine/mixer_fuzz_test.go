@@ -60,8 +60,8 @@ func panics(f func()) (did bool) {
 	return false
 }
 
-// TestMendEndsEveryFault checks that the mixer's commands cause every kind of broker fault, and that healAll
-// clears each of them.
+// TestMendEndsEveryFault checks that the fuzzer's commands cause every kind of broker fault, and that healAll
+// clears each fault.
 func TestMendEndsEveryFault(t *testing.T) {
 	t.Parallel()
 	met := map[string]bool{}

@@ -14,8 +14,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// mixer turns fuzz input bytes into commands of every kind. Most commands are valid, because the mixer reads the
-// ids and epochs that a client would know from the engine.
+// mixer turns fuzz input bytes into commands of every kind. Most commands are valid, because the mixer looks up
+// the current ids and epochs in the engine.
 type mixer struct {
 	t      *testing.T
 	e      *Engine
@@ -167,8 +167,8 @@ func (m *mixer) after() {
 	}
 }
 
-// plenty is a memory limit that no test reaches. unannounced is the number of bytes by which the state can grow
-// beyond the engine's estimate.
+// The constant plenty is a memory limit that no test reaches. The constant unannounced is the tolerance, in bytes,
+// for the engine's estimate of its growth.
 const plenty, unannounced = 1 << 50, 100
 
 // copy returns a mixer that sends the same remaining commands to engine e.

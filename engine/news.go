@@ -20,8 +20,8 @@ func (e *Engine) wakeReaders(id protocol.TopicID, index protocol.Partition) {
 	e.wakeShares(id, index)
 }
 
-// watermarkMoved resumes the waiting operations after the leader r has advanced its high watermark. stable is the
-// previous last stable offset, and was is the previous high watermark.
+// watermarkMoved resumes the waiting operations after the leader r has advanced its high watermark. The parameters
+// "stable" and "was" are the previous last stable offset and the previous high watermark.
 func (e *Engine) watermarkMoved(p *partition, r *replica, stable, was protocol.Offset) {
 	if r == p.rep.main {
 		e.settleTxns(p, stable, was)

@@ -13,8 +13,9 @@ func (h *handler) OffsetCommit(c *protocol.OffsetCommit, req protocol.Request) {
 	e.reply(req, e.commitOffsets(c, req, body.Codes, nil), body)
 }
 
-// commitOffsets stores the valid offsets of a commit, and sets an error in codes for each of the others. If by is
-// not nil, the offsets stay pending until that producer's transaction ends.
+// commitOffsets stores the valid offsets of a commit, and sets an error in the slice codes for each invalid
+// offset. For a transactional commit, the parameter "by" is the producer. The offsets then stay pending until its
+// transaction ends.
 //
 // The returned code applies to the whole group. It is also set for every offset that has no error of its own.
 func (e *Engine) commitOffsets(c *protocol.OffsetCommit, req protocol.Request, codes []protocol.Code, by *txnProducer) protocol.Code {
@@ -161,8 +162,8 @@ func (h *handler) OffsetFetch(c *protocol.OffsetFetch, req protocol.Request) {
 }
 
 // fetchedOffset returns the group's committed offset for one partition, or offset -1 if it has none. g can be nil.
-// The result is the last replicated commit. With newest it is the latest commit, and the coordinator delays its
-// reply until that commit is replicated.
+// The result is the last replicated commit. If the parameter newest is true, the result is the latest commit, and
+// the coordinator delays its reply until that commit is replicated.
 func (g *group) fetchedOffset(topic string, p protocol.Partition, newest bool) protocol.FetchedOffset {
 	f := protocol.FetchedOffset{Topic: topic, Partition: p, Offset: -1, LeaderEpoch: -1}
 	if g != nil {
@@ -221,7 +222,8 @@ func (e *Engine) removeTopicFromGroups(id protocol.TopicID, name string) {
 		}
 		e.touch(g.id)
 		if rep := g.log.rep; rep != nil {
-			// If the tombstones are not replicated, the next coordinator still has the offsets.
+			// Mark the log as lossy: if the tombstones are not replicated, the next coordinator still has the
+			// offsets.
 			rep.lossy = true
 		}
 		e.flushRecords(0, g)
@@ -254,6 +256,7 @@ type txnProducer struct {
 	name  string // transactional id
 	id    int64
 	epoch int16
-	// If add is true, the group's partition is added to the transaction. Otherwise it must already be part of it.
+	// add is true if the commit adds the group's partition of OffsetsTopic to the transaction. Otherwise that
+	// partition must already be in the transaction.
 	add bool
 }

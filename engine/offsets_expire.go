@@ -32,8 +32,8 @@ func (e *Engine) expireOffsets() {
 const consumerProtocol = "consumer"
 
 // unusedSince returns the start of a committed offset's retention period (KIP-211): the time of the commit, or the
-// time when the group became empty. expires is false if the offset cannot expire now, for example during a
-// rebalance.
+// time when the group became empty. The second result is false if the offset cannot expire now, for example during
+// a rebalance.
 func (g *group) unusedSince(c *committed) (since protocol.Time, expires bool) {
 	switch {
 	case g.kind != protocol.GroupClassic || g.protocolType == "": // for example, consumers that use assign()
@@ -67,7 +67,8 @@ func (g *group) isPending(topic string, p protocol.Partition) bool {
 	return lists.Any(len(g.pending), func(i int) bool { return g.pending[i].Topic == topic && g.pending[i].Partition == p })
 }
 
-// removeOffsets removes the committed offsets for which gone returns true, and writes a tombstone for each.
+// removeOffsets removes the committed offsets for which the callback returns true, and writes a tombstone for
+// each.
 func (e *Engine) removeOffsets(g *group, from protocol.Session, kind protocol.Kind, gone func(topic string, p protocol.Partition, c *committed) bool) {
 	w := &e.writer
 	w.begin()

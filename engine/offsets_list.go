@@ -34,8 +34,8 @@ func (h *handler) OffsetForLeaderEpoch(c *protocol.OffsetForLeaderEpoch, req pro
 	e.reply(req, protocol.None, &protocol.OffsetForLeaderEpochReply{Epoch: found.Epoch, End: found.Offset})
 }
 
-// findOffsets answers a request about several partitions by calling find for each. The client needs the Describe
-// permission on the topic of each partition.
+// findOffsets answers a request about several partitions. It calls the callback once for each partition. The
+// client needs the Describe permission on the topic of each partition.
 func (e *Engine) findOffsets(req protocol.Request, parts []protocol.AskedPart, find func(p protocol.AskedPart) protocol.FoundOffset) {
 	body := &protocol.FoundOffsetsReply{Parts: make([]protocol.FoundOffset, len(parts))}
 	refusal := protocol.None
@@ -84,7 +84,7 @@ func (e *Engine) listOffset(c *protocol.ListOffsets, broker int32) (offset proto
 	part := protocol.FetchPart{CheckEpoch: c.CheckEpoch, LeaderEpoch: c.LeaderEpoch}
 	r, code := e.checkedLeader(broker, p, &part)
 	if code == protocol.None && r != nil && c.Timestamp != protocol.TimestampEarliest && r.hw < r.lead.start {
-		// An earlier leader may have exposed a higher offset than this high watermark (KIP-207).
+		// This new leader's high watermark may be below an offset that clients have already seen (KIP-207).
 		code = protocol.OffsetNotAvailable
 	}
 	if code != protocol.None {
@@ -126,7 +126,7 @@ func (e *Engine) listReplicaOffset(c *protocol.ListOffsets, broker int32, p *par
 }
 
 // offsetAt returns the offset and the timestamp that a ListOffsets request asks for. It considers only the records
-// before end.
+// before the given end offset.
 func (e *Engine) offsetAt(l *commitlog.Log, timestamp int64, end protocol.Offset) (offset protocol.Offset, at int64) {
 	switch timestamp {
 	case protocol.TimestampLatest:

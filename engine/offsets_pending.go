@@ -14,10 +14,10 @@ type pendingOffset struct {
 }
 
 // completePendingOffsets commits or drops the pending offsets of a producer when its transaction marker is in
-// partition p of OffsetsTopic. end is the offset after the marker. A pending offset never replaces an offset that
-// was committed later.
+// partition p of OffsetsTopic. The parameter end is the offset after the marker. A pending offset never replaces
+// an offset that was committed later.
 //
-// again is true when a new coordinator replays the marker from the log. No events are emitted then.
+// The parameter again is true when a new coordinator replays the marker from the log. No events are emitted then.
 func (e *Engine) completePendingOffsets(p *partition, producer int64, commit bool, end protocol.Offset, again bool) {
 	if p.topic.id != e.groups.topic {
 		return
@@ -46,7 +46,7 @@ func (e *Engine) completePendingOffsets(p *partition, producer int64, commit boo
 	}
 }
 
-// dropPending removes the pending offsets for which gone returns true.
+// dropPending removes the pending offsets for which the callback returns true.
 func (g *group) dropPending(gone func(*pendingOffset) bool) {
 	kept := g.pending[:0]
 	for i := range g.pending {
@@ -58,7 +58,7 @@ func (g *group) dropPending(gone func(*pendingOffset) bool) {
 	g.pending = kept
 }
 
-// hideUnstable replaces each offset that an open transaction can still change with the error UnstableOffsetCommit
+// hideUnstable sets the error UnstableOffsetCommit for each offset that an open transaction can still change
 // (KIP-447).
 func (g *group) hideUnstable(offsets []protocol.FetchedOffset) {
 	for i := range offsets {

@@ -11,7 +11,7 @@ import (
 type topicOffsets struct {
 	name       string
 	partitions []committed
-	seen       []committed // the replicated offsets, which clients see; nil if equal to partitions
+	seen       []committed // the replicated offsets, which clients see; nil if equal to the field partitions
 }
 
 // committed is one committed offset. The zero value means that no offset is committed.
@@ -39,8 +39,8 @@ func (g *group) committedAt(topic string, p protocol.Partition) *committed {
 	return nil
 }
 
-// commit applies an offset commit whose record is in the batch at offset at. Clients see the commit when the high
-// watermark of OffsetsTopic reaches end.
+// commit applies an offset commit. The parameter "at" is the offset of the commit's batch in OffsetsTopic. Clients
+// see the commit when that log's high watermark reaches the offset "end".
 func (g *group) commit(c *protocol.CommitOffset, at, end protocol.Offset, time protocol.Time) {
 	i, ok := g.topicOffsets(c.Topic)
 	if !ok {
@@ -54,7 +54,7 @@ func (g *group) commit(c *protocol.CommitOffset, at, end protocol.Offset, time p
 
 // unseenOffset is a committed offset that is not replicated yet.
 type unseenOffset struct {
-	end       protocol.Offset // clients see the offset when the high watermark reaches end
+	end       protocol.Offset // clients see the commit when the high watermark reaches this offset
 	group     protocol.GroupID
 	topic     string
 	partition protocol.Partition
@@ -62,7 +62,7 @@ type unseenOffset struct {
 }
 
 // setOffset stores the committed offset of one partition. Clients see the new value when the high watermark of the
-// group's log reaches end.
+// group's log reaches the offset "end".
 func (g *group) setOffset(t *topicOffsets, p protocol.Partition, value committed, end protocol.Offset) {
 	t.partitions = growToPartition(t.partitions, p)
 	if g.log.highWatermark() >= end {
@@ -104,8 +104,8 @@ func growToPartition(list []committed, p protocol.Partition) []committed {
 	return list
 }
 
-// byPartition returns the replicated offsets, which clients see. With newest it returns the latest offsets,
-// replicated or not.
+// byPartition returns the replicated offsets, which clients see. If the parameter newest is true, it returns the
+// latest offsets, replicated or not.
 func (t *topicOffsets) byPartition(newest bool) []committed {
 	if t.seen != nil && !newest {
 		return t.seen

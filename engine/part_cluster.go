@@ -19,7 +19,7 @@ type cluster struct {
 	balancing       bool // a timer is set for the next check of preferred leaders
 
 	metadata     []metadataRecord
-	metadataBase uint64 // number of old entries that were dropped from the start of metadata
+	metadataBase uint64 // number of old entries that were dropped from the metadata log
 
 	manual bool // for tests: followers fetch only when the test triggers a fetch
 }

@@ -15,8 +15,8 @@ type groups struct {
 	names    memberNames
 	settings []*groupSettings // per-group settings, in the order in which they were first set
 	topic    protocol.TopicID // id of OffsetsTopic; 0 until the topic is first needed
-	// mostDeliveries is the highest share.delivery.count.limit that was ever set for a single group. Check needs
-	// it, because records that were delivered before a limit was lowered can be above the new limit.
+	// mostDeliveries is the highest share.delivery.count.limit that was ever set for a single group. Engine.Check
+	// needs this value: after a limit is lowered, a record's delivery count can be above the new limit.
 	mostDeliveries int64
 	tally          tally // cached memory use of the groups in byID
 }
@@ -25,7 +25,7 @@ func newGroups() groups {
 	return groups{byID: make([]*group, 1), byName: map[string]protocol.GroupID{}}
 }
 
-// unshare copies the groups for the engine to. The topics of that engine must already be copied.
+// unshare copies the groups, for use in the given engine. The topics of that engine must already be copied.
 func (g *groups) unshare(to *Engine) {
 	g.byID = copyEach(g.byID, func(one *group) *group { return one.copy(to) })
 	g.byName, g.tally = maps.Clone(g.byName), tally{}

@@ -7,7 +7,7 @@ import (
 
 // shares holds the requests of share groups that are in progress: share sessions, fetches that wait for records,
 // replies that wait for a write to ShareStateTopic, and pending dead letters. The share groups themselves, with
-// their share-partitions, are in groups.
+// their share-partitions, are in Engine.groups.
 type shares struct {
 	topic    protocol.TopicID // id of ShareStateTopic; 0 until the topic is first needed
 	sessions []*shareSession

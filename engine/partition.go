@@ -15,13 +15,13 @@ type partition struct {
 	epoch   int32        // leader epoch for new batches
 	home    int32        // broker of the only replica; used while rep is nil
 	waiting int32        // number of delayed fetches that wait for this partition
-	rep     *replication // nil if the partition has one replica and its broker was never down
+	rep     *replication // replication state; nil for a single replica whose broker was never down
 
-	// producers is the state of idempotent and transactional producers at the main replica.
+	// producers is the state of idempotent and transactional producers at the most recent leader.
 	producers commitlog.Producers
 
-	// local is the topic's settings with the defaults of the leader's broker. It is nil if that broker overrides
-	// no default.
+	// local is the topic's settings, combined with the per-broker defaults of the leader. It is nil if the
+	// leader's broker has no defaults of its own.
 	local *setting.Topic
 }
 
@@ -33,9 +33,9 @@ func (p *partition) config() *setting.Topic {
 	return &p.topic.config
 }
 
-// applyLeaderDefaults updates p.local with the topic defaults that the leader's broker overrides, such as
-// log.retention.ms of one broker. In Kafka each follower uses the defaults of its own broker. Here all replicas
-// share one copy of the log, so only the leader's defaults apply.
+// applyLeaderDefaults updates p.local with the per-broker topic defaults of the leader, such as its
+// log.retention.ms. In Kafka each follower uses the defaults of its own broker. Here all replicas share one copy
+// of the log, so only the leader's defaults apply.
 func (e *Engine) applyLeaderDefaults(p *partition) {
 	p.local = p.topic.config.At(&e.settings, p.actingLeader())
 }
@@ -57,8 +57,8 @@ func (p *partition) lastStable() protocol.Offset {
 	return p.producers.StableBelow(p.highWatermark(), p.Start)
 }
 
-// actingLeader returns the broker of the main replica, which became leader most recently. That broker can still
-// act as the leader after it was cut off and fenced, because it has not received the change.
+// actingLeader returns the broker that became the partition leader most recently. A broker that is cut off and
+// fenced can still act as the leader, because it has not received the new metadata.
 func (p *partition) actingLeader() int32 {
 	if p.rep == nil {
 		return p.home
@@ -66,8 +66,8 @@ func (p *partition) actingLeader() int32 {
 	return p.rep.main.broker
 }
 
-// append writes one whole batch at the end of the log. If keep is true, the log can retain bytes without copying
-// them.
+// append writes one whole batch at the end of the log. If the parameter keep is true, the log can keep the given
+// slice without copying it.
 func (e *Engine) append(from protocol.Session, p *partition, bytes []byte, h *batch.Header, keep bool) (protocol.Offset, protocol.Time, protocol.Code) {
 	if p.rep != nil && p.rep.main.lead == nil {
 		return -1, -1, protocol.NotLeaderOrFollower
@@ -81,7 +81,7 @@ func (e *Engine) append(from protocol.Session, p *partition, bytes []byte, h *ba
 		e.segmentBegan(p, base, began)
 	}
 	if p.topic.internal {
-		e.memory.since += int64(len(stored)) // batches of clients were already counted in receive
+		e.memory.since += int64(len(stored)) // Engine.receive has already counted the batches of clients
 	}
 	ev := e.nextEvent() // fill the event in place, because this is the hot path
 	ev.Kind, ev.Code, ev.Session, ev.Topic, ev.Partition = protocol.KindAppended, protocol.None, from, p.topic.id, p.index
@@ -112,8 +112,8 @@ func (e *Engine) segmentBegan(p *partition, at protocol.Offset, why commitlog.Ro
 	}
 }
 
-// isServed reports whether the partition's main replica is a leader on a running broker. For an internal topic,
-// this means that the coordinator is available.
+// isServed reports whether the partition's most recent leader still acts as leader, on a running broker. For an
+// internal topic, this means that the coordinator is available.
 func (e *Engine) isServed(p *partition) bool {
 	return (p.rep == nil || p.rep.main.lead != nil) && e.brokerAt(p.actingLeader()).isRunning()
 }

@@ -15,8 +15,8 @@ func placeOf(t protocol.TopicID, p protocol.Partition) place { return place(t)<<
 func (x place) topic() protocol.TopicID       { return protocol.TopicID(x >> 32) }
 func (x place) partition() protocol.Partition { return protocol.Partition(uint32(x)) }
 
-// filterPlaces returns the elements of a that are in b. If in is false, it returns the elements that are not in b.
-// Both lists must be sorted.
+// filterPlaces returns the elements of list a that are also in list b. If the last parameter is false, it returns
+// the elements that are not in b. Both lists must be sorted.
 func filterPlaces(a, b []place, in bool) (out []place) {
 	for _, x := range a {
 		for len(b) > 0 && b[0] < x {
@@ -59,7 +59,7 @@ func placesOf(owned []protocol.OwnedTopic) (out []place) {
 	return out
 }
 
-// ownedTopics converts sorted places to the protocol's lists of partitions by topic.
+// ownedTopics converts a sorted list of partitions to the protocol's format, which is grouped by topic.
 func ownedTopics(list []place) (out []protocol.OwnedTopic) {
 	for _, x := range list {
 		if n := len(out); n == 0 || out[n-1].Topic != x.topic() {
@@ -71,7 +71,7 @@ func ownedTopics(list []place) (out []protocol.OwnedTopic) {
 	return out
 }
 
-// namedPlaces converts places to the format that assignors use. It omits deleted topics.
+// namedPlaces converts a list of partitions to the format that assignors use. It omits deleted topics.
 func (e *Engine) namedPlaces(list []place) (out []assign.TopicPartitions) {
 	for i, x := range list {
 		if i == 0 || list[i-1].topic() != x.topic() {
@@ -90,7 +90,8 @@ func (e *Engine) namedPlaces(list []place) (out []assign.TopicPartitions) {
 	return out[:n]
 }
 
-// placesNamed converts partitions from the format of assignors to sorted places. It omits unknown topics.
+// placesNamed converts partitions from the format of assignors to a sorted list of type place. It omits unknown
+// topics.
 func (e *Engine) placesNamed(list []assign.TopicPartitions) (out []place) {
 	for _, tp := range list {
 		id := e.topicID(tp.Topic)
@@ -104,8 +105,8 @@ func (e *Engine) placesNamed(list []assign.TopicPartitions) (out []place) {
 	return out
 }
 
-// assignmentOf encodes places as an assignment of the classic consumer protocol. Classic clients and views read
-// this format.
+// assignmentOf encodes a list of partitions as an assignment of the classic consumer protocol. Classic clients and
+// the engine's views read this format.
 func (e *Engine) assignmentOf(list []place) []byte {
 	a := assign.Assignment{Partitions: e.namedPlaces(list)}
 	return a.Append(nil, 1)

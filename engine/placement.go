@@ -82,7 +82,7 @@ func (e *Engine) placeReplicas(t protocol.TopicID, p protocol.Partition, factor 
 	return append(running, fenced...)
 }
 
-// countInRack returns how many brokers in ids are in the same rack as the broker other.
+// countInRack returns how many brokers in the list ids are in the same rack as the given broker.
 func (e *Engine) countInRack(ids []int32, other int32) (n int) {
 	for _, id := range ids {
 		if e.brokerAt(id).rack == e.brokerAt(other).rack {
@@ -110,8 +110,9 @@ func (e *Engine) replicaListError(ids []int32) string {
 	return ""
 }
 
-// manualAssignmentError validates a manual assignment of n new partitions with factor replicas each. first is the
-// index of the first new partition. It returns Kafka's error message, or "" if the assignment is valid or nil.
+// manualAssignmentError validates a manual assignment of n new partitions. The parameter factor is the replication
+// factor, and the parameter first is the index of the first new partition. It returns Kafka's error message, or ""
+// if the assignment is valid or nil.
 func (e *Engine) manualAssignmentError(places [][]int32, first, n, factor int) string {
 	if places != nil && len(places) != n {
 		return "Attempted to add " + strconv.Itoa(n) + " additional partition(s), but only " + strconv.Itoa(len(places)) + " assignment(s) were specified."

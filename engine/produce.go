@@ -44,7 +44,7 @@ func (e *Engine) produce(req protocol.Request, c *protocol.Produce) (protocol.Of
 	if h.Read(c.Batch) != nil || !h.IsComplete(len(c.Batch)) {
 		return -1, -1, protocol.CorruptMessage
 	}
-	late := (*replica)(nil) // set if a replaced leader, which still acts as leader, handles the request
+	late := (*replica)(nil) // the replica, if a replaced leader still acts as leader and handles the request
 	if p.rep != nil {
 		r, code := e.leaderReplica(req.Broker, p)
 		switch {

@@ -11,7 +11,7 @@ import (
 // defaultProduceTimeoutMs is used when Produce.TimeoutMs is 0. It is the clients' default for request.timeout.ms.
 const defaultProduceTimeoutMs = 30_000
 
-// delayedProduce is a Produce reply that is delayed until the high watermark reaches end.
+// delayedProduce is a Produce reply that is delayed until the high watermark reaches the offset in the field end.
 type delayedProduce struct {
 	end   protocol.Offset
 	until protocol.Time
@@ -46,8 +46,8 @@ func (e *Engine) delayProduceReply(p *partition, r *replica, w delayedProduce, t
 	e.watchProduces(p, r, w.until)
 }
 
-// watchProduces makes sure that the timeout timer for delayed produces fires no later than until. All delayed
-// produces of a leader share one timer.
+// watchProduces makes sure that the timeout timer for delayed produces fires no later than the given time. All
+// delayed produces of a leader share one timer.
 func (e *Engine) watchProduces(p *partition, r *replica, until protocol.Time) {
 	if l := r.lead; l.wakes == 0 || until < l.wakes {
 		l.wakes = e.timers.set(timer{at: until, kind: timerProduce, owner: uint32(p.topic.id), key: p.timerKey(r.broker)})

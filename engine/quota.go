@@ -20,8 +20,8 @@ const (
 // client id: 0 means absent, 1 means the exact name, and 2 means the default entity.
 var quotaLevels = [...][2]uint8{{1, 1}, {1, 2}, {1, 0}, {2, 1}, {2, 2}, {2, 0}, {0, 1}, {0, 2}}
 
-// quotaFor returns the quota that applies to a session, or nil. The second result is the key of the rate that the
-// quota limits. Sessions with the same rate key share the quota.
+// quotaFor returns the quota that applies to a session, or nil. The second result identifies the measured rate for
+// that quota. Sessions with the same second result share the quota.
 func (e *Engine) quotaFor(p *caller, key string) (q *protocol.Quota, of string) {
 	user := strings.TrimPrefix(p.principal, "User:")
 	for _, level := range quotaLevels {
@@ -88,8 +88,8 @@ func (h *handler) AlterQuotas(c *protocol.AlterQuotas, req protocol.Request) {
 	e.reply(req, protocol.None, body)
 }
 
-// quotaAt returns the index of the quota with the same user, client id and key as q. If ok is false, at is the
-// index at which to insert q.
+// quotaAt returns the index of the quota with the same user, client id and key as q. If no such quota exists, it
+// returns false and the index at which to insert q.
 func (e *Engine) quotaAt(q *protocol.Quota) (at int, ok bool) {
 	key := quotaKey(q)
 	for at < len(e.access.quotas) && quotaKey(e.access.quotas[at]) < key {

@@ -38,8 +38,8 @@ func (e *Engine) windowBytes(u usage) int64 {
 	return int64(protocol.Time(v[setting.QuotaWindowSeconds]).Times(v[setting.QuotaWindows] - 1).Times(u.bound))
 }
 
-// fetchLimits caps the MinBytes and MaxBytes of a Fetch or ShareFetch at the bytes that the session's quota allows
-// in all its windows. A larger reply would exceed the quota on every retry (KAFKA-9677).
+// fetchLimits caps the MinBytes and MaxBytes of a Fetch or ShareFetch. The cap is the total that the session's
+// quota allows in all its windows. A larger reply would exceed the quota on every retry (KAFKA-9677).
 func (e *Engine) fetchLimits(req protocol.Request, minBytes, maxBytes int32) (least, most int32) {
 	u := e.usageOf(req, consumeRate)
 	if u.rate == nil {

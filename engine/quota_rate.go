@@ -42,8 +42,8 @@ func (e *Engine) rateOf(broker int32, key string) *rate {
 	return r
 }
 
-// measure advances the windows to now. It returns the sum of all windows, and the time span by which to divide
-// that sum (Rate.windowSize).
+// measure advances the windows to the current time. It returns the sum of all windows and a time span. The rate is
+// the sum divided by the span (Rate.windowSize).
 func (r *rate) measure(b *setting.Brokers, now protocol.Time) (sum int64, span protocol.Time) {
 	size, count := protocol.Time(b.Value[setting.QuotaWindowSeconds]*1000), b.Value[setting.QuotaWindows]
 	for len(r.windows) > 0 && now-r.windows[0].last >= size.Times(count) {

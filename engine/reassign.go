@@ -73,7 +73,7 @@ func (e *Engine) reassign(p *partition, target []int32) protocol.Code {
 	return protocol.None
 }
 
-// completeReassignment removes the old replicas from next if all new replicas are in sync.
+// completeReassignment removes the old replicas from the given registration if all new replicas are in sync.
 func (e *Engine) completeReassignment(p *partition, next *registration) {
 	if len(next.adding)+len(next.removing) == 0 {
 		return

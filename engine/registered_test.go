@@ -110,7 +110,7 @@ func TestSettingsAreObeyed(t *testing.T) {
 	// The engine does not model files or their compression, so these settings have no visible effect.
 	unseen := " CompressionGzip CompressionLz4 CompressionType CompressionZstd FileDeleteDelayMs MaxOpenedBytes Preallocate "
 	all := sources(t)
-	// A setting that only the consistency checks read has no effect, so skip those files.
+	// Skip the files of the consistency checks, because reading a setting there does not give it an effect.
 	maps.DeleteFunc(all, func(name, _ string) bool { return strings.HasPrefix(name, "check") })
 	whole := strings.Join(slices.Collect(maps.Values(all)), "\n")
 	for _, file := range []string{"topic.go", "broker.go", "group.go"} {
@@ -130,9 +130,9 @@ func TestSettingsAreObeyed(t *testing.T) {
 	}
 }
 
-// obeyedByTheirRules lists the settings that only package setting reads by name. Brokers.Modern finds the share
-// group settings at a fixed offset from the consumer group settings. Topic.MaxSegmentMs and Group.DeadLetterTopic each
-// read another setting of this list.
+// obeyedByTheirRules lists the settings that the engine reads only indirectly, through package setting. The
+// methods Brokers.Modern, Topic.MaxSegmentMs and Group.DeadLetterTopic read them. Brokers.Modern finds a share
+// group setting at a fixed index distance from the matching consumer group setting.
 const obeyedByTheirRules = " InternalSegmentBytes ModernAssignMs ShareAssignMs GroupLetterTopic ShareHeartbeat ShareMaxSize ShareSession ShareLocks ShareLockMs ShareDeliveries ModernHeartbeat ModernSession MaxCompactionLagMs "
 
 // TestEventsHappen checks that each event kind is emitted somewhere.

@@ -11,17 +11,17 @@ import (
 // replication is the replication state of a partition. It exists only if the partition has several replicas, or if
 // its broker was ever down.
 //
-// All replicas share one copy of the bytes. The partition's log is the log of main, the replica that became leader
-// most recently. Every other replica has the same records up to the start of its tail, or up to its log end offset
-// if it has no tail. A tail holds records that are not in the partition's log. A replica gets a tail when a
-// replica with fewer or different records becomes leader. Truncation removes the tail.
+// All replicas share one copy of the bytes. The replica that became leader most recently is the "main replica",
+// and its log is the partition's log. Every other replica has a prefix of that log, and can also have a "tail":
+// further records that are not in the partition's log. A replica gets a tail when the new leader has fewer or
+// different records. Truncation removes the tail.
 type replication struct {
-	regs     []*registration // the controller's decisions, back to the oldest that a broker still needs
+	regs     []*registration // the controller's decisions, oldest first; each is kept while a broker needs it
 	replicas []*replica      // in no particular order
 	main     *replica
-	writes   []delayedWrite // coordinator writes that wait for replication, sorted by end
-	unseen   []unseenOffset // committed offsets that are not replicated yet, sorted by end
-	late     bool           // true while swapInLog has replaced the partition's log with a late leader's log
+	writes   []delayedWrite // coordinator writes that wait for replication, sorted by end offset
+	unseen   []unseenOffset // commits that are not replicated yet, in log order
+	late     bool           // true while swapInLog has swapped in the log of a replaced leader
 	timing   bool           // a timer is set for the timeout of coordinator writes
 	timers   uint64         // number of write timers set so far; only the latest is valid
 	lossy    bool           // committed records may be lost (unclean election or power failure)
@@ -37,8 +37,8 @@ type replica struct {
 	tail   *commitlog.Log // records that are not in the partition's log; nil if there are none
 	cuts   uint32         // number of truncations of this replica's log
 
-	// producers is the replica's own producer state. It is set only while the replica acts as leader and is not
-	// main. Otherwise the producer state of main applies, up to the end of this replica's log.
+	// producers is the replica's own producer state. It is set only while a replaced leader still acts as leader.
+	// Otherwise the partition's producer state applies, up to the end of this replica's log.
 	producers *commitlog.Producers
 
 	epoch  int32       // latest leader epoch that the broker has applied; -1 after a start
@@ -75,8 +75,7 @@ func (rep *replication) isLeader(broker int32) bool {
 	return r != nil && r.lead != nil
 }
 
-// regKnownTo returns the newest registration of the partition that a broker has applied, or nil if it has applied
-// none.
+// regKnownTo returns the partition's newest registration in the metadata of broker b, or nil if b has none.
 func (rep *replication) regKnownTo(b *broker) *registration {
 	for i := len(rep.regs) - 1; i >= 0; i-- {
 		if rep.regs[i].seq <= b.applied {
@@ -152,8 +151,8 @@ func (r *replica) sharedEnd() protocol.Offset {
 	return r.leo
 }
 
-// makeMain makes r the main replica, so that its log becomes the partition's log. Other replicas keep the records
-// that r does not have in their tails.
+// makeMain makes r the main replica, so that its log becomes the partition's log. If another replica has records
+// that r lacks, these records move to that replica's tail.
 func (p *partition) makeMain(r *replica) {
 	cut := r.sharedEnd()
 	for _, o := range p.rep.replicas {
@@ -189,8 +188,8 @@ func (p *partition) makeMain(r *replica) {
 	}
 }
 
-// truncateReplica truncates a replica's log at an offset. Even if no record is removed, it drops a last leader
-// epoch that has no records.
+// truncateReplica truncates a replica's log at an offset. If the log's last leader epoch has no records, it drops
+// that epoch, even when it removes no record.
 func (e *Engine) truncateReplica(p *partition, r *replica, to protocol.Offset, why protocol.Code) {
 	was := r.leo
 	to = min(to, was)
@@ -236,7 +235,8 @@ func (e *Engine) loseUnsynced(b *broker) {
 	})
 }
 
-// isLedByMain reports whether the main replica is the elected leader of the partition and its broker is running.
+// isLedByMain reports whether the partition's acting leader is also the controller's elected leader, and its
+// broker is running.
 func (e *Engine) isLedByMain(p *partition) bool {
 	return e.isServed(p) && p.actingLeader() == p.leader()
 }

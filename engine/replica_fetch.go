@@ -36,8 +36,8 @@ type replicaFetch struct {
 	hw       protocol.Offset
 	start    protocol.Offset
 	cuts     uint32          // truncation count of the leader's log when it was read
-	forkAt   protocol.Offset // if the logs diverge, the end of epoch fork at the leader; else -1
-	fork     int32           // if the logs diverge, the leader's largest epoch that is not above last
+	forkAt   protocol.Offset // if the logs diverge, the leader's end offset of the diverging epoch; else -1
+	fork     int32           // the diverging epoch: the leader's largest epoch up to the follower's latest
 }
 
 // timerKey returns the key that identifies one replica of the partition in a timer.
@@ -126,7 +126,8 @@ func (e *Engine) serveFollower(p *partition, l, r *replica) (wait bool) {
 		if r.tail != nil {
 			r.copyTail(l, r.leo)
 		}
-		// Record the fetch only now, so that the response has the previous high watermark.
+		// Record the fetch only after the response is filled in, so that the response has the previous high
+		// watermark.
 		e.recordFollowerFetch(p, l, r.broker, f.offset)
 		wait = f.end == f.offset && l.start <= r.start
 	}
@@ -171,8 +172,8 @@ func (e *Engine) fillFetchResponse(p *partition, l, r *replica) {
 	}
 }
 
-// readEnd returns the end offset of a read from replica l that starts at from. The read includes as many batches
-// as fit into limit bytes, but at least one batch.
+// readEnd returns the end offset of a read from replica l, starting at the given offset. The read includes as many
+// batches as fit into the byte limit, but at least one batch.
 func (p *partition) readEnd(l *replica, from protocol.Offset, limit int64) protocol.Offset {
 	f := commitlog.Fill{End: from, Room: limit}
 	p.Fill(&f, l.sharedEnd())
@@ -218,7 +219,8 @@ func (e *Engine) appendFollower(p *partition, l, r *replica) {
 	e.notifyReaders(p) // consumers can fetch from this follower (KIP-392)
 }
 
-// copyTail sets the follower's tail so that its log equals the log of the leader l up to offset end.
+// copyTail sets the follower's tail (its records outside the partition's log). Afterwards the follower's log
+// equals the log of the leader l, up to the given offset.
 func (r *replica) copyTail(l *replica, end protocol.Offset) {
 	r.tail = nil
 	if l.tail != nil && end > l.tail.Start {
@@ -248,8 +250,9 @@ func (r *replica) resetLog(at protocol.Offset) {
 }
 
 // truncationPoint returns the offset at which a follower must truncate, so that its log ends with an epoch that
-// the leader also has (KIP-101, KIP-595). The arguments come from the leader's response: fork is the leader's
-// largest epoch that is not above the follower's last epoch, and end is the end offset of that epoch.
+// the leader also has (KIP-101, KIP-595). The arguments are the diverging epoch and its end offset, from the
+// leader's response. The diverging epoch is the leader's largest epoch that is not above the follower's last
+// epoch.
 func (r *replica) truncationPoint(fork int32, end protocol.Offset) protocol.Offset {
 	own, ownEnd := r.epochs.EndFor(fork, r.leo)
 	switch {

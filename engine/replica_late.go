@@ -2,9 +2,9 @@ package engine
 
 import "partita/engine/commitlog"
 
-// A late leader is a replica that was replaced as leader but has not received that change yet. It appends to its
-// own tail and has its own producer state. Every other replica has a prefix of the partition's log, and uses the
-// producer state of main.
+// A late leader is a replica that was replaced as leader but has not received that change yet. It keeps its new
+// records outside the partition's log, in its tail, and has its own producer state. Every other replica has a
+// prefix of the partition's log, and uses the partition's producer state.
 
 // producersOf returns the producer state of replica r. r is nil for a partition without replication state.
 func (p *partition) producersOf(r *replica) *commitlog.Producers {
@@ -35,7 +35,8 @@ type swappedLog struct {
 	producers commitlog.Producers
 }
 
-// swapInLog temporarily replaces the partition's log with the log of a late leader. swapBackLog undoes this.
+// swapInLog temporarily replaces the partition's log with the log of r, a replaced leader that still acts as
+// leader. swapBackLog undoes this.
 func (p *partition) swapInLog(r *replica) (was swappedLog) {
 	was = swappedLog{p.rep.main, p.Log, p.epoch, p.producers}
 	p.rep.main, p.epoch, p.producers, p.rep.late = r, r.epoch, *r.producers, true

@@ -6,7 +6,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// TestProducersAreEachReplicasOwn checks that a leader that is cut off and its successor each track producer
+// TestProducersAreEachReplicasOwn cuts off a leader. It checks that the old and the new leader each track producer
 // sequences from their own log. After the old leader truncates its log, its sequences must match that log again.
 func TestProducersAreEachReplicasOwn(t *testing.T) {
 	c := startCluster(t, 3, 1)
@@ -57,8 +57,8 @@ func TestProducersAreEachReplicasOwn(t *testing.T) {
 	send(103, 2, protocol.None)
 }
 
-// TestLateLeaderHasFollowers checks that a leader and a follower that are cut off from the other brokers continue
-// to replicate, but do not advance the high watermark.
+// TestLateLeaderHasFollowers cuts off a leader and one follower from the other brokers. It checks that these two
+// continue to replicate, but do not advance the high watermark.
 func TestLateLeaderHasFollowers(t *testing.T) {
 	c := startCluster(t, 5, 1)
 	id := c.must(&protocol.CreateTopic{Name: "orders", Replicas: [][]int32{{103, 102, 104}}}).Body.(*protocol.CreateTopicReply).Topic

@@ -14,7 +14,7 @@ type leadership struct {
 	proposed  []int32         // the ISR in the pending AlterPartition request; nil if none is pending
 	start     protocol.Offset // first offset of this leader epoch
 	followers []follower
-	delayed   []delayedProduce // acks=all produces that wait for the high watermark, sorted by end
+	delayed   []delayedProduce // acks=all produces that wait for the high watermark, sorted by end offset
 	wakes     protocol.Time    // when the timeout timer for delayed produces fires; 0 if it is not set
 	watching  bool             // a timer is set to check for lagging followers
 }
@@ -32,7 +32,7 @@ type follower struct {
 func (e *Engine) becomeLeader(p *partition, r *replica, reg *registration) {
 	r.fetch = replicaFetch{serial: r.fetch.serial + 1}
 	goesOn := r.lead != nil && r == p.rep.main
-	if reg.epoch > p.epoch { // otherwise a newer leader exists, and r becomes a late leader
+	if reg.epoch > p.epoch { // otherwise a newer leader exists, and r is a stale leader
 		p.makeMain(r)
 		p.epoch = reg.epoch
 		e.applyLeaderDefaults(p)
@@ -104,7 +104,7 @@ func (e *Engine) isCaughtUp(f *follower, r *replica) bool {
 	return f.leo == r.leo || e.now-f.caughtUp <= e.ms(setting.ReplicaLagMaxMs)
 }
 
-// handleLeaderAppend updates the main replica and notifies its followers after an append to a replicated log.
+// handleLeaderAppend updates the leader's replica and notifies the followers after an append to a replicated log.
 func (e *Engine) handleLeaderAppend(p *partition) {
 	if p.rep.late {
 		return // produceLate notifies the followers after it has restored the partition's log

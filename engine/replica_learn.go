@@ -9,7 +9,8 @@ import (
 
 // This file applies the controller's decisions at the brokers.
 
-// applyMetadataLog applies at a broker the records of the metadata log that were written up to the time until.
+// applyMetadataLog makes a broker apply the metadata log. It applies only the records that were written up to the
+// given time.
 func (e *Engine) applyMetadataLog(b *broker, until uint64) {
 	loads := b.fresh || b.applied < e.cluster.metadataBase
 	if loads || b.applied < e.metadataSeq() && uint64(e.cluster.metadata[b.applied-e.cluster.metadataBase].at) <= until {

@@ -7,8 +7,8 @@ import (
 	"partita/engine/setting"
 )
 
-// leaderReplica returns the replica that handles a request to a broker as the partition leader, or an error code.
-// Broker 0 means the current leader.
+// leaderReplica returns a broker's replica if that broker acts as the partition leader, and otherwise an error
+// code. Broker 0 means the current leader.
 func (e *Engine) leaderReplica(broker int32, p *partition) (*replica, protocol.Code) {
 	r := p.rep.main
 	if broker == 0 {
@@ -90,8 +90,8 @@ func (e *Engine) preferredReadReplica(p *partition, r *replica, rack string, off
 	return best
 }
 
-// readReplica reads from the log of replica r, or from the partition's log if r is nil. end must not be above the
-// replica's high watermark.
+// readReplica reads from the log of replica r, or from the partition's log if r is nil. The end offset must not be
+// above the replica's high watermark.
 func (p *partition) readReplica(r *replica, o, end protocol.Offset, limit int64) ([]byte, protocol.Offset) {
 	if r != nil && r.tail != nil && o >= r.tail.Start {
 		return r.tail.Read(o, end, limit)
@@ -99,8 +99,8 @@ func (p *partition) readReplica(r *replica, o, end protocol.Offset, limit int64)
 	return p.Log.Read(o, end, limit)
 }
 
-// addLeaderHint adds the current leader, according to the broker's metadata, to a fetch response that has a
-// leadership error (KIP-951).
+// addLeaderHint adds the current leader to a fetch response with a leadership error (KIP-951). It takes the leader
+// from the broker's metadata.
 func (e *Engine) addLeaderHint(broker int32, p *partition, part *protocol.FetchedPart) {
 	if p.rep == nil {
 		return

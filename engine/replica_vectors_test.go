@@ -104,7 +104,7 @@ func checkReplication(t *testing.T, c replCase) {
 	r := &replRun{testCluster: startCluster(t, 4, 0, "auto.leader.rebalance.enable=false"), calls: map[string]protocol.Token{}, seen: map[protocol.Token]bool{}}
 	r.e.cluster.manual = true
 	r.e.cluster.controller = protocol.FirstBroker + 3
-	r.e.cluster.brokers[3].since = -1 // offsets the controller's heartbeat times, which this test does not check
+	r.e.cluster.brokers[3].since = -1 // shifts the heartbeat times of broker 104, which this test does not check
 	ids := slices.Clone(c.Config.Replicas)
 	for i := range ids {
 		ids[i] += replBroker

@@ -91,8 +91,9 @@ const leastBackoffMs = 1000
 func (e *Engine) cleanLog(p *partition, r *commitlog.Cleanable) {
 	c := p.config()
 	if p.topic.internal && e.memory.most > 0 {
-		// Drop tombstones at once. The next coordinator reads the same log, so it does not need them. If they
-		// stayed for delete.retention.ms, they could fill the cluster's memory for a day.
+		// With a memory limit, drop the tombstones of internal topics at once. The next coordinator reads the same
+		// log, so it does not need them. If they stayed for delete.retention.ms, they could fill the memory for a
+		// day.
 		own := *c
 		own.Value[setting.DeleteRetentionMs] = commitlog.KeepNoTombstones
 		c = &own
@@ -101,8 +102,8 @@ func (e *Engine) cleanLog(p *partition, r *commitlog.Cleanable) {
 	e.emit(protocol.Event{Kind: protocol.KindLogCleaned, Topic: p.topic.id, Partition: p.index, Offset: r.From, End: r.To, Aux: freed})
 }
 
-// moveLogStart emits an event and wakes delayed fetches if the log start offset differs from its previous value,
-// was.
+// moveLogStart emits an event and wakes delayed fetches if the log start offset has changed. The parameter "was"
+// is its previous value.
 func (e *Engine) moveLogStart(from protocol.Session, p *partition, was protocol.Offset) {
 	if p.Start == was {
 		return

@@ -59,8 +59,8 @@ type acquisition struct {
 	list   []protocol.Acquired
 }
 
-// acquire locks available records for member m, from the record batches in read. It returns the record batches up
-// to the last acquired offset, and the acquired offset ranges.
+// acquire locks available records for member m, from the given fetched record batches. It returns the record
+// batches up to the last acquired offset, and the acquired offset ranges.
 func (e *Engine) acquire(g *group, sp *sharePartition, m protocol.MemberID, read *protocol.FetchedPart, limits shareLimits) ([]byte, []protocol.Acquired) {
 	a := acquisition{sp: sp, p: e.partitionAt(sp.at.topic(), sp.at.partition()), limits: limits, walk: batchWalk{rest: read.Records}, aborts: len(read.Aborted) > 0,
 		lock: shareRecord{state: ShareAcquired, member: m, due: e.lockEnd(g)}, locks: e.shareLocks(g), most: int16(e.groupSetting(g.name, setting.GroupShareDeliveries))}
@@ -117,9 +117,9 @@ func (a *acquisition) acquireFrom(o protocol.Offset) protocol.Offset {
 	return o
 }
 
-// scanOffsets scans the offsets in [o, end) that the fetch has read, and returns the offset at which it stopped.
-// It archives offsets that have no deliverable record. If fresh is true, it adds the records of a new in-flight
-// batch to the share-partition, and stops after the record batch that reaches the wanted count.
+// scanOffsets scans the fetched offsets in [o, end), and returns the offset at which it stopped. It archives
+// offsets that have no deliverable record. The parameter fresh is true for a new in-flight batch. The scan then
+// adds the records to the share-partition, and stops at the end of a record batch once it has enough records.
 func (a *acquisition) scanOffsets(o, end protocol.Offset, fresh bool) protocol.Offset {
 	sp, w, wanted := a.sp, &a.walk, a.limits.maxRecords
 	if !a.limits.strict && a.limits.batchSize > 0 {
@@ -146,8 +146,8 @@ func (a *acquisition) scanOffsets(o, end protocol.Offset, fresh bool) protocol.O
 	return o
 }
 
-// hidesBatch reports whether a batch must not be delivered to members. This is true for control batches and, if
-// aborted is set, for batches of aborted transactions.
+// hidesBatch reports whether a batch must not be delivered to members. Control batches are always hidden. Batches
+// of aborted transactions are hidden if the parameter aborted is true.
 func (p *partition) hidesBatch(h *batch.Header, aborted bool) bool {
 	return h.IsControl() || aborted && h.IsTransactional() && p.producers.HasAborted(h.ProducerID, protocol.Offset(h.BaseOffset))
 }
@@ -160,10 +160,10 @@ func (a *acquisition) deliveredOften(r shareRecord) bool {
 	return r.state == ShareAvailable && r.deliveries >= a.splitThreshold()
 }
 
-// lockRecords acquires the available records of one in-flight batch. first is the offset of records[0]. When a
-// record's delivery count reaches splitThreshold, at most half of the batch is acquired, and each further delivery
-// halves that number again. Only a strict fetch stops at its maxRecords
-// (SharePartition.acquireSubsetBatchRecords).
+// lockRecords acquires the available records of one in-flight batch. The parameter first is the offset of
+// records[0]. When a record's delivery count reaches splitThreshold, at most half of the batch is acquired, and
+// each further delivery halves that number again. The limit maxRecords applies here only to a fetch with a strict
+// record limit (SharePartition.acquireSubsetBatchRecords).
 func (a *acquisition) lockRecords(records []shareRecord, first protocol.Offset, b inFlightBatch) {
 	taken, part := protocol.Offset(0), protocol.Offset(0)
 	for i := range records {

@@ -79,8 +79,8 @@ func TestAcknowledgementNeedsTwoReplicas(t *testing.T) {
 }
 
 // TestLostAcknowledgementIsNotConfirmed checks that an acknowledgement fails if its write is lost in a coordinator
-// crash. The fetch that carried it is still waiting for records, and the next coordinator's log grows past the
-// offset of the lost write.
+// crash. It must fail even if the next coordinator's log grows past the offset of the lost write while the
+// ShareFetch still waits for records.
 func TestLostAcknowledgementIsNotConfirmed(t *testing.T) {
 	c := startFaultyShares(t)
 	coordinator := c.state.leader()
@@ -130,8 +130,8 @@ func TestShareStateFollowsATruncatedLog(t *testing.T) {
 	}
 }
 
-// TestFormerLeaderLeavesLocksAlone checks that closing a share session at the former leader does not release the
-// records that the member has acquired again from the new leader.
+// TestFormerLeaderLeavesLocksAlone lets a member acquire records again from a new leader. It checks that closing
+// the share session at the former leader does not release these records.
 func TestFormerLeaderLeavesLocksAlone(t *testing.T) {
 	c := startFaultyShares(t)
 	former, next := c.data.leader(), followerOf(c.data)

@@ -131,7 +131,8 @@ func (e *Engine) applyAcks(from protocol.Session, g *group, s *shareSession, par
 	return codes, writes
 }
 
-// closeShares releases the records that the member of a closed session has acquired from the session's broker.
+// closeShares runs when a share session closes. It releases the records that the member has acquired from the
+// session's broker.
 func (e *Engine) closeShares(g *group, s *shareSession) {
 	for _, sp := range g.shares {
 		if p := e.partitionAt(sp.at.topic(), sp.at.partition()); p != nil && slices.Contains(s.parts, sp.at) && e.checkShareLeader(s.at, p) == protocol.None {
@@ -141,8 +142,8 @@ func (e *Engine) closeShares(g *group, s *shareSession) {
 	}
 }
 
-// endShares drops the delayed ShareFetches of a closed connection and closes its share sessions. It does so only
-// at the brokers for which notices returns true. Kafka's ShareSessionCache does this in its
+// endShares drops the delayed ShareFetches of a closed connection and closes its share sessions. The callback
+// selects the brokers that notice the closed connection. Kafka's ShareSessionCache does this in its
 // ConnectionDisconnectListener.
 func (e *Engine) endShares(from protocol.Session, notices func(broker int32) bool) {
 	for i := len(e.shares.delayed) - 1; i >= 0; i-- {
@@ -257,7 +258,7 @@ func (e *Engine) forgetShareSessions(id protocol.GroupID) {
 	e.shares.sessions = lists.RemoveFunc(e.shares.sessions, func(s *shareSession) bool { return s.group == id })
 }
 
-// withoutForgotten returns parts without the partitions that the request lists in forget.
+// withoutForgotten returns the given partitions, except those that the request removes from the share session.
 func withoutForgotten(parts []place, forget []protocol.OwnedTopic) []place {
 	if len(forget) == 0 {
 		return parts
@@ -314,7 +315,7 @@ func (e *Engine) shareReady(g *group, f *delayedShareFetch) bool {
 	return f.limits.minBytes <= 0
 }
 
-// answerShare replies to a ShareFetch. If fetch is true, it first acquires the available records.
+// answerShare replies to a ShareFetch. If the last parameter is true, it first acquires the available records.
 func (e *Engine) answerShare(g *group, f *delayedShareFetch, fetch bool) {
 	body := &protocol.ShareFetchReply{Parts: slices.Clone(f.answers), LockTimeoutMs: int32(e.groupSetting(g.name, setting.GroupShareLockMs))}
 	left, limits, any := min(int64(f.limits.maxBytes), e.admitShareFetch(&f.Request)), f.limits, false
@@ -349,7 +350,7 @@ func (e *Engine) answerShare(g *group, f *delayedShareFetch, fetch bool) {
 // wakeShares answers the delayed ShareFetches of a partition that can now complete. Index -1 means all partitions
 // of the topic, and topic id 0 means all topics.
 func (e *Engine) wakeShares(id protocol.TopicID, index protocol.Partition) {
-	// A nested call can return, because the outer call scans all fetches again after each reply.
+	// A nested call returns at once, because the outer call scans all fetches again after each reply.
 	if e.shares.waking || len(e.shares.delayed) == 0 {
 		return
 	}

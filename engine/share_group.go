@@ -20,14 +20,14 @@ func (h *handler) ShareGroupHeartbeat(c *protocol.ShareGroupHeartbeat, req proto
 		ClientID: c.ClientID, Host: c.Host, RebalanceTimeoutMs: -1, Subscribed: c.Topics != nil, Topics: c.Topics}, req)
 }
 
-// fairShare divides items evenly among recipients. Every recipient gets least items, and extra is the number of
-// recipients that get one more.
+// fairShare divides items evenly among recipients. The field least is the number of items that every recipient
+// gets. The field extra is the number of recipients that get one more.
 type fairShare struct{ least, extra int }
 
 func fairShareOf(n, parts int) fairShare { return fairShare{n / parts, n % parts} }
 
-// tryAddOne reports whether a recipient that already has the given number of items can get one more. If that item
-// is an extra item, it decrements extra.
+// tryAddOne reports whether a recipient with the given number of items can get one more. If that item is above the
+// minimum share, it decrements q.extra.
 func (q *fairShare) tryAddOne(has int) bool {
 	if has == q.least && q.extra > 0 {
 		q.extra--
@@ -69,9 +69,9 @@ func (e *Engine) assignShareTargets(g *group, from protocol.Session) {
 	}
 }
 
-// distributeShared distributes sorted partitions among n members. Each partition gets the same number of members:
-// the smallest number that gives every member a partition. A member keeps its previous partitions as far as the
-// balance allows.
+// distributeShared distributes sorted partitions among n members. Each partition gets the same number of members.
+// That number is just large enough to give every member a partition. A member keeps its previous partitions as far
+// as the balance allows.
 func distributeShared(partitions []place, n int, had func(member int) []place) [][]place {
 	if n == 0 || len(partitions) == 0 {
 		return nil

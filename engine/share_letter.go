@@ -21,7 +21,7 @@ type deadLetters struct {
 	deliveries int16
 	rejected   bool
 	epoch      int32           // leader epoch of the source partition
-	stored     protocol.Offset // the records' state is replicated when ShareStateTopic's high watermark reaches this offset
+	stored     protocol.Offset // the records' state is replicated once ShareStateTopic is replicated up to this offset
 	tries      int32
 	// The remaining fields are set when a batch of letters is written.
 	to      place

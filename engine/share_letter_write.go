@@ -169,9 +169,9 @@ func (e *Engine) endLetters(g *group, sp *sharePartition, l *deadLetters, fate p
 	e.storeShareChanges(g, sp, ev.Offset, ev.End)
 }
 
-// buildLetterBatch builds a batch of dead letters, limited to about most bytes. The headers of each letter
-// identify its source record. With errors.deadletterqueue.copy.record.enable, a letter also has the record's key
-// and value.
+// buildLetterBatch builds a batch of dead letters. The parameter most is its approximate size limit in bytes. The
+// headers of each letter identify its source record. With errors.deadletterqueue.copy.record.enable, a letter also
+// has the record's key and value.
 func (e *Engine) buildLetterBatch(g *group, l *deadLetters, most int64) []byte {
 	why := letterLimit
 	if l.rejected {

@@ -115,9 +115,9 @@ func (e *Engine) rewriteShares(p *partition) {
 	e.lettersReplicated(p) // with a single replica, the new snapshots already count as replicated
 }
 
-// lostWithLeader reports whether a share-partition's state in memory belongs to a former partition leader, so that
-// the stored state must replace it. It returns false for unwritten state and for a start offset that the group
-// coordinator has set, because Kafka retries those writes.
+// lostWithLeader reports whether a share-partition's state in memory belongs to a former partition leader. The
+// stored state must then replace it. The result is false if the state is not written yet, or if the group
+// coordinator has just set the start offset, because Kafka retries those writes.
 func (e *Engine) lostWithLeader(sp *sharePartition) bool {
 	p := e.partitionAt(sp.at.topic(), sp.at.partition())
 	if p == nil || sp.dirty || sp.moved {

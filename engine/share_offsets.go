@@ -119,7 +119,7 @@ func (e *Engine) sharedPlaces(g *group) (all []place) {
 }
 
 // shareOffset returns the group's start offset and lag in a partition. Both are -1 before the first
-// acknowledgement, because until then only the partition leader knows the start offset in Kafka.
+// acknowledgement, as in Kafka, where only the partition leader knows the start offset until then.
 func (g *group) shareOffset(at place, p *partition) protocol.ShareOffset {
 	out := protocol.ShareOffset{TopicPartition: protocol.TopicPartition{Topic: p.topic.name, Partition: p.index}, Topic: p.topic.id, Start: -1, LeaderEpoch: p.epoch, Lag: -1}
 	for _, sp := range g.shares {

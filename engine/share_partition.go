@@ -6,9 +6,8 @@ import (
 	"partita/engine/setting"
 )
 
-// shareOf returns a group's share-partition, and creates it on the first fetch at the offset that
-// share.auto.offset.reset selects. With by_duration it returns nil until the log has a record that is recent
-// enough.
+// shareOf returns a group's share-partition. The first fetch creates it, and share.auto.offset.reset selects its
+// start offset. With by_duration, shareOf returns nil until the log has a record that is recent enough.
 func (e *Engine) shareOf(g *group, at place, p *partition) *sharePartition {
 	i, there := g.findShare(at)
 	if !there {
@@ -65,13 +64,15 @@ func (e *Engine) resetShare(g *group, p *partition, to protocol.Offset) {
 	sp := g.shares[i]
 	was := sp.start
 	sp.start, sp.records, sp.batches, sp.leaderEpoch, sp.dirty = to, nil, nil, p.epoch, true
-	sp.snapshots, sp.moved = max(sp.snapshots, 1), true // the write below then counts as a stored offset in shareOffset
+	// Count at least one snapshot, so that shareOffset reports the new offset as stored.
+	sp.snapshots, sp.moved = max(sp.snapshots, 1), true
 	e.resumeLetters(g, sp)
 	e.emitShare(protocol.KindShareStart, g, sp, 0, was, to, 0)
 	e.writeShare(g, sp, to, to)
 }
 
-// moveShareStart advances the start offset to least, and then past all acknowledged and archived records.
+// moveShareStart advances the start offset to the given offset, and then past all acknowledged and archived
+// records.
 func (e *Engine) moveShareStart(g *group, sp *sharePartition, least protocol.Offset) {
 	was, n := sp.start, int(max(least-sp.start, 0))
 	for n < len(sp.records) && sp.records[n].state.done() {
@@ -154,14 +155,14 @@ func (e *Engine) lockEnd(g *group) protocol.Time {
 	return e.now.Plus(protocol.Time(e.groupSetting(g.name, setting.GroupShareLockMs)))
 }
 
-// watchLocks sets a timer that expires the locks of a share-partition at the time due.
+// watchLocks sets a timer that expires the locks of a share-partition at the given time.
 func (e *Engine) watchLocks(g *group, sp *sharePartition, due protocol.Time) {
 	e.timers.set(timer{at: due, kind: timerShareLock, owner: uint32(g.id), key: uint32(sp.at.topic()), epoch: uint64(sp.at.partition())})
 }
 
-// settleShared moves the records in [from, to) that member m has acquired to a new state. m is 0 for any member. A
-// released record that has reached share.delivery.count.limit is archived instead of becoming available. A lowered
-// limit therefore takes effect here, not when records are acquired.
+// settleShared sets a new state for the records in [from, to) that member m has acquired. m is 0 for any member. A
+// released record is archived if it has reached share.delivery.count.limit. A lowered limit therefore takes effect
+// here, not when records are acquired.
 func (e *Engine) settleShared(g *group, sp *sharePartition, from, to protocol.Offset, m protocol.MemberID, state ShareState) {
 	sp.eachRun(from, to, sameShare, func(first, end protocol.Offset, r *shareRecord) {
 		if r.state != ShareAcquired || m != 0 && r.member != m {

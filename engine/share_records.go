@@ -16,7 +16,7 @@ const (
 	ShareAvailable    ShareState = iota // a member can acquire the record
 	ShareAcquired                       // a member holds the record until its lock expires
 	ShareAcknowledged                   // a member has processed the record
-	ShareArchiving                      // the record is archived after its dead letter is written
+	ShareArchiving                      // the record waits for its dead letter to be written, and is then archived
 	ShareArchived                       // never delivered again: rejected, not a data record, or at the delivery limit
 )
 
@@ -92,7 +92,8 @@ func (sp *sharePartition) next() protocol.Offset {
 	return sp.end()
 }
 
-// eachRun calls visit for each maximal run of consecutive records in [from, to) that are equal according to same.
+// eachRun splits the records in [from, to) into ranges of equal consecutive records, and calls visit for each
+// range. The callback "same" decides whether two records are equal.
 func (sp *sharePartition) eachRun(from, to protocol.Offset, same func(a, b *shareRecord) bool, visit func(first, end protocol.Offset, r *shareRecord)) {
 	from, to = max(from, sp.start), min(to, sp.end())
 	for from < to {

@@ -67,8 +67,8 @@ func base64URL(b []byte) string {
 func (e *Engine) writeShare(g *group, sp *sharePartition, from, to protocol.Offset) {
 	sp.told = sp.start
 	if log := e.shareLog(g, sp.at); !e.isServed(log) {
-		// Let rewriteShares write the state later. A timer is needed, because a paused coordinator resumes without
-		// a leader change and only runs its timers.
+		// Let rewriteShares write the state later, from a timer. A leader change also calls rewriteShares, but a
+		// paused coordinator resumes without a leader change.
 		if !sp.dirty {
 			sp.dirty = true
 			e.timers.set(timer{at: e.now, kind: timerShareRewrite, owner: uint32(log.index)})
@@ -116,8 +116,8 @@ func (e *Engine) writeShare(g *group, sp *sharePartition, from, to protocol.Offs
 	}
 }
 
-// pruneShares deletes obsolete records from a log of ShareStateTopic, after a snapshot of the share-partition
-// written was appended to it. Each share-partition needs its last replicated snapshot and all later records,
+// pruneShares deletes obsolete records from a log of ShareStateTopic. It runs after a snapshot of the given
+// share-partition was appended. Each share-partition needs its last replicated snapshot and all later records,
 // because the next coordinator may lack a newer snapshot. Kafka prunes every
 // share.coordinator.state.topic.prune.interval.ms.
 func (e *Engine) pruneShares(g *group, written *sharePartition) {
@@ -146,15 +146,15 @@ func (e *Engine) pruneShares(g *group, written *sharePartition) {
 	}
 }
 
-// noteReplicated moves neededFrom to the last snapshot if that snapshot is replicated.
+// noteReplicated sets the field neededFrom to the offset of the last snapshot, if that snapshot is replicated.
 func (sp *sharePartition) noteReplicated(log *partition) {
 	if sp.snapshotAt < log.highWatermark() {
 		sp.neededFrom = sp.snapshotAt
 	}
 }
 
-// sharesLogMost is the size in bytes above which a log of ShareStateTopic triggers snapshots of idle
-// share-partitions, so that the log can be pruned.
+// sharesLogMost is a size limit in bytes for a log of ShareStateTopic. Above it, idle share-partitions get new
+// snapshots, so that the log can be pruned.
 const sharesLogMost = 4 << 20
 
 // snapshotShares writes new snapshots of idle share-partitions whose old snapshots prevent the log from being
@@ -166,7 +166,7 @@ func (e *Engine) snapshotShares() {
 	least := protocol.Offset(shareUpdatesPerSnapshot)
 	for _, g := range e.groups.byID {
 		if g != nil {
-			// Allow for the snapshots written below, so that they do not trigger further snapshots.
+			// Raise the threshold, so that the snapshots written below do not trigger further snapshots.
 			least += 2 * protocol.Offset(len(g.shares))
 		}
 	}

@@ -43,7 +43,7 @@ func (s *sharer) beat(topics ...string) protocol.Code {
 	return r.Code
 }
 
-// fetch sends a ShareFetch for orders-0 with MaxRecords set to most.
+// fetch sends a ShareFetch for orders-0. The first parameter is its MaxRecords.
 func (s *sharer) fetch(most int32, acks ...protocol.ShareAck) *protocol.Reply {
 	s.l.t.Helper()
 	orders := s.l.e.topics.byName["orders"]
@@ -315,8 +315,8 @@ func TestShareSessions(t *testing.T) {
 }
 
 // TestShareSessionKeepsWhatIsYetUnknown checks that a share session keeps a partition that the broker does not
-// know yet, because a member lists each partition only once. The broker first returns an error, and delivers
-// records when the partition exists (ShareSession.update).
+// know yet. This is needed because a member lists each partition only once. The broker first returns an error, and
+// delivers records when the partition exists (ShareSession.update).
 func TestShareSessionKeepsWhatIsYetUnknown(t *testing.T) {
 	l := shareLab(t, 0)
 	l.sharer("a", "orders")

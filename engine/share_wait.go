@@ -29,8 +29,8 @@ type delayedShareReply struct {
 	writes []shareWrite
 }
 
-// canWriteShareState reports whether the share coordinator of log is running, and the leader of partition p can
-// reach it.
+// canWriteShareState reports whether the share coordinator of the given log is running, and whether the leader of
+// partition p can reach that coordinator.
 func (e *Engine) canWriteShareState(p, log *partition) bool {
 	return e.isLedByMain(log) && e.canReach(p.actingLeader(), log.actingLeader())
 }
@@ -63,9 +63,9 @@ func (e *Engine) unreplicatedWrites(writes []shareWrite) (left []shareWrite) {
 	return left
 }
 
-// completeShareReplies sends the delayed replies whose writes have all been replicated or have failed. It fails
-// the pending writes to the log partition failed (-1 for none), and the pending writes of the reply with that id
-// (0 for none).
+// completeShareReplies sends the delayed replies whose writes have all been replicated or have failed. The
+// parameters select pending writes that fail now: all writes to one partition of ShareStateTopic (-1 for none),
+// and all writes of one reply (0 for none).
 func (e *Engine) completeShareReplies(failed protocol.Partition, id uint32) {
 	list := e.shares.replies
 	e.shares.replies = nil
@@ -89,8 +89,9 @@ func (e *Engine) completeShareReplies(failed protocol.Partition, id uint32) {
 	}
 }
 
-// failShareWrites fails the acknowledgements that wait for a log that has lost its leader. The next leader may
-// write other records at the same offsets, so its high watermark does not prove that these writes survived.
+// failShareWrites runs when a log of ShareStateTopic loses its leader. It fails the acknowledgements that wait for
+// that log. The next leader may write other records at the same offsets, so its high watermark does not prove that
+// these writes survived.
 func (e *Engine) failShareWrites(log protocol.Partition) {
 	e.completeShareReplies(log, 0)
 	for i := range e.shares.delayed {
@@ -107,8 +108,8 @@ func (e *Engine) failShareWrites(log protocol.Partition) {
 	}
 }
 
-// withFailedAck returns a copy of a reply body in which the acknowledgement for one partition has failed with
-// CoordinatorNotAvailable. It copies the body because a snapshot may share it.
+// withFailedAck returns a copy of a reply body. In the copy, the acknowledgement for one partition has the error
+// CoordinatorNotAvailable. The original stays unchanged, because an engine snapshot may share it.
 func withFailedAck(body protocol.Body, part int) protocol.Body {
 	switch b := body.(type) {
 	case *protocol.ShareAcknowledgeReply:

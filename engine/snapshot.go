@@ -15,7 +15,8 @@ func (e *Engine) Snapshot() *Snapshot { return &Snapshot{e.copy()} }
 func (e *Engine) Restore(s *Snapshot) { *e = *s.state.copy() }
 
 // copy returns a deep copy of the engine. It copies the struct, and each part then replaces the references that
-// must not be shared. TestSnapshotCopiesEveryField fails if a reference field is missing from its list.
+// must not be shared. TestSnapshotCopiesEveryField fails if a reference field is missing from the test's list,
+// snapshotFields.
 func (e *Engine) copy() *Engine {
 	c := *e
 	c.kernel.unshare()

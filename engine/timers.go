@@ -8,7 +8,7 @@ type timer struct {
 	at    protocol.Time
 	id    uint64
 	kind  timerKind
-	chain uint16 // number of earlier timers at the same instant, each of which set the next
+	chain uint16 // number of timers that triggered each other at this instant before this one
 	owner uint32 // the owner's id, such as a GroupID or a fetch id; see timerKind
 	key   uint32 // a second id, such as a MemberID; see timerKind
 	epoch uint64 // the owner's counter when the timer was set; the timer is stale if it differs
@@ -32,7 +32,7 @@ const (
 	timerOffsets                            // offsets.retention.check.interval.ms has passed
 	timerLogCleaner                         // owner=broker: log.cleaner.backoff.ms has passed
 	timerTxnTimeout                         // owner=txn: the transaction has been open for transaction.timeout.ms
-	timerTxnMarkers                         // owner=txn, key=broker: write the markers there; key 0 checks the progress
+	timerTxnMarkers                         // owner=txn, key=broker: write the markers on that broker; key 0: check progress
 	timerTxnComplete                        // owner=txn: all markers are replicated, so the transaction completes
 	timerTxnDelayed                         // retry the commands that wait for a write to TransactionsTopic
 	timerTxnExpiry                          // transaction.remove.expired.transaction.cleanup.interval.ms has passed
@@ -65,8 +65,8 @@ type timers struct {
 // chain lets a follower catch up at once. The limit guarantees that time still advances.
 const maxChain = 100
 
-// set schedules a timer and returns the time at which it fires. If the timer would exceed maxChain, it fires one
-// millisecond after the last timer instead of at t.at. A timer at Forever is not scheduled.
+// set schedules a timer and returns the time at which it fires. If more than maxChain timers would trigger each
+// other at one instant, the timer fires one millisecond later. A timer at Forever is not scheduled.
 func (ts *timers) set(t timer) protocol.Time {
 	if t.at >= protocol.Forever {
 		return t.at

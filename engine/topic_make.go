@@ -5,13 +5,13 @@ import (
 	"partita/engine/setting"
 )
 
-// autoCreateMs is the delay until an auto-created topic appears in Metadata replies. Clients that send two
-// Metadata requests in a row rely on this delay: kafka-go treats a topic that it sees at that point as an old
-// topic.
+// autoCreateMs is the delay until an auto-created topic appears in Metadata replies. Some clients send two
+// Metadata requests in a row and rely on this delay. If kafka-go sees the topic at once, it assumes that the topic
+// existed before.
 const autoCreateMs = 50
 
-// makeTopic creates a topic. If placed is set, it holds the replicas of each partition. Otherwise each partition
-// gets factor replicas, but not more than the number of brokers.
+// makeTopic creates a topic. The parameter placed, if set, holds the replicas of each partition. Otherwise the
+// given replication factor applies, capped at the number of brokers.
 func (e *Engine) makeTopic(from protocol.Session, name string, partitions int32, factor int64, placed [][]int32, config setting.Topic, internal bool) *topic {
 	t := &topic{id: protocol.TopicID(len(e.topics.byID)), name: name, internal: internal, config: config}
 	e.topics.serial++
@@ -41,8 +41,8 @@ func (e *Engine) internalConfig(segmentBytes setting.OfBroker) setting.Topic {
 	return c
 }
 
-// growTopic adds partitions until the topic has the given total. Each new partition gets the given replicas or, if
-// replicas is nil, factor automatically placed replicas.
+// growTopic adds partitions until the topic has the given total. Each new partition gets the given replicas. If
+// that list is nil, the replicas are placed automatically, with the given replication factor.
 func (e *Engine) growTopic(t *topic, partitions int32, factor int, replicas []int32) {
 	for int32(len(t.partitions)) < partitions {
 		p := &partition{topic: t, index: protocol.Partition(len(t.partitions)), home: protocol.FirstBroker}

@@ -51,8 +51,8 @@ var txnBefore = [txnStates]uint8{
 // in reports whether s is in a set of states. The set has one bit for each state.
 func (s TxnState) in(set uint8) bool { return set>>s&1 != 0 }
 
-// mayFollow reports whether the transition from the state before to s is valid. With bumps (KIP-890), a producer
-// can also abort a transaction that has no partitions.
+// mayFollow reports whether the transition from the given state to s is valid. The parameter bumps is true if each
+// transaction bumps the epoch (KIP-890). A producer can then also abort a transaction that has no partitions.
 func (s TxnState) mayFollow(before TxnState, bumps bool) bool {
 	return before.in(txnBefore[s]) || bumps && s == TxnPrepareAbort && before.in(idleTxnStates)
 }
@@ -61,8 +61,8 @@ func (s TxnState) mayFollow(before TxnState, bumps bool) bool {
 // has used all epochs gets a new producer id.
 const lastEpoch = 1<<15 - 2
 
-// txnAbortRetryMs is the interval at which a coordinator retries the abort of a timed-out transaction while its
-// log has too few in-sync replicas (transaction.abort.timed.out.transaction.cleanup.interval.ms).
+// txnAbortRetryMs is the interval between attempts to abort a timed-out transaction. The coordinator retries while
+// its log has too few in-sync replicas (transaction.abort.timed.out.transaction.cleanup.interval.ms).
 const txnAbortRetryMs = 10_000
 
 // txn is the state of one transactional id (Kafka's TransactionMetadata).
@@ -170,9 +170,9 @@ func (x *txn) find(tp protocol.TopicPartition) (int, bool) {
 	return len(x.partitions), false
 }
 
-// settleTxns completes in a partition the transactions whose markers are replicated, and emits an event if that
-// has advanced the last stable offset. It is called after a marker is written and after the high watermark moves.
-// stable and hw are the previous last stable offset and high watermark.
+// settleTxns completes a partition's transactions whose markers are replicated. It emits an event if the last
+// stable offset advances. It is called after a marker is written and after the high watermark moves. The
+// parameters stable and hw are the previous last stable offset and the previous high watermark.
 func (e *Engine) settleTxns(p *partition, stable, hw protocol.Offset) {
 	p.producers.Settle(p.highWatermark(), p.Start)
 	if moved := p.lastStable(); stable < hw && moved > stable {

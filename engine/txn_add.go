@@ -26,8 +26,8 @@ func (x *txn) checkProducer(producer int64, epoch int16) protocol.Code {
 }
 
 // addPartitions adds partitions to a transaction. The first partition begins the transaction and starts its
-// timeout. bumps is true if the partition is added implicitly by a write. Such a transaction ends with an epoch
-// bump (KIP-890).
+// timeout. The parameter bumps is true if a write adds the partition implicitly. Such a transaction ends with an
+// epoch bump (KIP-890).
 func (e *Engine) addPartitions(from protocol.Session, name string, producer int64, epoch int16, tps []protocol.TopicPartition, bumps bool) protocol.Code {
 	x := e.txnNamed(name)
 	if code := x.checkProducer(producer, epoch); code != protocol.None {
@@ -122,8 +122,9 @@ func (h *handler) AddOffsetsToTxn(c *protocol.AddOffsetsToTxn, req protocol.Requ
 }
 
 // enlist makes sure that a partition is part of the producer's transaction before the first batch is appended
-// (KIP-890). If add is true, it adds the partition. For older clients it only verifies with the coordinator that
-// the partition was added. Without this check, a delayed batch could open a transaction that never ends.
+// (KIP-890). If the parameter add is true, it adds the partition. Otherwise, for older clients, it only verifies
+// with the coordinator that the partition was added. Without this check, a delayed batch could open a transaction
+// that never ends.
 func (e *Engine) enlist(req protocol.Request, p *partition, name string, producer int64, epoch int16, add bool) protocol.Code {
 	if known := p.producers.Lookup(producer); known != nil && known.TxnFirst >= 0 && known.Epoch == epoch {
 		return protocol.None
@@ -157,8 +158,8 @@ func (e *Engine) enlist(req protocol.Request, p *partition, name string, produce
 // newestProduceVersion is the version that applies when Produce.Version is 0.
 const newestProduceVersion = 12
 
-// enlistProduce calls enlist for a Produce request, and converts the result to an error code that clients of that
-// Produce version understand.
+// enlistProduce makes sure that the partition of a Produce request is part of the transaction (see enlist). It
+// converts an error to a code that is valid for the request's version.
 func (e *Engine) enlistProduce(req protocol.Request, p *partition, c *protocol.Produce, h *batch.Header) protocol.Code {
 	if c.TransactionalID == "" {
 		return protocol.TransactionalIDAuthorizationFailed

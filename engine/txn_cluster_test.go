@@ -272,8 +272,9 @@ func TestTransactionsSurviveCrashes(t *testing.T) {
 	}
 }
 
-// TestProduceWaitsForItsPartition checks that a transactional batch is appended only after the coordinator has
-// replicated the record that adds its partition. If that record is lost, no transaction must be left hanging.
+// TestProduceWaitsForItsPartition checks that a transactional batch is not appended too early. The coordinator
+// must first replicate the record that adds the partition to the transaction. If that record is lost, no hanging
+// transaction is allowed to remain.
 func TestProduceWaitsForItsPartition(t *testing.T) {
 	for _, crash := range []bool{false, true} {
 		c := startCluster(t, 3, 20, "transaction.state.log.num.partitions=1", "offsets.topic.num.partitions=1")

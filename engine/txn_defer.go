@@ -2,9 +2,9 @@ package engine
 
 import "partita/engine/protocol"
 
-// notYet is an internal code, not a Kafka error. It means that a command must wait until the coordinator has
-// replicated the record that adds the partition to the transaction. If that record were lost, records written
-// earlier would belong to a transaction that no coordinator ends.
+// notYet is an internal code, not a Kafka error. It means that a command must wait. The coordinator has added a
+// partition to the transaction, but that change is not replicated yet. If the change were lost, no coordinator
+// would ever end the transaction in that partition.
 const notYet protocol.Code = -2
 
 // delayedTxnCommand is a command that waits until a record in TransactionsTopic is replicated.
@@ -42,8 +42,8 @@ func (e *Engine) postponeTxnCommit(c *protocol.TxnOffsetCommit, req protocol.Req
 	e.postponeTxnCommand(req, c.TransactionalID, 0, &own, &protocol.OffsetCommitReply{Codes: make([]protocol.Code, len(c.Offsets))})
 }
 
-// retryDelayed makes sure that the delayed commands are retried within ms. One timer is enough, because each retry
-// sets the timer for the next.
+// retryDelayed makes sure that the delayed commands are retried within the given time. One timer is enough,
+// because each retry sets the timer for the next retry.
 func (e *Engine) retryDelayed(ms protocol.Time) {
 	for i := range e.timers.heap {
 		if t := &e.timers.heap[i]; t.kind == timerTxnDelayed && t.at <= e.now.Plus(ms) {

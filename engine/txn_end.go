@@ -61,8 +61,8 @@ func (e *Engine) tryEndTxn(c *protocol.EndTxn, from protocol.Session, x *txn) pr
 	return protocol.InvalidTxnState
 }
 
-// endTxn commits or aborts a transaction. With bumps it also increments the epoch, so that a delayed request
-// cannot become part of the next transaction (KIP-890).
+// endTxn commits or aborts a transaction. If the parameter bumps is true, it also increments the epoch, so that a
+// delayed request cannot become part of the next transaction (KIP-890).
 func (e *Engine) endTxn(from protocol.Session, x *txn, commit, bumps bool) {
 	if x.bumps = bumps; bumps {
 		if x.epoch >= lastEpoch {

@@ -26,8 +26,8 @@ func (e *Engine) initTxn(c *protocol.InitProducerID, req protocol.Request) (*txn
 	case x.state.in(preparing):
 		return nil, protocol.ConcurrentTransactions
 	case x.state == TxnOngoing:
-		// Fence the old producer with an epoch that no client gets. This client retries and then gets the next
-		// epoch.
+		// Fence the old producer with an epoch that no client gets. The new producer retries and then gets the
+		// next epoch.
 		e.fenceTxn(req.From, x)
 		return nil, protocol.ConcurrentTransactions
 	}
@@ -59,9 +59,9 @@ func (x *txn) canRecover(producer int64, epoch int16) bool {
 	return x.epoch < 0 || producer == x.producer || producer == x.previous && epoch >= lastEpoch
 }
 
-// fenceTxn aborts an open transaction and increments the epoch, so that its producer cannot write to it any more.
-// If the producer uses epoch bumps, its own abort then counts as a retry, and it continues with the new epoch
-// (TransactionCoordinator.endTxnEpochBumped).
+// fenceTxn aborts an open transaction and increments the epoch, so that the producer cannot write to the
+// transaction any more. A producer with epoch bumps (KIP-890) can recover: its own abort request counts as a
+// retry, and it continues with the new epoch (TransactionCoordinator.endTxnEpochBumped).
 func (e *Engine) fenceTxn(from protocol.Session, x *txn) {
 	x.epoch, x.before = x.epoch+1, -1
 	e.setTxnState(from, x, TxnPrepareEpochFence, x.producer)

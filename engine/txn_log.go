@@ -6,8 +6,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// setTxnState changes the state of a transactional id and writes it to the log. If producer is a new producer id,
-// the caller must already have set the epoch for it.
+// setTxnState changes the state of a transactional id and writes the state to the log. If the given producer id is
+// new, the caller must already have set its epoch.
 func (e *Engine) setTxnState(from protocol.Session, x *txn, to TxnState, producer int64) {
 	if !to.mayFollow(x.state, x.bumps) {
 		panic("engine: " + x.name + " from " + x.state.String() + " to " + to.String())

@@ -68,8 +68,8 @@ func (e *Engine) setMarkerTimer(x *txn, broker int32, ms protocol.Time) {
 	e.timers.set(timer{at: e.now.Plus(ms), kind: timerTxnMarkers, owner: x.id, key: uint32(broker), epoch: x.serial})
 }
 
-// requestMarkers sends a marker request to each broker that leads a partition without a marker, unless a request
-// to that broker is already in flight.
+// requestMarkers sends a marker request to the leader of each partition that has no marker yet. It skips a broker
+// if a request to that broker is already in flight.
 func (e *Engine) requestMarkers(x *txn) {
 	c := e.txnLog(x).actingLeader()
 	for _, tp := range x.markers {
@@ -170,8 +170,8 @@ func (e *Engine) txnCoordinatorError(broker int32, name string) protocol.Code {
 	return protocol.None
 }
 
-// reachTxnCoordinator is like txnCoordinatorError, but for a partition leader that must contact the coordinator on
-// another broker.
+// reachTxnCoordinator returns the reason why a partition leader cannot use the transaction coordinator now, or
+// None. The coordinator can be on another broker.
 func (e *Engine) reachTxnCoordinator(broker int32, name string) protocol.Code {
 	id, code := e.coordinatorFor(broker, name, true)
 	switch {

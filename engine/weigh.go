@@ -15,20 +15,18 @@ type memory struct {
 	most  int64 // the limit; 0 means no limit
 	held  int64 // usage at the last measurement
 	since int64 // estimated growth since the last measurement
-	full  bool  // whether new state is refused, until an eighth of the limit is free
+	full  bool  // true while new state is refused; cleared when an eighth of the limit is free
 }
 
 // NoMemory is the reason in the reply when a cluster refuses a request because it is out of memory.
 const NoMemory = "There is no memory left for this. Delete a topic or a group, or set retention.bytes, and try again."
 
-// Weigh returns the cluster's approximate memory usage in bytes, and sets the limit to most until the next call. 0
-// means no limit. Weigh scans the whole state, so do not call it for every command.
+// Weigh returns the cluster's approximate memory usage in bytes. The parameter sets the memory limit until the
+// next call; 0 means no limit. Weigh scans the whole state, so do not call it for every command.
 //
-// At the limit, the cluster refuses new state with the reason NoMemory and one of these codes:
-//   - records: KafkaStorageError, like a broker with a full disk. Clients retry.
-//   - topics, rules and settings: PolicyViolation.
-//   - members, offsets and transactions: CoordinatorNotAvailable, like a coordinator that cannot write. Clients
-//     retry.
+// At the limit, the cluster refuses new state with the reason NoMemory. Records get KafkaStorageError, as from a
+// broker with a full disk. Members, offsets and transactions get CoordinatorNotAvailable, as from a coordinator
+// that cannot write. Clients retry both errors. Topics, rules and settings get PolicyViolation.
 //
 // Existing clients can still send heartbeats, fetch, rebalance and update committed offsets. Leaving a group and
 // deleting are always allowed.
@@ -42,8 +40,8 @@ func (e *Engine) Weigh(most int64) (bytes int64) {
 // Full reports whether the cluster refuses new state. It stays full until Weigh finds an eighth of the limit free.
 func (e *Engine) Full() bool { return e.memory.full }
 
-// lacksMemory reports whether adding bytes would exceed the memory limit. Updates of existing state (fresh is
-// false) may exceed the limit by an eighth.
+// lacksMemory reports whether adding the given bytes would exceed the memory limit. The parameter fresh is true
+// for new state. Updates of existing state are allowed to exceed the limit by an eighth.
 func (e *Engine) lacksMemory(bytes int64, fresh bool) bool {
 	m := &e.memory
 	bytes += m.held + m.since

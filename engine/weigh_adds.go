@@ -35,13 +35,13 @@ func (e *Engine) refuseIfFull(req protocol.Request, cmd protocol.Command) bool {
 // names and settings, so rebalances and commits still work in a full cluster.
 const usualSize = 1 << 10
 
-// outgrows reports whether the size now exceeds both the previous size and usualSize.
+// outgrows reports whether a new size exceeds both the previous size and usualSize.
 func outgrows(now, was int64) bool { return now > max(was, usualSize) }
 
-// estimateGrowth returns about how many bytes a command adds to the state, or 0 if the state does not grow. fresh
-// reports whether the bytes are for new state, which a full cluster refuses. Updates of existing state may use the
-// reserve above the limit. A command without a case here counts with its full size, unless protocol.About marks it
-// as Light.
+// estimateGrowth returns about how many bytes a command adds to the state, or 0 if the state does not grow. The
+// result fresh is true for new state, which a full cluster refuses. Updates of existing state can use the reserve
+// above the limit. A command that the switch does not list counts with its full size, unless protocol.About sets
+// the flag Light.
 func (e *Engine) estimateGrowth(cmd protocol.Command) (bytes int64, fresh bool) {
 	switch c := cmd.(type) {
 	case *protocol.Fetch, *protocol.Heartbeat, *protocol.ListOffsets, *protocol.Metadata, *protocol.OffsetFetch, *protocol.LeaveGroup, *protocol.EndTxn, *protocol.FindCoordinator, *protocol.Disconnect:
@@ -125,8 +125,8 @@ func (e *Engine) estimateAdminGrowth(cmd protocol.Command) (bytes int64, fresh b
 	return sizeOf(cmd), true
 }
 
-// estimateMemberGrowth returns the bytes that a joining member adds. wants is the size of its subscription, and
-// names is the size of its client id, host and similar strings.
+// estimateMemberGrowth returns the bytes that a joining member adds. The parameter wants is the size of its
+// subscription. The parameter names is the size of its client id, host and similar strings.
 func (e *Engine) estimateMemberGrowth(group, name, instance string, wants, names int64) (bytes int64, fresh bool) {
 	g := e.groupNamed(group)
 	if g == nil {

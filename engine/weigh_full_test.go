@@ -237,8 +237,8 @@ func TestSizeOfCommands(t *testing.T) {
 	}
 }
 
-// TestCheckFindsWhatIsNotCounted checks that Check detects a group that changed without being marked for a memory
-// recount. The mixer and the fuzz tests rely on this check.
+// TestCheckFindsWhatIsNotCounted changes a group without marking it for a memory recount. Engine.Check must detect
+// this, because the fuzz tests rely on it.
 func TestCheckFindsWhatIsNotCounted(t *testing.T) {
 	e := newFullEngine(t)
 	if err := e.Check(); err != nil {

@@ -33,7 +33,7 @@ func (t *tally) sum(n int, holds func(id int) int64) int64 {
 	return t.bytes
 }
 
-// findUntouched returns the id of an object whose size changed without a call of touch, or -1.
+// findUntouched finds a missing call of touch. It returns the id of an object with an outdated cached size, or -1.
 func (t *tally) findUntouched(holds func(id int) int64) int {
 	for id, bytes := range t.each {
 		if bytes >= 0 && bytes != holds(id) {

@@ -15,8 +15,8 @@ import (
 	"partita/engine/statetest"
 )
 
-// memoryMeter measures the memory of a state by reflection. It counts each allocation once, under the name of the
-// field that points to it.
+// memoryMeter measures the memory use of an engine by reflection. It counts each allocation once, and attributes
+// the bytes to the field that points to the allocation.
 type memoryMeter struct {
 	seen map[unsafe.Pointer]bool
 	by   map[string]int64

@@ -45,8 +45,8 @@ func (f *folder) currentSite(dir string) (*Site, error) {
 	return s, nil
 }
 
-// aliasOldNames makes the hashed file names of the previous build serve the new files. Open and already rendered
-// pages still request the old names.
+// aliasOldNames maps the hashed file names of the previous build to the new files. Pages that are already open or
+// already rendered still request the old names.
 func (s *Site) aliasOldNames(before *Site) {
 	logical := map[string]string{} // maps hashed names to logical names
 	for name, file := range before.names {

@@ -224,8 +224,8 @@ func TestSiteInAFolder(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		// Give each build its own modification time. Unlike these fake builds, real builds take longer than one
-		// tick of the file system's clock.
+		// Set a different modification time for each build. These fake builds are so fast that they could get the
+		// same time. Real builds take longer than one tick of the file system's clock.
 		if err := os.Chtimes(filepath.Join(dir, manifest.FileName), time.Time{}, time.Unix(int64(n), 0)); err != nil {
 			t.Fatal(err)
 		}

@@ -116,8 +116,8 @@ func (s *Site) Manifest() manifest.Manifest { return s.names }
 // Files returns the site's files, for programs that copy the site elsewhere.
 func (s *Site) Files() fs.FS { return s.files }
 
-// URL returns the URL path for a logical name. For an unknown name, it returns a path that contains the name and
-// responds with 404, so that the mistake is easy to find.
+// URL returns the URL path for a logical name. For an unknown name, it returns a path that contains this name. The
+// server answers that path with 404, so the mistake is easy to find.
 func (s *Site) URL(logical string) string {
 	file, ok := s.names[logical]
 	if !ok {

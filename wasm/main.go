@@ -14,12 +14,12 @@ import (
 	"partita/wasm/port"
 )
 
-// budget is the maximum number of simulation steps in one tick. They take about 4 ms, so that a frame is never
-// late.
+// budget is the maximum number of simulation steps in one tick. That many steps take about 4 ms, so a frame is
+// never late.
 const budget = 2000
 
-// patience is the maximum number of steps that the initial script runs before the first frame is drawn, about one
-// second. A longer script continues in later ticks.
+// patience is the maximum number of simulation steps for the initial script before the first frame is drawn. That
+// many steps take about one second. A longer script continues in later ticks.
 const patience = 2_000_000
 
 // collectEvery is the interval in milliseconds between garbage collection checks while no frames are sent.
@@ -140,8 +140,8 @@ func run(at protocol.Time) (rest int32) {
 	return int32(max(0, next-now))
 }
 
-// collect runs the garbage collector if needed, and sets whether the room's memory is full. The best time to call
-// it is right after a frame was sent, when the next frame is not due yet.
+// collect runs the garbage collector if needed, and tells the room whether the memory is full. The best time to
+// call collect is right after a frame was sent, when the next frame is not due yet.
 func collect() {
 	collectAt, frameSent = now+collectEvery, false
 	local.SetFull(port.Collect())

@@ -17,8 +17,8 @@ import (
 // cmd/bundle.
 const shellBytesMost = 60_000
 
-// lessonBytesMost is the download budget in bytes for a lesson of average length, which loads about as much as the
-// playground. No lesson is allowed to exceed shellBytesMost.
+// lessonBytesMost is the download budget in bytes for a lesson of average length. Such a lesson loads about as
+// much as the playground. Longer lessons must still stay within shellBytesMost.
 const lessonBytesMost = 60_000
 
 // Download budgets in bytes for embed.js, and for the page inside a figure's iframe.
@@ -47,8 +47,8 @@ func TestShellBudget(t *testing.T) {
 	})
 }
 
-// checkPageBudget fails the test if a page and its files exceed most bytes. It returns the size of the files
-// without the HTML.
+// checkPageBudget fails the test if a page and its files exceed the given number of bytes. It returns the size of
+// the files without the HTML.
 func checkPageBudget(t *testing.T, path string, most int, needs ...string) (parts int) {
 	site, err := static.Embedded()
 	if err != nil {

@@ -10,8 +10,9 @@ import (
 	"partita/static"
 )
 
-// engineScript returns a classic script that contains the worker and the engine. Figures in a sandbox or a local
-// file need it, because they can load scripts but cannot use fetch (web/ui/figure/parts.ts).
+// engineScript returns a classic (non-module) script that contains the worker and the engine. Embedded figures
+// need this script when they run in a sandbox or from a local file. There they can load scripts but cannot use
+// fetch (web/ui/figure/parts.ts).
 var engineScript = sync.OnceValues(func() ([]byte, error) {
 	worker, err := static.Read("worker.js")
 	if err != nil {

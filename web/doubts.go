@@ -9,8 +9,8 @@ import (
 // This file warns about proxy settings that look wrong, and says how to fix them. If the server sees the wrong
 // client addresses, one visitor can use up the limits of all visitors.
 
-// doubtsMost is the maximum number of untrusted proxies that the log warns about. Further addresses are unlikely
-// to be real proxies.
+// doubtsMost is the maximum number of untrusted proxies that the log warns about. If still more addresses send
+// forwarding headers, they are unlikely to be real proxies.
 const doubtsMost = 3
 
 // wideBits is the shortest plausible prefix length for a range of proxies. A wider range includes hosts that
@@ -39,7 +39,7 @@ type untrustedProxies struct {
 }
 
 // warningFor returns the warning for an untrusted address that sent a forwarding header. It returns "" if the
-// address is public or was already reported, or if doubtsMost addresses were reported.
+// address is public or was already reported, or if the limit doubtsMost is reached.
 func (u *untrustedProxies) warningFor(from netip.Addr) string {
 	if from = from.Unmap().WithZone(""); !from.IsLoopback() && !from.IsPrivate() {
 		return ""

@@ -12,9 +12,9 @@ import (
 	"partita/web/page"
 )
 
-// figurePolicy is the Content-Security-Policy of a figure. Any page is allowed to frame a figure, because a figure
-// shows no server state. The policy omits frame-ancestors, because no value of it allows local files. blob: is
-// allowed because a sandboxed figure starts its worker from a blob.
+// figurePolicy is the Content-Security-Policy of an embedded figure. Any page is allowed to show a figure in an
+// iframe, because a figure shows no server state. The policy omits frame-ancestors, because that directive cannot
+// allow local files. The source blob: is allowed because a sandboxed figure starts its worker from a blob.
 const figurePolicy = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self' data:; " +
 	"worker-src 'self' blob:; connect-src 'self'; base-uri 'none'; form-action 'none'"
 

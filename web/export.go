@@ -17,8 +17,8 @@ import (
 	"partita/web/page"
 )
 
-// relativeLinks returns a function that converts server paths to file paths relative to the exported page called
-// name. Relative links let the exported folder work under any URL.
+// relativeLinks returns a function that converts a server path to a relative link. The link is relative to the
+// exported page with the given name. Relative links let the exported folder work under any URL.
 func relativeLinks(l lang.Lang, name string) func(path string) string {
 	up := strings.Repeat("../", strings.Count(name, "/"))
 	return func(path string) string {
@@ -50,8 +50,8 @@ func relativeLinks(l lang.Lang, name string) func(path string) string {
 	}
 }
 
-// recipesFile is the exported name of the /embed page. It is a folder index, because embed.html is the figure
-// page.
+// recipesFile is the file name of the /embed page in an exported site. It is embed/index, because the name
+// embed.html is taken by the page that shows a figure.
 const recipesFile = "embed/index"
 
 // learnFile is the exported name of the list of lessons. The lesson pages are in the same folder.

@@ -21,9 +21,9 @@ func ParseEmbedder(text string) (string, error) {
 	return u.Scheme + "://" + strings.ToLower(u.Host), nil
 }
 
-// checkFraming responds with an explanation when a site that is not allowed tries to show a page in a frame. The
-// Content-Security-Policy also blocks the frame, but the browser would show no useful message. Browsers send the
-// Sec-Fetch headers only over HTTPS or to localhost.
+// checkFraming is middleware that rejects requests from iframes on sites without permission, and explains why. The
+// Content-Security-Policy also blocks such an iframe, but the browser would show no useful message. The check
+// needs the Sec-Fetch headers, which browsers send only over HTTPS or to localhost.
 func (r *reach) checkFraming(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, q *http.Request) {
 		from := q.Header.Get("Sec-Fetch-Site")

@@ -41,8 +41,8 @@ func presenterCommands(t *testing.T, h *host.Host) (lines []string) {
 	return lines
 }
 
-// roomState returns a text snapshot of a room for comparison: the output of the show commands, the lesson, and
-// every command that changed the room.
+// roomState returns a text snapshot of a room for comparison. It contains the output of the "show" commands, the
+// current lesson, and every command that changed the room.
 func roomState(t *testing.T, h *host.Host, shows []string) string {
 	t.Helper()
 	results, err := h.Script(strings.Join(shows, "\n"))
@@ -123,7 +123,8 @@ func TestGuestsChangeNothing(t *testing.T) {
 			t.Fatalf("the guest command %q changed the room (responses: %q). Before:\n%s\nafter:\n%s", line, said, before, now)
 		}
 	}
-	// Each command is sent twice, and up to half of the commands are read-only.
+	// At least half of the commands must be refused; the others can be read-only. Each command was sent twice, so
+	// that is len(lines) refusals.
 	if refused < len(lines) {
 		t.Errorf("%d of %d commands were refused, want at least half", refused/2, len(lines))
 	}

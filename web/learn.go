@@ -33,7 +33,7 @@ func (c *lessons) course(l lang.Lang) (*lesson.Course, error) {
 	return lesson.Load(from, string(l))
 }
 
-// page returns the page of the named lesson or night, or nil if the course has no such name.
+// page returns the page of the named lesson or on-call exercise, or nil if the course has no such name.
 func (c *lessons) page(l lang.Lang, name string) (component, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -75,8 +75,8 @@ func pageOf(l lang.Lang, course *lesson.Course, name string) (component, error) 
 	return nil, nil
 }
 
-// diagnoseLesson returns the problems, line by line, of a lesson or night that fails to start. If it finds none,
-// it returns err.
+// diagnoseLesson checks the file of a lesson or on-call exercise that fails to start. It returns the problems with
+// their line numbers, or err if it finds none.
 func diagnoseLesson(course *lesson.Course, name string, err error) error {
 	for _, one := range course.Nights() {
 		if one.Name == name {
@@ -95,7 +95,7 @@ func diagnoseLesson(course *lesson.Course, name string, err error) error {
 	return err
 }
 
-// afterStart runs a lesson's start script and passes the resulting frame to look.
+// afterStart runs a lesson's start script and passes the resulting frame to the callback.
 func afterStart(script string, look func(*scene.Frame)) error {
 	return host.After(script, page.CellsMost, look)
 }

@@ -22,14 +22,14 @@ import (
 	"partita/web/page"
 )
 
-// If other machines can reach the server, only presenters have full rights. Participants can watch, take a seat
-// and send records (engine/script/rights.go). The page at /present exchanges either of two secrets for a presenter
-// cookie:
+// If other machines can reach the server, only presenters have full rights. Participants can watch, run a consumer
+// in their tab and send records (engine/script/rights.go). The page at /present gives a presenter cookie to a user
+// who knows one of two secrets:
 //
-//   - The key, which programs send as a bearer token. It is valid until the server stops, or for as
-//     long as the operator configures it. It never appears in a URL.
-//   - A one-time secret in a link to /present. It is in the URL fragment, which browsers do not send.
-//     After its first use, a copy in a browser history, a chat or a photo is worthless.
+//   - The key, which programs send as a bearer token. A generated key is valid until the server stops, and a
+//     configured key until the operator changes it. The key never appears in a URL.
+//   - A one-time secret in a link to /present. It is in the URL fragment, which browsers do not send. After its
+//     first use, a copy in a browser history, a chat or a photo is worthless.
 
 const (
 	presentPath   = "/present"
@@ -38,8 +38,8 @@ const (
 	// A random browser id, by which presenters identify participants.
 	browserCookie = "partita-browser"
 
-	// linkTime is the lifetime of a link that a presenter creates for another device. The link that the server
-	// prints at startup is valid until it is used.
+	// linkTime is the lifetime of a sign-in link that a presenter creates for another device. It does not apply to
+	// the link printed at startup, which is valid until it is used.
 	linkTime = 10 * time.Minute
 )
 
@@ -144,7 +144,8 @@ func (s *Server) visitor(r *http.Request) room.Visitor {
 		who.Host = "/" + ip // Kafka shows a member's host with a leading slash
 	}
 	if c, err := r.Cookie(browserCookie); err == nil && len(c.Value) == len(rand.Text()) {
-		who.Browser = strings.Clone(c.Value) // a session must not keep the whole header in memory
+		// Copy the value, so that a session does not keep the whole header in memory.
+		who.Browser = strings.Clone(c.Value)
 	}
 	if c, err := r.Cookie(nameCookie); err == nil {
 		if name, err := url.QueryUnescape(c.Value); err == nil {

@@ -116,8 +116,8 @@ func roomNotes(t *testing.T, s *Server) (text string) {
 }
 
 // TestPresenters checks that the key grants presenter rights, through the page and through the JSON API.
-// Participants can read and send records, but other commands are refused with an explanation. The room's notes
-// name the author of each change.
+// Participants can read and send records, but other commands are refused with an explanation. The room's event
+// messages name the author of each change.
 func TestPresenters(t *testing.T) {
 	s, key, log := startSharedServer(t)
 	const forbidden, refused = "topic create more partitions=1", "Only presenters can do this"
@@ -231,8 +231,8 @@ func TestLinksWorkOnce(t *testing.T) {
 	}
 }
 
-// TestLinksEnd checks that an unused link created by a presenter expires, and that the link printed at startup
-// does not.
+// TestLinksEnd checks the expiry of unused sign-in links. A link created by a presenter must expire, but the link
+// printed at startup must not.
 func TestLinksEnd(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p, err := newPresenters("", false)

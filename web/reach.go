@@ -23,8 +23,9 @@ type Reach struct {
 	Hosts []string
 	// Proxies lists the trusted proxies. Only their X-Forwarded-For and Forwarded headers are used.
 	Proxies []netip.Prefix
-	// Embedders lists the origins that are allowed to show the server's pages in frames, as returned by
-	// ParseEmbedder. Any site can frame a figure (page.FigurePath), because figures show no server state.
+	// Embedders lists the origins that are allowed to show the server's pages in iframes. Use ParseEmbedder to
+	// create an entry. Figures (page.FigurePath) need no entry: any site can embed them, because they show no
+	// server state.
 	Embedders []string
 }
 
@@ -204,7 +205,7 @@ func (r *reach) prepareRequest(next http.Handler) http.Handler {
 		if from.IsValid() && len(r.proxies) > 0 {
 			q.RemoteAddr = netip.AddrPortFrom(from, 0).String()
 		}
-		// under is false if the proxy has already stripped the prefix.
+		// The variable "under" is false if the proxy has already stripped the prefix.
 		inner, under := strings.CutPrefix(q.URL.Path, r.base)
 		switch {
 		case r.base == "":

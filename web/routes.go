@@ -178,7 +178,8 @@ func (s *Server) room(w http.ResponseWriter, r *http.Request) {
 
 func (s *Server) seat(w http.ResponseWriter, r *http.Request) {
 	name := ""
-	if h, ok := s.rooms.Find(r.PathValue("code")); ok && r.URL.Query().Has("name") { // the page will ask for a name: suggest one
+	// The page will ask the user for a name, so suggest an unused name.
+	if h, ok := s.rooms.Find(r.PathValue("code")); ok && r.URL.Query().Has("name") {
 		name = h.Suggest()
 	}
 	s.serveRoomPage(w, r, "/seat", func(code string, f *scene.Frame) component {
@@ -188,7 +189,9 @@ func (s *Server) seat(w http.ResponseWriter, r *http.Request) {
 		}
 		view := page.Seat(lang.Of(r), code, group, topics, f)
 		view.Name = name
-		if s.isRealCluster(code) { // guests get this page, and the picture shows topics and groups that are not for seats
+		// Omit the initial picture. Guests get this page, and the picture would reveal topics and groups that they
+		// must not see.
+		if s.isRealCluster(code) {
 			view.First = page.First{}
 		}
 		return page.SeatPage(view)
@@ -198,9 +201,9 @@ func (s *Server) seat(w http.ResponseWriter, r *http.Request) {
 // isRealCluster reports whether the room with this code shows a real cluster.
 func (s *Server) isRealCluster(code string) bool { return s.cluster != nil && code == watch.Code }
 
-// serveRoomPage serves the page that make builds from the current frame of the requested room. It does not create
-// the room: that happens when the page opens its WebSocket. A room code with upper-case letters is redirected to
-// lower case.
+// serveRoomPage serves a page of the requested room. The callback make builds the page from the room's current
+// frame. The room is not created here: that happens when the page opens its WebSocket. A room code with upper-case
+// letters is redirected to lower case.
 func (s *Server) serveRoomPage(w http.ResponseWriter, r *http.Request, under string, make func(code string, f *scene.Frame) component) {
 	code, err := host.ParseCode(r.PathValue("code"))
 	if err == nil && code != r.PathValue("code") {
@@ -238,7 +241,7 @@ func (s *Server) serveRoomPage(w http.ResponseWriter, r *http.Request, under str
 	}
 }
 
-// explainRoomError returns the text with which an error page explains why a room cannot be shown.
+// explainRoomError returns the text for an error page. The text explains why a room cannot be shown.
 func explainRoomError(l lang.Lang, err error) string {
 	switch {
 	case errors.Is(err, host.ErrCode):

@@ -46,7 +46,8 @@ const (
 	secretGroup  = "tabs-of-it"
 )
 
-// hiddenTopic is not offered to seats, so only presenters may learn its name. The default view shows this topic.
+// hiddenTopic is a topic that guests' consumers are not allowed to read, so only presenters may learn its name.
+// The room's default view shows this topic.
 const hiddenTopic = "Aq3Hazel"
 
 // requestsByRoute maps each route pattern to the requests that TestSecrets sends to it. The test fails for a route
@@ -144,7 +145,7 @@ func realCluster(t *testing.T) (addr string) {
 }
 
 // TestSecrets checks that the server never reveals the hidden parts of a real cluster's records. It tries all
-// routes and packet types, as a guest and as a presenter, with and without a seat.
+// routes and packet types, as a guest and as a presenter, with and without a consumer in the tab.
 func TestSecrets(t *testing.T) {
 	addr := realCluster(t)
 	mask, err := remote.ParseMask(secretTopic + ":$.card")
@@ -252,7 +253,8 @@ func collectOutput(t *testing.T, addr string, shown remote.Shown) (heard []serve
 	return heard
 }
 
-// decompress returns the uncompressed content of any gzip data, packed frame or fetched records in packet.
+// decompress returns the uncompressed content of all compressed data in a packet: gzip data, compressed frames and
+// fetched records.
 func decompress(packet []byte) (all []byte) {
 	for i := range packet {
 		if bytes.HasPrefix(packet[i:], []byte("\x1f\x8b\x08")) {
@@ -278,7 +280,7 @@ func decompress(packet []byte) (all []byte) {
 	return all
 }
 
-// requestAllRoutes sends requests to every HTTP route and passes each response to hear.
+// requestAllRoutes sends requests to every HTTP route and passes each response to the callback hear.
 func requestAllRoutes(t *testing.T, s *Server, cookie string, hear func(by string, text []byte)) {
 	asked := []string{"GET " + page.FigurePath + "?room=cluster"}
 	for _, pattern := range append(findInSource(t, "routes.go", `mux\.Handle(?:Func)?\((.*?), `), append(findInSource(t, "embed.go", `mux\.Handle\((.*?), `), findInSource(t, "api/api.go", `(?:route|mux\.HandleFunc)\(("/.*?"), `)...)...) {
@@ -317,8 +319,8 @@ func questions(t *testing.T) (list []string) {
 	return append(list, "why record "+secretTopic+"-0 0", "why record "+secretTopic+"-0 3", "why record "+secretTopic+"-0 5", "kcat -C -t "+secretTopic)
 }
 
-// sendAllPackets sends every packet type, console line and seat command over WebSockets. It passes each response
-// to hear.
+// sendAllPackets sends every packet type, console command and consumer command over WebSockets. It passes each
+// response to the callback hear.
 func sendAllPackets(t *testing.T, s *Server, cookie string, hear func(by string, text []byte)) {
 	who := map[bool]string{true: "a guest's socket", false: "a presenter's socket"}[cookie == ""]
 	// talk opens a session and sends the packets. It reads until each packet has its response or the session ends.
@@ -348,7 +350,8 @@ func sendAllPackets(t *testing.T, s *Server, cookie string, hear func(by string,
 		}
 	}
 	pull := append(binary.LittleEndian.AppendUint16([]byte{room.ToPull}, 24), secretTopic...)
-	for range 2 { // twice: the first pull makes the server read the topic
+	// Request the frame twice, because the first request only makes the server read the topic.
+	for range 2 {
 		talk(room.RoleViewer, room.FromFrame, pull)
 	}
 	var asked, lines [][]byte
@@ -370,7 +373,7 @@ func sendAllPackets(t *testing.T, s *Server, cookie string, hear func(by string,
 	talk(room.RoleTab, room.FromReply, commands...)
 }
 
-// commandsOfSeats returns a command of every type that a seat of package remote executes.
+// commandsOfSeats returns one command of every type that package remote executes for a tab's consumer.
 func commandsOfSeats(t *testing.T) []protocol.Command {
 	at := []protocol.TopicPartition{{Topic: secretTopic}}
 	list := []protocol.Command{

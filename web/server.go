@@ -158,8 +158,8 @@ func (s *Server) OthersURL() string {
 	return ""
 }
 
-// lanURLFor returns OthersURL if the request uses the server's local URL, which other machines cannot open.
-// Otherwise it returns "".
+// lanURLFor returns the server's URL in the local network (OthersURL) if the request was sent to the local URL.
+// Other machines cannot open the local URL. For other requests it returns "".
 func (s *Server) lanURLFor(r *http.Request) string {
 	if others := s.OthersURL(); others != "" && strings.HasSuffix(s.URL(), "://"+r.Host) {
 		return others
@@ -179,8 +179,9 @@ func (s *Server) addressFor(r *http.Request) string {
 // Rooms returns the live rooms, so that other listeners can connect their clients to them.
 func (s *Server) Rooms() *host.Rooms { return s.rooms }
 
-// WatchedCluster reports whether the server shows a real cluster. group is the consumer group that seats may join,
-// or "" if seats are not allowed. trouble says why the cluster does not respond, or is "" if it responds.
+// WatchedCluster reports, in its last result, whether the server shows a real cluster. The result group is the
+// consumer group that browser tabs may join, or "" if they cannot join any. The result trouble says why the
+// cluster does not respond, or is "" if it responds.
 func (s *Server) WatchedCluster() (group, trouble string, watches bool) {
 	if s.cluster == nil {
 		return "", "", false

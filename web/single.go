@@ -59,7 +59,8 @@ func SingleLesson(l lang.Lang, one *lesson.Lesson) (*Single, error) {
 // HTML returns the content of the file.
 func (s *Single) HTML() ([]byte, error) { return s.html() }
 
-// html renders the file. It inserts the built scripts named in beside before the page's main script.
+// html renders the file. The arguments name additional built scripts, which are inserted before the page's main
+// script.
 func (s *Single) html(beside ...string) ([]byte, error) {
 	engine, err := engineScript()
 	if err != nil {
@@ -93,7 +94,8 @@ func (s *Single) html(beside ...string) ([]byte, error) {
 	return file.Bytes(), err
 }
 
-// ScriptFromLink returns the script of a shared run, which is encoded in the link's URL fragment.
+// ScriptFromLink returns the script from a link that shares a simulation. The script is encoded in the link's URL
+// fragment.
 func ScriptFromLink(link string) (string, error) {
 	_, fragment, _ := strings.Cut(link, "#")
 	name, text, ok := strings.Cut(fragment, "=")

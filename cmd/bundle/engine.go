@@ -46,8 +46,8 @@ func (e engine) compile(root string) ([]byte, error) {
 	}
 	cmd := exec.Command("go", append(append([]string{"build", "-ldflags=-w", "-o", target}, inlining...), e.program)...)
 	cmd.Dir = root
-	// Override GOFLAGS from the environment. Without paths in the binary, the same source produces the same bytes,
-	// and so the same hashed file name, on every machine.
+	// Override GOFLAGS from the environment, to keep file paths out of the binary. The same source then produces
+	// the same bytes and the same hashed file name on every machine.
 	cmd.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm", "CGO_ENABLED=0", "GOFLAGS=-trimpath -buildvcs=false")
 	if text, err := cmd.CombinedOutput(); err != nil {
 		return nil, fmt.Errorf("compiling %s: %w\n%s", e.program, err, text)

@@ -13,8 +13,8 @@ import (
 // chunks. To prevent this, a plugin makes each lazy module of the app import the whole app, which is already
 // loaded by then.
 
-// The modules that must not be split into chunks: the app, the seat page, and the top bar that every page has. The
-// lazy modules of each get a wrapper that imports it.
+// The modules that must not be split into chunks: the app, the seat page, and the top bar that every page has.
+// Each lazily loaded module gets a wrapper that imports its parent module from this list.
 
 const (
 	app      = "app/app.ts"
@@ -26,8 +26,8 @@ const (
 	withBar  = "with-bar"
 )
 
-// singleChunkPlugin returns the esbuild plugin that keeps the app and the seat page in one file each. elsewhere
-// lists the entry points of the pages that do not load the app.
+// singleChunkPlugin returns the esbuild plugin that keeps the app and the seat page in one file each. The
+// parameter elsewhere lists the entry points of the pages that do not load the app.
 func singleChunkPlugin(options api.BuildOptions, elsewhere ...string) (api.Plugin, error) {
 	outside, err := staticImports(options, elsewhere)
 	if err != nil {

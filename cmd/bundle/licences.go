@@ -106,9 +106,9 @@ func addLicences(root string, parts []part, out *output) error {
 	return out.add(licencesName, all.text())
 }
 
-// addSameAs gives name the licence of a dependency whose name starts with other, and reports whether it found such
-// a dependency. Some systems install Go without its licence file, but the golang.org/x modules have the same
-// licence.
+// addSameAs copies a licence to the dependency called name. The source is a dependency whose name starts with the
+// parameter other. It reports whether it found a source. Some systems install Go without its licence file, but the
+// golang.org/x modules have the same licence.
 func (l licences) addSameAs(name, other string) bool {
 	for text, names := range l {
 		if slices.ContainsFunc(names, func(n string) bool { return strings.HasPrefix(n, other) }) {

@@ -11,12 +11,12 @@ import (
 	"strings"
 )
 
-// withoutTools is the suffix of the stamp file's content when node_modules was installed without devDependencies.
+// withoutTools is appended to the hash in node_modules/.partita-lock if devDependencies were not installed.
 const withoutTools = " without tools"
 
-// installPackages runs npm ci in web/ui, unless node_modules already has the needed packages. The site needs only
-// the dependencies. With tools it also installs the devDependencies, which check, format and test the scripts.
-// Tools that were installed once stay installed. A stamp inside node_modules holds the hash of the lock file.
+// installPackages runs npm ci in web/ui, unless node_modules already has the needed packages. If the parameter
+// tools is true, it also installs the devDependencies, which check, format and test the scripts. Once installed,
+// they stay. A file in node_modules holds the hash of the lock file from the last installation.
 func installPackages(ui string, tools bool) error {
 	sum := sha256.New()
 	for _, name := range []string{"package.json", "package-lock.json"} {

@@ -108,8 +108,8 @@ func exportSite(root, path string, at time.Time) error {
 	return errors.Join(packFolder(file, os.DirFS(dir), at), file.Close())
 }
 
-// packFolder writes files as a zip archive, sorted by name. All files get the modification time at. That time must
-// differ between releases, because web servers use it to detect changed files.
+// packFolder writes files as a zip archive, sorted by name. The parameter at is the modification time for all
+// files. That time must differ between releases, because web servers use it to detect changed files.
 func packFolder(w io.Writer, files fs.FS, at time.Time) error {
 	archive := zip.NewWriter(w)
 	err := fs.WalkDir(files, ".", func(name string, item fs.DirEntry, err error) error {

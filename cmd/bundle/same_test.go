@@ -38,7 +38,8 @@ func TestSameFilesAnywhere(t *testing.T) {
 	}
 }
 
-// copyTree copies the files that git does not ignore, and node_modules without TypeScript and Biome.
+// copyTree copies the work tree, except for files that git ignores. It also copies node_modules, without
+// TypeScript and Biome.
 func copyTree(t *testing.T, root, to string) {
 	t.Helper()
 	list, err := exec.Command("git", "-C", root, "ls-files", "-z", "--cached", "--others", "--exclude-standard").Output()

@@ -10,8 +10,8 @@ import (
 	"partita/static/manifest"
 )
 
-// sampleUI writes a minimal web/ui folder and returns its path. change replaces or adds files; an empty text omits
-// the file.
+// sampleUI writes a minimal web/ui folder and returns its path. The map change replaces or adds files; an empty
+// text omits the file.
 func sampleUI(t *testing.T, change map[string]string) string {
 	t.Helper()
 	files := map[string]string{

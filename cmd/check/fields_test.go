@@ -11,8 +11,8 @@ import (
 )
 
 // translators lists the packages that copy fields between the structs of engine/protocol and Kafka's messages.
-// That code is written by hand, so a new field is easily forgotten. left maps a reason to the fields and structs
-// that are skipped on purpose. Fields that never leave the process are not checked.
+// That code is written by hand, so a new field is easily forgotten. The map "left" lists the fields and structs
+// that are skipped on purpose, keyed by the reason. Fields that never leave the process are not checked.
 var translators = []struct {
 	pkg, files string
 	left       map[string]string
@@ -94,8 +94,8 @@ func neededFields(t *testing.T, pkg string) map[string]bool {
 	return needed
 }
 
-// protocolNames returns the protocol fields that the files matching pattern refer to. It also maps each protocol
-// struct that these files use to the file that uses it most.
+// protocolNames scans the files that match pattern, and returns the protocol fields that they use. The second
+// result maps each used protocol struct to the file that uses it most.
 func (s *source) protocolNames(pattern string) (named map[*types.Var]bool, files map[*types.TypeName]string) {
 	named, files = map[*types.Var]bool{}, map[*types.TypeName]string{}
 	uses, most := map[string]map[*types.TypeName]int{}, map[*types.TypeName]int{}

@@ -10,10 +10,10 @@ import (
 	"testing"
 )
 
-// upward lists the allowed calls from a lower file to a higher file of the same package, each with its reason. All
-// other calls between files form layers without cycles, so the files can be read from the bottom up. In engine the
-// order is timers, partition, replica, coordinator, group. In engine/sim it is names, chronicle, ledger, consumer,
-// link.
+// upward lists the exceptions to the layering of files, each with its reason. Normally a file calls only files in
+// lower layers of its package, so the package can be read from the bottom up. From the bottom, the layers of
+// engine are timers, partition, replica, coordinator, group. The layers of engine/sim are names, chronicle,
+// ledger, consumer, link.
 var upward = map[string]map[string]string{
 	"engine": {
 		"broker_fault.go clock.go":             "a broker that goes on after a pause fires the timers that were due meanwhile",
@@ -45,8 +45,8 @@ var upward = map[string]map[string]string{
 	},
 }
 
-// TestFloors checks that the calls between the files of engine, and of engine/sim, form no cycle, except through
-// the calls listed in upward.
+// TestFloors checks that the calls between files form no cycle, in engine and in engine/sim. It ignores the calls
+// listed in the variable upward.
 func TestFloors(t *testing.T) {
 	for _, s := range engineSources(t) {
 		reasons, held := upward[s.name]
@@ -77,7 +77,8 @@ func TestFloors(t *testing.T) {
 	}
 }
 
-// calls returns the call graph between files: calls[a][b] is the name of a function of file b that file a uses.
+// calls returns the call graph between files. If file a uses a function of file b, calls[a][b] is that function's
+// name.
 func (s *source) calls() map[string]map[string]string {
 	file := func(n ast.Node) string { return filepath.Base(s.set.Position(n.Pos()).Filename) }
 	home := map[types.Object]string{}
@@ -134,7 +135,7 @@ func findCycle(calls map[string]map[string]string) []string {
 	return nil
 }
 
-// reaches reports whether file from calls file to, directly or through other files.
+// reaches reports whether the file "from" calls the file "to", directly or through other files.
 func reaches(calls map[string]map[string]string, from, to string) bool {
 	seen, next := map[string]bool{from: true}, []string{from}
 	for len(next) > 0 {

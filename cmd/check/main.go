@@ -47,7 +47,8 @@ func count(log string) (t tally) {
 	goRuns, nodeLines := goTotals.FindAllStringSubmatch(log, -1), nodeTotals.FindAllStringSubmatch(log, -1)
 	for _, m := range goRuns {
 		all, skipped, failed := number(m[1]), number(m[2]), number(m[3])
-		t.passed += max(0, all-skipped-failed) // a build error counts as failed, but not in all
+		// gotestsum counts a build error as a failure but not as a test, so the difference can be negative.
+		t.passed += max(0, all-skipped-failed)
 		t.skipped += skipped
 		t.failed += failed
 	}

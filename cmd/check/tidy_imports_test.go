@@ -95,7 +95,7 @@ var (
 		"github.com/chromedp":               "web/e2e",
 	}
 	// alsoOwners lists further packages that may import a module. web/remote needs kmsg for requests that
-	// franz-go's client does not build. web/shape needs it because it serves both web/remote and web/kafka.
+	// franz-go's client does not build. web/shape needs kmsg because web/remote and web/kafka both use web/shape.
 	alsoOwners = map[string][]string{"github.com/twmb/franz-go/pkg/kmsg": {"web/remote", "web/shape"}}
 	testOwners = map[string][]string{
 		"github.com/andybalholm/brotli": {"static/statictest"}, // measures the compressed size of pages
@@ -161,7 +161,8 @@ func project(t *testing.T) []pkg {
 	return append(all, list(t, []string{"GOOS=js", "GOARCH=wasm"}, "./wasm/...")...)
 }
 
-// transitiveDeps adds all direct and indirect dependencies of name in order to seen, and returns seen.
+// transitiveDeps adds all direct and indirect dependencies of a package to the set seen, and returns that set. The
+// parameter order holds the direct dependencies of each package.
 func transitiveDeps(order map[string][]string, name string, seen map[string]bool) map[string]bool {
 	for _, b := range order[name] {
 		if !seen[b] {

@@ -18,7 +18,7 @@ type front struct {
 	mu         sync.RWMutex
 	server     *url.URL // the server's address; nil while no server runs
 	news       []reloadEvent
-	eventAdded chan struct{} // closed when an event is added to news
+	eventAdded chan struct{} // closed when an event is appended to the field news
 }
 
 // reloadEvent tells open pages which part was rebuilt.
@@ -96,7 +96,8 @@ func (f *front) notify(n reloadEvent) {
 	f.eventAdded = make(chan struct{})
 }
 
-// eventsSince returns the events from index known on, and a channel that is closed when the next event is added.
+// eventsSince returns the events that follow the first "known" events. The returned channel is closed when the
+// next event is added.
 func (f *front) eventsSince(known int) ([]reloadEvent, chan struct{}) {
 	f.mu.RLock()
 	defer f.mu.RUnlock()

@@ -108,8 +108,8 @@ func rebuild(ctx context.Context, c change, front *front, server *backend) error
 	return nil
 }
 
-// waitForChange blocks until the files differ from seen or ctx ends. It returns the new state and the kind of
-// change.
+// waitForChange blocks until ctx ends or the files differ from the earlier scan, the parameter seen. It returns
+// the new scan and the kind of change.
 func waitForChange(ctx context.Context, seen files) (files, change, error) {
 	ticker := time.NewTicker(pollInterval)
 	defer ticker.Stop()

@@ -60,7 +60,8 @@ func (c change) affectsSite() bool { return c.styles || c.scripts || c.engine }
 // affectsProgram reports whether bin/partita must be rebuilt and the server restarted.
 func (c change) affectsProgram() bool { return c.engine || c.templates || c.server }
 
-// changed returns the kinds of files that were added, modified or removed between f and now.
+// changed compares the scan f with a newer scan, and returns the kinds of files that were added, modified or
+// removed.
 func (f files) changed(now files) (c change) {
 	for name, written := range now {
 		if before, known := f[name]; !known || !before.Equal(written) {
@@ -85,7 +86,8 @@ func (c *change) add(name string) {
 		c.styles = true
 	case strings.HasPrefix(name, "web/ui/"), strings.HasPrefix(name, "wasm/"):
 		c.scripts = true
-	case strings.HasPrefix(name, "web/lang/") && strings.HasSuffix(name, ".json"): // both read the catalogues
+	// Both the scripts and the server read the translation files.
+	case strings.HasPrefix(name, "web/lang/") && strings.HasSuffix(name, ".json"):
 		c.scripts, c.server = true, true
 	case strings.HasPrefix(name, "engine/"):
 		c.engine = true

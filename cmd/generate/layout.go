@@ -16,7 +16,7 @@ type layout struct {
 	roots   []string
 	structs []structure
 	enums   []enum
-	cell    []value // the constants for the bits of a cell
+	cell    []value // the constants for the bit fields of a record cell in a frame
 }
 
 // structure is one struct of package scene.
@@ -30,7 +30,8 @@ type field struct {
 	name, comment string
 	kind          string // codec method such as "i32" or "text", or else "struct" or "enum"
 	of            string // the type's name, if kind is "struct" or "enum"
-	list, text    bool   // list: the field is a slice; text: its enum has string values
+	// The field list is true for a slice. The field text is true for an enum with string values.
+	list, text bool
 }
 
 // enum is a named type together with its constants.
@@ -172,8 +173,8 @@ func (out *layout) version(root string) uint32 {
 	return h.Sum32()
 }
 
-// sharedConstants returns the TypeScript source of the constants that the page shares with Go, for the session
-// protocol and for phrases.
+// sharedConstants returns the TypeScript source of the constants that the page shares with Go. They belong to the
+// session protocol and to translatable phrases.
 func sharedConstants(l *loader) ([]byte, error) {
 	t := source{}
 	t.line("%s", generatedHeader("engine/room, engine/sim and web/host"))

@@ -24,7 +24,7 @@ const (
 type message struct {
 	*types.TypeName
 	key   int    // the first byte of the encoded message
-	where string // inTabs, inRuns, or empty for a message that never leaves the process
+	where string // inTabs (a browser tab sends or receives it), inRuns (in saved runs), or "" (internal)
 }
 
 // messages holds all commands and reply bodies of package protocol, sorted by name.
@@ -116,7 +116,8 @@ func (all *messages) tabVersion() uint32 {
 	return versionOf(slices.Concat(filterByWire(all.commands, inTabs), filterByWire(all.bodies, inTabs), []message{{TypeName: all.reply}}))
 }
 
-// runVersion returns a hash of the layout of the commands that a saved run can contain. A run has no replies.
+// runVersion returns a hash of the layout of the commands that a saved simulation run can contain. Replies are not
+// saved.
 func (all *messages) runVersion() uint32 {
 	return versionOf(filterByWire(all.commands, inTabs, inRuns))
 }

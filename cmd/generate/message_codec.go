@@ -14,8 +14,8 @@ type walker struct {
 }
 
 // walks returns the source of engine/codec/walks.go. Each struct gets one function, its "walk", that both encodes
-// and decodes its fields. The commands of saved runs have separate switch functions, so that seat.wasm does not
-// contain them.
+// and decodes its fields. Commands that occur only in saved simulation runs get separate switch functions, to keep
+// them out of seat.wasm.
 func (all *messages) walks() ([]byte, error) {
 	w := &walker{structs: []*types.TypeName{all.reply}}
 	w.line("%s\n\npackage codec\n\nimport %q\n", generatedHeader("engine/protocol"), protocolPath)

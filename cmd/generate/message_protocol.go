@@ -57,8 +57,8 @@ func (all *messages) sizes() ([]byte, error) {
 	return format.Source(t.text)
 }
 
-// sizeCode returns code that counts the memory that a value refers to: terms of a sum, and loops that add to n.
-// depth is the number of enclosing loops.
+// sizeCode returns Go code that counts the memory behind a value's references. The code has two parts: the terms
+// of a sum, and loops that add to the variable n. depth is the number of enclosing loops.
 func sizeCode(value string, t types.Type, depth int) (sum []string, loops string, err error) {
 	switch t := t.Underlying().(type) {
 	case *types.Pointer: // not counted: the message does not own that memory

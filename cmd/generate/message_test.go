@@ -40,7 +40,7 @@ func (*Create) about() {}
 func (*Crash) about()  {}
 `
 
-// messagesWith replaces old with new in sampleProtocol and runs the generator on the result.
+// messagesWith replaces one piece of text in sampleProtocol and runs the generator on the result.
 func messagesWith(t *testing.T, old, new string) (*messages, error) {
 	t.Helper()
 	if !strings.Contains(sampleProtocol, old) {
@@ -61,8 +61,8 @@ func messagesWith(t *testing.T, old, new string) (*messages, error) {
 	return all, err
 }
 
-// TestVersionsFollowTheFields checks that the tab version and the run version each change if and only if their
-// encoding changes.
+// TestVersionsFollowTheFields checks the version hashes for browser tabs and for saved runs. Each hash must change
+// if and only if the encoding of its messages changes.
 func TestVersionsFollowTheFields(t *testing.T) {
 	was, err := messagesWith(t, "", "")
 	if err != nil {

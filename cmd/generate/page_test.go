@@ -12,7 +12,7 @@ import (
 	"partita/engine/script"
 )
 
-// unreadFields lists the frame fields that the page never reads on purpose, each with a reason.
+// unreadFields lists the frame fields that the page deliberately ignores, each with a reason.
 var unreadFields = map[string]string{
 	"Frame.room": "a page knows its room; who keeps a frame, as for a report, does not",
 }
@@ -68,7 +68,8 @@ func TestPageReadsEverything(t *testing.T) {
 	}
 }
 
-// TestDrawersEndFaults checks that the inspector has a button to end each fault of a broker or a consumer.
+// TestDrawersEndFaults checks that the page's inspector panel has a button to end each fault of a broker or a
+// consumer.
 func TestDrawersEndFaults(t *testing.T) {
 	text, err := os.ReadFile("../../web/ui/drawers/inspector.ts")
 	if err != nil {

@@ -1,7 +1,7 @@
 package main
 
-// unsaid lists the frame fields, events and sentences that TestEverythingIsSaid does not require, each with a
-// reason. A "*" at the start or the end of a word matches any text.
+// unsaid lists the frame fields, events and sentences that are exempt from TestEverythingIsSaid, each with a
+// reason. A "*" at the start or the end of an entry matches any text.
 var unsaid = []struct{ word, reason string }{
 	{"Frame.Room", "a room adds it, as it does the next ones: engine/room and web/host test them"},
 	{"Frame.Live", "see Frame.Room"},

@@ -177,7 +177,8 @@ func (s *coverage) play(l *layout, lines []string, latencyMs int64) {
 		b.Build(&f, scene.Viewport{Cells: 32})
 		s.groups = f.Groups
 		s.walk(l, "", reflect.ValueOf(f))
-		for _, cause := range b.Report().Causes { // a frame has only the first remedy and the most severe effects
+		// Read the full diagnosis, because a frame has only the first remedy and the most severe effects.
+		for _, cause := range b.Report().Causes {
 			for _, remedy := range cause.Remedies {
 				s.recordText(remedy.Label)
 			}
@@ -211,7 +212,7 @@ const looks = 12
 func vocabulary(t *testing.T, l *layout, loaded *loader) (words []string) {
 	t.Helper()
 	for _, s := range l.structs {
-		if strings.HasPrefix(s.name, "Seat") { // skip the structs of a seat's view
+		if strings.HasPrefix(s.name, "Seat") { // skip the structs of a participant's own view
 			continue
 		}
 		kinds := []string{""}
@@ -340,5 +341,6 @@ func matchesPattern(pattern, word string) bool {
 	return pattern == word
 }
 
-// seeds is the number of swarm runs in the test. Random runs reach states that hand-written scripts miss.
+// seeds is the number of random simulations (swarm runs) in the test. They reach states that hand-written scripts
+// miss.
 const seeds = 3

@@ -8,7 +8,8 @@ import (
 	"testing"
 )
 
-// TestAnyTool runs Kafka's tools over the network. The referee compares their output with Kafka's own tools.
+// TestAnyTool runs Partita's versions of Kafka's tools over the network. Package referee compares their output
+// with that of the original tools.
 func TestAnyTool(t *testing.T) {
 	t.Parallel()
 	server := startKafkaServer(t)
@@ -43,8 +44,8 @@ func TestAnyTool(t *testing.T) {
 	}
 }
 
-// TestShareConsumerAcknowledgesWrittenRecords fills the output after one record, and checks that the share group
-// delivers only the second record again.
+// TestShareConsumerAcknowledgesWrittenRecords simulates a full disk after the first of two records is printed. It
+// checks that the share group delivers only the second record again.
 func TestShareConsumerAcknowledgesWrittenRecords(t *testing.T) {
 	t.Parallel()
 	server := startKafkaServer(t)

@@ -16,8 +16,8 @@ import (
 	"partita/web/watch/watchtest"
 )
 
-// limitedOutput is a writer that accepts at most room bytes. A write beyond that limit returns the error from
-// full.
+// limitedOutput is a writer with a limit in bytes, the field room. A write beyond that limit returns the error
+// from the callback full.
 type limitedOutput struct {
 	bytes.Buffer
 	room int
@@ -87,8 +87,8 @@ func TestConsumeCommitsWhatWasWritten(t *testing.T) {
 	}
 }
 
-// TestConsumeIntoClosedPipe checks that records written to a pipe that then closes are not committed, because the
-// reader may never have read them.
+// TestConsumeIntoClosedPipe writes records to a pipe, which then closes. It checks that these records are not
+// committed, because the pipe's reader may never have read them.
 func TestConsumeIntoClosedPipe(t *testing.T) {
 	t.Parallel()
 	server := kfakeTarget(t).server
@@ -104,7 +104,7 @@ func TestConsumeIntoClosedPipe(t *testing.T) {
 	}
 }
 
-// TestConsumeWhileOutputBlocks checks that records that wait for a blocked output are not committed, either
+// TestConsumeWhileOutputBlocks blocks the output. It checks that the unwritten records are not committed, either
 // automatically or after an interrupt. It also checks that the interrupt ends the command.
 func TestConsumeWhileOutputBlocks(t *testing.T) {
 	t.Parallel()

@@ -73,8 +73,8 @@ func (p *program) export() *cobra.Command {
 	return cmd
 }
 
-// figure returns a single-file figure that plays a script. source is a script file, "-" for stdin, or a link to a
-// run.
+// figure returns an embeddable figure that plays a script, as a single file. The parameter source is a script
+// file, "-" for stdin, or a link to a saved simulation run.
 func (p *program) figure(in io.Reader, l lang.Lang, source string) (one *web.Single, err error) {
 	var text string
 	if strings.Contains(source, "#") {

@@ -55,8 +55,8 @@ func registerIgnoreGroup(flags *pflag.FlagSet, to *watch.GroupPatterns) {
 	flags.StringArrayVar((*[]string)(to), "ignore-group", nil, "leave the groups with this `name` out of the verdict and the lags; * stands for any text; may be given again")
 }
 
-// healthFailure returns the error of "partita health" for a failure that prevented a verdict. Exit code 1 would
-// claim that the cluster is in trouble.
+// healthFailure returns the error of "partita health" for a failure that prevented a verdict. The error has the
+// exit code for "cannot tell", because code 1 would claim that the cluster is unhealthy.
 func healthFailure(err error) error {
 	return exitError{fmt.Errorf("cannot tell: %w", err), int(diagnosis.CannotTell)}
 }

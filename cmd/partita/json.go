@@ -81,8 +81,8 @@ func nilIfNegative[N int32 | int64](n N) *N {
 	return &n
 }
 
-// printJSON makes the console print each topic or group as a JSON object. If whole is false, it prints only the
-// summary fields.
+// printJSON makes the console print each topic or group as a JSON object. If the parameter whole is false, it
+// prints only the summary fields.
 func printJSON(c *tools.Console, whole bool) {
 	print := func(object any) {
 		line, _ := json.Marshal(object) // marshalling these types cannot fail

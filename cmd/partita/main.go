@@ -54,7 +54,7 @@ type program struct {
 	ready  func(url string) // called once the server listens; may be nil
 
 	outIsTerminal bool
-	records       io.Writer // out, but without escaping for a file or a pipe; set by withEscaping
+	records       io.Writer // the output for records; escaped only on a terminal (set by withEscaping)
 }
 
 // run executes one command line. It returns when the command finishes or ctx is cancelled.

@@ -85,8 +85,8 @@ func TestRun(t *testing.T) {
 	}
 }
 
-// TestFlagsWithoutEffect checks that a flag is rejected, with a reason, if another flag that it needs is missing
-// or contradicts it.
+// TestFlagsWithoutEffect checks that a flag is rejected, with a reason, if it needs a missing flag or contradicts
+// another flag.
 func TestFlagsWithoutEffect(t *testing.T) {
 	users := filepath.Join(t.TempDir(), "users")
 	if err := os.WriteFile(users, []byte("main secret\n"), 0o600); err != nil {

@@ -10,11 +10,12 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// dependencyAnnotation is the key of a flag annotation. Its value is a reason, followed by the flags that the flag
-// depends on.
+// dependencyAnnotation is the key of the annotation for a flag that needs other flags. The value is a reason,
+// followed by the names of those flags.
 const dependencyAnnotation = "partita_needs"
 
-// requireOneOf declares that flag may be used only together with at least one of others. why appears in the error.
+// requireOneOf declares that a flag is allowed only together with at least one of the other given flags. The
+// parameter why is the reason in the error message.
 func requireOneOf(flags *pflag.FlagSet, flag, why string, others ...string) {
 	_ = flags.SetAnnotation(flag, dependencyAnnotation, append([]string{why}, others...))
 }

@@ -100,8 +100,8 @@ func testJSON(t *testing.T, c target) {
 	}
 }
 
-// containsJSON reports whether the decoded JSON value got contains want. Objects may have extra fields, and lists
-// may have extra entries. An empty list matches only an empty list.
+// containsJSON reports whether the first decoded JSON value contains the second. Objects may have extra fields,
+// and lists may have extra entries. An empty list matches only an empty list.
 func containsJSON(got, want any) bool {
 	switch want := want.(type) {
 	case map[string]any:

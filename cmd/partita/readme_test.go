@@ -128,9 +128,9 @@ func TestOperatingPage(t *testing.T) {
 }
 
 // TestPrintedCommands checks the command lines in the documentation. It runs the partita commands in shell blocks,
-// against a test server where needed. It only validates the flags and arguments of inline commands, and of
-// commands that run forever, write into this folder or need certificates. For make it checks that the targets
-// exist. Other programs are not checked.
+// against a test server where needed. For some commands it only validates flags and arguments: inline commands,
+// and commands that run forever, write into this folder or need certificates. For a make command it checks that
+// the targets exist. Other programs are not checked.
 func TestPrintedCommands(t *testing.T) {
 	server := startKafkaServer(t, "--brokers", "1")
 	mustRun(t, server, "", "topics", "delete", "orders") // a documented command creates this topic

@@ -97,7 +97,8 @@ func (p *program) play(ctx context.Context, file string, lines []script.Entry, s
 // latencyMs is the network latency of the simulated clients in a script.
 const latencyMs = 10
 
-// saveRun writes the run to a file as a script with times, from which the playground can replay it exactly.
+// saveRun writes the simulation so far to a file, as a script with timestamps. The playground can replay that
+// script exactly.
 func saveRun(runner *script.Runner, file string) error {
 	lines, err := runner.Run("show script")
 	if err != nil {

@@ -90,8 +90,8 @@ func TestBenchTells(t *testing.T) {
 	}
 }
 
-// TestRunSaved checks that a run saved with --save replays in the playground up to the moment at which the script
-// failed.
+// TestRunSaved saves a failing script with --save. It checks that the playground replays the saved file up to the
+// failure.
 func TestRunSaved(t *testing.T) {
 	dir := t.TempDir()
 	bug, saved := filepath.Join(dir, "bug.txt"), filepath.Join(dir, "bug.partita")

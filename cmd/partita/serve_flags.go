@@ -88,7 +88,7 @@ func (f *pageFlags) config() (c web.Config, err error) {
 	return c, nil
 }
 
-// check returns an error if a presenter key file is set although only this machine can reach the server.
+// check returns an error if a presenter key file is set for a server that only this machine can reach.
 func (f *pageFlags) check(server *web.Server) error {
 	if f.keyFile != "" && server.Alone() {
 		return errors.New("--presenter-key-file has no effect: only this machine can reach the server, so every user is a presenter. To admit other machines, use --addr, --allowed-hosts or --public-url")

@@ -59,8 +59,10 @@ func (k *kafkaFlags) check(flags *pflag.FlagSet) (err error) {
 }
 
 // settings returns the broker settings that enable ACLs. ACLs are enabled if users are configured or if other
-// machines can connect. If super users are named or other machines can connect, super users have the rights of
-// presenters, and other users those of participants. Commands in a room's console have the rights of the page.
+// machines can connect.
+//
+// Roles apply if super users are named or if other machines can connect. Super users then have a presenter's
+// rights, and other users have a participant's rights. Commands in a room's console have the rights of the page.
 func (k *kafkaFlags) settings() []protocol.ConfigEntry {
 	others := !kafka.IsLocalOnly(k.addr)
 	for _, addr := range k.advertised {

@@ -8,9 +8,9 @@ import (
 	"partita/engine/sim"
 )
 
-// Any client of a cluster chooses group names, client ids and records. A terminal runs the escape sequences in such
-// text: they can rewrite the screen or set the clipboard. So all output of the program passes through an escaper,
-// except the records that go to a file or a pipe.
+// Group names, client ids and records can come from any client of a cluster. Such text can contain escape
+// sequences, which make a terminal rewrite the screen or set the clipboard. So all output of the program passes
+// through an escaper, except the records that go to a file or a pipe.
 
 // withEscaping returns a copy of p whose output is safe for a terminal.
 func (p program) withEscaping() *program {

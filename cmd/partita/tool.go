@@ -30,7 +30,8 @@ type toolCommand struct {
 	format  *format  // nil if the command has no --format flag
 }
 
-// toolCommand wraps cmd and adds a flag for each option of the tool's action, except for the options in except.
+// toolCommand wraps cmd and adds a flag for each option of the tool's action. The last parameter lists the options
+// to skip.
 func (p *program) toolCommand(o *remote.Options, cmd *cobra.Command, tool, action string, except ...string) *toolCommand {
 	t := &toolCommand{Command: cmd, p: p, cluster: o, action: []string{tool, "--" + action}}
 	for _, option := range tools.Find(tool).OptionsOf(action) {
@@ -108,8 +109,8 @@ func (t *toolCommand) run(lines ...[]string) error {
 	})
 }
 
-// withConsole connects to a cluster and calls do with a console that uses the program's input, output and files.
-// Set member if the command can join a group.
+// withConsole connects to a cluster and runs the callback with a console. The console uses the program's input,
+// output and files. The parameter member must be true if the command can join a group.
 func (p *program) withConsole(ctx context.Context, o *remote.Options, member bool, do func(c *tools.Console) error) error {
 	if member { // catch SIGPIPE, so that a closed pipe does not kill the process before the member has left its group
 		pipe := make(chan os.Signal, 1)
@@ -160,7 +161,8 @@ func (p *program) anyTool() *cobra.Command {
 	return cmd
 }
 
-// applyConnectionOptions sets the flags of cmd from the options of a tool that choose the cluster.
+// applyConnectionOptions copies --bootstrap-server and --command-config from a tool's arguments to the flags of
+// cmd.
 func applyConnectionOptions(cmd *cobra.Command, args []string) (err error) {
 	for i := 1; i < len(args) && err == nil; i++ {
 		name, value, given := strings.Cut(args[i], "=")
@@ -177,8 +179,8 @@ func applyConnectionOptions(cmd *cobra.Command, args []string) (err error) {
 	return err
 }
 
-// completer returns a shell completion function that offers the names that the tool command list prints. It offers
-// nothing if the cluster does not answer.
+// completer returns a shell completion function. That function runs the tool command line in the parameter list,
+// and offers the printed names. It offers nothing if the cluster does not answer.
 func completer(o *remote.Options, list ...string) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, _ []string, _ string) (names []string, _ cobra.ShellCompDirective) {
 		quick := *o

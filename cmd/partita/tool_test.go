@@ -18,8 +18,8 @@ import (
 )
 
 // frozenCluster starts a fake cluster with three brokers. Broker n leads orders-n, which has the record
-// "record-n". After freeze is called, broker 1 accepts connections but never responds. Broker 1 is the coordinator
-// of the group far, but not of the group near.
+// "record-n". After freeze is called, broker 1 accepts connections but never responds. The results near and far
+// are group names. Broker 1 coordinates only the second of these groups.
 func frozenCluster(t *testing.T) (servers []string, near, far string, freeze func()) {
 	c, err := kfake.NewCluster(kfake.NumBrokers(3), kfake.SeedTopics(3, "orders"))
 	if err != nil {
@@ -49,8 +49,8 @@ func frozenCluster(t *testing.T) (servers []string, near, far string, freeze fun
 	}
 }
 
-// outcome is a command line with the expected substrings of its output and of its error. Runs of white space in
-// the output count as one space.
+// outcome is a test case: a command line, and the expected substrings of its output and of its error. Consecutive
+// white space in the output counts as one space.
 type outcome struct {
 	line    string
 	out     []string

@@ -46,9 +46,10 @@ func (p *program) trace() *cobra.Command {
 	return cmd
 }
 
-// swarm runs consecutive seeds until one violates an invariant, and prints a summary.
+// swarm runs random simulations with consecutive seeds until a simulation violates an invariant, and prints a
+// summary.
 func (p *program) swarm(from, seeds uint64) error {
-	debug.SetGCPercent(1000) // collect garbage less often: each seed discards its whole world
+	debug.SetGCPercent(1000) // collect garbage less often: each seed discards a whole simulation
 	var steps, events, records, ran int64
 	excused := map[string]int64{}
 	var err error

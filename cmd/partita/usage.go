@@ -9,8 +9,8 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// requireNames returns a validator that accepts between least and most arguments; most is -1 for no limit. what is
-// the kind of name for error messages, such as "topic".
+// requireNames returns a validator for the number of arguments. The parameters least and most are the bounds; -1
+// means no upper bound. The parameter what names the arguments in error messages, such as "topic".
 func requireNames(least, most int, what string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		switch n := len(args); {
@@ -82,8 +82,8 @@ func flagError(cmd *cobra.Command, err error) error {
 	return err
 }
 
-// withoutDashes returns the correct command line for a flag of Kafka's tools that is a subcommand or an argument
-// here, such as "topics --list" or "consume --topic orders". It returns "" for other flags.
+// withoutDashes returns the correct command line for a mistake such as "topics --list" or "consume --topic
+// orders". These flags of Kafka's tools are subcommands or arguments here. It returns "" for other flags.
 func withoutDashes(cmd *cobra.Command, name string) string {
 	for _, c := range cmd.Commands() {
 		if c.Name() == name {

@@ -6,7 +6,8 @@ import "errors"
 
 var errNumber = errors.New("not a whole number that fits")
 
-// ParseUint parses an unsigned decimal number of at most most, which must be at least 9.
+// ParseUint parses an unsigned decimal number. The parameter most is the largest allowed value, and must be at
+// least 9.
 //
 // ParseUint and ParseInt replace the functions of strconv. The errors of strconv quote the input, and the tables
 // for quoting would be about 1% of the page's download. The engine never shows these errors.

@@ -38,8 +38,9 @@ func (a Assignor) Name() string { return assignorNames[a] }
 // move (KIP-429).
 func (a Assignor) Cooperative() bool { return a == CooperativeSticky }
 
-// UserData returns the user data that a member adds to its subscription for this assignor; nil encodes null. owned
-// is the member's last assignment, and generation is the generation of that assignment, or -1 if it has none.
+// UserData returns the user data that a member adds to its subscription for this assignor. A nil result means
+// null. The parameter owned is the member's last assignment. The parameter generation is the generation of that
+// assignment, or -1 if the member has no assignment.
 func (a Assignor) UserData(owned []TopicPartitions, generation int32) []byte {
 	switch {
 	case a == Sticky && generation >= 0:
@@ -92,8 +93,8 @@ func (a Assignor) Assign(members []Member, topics []Topic) []MemberPartitions {
 // noOwner is the owner of an unassigned partition.
 const noOwner int32 = -1
 
-// plan is an assignment under construction. Members, topics and partitions are indexes in a sorted order, so the
-// result does not depend on the order of the input.
+// plan is an assignment under construction. It sorts members, topics and partitions and refers to them by index,
+// so the result does not depend on the order of the input.
 type plan struct {
 	members []Member  // sorted in Kafka's order: see compareMembers
 	topics  []Topic   // existing topics with subscribers, sorted by name

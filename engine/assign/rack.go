@@ -9,8 +9,9 @@ import (
 // A member can set its rack (client.rack). The range and sticky assignors then prefer partitions with a replica in
 // that rack, as long as the assignment stays balanced (KIP-881). The roundrobin assignor ignores racks.
 
-// racksMatter reports whether racks can make a difference: one of the members is in a rack that has
-// replicas, and not every partition is in all racks (AbstractPartitionAssignor.useRackAwareAssignment).
+// racksMatter reports whether racks can affect the assignment. Two conditions must hold: some member's rack has a
+// replica, and some partition has no replica in one of the racks
+// (AbstractPartitionAssignor.useRackAwareAssignment).
 func (pl *plan) racksMatter(members []int32, partitions [][]string) bool {
 	var all []string
 	for _, racks := range partitions {
@@ -34,11 +35,12 @@ type rackPlan struct {
 	*stickyPlan
 	racks [][]string // the racks of each partition's replicas
 	share []int32    // how many partitions each member gets
-	extra int32      // how many members can still get one more than their share
+	extra int32      // how many members can still get one partition above their share
 }
 
-// alignRacks replaces a balanced assignment with an equally balanced assignment that matches the racks. As in
-// Kafka's AbstractStickyAssignor, a member loses a partition of another rack if a member in that rack has room.
+// alignRacks replaces a balanced assignment with an equally balanced assignment that matches the racks. A member
+// loses a partition that has no replica in its rack, if a member in a replica's rack can take more partitions.
+// Kafka's AbstractStickyAssignor does the same.
 func (s *stickyPlan) alignRacks() {
 	r := rackPlan{stickyPlan: s, share: s.load}
 	everybody := make([]int32, len(s.members))
@@ -73,7 +75,7 @@ func (r *rackPlan) hasRoom(m int32) bool {
 	return r.load[m] < r.share[m] || r.load[m] == r.share[m] && r.extra > 0
 }
 
-// assignWithinShare assigns a partition to a member that has room.
+// assignWithinShare assigns a partition to member m. The member must be able to take one more partition.
 func (r *rackPlan) assignWithinShare(id, m int32) {
 	if r.load[m] == r.share[m] {
 		r.extra--
@@ -81,8 +83,8 @@ func (r *rackPlan) assignWithinShare(id, m int32) {
 	r.addPartition(id, m)
 }
 
-// restoreClaims assigns free partitions to their previous owners, if these have room. With sameRack it skips
-// partitions that have no replica in the owner's rack.
+// restoreClaims returns each unassigned partition to its previous owner, if that owner can take more partitions.
+// If sameRack is true, it skips partitions that have no replica in the owner's rack.
 func (r *rackPlan) restoreClaims(sameRack bool) {
 	for t := range r.topics {
 		for id := r.start[t]; id < r.start[t+1]; id++ {
@@ -97,8 +99,8 @@ func (r *rackPlan) restoreClaims(sameRack bool) {
 	}
 }
 
-// assignByRack assigns each free partition to the least loaded member in one of the partition's racks. Partitions
-// with the fewest such members are assigned first.
+// assignByRack assigns each free partition to the least loaded member whose rack has a replica of the partition.
+// Partitions with the fewest candidate members are assigned first.
 func (r *rackPlan) assignByRack() {
 	var free []int32
 	nearby := make([][]int32, len(r.owner))

@@ -74,8 +74,8 @@ func (r *rangeTopic) addAssigned(i int, n int32) {
 	}
 }
 
-// assign assigns the first free partitions to each subscriber in turn, up to its share. With onRack it uses only
-// partitions in the subscriber's rack.
+// assign gives each subscriber in turn the first free partitions, until the subscriber has its share. If onRack is
+// true, it uses only partitions with a replica in the subscriber's rack.
 func (r *rangeTopic) assign(onRack bool) {
 	owners := r.pl.owners(r.t)
 	first := 0 // All partitions before this index are assigned.
@@ -94,8 +94,9 @@ func (r *rangeTopic) assign(onRack bool) {
 	}
 }
 
-// assignCoPartitioned assigns partition p of all topics to the same member: the first subscriber that, for every
-// topic, has room and has a replica of p in its rack.
+// assignCoPartitioned assigns the same partition number of all topics to one member. It picks the first subscriber
+// that can take one more partition of every topic. The subscriber's rack must also have a replica of each of these
+// partitions.
 func assignCoPartitioned(topics []*rangeTopic) {
 	subs := topics[0].pl.subs[topics[0].t]
 	for p := range topics[0].pl.owners(topics[0].t) {

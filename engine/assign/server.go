@@ -14,8 +14,8 @@ const (
 	serverRange
 )
 
-// uniform is the sticky algorithm, run on the coordinator's record of each member's partitions instead of the
-// members' claims.
+// uniform is the coordinator's variant of the sticky assignor. It takes each member's current partitions from the
+// coordinator's state, and not from the member's own claim.
 const uniform = CooperativeSticky + 1
 
 // Errors that OnServer returns.

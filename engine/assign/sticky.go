@@ -23,8 +23,8 @@ import (
 // claimVoid marks a partition that several members claim in the same generation.
 const claimVoid int32 = -2
 
-// subscribers is a set of members, shared by all topics with exactly these subscribers. It caches the search for
-// the member with the fewest partitions.
+// subscribers is a set of members. Topics that have exactly the same subscribers share one such set. The set
+// caches the search for the member with the fewest partitions.
 type subscribers struct {
 	members []int32
 	floor   int32 // lower bound for the partition count of every member
@@ -50,9 +50,9 @@ func (s *subscribers) leastLoaded(load []int32) int32 {
 type stickyPlan struct {
 	*plan
 	claim   []int32 // each partition's current owner, noOwner or claimVoid
-	classOf []int32 // for each partition, the index of its subscribers in classes
+	classOf []int32 // for each partition, its set of subscribers as an index into classes
 	classes []subscribers
-	within  [][]int32 // for each member, the indexes of the classes that contain it
+	within  [][]int32 // for each member, its sets of subscribers as indexes into classes
 	held    [][]int32 // each member's partitions; the last ones are moved first
 	load    []int32   // each member's number of partitions
 }
@@ -215,8 +215,8 @@ func (s *stickyPlan) balance() {
 	}
 }
 
-// donate moves one partition from donor to the least loaded member that can take one, and reports whether it did.
-// It moves only if the balance improves, and prefers the partition that donor got last.
+// donate moves one partition from donor to the least loaded eligible member, if that improves the balance. It
+// prefers the donor's most recently added partition. It reports whether a partition moved.
 func (s *stickyPlan) donate(donor int32) bool {
 	held := s.held[donor]
 	best, to, last := -1, noOwner, noOwner
@@ -241,8 +241,8 @@ func (s *stickyPlan) donate(donor int32) bool {
 	return true
 }
 
-// withhold unassigns each partition that another member still owns. That member finds the partition missing in its
-// assignment, revokes it and rejoins the group.
+// withhold leaves a partition unassigned if it must move away from its current owner. The owner then finds the
+// partition missing in its assignment, revokes the partition and rejoins the group.
 func (s *stickyPlan) withhold() {
 	for id, claim := range s.claim {
 		if claim != noOwner && claim != s.owner[id] {

@@ -176,7 +176,7 @@ func (c *assignorCase) subscribers(topic string) (ids []string) {
 	return ids
 }
 
-// allAssigned reports whether given equals the number of partitions of all subscribed topics.
+// allAssigned reports whether the parameter given equals the total partition count of all subscribed topics.
 func (c *assignorCase) allAssigned(given int) bool {
 	for topic, n := range c.Topics {
 		if len(c.subscribers(topic)) > 0 {

@@ -16,8 +16,8 @@ func threeRecords() []byte {
 	return b.Finish()
 }
 
-// resealed returns an edited copy of a batch with a recomputed length and CRC, so that only the checks after the
-// CRC can detect the edit.
+// resealed returns an edited copy of a batch, with a recomputed length and CRC. The copy passes the CRC check, so
+// it exercises the later checks.
 func resealed(b []byte, edit func([]byte) []byte) []byte {
 	b = edit(bytes.Clone(b))
 	Seal(b)

@@ -27,8 +27,9 @@ func (e *Entry) headerSize() (n int) {
 	return n
 }
 
-// appendTo appends the encoded record to dst. It returns nil if the record needs more than most bytes. This is a
-// hot path, so it is one function and writes by index: append would check the capacity for every byte.
+// appendTo appends the encoded record to dst. It returns nil if the record's size in bytes exceeds the parameter
+// most. This is a hot path, so it is one function and writes by index: append would check the capacity for every
+// byte.
 func (e *Entry) appendTo(dst []byte, most int, timestampDelta int64, offsetDelta int32) []byte {
 	body := 1 + VarintSize(timestampDelta) + VarintSize(int64(offsetDelta)) +
 		VarintSize(lengthOf(e.Key)) + len(e.Key) + VarintSize(lengthOf(e.Value)) + len(e.Value) +
@@ -156,8 +157,8 @@ func (b *Builder) AddWithin(limit int64, e *Entry) (size int) {
 	return b.Size()
 }
 
-// Finish completes the batch and returns the buffer from Reset with the batch appended. Call Reset before using
-// the builder again.
+// Finish completes the batch. It returns the buffer that was passed to Reset, with the batch appended. Call Reset
+// before using the builder again.
 func (b *Builder) Finish() []byte {
 	dst := b.dst
 	b.Header.Append(dst[:b.start]) // overwrites the placeholder header that Reset wrote

@@ -97,8 +97,8 @@ func Uvarint(b []byte) (v uint32, n int) {
 	return uint32(u), n
 }
 
-// uvarint decodes an unsigned varint of up to most bytes. As in Kafka, overflowing bits are dropped: beyond 64
-// bits here, and beyond 32 bits in the 32-bit callers.
+// uvarint decodes an unsigned varint. The parameter most limits its length in bytes. As in Kafka, bits that
+// overflow are dropped. This function keeps 64 bits, and its 32-bit callers keep 32.
 func uvarint(b []byte, most int) (v uint64, n int) {
 	for n < len(b) && n < most {
 		c := b[n]

@@ -21,7 +21,8 @@ const (
 	atBaseSequence    = 53
 	atCount           = 57
 
-	// overhead is the size of the base offset and the length field, which the length does not include.
+	// overhead is the size of the base offset and the length field. The value of the length field excludes these
+	// bytes.
 	overhead = 12
 )
 
@@ -79,7 +80,7 @@ type Header struct {
 	Attributes      Attributes
 	LastOffsetDelta int32 // unchanged by compaction, even if the last record is removed
 	BaseTimestamp   int64 // base of the records' timestamp deltas; -1 if there are none
-	MaxTimestamp    int64 // largest timestamp; with LogAppendTime, that of every record
+	MaxTimestamp    int64 // largest timestamp; with LogAppendTime, all records have it
 	ProducerID      int64 // -1 if the producer has no id
 	ProducerEpoch   int16 // -1 if the producer has no id
 	BaseSequence    int32 // sequence number of the first record; -1 if none

@@ -4,7 +4,7 @@ package batch
 type Record struct {
 	OffsetDelta    int32  // offset relative to the batch's base offset
 	TimestampDelta int64  // ms since the batch's base timestamp; see Header.Timestamp
-	Key, Value     []byte // nil means null, unlike empty; a null value is a tombstone
+	Key, Value     []byte // nil means null, not empty; a null value is a tombstone
 	HeaderCount    int32
 	headers        []byte
 }
@@ -130,7 +130,7 @@ func (f *fields) fail(err error) {
 	f.b, f.at = nil, 0
 }
 
-// advance skips n bytes. If n <= 0, which signals a failed varint read, it sets the matching error.
+// advance skips n bytes. A value n <= 0 means that reading a varint failed; advance then sets the matching error.
 func (f *fields) advance(n int) {
 	switch {
 	case n > 0:
@@ -159,7 +159,7 @@ func (f *fields) varlong() int64 {
 	return f.varintSlow(10)
 }
 
-// varintSlow reads a zigzag varint of up to most bytes.
+// varintSlow reads a zigzag varint. The parameter most limits its length in bytes.
 func (f *fields) varintSlow(most int) int64 {
 	u, n := uvarint(f.b[f.at:], most)
 	f.advance(n)

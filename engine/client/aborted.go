@@ -11,8 +11,8 @@ import (
 // AbortFilter finds the fetched batches that an application must not see (Kafka's CompletedFetch). The zero value
 // is right for read_uncommitted.
 type AbortFilter struct {
-	// Ahead lists the aborted transactions of a fetch reply that no batch has reached yet. The filter does not
-	// modify the list's elements.
+	// Ahead lists the aborted transactions from a fetch reply that begin after the batches seen so far. The filter
+	// does not modify the list's elements.
 	Ahead   []protocol.AbortedTxn
 	skipped []int64 // producer ids whose batches are skipped until their abort marker
 }

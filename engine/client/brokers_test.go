@@ -11,7 +11,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// newCluster returns a world with several brokers and 5 ms of latency between clients and brokers.
+// newCluster returns a test cluster with several brokers and 5 ms of latency between clients and brokers.
 func newCluster(t *testing.T, brokers int) *world {
 	w := newWorld(t)
 	w.e = engine.New(engine.Config{Seed: 1, Brokers: brokers, LatencyMs: 1, Racks: []string{"a", "b", "c"},
@@ -29,8 +29,8 @@ func (w *world) createReplicatedTopic(partitions int32) {
 	w.topics["orders"] = r.Body.(*protocol.CreateTopicReply).Topic
 }
 
-// feed produces the numbered records from to to-1, one every 20 ms, while it runs the world. Each record's key is
-// its partition number.
+// feed runs the test cluster and produces one record every 20 ms. The records have the numbers in [from, to). Each
+// record's key is its partition number.
 func (w *world) feed(m *member, from, to int, partitions int32) {
 	for i := from; i < to; i++ {
 		p := int32(i) % partitions

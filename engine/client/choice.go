@@ -25,7 +25,8 @@ func (o *option) choices() []string {
 
 var truths = []string{"true", "false"}
 
-// choices returns the allowed values of a special option, which is not stored as a plain number, string or bool.
+// choices returns the allowed values of a setting that has its own parsing code. The parameter special identifies
+// the setting.
 func choices(special uint8) []string {
 	switch special {
 	case isAssignors:

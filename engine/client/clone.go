@@ -7,8 +7,8 @@ import (
 // A clone shares only immutable data with its original: commands in flight, fetched bytes, replies, and slices
 // that are replaced instead of modified.
 
-// copier copies each pointed-to value only once, so pointers that are equal in the original are also equal in the
-// clone.
+// copier clones the values behind pointers, each value only once. So pointers that are equal in the original are
+// also equal in the clone.
 type copier[T any] struct {
 	known map[*T]*T
 	made  []*T
@@ -116,7 +116,8 @@ func cloneRequests(l []Request) []Request {
 	return l
 }
 
-// cloneCommand copies the commands that a producer reuses after Sent. It returns other commands unchanged.
+// cloneCommand copies a Produce or Metadata command, because the producer reuses these structs after
+// Producer.Sent. It returns other commands unchanged.
 func cloneCommand(cmd protocol.Command) protocol.Command {
 	switch c := cmd.(type) {
 	case *protocol.Produce:

@@ -45,12 +45,13 @@ type ConsumerConfig struct {
 	GroupRemoteAssignor  string   // group.remote.assignor; if empty, the coordinator chooses
 	Share                bool     // share=true: the consumer joins a share group (KIP-932)
 	ShareExplicit        bool     // share.acknowledgement.mode=explicit
-	given                uint8    // bit set of explicitly set options that need one group.protocol
-	ClientRack           string   // client.rack: allows fetching from a follower in this rack (KIP-392)
-	Seed                 uint64   // seed for random values, such as backoff jitter
+	// Bit set of the settings in protocolOnly that the user has set explicitly.
+	given      uint8
+	ClientRack string // client.rack: allows fetching from a follower in this rack (KIP-392)
+	Seed       uint64 // seed for random values, such as backoff jitter
 
-	// Runs allows one FactProcessed to cover a run of consecutive records from one batch. The consumer reports
-	// runs only if processing takes no time and does nothing per record.
+	// Runs allows the consumer to report several consecutive records of one batch (a "run") in a single
+	// FactProcessed event. The consumer does so only if processing takes no time and has no effect per record.
 	Runs bool
 
 	App AppConfig
@@ -97,8 +98,8 @@ type AppConfig struct {
 	DeployMs     int64 // deploy.every: interval between restarts of the process; 0: never
 	DeployCloses bool  // deploy.close: close the old process instead of killing it
 
-	// Acknowledge (acknowledge) is the protocol.AckType that a share consumer sends for processed records. With 0,
-	// it sends no acknowledgement.
+	// Acknowledge is the protocol.AckType that a share consumer sends for processed records (the setting
+	// "acknowledge"). With 0, the consumer sends no acknowledgement.
 	Acknowledge uint8
 }
 

@@ -20,12 +20,13 @@ type connections struct {
 }
 
 // conn is the connection to one broker. Like the Java client, a consumer has a separate connection to its
-// coordinator, so pending group requests do not delay fetches. For that connection, to is the negated broker id.
+// coordinator, so pending group requests do not delay fetches. For that connection, the field "to" holds the
+// negated broker id.
 type conn struct {
 	to       int32
 	at       protocol.Time // earliest time to use the connection again
 	failures int
-	open     bool           // whether it is established; only for acks=0, see Producer.canReach
+	open     bool           // whether the connection is established; tracked only for acks=0
 	opening  protocol.Token // token of the pending request that establishes the connection
 }
 
@@ -49,8 +50,8 @@ func (all *connections) markBroken(to int32, now protocol.Time) {
 }
 
 // markWorking records that a reply arrived on a connection. If the reply has a throttle time, the client sends
-// nothing on that connection for that long (KIP-219). The broker would not read the request, and it would time
-// out.
+// nothing on that connection for that long (KIP-219). A request sent earlier would time out, because the broker
+// would not read it.
 func (all *connections) markWorking(to int32, now protocol.Time, r *protocol.Reply) {
 	c := all.conn(to)
 	c.failures = 0
@@ -60,7 +61,7 @@ func (all *connections) markWorking(to int32, now protocol.Time, r *protocol.Rep
 }
 
 // backoff counts one more consecutive failure and returns the delay before the next attempt. The delay starts at
-// ms and doubles per failure up to most, with a random jitter of 20% (KIP-580).
+// the parameter ms and doubles per failure, up to the parameter most. It has a random jitter of 20% (KIP-580).
 func (all *connections) backoff(ms, most int64, failures *int) protocol.Time {
 	most = max(ms, most)
 	for i := 0; i < *failures && ms < most; i++ {

@@ -43,8 +43,10 @@ type Consumer struct {
 	offsetsAt   protocol.Time // earliest time of the next OffsetFetch, after a failure
 	offsetsFail int
 
-	fatal   protocol.Code
-	ended   ConsumerState // 0 while running, then Closing, then the final state endWith
+	fatal protocol.Code
+	// The shutdown state: 0 while running, Closing during the shutdown, and finally the value of the field
+	// endWith.
+	ended   ConsumerState
 	endWith ConsumerState
 }
 
@@ -181,9 +183,9 @@ type call struct {
 	deadline   protocol.Time
 	generation int32           // the consumer's generation when the request was sent
 	commit     *commit         // for callCommit: the commit that the request belongs to
-	fetch      *protocol.Fetch // for callFetch: the request, in the same order as parts
+	fetch      *protocol.Fetch // for a Fetch: the request; its partition order matches the field parts
 	parts      []*part
-	acks       []protocol.SharePart // for callShare and callSettle: the acknowledgements for parts
+	acks       []protocol.SharePart // for share requests: the acknowledgements, one entry per partition
 }
 
 // callKind is the kind of a consumer's or producer's request.
@@ -213,8 +215,8 @@ const (
 	callEndTxn
 )
 
-// send queues a request and registers k to handle its reply. If k has no deadline, it gets request.timeout.ms from
-// now.
+// send queues a request and stores k as the pending call for its reply. If k has no deadline, the deadline is
+// request.timeout.ms from now.
 func (c *Consumer) send(k call, cmd protocol.Command) {
 	c.tokens++
 	k.token, k.sent, k.generation = c.tokens, c.now, c.generation

@@ -12,8 +12,8 @@ type application struct {
 	stopped  bool // whether StopPolling has stopped the poll loop
 	lastPoll protocol.Time
 	hand     []polledRecord // records that the last poll returned
-	handAt   int            // index in hand of the record being processed
-	records  int64          // number of records in hand, counting every record of a run
+	handAt   int            // index of the record being processed, in the field hand
+	records  int64          // total polled records; one entry of the field hand can cover several
 	handFrom int32          // generation in which the records were polled
 	started  protocol.Time
 	syncing  *commit // the pending commitSync, in the phases commitsBefore and commitsAfter
@@ -34,7 +34,7 @@ const (
 	settles // waiting for the replies to ShareAcknowledge
 )
 
-// polledRecord is a record, or a run of consecutive records, that poll returned to the application.
+// polledRecord is one record, or several consecutive records (a "run"), that poll returned to the application.
 type polledRecord struct {
 	part *part
 	fetched
@@ -51,9 +51,9 @@ func (f *fetched) epoch(generation int32) int32 {
 type fetched struct {
 	id         protocol.TopicID // id of the source topic; its name may belong to a new topic by now
 	offset     protocol.Offset
-	end        protocol.Offset // the offset after the record or run
+	end        protocol.Offset // the offset after the last record that this entry covers
 	key, value []byte
-	run        []byte // for a run: the batch that contains its records
+	run        []byte // the batch with the records, if this entry covers several records
 	deliveries int16  // delivery count, in a share group
 	failed     bool   // whether processing failed, in a share group
 }
@@ -182,8 +182,8 @@ func (c *Consumer) collectRecords() bool {
 	return len(c.hand) > 0
 }
 
-// reportsRuns reports whether the consumer can report processed records as runs. This requires that processing
-// takes no time and has no effect per record.
+// reportsRuns reports whether the consumer can report several consecutive records in one event. This requires that
+// processing takes no time and has no effect per record.
 func (c *Consumer) reportsRuns() bool {
 	a := &c.cfg.App
 	return c.cfg.Runs && a.ProcessMs == 0 && a.Commit != CommitBefore && a.CrashAt == CrashNever && c.out == nil && !c.usesPool() && !a.canFail()
@@ -250,8 +250,8 @@ func (c *Consumer) commitSync(while doing) {
 	}
 }
 
-// finishCommitSync resumes the application after commitSync. With commit=before, a failed commit rewinds to the
-// polled records without processing them.
+// finishCommitSync resumes the application after commitSync. If the commit failed and commit=before is set, the
+// application does not process the polled records. It seeks back to read them again.
 func (c *Consumer) finishCommitSync() {
 	m := c.syncing
 	c.syncing = nil

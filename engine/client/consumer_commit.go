@@ -82,8 +82,9 @@ func (c *Consumer) commitPositions(why commitReason) *commit {
 	return m
 }
 
-// offsetsToCommit returns the offset to commit for each partition, normally its position. It uses the processed
-// offset instead for Commit and Close, which can interrupt processing, and for a thread pool without auto commit.
+// offsetsToCommit returns the offset to commit for each partition, normally its position. In two cases it uses the
+// offset after the last processed record: for Commit and Close, which can interrupt processing, and for a thread
+// pool without auto commit.
 func (c *Consumer) offsetsToCommit(why commitReason) (list []protocol.CommitOffset) {
 	for _, p := range c.parts {
 		o := p.position
@@ -151,7 +152,7 @@ func (c *Consumer) handleCommitReply(k *call, r *protocol.Reply) {
 			c.markCoordinatorUnknown()
 		}
 	case r != rejoins || !current || c.isModern() || c.state == alone:
-		c.commitFailed(m, code) // Membership changes are left to the heartbeats.
+		c.commitFailed(m, code) // Heartbeat replies, not this reply, change the membership.
 	case code == protocol.RebalanceInProgress:
 		c.rejoin = true
 		c.commitFailed(m, code)
@@ -221,7 +222,7 @@ func (c *Consumer) Closed() bool { return c.ended == Closed }
 // Ended reports whether the consumer has stopped permanently, because it was closed or had a fatal error.
 func (c *Consumer) Ended() bool { return c.ended != 0 && c.ended != Closing }
 
-// startClosing begins the shutdown of the consumer, which will end in the given state.
+// startClosing begins the shutdown of the consumer. The parameter "as" is the consumer's state after the shutdown.
 func (c *Consumer) startClosing(as ConsumerState) {
 	c.ended, c.endWith = Closing, as
 	c.clearPolledRecords()

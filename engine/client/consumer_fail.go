@@ -27,7 +27,8 @@ const (
 	HeaderGroup     = "__dlq.errors.group"
 )
 
-// failing holds the application's backoff before it retries a failed record. It does not poll until restTo.
+// failing holds the application's backoff before it retries a failed record. The application does not poll before
+// the time restTo.
 type failing struct{ restTo protocol.Time }
 
 // Remedy returns the application's reaction to a record that it fails to process.

@@ -22,8 +22,8 @@ func (c *Consumer) canSendTo(p *part, broker int32) bool {
 }
 
 // handlePartitionError schedules a retry for a partition, or fails the consumer if the error is not retriable. All
-// partitions of one reply share retryAt, which starts as 0. Separate backoffs would cost one poll and one request
-// per partition.
+// partitions of one reply share one retry time, *retryAt, which the caller initializes to 0. With separate retry
+// times, each partition would need its own poll and request.
 func (c *Consumer) handlePartitionError(kind callKind, p *part, code protocol.Code, retryAt *protocol.Time) {
 	if code != protocol.None && !reactionTo(kind, code).isRetry() {
 		c.fail(Fact{Code: code, Topic: p.topic, ID: p.id, Partition: p.index, Offset: p.position})
@@ -35,7 +35,8 @@ func (c *Consumer) handlePartitionError(kind callKind, p *part, code protocol.Co
 	c.retryPart(p, retryAt)
 }
 
-// retryPart delays a partition's next request until *retryAt. If *retryAt is 0, it first sets it from the backoff.
+// retryPart delays a partition's next request until *retryAt. If *retryAt is 0, retryPart first sets *retryAt to
+// the end of the partition's backoff.
 func (c *Consumer) retryPart(p *part, retryAt *protocol.Time) {
 	if *retryAt == 0 {
 		*retryAt = c.retryAt(&p.failures)
@@ -89,7 +90,8 @@ func (c *Consumer) busyBrokers(a, b callKind) (busy []int32) {
 	return busy
 }
 
-// addPart adds a partition to the call for broker to, and appends that call to calls if it is missing.
+// addPart adds a partition to the request for one broker. The parameter "to" is the broker id. If calls has no
+// request for that broker yet, addPart appends a new request.
 func addPart(calls []call, kind callKind, to int32, p *part) []call {
 	at := lists.Index(len(calls), func(i int) bool { return calls[i].to == to })
 	if at < 0 {

@@ -43,7 +43,7 @@ func TestLeaveRebalancesAtOnce(t *testing.T) {
 	w.produce("orders", 5, 7)
 	w.run(11_000)
 	c.c.Close(w.now)
-	w.run(15_000) // enough for the others' heartbeats, far below the session timeout
+	w.run(15_000) // enough for a heartbeat of each other member; far below the session timeout
 	if !c.c.Closed() || c.see().State != client.Closed {
 		t.Errorf("state of c after Close: got %d, want Closed", c.see().State)
 	}
@@ -77,12 +77,12 @@ func TestFrozenConsumerFindsItsPartitionsLost(t *testing.T) {
 	w := newWorld(t)
 	w.topic("orders", 2)
 	a, b := w.start("a", "session.timeout.ms=6000"), w.start("b", "session.timeout.ms=6000")
-	w.run(10_300) // just after a's fetch was answered
+	w.run(10_300) // just after the fetch of consumer "a" was answered
 	w.lose = func(m *member, _ protocol.Command) (bool, bool) { return m == a, m == a }
 	for len(w.flights) > 0 {
 		w.deliverFlight()
 	}
-	w.disconnectSession(a.session) // disconnect a, so that it gets no replies while frozen
+	w.disconnectSession(a.session) // disconnect consumer "a", so that it gets no replies while frozen
 	a.frozen = true
 	w.run(30_000)
 	w.lose = nil
@@ -232,7 +232,7 @@ func TestCooperativeKeepsProcessingDuringARebalance(t *testing.T) {
 	if slow.owns() == "orders-1" {
 		slowPart, freePart = 1, 0
 	}
-	w.produce("orders", slowPart, 1) // This record keeps slow busy for 8 s, which delays the rebalance.
+	w.produce("orders", slowPart, 1) // Consumer "slow" needs 8 s for this record, which delays the rebalance.
 	w.run(10_100)
 	w.start("c", strategy)
 	w.run(14_000)

@@ -2,9 +2,9 @@ package client
 
 import "partita/engine/protocol"
 
-// VisitFetched calls visit for the records that the consumer has fetched and may still process. Each call stands
-// for the records of a partition from an offset on, and a partition can be visited several times. Revoked
-// partitions are included while the application still processes their records. After Close, nothing is visited.
+// VisitFetched calls visit for the records that the consumer has fetched and may still process. Each call passes a
+// partition and the first offset of such records. A partition can be visited several times. Revoked partitions are
+// included while the application still processes their records. After Close, nothing is visited.
 func (c *Consumer) VisitFetched(visit func(id protocol.TopicID, index protocol.Partition, from protocol.Offset)) {
 	if c.ended != 0 {
 		return

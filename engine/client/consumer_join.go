@@ -64,7 +64,7 @@ func (c *Consumer) prepareJoin() bool {
 }
 
 // commitBeforeRevoking runs the auto commit before partitions are revoked. It returns false while the commit is
-// pending, for at most max.poll.interval.ms.
+// pending. It stops waiting for the commit after max.poll.interval.ms.
 func (c *Consumer) commitBeforeRevoking() bool {
 	if c.commitsInPoll() && c.prepareTill == 0 {
 		c.prepareTill = c.now.Plus(protocol.Time(c.cfg.MaxPollIntervalMs))
@@ -80,8 +80,8 @@ func (c *Consumer) commitBeforeRevoking() bool {
 	return true
 }
 
-// revokePartitions removes the partitions for which gone returns true, and reports each with a fact of the given
-// kind.
+// revokePartitions removes the partitions for which the function gone returns true. For each partition it emits an
+// event (Fact) of the given kind.
 func (c *Consumer) revokePartitions(kind FactKind, gone func(*part) bool) {
 	epoch := c.generation
 	if epoch < 0 {

@@ -108,8 +108,8 @@ func (t *topic) racksOf(partition int) (racks []string) {
 }
 
 // sameForAssignor reports whether two snapshots of a topic's metadata are equal for the assignor, so no rebalance
-// is needed. With client.rack, a partition that moved to another rack needs a rebalance. A broker that stops or
-// restarts does not (ConsumerCoordinator.MetadataSnapshot).
+// is needed. With client.rack, a rebalance is needed if a partition has moved to another rack, but not if a broker
+// stops or restarts (ConsumerCoordinator.MetadataSnapshot).
 func (c *Consumer) sameForAssignor(a, b topic) bool {
 	if a.name != b.name || a.count != b.count {
 		return false
@@ -117,8 +117,9 @@ func (c *Consumer) sameForAssignor(a, b topic) bool {
 	return c.cfg.ClientRack == "" || !lists.Any(int(a.count), func(p int) bool { return a.hasOtherRack(&b, p) || b.hasOtherRack(&a, p) })
 }
 
-// hasOtherRack reports whether a partition has a replica in a rack in snapshot t, but none in that rack in
-// snapshot other. It ignores replicas whose broker is down in other.
+// hasOtherRack compares a partition in two metadata snapshots, t and other. It reports whether some rack has a
+// replica in the first snapshot but not in the second. It ignores replicas whose broker is down in the second
+// snapshot.
 func (t *topic) hasOtherRack(other *topic, partition int) bool {
 	return slices.ContainsFunc(t.leaders[partition].Replicas, func(id int32) bool {
 		rack, _ := t.rackOf(id)

@@ -27,7 +27,7 @@ type membership struct {
 	assigned     bool   // whether an assignment is waiting for poll
 
 	leads   bool
-	divided []topic // the topic metadata that the group leader last assigned from
+	divided []topic // the topic metadata that the group leader used for its last assignment
 
 	lastGiven      []assign.TopicPartitions // the last assignment, for the sticky assignors' user data
 	lastGeneration int32
@@ -174,7 +174,7 @@ func (c *Consumer) handleLostMembership(code protocol.Code) {
 }
 
 // resetMembership is Java's resetStateAndRejoin. The next poll reports all partitions as lost and rejoins, even if
-// it has already prepared a join. With memberToo, the member id is cleared as well.
+// the consumer has already prepared a join. If memberToo is true, the member id is cleared as well.
 func (c *Consumer) resetMembership(memberToo bool) {
 	c.state, c.generation, c.protocol = unjoined, -1, ""
 	c.rejoin, c.needsPrepare, c.joinAnswered, c.assigned = true, true, false, false

@@ -20,8 +20,9 @@ func (c *Consumer) isModern() bool {
 	return c.cfg.GroupProtocol == "consumer" && c.cfg.Assigned == nil || c.cfg.Share
 }
 
-// newMemberID returns a random member id in the format of Kafka's Uuid: 16 bytes in base64. A consumer group
-// member without a seed returns "". The coordinator then creates the id, as in the first version of the protocol.
+// newMemberID returns a random member id in the format of Kafka's Uuid: 16 bytes in base64. It returns "" if the
+// consumer has no random seed and is not a share consumer. The coordinator then creates the id, as in the first
+// version of the protocol.
 func (c *Consumer) newMemberID() string {
 	if c.cfg.Seed == 0 && !c.cfg.Share {
 		return ""
@@ -82,7 +83,7 @@ func (c *Consumer) sendGroupHeartbeat() {
 		cmd.Owned = c.ownedByID()
 	}
 	c.tell, c.owns, c.hurry = false, false, false
-	c.beatAt = c.now.Plus(protocol.Time(c.cfg.HeartbeatIntervalMs)) // until the reply sets the interval
+	c.beatAt = c.now.Plus(protocol.Time(c.cfg.HeartbeatIntervalMs)) // the configured interval applies until the reply sets one
 	c.send(call{kind: callBeat, to: -c.coordinator}, c.heartbeatCommand(cmd))
 }
 

@@ -17,8 +17,8 @@ type output struct {
 // outTokens is the token bit that marks requests from the application's producer.
 const outTokens protocol.Token = 1 << 50
 
-// maxBlockMs is the producer's max.block.ms, after which Java's sendOffsetsToTransaction fails. This also ends the
-// retries when the coordinator keeps rejecting the offsets of a deleted topic.
+// maxBlockMs is the producer's max.block.ms, after which Java's sendOffsetsToTransaction fails. This limit also
+// ends the retries when the coordinator keeps rejecting the offsets of a deleted topic.
 const maxBlockMs = 60_000
 
 // CrashPoint is the step at which the application crashes (crash.at).
@@ -100,7 +100,8 @@ func (c *Consumer) write(topic string, h *polledRecord, headers []batch.RecordHe
 	c.unsettled++
 }
 
-// runProducer ticks the application's producer, and forwards its facts and requests through the consumer.
+// runProducer calls Tick on the application's producer. It adds the producer's events and requests to the
+// consumer's own lists.
 func (c *Consumer) runProducer() {
 	if c.out == nil || c.crashed {
 		return
@@ -148,8 +149,8 @@ func (c *Consumer) beginTransaction() bool {
 	return c.out.Begin(c.now) == nil
 }
 
-// finishOutput advances the steps after a poll's records are processed, until the output is committed or rolled
-// back. It returns when a step has to wait.
+// finishOutput runs the steps that follow the processing of a poll's records, until the output records are
+// committed or rolled back. It returns early when a step has to wait.
 func (c *Consumer) finishOutput() {
 	for c.out != nil && c.ended == 0 {
 		before := c.doing

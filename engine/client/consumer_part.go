@@ -30,7 +30,7 @@ type part struct {
 	epoch     int32           // leader epoch of the last returned record; -1 if unknown
 
 	lead       leader // the leader according to the metadata
-	seen       leader // the leader for which the position is valid; can lag behind lead
+	seen       leader // the leader for which the position is valid; can be outdated
 	preferred  int32  // preferred read replica (KIP-392); 0 means the leader
 	preferTill protocol.Time
 
@@ -68,7 +68,8 @@ func (c *Consumer) discardFetched(p *part) {
 	p.forgetFetched()
 }
 
-// forgetFetched is like discardFetched, but leaves the update of the queue to the caller.
+// forgetFetched discards the partition's buffered records. The caller must remove the partition from
+// Consumer.queue.
 func (p *part) forgetFetched() {
 	p.bytes, p.at, p.left, p.aborted, p.shared, p.queued = nil, nil, 0, AbortFilter{}, nil, false
 }
@@ -112,8 +113,8 @@ func (c *Consumer) deliverRecords(p *part) bool {
 	return true
 }
 
-// deliverRun delivers the rest of the current batch as one run, up to max.poll.records. It does not decode the
-// records, because a batch without gaps has consecutive offsets.
+// deliverRun passes the rest of the current batch to the application as a single entry, up to max.poll.records. It
+// does not decode the records, because a batch without gaps has consecutive offsets.
 func (c *Consumer) deliverRun(p *part) {
 	after := protocol.Offset(p.header.NextOffset())
 	next := after - protocol.Offset(p.left)

@@ -118,7 +118,7 @@ func (c *Consumer) handleOffsetFetchReply(r *protocol.Reply) {
 			c.offsetsAt = c.retryAt(&c.offsetsFail) // retry, for example after UNSTABLE_OFFSET_COMMIT
 		case o.Code == protocol.None && o.Offset >= 0:
 			c.setPosition(p, o.Offset)
-			p.committed, p.epoch, p.seen = o.Offset, o.LeaderEpoch, unknownLeader // unknownLeader triggers validation
+			p.committed, p.epoch, p.seen = o.Offset, o.LeaderEpoch, unknownLeader // an unknown leader makes the consumer validate the position
 		case o.Code != protocol.None:
 			c.fail(Fact{Code: o.Code, Topic: p.topic, ID: p.id, Partition: p.index})
 			return

@@ -50,7 +50,7 @@ func (s *shareSession) advanceOrReset(ok bool) {
 	}
 }
 
-// acknowledge queues an acknowledgement for the offsets first to last. The queue stays sorted by offset.
+// acknowledge queues an acknowledgement for the offset range [first, last]. The queue stays sorted by offset.
 func (p *part) acknowledge(first, last protocol.Offset, t protocol.AckType) {
 	i := len(p.acks)
 	for i > 0 && p.acks[i-1].First > first {
@@ -132,8 +132,8 @@ func (c *Consumer) shareFetch() {
 	}
 }
 
-// missing returns the set of partitions that are in list but not in other. It compares topic id and index, so a
-// partition from an earlier assignment still matches.
+// missing returns the partitions of the first list that are not in the second list. It compares topic id and
+// index, not pointers, so a partition from an earlier assignment still matches.
 func missing(list, other []*part) map[*part]bool {
 	if slices.Equal(list, other) {
 		return nil
@@ -168,7 +168,8 @@ func (p *part) takeAcks() protocol.SharePart {
 	return protocol.SharePart{Topic: p.id, Partition: p.index, Acks: acks}
 }
 
-// shareCallsByLeader returns one call for each leader that can get a request now, with that leader's partitions.
+// shareCallsByLeader groups the assigned partitions by leader, and returns one unsent request for each leader. It
+// skips leaders that cannot get a request now.
 func (c *Consumer) shareCallsByLeader() (asked []call) {
 	busy := c.busyBrokers(callShare, callSettle)
 	for _, p := range c.parts {
@@ -229,8 +230,8 @@ func (c *Consumer) ownedPartByID(id protocol.TopicID, index protocol.Partition) 
 	return nil
 }
 
-// bufferAcquired buffers the acquired records of a reply, and acknowledges acquired offsets without a record as
-// gaps. It returns false if the bytes are corrupt.
+// bufferAcquired buffers the acquired records of a reply. If an acquired offset has no record, it acknowledges
+// that offset as a gap. It returns false if the bytes are corrupt.
 func (c *Consumer) bufferAcquired(p *part, got *protocol.SharedPart) bool {
 	var r batch.Record
 	runs := got.Acquired

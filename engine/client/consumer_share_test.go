@@ -25,7 +25,7 @@ func newShares(t *testing.T, partitions int32, each int) *world {
 	return w
 }
 
-// processed returns how many of total records were processed never, once and more than once.
+// processed counts how many records were processed never, once and more than once. total is the number of records.
 func (w *world) processed(total int) (never, once, again int) {
 	for _, n := range w.times {
 		if n == 1 {

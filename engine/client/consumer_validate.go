@@ -3,8 +3,8 @@ package client
 import "partita/engine/protocol"
 
 // checkLeaderChange starts to validate a partition's position if its leader or leader epoch has changed. The new
-// leader's log can end before the position, because an unclean election or acks below all can lose records. The
-// consumer therefore asks the leader for the end offset of the last record's epoch (KIP-320).
+// leader's log can end before the position, because records can be lost in an unclean election or with acks=0 or
+// 1. The consumer therefore asks the leader where the leader epoch of its last record ends (KIP-320).
 func (c *Consumer) checkLeaderChange(p *part) {
 	if p.lead == p.seen || p.lead.broker < 0 {
 		return

@@ -10,8 +10,9 @@ import (
 
 var errEnded = errors.New("the consumer is closed")
 
-// Size returns the consumer's approximate memory usage in bytes. It excludes fetched records, which alias the
-// logs. Reused slices count with their capacity, which grows with the number of partitions.
+// Size returns the consumer's approximate memory usage in bytes. It excludes fetched records, because they share
+// memory with the brokers' logs. For reused slices it counts the capacity, which grows with the number of
+// partitions.
 func (c *Consumer) Size() int64 {
 	return size.Consumer + size.Assigned*int64(len(c.parts)) +
 		size.List(c.facts[:cap(c.facts)]) + size.List(c.calls[:cap(c.calls)]) + size.List(c.requests[:cap(c.requests)])
@@ -52,8 +53,8 @@ func (c *Consumer) viewState() ConsumerState {
 	return Starting
 }
 
-// InHand calls visit for each record of a partition that poll has returned and the application has not processed,
-// oldest first, until visit returns false. Key and value are valid only until the next Tick or Reply.
+// InHand calls visit for each record of a partition that is polled but not yet processed. It starts with the
+// oldest record and stops when visit returns false. Key and value are valid only until the next Tick or Reply.
 func (c *Consumer) InHand(id protocol.TopicID, index protocol.Partition, visit func(o protocol.Offset, key, value []byte) bool) {
 	for i := range c.working {
 		h := &c.working[i]

@@ -9,15 +9,15 @@ import (
 	"partita/engine/ascii"
 )
 
-// option maps the Kafka name of a setting to the config field that stores it: num, text or flag. Options with
-// special set need their own conversion.
+// option maps the Kafka name of a setting to the config field that stores it. One of the fields num, text and flag
+// points to that config field. If the field special is set, the setting has its own conversion code.
 type option struct {
 	name    string
 	num     *int64
 	min     int64
 	max     int64
 	text    *string
-	words   []string // allowed values of text; nil allows any non-empty string
+	words   []string // allowed values of a text setting; nil allows any non-empty string
 	flag    *bool
 	special uint8
 }

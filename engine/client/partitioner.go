@@ -14,9 +14,9 @@ type Partitioner interface {
 	// partition.
 	Partition(topic protocol.TopicID, key []byte, partitions int32) int32
 
-	// Wrote is called after a record was added to partition p, with the bytes that the batch grew by and whether
-	// it is now full. It is also called with 0 bytes before a record starts a new batch. If that call returns
-	// true, the producer calls Partition again.
+	// Wrote is called after a record was added to partition p. bytes is the growth of the batch, and full says
+	// whether the batch is now full. Wrote is also called with 0 bytes before a record starts a new batch. If that
+	// call returns true, the producer calls Partition again.
 	Wrote(topic protocol.TopicID, p protocol.Partition, bytes int, full bool, partitions int32) bool
 
 	// Clone returns an independent copy of the partitioner in its current state.
@@ -92,8 +92,8 @@ func (s *sticky) growTopics(topic protocol.TopicID) {
 }
 
 // Wrote follows Java's BuiltInPartitioner. It switches to a random partition after batch.size bytes, including
-// batch headers. While a batch is still open, it waits until twice that size. The KIP-480 variant switches for
-// each new batch, always to a different partition.
+// batch headers. If the current batch is not full yet, the switch is delayed, at most until twice batch.size. The
+// KIP-480 variant switches for each new batch, always to a different partition.
 func (s *sticky) Wrote(topic protocol.TopicID, p protocol.Partition, bytes int, full bool, partitions int32) bool {
 	if int(topic) >= len(s.topics) || !s.topics[topic].chosen || s.topics[topic].part != int32(p) {
 		return false

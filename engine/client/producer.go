@@ -26,7 +26,7 @@ type Producer struct {
 	spare    []*producerBatch
 	sent     []*producerBatch // batches in flight, oldest first
 	rounds   []round          // the produce requests that contain the batches in flight
-	serial   uint64           // counter for the serial numbers of rounds
+	serial   uint64           // counter for the serial numbers of produce requests
 	requests []Request
 	facts    []Fact
 	token    protocol.Token
@@ -50,8 +50,8 @@ type ProducerView struct {
 	Fault      protocol.Code // the error that caused the state AbortableError or FatalError
 }
 
-// producerTopic is the producer's state for one topic. Records sent before the topic's metadata has arrived wait
-// in early.
+// producerTopic is the producer's state for one topic. Until the topic's metadata arrives, new records wait in the
+// field early.
 type producerTopic struct {
 	name  string
 	id    protocol.TopicID
@@ -72,12 +72,12 @@ type producerPart struct {
 	lead     leader
 
 	// State of an idempotent producer for this partition.
-	id         int64 // producer id that, with epoch, the sequence numbers belong to
+	id         int64 // the sequence numbers are valid for this producer id and the epoch below
 	epoch      int16
 	next       int32 // sequence number for the next new record
 	acked      int32 // sequence number of the last acknowledged record; -1 if none
 	batches    int64 // number of batches that were assigned a sequence number
-	unresolved bool  // whether a failed batch may or may not have been written
+	unresolved bool  // whether it is unknown if a failed batch was written
 	expected   int32 // the sequence number after the unresolved batch
 	rewrite    bool  // whether the sequence numbers must restart in the next epoch
 }
@@ -105,14 +105,14 @@ type producerBatch struct {
 	token    protocol.Token
 	broker   int32  // broker that the batch is in flight to
 	round    uint64 // serial number of the request that contains the batch
-	sealed   bool   // whether bytes holds the finished batch
-	split    bool   // whether the batch is part of a split, oversized batch
+	sealed   bool   // whether the batch is finished and encoded in the field bytes
+	split    bool   // whether the batch came from splitting an oversized batch
 	cmd      protocol.Produce
 
 	sequenced bool // whether the batch has a sequence number, which retries reuse
 	reset     bool // whether the sequence number was reassigned in a new epoch
 	seq       int32
-	nth       int64 // index of the batch among the partition's sequenced batches
+	nth       int64 // index among the partition's batches that have a sequence number
 	id        int64
 	epoch     int16
 }

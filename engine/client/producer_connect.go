@@ -10,8 +10,8 @@ import "partita/engine/protocol"
 // connectMs is socket.connection.setup.timeout.ms.
 const connectMs = 10_000
 
-// brokerBits is the bit position of the destination broker's id in a token. The producer keeps no other state for
-// a Produce with acks=0.
+// brokerBits is the bit position at which a request token stores the id of the destination broker. The token must
+// carry this id, because the producer keeps no other state for a Produce with acks=0.
 const brokerBits = 40
 
 func tokenFor(broker int32, tok protocol.Token) protocol.Token {

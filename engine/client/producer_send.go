@@ -124,7 +124,7 @@ func (p *Producer) drain(now protocol.Time) bool {
 
 func newRound(serial uint64, broker int32) round { return round{serial: serial, broker: broker} }
 
-// shortQueue is the longest queue in which pop moves the remaining batches to the front.
+// shortQueue is a limit on the queue length. Up to this length, pop shifts the remaining batches to the front.
 const shortQueue = 32
 
 // pop removes and returns the oldest batch of a partition. A short queue is shifted, so that its array is reused.
@@ -324,7 +324,7 @@ func (p *Producer) expire(now protocol.Time) {
 }
 
 // expireBatch fails a batch that is older than delivery.timeout.ms. If the batch was already retried, the broker
-// may have written it, so the partition's sequence is marked as unresolved.
+// may have written it. The partition's next sequence number is then uncertain, so it is marked as unresolved.
 func (p *Producer) expireBatch(b *producerBatch, now protocol.Time) {
 	if b.sequenced && b.attempts > 1 {
 		part := &b.topic.parts[b.part]

@@ -36,9 +36,9 @@ func (p *Producer) inSequence(part *producerPart) bool {
 	return !part.unresolved && (first == nil || !stale && part.batches-first.nth < min(window, p.cfg.MaxInFlight))
 }
 
-// window is the number of batches that a broker remembers for each producer and partition. The producer sends no
-// new batch that is this far ahead of an unanswered batch. Java needs no such check, because TCP keeps responses
-// in order. The simulated network, however, can lose a single response.
+// window is the number of batches that a broker remembers for each producer and partition. The producer does not
+// send a new batch that is 5 or more batches ahead of an unanswered batch. Java needs no such check, because TCP
+// keeps responses in order. The simulated network, however, can lose a single response.
 const window = 5
 
 // firstUnfinishedBatch returns the batch with the lowest sequence number that is in flight or waits for a retry.
@@ -127,8 +127,8 @@ func (p *Producer) mayRetry(b *producerBatch, code protocol.Code) bool {
 			return true // an earlier batch is missing and will be retried too
 		}
 		if part.acked < 0 && part.inFlight > 0 {
-			// A later batch may have reached the broker first. Over TCP the producer would already have that
-			// response.
+			// Retry, because a later batch may have reached the broker first. Over TCP, the producer would already
+			// have the response to that later batch.
 			return true
 		}
 		if p.cfg.TransactionalID == "" {
@@ -156,8 +156,9 @@ func (p *Producer) requestEpochBump(part *producerPart) {
 	p.bump, part.rewrite = true, true
 }
 
-// abandonBatch fails a batch and keeps the resulting sequence gap from blocking later batches. An idempotent
-// producer bumps its epoch if adjust is true. A transactional producer must abort its transaction.
+// abandonBatch fails a batch. This leaves a gap in the sequence numbers, which must not block later batches. So an
+// idempotent producer bumps its epoch if the parameter adjust is true, and a transactional producer must abort its
+// transaction.
 func (p *Producer) abandonBatch(b *producerBatch, now protocol.Time, code protocol.Code, adjust bool) {
 	part := &b.topic.parts[b.part]
 	if p.idempotent {
@@ -175,8 +176,8 @@ func (p *Producer) abandonBatch(b *producerBatch, now protocol.Time, code protoc
 }
 
 // resolveSequences unblocks partitions in which an expired batch may or may not have been written. It waits until
-// the partition has no unfinished batch. Then it bumps the epoch if necessary, which an idempotent producer does
-// without a request.
+// the partition has no unfinished batch. Then it bumps the producer epoch if necessary. A producer without
+// transactions bumps its epoch locally, without a request.
 func (p *Producer) resolveSequences(now protocol.Time) {
 	for _, t := range p.topics {
 		for _, i := range t.busy {

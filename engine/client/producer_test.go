@@ -82,8 +82,8 @@ func (b *bench) run(at protocol.Time) {
 	}
 }
 
-// call runs do on a clone of the producer and then on the producer itself. It checks that both have the same
-// requests and facts afterwards.
+// call applies the function do to a clone of the producer and then to the producer itself. It checks that both
+// have the same requests and events afterwards.
 func (b *bench) call(do func(p *client.Producer)) {
 	clone := b.p.Clone()
 	do(clone)

@@ -87,8 +87,8 @@ var (
 	errNoTransactional = errors.New("Cannot use transactional methods without enabling transactions by setting the transactional.id configuration property")
 )
 
-// transitionTo changes the state on a call by the application. It returns Java's error if the current state is not
-// listed in from.
+// transitionTo changes the transaction state when the application calls a transaction method. The parameter from
+// lists the allowed current states. In any other state, transitionTo returns the same error as the Java client.
 func (p *Producer) transitionTo(to TxnState, from ...TxnState) error {
 	switch {
 	case p.cfg.TransactionalID == "":

@@ -75,7 +75,7 @@ func specificReaction(kind callKind, code protocol.Code) (r reaction, ok bool) {
 	case callSettle:
 		return givesUp, is(protocol.NetworkException, protocol.ShareSessionNotFound, protocol.InvalidShareSessionEpoch,
 			protocol.NotLeaderOrFollower, protocol.FencedLeaderEpoch, protocol.UnknownTopicOrPartition, protocol.UnknownTopicID)
-	case callInitProducer: // Java's TransactionManager, as are the next three cases
+	case callInitProducer: // Java's TransactionManager, for this case and the next three
 		return abortsTxn, is(protocol.TransactionAbortable, protocol.ClusterAuthorizationFailed, protocol.TransactionalIDAuthorizationFailed)
 	case callFindTxn, callFindGroup:
 		return abortsTxn, is(protocol.TransactionAbortable, protocol.GroupAuthorizationFailed)

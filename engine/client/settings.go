@@ -10,8 +10,8 @@ import (
 	"partita/engine/setting"
 )
 
-// Setting describes a client setting for the settings panel. Name is Kafka's name. A valid value is one of Words,
-// or a number from Min to Max, or any text if Min and Max are both 0.
+// Setting describes a client setting for the settings panel. Name is Kafka's name. A valid value is an entry of
+// the field Words, or a number from Min to Max. If Min and Max are both 0, any text is valid.
 type Setting struct {
 	Name, Value, Default string
 	Words                []string
@@ -278,8 +278,8 @@ func (c *ConsumerConfig) Set(name, value string) (err error) {
 	return err
 }
 
-// Set changes a setting by its Kafka name. An invalid value returns Kafka's error text and changes nothing. Check
-// validates combinations of settings.
+// Set changes a setting by its Kafka name. For an invalid value it returns Kafka's error text and changes nothing.
+// Use the method Check to validate combinations of settings.
 func (c *ProducerConfig) Set(name, value string) error {
 	if done, err := checkUnmodelledSetting(name, value); done {
 		return err
@@ -455,7 +455,7 @@ func (c *ConsumerConfig) value(o *option) string {
 	return o.value()
 }
 
-// choice returns words[1] if second is true, and words[0] otherwise.
+// choice returns words[1] if the parameter second is true, and words[0] otherwise.
 func choice(words []string, second bool) string {
 	if second {
 		return words[1]

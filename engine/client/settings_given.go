@@ -16,8 +16,8 @@ var ignoredSettings = []string{"auto.include.jmx.reporter", "bootstrap.servers",
 var fixedSettings = [...][2]string{{"default.api.timeout.ms", "60000"}, {"exclude.internal.topics", "true"}, {"reconnect.backoff.max.ms", "1000"},
 	{"reconnect.backoff.ms", "50"}, {"retry.backoff.max.ms", "1000"}, {"security.protocol", "PLAINTEXT"}}
 
-// checkUnmodelledSetting validates a setting from fixedSettings or ignoredSettings. For any other setting, done is
-// false.
+// checkUnmodelledSetting validates a setting from fixedSettings or ignoredSettings. For any other setting, the
+// result done is false.
 func checkUnmodelledSetting(name, value string) (done bool, err error) {
 	for _, a := range fixedSettings {
 		if a[0] == name && a[1] != value {

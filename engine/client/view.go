@@ -60,8 +60,8 @@ type Fact struct {
 	CRC       uint32          // FactSendFailed: CRC of the batch as last sent; 0 if never sent
 	Key       []byte          // FactProcessed: the record's key, valid until ClearFacts
 	Value     []byte          // FactProcessed: the record's value, valid until ClearFacts
-	// Batch is the uncompressed batch of the records, if a FactProcessed covers several records
-	// (ConsumerConfig.Runs). It is valid until ClearFacts.
+	// Batch is set only if a FactProcessed covers several records (ConsumerConfig.Runs). It is the uncompressed
+	// batch that contains these records, and is valid until ClearFacts.
 	Batch []byte
 }
 
@@ -86,8 +86,8 @@ const (
 	FactCommitted
 	// FactCommitFailed means that an offset commit failed. Fields: Code.
 	FactCommitFailed
-	// FactOffsetReset means that auto.offset.reset was applied. Fields: Offset=new position, End=old position,
-	// which was outside the log, or -1 if the consumer had none.
+	// FactOffsetReset means that auto.offset.reset was applied. Offset is the new position. End is the old
+	// position, which was outside the log, or -1 if the consumer had no position.
 	FactOffsetReset
 	// FactPollTimeout means that the consumer left its group because max.poll.interval.ms expired.
 	FactPollTimeout
@@ -97,8 +97,8 @@ const (
 	FactRejoining
 	// FactFatal means that the consumer or producer stops because of an error. Fields: Code.
 	FactFatal
-	// FactSent means that a producer's batch was acknowledged. Fields: ID, Partition, Offset=base offset or -1 if
-	// unknown, End=Offset plus the number of records.
+	// FactSent means that a producer's batch was acknowledged. It sets ID and Partition. Offset is the base
+	// offset, or -1 if unknown. End is Offset plus the number of records.
 	FactSent
 	// FactSendFailed means that a producer failed to send records. Fields: Code, ID, Partition, End=number of
 	// records, CRC.
@@ -116,16 +116,17 @@ const (
 	FactTxnAborted
 	// FactTxnError means that the producer must abort its transaction. Fields: Code.
 	FactTxnError
-	// FactCrashed means that the process ended at crash.at. Fields: Offset=CrashPoint.
+	// FactCrashed means that the process crashed at the step that the setting crash.at names. Offset holds the
+	// CrashPoint.
 	FactCrashed
-	// FactAcknowledged means that a share consumer acknowledged records. Fields: ID, Topic, Partition, Offset,
-	// End, Epoch=protocol.AckType, Code=INVALID_RECORD_STATE if the lock was lost.
+	// FactAcknowledged means that a share consumer acknowledged records. It sets ID, Topic, Partition, Offset and
+	// End. Epoch holds the protocol.AckType. Code is INVALID_RECORD_STATE if the record lock was lost.
 	FactAcknowledged
 	// FactFailed means that the application could not process a record; see AppConfig.Remedy. Fields: ID, Topic,
 	// Partition, Offset, End, Key, Epoch=number of failed attempts so far.
 	FactFailed
-	// FactTruncated means that the log was truncated below the consumer's position (KIP-320). Fields: ID, Topic,
-	// Partition, Offset=old position, End=the offset where the logs diverge and the consumer continues, or -1 if
-	// auto.offset.reset decides.
+	// FactTruncated means that the log was truncated below the consumer's position (KIP-320). It sets ID, Topic
+	// and Partition. Offset is the old position. End is the offset where the logs diverge; the consumer continues
+	// there. End is -1 if auto.offset.reset chooses the new position.
 	FactTruncated
 )

@@ -29,7 +29,7 @@ func newPipeline(t *testing.T, pairs ...string) *pipeline {
 	return p
 }
 
-// start starts a worker process with crash.at set to crash.
+// start starts a worker process. The parameter crash is its value for the setting crash.at.
 func (p *pipeline) start(crash string) {
 	p.worker = p.world.start("worker", append(p.pairs, "crash.at="+crash)...)
 }

@@ -311,8 +311,8 @@ func (w *world) run(to protocol.Time) {
 	w.now = to
 }
 
-// next returns the time of the next step, and the member if that step is a member's tick. At equal times the
-// cluster goes first, then messages in flight, then members.
+// next returns the time of the next simulation step. If that step is a Tick of a client, it also returns the
+// client. At equal times the cluster goes first, then messages in flight, then clients.
 func (w *world) next() (at protocol.Time, who *member) {
 	at = 1 << 62
 	if d, ok := w.e.Deadline(); ok {
@@ -351,8 +351,8 @@ func (w *world) deliverFlight() {
 	w.call(f.to, func(c machine) { c.Reply(w.now, &r) })
 }
 
-// call runs do on a client. On every fifth call it first runs do on a clone, and checks that both have the same
-// requests and facts afterwards.
+// call applies the function do to a client. On every fifth call it first applies the function to a clone, and
+// checks that both have the same requests and events afterwards.
 func (w *world) call(m *member, do func(c machine)) {
 	w.calls++
 	if w.calls%5 == 0 {
@@ -445,7 +445,7 @@ func (w *world) count(topic string, p protocol.Partition, n, never, again int) {
 	}
 }
 
-// has checks that the member's facts contain text.
+// has checks that the member's recorded events contain the given text.
 func (m *member) has(t testing.TB, text string) {
 	t.Helper()
 	if !strings.Contains(strings.Join(m.facts, "\n"), text) {

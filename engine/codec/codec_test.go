@@ -10,7 +10,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// everyOf returns an empty message for each key that the constructor function of accepts.
+// everyOf calls the given constructor function with every protocol key, and returns the empty messages that it
+// creates.
 func everyOf[T comparable](of func(key byte) T) (all []T) {
 	var none T
 	for key := range 256 {
@@ -65,8 +66,8 @@ func (f *filler) fill(v reflect.Value) {
 // typeName returns the name of the type that v points to.
 func typeName(v any) string { return reflect.TypeOf(v).Elem().Name() }
 
-// TestCodecChangesNothing checks that a tab's connection cannot carry commands that change topics, brokers, ACLs
-// or other groups.
+// TestCodecChangesNothing checks that a browser tab cannot send commands that change topics, brokers, ACLs or
+// other groups.
 func TestCodecChangesNothing(t *testing.T) {
 	for _, c := range []protocol.Command{new(protocol.CreateTopic), new(protocol.DeleteGroups), new(protocol.CrashBroker), new(protocol.CreateACLs), new(protocol.Authenticate)} {
 		func() {
@@ -103,8 +104,8 @@ func filledReplies() []*protocol.Reply {
 	return all
 }
 
-// TestRecorded checks that the commands of a saved run survive a round trip, and that a tab cannot send commands
-// that are only for saved runs.
+// TestRecorded checks that the commands of a saved run (a recorded simulation) survive encoding and decoding. It
+// also checks that a browser tab cannot send commands that are only for saved runs.
 func TestRecorded(t *testing.T) {
 	for _, c := range append(variants(everyOf(newRunCommand)), filledCommands()...) {
 		b, ok := AppendRecorded([]byte("before"), c)

@@ -34,8 +34,8 @@ func DecodeCommand(b []byte) (protocol.Command, error) {
 	return c, nil
 }
 
-// AppendRecorded appends a command of a saved run: any command with a //wire: line. For other commands
-// it returns dst and false.
+// AppendRecorded encodes a command for a saved run (a recorded simulation) and appends it to dst. It supports
+// every command type that has a //wire: line. For other commands it returns dst and false.
 func AppendRecorded(dst []byte, c protocol.Command) ([]byte, bool) {
 	w := wire{b: append(dst, 0)}
 	key, known := w.tabCommand(c)
@@ -68,8 +68,8 @@ func AppendReply(dst []byte, r *protocol.Reply) []byte {
 	return dst
 }
 
-// AppendReplyWithin is like AppendReply, but returns dst and false if the encoded reply is longer than most bytes.
-// If most is 0, the length is not limited.
+// AppendReplyWithin is like AppendReply, but the parameter most limits the encoded size in bytes; 0 means no
+// limit. If the reply is too long, it returns dst and false.
 func AppendReplyWithin(dst []byte, r *protocol.Reply, most int) ([]byte, bool) {
 	w := wire{b: append(dst, noBody)}
 	if most > 0 {

@@ -11,8 +11,8 @@ package codec
 
 import "partita/engine/batch"
 
-// wire encodes or decodes the fields of a command or reply, so that one walk over the fields serves both
-// directions. After the first error, bad is true and every read returns zero.
+// wire encodes or decodes the fields of a command or reply. The same code visits the fields in both directions.
+// After the first error, the field bad is true and every read returns zero.
 type wire struct {
 	b    []byte // the output so far, or the remaining input
 	most int    // size limit of the output in bytes; 0 means no limit
@@ -100,8 +100,9 @@ func (w *wire) flag(v *bool) {
 	w.bad = w.bad || n>>1 != 0
 }
 
-// list encodes or decodes the length of *s, and returns the elements for the caller to walk. least is the minimum
-// size of an element in bytes. list uses it to reject an impossible length before allocating.
+// list encodes or decodes the length of *s, and returns the elements for the caller to encode or decode. The
+// parameter least is the minimum size of an element in bytes. It allows list to reject an impossible length before
+// allocating.
 func list[T any](w *wire, s *[]T, least int) []T {
 	n := int64(len(*s)) + 1
 	if *s == nil {
@@ -132,7 +133,7 @@ func nums[T integer](w *wire, s *[]T) {
 	}
 }
 
-// reader returns the message kind, which is the first byte of b, and a wire that decodes the rest.
+// reader returns the message kind, which is the first byte of b, and a decoder for the remaining bytes.
 func reader(b []byte) (kind byte, w wire) {
 	if len(b) == 0 {
 		return 0, wire{read: true, bad: true}

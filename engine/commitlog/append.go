@@ -24,11 +24,11 @@ const indexEntryBytes = 8
 // Append appends a batch with header h to the log. It sets the batch's base offset and leader epoch. If
 // message.timestamp.type is LogAppendTime, it also sets the timestamp to now.
 //
-// If keep is true, the log may take ownership of bytes. Otherwise it copies them into a buffer from memory, or
-// from make if memory is nil.
+// If keep is true, the log may take ownership of bytes. Otherwise it copies the bytes into a buffer. The function
+// memory allocates that buffer; if memory is nil, Append uses make.
 //
-// Append returns the stored batch, its largest timestamp, and the reason why the batch starts a new segment, or 0.
-// For a new segment the caller sets the jitter with SetJitter.
+// Append returns the stored batch and its largest timestamp. The result began says why the batch starts a new
+// segment, and is 0 otherwise. For a new segment the caller sets the jitter with SetJitter.
 func (l *Log) Append(bytes []byte, h *batch.Header, epoch int32, c *setting.Topic, now int64, keep bool, memory func(int) []byte) (stored []byte, maxTime int64, began Rolled) {
 	stamp := c.Value[setting.TimestampType] == setting.LogAppendTime
 	if maxTime = h.MaxTimestamp; stamp {
@@ -80,9 +80,9 @@ func (s *segment) rollReason(c *setting.Topic, size, maxTime, now int64) Rolled 
 	return 0
 }
 
-// segmentFor returns the piece of the active segment to which a batch of size bytes is appended. It starts a new
-// piece or segment if necessary. If keep is true, a new piece gets no buffer, because it will use the batch's
-// bytes.
+// segmentFor returns the in-memory piece of the active segment that receives the next batch. size is the batch's
+// size in bytes. It starts a new piece or segment if necessary. If the parameter keep is true, a new piece gets no
+// buffer, because it will use the batch's own bytes.
 func (l *Log) segmentFor(size int, maxTime int64, c *setting.Topic, now int64, keep bool, memory func(int) []byte) (*segment, Rolled) {
 	n := len(l.segments)
 	var before *segment
@@ -118,7 +118,8 @@ func (l *Log) segmentFor(size int, maxTime int64, c *setting.Topic, now int64, k
 // SetJitter makes the active segment roll ms milliseconds earlier (segment.jitter.ms).
 func (l *Log) SetJitter(ms int64) { l.segments[len(l.segments)-1].jitterMs = ms }
 
-// index counts a batch for the offset index, which gets one entry per index.interval.bytes.
+// index updates the entry count of the offset index for a new batch. The index gets one entry per
+// index.interval.bytes.
 func (s *segment) index(size, interval int64) {
 	if s.unindexed > interval {
 		s.indexed, s.unindexed = s.indexed+1, 0

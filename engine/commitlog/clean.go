@@ -21,7 +21,7 @@ type cleaner struct {
 	offsets   []int64
 	producers *Producers
 	out       []*segment
-	kept      int64        // total size of out, in bytes
+	kept      int64        // total size of the output segments, in bytes
 	header    batch.Header // header of the batch in buf
 	buf       []byte
 
@@ -57,9 +57,9 @@ func (c *cleaner) txn(producer int64) *walkedTxn {
 	return nil
 }
 
-// walk updates the transaction state with a batch and reports whether the batch's records can be discarded. That
-// is true for the records of an aborted transaction, and for the marker of a transaction with no records left. It
-// follows Kafka's CleanedTransactionMetadata.
+// walk updates the transaction state with a batch and reports whether the batch's records can be discarded. The
+// records of an aborted transaction can be discarded. A marker can be discarded if its transaction has no records
+// left. This follows Kafka's CleanedTransactionMetadata.
 func (c *cleaner) walk(h *batch.Header, bytes []byte) (discard bool) {
 	for len(c.aborted) > 0 && int64(c.aborted[0].First) <= h.LastOffset() {
 		c.begin(walkedTxn{AbortedTxn: c.aborted[0], aborted: true})
@@ -101,7 +101,7 @@ func (c *cleaner) walkMarker(t *walkedTxn, bytes []byte) (discard bool) {
 	return discard
 }
 
-// index records the newest offset of each key in a segment, starting at offset from.
+// index records the newest offset of each key in a segment. It ignores offsets below the parameter from.
 func (c *cleaner) index(s *segment, from Offset) {
 	for i := range s.batches {
 		if s.batches[i].last < from {
@@ -160,7 +160,7 @@ func (c *cleaner) expired(h *batch.Header) bool {
 // header of such a batch.
 func (c *cleaner) lastOfProducer(h *batch.Header) bool {
 	p := c.producers.Lookup(h.ProducerID)
-	if p == nil || p.Count == 0 { // the producer has written at most a marker in its epoch
+	if p == nil || p.Count == 0 { // the producer has no data batch in its current epoch
 		return p != nil && h.IsControl() && p.Epoch == h.ProducerEpoch
 	}
 	b := &p.batches[p.Count-1]

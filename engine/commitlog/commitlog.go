@@ -39,8 +39,8 @@ package commitlog
 // Offset is the position of a record in a partition, counted from 0. The value -1 means no offset.
 type Offset int64
 
-// Log is a sequence of record batches. It holds a partition's log, or the batches that only one replica has. The
-// zero value is an empty log that starts at offset 0.
+// Log is a sequence of record batches. It holds either a partition's whole log, or only the batches that exist on
+// a single replica. The zero value is an empty log that starts at offset 0.
 type Log struct {
 	Start    Offset // log start offset; earlier records cannot be read
 	End      Offset // log end offset
@@ -100,12 +100,12 @@ func (l *Log) Read(o, end Offset, limit int64) (batches []byte, next Offset) {
 type Fill struct {
 	End  Offset // the offset after the batches that fit so far
 	Room int64  // bytes still available in the response
-	some bool   // a batch was added; the first batch may exceed Room
+	some bool   // whether a batch was added; only the first batch may exceed Room
 	full bool
 }
 
-// Fill advances f over the batches below offset stop, as long as they fit. If all of them fit, f.End reaches stop,
-// and the caller can continue with f in another log.
+// Fill adds the batches below the offset stop to the response size in f, as long as they fit. If all of them fit,
+// f.End reaches stop. The caller can then continue to fill f from another log.
 func (l *Log) Fill(f *Fill, stop Offset) {
 	for i := l.segmentAt(f.End); i < len(l.segments) && f.End < stop && !f.full; i++ {
 		s := l.segments[i]

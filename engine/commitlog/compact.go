@@ -10,9 +10,9 @@ import (
 // Cleanable is the range of a log that compaction would process, as Kafka's LogCleanerManager computes it.
 type Cleanable struct {
 	From, To     Offset // the first dirty offset, and the offset where compaction would stop
-	pieces       int    // number of segment pieces below To
+	pieces       int    // number of in-memory segment pieces below the offset To
 	clean, dirty int64  // sizes of the clean and the dirty part, in bytes
-	oldest       int64  // earliest first-batch timestamp of any dirty segment, or 0
+	oldest       int64  // smallest timestamp among the dirty segments' first batches, or 0
 }
 
 // Cleanable returns the range that can be compacted now. The range excludes the active segment. It ends at the
@@ -103,8 +103,8 @@ func (ps *Producers) abortedFrom(from, to Offset) []AbortedTxn {
 	return list
 }
 
-// forgetAborted removes a transaction from the aborted index if its marker is below the given offset and it is not
-// in live, the transactions that still have records.
+// forgetAborted removes transactions from the aborted index if their marker is below the given offset. It keeps
+// the transactions in the parameter live, because they still have records.
 func (ps *Producers) forgetAborted(below Offset, live []AbortedTxn) {
 	kept := ps.Aborted[:0:0]
 	for _, a := range ps.Aborted {

@@ -308,7 +308,8 @@ var compactionFields = []struct{ name, text string }{
 	{"both kinds of marker", markers("COMMIT", "ABORT")},
 }
 
-// markers returns a test case with two transactions. first and second are the marker kinds that it expects.
+// markers returns a test case with two transactions. The parameters are the expected marker kinds of the two
+// transactions.
 func markers(first, second string) string {
 	return strings.NewReplacer("FIRST", first, "SECOND", second).Replace(`{"what":"compaction","now":5000,"abortedTransactions":[{"producerId":6,"firstOffset":2}],"segments":[{"baseOffset":0,"batches":[
 		{"transactional":true,"producerId":5,"producerEpoch":0,"records":[{"offset":0,"key":"a","value":"1","timestamp":1000}]},

@@ -18,8 +18,8 @@ func (c EpochCache) Latest() int32 {
 	return -1
 }
 
-// Assign records that an epoch begins at offset start. If the epoch is already the latest, it keeps its earlier
-// start. Assign removes entries that conflict with the new entry or have no records.
+// Assign records that an epoch begins at the offset start. If that epoch is already the latest entry, its earlier
+// start offset stays. Assign removes entries that conflict with the new entry or have no records.
 func (c EpochCache) Assign(epoch int32, start Offset) EpochCache {
 	if n := len(c); n > 0 && c[n-1].Epoch == epoch && c[n-1].Start <= start {
 		return c
@@ -30,8 +30,9 @@ func (c EpochCache) Assign(epoch int32, start Offset) EpochCache {
 	return append(c[:len(c):len(c)], EpochStart{epoch, start}) // copy, because a snapshot may share the array
 }
 
-// EndFor returns the largest epoch that is at most the given epoch, and its end offset. end is the log end offset.
-// EndFor returns -1, -1 if the given epoch is negative or newer than the latest.
+// EndFor returns the largest cached epoch that is not above the given epoch, and the offset where that epoch ends.
+// The parameter end is the log end offset. EndFor returns -1, -1 if the given epoch is negative or newer than the
+// latest.
 func (c EpochCache) EndFor(epoch int32, end Offset) (int32, Offset) {
 	if epoch < 0 || epoch > c.Latest() {
 		return -1, -1
@@ -72,7 +73,7 @@ func (c EpochCache) CutStart(start Offset) EpochCache {
 	return cut
 }
 
-// Follow copies from another log's cache the epochs that cover the offsets [from, to).
+// Follow copies the epochs that cover the offsets [from, to) from another log's cache.
 func (c EpochCache) Follow(other EpochCache, from, to Offset) EpochCache {
 	for i := range other {
 		if last := i+1 == len(other); other[i].Start < to && (last || other[i+1].Start > from) {

@@ -30,8 +30,8 @@ func (ps *Producers) MemoryBytes() int64 {
 	return size.Sequence*int64(len(ps.List)) + size.List(ps.Open) + size.List(ps.decided) + size.List(ps.Aborted)
 }
 
-// Blocks calls visit for each array of the log that copies can share, with the address of its first element
-// and its size in bytes.
+// Blocks calls visit for each data array and batch array of the log. Copies of the log can share these arrays.
+// visit gets the address of the array's first element, and the array's size in bytes.
 func (l *Log) Blocks(visit func(id any, bytes int64)) {
 	for _, s := range l.segments {
 		if len(s.batches) > 0 {

@@ -27,7 +27,7 @@ type Producer struct {
 	TxnFirst         Offset // first offset of the open transaction, or -1
 	CoordinatorEpoch int32  // coordinator epoch of the last marker, or -1
 	Epoch            int16
-	Count            int8 // number of used entries in batches, which is ordered oldest first
+	Count            int8 // number of used entries in the array batches (oldest first)
 	batches          [rememberedBatches]ProducerBatch
 }
 
@@ -91,9 +91,9 @@ func (p *Producer) LastSequence() int32 {
 	return p.batches[p.Count-1].last
 }
 
-// Admit checks whether a client's batch may be appended. If the batch duplicates one of the producer's last five,
-// dup is the original. An unknown producer may start at any sequence number, because its state may have expired.
-// For this reason Kafka no longer sends UNKNOWN_PRODUCER_ID.
+// Admit checks whether a client's batch may be appended. If the batch duplicates one of the producer's last five
+// batches, the result dup is the original. An unknown producer may start at any sequence number, because its state
+// may have expired. For this reason Kafka no longer sends UNKNOWN_PRODUCER_ID.
 func (ps *Producers) Admit(h *batch.Header) (dup *ProducerBatch, why Refusal) {
 	p := ps.Lookup(h.ProducerID)
 	if p == nil {
@@ -138,8 +138,8 @@ func (ps *Producers) CheckMarker(id int64, epoch int16, coordinatorEpoch int32) 
 	return 0
 }
 
-// Update records a batch that was appended at offset base. at is the log append time, or -1. Update validates
-// nothing, because the batch is already in the log.
+// Update records a batch that was appended at the offset base. The parameter "at" is the log append time, or -1.
+// Update validates nothing, because the batch is already in the log.
 func (ps *Producers) Update(h *batch.Header, stored []byte, base Offset, at int64) {
 	i, ok := ps.find(h.ProducerID)
 	if !ok {
@@ -212,8 +212,8 @@ func ReadMarker(stored []byte) (batch.EndTxn, bool) {
 	return m, err == nil
 }
 
-// Expire removes producers whose last batch is not newer than before (producer.id.expiration.ms), unless they have
-// an open transaction. It reports whether any producer remains.
+// Expire removes producers that have written nothing after the given time (producer.id.expiration.ms). It keeps
+// producers with an open transaction. It reports whether any producer remains.
 func (ps *Producers) Expire(before int64) bool {
 	kept := ps.List[:0]
 	for i := range ps.List {

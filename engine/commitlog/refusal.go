@@ -91,8 +91,8 @@ type RefusedRecord struct {
 	Why   string // Kafka's error message
 }
 
-// Refused returns the records of a batch that violate the rules, and their total count. The list is cut off after
-// most records. partition is the name to use in the error messages.
+// Refused returns the records of a batch that violate the rules, and their total count. The parameter most limits
+// the length of the list. The parameter partition is the partition's name for the error messages.
 func (l *RecordRules) Refused(bytes []byte, partition string, open Opener, most int) (list []RefusedRecord, count int) {
 	bytes = open.Decompress(bytes)
 	h, err := batch.Parse(bytes)

@@ -15,7 +15,7 @@ const (
 // DeleteOld deletes the oldest segments for as long as the given reason applies, and advances the log start offset
 // (Kafka's UnifiedLog.deleteOldSegments). It never deletes a segment that extends beyond the high watermark. It
 // may delete the active segment; the next append then starts a new segment. It returns the deleted offset range
-// and the bytes freed. from is -1 if nothing was deleted.
+// and the bytes freed. The range starts at -1 if nothing was deleted.
 func (l *Log) DeleteOld(why Deletion, hw Offset, c *setting.Topic, now int64) (from, end Offset, freed int64) {
 	from = -1
 	for len(l.segments) > 0 {

@@ -7,9 +7,9 @@ const chunkBytes = 64 << 10
 // minZeroCopyBytes is the smallest batch size at which Append keeps the caller's bytes instead of copying them.
 const minZeroCopyBytes = chunkBytes / 2
 
-// segment is one in-memory piece of a Kafka segment and holds whole record batches. Written bytes never change or
-// move, because readers and snapshots alias them. A Kafka segment (a file of up to segment.bytes) is a piece with
-// before == 0 and the following pieces with before > 0.
+// segment is one in-memory piece of a Kafka segment (a file of up to segment.bytes). It holds whole record
+// batches. Written bytes never change or move, because readers and snapshots alias them. The field "before" is 0
+// in the first piece of a Kafka segment, and positive in its other pieces.
 type segment struct {
 	base     Offset // offset of the first record
 	data     []byte

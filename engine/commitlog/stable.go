@@ -9,8 +9,8 @@ import (
 // consumers see.
 
 // StableBelow returns the last stable offset of a replica with the given high watermark and log start offset. That
-// is the first offset of the earliest transaction that is open or whose marker is not yet replicated. Without such
-// a transaction it is the high watermark.
+// is the first offset of the earliest unfinished transaction, or the high watermark if all are finished. A
+// transaction is unfinished until its marker is replicated.
 func (ps *Producers) StableBelow(hw, start Offset) Offset {
 	stable := hw
 	if len(ps.Open) > 0 {
@@ -59,8 +59,8 @@ func (ps *Producers) HasAborted(producer int64, at Offset) bool {
 	})
 }
 
-// Rebuild recomputes the state from the log, for a new leader and after a truncation. It keeps producers whose
-// records were all deleted from the start of the log, as Kafka does with its snapshot files.
+// Rebuild recomputes the state from the log, for a new leader and after a truncation. It keeps a producer even if
+// all its records were deleted from the start of the log. Kafka does the same with its snapshot files.
 func (ps *Producers) Rebuild(l *Log) {
 	was := ps.List
 	*ps = Producers{}

@@ -15,8 +15,8 @@ func (open Opener) Decompress(bytes []byte) []byte {
 	return bytes
 }
 
-// FirstSince returns the offset and timestamp of the first record below end whose timestamp is at least ts (Unix
-// milliseconds). It returns -1, -1 if no record matches.
+// FirstSince returns the offset and timestamp of the first record whose timestamp is at least ts (Unix
+// milliseconds). It searches only offsets below the parameter end. It returns -1, -1 if no record matches.
 func (l *Log) FirstSince(ts int64, end Offset, open Opener) (Offset, int64) {
 	for _, s := range l.segments {
 		if s.maxTime < ts {
@@ -39,7 +39,7 @@ func (l *Log) FirstSince(ts int64, end Offset, open Opener) (Offset, int64) {
 }
 
 // Latest returns the offset and timestamp of the first record with the log's largest timestamp. It returns -1, -1
-// if that record is not below end.
+// if that record's offset is at or above the parameter end.
 func (l *Log) Latest(end Offset, open Opener) (Offset, int64) {
 	_, largest := l.measure(0, len(l.segments))
 	if largest < 0 {
@@ -48,9 +48,9 @@ func (l *Log) Latest(end Offset, open Opener) (Offset, int64) {
 	return l.FirstSince(largest, end, open)
 }
 
-// timeIn searches one batch for the first record at or after offset start whose timestamp is at least ts. For a
-// batch that is still compressed, it returns the first such offset and the batch's largest timestamp, as for
-// batches before Kafka 0.10.
+// timeIn searches one batch for the first record with an offset >= start and a timestamp >= ts. It cannot search a
+// compressed batch. For such a batch it returns the first offset >= start and the batch's largest timestamp, as
+// for batches before Kafka 0.10.
 func timeIn(bytes []byte, ts int64, start Offset) (Offset, int64) {
 	h, err := batch.Parse(bytes)
 	if err != nil || Offset(h.LastOffset()) < start {

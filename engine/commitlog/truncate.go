@@ -12,8 +12,8 @@ func (l *Log) CopyTo(c *Log) {
 	}
 }
 
-// Truncate removes all records at or after offset to. It replaces segments instead of modifying them, because
-// snapshots may share them.
+// Truncate removes all records at or after the given offset. It replaces segments instead of modifying them,
+// because snapshots may share them.
 func (l *Log) Truncate(to Offset) {
 	if to >= l.End {
 		return
@@ -52,11 +52,12 @@ func (l *Log) AppendRange(other *Log, from, to Offset) {
 	l.End = to
 }
 
-// FirstUnsynced returns the offset from which the batches below end are not yet flushed to disk. A batch is
-// unflushed if it is newer than since (Unix milliseconds) and does not begin before offset least.
+// FirstUnsynced returns the first offset that is not yet flushed to disk, or the parameter end if all earlier
+// batches are flushed. A batch counts as unflushed if its timestamp is > since (Unix milliseconds) and its first
+// offset is >= least.
 //
-// Only the active segment can have such batches, because a segment is flushed when it rolls. Otherwise compaction
-// could remove a record in favor of a newer record that is then lost.
+// Only the active segment can have unflushed batches, because a segment is flushed when it rolls. Otherwise
+// compaction could remove a record in favor of a newer record that is then lost.
 func (l *Log) FirstUnsynced(end, least Offset, since int64) Offset {
 	if len(l.segments) == 0 {
 		return end
@@ -64,7 +65,7 @@ func (l *Log) FirstUnsynced(end, least Offset, since int64) Offset {
 	for i, active := len(l.segments)-1, l.activeSegment(); i >= active; i-- {
 		s := l.segments[i]
 		for n := s.find(end); n > 0; n-- {
-			if s.batches[n-1].maxTime <= since || s.offset(n-1) < max(least, l.Cleaned) { // The cleaner flushes what it has written.
+			if s.batches[n-1].maxTime <= since || s.offset(n-1) < max(least, l.Cleaned) { // Compacted batches count as flushed.
 				return end
 			}
 			end = s.offset(n - 1)

@@ -6,7 +6,8 @@ import (
 	"partita/engine/sim"
 )
 
-// examineBrokers adds a cause for each kind of fault that brokers have, with its effects on partitions.
+// examineBrokers reports one cause for each kind of broker fault in the cluster, with the fault's effects on
+// partitions.
 func (x *examination) examineBrokers() {
 	var all faults
 	x.findFaults(&all)
@@ -36,7 +37,7 @@ func (x *examination) examineBrokers() {
 	}
 }
 
-// findFaults sorts the unhealthy brokers by their faults.
+// findFaults groups the unhealthy brokers by their kind of fault.
 func (x *examination) findFaults(all *faults) {
 	for i := range x.Brokers {
 		switch b := &x.Brokers[i]; {
@@ -86,7 +87,8 @@ func (x *examination) isCut(a, b int32) bool {
 	return from != nil && to != nil && (slices.Contains(from.CutFrom, b) || slices.Contains(to.CutFrom, a))
 }
 
-// describeDown advises starting the brokers that leaderless partitions wait for, or else all brokers that are down.
+// describeDown describes brokers that are down. If leaderless partitions wait for some of these brokers, it
+// advises starting only those. Otherwise it advises starting all of them.
 func describeDown(x *examination, f *fault) {
 	ids := BrokerList(f.Brokers)
 	f.Text = byNumber(len(f.Brokers), sim.Say("Broker {0} is down.", ids), sim.Say("Brokers {0} are down.", ids))
@@ -122,9 +124,9 @@ func (s *sufferers) hasSuccessors(x *examination) bool {
 	})
 }
 
-// offerLessSafety offers to accept a single replica, and to elect any running replica where none leads. An unclean
-// election alone does not help, because the new leader is still below min.insync.replicas. It returns ""
-// if a partition has no running replica that could be elected.
+// offerLessSafety offers a remedy that sets min.insync.replicas=1 and, for leaderless partitions, forces an
+// unclean election. An unclean election alone does not help, because the new ISR is still below
+// min.insync.replicas. It returns the remedy's label, or "" if a leaderless partition has no running replica.
 func (x *examination) offerLessSafety(f *fault) (label string) {
 	if slices.ContainsFunc(f.has[noLeader].partitions, func(p *Partition) bool {
 		return !slices.ContainsFunc(p.Replicas, func(r Replica) bool { return x.isRunning(r.Broker) })
@@ -193,7 +195,7 @@ func describeSlow(x *examination, f *fault) {
 	}
 }
 
-// describeLeaderless describes partitions that have no leader although no broker that could lead them is faulty.
+// describeLeaderless describes partitions that have no leader, when no broker fault explains that.
 func describeLeaderless(x *examination, f *fault) {
 	has := &f.has[noLeader]
 	f.Partitions = has.names()

@@ -29,8 +29,9 @@ type Report struct {
 // Kind is the type of a cause or of an effect.
 type Kind uint8
 
-// The kinds. Causes of equal tone are reported in this order. A kind that is marked "effect" is a cause of its own
-// only if no other cause explains it.
+// The values of Kind. Causes of equal severity (Tone) are reported in this order. A kind marked "effect" is
+// normally reported as a consequence of another cause. It becomes a separate cause only if no other cause explains
+// it.
 const (
 	Unreachable   Kind = iota // a real cluster cannot be read at all
 	Down                      // a broker is down
@@ -74,19 +75,21 @@ func KindNames() []string { return kindNames[:] }
 // String returns the machine-readable name of the kind, such as "leaderless".
 func (k Kind) String() string { return kindNames[k] }
 
-// Harms reports whether a cause of this kind makes the verdict Wrong.
+// Harms reports whether a cause of this kind makes the cluster unhealthy, so that the verdict is Wrong.
 func (k Kind) Harms() bool { return k != Unreachable && k < Unknown }
 
-// Cause is one thing that is wrong, together with its consequences. All texts are phrases; see sim.Say.
+// Cause is one thing that is wrong, together with its consequences. All its texts are translatable templates,
+// built with sim.Say.
 type Cause struct {
 	Kind    Kind
-	Tone    sim.Tone // ToneBad if records cannot be written or read
+	Tone    sim.Tone // the severity; ToneBad if records cannot be written or read
 	Text    string   // the headline: what is wrong
 	Follows string   // the most severe consequences; may be empty
-	Advice  string   // how the cause can end; describes Remedies[0] if the cause has remedies
-	Label   string   // a few words for Members and Producers if they are at fault, such as "over its quota"; may be empty
-	Why     string   // a question for package why, such as "broker 102"
-	Since   Onset
+	Advice  string   // how to fix the problem; describes Remedies[0] if there are remedies
+	// A short status to show beside the faulty Members and Producers, such as "over its quota". It may be empty.
+	Label string
+	Why   string // the argument for the "why" command, such as "broker 102"
+	Since Onset
 
 	// The following fields say where the cause is.
 	Brokers    []int32
@@ -104,24 +107,25 @@ type Cause struct {
 // MemberRef identifies a member that is at fault.
 type MemberRef struct {
 	Group, Name string
-	ID          string        // empty if the consumer is not a member now
-	From, Until protocol.Time // the period for which the group waits for the member; Until is 0 if it does not wait
+	ID          string // empty if the consumer is not a member now
+	// The period during which the group waits for the member. Until is 0 if the group does not wait.
+	From, Until protocol.Time
 }
 
 // Effect is one consequence of a cause.
 type Effect struct {
 	Kind       Kind
-	Text       string // a sentence that stands alone
-	Label      string // a few words to show beside each of Partitions, such as "no leader"; may be empty
+	Text       string // a complete sentence that needs no context
+	Label      string // a short status for each affected partition, such as "no leader"; may be empty
 	Partitions []protocol.TopicPartition
 	Group      string // the affected group; empty if the effect is on the partitions themselves
 }
 
 // Remedy is a way to end a cause.
 type Remedy struct {
-	Label        string // a phrase for a button, such as "Start broker 103"
-	Lines        string // lines of script, separated by newlines
-	Reconfigures bool   // the lines change a setting, instead of undoing a fault or adding capacity
+	Label        string // the text of the button, such as "Start broker 103"
+	Lines        string // the script commands that apply the remedy, separated by newlines
+	Reconfigures bool   // the remedy changes a setting, instead of undoing a fault or adding capacity
 }
 
 // Has reports whether a cause is of the given kind, or has an effect of that kind.
@@ -142,8 +146,8 @@ func (r *Report) Count() []int {
 	return counts
 }
 
-// RebalanceWait returns a phrase that says which members a group's rebalance waits for, and for how long at most.
-// It returns "" if the group is not waiting.
+// RebalanceWait returns a translatable text that names the members that delay a group's rebalance, and the longest
+// possible delay. It returns "" if the group is not waiting.
 func (r *Report) RebalanceWait(group string) string {
 	for i := range r.Causes {
 		c := &r.Causes[i]
@@ -159,8 +163,9 @@ func (r *Report) RebalanceWait(group string) string {
 	return ""
 }
 
-// Hindrance returns a phrase about the most severe cause that hinders a member through no fault of its application:
-// brokers that stop the member's group, or the member's own quota or network. It returns "" if no such cause exists.
+// Hindrance returns a phrase about the most severe problem that hinders a member from outside its application.
+// That is a broker fault that stops the group, or the member's quota or network. It returns "" if no such problem
+// exists.
 func (r *Report) Hindrance(group, member string) string {
 	for i := range r.Causes {
 		c := &r.Causes[i]

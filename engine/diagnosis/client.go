@@ -9,7 +9,8 @@ import (
 
 // This file finds the faults that any client can have (a bad network, a quota), and the faults of producers.
 
-// examineLinks adds one cause for each client whose network is faulty. Groups and producers add the effects later.
+// examineLinks adds one cause for each client whose network is faulty. The effects are added later, when groups
+// and producers are examined.
 func (x *examination) examineLinks() {
 	for _, l := range x.Links {
 		if x.links[l.Client] != nil {
@@ -36,7 +37,8 @@ func (x *examination) isCutOff(client string, broker int32) bool {
 	})
 }
 
-// unreachableFrom returns a phrase for the brokers that a client cannot reach, or "" if it reaches all of them.
+// unreachableFrom returns a text that names the brokers that a client cannot reach, or "" if it reaches all
+// brokers.
 func (x *examination) unreachableFrom(client string) string {
 	var ids []int32
 	for i := range x.Brokers {
@@ -77,7 +79,8 @@ func (x *examination) examineQuotas() {
 	}
 }
 
-// examineProducer adds a producer to the causes that affect it, and reports if its records are rejected.
+// examineProducer adds a producer to the causes that affect it. It also adds a new cause if the producer's records
+// are rejected.
 func (x *examination) examineProducer(p *Producer) {
 	why := "producer " + word(p.Name)
 	for _, c := range x.causes {

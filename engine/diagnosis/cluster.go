@@ -11,7 +11,7 @@ import (
 // live cluster, and package web/watch for a real cluster. The zero value of a field means "healthy or not known",
 // unless its comment says otherwise.
 type Cluster struct {
-	Now     protocol.Time // in ms, on the same clock as every Onset
+	Now     protocol.Time // in ms, on the same clock as all other times in this struct
 	Brokers []Broker      // all brokers that host a replica, including those that are down
 	Topics  []Topic
 	// Partitions must contain every partition that lacks a leader or an in-sync replica, is being reassigned, or
@@ -26,20 +26,20 @@ type Cluster struct {
 	NoController    bool // no controller answers
 	ControllerSince Onset
 
-	Scripted bool // lines of script can change this cluster, so causes get remedies
-	Live     bool // the clock cannot be advanced, so waiting is not a remedy
+	Scripted bool // script commands can change this cluster, so remedies are offered
+	Live     bool // the cluster runs in real time, so no remedy can skip a wait
 }
 
 // Onset is the time when a state began. The code that fills a Cluster stores this time when the state begins.
 type Onset struct {
 	At     protocol.Time
-	Longer bool // the state already existed at time At, when observation started
+	Longer bool // the state began before At, which is the time when observation started
 }
 
-// Gap is a part of the cluster that could not be read. A cluster with a gap is never called well.
+// Gap is a part of the cluster that could not be read. A cluster with a gap is never reported as healthy.
 type Gap struct {
 	Text   string // a phrase that says what could not be read; unless Total is set, it follows "Cannot tell:"
-	Advice string // a phrase that says how to close the gap; may be empty
+	Advice string // a text that says how to make this part readable; may be empty
 	Since  Onset
 	Total  bool // nothing could be read, so all other facts are from an earlier time
 }
@@ -96,7 +96,7 @@ type Partition struct {
 type Replica struct {
 	Broker  int32
 	InSync  bool
-	Awaited bool // the partition has no leader, and this replica may lead when its broker returns
+	Awaited bool // the partition has no leader, and this replica can become leader when its broker returns
 	Adding  bool // a reassignment is adding this replica
 	Offline bool // the broker is running, but the replica's disk has failed
 }
@@ -122,8 +122,8 @@ type Group struct {
 	Since Onset
 	// Retired is true if the group has no members on purpose, so that unread records are not a problem.
 	Retired bool
-	// Unsure is true if the rebalance waits for only some of the members that are marked Late. The coordinator of
-	// a real classic group does not reveal which members have joined again.
+	// Unsure is true if some members that are marked Late may in fact have rejoined already. The coordinator of a
+	// real classic group does not reveal which members have rejoined.
 	Unsure bool
 	// MembersUnknown is true if the group has members that could not be listed, as in a streams group (KIP-1071).
 	MembersUnknown bool
@@ -152,7 +152,7 @@ const (
 // Member is a member of a group, or a known consumer of the group that is not a member now.
 type Member struct {
 	ID      string // Kafka's member id; empty if the consumer is not a member
-	Name    string // the name for sentences, such as the client id
+	Name    string // the name to show in messages, such as the client id
 	State   MemberState
 	Since   Onset         // when the member entered State
 	Error   protocol.Code // the error of a failed member
@@ -168,22 +168,22 @@ type Member struct {
 // App holds the facts about a consumer's application that no broker can see.
 type App struct {
 	Settings      string // the settings in script syntax, for starting another consumer of the same kind
-	MissingTopic  string // a subscribed topic, if none of the subscribed topics exists
+	MissingTopic  string // set only if no subscribed topic exists: the name of one of them
 	Assigns       bool   // the consumer uses assign()
 	ReadCommitted bool
 	Static        bool  // the consumer has a group.instance.id
 	Modern        bool  // the consumer uses the protocol of KIP-848
-	Deployed      bool  // deploys kill and replace the process
+	Deployed      bool  // simulated deployments kill and replace the process
 	ProcessMs     int64 // the time to process one record
 	Threads       int64
 
 	MaxPollRecords int64
 	MaxPollMs      int64         // max.poll.interval.ms
 	Polled         protocol.Time // the time of the last poll; 0: none
-	Batch          int64         // the size of the last poll in records, while the application processes them
+	Batch          int64         // the record count of the last poll, while these records are being processed
 
 	// The following fields describe the recent batches that took longer than MaxPollMs.
-	Overruns     int64 // how often the consumer has left its group for this reason
+	Overruns     int64 // how often the consumer has left its group because of such a batch
 	OverrunSince Onset
 	OverrunBatch int64 // the number of records in the newest such batch
 	Repeated     int64 // the number of records that the group has processed again since OverrunSince
@@ -196,16 +196,17 @@ type Progress struct {
 	Committed protocol.Offset // -1: none
 	Processed protocol.Offset // the offset after the last record that the owner has processed; -1: not known
 
-	Skipped int64 // the offsets after Committed that the group has skipped; they are not lag
+	Skipped int64 // the number of skipped offsets after Committed; they do not count as lag
 	Paused  bool  // the owner has paused the partition on purpose
 
 	Leader int32           // the partition leader; needed only if Cluster.Links is not empty
 	Start  protocol.Offset // the log start offset
 	End    protocol.Offset // the high watermark; -1: not known
-	// Unreadable is the number of records behind the high watermark. A committed offset among them is still valid.
+	// Unreadable is the number of records between the high watermark and the log end offset. A committed offset in
+	// this range is still valid.
 	Unreadable int64
 
-	// Waiting is true if records have waited for a commit without interruption since WaitingSince.
+	// Waiting is true if the partition has had uncommitted records continuously since WaitingSince.
 	Waiting      bool
 	WaitingSince Onset
 	// Growing is true if the lag has grown from commit to commit since GrowingSince.
@@ -214,9 +215,9 @@ type Progress struct {
 	AheadSince   Onset // when Committed was first seen beyond the end of the log
 
 	// The following fields are needed only if the lag grows in some partition of the group.
-	Rate     int64  // recently written records per second, in thousandths
-	TopKey   string // the key of more than half of the newest records; empty: none
-	KeyShare int64  // the share of TopKey, in percent
+	Rate     int64  // the recent write rate, in thousandths of a record per second
+	TopKey   string // the key that more than half of the newest records have; empty: none
+	KeyShare int64  // the percentage of the newest records that have TopKey
 
 	Open    *Transaction // the oldest open transaction; nil: none
 	Failure *Failure     // the oldest record on which the group's application keeps failing; nil: none

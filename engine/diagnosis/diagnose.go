@@ -42,7 +42,8 @@ func Diagnose(c *Cluster) Report {
 			topics++
 		}
 	}
-	x.several = topics > 1 || !c.Scripted // the command line and the history of a real cluster show no topic
+	// For a real cluster, always name the topic. The command line and the event history have no selected topic.
+	x.several = topics > 1 || !c.Scripted
 	x.examineBrokers()
 	x.examineLinks()
 	x.examineQuotas()
@@ -56,7 +57,7 @@ func Diagnose(c *Cluster) Report {
 	return x.report()
 }
 
-// add adds a cause and returns it for further changes. The default tone is ToneWarn.
+// add adds a cause and returns it for further changes. The default severity is ToneWarn.
 func (x *examination) add(c *Cause) *Cause {
 	if c.Tone == sim.TonePlain && c.Kind != Moving {
 		c.Tone = sim.ToneWarn
@@ -87,7 +88,8 @@ func (x *examination) examineGaps() {
 	}
 }
 
-// addEffect adds a consequence to a cause. An effect that stops records raises the cause's tone.
+// addEffect adds a consequence to a cause. If the effect stops the flow of records, the cause's severity becomes
+// ToneBad.
 func (c *Cause) addEffect(e Effect) {
 	c.Effects = append(c.Effects, e)
 	if e.Group != "" {
@@ -99,8 +101,9 @@ func (c *Cause) addEffect(e Effect) {
 	}
 }
 
-// summarize sorts the effects and sets Follows. Follows has the most severe effect, and one more if that effect
-// adds something: rejected writes always do, and a lack of replicas never does.
+// summarize sorts the effects and sets the summary text c.Follows. The summary names the most severe effect, and a
+// second effect if that is informative. Rejected writes always count as informative; a replica out of the ISR
+// never does.
 func (c *Cause) summarize() {
 	sortByRank(c.Effects, func(e *Effect) int { return int(e.Kind) })
 	effects := c.Effects

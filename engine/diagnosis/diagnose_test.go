@@ -27,7 +27,7 @@ func healthy() *diagnosis.Cluster {
 	return c
 }
 
-// wait lets 30 records wait for a group in orders-0.
+// wait gives a group a lag of 30 records in partition orders-0.
 func wait(g *diagnosis.Group, ms protocol.Time) {
 	p := &g.Progress[0]
 	p.End, p.Waiting, p.WaitingSince = 80, true, ago(ms)
@@ -35,7 +35,8 @@ func wait(g *diagnosis.Group, ms protocol.Time) {
 
 func desert(g *diagnosis.Group) { g.Members, g.Progress[0].Owner, g.Progress[1].Owner = nil, -1, -1 }
 
-// TestFacts checks the verdict and the causes for facts that mostly only real clusters and external clients have.
+// TestFacts checks the verdict and the causes for hand-written inputs. Most of these situations occur only with
+// real clusters or external clients.
 func TestFacts(t *testing.T) {
 	type cluster = diagnosis.Cluster
 	type group = diagnosis.Group

@@ -124,7 +124,8 @@ func (g *groupExam) addCause(c *Cause) *Cause {
 	return g.add(c)
 }
 
-// blame records that members are at fault in a cause, which then also explains the lag of their partitions.
+// blame attributes a cause to the given members. The cause then also explains the lag of these members'
+// partitions.
 func (g *groupExam) blame(c *Cause, members ...*Member) {
 	c.Groups, c.Why = appendOnce(c.Groups, g.Name), "member "+word(g.Name)+" "+word(members[0].Name)
 	for _, m := range members {
@@ -142,8 +143,9 @@ func (g *groupExam) waitsFor(m *Member) bool {
 	return m.Late && g.Phase != Settled && !g.orphaned && (m.State != MemberRunning || g.lasted(g.Since, PatienceMs))
 }
 
-// deadlineFor returns when a rebalance goes on without a member, or 0 if that is not known. The coordinator waits
-// for the longest rebalance timeout of all members, but not beyond the session of a member without heartbeats.
+// deadlineFor returns the time when a rebalance stops waiting for a member, or 0 if that is not known. The
+// coordinator waits for the longest rebalance timeout of all members. If the member sends no heartbeats, the wait
+// ends earlier, when its session expires.
 func (g *groupExam) deadlineFor(late *Member) (until protocol.Time) {
 	if g.rebalanceMs > 0 {
 		until = g.Since.At.Plus(protocol.Time(g.rebalanceMs))
@@ -154,7 +156,8 @@ func (g *groupExam) deadlineFor(late *Member) (until protocol.Time) {
 	return until
 }
 
-// addWait adds the effect that the group's rebalance waits for some of the members. It reports whether it does.
+// addWait adds an effect to c if the group's rebalance waits for any of the given members. It reports whether it
+// added the effect.
 func (g *groupExam) addWait(c *Cause, members ...*Member) bool {
 	late := slices.DeleteFunc(slices.Clone(members), func(m *Member) bool { return !g.waitsFor(m) })
 	if len(late) == 0 {
@@ -169,7 +172,8 @@ func (g *groupExam) addWait(c *Cause, members ...*Member) bool {
 	return true
 }
 
-// addUnread adds the effect that nobody reads some partitions. It reports whether the list has any.
+// addUnread adds an effect to c which says that no member reads the listed partitions. It returns false if the
+// list is empty.
 func (g *groupExam) addUnread(c *Cause, list []*Progress) bool {
 	if len(list) > 0 {
 		names := namesOf(list)
@@ -178,7 +182,7 @@ func (g *groupExam) addUnread(c *Cause, list []*Progress) bool {
 	return len(list) > 0
 }
 
-// addAbandoned adds the effect that nobody reads for the whole group.
+// addAbandoned adds an effect to c which says that no consumer of the group reads any partition.
 func (g *groupExam) addAbandoned(c *Cause) {
 	c.addEffect(Effect{Kind: Unread, Group: g.Name, Text: sim.Say("Nobody reads for {0}, and its lag is {1}.", g.Name, itoa(g.Lag()))})
 	g.explainAll()

@@ -9,20 +9,24 @@ import (
 
 // This file explains why records wait for a group whose members have no fault.
 
-// Limits on how long records may wait. A lag alone says little: a group that commits every five seconds has one.
+// Limits on how long records may wait. A lag alone is not a problem: even a healthy group that commits every five
+// seconds has a lag.
 const (
-	// StalledMs is how long records may wait for a commit. Kafka Connect commits once a minute.
+	// StalledMs is how long records may wait for a commit. The limit is high because Kafka Connect commits only
+	// once a minute.
 	StalledMs = 120_000
-	// DesertedMs is how long records may wait for a group without members. Its only member may be restarting.
+	// DesertedMs is how long records may wait for a group without members. This leaves time for a group's only
+	// member to restart.
 	DesertedMs = 10_000
-	// WaitingLeast is the smallest lag that counts. A single offset may be a transaction marker, which nobody reads.
+	// WaitingLeast is the smallest lag that counts. A lag of 1 may be only a transaction marker, which consumers
+	// never receive.
 	WaitingLeast = 2
-	// busyMs is how long a consumer may process one batch, and how long a producer may keep a transaction open if
-	// it commits by itself.
+	// busyMs is how long a consumer may process one batch before that is reported. The same limit applies to the
+	// open transaction of a producer that commits automatically.
 	busyMs = 30_000
 )
 
-// A load is the share of its time that one consumer needs for some records, in thousandths.
+// A load is the fraction of a consumer's time that it needs to process the incoming records. 1000 means 100%.
 const (
 	fullLoad = 950 // above this load, a consumer cannot catch up
 	safeLoad = 700 // the load that remedies aim at
@@ -54,8 +58,8 @@ func (g *groupExam) examineLag() {
 	}
 }
 
-// isCatchingUp reports whether a member has time to spare, and works off the backlog of one partition while its
-// other partitions wait.
+// isCatchingUp reports whether a member has spare capacity and is reducing the backlog of one partition. Its other
+// partitions wait meanwhile.
 func (g *groupExam) isCatchingUp(m *Member) bool {
 	return m.App != nil && m.App.ProcessMs > 0 && g.loadOn(m) < fullLoad &&
 		slices.ContainsFunc(g.owned[m], func(p *Progress) bool { return !p.Growing && p.Lag() > WaitingLeast+p.Rate*PatienceMs/1_000_000 })
@@ -133,8 +137,8 @@ func (g *groupExam) readers() []*Member {
 	return g.membersWhere(func(m *Member) bool { return m.ID != "" && m.State == MemberRunning })
 }
 
-// missingReaders returns how many more consumers the group needs, if each partition is as busy as p. The member
-// with the most partitions sets the pace, so one more consumer is often not enough.
+// missingReaders returns how many more consumers the group needs, if each partition is as busy as p. One more
+// consumer is often not enough, because the member with the most partitions is the bottleneck.
 func (g *groupExam) missingReaders(p *Progress) int {
 	have, partitions := len(g.readers()), g.partitionCount(p.Topic)
 	need := have + 1
@@ -152,8 +156,8 @@ func (g *groupExam) offerReaders(c *Cause, like *Member, n int) (label string) {
 	return c.offer(byNumber(n, sim.Say("Add a consumer"), sim.Say("Add {0} consumers", itoa(n))), g.newConsumerLines(like, n)...)
 }
 
-// offerSpeed offers to shorten the processing time of lagging and overloaded members. The new time gives a safe
-// load, and is at most half of the old time.
+// offerSpeed offers a remedy that shortens the processing time of lagging and overloaded members. The new time
+// reduces the load to safeLoad or less, and is at most half of the old time.
 func (g *groupExam) offerSpeed(c *Cause, lagging []*Member) (label string) {
 	var lines []string
 	for _, m := range g.readers() {
@@ -207,13 +211,14 @@ func (g *groupExam) examineStalled() {
 	}
 }
 
-// examineIdle finds members without partitions, if the group has more members than partitions or lacks a topic.
+// examineIdle finds members without partitions. It reports them if the group has more members than partitions, or
+// if their topic does not exist.
 func (g *groupExam) examineIdle() {
 	idle := slices.DeleteFunc(g.readers(), func(m *Member) bool { return len(g.owned[m]) > 0 || m.Expects || g.blamed[m] })
 	if len(idle) == 0 || g.Phase != Settled {
 		return
 	}
-	// In a real cluster, idle members are a reserve. They count only if the whole group has no partition.
+	// In a real cluster, idle members are normal standbys. Report them only if all members of the group are idle.
 	if !g.Scripted && (len(idle) < len(g.members) || !g.Since.Longer && !g.lasted(g.Since, PatienceMs)) {
 		return
 	}

@@ -14,7 +14,7 @@ func (g *groupExam) examineBadRecords() {
 	for i := range g.Progress {
 		p := &g.Progress[i]
 		if p.Failure == nil || p.Failure.Offset < max(p.Start, p.Committed, p.Processed) || g.Share {
-			continue // the group has moved past the record, or can leave it to another delivery
+			continue // no failure, or the group is past the record, or a share group is not blocked by it
 		}
 		if !p.Failure.Crashes && !g.isRunning(p.Leader) {
 			continue // the group cannot fetch the record now, so a remedy would have no visible effect
@@ -85,15 +85,15 @@ func (g *groupExam) examineLongBatches() {
 		if app.Repeated > 0 {
 			text = sim.Say("So it drops out of {0} and cannot commit the batch: the group has processed {1} again.", g.Name, countRecords(app.Repeated))
 		}
-		g.explainAll() // each exit and return disturbs all members
+		g.explainAll() // each leave and rejoin causes a rebalance for all members
 	}
 	c.addEffect(Effect{Kind: LongBatch, Group: g.Name, Text: text})
 	g.addWait(c, slow...)
 	g.offerShorterBatches(c, app)
 }
 
-// offerShorterBatches advises settings under which a batch takes half of max.poll.interval.ms. They apply to all
-// consumers that could have the same problem, because those consumers inherit the backlog.
+// offerShorterBatches offers settings under which a batch takes half of max.poll.interval.ms. The settings are for
+// all consumers that could have the same problem, because such a consumer could take over the lagging partitions.
 func (g *groupExam) offerShorterBatches(c *Cause, app *App) {
 	all := g.membersWhere(func(m *Member) bool {
 		return m.App != nil && m.State == MemberRunning && m.App.MaxPollRecords*m.App.ProcessMs > m.App.MaxPollMs
@@ -142,7 +142,7 @@ func (g *groupExam) examineThrottled() {
 	}
 }
 
-// addGrowth adds the effect that a member's partitions fall behind, if they do.
+// addGrowth adds an effect to c if the lag grows in any partition of member m.
 func (g *groupExam) addGrowth(c *Cause, m *Member) {
 	if owned := g.owned[m]; slices.ContainsFunc(owned, func(p *Progress) bool { return p.Growing }) {
 		c.addEffect(Effect{Kind: Behind, Group: g.Name, Partitions: namesOf(owned),
@@ -167,7 +167,7 @@ func (g *groupExam) examineStopped() {
 			c.Label = sim.Say("stopped polling")
 		}
 		g.blame(c, stopped...)
-		var until protocol.Time // when the last of the members is removed; 0: none is in the group
+		var until protocol.Time // when the last of these members is removed; 0 if none is in the group
 		for _, m := range stopped {
 			c.Since = earliest(c.Since, m.Since)
 			if m.ID != "" {
@@ -181,7 +181,7 @@ func (g *groupExam) examineStopped() {
 	}
 }
 
-// removalOf returns when the coordinator goes on without a stopped member.
+// removalOf returns the time when the coordinator stops waiting for a stopped member.
 func (g *groupExam) removalOf(m *Member) protocol.Time {
 	switch {
 	case g.waitsFor(m) && m.State != MemberHung:
@@ -210,8 +210,9 @@ func describeStop(members []*Member) string {
 	return sim.Say("No heartbeat comes from {0}.", names)
 }
 
-// adviseStopped sets the advice for stopped members, which the coordinator removes at time until. While a dead
-// member's session runs, waiting is better than a restart: a joining process stops a classic group until then.
+// adviseStopped sets the advice for stopped members. The parameter until is the time when the coordinator removes
+// them. Before that time, waiting is better than a restart: a new process would start a rebalance, which blocks a
+// classic group until the dead member is removed.
 func (g *groupExam) adviseStopped(c *Cause, members []*Member, until protocol.Time, deserted bool) {
 	m, names, left := members[0], memberList(members), g.timeLeft(until)
 	restart := func() string {
@@ -225,7 +226,8 @@ func (g *groupExam) adviseStopped(c *Cause, members []*Member, until protocol.Ti
 	case m.State == MemberHung:
 		resume = c.offer(sim.Say("Let {0} poll again", names), consumerLines("poll", members, "")...)
 	}
-	switch alone := deserted || until == 0 || g.orphaned; { // no session ends without a coordinator
+	// Without a coordinator no session times out, so no other member takes over.
+	switch alone := deserted || until == 0 || g.orphaned; {
 	case resume != "" && alone:
 		c.Advice = sim.Say("{0}: nobody else takes over.", resume)
 	case resume != "":
@@ -251,13 +253,14 @@ func (g *groupExam) adviseStopped(c *Cause, members []*Member, until protocol.Ti
 	}
 }
 
-// offerPoliteDeploys advises settings under which a deploy does not leave a dead member behind.
+// offerPoliteDeploys offers settings that keep a deployment from leaving a dead member in the group.
 func (g *groupExam) offerPoliteDeploys(c *Cause) {
 	deployed := g.membersWhere(func(m *Member) bool { return m.App != nil && m.App.Deployed })
 	politely := func() string {
 		return c.offerSetting(sim.Say("Close consumers before a deploy"), consumerLines("set", deployed, " deploy.close=true")...)
 	}
-	// Under KIP-848 a static member that did not leave keeps its id, and its successor gets UNRELEASED_INSTANCE_ID.
+	// Under KIP-848, a static member that stops without leaving keeps its instance id. The process that replaces
+	// it gets UNRELEASED_INSTANCE_ID.
 	if slices.ContainsFunc(deployed, func(m *Member) bool { return m.App.Modern }) {
 		c.Advice = sim.Say("{0}: after a deploy the new process then gets its partitions at once.", politely())
 		return

@@ -9,7 +9,8 @@ import (
 	"partita/engine/sim"
 )
 
-// Observer fills a Cluster from a simulated or live world. It reuses its buffers between calls.
+// Observer fills a Cluster from a sim.World, which runs in virtual or in real time. It reuses its buffers between
+// calls.
 type Observer struct {
 	w       *sim.World
 	cluster Cluster
@@ -18,7 +19,7 @@ type Observer struct {
 	replicas []engine.ReplicaView
 	members  []engine.MemberView
 	offsets  []protocol.FetchedOffset
-	apps     []App // the memory behind Member.App
+	apps     []App // the backing array that each Member.App points into
 
 	// The following maps describe the group that is being observed.
 	places map[protocol.TopicPartition]int        // the index of each partition in Group.Progress
@@ -26,7 +27,7 @@ type Observer struct {
 	index  map[protocol.MemberID]int              // the index of each member in Group.Members
 }
 
-// Of returns the report about a world.
+// Of observes a simulated cluster and returns its diagnosis.
 func Of(w *sim.World) Report { return Diagnose(new(Observer).Observe(w)) }
 
 // Observe returns the facts about a world. They are valid until the next call.
@@ -88,8 +89,9 @@ func (o *Observer) observePartition(t *engine.TopicView, index protocol.Partitio
 	o.cluster.Partitions = append(o.cluster.Partitions, p)
 }
 
-// observeCoordinator sets a group's coordinator, and adds its partition of __consumer_offsets if that partition
-// cannot accept commits. Other problems of internal partitions would only repeat those of the user's topics.
+// observeCoordinator sets a group's coordinator. If the group's partition of __consumer_offsets cannot accept
+// commits, it adds that partition to the Cluster. Other problems of internal partitions are left out, because the
+// user's topics show the same problems.
 func (o *Observer) observeCoordinator(g *Group) {
 	t, ok := o.w.Engine().Topic(protocol.OffsetsTopic)
 	if !ok {
@@ -118,8 +120,8 @@ func (o *Observer) observeProducers() {
 	}
 }
 
-// successorOf returns the name of the producer that holds a newer epoch of p's transactional id, or "". A fenced
-// producer learns of it only with its next request.
+// successorOf returns the name of the producer that has fenced p, or "". That producer has a newer epoch for the
+// same transactional id. p itself notices the fencing only with its next request.
 func (o *Observer) successorOf(p *sim.Producer) string {
 	id := p.Config().TransactionalID
 	for _, other := range o.w.Producers() {
@@ -148,7 +150,8 @@ func (o *Observer) observeLimits() {
 	for _, t := range o.w.Throttles() {
 		rule, client, ok := o.w.Engine().QuotaOf(t.Session, t.Key)
 		if client == "" && o.w.Called != nil {
-			client = o.w.Called(t.Session) // a tab has no client id at the brokers
+			// The brokers know no client id for a browser tab, so use the tab's name.
+			client = o.w.Called(t.Session)
 		}
 		if ok && client != "" {
 			c.Quotas = append(c.Quotas, Quota{Client: sim.ClientName(client), Rule: rule, Since: Onset{At: t.Since}})

@@ -10,7 +10,8 @@ import (
 	"partita/engine/sim"
 )
 
-// observeGroups adds the groups of the coordinators, and the groups that so far exist only in their consumers.
+// observeGroups adds the groups that the coordinators know. It also adds groups that simulated consumers are
+// configured for but have not joined yet.
 func (o *Observer) observeGroups() {
 	outside := map[string][]*sim.Consumer{} // the simulated consumers of each group that are not members now
 	for _, c := range o.w.Consumers() {

@@ -11,8 +11,9 @@ import (
 	"partita/engine/sim"
 )
 
-// observeProgress adds a group's position in each partition that has an owner or a committed offset. A group
-// whose consumers have all stopped gets their partitions too, so that its lag is known before any commit.
+// observeProgress adds a group's position in each partition that has an owner or a committed offset. If all
+// consumers of the group have stopped, it also adds their subscribed partitions. So the lag is known even before
+// the first commit.
 func (o *Observer) observeProgress(g *Group, id protocol.GroupID, outside []*sim.Consumer) {
 	if o.places == nil {
 		o.places, o.owners, o.index = map[protocol.TopicPartition]int{}, map[protocol.TopicPartition]*sim.Owner{}, map[protocol.MemberID]int{}
@@ -62,8 +63,9 @@ func (o *Observer) progressIn(g *Group, tp protocol.TopicPartition) *Progress {
 	return &g.Progress[i]
 }
 
-// observeOwners sets the owners from the group's newest generation. A member without
-// partitions there has its current assignment: a restarted static member inherits that from the member it replaced.
+// observeOwners sets the partition owners from the group's newest generation. If a member has no partitions in
+// that generation, its current assignment is used. This covers a restarted static member, which inherits the
+// assignment of the member that it replaced.
 func (o *Observer) observeOwners(g *Group) {
 	eras := o.w.Eras(g.Name)
 	if len(eras) == 0 {
@@ -75,7 +77,7 @@ func (o *Observer) observeOwners(g *Group) {
 	era := &eras[len(eras)-1]
 	busy := make([]bool, len(o.members))
 	own := func(tp protocol.TopicPartition, member int) {
-		// In a share group several members own a partition, and one that runs is enough.
+		// In a share group, several members can own a partition. Prefer a running member, because one is enough.
 		if p := o.progressIn(g, tp); p.Owner < 0 || !g.Share || g.Members[member].State == MemberRunning {
 			p.Owner = member
 		}
@@ -100,7 +102,8 @@ func (o *Observer) observeOwners(g *Group) {
 	}
 }
 
-// observeSubscriptions adds the partitions that the stopped consumers of a group without members should read.
+// observeSubscriptions is for a group without members. It adds the partitions that the group's stopped consumers
+// subscribe to.
 func (o *Observer) observeSubscriptions(g *Group, consumers []*sim.Consumer) {
 	for i, c := range consumers {
 		if state := g.Members[i].State; state == MemberClosed || state == MemberRunning && c.Batch() == 0 {
@@ -150,7 +153,8 @@ func (o *Observer) observeLog(g *Group, group protocol.GroupID, p *Progress) {
 	p.Growing, p.GrowingSince.At = trend.Grows, trend.Since
 	p.AheadSince.At = max(trend.Moved, o.w.PartitionOnsets(t.ID, p.Partition).Leader)
 
-	// Timestamps can be set freely, so a record waits at most since the last commit or assignment.
+	// Producers can set any timestamp. So a record's waiting time starts no earlier than the last commit or
+	// assignment.
 	next, since := max(p.Committed, p.Processed, p.Start), max(trend.Moved, g.Since.At)
 	if owner := o.owners[p.TopicPartition]; owner != nil && p.Committed < 0 && p.Processed < 0 {
 		next = max(next, owner.End) // auto.offset.reset may have skipped the older records

@@ -32,14 +32,15 @@ func (g *groupExam) examineOffsets() {
 	c.Advice = sim.Say("{0} while the group has no members.", g.offerReset(c, lines))
 }
 
-// A group can skip records on purpose, and no observer can tell. So only a recent and large skip is reported.
+// A group can skip records on purpose, and an observer cannot know the intent. So a skip is reported only if it is
+// recent and large.
 const (
 	missedMs    = 10 * 60_000
 	missedLeast = 10
 )
 
-// examineMissed finds records that a group has skipped after its offsets were reset or had expired, and that it can
-// still read.
+// examineMissed finds records that a group has skipped because its offsets were reset or had expired. It reports
+// only records that are still in the log.
 func (g *groupExam) examineMissed() {
 	var list []*Progress
 	var records int64
@@ -62,8 +63,9 @@ func (g *groupExam) examineMissed() {
 	c.Advice = sim.Say("{0} while the group has no members.", g.offerReset(c, lines))
 }
 
-// offerReset offers lines that reset offsets. The coordinator accepts them only from a group without members, so
-// the remedy closes the consumers first. It has no lines if that takes time or is impossible.
+// offerReset offers a remedy that resets offsets. The coordinator accepts a reset only for a group without
+// members, so the remedy closes the consumers first. No remedy is added if closing them would take time or is
+// impossible.
 func (g *groupExam) offerReset(c *Cause, resets []string) (label string) {
 	members := g.membersWhere(func(m *Member) bool { return m.ID != "" })
 	if len(members) > 0 {

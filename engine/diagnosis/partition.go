@@ -9,7 +9,8 @@ import (
 
 // This file finds the symptoms of partitions, and attributes each symptom to a fault of a broker.
 
-// symptom is a way in which a partition suffers, from the most to the least severe.
+// symptom is a kind of problem that a partition can have. The values are ordered from the most to the least
+// severe.
 type symptom uint8
 
 const (
@@ -157,7 +158,8 @@ func (x *examination) examineISR(all *faults, p *Partition) {
 	}
 }
 
-// outOfSyncSince returns since when a running replica could have been catching up.
+// outOfSyncSince returns the time from which a running replica could have been catching up. That is the last
+// change of the ISR or of its broker's state, whichever is later.
 func (x *examination) outOfSyncSince(p *Partition, r Replica) Onset {
 	if b := x.broker(r.Broker); b != nil && b.Since.At > p.ISRSince.At {
 		return b.Since
@@ -203,7 +205,7 @@ func (x *examination) addEffects(f *fault) {
 			continue
 		}
 		e := Effect{Partitions: has.names()}
-		// The stage does not show internal partitions, so a count includes them only if no others are affected.
+		// The page does not draw internal partitions. So count them only if no other partitions are affected.
 		if shown := slices.DeleteFunc(has.names(), func(tp protocol.TopicPartition) bool { return tp.Topic == protocol.OffsetsTopic }); len(shown) > 0 {
 			e.Partitions = shown
 		}
@@ -224,7 +226,7 @@ func (x *examination) addEffects(f *fault) {
 		case missingReplica:
 			e.Kind, e.Text = Late, sim.Say("Fewer replicas of {0} are in sync.", where)
 		}
-		if s != missingReplica || f.Kind != Late { // the text of a Late cause says the same
+		if s != missingReplica || f.Kind != Late { // for kind Late, the cause's own text already says this
 			f.addEffect(e)
 		}
 	}

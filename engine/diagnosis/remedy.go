@@ -8,8 +8,8 @@ import (
 	"partita/engine/sim"
 )
 
-// offer appends a remedy that undoes a fault or adds capacity, unless it has no lines. It returns the label, with
-// which the advice begins, so that the advice and the button always agree.
+// offer appends a remedy that undoes a fault or adds capacity. It appends nothing if there are no script lines. It
+// returns the button's label. Callers begin the advice with that label, so the advice and the button always agree.
 func (c *Cause) offer(label string, lines ...string) string {
 	if len(lines) > 0 {
 		c.Remedies = append(c.Remedies, Remedy{Label: label, Lines: strings.Join(lines, "\n")})
@@ -17,7 +17,7 @@ func (c *Cause) offer(label string, lines ...string) string {
 	return label
 }
 
-// offerSetting is like offer, for a remedy that changes a setting.
+// offerSetting appends a remedy that changes a setting, and returns the label of its button.
 func (c *Cause) offerSetting(label string, lines ...string) string {
 	if c.offer(label, lines...); len(lines) > 0 {
 		c.Remedies[len(c.Remedies)-1].Reconfigures = true
@@ -25,7 +25,8 @@ func (c *Cause) offerSetting(label string, lines ...string) string {
 	return label
 }
 
-// offerWait appends the remedy that advances the clock past a deadline. It reports whether the clock allows that.
+// offerWait appends a remedy that advances the virtual clock to a deadline. It returns false if the cluster runs
+// in real time or the deadline has passed.
 func (x *examination) offerWait(c *Cause, until protocol.Time) bool {
 	if x.Live || until <= x.Now {
 		return false
@@ -34,7 +35,7 @@ func (x *examination) offerWait(c *Cause, until protocol.Time) bool {
 	return true
 }
 
-// brokerLines returns the line "broker VERB ID SUFFIX" for each broker.
+// brokerLines returns the script line "broker VERB ID SUFFIX" for each broker.
 func brokerLines(verb string, ids []int32, suffix string) (lines []string) {
 	for _, id := range ids {
 		lines = append(lines, "broker "+verb+" "+itoa(id)+suffix)
@@ -42,7 +43,7 @@ func brokerLines(verb string, ids []int32, suffix string) (lines []string) {
 	return lines
 }
 
-// consumerLines returns the line "consumer VERB NAME SUFFIX" for each simulated consumer among members.
+// consumerLines returns the script line "consumer VERB NAME SUFFIX" for each member that is a simulated consumer.
 func consumerLines(verb string, members []*Member, suffix string) (lines []string) {
 	for _, m := range members {
 		if m.App != nil {
@@ -52,14 +53,14 @@ func consumerLines(verb string, members []*Member, suffix string) (lines []strin
 	return lines
 }
 
-// newConsumerLines returns the lines that add n consumers with the settings of a simulated member. The new names
-// continue the member's name: b1 and b2 are followed by b3.
+// newConsumerLines returns the script lines that add n consumers with the settings of a simulated member. The new
+// names continue the numbering: after b1 and b2 comes b3.
 func (x *examination) newConsumerLines(like *Member, n int) (lines []string) {
 	if like.App == nil {
 		return nil
 	}
 	settings := slices.DeleteFunc(strings.Split(like.App.Settings, " "), func(s string) bool {
-		return strings.HasPrefix(s, "group.instance.id=") || strings.HasPrefix(s, "transactional.id=") // unique to one consumer
+		return strings.HasPrefix(s, "group.instance.id=") || strings.HasPrefix(s, "transactional.id=") // these ids must be unique, so do not copy them
 	})
 	stem := strings.TrimRight(like.Name, "0123456789")
 	for number := 1; len(lines) < n; number++ {

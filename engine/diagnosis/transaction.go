@@ -7,8 +7,9 @@ import (
 	"partita/engine/sim"
 )
 
-// isHeldBack reports whether a partition's owner waits at an open transaction. The isolation level of an external
-// consumer is not known, so it counts if its committed offset has stayed exactly there for long.
+// isHeldBack reports whether an open transaction blocks a partition's owner. The isolation level of an external
+// consumer is not known. Such a consumer counts as blocked if its committed offset has stayed at the transaction's
+// first offset for StalledMs.
 func (g *groupExam) isHeldBack(p *Progress) bool {
 	m := g.owner(p)
 	switch {
@@ -33,7 +34,8 @@ func (g *groupExam) examineTransactions() {
 			}
 		}
 		if writer != nil && writer.Ending {
-			continue // a fault of a broker or of the producer's network delays the end, and is reported as the cause
+			// A broker fault or a network fault delays the end of the transaction. That fault is reported instead.
+			continue
 		}
 		if g.lasted(txn.Since, busyMs) || g.lasted(txn.Since, PatienceMs) && (writer == nil || !writer.Commits) {
 			g.reportTransaction(txn, writer, held)

@@ -76,7 +76,7 @@ func (x *examination) timeLeft(until protocol.Time) string {
 	return sim.Span(max(0, int64(until-x.Now)))
 }
 
-// word returns a name as one word of a script line or a question.
+// word quotes a name if necessary, so that it is a single argument in a script line or a "why" command.
 func word(name string) string {
 	if name == "" || strings.ContainsAny(name, " \t\"=#") {
 		return sim.Quote(name)

@@ -46,8 +46,9 @@ func describe(causes []diagnosis.Cause) (text string) {
 	return text
 }
 
-// TestCausesAndRemedies checks the first cause of each row, and runs each of its remedies on a copy. Every remedy
-// must run without an error. The first remedy must be the advice, and must end the cause as it was described.
+// TestCausesAndRemedies checks the first cause of each test scenario, and runs each of its remedies on a copy of
+// the cluster. Every remedy must run without an error. The first remedy must match the advice, and must remove the
+// reported cause.
 func TestCausesAndRemedies(t *testing.T) {
 	for _, row := range slices.Concat(troubletest.Storm, troubletest.Causes) {
 		t.Run(row.Name, func(t *testing.T) {
@@ -82,7 +83,8 @@ func TestCausesAndRemedies(t *testing.T) {
 	}
 }
 
-// TestSymptomsAreFolded checks that a cause which makes a group fall behind is the only cause.
+// TestSymptomsAreFolded checks that a fault that makes a group lag is reported as one cause. The lag must not
+// become a second cause.
 func TestSymptomsAreFolded(t *testing.T) {
 	for _, row := range slices.Concat(troubletest.Storm, troubletest.Causes) {
 		if slices.Contains([]string{"open-transaction", "poison-pill", "slow-follower", "consumer-quota", "hung", "too-few-partitions", "joins-behind-a-crash"}, row.Name) {
@@ -93,7 +95,8 @@ func TestSymptomsAreFolded(t *testing.T) {
 	}
 }
 
-// TestSinceIsStored checks that the start of a cause does not change when the chronicle forgets the event.
+// TestSinceIsStored checks that the start time of a cause stays the same after the event history has dropped the
+// fault's event.
 func TestSinceIsStored(t *testing.T) {
 	for _, fault := range []string{"broker crash 103", "broker pause 103", "broker slow 103 1s", "link cut 103", "link cut p1", "consumer stop c1"} {
 		w := newWorld(t, "cluster brokers=3\ntopic create orders partitions=2 replication=3\nproducer add p1 topic=orders rate=1/s\nconsumer add c1 group=billing topics=orders\nadvance 10s")
@@ -111,7 +114,8 @@ func TestSinceIsStored(t *testing.T) {
 	}
 }
 
-// TestHandOverIsNotIdleness checks that partitions between two owners count when members are compared with them.
+// TestHandOverIsNotIdleness checks the partition count in the message about idle members. The count must include
+// partitions that are moving from one owner to another.
 func TestHandOverIsNotIdleness(t *testing.T) {
 	w := newWorld(t, script.Opening+`
 consumer add c3 group=billing topics=orders group.protocol=consumer
@@ -125,7 +129,7 @@ consumer crash c1`)
 	}
 }
 
-// TestPassedRecordIsForgotten checks that a failing record is no cause once the group has moved past it.
+// TestPassedRecordIsForgotten checks that a failing record is no longer reported once the group has moved past it.
 func TestPassedRecordIsForgotten(t *testing.T) {
 	for _, pass := range []string{"consumer seek c1 orders-0 1", "records delete orders-0 1"} {
 		w := newWorld(t, "topic create orders\nconsumer add c1 group=billing topics=orders fail.key=bad auto.offset.reset=earliest\nsend orders one key=bad\nsend orders two")

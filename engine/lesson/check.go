@@ -94,7 +94,7 @@ func (c *checker) checkChoice(q *Choice, r *script.Runner) {
 	}
 }
 
-// Expectation converts a goal line into an expect line with the same condition.
+// Expectation converts a "goal" script line into an "expect" script line with the same condition.
 func Expectation(goal Line) string {
 	l, err := script.Parse(goal.Text)
 	if err != nil || len(l.Words) < 2 {
@@ -104,9 +104,9 @@ func Expectation(goal Line) string {
 	return l.String()
 }
 
-// checkUnsolved checks that the learner has something to do. Without a trial, every goal must be false at the
-// start, because a goal counts only after it was false. With a trial, at least one goal must be false after the
-// trial.
+// checkUnsolved checks that the learner has something to do. A lesson can have a trial: a script that runs before
+// the goals are checked. Then at least one goal must be false after the trial. Without a trial, every goal must be
+// false at the start, because a goal counts only when it changes from false to true.
 func (c *checker) checkUnsolved() (well bool) {
 	l := c.lesson
 	r, well := c.run(l.Start, l.Ask.Lines, l.Trial)
@@ -129,7 +129,8 @@ func (c *checker) checkUnsolved() (well bool) {
 	return well
 }
 
-// checkSolution runs a solution and reports whether it reaches all goals. wrong is the prefix of the problem text.
+// checkSolution runs a solution and reports whether it reaches all goals. The parameter wrong is the prefix for
+// error messages.
 func (c *checker) checkSolution(solution []Line, wrong string) (well bool) {
 	l := c.lesson
 	if l.Trial != nil {
@@ -158,8 +159,9 @@ func (c *checker) checkSolution(solution []Line, wrong string) (well bool) {
 	return well && !slices.ContainsFunc(r.World.Goals(), open)
 }
 
-// checkOtherNames runs the solution with different names for the things that it adds, unless the lesson's text
-// gives the name. The goals must not depend on such names, because buttons and learners choose their own.
+// checkOtherNames renames the clients and other objects that the solution adds, and runs the solution again. Names
+// from the lesson's text stay. The goals must still be reached, because buttons and learners choose their own
+// names.
 func (c *checker) checkOtherNames() {
 	l := c.lesson
 	told := l.Intro.Markdown + l.Before.Markdown + l.Seen.Markdown
@@ -192,7 +194,7 @@ func replaceWord(line, word, with string) string {
 }
 
 // checkInlineCode checks the script lines that appear as inline code in the text, because the page turns them into
-// buttons. Each line must work either on the learner's turn or after the solution.
+// buttons. Each line must work either when the learner's task begins or after the solution.
 func (c *checker) checkInlineCode() {
 	l := c.lesson
 	for _, text := range l.texts() {

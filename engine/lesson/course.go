@@ -50,7 +50,7 @@ func (c *Course) Lessons() (all []*Lesson) {
 	return all
 }
 
-// Nights returns the nights of all parts.
+// Nights returns the nights (on-call exercises) of all parts.
 func (c *Course) Nights() (all []*Night) {
 	for _, p := range c.Parts {
 		all = append(all, p.Nights...)
@@ -107,7 +107,7 @@ func namesIn(dir fs.FS) (order []byte, err error) {
 	return order, err
 }
 
-// add parses a lesson or night from the folder and appends it to the last part.
+// add parses a lesson or an on-call exercise from the folder, and appends it to the last part of the course.
 func (c *Course) add(dir fs.FS, name, language string) error {
 	f, err := read(dir, name, language)
 	if err != nil {
@@ -148,7 +148,8 @@ func Read(dir fs.FS, name, language string) (*Lesson, error) {
 	return l, nil
 }
 
-// ReadNight reads one night from a folder, as Load does. It returns nil if the file is a lesson.
+// ReadNight reads one night (on-call exercise) from a folder, as Load does. It returns nil if the file is a
+// lesson.
 func ReadNight(dir fs.FS, name, language string) (*Night, error) {
 	f, err := read(dir, name, language)
 	if err != nil || !isNightFile(f.text) {

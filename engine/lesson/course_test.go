@@ -19,7 +19,8 @@ func TestCourse(t *testing.T) {
 	}
 }
 
-// broken returns the starter lesson First with the given old, new pairs of text replaced.
+// broken returns the template lesson (the variable First) with text replaced. pairs holds old and new strings,
+// alternating.
 func broken(pairs ...string) []byte {
 	return []byte(strings.NewReplacer(pairs...).Replace(string(First)))
 }

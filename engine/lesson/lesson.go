@@ -12,7 +12,7 @@ type Lesson struct {
 	Claim    string // a common but wrong belief; may be empty
 	Learned  string
 	Minutes  int
-	Drawer   string // the page's drawer to open on the learner's turn; may be empty
+	Drawer   string // the panel to open when the learner's task begins; may be empty
 
 	Intro    Text // describes the situation
 	Start    []Line
@@ -21,7 +21,7 @@ type Lesson struct {
 	Seen     Text // text that ends with the learner's task
 	Goals    []Line
 	Hints    []Text
-	Trial    []Line // if empty, the goals are checked continuously
+	Trial    []Line // script to run before goals are checked; if empty, they are checked continuously
 	Solution []Line
 	After    Text
 	Recall   *Choice // optional question about an earlier lesson
@@ -50,7 +50,7 @@ type Choice struct {
 type Option struct {
 	Number     int
 	Says       string
-	Conditions []Line // expect lines that are all true if this answer is right
+	Conditions []Line // "expect" script lines; all pass if this answer is right
 }
 
 // Problem is an error in a lesson file, with its location.

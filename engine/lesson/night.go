@@ -43,14 +43,14 @@ type Way struct {
 	Lines []Line
 }
 
-// isNightFile reports whether a file's front matter is that of a night and not of a lesson.
+// isNightFile reports whether a file's front matter describes a night (an on-call exercise) instead of a lesson.
 func isNightFile(text string) bool {
 	head, _, _ := strings.Cut(strings.TrimPrefix(text, "---"), "\n---")
 	return strings.Contains(head, "\nnight:")
 }
 
-// ParseNight parses a night. file is the file name to use in errors. The error is of type Problems and lists every
-// problem found.
+// ParseNight parses a night (an on-call exercise). file is the file name to use in errors. The error is of type
+// Problems and lists every problem found.
 func ParseNight(file, text string) (*Night, error) {
 	n, s := &Night{Name: nameOf(file)}, scan(file, text)
 	if s.front("night:, again:, cause:, minutes: and look:", func(name, value string) bool {
@@ -135,10 +135,10 @@ func (n *Night) checkComplete(s *scanner) {
 	}
 }
 
-// Says returns the way's title without the leading "# ".
+// Says returns the title of this fix or trap, without the leading "# ".
 func (w *Way) Says() string { return strings.TrimPrefix(w.Title.Text, "# ") }
 
-// lines returns all script lines of the night, with an empty line in place of each title.
+// lines returns all script lines of the exercise, with an empty line in place of each title.
 func (n *Night) lines() (all []Line) {
 	all = append(all, n.Start...)
 	for _, w := range append(n.Ways[:len(n.Ways):len(n.Ways)], n.Traps...) {

@@ -12,8 +12,9 @@ import (
 // recoveryTimeout is how long Check waits for a service to recover, in virtual milliseconds.
 const recoveryTimeout protocol.Time = 20 * 60_000
 
-// Check verifies a night and returns its problems. A promise must be broken at the start and must stay broken
-// without intervention. Each way must lead to a recovery with no broken promise, and no trap may do so.
+// Check verifies an on-call exercise and returns its problems. At the start, one of the service's guarantees
+// (promises) must be broken, and it must stay broken without intervention. Each listed fix must restore all
+// promises. No listed trap (a wrong fix) may restore them.
 func (n *Night) Check(file string) []Problem {
 	c := checker{file: file}
 	begin, well := c.run(n.Start)
@@ -61,7 +62,8 @@ func (c *checker) waitForRecovery(r *script.Runner) bool {
 	return r.World.RecoveredSince() >= 0
 }
 
-// brokenPromise describes the first broken promise and its unmet condition. It returns "" if no promise is broken.
+// brokenPromise describes the first broken promise (a guarantee of the service) and its unmet condition. It
+// returns "" if no promise is broken.
 func brokenPromise(r *script.Runner) string {
 	goals := r.World.Goals()
 	for i := range goals {

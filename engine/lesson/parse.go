@@ -174,7 +174,8 @@ func (p *parser) storePart(kind int, lines []Line) {
 	}
 }
 
-// choice parses an ask or recall block into its script lines, see lines and answers.
+// choice parses a multiple-choice block ("ask" or "recall") into its script lines, its "see" lines and its
+// answers.
 func (p *parser) choice(lines []Line) (c Choice) {
 	for _, line := range lines {
 		says, answer := strings.CutPrefix(line.Text, "? ")

@@ -11,14 +11,14 @@ import (
 //go:embed first.md
 var First []byte
 
-// FirstNight is a starter night for authors to modify.
+// FirstNight is a sample on-call exercise for authors to modify.
 //
 //go:embed course/late-receipts.md
 var FirstNight []byte
 
-// Prove checks all lessons and nights of a folder. It also checks that each translation (NAME.ko.md) has the same
-// script lines as its original. It calls each for every file, with nil problems for a valid file. It returns an
-// error only if the folder cannot be read.
+// Prove checks all lessons and on-call exercises of a folder. It also checks that each translation (NAME.ko.md)
+// has the same script lines as its original. It calls the function "each" once per file, with nil problems for a
+// valid file. It returns an error only if the folder cannot be read.
 func Prove(dir fs.FS, each func(file string, problems []Problem)) error {
 	course, err := Load(dir, "")
 	if err != nil {
@@ -45,8 +45,8 @@ func Prove(dir fs.FS, each func(file string, problems []Problem)) error {
 	return nil
 }
 
-// checkTranslations checks the translations of a lesson or night. The parameter of is the original, or nil if the
-// original could not be parsed.
+// checkTranslations checks the translations of a lesson or an on-call exercise. The parameter "of" is the
+// original, or nil if the original could not be parsed.
 func checkTranslations(dir fs.FS, name string, of scripted, each func(file string, problems []Problem)) error {
 	files, err := fs.Glob(dir, name+".*.md")
 	if err != nil {
@@ -68,7 +68,7 @@ func checkTranslations(dir fs.FS, name string, of scripted, each func(file strin
 	return nil
 }
 
-// only returns the single lesson or night of a course that contains exactly one.
+// only returns the single lesson or on-call exercise of a course. The course must contain exactly one.
 func (c *Course) only() scripted {
 	if nights := c.Nights(); nights != nil {
 		return nights[0]

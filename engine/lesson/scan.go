@@ -5,14 +5,15 @@ import (
 	"strings"
 )
 
-// scanner reads a lesson or night line by line: front matter, text, hints and script blocks.
+// scanner reads the file of a lesson or an on-call exercise line by line: front matter, text, hints and script
+// blocks.
 type scanner struct {
 	file  string
 	lines []string
 	at    int // index of the current line
 
 	problems Problems
-	lost     bool // a block was invalid, so skip errors that may only follow from it
+	lost     bool // a block was invalid, so errors that may result from it are not reported
 }
 
 func scan(file, text string) scanner {
@@ -23,8 +24,8 @@ func (s *scanner) addProblem(line int, what string) {
 	s.problems = append(s.problems, Problem{s.file, line, what})
 }
 
-// front parses the front matter and calls set for each name and value. set reports whether it knows the name.
-// front reports whether parsing can continue.
+// front parses the front matter, and reports whether parsing can continue. It calls the function set for each name
+// and value. That function returns false for an unknown name.
 func (s *scanner) front(names string, set func(name, value string) bool) bool {
 	if s.lines[0] != "---" {
 		s.addProblem(1, "a lesson must begin with a line ---, then question: and learned:, then --- again")
@@ -99,7 +100,7 @@ func (s *scanner) hint() Text {
 }
 
 // fence reads the script block that begins at the current line. It returns the word after ```partita and the
-// block's lines. ends is false if the closing fence is missing.
+// block's lines. The result ends is false if the closing fence is missing.
 func (s *scanner) fence() (word string, lines []Line, ends bool) {
 	from := s.at + 1
 	word = strings.TrimSpace(strings.TrimPrefix(s.lines[s.at], "```partita"))

@@ -9,17 +9,17 @@ import (
 	"partita/engine/script"
 )
 
-// A see line, such as "see repeated orders-0", names something that must be visible when a question's answer is
-// revealed. The clock stops at that moment, and the text refers to the picture. Check verifies see lines for a
-// phone, which shows the fewest records.
+// A "see" line, such as "see repeated orders-0", names something that must be visible when a question's answer is
+// revealed. This matters because the clock then stops and the lesson's text refers to the picture. Check verifies
+// these lines with the phone layout, which shows the fewest records.
 
 // The number of records per partition that a phone shows.
 const (
 	phoneCells       = 7
-	phoneCellsCopied = 4 // with several replicas, whose broker names need space
+	phoneCellsCopied = 4 // with several replicas: their broker names take some of the space
 )
 
-// marks maps the word in a see line to the kind of mark that is drawn below records.
+// marks maps a keyword of a "see" line to the kind of range marker that is drawn below records.
 var marks = map[string]scene.RangeKind{
 	"open": scene.RangeOpen, "aborted": scene.RangeAborted, "lost": scene.RangeLost, "taken": scene.RangeAcquired,
 	"repeated": scene.RangeRepeated, "missed": scene.RangeMissed, "overtaken": scene.RangeOvertaken,
@@ -27,7 +27,7 @@ var marks = map[string]scene.RangeKind{
 	"failed": scene.RangeFailed, "reordered": scene.RangeReordered,
 }
 
-// checkSeeLines checks that everything in a question's see lines is visible on a phone.
+// checkSeeLines checks that a phone shows everything that a question's "see" lines name.
 func (c *checker) checkSeeLines(q *Choice, r *script.Runner) {
 	if len(q.Sees) == 0 {
 		return
@@ -41,7 +41,7 @@ func (c *checker) checkSeeLines(q *Choice, r *script.Runner) {
 	}
 }
 
-// whyNotVisible returns why the subject of a see line is not visible in a frame, or "" if it is visible.
+// whyNotVisible returns why a frame does not show the thing that a "see" line names, or "" if it is visible.
 func whyNotVisible(f *scene.Frame, what []string) string {
 	if len(what) < 2 {
 		return "see needs a kind of object and its place. Examples: see repeated orders-0, see record orders-0 3, see member c2, see broker 101"

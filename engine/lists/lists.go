@@ -18,7 +18,8 @@ func RemoveAt[T any](list []T, i int) []T {
 	return list[:len(list)-1]
 }
 
-// RemoveFunc removes the elements for which gone returns true. It calls gone once for each element, in order.
+// RemoveFunc removes the elements for which the function gone returns true. It calls that function once for each
+// element, in order.
 func RemoveFunc[T any](list []T, gone func(v T) bool) []T {
 	n := 0
 	for _, v := range list {

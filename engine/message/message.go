@@ -24,8 +24,8 @@ func AppendBytes(dst, b []byte) []byte {
 	return append(batch.AppendUint32(dst, uint32(len(b))), b...)
 }
 
-// Reader reads big-endian fields from Rest, one after another. After a truncated or invalid field, Bad is true and
-// later reads return zero.
+// Reader reads big-endian fields from the slice Rest, one after another. After a truncated or invalid field, the
+// flag Bad is true and later reads return zero.
 type Reader struct {
 	Rest []byte
 	Bad  bool
@@ -95,8 +95,8 @@ func (r *Reader) Bytes() []byte {
 	return append([]byte{}, b...)
 }
 
-// Count reads the length of an array whose elements have at least size bytes each. An impossible length sets Bad
-// before the caller allocates anything. Count returns 0 for a null array.
+// Count reads the length of an array. The parameter size is the minimum size of an element in bytes. An impossible
+// length sets r.Bad before the caller allocates anything. Count returns 0 for a null array.
 func (r *Reader) Count(size int) int {
 	n := int(r.Int32())
 	if n > len(r.Rest)/size || n < -1 {

@@ -34,9 +34,9 @@ const (
 	stepDone
 )
 
-// These limits bound the cost of a pattern, which is untrusted input. maxText limits the length in bytes, and with
-// it the recursion depth of nested parentheses. maxPattern limits the number of instructions, which nested repeats
-// multiply. maxOthers limits the number of non-ASCII ranges in a class.
+// These limits bound the cost of a pattern, which is untrusted input. maxText limits the length in bytes, and so
+// also the recursion depth of nested parentheses. maxPattern limits the number of instructions, because nested
+// repeats multiply that number. maxOthers limits the number of non-ASCII ranges in a class.
 const (
 	maxText    = 16 << 10
 	maxPattern = 2000
@@ -126,7 +126,7 @@ func (c *compiler) chars(neg bool, set ...rune) {
 	c.emit(s)
 }
 
-// insert inserts an instruction at index at, and adjusts the jump targets of the instructions that move.
+// insert inserts an instruction at the given index, and adjusts the jump targets of the instructions that move.
 func (c *compiler) insert(at int, s step) {
 	c.emit(step{})
 	if c.bad {
@@ -139,7 +139,7 @@ func (c *compiler) insert(at int, s step) {
 	c.code[at] = s
 }
 
-// shift adds by to each jump target that is at least from.
+// shift moves each jump target that is >= from. The parameter "by" is the distance.
 func (s *step) shift(from, by int) {
 	if s.op == stepSplit {
 		if s.a >= from {
@@ -216,8 +216,8 @@ func (c *compiler) escape() {
 	c.chars(neg, set...)
 }
 
-// escaped returns the character ranges for the escape sequence \r, where r is the given rune. wrong is true if the
-// escape is unsupported or if bad is already true.
+// escaped returns the character ranges for a backslash followed by the rune r. The result wrong is true if the
+// escape is unsupported, or if the parameter bad is true.
 func escaped(r rune, bad bool) (set []rune, neg, wrong bool) {
 	switch r {
 	case 'd', 'D':
@@ -268,8 +268,8 @@ func (c *compiler) class() {
 	c.chars(neg, all...)
 }
 
-// repeats compiles the repeat operator, if any, for the instructions from index at. It ignores the ? of a lazy
-// repeat, because laziness does not change whether a name matches.
+// repeats compiles the repeat operator, if any. The operator applies to the instructions in c.code[at:]. It
+// ignores the ? of a lazy repeat, because laziness does not change whether a name matches.
 func (c *compiler) repeats(at int) {
 	least, most := 1, 1
 	switch {
@@ -310,8 +310,8 @@ func (c *compiler) number() int {
 	return n
 }
 
-// multiply repeats the instructions from index at, between least and most times. If most is -1, the repeat has no
-// upper limit.
+// multiply repeats the instructions in c.code[at:]. The parameters least and most are the minimum and maximum
+// count. A maximum of -1 means no limit.
 func (c *compiler) multiply(at, least, most int) {
 	piece := append([]step(nil), c.code[at:]...)
 	c.code = c.code[:at]

@@ -1,7 +1,7 @@
 package protocol
 
-// Facts holds the properties of a command that are known without handling it. Each command defines them in its
-// about method below. A command without that method does not compile.
+// Facts holds the properties of a command that are known without executing it. Each command type defines them in a
+// method named "about" in this file. A command without that method does not compile.
 type Facts struct {
 	// Name is Kafka's name for the request. Commands that are not Kafka requests also have a name.
 	Name string
@@ -24,9 +24,9 @@ type Facts struct {
 	// leave or offsets. It is empty for other commands.
 	Exchange string
 
-	// Right is the permission that the session needs for the whole command, from Kafka's table of operations and
-	// resources in protocols. It is zero if the command needs no permission or checks each of its resources
-	// separately.
+	// Right is the ACL permission that the session needs for the whole command. It comes from the table
+	// "Operations and Resources on Protocols" in Kafka's documentation. It is zero if the command needs no
+	// permission or checks each of its resources separately.
 	Right Right
 }
 
@@ -51,7 +51,7 @@ func member(name, exchange, group string) Facts {
 	return Facts{Name: name, Participants: true, Coordinated: true, Group: group, Exchange: exchange, Right: onGroup(OpRead, group)}
 }
 
-// heartbeatExchange returns the Exchange label of a KIP-848 heartbeat with the given member epoch.
+// heartbeatExchange returns the short label (Facts.Exchange) for a KIP-848 heartbeat with the given member epoch.
 func heartbeatExchange(epoch int32) string {
 	switch {
 	case epoch == 0:
@@ -62,8 +62,8 @@ func heartbeatExchange(epoch int32) string {
 	return "heartbeat"
 }
 
-// groups returns the facts of a request about a list of groups. Right is zero, because the handler authorizes each
-// group separately.
+// groups returns the facts of a request about a list of groups. The field Right stays zero, because the handler
+// authorizes each group separately.
 func groups(name string, list []string, participants bool) Facts {
 	f := Facts{Name: name, Light: true, Participants: participants}
 	if len(list) > 0 {

@@ -89,8 +89,8 @@ type (
 		MaxBytes  int32 // limit for the whole reply; the first batch is always sent
 		MaxWaitMs int32
 		Committed bool // isolation.level=read_committed
-		// On lets the fetch read beyond one in-memory piece of the log. The further pieces go into
-		// FetchedPart.More.
+		// On allows the fetch to read more than one in-memory piece of the log. The additional pieces are returned
+		// in FetchedPart.More.
 		On   bool        `wire:"-"`
 		Into *FetchReply `wire:"-"` // a reply body to reuse; nil allocates a new body
 		Rack string      // client.rack; the broker may suggest a follower in this rack (KIP-392)

@@ -171,8 +171,8 @@ type (
 		LockTimeoutMs int32
 	}
 
-	// SharedPart is the result of a ShareFetch for one partition. Records aliases a log segment. The member has
-	// acquired only the records that Acquired lists.
+	// SharedPart is the result of a ShareFetch for one partition. The field Records shares memory with a log
+	// segment. Of these records, the member has acquired only the ranges in the field Acquired.
 	SharedPart struct {
 		Topic     TopicID
 		Partition Partition
@@ -211,9 +211,9 @@ type (
 		Offsets []CommitOffset // only Topic, Partition and Offset are used
 	}
 
-	// DeleteShareOffsets deletes the state of topics from a share group that has no members (protocol key 92).
-	// Body: *CodesReply, with one code per topic. A topic without state also gets UnknownTopicOrPartition. Error
-	// codes: NonEmptyGroup, GroupIDNotFound.
+	// DeleteShareOffsets deletes a share group's state for the given topics (protocol key 92). The group must have
+	// no members. Body: *CodesReply, with one code per topic. A topic gets UnknownTopicOrPartition if it is
+	// unknown or the group has no state for it. Error codes: NonEmptyGroup, GroupIDNotFound.
 	//wire:92 runs
 	DeleteShareOffsets struct {
 		Group  string

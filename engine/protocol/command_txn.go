@@ -17,10 +17,12 @@ type (
 	//wire:22 runs
 	InitProducerID struct {
 		TransactionalID string
-		Transactional   bool  // TransactionalID is not null; an empty id then gets InvalidRequest
-		TimeoutMs       int32 // transaction.timeout.ms
-		ProducerID      int64 // the current id of a producer that recovers (KIP-360), or -1
-		Epoch           int16 // the current epoch, or -1 if ProducerID is -1
+		// Transactional is true if the request's transactional id is not null. An empty id then gets
+		// InvalidRequest.
+		Transactional bool
+		TimeoutMs     int32 // transaction.timeout.ms
+		ProducerID    int64 // when a producer recovers (KIP-360): its current id; otherwise -1
+		Epoch         int16 // the current epoch, or -1 if ProducerID is -1
 	}
 
 	// AddPartitionsToTxn adds partitions to a transaction (protocol key 24). Body: *CodesReply, with one code per

@@ -1,7 +1,7 @@
 package protocol
 
-// An Event records one thing that happened in the engine. All kinds share one flat layout, which serves the
-// digest, viewers and a journal. Fields that a kind does not use are zero.
+// An Event records one thing that happened in the engine. All kinds of event use this one flat struct, so the
+// digest (a hash of all events), viewers and a journal share one format. Fields that a kind does not use are zero.
 type Event struct {
 	Seq       uint64 // sequence number, from 1
 	At        Time
@@ -25,8 +25,8 @@ type Kind uint8
 // The values of Kind. Each comment says what happened and lists the fields of Event that the kind sets.
 const (
 	_ Kind = iota
-	// A topic was created. Fields: Topic, Bytes=name, Aux=partitions, Epoch=1 if Session's request created it
-	// automatically.
+	// A topic was created. Fields: Topic, Bytes=name, Aux=partitions. Epoch is 1 if the topic was auto-created;
+	// Session then identifies the client that asked for it.
 	KindTopicCreated
 	// A topic was deleted. Fields: Topic, Bytes=name.
 	KindTopicDeleted
@@ -49,8 +49,8 @@ const (
 	KindMemberJoined
 	// An existing member sent JoinGroup during a rebalance. Fields: Group, Member.
 	KindMemberRejoined
-	// A restarted static member replaced its old member, which was just removed. Fields: Group, Member=new member,
-	// Aux=old MemberID, Bytes=member id.
+	// A static member restarted and replaced its old member. The old member was removed just before. Fields:
+	// Group, Member=new member, Aux=old MemberID, Bytes=member id.
 	KindMemberReplaced
 	// A member left the group. Fields: Group, Member, Bytes=reason (KIP-800).
 	KindMemberLeft
@@ -61,8 +61,9 @@ const (
 	// A new generation began. Fields: Group, Epoch=new generation, Member=group leader, Bytes=protocol, Aux=member
 	// count.
 	KindGeneration
-	// A member received an assignment. Fields: Group, Member, Epoch, Bytes=the assignment from the group leader,
-	// or in a consumer group the partitions that the member may use now.
+	// A member received an assignment. Fields: Group, Member, Epoch, Bytes. In a classic group, Bytes is the
+	// assignment from the group leader. In a consumer group, Bytes lists the partitions that the member can use
+	// now.
 	KindAssigned
 	// The group became stable. Fields: Group, Epoch.
 	KindGroupStable
@@ -115,8 +116,8 @@ const (
 	KindOffsetDropped
 	// The group switched to another protocol. Fields: Group, Aux=GroupKind.
 	KindGroupConverted
-	// The group epoch increased. Fields: Group, Member=the member that caused it (0 for a topic change), Epoch=new
-	// group epoch, Aux=Cause, Bytes=the assignor for CauseAssignor.
+	// The group epoch increased. Fields: Group, Member=the member that caused the increase (0 for a topic change),
+	// Epoch=new group epoch, Aux=Cause, Bytes=the assignor if the cause is CauseAssignor.
 	KindGroupEpoch
 	// The group began assigning or reconciling. Fields: Group, Epoch=group epoch, Aux=GroupState.
 	KindGroupState
@@ -151,7 +152,7 @@ const (
 	// End, Aux=delivery count.
 	KindShareLockExpired
 	// Records reached the delivery limit and are not delivered again. Fields: Group, Member, Topic, Partition,
-	// Offset, End, Aux=delivery count, Epoch=1 if dead letters follow.
+	// Offset, End, Aux=delivery count. Epoch is 1 if the group will write the records to a dead-letter topic.
 	KindShareArchived
 	// A static member left temporarily. Fields: Group, Member.
 	KindMemberAway
@@ -164,8 +165,8 @@ const (
 	// A DeleteRecords request moved the log start offset. Fields: Topic, Partition, Offset=old value, End=new
 	// value.
 	KindRecordsDeleted
-	// A broker setting changed. Fields: Aux=broker (0 for all), Epoch=1 if static, Bytes="name=value", or "name"
-	// if the setting was unset.
+	// A broker setting changed. Fields: Aux=broker (0 for all), Bytes="name=value", or "name" if the setting was
+	// unset. Epoch is 1 if the static value changed, not the dynamic value.
 	KindBrokerConfigAltered
 	// A committed offset expired (offsets.retention.minutes). Fields: Group, Topic, Partition, Offset.
 	KindOffsetExpired
@@ -181,8 +182,8 @@ const (
 	// A quota changed. Fields: Session, Aux=value (-1 if removed), Bytes="user alice client-id app key",
 	// Offset=length of the user name, End=length of the client id.
 	KindQuotaAltered
-	// A session exceeded a quota, so it is muted and its replies wait. Fields: Session, Aux=ms, Bytes=the quota's
-	// key.
+	// A session exceeded a quota, so the broker throttles the session and delays its replies. Fields: Session,
+	// Aux=throttle time in ms, Bytes=the quota's key.
 	KindThrottled
 	// A broker's state changed. Fields: Aux=broker, Epoch=BrokerChange, Offset=delay in ms for BrokerSlowed.
 	KindBrokerChanged
@@ -216,8 +217,7 @@ const (
 	// Epoch=leader epoch, Offset=leader or -1, End=partition epoch, Aux=Election, Bytes=replicas, ISR, adding and
 	// removing replicas ("101,102;101;;").
 	KindRegistered
-	// A broker applied the controller's metadata log. Fields: Aux=broker, Offset=the time up to which it applied
-	// the log.
+	// A broker applied the controller's metadata log up to a point in time. Fields: Aux=broker, Offset=that time.
 	KindMetadataApplied
 	// A broker learned that it is the leader and began to lead. Fields: Topic, Partition, Epoch, Offset=its high
 	// watermark, End=its log end offset, Aux=broker.
@@ -226,14 +226,16 @@ const (
 	// Offset=new log start and end offset, End=old log end offset, Aux=broker.
 	KindReplicaRestarted
 	// The eligible leader replicas (ELR) changed. Fields: Topic, Partition, Epoch, Aux=the broker that became
-	// eligible (negated if it lost eligibility by an unclean shutdown), Bytes=the new ELR ("102,103").
+	// eligible, Bytes=the new ELR ("102,103"). If a broker left the ELR after an unclean shutdown, Aux is its
+	// negated id.
 	KindEligibleChanged
 	// A group's next target assignment is delayed. Fields: Group, Epoch=new group epoch, Aux=delay in ms,
 	// Bytes=the setting that causes the delay.
 	KindAssignmentWaits
-	// A share group finished with records after trying to write their dead letters. Fields: Group, Topic,
-	// Partition, Offset, End, Epoch=LetterFate, Code for LetterRefused, Aux=offset of the first dead letter,
-	// Bytes=its partition ("dlq.jobs-0"), or only the topic name if nothing was written.
+	// A share group tried to write records to its dead-letter topic, and is now finished with them. Fields: Group,
+	// Topic, Partition, Offset, End, Epoch=LetterFate, Code=the error for LetterRefused, Aux=offset of the first
+	// dead letter. Bytes is the dead-letter partition ("dlq.jobs-0"), or only the topic name if nothing was
+	// written.
 	KindDeadLetter
 )
 
@@ -247,7 +249,7 @@ const (
 	// LetterNoTopic means that the topic in errors.deadletterqueue.topic.name does not exist and was not created.
 	LetterNoTopic
 	LetterNotEnabled // the topic has errors.deadletterqueue.group.enable=false
-	LetterPrefix     // the topic's name lacks errors.deadletterqueue.topic.name.prefix
+	LetterPrefix     // the topic's name does not start with errors.deadletterqueue.topic.name.prefix
 	LetterRefused    // the topic's brokers rejected the write
 )
 
@@ -293,7 +295,7 @@ const (
 	_              BrokerChange = iota
 	BrokerStarted               // the broker's process has started
 	BrokerUnfenced              // the controller allows the broker to lead and to join ISRs
-	BrokerFenced                // the broker missed broker.session.timeout.ms or shut down
+	BrokerFenced                // the broker shut down, or was silent for broker.session.timeout.ms
 	BrokerStopping              // a controlled shutdown has begun
 	BrokerStopped               // the controlled shutdown has finished
 	BrokerCrashed
@@ -313,5 +315,5 @@ const (
 	ElectedUnclean                   // the leader was outside the ISR, so records may be lost
 	ElectedPreferred                 // the preferred replica was elected, on request or by auto-balancing
 	ElectedEligible                  // an eligible leader replica: outside the ISR, but has all committed records
-	ElectedLast                      // the last known leader was elected, since any replica may lack records
+	ElectedLast                      // the last known leader was elected, because no replica is sure to be complete
 )

@@ -18,7 +18,8 @@ type Reply struct {
 	Body       Body   `wire:"-"` // nil if the command has no reply body; the codec encodes it separately
 }
 
-// Body is the body of a reply. Only pointers to this package's structs whose names end in Reply implement it.
+// Body is the body of a reply. It is implemented only by pointers to the *Reply structs of this package, such as
+// *FetchReply.
 type Body interface{ body() }
 
 type (
@@ -67,8 +68,8 @@ type (
 	//wire:1 tabs
 	FetchReply struct{ Parts []FetchedPart }
 
-	// FetchedPart is the result of a Fetch for one partition. Records aliases a log segment. It stays readable
-	// after Advance and must not be modified.
+	// FetchedPart is the result of a Fetch for one partition. The field Records shares memory with a log segment.
+	// These bytes stay readable after Advance and must not be modified.
 	FetchedPart struct {
 		Topic            TopicID
 		Partition        Partition
@@ -76,13 +77,14 @@ type (
 		HighWatermark    Offset
 		LastStableOffset Offset
 		LogStartOffset   Offset
-		From             Offset       `wire:"-"` // the requested offset; the first batch can begin before it
-		Records          []byte       // whole record batches
-		More             [][]byte     `wire:"-"` // the batches after Records, if Fetch.On is set
-		Aborted          []AbortedTxn // aborted transactions that a read_committed consumer must skip
-		Preferred        int32        // KIP-392: the replica to fetch from instead, or 0
-		LeaderEpoch      int32        // with NotLeaderOrFollower: the current leader epoch (KIP-951)
-		Leader           int32        // with NotLeaderOrFollower: the current leader, or 0 if unknown
+		From             Offset `wire:"-"` // the requested offset; the first batch can begin before it
+		Records          []byte // whole record batches
+		// More holds further batches that follow Records. It is filled only if the request set the field Fetch.On.
+		More        [][]byte     `wire:"-"`
+		Aborted     []AbortedTxn // aborted transactions that a read_committed consumer must skip
+		Preferred   int32        // KIP-392: the replica to fetch from instead, or 0
+		LeaderEpoch int32        // with NotLeaderOrFollower: the current leader epoch (KIP-951)
+		Leader      int32        // with NotLeaderOrFollower: the current leader, or 0 if unknown
 	}
 
 	// AbortedTxn is an aborted transaction. A read_committed consumer skips the records of ProducerID from offset

@@ -33,7 +33,8 @@ const recordedMost = 16 << 20
 // separators.
 const partBytes, afterMost = 64 << 10, 24
 
-// callsMost is how many distinct commands are remembered, so that a repeat can be recorded as a number.
+// callsMost is the maximum number of distinct commands that the recorder remembers. When a remembered command is
+// sent again, only its number is recorded.
 const callsMost = 1 << 14
 
 // Run is the recorded input of a live room since it started or was last cleared. It implements room.Recorder.
@@ -62,7 +63,8 @@ func (r *Run) Begin(w *sim.World, code string) {
 
 // Line records a script line that has changed the world.
 func (r *Run) Line(text string) {
-	// Skip seat lines, because the tabs' commands are recorded. Skip clear, because it starts a new recording.
+	// Skip the "seat" lines, because their effects are recorded as the tabs' commands. Skip the line "clear",
+	// because it starts a new recording.
 	if !strings.HasPrefix(text, "seat ") && text != "clear" {
 		r.add(text)
 	}
@@ -75,8 +77,8 @@ func (r *Run) Command(broker int32, from protocol.Session, tok protocol.Token, c
 	}
 	var fits bool
 	if r.bytes, fits = codec.AppendRecorded(r.bytes[:0], cmd); !fits {
-		// A replay without this command would differ. TestEveryCommandHasItsPlace checks that clients cannot send
-		// such a command.
+		// The command cannot be encoded, and a replay without it would differ, so stop recording.
+		// TestEveryCommandHasItsPlace checks that clients cannot send such a command.
 		r.ended = true
 		return
 	}
@@ -99,7 +101,7 @@ func (r *Run) Command(broker int32, from protocol.Session, tok protocol.Token, c
 	r.appendEntry(r.call)
 }
 
-// Reading records an update about the records that a tab or a Kafka client consumes.
+// Reading records which records a tab or a Kafka client has fetched, processed or dropped.
 func (r *Run) Reading(reading *sim.Reading) {
 	if !r.ended {
 		r.call = reading.AppendText(append(r.call[:0], '='))
@@ -149,8 +151,8 @@ func (r *Run) head() string {
 	return text + "\n"
 }
 
-// File returns the recording so far as chunks of a file that a playground can open, with its start and end time.
-// File does not copy the text, because the room is blocked during the call.
+// File returns the recording so far as the chunks of a file, and its start and end time. A playground can open
+// that file. File does not copy the text, because copying would block the room.
 func (r *Run) File() (pieces [][]byte, from, to protocol.Time) {
 	pieces, to = append([][]byte{[]byte(room.RunMark + r.head())}, r.parts...), r.last
 	if !r.ended {

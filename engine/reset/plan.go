@@ -30,8 +30,8 @@ type Plan struct {
 	Warnings []string                // one warning for each offset that differs from the requested offset
 }
 
-// Plan computes the new offsets of a group. current holds its committed offsets, or a share group's start offsets.
-// Negative offsets in current are ignored.
+// Plan computes the new offsets of a group. The parameter current holds the group's committed offsets, or a share
+// group's start offsets. Negative offsets in current are ignored.
 //
 // If any partition cannot be reset, the whole reset fails with a *Refusal or the cluster's error. If the only
 // problem is unreadable partitions, Plan also returns the plan for display. Those partitions have the offset
@@ -157,8 +157,8 @@ func (q *Request) target(group string, at protocol.TopicPartition, l log, now pr
 	return to, warning
 }
 
-// Partitions returns the partitions that the values of --topic select: "orders" for a whole topic, or
-// "orders:0,1". It does not check that listed partition numbers exist. The error is a *Refusal or the cluster's
+// Partitions resolves the values of --topic to a list of partitions. A value is "orders" for a whole topic, or
+// "orders:0,1". Partitions does not check that the listed numbers exist. The error is a *Refusal or the cluster's
 // error.
 func Partitions(c Cluster, topics []string) (parts []protocol.TopicPartition, err error) {
 	whole := map[string]bool{}

@@ -116,8 +116,8 @@ func (q *Request) chooseScenario(flags Flags) error {
 	return nil
 }
 
-// datedFrom is one year after 1970, in Unix milliseconds. A clock below this value belongs to a simulated cluster
-// that started at time 0. In such a cluster, a --by-duration that reaches before time 0 is clamped to 0.
+// datedFrom is the start of the year 1971, in Unix milliseconds. A clock below this value belongs to a simulated
+// cluster that started at time 0. In such a cluster, --by-duration never goes back further than time 0.
 const datedFrom = 365 * 86_400_000
 
 // readValue reads the value of the scenario's flag.

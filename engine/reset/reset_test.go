@@ -32,8 +32,8 @@ func (threeLogs) Offsets(parts []protocol.TopicPartition, timestamp int64) (list
 	return list, nil
 }
 
-// TestPlan checks reset plans at time 10 s for a group that has committed offset 50 in t-0. The referee tests
-// compare many more cases with Kafka.
+// TestPlan checks reset plans at time 10 s for a group that has committed offset 50 in t-0. The referee tests,
+// which compare Partita with real Kafka, cover many more cases.
 func TestPlan(t *testing.T) {
 	for line, want := range map[string]string{
 		"topic=t:0,1 to-current":                              "50 10",

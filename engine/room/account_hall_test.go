@@ -17,16 +17,16 @@ type place struct {
 	offset    protocol.Offset
 }
 
-// audit extends the test room (hall) with Kafka clients and simulated consumers, and tracks which records each
-// consumer really processed.
+// audit is a test fixture that adds Kafka clients and simulated consumers to the test room (type hall). It tracks
+// which records each consumer really processed.
 type audit struct {
 	*hall
 	wires  []*wired
 	others map[place]int // how often Kafka clients and simulated consumers processed each record
 }
 
-// wired simulates an external Kafka client: a consumer that sends commands but, unlike a tab, never reports what
-// it processed.
+// wired simulates the consumer of an external Kafka client. It sends commands, but unlike a tab it never reports
+// which records it processed.
 type wired struct {
 	consumer *client.Consumer
 	session  room.Session
@@ -77,7 +77,7 @@ func (a *audit) wire(id, settings string) *wired {
 	return w
 }
 
-// run advances time by ms and serves the seats and the Kafka clients.
+// run advances time by ms milliseconds, and meanwhile runs the tabs' consumers and the Kafka clients.
 func (a *audit) run(ms int64) {
 	a.t.Helper()
 	for end := a.now + protocol.Time(ms); a.now < end; {
@@ -110,15 +110,15 @@ func (a *audit) serve(w *wired) {
 	w.consumer.Sent()
 }
 
-// sit adds a seat with a key that identifies its tab, as a page does. settings holds name=value pairs, separated
-// by spaces.
+// sit adds the consumer of a browser tab (a seat). Like a real page, it gives the tab an identifying key. settings
+// holds name=value pairs, separated by spaces.
 func (a *audit) sit(name, settings string) *chair {
 	a.t.Helper()
 	return a.takeSeat("name=" + name + "\nkey=" + name + strings.Repeat("k", room.KeyLeast) + "\n" + strings.ReplaceAll(settings, " ", "\n"))
 }
 
-// closeTab closes a tab as a browser does: the seat can still run a final "close" order, which sends its report. A
-// seat that a presenter has frozen rejects the order and reports nothing.
+// closeTab closes a tab as a browser does: the tab gets a final "close" order and reports its processed records.
+// If a presenter has frozen the tab, the tab rejects the order and reports nothing.
 func (a *audit) closeTab(c *chair) (reported bool) {
 	reported = c.seat.Order(a.now, "close") == nil
 	a.exchange(c)
@@ -127,8 +127,8 @@ func (a *audit) closeTab(c *chair) (reported bool) {
 	return reported
 }
 
-// truth returns how often each record was really processed, and the total number of repeats. It uses each seat's
-// own history and the facts of all other consumers.
+// truth returns how often each record was really processed, and the total number of repeats. It reads each tab's
+// own history, and the events (facts) of all other consumers.
 func (a *audit) truth() (times map[place]int, again int64) {
 	times = map[place]int{}
 	for at, n := range a.others {
@@ -149,10 +149,12 @@ func (a *audit) truth() (times map[place]int, again int64) {
 	return times, again
 }
 
-// accountText returns a world's record totals and doubts as text, for comparison.
+// accountText returns a world's record counts as text, for comparison. It includes the counts of records with an
+// unknown fate (doubts).
 func accountText(w *sim.World) string { return fmt.Sprintf("%+v %+v", w.Totals(), w.Doubts()) }
 
-// wantSameInReplay checks that a replay of the recorded run has the same totals and doubts as the live room.
+// wantSameInReplay checks that a replay of the recording has the same record counts as the live room, including
+// the uncertain counts (doubts).
 func (a *audit) wantSameInReplay() {
 	a.t.Helper()
 	pieces, _, _ := a.record.File()

@@ -20,14 +20,14 @@ type class struct {
 	dice     *rand.Rand
 	kind     string         // the setting that chooses the group's protocol
 	silent   bool           // some consumers never report: Kafka clients and killed tabs
-	passed   map[place]bool // records that were unprocessed when the group committed past them
+	passed   map[place]bool // records that the group committed before processing them
 	wasCut   bool           // a tab lost its connection and reported late on a new connection
 	arrivals int
 }
 
 // TestAccountOfRandomClasses compares the room's count of lost and duplicated records with what the consumers
-// really processed. The room must never count too much, must mark every record that it is unsure about, and must
-// be exact once every tab has reported.
+// really processed. The room must never count too many, and must mark each uncertain record. Its counts must be
+// exact once every tab has reported.
 func TestAccountOfRandomClasses(t *testing.T) {
 	var sum sim.Totals
 	var doubts sim.Doubts
@@ -73,7 +73,8 @@ func (c *class) play() {
 	if got.Lost+got.Skipped < missed {
 		c.t.Errorf("%d records were committed but never processed; the room counts fewer as lost or skipped: %+v", missed, got)
 	}
-	// After a late report, the room may never learn the order in which those records were processed.
+	// After a tab has reported late, the room may never learn the order in which the reported records were
+	// processed.
 	if _, again := c.truth(); !c.silent && (got.Duplicated != again || len(d.Tabs) > 0 || d.Unknown() > 0 && !c.wasCut) {
 		c.t.Errorf("every tab has reported, so want exactly %d duplicates and no doubts; got %+v and %+v", again, got, d)
 	}
@@ -142,7 +143,7 @@ func (c *class) reconnect(seat *chair) {
 // reset empties the group and moves its offsets, as a presenter does.
 func (c *class) reset() {
 	c.resumeAll()
-	c.run(100) // let the thaw orders reach the seats
+	c.run(100) // give the tabs time to receive the order to resume
 	for _, seat := range c.seats {
 		_ = seat.seat.Order(c.now, "leave")
 	}
@@ -161,7 +162,7 @@ func (c *class) reset() {
 	c.resumeAll()
 }
 
-// resumeAll thaws, reconnects and restarts the seats, and thaws the Kafka clients.
+// resumeAll unfreezes, reconnects and restarts the tabs' consumers, and unfreezes the Kafka clients.
 func (c *class) resumeAll() {
 	for i := 1; i <= c.arrivals; i++ {
 		c.r.Script(c.now, fmt.Sprint("member thaw tabs tab", i))
@@ -204,7 +205,7 @@ func (c *class) notePassed() {
 }
 
 // compare checks the room's counts against what the consumers really processed. It returns the number of records
-// that the room must know were committed but never processed.
+// that were committed but never processed. That number excludes the records that the room marks as uncertain.
 func (c *class) compare() (missed int64) {
 	c.t.Helper()
 	for _, seat := range c.seats {

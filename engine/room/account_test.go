@@ -11,8 +11,8 @@ import (
 	"partita/engine/sim"
 )
 
-// wantAccount checks the numbers of lost and duplicated records in the frame's ledger. It also checks that the
-// frame and the console show each of the given doubts.
+// wantAccount checks the numbers of lost and duplicated records in the frame. The parameter doubts holds texts
+// about uncertain counts; the frame and the console must show each of them.
 func (a *audit) wantAccount(lost, duplicated int64, doubts ...string) {
 	a.t.Helper()
 	l := a.r.Picture(24, "").Ledger
@@ -34,7 +34,7 @@ func (a *audit) send(n int) {
 	a.run(500)
 }
 
-// truck is the partition that send writes to.
+// truck is the partition of the key "truck-1". The test helper send writes to this partition.
 var truck = protocol.Partition(protocol.PartitionForKey([]byte("truck-1"), 6))
 
 func TestAFrozenSeatIsCounted(t *testing.T) {
@@ -59,8 +59,9 @@ func TestAFrozenSeatIsCounted(t *testing.T) {
 	}
 }
 
-// TestASeatCrashesAfterItsCommit checks that with commit=before, a crashed seat's unprocessed records count as
-// lost. A killed tab cannot report, so its records count only as doubts.
+// TestASeatCrashesAfterItsCommit crashes a tab's consumer that commits before it processes (commit=before). Its
+// unprocessed records must count as lost. If the browser kills the tab, the tab cannot report, so its records
+// count only as uncertain.
 func TestASeatCrashesAfterItsCommit(t *testing.T) {
 	for _, killed := range []bool{false, true} {
 		a := newAudit(newHall(t))
@@ -91,8 +92,8 @@ func TestASeatCrashesAfterItsCommit(t *testing.T) {
 	}
 }
 
-// TestASeatProcessesLate checks that records count as out of order when a thawed seat with commit=before processes
-// them after newer records with the same key.
+// TestASeatProcessesLate freezes and resumes a tab's consumer with commit=before. The consumer then processes its
+// records after newer records with the same key, so its records must count as out of order.
 func TestASeatProcessesLate(t *testing.T) {
 	a := newAudit(newHall(t))
 	a.send(8)
@@ -124,8 +125,8 @@ func TestAKafkaClientIsNeverKnownToBeWell(t *testing.T) {
 	a.wantSameInReplay()
 }
 
-// TestTwoGroupsWithOneClientID checks that the room does not count a second group's fetch as a repeat. A Fetch
-// request names no group, and both clients have the same client id.
+// TestTwoGroupsWithOneClientID lets clients of two groups fetch with the same client id. A Fetch request names no
+// group, but the room must not count the second group's fetch as a repeat.
 func TestTwoGroupsWithOneClientID(t *testing.T) {
 	a := newAudit(newHall(t))
 	a.wire("rdkafka", "")
@@ -165,11 +166,11 @@ func TestAProducerWithoutIdempotenceIsADoubt(t *testing.T) {
 	a.wantAccount(0, 0, "wrote 1 record without idempotence")
 }
 
-// claim builds a ToReport packet in which a tab reports processed records of the topic orders. Each run is
-// {partition, first offset, count}.
+// claim builds a ToReport packet in which a tab reports processed records of the topic "orders". Each element of
+// runs is an offset range: {partition, first offset, count}.
 func claim(before uint64, runs ...[3]uint64) []byte {
 	packet := append([]byte{room.ToReport}, make([]byte, 14)...)
-	packet[9] = 1 // flag: more runs follow, so the tab still holds its other records
+	packet[9] = 1 // flag: the report is incomplete, so the tab may still process its other records
 	packet = append(binary.LittleEndian.AppendUint64(packet, before), byte(len(runs)))
 	for _, run := range runs {
 		packet = binary.LittleEndian.AppendUint32(binary.LittleEndian.AppendUint32(packet, 1), uint32(run[0]))
@@ -218,8 +219,8 @@ func TestAGuestReportsOnlyWhatItGot(t *testing.T) {
 	}
 }
 
-// TestRepeatsBeyondTheWindow checks that the ledger, which remembers 65,536 offsets per partition, counts repeats
-// of older records as doubts and not as first deliveries.
+// TestRepeatsBeyondTheWindow repeats records that are older than the 65,536 offsets that the room tracks per
+// partition. These repeats must count as uncertain, not as first deliveries.
 func TestRepeatsBeyondTheWindow(t *testing.T) {
 	p := newTape(t)
 	for _, line := range []string{"pause", "topic create orders partitions=1", "consumer add c1 group=billing topics=orders auto.offset.reset=earliest",

@@ -17,8 +17,9 @@ func (a *audit) askWhy(question string) string {
 	return sim.Plain(why.Text(answer))
 }
 
-// TestWhyExplainsASilentSeat checks the answers about a seat that froze without notice. The takeover counts from
-// its last heartbeat, and the duplicates after its thaw are not blamed on the next owner.
+// TestWhyExplainsASilentSeat checks the "why" answers about a tab that froze without notice. The time until
+// another member takes over must be measured from the tab's last heartbeat. The duplicates after the tab resumes
+// must not be blamed on that other member.
 func TestWhyExplainsASilentSeat(t *testing.T) {
 	for _, kind := range []string{"", "group.protocol=consumer"} {
 		a := newAudit(newHall(t))

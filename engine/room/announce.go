@@ -11,11 +11,11 @@ import (
 // announcementMs is how long an announcement stays in the headline and at the top of every seat.
 const announcementMs = 10_000
 
-// orderAnnounce is an order that only has a sentence.
+// orderAnnounce is the kind of order that only tells a tab to show a sentence.
 const orderAnnounce = "announce"
 
-// announcement is news about the room itself. It takes the headline, because the rebalance that usually follows
-// would hide its own cause.
+// announcement is news about the room itself. It replaces the headline. Otherwise the rebalance that usually
+// follows would get the headline, and users would not see its cause.
 type announcement struct {
 	text  string // translatable text
 	until protocol.Time
@@ -52,8 +52,8 @@ func (r *Room) showAnnouncement(f *scene.Frame) {
 	}
 }
 
-// announceIntruder names the Kafka client that has removed or replaced the member of a tab. Kafka allows this to
-// every client with Read on the group, and the member cannot tell who did it.
+// announceIntruder announces which Kafka client has removed or replaced a tab's group member. Kafka allows this
+// for every client with Read permission on the group, and does not tell the member who did it.
 func (r *Room) announceIntruder(ev *protocol.Event) {
 	if ev.Session < WireBase || ev.Kind == protocol.KindMemberRemoved && protocol.Removal(ev.Aux) != protocol.RemovedFenced {
 		return

@@ -52,8 +52,8 @@ func (r *Room) Ask(question string) (answer string, err error) {
 	return "", sim.Refusal(sim.Say("This room does not understand the question. The page may be out of date: reload it."))
 }
 
-// reportMs is how long a diagnosis may answer the questions of seats. Each seat asks every few seconds, and a
-// diagnosis looks at all members.
+// reportMs is how long a diagnosis is cached for the questions of participants' tabs. Each tab asks every few
+// seconds, and a new diagnosis must examine all members.
 const reportMs = 250
 
 // recentReport returns a diagnosis of the room's world that is at most reportMs old.

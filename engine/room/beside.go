@@ -6,14 +6,15 @@ import (
 	"partita/engine/sim"
 )
 
-// besides holds the state for drawing the comparison run, which runs next to the room's own run.
+// besides holds the state for drawing the comparison run: a second simulation that runs next to the room's main
+// simulation.
 type besides struct {
 	builder *scene.Builder
 	frame   scene.Frame
 }
 
-// openBeside sets up the frame builder for a comparison run. It returns the functions with which that run's
-// timeline saves and restores the builder's state.
+// openBeside sets up the frame builder for a comparison run. It returns two functions that save and restore the
+// builder's state. The timeline of the comparison run calls them.
 func (r *Room) openBeside(w *sim.World) (save func() any, load func(any)) {
 	b := scene.NewBuilder(w)
 	b.Open = r.config.Open

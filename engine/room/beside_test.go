@@ -8,8 +8,8 @@ import (
 	"partita/engine/room"
 )
 
-// TestBeside checks that a comparison run advances in step with the room's own run and has its own frame. Script
-// lines must reach both runs, and the comparison must not change the room's own run.
+// TestBeside checks that a comparison run (a second simulation) advances in step with the main simulation and has
+// its own frame. Script lines must reach both, and the comparison must not change the main simulation.
 func TestBeside(t *testing.T) {
 	const script = `topic create orders partitions=2
 producer add p1 topic=orders rate=5/s keys=truck-1..truck-4 acks=1

@@ -12,7 +12,7 @@ import (
 type Guest struct {
 	Visitor
 	Session Session
-	Seat    string // identifies the tab, also across reloads; empty for a page without a seat
+	Seat    string // identifies the tab, also across reloads; empty for a page without a consumer
 	Person  string // identifies the person, so that several tabs of one browser have one vote
 	Called  string // the display name in the room
 }
@@ -56,7 +56,8 @@ func Identify(who *Visitor, key string, id Session) (seat, person string) {
 	return seat, seat
 }
 
-// Order reports whether the script is a single line that begins with word, and returns the rest of that line.
+// Order reports whether the script is a single line that begins with the given word. It also returns the rest of
+// that line.
 func (s *Script) Order(word string) (rest string, ok bool) {
 	if len(s.lines) != 1 {
 		return "", false

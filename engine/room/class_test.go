@@ -7,8 +7,9 @@ import (
 	"partita/engine/room"
 )
 
-// TestSeatKeepsItsQuestion checks that a seat keeps the class's question across a short reconnect, so that the
-// participant's work is not lost. If the lesson ended during the disconnect, the seat must clear the question.
+// TestSeatKeepsItsQuestion checks that a tab keeps showing the lesson's current question across a short reconnect,
+// so that the participant's work is not lost. If the lesson ended during the disconnect, the tab must clear the
+// question.
 func TestSeatKeepsItsQuestion(t *testing.T) {
 	seat, err := room.NewSeat("room=main\ngroup.id=tabs\ntopics=orders")
 	if err != nil {

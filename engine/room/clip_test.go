@@ -10,8 +10,9 @@ import (
 	"partita/engine/sim"
 )
 
-// TestClippedNamesAreOfUse checks that the shortened form of a very long group name identifies the group in
-// questions, script lines and Kafka's tools. A shortened name that matches no group must be rejected.
+// TestClippedNamesAreOfUse checks that users can refer to a group with a very long name by the shortened name.
+// This must work in questions, script lines and Kafka's tools. A shortened name that matches no group must be
+// rejected.
 func TestClippedNamesAreOfUse(t *testing.T) {
 	h := newHall(t)
 	guest := h.rawTab(room.Owner, "eve", "")

@@ -5,12 +5,13 @@ import (
 	"strings"
 )
 
-// This file has the parts of Room with which the server keeps unwanted visitors out (web/host).
+// This file has the methods of Room that keep unwanted visitors out. The server (web/host) calls them.
 
 const (
-	// orderWait tells a tab that the server has not admitted it. The seat starts when FromWelcome arrives.
+	// orderWait tells a tab that the server has not admitted it yet. The tab starts its consumer when a
+	// FromWelcome packet arrives.
 	orderWait = "wait"
-	// orderClear makes a seat drop its notes and the records that it shows.
+	// orderClear makes a tab remove the event sentences (notes) and the records from its page.
 	orderClear = "clear"
 )
 
@@ -33,9 +34,9 @@ func (r *Room) Expel(expelled func(person string) bool) {
 	}
 }
 
-// Mask hides record content from all pages, seats and script lines from now on; see sim.Hooks.Mask. It also drops
-// the notes and the earlier lines that quote records. The logs do not change, so Kafka clients still read the
-// content.
+// Mask hides record content from all pages and script lines from now on; see sim.Hooks.Mask. It also clears the
+// event sentences, and masks earlier script lines that send records. The partition logs do not change, so Kafka
+// clients still read the content.
 func (r *Room) Mask(mask func(batches []byte) []byte) {
 	r.world.Mask, r.changed = mask, true
 	r.world.MaskLines(sendsRecords, "send ****")

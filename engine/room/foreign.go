@@ -12,8 +12,8 @@ import (
 // instead of packets. The room stores no state for such a session, so the session costs only its id.
 const WireBase Session = sim.WireBase
 
-// OpenWire returns a new session for a Kafka client. The session's replies go to OnWire. Its group members are
-// shown with the address and client id that they joined with.
+// OpenWire returns a new session for a Kafka client. The session's replies go to the callback OnWire. Group
+// members of the session are shown with the address and client id from their join request.
 func (r *Room) OpenWire() Session {
 	r.wires++
 	return WireBase + r.wires
@@ -33,8 +33,8 @@ func (r *Room) submit(broker int32, from Session, tok protocol.Token, cmd protoc
 	r.world.SubmitTo(broker, from, tok, cmd)
 }
 
-// Submit applies a Kafka client's command at the given broker; 0 means the responsible broker. Immediate replies
-// are passed to OnWire before Submit returns.
+// Submit applies a Kafka client's command at the given broker. With broker 0, the engine picks the right broker.
+// Immediate replies are passed to OnWire before Submit returns.
 func (r *Room) Submit(now protocol.Time, broker int32, from Session, tok protocol.Token, cmd protocol.Command) {
 	r.Advance(now, packetMost)
 	if what := script.PresenterAction(cmd); what != "" {

@@ -11,7 +11,7 @@ import (
 // then pauses and shows which presenter froze it. If the page still sends commands for its members, the room
 // buffers them, so a page cannot ignore the freeze. A tab stays frozen after a reload.
 
-// The orders that freeze and thaw a tab. Each is the first word of a FromOrder packet.
+// The orders that freeze and thaw (resume) a tab's consumer. Each is the first word of a FromOrder packet.
 const (
 	orderFreeze = "freeze" // its argument is the milliseconds since the freeze began
 	orderThaw   = "thaw"
@@ -21,8 +21,8 @@ const (
 // when the tab was frozen.
 const maxFrozenCommands = 16
 
-// reloadTimeoutMs is how long the room remembers a frozen tab after it was closed, in case the page is being
-// reloaded.
+// reloadTimeoutMs is how long the room remembers a frozen tab after the tab was closed. The page may only be
+// reloading.
 const reloadTimeoutMs = 60_000
 
 // freeze is the state of a frozen tab.
@@ -40,8 +40,8 @@ type request struct {
 	body []byte
 }
 
-// syncFrozenTabs runs when external clients were frozen or thawed. It notifies the affected tabs, and applies the
-// buffered commands of thawed tabs.
+// syncFrozenTabs is called after external clients were frozen or resumed. It notifies the affected tabs, and
+// applies the buffered commands of the resumed tabs.
 func (r *Room) syncFrozenTabs() {
 	for _, t := range slices.Clone(r.tabs) { // clone the list, because buffered commands may remove tabs
 		at := slices.IndexFunc(r.world.Outsiders(), func(o sim.Outsider) bool {
@@ -87,8 +87,8 @@ func (r *Room) awaitsReload(t *tab) bool {
 	return t.freeze.member != "" && r.world.Now()-t.freeze.closed < reloadTimeoutMs
 }
 
-// bufferIfFrozen reports whether a command must not run now, because the tab is frozen and the command acts for a
-// group member. It buffers such a command until the thaw, or drops it if the buffer is full.
+// bufferIfFrozen holds back a command if the tab is frozen and the command acts for a group member. It reports
+// whether it did so. The command waits in a buffer until the tab resumes, or is dropped if the buffer is full.
 func (t *tab) bufferIfFrozen(from Session, body []byte, cmd protocol.Command) bool {
 	if _, members, _ := Speaks(cmd); t.freeze.member == "" || len(members) == 0 {
 		return false

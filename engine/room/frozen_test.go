@@ -65,8 +65,8 @@ func TestPresenterFreezesATab(t *testing.T) {
 	}
 }
 
-// TestThawedWhileAway checks that a tab that was thawed while offline resumes when it reconnects. It also checks
-// that a tab is no longer frozen after it has crashed, was removed, or has been closed for a minute.
+// TestThawedWhileAway unfreezes a tab while the tab is offline. The tab must resume when it reconnects. The test
+// also checks that a freeze ends when the tab crashes, is removed, or stays closed for a minute.
 func TestThawedWhileAway(t *testing.T) {
 	h := newHall(t)
 	his := h.seatVisitor(student, "a", "Bo")

@@ -27,13 +27,13 @@ func (r *Result) Phrase() string { return r.phrase }
 type Script struct {
 	Results []Result
 	Denied  int // number of lines refused because only presenters may run them
-	// Sent, if not nil, is called with the key and the value of each record that the script sends.
+	// Sent is an optional callback. It is called with the key and the value of each record that the script sends.
 	Sent func(key, value []byte)
 
 	lines  []string
 	next   int
 	looked bool // true if all lines so far were read-only
-	cut    bool // true if Cut removed lines
+	cut    bool // true if the method Cut removed lines
 	said   int  // bytes of output and errors so far
 }
 
@@ -107,8 +107,8 @@ func (r *Room) Run(now protocol.Time, who *Visitor, s *Script, enough func() boo
 	return true
 }
 
-// countOutput adds the size of a line's output to the script's total. cut is true if that output was truncated.
-// When the total reaches scriptSaidMost, countOutput adds a result that says that further output is hidden.
+// countOutput adds the size of a line's output to the script's total. The parameter cut says whether that output
+// was truncated. When the total reaches scriptSaidMost, countOutput adds the notice that further output is hidden.
 func (s *Script) countOutput(result *Result, cut bool) {
 	left := scriptSaidMost - s.said
 	if s.said += len(result.Output) + len(result.Error); left <= 0 || s.said < scriptSaidMost && (!cut || left >= saidMost) {
@@ -119,7 +119,8 @@ func (s *Script) countOutput(result *Result, cut bool) {
 	s.Results = append(s.Results, Result{Line: result.Line, Output: sim.Plain(told), phrase: told})
 }
 
-// runScriptLine runs one line and returns its result. In a live room, the output is limited to left bytes.
+// runScriptLine runs one script line and returns its result. In a live room, the parameter left limits the output,
+// in bytes.
 func (r *Room) runScriptLine(number int, runScriptLine string, left int) Result {
 	result := Result{Line: number, Text: runScriptLine}
 	if r.config.Live {
@@ -135,7 +136,7 @@ func (r *Room) runScriptLine(number int, runScriptLine string, left int) Result 
 		result.phrase = said
 	}
 	if err != nil {
-		if !tools.IsLine(runScriptLine) { // A Kafka tool keeps its partial output before the error.
+		if !tools.IsLine(runScriptLine) { // If a Kafka tool fails, keep the output that it printed before the error.
 			result.phrase = ""
 		}
 		result.Error, result.phrase = err.Error(), tools.FailurePhrase(result.phrase, err)
@@ -166,7 +167,8 @@ func (r *Room) ParseScriptPacket(id Session, packet []byte) (who Visitor, lines 
 	return s.who, NewScript(string(packet[5:])), true
 }
 
-// AddResults queues the results of a script from ParseScriptPacket for the session that sent the packet.
+// AddResults queues the results of a script, to be sent to the session that sent the script. The caller passes the
+// original packet and the script from ParseScriptPacket.
 func (r *Room) AddResults(id Session, packet []byte, lines *Script) {
 	if s := r.session(id); s != nil {
 		r.queueResults(s, packet[1:5], lines.Results)

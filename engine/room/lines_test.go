@@ -40,7 +40,8 @@ func TestLooking(t *testing.T) {
 	}
 }
 
-// TestFull checks that a room pauses when its memory is full, shows one note about it, and continues after "play".
+// TestFull checks that a room pauses when its memory is full and shows one message about this. The room must
+// continue after the command "play".
 func TestFull(t *testing.T) {
 	r, err := New(Config{Code: "own", Seed: 1, Script: "topic create orders\nproducer add p1 topic=orders rate=5/s"})
 	if err != nil {

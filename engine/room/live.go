@@ -8,8 +8,8 @@ import (
 	"partita/engine/sim"
 )
 
-// TabsGroup is the consumer group that a tab joins when it takes a seat. TabsTopic is the topic that the tab
-// reads.
+// TabsGroup is the consumer group that a browser tab joins when it becomes a consumer. TabsTopic is the topic that
+// the tab reads.
 const (
 	TabsGroup = "tabs"
 	TabsTopic = "orders"

@@ -37,8 +37,8 @@ func TestNewLive(t *testing.T) {
 	}
 }
 
-// TestPrepared checks that a prepared room contains everything that its script creates, and shows no headline yet.
-// The error for a wrong line must have the line number from the script's file.
+// TestPrepared checks a room from NewPrepared: the room contains everything that its script creates, and shows no
+// headline yet. The error for a wrong script line must have the line number from the script's file.
 func TestPrepared(t *testing.T) {
 	prepared := func(script string) (*Room, error) {
 		return NewPrepared(Config{Code: "main", Seed: 1, Start: 10_000}, script)

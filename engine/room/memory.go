@@ -2,14 +2,14 @@ package room
 
 import "partita/engine/sim"
 
-// LinkMemory is the Config.MemoryBudget for a script from a link, whose author the user may not know.
+// LinkMemory is the Config.MemoryBudget for a script that comes from a shared link. Such a script is not trusted.
 const LinkMemory = 256 << 20
 
-// linesPerWeighing is the number of opening lines between two checks of the memory budget.
+// linesPerWeighing is how many lines of the opening script run between two checks of the memory budget.
 const linesPerWeighing = 64
 
-// pauseIfOverBudget pauses the room and its opening script if the run holds more than Config.MemoryBudget, and
-// reports whether it did. It doubles the budget, so that the user can continue and is asked again later.
+// pauseIfOverBudget pauses the room and its opening script if the simulation uses more than Config.MemoryBudget.
+// It reports whether it paused. It then doubles the budget, so that the user can continue until the next pause.
 func (r *Room) pauseIfOverBudget() bool {
 	budget := r.config.MemoryBudget
 	if budget == 0 {

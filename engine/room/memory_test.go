@@ -7,8 +7,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// TestMemoryBudget checks that a run pauses near its memory budget, however its script moves time. The script's own
-// play line must not continue the run, and the user's Play must double the budget.
+// TestMemoryBudget checks that a simulation pauses near its memory budget, with any command that advances time. A
+// "play" line in the script must not resume it. When the user presses Play, the budget must double.
 func TestMemoryBudget(t *testing.T) {
 	const budget, overshoot = 24 << 20, 24 << 20
 	start := "topic create orders partitions=2\nproducer add p1 topic=orders rate=20000/s value=" + strings.Repeat("x", 1000) + "\n"

@@ -9,8 +9,8 @@ import (
 )
 
 // BenchmarkMillion produces, stores, fetches and processes a million records per simulated second in a playground.
-// The room keeps its timeline and builds a frame every 16 ms. The benchmark reports the end-to-end nanoseconds per
-// record.
+// The room also records its timeline for seeks, and builds a frame every 16 ms. The benchmark reports the
+// end-to-end nanoseconds per record.
 func BenchmarkMillion(b *testing.B) {
 	lines := "topic create orders partitions=64\n"
 	for i := range 10 {

@@ -6,7 +6,8 @@ import "strings"
 var friendly = strings.Fields(`Otter Heron Lynx Wren Badger Puffin Koala Finch Moose Gecko Llama Falcon Panda Beaver Swan Tiger
 	Walrus Robin Bison Raven Dolphin Hare Zebra Owl Camel Seal Crane Hedgehog Stork Turtle Fox Penguin`)
 
-// freeName returns an unused name for a tab, based on wanted. For other sessions it returns wanted unchanged.
+// freeName returns an unused name for a tab, based on the requested name. If the session is not a tab, it returns
+// the requested name unchanged.
 func (r *Room) freeName(wanted string, s *session) string {
 	if s.role != RoleTab {
 		return wanted
@@ -14,8 +15,9 @@ func (r *Room) freeName(wanted string, s *session) string {
 	return FreeName(wanted, r.takenNames(s))
 }
 
-// takenNames returns a function that reports whether session s must not use a name, because another tab, a presenter
-// or a simulated client has it. The function takes constant time, because FreeName can call it once for each tab.
+// takenNames returns a function that reports whether a name is unavailable to session s. Other tabs, presenters
+// and simulated clients can hold names. The function takes constant time, because FreeName can call it once for
+// each tab.
 func (r *Room) takenNames(s *session) func(name string) bool {
 	key := r.config.NameKey
 	if key == nil {
@@ -35,8 +37,8 @@ func (r *Room) takenNames(s *session) func(name string) bool {
 	}
 }
 
-// SuggestName returns an unused name for a user who is about to take a seat. It rotates through the names, so that
-// users who join at the same time get different suggestions.
+// SuggestName returns an unused name for a user who is about to join as a consumer. It rotates through the names,
+// so that users who join at the same time get different suggestions.
 func (r *Room) SuggestName() string {
 	taken := r.takenNames(&session{})
 	for range friendly {
@@ -48,8 +50,8 @@ func (r *Room) SuggestName() string {
 	return FreeName("", taken)
 }
 
-// FreeName returns wanted, with a number appended if that name is taken. If wanted is empty, FreeName picks an
-// unused animal name.
+// FreeName returns the requested name, with a number appended if that name is taken. If the requested name is
+// empty, FreeName picks an unused animal name.
 func FreeName(wanted string, taken func(name string) bool) string {
 	if wanted != "" && !taken(wanted) {
 		return wanted

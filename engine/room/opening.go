@@ -53,18 +53,18 @@ func (r *Room) runOpening(budget int) error {
 		t.SetUndoLimit()
 	}
 	if r.config.run != nil {
-		clock{r}.Pause() // A recorded run has no further input from its clients.
+		clock{r}.Pause() // Pause at the end of a replay, because the recording has no further client input.
 	}
 	return nil
 }
 
-// runLine runs a script line after the work that is already due.
+// runLine first runs the simulation work that is already due, and then runs a script line.
 func (r *Room) runLine(line string) (output string, err error) {
 	r.runDueWork()
 	return r.runner.Run(line)
 }
 
-// advanceOpening replaces Advance until the opening script is done.
+// advanceOpening does the job of Advance while the room's initial script is still running.
 func (r *Room) advanceOpening(now protocol.Time, budget int) (more bool) {
 	r.clock = max(r.clock, now)
 	if r.opening.halted || r.failed != nil {

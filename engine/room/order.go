@@ -6,18 +6,19 @@ import (
 	"partita/engine/sim"
 )
 
-// seatsUsual is the default limit of seats for one participant's browser. It is enough to see a group share its
-// partitions. A presenter can change the limit.
+// seatsUsual is the default limit of seats (tabs that are consumers) for one participant's browser. Three are
+// enough to see a group share its partitions. A presenter can change the limit.
 const seatsUsual = 3
 
-// rulingsMost is the maximum number of rulings that a room stores. The oldest rulings are dropped first.
+// rulingsMost is the maximum number of browsers for which a room stores presenters' decisions (rulings). The
+// oldest rulings are dropped first.
 const rulingsMost = 1000
 
 // Orders that a presenter can send to a tab. The order is the first word of a FromOrder packet.
 const (
 	orderOut  = "out"  // stop the consumer, which was removed from its group
 	orderPoll = "poll" // resume polling
-	orderName = "name" // use the name that follows
+	orderName = "name" // use the name in the order's argument
 )
 
 // order holds the presenters' decisions about participants. Decisions are stored per browser, so they apply to all
@@ -63,8 +64,8 @@ func (o *order) ensureRuling(browser string) *ruling {
 	return &o.rulings[len(o.rulings)-1]
 }
 
-// whyMuted returns translatable text that says why a visitor cannot send records and that a presenter can undo
-// this. It returns "" if the visitor is not muted.
+// whyMuted returns translatable text that says why a visitor cannot send records. The text adds that a presenter
+// can unmute the visitor. whyMuted returns "" if the visitor is not muted.
 func (o *order) whyMuted(who *Visitor) string {
 	if who.Standing != Participant {
 		return ""
@@ -78,8 +79,8 @@ func (o *order) whyMuted(who *Visitor) string {
 	return o.muted
 }
 
-// author returns the name of the presenter who runs the current script, as translatable text that can begin a
-// sentence.
+// author returns the name of the presenter who runs the current script. The name is translatable text and can
+// begin a sentence.
 func (o *order) author() string {
 	if o.by == "" || o.by == sim.Say("a presenter") {
 		return sim.Say("The presenter")
@@ -186,7 +187,8 @@ func (o *order) Limit(seats int) { o.seats = seats }
 
 var _ script.Seats = (*order)(nil)
 
-// sendOrder queues a FromOrder packet for a tab. rest is the order's argument, and sentence is shown to the user.
+// sendOrder queues a FromOrder packet for a tab. The parameter rest is the order's argument. The parameter
+// sentence is shown to the user.
 func (r *Room) sendOrder(s *session, order, rest, sentence string) {
 	s.out.bytes = append(append(s.out.bytes, FromOrder), order+" "+rest+"\n"+sentence...)
 	r.endPacket(s)

@@ -36,7 +36,7 @@ func TestPresenterChoosesTheProtocol(t *testing.T) {
 		t.Fatal(wrong)
 	}
 	told := false
-	for range 20 { // Check often, because newer notes soon replace this one.
+	for range 20 { // Check often, because newer messages soon replace the expected message.
 		h.run(50)
 		told = told || his.showsPlainText("Frau Weber (presenter) has everybody join again, with group.protocol=consumer.")
 	}

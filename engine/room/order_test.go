@@ -26,7 +26,8 @@ func (h *hall) runAs(who room.Visitor, line string) string {
 	return s.Results[0].Error
 }
 
-// seatVisitor opens a seat for a visitor and lets 3 s pass. The tab's key is made by repeating key.
+// seatVisitor opens a tab with a consumer for a visitor, and lets 3 s pass. It builds the tab's key by repeating
+// the parameter key.
 func (h *hall) seatVisitor(who room.Visitor, key, name string) *chair {
 	h.t.Helper()
 	seat, err := room.NewSeat("room=main\ngroup.id=tabs\ntopics=orders\nkey=" + strings.Repeat(key, room.KeyLeast) + "\nname=" + name)
@@ -158,8 +159,8 @@ func TestNobodyElseKeepsOrder(t *testing.T) {
 	}
 }
 
-// TestSeatsOfOneBrowser checks that a participant's browser can have three seats. It gets another seat when one is
-// closed or when a presenter raises the limit. Presenters have no limit.
+// TestSeatsOfOneBrowser checks that a participant's browser can have three seats (tabs that are consumers). The
+// browser gets another seat when a seat is closed or when a presenter raises the limit. Presenters have no limit.
 func TestSeatsOfOneBrowser(t *testing.T) {
 	h := newHall(t)
 	var seats []*chair

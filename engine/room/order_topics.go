@@ -27,8 +27,8 @@ func (o *order) Topics(names []string) string {
 	return ""
 }
 
-// followNewTopic makes the seats read a topic that was just created, if they have nothing else to read. They also
-// return to TabsTopic, unless a presenter has chosen their topics.
+// followNewTopic switches the tabs' consumers to a newly created topic if none of their topics exists. If the new
+// topic is TabsTopic, they also switch, unless a presenter has chosen their topics.
 func (o *order) followNewTopic(name string) {
 	canRead := slices.ContainsFunc(o.topics, func(topic string) bool {
 		_, exists := o.r.world.Engine().Topic(topic)
@@ -49,8 +49,8 @@ func (o *order) setTopics(names []string) {
 	}
 }
 
-// followRoom applies the room's topics to the seat, and for a participant also the room's timeouts, so that the
-// page shows the values that the coordinator uses. A presenter's seat keeps topics that its user has chosen.
+// followRoom applies the room's topics to the seat. A presenter's seat keeps the topics that its user has chosen.
+// A participant's seat also gets the room's timeouts, so that the page shows the coordinator's real values.
 func (s *Seat) followRoom() {
 	if s.roomTopics == nil {
 		return // A room that shows a real cluster sends no topics.

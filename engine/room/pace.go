@@ -5,18 +5,18 @@ import (
 	"partita/engine/sim"
 )
 
-// catchUp is the speed, as a multiple of the caller's clock, at which a live room catches up after it has fallen
-// behind. At a higher speed, the sessions of members would time out between two heartbeats.
+// catchUp is the speed factor with which a live room catches up after its clock has fallen behind the caller's
+// clock. At a higher speed, the sessions of members would time out between two heartbeats.
 const catchUp = 2
 
 // owedMost is the largest time step of a room that is catching up, in milliseconds.
 const owedMost = 100
 
-// packetMost is the budget for Advance before a room handles a packet. It is nearly always enough for all work
-// that is due. A busier room handles the packet while its clock is slightly behind.
+// packetMost is the work budget for the Advance call that precedes the handling of a packet. It is nearly always
+// enough for all due work. If it is not, the room handles the packet with its clock slightly behind.
 const packetMost = 500
 
-// behindLeast is the smallest delay that a room reports to its users, in milliseconds.
+// behindLeast is how far a room's clock must be behind before the room tells its users, in milliseconds.
 const behindLeast = 1000
 
 // advanceLive advances a live room to the caller's time, and reports whether work is left. If the budget is too
@@ -34,8 +34,8 @@ func (r *Room) advanceLive(now protocol.Time, budget int) bool {
 	return reached < r.goal
 }
 
-// callerTime converts a time on a live room's clock to the caller's time at which the room will reach it. The two
-// differ while the room is catching up.
+// callerTime takes a time on a live room's clock, and returns what the caller's clock will show at that moment.
+// The two clocks differ while the room is catching up.
 func (r *Room) callerTime(at protocol.Time) protocol.Time {
 	if r.goal == r.clock || at <= r.goal {
 		return at

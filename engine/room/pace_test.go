@@ -10,7 +10,7 @@ import (
 )
 
 // newSlowRoom creates a live room with ten producers of 10,000 records per second each. The returned function
-// advances the room by ms milliseconds, with a budget of work units for each millisecond.
+// advances the room by ms milliseconds. Its parameter work is the work budget per millisecond.
 func newSlowRoom(t *testing.T) (r *Room, run func(ms, work int)) {
 	t.Helper()
 	now := protocol.Time(1_000_000)

@@ -10,8 +10,8 @@ import (
 	"partita/engine/room"
 )
 
-// growths lists the benchmark scenarios. In their scripts, # is replaced with the number of partitions. Only work
-// is measured, not setup.
+// growths lists the benchmark scenarios. In their scripts, # is replaced with the number of partitions. Only the
+// script in the field work is measured, not the script in the field setup.
 var growths = []struct{ name, setup, work string }{
 	{"join", "", "consumer add c1 group=g topics=t\nadvance 6s"},
 	{"cooperative", "consumer add c1 group=g topics=t partition.assignment.strategy=cooperative-sticky\nadvance 6s",

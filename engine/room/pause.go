@@ -8,11 +8,11 @@ import (
 )
 
 // pause is the state of a seat that a presenter has frozen. The consumer does nothing, like a stopped process. The
-// seat still receives packets from the room, because it must receive the order to thaw.
+// seat still receives packets from the room, because it must receive the order to resume.
 type pause struct {
 	by      string // the presenter's name, as translatable text; empty: not frozen
 	since   protocol.Time
-	old     bool              // true until the room confirms the freeze on the current connection
+	old     bool              // true after a reconnect, until the room confirms that the seat is still frozen
 	replies []*protocol.Reply // replies received while frozen, for the few requests that were in flight
 }
 
@@ -31,8 +31,8 @@ func (s *Seat) thaw(now protocol.Time) {
 	}
 }
 
-// deliverReply passes a reply to the consumer, or stores it while the consumer is frozen. It drops replies for an
-// earlier consumer.
+// deliverReply passes a reply to the consumer, or stores the reply while the consumer is frozen. It drops replies
+// that were meant for one of the seat's earlier consumers.
 func (s *Seat) deliverReply(now protocol.Time, reply *protocol.Reply) {
 	switch {
 	case s.pause.by != "":

@@ -7,7 +7,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// WrongLine is the error for a line that fails in the script of a prepared room.
+// WrongLine is the error that NewPrepared returns when a line of its script fails.
 type WrongLine struct {
 	Line int    // line number, starting at 1
 	Why  string // the reason, as a sentence without a final period

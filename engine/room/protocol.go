@@ -107,8 +107,8 @@ type Hello struct {
 	Key, Name string
 }
 
-// ErrOutdated ends the session of a page that was loaded from another version of the server. The page shows this
-// error after its own advice to reload.
+// ErrOutdated ends the session of a page that was loaded from another version of the server. The page first
+// advises the user to reload, and then shows this error's text.
 var ErrOutdated = errors.New("the server has been updated since you opened this page")
 
 // ReadHello reads the body of a ToHello packet. The error says why the session must end.
@@ -143,7 +143,8 @@ func AppendHello(dst []byte, h Hello) []byte {
 	return append(append(append(dst, byte(len(h.Key))), h.Key...), h.Name...)
 }
 
-// Part splits a packet into equal parts, as FromPacked does, and returns part i.
+// Part splits a packet into parts of equal size and returns part i. The compressed packet type FromPacked uses
+// this split.
 func Part(packet []byte, i, parts int) []byte {
 	return packet[len(packet)*i/parts : len(packet)*(i+1)/parts]
 }

@@ -8,11 +8,12 @@ import (
 	"partita/engine/sim"
 )
 
-// A room notifies its world of the records that it sends to tabs and to Kafka clients, and passes on the tabs'
+// A room tells its simulated world which records it sends to tabs and to Kafka clients. It also forwards the tabs'
 // reports about these records. The world checks each report against the records that were sent: see
 // sim.NoteReading.
 
-// reader represents all consumers of one page, across reconnects. A reloaded page is a new reader.
+// reader represents all consumers that one page runs over time, across reconnects. A reloaded page is a new
+// reader.
 type reader struct {
 	id      Session // the page's first session
 	session Session // the page's newest session
@@ -20,13 +21,14 @@ type reader struct {
 	page    uint64  // the page id from report.page
 	group   string  // the group that the page joined last; empty: not known
 	counted uint64  // number of records that the page has reported so far
-	idle    bool    // true if the last report had the flag reportIdle
+	idle    bool    // true if the page last reported that it has no active consumer
 }
 
 // absentMost is the maximum number of disconnected readers that a room keeps in case they reconnect.
 const absentMost = 256
 
-// noteReading passes a reading to the world. If the reading changed the world, it also goes to the Recorder.
+// noteReading tells the world which records a client has fetched, processed or dropped. If this changes the world,
+// noteReading also passes the information to the Recorder.
 func (r *Room) noteReading(reading sim.Reading) {
 	if r.reading = reading; !r.world.NoteReading(&r.reading) {
 		return
@@ -66,7 +68,8 @@ func (r *Room) forgetReaders() {
 	})
 }
 
-// replyNumber returns a sequence number that orders the replies to a reader across all its connections.
+// replyNumber returns a sequence number for a reply to a page. The numbers keep increasing across the page's
+// connections.
 func replyNumber(s Session, replies uint32) uint64 { return uint64(s)<<32 | uint64(replies) }
 
 // noteClientReply notifies the world of the records in a Fetch reply to a Kafka client. Share fetches are skipped,
@@ -131,8 +134,8 @@ func (r *Room) handleReport(s *session, body []byte) error {
 	return nil
 }
 
-// dropLoans notifies the world of records that a tab has received but no longer holds, and so will not process.
-// The world tracks received records as loans.
+// dropLoans tells the world which received records a tab has discarded and so will not process. The world calls a
+// received but unprocessed record a loan.
 func (r *Room) dropLoans(o *reader, p *report) {
 	holds := map[sim.Offsets]protocol.Offset{}
 	for _, h := range p.holds {

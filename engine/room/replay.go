@@ -12,27 +12,28 @@ import (
 	"partita/engine/sim"
 )
 
-// RunMark is the first line of the file of a recorded run (see package record). Increase the first part of the
-// version when the file format changes. The second part is derived from the fields of the commands.
+// RunMark is the first line of a recording's file (see package record). It ends with a version that has two parts.
+// Increase the first part when the file format changes. The second part is derived from the fields of the
+// commands.
 const RunMark = runWords + "2-" + codec.RunVersion + "\n"
 
-// runWords is the prefix of a run's file in every version.
+// runWords is the text with which a recording's file begins, in every version of the format.
 const runWords = "partita run "
 
-// Recorder records all input of a live room, so that the run can be replayed.
+// Recorder records all input of a live room, so that a playground can replay it.
 type Recorder interface {
 	// Begin is called with an empty world: at the start, and again after the world is cleared.
 	Begin(w *sim.World, code string)
-	// Line records a script line that changed the world. Command records a request of an external client. Both are
-	// called after the work that was due at that time.
+	// Line records a script line that changed the world. Command records a request of an external client. The room
+	// runs all due simulation work before it calls either method.
 	Line(text string)
 	Command(broker int32, from Session, tok protocol.Token, cmd protocol.Command)
 	// Reading records what a tab or a Kafka client has fetched, processed or dropped.
 	Reading(r *sim.Reading)
 }
 
-// runDueWork runs the work that is due now, if the room is being recorded. The next input then comes after that
-// work, both live and in the replay.
+// runDueWork runs the simulation work that is due now, if the room is being recorded. This keeps the order the
+// same in the live room and in the replay: first the due work, then the next input.
 func (r *Room) runDueWork() {
 	if r.config.Recorder != nil {
 		r.world.Advance(r.world.Now(), 0)
@@ -47,8 +48,8 @@ type replay struct {
 	calls []call
 }
 
-// replayLine is one recorded input and its time. line is a script line, or "#" and the index of a call, or "=" and
-// a reading.
+// replayLine is one recorded input and its time. The field line has one of three forms: a script line, "#" plus
+// the index of a recorded command, or "=" plus a sim.Reading as text.
 type replayLine struct {
 	at   protocol.Time
 	line string
@@ -84,7 +85,7 @@ func parseReplay(config Config) (Config, error) {
 		switch s.Name {
 		case "at":
 			at = protocol.Time(n)
-			continue // Not copied to run.head: replay.file writes a new value.
+			continue // Do not copy "at" to run.head, because the method replay.file writes a new value.
 		case "name":
 			config.Code, err = s.Value, nil
 		case "seed":
@@ -161,7 +162,8 @@ func readCall(text string) (c call, ok bool) {
 	return call{text, Session(from), int32(at), text[end] == ' ', raw}, err == nil && err2 == nil && err3 == nil && whole && Session(from) >= sim.AdminSession
 }
 
-// startReplay schedules the inputs of a recorded run on the room's timeline, which runs them as time advances.
+// startReplay schedules the inputs of a recording on the room's timeline. The timeline applies them as time
+// advances.
 func (r *Room) startReplay(run *replay) {
 	again, tokens := &script.Runner{World: r.world}, protocol.Token(0)
 	tape := sim.NewTimeline(r.world, timelineBytes, func(line string) {
@@ -190,7 +192,8 @@ func (r *Room) startReplay(run *replay) {
 	r.runner.Whole = func() string { return run.file(r.world) }
 }
 
-// file returns the run's file, including the user's later edits. The file opens at the world's current time.
+// file returns the text of the recording's file, including the user's later edits. When the file is loaded, the
+// replay starts at the world's current time.
 func (run *replay) file(w *sim.World) string {
 	text, last, named := []byte(RunMark+run.head+"at="+strconv.Itoa(int(w.Now()))+"\n"), protocol.Time(0), make([]bool, len(run.calls))
 	w.Tape().Edits(-1, func(at protocol.Time, line string) {

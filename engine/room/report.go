@@ -13,15 +13,16 @@ type report struct {
 	flags   uint8
 	commit  uint8         // the consumer's client.CommitPolicy
 	replies uint32        // number of FromReply packets received on this connection
-	before  uint64        // number of records that the page processed before runs[0]
+	before  uint64        // number of records that the page processed before the first range in runs
 	runs    []sim.Offsets // ranges of processed offsets, in processing order; at most runsMost
-	holds   []sim.Offsets // per partition, the first offset that the tab may still process; End is not sent
+	// holds has, per partition, the first offset that the tab may still process. The field End is not sent.
+	holds []sim.Offsets
 }
 
 // Flags of a report.
 const (
-	reportMore  uint8 = 1 << iota // more runs follow in the next packet, and holds is not filled in
-	reportAgain                   // the runs are repeated on a new connection
+	reportMore  uint8 = 1 << iota // more offset ranges follow in the next packet; the field holds is empty
+	reportAgain                   // the offset ranges are sent again after a reconnect
 	reportIdle                    // the tab has no consumer that would read a reply
 	reportTabs                    // the tab's group.id is TabsGroup
 )

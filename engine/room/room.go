@@ -22,10 +22,11 @@ type Config struct {
 	Recorder Recorder      // records the input of a live room; nil: no recording
 	run      *replay       // the recorded run to replay, or nil; see parseReplay
 	liveID   uint32        // passed to sim.Config.LiveID
-	// Patience is the work budget of New for Script, in the units of Advance. Later calls of Advance run the
-	// remaining lines, and OpeningError reports a line that fails. If Patience is 0, New runs the whole script.
+	// Patience limits how much of Script the function New runs, in the work units of Advance. Later calls of
+	// Advance run the remaining lines, and OpeningError reports a line that fails. If Patience is 0, New runs the
+	// whole script.
 	Patience int
-	// MemoryBudget is the number of bytes at which a room that is not live pauses. 0 means no limit.
+	// MemoryBudget is the memory use, in bytes, at which the room pauses. Live rooms ignore it. 0 means no limit.
 	MemoryBudget int64
 
 	LatencyMs int64                  // one-way latency of simulated clients
@@ -39,11 +40,11 @@ type Config struct {
 	// Name cleans up the name that a tab asks for, so that it is safe to show to other users. If Name is nil,
 	// names are used unchanged.
 	Name func(string) string
-	// NameKey returns the same text for names that look alike, in which case the later name gets a number. If
-	// NameKey is nil, only equal names match.
+	// NameKey maps names that look alike to the same key. If a new name has the key of an existing name, a number
+	// is added to the new name. If NameKey is nil, only equal names collide.
 	NameKey func(name string) string
 	// Open decompresses record batches, or returns them unchanged if it cannot. Viewers, tabs and the log cleaner
-	// need it because they have no codecs. If Open is nil, batches stay compressed.
+	// need this function because they cannot decompress. If Open is nil, batches stay compressed.
 	Open func(batches []byte) []byte
 }
 
@@ -77,14 +78,15 @@ type Room struct {
 	overBudget string // why the room paused itself, as translatable text; empty after the next Play
 	failed     error  // the error of the opening script
 
-	sessions      []*session
-	tabs          []*tab
-	formerTabs    map[Session]*tab // the tabs of closed sessions that still have members
+	sessions []*session
+	tabs     []*tab
+	// The tab of each closed session that still has group members.
+	formerTabs    map[Session]*tab
 	readers       []*reader
 	reading       sim.Reading // a reused buffer, so that a fetch allocates nothing
 	nextSession   Session
 	wires         Session // number of sessions opened for Kafka clients so far
-	suggested     int     // position of SuggestName in the list of names
+	suggested     int     // index of the next name that SuggestName tries
 	dirty, lent   []Session
 	memberScratch []engine.MemberView
 
@@ -281,12 +283,12 @@ func (r *Room) Deadline() (protocol.Time, bool) {
 	return r.clock.Plus(protocol.Time(max(0, left+r.speed-1) / r.speed)), true
 }
 
-// buckets lists the log widths, in cells, for which frames are built. Requests are rounded down to these widths,
-// so that many viewers share one frame.
+// buckets lists the widths for which frames are built, in record cells per log. A requested width is rounded down
+// to one of these, so that many viewers share one frame.
 var buckets = [...]uint16{8, 12, 16, 20, 24, 32, 40, 48, 64, 96, 128, 200}
 
-// Viewport returns the viewport whose frame answers a request. Requests with equal results get equal frames: the
-// width is one of a few fixed sizes, and all topics that do not exist have the same name.
+// Viewport normalizes a requested width and topic. Requests with the same normalized values get the same frame.
+// The width becomes one of a few fixed sizes, and every unknown topic becomes "?".
 func (r *Room) Viewport(cells uint16, topic string) (uint16, string) {
 	if _, exists := r.world.Engine().Topic(topic); !exists && topic != "" {
 		topic = "?" // not a valid topic name
@@ -294,8 +296,9 @@ func (r *Room) Viewport(cells uint16, topic string) (uint16, string) {
 	return cellBucket(cells), topic
 }
 
-// Frame appends a FromFrame packet to dst. The frame shows at most cells cells per log of the given topic. If
-// topic is empty, the room chooses the topics. The packet is cached for each viewport until the world changes.
+// Frame appends a FromFrame packet to dst. The frame shows the given topic; if topic is empty, the room chooses
+// the topics. The parameter cells limits the records shown per log. The packet is cached for each viewport until
+// the world changes.
 func (r *Room) Frame(dst []byte, cells uint16, topic string) []byte {
 	cells = cellBucket(cells)
 	if r.changed {
@@ -330,7 +333,8 @@ func (r *Room) fillHeader(f *scene.Frame) {
 	f.Viewers, f.Tabs = int32(viewers), int32(tabs)
 }
 
-// cellBucket rounds cells down to a width in buckets. The result is at least the smallest width.
+// cellBucket rounds a requested log width down to one of the widths in the list buckets. The result is at least
+// the smallest width.
 func cellBucket(cells uint16) uint16 {
 	best := buckets[0]
 	for _, b := range buckets {

@@ -225,7 +225,7 @@ func (h *hall) script(lines string) {
 	}
 }
 
-// notes returns an encoded frame as a string, so that a test can search it for the text of notes.
+// notes returns an encoded frame as a string, so that a test can search it for event sentences (notes).
 func (h *hall) notes() string {
 	return string(h.r.Frame(nil, 24, ""))
 }
@@ -370,8 +370,8 @@ func FuzzReceive(f *testing.F) {
 	})
 }
 
-// TestAsk asks "why" about every note of a run. It checks that the note numbers in the frame match those in the
-// world.
+// TestAsk asks "why" about every event sentence (note) of a simulation. It checks that the frame and the world
+// give each note the same number.
 func TestAsk(t *testing.T) {
 	r, err := room.New(room.Config{Script: mainScript + "\nconsumer add c1 group=g topics=orders process=10ms\nadvance 10s\nconsumer crash c1\nadvance 60s\nseek 5s\nseek 70s"})
 	if err != nil {
@@ -447,7 +447,8 @@ func TestAskAboutTabs(t *testing.T) {
 	}
 }
 
-// TestGoalsReachThePage checks that the frames of a live room show goals and their progress.
+// TestGoalsReachThePage checks that the frames of a live room show the users' goals (script command "goal") and
+// their progress.
 func TestGoalsReachThePage(t *testing.T) {
 	h := newHall(t)
 	h.script("goal \"Two tabs share the work\" group tabs members=2 state=Stable idle=0")

@@ -20,7 +20,7 @@ const (
 	ToAsked                     // the current question for the class, as JSON (web/class); empty when it has ended
 )
 
-// ownTokens is the token bit that marks a request of the seat itself rather than of its consumer.
+// ownTokens is a bit in a request's token. It is set if the Seat itself sent the request, not its consumer.
 const ownTokens protocol.Token = 1 << 63
 
 // lookEvery is the interval at which a seat queries the state of its group, in milliseconds.
@@ -46,23 +46,26 @@ type Seat struct {
 	polling   bool
 	online    bool
 	greeted   bool
-	overslept bool   // the consumer exceeded max.poll.interval.ms and has not joined again
-	expelled  bool   // the coordinator removed the member, and it has not joined again
-	evicted   string // why the room removed or refused the seat, as translatable text; may be empty
-	pause     pause  // set while a presenter has frozen the seat
+	overslept bool // the consumer exceeded max.poll.interval.ms and has not joined again
+	expelled  bool // the coordinator removed the member, and it has not joined again
+	// evicted says why the room removed or refused the seat, as translatable text. It may be empty.
+	evicted string
+	pause   pause // set while a presenter has frozen the seat
 
-	unadmitted  bool     // the server has told the seat to wait, and evicted has the reason
+	unadmitted  bool     // the server has told the seat to wait; the field evicted has the reason
 	participant bool     // the user is a participant, so the room sets the topics and timeouts
 	ownTopics   bool     // the user has chosen other topics than TabsTopic
 	roomTopics  []string // the topics that the room wants seats to read; nil until the room sends them
 	news        announcement
 
 	cluster  string         // the name of the room's cluster; empty until the room sends it
-	starts   protocol.Token // the number of the current consumer, shifted into startBits
+	starts   protocol.Token // the current consumer's sequence number, shifted to its bits in a token
 	outdated bool           // the protocol or the cluster has changed, so the consumer must be replaced
 
-	hasQuestion      bool          // the page shows a question for the class
-	unconfirmedSince protocol.Time // time of the reconnect, until the room sends the question again; otherwise 0
+	hasQuestion bool // the page shows a question for the class
+	// unconfirmedSince is the time of the last reconnect while the seat waits for the room to send the lesson's
+	// question again. Otherwise it is 0.
+	unconfirmedSince protocol.Time
 
 	lastPacketAt protocol.Time // when the last packet from the room arrived
 	probedAt     protocol.Time // when the unanswered probe was sent; 0: no probe is pending
@@ -73,7 +76,7 @@ type Seat struct {
 	looked  protocol.Time
 	members int32  // the group's size in the room's last answer; 0: unknown
 	total   int32  // number of partitions of all subscribed topics; -1: unknown
-	waits   string // translatable text about the members that the group waits for; may be empty
+	waits   string // translatable text that names the members that delay a rebalance; may be empty
 	cause   string // translatable text about a fault that hinders this consumer; may be empty
 
 	reporter reporter
@@ -87,16 +90,17 @@ type Seat struct {
 	drawn   protocol.Time
 }
 
-// NewSeat creates a seat from name=value lines. The names are room, name, topics, key (see Hello), and the Kafka
-// names of consumer settings.
+// NewSeat creates a seat from name=value lines. The valid names are "room", "name", "topics", "key" (see Hello),
+// and the Kafka names of consumer settings.
 func NewSeat(settings string) (*Seat, error) {
 	s := &Seat{config: client.DefaultConsumerConfig(), polling: true, total: -1}
 	s.config.AutoOffsetReset = "earliest"
-	// Use short intervals, so that users soon see a member join or leave, or a new partition. Only classic members
-	// can choose their timeouts, and classic is still the default of Kafka's clients. "seat protocol consumer"
-	// changes the protocol for a room.
+	// Use short intervals, so that users soon see a member join or leave, or a new partition. Seats use the
+	// classic protocol, because only classic members can choose their timeouts. It is also the default of Kafka's
+	// clients. The script line "seat protocol consumer" changes the protocol for a room.
 	s.config.SessionTimeoutMs, s.config.HeartbeatIntervalMs, s.config.MetadataMaxAgeMs = sessionMs, 300, 3_000
-	// Do not re-create a topic that the presenter has deleted in order to replace it.
+	// Turn off auto-creation: the presenter may delete a topic to replace it, and the consumer must not re-create
+	// it.
 	s.config.AllowAutoCreate = false
 	// Poll few records at a time, because the consumer can rejoin only at its next poll.
 	s.config.MaxPollRecords = 5
@@ -211,8 +215,8 @@ func (s *Seat) handleDisconnect(now protocol.Time) {
 	}
 }
 
-// crash stops the consumer without leaving the group. by is a sentence that names the presenter who ordered the
-// crash, or "".
+// crash stops the consumer without leaving the group. If a presenter ordered the crash, the parameter by is a
+// sentence that names the presenter. Otherwise it is "".
 func (s *Seat) crash(now protocol.Time, by string) {
 	if s.consumer == nil {
 		return
@@ -298,14 +302,15 @@ func (s *Seat) handleWelcome(now protocol.Time, body []byte) error {
 		s.start()
 	}
 	s.greeted = true
-	if s.pause.old && s.pause.by != "" { // The seat was thawed while it was offline.
+	if s.pause.old && s.pause.by != "" { // The freeze ended while the seat was offline.
 		s.thaw(now)
 	}
 	s.Tick(now)
 	return nil
 }
 
-// addNotes stores the notes of a FromNotes packet. Each line is one note, and its first byte is the tone.
+// addNotes stores the event sentences (notes) of a FromNotes packet. Each line is one note. Its first byte is the
+// severity (sim.Tone).
 func (s *Seat) addNotes(now protocol.Time, lines string) {
 	for _, line := range strings.Split(lines, "\n") {
 		if len(line) > 1 {
@@ -401,7 +406,8 @@ func (s *Seat) Tick(now protocol.Time) protocol.Time {
 	}
 	if s.online && now-s.looked >= lookEvery {
 		s.looked = now
-		// Members of a share group can read the same partition, so the page does not show their number.
+		// Do not ask for the member count of a share group. The page does not show it, because the members can
+		// read the same partition.
 		if !s.config.Share {
 			s.ask(askedMembers, "members ")
 		}
@@ -411,8 +417,8 @@ func (s *Seat) Tick(now protocol.Time) protocol.Time {
 	return next
 }
 
-// askWaits asks the room which members the group is waiting for. It skips the question if this tab has no
-// consumer, or is stable and polling.
+// askWaits asks the room which members the group is waiting for. It does not ask if this tab has no consumer, or
+// if the consumer is stable and polling.
 func (s *Seat) askWaits() {
 	s.refreshView()
 	if s.consumer == nil || s.polling && s.view.State == client.Stable {

@@ -7,7 +7,7 @@ import "testing"
 func TestSeatTrafficDoesNotGrowWithGroup(t *testing.T) {
 	for _, settings := range []string{"", "group.protocol=consumer", "share=true"} {
 		small, large := largestPacket(t, settings, 3), largestPacket(t, settings, 24)
-		if small == 0 || large > small+8 { // A few encoded numbers need one more byte.
+		if small == 0 || large > small+8 { // Allow 8 bytes, because a few encoded numbers are longer in the larger group.
 			t.Errorf("%q: the largest packet has %d bytes with 3 seats and %d with 24, want at most 8 more", settings, small, large)
 		}
 	}
@@ -46,8 +46,8 @@ func TestSeatCountsMembers(t *testing.T) {
 	}
 }
 
-// TestShareSeatIsNotToldThatItIsAlone checks that a share consumer's page says nothing about other members. They
-// read the same partitions, so they do not own "the rest".
+// TestShareSeatIsNotToldThatItIsAlone checks that a share consumer's page says nothing about other members. All
+// members read the same partitions, so it would be wrong to say that the others own the remaining partitions.
 func TestShareSeatIsNotToldThatItIsAlone(t *testing.T) {
 	h := newHall(t)
 	h.r.Script(h.now, "producer add p1 topic=orders rate=20/s keys=k1..k50")

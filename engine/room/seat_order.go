@@ -50,13 +50,14 @@ func (s *Seat) handleOrder(now protocol.Time, order string) {
 		s.setCluster(now, rest)
 	}
 	if why != "" {
-		// Show the sentence at the top too, because the notes of the next rebalance push it out of the list.
+		// Show the sentence at the top too, because the next rebalance soon pushes it out of the tab's event list.
 		s.news = announcement{why, now.Plus(announcementMs)}
 		s.note(now, sim.ToneWarn, why)
 	}
 }
 
-// evict drops the consumer, whose member the room has removed or refused. why is translatable text.
+// evict drops the consumer after the room has removed or refused its group member. The parameter why is the
+// reason, as translatable text.
 func (s *Seat) evict(why string) {
 	s.pause = pause{}
 	s.consumer, s.crashed, s.evicted = nil, false, why

@@ -9,8 +9,8 @@ import (
 	"partita/engine/sim"
 )
 
-// runsKept is the number of processed offset ranges that a seat keeps to send again after a reconnect. If more
-// were lost, the room detects the gap and counts those records as unknown.
+// runsKept is the number of processed offset ranges that a seat keeps, to report them again after a reconnect. If
+// the lost reports had more ranges, the room detects the gap and counts those records as unknown.
 const runsKept = 256
 
 // reporter holds the state of a seat's ToReport packets, which say what the consumer did with its records.
@@ -21,7 +21,7 @@ type reporter struct {
 	reported uint64        // number of records reported on this connection
 	replies  uint32        // number of FromReply packets on this connection
 	due      bool          // true if records have arrived since the last report
-	last     report        // the last report sent, to detect changes of flags and holds
+	last     report        // the last report sent, to detect changes of its fields flags and holds
 	holds    []sim.Offsets // reused buffer for report.holds
 }
 
@@ -34,8 +34,8 @@ func (p *reporter) connect(session uint32, now protocol.Time) {
 	p.reported, p.replies, p.due, p.last.flags = 0, 0, true, reportAgain
 }
 
-// countReply counts a reply from the room. If the reply has records, a report becomes due, because the consumer
-// may discard them at once.
+// countReply counts a reply from the room. If the reply has records, the seat must send a new report, because the
+// consumer may discard the records at once.
 func (p *reporter) countReply(reply *protocol.Reply) {
 	p.replies++
 	visitDelivered(reply, func(sim.Offsets) { p.due = true })
@@ -96,8 +96,8 @@ func (s *Seat) sendReport() {
 	}
 }
 
-// addHold adds an offset that the consumer may still process. Consecutive calls for the same partition, which are
-// the usual case, are merged into the lowest offset.
+// addHold adds to the report an offset that the consumer may still process. Consecutive calls are usually for the
+// same partition; addHold then keeps only the lowest offset.
 func (p *report) addHold(id protocol.TopicID, index protocol.Partition, from protocol.Offset) {
 	if n := len(p.holds) - 1; n >= 0 && p.holds[n].Topic == id && p.holds[n].Partition == index {
 		p.holds[n].First = min(p.holds[n].First, from)

@@ -86,9 +86,9 @@ func (h *hall) group() string {
 	return "tabs"
 }
 
-// TestSeatsJoinAgain checks that seats read every record after room restarts and protocol changes, in every order.
-// The new cluster has more records and lower leader epochs than the old one, so a stale position would skip
-// records.
+// TestSeatsJoinAgain runs room restarts and protocol changes in every order, and checks that the tabs then read
+// every record. The new cluster has more records and lower leader epochs than the old cluster, so a stale position
+// would skip records.
 func TestSeatsJoinAgain(t *testing.T) {
 	steps := []string{"restart", "consumer", "classic"}
 	for order := range 27 {
@@ -132,8 +132,8 @@ func playRestarts(t *testing.T, settings string, plan []string) {
 	}
 }
 
-// TestFrozenSeatFollowsTheProtocol checks that a thawed seat uses the protocol that was set while it was frozen,
-// even after its member has timed out.
+// TestFrozenSeatFollowsTheProtocol changes the group protocol while a tab is frozen. When the tab resumes, it must
+// use the new protocol, even if its member has timed out.
 func TestFrozenSeatFollowsTheProtocol(t *testing.T) {
 	h := &hall{t: t, now: 1_000_000}
 	h.restart()
@@ -151,8 +151,8 @@ func TestFrozenSeatFollowsTheProtocol(t *testing.T) {
 	}
 }
 
-// TestSeatOutlivesItsGroup checks that a tab reads again after it was frozen for so long that its member was
-// removed and its group deleted.
+// TestSeatOutlivesItsGroup freezes a tab until its member is removed and its group is deleted. The tab must read
+// records again afterwards.
 func TestSeatOutlivesItsGroup(t *testing.T) {
 	h := &hall{t: t, now: 1_000_000}
 	h.restart()
@@ -166,8 +166,8 @@ func TestSeatOutlivesItsGroup(t *testing.T) {
 	h.wantRead("awake", 1)
 }
 
-// TestNewConsumerGetsNoOldReplies checks that a restarted consumer uses new tokens. The room can still answer a
-// fetch or a join of the consumer that crashed.
+// TestNewConsumerGetsNoOldReplies checks that a restarted consumer uses new request tokens. This is needed because
+// the room can still answer a fetch or a join of the crashed consumer.
 func TestNewConsumerGetsNoOldReplies(t *testing.T) {
 	h := newHall(t)
 	c := h.takeSeat("")

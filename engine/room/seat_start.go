@@ -12,8 +12,9 @@ import (
 // orderCluster sends the name of the room's cluster (Room.Cluster) to a tab on each new connection.
 const orderCluster = "cluster"
 
-// startBits are the bits of a request token that hold the number of the consumer. They are needed because every
-// consumer counts its tokens from 1, and the room can still answer an earlier consumer.
+// startBits are the bits of a request token that say which of the seat's consumers sent the request. Every
+// consumer counts its tokens from 1, so without these bits a late reply to an old consumer would reach the new
+// consumer.
 const (
 	startShift                = 52
 	startBits  protocol.Token = (1<<11 - 1) << startShift
@@ -47,8 +48,8 @@ func (s *Seat) setCluster(now protocol.Time, cluster string) {
 	s.cluster = cluster
 }
 
-// replaceIfOutdated replaces a consumer that has an old protocol or cluster. A frozen consumer is replaced after
-// the thaw. A consumer that is leaving the group is not replaced.
+// replaceIfOutdated replaces the consumer if the group protocol or the cluster has changed. A frozen consumer is
+// replaced only after it resumes. A consumer that is leaving the group is not replaced.
 func (s *Seat) replaceIfOutdated() {
 	if !s.outdated || s.consumer == nil || s.pause.by != "" || !s.online {
 		return

@@ -21,7 +21,7 @@ const drawnMost = 256
 // tapeKept is the number of processed records that a seat shows for each partition.
 const tapeKept = 12
 
-// tape holds the cells of the most recently processed records of one partition.
+// tape holds the display cells of one partition, one cell for each recently processed record.
 type tape struct {
 	id        protocol.TopicID
 	partition protocol.Partition
@@ -97,11 +97,12 @@ func (s *Seat) handleFacts(now protocol.Time) {
 	s.consumer.ClearFacts()
 }
 
-// namedMost is the maximum number of partitions that one note lists.
+// namedMost is the maximum number of partitions that one event sentence (note) lists.
 const namedMost = 50
 
-// groupFacts returns the number of leading facts that share one note, and a list of their partitions. Only
-// consecutive facts of the same kind (assigned, revoked or lost) are grouped.
+// groupFacts counts how many consumer events (facts) at the start of the list can be described in one sentence. It
+// returns their partitions as text, and the count. Only consecutive facts of the same kind (assigned, revoked or
+// lost) are grouped.
 func groupFacts(facts []client.Fact) (names string, n int) {
 	for i := range facts {
 		f := &facts[i]
@@ -121,8 +122,8 @@ func groupFacts(facts []client.Fact) (names string, n int) {
 	return names, n
 }
 
-// handleFact updates the seat for a fact of its consumer. f is the first of n grouped facts, and name lists their
-// partitions.
+// handleFact updates the seat after an event (fact) of its consumer. f is the first of n facts that are described
+// together. The parameter name lists their partitions.
 func (s *Seat) handleFact(now protocol.Time, f *client.Fact, name string, n int) {
 	switch f.Kind {
 	case client.FactProcessed:
@@ -164,7 +165,7 @@ func (s *Seat) handleFact(now protocol.Time, f *client.Fact, name string, n int)
 		s.note(now, sim.ToneBad, sim.Say("max.poll.interval.ms passed without a poll: you left the group."))
 	case client.FactCommitFailed:
 		if s.noteIfExpelled(now, f.Code) {
-			break // The note about the removal also explains the failed commit.
+			break // The message about the member's removal also explains the failed commit.
 		}
 		s.note(now, sim.ToneBad, sim.Say("The commit failed: {0}.", f.Code.String()))
 	case client.FactTruncated:
@@ -179,8 +180,8 @@ func (s *Seat) handleFact(now protocol.Time, f *client.Fact, name string, n int)
 	}
 }
 
-// noteIfExpelled reports whether an error code means that the coordinator has removed the member. If so, it adds a
-// note with the reason, once per removal. It relies on s.view still having the state from before the error.
+// noteIfExpelled reports whether an error code means that the coordinator has removed the member. If so, it shows
+// the reason on the page, once per removal. s.view must still have the state from before the error.
 func (s *Seat) noteIfExpelled(now protocol.Time, code protocol.Code) bool {
 	if code != protocol.UnknownMemberID && code != protocol.FencedMemberEpoch {
 		return false
@@ -348,7 +349,7 @@ func (s *Seat) hasNoRecords() bool {
 	return !lists.Any(len(s.view.Partitions), func(i int) bool { return s.view.Partitions[i].HighWatermark != 0 })
 }
 
-// part returns the display data of one partition. It includes the records only if drawn is true.
+// part returns the display data of one partition. It includes the records only if the parameter drawn is true.
 func (s *Seat) part(v *client.PartitionView, drawn bool) scene.SeatPart {
 	part := scene.SeatPart{
 		Label:     protocol.TopicPartition{Topic: v.Topic, Partition: v.Partition}.String(),

@@ -12,7 +12,8 @@ import (
 	"partita/engine/script"
 )
 
-// busy is a script that writes one batch per record, so that custody reaches its size limit after three minutes.
+// busy is a script that writes one batch per record. The world's record tracking (custody) therefore reaches its
+// size limit after three minutes.
 const busy = `link latency=30ms
 topic create orders partitions=6
 producer add p1 topic=orders rate=200/s keys=truck-1..truck-60 linger.ms=0
@@ -41,7 +42,8 @@ type seekCost struct {
 	took, longest      time.Duration
 }
 
-// seekAround seeks to n random times within the first seconds of a run, and returns the mean and the worst cost.
+// seekAround seeks to n random times between 0 and the given number of seconds. It returns the mean and the worst
+// cost.
 func (p *tape) seekAround(seconds, n int) (c seekCost) {
 	w, events := p.r.World(), int64(0)
 	heard := w.OnEvent
@@ -99,8 +101,8 @@ func heap() int64 {
 	return int64(m.HeapAlloc)
 }
 
-// TestTimelineBytesMatchTheHeap checks that Timeline.Bytes is close to the heap memory that is freed when the
-// timeline's snapshots are dropped.
+// TestTimelineBytesMatchTheHeap drops the timeline's snapshots and measures the freed heap memory. Timeline.Bytes
+// must be close to that amount.
 func TestTimelineBytesMatchTheHeap(t *testing.T) {
 	for _, run := range []struct {
 		name, lines   string

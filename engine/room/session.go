@@ -25,13 +25,15 @@ type session struct {
 	hello  bool
 	dirty  bool
 	out    outbox
-	cells  uint16 // cells per log, from the last ToPull
+	cells  uint16 // record cells per log, from the page's last frame request
 	topic  string
-	credit bool // true if a ToPull is waiting for its frame
-	beside bool // true if a ToBeside is waiting for a frame of the comparison run
+	credit bool // true if the page has requested a frame and is waiting for it
+	beside bool // true if the page is waiting for a frame of the comparison run
 
-	tab   *tab                       // nil for a viewer
-	reads map[uint64]protocol.Offset // offsets of the tab's last fetch, by placeKey; used as its positions
+	tab *tab // nil for a viewer
+	// reads has the offsets of the tab's last fetch, keyed by placeKey. The room shows them as the tab's
+	// positions.
+	reads map[uint64]protocol.Offset
 
 	reader  *reader // nil until the tab receives records or sends a report
 	replies uint32  // number of FromReply packets sent so far
@@ -86,8 +88,8 @@ func (r *Room) Close(now protocol.Time, id Session, polite bool) {
 	r.changed = true
 }
 
-// leaveAll removes a tab's dynamic members from their groups. It does nothing if the tab is frozen, or if the tab
-// has already reconnected and the room only now sees the old connection close.
+// leaveAll removes a tab's dynamic members from their groups. It does nothing if the tab is frozen. It also does
+// nothing if the tab has already reconnected, so that s is only its old connection.
 func (r *Room) leaveAll(s *session) {
 	if s.tab != nil && s.tab.freeze.member == "" && len(s.tab.open) == 1 {
 		r.leave(s, "the tab was closed", false)
@@ -131,7 +133,7 @@ func (r *Room) Receive(now protocol.Time, id Session, packet []byte) error {
 	case !s.hello && packet[0] != ToHello:
 		return errors.New("the first packet must be a hello")
 	}
-	// A request for a frame does not advance the world, so that a viewer never waits for due work.
+	// A request for a frame does not advance the world, so that a viewer never waits for pending simulation work.
 	if packet[0] != ToPull && packet[0] != ToBeside {
 		r.Advance(now, packetMost)
 	}
@@ -197,10 +199,10 @@ func (r *Room) handleHello(s *session, body []byte) error {
 		r.repeatAnnouncement(s)
 	}
 	if s.tab != nil && s.tab.freeze.member != "" {
-		r.sendFreezeOrder(s) // Send this before FromWelcome, or the seat would thaw itself.
+		r.sendFreezeOrder(s) // Send this before FromWelcome, or the seat would assume that its freeze has ended.
 	}
 	if s.tab != nil && r.order.speaks != "" {
-		r.sendOrder(s, orderProtocol, r.order.speaks, "") // Send this before FromWelcome starts the consumer.
+		r.sendOrder(s, orderProtocol, r.order.speaks, "") // Send this first, because FromWelcome starts the consumer.
 	}
 	packet := append(s.out.bytes, FromWelcome)
 	packet = appendUint32(packet, uint32(s.id))
@@ -211,7 +213,8 @@ func (r *Room) handleHello(s *session, body []byte) error {
 	return nil
 }
 
-// endPacket completes the packet that was appended to a session's outbox, and marks the session as dirty.
+// endPacket completes the packet that was appended to a session's outbox. It adds the session to the list of
+// sessions that have packets to send.
 func (r *Room) endPacket(s *session) {
 	s.out.end()
 	if !s.dirty {
@@ -233,7 +236,8 @@ func (r *Room) DirtySessions() []Session {
 	return list
 }
 
-// DrainOutbox calls send for each packet that is queued for a session. A packet is valid only during its call.
+// DrainOutbox calls the function send for each packet that is queued for a session. The packet is valid only
+// during that call.
 func (r *Room) DrainOutbox(id Session, send func(packet []byte)) {
 	if s := r.session(id); s != nil {
 		for packet := s.out.next(); packet != nil; packet = s.out.next() {
@@ -251,8 +255,8 @@ func (r *Room) NextPacket(id Session) []byte {
 	return nil
 }
 
-// ConsumePull returns the viewport of a session's pending ToPull and marks that request as answered. ok is false
-// if no ToPull is pending.
+// ConsumePull returns the viewport of a session's pending frame request (ToPull), and marks that request as
+// answered. ok is false if no request is pending.
 func (r *Room) ConsumePull(id Session) (cells uint16, topic string, ok bool) {
 	s := r.session(id)
 	if s == nil || !s.credit {
@@ -262,8 +266,8 @@ func (r *Room) ConsumePull(id Session) (cells uint16, topic string, ok bool) {
 	return s.cells, s.topic, true
 }
 
-// ConsumeComparisonPull is like ConsumePull for a pending ToBeside. ok is also false if the room has no comparison
-// run.
+// ConsumeComparisonPull returns the viewport of a session's pending request for a frame of the comparison run, and
+// marks that request as answered. ok is false if no such request is pending or the room has no comparison run.
 func (r *Room) ConsumeComparisonPull(id Session) (cells uint16, topic string, ok bool) {
 	s := r.session(id)
 	if w, _ := r.runner.Other(); s == nil || !s.beside || w == nil {
@@ -330,9 +334,9 @@ const (
 	fetchBytesMost = 1 << 20
 )
 
-// isWithinPartitionLimit reports whether a tab's command lists at most fetchPartsMost more partitions than the
-// room has. A ListOffsets must also list each partition only once, because a search by timestamp can decompress a
-// batch.
+// isWithinPartitionLimit reports whether a tab's command lists an acceptable number of partitions. The limit is
+// the room's partition count plus fetchPartsMost. A ListOffsets must also list each partition only once, because a
+// search by timestamp can decompress a batch.
 func (r *Room) isWithinPartitionLimit(cmd protocol.Command) bool {
 	n := 0
 	switch c := cmd.(type) {
@@ -403,8 +407,9 @@ func (r *Room) deliver(reply *protocol.Reply) {
 	r.endPacket(s)
 }
 
-// opened decompresses record batches for a tab, which has no codecs. It subtracts their size from *left. It stops
-// when *left is used up or a batch cannot be decompressed now; the tab then fetches the remaining batches again.
+// opened decompresses record batches for a tab, because a tab cannot decompress them. It subtracts their size from
+// the byte budget *left. It stops when the budget is used up or a batch cannot be decompressed now. The tab then
+// fetches the remaining batches again.
 func opened(open func(batches []byte) []byte, records []byte, left *int) (all []byte) {
 	if !hasCompressedBatch(records) {
 		return records
@@ -447,7 +452,7 @@ func (r *Room) instanceOf(ev *protocol.Event) string {
 	return ""
 }
 
-// notifyTabs sends a note to every tab of the room.
+// notifyTabs sends an event sentence (note) to every tab of the room.
 func (r *Room) notifyTabs(note *scene.Note) {
 	for _, s := range r.sessions {
 		if s.role != RoleTab || !s.hello {

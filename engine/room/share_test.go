@@ -9,7 +9,8 @@ import (
 	"partita/engine/room"
 )
 
-// TestScriptAgain checks that the output of "show script" gives the same digest when it runs in a new room.
+// TestScriptAgain runs the output of "show script" in a new room. The new room must produce the same events (the
+// same digest).
 func TestScriptAgain(t *testing.T) {
 	for seed := range uint64(20) {
 		random := rand.New(rand.NewPCG(seed, 1))

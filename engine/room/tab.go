@@ -19,8 +19,9 @@ const (
 	KeyMost  = 64
 )
 
-// membersMost is the maximum number of memberships that the room stores for a tab; it keeps the newest. A tab is
-// one consumer, so it has several members only until the sessions of its earlier members time out.
+// membersMost is the maximum number of memberships that the room stores for a tab; the room keeps the newest. A
+// tab runs one consumer at a time. Its other members belong to earlier consumers and stay only until they time
+// out.
 const membersMost = 64
 
 // assignmentMost is the maximum size of the assignment that a tab sends as group leader, in bytes. It is enough
@@ -66,8 +67,8 @@ func (r *Room) tabOf(key string) *tab {
 	return t
 }
 
-// tabSession returns the open session of a tab, or nil. id is either that session or an earlier session on which
-// the tab joined a group.
+// tabSession returns the open session of a tab, or nil. id can be that open session, or an earlier session on
+// which the tab joined a group.
 func (r *Room) tabSession(id Session) *session {
 	if s := r.session(id); s != nil {
 		if s.tab == nil {
@@ -86,8 +87,8 @@ func (t *tab) joinedOn(id Session) bool {
 	return slices.ContainsFunc(t.members, func(m membership) bool { return m.session == id })
 }
 
-// detachSession removes a closed session from its tab. The room remembers the tab of a closed session only while
-// the session has members.
+// detachSession removes a closed session from its tab. The room still maps the session to the tab as long as group
+// members that joined on this session exist.
 func (r *Room) detachSession(s *session) {
 	t := s.tab
 	t.open = lists.RemoveAt(t.open, lists.Index(len(t.open), func(i int) bool { return t.open[i] == s }))
@@ -100,8 +101,8 @@ func (r *Room) detachSession(s *session) {
 	})
 }
 
-// forgetTabs removes the tabs that have no open session. It keeps a tab that still has members, and a frozen tab
-// that may be reloaded.
+// forgetTabs removes the tabs that have no open session. There are two exceptions: a tab that still has members,
+// and a frozen tab that may be reloading.
 func (r *Room) forgetTabs() {
 	var gone []*tab
 	r.tabs = slices.DeleteFunc(r.tabs, func(t *tab) bool {
@@ -119,7 +120,7 @@ func (r *Room) forgetTabs() {
 	}
 }
 
-// addMembership records that a new member belongs to the tab whose session created it.
+// addMembership records that a new group member belongs to a tab. The event's session identifies the tab.
 func (r *Room) addMembership(ev *protocol.Event) {
 	s := r.session(ev.Session)
 	if s == nil || s.tab == nil {
@@ -145,8 +146,8 @@ func (r *Room) removeMembership(id protocol.MemberID) {
 // ActsFor identifies a member on whose behalf a command is sent: by member id, by group.instance.id, or by both.
 type ActsFor struct{ Member, Instance string }
 
-// Speaks returns the group and the members on whose behalf a tab's command is sent. The list is empty for commands
-// that name no member. known is false for commands that tabs never send.
+// Speaks returns the group and the members for which a tab's command acts. The list is empty if the command names
+// no member. The result known is false for commands that tabs never send.
 func Speaks(cmd protocol.Command) (group string, list []ActsFor, known bool) {
 	switch c := cmd.(type) {
 	case *protocol.JoinGroup:
@@ -180,7 +181,7 @@ func Speaks(cmd protocol.Command) (group string, list []ActsFor, known bool) {
 }
 
 // refusal returns the Kafka error code with which the room refuses a tab's command, or None if the command is
-// allowed. A member of another client gives UNKNOWN_MEMBER_ID, which makes a consumer join again.
+// allowed. A command for another client's member gets UNKNOWN_MEMBER_ID, which makes a consumer join again.
 func (r *Room) refusal(t *tab, cmd protocol.Command) protocol.Code {
 	group, list, known := Speaks(cmd)
 	if !known {

@@ -9,8 +9,8 @@ import (
 )
 
 // In Kafka, the members of a group trust each other. One member can make all others wait, subscribe the group to
-// any topic, or assign no partitions as the group leader. A class cannot trust every tab, so the room sets these
-// values for participants. Presenters' tabs keep Kafka's freedom.
+// any topic, or assign no partitions as the group leader. A class cannot trust every tab, so the room sets the
+// timeouts, topics and assignments for participants. Presenters' tabs are not restricted.
 
 // The longest timeouts of a participant's tab, in milliseconds. They are also the defaults of every seat.
 const (
@@ -20,12 +20,12 @@ const (
 	rebalanceMs = 60_000
 )
 
-// ownMembersMost is the maximum number of group members of one participant's tab. A seat has one member, and the
-// members of its crashed consumers until their sessions time out.
+// ownMembersMost is the maximum number of group members of one participant's tab. A tab needs one member. The
+// members of its crashed consumers also count, until their sessions time out.
 const ownMembersMost = 3
 
-// subscriptionMost is the maximum size of one subscription in a participant's JoinGroup request, in bytes. It is
-// enough to list all partitions that a room can have twice, as the sticky assignors do.
+// subscriptionMost is the maximum size of one subscription in a participant's JoinGroup request, in bytes. The
+// sticky assignors list each owned partition twice. The limit allows that for the largest possible room.
 const subscriptionMost = 128 << 10
 
 // restrict replaces the timeouts, topics and assignments in a participant's command with the room's values. It
@@ -84,9 +84,9 @@ func (r *Room) checkGroup(name string, share bool) protocol.Code {
 	return protocol.None
 }
 
-// restrictProtocols subscribes a joining member to the room's topics. It reports whether the request is one that a
-// consumer sends, and offers one of the default assignors. With other assignors only, the first member of a group
-// would lock out all other seats.
+// restrictProtocols subscribes a joining member to the room's topics. It returns true if the request is a valid
+// consumer request and offers at least one default assignor. Without a default assignor, the first member of a
+// group would lock out all other tabs.
 func (r *Room) restrictProtocols(c *protocol.JoinGroup) bool {
 	shared := false
 	for i := range c.Protocols {
@@ -106,8 +106,8 @@ func (r *Room) restrictProtocols(c *protocol.JoinGroup) bool {
 	return shared && c.ProtocolType == "consumer"
 }
 
-// assignAsLeader runs the group's assignor in place of a tab that is the group leader. It returns nil if the
-// coordinator does not wait for an assignment from this tab.
+// assignAsLeader computes the group's assignment on behalf of a tab that is the group leader. It returns nil if
+// the coordinator is not waiting for an assignment from this tab.
 func (r *Room) assignAsLeader(t *tab, group string) (list []protocol.MemberAssignment) {
 	e := r.world.Engine()
 	g, _ := e.Group(group)
@@ -133,8 +133,8 @@ func (r *Room) assignAsLeader(t *tab, group string) (list []protocol.MemberAssig
 	return list
 }
 
-// trimMembers removes the oldest member of a tab that has more than ownMembersMost. One command adds at most one
-// member.
+// trimMembers removes a tab's oldest member if the tab has more than ownMembersMost members. Removing one is
+// enough, because a command adds at most one member.
 func (r *Room) trimMembers(t *tab) {
 	if len(t.members) > ownMembersMost {
 		oldest := t.members[0]

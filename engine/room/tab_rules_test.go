@@ -136,7 +136,8 @@ func TestOneTabHasFewMembers(t *testing.T) {
 	}
 }
 
-// TestSeatsReadTheRoomsTopics checks that seats follow a replaced topic and the line "seat topics".
+// TestSeatsReadTheRoomsTopics checks that the tabs switch topics when their topic is replaced, and after the
+// script line "seat topics".
 func TestSeatsReadTheRoomsTopics(t *testing.T) {
 	h := newHall(t)
 	ann := h.seatVisitor(student, "a", "Ann")
@@ -165,8 +166,8 @@ func TestSeatsReadTheRoomsTopics(t *testing.T) {
 	}
 }
 
-// TestIntrudersAreNamed checks that the headline and the seats name a Kafka user who removes or replaces the member
-// of a tab, although a rebalance follows.
+// TestIntrudersAreNamed lets a Kafka user remove or replace a tab's member. The headline and the tabs must name
+// that user, although a rebalance follows.
 func TestIntrudersAreNamed(t *testing.T) {
 	for settings, attack := range map[string]func(member string) protocol.Command{
 		"": func(member string) protocol.Command {
@@ -198,8 +199,8 @@ func TestIntrudersAreNamed(t *testing.T) {
 	}
 }
 
-// TestRecordingSurvivesAdminRequests checks that a recording continues after refused and accepted requests of
-// Kafka's tools, and that the replay has their effects.
+// TestRecordingSurvivesAdminRequests sends requests of Kafka's tools; some are refused and some are accepted. The
+// recording must continue, and the replay must show the effects of the requests.
 func TestRecordingSurvivesAdminRequests(t *testing.T) {
 	h := newHall(t)
 	wire := h.r.OpenWire()

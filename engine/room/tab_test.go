@@ -125,8 +125,8 @@ func TestOffsetsOfAnEmptyGroup(t *testing.T) {
 	}
 }
 
-// TestTheRoomNamesItsTabs checks that frames and notes use the name that the room gave to a tab, even if the tab
-// joins with another client id.
+// TestTheRoomNamesItsTabs checks that frames and event sentences use the name that the room gave to a tab, even if
+// the tab joins with another client id.
 func TestTheRoomNamesItsTabs(t *testing.T) {
 	h := newHall(t)
 	eve := h.rawTab(room.Owner, "eve", "") // Participants cannot create groups.
@@ -231,8 +231,8 @@ func TestAStaticMemberIsLoadedAgain(t *testing.T) {
 	}
 }
 
-// TestEveryCommandSaysWhomItSpeaksFor checks that Speaks returns every member id and instance id in every command
-// that tabs can send. A new command then cannot bypass the ownership check.
+// TestEveryCommandSaysWhomItSpeaksFor checks the function Speaks with every command that tabs can send. Speaks
+// must return all member ids and instance ids, so that a new command cannot bypass the ownership check.
 func TestEveryCommandSaysWhomItSpeaksFor(t *testing.T) {
 	seen := 0
 	for kind := range 256 {

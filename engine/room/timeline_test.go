@@ -72,7 +72,7 @@ func (p *tape) seek(ms int) { p.t.Helper(); p.do(fmt.Sprintf("seek %dms", ms)) }
 
 func (p *tape) frame() []byte { return p.r.Frame(nil, 40, "") }
 
-// play runs the lesson from the start and calls look at each of the sorted times in instants.
+// play runs the lesson from the start. It calls the function look at each time in instants, which must be sorted.
 func (p *tape) play(instants []int, look func(ms int)) {
 	p.t.Helper()
 	for i := 0; i <= len(lesson); i++ {
@@ -144,8 +144,8 @@ func TestStepsBothWays(t *testing.T) {
 	}
 }
 
-// TestActsWhileTimeStands checks that the headline confirms a command while the room is paused, although the
-// command has no effect yet.
+// TestActsWhileTimeStands runs a command while the room is paused. The headline must confirm the command, although
+// it has no effect yet.
 func TestActsWhileTimeStands(t *testing.T) {
 	p := newTape(t)
 	says := func() string { return sim.Plain(p.r.Picture(24, "").Headline.Text) }
@@ -166,8 +166,9 @@ func TestActsWhileTimeStands(t *testing.T) {
 	}
 }
 
-// TestForgottenPast checks that "fork forget" starts the timeline at the current time. Seeks before that time
-// fail, and lines after it are dropped. "show script" still includes the earlier lines.
+// TestForgottenPast checks that "fork forget" makes the current time the start of the timeline. Seeks to an
+// earlier time must fail, and script lines at a later time are dropped. "show script" still includes the earlier
+// lines.
 func TestForgottenPast(t *testing.T) {
 	p := newTape(t)
 	p.do("topic create early")

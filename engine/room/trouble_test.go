@@ -10,8 +10,8 @@ import (
 	"partita/engine/sim"
 )
 
-// TestWhoIsWaitedForHasAName stops the polling of one tab and lets another tab join, which blocks the rebalance.
-// It checks that the headline and the seats name the tab that the group waits for.
+// TestWhoIsWaitedForHasAName stops the polling of one tab and lets another tab join. The first tab then blocks the
+// rebalance. The headline and the tabs' pages must name that tab.
 func TestWhoIsWaitedForHasAName(t *testing.T) {
 	h := newHall(t)
 	a := h.takeSeat("client.id=Hana\n")
@@ -83,7 +83,7 @@ func TestSilenceIsToldSoon(t *testing.T) {
 	}
 }
 
-// TestSlowHeartbeatsAreNoSilence checks that a heartbeat every 3 s, Kafka's default, is not reported as a trouble.
+// TestSlowHeartbeatsAreNoSilence checks that a heartbeat every 3 s, Kafka's default, is not reported as a problem.
 func TestSlowHeartbeatsAreNoSilence(t *testing.T) {
 	h := newHall(t)
 	h.takeSeat("")
@@ -96,8 +96,8 @@ func TestSlowHeartbeatsAreNoSilence(t *testing.T) {
 	}
 }
 
-// TestBacklogIsNotFallingBehind checks that a group that reduces an old backlog is not reported as falling behind.
-// If a group does fall behind, the reported start must not include an earlier idle period.
+// TestBacklogIsNotFallingBehind checks that a group is not reported as falling behind while it reduces an old
+// backlog. If a group does fall behind, the reported duration must not include an earlier idle period.
 func TestBacklogIsNotFallingBehind(t *testing.T) {
 	h := newHall(t)
 	behind := func() *diagnosis.Cause {
@@ -149,8 +149,8 @@ func TestBacklogIsNotFallingBehind(t *testing.T) {
 	}
 }
 
-// TestSeatNamesItsQuota checks that the headline and a throttled seat name the quota. Tabs have no client id at
-// the brokers, so the quota is for their user.
+// TestSeatNamesItsQuota checks that the headline and the page of a throttled tab both mention the quota. The test
+// sets the quota for the tabs' Kafka user, because tabs have no client id.
 func TestSeatNamesItsQuota(t *testing.T) {
 	h := newHall(t)
 	hana := h.takeSeat("client.id=Hana\n")

@@ -14,7 +14,8 @@ import (
 	"partita/engine/sim"
 )
 
-// TestOldRunsAreRefused checks that a run file of another version is refused, not replayed or run as a script.
+// TestOldRunsAreRefused checks that a recording's file of another version is refused. The file must not be
+// replayed or run as a script.
 func TestOldRunsAreRefused(t *testing.T) {
 	h := newHall(t)
 	h.seatVisitor(student, "a", "Hana")
@@ -33,8 +34,8 @@ func TestOldRunsAreRefused(t *testing.T) {
 	}
 }
 
-// TestOldTabsAreRefused checks that ReadHello refuses a tab of another version, so that the tab never sends
-// commands with other fields.
+// TestOldTabsAreRefused checks that ReadHello refuses a tab of another version, because that tab would encode its
+// commands differently.
 func TestOldTabsAreRefused(t *testing.T) {
 	want := room.Hello{Role: room.RoleTab, Key: "a key of sixteen", Name: "Hana"}
 	hello := room.AppendHello(nil, want)[1:]
@@ -55,8 +56,9 @@ func TestOldTabsAreRefused(t *testing.T) {
 	}
 }
 
-// TestEveryCommandHasItsPlace checks that Speaks covers exactly the commands that tabs can send. It also checks
-// that every request of a Kafka client can be recorded, because any other command ends the recording of a run.
+// TestEveryCommandHasItsPlace checks that the function Speaks knows exactly the commands that tabs can send. It
+// also checks that every request of a Kafka client can be recorded, because a command that cannot be recorded ends
+// the recording.
 func TestEveryCommandHasItsPlace(t *testing.T) {
 	for m := range reflect.TypeFor[protocol.Handler]().Methods() {
 		cmd := reflect.New(m.Type.In(0).Elem()).Interface().(protocol.Command)

@@ -6,12 +6,12 @@ import "partita/engine/sim"
 type Standing uint8
 
 const (
-	// Owner can do everything, in a room where all visitors have the same rights. Examples are a room inside a
-	// page, and a server that only its own machine can reach.
+	// Owner can do everything. This level is used where all visitors have the same rights: in a room that runs
+	// inside a page, and on a server that accepts only local connections.
 	Owner Standing = iota
 	// Presenter can do everything. Other visitors see the presenter's name next to each action.
 	Presenter
-	// Participant can watch, take a seat and send records.
+	// Participant can watch, join as a consumer and send records.
 	Participant
 	// Watcher views a real cluster and cannot change anything.
 	Watcher

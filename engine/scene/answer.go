@@ -8,7 +8,8 @@ import (
 	"partita/engine/sim"
 )
 
-// This file explains, next to a record that a user sent, why the record is in its partition.
+// When a user sends a record, the page explains why the record went to its partition. This file builds that
+// explanation.
 
 // answerMs is how long the explanation of a user's record is shown. answersMost is the maximum number of such
 // records that a Builder remembers.
@@ -25,8 +26,8 @@ type landed struct {
 	offset protocol.Offset
 }
 
-// NoteSent is the callback for sim.Hooks.OnSent. It remembers the records of the console producer, because a user
-// sent those.
+// NoteSent is the callback for sim.Hooks.OnSent. It remembers the records of the console producer, because only
+// these records come directly from a user.
 func (b *Builder) NoteSent(p *sim.Producer, f *client.Fact) {
 	if f.Kind != client.FactSent || f.Offset < 0 || !b.world.ByHand(p) {
 		return
@@ -37,8 +38,8 @@ func (b *Builder) NoteSent(p *sim.Producer, f *client.Fact) {
 	b.landed = append(b.landed, landed{at: b.world.Now(), topic: f.ID, part: f.Partition, offset: f.End - 1})
 }
 
-// ForgetAnswers drops the remembered user records and marks the current time as the start of a lesson. Records and
-// script lines from a lesson's setup must not be shown as the user's own.
+// ForgetAnswers drops the remembered user records and marks the current time as the start of a lesson. This keeps
+// the records and script lines of the lesson's setup from being shown as the user's own.
 func (b *Builder) ForgetAnswers() {
 	b.landed = b.landed[:0]
 	if list := b.world.Happenings(); len(list) > 0 {
@@ -46,7 +47,8 @@ func (b *Builder) ForgetAnswers() {
 	}
 }
 
-// buildAnswers sets f.Answers to the explanation of the newest user record that is in view.
+// buildAnswers sets f.Answers for the newest visible record that a user sent. The answer explains the record's
+// partition.
 func (b *Builder) buildAnswers(f *Frame) {
 	f.Answers = f.Answers[:0]
 	for i := range b.landed {
@@ -61,15 +63,15 @@ func (b *Builder) buildAnswers(f *Frame) {
 		}
 		key, there := b.keyAt(l.topic, l.part, l.offset)
 		if !there || isHandedOver(&f.Logs[log], int64(l.offset)) {
-			continue // The record was deleted, or a mark already shows its fate.
+			continue // The record was deleted, or is already marked as one that a group could not process.
 		}
 		// Show only one answer at a time: the newest.
 		f.Answers = append(f.Answers[:0], Answer{Log: uint16(log), Offset: int64(l.offset), Text: explainPartition(l, key, int64(f.Topics[topic].Partitions))})
 	}
 }
 
-// isHandedOver reports whether the log marks offset o as a record that a group could not process and has moved to
-// another topic or given up.
+// isHandedOver reports whether a group failed to process the record at offset o, and then moved it to another
+// topic or gave up on it. It reads this from the log's marked ranges.
 func isHandedOver(s *Log, o int64) bool {
 	return lists.Any(len(s.Ranges), func(i int) bool {
 		r := &s.Ranges[i]
@@ -77,8 +79,8 @@ func isHandedOver(s *Log, o int64) bool {
 	})
 }
 
-// sentRecordHeadline returns the headline that says in which partition a user's record is, and which groups have
-// read it.
+// sentRecordHeadline returns the headline for a record that a user sent. The headline names the record's partition
+// and the groups that have read the record.
 func sentRecordHeadline(f *Frame) string {
 	where := logName(f, int(f.Answers[0].Log))
 	read, waits := readers(f, &f.Answers[0])
@@ -103,8 +105,8 @@ func (b *Builder) sentRecordQuestion(l *landed) string {
 	return "record " + where.String() + " " + itoa(int64(l.offset))
 }
 
-// readers returns the groups that read the partition of a record, split into groups that have processed the record
-// and groups that have not.
+// readers returns the groups that read a record's partition, in two lists. The groups in the first list have
+// processed the record; the groups in the second list have not.
 func readers(f *Frame, a *Answer) (read, waits []string) {
 	for i := range f.Marks {
 		switch m := &f.Marks[i]; {
@@ -148,8 +150,8 @@ func (b *Builder) keyAt(topic protocol.TopicID, part protocol.Partition, offset 
 	return nil, false
 }
 
-// buildKey sets f.Key to a visible record's key, as an example that explains the label of a cell. It picks the
-// cell with the lowest hue and label, so that the example rarely changes.
+// buildKey sets f.Key to the key of one visible record. The page uses this example to explain the labels on record
+// cells. buildKey picks the cell with the lowest hue and label, so that the example rarely changes.
 func (b *Builder) buildKey(f *Frame) {
 	f.Key = Key{}
 	log, at := -1, 0

@@ -8,8 +8,8 @@ import (
 	"partita/engine/sim"
 )
 
-// Builder builds the frames of one world. It stores the notes and caches decoded cells, so that the cost of a
-// frame does not depend on the length of the logs.
+// Builder builds the frames of one world. It stores the event sentences (notes). It also caches the decoded record
+// cells, so that the cost of a frame does not depend on the length of the logs.
 type Builder struct {
 	// Open decompresses record batches, or returns them unchanged if it cannot. If Open is nil, compressed records
 	// are shown as gaps.
@@ -31,14 +31,14 @@ type Builder struct {
 	groupAt  []protocol.GroupID // the id of each group in Frame.Groups
 
 	observer diagnosis.Observer
-	cluster  *diagnosis.Cluster // the facts behind the frame that is being built
+	cluster  *diagnosis.Cluster // the cluster state that is diagnosed for the current frame
 	report   diagnosis.Report
 
 	landed []landed      // the newest records that a user sent
 	begun  protocol.Time // the time of the last ShowWelcome call
-	seen   int64         // Seq of the last happening before ShowWelcome
-	theirs int64         // Seq of the last happening in a lesson's setup
-	asks   protocol.Time // when that setup ended and the lesson asks its question
+	seen   int64         // sequence number of the last history event before the ShowWelcome call
+	theirs int64         // sequence number of the last history event in a lesson's setup
+	asks   protocol.Time // when the lesson's setup ended and its question began
 }
 
 // Tabs gives a Builder information about external clients that are browser tabs.
@@ -53,26 +53,27 @@ type Tabs interface {
 
 // Viewport selects the part of a world that a frame shows.
 type Viewport struct {
-	Cells int    // maximum number of cells per log
+	Cells int    // maximum number of record cells per log
 	Topic string // the only topic to show; empty: all topics that are not internal
 	Tabs  Tabs   // nil if no client is a browser tab
 }
 
-// logsMost is the maximum number of logs in a frame. A topic whose partitions do not all fit is not shown, except
-// for the first topic, which is truncated.
+// logsMost is the maximum number of partition logs in a frame. A topic is shown only if all its partitions fit.
+// The first topic is an exception: it is shown with as many partitions as fit.
 const logsMost = 64
 
 // NewBuilder returns a Builder for a world.
 func NewBuilder(w *sim.World) *Builder { return &Builder{world: w} }
 
-// Clear drops the cached cells and the remembered user records. Call it after the world was cleared.
+// Clear drops the cached record cells and forgets which records users have sent. Call it after the world was
+// cleared.
 func (b *Builder) Clear() { b.tapes, b.landed = b.tapes[:0], b.landed[:0] }
 
-// ClearNotes drops all notes. New notes continue the numbering.
+// ClearNotes drops all event sentences (notes). The numbering of new notes does not restart.
 func (b *Builder) ClearNotes() { b.notes = nil }
 
-// Kept is the state of a Builder that cannot be derived from the world: the newest notes and user records. A
-// timeline stores it with each snapshot of the world.
+// Kept is the part of a Builder's state that cannot be derived from the world: the newest event sentences (notes)
+// and the records that users sent. A timeline stores a Kept with each snapshot of the world.
 type Kept struct {
 	notes  []Note
 	noted  int64
@@ -91,7 +92,7 @@ func (b *Builder) Restore(k Kept) {
 	b.landed = append(b.landed[:0], k.landed...)
 }
 
-// Note adds a note to all later frames. The returned pointer is valid until the next call.
+// Note adds an event sentence (a note) to all later frames. The returned pointer is valid until the next call.
 func (b *Builder) Note(at protocol.Time, tone sim.Tone, text string) *Note {
 	if len(b.notes) == NotesMost {
 		b.notes = append(b.notes[:0], b.notes[1:]...)

@@ -433,8 +433,8 @@ func TestGhostsOfMembers(t *testing.T) {
 	}
 }
 
-// TestHandedOver checks that Mark.From is shown for 6 s after the new owner receives a partition. In a KIP-848
-// group that happens some time after the epoch begins.
+// TestHandedOver checks that a partition's previous owner (Mark.From) is shown for 6 s after the new owner
+// receives the partition. In a KIP-848 group, the handover comes some time after the epoch begins.
 func TestHandedOver(t *testing.T) {
 	s := newStage(t, script.Opening+"\nconsumer add c3 group=billing topics=orders group.protocol=consumer")
 	for range 150 {

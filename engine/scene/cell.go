@@ -9,9 +9,10 @@ import (
 // hues is the number of colours for keys.
 const hues = 6
 
-// Cell encodes the look of one record. Its label is the number at the end of the key (at most two digits), or else
-// the key's first character. The hue is derived from the label, so equal labels have the same colour and
-// neighbours (truck-11, truck-12) have different colours. A record without a key has no label and no hue.
+// Cell encodes the label and the colour with which one record is drawn. The label is the number at the end of the
+// key (at most two digits), or else the key's first character. The colour is derived from the label: equal labels
+// get the same colour, and neighbours (truck-11, truck-12) get different colours. A record without a key has no
+// label and no colour.
 func Cell(key, value []byte) uint32 {
 	var cell uint32
 	if value == nil {

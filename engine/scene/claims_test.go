@@ -11,8 +11,8 @@ import (
 	"partita/engine/sim"
 )
 
-// claim says which statements a sentence makes. The arguments of read are the parts of the sentence that match the
-// placeholders of the pattern.
+// claim converts sentences that match a pattern into statements about the cluster. The function in the field read
+// gets the texts that matched the pattern's placeholders.
 type claim struct {
 	pattern string
 	read    func(p *page, args []string)
@@ -22,7 +22,8 @@ var placeholders = strings.NewReplacer(
 	"NAMES", `(\w+(?:, \w+)*)`, "NAME", `([\w-]+)`, "NUMBER", `([\d,]+)`,
 	"PARTS", `(\d+ partitions|partitions? \d+(?:, \d+)*|\w+-\d+(?:, \w+-\d+)*)`)
 
-// about returns a claim's read function that gives an aspect the same value for all names in the first argument.
+// about returns a function for claim.read. That function takes a list of names from its first argument, and
+// records the given aspect and value for each name.
 func about(aspect string, value any) func(*page, []string) {
 	return func(p *page, args []string) {
 		for name := range strings.SplitSeq(args[0], ", ") {
@@ -31,7 +32,8 @@ func about(aspect string, value any) func(*page, []string) {
 	}
 }
 
-// aboutParts is like about for a list of partitions. With two arguments, the first one is a group.
+// aboutParts returns a function for claim.read that records the given aspect and value for each listed partition.
+// If the sentence has two placeholders, the first is a group and the second is the list.
 func aboutParts(aspect string, value any) func(*page, []string) {
 	return func(p *page, args []string) {
 		list, count := p.partitions(args[len(args)-1])
@@ -53,7 +55,7 @@ func aboutParts(aspect string, value any) func(*page, []string) {
 	}
 }
 
-// claims lists the sentences of headlines, troubles, news and buttons that say something about the present.
+// claims lists the patterns of the page's sentences that describe the current state of the cluster.
 var claims = [...]claim{
 	{`Brokers? NAMES (?:is|are) down`, about("down", true)},
 	{`Start brokers? NAMES`, about("down", true)},
@@ -157,7 +159,7 @@ func (p *page) partitions(text string) (names []string, count int) {
 	return names, 0
 }
 
-// readSentences states what the headline, the news, the troubles and their buttons say.
+// readSentences records the statements in the headline, the news, the problem reports and their buttons.
 func (p *page) readSentences() {
 	p.readText("the headline", p.f.Headline.Text)
 	p.readText("the news", p.f.Headline.News)
@@ -186,7 +188,8 @@ func (p *page) readText(where, phrase string) {
 
 var brokerOrClient = regexp.MustCompile(`\b(10\d|[a-z]\d+)\b`)
 
-// readButton states that a button is the advice of its trouble, and that its script acts on the names in its label.
+// readButton requires that a problem's button matches the problem's advice. The button's script must also act on
+// the names in the button's label.
 func (p *page) readButton(t *scene.Trouble) {
 	label := sim.Plain(t.Action.Label)
 	if label == "" {

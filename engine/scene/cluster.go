@@ -155,7 +155,8 @@ func (b *Builder) buildExchanges(f *Frame) {
 	}
 }
 
-// addTally adds a group's counts of duplicated, lost and reordered records, and its history of partition owners.
+// addTally adds a group's counts of duplicated, lost and reordered records to the frame. It also adds the history
+// of the group's partition owners.
 func (b *Builder) addTally(f *Frame, g *Group) {
 	t := b.world.Tally(g.Name)
 	g.Duplicates, g.Lost, g.Disorder, g.Effects, g.Repeats = t.Duplicates, t.Lost, t.KeyDisorder, t.Effects, t.Repeats
@@ -172,8 +173,8 @@ func (b *Builder) addTally(f *Frame, g *Group) {
 	b.addUnreadTime(f, g)
 }
 
-// addUnreadTime updates the group's newest era for partitions that no member is reading now. It adds the time
-// since reading stopped to EraCell.Paused.
+// addUnreadTime handles the partitions that no member is reading now. It adds the time since reading stopped to
+// their pause (EraCell.Paused) in the group's current generation or epoch.
 func (b *Builder) addUnreadTime(f *Frame, g *Group) {
 	if len(g.Eras) == 0 {
 		return
@@ -202,7 +203,8 @@ func (b *Builder) addReconciliation(m *Member, mv *engine.MemberView) {
 	m.Awaiting = b.appendChips(m.Awaiting, mv.Target, m.Chips)
 }
 
-// appendChips appends a chip to dst for each partition in list that is not in without.
+// appendChips appends a partition label (chip) to dst for each partition in list. It skips the partitions in the
+// parameter without.
 func (b *Builder) appendChips(dst []Chip, list []protocol.OwnedTopic, without []Chip) []Chip {
 	for _, t := range list {
 		for i, id := range b.topicAt {

@@ -2,8 +2,8 @@ package scene
 
 import "partita/engine/sim"
 
-// Compare adds the statistics of this run and of the comparison run to a frame. other is the world of the
-// comparison run, or nil. what describes how that run differs.
+// Compare adds the statistics of this simulation and of the comparison run to a frame. The parameter other is the
+// world of the comparison run, or nil. The parameter what describes how the comparison run differs.
 func (b *Builder) Compare(f *Frame, other *sim.World, what string) {
 	f.Compared, f.Figures = what, f.Figures[:0]
 	if other == nil {

@@ -38,7 +38,7 @@ type encoder struct {
 	time    int64 // the frame's time; 0 when encoding a seat
 	table   int   // index in out of the string table's count
 	few     [slotsFew]slot
-	many    []slot // the hash table once it has outgrown few
+	many    []slot // the hash table after it has become too large for the field few
 }
 
 // slot is an entry of an open-addressing hash table. It refers to a string in encoder.out.
@@ -53,7 +53,8 @@ const (
 	most     = 1<<16 - 1
 )
 
-// tableMost is the size of the string table, in bytes, beyond which new strings are shortened with sim.Short.
+// tableMost is a size of the string table, in bytes. Once the table is larger, new strings are shortened with
+// sim.Short.
 const tableMost = 128 << 10
 
 func (e *encoder) openTable() {
@@ -68,7 +69,7 @@ func (e *encoder) closeTable() {
 }
 
 // text adds a string to the table in the first pass, and writes its index in the second pass. Long strings are
-// truncated with sim.Text, and further once the table exceeds tableMost.
+// truncated with sim.Text. Once the table exceeds tableMost, new strings are cut even shorter.
 func (e *encoder) text(s string) {
 	if len(s) > sim.TextMost {
 		s = sim.Text(s)
@@ -82,8 +83,9 @@ func (e *encoder) text(s string) {
 	}
 }
 
-// add inserts a string at the free slot place and returns the string's slot. In the second pass it inserts
-// nothing: a missing string was shortened in the first pass, so add returns the slot of the short form.
+// add inserts a string into the given free slot, and returns the string's slot. In the second pass, add inserts
+// nothing. A string can be missing then only because the first pass shortened it, so add returns the slot of the
+// short form.
 func (e *encoder) add(s string, place *slot) *slot {
 	if e.writing || len(e.out)-e.start > tableMost {
 		s = sim.Short(s)
@@ -196,7 +198,7 @@ func (e *encoder) cells(cells []uint32) {
 	}
 }
 
-// now writes the frame's time, and stores it to encode countdowns.
+// now writes the frame's time. It also stores that time, because the encoding of countdowns needs it.
 func (e *encoder) now(v Now) {
 	e.time = v
 	e.number(v)

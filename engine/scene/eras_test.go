@@ -6,7 +6,7 @@ import (
 	"partita/engine/scene"
 )
 
-// rebalanced returns a group after a third consumer has joined its first two members.
+// rebalanced starts a group with two consumers, lets a third consumer join, and returns the group.
 func rebalanced(t *testing.T, strategy string) scene.Group {
 	const settings = " group=billing topics=orders process=20ms auto.offset.reset=earliest session.timeout.ms=6000 heartbeat.interval.ms=1000 partition.assignment.strategy="
 	s := newStage(t, `topic create orders partitions=6
@@ -19,8 +19,8 @@ advance 20s`)
 	return s.f.Groups[0]
 }
 
-// pausedAndMoved counts the paused and the moved partitions, and sums the pause times, in all eras after epoch
-// from.
+// pausedAndMoved counts the paused and the moved partitions, and sums the pause times. It looks only at the epochs
+// after the given epoch.
 func pausedAndMoved(g scene.Group, from int32) (paused, moved int, ms int32) {
 	for _, era := range g.Eras {
 		if era.Epoch <= from {
@@ -54,8 +54,8 @@ func TestEagerPausesAllCooperativeWhatMoves(t *testing.T) {
 	}
 }
 
-// TestACrashPausesUntilTheNextOwner checks that a crashed member's partition counts as paused from the crash until
-// another member receives it. Meanwhile the pause grows in the newest era.
+// TestACrashPausesUntilTheNextOwner checks that a crashed member's partition counts as paused until another member
+// receives it. Until then, the pause time of the current generation must keep growing.
 func TestACrashPausesUntilTheNextOwner(t *testing.T) {
 	const settings = " group=billing topics=orders process=20ms auto.offset.reset=earliest session.timeout.ms=6000 heartbeat.interval.ms=1000 partition.assignment.strategy=cooperative-sticky"
 	s := newStage(t, "topic create orders partitions=2\nconsumer add c1"+settings+"\nconsumer add c2"+settings+"\nadvance 12s")

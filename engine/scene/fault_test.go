@@ -7,8 +7,8 @@ import (
 	"partita/engine/sim"
 )
 
-// harmlessFaults maps each fault that causes no lasting harm to the reason. Package trouble must report every
-// other fault.
+// harmlessFaults lists the faults that cause no lasting harm, each with the reason. The diagnosis must report
+// every other fault as a problem.
 var harmlessFaults = map[string]string{
 	"link duplicate c1 10%": "requests that come twice have their effect once",
 	"link reorder c1 10%":   "a request that is overtaken is a little later",

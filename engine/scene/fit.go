@@ -8,24 +8,26 @@ import (
 )
 
 // FrameMost is the maximum size of an encoded frame, in bytes. It follows from the limits below, the string limits
-// in encode.go, and the limits of a cluster. The least visible parts are dropped first, and the frame says so if
-// groups or members are missing.
+// in encode.go, and the limits of a cluster. To meet the limits, the least visible parts are dropped first. If
+// groups or members are dropped, the frame tells the user.
 const FrameMost = 1 << 20
 
 const (
 	// groupsMost is the maximum number of groups in a frame. Groups with members have priority. See
 	// Builder.visibleGroups.
 	groupsMost = 32
-	// membersMost is the maximum number of members in all groups together. Owners of partitions in view have
-	// priority.
+	// membersMost is the maximum number of members in all groups together. Members that own a visible partition
+	// are kept first.
 	membersMost = 500
-	chipsMost   = 10_000 // limit for the chips of all members together
-	eraCells    = 4096   // limit for all groups together; the oldest eras are dropped
-	rangesMost  = 2048   // limit for all logs together; committed transactions are dropped first
+	chipsMost   = 10_000 // limit for the partition labels (chips) of all members together
+	// eraCells limits the entries in the ownership histories of all groups together. The oldest are dropped.
+	eraCells = 4096
+	// rangesMost limits the marked offset ranges of all logs together. Committed transactions are dropped first.
+	rangesMost = 2048
 )
 
-// Fit truncates a frame to the limits above. groups is the number of groups that the caller has already left out,
-// which the frame then mentions.
+// Fit truncates a frame to the limits above. The parameter groups is the number of groups that the caller has
+// already left out. The frame reports that number to the user.
 func (f *Frame) Fit(groups int) {
 	f.fitMembers()
 	f.fitEras()
@@ -58,8 +60,8 @@ func (f *Frame) fitMembers() {
 	}
 }
 
-// limitMembers reduces a group to most members. It keeps the owners of partitions in view first, and then the
-// earliest other members.
+// limitMembers reduces a group to the given number of members. It first keeps the members that own a visible
+// partition, and then the earliest other members.
 func (f *Frame) limitMembers(group, most int) {
 	members := f.Groups[group].Members
 	owns := make([]bool, len(members))
@@ -90,8 +92,8 @@ func (f *Frame) limitMembers(group, most int) {
 	f.renumber(group, to)
 }
 
-// renumber updates all references to a group's members. to maps each old index to the new index, or to -1 for a
-// dropped member.
+// renumber updates all references to a group's members. The slice to maps each old index to the new index, or to
+// -1 for a dropped member.
 func (f *Frame) renumber(group int, to []int32) {
 	for i := range f.Marks {
 		if m := &f.Marks[i]; int(m.Group) == group && m.Member >= 0 {

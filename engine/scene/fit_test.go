@@ -11,8 +11,8 @@ import (
 	"partita/engine/sim"
 )
 
-// crowd creates groups and members as external clients would, with names from the name function. For each group it
-// also creates an empty group that only has a committed offset.
+// crowd creates groups and members as external clients would. It calls the function name for their names. For each
+// group it also creates an empty group that only has a committed offset.
 func crowd(t testing.TB, w *sim.World, groups, members int, name func(i int) string) {
 	t.Helper()
 	if code := w.Call(&protocol.CreateTopic{Name: "orders", Partitions: 6, ReplicationFactor: 1}, nil); code != protocol.None {
@@ -106,8 +106,8 @@ func TestCrowd(t *testing.T) {
 	}
 }
 
-// TestAssignmentOfNonsense checks that a frame omits unknown and repeated partitions, which a group leader is free
-// to put in an assignment.
+// TestAssignmentOfNonsense checks that a frame omits unknown and repeated partitions. Kafka does not stop a group
+// leader from putting them in an assignment.
 func TestAssignmentOfNonsense(t *testing.T) {
 	w := sim.New(sim.Config{})
 	crowd(t, w, 1, 1, long)

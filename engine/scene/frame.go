@@ -57,10 +57,12 @@ type Frame struct {
 	Headline Headline  // the main message, written for a user who is new to Kafka
 	Troubles []Trouble // current problems of the whole cluster, most severe first; at most TroublesMost
 	Answers  []Answer  // explanations of records that a user sent, newest last
-	Key      Key       // a key in view, as an example that explains the label of a cell
-	Goals    []Goal    // the goals, in the order in which they were set
+	Key      Key       // a visible record's key, used as an example to explain the cell labels
+	Goals    []Goal    // the conditions that users must reach, in the order in which they were set
 	Metrics  []Metric  // the tracked metrics, in the order in which they were added
-	Well     int64     // the time since which a broken service is healthy again, in ms; otherwise -1
+	// Well is used in the on-call exercise: the time at which the broken service recovered, in ms. It is -1 if the
+	// service has not recovered.
+	Well int64
 }
 
 // Metric is a time series with one value every 5 s. Name is Kafka's name for the metric.
@@ -73,31 +75,35 @@ type Metric struct {
 
 // Goal is a condition that the users must reach.
 type Goal struct {
-	Says    string // the description for users, as written by the goal's author
-	Reached int64  // when the goal was reached, in ms; -1: not reached, or a promise that is broken again
+	Says string // the description for users, as written by the goal's author
+	// Reached is when the goal was reached, in ms, or -1 if it is not reached. A goal that must stay true (a
+	// promise) returns to -1 when its condition fails again.
+	Reached int64
 	Missing string // the part of the condition that is not met yet; empty once reached
 }
 
-// Headline is the large sentence on the stage. It shows a current problem, or else a recent event, or else the
-// welcome. See Builder.buildHeadline.
+// Headline is the large sentence on the stage. It shows a current problem, or else a recent event, or else a
+// welcome message. See Builder.buildHeadline.
 type Headline struct {
-	Seq     int64 // changes when the headline changes; 0 is the welcome, which has no Text
+	Seq     int64 // changes when the headline changes; 0 means the welcome message (Text is empty)
 	Tone    sim.Tone
 	Text    string
 	Why     string // the argument of a "why" question for more details, such as "note 12"; may be empty
-	Cause   string // a sentence about the setting that allowed records to be lost, duplicated or reordered
+	Cause   string // names the setting that allowed records to be lost, duplicated or reordered
 	Instead string // safer settings to try, such as "acks=all"; may be empty
 	News    string // a recent event, shown below a headline about a current problem; may be empty
 }
 
 // Trouble is the cause of a current problem, with its consequences. See diagnosis.Cause.
 type Trouble struct {
-	Since   int64  // when the problem began, in ms
-	Longer  bool   // the problem is older than Since, which is when Partita began to watch a real cluster
+	Since int64 // when the problem began, in ms
+	// Longer is true if the problem already existed when Partita began to watch a real cluster. The field Since is
+	// then the time at which watching began.
+	Longer  bool
 	Text    string // says what is wrong
-	Follows string // says what follows from it; may be empty
+	Follows string // says what the consequences of the problem are; may be empty
 	Advice  string // says how the problem can end; may be empty
-	Action  Action // the button that follows Advice; empty if no script can
+	Action  Action // the button that applies the advice; empty if no script can apply it
 }
 
 // Action is a button.
@@ -112,7 +118,7 @@ const TroublesMost = 16 // maximum number of troubles in a frame
 type Answer struct {
 	Log    uint16 // index into Logs
 	Offset int64
-	Text   string // "alice → partition 0: its hash % 3 is 0"
+	Text   string // the explanation, such as "alice → partition 0: its hash % 3 is 0"
 }
 
 // Key is an example of a record's key and the cell that is drawn for it.
@@ -121,19 +127,21 @@ type Key struct {
 	Text string // the key; empty if no record in view has a key
 }
 
-// Difference is one statistic, with its value in this run (Here) and in the comparison run (There).
+// Difference is one statistic with two values. The field Here is its value in the main simulation, and the field
+// There is its value in the comparison run.
 type Difference struct {
 	Name        string
 	Here, There int64
 }
 
-// ExchangesMost is the maximum number of exchanges in a frame. ErasMost is the maximum number of eras per group.
+// ExchangesMost is the maximum number of coordinator requests and responses in a frame. ErasMost is the maximum
+// number of generations or epochs in a group's ownership history.
 const (
 	ExchangesMost = 64
 	ErasMost      = 8
 )
 
-// NotesMost is the maximum number of notes in a frame.
+// NotesMost is the maximum number of event sentences (notes) in a frame.
 const NotesMost = 12
 
 // Broker is the displayed state of one broker.
@@ -188,7 +196,7 @@ type Log struct {
 	HW          int64 // high watermark
 	LSO         int64 // last stable offset
 	LEO         int64 // log end offset
-	First       int64 // offset of the first cell
+	First       int64 // offset of the first record that is drawn
 	Cells       []uint32
 	Replicas    []Replica // all replicas, with the preferred leader first
 	Ranges      []Range   // marked offset ranges, such as transactions or lost records
@@ -227,9 +235,9 @@ type Range struct {
 	End    int64  // the offset after the last one in the range
 	Group  uint16 // index into Groups, for the kinds that concern a group
 	Member int32  // for RangeAcquired, the index into the group's Members; otherwise -1
-	// Count depends on Kind. It is the delivery count for RangeAcquired and RangeAvailable, the times processed
-	// for RangeRepeated, and the attempts for RangeFailed. For RangeHandedOver it is the index into Topics of the
-	// target topic, or -1 if that topic is missing.
+	// Count depends on Kind. For RangeAcquired and RangeAvailable it is the delivery count. For RangeRepeated it
+	// says how often the records were processed. For RangeFailed it is the number of attempts. For RangeHandedOver
+	// it is the target topic's index in Topics, or -1 if that topic is missing.
 	Count int32
 }
 
@@ -243,7 +251,7 @@ const (
 	RangeLost                          // acknowledged records that the log lost; newer records may have these offsets now
 	RangeAcquired                      // records that a member of a share group has acquired
 	RangeAvailable                     // records that a share group delivered before and will deliver again
-	RangeAcknowledged                  // records that a share group has acknowledged, after older unacknowledged records
+	RangeAcknowledged                  // records that a share group has acknowledged while older records are still open
 	RangeArchived                      // records that a share group rejected or delivered too often
 	RangeCommitted                     // records of a committed transaction
 	RangeRepeated                      // records that a group processed more than once
@@ -291,7 +299,7 @@ type Group struct {
 	Duplicates int64 // number of records processed more than once
 	Lost       int64 // number of records committed but never processed
 	Disorder   int64 // number of records processed after a later record with the same key
-	Effects    int64 // number of side effects outside the cluster, by consumers with a sink
+	Effects    int64 // number of side effects outside the cluster; only consumers with sink= have them
 	Repeats    int64 // number of side effects that were repeated for the same record
 	Eras       []Era // the history of partition owners, oldest first; at most ErasMost
 }
@@ -315,10 +323,12 @@ type Era struct {
 
 // EraCell is the owner of one partition that is in view.
 type EraCell struct {
-	Log    uint16 // index into Logs
-	Owner  string // the member's name; empty if the partition has no owner
-	Moved  bool   // the partition had another owner before
-	Paused int32  // ms without a reader before this owner took over; can still grow in the newest era
+	Log   uint16 // index into Logs
+	Owner string // the member's name; empty if the partition has no owner
+	Moved bool   // the partition had another owner before
+	// Paused is how long the partition had no reader before this owner took over, in ms. In the current generation
+	// or epoch it can still grow.
+	Paused int32
 }
 
 // Member is a member of a group, or a known consumer that is currently not a member.
@@ -331,7 +341,7 @@ type Member struct {
 	Leader   bool   // the member is the group leader
 	Kind     MemberKind
 	State    MemberState
-	Status   string // "reading", "caught up", "idle: 6 partitions for 7 members", "timed out"
+	Status   string // such as "reading", "caught up", "idle: 6 partitions for 7 members", "timed out"
 	Lag      int64
 	Session  Countdown // time until the session timeout
 	Poll     Countdown // time until max.poll.interval.ms expires
@@ -349,7 +359,7 @@ type Member struct {
 	Processed int64 // number of records processed, including repeats; 0 unless simulated
 	Muted     bool  // a presenter has forbidden this tab's user to send records
 
-	Running bool   // the process of a simulated consumer runs, even if it is not a member now
+	Running bool   // a simulated consumer's process is running, even if it is not a member now
 	Problem string // a few words about the fault of this member, such as "over its quota"; may be empty
 }
 
@@ -386,8 +396,8 @@ const (
 	MemberGone                // the member has left, timed out or was fenced; it is still shown for a while
 )
 
-// Countdown is the time left until a timeout. Total is 0 if no timeout is running. The encoding replaces Left with
-// the end time, as a float64, because that value stays the same from frame to frame.
+// Countdown is the time left until a timeout. Total is 0 if no timeout is running. The encoded frame holds the end
+// time (a float64) instead of the field Left, because the end time stays the same from frame to frame.
 type Countdown struct {
 	Left  int32 // remaining time, in ms
 	Total int32 // full length of the timeout, in ms
@@ -415,13 +425,13 @@ type Mark struct {
 // Flight is one record batch in transit between a client and a broker, or between two brokers.
 type Flight struct {
 	Kind     FlightKind
-	Producer uint16 // FlightProduce: index into Producers, or ByHand
+	Producer uint16 // for FlightProduce: index into Producers, or ByHand if a user sent the record
 	Log      uint16 // index into Logs
 	Group    uint16 // FlightFetch: index into Groups
 	Member   uint16 // FlightFetch: index into the group's Members
 	Progress uint16 // from 0 at the sender to 65535 at the receiver
 	Records  uint16 // number of records in the batch
-	Cell     uint32 // the cell of the batch's first record
+	Cell     uint32 // label and colour of the batch's first record; see the function Cell
 	Broker   int32  // the broker that sends or receives the batch (FlightReplica: the leader); 0: not known
 	To       int32  // FlightReplica: the follower's broker id
 	Lasts    uint32 // total transit time in ms, so that a page can animate between two frames
@@ -440,7 +450,7 @@ const (
 	FlightReplica // from the partition leader to a follower
 )
 
-// Ledger sums up the custody of all records, over all logs and groups.
+// Ledger holds the record counts (sent, lost, duplicated and so on) over all logs and groups.
 type Ledger struct {
 	Sent       int64 // number of records that producers have sent
 	Acked      int64
@@ -449,9 +459,10 @@ type Ledger struct {
 	Skipped    int64 // number of records that groups skipped by starting at a later offset
 	Duplicated int64
 	Disordered int64
-	Alarms     []Alarm  // newest last; at most NotesMost
-	Clean      bool     // true if it is certain that nothing was lost, skipped, duplicated or reordered
-	Doubts     []string // sentences about gaps in the tracking; if there are any, the counts are lower bounds
+	Alarms     []Alarm // newest last; at most NotesMost
+	Clean      bool    // true if it is certain that nothing was lost, skipped, duplicated or reordered
+	// Doubts has sentences about records whose fate is unknown. If it is not empty, the counts are lower bounds.
+	Doubts []string
 }
 
 // Alarm reports records that were lost, duplicated or reordered.

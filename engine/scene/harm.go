@@ -9,7 +9,7 @@ import (
 	"partita/engine/sim"
 )
 
-// misreadMost is the maximum number of repeated or missed ranges that are marked per group and partition. The
+// misreadMost is the maximum number of marked ranges of repeated or missed records, per group and partition. The
 // newest ranges are kept.
 const misreadMost = 32
 
@@ -47,8 +47,8 @@ func (b *Builder) buildMisread(f *Frame) {
 	}
 }
 
-// buildBreaches marks the other problems that custody has found in the partitions in view: records that were
-// reordered, written twice, or deleted before a group read them.
+// buildBreaches marks records in the visible partitions that were reordered, written twice, or deleted before a
+// group read them. The world's record tracking (custody) has found these problems.
 func (b *Builder) buildBreaches(f *Frame) {
 	for i := range b.world.Breaches() {
 		a := &b.world.Breaches()[i]
@@ -65,10 +65,12 @@ func (b *Builder) buildBreaches(f *Frame) {
 	}
 }
 
-// unreadNear is how many offsets below the log start offset a RangeUnread can end and still be shown.
+// unreadNear limits which deleted, unread records (RangeUnread) are shown. Their range must end at most this many
+// offsets below the log start offset.
 const unreadNear = 8
 
-// breachKind returns the kind of range that marks a breach. ok is false if other code marks that breach.
+// breachKind returns the kind of range with which a frame marks a breach (lost, duplicated or reordered records).
+// ok is false if other code marks that breach.
 func breachKind(a *sim.Breach) (kind RangeKind, ok bool) {
 	switch {
 	case a.Verdict == sim.Lost && a.Setting == sim.Retention:
@@ -119,8 +121,9 @@ func (b *Builder) markOutOfView(f *Frame, h *sim.Happening) {
 	}
 }
 
-// isSameIncident reports whether a breach belongs in the headline for h. It must have the same verdict, group and
-// topic, and be within headlineMs of h. If the headline names a client, the breach must also have that client.
+// isSameIncident reports whether a breach (lost, duplicated or reordered records) belongs in the headline for
+// event h. The breach must have the same verdict, group and topic as h, and be within headlineMs of h. If the
+// headline names a client, the breach must also have that client.
 func isSameIncident(a *sim.Breach, h *sim.Happening) bool {
 	if (h.Verdict == sim.Duplicated || h.Verdict == sim.Disordered) && a.Client != h.Who {
 		return false
@@ -128,7 +131,8 @@ func isSameIncident(a *sim.Breach, h *sim.Happening) bool {
 	return a.Verdict == h.Verdict && a.Group == h.Group && a.Topic == h.Event.Topic && max(a.At-h.Event.At, h.Event.At-a.At) <= headlineMs
 }
 
-// logOf returns the index in f.Logs of a breach's partition, or -1 if the partition is not in view.
+// logOf returns the index in f.Logs of the partition in which a breach occurred, or -1 if the partition is not in
+// view.
 func (b *Builder) logOf(f *Frame, a *sim.Breach) int {
 	return lists.Index(len(f.Logs), func(i int) bool {
 		return b.topicAt[f.Logs[i].Topic] == a.Topic && f.Logs[i].Partition == uint16(a.Partition)
@@ -165,15 +169,15 @@ func (b *Builder) harmText(f *Frame, h *sim.Happening) string {
 	return text
 }
 
-// hasStoppedProcessing reports whether h says that a simulated consumer processes records again or late, and the
-// consumer has stopped since.
+// hasStoppedProcessing reports whether the event h is about a simulated consumer that no longer runs. It considers
+// only events about duplicate or out-of-order processing.
 func (b *Builder) hasStoppedProcessing(h *sim.Happening) bool {
 	c := b.world.Consumer(h.Who)
 	return (h.Verdict == sim.Duplicated || h.Verdict == sim.Disordered) && h.Group != "" && c != nil && c.State() != sim.Running
 }
 
-// heirOf returns the new owner of a partition in which the former owner processed records twice. It returns "" for
-// every other breach.
+// heirOf applies to duplicates that a member processed after it had lost the partition. It returns the partition's
+// new owner. For every other breach it returns "".
 func (b *Builder) heirOf(f *Frame, a *sim.Breach) string {
 	log, group := b.logOf(f, a), b.groupIndex(f, a.Group)
 	for _, m := range f.Marks {
@@ -197,8 +201,9 @@ func causeText(a *sim.Breach) string {
 	return with
 }
 
-// countHarmed returns the number of records in one incident, and the name of their partition, or of their topic if
-// several partitions are affected. The count can have changed since h was recorded.
+// countHarmed returns the number of lost, duplicated or reordered records in one incident. It also returns the
+// name of their partition, or of their topic if several partitions are affected. The count can differ from the
+// count in event h, which is older.
 func (b *Builder) countHarmed(f *Frame, h *sim.Happening) (records int64, where string) {
 	one := true
 	for list, i := b.world.Breaches(), len(b.world.Breaches())-1; i >= 0; i-- {

@@ -59,7 +59,8 @@ func TestLossesHeal(t *testing.T) {
 	}
 }
 
-// TestALossHealsInPart checks that only the records that were processed stop counting, and each of them once.
+// TestALossHealsInPart lets a group process some of its lost records later. The count of lost records must drop
+// only for those records, and only once for each.
 func TestALossHealsInPart(t *testing.T) {
 	s := newStage(t, "topic create orders partitions=1\nconsumer add c1 group=billing topics=orders\nadvance 5s\nsend orders a\nadvance 1s\n"+
 		stopBilling+strings.Repeat("send orders b\n", 10)+"advance 1s\n"+resetBilling+"--to-latest\nconsumer restart c1\nadvance 6s")
@@ -74,7 +75,8 @@ func TestALossHealsInPart(t *testing.T) {
 	}
 }
 
-// TestSkippedRecordsAreNoLag checks a new owner that finds no committed offset and starts at the end of the log.
+// TestSkippedRecordsAreNoLag checks that skipped records do not count as lag. A partition's new owner finds no
+// committed offset and starts at the end of the log.
 func TestSkippedRecordsAreNoLag(t *testing.T) {
 	s := newStage(t, `topic create orders partitions=1
 consumer add c1 group=billing topics=orders session.timeout.ms=6s enable.auto.commit=false

@@ -9,7 +9,7 @@ import (
 	"partita/engine/scene"
 )
 
-// played runs a built-in lesson through the lines that follow its question, and returns the stage.
+// played runs a built-in lesson, including the script lines after its question, and returns the test fixture.
 func played(t *testing.T, name string) *stage {
 	t.Helper()
 	l, err := lesson.Read(lesson.Built(), name, "")
@@ -34,8 +34,8 @@ func misread(f *scene.Frame) (list []scene.Range) {
 	return list
 }
 
-// TestLessonsShowWhatWentWrong checks that the records that a lesson describes as repeated or missed are marked in
-// the frame.
+// TestLessonsShowWhatWentWrong runs lessons that describe repeated or missed records. The frame must mark those
+// records.
 func TestLessonsShowWhatWentWrong(t *testing.T) {
 	for name, want := range map[string]scene.Range{
 		"at-least-once": {Kind: scene.RangeRepeated, First: 0, End: 3, Member: -1, Count: 2},
@@ -48,8 +48,8 @@ func TestLessonsShowWhatWentWrong(t *testing.T) {
 }
 
 // TestInHandIsNotMissed checks a consumer that commits before it processes. Its polled records must be marked as
-// missed only after it crashes. Transaction markers and aborted records must never be marked, and neither must
-// another group.
+// missed only after it crashes. Transaction markers and aborted records must never be marked. No records may be
+// marked for another group.
 func TestInHandIsNotMissed(t *testing.T) {
 	s := newStage(t, `topic create orders partitions=1
 producer add p1 topic=orders rate=0 transactional.id=t1

@@ -13,16 +13,18 @@ import (
 // The headline is computed from the world's history and its current state, so a seek to the same time always gives
 // the same headline. One headline can summarize several related events.
 
-// headlineMs is how long an important event keeps the headline against less important, newer events.
+// headlineMs is how long an important event stays in the headline before a newer, less important event can replace
+// it.
 const headlineMs = 2500
 
 // oldMs is how long a past event can stay in the headline, in wall-clock milliseconds.
 const oldMs = 40_000
 
-// lossMs is like headlineMs for lost records, which keep the headline longer.
+// lossMs is how long an event about lost records stays in the headline before a less important event can replace
+// it.
 const lossMs = 15_000
 
-// headlinesMost is the maximum number of happenings that are searched for a headline.
+// headlinesMost is the maximum number of recent events that are searched for a headline.
 const headlinesMost = 200
 
 // Priorities of events for the headline, from low to high. An event with priority 0 is not shown.
@@ -32,8 +34,8 @@ const (
 	weightHarm
 )
 
-// ShowWelcome hides all earlier events from the headline, so that it shows the welcome until the next event. Call
-// it before a user first sees a run.
+// ShowWelcome hides all earlier events from the headline. The headline then shows the welcome message until the
+// next event. Call it before a user first sees a simulation.
 func (b *Builder) ShowWelcome() {
 	b.begun = b.world.Now()
 	if list := b.world.Happenings(); len(list) > 0 {
@@ -41,20 +43,20 @@ func (b *Builder) ShowWelcome() {
 	}
 }
 
-// setNewsHeadline sets the headline to the most important recent event. It ignores events before since, except for
-// lost, duplicated or reordered records.
+// setNewsHeadline sets the headline to the most important recent event. It ignores events that are older than the
+// parameter since, except for events about lost, duplicated or reordered records.
 func (b *Builder) setNewsHeadline(f *Frame, since protocol.Time) {
 	list := b.world.Happenings()
 	n := len(list) - 1
 	for n >= 0 && list[n].What == sim.ByLine && strings.HasPrefix(list[n].Text, "goal ") {
-		n-- // A goal line has no effect to report.
+		n-- // Skip script lines that only set a goal: they have no effect to report.
 	}
 	if f.Paused && n >= 0 && list[n].What == sim.ByLine && list[n].Event.At == b.world.Now() && list[n].Seq > max(b.seen, b.theirs) {
 		f.Headline = Headline{Seq: list[n].Seq, Tone: sim.TonePlain, Text: b.pausedText()}
 		return
 	}
 	best, weight, newest := -1, uint8(0), int64(-1)
-	if len(f.Answers) > 0 && !(f.Live && f.Viewers > 1) { // Skip a user's own record if other users watch the room too.
+	if len(f.Answers) > 0 && !(f.Live && f.Viewers > 1) { // Show a user's record only if no other users watch the room.
 		weight, newest = weightShared, int64(b.landed[len(b.landed)-1].at)
 	}
 	for i := len(list) - 1; i >= max(0, len(list)-headlinesMost); i-- {
@@ -103,8 +105,8 @@ func (b *Builder) pausedText() string {
 	return sim.Say("Done. Time is paused: you see the effect when it runs again.")
 }
 
-// weigh returns the priority of an event for the headline, or 0 if the event is not to be shown. A problem that
-// still exists gets 0, because it is shown as a trouble.
+// weigh returns the priority of an event for the headline, or 0 to hide the event. An event about a problem that
+// still exists gets 0, because the list of current problems already shows it.
 func (b *Builder) weigh(f *Frame, h *sim.Happening) uint8 {
 	switch {
 	case b.isSuperseded(h):
@@ -116,7 +118,7 @@ func (b *Builder) weigh(f *Frame, h *sim.Happening) uint8 {
 	case h.Event.Topic != 0 && b.world.Engine().TopicName(h.Event.Topic) == "":
 		return 0 // The topic has been deleted since.
 	case h.What == sim.Breached && b.world.BreachOf(h) == nil:
-		return 0 // The records have been processed since, or newer breaches have replaced this one.
+		return 0 // The records have been processed since, or the entry for this problem was dropped.
 	case h.What == sim.Breached && b.hasStoppedProcessing(h):
 		return 0
 	case h.What == sim.Breached:
@@ -133,7 +135,7 @@ func (b *Builder) weigh(f *Frame, h *sim.Happening) uint8 {
 			return 0
 		case protocol.KindDeadLetter, protocol.KindShareArchived:
 			if h.Event.Kind == protocol.KindShareArchived && h.Event.Epoch != 0 {
-				return 0 // The event for the dead letter follows.
+				return 0 // A dead-letter event follows and is shown instead.
 			}
 			return weightHarm
 		case protocol.KindPartitionsCreated:
@@ -141,14 +143,14 @@ func (b *Builder) weigh(f *Frame, h *sim.Happening) uint8 {
 		case protocol.KindLeaderChanged:
 			part, _ := b.world.Engine().Partition(h.Event.Topic, h.Event.Partition)
 			if to := int32(h.Event.End); to < 0 || to != part.Leader || h.Event.End == h.Event.Offset {
-				return 0 // No leader, a leader that was replaced since, or the same leader in a new epoch.
+				return 0 // The partition has no leader, has a newer leader by now, or kept its leader.
 			}
 			return weightShared
 		case protocol.KindReassignment:
 			return weightShared
 		case protocol.KindLinkChanged:
 			if h.Event.Aux != 0 {
-				return 0 // A cut link is shown as a trouble.
+				return 0 // The list of current problems shows a cut link.
 			}
 		case protocol.KindBrokerChanged:
 			switch protocol.BrokerChange(h.Event.Epoch) {
@@ -159,7 +161,7 @@ func (b *Builder) weigh(f *Frame, h *sim.Happening) uint8 {
 					return 0
 				}
 			default:
-				return 0 // A broker's problem is shown as a trouble while it lasts.
+				return 0 // The list of current problems shows this broker's problem while it lasts.
 			}
 		}
 	}
@@ -173,7 +175,8 @@ func isDown(f *Frame, broker int32) bool {
 	return lists.Any(len(f.Brokers), func(i int) bool { return f.Brokers[i].ID == broker && !f.Brokers[i].Up })
 }
 
-// headlineOf returns the tone and the text of the headline for an event. before holds the earlier events.
+// headlineOf returns the tone and the text of the headline for an event. The parameter before holds the earlier
+// events.
 func (b *Builder) headlineOf(f *Frame, h *sim.Happening, before []sim.Happening) (tone sim.Tone, text string) {
 	switch {
 	case h.What == sim.Breached:
@@ -233,8 +236,9 @@ func (b *Builder) assignmentHeadline(f *Frame, h *sim.Happening, before []sim.Ha
 	return sim.TonePlain, sim.Say("{0} shares its partitions anew: {1}.", g.Name, b.distributionText(g))
 }
 
-// change describes the last change of a group's members. Either came or went holds the member's name. left means
-// that the member left on its own, and silent means that its session timed out.
+// change describes the last change of a group's members. The member's name is in the field came if it joined, and
+// otherwise in the field went. The field left is true if the member left on its own, and the field silent is true
+// if its session timed out.
 type change struct {
 	came, went   string
 	left, silent bool

@@ -23,7 +23,7 @@ func (s *stage) wantHeadline(lines, want string) {
 // user who does not know Kafka.
 func TestHeadlines(t *testing.T) {
 	s := newStage(t, "cluster brokers=3 latency=2ms replica.lag.time.max.ms=300 auto.create.topics.enable=false")
-	s.w.OnNote = func(protocol.Time, sim.Tone, string) {} // The world creates notes only if OnNote is set.
+	s.w.OnNote = func(protocol.Time, sim.Tone, string) {} // The world creates event sentences only if OnNote is set.
 	s.run(`topic create orders partitions=1 replication=3
 producer add p1 topic=orders rate=10/s acks=all
 advance 1s
@@ -88,8 +88,8 @@ func TestOwnRecordIsFollowed(t *testing.T) {
 	}
 }
 
-// TestDeadLetterIsTold checks that the headline reports a record that a share group gave up on. That event has
-// priority over a join and over the position of the user's record.
+// TestDeadLetterIsTold checks that the headline reports a record that a share group gave up on. That headline has
+// priority over a member's join, and over the headline that says where the user's record is.
 func TestDeadLetterIsTold(t *testing.T) {
 	s := newStage(t, "cluster")
 	s.w.OnNote = func(protocol.Time, sim.Tone, string) {}

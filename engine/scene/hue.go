@@ -6,12 +6,12 @@ import "partita/engine/lists"
 const groupHues = 6
 
 // AddHues assigns a colour to each group of a frame. The colour is derived from the group's name, so that it does
-// not change when other groups appear or disappear. If two groups collide, the later group gets the next free
-// colour.
+// not change when other groups appear or disappear. If two names give the same colour, the later group gets the
+// next free colour.
 func (f *Frame) AddHues() {
 	var taken [groupHues + 1]bool
 	for i := range f.Groups {
-		sum := 1 // Starting at 1 makes the group of most examples blue.
+		sum := 1 // With the start value 1, the group that most examples use is blue.
 		for _, letter := range []byte(f.Groups[i].Name) {
 			sum += int(letter)
 		}

@@ -7,8 +7,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// buildMarks adds each group's progress in each partition in view, and computes the lag of groups and members from
-// it.
+// buildMarks adds each group's progress (a Mark) for each visible partition. From these marks it computes the lag
+// of groups and members.
 func (b *Builder) buildMarks(f *Frame) {
 	e := b.world.Engine()
 	for gi := range f.Groups {
@@ -32,8 +32,8 @@ func (b *Builder) buildMarks(f *Frame) {
 // formerMs is how long a frame shows the previous owner or leader of a partition after a change.
 const formerMs = 6000
 
-// addFormer sets Mark.From for partitions whose owner changed within the last formerMs. In a KIP-848 group the
-// change comes later than the start of the epoch, because the new owner waits until the old owner has revoked the
+// addFormer sets the previous owner (Mark.From) of partitions whose owner changed within the last formerMs. In a
+// KIP-848 group the owner changes some time after the epoch starts, because the old owner must first revoke the
 // partition.
 func (b *Builder) addFormer(f *Frame, gi int) {
 	eras := b.world.Eras(f.Groups[gi].Name)
@@ -59,7 +59,8 @@ func (b *Builder) addFormer(f *Frame, gi int) {
 	}
 }
 
-// addOwnedMarks adds a mark for each partition that a member owns, even if the partition has no committed offset.
+// addOwnedMarks adds a progress entry (Mark) for each partition that a member owns, even if the partition has no
+// committed offset.
 func (b *Builder) addOwnedMarks(f *Frame, gi int) {
 	members := f.Groups[gi].Members
 	for mi := range members {
@@ -100,7 +101,7 @@ func (b *Builder) markOf(f *Frame, gi, log int) *Mark {
 	return &f.Marks[len(f.Marks)-1]
 }
 
-// addLags sums the lag of the marks in view, by group and by owner.
+// addLags sums the lag of the visible partitions, for the group and for each owner.
 func (b *Builder) addLags(f *Frame, gi int, group *Group) {
 	for i := range f.Marks {
 		mark := &f.Marks[i]
@@ -125,7 +126,8 @@ func (b *Builder) addLags(f *Frame, gi int, group *Group) {
 	}
 }
 
-// addLeftMarks gives a group without members a mark in each partition that the diagnosis counts in its lag.
+// addLeftMarks adds progress entries (marks) for a group that has no members. It adds one for each partition that
+// counts toward the group's lag in the diagnosis.
 func (b *Builder) addLeftMarks(f *Frame, gi int) {
 	g := &f.Groups[gi]
 	i := slices.IndexFunc(b.cluster.Groups, func(o diagnosis.Group) bool { return o.Name == g.Name })
@@ -139,8 +141,8 @@ func (b *Builder) addLeftMarks(f *Frame, gi int) {
 	}
 }
 
-// subscribedPartitions returns the number of partitions in the topics that a group's members read. It includes the
-// partitions that are between two owners.
+// subscribedPartitions returns the number of partitions in the topics that a group's members read. It includes
+// partitions that are being handed over and have no owner now.
 func subscribedPartitions(f *Frame, g *Group) (partitions int) {
 	var topics []uint16
 	for i := range g.Members {

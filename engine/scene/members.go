@@ -33,7 +33,7 @@ func (b *Builder) buildGroups(f *Frame, v Viewport) (more int) {
 	for _, g := range list {
 		b.addGroup(f, v, g.Name, g.State.String(), g)
 	}
-	// Add the groups of consumers whose group does not exist on the coordinator yet, or no longer exists.
+	// A consumer's group may not exist on the coordinator yet, or may no longer exist. Add these groups too.
 	for _, c := range b.world.Consumers() {
 		if _, known := e.Group(c.Group); !known && b.world.Shown(c) {
 			more += b.addGoneGroup(f, v, c.Group)
@@ -100,8 +100,8 @@ func (b *Builder) addGroup(f *Frame, v Viewport, name, state string, g engine.Gr
 	}
 }
 
-// whyIdle returns text that says why a member has no partitions. behind is true if the coordinator has not yet
-// computed the assignment for the current epoch.
+// whyIdle returns text that says why a member has no partitions. The parameter behind is true if the coordinator
+// has not yet computed the assignment for the current epoch.
 func (b *Builder) whyIdle(g *Group, m *Member, partitions int, behind bool) string {
 	if missing := b.missingTopic(m); missing != "" {
 		return sim.Say("idle: there is no topic {0}", missing)
@@ -115,7 +115,8 @@ func (b *Builder) whyIdle(g *Group, m *Member, partitions int, behind bool) stri
 	return sim.Say("idle: {0} gives it nothing", g.Protocol)
 }
 
-// missingTopic returns the name of the missing topic that keeps a simulated member idle, or "".
+// missingTopic returns the name of a simulated member's topic if the member is idle because that topic does not
+// exist. Otherwise it returns "".
 func (b *Builder) missingTopic(m *Member) string {
 	if c := b.world.Consumer(m.Name); c != nil {
 		return b.world.MissingTopic(c)
@@ -221,8 +222,8 @@ func (b *Builder) addChips(f *Frame, m *Member, assignment []byte) {
 	}
 }
 
-// addOutsider marks the member of a frozen external client as frozen. If the coordinator has already removed that
-// member, addOutsider adds it as gone.
+// addOutsider shows a frozen external client in its group: it marks the client's member as frozen. If the
+// coordinator has already removed that member, addOutsider adds it in the state MemberGone.
 func (b *Builder) addOutsider(group *Group, o *sim.Outsider) {
 	if o.Group != group.Name {
 		return

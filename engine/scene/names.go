@@ -2,8 +2,8 @@ package scene
 
 import "partita/engine/sim"
 
-// SanitizeNames makes all names in a frame that clients have chosen safe to show. The names are drawn as text,
-// inserted into sentences and exported as SVG.
+// SanitizeNames cleans all client-chosen names in a frame, so that they are safe to show. The names are drawn as
+// text, inserted into sentences and exported as SVG.
 func (f *Frame) SanitizeNames() {
 	for i := range f.Producers {
 		p := &f.Producers[i]

@@ -10,7 +10,7 @@ import (
 )
 
 // TestNamesFromOutside checks that control characters in a client id, a group name or a key never reach frames or
-// notes. Such characters could reverse the text direction or break an SVG.
+// event sentences. Such characters could reverse the text direction or break an SVG.
 func TestNamesFromOutside(t *testing.T) {
 	const evil = "a\u202eb\x05c\x01d\x03e\nf\u2066"
 	w := sim.New(sim.Config{})

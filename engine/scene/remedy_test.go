@@ -11,14 +11,14 @@ import (
 	"partita/engine/sim"
 )
 
-// A remedy gets healMs to work, which is the default session timeout. It is applied at most remedyRounds times,
-// because it may end only the most severe effect of its cause.
+// A remedy must work within healMs, the default session timeout. The test applies remedies up to remedyRounds
+// times, because one remedy may end only the most severe effect of a cause.
 const (
 	healMs       = 45_000
 	remedyRounds = 4
 )
 
-// withoutRemedy lists the kinds of cause for which no random storm gets a remedy, with the reasons.
+// withoutRemedy lists the kinds of cause that never get a remedy in the random fault tests, each with the reason.
 var withoutRemedy = map[diagnosis.Kind]string{
 	diagnosis.Unreachable:   "only a real cluster has this kind",
 	diagnosis.Unknown:       "only a real cluster has this kind",
@@ -62,8 +62,8 @@ func describeCauses(list []diagnosis.Cause) (text string) {
 	return text
 }
 
-// follow applies the first remedy of the cause that choose returns, until choose returns nil. After each remedy it
-// waits for the cluster to settle. It returns the last report, and reports whether choose returned nil for it.
+// follow repeatedly calls choose to pick a cause, applies that cause's first remedy, and lets the cluster settle.
+// It returns the last diagnosis, and true if choose found no more cause in it.
 func (s *storm) follow(rounds int, choose func(r *diagnosis.Report) *diagnosis.Cause) (diagnosis.Report, bool) {
 	for round := 0; ; round++ {
 		report := diagnosis.Of(s.w)
@@ -80,9 +80,9 @@ func (s *storm) follow(rounds int, choose func(r *diagnosis.Report) *diagnosis.C
 	}
 }
 
-// tryRemedies tries each current cause on its own copy of the run: the cause must go. Then it follows the first
-// remedy of the headline again and again, as a user would: no harm may be left, so no consequence has outlived its
-// cause.
+// tryRemedies applies the remedy of each current cause in a separate copy of the simulation. The cause must
+// disappear. Then it repeatedly applies the headline's first remedy, as a user would. At the end the cluster must
+// work again.
 func (s *storm) tryRemedies(tried map[diagnosis.Kind]bool) {
 	before, snapshot, lines := diagnosis.Of(s.w), s.w.Capture(), len(s.script)
 	for _, cause := range before.Causes {
@@ -122,8 +122,8 @@ func (s *storm) tryRemedies(tried map[diagnosis.Kind]bool) {
 	}
 }
 
-// findOrphans returns the effects of a removed cause that are still there, and that no fault explains any more. If
-// the cause was not alone, a remaining effect can belong to the other fault, so the result is empty.
+// findOrphans returns the effects that remain although their cause was removed. If the earlier report had several
+// causes, it returns nothing, because another cause could explain those effects.
 func findOrphans(removed *diagnosis.Cause, before, after *diagnosis.Report) (list []diagnosis.Cause) {
 	for _, c := range after.Causes {
 		if len(before.Causes) == 1 && c.Kind != diagnosis.Behind && slices.ContainsFunc(removed.Effects, func(e diagnosis.Effect) bool {
@@ -166,8 +166,8 @@ func (s *storm) findHarm() string {
 	}
 }
 
-// TestARemovedCauseTakesItsConsequences tries the first remedy of every cause in the rows of package troubletest
-// and in random storms of one or two faults.
+// TestARemovedCauseTakesItsConsequences tries the first remedy of every cause. It uses the test cases of package
+// troubletest, and random runs with one or two faults.
 func TestARemovedCauseTakesItsConsequences(t *testing.T) {
 	tried, played := map[diagnosis.Kind]bool{}, 0
 	eachStormScript(t, func(_ *testing.T, s *storm) {

@@ -172,7 +172,8 @@ func sampleMember(name string, state MemberState, status string, lag int64, chip
 	return m
 }
 
-// sampleMarks adds a mark for every group in every log. Each group is at a different distance from the log's end.
+// sampleMarks adds a progress entry (Mark) for every group in every log. Each group is at a different distance
+// from the log's end.
 func sampleMarks(f *Frame, step int) {
 	for g := range f.Groups {
 		for i := range f.Logs {

@@ -29,6 +29,6 @@ type SeatPart struct {
 	Position  int64  // the next offset to poll; -1: not known
 	Processed int64  // the offset after the last processed record; -1: none
 	HW        int64  // the high watermark; -1: not known
-	First     int64  // offset of the first cell
+	First     int64  // offset of the first record that is drawn
 	Cells     []uint32
 }

@@ -12,8 +12,9 @@ import (
 	"partita/engine/sim"
 )
 
-// This file turns a frame, and the state of its world, into statements of one form. Two statements contradict each
-// other if they give different values for the same aspect of the same subject. claims_test.go reads the sentences.
+// This file converts a frame (what the page shows) and the simulation's state into comparable statements. Two
+// statements contradict each other if they give different values for the same aspect of the same subject.
+// claims_test.go converts the page's sentences.
 
 // fact identifies one aspect of a subject, such as the leader of orders-0. A subject is a broker id, a partition, a
 // client, a group, or a group in a partition.
@@ -42,7 +43,7 @@ func (p *page) state(subject any, aspect string, value any) {
 	p.said[k] = append(p.said[k], statement{fmt.Sprint(value), p.source})
 }
 
-// find returns the first statement that gives a fact the value.
+// find returns the first statement that assigns the given value to this aspect of the subject.
 func (p *page) find(subject any, aspect string, value any) (statement, bool) {
 	list := p.said[fact{fmt.Sprint(subject), aspect}]
 	if i := slices.IndexFunc(list, func(s statement) bool { return s.value == fmt.Sprint(value) }); i >= 0 {
@@ -51,7 +52,8 @@ func (p *page) find(subject any, aspect string, value any) (statement, bool) {
 	return statement{}, false
 }
 
-// require states a condition that the current source implies. The condition is a contradiction if it is false.
+// require records a condition that must be true if the current source is right. If the parameter holds is false,
+// the result is a contradiction.
 func (p *page) require(subject any, condition string, holds bool) {
 	source := p.source
 	p.source = "the state"
@@ -89,7 +91,7 @@ func (p *page) logName(log uint16) string {
 	return p.partitionName(p.f.Logs[log].Topic, p.f.Logs[log].Partition)
 }
 
-// readEngine states the true values. It uses no code of the packages scene and diagnosis.
+// readEngine records the engine's true values as statements. It uses no code of the packages scene and diagnosis.
 func (p *page) readEngine() {
 	p.source = theEngine
 	e := p.w.Engine()
@@ -154,7 +156,7 @@ func (p *page) readGroup(g *engine.GroupView) {
 	}
 }
 
-// readPositions states what a member of a stable group does in its partitions.
+// readPositions records statements about what a member of a stable group does in its partitions.
 func (p *page) readPositions(c *sim.Consumer) {
 	view := c.View()
 	cut := slices.ContainsFunc(p.w.FaultsNow(), func(f sim.Fault) bool { return f.Client == c.Name })
@@ -172,7 +174,7 @@ func (p *page) readPositions(c *sim.Consumer) {
 	}
 }
 
-// readStage states what the brokers, the logs and their marks show.
+// readStage records statements about the drawn brokers, partition logs and offset markers.
 func (p *page) readStage() {
 	p.source = "the brokers on the stage"
 	for _, b := range p.f.Brokers {
@@ -229,8 +231,8 @@ func (p *page) readMark(m *scene.Mark) {
 	}
 }
 
-// readCards states what the cards of the members show. It must run last, because a card that shows "reading"
-// contradicts the other statements only if they stop all its partitions.
+// readCards records the status on each member's card. It must run last, because it checks the status "reading"
+// against the earlier statements: at least one of the member's partitions must be readable.
 func (p *page) readCards() {
 	for _, g := range p.f.Groups {
 		for _, m := range g.Members {
@@ -272,7 +274,7 @@ func (p *page) isAbandoned(group, id string) bool {
 	return false
 }
 
-// requireProgress states that a member can read at least one of its partitions.
+// requireProgress records a contradiction if a member has partitions but can read none of them.
 func (p *page) requireProgress(g *scene.Group, m *scene.Member) {
 	var stop statement
 	for _, chip := range m.Chips {

@@ -13,11 +13,11 @@ import (
 	"partita/engine/sim"
 )
 
-// stormSeeds is raised by the build tag swarm.
+// stormSeeds is the number of test runs with random faults. The build tag swarm raises it.
 var stormSeeds = flag.Int("storm-seeds", 2*len(stormFaults), "how many random storms the tests of contradictions and remedies play")
 
-// stormFaults lists the faults of a random storm. BROKER and OTHER become two different brokers, and CONSUMER a
-// member of billing.
+// stormFaults lists the faults that a random test run can inject. The placeholders BROKER and OTHER stand for two
+// different brokers. CONSUMER stands for a member of the group billing.
 var stormFaults = [...]string{
 	"broker crash BROKER",
 	"broker stop BROKER",
@@ -69,7 +69,7 @@ topic create orders partitions=3 replication=1
 producer add p1 topic=orders rate=6/s keys=truck-1..truck-12
 consumer add c1 group=billing topics=orders `
 
-// rareStorms holds combinations that once failed, and that few seeds produce.
+// rareStorms holds fault combinations that once failed the tests. Random seeds rarely produce them.
 var rareStorms = []troubletest.Row{
 	{Name: "deploys-under-kip-848", Begin: stormStart + "group.protocol=consumer deploy.every=15s\nadvance 20s"},
 	{Name: "settings-of-a-frozen-consumer", Begin: stormStart + `process=50ms
@@ -132,7 +132,7 @@ func (s *storm) try(lines string) error {
 	return nil
 }
 
-// inject adds fault number n. Seed n begins with that fault, so that few seeds cover all faults.
+// inject injects fault number n. The run with seed n starts with fault n, so a few seeds cover all faults.
 func (s *storm) inject(n int) error {
 	broker := s.dice.IntN(3)
 	return s.try(strings.NewReplacer("BROKER", fmt.Sprint(101+broker), "OTHER", fmt.Sprint(101+(broker+1+s.dice.IntN(2))%3),
@@ -160,9 +160,9 @@ func playRow(t *testing.T, row *troubletest.Row) *storm {
 	return &storm{stage: newStage(t, row.Begin), dice: rand.New(rand.NewPCG(1, 43)), script: []string{row.Begin}}
 }
 
-// TestNoFrameContradictsItself compares all that a frame says about brokers, partitions, groups and members with
-// the rest of the frame and with the engine. It plays the rows of package troubletest, and random storms of up
-// to three faults, in which a user then presses the buttons.
+// TestNoFrameContradictsItself checks that each frame agrees with itself and with the engine about brokers,
+// partitions, groups and members. It runs the test cases of package troubletest. It also injects up to three
+// random faults, and then presses the remedy buttons as a user would.
 func TestNoFrameContradictsItself(t *testing.T) {
 	used := map[string]bool{}
 	eachStormScript(t, func(t *testing.T, s *storm) {

@@ -6,8 +6,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// tapeCells is the number of cells that are cached per partition, which is also the most that a log can show. It
-// must be a power of two.
+// tapeCells is the number of record cells that are cached per partition. A log cannot show more records than this.
+// It must be a power of two.
 const tapeCells = 256
 
 // readBytes is the maximum size of one read from a log.
@@ -54,7 +54,8 @@ type span struct {
 const spansMost = 64
 
 // update reads the batches that were appended since the last call, limited to the newest tapeCells offsets. It
-// decodes cells only from offset first on, because few records of a fast partition are ever shown.
+// decodes records only from the offset in the parameter first, because few records of a fast partition are ever
+// shown.
 func (t *tape) update(e *engine.Engine, part *engine.PartitionView, first protocol.Offset, open func(*batch.Header, []byte) []byte) {
 	if t.next > part.LogEnd || t.epoch != part.LeaderEpoch {
 		// The log was truncated or re-created, or it has a new leader. Start again.
@@ -111,8 +112,9 @@ func (t *tape) trackTransaction(h *batch.Header, bytes []byte) {
 	}
 }
 
-// draw decodes the cells from offset from to the end of a batch, and returns the offset after the batch. An offset
-// becomes a gap if compaction removed its record, or if its batch cannot be decompressed.
+// draw decodes a batch's records into cells, starting at the offset in the parameter from. It returns the offset
+// after the batch. An offset becomes a gap if compaction removed its record, or if its batch cannot be
+// decompressed.
 func (t *tape) draw(h *batch.Header, bytes []byte, from protocol.Offset, open func(*batch.Header, []byte) []byte) protocol.Offset {
 	end := protocol.Offset(h.NextOffset())
 	from = max(from, end-tapeCells)
@@ -130,7 +132,7 @@ func (t *tape) draw(h *batch.Header, bytes []byte, from protocol.Offset, open fu
 	}
 	var r batch.Record
 	it := batch.Records(open(h, bytes))
-	if int64(h.Count) == h.NextOffset()-h.BaseOffset { // The batch has no gaps, so skip by count.
+	if int64(h.Count) == h.NextOffset()-h.BaseOffset { // The batch has no gaps, so the offset gives the number of records to skip.
 		it.Skip(int64(from) - h.BaseOffset)
 	}
 	for it.Next(&r) {
@@ -141,7 +143,7 @@ func (t *tape) draw(h *batch.Header, bytes []byte, from protocol.Offset, open fu
 	return max(from, end)
 }
 
-// readable returns a batch as users see it: decompressed if possible, and masked.
+// readable returns a batch as users see it: decompressed if possible, and with hidden content masked.
 func (b *Builder) readable(h *batch.Header, bytes []byte) []byte {
 	if h.Codec() != batch.None && b.Open != nil {
 		return b.Open(bytes)
@@ -173,7 +175,8 @@ func (t *tape) begin(h *batch.Header) {
 	t.open = append(t.open, span{producer: h.ProducerID, first: protocol.Offset(h.BaseOffset)})
 }
 
-// end closes a producer's open transaction at its marker. It keeps the span if the transaction was committed.
+// end closes a producer's open transaction at its marker. It keeps the transaction's offset range if the
+// transaction was committed.
 func (t *tape) end(h *batch.Header, committed bool) {
 	for i, s := range t.open {
 		if s.producer != h.ProducerID {

@@ -30,15 +30,15 @@ func (b *Builder) buildTroubles(f *Frame) {
 	}
 }
 
-// ShowDiagnosis lists the causes of a report in the frame, and marks the partitions and clients that they name.
-// The frame must already have its time, logs and groups.
+// ShowDiagnosis adds the problems (causes) of a diagnosis report to the frame, and marks the affected partitions
+// and clients. The frame must already have its time, logs and groups.
 func (f *Frame) ShowDiagnosis(r *diagnosis.Report) {
 	f.Troubles = f.Troubles[:0]
 	for i := range r.Causes {
 		c := &r.Causes[i]
 		if i < TroublesMost {
 			t := Trouble{Since: int64(c.Since.At), Longer: c.Since.Longer, Text: c.Text, Follows: c.Follows, Advice: c.Advice}
-			if len(c.Remedies) > 0 && len(c.Remedies[0].Lines) <= sim.TextMost { // a longer text would be cut
+			if len(c.Remedies) > 0 && len(c.Remedies[0].Lines) <= sim.TextMost { // a longer script would be truncated in the frame
 				t.Action = Action{c.Remedies[0].Label, c.Remedies[0].Lines}
 			}
 			f.Troubles = append(f.Troubles, t)
@@ -58,8 +58,8 @@ func (f *Frame) ShowDiagnosis(r *diagnosis.Report) {
 	f.markBlockedMembers(r)
 }
 
-// markBlockedMembers replaces "reading" and "caught up" on the card of each member whose partitions all lack a
-// working leader.
+// markBlockedMembers finds the members that have no partition with a working leader. It changes their status from
+// "reading" or "caught up" to "waiting for a partition leader".
 func (f *Frame) markBlockedMembers(r *diagnosis.Report) {
 	leaderless := map[protocol.TopicPartition]bool{}
 	for i := range r.Causes {
@@ -82,7 +82,8 @@ func (f *Frame) markBlockedMembers(r *diagnosis.Report) {
 	}
 }
 
-// markLogs writes an effect's label beside its partitions, unless they have the label of a more severe effect.
+// markLogs shows the label of a problem's effect next to each affected partition. A partition keeps its label if
+// that label is from a more severe effect.
 func (f *Frame) markLogs(e *diagnosis.Effect) {
 	for i := range f.Logs {
 		s := &f.Logs[i]
@@ -93,7 +94,8 @@ func (f *Frame) markLogs(e *diagnosis.Effect) {
 	}
 }
 
-// markMember writes a cause's label on the card of a member, and starts the countdown if the group waits for it.
+// markMember shows the label of a diagnosed problem on a member's card. If the group is waiting for that member,
+// it also starts the countdown.
 func (f *Frame) markMember(c *diagnosis.Cause, ref *diagnosis.MemberRef) {
 	group, id, name := sim.Name(ref.Group), sim.Name(ref.ID), sim.Name(ref.Name)
 	g := slices.IndexFunc(f.Groups, func(g Group) bool { return g.Name == group })
@@ -107,7 +109,7 @@ func (f *Frame) markMember(c *diagnosis.Cause, ref *diagnosis.MemberRef) {
 		}
 		if m.Problem == "" && c.Label != "" {
 			if m.Problem = c.Label; m.State == MemberActive {
-				m.Status = c.Label // instead of "reading" or "caught up"
+				m.Status = c.Label // replaces the usual status, such as "reading" or "caught up"
 			}
 		}
 		if total := min(int64(ref.Until-ref.From), 1<<31-1); ref.Until > 0 && total > 0 {
@@ -116,18 +118,19 @@ func (f *Frame) markMember(c *diagnosis.Cause, ref *diagnosis.MemberRef) {
 	}
 }
 
-// LeadWith makes a cause the headline. The previous headline becomes the news below it.
+// LeadWith makes a diagnosed problem the headline. The previous headline moves to the line below it
+// (Headline.News).
 func (f *Frame) LeadWith(c *diagnosis.Cause) {
 	news := f.Headline
 	f.Headline = Headline{Seq: int64(c.Since.At) + 1, Tone: c.Tone, Text: c.Text, Why: c.Why, News: news.Text}
-	if len(c.Remedies) == 0 { // otherwise the remedy is the next step
+	if len(c.Remedies) == 0 { // suggest safer settings only if the problem has no remedy of its own
 		f.Headline.Instead = news.Instead
 	}
 }
 
-// buildHeadline sets the headline of an otherwise complete frame. A cause has priority over a recent event, and a
-// recent event over the welcome. The exception is that lost or duplicated records have priority over a cause that
-// stops nothing.
+// buildHeadline sets the headline of an otherwise complete frame. The priority order is: a diagnosed problem, a
+// recent event, the welcome message. There is one exception: an event about lost or duplicated records comes
+// before a problem that does not stop any work.
 func (b *Builder) buildHeadline(f *Frame) {
 	if len(b.report.Causes) == 0 {
 		b.setNewsHeadline(f, 0)
@@ -139,8 +142,8 @@ func (b *Builder) buildHeadline(f *Frame) {
 	}
 }
 
-// isSuperseded reports whether a current cause says more about the subject of an event than the event does. Such an
-// event is not news: it would repeat the cause, or contradict it.
+// isSuperseded reports whether a currently diagnosed problem already covers the subject of an event. Such an event
+// is not shown, because it would repeat or contradict the diagnosis.
 func (b *Builder) isSuperseded(h *sim.Happening) bool {
 	ev := &h.Event
 	tp := protocol.TopicPartition{Topic: b.world.Engine().TopicName(ev.Topic), Partition: ev.Partition}
@@ -148,7 +151,7 @@ func (b *Builder) isSuperseded(h *sim.Happening) bool {
 		c := &b.report.Causes[i]
 		superseded := false
 		switch {
-		case h.What == sim.Breached: // a long batch explains why records are processed again or late
+		case h.What == sim.Breached: // the diagnosis LongBatch already explains repeated or late records
 			superseded = slices.Contains(c.Groups, h.Group) && (c.Kind == diagnosis.LongBatch && h.Verdict != sim.Lost ||
 				c.Kind == diagnosis.Missed && h.Verdict == sim.Skipped)
 		case h.What == sim.SendError:
@@ -162,7 +165,7 @@ func (b *Builder) isSuperseded(h *sim.Happening) bool {
 		case ev.Kind == protocol.KindControllerMoved:
 			superseded = c.Tone == sim.ToneBad
 		case ev.Topic != 0:
-			// A new leader is still news in a partition that only lacks a replica.
+			// Still show a new leader if the partition's only problem is a missing replica.
 			superseded = slices.Contains(c.Partitions, tp) || slices.ContainsFunc(c.Effects, func(e diagnosis.Effect) bool {
 				return (e.Kind != diagnosis.Late || ev.Kind != protocol.KindLeaderChanged) && slices.Contains(e.Partitions, tp)
 			})

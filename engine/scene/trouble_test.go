@@ -13,15 +13,15 @@ import (
 	"partita/engine/why"
 )
 
-// TestTroubleStaysInSight checks each trouble in troubletest.Rows. The trouble must be marked on the stage and be
-// the headline exactly as long as it lasts. It must also be listed when another topic is in view.
+// TestTroubleStaysInSight checks each problem scenario in troubletest.Rows. The problem must be marked on the
+// stage and be the headline exactly as long as it lasts. It must also be listed when another topic is in view.
 func TestTroubleStaysInSight(t *testing.T) {
-	said, ran := "", 0 // said collects the text of all rows at all times.
+	said, ran := "", 0 // The variable said collects all texts that any scenario shows.
 	for _, row := range troubletest.Rows {
 		t.Run(row.Name, func(t *testing.T) {
 			ran++
 			s := newStage(t, "")
-			s.w.OnNote = func(protocol.Time, sim.Tone, string) {} // The world creates notes only if OnNote is set.
+			s.w.OnNote = func(protocol.Time, sim.Tone, string) {} // The world creates event sentences only if OnNote is set.
 			for line := range strings.Lines(row.Begin) {
 				s.run(strings.TrimSpace(line))
 				said += sim.Plain(s.f.Headline.Text) + "\n" + secondaryText(&s.f)
@@ -66,7 +66,8 @@ func TestTroubleStaysInSight(t *testing.T) {
 	}
 }
 
-// mismatch compares the headline, the text below it and the button with a row. It returns "" if they match.
+// mismatch compares the headline, the text below it and the button with the expected values in row. It returns ""
+// if they match.
 func mismatch(f *scene.Frame, row *troubletest.Row) string {
 	var first scene.Trouble
 	if len(f.Troubles) > 0 && row.Advice != "" {
@@ -94,8 +95,8 @@ func secondaryText(f *scene.Frame) string {
 	return text
 }
 
-// TestLostRecordsGoFirst checks that a headline about missed records has priority over the trouble that the group
-// falls behind.
+// TestLostRecordsGoFirst checks that a headline about missed records has priority over the warning that the group
+// is falling behind.
 func TestLostRecordsGoFirst(t *testing.T) {
 	s := newStage(t, "")
 	s.w.OnNote = func(protocol.Time, sim.Tone, string) {}
@@ -118,7 +119,7 @@ advance 40s`)
 	t.Errorf("got headline %q, want one about the records that audit missed", sim.Plain(s.f.Headline.Text))
 }
 
-// TestLessonsAskFirst checks that a frame hides the remedy of a trouble while a lesson asks its question.
+// TestLessonsAskFirst checks that a frame hides the remedy for a problem while a lesson asks its question.
 func TestLessonsAskFirst(t *testing.T) {
 	s := newStage(t, "topic create orders partitions=1\nconsumer add c1 group=billing topics=orders\nconsumer add c2 group=billing topics=orders\nadvance 10s")
 	if len(s.f.Troubles) != 1 || s.f.Troubles[0].Advice == "" {
@@ -157,8 +158,8 @@ func TestStaticMemberKeepsItsWork(t *testing.T) {
 	}
 }
 
-// TestOpeningIsCalm checks that the playground's initial cluster has no troubles, even after a consumer joins. A
-// new user's own action must get the headline.
+// TestOpeningIsCalm checks that the playground's initial cluster reports no problems, even after a consumer joins.
+// The headline must be free to show a new user's own action.
 func TestOpeningIsCalm(t *testing.T) {
 	s := newStage(t, script.Opening)
 	for second := range 600 {

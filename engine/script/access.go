@@ -118,8 +118,8 @@ func (r *Runner) callForCodes(cmd protocol.Command) {
 	}), refuses)
 }
 
-// removeACLs deletes the ACLs that match the line's principal, operation and resource. A missing word matches
-// everything.
+// removeACLs deletes the ACLs that match the principal, operation and resource in the script line. An omitted
+// argument matches everything.
 func removeACLs(r *Runner, a *args) {
 	filter := r.parseACL(a.words, a)
 	if filter.Resource == "" {

@@ -6,8 +6,8 @@ import (
 	"partita/engine/sim"
 )
 
-// args holds the arguments of a line, resolved according to its verb's form. When a verb runs, all arguments that
-// its form requires are set.
+// args holds the resolved arguments of a script line. The command (verb) declares their types in its field form.
+// When the command runs, all its required arguments are set.
 type args struct {
 	*Line
 	words    []string // the words after the verb
@@ -27,8 +27,9 @@ type place struct {
 	view engine.PartitionView
 }
 
-// The letters of a verb's form. Each letter gives the type of one argument, and arguments after | are optional.
-// The verb itself parses an argument with any other letter.
+// The letters that can appear in verb.form, the argument signature of a script command. Each letter gives the type
+// of one argument, and arguments after | are optional. For any other letter, the command parses the argument
+// itself.
 const (
 	isTopic     = 't'
 	isPartition = 'p' // written as orders-0
@@ -39,7 +40,8 @@ const (
 	isBroker    = 'b'
 )
 
-// resolveArgs looks up the arguments of a line. The line fails if an argument names something that does not exist.
+// resolveArgs looks up the topics, groups and other things that a script line's arguments name. The line fails if
+// one of them does not exist.
 func (r *Runner) resolveArgs(v *verb, l *Line) *args {
 	a := &args{Line: l, words: l.Words[v.count():]}
 	if v.form == anyWords {

@@ -40,8 +40,8 @@ func brokerVerbs() []verb {
 	}
 }
 
-// cluster configures a cluster that is still empty. The settings brokers, racks, latency and date describe the
-// cluster itself. All other settings apply to every broker.
+// cluster configures a cluster that is still empty. The settings "brokers", "racks", "latency" and "date" describe
+// the cluster itself. All other settings apply to every broker.
 func cluster(r *Runner, a *args) {
 	cfg := sim.Cluster{Brokers: 1}
 	for _, s := range a.Settings {
@@ -70,7 +70,8 @@ func cluster(r *Runner, a *args) {
 	}
 }
 
-// brokerVerb returns the verb "broker <second>", which sends the command from cmd for one broker.
+// brokerVerb returns a script command such as "broker stop"; the parameter second is its second word. The script
+// command calls cmd to build the request for one broker, and sends that request.
 func brokerVerb(second, form, more, text string, cmd func(a *args) protocol.Command) verb {
 	words := "broker " + second
 	return verb{words: words, form: "b" + form, example: words + " 102" + more, same: same{text: text}, run: func(r *Runner, a *args) {
@@ -95,7 +96,8 @@ func fillDisk(words string, full bool, text string) verb {
 	}}
 }
 
-// brokerCall sends a command about a broker. doing names the action for the error message, such as "stop".
+// brokerCall sends a command about a broker. The parameter doing names the action for the error message, such as
+// "stop".
 func (r *Runner) brokerCall(cmd protocol.Command, doing string) {
 	if r.err != nil {
 		return

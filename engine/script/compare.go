@@ -15,7 +15,8 @@ func compareVerbs() []verb {
 		{words: "show events", time: true, run: showEvents, example: "show events"},
 		{words: "compare end", time: true, run: func(r *Runner, _ *args) { r.beside = nil }, example: "compare end"},
 		{words: "other", form: anyWords, settings: "*", time: true, example: "other broker crash 102",
-			// Run handles "other" itself, before it parses the line.
+			// Runner.Run normally handles the command "other" itself, before it parses the line. This function
+			// only reports an error.
 			run: func(r *Runner, _ *args) { r.failNoOther() }},
 	}
 }
@@ -23,14 +24,14 @@ func compareVerbs() []verb {
 // besideBytes is the memory limit for the timeline of the comparison run.
 const besideBytes = 16 << 20
 
-// beside is the comparison run: a second world whose time is kept equal to that of the main run. Script lines run
-// in both worlds.
+// beside is the comparison run: a second simulated world that runs at the same simulated time as the main world.
+// Script lines run in both worlds.
 type beside struct {
 	run    *Runner
 	what   string    // describes how this run differs from the main run
-	change []Setting // settings that override those of each line in this run
+	change []Setting // settings that this run uses instead of the settings in the script lines
 	forked bool      // true if this run was started from a fork of the timeline
-	only   []timed   // lines that ran only in this run, sorted by time
+	only   []timed   // script lines that ran only in this run, sorted by time
 }
 
 type timed struct {
@@ -47,8 +48,8 @@ func (r *Runner) Other() (w *sim.World, what string) {
 	return r.beside.run.World, r.beside.what
 }
 
-// SyncOther moves the comparison run to the time of this run, with about budget units of work at most. It reports
-// whether the comparison run has reached that time.
+// SyncOther moves the comparison run to the time of the main run. It does about budget units of work at most. It
+// reports whether the comparison run has reached that time.
 func (r *Runner) SyncOther(budget int) bool {
 	if r.beside == nil {
 		return true
@@ -60,8 +61,8 @@ func (r *Runner) SyncOther(budget int) bool {
 	return w.Advance(now, budget) == now
 }
 
-// syncOtherOrFail calls SyncOther with the budget of one line. The line fails if the comparison run does not reach
-// the current time.
+// syncOtherOrFail moves the comparison run to the current time, within the work budget of one script line. The
+// line fails if that budget is not enough.
 func (r *Runner) syncOtherOrFail() bool {
 	if !r.SyncOther(r.budget()) {
 		r.fail(sim.Say("Too much happens in the other run. Its time stopped at {0}.", seconds(r.beside.run.World.Now())))
@@ -69,7 +70,7 @@ func (r *Runner) syncOtherOrFail() bool {
 	return r.err == nil
 }
 
-// compareSet starts a comparison run that repeats this run's lines with the given settings changed.
+// compareSet starts a comparison run. That run repeats the main run's script lines, but with the given settings.
 func compareSet(r *Runner, a *args) {
 	if len(a.Settings) == 0 {
 		r.fail(sim.Say("compare set needs a setting. Example: compare set acks=all"))
@@ -132,8 +133,8 @@ func (r *Runner) compare(b *beside, branch int) {
 	}
 }
 
-// runRewritten runs a line in the comparison run, with the changed settings if the line accepts them. changed
-// reports whether the rewritten line was used.
+// runRewritten runs a script line in the comparison run. It applies that run's changed settings if the line
+// accepts them. The result changed reports whether it did so.
 func (b *beside) runRewritten(line string) (changed bool, err error) {
 	if other, certain := b.rewrite(line); other != line {
 		if _, err = b.run.Run(other); err == nil || certain {
@@ -144,8 +145,8 @@ func (b *beside) runRewritten(line string) (changed bool, err error) {
 	return false, err
 }
 
-// rewrite applies the comparison run's settings to a line. certain is true if a setting that the line already had
-// was replaced. Otherwise the settings were only added, and the line's verb may reject them.
+// rewrite applies the comparison run's settings to a script line. The result certain is true if the line already
+// had one of these settings. Otherwise the settings were only added, and the line's command may reject them.
 func (b *beside) rewrite(line string) (other string, certain bool) {
 	l, err := Parse(line)
 	if err != nil || len(b.change) == 0 || len(l.Words) == 0 || tools.IsLine(line) {
@@ -175,7 +176,8 @@ func (b *beside) rewrite(line string) (other string, certain bool) {
 	return other, certain
 }
 
-// runInOther repeats a line that changed this world in the comparison run. "clear" ends the comparison instead.
+// runInOther takes a script line that has changed the main world, and repeats it in the comparison run. The line
+// "clear" ends the comparison instead.
 func (r *Runner) runInOther(line string) {
 	if line == "clear" {
 		r.beside = nil
@@ -225,8 +227,9 @@ func (b *beside) addExclusiveLine(t timed) {
 	b.only = append(b.only[:i], append([]timed{t}, b.only[i:]...)...)
 }
 
-// lines returns the script line that starts this comparison again, and the lines that ran only in the comparison
-// run. Both are empty if b is nil or was started from a fork.
+// lines returns the script line that would start this comparison again. It also returns the lines that ran only in
+// the comparison run. Both results are empty if b is nil, or if the comparison was started from a fork of the
+// timeline.
 func (b *beside) lines() (begin string, only []timed) {
 	switch {
 	case b == nil || b.forked:

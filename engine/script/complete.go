@@ -15,7 +15,9 @@ import (
 // Candidate is one possible completion of the last word of a line.
 type Candidate struct {
 	Text string // the whole completed word; the name of a setting ends in "="
-	Hint string // what the command or option does, or the setting's default; plain text or a phrase
+	// Hint says what the command or option does, or shows the setting's default. It is plain text or a
+	// translatable phrase.
+	Hint string
 }
 
 // candidatesMost is the maximum number of candidates that Complete returns.
@@ -57,9 +59,9 @@ func LooksLikeCommand(text string) bool {
 	return rest != "" && (tools.IsLine(text) || lists.Any(len(verbs), func(i int) bool { return verbs[i].noun() == first }))
 }
 
-// maskQuoted returns the line with each byte of quoted text, including the quotes, replaced by "_". Quoted blanks
-// and signs then have no special meaning. open reports whether the line ends inside quotes. The line of a Kafka
-// tool follows shell rules, so single quotes count there too.
+// maskQuoted replaces each byte of quoted text in a line, including the quotes, with "_". Blanks and punctuation
+// inside quotes then have no special meaning. The result open reports whether the line ends inside quotes. The
+// line of a Kafka tool follows shell rules, so single quotes count there too.
 func maskQuoted(line string, tool bool) (plain string, open bool) {
 	bytes, quote := []byte(line), byte(0)
 	for i := 0; i < len(bytes); i++ {
@@ -129,7 +131,7 @@ func (c *completion) addNouns() {
 
 // completeVerb completes a script line that is not a call of a Kafka tool.
 func (c *completion) completeVerb(words []string) {
-	if words[0] == "goal" && len(words) > 1 { // after its sentence, a goal has the same syntax as expect
+	if words[0] == "goal" && len(words) > 1 { // after its description, "goal" has the same syntax as "expect"
 		words = words[1:]
 		words[0] = "expect"
 	}
@@ -171,7 +173,8 @@ func (c *completion) completeVerb(words []string) {
 	}
 }
 
-// These kinds of words are used only for completion. They extend the letters of verb.form (see args.go).
+// These letters stand for argument types that only completion uses. They extend the letters of verb.form (see
+// args.go).
 const (
 	isClient    = 'x' // a consumer or a producer
 	isPlace     = 'y' // a client or a broker
@@ -184,15 +187,15 @@ const (
 	isResource  = ':'
 )
 
-// wordKinds holds the kinds of a verb's arguments, one letter each, where verb.form is not precise enough for
-// completion.
+// wordKinds holds the argument types of some script commands, one letter per argument. It lists the commands whose
+// field form is not precise enough for completion.
 var wordKinds = [...][2]string{
 	{"topic delete", "t"}, {"topic partitions", "t"}, {"topic config", "t"}, {"group delete", "g"}, {"group reset", "gp"}, {"broker config", "b"},
 	{"consumer add", "n"}, {"producer add", "n"}, {"producer freeze", "d"}, {"producer thaw", "d"}, {"share add", "n"}, {"link cut", "yy"}, {"link heal", "yy"}, {"link drop", "xqq"}, {"link duplicate", "xb"}, {"link reorder", "xb"},
 	{"link delay", "xqq"}, {"link jitter", "xb"}, {"skew", "x"}, {"user", "x"}, {"quota", "x"}, {"trace", "!"}, {"help", "h"}, {"why", "?"}, {"acl allow", "w@:"}, {"acl deny", "w@:"}, {"acl remove", "w@:"},
 }
 
-// whyKinds holds the kinds of the arguments for each question of the why command, one letter each.
+// whyKinds holds the argument types for each question of the "why" command, one letter per argument.
 var whyKinds = [...][2]string{{"record", "p"}, {"partition", "p"}, {"hw", "p"}, {"leo", "p"}, {"lso", "p"}, {"start", "p"}, {"place", "gp"}, {"group", "g"}, {"member", "gc"}, {"owned", "gp"},
 	{"topic", "t"}, {"producer", "d"}, {"broker", "b"}}
 
@@ -346,7 +349,8 @@ func (c *completion) visitKafkaSettings(noun string, visit func(name, hint strin
 	}
 }
 
-// addValues adds the possible values of a setting as candidates. Each candidate gets the prefix before.
+// addValues adds the possible values of a setting as candidates. Each candidate begins with the text in the
+// parameter before.
 func (c *completion) addValues(noun, name, before string) {
 	was := c.word
 	rest := strings.TrimPrefix(c.word, before)

@@ -70,8 +70,8 @@ func sameConsumerAdd(l *Line) string {
 // stateNames holds the name that scripts use for each state of a process.
 var stateNames = [...]string{sim.Running: "running", sim.Frozen: "frozen", sim.Crashed: "crashed", sim.Left: "left"}
 
-// processVerb returns a verb that acts on a consumer's process, such as "consumer crash". The verb fails unless
-// the process is in one of the states in from.
+// processVerb returns a script command that acts on a consumer's process, such as "consumer crash". The parameter
+// from lists the process states in which the command is allowed.
 func processVerb(second, text string, do func(*sim.World, *sim.Consumer), from ...sim.State) verb {
 	words := "consumer " + second
 	return verb{words: words, form: "c", example: words + " c1", same: same{text: text}, run: func(r *Runner, a *args) {
@@ -81,7 +81,8 @@ func processVerb(second, text string, do func(*sim.World, *sim.Consumer), from .
 	}}
 }
 
-// checkState reports whether a consumer is in one of the states in from. If not, it fails the line.
+// checkState reports whether a consumer is in one of the allowed states (the parameter from). If not, it fails the
+// script line.
 func (r *Runner) checkState(c *sim.Consumer, second string, from []sim.State) bool {
 	for _, s := range from {
 		if c.State() == s {
@@ -106,8 +107,9 @@ type call struct {
 	offset protocol.Offset
 }
 
-// applicationVerb returns a verb that calls a method of a running consumer, as its application would. The example
-// arguments in words determine what the verb takes: nothing, a partition, or a partition and an offset.
+// applicationVerb returns a script command that calls a method of a running consumer, as its application would.
+// The parameter words holds example arguments. Their number decides what the command takes: nothing, a partition,
+// or a partition and an offset.
 func applicationVerb(second, text, words string, do func(m *client.Consumer, a *call) error) verb {
 	form := "cpo"[:1+strings.Count(words, " ")]
 	return verb{words: "consumer " + second, form: form, example: "consumer " + second + " c1" + words, same: same{text: text},
@@ -129,8 +131,8 @@ func applicationVerb(second, text, words string, do func(m *client.Consumer, a *
 
 const maxGroup = 255 // maximum length of a group name, in bytes
 
-// addConsumer runs "consumer add". Settings such as process and commit configure the application around the
-// consumer, and host appears in group descriptions. The other settings go to the Kafka consumer.
+// addConsumer runs "consumer add". Settings such as process= and commit= configure the application around the
+// consumer, and host= appears in group descriptions. The other settings go to the Kafka consumer.
 func addConsumer(r *Runner, a *args) {
 	cfg, sink := r.consumerConfig(a.words[0], a.Settings)
 	if r.check(cfg.Check()) {
@@ -219,8 +221,8 @@ func (r *Runner) subscribe(cfg *client.ConsumerConfig, text string) {
 	}
 }
 
-// addShare runs "share add", which is "consumer add" for a member of a share group. The settings acknowledge,
-// fail.key and fail.every switch the consumer to explicit acknowledgement.
+// addShare runs "share add", which is "consumer add" for a member of a share group. The settings acknowledge=,
+// fail.key= and fail.every= switch the consumer to explicit acknowledgement.
 func addShare(r *Runner, a *args) {
 	line := *a.Line
 	line.Settings = append(line.Settings[:len(line.Settings):len(line.Settings)], Setting{Name: "share", Value: "true"})

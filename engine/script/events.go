@@ -13,8 +13,8 @@ import (
 // eventsMost is the maximum number of events that "show events" prints.
 const eventsMost = 100_000
 
-// showEvents prints all events of this run as a tab-separated table, for export to a file. It gets the events by
-// replaying the run in a new world.
+// showEvents prints all events so far as a tab-separated table, for export to a file. It gets the events by
+// replaying the simulation in a new world.
 func showEvents(r *Runner, _ *args) {
 	t := r.tape()
 	if t == nil {

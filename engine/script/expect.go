@@ -9,15 +9,15 @@ import (
 	"partita/engine/sim"
 )
 
-// expectVerbs returns the "expect" verbs for groups, topics and clients. An expectation changes nothing. It
-// compares a current value with the last word of its line, or with each of its settings. A mismatch is an error
-// that includes the value found.
+// expectVerbs returns the "expect" commands for groups, topics and clients. Such a command changes nothing; it
+// compares a current value with an expected value. The expected value is the line's last word, or is given in
+// name=value settings. A mismatch is an error that includes the value found.
 func expectVerbs() []verb {
 	return []verb{
 		// Without group=, this checks the group of the named consumer, or all groups if no such consumer exists.
 		// The owner "none" means that the partition is unassigned.
 		{words: "expect owner", form: "pw", settings: "group", run: expectOwner, example: "expect owner orders-0 c1 group=billing"},
-		// The setting idle is the number of members that own no partition.
+		// The setting idle= checks the number of members that own no partition.
 		settingsExpectation("group", "g", "state generation members protocol leader lag idle type",
 			"billing state=Stable type=Classic generation=2 members>=3 protocol=range leader=c1 lag<=5 idle=0", groupNow),
 		// Checks the lag of the whole group, or of one partition.
@@ -62,9 +62,9 @@ func expectVerbs() []verb {
 		tallyExpectation("dropped", func(t *sim.Tally) int64 { return t.Dropped }),
 		{words: "expect order", form: "g", run: expectOrder, example: "expect order billing"},
 		{words: "expect idle", form: "c", run: expectIdle, example: "expect idle c4"},
-		// Checks the state of a consumer. A process is running, frozen, crashed or left. A running consumer is
-		// also starting, joining, syncing, stable, out-of-group or closing. A consumer that has ended is left,
-		// fenced or failed.
+		// Checks the state of a consumer. Its process is "running", "frozen", "crashed" or "left". A running
+		// consumer also matches its detailed state: "starting", "joining", "syncing", "stable", "out-of-group" or
+		// "closing". A consumer that has ended is "left", "fenced" or "failed".
 		lastWordExpectation("state", "cw", "c2 crashed", func(_ *Runner, a *args) string {
 			if a.words[1] == stateNames[sim.Running] && a.consumer.State() == sim.Running {
 				return a.words[1]
@@ -78,11 +78,11 @@ func expectVerbs() []verb {
 
 var failVerbs = []verb{{words: "fails", form: anyWords, settings: "*", run: fails, example: "fails topic create orders"}}
 
-// anyWords is the form of a verb that accepts any number of arguments.
+// anyWords is the argument signature (verb.form) of a command that accepts any number of arguments.
 const anyWords = "*"
 
-// expect fails the line unless got satisfies want. In the error, what names the value and of names its subject,
-// such as a group. An empty of means the whole world.
+// expect fails the script line unless got satisfies want. Two parameters are for the error message: what is the
+// name of the value, and of is its subject, such as a group. An empty subject means the whole world.
 func (r *Runner) expect(what, of, got, want string) {
 	if r.checkBound(want); r.err != nil || satisfies(got, want) {
 		return
@@ -112,7 +112,8 @@ var displayNames = [...][2]string{
 	{"leader", sim.Say("leader")}, {"members", sim.Say("members")}, {"partitions", sim.Say("partitions")}, {"records", sim.Say("records")},
 }
 
-// lastWordExpectation returns an "expect" verb that compares the result of got with the last word of the line.
+// lastWordExpectation returns an "expect" command. The command calls the function got, and compares the result
+// with the last word of the script line.
 func lastWordExpectation(second, form, example string, got func(r *Runner, a *args) string) verb {
 	words := "expect " + second
 	return verb{words: words, form: form, example: words + " " + example, run: func(r *Runner, a *args) {
@@ -121,7 +122,8 @@ func lastWordExpectation(second, form, example string, got func(r *Runner, a *ar
 	}}
 }
 
-// settingsExpectation returns an "expect" verb that compares the result of got with each setting of the line.
+// settingsExpectation returns an "expect" command. For each name=value setting of the script line, the command
+// calls the function got and compares the result with the value.
 func settingsExpectation(second, form, names, example string, got func(r *Runner, a *args, name string) string) verb {
 	words := "expect " + second
 	return verb{words: words, form: form, settings: names, example: words + " " + example, run: func(r *Runner, a *args) {
@@ -226,9 +228,9 @@ func expectIdle(r *Runner, a *args) {
 	r.expect("number of partitions", c.Name, itoa(int64(len(c.View().Partitions))), "0")
 }
 
-// fails runs the rest of its line and prints the error. It is itself an error if the rest succeeds. If a Kafka
-// error code comes first, the rest must fail with that code. A malformed expectation does not count as the
-// expected failure.
+// fails implements the command "fails": it runs the rest of the script line, which must fail, and prints the
+// error. If a Kafka error code follows "fails", the rest must fail with that code. A malformed "expect" command
+// does not count as the expected failure.
 func fails(r *Runner, a *args) {
 	rest, code := Line{Words: a.Words[1:], Settings: a.Settings}, ""
 	if first := rest.Words[0]; len(rest.Words) > 1 && !strings.ContainsAny(first, "abcdefghijklmnopqrstuvwxyz") {
@@ -241,8 +243,8 @@ func fails(r *Runner, a *args) {
 	r.requireFailure(rest.String(), code)
 }
 
-// requireFailure prints and clears the error of the current line. It fails the line if no error occurred, or if
-// the error does not begin with code.
+// requireFailure prints and clears the error of the current script line. It fails the line if no error occurred,
+// or if the error does not begin with the given error code.
 func (r *Runner) requireFailure(line, code string) {
 	err := r.err
 	r.err = nil

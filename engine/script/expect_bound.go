@@ -31,8 +31,8 @@ func splitSign(want string) (sign byte, bound string) {
 	return 0, want
 }
 
-// checkBound fails the line if want has an unsupported operator, as in >5, or if <= or >= is not followed by a
-// number.
+// checkBound checks the syntax of an expected value. It fails the script line for an unsupported operator, as in
+// >5, and if <= or >= is not followed by a number.
 func (r *Runner) checkBound(want string) {
 	sign, bound := splitSign(want)
 	if sign == 0 && len(want) > 1 && strings.IndexByte("<>=!", want[0]) >= 0 || sign != 0 && sign != '!' && strings.Trim(bound, "0123456789") != "" {

@@ -8,7 +8,8 @@ import (
 	"partita/engine/sim"
 )
 
-// clusterExpectations returns the "expect" verbs for brokers, replicas, transactions and custody.
+// clusterExpectations returns the "expect" commands for brokers, replicas, transactions and record tracking
+// (custody).
 func clusterExpectations() []verb {
 	return []verb{
 		lastWordExpectation("leader", "pw", "orders-0 102", func(_ *Runner, a *args) string { return brokerText(a.at.view.Leader) }),

@@ -4,8 +4,8 @@ package script
 type Fault struct{ Line, Ends string }
 
 // Faults lists the faults of brokers, network links and consumers, using broker 102 and consumer c1 as examples.
-// The swarm uses this table to break and repair brokers. Tests check that each fault has an effect, that Why
-// explains it, and that the swarm injects it.
+// The randomized tests (the swarm) use this table to break and repair brokers. Tests check that each fault has an
+// effect, that the "why" command explains it, and that the swarm injects it.
 var Faults = [...]Fault{
 	{"broker crash 102", "broker start 102"},
 	{"broker crash 102 unsynced", "broker start 102"},

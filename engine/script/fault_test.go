@@ -37,7 +37,8 @@ func TestFaultsHaveAnEnd(t *testing.T) {
 	}
 }
 
-// TestFaults checks that each line in Faults breaks something, and that its Ends lines restore the earlier state.
+// TestFaults checks that each entry of Faults breaks something, and that the script lines in its field Ends
+// restore the earlier state.
 func TestFaults(t *testing.T) {
 	for _, f := range Faults {
 		r := Runner{World: sim.New(sim.Config{Seed: 1})}

@@ -49,8 +49,8 @@ func (e *Entry) String() string {
 	return text
 }
 
-// Differs compares printed with the recorded output, and returns the first line that differs from each. If one
-// output has no such line, "(nothing)" is returned in its place.
+// Differs compares new output with the recorded output. It finds the first line at which they differ, and returns
+// that line of each output. If one output has no such line, "(nothing)" is returned in its place.
 func (e *Entry) Differs(printed string) (now, had string, differs bool) {
 	if printed == e.Printed {
 		return "", "", false
@@ -72,9 +72,9 @@ func (e *Entry) Differs(printed string) (now, had string, differs bool) {
 // maxHistoryBytes is the memory limit for the timeline of a standalone runner.
 const maxHistoryBytes = 8 << 20
 
-// NewStandalone returns a runner with an empty world that records its timeline and generates its explanatory
-// sentences. latencyMs is the one-way latency between clients and the cluster. Script files are written for 10,
-// and the page uses 0.
+// NewStandalone returns a runner with an empty world. The world records its timeline and generates event
+// sentences. latencyMs is the one-way latency between clients and the cluster. Script files assume 10 ms, and the
+// page uses 0.
 func NewStandalone(seed uint64, latencyMs int64) *Runner {
 	r := &Runner{World: sim.New(sim.Config{Seed: seed, LatencyMs: latencyMs})}
 	r.World.OnNote = func(protocol.Time, sim.Tone, string) {}

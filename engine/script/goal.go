@@ -9,9 +9,9 @@ import (
 	"partita/engine/sim"
 )
 
-// goalVerbs are the verbs for goals and promises. A goal is a sentence for the user plus a condition in the syntax
-// of expect. It is reached when the condition changes from false to true (see sim.Goal). Until then it reports
-// what is missing. A promise is a goal whose condition must stay true.
+// goalVerbs are the script commands for goals and promises. A goal is a sentence for the user plus a condition in
+// the syntax of the "expect" command. The goal is reached when the condition changes from false to true (see
+// sim.Goal). Until then it reports what is missing. A promise is a goal whose condition must stay true.
 var goalVerbs = []verb{
 	{words: "goal", form: anyWords, settings: "*", run: setGoal, example: `goal "Three consumers share the partitions" group billing members=3 state=Stable`},
 	{words: "promise", form: anyWords, settings: "*", run: setGoal, example: `promise "No record is lost" ledger lost=0`},
@@ -21,7 +21,7 @@ var goalVerbs = []verb{
 
 func setGoal(r *Runner, a *args) {
 	second := a.Line.word(2)
-	// The sentence is missing, or the quotes around it are.
+	// The goal's description is missing, or is not in quotes.
 	if second != "expect" && !isExpectation(second) && !strings.Contains(a.Words[1], " ") {
 		r.fail(sim.Say("A {0} must begin with a sentence in quotes. Example: {1} \"All is read\" group billing lag=0", a.Words[0], a.Words[0]))
 	}
@@ -62,7 +62,7 @@ func wellAfter(r *Runner, a *args) {
 	}
 }
 
-// counts lists the names whose values are numbers.
+// counts lists the names of the values that a condition must compare with a number.
 const counts = " members generation lag partitions records start end hw lso leo epoch times committed position duplicates lost skipped revoked dropped sent failed acked duplicated disordered disorder "
 
 // checkCount fails the line if a goal compares a numeric value with text, because that goal could never be
@@ -73,7 +73,7 @@ func (r *Runner) checkCount(name, want string) {
 	}
 }
 
-// isExpectation reports whether "expect" followed by word is a verb.
+// isExpectation reports whether a script command "expect <word>" exists.
 func isExpectation(word string) bool {
 	return lists.Any(len(verbs), func(i int) bool {
 		first, second, _ := strings.Cut(verbs[i].words, " ")
@@ -114,8 +114,8 @@ func showGoals(r *Runner, _ *args) {
 	r.table(4)
 }
 
-// runAndReportGoals runs a line and prints the goals that were reached during it. With trace on it prints no
-// goals, because the trace already shows them.
+// runAndReportGoals runs a script line and prints the goals that were reached while it ran. After "trace on" it
+// prints no goals, because the trace already shows them.
 func (r *Runner) runAndReportGoals(line string) {
 	var before [sim.GoalsMost]bool
 	goals := r.World.Goals()

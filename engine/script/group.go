@@ -35,7 +35,8 @@ func deleteGroup(r *Runner, a *args) {
 }
 
 // resetGroup runs "group reset", which sets a committed offset of a group without members. The group need not
-// exist yet, so this can also prepare its first start. Package reset has the rules, as for --reset-offsets.
+// exist yet, so a script can also choose where a new group starts. The rules are those of --reset-offsets; see
+// package reset.
 func resetGroup(r *Runner, a *args) {
 	g, exists := r.World.Engine().Group(a.words[0])
 	state, current := "", protocol.FetchedOffset{Topic: a.at.Topic, Partition: a.at.Partition, Offset: -1}
@@ -85,8 +86,8 @@ func (r *Runner) parseReset(a *args) *reset.Request {
 	return reset.OnePartition(a.at.TopicPartition, scenario, number)
 }
 
-// resetWorld implements reset.Cluster for one partition of a world. Unlike a tool, it needs no broker's metadata,
-// so a script can reset a group right after creating the topic.
+// resetWorld implements reset.Cluster for one partition of a world. Unlike Kafka's tool, it does not ask a broker
+// for metadata. A script can therefore reset a group right after creating the topic.
 type resetWorld struct {
 	world *sim.World
 	at    *place

@@ -10,7 +10,7 @@ func (s *same) normalizeSettings(l *Line) {
 	for i := range l.Settings {
 		set := &l.Settings[i]
 		name := s.scriptName(set.Name)
-		// A single digit is a replication factor, because broker ids have three digits.
+		// A single digit cannot be a broker id, which has three digits. So it is a replication factor.
 		if name == "replicas" && len(set.Value) == 1 {
 			name = "replication"
 		}
@@ -33,8 +33,8 @@ func (s *same) scriptName(name string) string {
 	return ""
 }
 
-// settingForOption returns the script form of the option at word index at, such as "partitions=3" for
-// "--partitions 3". It returns "" if that word is not a known option.
+// settingForOption converts a command-line option to a script setting, such as "--partitions 3" to "partitions=3".
+// The parameter at is the option's index among the line's words. It returns "" if that word is not a known option.
 func (s *same) settingForOption(l *Line, at int) string {
 	word := l.Words[at]
 	if own := s.scriptName(word); own != "" && strings.HasPrefix(word, "--") {

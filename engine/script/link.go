@@ -89,9 +89,9 @@ func (r *Runner) noClient(name string) string {
 	return m.text()
 }
 
-// faultVerb returns a verb that sets one kind of fault on a client's links. The fault applies to one broker or
-// all, in one direction or both, and the value 0 ends it. "link drop" and "link delay" also accept a request name
-// instead of a percentage.
+// faultVerb returns a script command that sets one kind of fault on a client's network links. The fault applies to
+// one broker or all brokers, and to one direction or both. The value 0 ends the fault. "link drop" and "link
+// delay" also accept a request name instead of a percentage.
 func faultVerb(second, example string, set func(f *sim.Faults, n, by int64)) verb {
 	words := "link " + second
 	known, chooses := "direction", second == "drop" || second == "delay"

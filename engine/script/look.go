@@ -85,7 +85,8 @@ func (r *Runner) offsetCount(t *engine.TopicView) (n int64) {
 	return n
 }
 
-// visitRecords calls visit for each record of a partition, starting at the offset from, until visit returns false.
+// visitRecords calls visit for each record of a partition, starting at the given offset. It stops when visit
+// returns false.
 func (r *Runner) visitRecords(id protocol.TopicID, p protocol.Partition, from protocol.Offset, visit func(o protocol.Offset, at int64, rec *batch.Record) bool) {
 	for {
 		bytes, code := r.World.Engine().Read(id, p, from, 1<<16)
@@ -110,13 +111,14 @@ func (r *Runner) visitRecords(id protocol.TopicID, p protocol.Partition, from pr
 	}
 }
 
-// seenMost limits how much of a partition a goal about a key reads: this many of the newest offsets, and this many
-// of the oldest records. The oldest records matter because compaction keeps a record until its key is written
-// again.
+// seenMost limits the search for a key when a goal is checked. The search reads only this many of a partition's
+// newest offsets, and this many of its oldest records. The oldest records matter because compaction keeps a record
+// until its key is written again.
 const seenMost = 256
 
-// partitionOfKey returns the partition of the record with the given key and the newest timestamp, or "none". On a
-// tie the higher partition wins. Goals call this often, so they read only part of the log (see seenMost).
+// partitionOfKey finds the record with the given key and the newest timestamp, and returns its partition, or
+// "none". On a tie the higher partition wins. Goals are checked often, so for a goal it reads only part of the log
+// (see seenMost).
 func (r *Runner) partitionOfKey(t *engine.TopicView, key string) string {
 	found, latest := protocol.Offset(-1), int64(0)
 	r.visitKey(t, key, func(p protocol.Partition, at int64) {
@@ -127,13 +129,15 @@ func (r *Runner) partitionOfKey(t *engine.TopicView, key string) string {
 	return offset(found)
 }
 
-// countKey returns the number of records with the given key. Goals read only part of the log (see seenMost).
+// countKey returns the number of records with the given key. When it checks a goal, it reads only part of the log
+// (see seenMost).
 func (r *Runner) countKey(t *engine.TopicView, key string) (n int64) {
 	r.visitKey(t, key, func(protocol.Partition, int64) { n++ })
 	return n
 }
 
-// visitKey calls visit with the partition and timestamp of each record in a topic that has the given key.
+// visitKey finds all records with the given key in a topic. It calls visit with the partition and timestamp of
+// each record.
 func (r *Runner) visitKey(t *engine.TopicView, key string, visit func(p protocol.Partition, at int64)) {
 	for p := range protocol.Partition(t.Partitions) {
 		v, _ := r.World.Engine().Partition(t.ID, p)
@@ -175,12 +179,12 @@ func text(b []byte) string {
 // row adds cells to the table that r.table prints next.
 func (r *Runner) row(cells ...string) { r.cells = append(r.cells, cells...) }
 
-// titles adds column titles, which begin a table. They must be string literals, because the page looks them up in
-// the catalogue of sentences.
+// titles begins a table with the given column titles. The titles must be string literals, because the page looks
+// them up in the translation catalogue.
 func (r *Runner) titles(titles ...string) { r.row(titles...) }
 
-// table prints the cells collected by row in aligned columns. The first row is the header. Numeric columns are
-// aligned to the right.
+// table prints the cells that the method row has collected, in aligned columns. The first row is the header.
+// Numeric columns are aligned to the right.
 func (r *Runner) table(columns int) {
 	width := make([]int, columns)
 	for i, cell := range r.cells {

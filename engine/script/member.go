@@ -27,8 +27,8 @@ func freezeMember(r *Runner, a *args) {
 	}
 }
 
-// groupOfOutsider returns the group of the external (not simulated) member with the given client id, or "" if no
-// such member exists.
+// groupOfOutsider finds the external (not simulated) member with the given client id and returns its group. It
+// returns "" if no such member exists.
 func (r *Runner) groupOfOutsider(clientID string) (group string) {
 	e := r.World.Engine()
 	e.Groups(func(g engine.GroupView) bool {

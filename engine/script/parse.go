@@ -24,8 +24,8 @@ type Line struct {
 // Setting is one name=value pair of a line.
 type Setting struct{ Name, Value string }
 
-// Parse splits a line into words and settings. A blank line or a comment has no words. A syntax error begins with
-// its column, counted in characters from 1.
+// Parse splits a line into words and settings. A blank line or a comment has no words. The message of a syntax
+// error begins with the column, counted in characters from 1.
 func Parse(text string) (Line, error) {
 	p := parser{text: text}
 	var l Line
@@ -79,8 +79,8 @@ func (p *parser) skipBlanks() bool {
 
 func blank(c byte) bool { return c == ' ' || c == '\t' || c == '\r' }
 
-// token reads the next word or setting. For a setting it returns the value in word, and the name. A comparison
-// without a name, such as <=5 in "expect lag billing <=5", is a word.
+// token reads the next word or setting. For a setting, the result word is its value and the result name is its
+// name. A comparison without a name, such as <=5 in "expect lag billing <=5", counts as a word.
 func (p *parser) token() (word, name string, err error) {
 	start := p.at
 	for p.at < len(p.text) {

@@ -113,8 +113,8 @@ func (r *Runner) checkLength(s Setting) {
 	}
 }
 
-// addProducer runs "producer add". The settings topic, rate, keys, value and transaction control the generated
-// records. The other settings go to the Kafka producer.
+// addProducer runs "producer add". The settings topic=, rate=, keys=, value= and transaction= control the
+// generated records. The other settings go to the Kafka producer.
 func addProducer(r *Runner, a *args) {
 	cfg, gen := r.producerConfig(a.words[0], a.Settings)
 	if r.check(cfg.Check()) {

@@ -21,8 +21,8 @@ func watched(w *sim.World) string {
 	return fmt.Sprintf("%+v %v %d", w.Metrics(), w.Goals(), w.RecoveredSince())
 }
 
-// TestFiguresAreTheSameInSlices checks that metrics and promises are the same whether the world advances in one
-// step, in many small steps, or again after seeking back.
+// TestFiguresAreTheSameInSlices checks metrics and promises (goals that must stay true). They must be the same
+// whether the world advances in one step, in many small steps, or again after seeking back.
 func TestFiguresAreTheSameInSlices(t *testing.T) {
 	whole := newRunner()
 	run(t, whole, onCall+"\nadvance 10s\nconsumer set c1 process=10ms\nadvance 2m")
@@ -52,7 +52,8 @@ func TestFiguresAreTheSameInSlices(t *testing.T) {
 	}
 }
 
-// TestPromisesCanBeBrokenAgain checks that a kept promise can be broken again, unlike a goal, which stays reached.
+// TestPromisesCanBeBrokenAgain checks that a promise (a goal that must stay true) becomes unmet again when its
+// condition fails. An ordinary goal stays reached.
 func TestPromisesCanBeBrokenAgain(t *testing.T) {
 	r := newRunner()
 	run(t, r, onCall)

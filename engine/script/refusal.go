@@ -17,7 +17,7 @@ func ErrorPhrase(err error) string {
 	return err.Error()
 }
 
-// notNow is the error text for a request whose responsible broker is not available.
+// notNow is the error text for a request that must go to one particular broker while that broker is not available.
 var notNow = sim.Say("The broker in charge cannot answer now. Kafka's own tool would retry for a minute. Let some time pass, then try again.")
 
 // refuses is the error text for a request that the cluster rejects without a reason.

@@ -8,20 +8,20 @@ import (
 )
 
 // This file defines the permissions in a shared room, for script lines and for Kafka clients. Presenters may do
-// everything. Participants may look, take a seat and send records. engine/protocol/about.go defines which requests
-// participants may send, also through Kafka's tools.
+// everything. Participants may read, join as a consumer and send records. engine/protocol/about.go defines which
+// requests participants may send, directly or through Kafka's tools.
 
-// These lists hold the first words of the lines that participants may run, and of the lines that only presenters
-// may run.
+// These lists classify script lines by their first word. Participants may run the lines in the first list. Only
+// presenters may run the lines in the second list.
 const (
 	participantsLines = " digest expect help send show why "
 	presentersLines   = " acl advance broker clear cluster compare consumer elect fails fork goal group link member metric next other pause" +
 		" play producer promise quota reassign records seat seek settle share skew speed step topic trace undo user well "
 )
 
-// PresenterAction describes a request that only presenters may send. It returns the beginning of the equivalent
-// script line, or else Kafka's name for the request. It returns "" if participants may send the request, or if no
-// client can.
+// PresenterAction names the action of a request that only presenters may send. The name is the beginning of the
+// equivalent script line, or else Kafka's name for the request. It returns "" if participants may send the
+// request, or if no client can send it.
 func PresenterAction(cmd protocol.Command) string {
 	switch c := cmd.(type) {
 	case *protocol.CreateTopic:

@@ -49,7 +49,7 @@ func aboutOrders(v reflect.Value) {
 	}
 }
 
-// machines lists the commands that only script lines can issue. No client can send them.
+// machines lists the engine commands that only script lines can issue. No client can send them.
 const machines = " Authenticate CrashBroker StopBroker StartBroker PauseBroker ResumeBroker SlowBroker FillDisk CutLink HealLink "
 
 // TestRightsOfCommands checks that, for every engine command, the ACLs in ParticipantsRules agree with the
@@ -152,8 +152,8 @@ func denial(reply *protocol.Reply) (found protocol.Code) {
 	return found
 }
 
-// fromPages reports whether a consumer in a browser tab can send a command, which requires that the command has a
-// codec.
+// fromPages reports whether a consumer in a browser tab can send a command. A tab can send only commands that have
+// a codec.
 func fromPages(cmd protocol.Command) (can bool) {
 	defer func() { can = recover() == nil }()
 	codec.AppendCommand(nil, cmd)

@@ -33,32 +33,33 @@ type Runner struct {
 	Muted string
 	// Sent is called with the key and the value of each record that a "send" line writes. It may be nil.
 	Sent  func(key, value []byte)
-	Seats Seats // the seats of a live room; nil outside a live room
+	Seats Seats // controls the tabs' consumers in a live room; nil outside a live room
 	// MaxWork limits the work of one line, in the units of World.Advance. 0 means 100 million.
 	MaxWork int64
-	// Most limits the output of one line, in bytes, for lines from untrusted users. 0 means no limit. Longer
-	// output is truncated and ends with the notice TooMuch.
+	// Most is the output limit of one script line, in bytes. It is meant for untrusted users; 0 means no limit.
+	// Longer output is truncated and ends with the notice in the variable TooMuch.
 	Most int
-	// Beside is called with the second world when a comparison starts. It returns the save and load functions for
-	// that world's timeline (see Record). It may be nil.
+	// Beside is an optional callback that receives the second world when a comparison starts. It returns the save
+	// and load functions for that world's timeline (see Record).
 	Beside func(w *sim.World) (save func() any, load func(any))
 
 	// Edited is called with each line that has changed the world. It may be nil.
 	Edited func(line string)
-	// Whole returns the text for "show script" when the recorded lines alone cannot reproduce the run. Otherwise
-	// Whole is nil.
+	// Whole is an optional function that returns the text for "show script". It is set only if the recorded script
+	// lines alone cannot reproduce the simulation.
 	Whole func() string
 
-	beside  *beside // the second run of a comparison, or nil
-	looked  bool    // true if the current line only reads the world
-	aims    bool    // true if this runner evaluates goals: a failed expectation then reports what is missing
-	unmet   bool    // true if the current line failed because of the world's state, not its syntax
-	err     error   // the first error of the current line
+	beside *beside // the second run of a comparison, or nil
+	looked bool    // true if the current line only reads the world
+	// aims is true if this runner checks goals. A failed "expect" then reports what is missing.
+	aims    bool
+	unmet   bool  // true if the current line failed because of the world's state, not its syntax
+	err     error // the first error of the current line
 	out     []byte
-	cut     bool     // true if the output was truncated at Most bytes
+	cut     bool     // true if the output was truncated at the limit in the field Most
 	cells   []string // the cells of the table that is being built
 	trace   bool
-	phrased bool                                               // true if out contains translatable phrases
+	phrased bool                                               // true if the output contains translatable phrases
 	before  func(at protocol.Time, tone sim.Tone, text string) // the value of World.OnNote before "trace on"
 }
 
@@ -78,8 +79,8 @@ var (
 	verbsOnce sync.Once
 )
 
-// loadVerbs fills verbs. It is not an init function, because then a program that runs no script would still link
-// all verbs.
+// loadVerbs fills the table of script commands (verbs). It is not an init function, so that a program that runs no
+// script does not link all the commands.
 func loadVerbs() {
 	for _, list := range [...][]verb{topicVerbs, sendVerbs, producerVerbs(), consumerVerbs(), groupVerbs, memberVerbs, enabledSeatVerbs(), brokerVerbs(), linkVerbs(), accessVerbs(), timeVerbs, timelineVerbs, compareVerbs(), goalVerbs, metricVerbs(), clusterShows, showVerbs, expectVerbs(), clusterExpectations(), failVerbs} {
 		verbs = append(verbs, list...)
@@ -154,7 +155,8 @@ func (r *Runner) runAny(line string) {
 	}
 }
 
-// Said returns the output of the last call to Run. The result is a translatable phrase if the output contains one.
+// Said returns the output of the last call to Run. If any part of the output is translatable, the whole result is
+// a translatable phrase.
 func (r *Runner) Said() string {
 	said := strings.TrimRight(string(r.out), "\n")
 	switch {
@@ -168,7 +170,7 @@ func (r *Runner) Said() string {
 	return said
 }
 
-// Cut reports whether the output of the last call to Run was truncated at Most bytes.
+// Cut reports whether the output of the last call to Run was truncated at the limit in Runner.Most.
 func (r *Runner) Cut() bool { return r.cut }
 
 // TooMuch is the notice that replaces the truncated part of an output.
@@ -198,8 +200,8 @@ func (r *Runner) fail(text string) {
 	}
 }
 
-// failUnmet is like fail, for errors caused by the world's state, such as a missing topic. A goal treats such an
-// error as "not reached yet".
+// failUnmet records an error that the world's state causes, such as a missing topic. A goal treats such an error
+// as "not reached yet".
 func (r *Runner) failUnmet(text string) {
 	r.unmet = r.unmet || r.err == nil
 	r.fail(text)
@@ -257,7 +259,7 @@ func (r *Runner) find(l *Line) *verb {
 		near = spellingSuggestion(l.Words[1], others[2:])
 	}
 	switch word := spellingSuggestion(noun, nouns()); {
-	case others == "" && (noun == "class" || noun == "seat"): // packages web/class and room handle these lines
+	case others == "" && (noun == "class" || noun == "seat"): // package web/class handles "class" lines, and package room handles "seat" lines
 		r.fail(sim.Say("{0} works only in a live room, and only on a line of its own.", noun))
 	case others == "" && word != "":
 		r.fail(sim.Say("No command is called {0}. Did you mean {1}?", clip(noun), word))

@@ -12,16 +12,17 @@ type same struct {
 	// text is the template of the translation. @N inserts word N of the line, counted from 0. %N inserts that word
 	// as topic:partition, and $N inserts it as a Java TopicPartition.
 	text  string
-	flags string // maps settings to options, as in topics=--topic; a setting without an option is omitted
-	props string // the prefix for each name=value setting that is not in flags
-	tail  string // text inserted once, before the settings that use props
+	flags string // maps settings to tool options, as in topics=--topic; an empty option omits the setting
+	props string // the tool option that passes any other name=value setting
+	tail  string // text inserted once, before the settings that the option in props passes
 	write func(l *Line) string
 }
 
 const server = " --bootstrap-server localhost:9092"
 
 // Equivalent returns the Kafka tool command or Java call that has the same effect as a script line. It returns ""
-// if Kafka has no equivalent or the line is invalid. A result that contains English words is a phrase (sim.Say).
+// if Kafka has no equivalent or the line is invalid. If the result contains English words, it is a translatable
+// phrase (sim.Say).
 func Equivalent(line string) string {
 	verbsOnce.Do(loadVerbs)
 	var r Runner
@@ -39,8 +40,9 @@ func Equivalent(line string) string {
 	return v.same.expand(&l)
 }
 
-// Equivalent is like the function Equivalent, but uses kafka-share-groups if the line names a share group in r's
-// world. That tool cannot shift offsets, and deletes offsets only for whole topics.
+// Equivalent returns the Kafka tool command or Java call that has the same effect as a script line. Unlike the
+// package-level function, it uses kafka-share-groups if the line names an existing share group. That tool cannot
+// shift offsets, and deletes offsets only for whole topics.
 func (r *Runner) Equivalent(line string) string {
 	text := Equivalent(line)
 	if !strings.HasPrefix(text, "kafka-consumer-groups ") {

@@ -6,8 +6,8 @@ import (
 	"partita/engine/sim"
 )
 
-// Seats controls the browser tabs that are consumers in a live room, and their users. The result wrong is an error
-// text as a translatable phrase, or "" on success.
+// Seats controls the browser tabs that are consumers in a live room, and their users. In each method, the result
+// named wrong is a translatable error text, or "" on success.
 type Seats interface {
 	// Remove removes a tab from its group. The tab rejoins only when its user chooses to.
 	Remove(name string) (wrong string)
@@ -20,7 +20,7 @@ type Seats interface {
 	Poll(name string) (wrong string)
 	// Crash stops a tab's consumer without leaving the group, so its session times out.
 	Crash(name string) (wrong string)
-	// Limit sets the maximum number of seats for one participant's browser.
+	// Limit sets how many tabs of one participant's browser can be consumers.
 	Limit(seats int)
 	// Protocol sets group.protocol for all current and future tabs. Current tabs rejoin their group.
 	Protocol(name string) (wrong string)
@@ -28,8 +28,8 @@ type Seats interface {
 	Topics(names []string) (wrong string)
 }
 
-// enabledSeatVerbs returns the "seat" verbs once EnableSeatVerbs was called, and nil before. The engine that runs
-// in a page has no other users to moderate, so it leaves these verbs out.
+// enabledSeatVerbs returns the "seat" script commands, or nil until EnableSeatVerbs is called. These commands
+// moderate other users. An engine that runs inside a page has no other users, so it leaves them out.
 var enabledSeatVerbs = func() []verb { return nil }
 
 // EnableSeatVerbs enables the "seat" verbs. A server must call it before the first line runs.

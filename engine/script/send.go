@@ -25,9 +25,9 @@ func send(r *Runner, a *args) {
 	}
 }
 
-// record parses the record that a line describes: the value (the second argument, or value=null) and the settings
-// key, partition and timestamp. p and at are -1 if not set; the producer then chooses the partition and uses its
-// own clock.
+// record parses the record that a script line describes: the value (the second argument, or value=null) and the
+// settings key=, partition= and timestamp=. The partition and the timestamp are -1 if not set. The producer then
+// chooses the partition and uses its own clock.
 func (r *Runner) record(a *args, t *engine.TopicView) (p protocol.Partition, key, value []byte, at int64) {
 	p, at = -1, -1
 	if text, ok := a.setting("timestamp"); ok {

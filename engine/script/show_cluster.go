@@ -88,7 +88,7 @@ func showRecord(r *Runner, a *args) {
 			var h batch.RecordHeader
 			for it := rec.Headers(); it.Next(&h); {
 				if string(h.Key) == client.HeaderTopic {
-					by = sim.Say("a broker") // a dead letter; a simulated consumer may also have written it
+					by = sim.Say("a broker") // this header marks a dead letter; a simulated consumer can write it too
 				}
 				r.say(sim.Say("header {0}: {1}", whole(string(h.Key)), fullText(h.Value)))
 			}
@@ -114,7 +114,8 @@ func showRecord(r *Runner, a *args) {
 	})
 }
 
-// fullText returns a record's key or value as a phrase without shortening it, or "null" for nil.
+// fullText returns a record's key or value as a translatable phrase, without shortening it. It returns "null" for
+// nil.
 func fullText(b []byte) string {
 	if b == nil {
 		return "null"
@@ -190,8 +191,8 @@ func bothWays(f *sim.Fault, much func(f *sim.Faults) string) string {
 	return out + "/" + in
 }
 
-// requestFaultLine returns the script line that sets the request fault k. times= is the number of requests still
-// to be affected.
+// requestFaultLine returns the script line that would set the fault k. In that line, times= is the number of
+// requests that the fault will still affect.
 func requestFaultLine(client string, k *sim.RequestFault) string {
 	line := "link drop " + client
 	if k.DelayMs > 0 {

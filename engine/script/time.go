@@ -74,8 +74,8 @@ func (r *Runner) clock(do func(Clock)) {
 	}
 }
 
-// playFor runs the room's clock for a duration and then pauses it. Unlike with advance, the user can watch the
-// time pass.
+// playFor runs the room's clock for a duration and then pauses it. The user can watch the time pass, whereas the
+// command "advance" jumps ahead.
 func playFor(r *Runner, a *args) {
 	ms := r.duration(a.words[0])
 	if ms > maxAdvance {

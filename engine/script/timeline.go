@@ -22,8 +22,8 @@ var timelineVerbs = []verb{
 // only read the world or move time.
 const unrecordedNouns = " show why expect digest help fails trace advance settle play pause speed seek step next undo fork compare "
 
-// Record starts recording the world's timeline, which the verbs seek, step and fork need. For the arguments, see
-// sim.NewTimeline.
+// Record starts recording the world's timeline. The script commands "seek", "step" and "fork" need the timeline.
+// For the arguments, see sim.NewTimeline.
 func (r *Runner) Record(limit int64, save func() any, load func(any)) {
 	again := &Runner{World: r.World}
 	sim.NewTimeline(r.World, limit, func(line string) { again.Run(line) }, save, load)
@@ -60,7 +60,7 @@ func seek(r *Runner, a *args) {
 	}
 }
 
-// goTo runs "next" or "next back": it calls move to jump to the next or previous notable event.
+// goTo runs "next" or "next back". It calls the function move, which jumps to the next or previous notable event.
 func (r *Runner) goTo(move func(t *sim.Timeline, budget int) error) {
 	if t := r.tape(); t != nil {
 		r.moveWithoutTrace(func() error { return move(t, r.budget()) })
@@ -176,8 +176,8 @@ func showScript(r *Runner, _ *args) {
 	until(now)
 }
 
-// recordEdit adds a line that has changed the world to the timeline and passes it to r.Edited. During a comparison
-// it also runs the line in the second world.
+// recordEdit records a script line that has changed the world: it adds the line to the timeline and passes it to
+// r.Edited. During a comparison it also runs the line in the second world.
 func (r *Runner) recordEdit(line string) {
 	r.World.Tape().RecordLine(line)
 	if r.Edited != nil {

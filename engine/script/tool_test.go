@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-// TestPartlyDoneToolLine checks that the timeline records a tool line that changed one group and failed for
-// another. A line that failed without any change must not be recorded.
+// TestPartlyDoneToolLine runs a Kafka tool that changes one group and fails for another. The timeline must record
+// that line. A line that failed without any change must not be recorded.
 func TestPartlyDoneToolLine(t *testing.T) {
 	r := NewStandalone(1, 10)
 	for _, line := range []string{"topic create orders", "consumer add c1 group=busy topics=orders", "advance 10s"} {
@@ -60,7 +60,8 @@ func TestReadInsideAbortedTransaction(t *testing.T) {
 	}
 }
 
-// TestCutOutputIsNotCommitted checks that a group gets a record again if the output had no room for the record.
+// TestCutOutputIsNotCommitted truncates the output of a console consumer. Its group must get the records that were
+// cut off again.
 func TestCutOutputIsNotCommitted(t *testing.T) {
 	for _, line := range []string{"kafka-console-consumer --from-beginning --timeout-ms 1", "kafka-console-share-consumer"} {
 		r, long := NewStandalone(1, 10), strings.Repeat("x", 200)
@@ -76,7 +77,8 @@ func TestCutOutputIsNotCommitted(t *testing.T) {
 	}
 }
 
-// TestToolsRejectAmbiguousChanges checks lines that would delete or move more than the user has asked for.
+// TestToolsRejectAmbiguousChanges checks that the tools reject command lines that would delete or move more than
+// the user has asked for.
 func TestToolsRejectAmbiguousChanges(t *testing.T) {
 	r := NewStandalone(1, 10)
 	runAll(t, r, "topic create offset partitions=1", "send offset a", "send offset b", "advance 1s")
@@ -106,7 +108,8 @@ func TestGroupResetMatchesTool(t *testing.T) {
 	}
 }
 
-// TestTemplateOutputIsLimited checks that a template cannot multiply a few megabytes of records without limit.
+// TestTemplateOutputIsLimited checks that kcat's output is limited when its format string (-f) repeats each
+// record's value many times.
 func TestTemplateOutputIsLimited(t *testing.T) {
 	r := NewStandalone(1, 10)
 	runAll(t, r, "topic create orders partitions=1")

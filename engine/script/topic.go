@@ -21,8 +21,8 @@ var topicVerbs = []verb{
 		same: same{write: sameConfig}},
 }
 
-// createTopic runs "topic create". The settings partitions, replication and replicas become fields of the request.
-// All other settings become the topic's configuration.
+// createTopic runs "topic create". The settings partitions=, replication= and replicas= become fields of the
+// request. All other settings become the topic's configuration.
 func createTopic(r *Runner, a *args) {
 	cmd := protocol.CreateTopic{Name: a.words[0], Partitions: -1, ReplicationFactor: -1}
 	for _, s := range a.Settings {
@@ -83,8 +83,8 @@ func (r *Runner) limitMessage() string {
 	return sim.Say("The cluster can have at most {0} partitions, and already has {1}.", itoa(int64(mostPartitions)), itoa(partitions))
 }
 
-// topicCall sends a command about a topic, and fails the line with an explanation if the cluster rejects it.
-// partitions is the explanation for INVALID_PARTITIONS.
+// topicCall sends a command about a topic, and fails the script line with an explanation if the cluster rejects
+// the command. The parameter partitions is the explanation to use for the error INVALID_PARTITIONS.
 func (r *Runner) topicCall(cmd protocol.Command, topic, partitions string) {
 	if r.err != nil {
 		return

@@ -129,8 +129,7 @@ func (r *Runner) checkName(name string) string {
 	return name
 }
 
-// plural returns a count with its noun, as in "1 member" or "3 members".
-// whole wraps text, so that sim.Say does not shorten it as an argument.
+// whole wraps text, so that sim.Say does not shorten the text when it is passed as an argument.
 func whole(text string) string { return sim.Fill("{0}", sim.Plain(text)) }
 
 func or(s, other string) string {

@@ -24,8 +24,8 @@ type ownSetting struct {
 	value   int64
 }
 
-// NewBrokers returns the startup settings of the brokers: Kafka's defaults, overridden by entries. It panics if
-// CheckDefaults would reject the entries.
+// NewBrokers returns the startup settings of the brokers: Kafka's defaults, overridden by the given entries. It
+// panics if an entry is invalid; check them first with CheckDefaults.
 func NewBrokers(entries []Entry) Brokers {
 	c := Brokers{texts: slices.Clone(texts)}
 	for s := range AllOfBrokers {
@@ -46,7 +46,7 @@ func NewBrokers(entries []Entry) Brokers {
 	return c
 }
 
-// Unshare detaches a shallow copy from its original, so that changes to either do not affect the other.
+// Unshare makes a shallow copy independent of its original. Afterwards, a change to one does not affect the other.
 func (c *Brokers) Unshare() {
 	c.own, c.texts = append(c.own[:0:0], c.own...), slices.Clip(c.texts)
 }
@@ -181,8 +181,8 @@ func (c *Brokers) SetStatic(s OfBroker, v int64, unset bool) {
 	}
 }
 
-// Enforce recomputes Value from the static and dynamic settings. In a cluster with one broker, only is that
-// broker's id, and its own settings count as cluster-wide. Otherwise only is 0.
+// Enforce recomputes the field Value from the static and dynamic settings. If the cluster has one broker, pass its
+// id as the parameter only; that broker's settings then count as cluster-wide. Otherwise pass 0.
 func (c *Brokers) Enforce(only int32) {
 	for s := range AllOfBrokers {
 		c.Value[s], _ = c.At(only, s)

@@ -8,12 +8,14 @@ import (
 
 // Described is a setting with its current value and its valid values.
 type Described struct {
-	Name    string
-	Value   string
-	Default bool   // true if not set on the topic or group; for a broker, neither set on it nor in its config file
+	Name  string
+	Value string
+	// Default is true if the value is not set on the topic or group itself. For a broker, it is true if the value
+	// is set neither on that broker nor in its config file.
+	Default bool
 	Kafka   string // Kafka's built-in default
-	// For a topic or group setting, Broker names the broker setting that supplies the default. A group setting
-	// without a broker default has its own name here.
+	// Broker names the broker setting that supplies the default of a topic or group setting. If a group setting
+	// has no such default, Broker repeats the group setting's name.
 	Broker    string
 	Source    Source
 	ReadOnly  bool // true for a broker setting that cannot change at run time
@@ -75,13 +77,13 @@ func (s *Described) IsSetOnResource() bool {
 	return s.Source == DynamicGroup || s.Source == DynamicTopic || s.Broker == "" && (s.Source == DynamicBroker || s.Source == DynamicDefaultBroker)
 }
 
-// inLongerUnits lists the broker settings that have no default in Kafka, because Kafka falls back to another
-// setting, such as log.retention.hours.
+// inLongerUnits lists the broker settings that have no default in Kafka. Kafka falls back to a setting in a longer
+// unit instead, such as log.retention.hours.
 var inLongerUnits = []string{"log.retention.ms", "log.roll.ms", "log.roll.jitter.ms", "log.flush.interval.ms"}
 
 // Synonyms returns the values of the setting at each level, in order of precedence (KIP-226): the resource's own
-// value, the broker's value, and Kafka's default. brokers holds all settings of the broker that answers the
-// request.
+// value, the broker's value, and Kafka's default. The parameter brokers holds all settings of the broker that
+// answers the request.
 func (s *Described) Synonyms(brokers []Described) (list []Synonym) {
 	if brokers == nil || s.IsSetOnResource() {
 		list = append(list, Synonym{s.Name, s.Value, s.Source})

@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// byDuration is the prefix of a value of auto.offset.reset or share.auto.offset.reset that says how far back to
-// start reading, as in by_duration:PT20S (KIP-1106).
+// byDuration is the prefix in a value such as by_duration:PT20S, which says how far back to start reading
+// (KIP-1106). The settings auto.offset.reset and share.auto.offset.reset accept such values.
 const byDuration = "by_duration:"
 
 // ByDuration parses a value such as by_duration:PT20S and returns whole milliseconds from 0 to 2^53. ok is false

@@ -8,7 +8,7 @@ import (
 )
 
 // OfGroup identifies a setting that can be set for a single group (KIP-848, KIP-932, KIP-1191 and KIP-1240). If a
-// group does not set it, the matching broker setting or the default applies.
+// group has no value of its own, the matching broker setting or the default applies.
 type OfGroup uint8
 
 // These are the group settings. groupRules has their Kafka names.

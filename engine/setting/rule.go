@@ -11,9 +11,9 @@ import (
 	"partita/engine/ascii"
 )
 
-// rule defines one setting: its Kafka name, its default and its valid values. Every value is stored as an integer:
-// a word as its index in words, a list of words as a bit set, a fraction in millionths, and free text as an index
-// into Brokers.texts.
+// rule defines one setting: its Kafka name, its default and its valid values. Every value is stored as an integer.
+// An enum value is its index in the field words, and a list of enum values is a bit set. A fraction is stored in
+// millionths, and free text as an index into Brokers.texts.
 type rule struct {
 	name     string
 	broker   string // for a topic setting, the broker setting that supplies its default; may be empty
@@ -31,7 +31,7 @@ const (
 	ruleText                           // the value is free text
 	ruleDynamic                        // the broker setting can change at run time
 	ruleDuration                       // also accepts by_duration:PT20S, stored as -1 minus the milliseconds
-	ruleInternal                       // the setting is listed only where it is set (ConfigDef.defineInternal)
+	ruleInternal                       // the setting is listed only if it has been set (ConfigDef.defineInternal)
 )
 
 // Million is the scale of fractional settings: 1.0 is stored as Million.
@@ -202,7 +202,7 @@ func (r *rule) defaultText() string {
 	return r.text(r.value)
 }
 
-// invalidValue returns Kafka's error message for an invalid value. wrong is the reason.
+// invalidValue returns Kafka's error message for an invalid value. The parameter wrong is the reason.
 func invalidValue(entry *Entry, wrong string) string {
 	return "Invalid value " + entry.Value + " for configuration " + entry.Name + ": " + wrong
 }

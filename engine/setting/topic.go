@@ -65,8 +65,8 @@ const (
 )
 
 // topicRules defines the topic settings, each with the broker setting that supplies its default. Limits and
-// defaults are those of Kafka 4.4. Segments that are small enough to watch need internal.segment.bytes, as in
-// Kafka's own tests.
+// defaults are those of Kafka 4.4. To get segments that are small enough to watch, set internal.segment.bytes, as
+// Kafka's own tests do.
 //
 // Some settings are accepted but have no effect. The engine has no files, so it ignores file.delete.delay.ms and
 // preallocate. It stores and shows compression.type and the compression levels, because real topic definitions
@@ -157,8 +157,8 @@ func (c *Topic) ApplyDefaults(b *Brokers) {
 	}
 }
 
-// At returns the topic's settings on one broker, with that broker's own defaults applied. It returns nil if no
-// such default applies; the caller then uses c.
+// At returns the topic's settings on one broker. That broker can have its own defaults for topic settings, and At
+// applies them. It returns nil if no such default applies; the caller then uses c.
 func (c *Topic) At(b *Brokers, broker int32) (local *Topic) {
 	for _, o := range b.own {
 		if o.broker == 0 || o.broker != broker || o.setting < ofBrokers || c.set[o.setting-ofBrokers] {
@@ -193,8 +193,8 @@ func (c *Topic) Describe(b *Brokers, broker int32) (list []Described) {
 }
 
 // With returns a copy of c with the entries applied. If an entry is invalid, it returns c unchanged and an error
-// text. Unknown settings and settings that are not modelled are errors. An unset entry restores the value from
-// defaults.
+// text. Unknown settings and settings that are not modelled are errors. An entry with Unset restores the value
+// from the parameter defaults.
 func (c Topic) With(entries []Entry, defaults *Topic) (changed Topic, wrong string) {
 	changed = c
 	for e := range entries {

@@ -7,7 +7,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// window is the number of offsets per partition for which a ledger keeps individual processing counts.
+// window is the size of a sliding window of offsets. Per group and partition, the world counts how often each
+// record in that window was processed.
 const window = 65_536
 
 // account records what one consumer group has processed in one partition. A ledger holds the accounts of a group.
@@ -17,19 +18,20 @@ type account struct {
 	end       protocol.Offset // one past the newest offset in the window
 	counts    ring            // processing count per offset; empty while every offset was processed exactly once
 	committed protocol.Offset
-	resumed   protocol.Offset // the position that auto.offset.reset chose, unless the group went back since; or 0
-	polled    protocol.Offset // the offset after the last record that a simulated consumer polled
-	mishaps   *mishaps        // nil in most accounts; see ownMishaps
-	last      protocol.Offset
-	by        *Consumer // the consumer that processed the last record; nil after an assignment or offset reset
-	owner     *Consumer // the consumer that the partition was last assigned to
-	moved     bool      // true if the partition has a new owner whose position is not known yet
-	handed    stretches // records that were written to an error topic instead of being processed
-	unknown   stretches // records that may have been processed more often than counts shows
-	sent      stretches // the newest ranges of records that real Kafka clients of the group have fetched
-	pending   bool      // true if a real Kafka client has committed an offset in a transaction that is still open
-	// back names the setting or tool option that moved the group back before its committed offset. It is cleared
-	// when the group gets beyond all records that it had processed.
+	// The position that auto.offset.reset chose. It is 0 without such a reset, or if the group later moved back.
+	resumed protocol.Offset
+	polled  protocol.Offset // the offset after the last record that a simulated consumer polled
+	mishaps *mishaps        // lost and skipped records; usually nil, see ownMishaps
+	last    protocol.Offset
+	by      *Consumer // the consumer that processed the last record; nil after an assignment or offset reset
+	owner   *Consumer // the consumer that the partition was last assigned to
+	moved   bool      // true if the partition has a new owner whose position is not known yet
+	handed  stretches // records that were written to an error topic instead of being processed
+	unknown stretches // records that may have been processed more often than the field counts says
+	sent    stretches // the newest ranges of records that real Kafka clients of the group have fetched
+	pending bool      // true if a real Kafka client has committed an offset in a transaction that is still open
+	// back is the reason why the group now reads before its committed offset: the name of a setting or tool
+	// option. It is cleared when the group reaches a record that it has not processed before.
 	back     string
 	unread   bool // true if the partition was revoked or its owner stopped; the field since holds the time
 	since    protocol.Time
@@ -37,15 +39,17 @@ type account struct {
 	failures []Failure // records that the application failed to process, oldest first
 }
 
-// mishaps is the part of an account that exists only after a group has missed records or ousted a member.
+// mishaps is an optional part of an account. It exists only after a group has missed records, or has removed a
+// member that was still running.
 type mishaps struct {
 	lost, skipped missed
-	unreported    int64   // records in lost that left the window, and that the ledger's totals do not include yet
-	gap           stretch // offsets that are known to be unprocessed; see nextProcessed
-	ousting       ousting
+	// unreported counts the lost records that have left the offset window, but are not yet in the group's totals.
+	unreported int64
+	gap        stretch // offsets that are known to be unprocessed; see nextProcessed
+	ousting    ousting
 }
 
-// ousting describes how the previous owner of a partition lost it while it was running.
+// ousting describes how a partition's previous owner lost the partition although that consumer was still running.
 type ousting struct {
 	name    string          // the previous owner
 	setting string          // PollTimeout or SessionTimeout
@@ -73,7 +77,7 @@ func (l *ledger) find(id protocol.TopicID, p protocol.Partition) *account {
 	return &l.topics[id][p]
 }
 
-// open starts the window at the given offset, which is the first one ever polled. Later calls do nothing.
+// open starts the offset window at the first offset that the group ever polled. Later calls do nothing.
 func (a *account) open(at protocol.Offset) {
 	if !a.opened {
 		a.opened, a.base, a.end = true, at, at
@@ -90,8 +94,8 @@ func (a *account) count(o protocol.Offset) uint8 {
 	return a.counts.count(o)
 }
 
-// nextProcessed returns the first offset after o that is counted as processed, or a.end. It remembers the gap, so
-// that a group that fills a large gap searches it only once.
+// nextProcessed returns the first offset after o that is counted as processed, or a.end. It caches the unprocessed
+// gap that it found. Otherwise a large gap would be searched again for each record that the group processes in it.
 func (a *account) nextProcessed(o protocol.Offset) protocol.Offset {
 	gap := &a.ownMishaps().gap
 	if o < gap.first || o >= gap.end {
@@ -114,7 +118,8 @@ func (a *account) unseen(first, end protocol.Offset) (list stretches) {
 	return list.add(max(first, a.end), end)
 }
 
-// markUnknown marks the offsets in [first, end) as unknown, and returns how many of them were not marked before.
+// markUnknown marks the offsets in [first, end) as having an unknown processing count. It returns how many of them
+// were not marked before.
 func (a *account) markUnknown(first, end protocol.Offset) int64 {
 	before := a.unknown.count()
 	a.unknown = a.unknown.cover(first, end)
@@ -152,9 +157,9 @@ func (a *account) addRun(first, end protocol.Offset) {
 	a.markProcessedOnce(first, end)
 }
 
-// extendInOrder is the fast path for accounts in which every record was processed once and in order. If [first,
-// end) continues that sequence, it extends the window and returns true. Otherwise it makes sure that the ring of
-// counts exists, and returns false. Most accounts never need the ring.
+// extendInOrder is the fast path for accounts in which every record was processed once and in order. If the
+// offsets [first, end) continue that sequence, it extends the window and returns true. Otherwise it allocates the
+// ring buffer of per-offset counts if needed, and returns false. Most accounts never need that buffer.
 func (a *account) extendInOrder(first, end protocol.Offset) bool {
 	if a.counts.len() > 0 {
 		return false
@@ -181,8 +186,8 @@ func (a *account) markProcessedOnce(first, end protocol.Offset) {
 	}
 }
 
-// truncate removes all state for the offsets from end on. The log was truncated there, so new records will reuse
-// these offsets.
+// truncate removes all state for the offsets at or above the parameter end. The log was truncated there, so new
+// records will reuse these offsets.
 func (a *account) truncate(end protocol.Offset) {
 	a.removeFailures(end, math.MaxInt64)
 	a.resumed = min(a.resumed, end)

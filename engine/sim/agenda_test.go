@@ -57,8 +57,8 @@ func TestAccountCountsAndForgets(t *testing.T) {
 	}
 }
 
-// TestCopiedAccountsGoTheirOwnWay checks that an account and its copy do not affect each other, although they
-// share copy-on-write pages.
+// TestCopiedAccountsGoTheirOwnWay copies an account (a group's processing counts in one partition). The account
+// and its copy must not affect each other, although they share copy-on-write pages.
 func TestCopiedAccountsGoTheirOwnWay(t *testing.T) {
 	a := account{committed: -1}
 	a.addRun(0, 3*pageSize)

@@ -17,13 +17,14 @@ type RequestFault struct {
 	DelayMs int64  // the extra delay; 0 drops the packet
 	Times   int64  // how many more requests are affected
 
-	// session and token identify a request that was already sent and whose response will be affected.
+	// session and token identify the request whose response this fault will affect. They are set once that request
+	// was sent.
 	session protocol.Session
 	token   protocol.Token
 }
 
-// applyRequestFault returns the fault that affects a packet, counts it as used, and reports it to the user. If no
-// fault affects the packet, Times is 0 in the result.
+// applyRequestFault returns the fault that affects a packet. It also uses up one of the fault's repetitions, and
+// tells the user about the fault. If no fault affects the packet, the result's field Times is 0.
 func (w *World) applyRequestFault(p *packet, direction int) (k RequestFault) {
 	c, session, token := p.link.network, protocol.Session(0), protocol.Token(0)
 	if len(c.chosen) == 0 {

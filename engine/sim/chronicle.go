@@ -14,18 +14,18 @@ import (
 type chronicle struct {
 	happened  []Happening // oldest first; append-only, so that snapshots can share it
 	footsteps []footstep  // polls and commits, oldest first; append-only
-	names     []string    // the distinct client and group names in footsteps; append-only
-	texts     int64       // running total of the text bytes in happened and names (see trim)
-	seq       int64       // Seq of the newest happening
-	line      int64       // Seq of the script line that is running, or 0
-	notes     int64       // the number of sentences passed to OnNote so far
-	notable   int64       // the number of those sentences whose tone is not TonePlain
+	names     []string    // the distinct client and group names that the polls and commits use; append-only
+	texts     int64       // total bytes of text in the fields happened and names; see the method trim
+	seq       int64       // sequence number of the newest history entry
+	line      int64       // sequence number of the entry for the running script line, or 0
+	notes     int64       // the number of event sentences passed to OnNote so far
+	notable   int64       // the number of event sentences that were good or bad news (not TonePlain)
 	by        string      // the author of the script lines; empty if anonymous
-	signature string      // the "author: line" sentence of the running line, until it is announced
+	signature string      // the text "author: line" for the running script line; empty once announced
 }
 
-// These constants limit the size of a chronicle. The lists of happenings and footsteps grow to twice their limit,
-// and are then cut back to it.
+// These constants limit the size of a chronicle. Its lists of events (happenings) and of polls and commits
+// (footsteps) can grow to twice their limit. They are then cut back to the limit.
 const (
 	happeningsMost = 1024
 	footstepsMost  = 2048
@@ -45,28 +45,30 @@ const (
 	Freeze
 	Thaw
 	Restart
-	Moved     // a partition moved to a new owner, which starts at Event.Offset
-	Breached  // Verdict applies to Event.Aux records from Event.Offset on; Setting allowed it
+	Moved // a partition moved to a new owner, which starts at Event.Offset
+	// Breached means that Event.Aux records, starting at Event.Offset, were lost, duplicated, reordered or
+	// skipped. The field Verdict says which, and the field Setting names the setting that allowed it.
+	Breached
 	SendError // a producer gave up on sending Event.Aux records
 	Achieved  // a goal was reached
 	Chance    // a RequestFault dropped or delayed a request or its response
-	Healed    // a group has processed the last of the records that it had lost or skipped in a partition
+	Healed    // a group has now processed all its lost or skipped records of a partition
 )
 
 // Happening is one entry of a world's history.
 type Happening struct {
 	Seq     int64 // sequence number, starting at 1
-	Line    int64 // Seq of the script line during which this happened, or 0
-	Note    int64 // number of the sentence that reported it, starting at 1; 0 if not reported
+	Line    int64 // Seq of the script line that was running at the time, or 0
+	Note    int64 // number of the event sentence that told users about it, from 1; 0 if none did
 	What    What
 	Fact    client.FactKind
 	Verdict Verdict
 	Event   protocol.Event // Event.At is always set; the other fields depend on What
 	Who     string         // the name of the client involved
 	Group   string
-	Text    string // the script line, or the sentence if SentenceFor cannot rebuild it from Event
+	Text    string // the script line or the event sentence; empty if Event gives the sentence
 	Tone    Tone
-	Setting string // for Breached, the setting that allowed the breach
+	Setting string // for the kind Breached: the setting that allowed the loss or other problem
 }
 
 // Footstep is one poll or one commit of a group in a partition.
@@ -89,8 +91,8 @@ type footstep struct {
 	commit      bool
 }
 
-// appendBounded appends x to a list. When the list has 2*most elements, only the newest most are kept, in a new
-// array. It never overwrites an element, because snapshots may share the list.
+// appendBounded appends x to a list. When the list reaches twice the limit (the parameter most), it keeps only the
+// newer half, in a new array. It never overwrites an element, because snapshots may share the list.
 func appendBounded[T any](list []T, x T, most int) []T {
 	if len(list) >= 2*most {
 		list = slices.Clone(list[len(list)-most:])
@@ -114,8 +116,8 @@ func (w *World) addHappening(h Happening) *Happening {
 	return &c.happened[len(c.happened)-1]
 }
 
-// trim makes room for the given number of text bytes, because users can write long lines and use many names. While
-// the texts exceed textsMost, it drops the older half of the happenings and footsteps.
+// trim makes room for the given number of text bytes. While the texts exceed textsMost, it drops the older half of
+// the history. This limit is needed because users can write long lines and use many names.
 func (c *chronicle) trim(bytes int) {
 	if c.texts += int64(bytes); c.texts <= textsMost && len(c.names) <= walkersMost {
 		return
@@ -126,8 +128,8 @@ func (c *chronicle) trim(bytes int) {
 	c.texts += int64(bytes)
 }
 
-// recountTexts recomputes the size of the texts, and removes the names that no footstep uses. It copies the lists,
-// because snapshots may share them.
+// recountTexts recomputes the size of the texts, and removes the names that no stored poll or commit uses. It
+// copies the lists, because snapshots may share them.
 func (c *chronicle) recountTexts() {
 	c.happened = slices.Clone(c.happened)
 	steps, names := slices.Clone(c.footsteps), c.names
@@ -151,8 +153,8 @@ func (c *chronicle) recountTexts() {
 // length returns the total size of the happening's texts, in bytes.
 func (h *Happening) length() int { return len(h.Text) + len(h.Event.Bytes) + len(h.Who) + len(h.Group) }
 
-// chronicleEvent records a cluster event if the event has a sentence for users, and returns the new happening or
-// nil. An offset commit is recorded as a footstep instead.
+// chronicleEvent adds a cluster event to the history if a sentence for users describes the event. It returns the
+// new entry, or nil. An offset commit goes to the list of polls and commits instead.
 func (w *World) chronicleEvent(ev *protocol.Event) *Happening {
 	if ev.Kind == protocol.KindOffsetCommitted {
 		if ev.Topic != 0 {
@@ -173,8 +175,8 @@ func (w *World) chronicleEvent(ev *protocol.Event) *Happening {
 	return w.addHappening(h)
 }
 
-// chronicleFacts records a consumer's polls as footsteps. If text is not empty, it also records a happening with
-// that sentence.
+// chronicleFacts adds a consumer's polls to the history. If text is not empty, it also adds an event with that
+// text as its sentence.
 func (w *World) chronicleFacts(c *Consumer, facts []client.Fact, text string, tone Tone) {
 	f := &facts[len(facts)-1]
 	if f.Kind == client.FactPolled {
@@ -220,7 +222,8 @@ func (c *chronicle) nameIndex(of string) int32 {
 	return int32(i)
 }
 
-// publishHappening records a happening that is not a cluster event, and passes its sentence to OnNote.
+// publishHappening adds an entry to the history and passes its sentence to OnNote. It is for entries that are not
+// cluster events.
 func (w *World) publishHappening(h *Happening) {
 	h = w.addHappening(*h)
 	if w.OnNote != nil {
@@ -232,8 +235,8 @@ func (w *World) sayOf(c *Consumer, what What, template sentence) {
 	w.say(Happening{What: what}, template, &words{who: c.Name, group: c.Group})
 }
 
-// say fills a template and publishes the sentence as a happening that is not a cluster event. While w.working is
-// set, it queues the happening for later.
+// say builds a sentence from a template, adds it to the history and shows it to users. It is not for cluster
+// events. While the world is handling a cluster event (w.working), say queues the sentence for later.
 func (w *World) say(h Happening, template sentence, f *words) {
 	h.Text, h.Tone = f.fill(template)
 	h.Who, h.Group = f.who, f.group
@@ -257,7 +260,7 @@ func (w *World) addNote(h *Happening, at protocol.Time, tone Tone, text string) 
 	w.OnNote(at, tone, text)
 }
 
-// dropHistory removes all footsteps and happenings, except for the script line that is running.
+// dropHistory removes all history entries, polls and commits. Only the entry for the running script line stays.
 func (c *chronicle) dropHistory() {
 	n := len(c.happened)
 	if c.line == 0 || n == 0 || c.happened[n-1].Seq != c.line {
@@ -279,7 +282,7 @@ func (w *World) BeginLine(line string) {
 // world is then announced with that name. An empty name turns the announcements off.
 func (w *World) SetAuthor(who string) { w.chronicle.by = who }
 
-// Announce passes a sentence to OnNote without recording a happening.
+// Announce shows a sentence to users (through OnNote) without adding it to the history.
 func (w *World) Announce(text string) {
 	if w.OnNote != nil {
 		w.addNote(nil, w.now, TonePlain, text)
@@ -294,8 +297,8 @@ func (w *World) Masked(batches []byte) []byte {
 	return w.Mask(batches)
 }
 
-// MaskLines replaces the text of the script lines in the history that match. It copies the list, because snapshots
-// may share it.
+// MaskLines replaces each script line in the history with text if match returns true for the line. It copies the
+// history first, because snapshots may share it.
 func (w *World) MaskLines(match func(line string) bool, text string) {
 	c := &w.chronicle
 	c.happened = slices.Clone(c.happened)
@@ -321,8 +324,8 @@ func (w *World) MaskReply(reply *protocol.Reply) {
 	}
 }
 
-// announceAuthor reports the running line and its author to OnNote. It does so once, before any other sentence
-// about the line.
+// announceAuthor tells users (through OnNote) which script line is running and who wrote it. It does so once,
+// before any other sentence about the line.
 func (w *World) announceAuthor() {
 	if text := w.chronicle.signature; text != "" && w.OnNote != nil {
 		w.chronicle.signature = ""
@@ -340,8 +343,8 @@ func clipLine(line string) string {
 	return strings.ToValidUTF8(line[:signedMost], "") + "…"
 }
 
-// EndLine ends the line that BeginLine started. If the line changed nothing and caused no happening, EndLine
-// removes it from the chronicle.
+// EndLine ends the script line that BeginLine started. If the line changed nothing and caused no event, EndLine
+// removes it from the history.
 func (w *World) EndLine(changed bool) {
 	c := &w.chronicle
 	if changed {

@@ -8,11 +8,12 @@ import (
 	"partita/engine/protocol"
 )
 
-// This file updates the ledgers from offset commits, and from the fetches of real Kafka clients.
+// This file updates the groups' record counts (ledgers) from offset commits, and from the fetches of real Kafka
+// clients.
 //
-// A broker cannot see what a Kafka client does with a record. So every record that such a client may have received
-// is permanently marked as unknown. Two facts can still be detected: a record was sent again, or a group committed
-// past a record that no Kafka client had fetched.
+// A broker cannot see what a Kafka client does with a record. So if such a client may have received a record, the
+// record's fate is permanently marked as unknown. Two things can still be detected: a record was sent again, or a
+// group committed past a record that no Kafka client had fetched.
 
 // groupClient is a real Kafka client that reads a topic for a group. A fetch request has no group id, so fetches
 // are matched to a group by the client's user, address and client id.
@@ -64,9 +65,9 @@ func (o *outside) noteLeft(member protocol.MemberID) {
 	}
 }
 
-// noteClientFetch updates the ledgers for records that a broker sent to a real Kafka client. It marks the records
-// as unknown in every group that the client may belong to. It counts them as resent only if the client matches
-// exactly one group.
+// noteClientFetch updates the groups' record counts after a broker sent records to a real Kafka client. In every
+// group that the client may belong to, it marks the records' fate as unknown. It counts them as resent only if the
+// client matches exactly one group.
 func (w *World) noteClientFetch(r *Reading) {
 	k := w.custody.at(r.Topic, r.Partition)
 	k.fetched = k.fetched.cover(r.First, r.End)
@@ -95,8 +96,8 @@ func (w *World) noteClientFetch(r *Reading) {
 	}
 }
 
-// countResent counts the records of a fetch as resent if a Kafka client of the group has fetched them before, or
-// if the group has already processed them.
+// countResent counts the records of a fetch that the group receives again. These are the records that a Kafka
+// client of the group has fetched before, or that the group has already processed.
 func (w *World) countResent(a *account, s *Offsets) {
 	fresh := stretches{{s.First, s.End}}
 	again := fresh.minus(a.unseen(s.First, s.End).minus(a.sent))
@@ -107,8 +108,8 @@ func (w *World) countResent(a *account, s *Offsets) {
 	a.sent = a.sent[max(0, len(a.sent)-stretchesMost):]
 }
 
-// noteClientAcquired marks the records that a share group delivered to a real Kafka client as unknown. It uses the
-// broker's delivery count to detect records that were sent again.
+// noteClientAcquired handles records that a share group delivered to a real Kafka client: it marks their fate as
+// unknown. It uses the broker's delivery count to detect records that were sent again.
 func (w *World) noteClientAcquired(ev *protocol.Event) {
 	if m := w.findMember(ev.Member); m == nil || m.session < WireBase {
 		return
@@ -121,9 +122,9 @@ func (w *World) noteClientAcquired(ev *protocol.Event) {
 	}
 }
 
-// noteClientCommit handles an offset commit of a real Kafka client, direct or in a transaction. It marks the newly
-// committed records as unknown if any Kafka client has fetched them. The reason: this client may have fetched
-// under another name, or before it was matched to the group.
+// noteClientCommit handles an offset commit of a real Kafka client, direct or in a transaction. If any Kafka
+// client has fetched the newly committed records, it marks their fate as unknown. The committing client may have
+// fetched them under another name, or before it was matched to the group.
 func (w *World) noteClientCommit(ev *protocol.Event) {
 	l := w.ledgerAt(ev.Group)
 	if ev.Session < ExternalBase || ev.Topic == 0 || l == nil {
@@ -148,7 +149,7 @@ func (w *World) noteClientCommit(ev *protocol.Event) {
 	}
 }
 
-// noteCommit updates a group's ledger when the group commits an offset.
+// noteCommit updates a group's record counts (its ledger) when the group commits an offset.
 func (w *World) noteCommit(ev *protocol.Event) {
 	l := w.ledgerAt(ev.Group)
 	if l == nil || ev.Topic == 0 {
@@ -168,7 +169,8 @@ func (w *World) noteCommit(ev *protocol.Event) {
 	if a.committed, a.resumed = ev.Offset, min(a.resumed, ev.Offset); ev.Offset != before {
 		a.progress.moved = w.now
 	}
-	// For simulated consumers, noteLoss does this check when they give up the partition.
+	// Check for lost records only after commits of external clients. For a simulated consumer, noteLoss checks
+	// when the consumer gives up the partition.
 	if ev.Session >= ExternalBase || ev.Session == 0 && a.pending {
 		if a.pending = false; before >= 0 && ev.Offset > before && !byTool {
 			a.open(before)

@@ -25,7 +25,7 @@ const (
 	MaxProducers = 50
 )
 
-// goneShownMs is how long a consumer stays in the picture after its member is gone.
+// goneShownMs is how long a consumer is still drawn after its member has been removed from the group.
 const goneShownMs = 10_000
 
 // Consumer is one simulated consumer.
@@ -48,7 +48,7 @@ type Consumer struct {
 	moving     int           // partitions taken over from another consumer that have no position yet
 	sink       Sink
 	processed  int64 // records processed, across all restarts
-	batch      int64 // records in the last poll that returned any
+	batch      int64 // number of records in the last non-empty poll
 	overruns   Overruns
 	sender                 // tracks the batches written to the output topic
 	inTxn      []processed // records processed in the current transaction
@@ -120,8 +120,8 @@ func (c *Consumer) Processing() (id protocol.TopicID, p protocol.Partition, o pr
 // currently has that member in the group.
 func (c *Consumer) Member() (id protocol.MemberID, in bool) { return c.member, c.inGroup }
 
-// Hidden reports whether a consumer ended, and was removed from its group, at least 10 s ago. A hidden consumer
-// can still be restarted.
+// Hidden reports whether a consumer has been gone for at least 10 s: its process has ended and its member was
+// removed from the group. A hidden consumer can still be restarted.
 func (w *World) Hidden(c *Consumer) bool {
 	return (c.state == Crashed || c.state == Left) && !c.inGroup &&
 		w.now >= max(c.memberGone, c.since).Plus(goneShownMs)
@@ -136,13 +136,14 @@ func (c *Consumer) hasFailed() bool {
 	return state == client.Failed || state == client.Fenced
 }
 
-// Shown reports whether a consumer is in the picture. Two hidden consumers of a group stay there, so that the user
-// can restart them: the last consumer that failed, and the very last consumer of the group.
+// Shown reports whether a consumer is drawn. Hidden consumers are normally not drawn. Each group has two
+// exceptions, so that the user can restart them: the last consumer that failed, and the group's very last
+// consumer.
 func (w *World) Shown(c *Consumer) bool {
 	if !w.Hidden(c) {
 		return true
 	}
-	newer := false // o was created after c, which decides if both ended at the same time
+	newer := false // true if o was created after c; this breaks the tie if both ended at once
 	for _, o := range w.consumers {
 		newer = newer || o == c
 		switch later := o.since > c.since || o.since == c.since && newer; {
@@ -260,9 +261,9 @@ func (w *World) endConsumer(c *Consumer, state State) {
 	}
 }
 
-// Reconfigure changes a consumer's settings. A running consumer leaves its group and restarts with them. A
-// consumer that an error has stopped also restarts, as an operator would restart it after a fix. Any other
-// consumer uses the new settings at its next start.
+// Reconfigure changes a consumer's settings. A running consumer leaves its group and restarts with the new
+// settings. If an error has stopped the consumer, it also restarts, as an operator would restart it after a fix.
+// Any other consumer uses the new settings at its next start.
 func (w *World) Reconfigure(c *Consumer, cfg client.ConsumerConfig, settings string) {
 	c.cfg, c.Settings = cfg, settings
 	switch {
@@ -317,13 +318,14 @@ func (w *World) Remove(c *Consumer) {
 }
 
 func (w *World) dropConsumer(c *Consumer) {
-	// Count or discard the open transaction now, because it is no longer tracked after the removal.
+	// Settle the records of the open transaction now: count them if it commits, and otherwise discard them. After
+	// the consumer is removed, nothing tracks the transaction.
 	w.endTxn(c, c.ending == protocol.KindTxnPrepareCommit)
 	w.consumers = lists.RemoveFunc(w.consumers, func(o *Consumer) bool { return o == c })
 }
 
-// Do calls a function on a consumer's client, as the application would. It then handles the resulting requests and
-// facts.
+// Do calls a function on a consumer's client, as the application would. It then handles the requests and events
+// (facts) that the call produced.
 func (w *World) Do(c *Consumer, call func(m *client.Consumer, now protocol.Time)) {
 	before := slices.Clone(c.View().Partitions)
 	call(c.machine, w.now)
@@ -336,7 +338,7 @@ func (w *World) Do(c *Consumer, call func(m *client.Consumer, now protocol.Time)
 }
 
 // endConsumerIfStopped ends a consumer's process if its client was closed, has crashed, or was stopped permanently
-// by an error. View returns that error.
+// by an error. In the last case, Consumer.View shows the error.
 func (w *World) endConsumerIfStopped(c *Consumer) {
 	if c.moving > 0 {
 		w.noteMoves(c)

@@ -29,7 +29,7 @@ func settle(t testing.TB, w *sim.World) {
 }
 
 // TestFrozenConsumerFindsItsRepliesLater checks that a frozen consumer neither sends nor receives, and that it
-// gets the buffered responses after the thaw.
+// gets the buffered responses when it resumes.
 func TestFrozenConsumerFindsItsRepliesLater(t *testing.T) {
 	w := newWorld(t, 100)
 	c := addConsumer(t, w, "c1")
@@ -170,7 +170,8 @@ func TestFlightsOfFetches(t *testing.T) {
 	}
 }
 
-// outsider runs an external consumer in the group "billing", and closes it at the time leave.
+// outsider runs an external consumer in the group "billing". The parameter leave is the time at which it closes
+// the consumer.
 func outsider(t *testing.T, w *sim.World, leave protocol.Time) {
 	t.Helper()
 	cfg := client.DefaultConsumerConfig()

@@ -14,8 +14,8 @@ type counting struct {
 	n      int64 // the current record number; 0 before the first record
 }
 
-// increment changes the value of record n-1 in place to the value of record n. It returns false if the current
-// value is not that of record n-1, or if n needs one more digit. The caller must then call format.
+// increment updates the stored value in place, from record n-1 to record n. It returns false if the stored value
+// is not for record n-1, or if n needs one more digit. The caller must then call the method format.
 func (c *counting) increment(n int64) bool {
 	if c.n == 0 || n != c.n+1 {
 		return false

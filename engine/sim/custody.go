@@ -32,16 +32,20 @@ type Breach struct {
 	Partition protocol.Partition
 	Offset    protocol.Offset // offset of the first record; -1 if unknown or never assigned
 	Records   int64
-	Healed    int64  // how many of the lost or skipped records the group has processed since
+	Healed    int64  // how many of these lost or skipped records the group has processed later
 	Setting   string // the setting that allowed the breach, as in Kafka or a script; may be empty
-	Ousted    string // for a duplicate, the running member that lost the partition; may be empty
-	ByOusted  bool   // Client is Ousted, and had not joined again when it processed the records
+	Ousted    string // for a duplicate: the member that lost the partition while running; may be empty
+	// ByOusted is true if the member that lost the partition processed the duplicates itself, before it joined
+	// again. The fields Client and Ousted are then equal.
+	ByOusted bool
 }
 
-// Remaining returns the number of records that have not healed. It is positive for every entry of Breaches.
+// Remaining returns the number of affected records, without the lost or skipped records that were processed later.
+// It is positive for every entry of World.Breaches.
 func (b *Breach) Remaining() int64 { return b.Records - b.Healed }
 
-// These values of Breach.Setting are causes in a group, other than the consumer's commit policy.
+// These values of Breach.Setting name causes of a breach in a consumer group. The other possible cause is the
+// consumer's commit policy.
 const (
 	ByHand         = "assign()"                   // a consumer reads the partition outside the group's assignment
 	Seek           = "seek()"                     // the application moved its position back
@@ -53,8 +57,8 @@ const (
 	OffsetsExpired = "offsets.retention.minutes"  // the committed offset expired
 )
 
-// Totals counts what became of all records. Like Breaches, it covers both the breaches in logs and the breaches in
-// groups.
+// Totals counts what became of all records. It covers both problems in the logs (such as a lost write) and
+// problems in consumer groups (such as a record processed twice).
 type Totals struct {
 	Sent       int64 // records that simulated producers have sent
 	Acked      int64 // records acknowledged, or sent with acks=0
@@ -66,19 +70,19 @@ type Totals struct {
 	Disordered int64
 }
 
-// custody tracks what becomes of each batch of the simulated producers. It stores the newest heldMost batches
-// individually. Older batches remain only in the totals.
+// custody tracks what becomes of each batch of the simulated producers. It stores the newest batches individually,
+// up to the limit heldMost. Older batches remain only in the totals.
 type custody struct {
 	topics   [][]partitionCustody // indexed by TopicID, then by partition
 	held     int                  // number of tracked batches in all partitions
-	totals   Totals               // excludes the counts of groups, which are in the ledgers
-	breaches []Breach             // the newest breaches, at most breachesMost
+	totals   Totals               // counts for the logs only; each group's counts are in its own ledger
+	breaches []Breach             // the newest losses, duplicates and similar problems; at most breachesMost
 }
 
 const (
 	heldMost     = 1 << 15 // tracked batches in all partitions together: about 2 MB
 	breachesMost = 64
-	outMost      = 64 // sent batches remembered for a producer with acks=0
+	outMost      = 64 // how many sent batches are remembered for a producer with acks=0
 )
 
 // partitionCustody tracks the batches of one partition.
@@ -88,10 +92,11 @@ type partitionCustody struct {
 	epoch   int32           // epoch of the newest leader
 	doomed  []trackedBatch  // batches written by a leader that had already been replaced
 	held    heldList
-	newest  []serial  // the highest serial of each producer
+	newest  []serial  // for each producer, the serial number of its newest batch
 	fetched stretches // offsets that were sent to any external Kafka client
 	onsets  PartitionOnsets
-	// scatteredBy is the setting by which a key of the topic can be in several partitions. Only partition 0 has it.
+	// scatteredBy says why the records of one key can be in several partitions of the topic; it is a value for
+	// Breach.Setting. It is stored only in the entry of partition 0.
 	scatteredBy string
 }
 
@@ -176,8 +181,8 @@ func (k *custody) at(id protocol.TopicID, p protocol.Partition) *partitionCustod
 	return &k.topics[id][p]
 }
 
-// reportBreach records a breach and announces it. If b directly continues a recent breach of the same kind, it
-// only extends that breach.
+// reportBreach records a breach (lost, duplicated, reordered or skipped records) and tells users about it. If b
+// directly continues a recent breach of the same kind, it only extends that breach.
 func (w *World) reportBreach(b *Breach) {
 	b.At = w.now
 	list := w.custody.breaches
@@ -218,11 +223,12 @@ func (w *World) reportBreach(b *Breach) {
 		n: b.Records, at: b.Offset, text: b.Setting})
 }
 
-// readingBreachesMost limits the breaches that one reading can report, because each breach sends a sentence to
-// every tab. Further records are only counted.
+// readingBreachesMost limits how many breaches (such as lost or duplicated records) one report of a consumer can
+// announce, because each breach sends a sentence to every tab. Further records are only counted.
 const readingBreachesMost = 4
 
-// breachEach reports one breach for each of the first readingBreachesMost ranges in list.
+// breachEach reports each offset range in list as a separate breach. It reports at most readingBreachesMost
+// ranges.
 func (w *World) breachEach(list stretches, b Breach) {
 	for _, s := range list[:min(len(list), readingBreachesMost)] {
 		b.Offset, b.Records = s.first, int64(s.end-s.first)
@@ -230,12 +236,12 @@ func (w *World) breachEach(list stretches, b Breach) {
 	}
 }
 
-// Breaches returns the newest breaches that have not healed, at most 64. The slice is valid until the world
-// changes.
+// Breaches returns the newest cases of lost, duplicated, reordered or skipped records, at most 64. A case is
+// removed once the group has processed all its missed records. The slice is valid until the world changes.
 func (w *World) Breaches() []Breach { return w.custody.breaches }
 
-// BreachOf returns the breach that a happening announced. It returns nil if the breach has healed or is no longer
-// among Breaches.
+// BreachOf returns the breach (such as lost records) that a history entry announced. It returns nil if the records
+// were processed later, or if the breach is too old to be stored.
 func (w *World) BreachOf(h *Happening) *Breach {
 	for i := range w.custody.breaches {
 		b, ev := &w.custody.breaches[i], &h.Event

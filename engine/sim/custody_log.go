@@ -97,7 +97,7 @@ func (w *World) noteAppended(ev *protocol.Event) {
 }
 
 // advanceSerial reports whether a batch is newer than all other batches of its producer. If so, it stores the
-// serial.
+// batch's serial number as the newest.
 func (k *partitionCustody) advanceSerial(s serial) bool {
 	if s.producer == 0 {
 		return true
@@ -147,7 +147,8 @@ func (w *World) countLateRecords(ev *protocol.Event, k *partitionCustody, n *tra
 	return count
 }
 
-// findOutgoing returns the sent batch that matches a newly appended batch, or nil if no simulated client sent it.
+// findOutgoing takes a newly appended batch and returns the sender's entry for it. It returns nil if no simulated
+// client sent the batch.
 func (w *World) findOutgoing(ev *protocol.Event, h *batch.Header) *outgoing {
 	// The batch may not belong to the current request: a broker can first handle a delayed request of the same
 	// client.
@@ -183,8 +184,8 @@ func (w *World) noteMarker(ev *protocol.Event, txn uint8) {
 	}
 }
 
-// noteArrival counts a batch with acks=0 as lost if its request did not reach the log. No response reports that
-// failure.
+// noteArrival counts a batch with acks=0 as lost if its request did not reach the log. With acks=0, no response
+// would report that failure.
 func (w *World) noteArrival(p *packet, came bool) {
 	if c, ok := p.cmd.(*protocol.Produce); ok && c.Acks == 0 && !p.arrived && p.out.producer > 0 {
 		if came && w.delaysRequests(p.link.network.ways[p.way].broker) {
@@ -242,8 +243,8 @@ func (w *World) noteGivenUp(p *sender, f *client.Fact) {
 	}
 }
 
-// removeAnswered removes the batch with this CRC from the unanswered batches. If crc is 0, the batch is no longer
-// tracked, and the first batch with count records is removed.
+// removeAnswered removes the batch with this CRC from the list of unanswered batches. A crc of 0 means that the
+// CRC is no longer known. It then removes the first batch that has the given number of records.
 func (p *sender) removeAnswered(f *client.Fact, crc uint32, count int32) {
 	for i := range p.out {
 		if o := &p.out[i]; o.topic == f.ID && o.part == f.Partition && (o.crc == crc || crc == 0 && o.count == count) {
@@ -253,8 +254,9 @@ func (p *sender) removeAnswered(f *client.Fact, crc uint32, count int32) {
 	}
 }
 
-// restoreIfInLog tracks a batch of a replaced leader again if the partition's log contains it, and reports whether
-// it did. This happens when the new leader copied the batch before it learned of its election.
+// restoreIfInLog handles a batch that a replaced leader wrote. If the partition's log still contains the batch, it
+// resumes tracking the batch and returns true. This happens when the new leader copied the batch before it learned
+// of its election.
 func (w *World) restoreIfInLog(id protocol.TopicID, part protocol.Partition, k *partitionCustody, o trackedBatch) bool {
 	h, err := batch.Parse(w.engine.Peek(id, part, o.base, 1))
 	same := h.CRC == o.crc || h.IsLogAppendTime() && h.ProducerID == o.pid && h.NextOffset() == int64(o.end) // LogAppendTime changes the CRC
@@ -271,8 +273,8 @@ func (w *World) restoreIfInLog(id protocol.TopicID, part protocol.Partition, k *
 	return true
 }
 
-// truncateCustody stops tracking the batches from offset end on, because the leader's log no longer has them.
-// Acknowledged records among them count as lost.
+// truncateCustody stops tracking the batches at or above the given offset, because the leader's log no longer has
+// them. Acknowledged records among them count as lost.
 func (w *World) truncateCustody(id protocol.TopicID, part protocol.Partition, end protocol.Offset) {
 	k := w.custody.at(id, part)
 	n := k.held.n
@@ -290,7 +292,7 @@ func (w *World) truncateCustody(id protocol.TopicID, part protocol.Partition, en
 	}
 	k.fetched = k.fetched.within(0, end)
 	w.outside.cutLoans(id, part, end)
-	b := Breach{} // adjacent lost batches are merged into one breach
+	b := Breach{} // adjacent lost batches are reported as one loss
 	for i := n; i < k.held.n; i++ {
 		o := k.held.at(i)
 		if !o.acked || o.txn == txnAborted {
@@ -317,8 +319,8 @@ func (w *World) truncateCustody(id protocol.TopicID, part protocol.Partition, en
 	k.hw = min(k.hw, end)
 }
 
-// noteLeader handles a leader change. If the old leader is down or fenced, custody switches to the new leader's
-// log at once. Otherwise it tracks the old leader's log until the new leader writes.
+// noteLeader handles a leader change. If the old leader is down or fenced, the record tracking switches to the new
+// leader's log at once. Otherwise it follows the old leader's log until the new leader writes.
 func (w *World) noteLeader(ev *protocol.Event) {
 	k := w.custody.at(ev.Topic, ev.Partition)
 	if ev.End < 0 {

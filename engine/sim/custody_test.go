@@ -8,7 +8,8 @@ import (
 	"partita/engine/sim"
 )
 
-// verdicts returns a list that collects all future breaches of a world.
+// verdicts returns a list to which the world will append every breach (such as lost or duplicated records) from
+// now on.
 func verdicts(w *sim.World) *[]sim.Breach {
 	var list []sim.Breach
 	w.OnBreach = func(b *sim.Breach) { list = append(list, *b) }
@@ -87,8 +88,8 @@ func TestCustodyOfOrder(t *testing.T) {
 	}
 }
 
-// TestCustodyOfTwoWorlds checks that a change to a record's custody does not affect an earlier snapshot, or a
-// world restored from it.
+// TestCustodyOfTwoWorlds changes the tracked state (custody) of a record. The change must not affect an earlier
+// snapshot, or a world restored from that snapshot.
 func TestCustodyOfTwoWorlds(t *testing.T) {
 	w := cabled(t)
 	topic, _ := w.Engine().Topic("orders")

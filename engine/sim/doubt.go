@@ -8,13 +8,13 @@ import (
 	"partita/engine/protocol"
 )
 
-// Doubts counts the records whose outcome a world cannot know. Totals counts only known outcomes, so these records
-// may be lost, duplicated or out of order in addition. The first three fields count offsets, once per group, so
-// they include transaction markers and the gaps left by compaction.
+// Doubts counts the records whose fate a world cannot know. They may be lost, duplicated or out of order, but
+// Totals does not count them. The first three fields count offsets, not records, so they include transaction
+// markers and the gaps left by compaction. Each offset counts once per group.
 type Doubts struct {
 	Unreported int64 // records sent to tabs that have not reported whether they processed them
 	Fetched    int64 // records that were sent to Kafka clients
-	Forgotten  int64 // processed records that are too old for the ledger to detect a repeat
+	Forgotten  int64 // processed records that are too old to tell whether they were repeats
 	Unnumbered int64 // records that Kafka clients wrote without sequence numbers; each may be a retry
 
 	Resent int64    // records delivered again to a group of Kafka clients; this count is certain
@@ -29,9 +29,9 @@ func Clean(t *Totals, d *Doubts) bool {
 	return t.Lost+t.Skipped+t.Duplicated+t.Disordered+d.Unknown()+d.Resent == 0
 }
 
-// Doubts counts the records whose outcome is currently unknown. Records that a tab has not reported on count only
-// if the report can change a verdict: the group has committed past them, has processed them, or has received them
-// twice.
+// Doubts counts the records whose fate is currently unknown. Records that wait for a tab's report count only if
+// that report could reveal a problem. That is the case if the group has committed past them, has processed them,
+// or has received them twice.
 func (w *World) Doubts() Doubts {
 	d, loans := w.outside.doubts, append(w.outside.loans[:0:0], w.outside.loans...)
 	order := func(a, b *Loan) int {
@@ -56,8 +56,9 @@ func (w *World) Doubts() Doubts {
 	return d
 }
 
-// offsetsInDoubt returns the offsets of the loans whose verdict depends on a tab's report. The loans must belong
-// to one group and partition, and be sorted by their first offset.
+// offsetsInDoubt returns the offsets for which a tab's pending report could reveal a loss, a duplicate or a wrong
+// order. Each loan is a range of records that was sent to a tab. The loans must belong to one group and partition,
+// and be sorted by their first offset.
 func (w *World) offsetsInDoubt(loans []Loan) (list stretches) {
 	a := w.ledgerNamed(loans[0].group).find(loans[0].Topic, loans[0].Partition)
 	if a == nil {
@@ -76,7 +77,7 @@ func (w *World) offsetsInDoubt(loans []Loan) (list stretches) {
 	}
 	g, _ := w.engine.Group(loans[0].group)
 	for _, s := range once {
-		// A record before a processed or committed offset can become a duplicate, late or lost.
+		// A record below a processed or committed offset may still turn out to be duplicated, late or lost.
 		if g.Kind != protocol.GroupShare {
 			list = list.add(s.first, min(s.end, max(a.end, a.committed)))
 			continue
@@ -93,7 +94,7 @@ func (w *World) offsetsInDoubt(loans []Loan) (list stretches) {
 	return list.minus(a.unknown)
 }
 
-// Unsure reports whether a group may have processed a record more often than Processed says.
+// Unsure reports whether a group may have processed a record more often than World.Processed reports.
 func (w *World) Unsure(group string, id protocol.TopicID, p protocol.Partition, o protocol.Offset) bool {
 	a := w.ledgerNamed(group).find(id, p)
 	return a != nil && (a.unknown.has(o) || len(w.withoutLoans(stretches{{o, o + 1}}, group, id, p)) == 0)
@@ -102,7 +103,8 @@ func (w *World) Unsure(group string, id protocol.TopicID, p protocol.Partition, 
 // tabsNamedMost is the maximum number of tab names in one sentence.
 const tabsNamedMost = 3
 
-// Sentences returns one phrase for each kind of doubt, and none if everything is known.
+// Sentences returns one translatable sentence for each kind of uncertainty in d. It returns none if the fate of
+// all records is known.
 func (d *Doubts) Sentences() (list []string) {
 	if d.Unknown()+d.Resent == 0 {
 		return nil

@@ -16,11 +16,12 @@ func (w *World) keyInTurn(g *Generator, n int64) string {
 	return g.Keys[n%int64(len(g.Keys))]
 }
 
-// keysEach is the number of keys per partition. With two, the user sees that a partition holds several keys.
+// keysEach is the number of generated keys per partition. With two keys, the user sees that a partition can hold
+// several keys.
 const keysEach = 2
 
-// keysOf returns keysEach keys per partition. They are the first of stem1, stem2, … that Kafka's default
-// partitioner maps to that partition. Key i belongs to partition i % partitions.
+// keysOf returns keysEach keys for each partition. It tries stem1, stem2, … in order, and gives each partition the
+// first keys that Kafka's default partitioner maps to it. Key i of the result belongs to partition i % partitions.
 func keysOf(stem string, partitions int) []string {
 	keys := make([]string, keysEach*partitions)
 	for n, left := 1, len(keys); left > 0; n++ {

@@ -18,15 +18,15 @@ type Failure struct {
 	Shared bool          // the group is a share group, which redelivers or discards the record
 	Topic  string        // the error topic or dead-letter topic, even if the write failed
 	Fate   protocol.LetterFate
-	To     protocol.TopicPartition // partition of the dead letter, if Fate is LetterWritten
+	To     protocol.TopicPartition // partition of the dead letter, if the dead letter was written
 	Letter protocol.Offset
 }
 
-// failuresMost is how many of the newest failures an account stores.
+// failuresMost is how many processing failures are stored per group and partition. The newest are kept.
 const failuresMost = 16
 
-// SkipSetting and ErrorTopic name the settings for a record that cannot be processed. With SkipSetting the group
-// loses the record. With ErrorTopic the record is processed after later records.
+// SkipSetting and ErrorTopic name the settings that handle a record that cannot be processed. With SkipSetting the
+// group loses the record. With ErrorTopic the record is processed late, after newer records.
 const (
 	SkipSetting = "on.error=skip"
 	ErrorTopic  = "on.error.topic"
@@ -45,10 +45,10 @@ func (w *World) noteFailed(c *Consumer, l *ledger, f *client.Fact) {
 	known = known && failure.Remedy == remedy
 	failure.Times, failure.Remedy, failure.Topic, failure.Shared = failure.Times+1, remedy, app.ErrorTopic, c.cfg.Share
 	switch {
-	case known, c.cfg.Share: // already counted, or the share group redelivers or dead-letters it
+	case known, c.cfg.Share: // nothing to count: the failure is known, or the share group handles the record
 	case remedy == client.RemedySkip:
 		if a.count(f.Offset) > 0 || a.isMissed(f.Offset) {
-			break // the group has processed the record before, or the record already counts
+			break // the record was processed earlier, or already counts as lost or skipped
 		}
 		l.countMissed(a, stretches{{f.Offset, f.Offset + 1}}, Lost)
 		w.reportBreach(&Breach{Verdict: Lost, Client: c.Name, Group: c.Group, Topic: f.ID, Partition: f.Partition, Offset: f.Offset, Records: 1, Setting: SkipSetting})
@@ -72,7 +72,8 @@ func (a *account) failure(o protocol.Offset) (f *Failure, known bool) {
 	return &a.failures[len(a.failures)-1], false
 }
 
-// noteLetter stores the dead-letter outcome of records that a share group has given up on.
+// noteLetter handles records that a share group has given up on. It stores whether their dead letters were
+// written.
 func (w *World) noteLetter(ev *protocol.Event) {
 	a := w.ledgers[ev.Group].account(ev.Topic, ev.Partition)
 	for o := max(ev.Offset, ev.End-failuresMost); o < ev.End; o++ {
@@ -95,8 +96,8 @@ func PartitionNamed(text string) (tp protocol.TopicPartition, ok bool) {
 	return protocol.TopicPartition{Topic: text[:i], Partition: protocol.Partition(n)}, true
 }
 
-// Failures returns the newest records of a partition that a group failed to process and has not processed since.
-// The slice is valid until the world changes.
+// Failures returns the records of a partition that a group failed to process and has not processed since. Only the
+// newest failures are stored. The slice is valid until the world changes.
 func (w *World) Failures(group string, id protocol.TopicID, p protocol.Partition) []Failure {
 	if a := w.ledgerNamed(group).find(id, p); a != nil {
 		return a.failures

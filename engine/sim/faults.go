@@ -21,8 +21,9 @@ func (w *World) networkOf(name string) *network {
 	return nil
 }
 
-// SetFaults calls set to change the packet faults between a client and a broker; broker 0 means all brokers. out
-// selects requests and in selects responses. It returns false if no such client exists.
+// SetFaults changes the packet faults between a client and a broker, using the function set. Broker 0 means all
+// brokers. The parameter out selects requests, and the parameter in selects responses. SetFaults returns false if
+// no such client exists.
 func (w *World) SetFaults(client string, broker int32, out, in bool, set func(f *Faults)) bool {
 	c := w.networkOf(client)
 	if c != nil {
@@ -40,8 +41,8 @@ func (w *World) SetFaults(client string, broker int32, out, in bool, set func(f 
 	return c != nil
 }
 
-// Cut cuts or restores the network between a client and a broker; broker 0 means all brokers. out selects requests
-// and in selects responses. It returns false if no such client exists.
+// Cut cuts or restores the network between a client and a broker; broker 0 means all brokers. The parameter out
+// selects requests, and the parameter in selects responses. Cut returns false if no such client exists.
 func (w *World) Cut(client string, broker int32, out, in, cut bool) bool {
 	c := w.networkOf(client)
 	if c == nil {
@@ -96,8 +97,9 @@ func (w *World) IsCutFromClient(broker int32) (severed bool) {
 	return severed
 }
 
-// SetSkew sets a client's wall clock ms ahead of the world's clock, or behind it if ms is negative. The skew
-// changes record timestamps, but no timeouts. It returns false if no such simulated client exists.
+// SetSkew sets a client's wall clock ahead of the world's clock by ms milliseconds, or behind it if ms is
+// negative. The skew changes record timestamps, but no timeouts. It returns false if no such simulated client
+// exists.
 func (w *World) SetSkew(client string, ms int64) bool {
 	if w.IsOutsideClient(client) {
 		return false
@@ -140,7 +142,7 @@ type Fault struct {
 	Since  protocol.Time // when the first of the client's current faults and cuts began
 	Cut    [2]bool
 	Faults [2]Faults
-	Chosen RequestFault // if set, only this field and Client are used
+	Chosen RequestFault // a fault for specific requests; if set, only this field and Client are used
 }
 
 // FaultsNow returns the current faults and cuts in all clients' networks.

@@ -5,7 +5,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// Figure is one number by which two runs are compared.
+// Figure is one statistic by which two simulation runs are compared.
 type Figure struct {
 	Name  string // the label of the number, such as "records sent"
 	Value int64
@@ -22,7 +22,7 @@ func (w *World) Figures() []Figure {
 			revoked, dropped, paused = revoked+l.counts.Revoked, dropped+l.counts.Dropped, paused+int64(l.paused)
 			for _, parts := range l.topics {
 				for i := range parts {
-					if a := &parts[i]; a.unread { // add the current period without a reader
+					if a := &parts[i]; a.unread { // the partition has no reader now, so add that time too
 						paused += int64(w.now - a.since)
 					}
 				}
@@ -54,8 +54,8 @@ func (w *World) groupLag(g *engine.GroupView) (sum int64) {
 	return sum
 }
 
-// Processed returns how often a group is known to have processed one record: at most 255, and 0 for a record
-// that is older than the last 65,536. See Unsure.
+// Processed returns how often a group is known to have processed one record, up to 255. It returns 0 for a record
+// that is older than the partition's last 65,536 tracked offsets. See also Unsure.
 func (w *World) Processed(group string, id protocol.TopicID, p protocol.Partition, o protocol.Offset) int {
 	if a := w.ledgerNamed(group).find(id, p); a != nil {
 		return int(a.count(o))
@@ -63,7 +63,7 @@ func (w *World) Processed(group string, id protocol.TopicID, p protocol.Partitio
 	return 0
 }
 
-// Tally returns the totals of a group's ledger.
+// Tally returns a group's record counts, such as its lost and duplicated records.
 func (w *World) Tally(group string) Tally {
 	if l := w.ledgerNamed(group); l != nil {
 		return l.counts

@@ -11,8 +11,8 @@ type footprint struct {
 	pass   int32          // number of calls of extraBytes so far
 }
 
-// block is an array that snapshots can share: a piece of a log, a page of tracked batches or of counts, or a list
-// of past events.
+// block is an array that snapshots can share. It can be a piece of a log, a page of tracked batches, a page of
+// processing counts, or a list of past events.
 type block struct {
 	bytes int64 // the largest size of the array in any snapshot
 	users int32
@@ -47,8 +47,9 @@ func (f *footprint) remove(s *Snapshot) {
 	})
 }
 
-// extraBytes returns as extra the bytes that the snapshots use beyond the blocks of w and of kept, which may be
-// nil. held is the size of the blocks that the snapshots share with w or kept.
+// extraBytes returns the memory of the snapshots in two parts. The result held is the size of the blocks that the
+// snapshots share with w or with the snapshot kept. The result extra is all the rest. The parameter kept may be
+// nil.
 func (f *footprint) extraBytes(w *World, kept *Snapshot) (extra, held int64) {
 	f.pass++
 	visit := func(id any, _ int64) {

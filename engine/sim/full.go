@@ -7,11 +7,11 @@ import (
 )
 
 // Weigh returns the approximate memory of the world, in bytes. This includes the cluster, records in producers or
-// in flight, the ledgers and the history.
+// in flight, the groups' record counts and the history.
 //
-// It also sets most as the memory limit until the next call; 0 means no limit. Above the limit the cluster rejects
-// new data (engine.Weigh), and simulated producers create no records, just as Java's send() blocks when it has no
-// memory.
+// The parameter most is the memory limit until the next call; 0 means no limit. Above the limit the cluster
+// rejects new data (engine.Weigh), and simulated producers create no records, just as Java's send() blocks when it
+// has no memory.
 func (w *World) Weigh(most int64) (bytes int64) {
 	beside := w.bytesOutsideCluster()
 	if w.most = most; most > 0 {
@@ -43,8 +43,8 @@ func (w *World) bytesOutsideCluster() int64 {
 	return bytes
 }
 
-// unsharedBytes returns the size of the parts that every snapshot copies in full. It excludes the cluster and the
-// ledgers.
+// unsharedBytes returns the size of the parts of the world that every snapshot copies in full. It excludes the
+// cluster and the groups' record counts (ledgers).
 func (w *World) unsharedBytes() int64 {
 	bytes := size.Producer*int64(len(w.producers)) + size.Of[link]()*int64(len(w.links)) + size.List(w.agenda.heap) +
 		size.List(w.members) + size.List(w.exchanges) + size.List(w.custody.breaches) + size.List(w.outside.loans) + size.List(w.outside.clients)
@@ -92,7 +92,8 @@ func (w *World) Retain() {
 	w.handleReady()
 }
 
-// weighLedger recomputes the memory of a ledger, and updates the total for all ledgers.
+// weighLedger recomputes the memory use of one group's record counts (its ledger), and updates the total for all
+// groups.
 func (w *World) weighLedger(l *ledger) {
 	now := size.Of[ledger]() + int64(len(l.group)) + size.List(l.topics) + size.Of[account]()*int64(l.accounts) + size.List(l.eras) + size.List(l.keys)
 	for i := range l.eras {
@@ -102,9 +103,9 @@ func (w *World) weighLedger(l *ledger) {
 	l.weight = now
 }
 
-// forgetLedgers records that a group was deleted, and frees the ledger of an older deleted group. The last
-// namesKept ledgers stay, because users may ask about those groups or recreate them. A ledger with nonzero totals
-// also stays.
+// forgetLedgers records that a group was deleted, and frees the record counts (ledger) of an older deleted group.
+// It keeps the counts of the last 500 deleted groups (namesKept), because users may ask about those groups or
+// recreate them. It also keeps every ledger with nonzero totals.
 func (w *World) forgetLedgers(closed protocol.GroupID) {
 	w.closed = append(w.closed, closed)
 	if len(w.closed) <= namesKept {

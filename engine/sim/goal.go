@@ -6,7 +6,7 @@ import "partita/engine/protocol"
 const (
 	GoalsMost               = 32
 	judgeMs   protocol.Time = 10  // minimum average time between two checks of the goals
-	judgeLead protocol.Time = 500 // burst allowance: checks may run this far ahead of that rate
+	judgeLead protocol.Time = 500 // burst allowance: how far the checks may run ahead of the average rate, in ms
 )
 
 // Goal is a condition that the user must make true.
@@ -20,10 +20,11 @@ const (
 // same instant in every replay, however the run is split into calls of Advance.
 type Goal struct {
 	Says      string        // the description shown to users, as the author wrote it
-	Condition string        // the condition, which Hooks.Missing evaluates
+	Condition string        // the condition, in the syntax that the callback Hooks.Missing evaluates
 	Reached   protocol.Time // when the goal was reached; -1 while it is open
 	Lasting   bool          // the condition must hold all the time; see Promise
-	// The condition has been false since the goal was set. For a promise: it was false when the promise was added.
+	// missed is true if the condition has been false at some time since the goal was set. For a promise (a goal
+	// that must stay true), it is true if the condition was false when the promise was added.
 	missed bool
 }
 
@@ -34,7 +35,7 @@ type goals struct {
 	movedAt protocol.Time // time of the last change
 	judgeAt protocol.Time // state of the rate limit in judgeGoalsIfDue
 
-	wellAfter protocol.Time // see SetRecoveryTime
+	wellAfter protocol.Time // how long promises must hold until the service has recovered; see SetRecoveryTime
 }
 
 // SetGoal adds a goal.

@@ -1,14 +1,15 @@
 package sim
 
-// heldPageSize is the number of batches in a page. A snapshot copies the list of pages, and the world
-// then copies each page that it writes to; this size keeps the sum of both small.
+// heldPageSize is the number of batches in a page. Small pages make a snapshot expensive, because it copies the
+// list of pages. Large pages make a write expensive, because it copies a shared page. This size balances both
+// costs.
 const heldPageSize = 128
 
 // heldList is the list of tracked batches of one partition, oldest first. It is copy-on-write: a copy shares each
 // page with the original until either list writes to that page.
 type heldList struct {
 	pages []heldPage // all pages except the last are full
-	first int        // batches at the start of the first page that are no longer in the list
+	first int        // number of removed batches at the start of the first page
 	n     int
 }
 
@@ -76,8 +77,8 @@ func (l *heldList) truncate(n int) {
 	}
 }
 
-// share returns a copy that shares the pages. It does not write to l if l is itself an unchanged copy, so several
-// goroutines can copy the same snapshot.
+// share returns a copy of the list that shares its pages. If l is itself an unchanged copy, share does not write
+// to l. Several goroutines can therefore copy the same snapshot.
 func (l *heldList) share() heldList {
 	for i := range l.pages {
 		if l.pages[i].own {

@@ -5,7 +5,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// Limits on the history that a world stores for the picture.
+// Limits on the history that a world stores for display.
 const (
 	exchangesMost = 64 // requests to group coordinators, and their responses
 	erasMost      = 8  // generations or epochs per group
@@ -111,7 +111,7 @@ func (w *World) noteAssigned(ev *protocol.Event) {
 			kept = append(kept, o)
 		}
 	}
-	first, fresh := len(kept), map[protocol.TopicPartition]int{} // fresh maps each new partition to its index in kept
+	first, fresh := len(kept), map[protocol.TopicPartition]int{} // the map fresh gives each new partition's index in the slice kept
 	for _, t := range w.Assigned(ev.Bytes) {
 		topic, _ := w.engine.Topic(t.Topic)
 		for _, p := range t.Partitions {
@@ -131,7 +131,8 @@ func (w *World) noteAssigned(ev *protocol.Event) {
 			delete(fresh, o.TopicPartition)
 		}
 	}
-	// A cooperative rebalance leaves a partition without an owner for one generation, so search older eras too.
+	// A cooperative rebalance leaves a partition without an owner for one generation, so search older generations
+	// too.
 	l.lastOwners(n-1, fresh, func(e *Era, i, at int) {
 		last := e.Owners[i].Member
 		before[at-first], kept[at].Moved = last, w.MemberName(last) != w.MemberName(ev.Member)
@@ -156,9 +157,9 @@ func (e *Era) Owner(tp protocol.TopicPartition) *Owner {
 	return nil
 }
 
-// lastOwners finds the newest owner of each wanted partition in the first n eras, in one pass. For each owner it
-// calls found with the era, the index in Owners and the value from wanted. It deletes the found partitions from
-// wanted.
+// lastOwners finds the most recent owner of each partition in the map wanted. It searches the first n eras
+// (generations or epochs) in one pass. For each owner it calls the function found with the era, the index in
+// Era.Owners and the partition's value in the map. It deletes each found partition from the map.
 func (l *ledger) lastOwners(n int, wanted map[protocol.TopicPartition]int, found func(e *Era, i, value int)) {
 	for n--; n >= 0; n-- {
 		e := &l.eras[n]
@@ -178,7 +179,7 @@ func (a *account) markUnread(c *Consumer, now protocol.Time) {
 	}
 }
 
-// setUnread records that a consumer has stopped reading its partitions, or that it reads them again.
+// setUnread records that a consumer has stopped reading its partitions, or has resumed reading them.
 func (w *World) setUnread(c *Consumer, stopped bool) {
 	if c.ledger == nil {
 		return
@@ -194,7 +195,7 @@ func (w *World) setUnread(c *Consumer, stopped bool) {
 	}
 }
 
-// noteResumed records how long the partitions that were just assigned to a consumer had no reader.
+// noteResumed is called when a consumer was assigned partitions. It records how long each of them had no reader.
 func (w *World) noteResumed(c *Consumer, assigned []client.Fact) {
 	l := c.ledger
 	if l == nil || c.cfg.Assigned != nil {

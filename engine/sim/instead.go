@@ -2,7 +2,8 @@ package sim
 
 import "strings"
 
-// saferSettingsByPrefix maps a prefix of Breach.Setting to settings that may prevent the breach.
+// saferSettingsByPrefix maps a risky setting to safer settings that may prevent lost, duplicated or reordered
+// records. Each key is a prefix of Breach.Setting.
 var saferSettingsByPrefix = [...][2]string{
 	{"acks=", "acks=all"},
 	{"enable.auto.commit=true", "auto.commit.interval.ms=100 max.poll.records=1"}, // auto-commit happens only in poll
@@ -16,8 +17,8 @@ var saferSettingsByPrefix = [...][2]string{
 	{"auto.offset.reset=latest", "auto.offset.reset=earliest"},
 }
 
-// SaferSettings returns settings that may prevent the breach that setting allows, in the syntax of the command
-// "compare set". It returns "" if it has no suggestion.
+// SaferSettings takes a setting that allowed lost, duplicated or reordered records, and suggests settings that may
+// prevent this. The result has the syntax of the command "compare set". It is "" if there is no suggestion.
 func SaferSettings(setting string) string {
 	for _, i := range saferSettingsByPrefix {
 		if strings.HasPrefix(setting, i[0]) {
@@ -27,7 +28,8 @@ func SaferSettings(setting string) string {
 	return ""
 }
 
-// Cause returns a phrase that says how a breach came about. It returns "" if Setting alone says enough.
+// Cause returns a translatable phrase that says how the records came to be lost, duplicated or reordered. It
+// returns "" if the field Setting alone says enough.
 func (b *Breach) Cause() string {
 	switch {
 	case b.Verdict == Lost && b.Group == "" && b.Setting == "acks=1":

@@ -12,15 +12,15 @@ import (
 // so the check compares their timestamps. It runs only for topics in which a key can have changed its partition,
 // and costs nothing for other topics.
 
-// Repartitioned and OtherPartitioner are the values of Breach.Setting when the records of one key are in several
-// partitions: the topic got more partitions, or a producer does not use Java's default partitioner.
+// Repartitioned and OtherPartitioner are values of Breach.Setting. They say why the records of one key are in
+// several partitions: the topic got more partitions, or a producer does not use Java's default partitioner.
 const (
 	Repartitioned    = "kafka-topics --alter --partitions"
 	OtherPartitioner = "partitioner.class"
 )
 
-// keysMost is the maximum number of keys that a ledger tracks. With more keys, a new key replaces an old key, and
-// some late records are not detected.
+// keysMost is the maximum number of record keys that are tracked per group. With more keys, a new key replaces an
+// old key, and some late records are not detected.
 const keysMost = 2048
 
 // newestOfKey describes the newest record of one key that a group has processed.
@@ -36,7 +36,8 @@ func (k *newestOfKey) compare(o *newestOfKey) int {
 	return cmp.Or(cmp.Compare(k.hash, o.hash), cmp.Compare(k.check, o.check), cmp.Compare(k.topic, o.topic))
 }
 
-// scatteredBy returns the setting by which a key of the topic can be in several partitions, or "".
+// scatteredBy returns the reason why one key's records can be in several partitions of the topic, as a value for
+// Breach.Setting. It returns "" if there is no such reason.
 func (k *custody) scatteredBy(id protocol.TopicID) string {
 	if int(id) < len(k.topics) && len(k.topics[id]) > 0 {
 		return k.topics[id][0].scatteredBy
@@ -44,7 +45,8 @@ func (k *custody) scatteredBy(id protocol.TopicID) string {
 	return ""
 }
 
-// notePlacement checks whether the first record of an appended batch is in the default partition of its key.
+// notePlacement checks the first record of an appended batch: is it in the partition that the default partitioner
+// chooses for its key? If not, the topic's keys can be in several partitions.
 func (w *World) notePlacement(ev *protocol.Event, h *batch.Header) {
 	var r batch.Record
 	if h.Codec() != batch.None || w.custody.scatteredBy(ev.Topic) != "" {
@@ -58,8 +60,9 @@ func (w *World) notePlacement(ev *protocol.Event, h *batch.Header) {
 	}
 }
 
-// trackKeys stores the keys of the records in s, which a group is about to count as processed. It returns the
-// records that are late: the group has processed a newer record of the same key in another partition.
+// trackKeys stores the keys of the records in s, just before they are counted as processed. It returns the late
+// records. A record is late if the group has already processed a newer record of the same key in another
+// partition.
 func (w *World) trackKeys(l *ledger, a *account, s Offsets) (late stretches) {
 	if w.custody.scatteredBy(s.Topic) == "" {
 		return nil
@@ -88,8 +91,8 @@ func (w *World) trackKeys(l *ledger, a *account, s Offsets) (late stretches) {
 	return late
 }
 
-// trackKey stores a processed record as the newest of its key. If a newer record of the key is stored, it stores
-// nothing, and reports whether that record is in another partition.
+// trackKey stores a processed record as the newest record of its key, unless a newer record is already stored. It
+// reports whether the record is late: the newer record exists and is in another partition.
 func (l *ledger) trackKey(key []byte, s *Offsets, timestamp int64) (late bool) {
 	k := newestOfKey{uint32(protocol.Murmur2(key)), 2166136261, s.Topic, s.Partition, timestamp}
 	for _, c := range key {
@@ -99,7 +102,7 @@ func (l *ledger) trackKey(key []byte, s *Offsets, timestamp int64) (late bool) {
 	switch {
 	case found && l.keys[i].timestamp > timestamp:
 		return l.keys[i].partition != s.Partition
-	case found || len(l.keys) == keysMost: // replacing a neighbour keeps the list sorted
+	case found || len(l.keys) == keysMost: // overwriting the entry at the search position keeps the list sorted
 		l.keys[min(i, len(l.keys)-1)] = k
 	default:
 		l.keys = lists.InsertAt(l.keys, i, k)

@@ -2,9 +2,9 @@ package sim
 
 import "partita/engine/protocol"
 
-// LagStart returns the offset from which a group's lag in a partition counts, or -1 for the log start offset. That
-// is normally the committed offset. If auto.offset.reset has moved a simulated consumer beyond that offset, the
-// lag counts from the new position until a commit is visible, because the group will not read the records in between.
+// LagStart returns the offset from which a group's lag in a partition is measured, or -1 for the log start offset.
+// This is normally the committed offset. But auto.offset.reset can move a simulated consumer past the commit, and
+// the group never reads the skipped records. Then the result is the new position, until a new commit is visible.
 func (w *World) LagStart(group string, id protocol.TopicID, p protocol.Partition, committed protocol.Offset) protocol.Offset {
 	v, _ := w.engine.Partition(id, p)
 	if a := w.ledgerNamed(group).find(id, p); a != nil && a.resumed > max(committed, v.LogStart) {
@@ -13,8 +13,8 @@ func (w *World) LagStart(group string, id protocol.TopicID, p protocol.Partition
 	return committed
 }
 
-// Lag returns the number of records that a group still has to read and commit in a partition. committed is -1 if
-// the group has no committed offset. See LagStart.
+// Lag returns the number of records that a group still has to read and commit in a partition. The parameter
+// committed is -1 if the group has no committed offset. See LagStart.
 func (w *World) Lag(group string, id protocol.TopicID, p protocol.Partition, committed protocol.Offset) int64 {
 	v, _ := w.engine.Partition(id, p)
 	return v.Lag(w.LagStart(group, id, p, committed))

@@ -15,10 +15,10 @@ import (
 type ledger struct {
 	group    string
 	topics   [][]account // indexed by TopicID, then by partition
-	accounts int         // number of accounts, including those of deleted topics
+	accounts int         // number of per-partition entries, including those of deleted topics
 	counts   Tally
 	eras     []Era         // history of partition owners, oldest first
-	keys     []newestOfKey // sorted; see trackKeys
+	keys     []newestOfKey // the newest processed record of each key, sorted; see trackKeys
 	paused   protocol.Time // time without a reader, summed over all partitions
 	weight   int64         // memory in bytes; see weighLedger
 	onsets   GroupOnsets
@@ -34,7 +34,8 @@ const (
 	IdempotentSink      // stores the offset with the effect, so a repeat has no effect
 )
 
-// account returns the account of a partition, and creates it if needed. The pointer is valid until the next call.
+// account returns the group's processing counts for one partition, and creates them if needed. The pointer is
+// valid until the next call.
 func (l *ledger) account(id protocol.TopicID, p protocol.Partition) *account {
 	for int(id) >= len(l.topics) {
 		l.topics = append(l.topics, nil)
@@ -67,7 +68,7 @@ func (w *World) openLedger(id protocol.GroupID, name string) {
 }
 
 // closeLedger clears the generations and committed offsets of a deleted group. The counts of processed records
-// stay, because a new group of the same name is the same application and may process the records again.
+// stay. A new group of the same name is treated as the same application, and may process the records again.
 func (w *World) closeLedger(id protocol.GroupID) {
 	l := w.ledgerAt(id)
 	if l == nil {
@@ -86,8 +87,8 @@ func (w *World) closeLedger(id protocol.GroupID) {
 	w.forgetLedgers(id)
 }
 
-// ledgerNamed returns the ledger of a group, or nil. A deleted group keeps its ledger, because it may be created
-// again.
+// ledgerNamed returns the record counts (ledger) of a group, or nil. A deleted group keeps its ledger, because the
+// group may be created again.
 func (w *World) ledgerNamed(group string) *ledger {
 	for _, list := range [...][]*ledger{w.early, w.ledgers} {
 		for i := len(list) - 1; i >= 0; i-- {
@@ -99,8 +100,8 @@ func (w *World) ledgerNamed(group string) *ledger {
 	return nil
 }
 
-// countPassedOver reports the unread records before offset to as lost or skipped, because the group continues at
-// that offset.
+// countPassedOver is called when a group jumps ahead to the given offset. It reports the unread records before
+// that offset as lost or skipped.
 func (w *World) countPassedOver(l *ledger, a *account, to protocol.Offset, b *Breach) {
 	from := max(a.end, a.committed)
 	list := w.withoutLoans(a.withoutCounted(stretches{}.add(from, to)).minus(a.unknown), l.group, b.Topic, b.Partition)
@@ -115,9 +116,9 @@ func (w *World) countPassedOver(l *ledger, a *account, to protocol.Offset, b *Br
 	w.reportBreach(b)
 }
 
-// openNewPartitions starts counting at offset 0 of a topic's new partitions, for every group that subscribes to
-// the topic. A group is expected to read even the records that are written before its consumers discover a
-// partition.
+// openNewPartitions starts tracking a topic's new partitions at offset 0, for every group that subscribes to the
+// topic. Records can be written before the consumers discover a partition, and the group is expected to read those
+// too.
 func (w *World) openNewPartitions(topic protocol.TopicID, partitions int64) {
 	name := w.engine.TopicName(topic)
 	for _, c := range w.consumers {
@@ -140,8 +141,8 @@ type processed struct {
 	at   protocol.Offset
 }
 
-// noteRun counts processed records of one batch. If they are newer than all records processed so far, it counts
-// them at once. Otherwise it checks each record and its key.
+// noteRun counts a range of processed records from one batch. If they are newer than all records processed so far,
+// it counts them in one step. Otherwise it checks each record and its key.
 func (w *World) noteRun(c *Consumer, l *ledger, a *account, f *client.Fact) {
 	n := int64(f.End - f.Offset)
 	if f.Offset >= a.end && n <= window && !w.handsOver {
@@ -169,7 +170,8 @@ func (w *World) noteRun(c *Consumer, l *ledger, a *account, f *client.Fact) {
 	}
 }
 
-// noteProcessed counts one processed record, and reports a breach if the record is a duplicate or out of order.
+// noteProcessed counts one processed record. If the record is a duplicate or out of order, it reports that
+// problem.
 func (w *World) noteProcessed(c *Consumer, l *ledger, a *account, f *client.Fact) {
 	w.work++
 	again := a.count(f.Offset) > 0
@@ -207,7 +209,7 @@ func (w *World) noteProcessed(c *Consumer, l *ledger, a *account, f *client.Fact
 		w.reportScattered(l, scattered, b)
 	}
 	if b.Verdict != Live {
-		told := b // only this copy escapes, so normal records allocate nothing
+		told := b // only this copy escapes to the heap, so normal records allocate nothing
 		w.reportBreach(&told)
 	}
 	if a.by == c && f.Offset <= a.last {
@@ -266,8 +268,8 @@ func (w *World) isLateFromErrorTopic(f *client.Fact) (late bool) {
 	return w.isOvertaken(l.account(t.ID, from.Partition), &from)
 }
 
-// sharesPartitionByAssign reports whether another consumer of c's group also reads the partition of f, because one
-// of the two consumers uses assign().
+// sharesPartitionByAssign reports whether c and another consumer of its group both read the partition of f. This
+// can happen if one of the two uses assign().
 func (w *World) sharesPartitionByAssign(c *Consumer, f *client.Fact) bool {
 	name := w.engine.TopicName(f.ID)
 	at := protocol.TopicPartition{Topic: name, Partition: f.Partition}
@@ -306,7 +308,7 @@ func (c *Consumer) settingBehindBreach() string {
 		return "threads.commit=highest"
 	case c.cfg.App.Output != "" && !c.cfg.App.ExactlyOnce:
 		return "processing.guarantee=at_least_once"
-	case c.cfg.App.ErrorTopic != "": // it commits after the write to the error topic is acknowledged
+	case c.cfg.App.ErrorTopic != "": // with an error topic, the consumer commits after that write is acknowledged
 		return permittedBy[client.CommitAfter]
 	}
 	return permittedBy[c.cfg.App.Commit]
@@ -336,8 +338,8 @@ func (w *World) isOvertaken(a *account, f *client.Fact) bool {
 	return false
 }
 
-// noteLoss is called when a consumer gives up a partition. It reports as lost the records that the group has
-// committed past without processing them.
+// noteLoss is called when a consumer gives up a partition. It finds the records that the group has committed but
+// never processed, and reports them as lost.
 func (w *World) noteLoss(c *Consumer, id protocol.TopicID, p protocol.Partition) {
 	if c.ledger == nil {
 		return
@@ -382,7 +384,7 @@ func (w *World) noteMoves(c *Consumer) {
 }
 
 // noteOffsetGone records that a group's committed offset expired or was deleted. If the group then reads records
-// again, the breach names this cause.
+// again, the report of the duplicates names this cause.
 func (w *World) noteOffsetGone(ev *protocol.Event) {
 	l := w.ledgerAt(ev.Group)
 	if l == nil || ev.Topic == 0 || int(ev.Topic) >= len(l.topics) {
@@ -394,14 +396,14 @@ func (w *World) noteOffsetGone(ev *protocol.Event) {
 	}
 }
 
-// Tally holds the totals of one group's ledger.
+// Tally holds the record counts of one group.
 type Tally struct {
 	Duplicates  int64 // how many times a record was processed again
-	Lost        int64 // records committed but not processed so far, and no longer in any consumer
+	Lost        int64 // records that are committed but unprocessed, and that no consumer still holds
 	Skipped     int64 // records not read so far, because the group started at a later offset
 	Disorder    int64 // records that a consumer processed after a later record of the partition
 	KeyDisorder int64 // records processed after a later record of the same key
-	Effects     int64 // side effects outside the cluster, by consumers with a sink
+	Effects     int64 // side effects outside the cluster; only consumers with sink= have them
 	Repeats     int64 // side effects that were repeated for the same record
 	Revoked     int64 // partitions that members gave up in an orderly way
 	Dropped     int64 // partitions that members lost without a chance to commit

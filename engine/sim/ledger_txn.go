@@ -26,9 +26,9 @@ func (w *World) hasOpenTxn(c *Consumer) (open bool) {
 	return open
 }
 
-// noteTxnDecided stores whether a consumer's transaction commits or aborts. A new coordinator repeats the decision
-// if markers are missing, and the consumer may be in its next transaction by then. The repeat is recognized by its
-// epoch, because each transaction has its own (KIP-890).
+// noteTxnDecided stores whether a consumer's transaction commits or aborts. If markers are missing, a new
+// coordinator repeats the decision, possibly during the consumer's next transaction. Such a repeat is ignored. It
+// is recognized by its epoch, because each transaction has its own epoch (KIP-890).
 func (w *World) noteTxnDecided(ev *protocol.Event) {
 	for _, c := range w.consumers {
 		ended := c.ending == 0 && c.producerID == ev.Aux && c.epoch == ev.Epoch
@@ -38,9 +38,10 @@ func (w *World) noteTxnDecided(ev *protocol.Event) {
 	}
 }
 
-// noteTxnOutcome ends a transaction when the consumer receives its outcome. If the coordinator stops right after
-// its response, only the next coordinator reports the commit, with the transaction's epoch plus one. That late
-// report must not end the consumer's next transaction.
+// noteTxnOutcome ends a transaction when the consumer learns that it was committed or aborted. The coordinator may
+// stop right after its response. The next coordinator then reports the commit late, with the transaction's epoch
+// plus one. noteTxnOutcome stores that epoch, so that the late report does not end the consumer's next
+// transaction.
 func (w *World) noteTxnOutcome(c *Consumer, f *client.Fact) {
 	committed := f.Kind == client.FactTxnCommitted
 	if committed && len(c.inTxn) > 0 {
@@ -50,7 +51,7 @@ func (w *World) noteTxnOutcome(c *Consumer, f *client.Fact) {
 }
 
 // noteTxnMarked ends a transaction when its first marker is written, which proves that the decision is replicated.
-// The consumer may already have received the outcome and begun its next transaction.
+// By then, the consumer may already know the result and have begun its next transaction.
 func (w *World) noteTxnMarked(producerID int64) {
 	for _, c := range w.consumers {
 		if c.ending != 0 && c.producerID == producerID {
@@ -59,8 +60,8 @@ func (w *World) noteTxnMarked(producerID int64) {
 	}
 }
 
-// endTxn counts the records that a consumer processed in a transaction if the transaction was committed. If it was
-// aborted, endTxn discards them.
+// endTxn handles the records that a consumer processed in a transaction. It counts them if the transaction was
+// committed, and discards them if it was aborted.
 func (w *World) endTxn(c *Consumer, committed bool) {
 	for i := range c.inTxn {
 		if p := &c.inTxn[i]; committed && c.ledger != nil {

@@ -36,7 +36,7 @@ type link struct {
 // packet is one request or one response in flight. Packets are reused, together with their batch buffer.
 type packet struct {
 	link    *link
-	way     int32 // index in link.network.ways
+	way     int32 // the route to the broker, as an index into link.network.ways
 	broker  int32 // the broker that the client addressed; 0 means any
 	token   protocol.Token
 	cmd     protocol.Command // the request; nil for a response
@@ -111,8 +111,8 @@ func (w *World) freePacket(p *packet) {
 	w.spare = append(w.spare, p)
 }
 
-// wayBits is the number of low bits in a request's token that hold its index in network.ways. The response takes
-// the same route.
+// wayBits is the number of low bits in a request's token that identify its route (an index into network.ways). The
+// response uses these bits to take the same route.
 const wayBits = 4
 
 // send sends a request to a broker. Broker 0 means any broker that is up.
@@ -193,7 +193,7 @@ func (w *World) pickBroker(c *network) int32 {
 }
 
 // storeCommand stores a request in the packet. It copies Produce and Metadata requests, because a producer reuses
-// them after Sent. A consumer allocates each request, so other types need no copy.
+// them after it has sent them. A consumer allocates each request, so other types need no copy.
 func (p *packet) storeCommand(cmd protocol.Command) {
 	p.cmd = cmd
 	switch c := cmd.(type) {
@@ -229,15 +229,15 @@ func (w *World) deliver(p *packet) {
 		}
 		l.machine.Reply(w.now, &p.reply)
 		if _, fetched := p.reply.Body.(*protocol.FetchReply); !fetched && p.reply.Body != nil {
-			w.stirred = true // a fetch response sets this flag through its facts instead
+			w.stirred = true // not for fetch responses: the consumer's own events set this flag for them
 		}
 	}
 	w.freePacket(p)
 	w.drainMachine(l)
 }
 
-// drainMachine handles a client's new facts, sends its new requests, and schedules its next wake-up. Call it after
-// every call of the client's state machine.
+// drainMachine handles a client's new events (facts), sends its new requests, and schedules its next wake-up. Call
+// it after every call of the client's state machine.
 func (w *World) drainMachine(l *link) {
 	if !l.open {
 		return
@@ -258,9 +258,9 @@ func (w *World) drainMachine(l *link) {
 	}
 }
 
-// scheduleWake makes sure that a link is woken no later than at. It adds nothing if an earlier wake-up is
-// scheduled, because the link schedules again when it wakes. So a busy client has two or three wake-ups on the
-// agenda, not one for the timeout of every request.
+// scheduleWake makes sure that a client wakes up no later than the given time. If an earlier wake-up is scheduled,
+// it adds nothing, because the client schedules again when it wakes. So a busy client has two or three scheduled
+// wake-ups, not one for the timeout of every request.
 func (w *World) scheduleWake(l *link, at protocol.Time) {
 	if n := len(l.wakes); n > 0 && l.wakes[n-1] <= at {
 		return

@@ -7,12 +7,12 @@ import (
 	"partita/engine/protocol"
 )
 
-// loansMost is the maximum number of loans in a world. A tab has two or three loans for each partition in which it
-// lags.
+// loansMost is the maximum number of loans in a world. A loan is a range of records that a tab has received but
+// not yet reported on. A tab has two or three loans for each partition in which it lags.
 const loansMost = 4096
 
-// Loans returns the records that tabs have received but not reported on, oldest first. The slice is valid until
-// the next NoteReading.
+// Loans returns the ranges of records that tabs have received but not yet reported as processed or dropped, oldest
+// first. The slice is valid until the next NoteReading.
 func (w *World) Loans() []Loan { return w.outside.loans }
 
 // findTab returns the index at which a tab is, or belongs, in the sorted list of tabs.
@@ -43,7 +43,8 @@ func (w *World) nameTab(r *Reading) bool {
 	return true
 }
 
-// forgetTab removes a tab, and reports whether it existed. The outcome of its unreported records stays unknown.
+// forgetTab removes a tab, and reports whether it existed. For the records that the tab has not reported on, it
+// stays unknown whether they were processed.
 func (w *World) forgetTab(id protocol.Session) bool {
 	i := w.tabAt(id)
 	if i < 0 {
@@ -54,7 +55,8 @@ func (w *World) forgetTab(id protocol.Session) bool {
 	return true
 }
 
-// writeOffLoans removes all loans of a tab, and counts their records as unreported.
+// writeOffLoans stops waiting for a tab's reports about the records that it has received (its loans). Those
+// records then count as unreported.
 func (w *World) writeOffLoans(id protocol.Session) {
 	w.outside.loans = slices.DeleteFunc(w.outside.loans, func(l Loan) bool {
 		if l.Reader == id {
@@ -66,7 +68,8 @@ func (w *World) writeOffLoans(id protocol.Session) {
 	})
 }
 
-// accountOf returns a group's ledger and its account of a partition, or nil if the group has no ledger.
+// accountOf returns a group's record counts (its ledger) and their entry for one partition. It returns nil if the
+// group has no ledger.
 func (w *World) accountOf(group string, s *Offsets) (*ledger, *account) {
 	l := w.ledgerNamed(group)
 	if l == nil {
@@ -77,8 +80,8 @@ func (w *World) accountOf(group string, s *Offsets) (*ledger, *account) {
 	return l, a
 }
 
-// addLoan records that a range of offsets was sent to a tab. If the world then has too many loans, it writes off
-// the loans of the tab that has the most.
+// addLoan records that a range of offsets was sent to a tab (a loan). If the world then has too many loans, it
+// drops all loans of the tab with the most loans. Those records count as unreported.
 func (w *World) addLoan(r *Reading) bool {
 	o, i := &w.outside, w.tabAt(r.Reader)
 	if i < 0 {
@@ -108,8 +111,8 @@ func (w *World) boundLoans() {
 	w.writeOffLoans(most)
 }
 
-// removeLoans removes each offset in r from the tab's oldest loan that contains the offset. It returns the removed
-// parts.
+// removeLoans removes the offsets in r from the ranges that were sent to the tab (its loans). If several loans
+// contain an offset, it uses the oldest. It returns the removed parts.
 func (w *World) removeLoans(r *Reading) (taken []Loan) {
 	loans, wanted := w.outside.loans, stretches{{r.First, r.End}}
 	for i := 0; i < len(loans) && len(wanted) > 0; i++ {

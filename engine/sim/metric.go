@@ -5,8 +5,9 @@ import (
 	"partita/engine/protocol"
 )
 
-// Metrics and promises are what an on-call engineer monitors. Both are evaluated only at whole seconds of virtual
-// time, so the results do not depend on how a run is split into calls of Advance.
+// An on-call engineer monitors metrics and promises (conditions that must stay true). Both are evaluated only at
+// whole seconds of virtual time. The results therefore do not depend on the step size with which Advance is
+// called.
 const (
 	watchMs protocol.Time = 1000
 	// MetricMs is the time from one value of a metric to the next, in ms.
@@ -29,7 +30,7 @@ type Metric struct {
 	since  protocol.Time
 }
 
-// measure defines how a metric is computed. For a rate, read returns a cumulative counter.
+// measure defines how a metric is computed. For a rate, the function read returns a cumulative counter.
 type measure struct {
 	name string
 	of   string // the scope: "group", "topic", "producer", or empty for the whole cluster
@@ -66,9 +67,9 @@ func MetricNames() []string {
 	return names
 }
 
-// MetricOf returns the scope of a metric: "group", "topic", "producer", or "" for the whole cluster. all reports
-// whether the metric is available for the whole cluster, as topic metrics also are. ok is false for an unknown
-// name.
+// MetricOf returns the scope of a metric: "group", "topic", "producer", or "" for the whole cluster. The result
+// all is true if the metric can be measured for the whole cluster; topic metrics can too. ok is false for an
+// unknown name.
 func MetricOf(name string) (of string, all, ok bool) {
 	if m := measureNamed(name); m != nil {
 		return m.of, m.of == "" || m.of == "topic", true
@@ -85,7 +86,7 @@ func measureNamed(name string) *measure {
 	return nil
 }
 
-// AddMetric starts sampling a metric for the group, topic or producer named of.
+// AddMetric starts sampling a metric. The parameter of names the group, topic or producer to measure.
 func (w *World) AddMetric(name, of string) {
 	m := measureNamed(name)
 	n := len(w.metrics)
@@ -95,8 +96,8 @@ func (w *World) AddMetric(name, of string) {
 // Metrics returns the sampled metrics in the order in which they were added. The caller must not modify the slice.
 func (w *World) Metrics() []Metric { return w.metrics }
 
-// checkMetricsAndPromises checks the promises and samples the due metrics for each whole second before the given
-// time that is not handled yet.
+// checkMetricsAndPromises catches up to the given time, in whole seconds. For each second, it checks the promises
+// (conditions that must stay true) and samples the due metrics.
 func (w *World) checkMetricsAndPromises(before protocol.Time) {
 	if len(w.metrics) == 0 && len(w.goals.list) == 0 {
 		return
@@ -182,7 +183,7 @@ func (w *World) ofProducer(name string, count func(*Producer) int64) int64 {
 	return 0
 }
 
-// countPartitions counts the partitions for which holds returns true. It includes internal topics.
+// countPartitions counts the partitions that satisfy the given predicate. It includes internal topics.
 func (w *World) countPartitions(holds func(*engine.TopicView, *engine.PartitionView) bool) (n int64) {
 	w.engine.Topics(func(t engine.TopicView) bool {
 		for p := range protocol.Partition(t.Partitions) {

@@ -2,16 +2,16 @@ package sim
 
 import "partita/engine/lists"
 
-// addMilestoneIfDue takes a snapshot (a milestone) if enough work and time have passed since the last one. Its
-// cost grows with the number of shared memory blocks, so a large world takes snapshots less often.
+// addMilestoneIfDue takes a snapshot (a milestone) if enough work and time have passed since the last snapshot. A
+// snapshot's cost grows with the number of shared memory blocks, so a large world takes snapshots less often.
 func (t *Timeline) addMilestoneIfDue() {
 	if t != nil && t.world.Worked()-t.lastWork >= max(milestoneWork, blockWork*t.footprint.newest) && t.world.now-t.lastMilestone >= milestoneMs {
 		t.addMilestone()
 	}
 }
 
-// addMilestone takes a snapshot of the world, unless the timeline already has one near this position. If a limit
-// is then exceeded, it drops the least useful milestones.
+// addMilestone takes a snapshot of the world (a milestone), unless the timeline already has one near this
+// position. If a limit is then exceeded, it drops the least useful snapshots.
 func (t *Timeline) addMilestone() {
 	here := t.place()
 	t.lastWork, t.lastMilestone = t.world.Worked(), t.world.now
@@ -37,16 +37,17 @@ func (t *Timeline) addMilestone() {
 	}
 }
 
-// Bytes returns about how much memory would be freed without the milestones. Memory that several
-// milestones share counts once, and memory that the world also holds does not count.
+// Bytes returns about how much memory would be freed by dropping the timeline's snapshots (milestones). Memory
+// that several snapshots share counts once. Memory that the world also holds does not count.
 func (t *Timeline) Bytes() int64 {
 	extra, _ := t.footprint.extraBytes(t.world, nil)
 	return extra
 }
 
-// tooLarge reports whether the milestones use too much memory. After a seek backwards, the state at the end of the
-// run does not count, because the world needs that memory again when it replays. The limit grows with the logs,
-// because the milestones of a long run track every batch, which takes up to half the size of the logs.
+// tooLarge reports whether the timeline's snapshots (milestones) use too much memory. After a seek backwards, the
+// latest snapshot does not count, because the world needs that memory again when it replays. The limit grows with
+// the size of the logs. The reason is that snapshots track every batch, which takes up to half as much memory as
+// the logs.
 func (t *Timeline) tooLarge() bool {
 	var end *Snapshot
 	if last := t.latestMilestone(func(*milestone) bool { return true }); last.worked > t.world.Worked() {
@@ -56,14 +57,14 @@ func (t *Timeline) tooLarge() bool {
 	return extra > t.limit+min(held/2, 2*t.limit)
 }
 
-// nearPart defines where milestones are kept closer together: within 1/nearPart of the run's length from the
-// current position.
+// nearPart defines the area around the current position in which snapshots are kept closer together. The area
+// extends 1/nearPart of the timeline's length in each direction.
 const nearPart = 16
 
-// leastUseful returns the index of the milestone to drop. It prefers a milestone of another branch, and then the
-// milestone whose removal leaves the smallest gap. Gaps near the current position weigh more, so that stepping
-// back is fast. Elsewhere the gaps become equal, which keeps the longest seek short. The first, the last and the
-// most recently added milestone are never dropped; if only these remain, it returns -1.
+// leastUseful returns the index of the snapshot (milestone) to drop. It prefers a snapshot of another branch.
+// Otherwise it picks the snapshot whose removal leaves the smallest gap, which keeps the longest seek short. Gaps
+// near the current position count as larger, so that stepping back is fast. It never picks the first, the last or
+// the most recently added snapshot; if only these remain, it returns -1.
 func (t *Timeline) leastUseful() int {
 	newest := len(t.milestones) - 1
 	order := make([]int, len(t.milestones))

@@ -8,7 +8,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// widestGap returns the largest amount of work between two adjacent milestones. A seek replays at most that much.
+// widestGap returns the largest amount of work between two adjacent snapshots (milestones). A seek replays at most
+// that much.
 func (t *Timeline) widestGap() (gap int64) {
 	var worked []int64
 	for i := range t.milestones {
@@ -21,8 +22,9 @@ func (t *Timeline) widestGap() (gap int64) {
 	return gap
 }
 
-// TestMilestonesStayEven checks that the milestones stay spread over the whole run when memory is short. A seek
-// backwards must not drop milestones, although the later records then exist only in them.
+// TestMilestonesStayEven checks that the timeline's snapshots stay evenly spread when memory is short. After a
+// seek backwards, the later records exist only in snapshots. That extra memory must not cause snapshots to be
+// dropped.
 func TestMilestonesStayEven(t *testing.T) {
 	const limit = 1_600_000
 	w := New(Config{Seed: 1, LatencyMs: 10})

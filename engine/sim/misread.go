@@ -14,15 +14,15 @@ type Stretch struct {
 	Skipped    bool            // Times is 0 because the group started at a later offset
 }
 
-// Misread returns the offsets, starting at from, that a group did not process exactly once. These records were
-// processed several times, skipped, or committed without being processed. It covers simulated consumers and the
-// reports of tabs, for the last 65,536 offsets.
+// Misread returns the offsets that a group did not process exactly once, starting at the given offset. These
+// records were processed several times, skipped, or committed without being processed. It covers simulated
+// consumers and the reports of tabs, for the last 65,536 offsets.
 func (w *World) Misread(group string, id protocol.TopicID, p protocol.Partition, from protocol.Offset) (list []Stretch) {
 	a := w.ledgerNamed(group).find(id, p)
 	if a == nil {
 		return nil
 	}
-	if a.counts.len() > 0 { // without counts, every record was processed once
+	if a.counts.len() > 0 { // an account has no per-offset counts while every record was processed once
 		for o := max(from, a.base); o < a.end; o++ {
 			n := int(a.count(o))
 			if last := len(list) - 1; last >= 0 && list[last].End == o && list[last].Times == n {
@@ -47,14 +47,15 @@ func (w *World) Misread(group string, id protocol.TopicID, p protocol.Partition,
 	return list
 }
 
-// missedOffsets returns the tracked offsets, starting at from, that were committed but never processed. It
-// excludes records that a consumer can still process, and offsets that are never delivered to an application.
+// missedOffsets returns the tracked offsets that were committed but never processed, starting at the given offset.
+// It excludes records that a consumer can still process, and offsets that are never delivered to an application.
 func (w *World) missedOffsets(group string, id protocol.TopicID, p protocol.Partition, a *account, from protocol.Offset) stretches {
 	return w.withoutHidden(w.unprocessed(group, id, p, a, from, a.committed), id, p)
 }
 
-// unprocessed is like missedOffsets for the range from first to end. It includes offsets that are never delivered,
-// such as transaction markers.
+// unprocessed returns the offsets in [first, end) that the group has committed but not processed. It excludes
+// records that a consumer can still process. It includes offsets that are never delivered, such as transaction
+// markers.
 func (w *World) unprocessed(group string, id protocol.TopicID, p protocol.Partition, a *account, first, end protocol.Offset) stretches {
 	if v, ok := w.engine.Partition(id, p); ok {
 		end = min(end, v.LogEnd) // the log may have been truncated

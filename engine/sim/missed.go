@@ -28,8 +28,8 @@ func (l *ledger) countMissed(a *account, list stretches, verdict Verdict) {
 	}
 }
 
-// healMissed is called when a group processes the records in b's partition from first to end for the first time.
-// Those records no longer count as lost or skipped.
+// healMissed is called when a group processes the records in [first, end) for the first time; b names the
+// partition. Those records no longer count as lost or skipped.
 func (w *World) healMissed(l *ledger, a *account, b *Breach, first, end protocol.Offset) {
 	m := a.mishaps
 	if m == nil || m.lost.records+m.skipped.records == 0 {
@@ -54,8 +54,9 @@ func (w *World) healMissed(l *ledger, a *account, b *Breach, first, end protocol
 	}
 }
 
-// healBreaches marks n records before offset end as healed, in the breaches with the group and partition of like.
-// It starts with the breach that is nearest to end, and removes each breach that has healed completely.
+// healBreaches updates the reported losses (breaches) after n missed records below the offset end were processed.
+// The parameter like gives the group and the partition. healBreaches starts with the breach that is nearest to
+// that offset, and removes each breach that has no missed records left.
 func (k *custody) healBreaches(like *Breach, verdict Verdict, end protocol.Offset, n int64) {
 	for n > 0 {
 		nearest := -1

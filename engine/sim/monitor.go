@@ -45,18 +45,18 @@ var Invariants = []struct {
 // flushing is the setting that allows a broker to lose unflushed records in a power failure.
 const flushing = "log.flush.interval.messages"
 
-// Monitor observes a world and records the first invariant violation. A loss, duplicate or reordering that a
-// setting allows is not a violation. Excused counts these cases per setting.
+// Monitor observes a world and records the first invariant violation. A loss, duplicate or reordering is not a
+// violation if a setting allows it. The field Excused counts these cases per setting.
 type Monitor struct {
 	Excused map[string]int64
-	// Promised says that committed offsets are never changed manually and that no record is deleted before it is
-	// read. The monitor then enforces processing.guarantee=exactly_once.
+	// Promised is the caller's guarantee that committed offsets are never changed manually, and that no record is
+	// deleted before it is read. If it is true, the monitor enforces processing.guarantee=exactly_once.
 	Promised bool
 
 	world   *World
 	err     error
 	unclean bool     // an unclean election has happened in some partition
-	claimed []Breach // breaches that checkBreach has not verified yet
+	claimed []Breach // reported losses, duplicates and reorderings that checkBreach has yet to verify
 	parts   map[topicPart]*monitoredPartition
 	owners  map[ownership]string
 	groups  map[protocol.GroupID]int32 // the current generation of each group
@@ -146,7 +146,7 @@ func (m *Monitor) topicPartition(id protocol.TopicID, p protocol.Partition) prot
 }
 
 // checkWatermark checks that a partition's high watermark has not fallen, and returns the updated state. Do not
-// call it from OnEvent, because the cluster's state is then ahead of the events that are still pending.
+// call it from OnEvent: at that time, the cluster's state already includes events that the monitor has not seen.
 func (m *Monitor) checkWatermark(id protocol.TopicID, p protocol.Partition) (*monitoredPartition, protocol.TopicPartition) {
 	s, at := m.stateOf(id, p), m.topicPartition(id, p)
 	v, ok := m.world.engine.Partition(id, p)

@@ -151,8 +151,8 @@ func (m *Monitor) checkAppend(ev *protocol.Event) {
 	}
 }
 
-// cut forgets the transaction state from an offset on. A new leader writes at that offset, so its log never had
-// the old records.
+// cut forgets the transaction state at and above an offset. It is called when a new leader writes at that offset,
+// which shows that the new leader never had the old records.
 func (s *monitoredPartition) cut(from protocol.Offset) {
 	maps.DeleteFunc(s.open, func(_ int64, first protocol.Offset) bool { return first >= from })
 	s.aborted = lists.RemoveFunc(s.aborted, func(a span) bool {
@@ -220,8 +220,8 @@ func (m *Monitor) checkProcessed(c *Consumer, f *client.Fact) {
 	}
 }
 
-// Check verifies all high watermarks and all new breaches, and returns the first violation so far. Call it after
-// every step, or every few steps.
+// Check verifies all high watermarks and all newly reported losses, duplicates and reorderings. It returns the
+// first violation so far. Call it after every step, or every few steps.
 func (m *Monitor) Check() error {
 	m.world.engine.Topics(func(t engine.TopicView) bool {
 		for p := range protocol.Partition(t.Partitions) {
@@ -236,8 +236,8 @@ func (m *Monitor) Check() error {
 	return m.err
 }
 
-// checkBreach checks that the configuration really allows a breach. If so, it counts the breach in Excused.
-// Otherwise it records a violation.
+// checkBreach checks that the configuration really allows a reported loss, duplicate or reordering. If so, it
+// counts the case in Monitor.Excused. Otherwise it records a violation.
 func (m *Monitor) checkBreach(b *Breach) {
 	rule, permitted := AckedKept, false
 	acks, idempotent := int16(-1), true // defaults for the console and for removed producers
@@ -276,7 +276,8 @@ func (m *Monitor) checkBreach(b *Breach) {
 		b.Verdict.String()+" at offset "+itoa(int64(b.Offset))+" of "+b.Client+", as "+b.Setting+" is said to permit")
 }
 
-// breaksExactlyOnce reports whether a breach in a group violates processing.guarantee=exactly_once.
+// breaksExactlyOnce reports whether a group's lost or duplicated records violate
+// processing.guarantee=exactly_once.
 func (m *Monitor) breaksExactlyOnce(b *Breach) bool {
 	c := m.world.Consumer(b.Client)
 	if v, _ := m.world.engine.Partition(b.Topic, b.Partition); v.LogStart > 0 || b.Verdict == Skipped {

@@ -36,8 +36,8 @@ func (w *World) MemberConsumer(id protocol.MemberID) *Consumer {
 	return nil
 }
 
-// Outlived reports whether a member's consumer has restarted since it joined. The coordinator keeps the old member
-// until its session times out.
+// Outlived reports whether a member's consumer has restarted since the member joined. The coordinator keeps such
+// an old member until its session times out.
 func (w *World) Outlived(id protocol.MemberID) bool {
 	m := w.findMember(id)
 	return m != nil && m.consumer != nil && m.session != m.consumer.link.session
@@ -77,8 +77,8 @@ func PersonName(member string) string {
 	return member
 }
 
-// namesKept is the minimum number of member names that stay after the members are gone, because sentences may
-// still mention them.
+// namesKept is how many names of former members the world keeps, at least. Event sentences may still mention these
+// members.
 const namesKept = 500
 
 // findMember returns the name entry of a member, or nil if the member is unknown or its entry was dropped.
@@ -90,7 +90,7 @@ func (w *World) findMember(id protocol.MemberID) *memberName {
 	return &w.members[i]
 }
 
-// forgetMembers drops the names of former members, except for the newest namesKept entries.
+// forgetMembers drops the names of former members. It keeps the newest entries; namesKept says how many.
 func (w *World) forgetMembers() {
 	last := len(w.members) - namesKept
 	kept := w.members[:0:0]

@@ -11,7 +11,7 @@ type Faults struct {
 	Drop      int64 // probability that TCP gives up and the packet never arrives
 	Duplicate int64 // probability that a packet arrives twice
 	Reorder   int64 // probability that a packet arrives after later packets
-	Delay     int64 // probability that a packet is DelayMs late, and blocks later packets
+	Delay     int64 // probability that a packet is delayed by DelayMs, which holds up later packets
 	DelayMs   int64
 	JitterMs  int64 // maximum random delay added to every packet
 }
@@ -28,8 +28,8 @@ type network struct {
 	latency protocol.Time
 	skew    protocol.Time // the client's wall clock minus the world's
 	user    string        // the client's principal; empty if not set
-	faults  [2]Faults     // initial faults of each new way, per direction
-	cut     [2]bool       // initial cuts of each new way, per direction
+	faults  [2]Faults     // per direction, the faults that each new route to a broker starts with
+	cut     [2]bool       // per direction, whether each new route to a broker starts as cut
 	ways    []way
 	chosen  []RequestFault
 	chance  rand.PCG
@@ -52,7 +52,7 @@ func (w *World) newNetwork() *network {
 	return c
 }
 
-// way returns the index of the way to a broker, and creates the way if needed.
+// way returns the index of the route (way) to a broker, and creates the route if needed.
 func (c *network) way(broker int32) int {
 	for i := range c.ways {
 		if c.ways[i].broker == broker {
@@ -63,8 +63,8 @@ func (c *network) way(broker int32) int {
 	return len(c.ways) - 1
 }
 
-// each calls do for the way to one broker. For broker 0 it calls do for all ways, and for the defaults of future
-// ways.
+// each calls the function do for the route to one broker. For broker 0 it calls the function for all routes, and
+// for the defaults of future routes.
 func (c *network) each(broker int32, do func(f *[2]Faults, cut *[2]bool)) {
 	if broker == 0 {
 		do(&c.faults, &c.cut)

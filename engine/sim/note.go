@@ -5,10 +5,10 @@ import (
 	"partita/engine/protocol"
 )
 
-// This file dispatches the facts of simulated clients and the events of the cluster to the ledgers, custody and
-// history.
+// This file dispatches the events of simulated clients (facts) and the events of the cluster. They go to the
+// groups' record counts (ledgers), the batch tracking (custody) and the history.
 
-// handleFacts processes and clears the facts that a link's client has reported.
+// handleFacts processes and clears the events (facts) that a simulated client has reported.
 func (w *World) handleFacts(l *link) {
 	facts := l.machine.Facts()
 	if len(facts) == 0 {
@@ -45,7 +45,7 @@ func (w *World) handleConsumerFacts(c *Consumer, facts []client.Fact) {
 	}
 }
 
-// noteFact updates the group's ledger with a fact of a simulated consumer.
+// noteFact updates the group's record counts (ledger) after an event of a simulated consumer.
 func (w *World) noteFact(c *Consumer, f *client.Fact) {
 	if c.ledger == nil || f.Kind == client.FactJoined {
 		c.ledger = w.ledgerNamed(c.Group)
@@ -83,7 +83,7 @@ func (w *World) noteFact(c *Consumer, f *client.Fact) {
 		if !w.hasOpenTxn(c) {
 			c.inTxn = c.inTxn[:0] // the transaction never reached the cluster, or its state was lost
 		}
-	case client.FactTxnCommitted, client.FactTxnAborted: // the cluster may never see a transaction without records
+	case client.FactTxnCommitted, client.FactTxnAborted: // use the client's event: the cluster may never see an empty transaction
 		w.noteTxnOutcome(c, f)
 	case client.FactSent:
 		if f.Offset >= 0 {
@@ -124,7 +124,7 @@ func (w *World) noteFact(c *Consumer, f *client.Fact) {
 	}
 }
 
-// noteEvent updates the world's ledgers, custody and names with an event of the cluster.
+// noteEvent updates the world's record counts, batch tracking and member names after an event of the cluster.
 func (w *World) noteEvent(ev *protocol.Event) {
 	w.stirred = true
 	w.noteOnset(ev)

@@ -8,15 +8,15 @@ import (
 	"partita/engine/protocol"
 )
 
-// This file stores the time at which each lasting state began. The chronicle cannot answer that question, because
-// it forgets old events.
+// This file stores the time at which each lasting state began (its onset). The event history cannot provide that
+// time, because it forgets old events.
 
 // BrokerOnsets holds the times at which the current states of a broker began.
 type BrokerOnsets struct {
 	State protocol.Time // when the broker stopped, froze, started, resumed or was unfenced
 	Slow  protocol.Time // when its delay was last changed
-	Cut   protocol.Time // when the first of its current cuts began
-	cuts  uint16        // one bit for each broker to which it cannot send
+	Cut   protocol.Time // when the oldest of its currently cut links was cut
+	cuts  uint16        // one bit for each other broker that this broker cannot send to
 }
 
 // PartitionOnsets holds the times of the last changes of a partition.
@@ -24,16 +24,16 @@ type PartitionOnsets struct{ Leader, ISR, Reassignment protocol.Time }
 
 // GroupOnsets holds the times at which the current states of a group began.
 type GroupOnsets struct {
-	Phase   protocol.Time // the start of the current rebalance phase, target assignment or time without members
-	Expired bool          // the last member that went was removed by the coordinator, and did not leave
+	Phase   protocol.Time // when the current rebalance phase, target assignment or empty period began
+	Expired bool          // the most recent departure was a removal by the coordinator, not a leave
 }
 
-// Overruns describes the recent batches that took a consumer longer than max.poll.interval.ms.
+// Overruns describes a consumer's recent batches whose processing took longer than max.poll.interval.ms.
 type Overruns struct {
 	Count       int64
-	First, Last protocol.Time // when the consumer left its group for the first and the last time
+	First, Last protocol.Time // when the first and the last overrun made the consumer leave its group
 	Records     int64         // the size of the last such batch
-	Duplicates  int64         // Tally.Duplicates of the group at time First
+	Duplicates  int64         // the group's count of duplicates at the first overrun
 }
 
 // Throttle is a period in which a quota has delayed the requests of a session again and again.
@@ -44,12 +44,14 @@ type Throttle struct {
 }
 
 const (
-	overrunGraceMs  = 30_000 // how long a consumer must poll in time until its overruns are forgotten
-	throttleGraceMs = 5000   // the longest break within one Throttle
+	// overrunGraceMs is how long a consumer must keep polling in time before its overruns of max.poll.interval.ms
+	// are forgotten.
+	overrunGraceMs  = 30_000
+	throttleGraceMs = 5000 // the longest pause in throttling that still counts as the same period
 	throttlesMost   = 64
 )
 
-// onsets holds the onsets that do not belong to a partition, a group or a client.
+// onsets holds the start times of the lasting states that do not belong to a partition, a group or a client.
 type onsets struct {
 	brokers   [engine.MaxBrokers]BrokerOnsets
 	throttles []Throttle
@@ -109,14 +111,15 @@ func (w *World) noteThrottle(ev *protocol.Event) {
 	w.onsets.throttles = list
 }
 
-// noteOnset must be called before a fault is added to the network.
+// noteOnset stores when a healthy network begins to have faults. Call it before a fault is added.
 func (c *network) noteOnset(now protocol.Time) {
 	if c.isHealthy() {
 		c.since = now
 	}
 }
 
-// noteBatch tracks the size of a consumer's batches, and the batches that took too long. All facts have one kind.
+// noteBatch tracks the size of a consumer's batches, and the batches that took too long. All the given client
+// events (facts) are of the same kind.
 func (w *World) noteBatch(c *Consumer, facts []client.Fact) {
 	switch facts[0].Kind {
 	case client.FactPolled:
@@ -137,10 +140,11 @@ func (w *World) noteBatch(c *Consumer, facts []client.Fact) {
 	}
 }
 
-// BrokerOnsets returns the onsets of a broker of the cluster.
+// BrokerOnsets returns the times at which a broker's current states began.
 func (w *World) BrokerOnsets(id int32) BrokerOnsets { return w.onsets.brokers[id-protocol.FirstBroker] }
 
-// PartitionOnsets returns the onsets of a partition. A time is 0 if that change has never happened.
+// PartitionOnsets returns the times of a partition's last leader change, ISR change and reassignment. A time is 0
+// if that change has never happened.
 func (w *World) PartitionOnsets(id protocol.TopicID, p protocol.Partition) PartitionOnsets {
 	if topics := w.custody.topics; int(id) < len(topics) && int(p) < len(topics[id]) {
 		return topics[id][p].onsets
@@ -148,7 +152,7 @@ func (w *World) PartitionOnsets(id protocol.TopicID, p protocol.Partition) Parti
 	return PartitionOnsets{}
 }
 
-// GroupOnsets returns the onsets of a group.
+// GroupOnsets returns the times at which a group's current states began.
 func (w *World) GroupOnsets(id protocol.GroupID) GroupOnsets {
 	if l := w.ledgerAt(id); l != nil {
 		return l.onsets
@@ -156,10 +160,11 @@ func (w *World) GroupOnsets(id protocol.GroupID) GroupOnsets {
 	return GroupOnsets{}
 }
 
-// Batch returns the number of records in the consumer's last poll that returned any.
+// Batch returns the number of records in the consumer's last non-empty poll.
 func (c *Consumer) Batch() int64 { return c.batch }
 
-// Overruns returns the recent overruns of a consumer's current process. Count is 0 if it has none.
+// Overruns describes how often a consumer's current process has recently exceeded max.poll.interval.ms. The field
+// Count is 0 if it has not.
 func (w *World) Overruns(c *Consumer) Overruns {
 	o := c.overruns
 	if w.now > o.Last.Plus(protocol.Time(o.Records*c.cfg.App.ProcessMs+overrunGraceMs)) {

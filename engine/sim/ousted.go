@@ -34,7 +34,8 @@ func (w *World) noteMemberGone(ev *protocol.Event, c *Consumer) {
 	case ev.Kind == protocol.KindMemberRemoved && removal == protocol.RemovedSessionTimeout:
 		m.oustedBy = SessionTimeout
 	case ev.Kind == protocol.KindMemberRemoved && removal == protocol.RemovedRebalanceTimeout,
-		// If a tab leaves and processes records afterwards, it left because of this timeout.
+		// This is recorded for every external member that leaves. It matters only if a tab still processes records
+		// afterwards, and then the tab has left because of max.poll.interval.ms.
 		ev.Kind == protocol.KindMemberLeft && c == nil:
 		m.oustedBy = PollTimeout
 	}
@@ -54,11 +55,12 @@ func (w *World) noteMemberGone(ev *protocol.Event, c *Consumer) {
 	}
 }
 
-// OustedBy returns the timeout by which the named consumer lost its membership. It returns "" if the consumer has
-// joined again, or ended its membership in another way.
+// OustedBy returns which timeout removed the named consumer from its group. It returns "" if the consumer has
+// joined again, or left the group for another reason.
 func (w *World) OustedBy(name string) string {
 	for i := len(w.members) - 1; i >= 0; i-- {
-		// A member that has only received its id has no assignment yet, so its process still has the old records.
+		// Skip a new member that has only received its id. It has no assignment yet, so its process still works on
+		// the old member's records.
 		if m := &w.members[i]; m.name == name && m.joined {
 			return m.oustedBy
 		}
@@ -66,8 +68,8 @@ func (w *World) OustedBy(name string) string {
 	return ""
 }
 
-// blameRepeat sets the cause of a duplicate that begins at b.Offset. b.Setting must hold the consumer's commit
-// policy, which remains the cause if nothing else explains the duplicate.
+// blameRepeat sets the cause of the duplicates that begin at b.Offset. On entry, b.Setting must hold the
+// consumer's commit policy. That policy remains the cause if nothing else explains the duplicates.
 func (w *World) blameRepeat(a *account, b *Breach) {
 	if a.back != "" {
 		b.Setting = a.back
@@ -83,8 +85,8 @@ func (w *World) blameRepeat(a *account, b *Breach) {
 	}
 }
 
-// SilenceBefore returns how long a member had sent no heartbeat, if h is its removal after a session timeout. ok is
-// false for every other happening.
+// SilenceBefore takes the history entry h for a member's removal after a session timeout. It returns how long the
+// member had sent no heartbeat. ok is false for every other entry.
 func (w *World) SilenceBefore(h *Happening) (ms protocol.Time, ok bool) {
 	m := w.findMember(h.Event.Member)
 	if m == nil || h.What != ByCluster || h.Event.Kind != protocol.KindMemberRemoved || protocol.Removal(h.Event.Aux) != protocol.RemovedSessionTimeout {

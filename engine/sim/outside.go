@@ -9,9 +9,9 @@ import (
 // outside holds the world's state for external consumers: tabs and real Kafka clients.
 type outside struct {
 	tabs    []tabReader // sorted by id
-	loans   []Loan      // oldest first
+	loans   []Loan      // ranges of records that wait for a tab's report, oldest first
 	clients []groupClient
-	doubts  Doubts // excludes the open loans, which World.Doubts adds
+	doubts  Doubts // counts of records with an unknown fate; World.Doubts adds the pending loans
 }
 
 // tabReader is a browser tab that has fetched records.
@@ -38,8 +38,8 @@ func (w *World) withoutLoans(list stretches, group string, id protocol.TopicID, 
 	return list
 }
 
-// cutLoans removes the offsets from end on from a partition's loans, because new records will reuse these offsets.
-// Partition -1 means all partitions of the topic.
+// cutLoans removes the offsets at or above end from a partition's loans (ranges sent to tabs), because new records
+// will reuse these offsets. Partition -1 means all partitions of the topic.
 func (o *outside) cutLoans(id protocol.TopicID, p protocol.Partition, end protocol.Offset) {
 	for i := range o.loans {
 		if l := &o.loans[i]; l.Topic == id && (p < 0 || l.Partition == p) {

@@ -11,9 +11,9 @@ import (
 // WireBase is the first session id for real Kafka clients, which connect over TCP.
 const WireBase protocol.Session = 1 << 28
 
-// Outsider is an external client that a user has frozen by selecting its group member. Its process keeps running,
-// but the brokers do not answer its requests until it is thawed, so its session times out. A browser tab also
-// stops running (see package room).
+// Outsider is an external client that a user has frozen with "member freeze". Its process keeps running, but the
+// brokers do not answer its requests until the freeze ends, so its session times out. If the client is a browser
+// tab, the tab also stops running (see package room).
 type Outsider struct {
 	Group  string
 	Member string // the member id
@@ -38,9 +38,9 @@ func (w *World) BlocksRequest(s protocol.Session, member string) bool {
 	return false
 }
 
-// FreezeOutsider freezes the external client of a member, with all its connections. If another member has the same
-// client id and host, it freezes only the connection that joined and the requests with this member id. A tab has a
-// single connection, by which its room identifies it.
+// FreezeOutsider freezes the external client of a member, with all its connections. Another member may have the
+// same client id and host. In that case it freezes only the connection on which the member joined, and the
+// requests with this member id. A tab has a single connection, and its room identifies the tab by that connection.
 func (w *World) FreezeOutsider(group string, m *engine.MemberView) {
 	o := Outsider{Group: group, Member: m.Name, Name: m.ClientID, Host: m.Host, Tab: m.Session < WireBase, sessions: []protocol.Session{m.Session}}
 	if !o.Tab && !w.hasTwin(m) {

@@ -2,8 +2,9 @@ package sim
 
 import "strings"
 
-// A phrase is an English sentence with markers that let the page translate it. It begins with Words, and each
-// argument is enclosed in argMark and argEnd. An argument may itself be a phrase.
+// A phrase is an English sentence with markers that let the page translate it. It begins with the marker character
+// in the constant Words. Each argument is enclosed in the markers argMark and argEnd. An argument may itself be a
+// phrase.
 //
 // Removing the three markers gives the English text (Plain). Replacing the arguments with {0}, {1} and so on gives
 // the translation key (web/lang).
@@ -18,7 +19,8 @@ const (
 // so it must be a string literal whose numbers count up from {0}. Long arguments are shortened.
 func Say(template string, args ...string) string { return fillTemplate(template, args, true) }
 
-// Fill is Say for a template that is known only at run time. It does not shorten the arguments.
+// Fill returns the translatable phrase for a template that is known only at run time. Unlike Say, it does not
+// shorten the arguments.
 func Fill(template string, args ...string) string { return fillTemplate(template, args, false) }
 
 // fillTemplate replaces {0} to {9} by the enclosed arguments. A missing argument is empty.
@@ -38,8 +40,9 @@ func fillTemplate(template string, args []string, shorten bool) string {
 	return string(append(text, template[from:]...))
 }
 
-// cleanArgument returns a phrase unchanged. It removes the markers from other text, so that untrusted text cannot
-// end the argument. With shorten, it also sanitizes and shortens that text.
+// cleanArgument prepares an argument of a translatable phrase. An argument that is itself a phrase stays
+// unchanged. From other text it removes the markers, so that untrusted text cannot end the argument. If the
+// parameter shorten is true, it also sanitizes and shortens that text.
 func cleanArgument(text string, shorten bool) string {
 	if strings.HasPrefix(text, Words) {
 		return text
@@ -53,8 +56,9 @@ func cleanArgument(text string, shorten bool) string {
 	return sanitize(text)
 }
 
-// Enclose encloses a phrase or plain text in the argument markers. Use it to build a phrase from Words, plain text
-// and other phrases: the page translates the enclosed phrases and leaves the rest unchanged.
+// Enclose encloses a phrase or plain text in the argument markers. Use it to build a phrase without a template:
+// concatenate the marker Words, plain text and enclosed phrases. The page translates the enclosed phrases and
+// leaves the rest unchanged.
 func Enclose(text string) string { return argMark + cleanArgument(text, false) + argEnd }
 
 // clipList shortens each name in a list such as "orders-0, orders-1", and then the whole list.

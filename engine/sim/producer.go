@@ -41,7 +41,8 @@ type Producer struct {
 	link    *link
 	network *network
 	chance  rand.PCG
-	// The start time and record count of the current rate. Both are reset when the rate changes.
+	// The time at which the current rate took effect, and the number of records due since then. Both are reset
+	// when the rate changes.
 	began protocol.Time
 	count int64
 	next  protocol.Time // when the next record is scheduled; -1 if none is
@@ -49,7 +50,7 @@ type Producer struct {
 	value counting
 
 	rejection protocol.Code // the error that stops the producer or makes all its writes fail
-	troubled  protocol.Time // when that error began or the producer was fenced; 0: neither
+	troubled  protocol.Time // when the fatal error began or the producer was fenced; 0 if neither happened
 }
 
 // Generator returns the description of the records that the producer creates.
@@ -151,8 +152,8 @@ func (w *World) RemoveProducer(p *Producer) {
 }
 
 // Send writes one record with the console's producer. A nil key or value is null. If p is -1, the partitioner
-// chooses the partition. at is the timestamp, or -1 for the client's clock. After topics have changed, Send starts
-// a new producer so that its metadata is fresh.
+// chooses the partition. The parameter at is the timestamp, or -1 for the client's clock. After topics have
+// changed, Send starts a new producer so that its metadata is fresh.
 func (w *World) Send(topic string, p protocol.Partition, key, value []byte, at int64) error {
 	if w.console != nil && w.consoleStale {
 		w.retire(w.console)
@@ -167,7 +168,7 @@ func (w *World) Send(topic string, p protocol.Partition, key, value []byte, at i
 // ByHand reports whether p is the console's producer, which sends the records that a user types.
 func (w *World) ByHand(p *Producer) bool { return p.Name == consoleName && p == w.console }
 
-// SendBy is like Send, but uses the producer p.
+// SendBy writes one record with the producer p. The other parameters are those of Send.
 func (w *World) SendBy(p *Producer, topic string, part protocol.Partition, key, value []byte, at int64) error {
 	if at < 0 {
 		at = int64(p.machine.Wall(w.now))
@@ -335,7 +336,7 @@ func (w *World) noteSent(p *Producer, f *client.Fact) {
 	}
 }
 
-// noteRejection tracks since when all writes of a producer have failed for a reason that a retry cannot remove.
+// noteRejection records the time at which all writes of a producer began to fail with a non-retriable error.
 func (w *World) noteRejection(p *Producer, f *client.Fact) {
 	switch {
 	case f.Kind == client.FactSent, f.Kind == client.FactProducerID:

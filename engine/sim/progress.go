@@ -5,17 +5,17 @@ import (
 	"partita/engine/protocol"
 )
 
-// Thresholds that separate a group that falls behind from normal changes in lag. The lag is sampled at most once
-// per progressMs, which is Java's default auto.commit.interval.ms.
+// Thresholds that tell whether a group is falling behind, or its lag is only fluctuating. The lag is sampled at
+// most once per progressMs, which is Java's default auto.commit.interval.ms.
 const (
 	progressMs = 5000
-	behindMs   = 3000 // the lag must be at least the records produced in this time
+	behindMs   = 3000 // minimum lag, measured as the records that are produced in this many ms
 	behindMost = 10   // minimum lag in records; a smaller lag is just records in flight
 )
 
 // progress tracks a group's lag in one partition across the commits of one owner.
 type progress struct {
-	at, since protocol.Time   // time of the last sample; time since which the lag has only grown
+	at, since protocol.Time   // the time of the last sample, and the time since which the lag has only grown
 	end       protocol.Offset // the high watermark at the last sample
 	lag       int64
 	behind    bool
@@ -27,7 +27,7 @@ func (p *progress) update(now protocol.Time, v *engine.PartitionView, offset pro
 	if p.at > 0 && passed < progressMs && lag >= behindMost {
 		return
 	}
-	rested := p.lag < behindMost && passed > 2*progressMs // caught up and then idle for long, so start a new trend
+	rested := p.lag < behindMost && passed > 2*progressMs // the group had caught up and was then idle for long: start a new trend
 	grows := p.at > 0 && lag > p.lag && !rested
 	if !grows {
 		p.since = now
@@ -36,7 +36,7 @@ func (p *progress) update(now protocol.Time, v *engine.PartitionView, offset pro
 	p.at, p.end, p.lag = now, v.HighWatermark, lag
 }
 
-// progressOf returns the lag trend of a partition, or nil if the ledger has no account for it.
+// progressOf returns the group's lag trend in a partition, or nil if the group has no counts for that partition.
 func (l *ledger) progressOf(id protocol.TopicID, p protocol.Partition) *progress {
 	if a := l.find(id, p); a != nil {
 		return &a.progress

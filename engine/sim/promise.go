@@ -2,16 +2,17 @@ package sim
 
 import "partita/engine/protocol"
 
-// wellMs is the minimum time for which broken promises must hold again before a service counts as recovered.
-// SetRecoveryTime can increase it.
+// wellMs is how long a service must be healthy again before it counts as recovered. Healthy means that its broken
+// promises (conditions that must stay true) hold again. SetRecoveryTime can increase this time.
 const wellMs protocol.Time = 30_000
 
-// SetRecoveryTime sets how long broken promises must hold again before a service counts as recovered. If every
-// deployment breaks them, ms must be longer than the time between two deployments.
+// SetRecoveryTime sets how long broken promises (conditions that must stay true) must hold again before a service
+// counts as recovered. If every deployment breaks the promises, ms must be longer than the time between two
+// deployments.
 func (w *World) SetRecoveryTime(ms protocol.Time) { w.goals.wellAfter = ms }
 
 // Promise adds a condition that must hold all the time, like a service level objective. It is listed among the
-// goals. Its Reached is the time since which it holds, or -1 while it is broken.
+// goals. Its field Reached is the time since which the condition holds, or -1 while it is broken.
 func (w *World) Promise(says, condition string) {
 	n := len(w.goals.list)
 	g := Goal{Says: says, Condition: condition, Reached: w.now, Lasting: true}
@@ -40,9 +41,9 @@ func (w *World) checkPromises(now protocol.Time) {
 	}
 }
 
-// RecoveredSince returns when the service recovered. That requires that every initially broken promise has now
-// held for 30 s (see SetRecoveryTime). It returns -1 before that, and also if no promise was broken when it was
-// added.
+// RecoveredSince returns when the service recovered, or -1. It looks only at the promises (see Promise) that were
+// broken when they were added. The service has recovered once all of them have held for 30 s (see
+// SetRecoveryTime). If there are no such promises, it returns -1.
 func (w *World) RecoveredSince() protocol.Time {
 	since := protocol.Time(-1)
 	for i := range w.goals.list {

@@ -10,15 +10,16 @@ import (
 	"partita/engine/protocol"
 )
 
-// A Reading reports to a world that an external consumer has fetched, processed or dropped records. Fetches are
-// not cluster events, so the room that serves them reports them, and a recorded run stores them.
+// A Reading tells a world that an external consumer has fetched, processed or dropped records. Fetches are not
+// cluster events, so the room reports each fetch that it serves as a Reading. A recording of the room stores the
+// Readings too.
 type Reading struct {
 	Kind   ReadingKind
 	Reader protocol.Session // a Kafka client's connection, or the first session of a tab's page
 	Offsets
-	Commit      uint8  // the tab's client.CommitPolicy, used to name the cause of a breach
+	Commit      uint8  // the tab's client.CommitPolicy, used to explain a loss or a duplicate
 	Group, Name string // only for TabNamed
-	Reply       uint64 // only for TabFetched: the response's number, as in Loan; not recorded
+	Reply       uint64 // only for TabFetched: the sequence number of the response; not in recordings
 }
 
 // Offsets is the range from First up to End (exclusive) of one partition.
@@ -34,7 +35,7 @@ type ReadingKind byte
 // The kinds of Reading.
 const (
 	ClientFetched ReadingKind = 'k' // a broker sent the records to a Kafka client
-	TabNamed      ReadingKind = 'n' // the tab is named Name, and reads for Group from now on
+	TabNamed      ReadingKind = 'n' // from now on the tab has the name Reading.Name and reads for Reading.Group
 	TabFetched    ReadingKind = 'f' // a broker sent the records to the tab
 	TabProcessed  ReadingKind = 'p' // the tab has just processed the records
 	TabRepeated   ReadingKind = 'r' // the tab processed the records while it was disconnected
@@ -42,9 +43,9 @@ const (
 	TabGone       ReadingKind = 'g' // the tab will never report on the records that it still has
 )
 
-// NoteReading applies a reading to the ledgers, and reports whether they changed. Untrusted values are safe: a
-// tab's report counts only for records that were sent to that tab, and once per delivery. It does not change the
-// cluster, so OnReply may call it.
+// NoteReading updates the groups' record counts with an external consumer's report, and returns whether they
+// changed. Untrusted values are safe: a tab's report counts only for records that were sent to that tab, and once
+// per delivery. NoteReading does not change the cluster, so OnReply may call it.
 func (w *World) NoteReading(r *Reading) bool {
 	switch r.Kind {
 	case TabNamed:

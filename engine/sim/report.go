@@ -5,7 +5,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// noteReport updates the ledger with a tab's report that it processed or dropped records.
+// noteReport updates the group's record counts after a tab has reported that it processed or dropped records.
 func (w *World) noteReport(r *Reading) bool {
 	taken := w.removeLoans(r)
 	for i := range taken {
@@ -25,12 +25,12 @@ func (w *World) noteReport(r *Reading) bool {
 			w.noteTabRun(l, a, s, b, r.Kind == TabProcessed)
 		}
 	}
-	w.boundLoans() // a report on the middle of a loan splits the loan in two
+	w.boundLoans() // limit the ranges again: a report on the middle of a range splits it in two
 	return len(taken) > 0
 }
 
-// noteTabRun counts records that a tab has processed. prompt is false for a delayed report: the order between
-// these records and those of other consumers is then unknown.
+// noteTabRun counts a range of records that a tab has processed. The parameter prompt is false if the report was
+// delayed. It is then unknown whether other consumers processed their records before or after these.
 func (w *World) noteTabRun(l *ledger, a *account, s *Offsets, b Breach, prompt bool) {
 	first := min(max(s.First, a.base), s.End)
 	w.outside.doubts.Forgotten += a.markUnknown(s.First, first)
@@ -78,8 +78,9 @@ func (w *World) noteTabRun(l *ledger, a *account, s *Offsets, b Breach, prompt b
 	}
 }
 
-// overtakenAmong returns the offsets in list for which a later record of the same key was already processed. It
-// reads at most 1 MiB of the log. known is false if that was not enough, or if the records could not be read.
+// overtakenAmong returns the late offsets in list. An offset is late if a later record of the same key was already
+// processed. overtakenAmong reads at most 1 MiB of the log. The result known is false if that was not enough, or
+// if the records could not be read.
 func (w *World) overtakenAmong(a *account, s *Offsets, list stretches) (late stretches, known bool) {
 	if len(list) == 0 {
 		return nil, true
@@ -117,8 +118,9 @@ func (w *World) overtakenAmong(a *account, s *Offsets, list stretches) (late str
 	return late, true
 }
 
-// judgeMissed counts the records from first to end that the group has committed past and that no consumer has
-// processed or can still process. b.Verdict selects Lost or Skipped. No record is counted twice.
+// judgeMissed counts the missed records in [first, end). A record is missed if the group has committed past it,
+// and no consumer has processed it or can still process it. b.Verdict selects Lost or Skipped. No record is
+// counted twice.
 func (w *World) judgeMissed(l *ledger, a *account, first, end protocol.Offset, b Breach) {
 	list := w.withoutHidden(a.withoutCounted(w.unprocessed(l.group, b.Topic, b.Partition, a, first, end)), b.Topic, b.Partition)
 	if len(list) == 0 {

@@ -7,8 +7,9 @@ import (
 // pageSize is the number of counts in one page of a ring.
 const pageSize = 1024
 
-// ring is a ring buffer with one small counter per offset. Its pages are copy-on-write, because a world with a
-// million records per second takes two snapshots per second, and most counters do not change between them.
+// ring is a ring buffer with one small counter per offset. Its pages are copy-on-write to keep snapshots cheap. A
+// world with a million records per second takes two snapshots per second, and most counters do not change between
+// them.
 type ring struct {
 	pages [][]uint8 // the length is a power of two; a nil page has only zero counts
 	own   []bool    // true for each page that is not shared; empty if all are shared
@@ -44,7 +45,7 @@ func (r *ring) span(from, end protocol.Offset) []uint8 {
 	return r.pages[i][at:min(at+end-from, pageSize)]
 }
 
-// grow doubles the capacity, and keeps the counts from base to end.
+// grow doubles the capacity, and keeps the counts of the offsets in [base, end).
 func (r *ring) grow(base, end protocol.Offset) {
 	grown := ring{pages: make([][]uint8, max(1, 2*len(r.pages)))}
 	for o := base; o < end; {

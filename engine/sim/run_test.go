@@ -11,8 +11,8 @@ import (
 )
 
 // runScenario runs one group whose consumers crash, restart and seek backwards, and returns everything observable
-// as text. If runs is true, the consumers report many processed records per fact; runScenario checks that they
-// really do.
+// as text. If the parameter runs is true, the consumers report processed records in ranges instead of one by one.
+// runScenario checks that they really do.
 func runScenario(t *testing.T, seed uint64, runs bool) string {
 	w := New(Config{Seed: seed, LatencyMs: 3})
 	var told strings.Builder
@@ -111,8 +111,8 @@ func TestRunsAreRecords(t *testing.T) {
 	}
 }
 
-// TestAccountOfRuns checks that three accounts agree: one that uses a ring from the start, one that adds single
-// records, and one that adds whole ranges.
+// TestAccountOfRuns checks that three ways of counting processed records agree. The first uses the ring buffer
+// from the start, the second adds single records, and the third adds whole ranges.
 func TestAccountOfRuns(t *testing.T) {
 	for _, gaps := range []protocol.Offset{0, window - 1} {
 		ring, one, many := account{committed: 1 << 20}, account{committed: 1 << 20}, account{committed: 1 << 20}

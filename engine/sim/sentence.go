@@ -62,7 +62,8 @@ var movedPastSentence = sentence{ToneWarn, "{0} skips {1} of {2}, from offset {3
 
 var healedSentence = sentence{ToneGood, "{0} has now processed all the records of {1} that it had missed.", fields{theGroup, theParts}}
 
-// These sentences are for tabs and Kafka clients, where the setting that caused a breach is unknown.
+// These sentences report lost or duplicated records of tabs and Kafka clients. They name no setting, because the
+// settings of these clients are unknown.
 var (
 	unfetchedSentence = sentence{ToneBad, "{0} missed {1} of {2}: committed, but never processed.", fields{theGroup, nRecords, theParts}}
 	overtakenSentence = sentence{ToneBad, "{0} processes offset {1} of {2} too late, after a newer record with the same key.", fields{theClient, theAt, theParts}}
@@ -84,8 +85,9 @@ func at[T any](list []T, i int64) (zero T) {
 	return list[i]
 }
 
-// Sentence describes an event in one or two sentences, as a phrase. It returns "" for an event that the picture
-// already shows, such as an append. The result contains unescaped user text, so do not render it as markup.
+// Sentence describes an event in one or two translatable sentences. It returns "" for an event that users can
+// already see in the drawing, such as an append. The result contains unescaped user text, so do not render it as
+// markup.
 func Sentence(w *World, ev *protocol.Event) (text string, tone Tone) {
 	template := at(eventSentences[:], int64(ev.Kind))
 	switch ev.Kind {
@@ -223,7 +225,7 @@ func replicaSentence(ev *protocol.Event, template sentence, f *words) sentence {
 			return shrinkSentence
 		}
 		if !strings.Contains(f.text, ",") {
-			return noSentence // the only replica in the ISR is the leader, which is reported already
+			return noSentence // the ISR holds only the leader, and another sentence reports the leader
 		}
 	case protocol.KindEligibleChanged:
 		if f.n = -ev.Aux; ev.Aux < 0 {
@@ -271,14 +273,16 @@ var factSentences = [...]sentence{
 	client.FactFailed:       {ToneWarn, "{0} fails at offset {1} of {2}. All behind it wait.", fields{theClient, theAt, theParts}},
 }
 
-// failedSentences describes a record that failed, for each remedy other than a retry.
+// failedSentences describes a record that a consumer failed to process. It has one sentence for each reaction of
+// the consumer, except for a retry.
 var failedSentences = [...]sentence{
 	client.RemedySkip:  {ToneWarn, "{0} fails at offset {1} of {2}, and skips it.", fields{theClient, theAt, theParts}},
 	client.RemedyCrash: {ToneBad, "{0} fails at offset {1} of {2}, and nothing catches the error.", fields{theClient, theAt, theParts}},
 	client.RemedyTopic: {ToneWarn, "{0} fails at offset {1} of {2}, and writes it to {3}.", fields{theClient, theAt, theParts, theTopic}},
 }
 
-// sharedSentences describes a record that failed in a share group, for each remedy.
+// sharedSentences describes a record that a share group's member failed to process. It has one sentence for each
+// reaction of the member.
 var sharedSentences = [...]sentence{
 	client.RemedyRetry: {ToneWarn, "{0} fails at offset {1} of {2}, and releases it: somebody gets it again.", fields{theClient, theAt, theParts}},
 	client.RemedySkip:  {ToneWarn, "{0} fails at offset {1} of {2}, and rejects it.", fields{theClient, theAt, theParts}},
@@ -292,8 +296,8 @@ var (
 	noOffsetSentence  = sentence{ToneBad, "{0} has no valid offset to start at, and auto.offset.reset=none: it stops for good.", fields{theClient}}
 )
 
-// FactSentence describes what a consumer did, in one sentence. facts are consecutive facts of one kind. It returns
-// "" if a cluster event already reports them, or if they are too routine to report.
+// FactSentence describes what a consumer did, in one sentence. The parameter facts holds consecutive client events
+// of one kind. It returns "" if a cluster event already reports them, or if they are too routine to report.
 func FactSentence(_ *World, c *Consumer, facts []client.Fact) (text string, tone Tone) {
 	last := &facts[len(facts)-1]
 	template := at(factSentences[:], int64(last.Kind))
@@ -333,8 +337,8 @@ func FactSentence(_ *World, c *Consumer, facts []client.Fact) (text string, tone
 	return f.fill(template)
 }
 
-// endSentence returns the template that explains a producer's fatal error. It chooses by the coordinator's last
-// events for the transactional id: a timeout, or fencing by another producer.
+// endSentence returns the template that explains a producer's fatal error: a transaction timeout, or fencing by
+// another producer. It decides from the coordinator's last events for the transactional id.
 func (w *World) endSentence(id string) sentence {
 	fenced := protocol.Time(-1)
 	for i := len(w.chronicle.happened) - 1; i >= 0; i-- {

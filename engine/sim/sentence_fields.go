@@ -2,7 +2,7 @@ package sim
 
 import "partita/engine/protocol"
 
-// Tone says whether a sentence is neutral, good news, a warning or bad news. The picture styles the sentence
+// Tone says whether a sentence is neutral, good news, a warning or bad news. The page styles the sentence
 // accordingly.
 type Tone uint8
 
@@ -14,8 +14,8 @@ const (
 	ToneBad
 )
 
-// A sentence is a call of Say as data, so that a table can hold it: the tone, the template, and the field that
-// fills each placeholder of the template.
+// A sentence describes a translatable message as data, so that a table can hold it. It has a tone, a template as
+// for Say, and a list that says which value fills each placeholder.
 type sentence struct {
 	tone     Tone
 	template string
@@ -28,7 +28,7 @@ var noSentence sentence
 // fields lists the arguments of a sentence, in the order of its placeholders.
 type fields [6]field
 
-// A field selects a value of words, and the way in which the value is written.
+// A field says which value of the struct words fills a placeholder, and how that value is formatted.
 type field uint8
 
 const (
@@ -74,7 +74,8 @@ func (f *words) fill(s sentence) (text string, tone Tone) {
 	return fillTemplate(s.template, args[:], true), s.tone
 }
 
-// format returns the text of a field. It returns "" for the unused end of fields.
+// format returns the text for one placeholder. It returns "" for the zero value, which pads the unused end of a
+// fields array.
 func (f *words) format(field field) string {
 	switch field {
 	case theClient:

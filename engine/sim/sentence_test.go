@@ -2,8 +2,8 @@ package sim
 
 import "testing"
 
-// TestSentenceIsSay checks that a sentence of a table gives the same phrase as a call of Say. go test ./web/lang
-// checks that the placeholders and the fields of each sentence match.
+// TestSentenceIsSay checks that a sentence from a table gives the same translatable phrase as the function Say.
+// The tests in web/lang check that the placeholders and the fields of each sentence match.
 func TestSentenceIsSay(t *testing.T) {
 	f := words{who: "c1", parts: "orders-0", text: "{0}", n: 3, at: 7}
 	got, tone := f.fill(breachSentences[Duplicated])

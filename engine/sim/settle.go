@@ -13,8 +13,8 @@ const SettleMs = 600_000
 // Settle advances time until only heartbeats, empty polls and unchanged commits remain. It also waits for the
 // session timeouts of crashed and frozen consumers, and for max.poll.interval.ms of consumers that do not poll.
 //
-// It gives up after ten virtual minutes, or after about budget units of work (0 means no limit). why then says
-// what is still pending.
+// It gives up after ten virtual minutes, or when the work budget is used up (0 means no limit). The result why
+// then says what is still pending.
 func (w *World) Settle(budget int) (done bool, why string) {
 	end := w.now.Plus(SettleMs)
 	left := int64(budget)
@@ -183,7 +183,7 @@ func (w *World) unsettledConsumer(c *Consumer) string {
 		case c.cfg.Share:
 		case p.Position < part.HighWatermark && !p.Paused:
 			return " has not read all of " + partitionName(p.Topic, p.Partition)
-		case !refused && p.Committed < p.Processed && p.Processed >= 0 && c.machine.Config().App.Commit == client.CommitAuto: // with an output topic, the application commits instead
+		case !refused && p.Committed < p.Processed && p.Processed >= 0 && c.machine.Config().App.Commit == client.CommitAuto: // with an output topic, the application commits and auto-commit is not used
 			return " has not committed all of " + partitionName(p.Topic, p.Partition)
 		}
 	}
@@ -233,8 +233,9 @@ func (w *World) hasUnownedPartition(c *Consumer) bool {
 	return owned < 0
 }
 
-// restoreMembership marks c as a member again if the coordinator still has the member, and reports whether c is in
-// the group. This happens when a deposed coordinator reported a removal that its successor never saw.
+// restoreMembership marks c as a member again if the coordinator still has the member. It reports whether c is in
+// the group. This is needed because a replaced coordinator can report a removal that the new coordinator never
+// saw.
 func (w *World) restoreMembership(c *Consumer, member string) bool {
 	g, _ := w.engine.Group(c.Group)
 	for _, m := range w.engine.Members(g.ID, nil) {

@@ -42,8 +42,8 @@ type copier struct {
 	ledgers   map[*ledger]*ledger
 }
 
-// copyTo makes c a deep copy of w, without the engine. TestSnapshotCopiesEveryField fails if a new reference field
-// is not listed in worldFields.
+// copyTo makes c a deep copy of w, without the engine. When you add a reference field, list it in worldFields;
+// otherwise TestSnapshotCopiesEveryField fails.
 func (w *World) copyTo(c *World) {
 	*c = *w
 	c.Hooks, c.called, c.applying, c.tape, c.engine, c.spare = Hooks{}, nil, nil, nil, nil, nil
@@ -57,7 +57,7 @@ func (w *World) copyTo(c *World) {
 	c.outside.tabs, c.outside.loans, c.outside.clients = slices.Clone(w.outside.tabs), slices.Clone(w.outside.loans), slices.Clone(w.outside.clients)
 	k := copier{to: c, links: make([]*link, len(w.links)),
 		consumers: map[*Consumer]*Consumer{}, producers: map[*Producer]*Producer{}, networks: map[*network]*network{}}
-	k.ledgers = map[*ledger]*ledger{nil: nil} // create the ledgers first, because consumers point to them
+	k.ledgers = map[*ledger]*ledger{nil: nil} // allocate the groups' record counts first, because consumers point to them
 	c.ledgers, c.early = k.newLedgers(w.ledgers), k.newLedgers(w.early)
 	c.underway = make([]*packet, len(w.underway))
 	for i := range c.underway {
@@ -100,7 +100,8 @@ func (w *World) copyTo(c *World) {
 	}
 }
 
-// newLedgers allocates an empty copy for each ledger in list. copier.ledger fills them in later.
+// newLedgers allocates an empty ledger (a group's record counts) for each entry of list. The method copier.ledger
+// copies the contents later.
 func (k *copier) newLedgers(list []*ledger) []*ledger {
 	list = append(list[:0:0], list...)
 	for i, l := range list {
@@ -112,7 +113,8 @@ func (k *copier) newLedgers(list []*ledger) []*ledger {
 	return list
 }
 
-// link copies a link and its client. A closed link gets no machine, because it receives nothing.
+// link copies a link (a client's connection) and its client. A closed link's copy gets no client state machine,
+// because it receives nothing.
 func (k *copier) link(l *link) *link {
 	if l == nil {
 		return nil

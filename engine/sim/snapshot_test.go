@@ -153,8 +153,8 @@ func busyWorld(t *testing.T) *World {
 	return w
 }
 
-// TestSnapshotGoesOnAlike checks that a world restored from a snapshot continues exactly like the busy world that
-// was captured.
+// TestSnapshotGoesOnAlike takes a snapshot of a busy world. A world restored from the snapshot must continue
+// exactly like the original.
 func TestSnapshotGoesOnAlike(t *testing.T) {
 	w := busyWorld(t)
 	s := w.Capture()

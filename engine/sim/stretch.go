@@ -5,12 +5,12 @@ import (
 	"partita/engine/protocol"
 )
 
-// stretches is a sorted list of offset ranges. Only add and cover modify their receiver.
+// stretches is a sorted list of offset ranges. Only the methods add and cover modify their receiver.
 type stretches []stretch
 
 type stretch struct{ first, end protocol.Offset }
 
-// stretchesMost is the maximum number of ranges that cover keeps in a list.
+// stretchesMost is the maximum number of ranges that the method cover keeps in a list.
 const stretchesMost = 32
 
 // add appends a range that comes after all others. It may modify s, so use it only while building a list.
@@ -38,8 +38,8 @@ func (s stretches) with(first, end protocol.Offset) stretches {
 	return append(append(all, stretch{first, end}), s[i:]...)
 }
 
-// cover is like with, but limits the length of a stored list by merging its two oldest ranges. The result can
-// therefore contain extra offsets, but never lacks any.
+// cover adds the offsets from first to end to the list. If the list gets too long, cover merges the two oldest
+// ranges. The result can therefore contain extra offsets, but never lacks any.
 func (s stretches) cover(first, end protocol.Offset) stretches {
 	if n := len(s) - 1; n >= 0 && first >= s[n].first && first <= s[n].end { // the usual case allocates nothing
 		s[n].end = max(s[n].end, end)
@@ -108,13 +108,14 @@ func (m *missed) add(list stretches) {
 	m.records += list.count()
 }
 
-// remove removes the offsets in [first, end), and returns how many of them were counted.
+// remove removes the offsets in [first, end), and returns the number of missed records that it removed.
 func (m *missed) remove(first, end protocol.Offset) int64 {
 	n := min(m.records, m.offsets.within(first, end).count())
 	if n == 0 {
 		return 0
 	}
-	// A full list is not split. The offsets stay in it, but the account's counts show that they were processed.
+	// Keep the old list if the removal would make it too long. The offsets then stay in the list, but the
+	// partition's counters show that they were processed.
 	if rest := m.offsets.without(first, end); len(rest) <= 2*stretchesMost {
 		m.offsets = rest
 	}

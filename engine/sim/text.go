@@ -8,9 +8,9 @@ import (
 	"partita/engine/protocol"
 )
 
-// Swap replaces substrings of s. pairs alternates old and new strings. At each position the first matching pair
-// wins, and inserted text is not scanned again. It does the work of strings.Replacer with less code, to keep the
-// WebAssembly download small.
+// Swap replaces substrings of s. The arguments after s are pairs of an old and a new string. At each position the
+// first matching pair wins, and inserted text is not scanned again. Swap does the work of strings.Replacer with
+// less code, to keep the WebAssembly download small.
 func Swap(s string, pairs ...string) string {
 	var out []byte
 next:
@@ -38,7 +38,7 @@ const (
 	shortMost = 48
 )
 
-// clipped separates the start of a shortened name from its hash.
+// clipped is the separator inside a shortened name, between the kept prefix and the hash.
 const clipped = "…#"
 
 // clip shortens s to the given maximum of bytes. A shortened text ends with a hash of the whole text (similar to

@@ -4,12 +4,13 @@ import (
 	"partita/engine/protocol"
 )
 
-// Timeline records a world so that it can seek to any instant, forward or back. It stores every script line that
-// changed the world with its position, and snapshots (milestones) at some positions. After a seek backwards, the
-// later lines are replayed when their time comes. If the user changes the past, the old future is kept as a
-// separate branch.
+// Timeline records a simulation so that the user can seek to any time, forward or back. It stores each script line
+// that changed the world, with the line's position. At some positions it also stores a snapshot, called a
+// milestone. After a seek backwards, the later lines are replayed when their time comes. If the user changes the
+// past, the old future is kept as a separate branch.
 //
-// Positions are counted in steps, because two things can happen in one millisecond with a line between them.
+// Positions are counted in simulation steps, because a script line can run between two steps of the same
+// millisecond.
 type Timeline struct {
 	world *World
 	run   func(line string) // replays a script line
@@ -26,8 +27,9 @@ type Timeline struct {
 	lastWork      int64       // World.Worked when the last milestone was taken or restored
 	lastMilestone protocol.Time
 	replaying     bool
-	most          int  // line limit raised by ScheduleLine; used if above entriesMost
-	outside       bool // an external client has taken part, so the world cannot go back
+	// A higher limit for the number of script lines, set by ScheduleLine. It replaces entriesMost if it is larger.
+	most    int
+	outside bool // an external client has taken part, so the world cannot go back
 }
 
 // place is a position on the timeline: the numbers of steps and script lines done so far, and the time.
@@ -62,16 +64,19 @@ type milestone struct {
 
 // Limits of a timeline.
 const (
-	milestoneWork  = 8192 // minimum units of work between two milestones
-	milestoneMs    = 500  // minimum time between two milestones, for very busy worlds
-	blockWork      = 4    // minimum work between two milestones, per memory block of the world
+	milestoneWork = 8192 // minimum units of work between two milestones
+	milestoneMs   = 500  // minimum time between two milestones, for very busy worlds
+	// The minimum work between two milestones also grows with the world's size: by this much for each memory
+	// block.
+	blockWork      = 4
 	milestonesMost = 512
 	entriesMost    = 20_000 // maximum script lines; beyond that, the past is discarded
 )
 
-// NewTimeline starts recording a world. run replays one script line. save and load capture and restore the
-// caller's own state together with the world; both may be nil. Milestones are thinned out to use about limit
-// bytes, or up to three times that in a world with large logs.
+// NewTimeline starts recording a world. The callback run replays one script line. The callbacks save and load
+// capture and restore the caller's own state together with the world; both may be nil. The parameter limit is the
+// memory for snapshots, in bytes. The timeline drops snapshots to stay near it, but a world with large logs can
+// use three times as much.
 func NewTimeline(w *World, limit int64, run func(line string), save func() any, load func(any)) *Timeline {
 	t := &Timeline{world: w, limit: limit, run: run, save: save, load: load}
 	w.tape = t
@@ -79,13 +84,14 @@ func NewTimeline(w *World, limit int64, run func(line string), save func() any, 
 	return t
 }
 
-// Begin makes the current instant the start of the timeline. Seeking before it is no longer possible, and the
-// recorded future is discarded. The lines that led here are kept, so that the run can be reproduced.
+// Begin makes the current time the start of the timeline. Seeking to an earlier time is no longer possible, and
+// the recorded future is discarded. The script lines that have already run are kept, so that the simulation can be
+// reproduced.
 func (t *Timeline) Begin() {
 	t.begin(t.branches[t.branch].entries[:t.done:t.done])
 }
 
-// begin discards all branches and milestones, and keeps only the lines in done.
+// begin discards all branches and snapshots, and keeps only the given script lines.
 func (t *Timeline) begin(done []entry) {
 	t.branches, t.branch, t.done, t.milestones = []branch{{parent: -1, entries: done}}, 0, len(done), nil
 	t.given, t.footprint = len(done), footprint{}
@@ -103,7 +109,8 @@ func (t *Timeline) place() place {
 // notAfter reports whether p is at or before q.
 func (p *place) notAfter(q *place) bool { return p.steps <= q.steps && p.entries <= q.entries }
 
-// next returns the time of the next recorded line, if that line must run before the world's next step.
+// next returns the time of the next recorded script line. It returns false unless that line must run before the
+// next simulation step.
 func (t *Timeline) next() (protocol.Time, bool) {
 	if t == nil {
 		return 0, false
@@ -159,8 +166,8 @@ func (t *Timeline) RecordLine(line string) {
 	}
 }
 
-// afterAll is the value of entry.steps for a scheduled line. The line runs after all steps that are due at or
-// before its time.
+// afterAll is a special value of entry.steps that marks a line from ScheduleLine. Such a line runs after all
+// simulation steps that are due at or before the line's time.
 const afterAll = ^uint64(0)
 
 // ScheduleLine adds a script line that will run at the given time, after the lines added before. Call it only on a
@@ -180,9 +187,9 @@ func (t *Timeline) updateBranchEnd() {
 	}
 }
 
-// Seek moves the world to the time to, with exactly the actions done that are due by then. It fails for a time
-// before the start of the timeline, and cannot go back after an external client has taken part. budget limits the
-// work, as in World.Advance.
+// Seek moves the world to the given time. Afterwards, exactly the actions that are due by that time have run. Seek
+// fails for a time before the start of the timeline, and cannot go back after an external client has taken part.
+// The parameter budget limits the work, as in World.Advance.
 func (t *Timeline) Seek(to protocol.Time, budget int) error {
 	w := t.world
 	if to < w.now {
@@ -210,8 +217,8 @@ func (t *Timeline) mayGoBack() error {
 	return nil
 }
 
-// latestMilestone returns the latest milestone on the current branch for which fit returns true. If none fits, it
-// returns the start.
+// latestMilestone returns the latest snapshot on the current branch that the callback fit accepts. If fit accepts
+// none, it returns the snapshot at the start of the timeline.
 func (t *Timeline) latestMilestone(fit func(*milestone) bool) *milestone {
 	best := &t.milestones[0]
 	for i := range t.milestones {
@@ -223,7 +230,7 @@ func (t *Timeline) latestMilestone(fit func(*milestone) bool) *milestone {
 	return best
 }
 
-// rewind restores a milestone, which may also be in the future.
+// rewind restores the world from a snapshot. The snapshot can be earlier or later than the current time.
 func (t *Timeline) rewind(m *milestone) {
 	t.updateBranchEnd()
 	t.world.Restore(m.state)
@@ -234,8 +241,8 @@ func (t *Timeline) rewind(m *milestone) {
 	}
 }
 
-// isOnBranch reports whether a milestone is in the history of the current branch: on the branch itself, or on
-// another branch before the two diverge.
+// isOnBranch reports whether a snapshot belongs to the history of the current branch. A snapshot of another branch
+// counts too, if it was taken before the two branches diverged.
 func (t *Timeline) isOnBranch(m *milestone) bool {
 	a, b := m.branch, t.branch
 	for a != b {
@@ -276,7 +283,9 @@ func (t *Timeline) StepBack() error {
 		return Refusal(Say("The timeline starts here."))
 	}
 	target := w.moments - 1
-	t.rewind(t.latestMilestone(func(m *milestone) bool { return m.state.world.moments < target })) // a milestone at target itself may be too late
+	// Use a snapshot from before the target. A snapshot with the target's count may already be past the wanted
+	// step.
+	t.rewind(t.latestMilestone(func(m *milestone) bool { return m.state.world.moments < target }))
 	for w.moments < target {
 		t.Step()
 	}
@@ -341,6 +350,6 @@ func (t *Timeline) Edits(branch int, visit func(at protocol.Time, line string)) 
 	return true
 }
 
-// Worked returns the units of work done since the world began: steps, plus records created and processed. It
-// measures the cost of a replay.
+// Worked returns the units of work done since the world began. Each simulation step, each created record and each
+// processed record is one unit. The number measures the cost of a replay.
 func (w *World) Worked() int64 { return int64(w.steps) + w.work }

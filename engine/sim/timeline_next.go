@@ -7,11 +7,13 @@ import (
 // nextMost is how far Next looks ahead, in ms.
 const nextMost = 600_000
 
-// Next advances to the next notable sentence, which is one with a tone other than TonePlain. If none occurs within
-// ten minutes or about budget units of work, it goes back to where it started and returns an error.
+// Next advances to the next notable event. An event is notable if its sentence for the user has a tone other than
+// TonePlain. The search ends after ten minutes of virtual time, or when the work budget is used up. Next then goes
+// back to the starting time and returns an error.
 func (t *Timeline) Next(budget int) error {
 	w := t.world
-	if w.OnNote == nil { // the world creates sentences only if OnNote is set
+	// The world describes events in sentences only if OnNote is set.
+	if w.OnNote == nil {
 		w.OnNote = func(protocol.Time, Tone, string) {}
 		defer func() { w.OnNote = nil }()
 	}
@@ -32,7 +34,8 @@ func (t *Timeline) Next(budget int) error {
 	return nil
 }
 
-// Previous seeks back to the last notable sentence, which is one with a tone other than TonePlain.
+// Previous seeks back to the last notable event. An event is notable if its sentence for the user has a tone other
+// than TonePlain.
 func (t *Timeline) Previous(budget int) error {
 	if err := t.mayGoBack(); err != nil {
 		return err

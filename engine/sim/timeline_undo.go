@@ -1,6 +1,6 @@
 package sim
 
-// SetUndoLimit protects all lines so far from Undo.
+// SetUndoLimit makes the script lines that have run so far permanent: Undo cannot remove them.
 func (t *Timeline) SetUndoLimit() { t.given = t.done }
 
 // Undo goes back to before the last script line that changed the world, and returns that line. The world continues
@@ -20,6 +20,7 @@ func (t *Timeline) Undo(budget int) (line string, err error) {
 	t.branches = append(t.branches, branch{parent: t.branch, fork: fork, entries: b.entries[:n:n]})
 	t.branch = len(t.branches) - 1
 	t.rewind(t.latestMilestone(func(*milestone) bool { return true }))
-	t.branches[t.branch].end = fork // rewind has set end to the old position, so correct it
+	// The call to rewind has moved the branch's end to the old position, so set the end again.
+	t.branches[t.branch].end = fork
 	return last.line, t.Seek(last.at, budget)
 }

@@ -6,9 +6,9 @@ import (
 	"partita/engine"
 )
 
-// NameOfShown returns the real name for a name that Name has shortened or sanitized. It is needed because a click
-// in the page sends the displayed name. If no name or several names match, it returns shown unchanged, and the
-// caller's lookup then fails.
+// NameOfShown returns the real name behind a displayed name, which may be shortened or sanitized (see Name). It is
+// needed because a click in the page sends the displayed name. If no name or several names match, it returns its
+// argument unchanged, and the caller's lookup then fails.
 func (w *World) NameOfShown(shown string) string {
 	if !strings.Contains(shown, clipped) && !strings.Contains(shown, "\ufffd") {
 		return shown

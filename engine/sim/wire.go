@@ -27,8 +27,8 @@ func (w *World) wireOf(client string) *wire {
 	return nil
 }
 
-// outsideWire returns the wire of a real Kafka client, and creates it if needed. It returns nil if no such client
-// exists.
+// outsideWire returns the network fault state of a real Kafka client, and creates that state if needed. It returns
+// nil if no such client exists.
 func (w *World) outsideWire(client string) *wire {
 	if at := w.wireOf(client); at != nil || !w.IsOutsideClient(client) {
 		return at
@@ -62,7 +62,7 @@ func (w *World) HasOutsideFaults() bool {
 	})
 }
 
-// isHealthy reports whether the network has no faults and no cuts.
+// isHealthy reports whether the client's network has no faults and is not disconnected anywhere.
 func (c *network) isHealthy() bool {
 	return c.faults == [2]Faults{} && c.cut == [2]bool{} &&
 		!lists.Any(len(c.ways), func(i int) bool { return c.ways[i].faults != [2]Faults{} || c.ways[i].cut != [2]bool{} })
@@ -70,13 +70,15 @@ func (c *network) isHealthy() bool {
 
 // Fate is the fault to apply to one request or response of an external client.
 type Fate struct {
-	Held    bool  // block the packet until the client is thawed or the cut is healed
+	// If true, hold the packet back until the client is unfrozen or its network is connected again.
+	Held    bool
 	Lost    bool  // drop the packet and close its connection
 	DelayMs int64 // deliver the packet this much later
 }
 
-// DecideFate returns the fault to apply to a request to a broker, or to its response if answer is true. request is
-// the name of the request type. member is the member id in the request, or "".
+// DecideFate returns the network fault to apply to a request. If the parameter answer is true, it returns the
+// fault for the response instead. The parameter request names the request type, and member is the member id in the
+// request, or "".
 func (w *World) DecideFate(s protocol.Session, member string, broker int32, request string, answer bool) (f Fate) {
 	if w.BlocksRequest(s, member) {
 		return Fate{Held: true}

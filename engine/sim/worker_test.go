@@ -8,8 +8,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// TestWorkerInAWorld checks that a consumer with an output topic crashes at the point set by crash.at, and that
-// after a restart every result is written exactly once.
+// TestWorkerInAWorld checks a consumer that writes its results to an output topic. The consumer must crash at the
+// point set by crash.at. After a restart, every result must be written exactly once.
 func TestWorkerInAWorld(t *testing.T) {
 	w := New(Config{LatencyMs: 10})
 	for _, name := range []string{"orders", "done"} {
@@ -47,7 +47,8 @@ func TestWorkerInAWorld(t *testing.T) {
 	reader := client.DefaultConsumerConfig()
 	reader.ClientID, reader.GroupID, reader.Topics = "reader", "readers", []string{"done"}
 	reader.AutoOffsetReset, reader.ReadCommitted = "earliest", true
-	reader.App.ProcessMs = 1 // a processing time gives one fact per record
+	// With a processing time, the consumer reports each record as a separate action.
+	reader.App.ProcessMs = 1
 	if _, err := w.AddConsumer(reader, ""); err != nil {
 		t.Fatal(err)
 	}

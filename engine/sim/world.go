@@ -14,8 +14,8 @@ const (
 	ExternalBase protocol.Session = 1 << 24
 )
 
-// Admin is the principal of AdminSession and of the console. With an authorizer, super.users must list it unless
-// Config.Super is set.
+// Admin is the principal of AdminSession and of the console. If an authorizer is enabled, the setting super.users
+// must contain this principal, or Config.Super must be set.
 const Admin = "User:admin"
 
 // Config configures a World.
@@ -28,19 +28,20 @@ type Config struct {
 	Buffer    int64                  // bytes that each simulated producer may use, regardless of buffer.memory; 0: no limit
 
 	// LiveID distinguishes the cluster of a live room from earlier clusters at the same address. It is 0 for other
-	// worlds. Member ids and producer ids depend on it, because clients of an earlier cluster still use their old
-	// ids. A nonzero value also sets engine.Config.Live.
+	// worlds. New member ids and producer ids are derived from LiveID, so they differ from the ids that clients of
+	// an earlier cluster still use. A nonzero value also sets engine.Config.Live.
 	LiveID uint32
 
 	// Super gives AdminSession all permissions. Set it if real Kafka clients can connect: permissions must then
 	// not depend on a principal name, because a client could use the same name.
 	Super bool
 
-	// Readings says that the caller calls NoteReading for every record that is sent to an external client.
-	// Otherwise the outcome of all records that such a client commits is unknown.
+	// Readings is true if the caller promises to call NoteReading for every record sent to an external client.
+	// Without these calls, the world cannot tell whether such a client has read the records that it commits.
 	Readings bool
 
-	Topics, Partitions int // passed to engine.Config, like Open and Memory
+	// Topics, Partitions, Open and Memory are passed on to the fields of engine.Config with the same names.
+	Topics, Partitions int
 
 	Open   func(bytes []byte) []byte
 	Memory func(size int) []byte
@@ -59,8 +60,8 @@ type Cluster struct {
 type Hooks struct {
 	OnEvent func(ev *protocol.Event) // receives every event of the cluster
 	OnReply func(r *protocol.Reply)  // receives the responses to external clients
-	// OnFact receives the actions of simulated consumers. One fact can cover several processed records
-	// (ConsumerConfig.Runs).
+	// OnFact receives the actions of simulated consumers. One reported action can cover several processed records
+	// (see ConsumerConfig.Runs).
 	OnFact   func(c *Consumer, fact *client.Fact)
 	OnSent   func(p *Producer, fact *client.Fact) // receives the actions of simulated producers
 	OnClear  func()                               // called after the cluster was replaced
@@ -68,11 +69,11 @@ type Hooks struct {
 	OnBegin  func()                               // called after the timeline has discarded its past
 	// Permit reports whether Call and Ask may send a command. If Permit is nil, all commands are allowed.
 	Permit func(cmd protocol.Command) bool
-	// OnNote receives a sentence for each cluster event (Sentence) or consumer action (FactSentence) that is worth
-	// showing to the user.
+	// OnNote receives a sentence that describes a cluster event (see Sentence) or a consumer action (see
+	// FactSentence). It is called only if the event or action is worth showing to the user.
 	OnNote func(at protocol.Time, tone Tone, text string)
-	// Mask returns record batches with the content hidden that users must not see. It must not modify its
-	// argument. If Mask is nil, nothing is hidden.
+	// Mask returns the record batches with confidential content hidden. It must not modify its argument. If Mask
+	// is nil, nothing is hidden.
 	Mask func(batches []byte) []byte
 	// Halt is polled while time advances. If it returns true, the world stops early, as if the work budget were
 	// used up.
@@ -82,7 +83,8 @@ type Hooks struct {
 	OnBreach func(b *Breach)
 	// Called returns the display name of an external client, or "" to use its client id.
 	Called func(s protocol.Session) string
-	// Missing returns a phrase that says why a goal's condition does not hold, or "" if it holds.
+	// Missing returns a translatable text that explains why a goal's condition is false. It returns "" if the
+	// condition is true.
 	Missing func(condition string) string
 }
 
@@ -105,42 +107,52 @@ type World struct {
 	console      *Producer
 	consoleStale bool // topics have changed since the console's producer started
 	senders      uint32
-	networks     uint64       // networks created so far; seeds each one's random numbers
-	made         uint64       // producers created so far; seeds each one's random numbers
-	members      []memberName // sorted by id; see forgetMembers
-	membersMost  int          // length of members above which forgetMembers runs
-	ledgers      []*ledger    // indexed by GroupID
-	early        []*ledger    // ledgers of groups that do not exist yet, for consumers with assign()
-	outsiders    []Outsider
-	wires        []wire // real Kafka clients that were frozen or had network faults
-	outside      outside
-	custody      custody
-	chronicle    chronicle
-	onsets       onsets
-	exchanges    []Exchange          // recent coordinator requests and responses, newest last
-	brokers      []engine.BrokerView // reusable buffer
-	offsets      []protocol.FetchedOffset
-	replicas     []engine.ReplicaView // reusable buffer
-	working      bool                 // noteEvent is running, so new sentences are deferred
-	after        []Happening          // deferred sentences, to follow the current event's sentence
-	applying     *packet              // the request that the cluster is handling
-	work         int64                // records created and processed, for Advance's budget
-	handsOver    bool                 // some failed record was written to an error topic
-	haltedAt     int64                // the value of Worked at the last call of Halt
-	stirred      bool                 // the world has changed, so Settle must check it again
-	called       func(r *protocol.Reply)
-	reason       string             // why the last Call or Ask was refused
-	steps        uint64             // steps done so far: a finer position in time than now
-	moments      uint64             // number of steps and lines with a visible effect
-	changed      bool               // the current step has a visible effect
-	full         bool               // the world is out of memory; see Weigh
-	most         int64              // memory limit in bytes; see Weigh
-	books        int64              // memory of all ledgers, in bytes
-	closed       []protocol.GroupID // the most recently deleted groups
-	goals        goals              // the user's goals and promises
-	metrics      []Metric           // the metrics being sampled
-	watched      protocol.Time      // the last second at which promises and metrics were checked
-	tape         *Timeline          // nil if the world is not recorded
+	// The number of client networks created so far. It seeds the random numbers of each new network.
+	networks uint64
+	// The number of producers created so far. It seeds the random numbers of each new producer.
+	made    uint64
+	members []memberName // sorted by id; see forgetMembers
+	// forgetMembers runs when the slice members grows beyond this length.
+	membersMost int
+	// The record counts of each group, indexed by GroupID.
+	ledgers []*ledger
+	// The record counts of groups that do not exist yet. Consumers that use assign() need them.
+	early     []*ledger
+	outsiders []Outsider
+	wires     []wire // real Kafka clients that were frozen or had network faults
+	outside   outside
+	custody   custody
+	chronicle chronicle
+	onsets    onsets
+	exchanges []Exchange          // recent coordinator requests and responses, newest last
+	brokers   []engine.BrokerView // reusable buffer
+	offsets   []protocol.FetchedOffset
+	replicas  []engine.ReplicaView // reusable buffer
+	// True while noteEvent is running. New event sentences are then deferred.
+	working bool
+	// Deferred event sentences. They are reported after the sentence of the current event.
+	after     []Happening
+	applying  *packet // the request that the cluster is handling
+	work      int64   // records created and processed, for Advance's budget
+	handsOver bool    // some failed record was written to an error topic
+	haltedAt  int64   // the value of Worked at the last call of Halt
+	stirred   bool    // the world has changed, so Settle must check it again
+	called    func(r *protocol.Reply)
+	reason    string // why the last Call or Ask was refused
+	steps     uint64 // steps done so far: a finer position in time than now
+	// The number of simulation steps and script lines that had a visible effect.
+	moments uint64
+	changed bool  // the current step has a visible effect
+	full    bool  // the world is out of memory; see Weigh
+	most    int64 // memory limit in bytes; see Weigh
+	// The memory that the record counts of all groups use, in bytes.
+	books   int64
+	closed  []protocol.GroupID // the most recently deleted groups
+	goals   goals              // the user's goals and promises
+	metrics []Metric           // the metrics being sampled
+	// The last second of virtual time at which the metrics and the user's promises were checked.
+	watched protocol.Time
+	tape    *Timeline // nil if the world is not recorded
 }
 
 // New returns a world with an empty cluster.
@@ -213,7 +225,8 @@ func (w *World) Steps() int64 { return int64(w.steps) }
 // Now returns the virtual time.
 func (w *World) Now() protocol.Time { return w.now }
 
-// Wall returns the wall clock time without skew, in Unix milliseconds. Record timestamps are based on it.
+// Wall returns the simulated wall clock time in Unix milliseconds, without any clock skew. Record timestamps are
+// based on this time.
 func (w *World) Wall() int64 { return int64(w.now.Plus(w.date)) }
 
 // Latency returns the one-way latency of new links, in milliseconds.
@@ -246,9 +259,9 @@ func (w *World) nextDue() (protocol.Time, bool) {
 	return at, ok
 }
 
-// Advance runs all actions that are due up to the time to, in order. It stops early after about budget units of
-// work (steps, records created, records processed), so that a frame is never late; 0 means no limit. It returns
-// the time reached. If that is before to, call it again to continue.
+// Advance runs all actions that are due up to the given time, in order. The parameter budget limits the work
+// (steps, records created, records processed), so that a frame is never late; 0 means no limit. Advance returns
+// the time that it has reached. If that time is earlier than requested, call Advance again to continue.
 func (w *World) Advance(to protocol.Time, budget int) protocol.Time {
 	left := int64(budget)
 	for {
@@ -271,7 +284,8 @@ func (w *World) Advance(to protocol.Time, budget int) protocol.Time {
 	return w.now
 }
 
-// haltWork is the amount of work between two calls of Halt. It takes a few milliseconds.
+// haltWork is the number of work units between two calls of the Halt hook. That much work takes a few
+// milliseconds.
 const haltWork = 20_000
 
 func (w *World) shouldHalt() bool {
@@ -282,7 +296,8 @@ func (w *World) shouldHalt() bool {
 	return w.Halt()
 }
 
-// step runs the next scheduled action. If a goal is reached before time advances, that counts as the step.
+// step runs the next scheduled action. Before the time advances, it checks the user's goals. If a goal is reached,
+// step returns without running the action.
 func (w *World) step(at protocol.Time) {
 	if at > w.now && w.judgeGoalsIfDue() {
 		return
@@ -344,8 +359,8 @@ func (w *World) SubmitTo(broker int32, from protocol.Session, tok protocol.Token
 }
 
 // Call applies a command of the user immediately, without a network, and returns its error code. Do not use it for
-// commands whose response is delayed. look, if not nil, receives the response, which is valid only during the
-// call.
+// commands whose response is delayed. The optional callback look receives the response. The response is valid only
+// during that callback.
 func (w *World) Call(cmd protocol.Command, look func(r *protocol.Reply)) protocol.Code {
 	if w.Permit != nil && !w.Permit(cmd) {
 		return protocol.ClusterAuthorizationFailed

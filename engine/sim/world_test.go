@@ -31,8 +31,8 @@ func addProducer(t testing.TB, w *sim.World, name string, gen sim.Generator) *si
 
 var trucks = []string{"truck-10", "truck-11", "truck-12", "truck-13", "truck-14", "truck-15"}
 
-// TestSlicesMakeNoDifference checks that many small calls of Advance, limited by time and by work, give the same
-// digest as one call.
+// TestSlicesMakeNoDifference checks that many small calls of Advance give the same digest as one large call. The
+// small calls are limited by time and by work.
 func TestSlicesMakeNoDifference(t *testing.T) {
 	run := func(advance func(w *sim.World)) uint64 {
 		w := newWorld(t, 30)

@@ -25,10 +25,11 @@ const (
 
 	Group  = 750
 	Member = 620
-	Owned  = 50  // a partition in a member's assignment and target; snapshots share these lists
-	Owner  = 25  // a partition in its group's index of owners
-	Share  = 100 // the state of one partition in a share group
-	Txn    = 300 // the state of one transactional id
+	// One partition in a member's current and target assignment. Snapshots share these lists.
+	Owned = 50
+	Owner = 25  // one entry in a group's index of partition owners
+	Share = 100 // the state of one partition in a share group
+	Txn   = 300 // the state of one transactional id
 
 	Entry   = 120 // a small entry, such as a session, an ACL or a quota
 	Waiting = 64  // the queue entry of a delayed command, without the command itself
@@ -42,8 +43,10 @@ const (
 	Producer  = 1200 // a simulated producer, without its batches
 	Batch     = 512  // a batch in a producer, without its records
 	Happening = 300  // an entry in the world's history, with its texts
-	Block     = 64   // a timeline's bookkeeping for each array that its snapshots share
-	Command   = 256  // a command that a recording caches, to refer to it by number later
+	// The data with which a timeline tracks one array that several snapshots share.
+	Block = 64
+	// One command in a recording's cache. The recording later refers to the command by a number.
+	Command = 256
 )
 
 // Estimated sizes of the objects in a server, in bytes.

@@ -48,8 +48,8 @@ func offsets(n int) (list []protocol.CommitOffset) {
 	return list
 }
 
-// things lists ways to fill a cluster that has the topic "orders" with 100 partitions. Each case is named after
-// the size constants that account for most of its memory.
+// things lists the test cases. Each case fills a cluster that has the topic "orders" with 100 partitions. A case
+// is named after the size constants that account for most of its memory.
 var things = []struct {
 	rows       string
 	brokers, n int

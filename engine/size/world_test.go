@@ -12,8 +12,8 @@ import (
 	"partita/engine/sim"
 )
 
-// worlds lists ways to fill a world that has the topic "orders" with 100 partitions. Each case runs its line n
-// times, with # replaced by a counter, and then runs one final line.
+// worlds lists the test cases. Each case fills a world that has the topic "orders" with 100 partitions. A case
+// runs its script line n times, with # replaced by a counter, and then runs one final line.
 var worlds = []struct {
 	rows, line string
 	n          int

@@ -19,12 +19,13 @@ const (
 	Buffer = "buffer" // scratch data with no meaning between calls; the copy starts without it
 )
 
-// Fields says how each field of a state that holds a reference is copied. The key is the struct type and the field
-// name, such as "group.votes". For a field of a nested struct it is the path, such as "Engine.timers.heap".
+// Fields describes how a state is copied. It has an entry for each field that holds a reference. The key is the
+// struct type and the field name, such as "group.votes". For a field of a nested struct, the key is the path, such
+// as "Engine.timers.heap".
 type Fields map[string]string
 
-// Check fails the test if a reference field of state is missing from fields, or if an entry matches no field. It
-// inspects the structs of other packages only if own lists the package path.
+// Check fails the test if the state has a reference field without an entry in the map, or if an entry matches no
+// field. It inspects the structs of another package only if the parameter own lists that package's path.
 func (fields Fields) Check(t *testing.T, state any, own ...string) {
 	t.Helper()
 	root := reflect.TypeOf(state)
@@ -153,7 +154,8 @@ func (d *dump) value(v reflect.Value, name string) {
 	}
 }
 
-// elementName returns the prefix for an element's keys in Fields: the type name for a struct, and name otherwise.
+// elementName returns the key prefix in Fields for an element of a collection. For a struct, the prefix is the
+// type name. For other elements, it is the parameter name.
 func elementName(v reflect.Value, name string) string {
 	if v.Kind() == reflect.Struct {
 		return v.Type().Name()

@@ -9,15 +9,15 @@ import (
 	"partita/engine/protocol"
 )
 
-// poisoned is the group whose consumers fail on some records. dead is the error topic to which some of them write
-// those records.
+// The constant poisoned names the group whose consumers fail on some records. The constant dead names the error
+// topic. Some of these consumers write the failed records there.
 const (
 	poisoned = "poisoned"
 	dead     = "dead"
 )
 
-// drawFailing adds, for a fifth of the seeds, consumers that fail on some records. It uses its own random source,
-// so the rest of the plan does not change.
+// drawFailing adds consumers that fail on some records. It does so for a fifth of the seeds. It uses its own
+// random source, so the rest of the plan does not change.
 func (r *run) drawFailing(chance *rand.Rand) {
 	if chance.Int64N(1000) >= 200 {
 		return
@@ -34,9 +34,9 @@ func (r *run) drawFailing(chance *rand.Rand) {
 	}
 }
 
-// checkNoneSkipped returns an error if the failing consumers have committed past a record that they neither
-// processed nor wrote to the error topic. It skips runs in which records or offsets can disappear for other
-// reasons.
+// checkNoneSkipped returns an error if the failing consumers have skipped a record. A record is skipped if they
+// committed past it without processing it or writing it to the error topic. The check is omitted if records or
+// offsets can disappear for other reasons.
 func (r *run) checkNoneSkipped() error {
 	if !r.plan.failing || !r.monitor.Promised || r.monitor.Unclean() {
 		return nil

@@ -49,8 +49,8 @@ func (r *run) quotaRemovalLines(client string) []string {
 	return []string{"quota " + client + " producer_byte_rate= consumer_byte_rate="}
 }
 
-// healingLines returns the script lines that undo all remaining faults. They start the brokers again, because a
-// broker that was still shutting down refused the first start.
+// healingLines returns the script lines that undo all remaining faults. The lines start all brokers a second time,
+// because a broker refuses the first start command if it is still shutting down.
 func (r *run) healingLines() (lines []string) {
 	for id := range r.plan.brokers {
 		lines = append(lines, "broker start "+itoa(int64(protocol.FirstBroker)+id))
@@ -78,7 +78,8 @@ func (r *run) healingLines() (lines []string) {
 			lines = append(lines, r.resumeLines(c)...)
 		}
 		if cfg := c.Config(); cfg.Share && (cfg.App.Acknowledge == uint8(protocol.AckGap) || cfg.App.Acknowledge == uint8(protocol.AckRelease)) {
-			lines = append(lines, "consumer leave "+c.Name) // this member completes records late or never
+			// Remove this member, because it completes records late or never.
+			lines = append(lines, "consumer leave "+c.Name)
 		}
 	}
 	for i, name := range r.plan.shares {

@@ -46,8 +46,9 @@ func (r *run) drawLetters(chance *rand.Rand) {
 	}
 }
 
-// noteLetters tracks the records for which a share group must write a dead letter. A record that is delivered
-// again needs none, because a new leader may not know that the group had given up on it.
+// noteLetters tracks the records for which a share group must write a dead letter. If such a record is delivered
+// again, it no longer needs a dead letter. That can happen when a new partition leader does not know that the
+// group had given up on the record.
 func (r *run) noteLetters(ev *protocol.Event) {
 	owes := false
 	switch ev.Kind {
@@ -105,7 +106,8 @@ func parseInt(text string) int64 {
 	return n
 }
 
-// readLetters reads the dead letters in a partition, and removes their records from r.owed.
+// readLetters reads the dead letters in a partition. For each dead letter, it removes the original record from the
+// set r.owed.
 func (r *run) readLetters(id protocol.TopicID, p protocol.Partition) {
 	e := r.world.Engine()
 	v, _ := e.Partition(id, p)

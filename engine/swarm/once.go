@@ -10,9 +10,9 @@ import (
 	"partita/engine/protocol"
 )
 
-// checkExactlyOnce compares the records that the workers have read with the records that they have written. Each
-// record must be written exactly once with processing.guarantee=exactly_once, and at least once otherwise. It
-// skips runs in which records or offsets can disappear for other reasons.
+// checkExactlyOnce compares the input and output records of the workers, the consumers that write to an output
+// topic. Each record must be written exactly once with processing.guarantee=exactly_once, and at least once
+// otherwise. The check is omitted if records or offsets can disappear for other reasons.
 func (r *run) checkExactlyOnce() error {
 	p := &r.plan
 	if r.works == "" || !r.monitor.Promised || r.monitor.Unclean() {

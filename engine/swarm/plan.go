@@ -17,7 +17,7 @@ type plan struct {
 	topics  []topic
 	groups  []group
 	shares  []string // names of the share groups
-	outputs []string // topics that workers write to
+	outputs []string // output topics of consumers that write their input to a topic
 	txns    []string // transactional ids of producers
 	failing bool     // some consumers fail on some records
 	features
@@ -110,8 +110,8 @@ func (r *run) draw(seed uint64) {
 	r.drawShareFaults(rand.New(rand.NewPCG(seed, 0x932)))
 }
 
-// drawByHand adds, for a tenth of the seeds, consumers that use assign(). It uses its own random source, so the
-// rest of the plan does not change.
+// drawByHand adds consumers that use assign(). It does so for a tenth of the seeds. It uses its own random source,
+// so the rest of the plan does not change.
 func (r *run) drawByHand(chance *rand.Rand) {
 	if chance.Int64N(1000) >= 100 {
 		return

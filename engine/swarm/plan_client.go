@@ -108,8 +108,8 @@ func (r *run) subscription() string {
 	return pickOne(r, r.plan.topics).name
 }
 
-// worker returns a script line that adds a consumer that writes its input to an output topic. All workers are in
-// one group and have the same processing.guarantee.
+// worker returns a script line that adds a worker. A worker is a consumer that writes its input to an output
+// topic. All workers are in one group and have the same processing.guarantee.
 func (r *run) worker(name, output string) string {
 	if r.works == "" {
 		r.works = " topics=" + r.subscription() + " auto.offset.reset=earliest processing.guarantee=" +

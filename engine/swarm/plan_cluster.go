@@ -79,8 +79,8 @@ func (r *run) replication() (text string) {
 	return text
 }
 
-// topicSettings returns random settings for a topic. Retention rarely deletes unread records, unless the seed has
-// the feature clean.
+// topicSettings returns random settings for a topic. With these settings, retention rarely deletes unread records,
+// unless the flag features.clean is set for the seed.
 func (r *run) topicSettings() string {
 	text := r.replication()
 	if r.chanceOf(300) || r.plan.clean {

@@ -12,7 +12,8 @@ import (
 	"testing"
 )
 
-// planted is the source of a file that is added to package engine to switch the planted bugs on and off.
+// planted is the source of an extra file for package engine. The file switches deliberately inserted bugs on and
+// off.
 const planted = `package engine
 
 import (

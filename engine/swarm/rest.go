@@ -9,16 +9,16 @@ import (
 	"partita/engine/protocol"
 )
 
-// These are Settle's messages for a consumer with stale metadata. With static members that state can be permanent:
-// a restarted group leader is told to skip the assignment (KIP-814), and assumes that the assignment matches the
-// current metadata.
+// World.Settle returns these messages when a consumer has stale metadata. With static members, the metadata can
+// stay stale forever. The reason is that a restarted group leader is told to skip the assignment (KIP-814). The
+// leader then assumes that the assignment matches the current metadata.
 const (
 	unnoticed = "does not know all partitions of its topics yet"
 	undeleted = "does not know yet that a topic is gone"
 )
 
-// restMs is how long the cluster may take after the clients have settled, for open transactions to time out and
-// for replicas to catch up.
+// restMs is the extra time that the cluster gets after the clients have finished. In this time, open transactions
+// time out and replicas catch up.
 const restMs = 200_000
 
 // liveness ends all faults, waits until the world settles, and checks the final state.
@@ -33,7 +33,8 @@ func (r *run) liveness() error {
 	}
 	for _, line := range r.healingLines() {
 		if err := r.runLine(line); err != nil && !refusable(line) && !strings.HasPrefix(line, "consumer ") {
-			return err // consumer lines may fail: the consumer may have ended by now
+			// Errors of "consumer" commands are ignored, because the consumer may have ended by now.
+			return err
 		}
 	}
 	if r.plan.renew { // recreate deleted topics, now that a controller is available
@@ -89,9 +90,10 @@ func (r *run) liveness() error {
 	return r.checkExactlyOnce()
 }
 
-// settle calls Settle repeatedly while records are still processed, because a consumer that polls one record at a
-// time is slow. It allows one round without progress: after a group has rejected a member
-// (GROUP_MAX_SIZE_REACHED), it checks only at the rebalance timeout whether all others have joined.
+// settle calls World.Settle repeatedly while consumers still process records, because a consumer that polls one
+// record at a time is slow. One call without progress is allowed, for a group that has rejected a member
+// (GROUP_MAX_SIZE_REACHED). Such a group waits for the rebalance timeout before it checks whether all other
+// members have joined.
 func (r *run) settle() (done bool, why string) {
 	for n, vain := 0, 0; n < 10 && vain < 2; n++ {
 		before := r.processed
@@ -123,9 +125,9 @@ func (r *run) hasHangingTxn() bool {
 	}) != nil
 }
 
-// hasStuckConsumerGroup reports whether a KIP-848 group with only classic members is stuck in Assigning, because
-// it may not downgrade. Kafka 4.4 announces a new assignment to such members, but computes none until another
-// member joins.
+// hasStuckConsumerGroup reports whether a KIP-848 group is stuck in the state Assigning. This happens if the group
+// has only classic members and is not allowed to downgrade. Kafka 4.4 then announces a new assignment to the
+// members, but does not compute it until another member joins.
 func (r *run) hasStuckConsumerGroup() (found bool) {
 	r.world.Engine().Groups(func(g engine.GroupView) bool {
 		found = found || g.Kind == protocol.GroupConsumer && g.State == protocol.GroupAssigning &&

@@ -17,10 +17,11 @@ import (
 
 // Options configures the optional output and the start date of a run.
 type Options struct {
-	Note  func(at protocol.Time, text string) // receives each script line and each sentence about the run
-	Event func(*protocol.Event)               // receives each cluster event, valid only during the call
-	Keep  bool                                // store the script lines in Result.Script
-	Date  string                              // start date, in the format of "cluster date="; empty means 1970
+	// Note receives each script line and each sentence that describes an event.
+	Note  func(at protocol.Time, text string)
+	Event func(*protocol.Event) // receives each cluster event, valid only during the call
+	Keep  bool                  // store the script lines in Result.Script
+	Date  string                // start date, in the format of "cluster date="; empty means 1970
 }
 
 // Result is the outcome of one seed.
@@ -38,14 +39,15 @@ type Result struct {
 // run holds the state of one seed while it runs.
 type run struct {
 	Options
-	result    Result
-	chance    *rand.Rand
-	world     *sim.World
-	runner    script.Runner
-	monitor   *sim.Monitor
-	plan      plan
-	static    bool   // some consumer has a group.instance.id
-	works     string // the settings that all workers share
+	result  Result
+	chance  *rand.Rand
+	world   *sim.World
+	runner  script.Runner
+	monitor *sim.Monitor
+	plan    plan
+	static  bool // some consumer has a group.instance.id
+	// The common settings of all consumers that write to an output topic.
+	works     string
 	workers   group
 	every     int   // units of work between two invariant checks
 	processed int64 // number of records that consumers have processed
@@ -128,8 +130,8 @@ func (r *run) runLine(line string) error {
 	return nil
 }
 
-// stepsMost is the number of steps between two faults above which a run counts as a livelock. A normal run needs
-// far fewer.
+// stepsMost is the maximum number of simulation steps between two faults. A run that needs more steps counts as a
+// livelock. A normal run needs far fewer.
 const stepsMost = 300_000
 
 // advance runs the world for ms milliseconds, and checks the invariants regularly.
@@ -183,8 +185,8 @@ func (r *run) safety() error {
 	return nil
 }
 
-// refusable reports whether a script line is allowed to fail. Such lines are generated without checking that they
-// are possible in the current state.
+// refusable reports whether a script line is allowed to fail. The generator creates such lines without checking
+// that they can succeed in the current state.
 func refusable(line string) bool {
 	noun, _, _ := strings.Cut(line, " ")
 	switch noun {

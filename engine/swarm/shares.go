@@ -14,14 +14,17 @@ import (
 // shareWatch checks two guarantees of share groups. A record is not delivered again after its acknowledgement was
 // confirmed. A group reads every partition to its end once the faults are over.
 type shareWatch struct {
-	aim       *rand.Rand         // random source for share coordinator faults; nil if the seed has none
-	log       protocol.Partition // the partition of the share state topic that the faults target
-	behind    bool               // the last fault hit the followers of the targeted partition
-	minISR    int64              // replicas needed to confirm a write to the share state topic
+	aim *rand.Rand         // random source for share coordinator faults; nil if the seed has none
+	log protocol.Partition // the partition of the share state topic that the faults target
+	// True if the last fault hit the followers of the targeted partition.
+	behind    bool
+	minISR    int64 // replicas needed to confirm a write to the share state topic
 	confirmed map[sharedRecord]bool
 	delivered map[partitionID]protocol.Offset // end offset of the records that any group has acquired
-	truncated map[partitionID]protocol.Offset // first offset that is reused, because a new leader lacked delivered records
-	crashed   map[int64]bool                  // ids of the brokers that have crashed
+	// The first offset that a partition uses a second time. Offsets are reused if a new leader lacks records that
+	// were already delivered.
+	truncated map[partitionID]protocol.Offset
+	crashed   map[int64]bool // ids of the brokers that have crashed
 	powerLost bool
 	err       error
 }
@@ -37,8 +40,8 @@ type sharedRecord struct {
 	offset protocol.Offset
 }
 
-// drawShareFaults adds, for most seeds with share groups, targeted faults of the share coordinator and of a
-// partition's leader. Random faults rarely hit both brokers during a single write.
+// drawShareFaults adds faults that target the share coordinator and a partition's leader. It does so for most
+// seeds with share groups. Purely random faults rarely hit both brokers during a single write.
 func (r *run) drawShareFaults(chance *rand.Rand) {
 	p := &r.plan
 	if !p.share {
@@ -111,7 +114,8 @@ func (r *run) brokerRecoveryLines() []string {
 	return lines
 }
 
-// noteFact remembers the records whose acceptance or rejection a broker has confirmed to a member.
+// noteFact remembers the records that a member has accepted or rejected, after a broker has confirmed the
+// acknowledgement.
 func (s *shareWatch) noteFact(c *sim.Consumer, f *client.Fact) {
 	if f.Kind != client.FactAcknowledged || f.Code != protocol.None || f.Epoch != int32(protocol.AckAccept) && f.Epoch != int32(protocol.AckReject) {
 		return
@@ -121,8 +125,8 @@ func (s *shareWatch) noteFact(c *sim.Consumer, f *client.Fact) {
 	}
 }
 
-// noteEvent fails the run if a record is delivered again after a confirmed acknowledgement. It also tracks the
-// data losses that excuse a redelivery in Kafka.
+// noteEvent fails the run if a record is delivered again after a confirmed acknowledgement. It also tracks data
+// losses, because after some of them Kafka is allowed to deliver a record again.
 func (s *shareWatch) noteEvent(w *sim.World, ev *protocol.Event) {
 	at := partitionID{ev.Topic, ev.Partition}
 	switch ev.Kind {
@@ -160,8 +164,8 @@ func (at partitionID) name(w *sim.World) string {
 	return protocol.TopicPartition{Topic: w.Engine().TopicName(at.topic), Partition: at.index}.String()
 }
 
-// checkShareGroups returns an error if a share group has not read a partition to its end. Unlike Settle, it also
-// finds a partition that no member has ever fetched.
+// checkShareGroups returns an error if a share group has not read a partition to its end. It also finds a
+// partition that no member has ever fetched, which World.Settle does not notice.
 func (r *run) checkShareGroups() error {
 	e := r.world.Engine()
 	for _, name := range r.plan.shares {

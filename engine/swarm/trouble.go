@@ -43,7 +43,8 @@ func (r *run) deletedTopics() (list []topic) {
 	return list
 }
 
-// existingTopic returns a random topic that is not deleted. trouble ensures that at least one exists.
+// existingTopic returns a random topic that is not deleted. The method trouble ensures that at least one such
+// topic exists.
 func (r *run) existingTopic() topic {
 	for {
 		t := pickOne(r, r.plan.topics)

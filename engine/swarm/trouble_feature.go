@@ -80,7 +80,7 @@ func (r *run) randomPartition() (string, protocol.Partition) {
 	return name, protocol.Partition(r.randomBelow(int64(t.Partitions)))
 }
 
-// renewTrouble returns a script line that deletes a topic. trouble may recreate the topic later.
+// renewTrouble returns a script line that deletes a topic. The method trouble may recreate the topic later.
 func (r *run) renewTrouble() string { return "topic delete " + r.existingTopic().name }
 
 // settingTrouble returns a script line that changes a broker or topic setting during the run.

@@ -2,9 +2,9 @@ package table
 
 import "strings"
 
-// formulas holds the first characters that make a spreadsheet treat a cell as a formula, including their
-// full-width East Asian forms. The apostrophe is included so that it is doubled, which keeps the escaping
-// reversible.
+// formulas holds the characters that start a formula in a spreadsheet cell, including their full-width East Asian
+// forms. It also holds the apostrophe, which is the escape character. A leading apostrophe is therefore doubled,
+// and the escaping stays reversible.
 const formulas = "=+-@\t\r\uff1d\uff0b\uff0d\uff20'"
 
 // AppendCell appends untrusted text, such as a key or a name, as a CSV or TSV cell (RFC 4180). Text that begins

@@ -91,8 +91,9 @@ func Assignment(list []protocol.TopicPartition) string {
 }
 
 // Offsets returns the lines that kafka-consumer-groups --describe prints, or nil if the table has no rows. Members
-// with the most partitions come first, and unassigned partitions last. committed lists the partitions that have a
-// committed offset, sorted by topic and partition. of returns the offsets of one partition.
+// with the most partitions come first, and unassigned partitions last. The parameter committed lists the
+// partitions with a committed offset, sorted by topic and partition. The callback "of" returns the offsets of one
+// partition.
 func (g *Group) Offsets(committed []protocol.TopicPartition, of func(protocol.TopicPartition) Offset, verbose bool) []string {
 	titles := []string{"GROUP", "TOPIC", "PARTITION", "LEADER-EPOCH", "CURRENT-OFFSET", "LOG-END-OFFSET", "LAG", "CONSUMER-ID", "HOST", "CLIENT-ID"}
 	var cells []string

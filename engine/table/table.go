@@ -9,10 +9,10 @@ import (
 )
 
 // Columns formats cells as left-aligned rows of n columns, and returns one line per row. Each column is as wide as
-// its widest cell, and at least as wide as its entry in least. The default minimum is 15, as in Kafka's tools.
-// A column with a negative minimum is left out; see ShownIf.
+// its widest cell. The parameter least gives the minimum width of each column; the default is 15, as in Kafka's
+// tools. A column with a negative minimum is left out; see ShownIf.
 func Columns(cells []string, n int, least ...int) (lines []string) {
-	width, last := make([]int, n), 0 // last is the last column that is shown
+	width, last := make([]int, n), 0 // the variable last is the index of the last visible column
 	for i := range width {
 		if width[i] = 15; i < len(least) {
 			width[i] = least[i]
@@ -35,7 +35,8 @@ func Columns(cells []string, n int, least ...int) (lines []string) {
 	return lines
 }
 
-// ShownIf returns the minimum width of an optional column for Columns: least if shown is true, and -1 otherwise.
+// ShownIf returns the minimum width to pass to Columns for an optional column. It returns the given width if shown
+// is true. Otherwise it returns -1, which hides the column.
 func ShownIf(shown bool, least int) int {
 	if shown {
 		return least

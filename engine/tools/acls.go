@@ -94,8 +94,8 @@ func (r *runner) aclRules(o *options, patterns []protocol.ACL) (rules []protocol
 	return rules
 }
 
-// aclOperations returns the operations named by --operation, plus the operations that --consumer, --producer and
-// --idempotent imply for a resource type. The default is All.
+// aclOperations returns the ACL operations for a resource type. These are the values of --operation, plus the
+// operations implied by --consumer, --producer and --idempotent. The default is the operation All.
 func (r *runner) aclOperations(o *options, resource string) (list []string) {
 	add := func(names ...string) {
 		for _, name := range names {
@@ -144,7 +144,8 @@ func (c *admin) findACLs(filters []protocol.ACL) (rules []protocol.ACL) {
 	return rules
 }
 
-// addACLs creates the rules that do not exist yet. patterns holds the resources of the rules.
+// addACLs creates the ACL rules that do not exist yet. The parameter patterns lists the resources that the rules
+// apply to.
 func (r *runner) addACLs(c *admin, patterns, rules []protocol.ACL) {
 	existing, cmd := c.findACLs(patterns), &protocol.CreateACLs{}
 	for i := range rules {

@@ -123,7 +123,8 @@ func (a *Admin) Offsets(parts []protocol.TopicPartition, timestamp int64) []Offs
 		names[i] = parts[i].Topic
 	}
 	for {
-		_ = a.loadTopics(names...) // Leader reports the error for each partition below
+		// Ignore the error here. The calls to a.Leader below report it for each partition.
+		_ = a.loadTopics(names...)
 		var calls []Call
 		var index []int
 		for i, at := range parts {

@@ -34,7 +34,8 @@ func (a *Admin) askGroup(name string, cmd protocol.Command) protocol.Reply {
 }
 
 // CoordinatorMoves reports whether an error code means that the coordinator has moved or is not ready yet. Admin
-// retries on these codes, so a Cluster that supports waiting must put them in Reply.Code.
+// retries a request if Reply.Code is such a code. So an implementation of Cluster that supports retries must
+// report these codes in Reply.Code.
 func CoordinatorMoves(code protocol.Code) bool {
 	return code == protocol.NotCoordinator || code == protocol.CoordinatorNotAvailable || code == protocol.CoordinatorLoadInProgress
 }
@@ -65,8 +66,8 @@ func (a *Admin) findCoordinator(of protocol.FindCoordinator) (int32, error) {
 	}
 }
 
-// searchCoordinator finds a coordinator without FindCoordinator. It lists the groups or transactions of all
-// brokers and returns the broker that has the key.
+// searchCoordinator finds a coordinator without a FindCoordinator request. It asks every broker for its groups or
+// transactions, and returns the broker that lists the wanted group or transactional id.
 func (a *Admin) searchCoordinator(of protocol.FindCoordinator) (int32, error) {
 	var failed []error
 	missing := protocol.GroupIDNotFound
@@ -83,7 +84,7 @@ func (a *Admin) searchCoordinator(of protocol.FindCoordinator) (int32, error) {
 }
 
 // Groups returns the groups of the given types (Classic, Consumer, Share), sorted by name. Without types, it
-// returns all groups. failed has an error for each broker that did not list its groups.
+// returns all groups. The second result has an error for each broker that did not list its groups.
 func (a *Admin) Groups(types ...string) (list []protocol.ListedGroup, failed []error) {
 	calls, err := a.askAll(&protocol.ListGroups{Types: types})
 	if err != nil {
@@ -202,7 +203,8 @@ func (a *Admin) ownedPartitions(owned []protocol.OwnedTopic) (list []protocol.To
 func hostOf(host string) string { return "/" + strings.TrimPrefix(cmp.Or(host, "127.0.0.1"), "/") }
 
 // Committed returns the committed offsets of a group, sorted by topic and partition. It fails if any offset cannot
-// be read. Otherwise a reset with --to-current would move that partition to the end of the log.
+// be read. An incomplete list would be dangerous: a reset with --to-current would move the missing partition to
+// the end of the log.
 func (a *Admin) Committed(group string) ([]protocol.FetchedOffset, error) {
 	reply := a.askGroup(group, &protocol.OffsetFetch{Group: group, All: true})
 	body, ok := reply.Body.(*protocol.OffsetFetchReply)

@@ -8,7 +8,7 @@ import (
 	"partita/engine/table"
 )
 
-// admin wraps Admin for use in a tool. Its methods record cluster errors in the runner, which fails the command.
+// admin wraps Admin for use in a tool. Its methods store cluster errors in the runner, and the command then fails.
 type admin struct {
 	*Admin
 	r *runner
@@ -22,8 +22,8 @@ func (r *runner) admin() *admin {
 	return &admin{a, r}
 }
 
-// failOnCode fails the command unless code is None, and reports whether it did. The message is the prefix before,
-// followed by the broker's reason or by Kafka's default text for the code.
+// failOnCode fails the command if the code is an error, and reports whether it did. The message starts with the
+// first argument. The broker's reason follows, or else Kafka's default text for the code.
 func (c *admin) failOnCode(before string, code protocol.Code, reason string) bool {
 	if code == protocol.None {
 		return false
@@ -99,8 +99,8 @@ func (c *admin) topic(name string) *protocol.TopicMetadata {
 	return c.known[name]
 }
 
-// requirePartitions returns one partition of a topic, or all partitions if only is -1. It fails the command if
-// the topic or the partition does not exist.
+// requirePartitions returns the partition of a topic whose number is in the parameter only. For -1, it returns all
+// partitions. It fails the command if the topic or the partition does not exist.
 func (c *admin) requirePartitions(topic string, only int32) (list []protocol.TopicPartition) {
 	if c.r.err != nil {
 		return nil

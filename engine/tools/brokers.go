@@ -67,8 +67,8 @@ func (c *admin) selectedBrokers(o *options) (selected []int32) {
 	return selected
 }
 
-// logDirJSON formats a log directory with its replicas of the comma-separated topics. An empty list selects all
-// topics.
+// logDirJSON formats a log directory and its replicas as JSON. The parameter topics is a comma-separated filter
+// for the replicas. An empty filter selects all topics.
 func (r *runner) logDirJSON(dir *protocol.LogDir, topics string) string {
 	var replicas []string
 	for _, h := range dir.Replicas {

@@ -10,16 +10,16 @@ import (
 // Tool is one of Kafka's command line tools, such as kafka-topics.
 type Tool struct {
 	Name string // the command name without ".sh"
-	// Space-separated option names, each followed by its Kind character. If empty, the tool parses its own
-	// arguments.
+	// The tool's option names, separated by spaces. A suffix character gives each option's syntax (see Kind). If
+	// the string is empty, the tool parses its own arguments.
 	flags   string
 	actions []action
 	run     func(r *runner, o *options)
 }
 
-// action is an option that selects the tool's operation, such as --list, together with the options that it
-// accepts. "partita topics" and "partita groups" have a subcommand for each action, and build its flags from this
-// list.
+// action describes one operation of a tool, such as --list, and the options that the operation accepts. The
+// commands "partita topics" and "partita groups" have a subcommand for each action. They build the subcommand's
+// flags from these options.
 type action struct{ name, options string }
 
 var (

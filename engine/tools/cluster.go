@@ -43,7 +43,8 @@ type Cluster interface {
 
 	// Quorum returns the state of the controller quorum (DescribeQuorum).
 	Quorum() (Quorum, error)
-	// Features returns the features, sorted by name, and the epoch of their levels or -1 (ApiVersions).
+	// Features returns the cluster's features, sorted by name, as reported by ApiVersions. It also returns the
+	// epoch of the feature levels, or -1.
 	Features() (list []protocol.Feature, epoch int64, err error)
 	// GroupsWithSettings returns the names of the groups that have settings of their own (ListConfigResources).
 	GroupsWithSettings() ([]string, error)
@@ -57,11 +58,12 @@ const Controller int32 = -2
 type Call struct {
 	Broker  int32            // a broker id, or Controller
 	Command protocol.Command // the request
-	// If true, the reply includes eligible leader replicas (Metadata) or synonyms (DescribeConfigs). The replicas
-	// can cost a second request.
+	// If true, a Metadata reply includes the eligible leader replicas, which can cost a second request. A
+	// DescribeConfigs reply then includes the synonyms.
 	Full bool
-	// If true, a command about broker settings means the defaults of all brokers. The engine uses the broker id 0
-	// for that, but a real cluster can have a broker 0.
+	// If true, a command about broker settings applies to the cluster-wide defaults. Partita's engine uses the
+	// broker id 0 for these defaults. This flag is still needed, because a real cluster can have a broker with id
+	// 0.
 	Defaults bool
 
 	Reply protocol.Reply // the response; callers must not modify its body
@@ -80,13 +82,14 @@ type Model interface {
 	Explain(code protocol.Code) string
 }
 
-// Clients runs producers and consumers at a real cluster, with the input and output of a process. Only these
-// clients can wait for records and be members of a group while time passes.
+// Clients runs producers and consumers against a real cluster, using the standard input and output of a process.
+// Without Clients, a tool cannot wait for new records or stay in a group while time passes.
 type Clients interface {
 	// Produce sends each line of the input as a record, and waits for the acknowledgements.
 	Produce(p *Production) error
-	// Follow writes records as they arrive, until a limit of s is reached or the user interrupts. It returns the
-	// number of records that were written completely. In a group, it commits or acknowledges only these records.
+	// Follow writes records as they arrive, until a limit in the Consumption is reached or the user interrupts. It
+	// returns the number of records that were written completely. In a group, it commits or acknowledges only
+	// these records.
 	Follow(s *Consumption) (written int, err error)
 	// WriteRecord writes one formatted record to the output, byte for byte.
 	WriteRecord(text []byte) error

@@ -95,7 +95,8 @@ func (c *admin) entities(kind string) (names []string) {
 }
 
 // configs returns all settings of a topic, group or broker, or fails the command. A broker's settings are read
-// from that broker. own is the Source value of settings that were set directly on the entity.
+// from that broker. The third result is the Source value that marks a setting as set directly on this topic, group
+// or broker.
 func (c *admin) configs(kind, name string) (entries []protocol.DescribedConfig, synonyms [][]setting.Synonym, own setting.Source) {
 	calls, own := []Call{{Broker: c.first, Command: &protocol.DescribeConfigs{Topic: name}, Full: true}}, setting.DynamicTopic
 	call := &calls[0]
@@ -184,7 +185,8 @@ func (r *runner) alterConfigs(c *admin, o *options, kind, name string) {
 	case kind == "brokers":
 		id := r.parseBroker(name)
 		if cmd = (&protocol.AlterBrokerConfig{Broker: id, Entries: entries}); id == 0 && r.Model != nil {
-			r.parseNumber("a broker", name, 1, math.MaxInt32) // the engine would change all brokers
+			// Reject the broker id 0, because Partita's engine would apply the change to all brokers.
+			r.parseNumber("a broker", name, 1, math.MaxInt32)
 		}
 	}
 	switch {

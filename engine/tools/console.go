@@ -32,10 +32,11 @@ type Console struct {
 	// Hint returns extra text for the error about a missing topic or group. kind is "topic" or "group".
 	Hint func(kind, name string) string
 
-	// OnTopic, if set, receives each topic of kafka-topics --list and --describe, and the topic is not printed.
+	// OnTopic, if set, replaces the printing of topics. It receives each topic of kafka-topics --list and
+	// --describe.
 	OnTopic func(t *Topic)
-	// OnGroup, if set, receives each group of kafka-consumer-groups --list and --describe, and the group is not
-	// printed. With --list, a group has only its name and state, and offsets is nil.
+	// OnGroup, if set, replaces the printing of groups. It receives each group of kafka-consumer-groups --list and
+	// --describe. With --list, a group has only its name and state, and offsets is nil.
 	OnGroup func(g *table.Group, offsets map[protocol.TopicPartition]table.Offset)
 
 	// If not empty, commands that would change topics, groups or settings fail with this message.
@@ -57,8 +58,8 @@ type runner struct {
 }
 
 // Run splits a line as a shell would and runs it, for example: echo hello | kafka-console-producer --topic orders.
-// changed reports whether the command may have changed the cluster. Without Clients, the error is a sim.Refusal. A command can
-// print output and still fail.
+// The first result reports whether the command may have changed the cluster. If the field Clients is nil, the
+// error is a sim.Refusal. A command can print output and still fail.
 func (c *Console) Run(line string) (changed bool, err error) {
 	r := &runner{Console: c}
 	name, rest := CutName(line)
@@ -157,7 +158,7 @@ func FailurePhrase(output string, err error) string {
 	return sim.Words + sim.Enclose(output) + "\n" + sim.Enclose(phrase(err))
 }
 
-// phrase returns the message of an error. For a sim.Refusal, it returns the phrase in its translatable form.
+// phrase returns the message of an error. For a sim.Refusal, it returns the translatable form of the message.
 func phrase(err error) string {
 	if text, ok := errors.AsType[sim.Refusal](err); ok {
 		return string(text)
@@ -174,8 +175,8 @@ func (r *runner) failMissing(text, kind, name string) {
 	r.fail(text)
 }
 
-// failUnsupported fails the command because Partita lacks a feature of Kafka's tool. On Partita's own engine the
-// message is advice, which names the alternative there.
+// failUnsupported fails the command because Partita lacks a feature of Kafka's tool. On Partita's own engine, the
+// parameter advice is the error message. It should tell the user what to do instead.
 func (r *runner) failUnsupported(feature, advice string) {
 	if r.Model == nil {
 		advice = sim.Say("Partita does not support {0} on a real cluster. Use Kafka's own tool.", feature)
@@ -183,8 +184,8 @@ func (r *runner) failUnsupported(feature, advice string) {
 	r.fail(advice)
 }
 
-// warnIgnored warns that an option has no effect. Partita's own engine has no use for these options, so the
-// warning appears only on a real cluster.
+// warnIgnored warns that an option has no effect. The warning appears only on a real cluster, because these
+// options are irrelevant for Partita's own engine.
 func (r *runner) warnIgnored(option string) {
 	if r.Model == nil {
 		r.warn("Warning: Partita ignores " + clip(option) + ".")
@@ -216,8 +217,8 @@ func (r *runner) printTable(n int, least ...int) {
 	r.cells = r.cells[:0]
 }
 
-// parseNumber parses an integer in the range [least, most]. For other input, it fails the command and returns
-// least.
+// parseNumber parses an integer in the range [least, most]. For other input, it fails the command and returns the
+// lower bound.
 func (r *runner) parseNumber(what, text string, least, most int64) int64 {
 	n, err := ascii.ParseInt(text, 64)
 	if err != nil || n < least || n > most {

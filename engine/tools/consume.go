@@ -12,7 +12,7 @@ import (
 )
 
 // Consumption describes which records to read and how to print them. The console consumers, kcat -C and "partita
-// consume" differ only in how they fill it.
+// consume" differ only in how they fill in this struct.
 type Consumption struct {
 	Topics    []string         // at least one topic
 	Partition int32            // -1 means all partitions
@@ -33,7 +33,8 @@ type Consumption struct {
 	StopAtEnd bool  // do not wait for new records
 }
 
-// Start returns the offset at which to start. If the offset is -1, ListOffsets with timestamp finds the start.
+// Start returns the offset at which to start reading. If that offset is -1, the caller must look up the start by
+// sending ListOffsets with the returned timestamp.
 func (s *Consumption) Start() (offset, timestamp int64) {
 	switch n, err := ascii.ParseInt(s.Offset, 64); {
 	case err == nil && n >= 0:
@@ -94,8 +95,9 @@ func (r *runner) countMost() int64 {
 	return math.MaxInt32
 }
 
-// consume prints records and returns their number. Without Clients it cannot wait for new records: simulated time
-// does not advance during a command, and a page shows the output only when the command has ended.
+// consume prints records and returns their number. If Console.Clients is nil, it cannot wait for new records. The
+// reasons are that simulated time does not advance during a command, and that a page shows output only after the
+// command has ended.
 func (r *runner) consume(s *Consumption) (printed int) {
 	if s.Group != "" && r.Clients == nil && r.Model == nil {
 		r.failWithoutClients()
@@ -113,7 +115,9 @@ func (r *runner) consume(s *Consumption) (printed int) {
 	case r.err != nil:
 	case r.Clients != nil && s.Last == 0 && !s.StopAtEnd:
 		if offset, _ := s.Start(); offset >= 0 {
-			p.findRanges(parts) // the client would silently replace an offset that is out of range
+			// Check the start offset first, because the client would silently replace an offset that is out of
+			// range.
+			p.findRanges(parts)
 		}
 		if r.err == nil && r.failures == nil {
 			p.count, r.err = r.Clients.Follow(s)
@@ -128,8 +132,8 @@ func (r *runner) consume(s *Consumption) (printed int) {
 	return p.count
 }
 
-// parseConsumption parses the options that both console consumers have. oldConfig is the tool's name for
-// --command-config before Kafka 4.2.
+// parseConsumption parses the options that both console consumers have. oldConfig is the name that the option
+// --command-config had in this tool before Kafka 4.2.
 func (r *runner) parseConsumption(o *options, oldConfig string) *Consumption {
 	o.warnDeprecated(r, "Option --", "consumer-property", "command-property", oldConfig, "command-config", "property", "formatter-property")
 	s := &Consumption{Topics: []string{o.require(r, "topic")}, Partition: -1, Format: r.parseFormat(o),

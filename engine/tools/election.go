@@ -40,7 +40,8 @@ func toolElection(r *runner, o *options) {
 		case protocol.None:
 			done = append(done, name)
 		case protocol.ElectionNotNeeded:
-			if cmd.Partitions != nil { // with --all-topic-partitions, Kafka's brokers leave these partitions out
+			// With --all-topic-partitions, Kafka's brokers do not report partitions that need no election.
+			if cmd.Partitions != nil {
 				valid = append(valid, name)
 			}
 		default:

@@ -29,8 +29,9 @@ type Format func(dst []byte, r *Record) []byte
 // placeholdersMost limits the placeholders of a template, because each one can copy a whole value.
 const placeholdersMost = 32
 
-// Template returns the Format for a template of kcat: %t topic, %p partition, %o offset, %T timestamp, %k key,
-// %s value, %h headers, %%, \n and \t. A null key or value is printed as null. Other placeholders are an error.
+// Template returns the Format for a template of kcat: %t topic, %p partition, %o offset, %T timestamp, %k key, %s
+// value, %h headers, %%, \n and \t. The second argument is the text to print for a null key or value. Other
+// placeholders are an error.
 func Template(template, null string) (Format, error) {
 	template = sim.Swap(template, `\n`, "\n", `\t`, "\t", `\\`, `\`)
 	for i, n := 0, 0; i < len(template); i++ {
@@ -83,7 +84,8 @@ func appendNullable(dst, b []byte, null string) []byte {
 	return append(dst, b...)
 }
 
-// appendHeaders appends a record's headers, separated by commas. sign stands between a key and its value.
+// appendHeaders appends a record's headers, separated by commas. The parameter sign is the character between a
+// header's key and its value.
 func appendHeaders(dst []byte, r *Record, sign byte, null string) []byte {
 	for i, h := range r.Headers {
 		if i > 0 {
@@ -135,7 +137,8 @@ func appendProperty(dst []byte, name string, r *Record) []byte {
 			text = "Delivery:" + itoa(int64(r.Deliveries))
 		}
 	case "print.epoch":
-		text = "Epoch:NOT_PRESENT" // a deserializer does not use the leader epoch
+		// The leader epoch is never printed here, because a deserializer does not use it.
+		text = "Epoch:NOT_PRESENT"
 	case "print.headers":
 		if dst = appendHeaders(dst, r, ':', "null"); len(r.Headers) == 0 {
 			text = "NO_HEADERS"

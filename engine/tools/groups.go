@@ -77,7 +77,8 @@ func (o *options) checkGroupOptions(r *runner) {
 	o.checkExclusive(r, []string{"topic", "describe"})
 }
 
-// listContainsAll reports whether list contains every entry of words. Both are comma-separated.
+// listContainsAll reports whether the first list contains every entry of the second list. Both lists are
+// comma-separated.
 func listContainsAll(list, words string) bool {
 	return words == "" || !slices.ContainsFunc(strings.Split(words, ","), func(word string) bool { return !listContains(list, strings.TrimSpace(word)) })
 }
@@ -186,8 +187,9 @@ func (r *runner) describeGroup(c *admin, o *options, g *table.Group) {
 	}
 }
 
-// groupOffsets returns the partitions that have a committed offset, and the offsets of all committed or assigned
-// partitions. It reads the end offsets after the committed offsets, so that the lag is never too small.
+// groupOffsets returns two results. The first lists the partitions with a committed offset. The second has the
+// offsets of these partitions and of all assigned partitions. The end offsets are read after the committed
+// offsets, so that the lag is never too small.
 func (r *runner) groupOffsets(c *admin, g *table.Group) (committed []protocol.TopicPartition, offsets map[protocol.TopicPartition]table.Offset) {
 	fetched := c.committed(g.Name)
 	for i := range fetched {

@@ -9,7 +9,8 @@ import (
 	"partita/engine/sim"
 )
 
-// parseKcat moves the arguments of kcat to its options, whose names then look like "-t".
+// parseKcat parses the positional arguments as kcat's flags, and stores them as options. The option names keep
+// their dash, as in "-t".
 func (o *options) parseKcat(r *runner) {
 	for i := 0; i < len(o.verbs) && r.err == nil; i++ {
 		w := o.verbs[i]

@@ -19,8 +19,8 @@ type moveEntry struct {
 	replicas []int32
 }
 
-// parseEntries parses the JSON of a flag: {"partitions":[{"topic":"orders","partition":0, …}],"version":1}. Each
-// entry must also have the field required, which is "offset" or "replicas".
+// parseEntries parses the JSON of a flag: {"partitions":[{"topic":"orders","partition":0, …}],"version":1}. The
+// last argument names one more JSON field that each entry must have: "offset" or "replicas".
 func (r *runner) parseEntries(o *options, flag, required string) (list []moveEntry) {
 	text := strings.TrimSpace(o.require(r, flag))
 	switch {
@@ -67,8 +67,8 @@ func (r *runner) parseEntry(object, required string) (at moveEntry) {
 	return at
 }
 
-// jsonField returns the text of the named field in a flat JSON object without white space. It returns an array
-// without its brackets, and "" for a missing field.
+// jsonField returns the text of the named field in a flat JSON object. The object must contain no white space. An
+// array is returned without its brackets, and a missing field gives "".
 func jsonField(object, name string) string {
 	_, value, _ := strings.Cut(object, `"`+name+`":`)
 	value, isArray := strings.CutPrefix(value, "[")
@@ -182,11 +182,13 @@ func (r *runner) cancelMoves(c *admin, list []moveEntry, moving map[protocol.Top
 	} else {
 		c.alterReassignments(active, "Error cancelling partition reassignment for:", "Successfully cancelled partition reassignment", " for: ")
 	}
-	r.say("None of the specified partition moves are active.") // the line is about moves between log directories
+	// This message is about moves between log directories, not about reassignments.
+	r.say("None of the specified partition moves are active.")
 }
 
-// alterReassignments sends the entries to the controller. An entry without replicas cancels a reassignment. On
-// success it prints done, with a plural "s" if needed, then separator and the partitions. failed begins an error.
+// alterReassignments sends the entries to the controller. An entry without replicas cancels a reassignment. The
+// parameter failed is the start of the error message. The success message consists of the parameter done (plus "s"
+// for several partitions), the separator and the partition names.
 func (c *admin) alterReassignments(list []moveEntry, failed, done, separator string) {
 	cmd := &protocol.AlterReassignments{}
 	var names []string

@@ -103,7 +103,8 @@ func (c *admin) resetGroup(o *options, q *reset.Request, group string, current [
 		}
 	}
 	for _, line := range plan.Warnings {
-		// Kafka's tool prints an empty line before "Warn:" messages, which do not go through its logger.
+		// Kafka's tool prints an empty line before each "Warn:" message. It prints these messages directly,
+		// without its logger.
 		if strings.HasPrefix(line, "Warn:") {
 			c.r.warn("")
 		}

@@ -45,7 +45,8 @@ func (o *options) require(r *runner, name string) string {
 	return value
 }
 
-// number returns the value of a numeric flag in the range [least, most], or otherwise if the flag is not set.
+// number returns the value of a numeric flag in the range [least, most]. If the flag is not set, it returns the
+// last argument.
 func (o *options) number(r *runner, name string, least, most, otherwise int64) int64 {
 	if text, ok := o.get(name); ok {
 		return r.parseNumber("--"+name, text, least, most)
@@ -53,7 +54,8 @@ func (o *options) number(r *runner, name string, least, most, otherwise int64) i
 	return otherwise
 }
 
-// properties calls visit for each name=value of a flag. old is the flag's name before Kafka 4.2 (KIP-1147).
+// properties calls visit for each name=value pair of a flag. The parameter old is the flag's name before Kafka 4.2
+// (KIP-1147).
 func (o *options) properties(flag, old string, visit func(name, value string)) {
 	for _, text := range append(o.all(old), o.all(flag)...) {
 		name, value, _ := strings.Cut(text, "=")
@@ -61,8 +63,8 @@ func (o *options) properties(flag, old string, visit func(name, value string)) {
 	}
 }
 
-// warnDeprecated prints a warning for each given flag that Kafka 4.2 renamed (KIP-1147). names holds pairs of an
-// old and a new name.
+// warnDeprecated prints a warning for each flag on the command line that Kafka 4.2 renamed (KIP-1147). The
+// parameter names holds pairs of an old and a new flag name.
 func (o *options) warnDeprecated(r *runner, before string, names ...string) {
 	for i := 0; i < len(names); i += 2 {
 		if o.has(names[i]) {

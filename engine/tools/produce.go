@@ -10,7 +10,7 @@ import (
 )
 
 // Production describes how lines of input become records. kafka-console-producer, kcat -P and "partita produce"
-// differ only in how they fill it.
+// differ only in how they fill in this struct.
 type Production struct {
 	Topic        string   // the topic that receives the records
 	Partition    int32    // -1 lets the partitioner choose
@@ -34,8 +34,8 @@ func (p *Production) Check() error {
 	return nil
 }
 
-// Split returns the key and value for a line of input; nil means null. number counts lines from 1, for the error
-// about a missing separator.
+// Split returns the key and value for a line of input; nil means null. The second argument is the line number,
+// from 1. It appears in the error about a missing separator.
 func (p *Production) Split(line string, number int) (key, value []byte, err error) {
 	if p.KeySeparator == "" {
 		return nil, p.bytesOrNull(line), nil
@@ -116,7 +116,8 @@ func (r *runner) produce(o *options, p *Production) {
 	}
 }
 
-// failWithoutClients fails a command that needs a producer or a group member on a real cluster.
+// failWithoutClients fails the command because it needs a producer or a group member on a real cluster, and
+// Console.Clients is nil.
 func (r *runner) failWithoutClients() {
 	r.fail(cmp.Or(r.ReadOnly, "This console cannot run producers or group members."))
 }

@@ -11,14 +11,14 @@ import (
 	"partita/engine/sim"
 )
 
-// Limits in bytes: the size of one fetch, and the size of the decompressed batches or of the printed text of one
-// command without Clients.
+// Size limits in bytes. fetchMost limits one fetch. unpackedMost limits the decompressed batches of one command,
+// and also its printed text. It applies only if Console.Clients is nil.
 const (
 	fetchMost    = 1 << 20
 	unpackedMost = 32 << 20
 )
 
-// printer prints the records that a cluster has now, for one Consumption.
+// printer prints the records that are in the cluster now. A Consumption selects the records.
 type printer struct {
 	*admin
 	*Consumption
@@ -37,7 +37,8 @@ func (p *printer) failIfTooLarge() bool {
 	return p.r.err != nil
 }
 
-// printRecord prints a record and reports whether the record was written. Only such a record may be committed.
+// printRecord prints a record and reports whether the record was written. The caller must not commit a record that
+// was not written.
 func (p *printer) printRecord(rec *Record) bool {
 	r := p.r
 	if !p.hasRoom() {
@@ -150,7 +151,8 @@ func (p *printer) printBatches(g *offsetRange, batches []byte, aborted []protoco
 	return nil
 }
 
-// printBatch prints the records of one batch that are in a range. whole reports whether all of them were written.
+// printBatch prints those records of a batch that are within the offset range. The first result reports whether
+// all these records were written.
 func (p *printer) printBatch(g *offsetRange, h *batch.Header, bytes []byte) (whole bool, err error) {
 	if h.Codec() != batch.None {
 		bytes = p.cluster.Decompress(bytes)
@@ -177,7 +179,8 @@ func (p *printer) printBatch(g *offsetRange, h *batch.Header, bytes []byte) (who
 }
 
 // readInGroup prints records as if the tool were the only member of a group, and then commits the offsets after
-// the printed records. A valid committed offset overrides the start of the Consumption.
+// the printed records. If a partition has a valid committed offset, reading starts there and not at the requested
+// start.
 func (p *printer) readInGroup(parts []protocol.TopicPartition) {
 	group := p.Group
 	if g := p.findGroup(group); g != nil && len(g.Members) > 0 {

@@ -2,8 +2,8 @@ package tools
 
 import "partita/engine/protocol"
 
-// This file runs only on Partita's engine, where a member can join, fetch and leave without time passing. On a
-// real cluster, Clients.Follow is the member.
+// The code in this file runs only on Partita's engine, where a member can join, fetch and leave without time
+// passing. On a real cluster, Clients.Follow reads from the share group instead.
 
 // readShared joins a share group, prints and acknowledges the available records, and leaves the group.
 func (p *printer) readShared(parts []protocol.TopicPartition) {

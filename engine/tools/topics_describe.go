@@ -39,7 +39,8 @@ func (t *Topic) ReplicationFactor(partition int) int {
 	return len(t.Partitions[partition].Replicas)
 }
 
-// changedSettings returns the settings that do not come from Kafka's defaults, and min.insync.replicas.
+// changedSettings returns a text with the topic's settings that do not come from Kafka's defaults. It also returns
+// the value of min.insync.replicas.
 func (t *Topic) changedSettings() (text string, minISR int) {
 	for i := range t.Settings {
 		s := &t.Settings[i]

@@ -45,8 +45,8 @@ type listedTransaction struct {
 	coordinator int32
 }
 
-// transactions asks every broker for the transactions that the broker coordinates. failed has an error for each
-// broker that did not list its transactions.
+// transactions asks every broker for the transactions that the broker coordinates. The second result has an error
+// for each broker that did not list its transactions.
 func (a *Admin) transactions(cmd protocol.ListTransactions) (list []listedTransaction, failed []error) {
 	calls, err := a.askAll(&cmd)
 	if err != nil {

@@ -45,8 +45,8 @@ var kinds = map[string]string{
 	"transaction_log":             "transaction-log",
 }
 
-// Load returns the cases of the vector file called name, without ".json". It skips the test if the file is
-// missing. It fails the test if the file has the wrong format or kind, or has no cases.
+// Load returns the test cases of a vector file. Pass the file name without ".json". Load skips the test if the
+// file is missing. It fails the test if the file has the wrong format or kind, or has no cases.
 func Load(t testing.TB, name string) []json.RawMessage {
 	t.Helper()
 	kind, known := kinds[name]
@@ -78,9 +78,9 @@ func Load(t testing.TB, name string) []json.RawMessage {
 	return file.Cases
 }
 
-// Each decodes every case of the vector file called name into a C, and runs check as a subtest named after the
-// case's id. A case fails if it has a field that C does not declare, so that no expectation is overlooked. The
-// fields id, note and source are always allowed.
+// Each decodes every case of the named vector file into the type C. It calls check for each case, in a subtest
+// named after the case's id. A case fails if it has a field that C does not declare, so that no expectation is
+// overlooked. The fields "id", "note" and "source" are always allowed.
 func Each[C any](t *testing.T, name string, check func(t *testing.T, c C)) {
 	t.Helper()
 	seen := map[string]bool{}
@@ -104,8 +104,8 @@ func Each[C any](t *testing.T, name string, check func(t *testing.T, c C)) {
 	}
 }
 
-// Decode decodes one case into v. It fails the test if the case has a field that v does not declare, other than
-// id, note and source.
+// Decode decodes one case into v. It fails the test if the case has a field that v does not declare. The fields
+// "id", "note" and "source" are always allowed.
 func Decode(t testing.TB, raw json.RawMessage, v any) {
 	t.Helper()
 	var fields map[string]json.RawMessage

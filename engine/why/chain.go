@@ -13,15 +13,17 @@ import (
 // linksMost is the maximum length of a chain of causes.
 const linksMost = 12
 
-// link is one step in a chain of causes: either an event (h), or a poll or commit (said).
+// link is one step in a chain of causes. For an event, the field h is set. For a poll or a commit, the field said
+// is set.
 type link struct {
 	at   protocol.Time
 	h    *sim.Happening
 	said []string // a sentence template and its arguments
 }
 
-// chain writes the chain of causes that led to h, oldest first. The chain goes back to a user's script line, or as
-// far as the history reaches. steps are related polls and commits, which are merged in by time.
+// chain writes the chain of causes that led to the event h, oldest first. The chain goes back to a user's script
+// line, or as far as the history reaches. The parameter steps holds related polls and commits, which are inserted
+// in time order.
 func (q *query) chain(h *sim.Happening, steps ...link) {
 	var list []link
 	for n := 0; h != nil && n < linksMost; n++ {
@@ -59,8 +61,8 @@ func (q *query) putCause(h *sim.Happening) {
 	}
 }
 
-// last returns the newest event that matches the predicate and is older than before. If before is nil, it searches
-// all events.
+// last returns the newest event that matches the predicate. It searches only the events that are older than the
+// first argument, or all events if that argument is nil.
 func (q *query) last(before *sim.Happening, is func(h *sim.Happening) bool) *sim.Happening {
 	list := q.w.Happenings()
 	for i := len(list) - 1; i >= 0; i-- {
@@ -71,7 +73,7 @@ func (q *query) last(before *sim.Happening, is func(h *sim.Happening) bool) *sim
 	return nil
 }
 
-// Flags for matches. Each flag names a property that two events must share.
+// Flags for the function matches. Each flag names a property that two events must share.
 const (
 	sameGroup = 1 << iota
 	sameWho
@@ -86,15 +88,16 @@ func matches(h, o *sim.Happening, match int) bool {
 		(match&sameTopic == 0 || h.Event.Topic == o.Event.Topic) && (match&sameAux == 0 || h.Event.Aux == o.Event.Aux)
 }
 
-// findEvent returns the newest cluster event before h that has one of the given kinds. The event must share the
-// properties in match with h.
+// findEvent returns the newest cluster event that is older than h and has one of the given kinds. The flags in the
+// parameter match select the properties that the event must share with h.
 func (q *query) findEvent(h *sim.Happening, match int, kinds ...protocol.Kind) *sim.Happening {
 	return q.last(h, func(o *sim.Happening) bool {
 		return o.What == sim.ByCluster && slices.Contains(kinds, o.Event.Kind) && matches(h, o, match)
 	})
 }
 
-// findLine returns the newest script line that contains one of the names and is older than before.
+// findLine returns the newest script line that contains one of the names. It searches only the lines that ran
+// before the given event.
 func (q *query) findLine(before *sim.Happening, names ...string) *sim.Happening {
 	return q.last(before, func(o *sim.Happening) bool {
 		return o.What == sim.ByLine && slices.ContainsFunc(strings.Fields(o.Text), func(word string) bool {
@@ -111,9 +114,9 @@ func newer(a, b *sim.Happening) *sim.Happening {
 	return a
 }
 
-// cause returns the event that led to h, or nil if it is unknown. The first choice is the script line that
-// directly triggered h. The second is the event that precedes h by Kafka's rules. The last is the newest line that
-// names h's client.
+// cause returns the event that led to h, or nil if it is unknown. It first looks for a script line that directly
+// triggered h. Next it looks for the event that causes h according to Kafka's rules. As a fallback, it takes the
+// newest script line that names the client of h.
 func (q *query) cause(h *sim.Happening) (by *sim.Happening) {
 	switch {
 	case h.What == sim.ByLine:
@@ -248,7 +251,8 @@ func (q *query) causeOfEvent(h *sim.Happening) *sim.Happening {
 	return nil
 }
 
-// lineOfTxn returns the newest script line that names h's transactional id, or a producer with that id.
+// lineOfTxn returns the newest script line that names the transactional id of the event h. A line that names a
+// producer with that id also counts.
 func (q *query) lineOfTxn(h *sim.Happening) *sim.Happening {
 	names := []string{string(h.Event.Bytes)}
 	for _, p := range q.w.Producers() {

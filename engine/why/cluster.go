@@ -133,7 +133,8 @@ func (q *query) explainBroker(id int32) {
 	}
 }
 
-// explainNote explains the event behind note n. A note is a numbered sentence that was shown to the user.
+// explainNote explains the event that sentence number n describes. The event sentences shown to the user are
+// numbered.
 func (q *query) explainNote(n int64) {
 	h := q.last(nil, func(o *sim.Happening) bool { return o.Note == n })
 	if h == nil {

@@ -39,7 +39,8 @@ func (q *query) explainFailure(f *sim.Failure, group string) {
 	}
 }
 
-// explainDeadLetter explains whether and where a share group wrote a dead letter for a record that it gave up on.
+// explainDeadLetter explains what happened after a share group gave up on a record: whether the group wrote a dead
+// letter, and where.
 func (q *query) explainDeadLetter(f *sim.Failure, group string) {
 	switch f.Fate {
 	case 0:

@@ -8,9 +8,9 @@ import (
 	"partita/engine/sim"
 )
 
-// explainFlight explains records in transit: a producer's batch, a fetch response to a consumer, or a fetch
-// response to a follower. The question identifies the flight by its client or follower and by its send and arrival
-// times in ms, because nothing is stored after arrival.
+// explainFlight explains records in transit: a producer's batch, or a fetch response to a consumer or a follower.
+// The message has no stored id, because nothing is kept after it arrives. So the question identifies the message
+// by the client or follower, and by the send and arrival times in ms.
 func (q *query) explainFlight(kind, who string, p place, sent, due protocol.Time) {
 	if q.bad != "" {
 		return
@@ -57,10 +57,11 @@ func (q *query) explainFlight(kind, who string, p place, sent, due protocol.Time
 	q.put('o', Question("partition", p.String()), "partition {0}", p.String())
 }
 
-// nearlyEqual reports whether two times differ by at most 1 ms. Times taken from the picture are not more precise.
+// nearlyEqual reports whether two times differ by at most 1 ms. The tolerance is needed because times from the
+// page's animation are only that precise.
 func nearlyEqual(a, b protocol.Time) bool { return a-b <= 1 && b-a <= 1 }
 
-// clientName returns the name of the consumer or producer that receives or sends a flight.
+// clientName returns the name of the consumer or producer that receives or sends a message in transit.
 func clientName(f *sim.Flight) string {
 	switch {
 	case f.Consumer != nil:
@@ -206,7 +207,8 @@ func (q *query) explainExchange(group, client, what string, sent protocol.Time, 
 	}
 }
 
-// lineBefore returns the newest script line that contains name and ran at or before the time at.
+// lineBefore returns the newest script line that contains the given name. It ignores lines that ran after the
+// given time.
 func (q *query) lineBefore(name string, at protocol.Time) *sim.Happening {
 	h := q.findLine(nil, name)
 	for h != nil && h.Event.At > at {

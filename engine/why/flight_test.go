@@ -17,8 +17,8 @@ producer add p1 topic=orders rate=2/s keys=truck-1 acks=all
 consumer add c1 group=billing topics=orders process=1ms auto.offset.reset=earliest
 advance 20s`
 
-// awaitFlight advances time until a produce request (or else a fetch response) is in transit, and returns the
-// question about it.
+// awaitFlight advances time until a message is in transit, and returns the question that asks Why about this
+// message. It waits for a produce request if produce is true, and for a fetch response otherwise.
 func awaitFlight(t *testing.T, w *sim.World, run func(string), produce bool) (question string) {
 	t.Helper()
 	for range 200 {
@@ -134,7 +134,8 @@ func TestWhyOwned(t *testing.T) {
 	}
 }
 
-// TestWhyUnknownFlights checks questions about unknown or malformed flights, exchanges and generations.
+// TestWhyUnknownFlights checks questions that are malformed or name something unknown. They ask about messages in
+// transit, coordinator requests and generations.
 func TestWhyUnknownFlights(t *testing.T) {
 	w, _ := world(t, slow)
 	inOrder(t, answerTo(t, w, "owned billing orders-0 99"), "orders-0 in billing, generation 99", "It is not remembered at this instant")

@@ -12,12 +12,13 @@ import (
 // This file explains which member or broker took over the partitions of a stopped member or broker, and when.
 // Users want to know this first after a failure.
 
-// findStop searches the chain of causes of h for the event that stopped a member or a broker. It returns nil if
-// the chain has no such event.
+// findStop follows the causes of h backwards, and returns the event that stopped a member or a broker. It returns
+// nil if it finds no such event.
 func (q *query) findStop(h *sim.Happening) (by *sim.Happening) {
 	for n := 0; h != nil && n < linksMost; n++ {
 		if isStop(h) && (by == nil || by.Who == h.Who) {
-			by = h // prefer the crash to the member's later removal
+			// The earlier event wins: a member's crash counts, not its later removal from the group.
+			by = h
 		}
 		h = q.cause(h)
 	}
@@ -47,7 +48,7 @@ type successor struct {
 	parts string
 }
 
-// addTakeover records that the successor called name took over a partition, and returns the updated list.
+// addTakeover records that the named member or broker took over a partition, and returns the updated list.
 func addTakeover(list []successor, name string, after protocol.Time, part string) []successor {
 	i := lists.Index(len(list), func(i int) bool { return list[i].name == name })
 	if i < 0 {
@@ -58,7 +59,7 @@ func addTakeover(list []successor, name string, after protocol.Time, part string
 	return list
 }
 
-// maxListBytes is the size at which a list of partitions in a sentence ends with an ellipsis.
+// maxListBytes limits the length of a partition list in a sentence. A longer list is cut off with an ellipsis.
 const maxListBytes = 1000
 
 // addListed appends a comma and a name to a list. A member or a broker can have thousands of partitions, so a long
@@ -73,7 +74,8 @@ func addListed(list, name string) string {
 	return list + ", …"
 }
 
-// explainTakeover explains which members or brokers took over the partitions after the event stop.
+// explainTakeover explains which members or brokers took over the partitions of a stopped member or broker. The
+// parameter stop is the event that stopped it.
 func (q *query) explainTakeover(stop *sim.Happening) {
 	switch {
 	case stop == nil:
@@ -117,7 +119,8 @@ func (q *query) explainMemberTakeover(stop *sim.Happening) {
 	silence, timedOut := q.w.SilenceBefore(stop)
 	for _, h := range list {
 		switch {
-		case timedOut: // the removal is the first known event, but the member had stopped a session timeout earlier
+		// The first known event is the member's removal. The member really stopped one session timeout earlier.
+		case timedOut:
 			q.put('n', "{0} took over {1}: {2} s after the last heartbeat of {3}.", h.name, h.parts, seconds(h.after.Plus(silence)), stop.Who)
 		case h.name == stop.Who:
 			q.put('n', "{0} itself has {1} again: {2} s after it had stopped.", h.name, h.parts, seconds(h.after))
@@ -148,8 +151,8 @@ func nextOwner(w *sim.World, eras []sim.Era, was sim.Owner) (name string, at pro
 	return "", 0
 }
 
-// findMove returns the first event after stop in which the new owner of a partition reported its start offset. It
-// returns nil if the owner reported none.
+// findMove returns the first event in which a partition's new owner reported the offset where it starts reading.
+// It searches only the events after the parameter stop, and returns nil if it finds none.
 func (q *query) findMove(stop *sim.Happening, name string, tp protocol.TopicPartition) (by *sim.Happening) {
 	list := q.w.Happenings()
 	for i := len(list) - 1; i >= 0 && list[i].Seq > stop.Seq; i-- {

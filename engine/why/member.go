@@ -139,7 +139,8 @@ func (q *query) explainNonMember(c *sim.Consumer) {
 	case view.State == client.OutOfGroup:
 		q.put('n', "It did not poll for max.poll.interval.ms, and left by itself. Its heartbeats went on all the time: they are another thread's.")
 		if cfg := c.Config(); cfg.App.ProcessMs*cfg.MaxPollRecords <= cfg.MaxPollIntervalMs {
-			break // processing is fast enough, so the application stopped polling
+			// Omit the formula: processing is fast enough, so the cause is that the application stopped polling.
+			break
 		}
 		q.put('=', "time to process {0} ms × max.poll.records {1} > max.poll.interval.ms {2}", itoa(c.Config().App.ProcessMs), itoa(c.Config().MaxPollRecords), itoa(c.Config().MaxPollIntervalMs))
 	case view.State == client.Fenced:
@@ -153,8 +154,8 @@ func (q *query) explainNonMember(c *sim.Consumer) {
 	}
 }
 
-// explainAssignment explains how the assignor computed one member's partitions, or why the member has none. silent
-// means that the member has crashed or frozen and will not rejoin.
+// explainAssignment explains how the assignor computed one member's partitions, or why the member has none. The
+// parameter silent is true if the member has crashed or frozen and will not rejoin.
 func (q *query) explainAssignment(g *engine.GroupView, members []engine.MemberView, m *engine.MemberView, silent bool) {
 	own, total := 0, 0
 	list := ""
@@ -209,7 +210,8 @@ func (q *query) explainAssignment(g *engine.GroupView, members []engine.MemberVi
 				return
 			}
 		}
-		// Otherwise the assignor is the reason, which is explained below.
+		// With enough partitions, the assignor is the reason why the member has none. The code below explains that
+		// case.
 		if total < len(members) {
 			q.put('=', "{0} partitions < {1} members", itoa(total), itoa(len(members)))
 			q.put('n', "In one group a partition has at most one owner, so whoever comes last finds none. Add partitions, or take the place of somebody who leaves.")

@@ -6,7 +6,8 @@ import (
 	"partita/engine/sim"
 )
 
-// explainPartition explains a partition. If of is "hw", "leo", "lso" or "start", it explains only that offset.
+// explainPartition explains a partition. If the second argument is "hw", "leo", "lso" or "start", it explains only
+// that offset.
 func (q *query) explainPartition(p place, of string) {
 	switch of {
 	case "hw":

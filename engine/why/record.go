@@ -99,9 +99,9 @@ func (q *query) putContent(r *batch.Record) {
 	}
 }
 
-// explainIfDeadLetter names the original record if r is a dead letter. It returns true only if a broker wrote the
-// dead letter. In that case it has also explained the choice of partition. Dead letters written by consumers are
-// partitioned like any other record.
+// explainIfDeadLetter names the original record if r is a dead letter. If a broker wrote the dead letter, the
+// method also explains the choice of partition and returns true. If a consumer wrote it, the method returns false,
+// because such dead letters are partitioned like any other record.
 func (q *query) explainIfDeadLetter(p place, r *batch.Record, producer string) (byBroker bool) {
 	var from protocol.TopicPartition
 	var offset, group string
@@ -151,8 +151,9 @@ func (q *query) putMetadata(h *batch.Header, r *batch.Record, producer string) {
 	q.put('f', "leader epoch", itoa(h.LeaderEpoch))
 }
 
-// explainOrigin writes the script line that led to a record. This is the newest line up to the time at that names
-// the producer, or that sent to the topic from the console.
+// explainOrigin writes the script line that led to a record. It takes the newest line that names the producer, and
+// ignores lines after the given time. For a record from the console, it takes the newest line that sent to the
+// topic.
 func (q *query) explainOrigin(p place, at int64, producer string) {
 	h := q.last(nil, func(o *sim.Happening) bool {
 		if o.What != sim.ByLine || producer == "" || int64(o.Event.At) > at {
@@ -280,7 +281,8 @@ func (q *query) explainProcessing(p place, o protocol.Offset, group string, id p
 	for i := range q.w.Breaches() {
 		if b := &q.w.Breaches()[i]; b.Group == group && b.Topic == p.id && b.Partition == p.Partition && b.Offset >= 0 && o >= b.Offset && o < b.Offset+protocol.Offset(b.Records) {
 			if times > 0 && (b.Verdict == sim.Lost || b.Verdict == sim.Skipped) {
-				continue // the group has processed the record since
+				// Skip this report, because the group has processed the record in the meantime.
+				continue
 			}
 			q.explainBreach(b)
 			told = true
@@ -291,8 +293,8 @@ func (q *query) explainProcessing(p place, o protocol.Offset, group string, id p
 	}
 }
 
-// polls returns the polls in which a group received a record. Before each repeated poll, the list has the group's
-// last commit since the previous poll, if any.
+// polls returns the polls in which a group received a record. If the group committed between two of these polls,
+// the list also has the last such commit.
 func (q *query) polls(p place, o protocol.Offset, group string) (list []link) {
 	var committed *sim.Footstep
 	steps := q.w.Footsteps(group, p.id, p.Partition)
@@ -314,7 +316,7 @@ func (q *query) polls(p place, o protocol.Offset, group string) (list []link) {
 	return list
 }
 
-// explainLost explains acknowledged records at an offset that were lost, duplicated or reordered in the log.
+// explainLost explains why acknowledged records at an offset were lost, duplicated or reordered in the log.
 func (q *query) explainLost(p place, o protocol.Offset) {
 	for i := range q.w.Breaches() {
 		if b := &q.w.Breaches()[i]; b.Group == "" && b.Topic == p.id && b.Partition == p.Partition && b.Offset >= 0 && o >= b.Offset && o < b.Offset+protocol.Offset(b.Records) {

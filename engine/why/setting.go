@@ -20,8 +20,8 @@ func (q *query) producerSettings(p *sim.Producer, names ...string) {
 	q.settings(p.Config().Settings(), "producer "+p.Name, names)
 }
 
-// consumerSettings writes the named settings of a consumer. If the consumer's group protocol does not have a
-// setting, it writes the corresponding broker setting instead.
+// consumerSettings adds the named settings of a consumer to the answer. Some group protocols configure a setting
+// on the broker instead of the consumer. In that case it adds the broker's setting.
 func (q *query) consumerSettings(c *sim.Consumer, names ...string) {
 	cfg, group := c.Config(), "group.consumer."
 	if cfg.Share {

@@ -7,7 +7,7 @@ import (
 	"partita/engine/sim"
 )
 
-// explainVerdict explains a ledger entry, such as a lost or duplicated record.
+// explainVerdict explains a recorded violation of a delivery guarantee, such as a lost or duplicated record.
 func (q *query) explainVerdict(explainVerdict string, p place, o protocol.Offset, group string) {
 	if q.bad != "" {
 		return
@@ -26,8 +26,8 @@ func (q *query) explainVerdict(explainVerdict string, p place, o protocol.Offset
 	q.bad = sim.Say("the ledger has no such verdict any more")
 }
 
-// questions holds the heading for each verdict. Row 0 is for breaches in the log, and row 1 for breaches in a
-// consumer group.
+// questions holds the heading for each kind of violation, such as a lost record. Row 0 is for violations in the
+// log, and row 1 for violations in a consumer group.
 var questions = [2][5]string{
 	{sim.Lost: "Why was it lost?", sim.Duplicated: "Why is it in the log twice?", sim.Disordered: "Why is it out of order?"},
 	{sim.Lost: "Why will nobody process it?", sim.Duplicated: "Why was it read twice?", sim.Disordered: "Why was it processed out of order?", sim.Skipped: "Why was it skipped?"},
@@ -55,8 +55,8 @@ func (q *query) explainBreach(b *sim.Breach) {
 	q.chain(h, steps...)
 }
 
-// explainBreachSetting names the setting that made a breach possible, and adds advice on how to prevent the
-// breach.
+// explainBreachSetting names the setting that allowed records to be lost, duplicated, reordered or skipped. It
+// adds advice on how to prevent this.
 func (q *query) explainBreachSetting(b *sim.Breach) {
 	if b.Setting == "" {
 		return
@@ -85,8 +85,8 @@ func (q *query) explainBreachSetting(b *sim.Breach) {
 	}
 }
 
-// advice maps a setting that can cause lost or repeated records to a sentence that explains the risk or how to
-// avoid it.
+// advice lists settings that can cause lost or repeated records. Each has a sentence that explains the risk or how
+// to avoid it.
 var advice = [...][2]string{
 	{"acks=0", "acks=all waits until every replica in the ISR has a record."},
 	{"acks=1", "acks=all, with min.insync.replicas of at least 2, waits until another broker has a record too."},

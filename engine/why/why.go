@@ -184,7 +184,8 @@ func (q *query) number(text string) int64 {
 	return n
 }
 
-// put appends one line to the answer. kind is the type of the line, as listed in the package comment.
+// put appends one line to the answer. The parameter kind is the type of the line, as listed in the package
+// comment.
 func (q *query) put(kind byte, fields ...string) {
 	q.out = append(q.out, kind)
 	for _, f := range fields {
@@ -220,7 +221,7 @@ func Text(answer string) (text string) {
 	return text
 }
 
-// Phrases returns a translatable phrase for each line of an answer, except for the follow-up questions.
+// Phrases returns each line of an answer as a translatable text. It leaves out the follow-up questions.
 func Phrases(answer string) (lines []string) {
 	for answer != "" {
 		var line string

@@ -104,7 +104,7 @@ func TestWhoLeadsAfterACrash(t *testing.T) {
 }
 
 // TestWhyTheGroupWaits checks the answers during a rebalance. The answer about a crashed or frozen member must say
-// that the group waits for this member, not that the member waits.
+// that the group waits for this member. It must not say that the member waits.
 func TestWhyTheGroupWaits(t *testing.T) {
 	for _, gone := range []string{"crash", "freeze"} {
 		w, run := world(t, strings.Replace(strings.TrimSuffix(crash, "\nadvance 10s"), "consumer crash", "consumer "+gone, 1))
@@ -127,8 +127,8 @@ advance 500ms`)
 	inOrder(t, answerTo(t, w, "member billing c2"), "Why does it have orders-2, orders-3?", "4 partitions / 2 members: 2 each")
 }
 
-// TestWhyOneOfTooMany checks that, with more members than partitions, the answer about an owner shows that some
-// members get no partition.
+// TestWhyOneOfTooMany checks a group with more members than partitions. Even the answer about a member that owns a
+// partition must show that some members get none.
 func TestWhyOneOfTooMany(t *testing.T) {
 	const as = " group=billing topics=orders group.protocol=consumer\n"
 	w, _ := world(t, "topic create orders partitions=2\nconsumer add c1"+as+"consumer add c2"+as+"consumer add c3"+as+"advance 20s")

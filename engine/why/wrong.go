@@ -8,15 +8,17 @@ import (
 	"partita/engine/protocol"
 )
 
-// insertCauses adds the diagnosed causes that concern the subject of a question, directly below the answer's title.
-// So an answer begins with the same statement as the headline. words is the question, padded with empty strings.
+// insertCauses inserts the current problems of a question's subject directly below the answer's title. The answer
+// then begins with the same statement as the page's headline. The parameter words holds the words of the question,
+// padded with empty strings.
 func (q *query) insertCauses(words []string) {
 	causes := slices.DeleteFunc(diagnosis.Of(q.w).Causes, func(c diagnosis.Cause) bool { return !concerns(&c, words) })
 	if len(causes) == 0 {
 		return
 	}
 	body := bytes.IndexByte(q.out, '\n') + 1
-	for bytes.HasPrefix(q.out[body:], []byte("f\t")) { // facts without a heading belong to the title
+	// Skip the "fact" lines directly below the title, because they belong to the title.
+	for bytes.HasPrefix(q.out[body:], []byte("f\t")) {
 		body += bytes.IndexByte(q.out[body:], '\n') + 1
 	}
 	rest := slices.Clone(q.out[body:])
@@ -34,7 +36,7 @@ func (q *query) insertCauses(words []string) {
 	q.out = append(q.out, rest...)
 }
 
-// concerns reports whether a cause names the subject of a question.
+// concerns reports whether a diagnosed problem involves the object that a question asks about.
 func concerns(c *diagnosis.Cause, words []string) bool {
 	isPartition := func(tp protocol.TopicPartition) bool { return tp.String() == words[1] }
 	switch words[0] {

@@ -11,8 +11,8 @@ import (
 	"partita/static"
 )
 
-// PackedSize returns the download size of a built file in bytes, with the best brotli compression. It compresses
-// the file itself, because a test build can be uncompressed. name is the hashed file name.
+// PackedSize returns the download size of a built file in bytes, with the best brotli compression. It does the
+// compression on its own, because a test build may have no compressed copies. Pass the hashed file name.
 func PackedSize(t testing.TB, name string) int {
 	t.Helper()
 	site, err := static.Embedded()

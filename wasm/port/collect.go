@@ -34,9 +34,9 @@ func growth(heap uint64) uint64 {
 	return min(heap/2, growthMost)
 }
 
-// reserveMemory requests in one step the memory that the heap will need until the next collection. Go requests
-// memory in small amounts, and the browser pauses the program for some milliseconds on each request, whatever its
-// size. The next collection frees the block for reuse.
+// reserveMemory allocates one large block that covers the heap's growth until the next collection. The next
+// collection frees the block for reuse. Without this, Go would request memory in many small amounts. The browser
+// pauses the program for some milliseconds on each request, whatever its size.
 func reserveMemory() {
 	if next := growth(memory.HeapAlloc); memory.HeapIdle < next {
 		block = make([]byte, next)
@@ -50,7 +50,8 @@ const (
 	growthMost = 128 << 20
 	heapMost   = 3 << 30
 	heapSpare  = 1 << 20 // extra growth allowed, so that a tiny heap is not collected often
-	fullSpare  = 1 << 16 // a full heap is collected after this growth, to detect free space
+	// A full heap is collected again after it has grown by this much, to find out whether space is free again.
+	fullSpare = 1 << 16
 )
 
 var (

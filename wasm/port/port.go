@@ -28,14 +28,15 @@ func Put(bytes []byte) int32 {
 	return int32(len(out))
 }
 
-// Refuse stores the error's text for fault and returns Faulted.
+// Refuse stores the error's text and returns the value Faulted. The worker can then read the text with the
+// exported function fault.
 func Refuse(err error) int32 {
 	trace = err.Error()
 	return Faulted
 }
 
 // Guard recovers from a panic, so that the panic does not reach JavaScript. Every exported function defers Guard.
-// After a panic, Guard calls stop to disable the program, and sets *code to Faulted.
+// After a panic, Guard disables the program with the callback stop, and sets *code to Faulted.
 func Guard(code *int32, stop func()) {
 	p := recover()
 	if p == nil {

@@ -38,9 +38,9 @@ type Seen struct {
 	Hour   any              // events of the last hour, ready for JSON encoding
 }
 
-// Handler returns the handler for all paths under Prefix. The function who identifies the sender of a request.
-// real is nil if the server shows no real cluster. The handler has no limits of its own: serve it behind
-// door.Door.Handler.
+// Handler returns the handler for all paths under Prefix. The callback "who" identifies the sender of a request.
+// The last argument is nil if the server shows no real cluster. The handler has no request limits of its own, so
+// wrap it in door.Door.Handler.
 func Handler(rooms *host.Rooms, who func(r *http.Request) room.Visitor, real *Real) http.Handler {
 	h := &handler{rooms, who, real}
 	mux := http.NewServeMux()

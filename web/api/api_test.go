@@ -42,7 +42,7 @@ func serve(t *testing.T) http.Handler {
 	}}), owner)
 }
 
-// request sends one request, checks the status and decodes the JSON response into into.
+// request sends one request, checks the status and decodes the JSON response into the last argument.
 func request(t *testing.T, h http.Handler, method, path, body string, status int, into any) {
 	t.Helper()
 	r := httptest.NewRequest(method, path, strings.NewReader(body))

@@ -23,8 +23,8 @@ type Room struct {
 	Diagnosis
 	Topics map[string]Topic `json:"topics"`
 	Groups map[string]Group `json:"groups"`
-	// Class is the room's current lesson, limited to the parts that the requester is allowed to see. It is omitted
-	// if no lesson is running.
+	// Class is the state of the room's current lesson. It has only the parts that the requester is allowed to see.
+	// It is omitted if no lesson is running.
 	Class *class.View `json:"class,omitempty"`
 }
 
@@ -105,8 +105,8 @@ type Standing struct {
 	Owner           *string `json:"owner"`           // member id; null if the partition is not assigned
 }
 
-// viewRoom returns the JSON view of a room. Groups include their members and partitions until rowsMost rows are
-// used. whole is false if the room has more than rowsMost groups.
+// viewRoom returns the JSON view of a room. Groups include their members and partitions until the limit of
+// rowsMost rows is reached. The second result is false if the room has more than rowsMost groups.
 func viewRoom(code string, w *sim.World) (view Room, whole bool) {
 	e := w.Engine()
 	view = Room{Code: code, Time: int64(w.Now()), Diagnosis: viewDiagnosis(diagnosis.Of(w)), Topics: viewTopics(e), Groups: map[string]Group{}}

@@ -24,9 +24,9 @@ const (
 	Vote                   // each participant votes alone
 	Talk                   // participants discuss with a neighbour; votes are not accepted
 	Again                  // participants vote a second time
-	Happens                // the stage plays the outcome
+	Happens                // the simulation plays what really happens
 	Call                   // an on-call exercise runs until the service recovers (night.go)
-	Seen                   // the answer that matches the outcome is marked as right
+	Seen                   // the right answer is revealed
 	Repair                 // each participant tries to fix the problem (repair.go)
 )
 
@@ -40,16 +40,19 @@ type Class struct {
 	questions []*Question
 	at        int // index of the current question
 	phase     Phase
-	step      int // number of phase changes; commands and votes name it, so stale ones are ignored
-	news      int // change counter that tells the owner when to send updates
-	over      bool
+	// The number of phase changes. Commands and votes carry this number, so that outdated requests can be ignored.
+	step int
+	// A counter of changes. The Class's owner (web/host) sends updates when it grows.
+	news int
+	over bool
 
 	poll // the votes on the current question (votes.go)
 
 	shown  bool // whether all users can see the vote counts
 	talked bool
-	right  int // the right answer, from 1; 0 before the outcome, or if no answer is right
-	marks  []mark
+	// The right answer, from 1. It is 0 until the simulation has played, or if no answer is right.
+	right int
+	marks []mark
 
 	repaired []solved // participants that fixed the problem, the fastest first
 	claims   int      // number of solutions submitted for this question
@@ -94,16 +97,16 @@ func (c *Class) question() *Question { return c.questions[c.at] }
 // Over reports whether the class has ended.
 func (c *Class) Over() bool { return c.over }
 
-// ErrOrder is the error for an invalid class command, and lists the valid commands. ErrNone is the error for a
-// class command in a room without a running lesson.
+// ErrOrder is the error for an invalid class command. Its text lists the valid commands. ErrNone is the error for
+// a class command in a room without a running lesson.
 var (
 	ErrOrder = sim.Refusal(sim.Say("This class command is unknown. Use class next, see, show, hide, slowly, repair or close. At any time you can use class hold, pick, look, free, door, remove or restart."))
 	ErrNone  = sim.Refusal(sim.Say("No lesson is running in this room. Use class open all to begin the course, or class list to see the lessons."))
 )
 
 // Order runs a presenter's command: next, wait, see, show, hide, slowly, repair or close. A step number can follow
-// the command. If that step is no longer current, Order does nothing, because another presenter's screen was
-// faster.
+// the command. If that step is no longer current, Order does nothing, because a command from another presenter's
+// screen has already advanced the class.
 func (c *Class) Order(now protocol.Time, order string) error {
 	words := strings.Fields(order)
 	if len(words) == 0 || len(words) > 2 {
@@ -175,16 +178,18 @@ func (c *Class) next(now protocol.Time) error {
 	return nil
 }
 
-// playOutcome starts playing the outcome of the question on the stage. No more votes are accepted.
+// playOutcome starts the part of the simulation that answers the question. No more votes are accepted.
 func (c *Class) playOutcome(now protocol.Time) error {
-	c.stage.finish() // skip the rest of the situation if it is still playing
+	// If the starting situation is still playing, skip to its end.
+	c.stage.finish()
 	c.shown = false
 	c.setPhase(Happens)
 	c.stage.play(c.question().happens, seenMs)
 	return nil
 }
 
-// replay plays the outcome again, more slowly. The right answer is already marked and does not change.
+// replay plays the simulation that answers the question again, more slowly. The right answer is already revealed
+// and does not change.
 func (c *Class) replay(now protocol.Time) (err error) {
 	if c.night != nil {
 		c.replayNight()
@@ -197,14 +202,16 @@ func (c *Class) replay(now protocol.Time) (err error) {
 	return nil
 }
 
-// markAnswer finds the right answer after the outcome has played, and records how many votes were right.
+// markAnswer finds the right answer after the question's simulation has played, and records how many votes were
+// right.
 func (c *Class) markAnswer() {
 	c.right = c.stage.rightAnswer(c.question().conditions)
 	c.setPhase(Seen)
 	c.recordResult()
 }
 
-// Advance runs the stage up to now, within the work budget. It reports whether more work is pending.
+// Advance runs the lesson's simulation up to the given time, within the work budget. It reports whether more work
+// is pending.
 func (c *Class) Advance(now protocol.Time, budget int) (more bool) {
 	if c.phase == Call {
 		return c.advanceNight(now, budget)
@@ -216,6 +223,6 @@ func (c *Class) Advance(now protocol.Time, budget int) (more bool) {
 	return more
 }
 
-// ChangeCount returns a counter that increases when the phase or the on-call exercise changes. The owner uses it
-// to detect changes that no command caused.
+// ChangeCount returns a counter that increases when the phase or the on-call exercise changes. The caller uses it
+// to detect changes that happen without a command.
 func (c *Class) ChangeCount() int { return c.news }

@@ -68,8 +68,8 @@ func seat(name string) *room.Guest {
 	return &room.Guest{Visitor: room.Visitor{Standing: room.Participant}, Seat: name, Person: name}
 }
 
-// TestQuestion checks one whole question: the class votes, discusses and votes again, and the outcome determines
-// the right answer.
+// TestQuestion checks one whole question. The class votes, discusses and votes again. Then the simulation
+// determines the right answer.
 func TestQuestion(t *testing.T) {
 	c := open(t, "at-least-once")
 	c.wantPhase(Situation)
@@ -130,7 +130,7 @@ func TestLessons(t *testing.T) {
 		name := c.question().name
 		c.say("next")
 		c.say("see")
-		c.say("next") // skip to the end of the outcome
+		c.say("next") // skip to the end of the simulation
 		if c.wantPhase(Seen); c.right == 0 {
 			t.Errorf("%s: no answer is right", name)
 		}
@@ -143,8 +143,8 @@ func TestLessons(t *testing.T) {
 	}
 }
 
-// TestSecret checks the views before the outcome has played. Only the presenter's view has the vote counts, and no
-// view reveals the right answer.
+// TestSecret checks the views before the simulation has answered the question. Only the presenter's view has the
+// vote counts, and no view reveals the right answer.
 func TestSecret(t *testing.T) {
 	c := open(t, "at-least-once")
 	question := c.question()
@@ -178,7 +178,8 @@ func must(text []byte, err error) []byte {
 }
 
 // TestWreckers checks that late votes, votes for another question and votes for an invalid answer are ignored. It
-// also checks that the class advances only one step when two remote controls send next at once.
+// also checks that the class advances only one step when two remote controls send the command "next" at the same
+// time.
 func TestWreckers(t *testing.T) {
 	c := open(t, "at-least-once next-offset at-least-once")
 	if len(c.questions) != 2 {

@@ -10,9 +10,9 @@ import (
 	"partita/engine/protocol"
 )
 
-// Snapshot is the state of a class, as stored by the presenters' pages. The server stores nothing on disk, so
-// after a restart such a page restores the lesson with all votes. Votes are keyed by a hash that does not identify
-// the voter.
+// Snapshot is a backup of the state of a class. The presenters' pages store it, because the server stores nothing
+// on disk. After a server restart, such a page restores the lesson with all votes. Votes are keyed by a hash that
+// does not identify the voter.
 type Snapshot struct {
 	ID string        `json:"id"` // unique id of this run of the lesson
 	At protocol.Time `json:"at"` // time at which the snapshot was sent
@@ -29,8 +29,8 @@ type Snapshot struct {
 	Repaired []solved       `json:"repaired,omitempty"`
 }
 
-// voter returns the key under which a person's votes are stored: a hash of room.Guest.Person. That value is the
-// secret of a browser or a tab, and the hash does not reveal it.
+// voter returns the key under which a person's votes are stored. The key is a hash of room.Guest.Person. A hash is
+// used because Person is a secret that identifies a browser or a tab.
 func voter(person string) string {
 	if person == "" {
 		return ""
@@ -73,7 +73,8 @@ func Restore(now protocol.Time, questions []*Question, k *Snapshot) (c *Class, e
 	if err = c.beginQuestion(now, k.Question); err != nil {
 		return nil, err
 	}
-	if c.night != nil { // the exercise's cluster is not saved, so the exercise restarts
+	// An on-call exercise starts again, because the snapshot does not contain its cluster.
+	if c.night != nil {
 		c.step, c.marks = k.Step, k.Marks
 		return c, nil
 	}
@@ -96,8 +97,8 @@ func Restore(now protocol.Time, questions []*Question, k *Snapshot) (c *Class, e
 	return c, nil
 }
 
-// addVotes adds the snapshot's votes of voters that have no vote in that round yet, so that no voter is counted
-// twice.
+// addVotes adds the votes of a snapshot. It skips voters that already have a vote in the same round, so that no
+// voter is counted twice.
 func (c *Class) addVotes(now protocol.Time, k *Snapshot) {
 	add := func(voter string, answer int, round func(b *ballot) *int) {
 		if !c.isAnswer(answer) {
@@ -115,8 +116,8 @@ func (c *Class) addVotes(now protocol.Time, k *Snapshot) {
 	}
 }
 
-// Merge adds the votes and solutions of another page's snapshot of the same lesson, if the class was restored and
-// is at the same step. It reports whether the snapshot is at a later step than the class.
+// Merge adds the votes and solutions from k, a snapshot of the same lesson that another page has saved. It does so
+// only if the class was restored and is at the same step as k. It reports whether k is at a later step.
 func (c *Class) Merge(now protocol.Time, k *Snapshot) (further bool) {
 	if k.Step == c.step && c.restored {
 		c.addVotes(now, k)

@@ -13,33 +13,34 @@ import (
 	"partita/web/markdown"
 )
 
-// This file runs a night (an on-call exercise) for a whole room. All users see the complaint, the metrics and the
-// typed lines. Only presenters type. The night runs in real time until the engine reports that the service has
-// recovered. Then all users see the cluster.
+// This file runs an on-call exercise, called a "night", for a whole room. All users see the problem report, the
+// metrics and the typed commands. Only presenters can type. The exercise runs in real time until the engine
+// reports that the service has recovered. Only then do the users see the cluster.
 
 const (
-	// beginAtOnce is the work budget for a night's start script when the night is opened. The rest of the script
-	// runs while users read the complaint.
+	// beginAtOnce is the work budget for the start script at the moment when an exercise is opened. The rest of
+	// the script runs while users read the problem report.
 	beginAtOnce = 1
-	// typedMost is the number of typed lines that are kept. toldMost is the maximum size of one line's output, in
-	// bytes.
+	// typedMost is the number of typed commands that are kept. toldMost is the maximum size of one command's
+	// output, in bytes.
 	typedMost, toldMost = 12, 4 << 10
-	// waitMs is the time that the command "wait" fast-forwards.
+	// waitMs is the simulated time that the presenter's command "wait" skips.
 	waitMs = protocol.Time(5 * 60_000)
-	// helpFor is the line that runs after the built-in solution, so that the solution has time to take effect.
+	// helpFor is a script line that runs after the built-in solution. It gives the solution time to take effect.
 	helpFor = "advance 20m"
 )
 
-// OnCall is the state of a night in a View. Times are in milliseconds on the night's own clock.
+// OnCall is the state of an on-call exercise, as a part of a View. Times are in milliseconds on the exercise's own
+// clock.
 type OnCall struct {
 	Since protocol.Time `json:"since"`           // time of the alert; -1 before the alert
-	Left  int           `json:"left,omitempty"`  // number of hints that are not open yet
-	Typed []Typed       `json:"typed,omitempty"` // recently typed lines, the newest last
-	Tried int           `json:"tried,omitempty"` // number of successful lines that were not read-only
+	Left  int           `json:"left,omitempty"`  // number of hints that are not revealed yet
+	Typed []Typed       `json:"typed,omitempty"` // recently typed commands, the newest last
+	Tried int           `json:"tried,omitempty"` // number of successful commands that were not read-only
 	Shown bool          `json:"shown,omitempty"` // whether the built-in solution was requested
 
-	// Took, Lost and Twice are set when the service has recovered. They are the time to recovery, the number of
-	// lost or skipped records, and the number of duplicates.
+	// The next three fields are set when the service has recovered. Took is the time to recovery. Lost is the
+	// number of lost or skipped records, and Twice is the number of duplicates.
 	Took  protocol.Time `json:"took,omitempty"`
 	Lost  int64         `json:"lost,omitempty"`
 	Twice int64         `json:"twice,omitempty"`
@@ -49,18 +50,18 @@ type OnCall struct {
 	shows  []string      // lines of the built-in solution that have not run yet
 }
 
-// Typed is a line that was typed during a night, with its result.
+// Typed is a command that a presenter typed during an on-call exercise, with its result.
 type Typed struct {
 	By     string `json:"by,omitempty"`
 	Line   string `json:"line"`
-	Told   string `json:"told,omitempty"` // output or error of the line, as a translatable phrase
+	Told   string `json:"told,omitempty"` // output or error of the command, as a translatable text
 	Failed bool   `json:"failed,omitempty"`
 }
 
-// ErrNight is the error for a line that is typed while no night is running.
+// ErrNight is the error for a command that is typed while no on-call exercise is running.
 var ErrNight = sim.Refusal(sim.Say("class do works only while the room plays a night on call."))
 
-// readNight loads a night in all languages. It returns nil if name is an ordinary lesson.
+// readNight loads an on-call exercise in all languages. It returns nil if the name belongs to an ordinary lesson.
 func readNight(folder fs.FS, name string) (*Question, error) {
 	q := &Question{name: name, texts: map[lang.Lang]*Text{}, seen: map[lang.Lang]*Text{}, titles: map[lang.Lang]string{}}
 	for _, l := range lang.All() {
@@ -82,7 +83,7 @@ func readNight(folder fs.FS, name string) (*Question, error) {
 	return q, nil
 }
 
-// beginNight starts the current question, which is a night.
+// beginNight starts the current question, which must be an on-call exercise.
 func (c *Class) beginNight(now protocol.Time) (err error) {
 	c.night = &OnCall{Since: -1, Left: len(c.question().night.Hints)}
 	c.setPhase(Call)
@@ -90,8 +91,8 @@ func (c *Class) beginNight(now protocol.Time) (err error) {
 	return err
 }
 
-// advanceNight runs the night up to now, and ends it when the service has recovered. It reports whether more work
-// is pending.
+// advanceNight runs the on-call exercise up to the given time, and ends it when the service has recovered. It
+// reports whether more work is pending.
 func (c *Class) advanceNight(now protocol.Time, budget int) (more bool) {
 	n, r := c.night, c.stage.room
 	c.stage.now = max(c.stage.now, now)
@@ -99,7 +100,8 @@ func (c *Class) advanceNight(now protocol.Time, budget int) (more bool) {
 	w := r.World()
 	switch {
 	case r.OpeningError() != nil:
-		if n.Typed == nil { // the start script has an error; lesson check also reports it
+		// Show the error of the start script once. The command "lesson check" also reports this error.
+		if n.Typed == nil {
 			c.addTyped(Typed{Told: script.ErrorPhrase(r.OpeningError()), Failed: true})
 		}
 		return false
@@ -126,7 +128,8 @@ func (c *Class) advanceNight(now protocol.Time, budget int) (more bool) {
 	return more
 }
 
-// finishNight records the results of a night and pauses its world, after the service has recovered.
+// finishNight records the results of an on-call exercise and pauses its simulation, after the service has
+// recovered.
 func (c *Class) finishNight() {
 	n, w := c.night, c.stage.room.World()
 	is := w.Totals()
@@ -136,7 +139,8 @@ func (c *Class) finishNight() {
 	c.setPhase(Seen)
 }
 
-// Type runs a presenter's line in the current night, and shows the line and its result to the room.
+// Type runs a presenter's command in the current on-call exercise, and shows the command and its result to the
+// room.
 func (c *Class) Type(by, line string) error {
 	if c.phase != Call || c.night.Since < 0 {
 		return ErrNight
@@ -155,8 +159,8 @@ func (c *Class) Type(by, line string) error {
 	return nil
 }
 
-// addTyped appends a line to the night's history. It truncates long output and keeps only the last typedMost
-// lines.
+// addTyped appends a typed command to the history of the on-call exercise. It truncates long output. The constant
+// typedMost limits the number of commands that are kept.
 func (c *Class) addTyped(t Typed) {
 	if len(t.Told) > toldMost {
 		t.Told = sim.Plain(t.Told)
@@ -167,14 +171,14 @@ func (c *Class) addTyped(t Typed) {
 	c.night.Typed = append(typed[max(0, len(typed)-typedMost+1):len(typed):len(typed)], t)
 }
 
-// fastForward plays the next ms of the night at a speed that users can follow.
+// fastForward plays the given duration of the on-call exercise quickly, but at a speed that users can follow.
 func (c *Class) fastForward(ms protocol.Time) {
 	r := c.stage.room
 	c.night.passes = r.World().Now().Plus(ms)
 	r.Script(c.stage.now, "speed "+strconv.FormatFloat(float64(paceOf(int64(ms), seenMs))/1000, 'f', -1, 64)+"\nplay for "+strconv.FormatInt(int64(ms), 10)+"ms")
 }
 
-// nextHint opens the next hint. After the last hint, it queues the lines of the built-in solution.
+// nextHint reveals the next hint. If no hint is left, it queues the script lines of the built-in solution.
 func (c *Class) nextHint() {
 	n := c.night
 	if n.Since < 0 {
@@ -190,7 +194,7 @@ func (c *Class) nextHint() {
 	}
 }
 
-// replayNight plays the night again, from the alert to the recovery.
+// replayNight plays the on-call exercise again, from the alert to the recovery.
 func (c *Class) replayNight() {
 	r, n := c.stage.room, c.night
 	r.Script(c.stage.now, "pause\nseek "+strconv.FormatInt(int64(n.Since), 10)+"ms")

@@ -8,7 +8,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// openNight opens a night and runs it until the alert.
+// openNight opens an on-call exercise and runs it until the alert.
 func openNight(t *testing.T, name string) *classroom {
 	t.Helper()
 	c := open(t, name)
@@ -24,7 +24,8 @@ func openNight(t *testing.T, name string) *classroom {
 	return nil
 }
 
-// untilRecovered runs the night until the service has recovered. It fails the test after most milliseconds.
+// untilRecovered runs the on-call exercise until the service has recovered. It fails the test if that takes longer
+// than the given time.
 func (c *classroom) untilRecovered(most protocol.Time) {
 	c.t.Helper()
 	for end := c.now + most; c.phase == Call && c.now < end; {
@@ -34,8 +35,8 @@ func (c *classroom) untilRecovered(most protocol.Time) {
 	c.wantPhase(Seen)
 }
 
-// TestNight checks that a presenter can repair the service with typed lines that viewers see, and that the night
-// can be replayed.
+// TestNight checks that a presenter can repair the service in an on-call exercise by typing commands. Viewers must
+// see the commands, and a replay of the exercise must work.
 func TestNight(t *testing.T) {
 	t.Parallel()
 	c := openNight(t, "nobody-can-order")
@@ -77,7 +78,8 @@ func TestNight(t *testing.T) {
 	}
 }
 
-// TestNightAgain checks that a night starts from the beginning when it is restored after a server restart.
+// TestNightAgain checks that an on-call exercise starts from the beginning when it is restored after a server
+// restart.
 func TestNightAgain(t *testing.T) {
 	t.Parallel()
 	c := openNight(t, "nobody-can-order")
@@ -94,8 +96,8 @@ func TestNightAgain(t *testing.T) {
 	}
 }
 
-// TestHelp checks for every night of the course that the hints open one by one, and that the built-in solution
-// then repairs the service.
+// TestHelp checks every on-call exercise of the course. The hints must appear one by one, and the built-in
+// solution must then repair the service.
 func TestHelp(t *testing.T) {
 	t.Parallel()
 	course, err := lesson.Load(lesson.Built(), "")

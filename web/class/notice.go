@@ -9,10 +9,10 @@ import (
 // Notice is a presenter's request for the attention of all users. It works with or without a running lesson.
 type Notice struct {
 	Kind string `json:"kind"`
-	// What is the name of the picked participant, or the object to look at in script syntax, such as "member tabs
-	// Zoe".
+	// What names the subject of the notice. It is the picked participant's name, or the object that users should
+	// look at. An object is named in script syntax, such as "member tabs Zoe".
 	What  string `json:"what,omitempty"`
-	Yours bool   `json:"yours,omitempty"` // true in the copy for the picked seat
+	Yours bool   `json:"yours,omitempty"` // true only for the picked participant
 	Seat  string `json:"-"`               // seat of the picked participant
 }
 
@@ -26,7 +26,8 @@ const (
 // ErrHeld is the error for a participant's script lines while a presenter has put the room on hold.
 var ErrHeld = sim.Refusal(sim.Say("The presenter has paused the room. Try again when a presenter resumes it."))
 
-// ErrNobody is the error for picking a participant in a room without seats.
+// ErrNobody is the error when a presenter wants to pick a participant, but no participant has joined the room with
+// a consumer.
 var ErrNobody = sim.Refusal(sim.Say("Nobody has taken a seat yet."))
 
 // things lists the kinds of objects that a presenter can point at.

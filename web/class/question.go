@@ -13,16 +13,16 @@ import (
 	"partita/web/markdown"
 )
 
-// Question is a lesson or a night, prepared for use in a class.
+// Question is a lesson or an on-call exercise, prepared for use in a class.
 type Question struct {
 	name       string
 	lesson     *lesson.Lesson
-	night      *lesson.Night // set instead of lesson for an on-call exercise
+	night      *lesson.Night // set only for an on-call exercise, which has no lesson
 	start      []string      // script lines that set up the situation
 	happens    []string      // script lines that run after the vote
 	conditions [][]string
-	texts      map[lang.Lang]*Text // texts shown before the outcome
-	seen       map[lang.Lang]*Text // texts shown after the outcome
+	texts      map[lang.Lang]*Text // texts shown before the answer is revealed
+	seen       map[lang.Lang]*Text // texts shown after the answer is revealed
 	titles     map[lang.Lang]string
 }
 
@@ -32,14 +32,15 @@ type Text struct {
 	Told    string   `json:"told"`  // description of the situation
 	Asked   string   `json:"asked"` // the question itself
 	Answers []string `json:"answers"`
-	Learned string   `json:"learned,omitempty"` // Learned, Seen and Task are set only after the outcome
+	// The fields Learned, Seen and Task are set only after the right answer is revealed.
+	Learned string   `json:"learned,omitempty"`
 	Seen    string   `json:"seen,omitempty"`
 	Task    string   `json:"task,omitempty"`  // the problem to fix in the repair phase
-	Hints   []string `json:"hints,omitempty"` // the open hints of a night
+	Hints   []string `json:"hints,omitempty"` // the revealed hints of an on-call exercise
 }
 
-// Questions loads the lessons that wanted selects from folder. wanted is "all", the title of a course part, or
-// lesson names separated by spaces.
+// Questions loads lessons from a folder. The parameter wanted selects them: it is "all", the title of a course
+// part, or lesson names separated by spaces.
 func Questions(folder fs.FS, wanted string) ([]*Question, error) {
 	names, err := lessonNames(folder, wanted)
 	if err != nil {
@@ -59,7 +60,8 @@ func Questions(folder fs.FS, wanted string) ([]*Question, error) {
 	return all, nil
 }
 
-// lessonNames returns the names of the lessons and nights that wanted selects.
+// lessonNames returns the names of the selected lessons and on-call exercises. See Questions for the syntax of the
+// selection.
 func lessonNames(folder fs.FS, wanted string) (names []string, err error) {
 	for _, l := range lang.All() {
 		course, err := lesson.Load(folder, string(l))
@@ -118,7 +120,8 @@ func read(folder fs.FS, name string) (*Question, error) {
 			text.Answers = append(text.Answers, markdown.Inline(o.Says))
 		}
 		after := text
-		seen, _, _ = strings.Cut(seen, "\n\n") // later paragraphs are for a learner who works alone
+		// Keep only the first paragraph. The later paragraphs are for a learner who works alone.
+		seen, _, _ = strings.Cut(seen, "\n\n")
 		after.Learned, after.Seen = markdown.Inline(one.Learned), markdown.HTML(withoutConsoleHints(seen))
 		after.Task = markdown.Inline(task)
 		q.texts[l], q.seen[l], q.titles[l] = &text, &after, one.Question
@@ -146,7 +149,8 @@ func texts(lines []lesson.Line) []string {
 }
 
 // List returns the table of contents of a folder's course in one language. Each part has a line that starts with
-// #. Each lesson or night has a line with its name, its minutes and its question, separated by tabs.
+// #. Each lesson or on-call exercise has a line with its name, its duration in minutes and its question, separated
+// by tabs.
 func List(folder fs.FS, language string) (string, error) {
 	course, err := lesson.Load(folder, language)
 	if err != nil {

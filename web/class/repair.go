@@ -10,12 +10,13 @@ import (
 	"partita/engine/script"
 )
 
-// This file implements the repair phase. After the outcome, each participant tries to fix the problem in a private
-// cluster on the lesson's page. A page that reaches the goals submits its whole run. The server replays that run
-// to verify it, because a browser's claim cannot be trusted.
+// This file implements the repair phase. After the answer is revealed, each participant tries to fix the problem
+// in a private cluster on the lesson's page. When the goals are reached, the page submits the script of everything
+// that it ran. The server replays that script to verify the solution, because a browser's claim cannot be trusted.
 
-// Limits for verifying a submitted run: its size in bytes, the work of its world, and the attempts
-// per participant. patience is how long to wait for the goals after the last line, in virtual time.
+// Limits for verifying a submitted solution: its size in bytes, the simulation work, and the attempts per
+// participant. The constant patience is how long to wait for the goals after the last script line, in virtual
+// time.
 const (
 	proofMost              = 16 << 10
 	workMost, workAtOnce   = 2_000_000, 10_000
@@ -23,10 +24,11 @@ const (
 	patience, patienceStep = protocol.Time(5 * 60_000), protocol.Time(1000)
 )
 
-// ProofMemory is the memory limit of the world in which a run is verified, in bytes.
+// ProofMemory is the memory limit of the simulation that verifies a submitted solution, in bytes.
 const ProofMemory = 64 << 20
 
-// Proof is a run that a participant submitted to show that it reaches the goals of a question.
+// Proof is a participant's solution to a question, in the form of a script. A replay of the script must reach the
+// question's goals.
 type Proof struct {
 	voter, name string
 	run         string
@@ -40,8 +42,8 @@ type solved struct {
 	Number      int
 }
 
-// NewProof accepts a participant's run for verification. It returns nil outside the repair phase, for a stale
-// step, if a limit is exceeded, or if the participant has already fixed the problem.
+// NewProof accepts a participant's solution script for verification. It returns nil outside the repair phase, if
+// the step number is outdated, if a limit is exceeded, or if the participant has already fixed the problem.
 func (c *Class) NewProof(person, name string, step int, run string) *Proof {
 	who := voter(person)
 	if c.phase != Repair || step != c.step || person == "" || len(run) > proofMost || c.ballotOf(who).tries >= triesMost {
@@ -55,15 +57,17 @@ func (c *Class) NewProof(person, name string, step int, run string) *Proof {
 	return &Proof{who, name, run, c.question(), c.claims}
 }
 
-// AcceptProof records a run that passed Verify, unless the class has left that repair phase.
+// AcceptProof records a solution that has passed Verify. It does nothing if the repair phase of that question is
+// already over.
 func (c *Class) AcceptProof(p *Proof) {
 	if c.phase == Repair && p.question == c.question() {
 		c.addSolver(solved{p.voter, p.name, p.number})
 	}
 }
 
-// Verify replays the run in a new world and reports whether it reaches the goals. It can take several seconds and
-// does not access the Class. It calls rest every few milliseconds, so that the caller can yield to other work.
+// Verify replays the solution in a new simulation and reports whether it reaches the goals. It can take several
+// seconds and does not access the Class. It calls the callback rest every few milliseconds, so that the caller can
+// yield to other work.
 func (p *Proof) Verify(rest func()) bool {
 	l := p.question.lesson
 	w := &boundedRunner{script.NewStandalone(seed, 0), rest}
@@ -88,8 +92,9 @@ func (p *Proof) Verify(rest func()) bool {
 	return false
 }
 
-// linesAfter returns the lines of run (the output of "show script") that ran after begin, with advance lines that
-// keep their timing. It omits the lines of the lesson's trial, because the caller runs the trial anyway.
+// linesAfter takes the output of "show script" and returns the lines that ran after the given time. It inserts
+// "advance" lines that keep the timing. It omits the lesson's trial (the lines that test a solution), because the
+// caller runs the trial anyway.
 func linesAfter(run string, begin protocol.Time, trial []string) (lines []string) {
 	at, last := protocol.Time(0), begin
 	for line := range strings.SplitSeq(run, "\n") {
@@ -102,7 +107,8 @@ func linesAfter(run string, begin protocol.Time, trial []string) (lines []string
 		if at <= begin || line == "" || slices.Contains(trial, line) {
 			continue
 		}
-		if at > last && len(trial) == 0 { // in a lesson with a trial, the clock is paused until the trial
+		// A lesson with a trial needs no "advance" lines, because its clock is paused until the trial starts.
+		if at > last && len(trial) == 0 {
 			lines = append(lines, "advance "+strconv.FormatInt(int64(at-last), 10)+"ms")
 		}
 		last = at

@@ -9,8 +9,8 @@ import (
 	"partita/engine/room"
 )
 
-// runAsLearner simulates a learner who runs lines on a lesson's page. It returns the run that the page would
-// submit.
+// runAsLearner simulates a learner who runs script lines on a lesson's page. It returns the script that the page
+// would submit as the solution.
 func runAsLearner(t *testing.T, l *lesson.Lesson, lines []string) string {
 	t.Helper()
 	r, err := room.New(room.Config{Seed: seed, Script: strings.Join(texts(l.Start), "\n") + "\npause\nfork forget"})
@@ -40,8 +40,8 @@ func runAsLearner(t *testing.T, l *lesson.Lesson, lines []string) string {
 	return do("advance 1s", "show script")
 }
 
-// TestProofs checks for every lesson that a run with the lesson's solution passes verification, and that a run
-// without changes fails.
+// TestProofs checks every lesson. A submitted script with the lesson's own solution must pass verification, and a
+// script that changes nothing must fail.
 func TestProofs(t *testing.T) {
 	t.Parallel()
 	all, err := Questions(lesson.Built(), "all")

@@ -10,8 +10,8 @@ import (
 	"partita/engine/sim"
 )
 
-// The maximum real time for playing one script line, in milliseconds. A line that covers more time is played
-// faster. slowlyMs applies to a replay.
+// The maximum real time for playing one script line, in milliseconds. A line that covers more simulated time is
+// played faster. The constant slowlyMs applies to a slow replay.
 const (
 	seenMs   = 8_000
 	slowlyMs = 30_000
@@ -23,7 +23,7 @@ var speeds = [...]int64{500, 1000, 2000, 5000, 10_000, 50_000, 100_000}
 // seed is the seed that a lesson's page uses, so that the class sees the same world.
 const seed = 1
 
-// stage holds the world of a question and plays script lines in it at a speed that users can follow.
+// stage holds the simulation of a question. It plays script lines at a speed that users can follow.
 type stage struct {
 	room  *room.Room
 	lines []string
@@ -32,8 +32,8 @@ type stage struct {
 	now   protocol.Time
 }
 
-// newStage returns a paused stage in which lines have run. If patience is not 0, it is the work budget for this
-// call, and the remaining lines run when the room is advanced.
+// newStage runs the given script lines and returns a paused stage. If the parameter patience is not 0, it limits
+// the work of this call. The remaining lines then run later, when the room is advanced.
 func newStage(now protocol.Time, lines []string, patience int) (*stage, error) {
 	r, err := room.New(room.Config{Code: "class", Seed: seed, Start: now, Patience: patience, Script: strings.Join(lines, "\n") + "\npause\nfork forget"})
 	if err != nil {
@@ -42,16 +42,18 @@ func newStage(now protocol.Time, lines []string, patience int) (*stage, error) {
 	return &stage{room: r, now: now}, nil
 }
 
-// play starts playing lines. Lines that advance the time are animated, each for at most ms of real time.
+// play starts playing the given script lines. A line that advances the time is animated. The parameter ms limits
+// the real time of each animation.
 func (s *stage) play(lines []string, ms int64) {
 	s.lines, s.ms = lines, ms
 	s.runLines()
 }
 
-// isPlaying reports whether lines are left or the current line is still playing.
+// isPlaying reports whether a script line is still playing or waits to be played.
 func (s *stage) isPlaying() bool { return len(s.lines) > 0 || s.room.World().Now() < s.until }
 
-// runLines runs the pending lines up to the first line that advances the time, and starts playing that line.
+// runLines runs the pending script lines until it reaches a line that advances the time. It starts the animation
+// of that line.
 func (s *stage) runLines() {
 	for len(s.lines) > 0 {
 		line := s.lines[0]
@@ -72,8 +74,8 @@ func (s *stage) runLines() {
 	}
 }
 
-// paceOf returns the slowest speed that plays ms of world time within most milliseconds of real time. If no speed
-// is fast enough, it returns the fastest.
+// paceOf returns the slowest playback speed that is fast enough. The first argument is the simulated time to play,
+// and the second is the available real time, both in ms. If no speed is fast enough, it returns the fastest.
 func paceOf(ms, most int64) int64 {
 	pace := speeds[len(speeds)-1]
 	for i := len(speeds) - 1; i >= 0 && ms*1000/speeds[i] <= most; i-- {
@@ -82,7 +84,8 @@ func paceOf(ms, most int64) int64 {
 	return pace
 }
 
-// advance plays the stage up to now, within the work budget. It reports whether more work is pending.
+// advance plays the simulation up to the given time, within the work budget. It reports whether more work is
+// pending.
 func (s *stage) advance(now protocol.Time, budget int) (more bool) {
 	s.now = max(s.now, now)
 	if !s.isPlaying() {
@@ -106,7 +109,8 @@ func (s *stage) finish() {
 		s.room.Script(s.now, strings.Join(s.lines, "\n"))
 		s.lines = nil
 	}
-	// Forget the history: no record is marked as sent by a user, and users cannot rewind.
+	// Discard the history, so that users cannot rewind. The script's records are then also no longer marked as
+	// sent by a user.
 	s.room.Script(s.now, "fork forget")
 }
 
@@ -128,8 +132,8 @@ func (s *stage) rightAnswer(answers [][]string) int {
 // Room returns the room that all users see while the class is running.
 func (c *Class) Room() *room.Room { return c.stage.room }
 
-// Deadline returns the time of the next call to Advance, on the owner's clock. It returns false if nothing is
-// playing.
+// Deadline returns the time at which Advance must be called next, on the caller's clock. It returns false if
+// nothing is playing.
 func (c *Class) Deadline() (protocol.Time, bool) {
 	switch {
 	case c.phase == Call && c.night.Since < 0:

@@ -8,35 +8,36 @@ import (
 	"partita/web/lang"
 )
 
-// View is the state of the class as one user is allowed to see it. Before the outcome, it contains nothing that
-// reveals the right answer.
+// View is the state of the class as one user is allowed to see it. Until the simulation has answered the question,
+// the view contains nothing that reveals the right answer.
 type View struct {
-	Step      int    `json:"step"`
-	Phase     string `json:"phase"`    // empty if no lesson is running and the view has only a notice or the door
+	Step int `json:"step"`
+	// Empty if no lesson is running. The view then has only a notice or the field Door.
+	Phase     string `json:"phase"`
 	Question  int    `json:"question"` // number of the current question, from 1
 	Questions int    `json:"questions"`
 	Plays     bool   `json:"plays,omitempty"` // whether the stage is playing
 
-	// Seats is the number of possible voters, and Voted is the number that have voted. A seat's view omits both,
-	// because they change with every vote.
+	// Seats is the number of possible voters, and Voted is the number that have voted. A participant's view omits
+	// both fields, because they change with every vote.
 	Seats int `json:"seats,omitempty"`
 	Voted int `json:"voted,omitempty"`
-	// Votes holds the number of votes for each answer. Presenters always get it, other users only after the votes
-	// are shown.
+	// Votes holds the number of votes for each answer. Presenters always get this field. Other users get it only
+	// after a presenter has revealed the votes.
 	Votes []int `json:"votes,omitempty"`
 	Shown bool  `json:"shown,omitempty"`
-	// Before holds the vote counts from before the discussion. It is set after the outcome.
+	// Before holds the vote counts from before the discussion. It is set only after the right answer is revealed.
 	Before []int `json:"before,omitempty"`
-	Right  int   `json:"right,omitempty"` // the right answer, from 1; set after the outcome
+	Right  int   `json:"right,omitempty"` // the right answer, from 1; 0 until it is revealed
 
 	// Lesson names the lesson page for the repair phase. Repaired lists the participants that fixed the problem,
 	// the fastest first.
 	Lesson   string   `json:"lesson,omitempty"`
 	Repaired []string `json:"repaired,omitempty"`
-	Place    int      `json:"place,omitempty"` // this seat's rank among the solvers, from 1
+	Place    int      `json:"place,omitempty"` // this participant's rank among the solvers, from 1
 
-	Mine     int  `json:"mine,omitempty"`     // this seat's answer, from 1
-	Sent     bool `json:"sent,omitempty"`     // whether this seat has voted in the current round
+	Mine     int  `json:"mine,omitempty"`     // this participant's answer, from 1
+	Sent     bool `json:"sent,omitempty"`     // whether this participant has voted in the current round
 	Presents bool `json:"presents,omitempty"` // whether this user can control the class
 	// List holds all questions with their results. Only presenters get it.
 	List []Listed `json:"list,omitempty"`
@@ -44,21 +45,23 @@ type View struct {
 	Night  *OnCall             `json:"night,omitempty"` // state of the on-call exercise; nil for a lesson
 	Texts  map[lang.Lang]*Text `json:"texts,omitempty"`
 	Notice *Notice             `json:"notice,omitempty"`
-	Door   *Door               `json:"door,omitempty"` // nil for seats, and while the door is open and nobody is new
+	// Nil for participants' tabs. Also nil while the room is open and has no newcomers.
+	Door *Door `json:"door,omitempty"`
 }
 
 // Door says whether a room admits new participants. Only presenters get the numbers.
 type Door struct {
 	Closed    bool `json:"closed,omitempty"`
 	Newcomers int  `json:"newcomers,omitempty"` // number of people that "class remove" would remove
-	Earlier   bool `json:"earlier,omitempty"`   // whether their minute is over, because nobody could enter since
-	Waiting   int  `json:"waiting,omitempty"`   // number of tabs that wait for a seat
+	// True if the newcomers arrived before the last minute, and nobody could enter after them.
+	Earlier bool `json:"earlier,omitempty"`
+	Waiting int  `json:"waiting,omitempty"` // number of tabs that wait for a seat
 }
 
 // Listed is one entry in the presenter's list of questions.
 type Listed struct {
 	Titles map[lang.Lang]string `json:"titles"`
-	Asked  bool                 `json:"asked,omitempty"` // whether the outcome has been shown
+	Asked  bool                 `json:"asked,omitempty"` // whether the right answer has been revealed
 	Voted  int                  `json:"voted,omitempty"`
 	Right  int                  `json:"right,omitempty"`
 }
@@ -70,7 +73,8 @@ func (c *Class) View(who *room.Guest) *View {
 	if c.night != nil {
 		night := *c.night
 		if v.Night = &night; who.Seat != "" {
-			night.Typed = nil // participants read the typed lines on the projector
+			// Omit the typed commands, because participants read them on the projector.
+			night.Typed = nil
 		}
 	}
 	me, sums, secondRound := voter(who.Person), c.tally(), c.phase == Talk || c.phase == Again
@@ -135,8 +139,8 @@ func itoa(n int) string { return strconv.Itoa(n) }
 // Step returns the number of phase changes so far.
 func (c *Class) Step() int { return c.step }
 
-// TextKey returns a value that changes when the visible texts change. It encodes the question number, and either
-// that the outcome was shown or the number of open hints.
+// TextKey returns a value that changes when the visible texts change. The first number identifies the question.
+// The second says that the answer is revealed, or else counts the revealed hints.
 func (c *Class) TextKey() [2]int {
 	switch {
 	case c.phase >= Seen:
@@ -147,7 +151,7 @@ func (c *Class) TextKey() [2]int {
 	return [2]int{c.at + 1, 0}
 }
 
-// hints returns the number of open hints.
+// hints returns the number of hints that are revealed.
 func (c *Class) hints() int { return len(c.question().night.Hints) - c.night.Left }
 
 // texts returns the texts that are visible in the current phase, by language.

@@ -7,9 +7,10 @@ import (
 )
 
 // A vote counts only while its voter is present. The class keeps the ballot of an absent voter, so the vote counts
-// again when the voter returns. Once the outcome plays, the count is final, unless a presenter removes a voter.
+// again when the voter returns. Once the class starts to show the result, the count is final, unless a presenter
+// removes a voter.
 
-// restoredMs is how long the votes of a restored class count while their voters have not reconnected.
+// restoredMs is how long a vote restored from a snapshot counts if its voter does not reconnect.
 const restoredMs = 60_000
 
 // poll holds the votes on one question.
@@ -20,12 +21,13 @@ type poll struct {
 	cached   *tally             // nil after a change
 }
 
-// ballot holds one voter's answers, from 1. An answer is 0 if the voter has not voted in that round.
+// ballot holds one voter's answers in the two voting rounds. Answers are numbered from 1, and 0 means no vote.
 type ballot struct {
 	first, again int
-	counts       bool          // whether the votes are counted
-	awaitedUntil protocol.Time // a restored ballot counts until this time without its voter
-	tries        int           // number of solutions submitted in the repair phase
+	counts       bool // whether the votes are counted
+	// A ballot restored from a snapshot counts until this time, even if its voter is absent.
+	awaitedUntil protocol.Time
+	tries        int // number of solutions submitted in the repair phase
 }
 
 // latest returns the second answer, or the first answer if the voter did not vote again.
@@ -50,9 +52,9 @@ func (c *Class) ballotOf(voter string) *ballot {
 	return c.ballots[voter]
 }
 
-// Vote records a person's answer (from 1) and reports whether it was accepted. A later vote replaces an earlier
-// vote. A vote is ignored outside the voting phases, for another step, or for an answer that does not exist. The
-// owner limits the number of voters with Forget.
+// Vote records a person's answer (numbered from 1) and reports whether it was accepted. A later vote replaces an
+// earlier vote. A vote is ignored outside the voting phases, for another step, or for an answer that does not
+// exist. The caller must limit the number of voters by calling Forget.
 func (c *Class) Vote(person string, step, answer int) (taken bool) {
 	if c.phase != Vote && c.phase != Again || step != c.step || !c.isAnswer(answer) || person == "" {
 		return false
@@ -91,8 +93,8 @@ func (c *Class) SetPresent(now protocol.Time, people []string) {
 	}
 }
 
-// AwaitsVoters reports whether restored votes count whose voters have not reconnected yet. While it returns true,
-// the owner must call SetPresent regularly.
+// AwaitsVoters reports whether any restored vote is still waiting for its voter to reconnect. While it returns
+// true, the caller must call SetPresent regularly.
 func (c *Class) AwaitsVoters() bool {
 	for _, b := range c.ballots {
 		if b.counts && b.awaitedUntil > 0 {
@@ -102,7 +104,7 @@ func (c *Class) AwaitsVoters() bool {
 	return false
 }
 
-// Forget drops the ballot of an absent person, unless it counts.
+// Forget drops the ballot of an absent person, unless the ballot is still included in the vote count.
 func (c *Class) Forget(person string) {
 	if b := c.ballots[voter(person)]; b != nil && !b.counts {
 		delete(c.ballots, voter(person))

@@ -7,11 +7,11 @@ import (
 )
 
 const (
-	// answerFree is the largest response that is not counted, in bytes. The connection limit already bounds the
-	// memory of such small responses.
+	// answerFree is the size in bytes up to which a response does not count against the memory limit. The
+	// connection limit already bounds the memory of such small responses.
 	answerFree = 32 << 10
-	// answerPatience is how long a connection can hold a large response before it can be closed to free memory for
-	// waiting responses.
+	// answerPatience is how long a connection can safely hold a large response. After that time, the server can
+	// close the connection to free memory for waiting responses.
 	answerPatience = time.Second
 )
 
@@ -78,7 +78,8 @@ func (h *Answer) SetSize(bytes int) {
 // is true.
 func (a *Answers) Full() bool { return a.held.Load() >= a.most }
 
-// Wait blocks until responses use less memory than the limit. It returns false if gone is closed first.
+// Wait blocks until responses use less memory than the limit. It returns false if the given channel is closed
+// first.
 func (a *Answers) Wait(gone <-chan struct{}) bool {
 	for a.Full() {
 		a.mu.Lock()
@@ -101,7 +102,7 @@ func (a *Answers) Wait(gone <-chan struct{}) bool {
 	return true
 }
 
-// evictSlowest closes connections until their memory is enough to get below the limit. It starts with the
+// evictSlowest closes connections until enough memory will be freed to get below the limit. It starts with the
 // connection that has held memory the longest. The caller must hold a.mu.
 func (a *Answers) evictSlowest() {
 	left := a.held.Load()

@@ -21,23 +21,24 @@ type Budgets struct {
 	// HTTP responses have a quarter of it, and sockets and Kafka clients have the rest. See Answers.
 	AnswerMemory int64
 
-	// Processors is the number of CPUs that all rooms together can use for simulated clients, frames and proofs. 0
-	// means half of the available CPUs. A room that needs more than its share falls behind the wall clock.
+	// Processors is the number of CPUs that all rooms together can use. It covers simulated clients, frames and
+	// the verification of students' solutions. 0 means half of the available CPUs. A room that needs more than its
+	// share falls behind the wall clock.
 	Processors int
-	// Proofs is the number of runs from classes that the server replays at the same time.
+	// Proofs is the maximum number of students' solutions that the server verifies at the same time.
 	Proofs int
-	// Lines is the number of script lines a second that one address can run, and RoomLines is the number for one
-	// room. Bursts of up to LineBurst seconds' worth are allowed. Lines over the limit are not run.
+	// Lines is the number of script lines per second that one address can run, and RoomLines is the number for one
+	// room. A burst can use the allowance of LineBurst seconds at once. Lines over the limit are not run.
 	Lines, RoomLines int
-	// GuestLines is the number of script lines a second that one participant's browser can run. Participants use
-	// these lines to send records. Bursts of up to GuestBurst seconds' worth are allowed.
+	// GuestLines is the number of script lines per second that one participant's browser can run. Participants use
+	// these lines to send records. A burst can use the allowance of GuestBurst seconds at once.
 	GuestLines int
 	// WrongPassword is the delay after the first wrong password for a user from one address. The delay doubles
 	// with each further wrong password, up to WrongPasswordMost. See Guesses for the exceptions.
 	WrongPassword, WrongPasswordMost time.Duration
 
 	// Rooms is the maximum number of open rooms, including the main room. AddressRooms is the maximum number of
-	// open rooms that were created from one address, which a whole school can share.
+	// open rooms created from one IP address. A whole school can share one address.
 	Rooms, AddressRooms int
 	// Connections is the maximum number of open WebSocket and Kafka client connections together.
 	// AddressConnections is the maximum for one address.
@@ -45,7 +46,7 @@ type Budgets struct {
 	// PageConnections is the maximum number of HTTP connections for pages and JSON, and AddressPageConnections is
 	// the maximum for one address. A browser keeps up to six connections open for a while. See Lobby.
 	PageConnections, AddressPageConnections int
-	// AddressSeats is the maximum number of seats for one address in one room.
+	// AddressSeats is the maximum number of consumer tabs that one IP address can have in one room.
 	AddressSeats int
 	// FirstRequest is the timeout for a connection's first request, and Login is the timeout for its
 	// authentication. The server closes the connection when either expires.
@@ -75,7 +76,7 @@ var Usual = Budgets{
 	Login:                  30 * time.Second,
 }
 
-// Refusals of the people budget.
+// Errors for guests that exceed a limit on connections, rooms or consumer tabs.
 var (
 	ErrFull    = errors.New("this server has too many open connections. Try again later")
 	ErrCrowd   = errors.New("your address has too many open connections. Close some tabs or clients")
@@ -100,14 +101,16 @@ type Door struct {
 	Rooms           *Places  // open rooms, without the main room
 	PageConnections *Lobby   // HTTP connections
 	Answers         *Answers // unread responses of sockets and Kafka clients
-	Processors      *Queue   // the work of rooms and proofs
-	Proofs          *Queue   // whole proofs, each of which holds a world in memory
+	Processors      *Queue   // CPU time of rooms and of verifying students' solutions
+	// Limits how many solutions are verified at once, because each verification holds a simulation in memory.
+	Proofs *Queue
 
 	budgets  Budgets
 	memory   memory
-	handlers *Queue   // HTTP handlers
-	overdue  *Places  // HTTP handlers that continue without their turn
-	pages    *Answers // unread HTTP responses
+	handlers *Queue // HTTP handlers
+	// Slots for slow HTTP handlers, which keep running while the next queued request starts.
+	overdue *Places
+	pages   *Answers // unread HTTP responses
 
 	addressLines, browserLines rates
 	journal
@@ -132,17 +135,20 @@ func New(b Budgets, log *slog.Logger) *Door {
 	return d
 }
 
-// NewSeats returns the seats of one room, with Budgets.AddressSeats for each address.
+// NewSeats returns the limiter for the consumer tabs of one room. It allows Budgets.AddressSeats tabs for each
+// address.
 func (d *Door) NewSeats() *Places {
 	return &Places{door: d, limit: d.budgets.Connections, addressLimit: d.budgets.AddressSeats, kind: "seats", errFull: ErrFull, errCrowd: ErrSeats}
 }
 
 // Guest identifies the sender of a request. The zero Guest is the server itself.
 type Guest struct {
-	// Address is the IP address. For IPv6 it is the /64 network, because one machine can have that many addresses.
+	// Address is the IP address. For IPv6 it is the /64 network, because one machine can use all addresses of such
+	// a network.
 	Address string
-	// Person is a browser id or a Kafka user. Senders without one count as one person at their address. A guest can
-	// get any number of browser ids, so Person only divides the share of an address and never enlarges it.
+	// Person is a browser id or a Kafka user name. All senders at one address that have neither count as one
+	// person. A guest can get any number of browser ids. So the people at an address split that address's budget,
+	// and more ids do not enlarge it.
 	Person string
 	// Presenter is true for a sender that has shown the presenters' key or is a Kafka super user.
 	Presenter bool
@@ -158,10 +164,12 @@ func GuestOf(who *room.Visitor) Guest {
 	}
 }
 
-// atAddress returns the key that g shares with all guests of the same role at the same address.
+// atAddress returns a map key for the address and role of g. All guests with the same address and role have the
+// same key.
 func (g Guest) atAddress() Guest { return Guest{Address: g.Address, Presenter: g.Presenter} }
 
-// addressKey returns the Guest.Address for an IP address, which can have Kafka's leading slash.
+// addressKey returns the Guest.Address for an IP address. The input can start with a slash, as in Kafka's host
+// format.
 func addressKey(address string) string {
 	address = strings.TrimPrefix(address, "/")
 	if !strings.Contains(address, ":") {

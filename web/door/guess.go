@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// SecretLeast is the minimum length, in characters, of a key or password that is too long to guess.
+// SecretLeast is the length, in characters, from which a key or password counts as too long to guess.
 const SecretLeast = 16
 
 // Parameters of the delay after wrong passwords.
@@ -53,8 +53,9 @@ func newGuesses(first, most time.Duration) *Guesses {
 	return &Guesses{first: first, most: most, seed: maphash.MakeSeed()}
 }
 
-// Check calls right to verify a password. If the attempt is throttled, it returns how long the caller must wait
-// before it tries again. long must be true if the user's real password has at least SecretLeast characters.
+// Check verifies a password with the callback right. If the attempt is throttled, it returns how long the caller
+// must wait before it tries again. The parameter long must be true if the user's real password has at least
+// SecretLeast characters.
 func (g *Guesses) Check(address, user string, long bool, right func() bool) (ok bool, wait time.Duration) {
 	if long && right() {
 		return true, 0

@@ -21,8 +21,9 @@ const (
 	maxTrustedScript = 1 << 20
 )
 
-// A handler that takes longer than maxTurn continues without its turn, because it probably waits for a busy room or
-// for a real cluster. Only maxOverdue handlers can do so, and a quarter of them for one address.
+// HTTP handlers take turns. After maxTurn, a handler becomes overdue: it keeps running, but the next handler can
+// start. Such a handler probably waits for a busy room or a real cluster. At most maxOverdue handlers can be
+// overdue, and one address can have a quarter of them.
 const (
 	maxTurn    = 250 * time.Millisecond
 	maxOverdue = 32
@@ -39,11 +40,11 @@ func bodyLimit(r *http.Request, g Guest) int {
 	return maxParticipantScript
 }
 
-// Handler admits HTTP requests to next. who identifies the sender of a request.
+// Handler wraps the handler next with the door's limits. The callback "who" identifies the sender of a request.
 //
-// The body is in memory and within its maximum before next runs, so reading the body never blocks or fails. next
-// runs in a turn of a Queue, until it starts to write. A large response counts against Budgets.AnswerMemory while
-// it is written.
+// The body is read into memory and its size is checked first. So the wrapped handler can read the body without
+// blocking or failing. The wrapped handler waits for its turn in a Queue, and keeps the turn until it starts to
+// write. A large response counts against Budgets.AnswerMemory while it is written.
 func (d *Door) Handler(next http.Handler, who func(*http.Request) room.Visitor) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		visitor := who(r)
@@ -74,8 +75,8 @@ func (d *Door) Handler(next http.Handler, who func(*http.Request) room.Visitor) 
 	})
 }
 
-// leaveIfOverdue calls leave after maxTurn, unless too many handlers are overdue. The caller must call finish when the
-// handler has written or returned.
+// leaveIfOverdue ends a handler's turn after maxTurn by calling the function leave, unless too many handlers are
+// already overdue. The caller must call finish when the handler has written or returned.
 func (d *Door) leaveIfOverdue(g Guest, leave func()) (finish func()) {
 	finished := make(chan struct{})
 	timer := time.AfterFunc(maxTurn, func() {
@@ -88,7 +89,8 @@ func (d *Door) leaveIfOverdue(g Guest, leave func()) (finish func()) {
 	return func() { timer.Stop(); close(finished) }
 }
 
-// readBody reads a request's body of at most limit bytes. It claims memory only for bytes that have arrived.
+// readBody reads a request's body, up to the given limit in bytes. It reserves memory only for bytes that have
+// arrived.
 func (a *Account) readBody(r *http.Request, limit int, closed <-chan struct{}) (body []byte, err error) {
 	for r.ContentLength <= int64(limit) && len(body) <= limit {
 		if err == io.EOF {
@@ -131,7 +133,8 @@ func (d *Door) refuse(w http.ResponseWriter, r *http.Request, why error) {
 	json.NewEncoder(w).Encode(map[string]string{"error": why.Error()})
 }
 
-// response is an http.ResponseWriter that ends the handler's turn before it can block on a slow client.
+// response is an http.ResponseWriter that ends the handler's turn in the Queue before it writes, because a write
+// can block on a slow client.
 type response struct {
 	http.ResponseWriter
 	leaveTurn func()

@@ -18,8 +18,8 @@ import (
 	"partita/engine/room"
 )
 
-// TestPacketsAreBounded checks that a handler never gets more than a packet type's maximum, and that the packet
-// counts while it is handled.
+// TestPacketsAreBounded checks that a handler never gets a packet above the maximum size of the packet's type. The
+// packet must count against the memory budget while it is handled.
 func TestPacketsAreBounded(t *testing.T) {
 	const refused = -1
 	for _, c := range []struct {
@@ -49,8 +49,8 @@ func TestPacketsAreBounded(t *testing.T) {
 	}
 }
 
-// TestBodiesAreBounded checks the maximum of HTTP bodies with and without a Content-Length, for a handler that has
-// no limit.
+// TestBodiesAreBounded checks the size limit of HTTP bodies, with and without a Content-Length. The wrapped
+// handler has no limit of its own.
 func TestBodiesAreBounded(t *testing.T) {
 	for _, c := range []struct {
 		path     string
@@ -88,8 +88,9 @@ func (l pipeListener) Accept() (net.Conn, error) {
 func (l pipeListener) Close() error   { close(l); return nil }
 func (l pipeListener) Addr() net.Addr { return &net.TCPAddr{} }
 
-// TestUnfinishedHTTPRequests checks that unfinished headers and bodies stay within the budget together, and that a
-// complete large request is still served. An evicted body must be refused with a sentence.
+// TestUnfinishedHTTPRequests checks that all unfinished headers and bodies together stay within the memory budget,
+// and that a complete large request is still served. If a request is evicted during its body, the response must
+// explain why.
 func TestUnfinishedHTTPRequests(t *testing.T) {
 	const post = "POST /script HTTP/1.1\r\nHost: a\r\nConnection: close\r\nContent-Length: 60000\r\n\r\n"
 	for name, c := range map[string]struct{ unfinished, refusal string }{
@@ -136,8 +137,8 @@ func TestUnfinishedHTTPRequests(t *testing.T) {
 	}
 }
 
-// TestSlowHandlers checks that a few waiting handlers do not keep other requests out, and that one address cannot
-// run ever more handlers at once.
+// TestSlowHandlers checks that a few waiting handlers do not block other requests. It also checks that the number
+// of concurrent handlers for one address is limited.
 func TestSlowHandlers(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d, proceed := newDoor(func(*Budgets) {}), make(chan struct{})

@@ -17,8 +17,9 @@ const (
 	answerTimeout  = 60 * time.Second
 	idleTimeout    = 120 * time.Second
 	maxHeaderBytes = 64 << 10
-	// net/http stores each header line as a map entry of about headerLine bytes, so a header of short lines takes
-	// headerGrowth times its size. An unfinished header counts as such a header.
+	// net/http stores each header line as a map entry of about headerLine bytes. In the worst case, with very
+	// short lines, a header needs headerGrowth times its size in memory. The door assumes this worst case until a
+	// header is complete.
 	headerLine, headerGrowth = 100, 16
 )
 
@@ -46,9 +47,9 @@ func (d *Door) NewHTTPServer(handler http.Handler) *http.Server {
 	}
 }
 
-// Listen wraps l so that each connection counts against Budgets.PageConnections, and the bytes of its headers
-// against Budgets.RequestMemory. isProxy reports whether an address is a trusted proxy. The limit for one address
-// does not apply to a proxy, which serves many clients.
+// Listen wraps l with the door's limits. Each connection counts against Budgets.PageConnections, and its headers
+// count against Budgets.RequestMemory. The callback isProxy reports whether an address is a trusted proxy. The
+// limit for one address does not apply to a proxy, which serves many clients.
 func (d *Door) Listen(l net.Listener, isProxy func(netip.Addr) bool) net.Listener {
 	return &listener{l, d, isProxy}
 }
@@ -91,8 +92,9 @@ type httpConn struct {
 // connKey is the context key of a request's *httpConn.
 type connKey struct{}
 
-// settleHeader replaces the estimate for a request's header with its real size. It returns a channel that is
-// closed when the server closes the connection. The request's context ends at that moment only during a read.
+// settleHeader replaces the estimated memory of a request's header with the real size. It returns a channel that
+// is closed when the server closes the connection. The request's context cannot replace this channel, because it
+// notices the close only during a read.
 func settleHeader(r *http.Request) (closed <-chan struct{}) {
 	c, ok := r.Context().Value(connKey{}).(*httpConn)
 	if !ok {
@@ -130,7 +132,8 @@ func trackState(conn net.Conn, state http.ConnState) {
 	case http.StateHijacked, http.StateClosed:
 		c.account.Close()
 		if !c.place.Leave() {
-			c.Close() // the connection was evicted: close it before a client relies on the WebSocket
+			// The connection was evicted. Close it now, before the client starts to rely on the WebSocket.
+			c.Close()
 		}
 	}
 }
@@ -153,9 +156,11 @@ func (c *httpConn) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// allowNoise reports whether the bytes that belong to no packet are within their rate.
+// allowNoise reports whether the connection is within its rate limit for noise. Noise means received bytes that
+// are not part of a packet, such as pings.
 func (c *httpConn) allowNoise() bool {
-	const step = 32 << 10 // more than the read buffers of the WebSocket library and of TLS hold
+	// The step is larger than the read buffers of the WebSocket library and of TLS.
+	const step = 32 << 10
 	if c.noise < 2*step {
 		return true
 	}
@@ -163,7 +168,8 @@ func (c *httpConn) allowNoise() bool {
 	return c.noiseLeft.Take(step, noiseRate, noiseBurst) == step
 }
 
-// excuse records that n of the bytes that were read belong to a packet. c can be nil.
+// excuse records that n of the received bytes belong to a packet, so they do not count against the rate limit for
+// noise. c can be nil.
 func (c *httpConn) excuse(n int) {
 	if c != nil {
 		c.noise = max(0, c.noise-n)
@@ -175,7 +181,8 @@ func (c *httpConn) Close() error {
 	return c.Conn.Close()
 }
 
-// CloseWrite lets net/http deliver a refusal before it closes a connection that has unread input.
+// CloseWrite closes only the sending side. net/http uses it to deliver an error response before it closes a
+// connection with unread input.
 func (c *httpConn) CloseWrite() error {
 	if tcp, ok := c.Conn.(*net.TCPConn); ok {
 		return tcp.CloseWrite()

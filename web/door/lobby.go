@@ -20,7 +20,7 @@ type Lobby struct {
 	byAddress map[string]*int
 }
 
-// NewLobby returns a lobby for limit connections in total, and addressLimit connections from one address.
+// NewLobby returns a lobby with two connection limits: one in total, and one for each address.
 func (d *Door) NewLobby(limit, addressLimit int) *Lobby {
 	return &Lobby{door: d, limit: limit, addressLimit: addressLimit, open: map[*LobbyConn]struct{}{}, byAddress: map[string]*int{}}
 }
@@ -47,8 +47,8 @@ func (a *LobbyConn) evictedBefore(b *LobbyConn) bool {
 	return a.since.Before(b.since)
 }
 
-// Enter counts a new connection from an IP address. If the connection is later evicted for a newer connection, end
-// is called in a new goroutine.
+// Enter counts a new connection from an IP address. If the connection is later evicted for a newer connection, the
+// callback end is called in a new goroutine.
 func (l *Lobby) Enter(address string, end func()) *LobbyConn {
 	c := &LobbyConn{lobby: l, address: addressKey(address), since: time.Now(), end: end}
 	l.mu.Lock()
@@ -70,8 +70,8 @@ func (l *Lobby) Enter(address string, end func()) *LobbyConn {
 	return c
 }
 
-// evictOne closes one connection of the address whose counter is crowd. If crowd is nil, it uses the address with
-// the most connections. The caller must hold l.mu.
+// evictOne closes one connection of an address. The argument identifies the address by its connection counter. If
+// it is nil, evictOne uses the address with the most connections. The caller must hold l.mu.
 func (l *Lobby) evictOne(crowd *int) {
 	var first *LobbyConn
 	for c := range l.open {

@@ -22,7 +22,7 @@ type journal struct {
 	warnings map[string]warning // keyed by message
 }
 
-// warning is the rate limit of one log message.
+// warning holds the rate limit state of one log message.
 type warning struct {
 	loggedAt   time.Time
 	suppressed int

@@ -11,27 +11,29 @@ import (
 
 // Thresholds for the bytes that one connection holds.
 const (
-	// tinyBytes is the amount that a connection gets without waiting and keeps without eviction, even if the
-	// budget is used up. Heartbeats, votes and page requests fit. The connection limits bound the total.
+	// tinyBytes is the memory that every connection can always use, even if the budget is used up. Up to this
+	// amount, a connection never waits and is never evicted. Heartbeats, votes and page requests fit. The
+	// connection limits bound the total.
 	tinyBytes = 16 << 10
-	// smallBytes is the amount above which a connection can use only three quarters of the budget. The last
-	// quarter stays free for smaller requests.
+	// smallBytes is the threshold between small and large requests. Connections that hold more than this can
+	// together fill only three quarters of the budget. The last quarter stays free for smaller requests.
 	smallBytes = 64 << 10
 )
 
 const (
 	// evictAfter is how long a connection can hold memory without progress before it can be evicted.
 	evictAfter = time.Second
-	// maxWait is how long a claim can wait before it is refused.
+	// maxWait is how long a request for memory can wait before it is refused.
 	maxWait = 30 * time.Second
-	// timePerByte is the progress that one received byte is worth. A request must arrive at 1 MB/s to keep up.
+	// timePerByte is the extra time that each received byte earns before the connection counts as stalled. So a
+	// request must arrive at 1 MB/s or faster.
 	timePerByte = time.Microsecond
 )
 
 // ErrMemory is the refusal for a connection that was evicted to free memory for other requests.
 var ErrMemory = errors.New("the server is short of memory, and this request arrived too slowly or waited too long: try again later")
 
-// errGone ends a wait whose connection has closed.
+// errGone is the error when a connection closes while it waits for memory.
 var errGone = errors.New("the connection has closed")
 
 // epoch is the origin of the monotonic times that accounts store as integers.
@@ -42,21 +44,23 @@ type memory struct {
 	door  *Door
 	limit int64
 	used  atomic.Int64
-	// wakeAt is the value of used at which the first waiting claim fits, plus one. It is 0 while no claim waits.
+	// When the field used drops below wakeAt, the first waiting request for memory fits. wakeAt is 0 while no
+	// request waits.
 	wakeAt atomic.Int64
 
 	mu       sync.Mutex
 	accounts map[*Account]struct{}
 	waiting  []*claim
-	demand   map[Guest]*int64 // bytes in waiting claims, for each person and for each address
+	demand   map[Guest]*int64 // bytes that each person and each address is waiting for
 	retry    *time.Timer      // looks for stalled connections again; nil if it is not running
 }
 
 // Account counts the bytes that one connection has sent and that the server still holds.
 //
-// A claim that fits costs two atomic additions. A claim that does not fit waits, and the address that waits for the
-// fewest bytes is served first. While a claim waits, the door evicts stalled connections, the largest first. A
-// connection is stalled if its request arrives too slowly, or waits behind a long poll or a rebalance.
+// A connection reserves memory with Claim. If the bytes fit into the budget, this costs two atomic additions.
+// Otherwise the connection waits, and the address that waits for the fewest bytes is served first. Meanwhile the
+// door evicts stalled connections, the largest first. A connection is stalled if its request arrives too slowly,
+// or waits behind a long poll or a rebalance.
 type Account struct {
 	memory *memory
 	held   atomic.Int64
@@ -72,12 +76,12 @@ type claim struct {
 	account         *Account
 	bytes           int64
 	guest           Guest
-	address, person *int64     // the entries of memory.demand
+	address, person *int64     // this sender's two counters in memory.demand
 	done            chan error // receives nil when the bytes are granted, or ErrMemory
 }
 
-// OpenAccount starts to count the memory of a connection. If the door evicts the connection, it calls stop in a new
-// goroutine. stop must interrupt the connection's reader, so that the memory is released.
+// OpenAccount starts to count the memory of a connection. If the door evicts the connection, the callback stop
+// runs in a new goroutine. The callback must interrupt the connection's reader, so that the memory is released.
 func (d *Door) OpenAccount(g Guest, stop func(why error)) *Account {
 	a := &Account{memory: &d.memory, guest: g, stop: stop}
 	d.memory.mu.Lock()
@@ -104,9 +108,9 @@ func (a *Account) Close() {
 	delete(a.memory.accounts, a)
 }
 
-// Claim counts n more bytes before the caller allocates them, and waits until they fit. It fails if gone is closed,
-// if the connection is evicted, or after maxWait. The connection must end after an error. Only one goroutine can
-// claim at a time.
+// Claim reserves n more bytes of the budget, and waits until they are available. Call it before you allocate the
+// bytes. It fails if the given channel is closed, if the connection is evicted, or after maxWait. The connection
+// must end after an error. Only one goroutine at a time can call Claim.
 func (a *Account) Claim(n int, gone <-chan struct{}) error {
 	m := a.memory
 	bytes := m.counted(n)
@@ -137,14 +141,15 @@ func (a *Account) Claim(n int, gone <-chan struct{}) error {
 	}
 }
 
-// Received records that n bytes of a claimed request have arrived.
+// Received records that n more bytes of a request have arrived. This progress keeps the connection from counting
+// as stalled.
 func (a *Account) Received(n int) {
 	if a.held.Load() > tinyBytes {
 		a.since.Store(min(a.since.Load()+int64(n)*int64(timePerByte), int64(time.Since(epoch))))
 	}
 }
 
-// Release returns the n bytes of an earlier Claim.
+// Release gives n bytes back to the budget. An earlier Claim must have reserved them.
 func (a *Account) Release(n int) { a.release(a.memory.counted(n)) }
 
 func (a *Account) releaseAll() { a.release(a.held.Load()) }
@@ -162,11 +167,12 @@ func (a *Account) release(bytes int64) {
 
 func (a *Account) markProgress() { a.since.Store(int64(time.Since(epoch))) }
 
-// counted returns the bytes that a claim of n bytes counts. A larger request than half of the budget counts as
-// half, so that one such request fits and two do not.
+// counted returns how many bytes of the budget a request of n bytes uses. A request above half of the budget
+// counts as exactly half. So one such request fits, but two do not.
 func (m *memory) counted(n int) int64 { return min(int64(n), max(m.limit/2, smallBytes)) }
 
-// ceiling returns the highest value of m.used at which an account can get the given number of bytes.
+// ceiling returns a threshold for m.used. The account can get the given number of bytes only while m.used is at or
+// below this threshold.
 func (m *memory) ceiling(a *Account, bytes int64) int64 {
 	if a.held.Load()+bytes <= smallBytes {
 		return max(0, m.limit-bytes)
@@ -239,7 +245,7 @@ func (m *memory) cancel(c *claim, why error) error {
 	return <-c.done
 }
 
-// servedBefore reports whether c gets memory before a claim that has waited longer.
+// servedBefore reports whether c should get its memory first, although the other claim has waited longer.
 func (c *claim) servedBefore(older *claim) bool {
 	switch {
 	case *c.address != *older.address:
@@ -262,7 +268,8 @@ func (m *memory) serve() {
 		}
 		c := m.waiting[next]
 		ceiling := m.ceiling(c.account, c.bytes)
-		m.wakeAt.Store(ceiling + 1) // stored before the attempt, so that a concurrent release is not missed
+		// Store the threshold before trying to grant the bytes, so that a concurrent release is not missed.
+		m.wakeAt.Store(ceiling + 1)
 		if !m.grant(c.account, c.bytes) {
 			m.evictStalled(m.used.Load()-ceiling, c.account)
 			m.scheduleRetry()
@@ -286,8 +293,9 @@ func (m *memory) scheduleRetry() {
 	})
 }
 
-// evictStalled evicts stalled connections until the missing bytes are about to be released. It evicts the account
-// needy only if no other account is left to wait for, because then its request can never fit.
+// evictStalled evicts stalled connections until their memory covers the missing bytes. The parameter needy is the
+// account that waits for these bytes. That account is evicted only if all other accounts together hold too little,
+// because then its request can never fit.
 func (m *memory) evictStalled(missing int64, needy *Account) {
 	type holder struct {
 		*Account
@@ -302,7 +310,8 @@ func (m *memory) evictStalled(missing int64, needy *Account) {
 		}
 		others += h.bytes
 		switch late := now-h.since >= int64(evictAfter); {
-		case a.evicted && !late: // an evicted connection gets evictAfter to release its memory
+		// An evicted connection has the time evictAfter to release its memory.
+		case a.evicted && !late:
 			ending += h.bytes
 		case !a.evicted && late && h.bytes > tinyBytes:
 			stalled = append(stalled, h)

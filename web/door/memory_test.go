@@ -21,7 +21,7 @@ func newBudget() *budget {
 	return &budget{Door: newDoor(func(b *Budgets) { b.RequestMemory = 4 * mib })}
 }
 
-// hold opens an account that holds bytes until it is evicted.
+// hold opens an account that keeps the given number of bytes reserved until the account is evicted.
 func (b *budget) hold(name string, bytes int) (a *Account) {
 	a = b.OpenAccount(participant("attacker", name), func(error) { b.evicted.add(name); a.Close() })
 	a.Claim(bytes, nil)
@@ -36,8 +36,8 @@ func (b *budget) wantEvicted(t *testing.T, want ...string) {
 	}
 }
 
-// TestEveryByteCounts checks that small requests count too, that a quarter of the budget is reserved for them, and
-// that a tiny request never waits.
+// TestEveryByteCounts checks that small requests count against the memory budget too. A quarter of the budget must
+// be reserved for them, and a tiny request must never wait.
 func TestEveryByteCounts(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		b, began := newBudget(), time.Now()
@@ -58,8 +58,8 @@ func TestEveryByteCounts(t *testing.T) {
 	})
 }
 
-// TestStalledConnections checks that slow senders keep their memory until another request needs it. Then only as
-// many are evicted as necessary, and a sender that is fast enough stays.
+// TestStalledConnections checks that slow senders keep their memory until another request needs it. The door must
+// then evict no more senders than necessary, and must keep a sender that is fast enough.
 func TestStalledConnections(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		b := newBudget()
@@ -96,8 +96,9 @@ func TestReleaseWakesClaim(t *testing.T) {
 	})
 }
 
-// TestModestGuestsGoFirst checks that hundreds of waiting claims delay another guest by one eviction at most. The
-// guest is at another address, or is another browser at the address of an attacker with one cookie.
+// TestModestGuestsGoFirst lets an attacker with one cookie queue hundreds of requests for memory. An honest guest
+// must not wait longer than one eviction takes. The test covers an honest guest at another address, and one at the
+// attacker's address.
 func TestModestGuestsGoFirst(t *testing.T) {
 	for _, honest := range []Guest{participant("home", "ann"), participant("school", "ann")} {
 		synctest.Test(t, func(t *testing.T) {
@@ -117,8 +118,8 @@ func TestModestGuestsGoFirst(t *testing.T) {
 	}
 }
 
-// TestGrowingRequestsDoNotDeadlock checks that requests that hold memory and wait for more are evicted, and that a
-// request that can never fit is refused.
+// TestGrowingRequestsDoNotDeadlock checks requests that hold memory while they wait for more. The door must evict
+// them, and must refuse a request that can never fit.
 func TestGrowingRequestsDoNotDeadlock(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		b, results := newBudget(), make(chan error)

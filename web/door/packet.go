@@ -13,7 +13,7 @@ import (
 // packetLimit is the maximum size of one type of packet, in bytes.
 type packetLimit struct {
 	participant, trusted int
-	// cut is true if a longer packet is cut to the limit. Otherwise a longer packet ends the session.
+	// If true, a longer packet is truncated to the limit. If false, a longer packet ends the session.
 	cut bool
 }
 
@@ -22,13 +22,17 @@ func limitOf(kind byte) packetLimit {
 	switch kind {
 	case room.ToHello, room.ToPull: // the packet ends with the name of a user, a topic or a group
 		return packetLimit{1 << 10, 1 << 10, true}
-	case room.ToAsk: // one byte more than a room accepts, so that the room refuses the question with a sentence
+	// Allow one byte more than a room accepts, so that the room itself refuses a long question with an
+	// explanation.
+	case room.ToAsk:
 		return packetLimit{room.MaxQuestion + 2, room.MaxQuestion + 2, true}
 	case room.ToScript:
 		return packetLimit{maxParticipantScript, room.MaxPacket, false}
-	case room.ToCommand, room.ToReport: // a seat can name every partition of a room
+	// A tab's consumer can list every partition of a room in one packet.
+	case room.ToCommand, room.ToReport:
 		return packetLimit{512 << 10, room.MaxPacket, false}
-	case room.ToClass: // a participant sends a vote or a run of 16 KiB, and a presenter sends the backup of a lesson
+	// A participant sends a vote, or a solution of up to 16 KiB. A presenter sends the backup of a lesson.
+	case room.ToClass:
 		return packetLimit{17 << 10, room.MaxPacket, true}
 	}
 	return packetLimit{1 << 10, 1 << 10, false}
@@ -53,8 +57,9 @@ func (e *TooLargeError) Error() string {
 // ErrNoise is the refusal of a socket that floods the server with empty fragments, pings or discarded bytes.
 var ErrNoise = errors.New("this tab has sent too many bytes that belong to no packet")
 
-// A socket can send noiseBurst bytes that belong to no packet at once, and noiseRate such bytes a second. The header
-// of a packet's first frame has up to frameHeader bytes, and is not noise.
+// Noise means received bytes that are not part of a packet. A socket can send a burst of noiseBurst such bytes,
+// and then noiseRate bytes per second. The header of a packet's first WebSocket frame is not noise. That header
+// has at most frameHeader bytes.
 const (
 	noiseBurst, noiseRate = 256 << 10, 1 << 10
 	frameHeader           = 14
@@ -67,15 +72,19 @@ type Socket struct {
 	account *Account
 	conn    *httpConn // nil if the connection does not come from Door.Listen
 	gone    <-chan struct{}
-	scratch []byte // the buffer for small packets, which size.Connection includes
+	// The buffer for small packets. Its memory is already counted in size.Connection.
+	scratch []byte
 }
 
-// OpenSocket starts to count a connection that has become a WebSocket. It returns the connection to write to, which
-// is conn without the door's wrapper. See OpenAccount for stop. A wait for memory ends when gone is closed.
+// OpenSocket starts to count the memory of a connection that has become a WebSocket. It also returns conn without
+// the door's wrapper; use that connection for writing. See OpenAccount for the callback stop. Closing the channel
+// gone ends any wait for memory.
 func (d *Door) OpenSocket(conn net.Conn, g Guest, stop func(why error), gone <-chan struct{}) (*Socket, net.Conn) {
 	s := &Socket{door: d, guest: g, account: d.OpenAccount(g, stop), conn: unwrap(conn), gone: gone, scratch: make([]byte, 0, 512)}
 	if c, ok := conn.(*httpConn); ok {
-		conn = c.Conn // only the TCP connection itself writes several buffers in one system call
+		// Unwrap the connection, because only the plain TCP connection can write several buffers in one system
+		// call.
+		conn = c.Conn
 	}
 	return s, conn
 }
@@ -83,10 +92,11 @@ func (d *Door) OpenSocket(conn net.Conn, g Guest, stop func(why error), gone <-c
 // Close releases the socket's memory.
 func (s *Socket) Close() { s.account.Close() }
 
-// ReadPacket reads one WebSocket message and calls handle with the packet. The packet has at most the size that its
-// type allows, and counts against the memory budget until handle returns. handle can keep the packet.
+// ReadPacket reads one WebSocket message and passes it to the callback as a packet. The packet has at most the
+// size that its type allows, and counts against the memory budget until the callback returns. The callback can
+// keep the packet.
 //
-// The error is a *TooLargeError, ErrMemory, or an error of message.
+// The error is a *TooLargeError, ErrMemory, or an error from reading the message.
 func (s *Socket) ReadPacket(message io.Reader, handle func(packet []byte)) error {
 	defer s.account.releaseAll()
 	packet, limit, cut := s.scratch[:0], cap(s.scratch), false
@@ -98,7 +108,8 @@ func (s *Socket) ReadPacket(message io.Reader, handle func(packet []byte)) error
 		}
 		packet = packet[:len(packet)+n]
 		s.account.Received(n)
-		s.conn.excuse(n + n/64) // a browser splits a large packet into fragments
+		// Allow extra bytes for frame headers, because a browser splits a large packet into fragments.
+		s.conn.excuse(n + n/64)
 		switch {
 		case len(packet) > limit && cut:
 			handle(packet[:limit])
@@ -130,8 +141,9 @@ func (s *Socket) limitFor(kind byte) (limit int, cut bool) {
 	return l.participant, l.cut
 }
 
-// growIfFull returns buffer with free capacity, and claims the added bytes first. The capacity grows to at most
-// limit+1, which is enough to detect a longer input. The account must hold no bytes except those of this buffer.
+// growIfFull enlarges the buffer if it has no free capacity. It first reserves the added bytes in the account. The
+// capacity grows to at most limit+1, which is enough to detect a longer input. The account must hold only the
+// bytes of this buffer.
 func (a *Account) growIfFull(buffer []byte, limit int, gone <-chan struct{}) ([]byte, error) {
 	if len(buffer) < cap(buffer) {
 		return buffer, nil

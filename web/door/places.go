@@ -7,15 +7,15 @@ type Places struct {
 	door                *Door
 	limit, addressLimit int
 	kind                string // name of the resource in the refusal metrics
-	errFull, errCrowd   error  // errors for limit and for addressLimit
+	errFull, errCrowd   error  // errors for the total limit and for the limit per address
 
 	mu        sync.Mutex
 	total     map[bool]int // keyed by Guest.Presenter
 	byAddress map[Guest]int
 }
 
-// Acquire reserves a place for a guest. The caller must call leave exactly once to release the place. Only the
-// total limit applies to a guest without an address.
+// Acquire reserves a place for a guest. The caller must call the returned function exactly once to release the
+// place. For a guest without an address, only the total limit applies.
 func (p *Places) Acquire(g Guest) (leave func(), err error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

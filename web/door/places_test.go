@@ -14,7 +14,7 @@ import (
 	"partita/engine/room"
 )
 
-// newDoor returns a door with the default budgets as modified by change.
+// newDoor returns a door with the default budgets. The callback can modify the budgets first.
 func newDoor(change func(b *Budgets)) *Door {
 	b := Usual
 	change(&b)
@@ -66,8 +66,8 @@ func TestPlaces(t *testing.T) {
 	}
 }
 
-// TestLobby checks that a new connection is always accepted. The evicted connection must be the longest idle
-// connection of the address with the most connections.
+// TestLobby checks that a new connection is always accepted. The lobby must evict from the address with the most
+// connections. There it must choose the connection that has been idle the longest.
 func TestLobby(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l := newDoor(func(*Budgets) {}).NewLobby(5, 3)
@@ -107,8 +107,8 @@ func TestLobby(t *testing.T) {
 	})
 }
 
-// TestLinesWithoutCookie checks that a participant does not get more lines by omitting the browser cookie, and not
-// more than the address allows by changing the cookie.
+// TestLinesWithoutCookie checks the rate limit for script lines. A participant must gain nothing by omitting the
+// browser cookie. A participant who changes the cookie must still stay within the limit of the address.
 func TestLinesWithoutCookie(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d := newDoor(func(*Budgets) {})

@@ -11,12 +11,13 @@ import (
 // even if their senders are new.
 const expectedPerByte = 20 * time.Nanosecond
 
-// Queue lets a fixed number of goroutines work at the same time, and divides the time fairly among the others.
+// Queue lets a fixed number of goroutines work at the same time, and divides the working time fairly among the
+// waiting goroutines.
 //
-// Addresses get equal shares, and the people at one address divide its share equally. A guest that needs less than
-// its share goes first, so it waits for about one turn however many requests other guests have queued. The method
-// is fair queuing (Demers, Keshav and Shenker, 1989) on two levels: the turn that would finish first in virtual time
-// goes first. While no goroutine waits, the queue keeps no accounts.
+// Each IP address gets an equal share, and the people at one address split that share equally. A guest that needs
+// less than its share goes first. Such a guest waits for about one turn, even if other guests have queued many
+// requests. The algorithm is fair queuing (Demers, Keshav and Shenker, 1989) on two levels: the turn that would
+// finish first in virtual time goes first. While no goroutine waits, the queue does not track usage.
 type Queue struct {
 	mu      sync.Mutex
 	free    int
@@ -25,15 +26,18 @@ type Queue struct {
 	spare   []*waiter // reusable waiters, so that waiting allocates nothing
 }
 
-// share is the account of an address or a person in a Queue. The root share contains the addresses.
+// share tracks the working time that an address or a person has used in a Queue. Shares form a tree: the root
+// contains the addresses, and an address contains its people.
 type share struct {
-	used    time.Duration // the virtual time of the parent up to which this share is spent
-	last    time.Duration // duration of the last turn, which is also expected of the next turn
+	// The working time that this share has used, as a position on its parent's virtual clock.
+	used time.Duration
+	// The duration of the last turn. The queue expects the next turn to take as long.
+	last    time.Duration
 	waiters int
 
 	// The remaining fields describe the children: the addresses of the root, or the people at an address.
 	now      time.Duration // the virtual time: the work that each waiting child is entitled to so far
-	latest   time.Duration // the highest used of all children
+	latest   time.Duration // the highest value of the field used among all children
 	active   int           // number of children with waiters
 	children map[Guest]*share
 	kept     int // number of children after the last pruning
@@ -135,8 +139,8 @@ func (s *share) child(key Guest) *share {
 	return c
 }
 
-// addWaiters changes the number of waiters of the child c. A child cannot save up the time that it did not use,
-// and its debt ends when no child waits.
+// addWaiters changes the number of waiters of the child share c. A child gets no credit for working time that it
+// did not use. If a child has used more than its share, the excess is forgotten once no child is waiting.
 func (s *share) addWaiters(c *share, n int) {
 	if s.active == 0 {
 		s.now = max(s.now, s.latest)
@@ -150,7 +154,8 @@ func (s *share) addWaiters(c *share, n int) {
 	}
 }
 
-// charge adds work to the child c, and advances the virtual time by an equal share of that work.
+// charge adds working time to the child share c. It also advances the virtual clock by that time, divided by the
+// number of competing children.
 func (s *share) charge(c *share, took time.Duration) {
 	competitors := s.active
 	if c.waiters == 0 {

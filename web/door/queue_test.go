@@ -8,8 +8,8 @@ import (
 	"time"
 )
 
-// flood keeps n requests of the given cost in the queue until stop is called. guest returns the sender of request
-// number k on connection i. stop returns the number of requests that were served.
+// flood keeps n requests of the given cost in the queue. The callback guest returns the sender of request number k
+// on connection i. The returned function stops the flood and returns the number of requests that were served.
 func flood(q *Queue, n, bytes int, cost time.Duration, guest func(i, k int) Guest) (stop func() int) {
 	var all sync.WaitGroup
 	done, served := make(chan struct{}), make([]int, n)
@@ -37,8 +37,8 @@ func flood(q *Queue, n, bytes int, cost time.Duration, guest func(i, k int) Gues
 	}
 }
 
-// TestModestGuestWaitsOneTurn checks that a guest with cheap requests hardly waits behind 200 expensive requests,
-// wherever they come from. In arrival order, it would wait for all 200.
+// TestModestGuestWaitsOneTurn checks that a guest with cheap requests waits only briefly behind 200 expensive
+// requests, no matter who sent them. In a first-come, first-served queue, the guest would wait for all 200.
 func TestModestGuestWaitsOneTurn(t *testing.T) {
 	const cost = 10 * time.Millisecond
 	for name, attacker := range map[string]func(i, k int) Guest{
@@ -69,7 +69,8 @@ func TestModestGuestWaitsOneTurn(t *testing.T) {
 	}
 }
 
-// TestNewCookiesDoNotHelp checks that a small request overtakes large requests that each have a new browser id.
+// TestNewCookiesDoNotHelp checks that a small request overtakes large requests, even if each large request uses a
+// new browser id.
 func TestNewCookiesDoNotHelp(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const cost = 10 * time.Millisecond

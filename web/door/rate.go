@@ -55,7 +55,7 @@ func (b *Bucket) Take(n, rate, burst int64) int64 {
 // Spend removes n tokens, even if the bucket has fewer. It is for work whose cost is known only afterwards.
 func (b *Bucket) Spend(n int64) { b.left -= n }
 
-// pruneLeast is the smallest number of entries at which a table of guests deletes its unused entries.
+// pruneLeast is the minimum size for pruning a table of guests. A smaller table keeps its unused entries.
 const pruneLeast = 1000
 
 // rates holds one token bucket for each guest.
@@ -65,8 +65,8 @@ type rates struct {
 	kept    int // number of buckets after the last pruning
 }
 
-// take removes up to n tokens from a guest's bucket, and returns how many it removed. rate is in tokens a second,
-// and burst is in seconds.
+// take removes up to n tokens from a guest's bucket, and returns how many it removed. The rate is in tokens per
+// second. The bucket's capacity is the rate times the parameter burst, which is in seconds.
 func (r *rates) take(g Guest, n, rate, burst int64) int64 {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -5,7 +5,8 @@ import (
 	"testing"
 )
 
-// countDuplicates returns how often the seats processed a record that a seat had already processed.
+// countDuplicates returns how often the given consumer tabs processed a record that one of them had already
+// processed.
 func countDuplicates(seats ...*tab) (n int) {
 	var l ledger
 	seen := map[[2]int64]bool{}
@@ -22,9 +23,9 @@ func countDuplicates(seats ...*tab) (n int) {
 	return n
 }
 
-// TestRoomCountsWhatSeatsProcessTwice freezes one of two seats. The duplicate count in the room's ledger must
-// match the seats' own record files. The ledger must also name the frozen seat while that seat has unreported
-// records.
+// TestRoomCountsWhatSeatsProcessTwice freezes one of two consumer tabs. The room's count of duplicates must match
+// the tabs' own lists of processed records. The room's panel of record counts must also name the frozen tab while
+// that tab has unreported records.
 func TestRoomCountsWhatSeatsProcessTwice(t *testing.T) {
 	t.Parallel()
 	s := serve(t)

@@ -7,9 +7,9 @@ import (
 	"partita/web"
 )
 
-// TestRoomBeginsAgain checks a server restart during a class. The room runs its start script again, and the seats
-// reconnect with their names. With a configured key, the presenter stays a presenter. Without a key, her page
-// explains what to do.
+// TestRoomBeginsAgain checks a server restart during a class. The room runs its start script again, and the
+// consumer tabs reconnect with their names. If the presenter key is configured, the presenter keeps her role.
+// Otherwise her page explains what to do.
 func TestRoomBeginsAgain(t *testing.T) {
 	t.Parallel()
 	for _, own := range []string{"", "a key that somebody chose"} {

@@ -17,8 +17,9 @@ func (b *tab) clickInFigure(figure, text string) {
 	b.eval(nil, `(() => { `+inFigure+` button(`+figure+`, `+quote(text)+`).click() })()`)
 }
 
-// TestArticle checks that every figure of the article runs, on a laptop and on a phone, and has the buttons that
-// the text mentions. After the crash of b1, the figure must agree with the text that four records are read twice.
+// TestArticle checks every figure of the article on a laptop and on a phone. Each figure must run and must have
+// the buttons that the text mentions. After b1 crashes, the figure must show four records as read twice, as the
+// text says.
 func TestArticle(t *testing.T) {
 	t.Parallel()
 	files := serveExport(t)

@@ -50,7 +50,8 @@ func serveFiles(t *testing.T, dir string) *server {
 	return &server{url: host.URL}
 }
 
-// recipe returns the embedding snippet that the recipes page shows for a tool, with the URL of s filled in.
+// recipe returns the embedding snippet for a publishing tool, as shown on the /embed page. The snippet uses the
+// URL of the server s.
 func recipe(t *testing.T, tool string, s *server) string {
 	t.Helper()
 	v := page.Recipes(lang.English)
@@ -66,14 +67,14 @@ func recipe(t *testing.T, tool string, s *server) string {
 // block is the format of a Markdown code block that becomes a figure.
 const block = "```partita\n%s\n```\n"
 
-// recordFigureEvents is JavaScript that records the iframe messages and partita-solved events of a page's figures
-// in the global array heard.
+// recordFigureEvents is JavaScript that records the iframe messages and partita-solved events of a page's figures.
+// It stores them in the global array "heard".
 const recordFigureEvents = `globalThis.heard = [];
 addEventListener("message", ({ data }) => data?.partita && heard.push(data.partita));
 addEventListener("partita-solved", ({ type }) => heard.push(type));`
 
-// openAuthorPage opens a page on host that embeds figures from the server partita, and records the figures'
-// events.
+// openAuthorPage opens a page with embedded figures, and records the figures' events. The parameter host serves
+// the page, and the parameter partita serves the figures.
 func openAuthorPage(t *testing.T, host *server, path string, partita *server) *tab {
 	t.Helper()
 	v := visit(t, host).on(screen{1000, 700})
@@ -87,8 +88,8 @@ func openAuthorPage(t *testing.T, host *server, path string, partita *server) *t
 	return b
 }
 
-// solveFigure reaches the goal of the visible figure and waits until the page receives the event named solved.
-// Then it checks how the figure is printed.
+// solveFigure reaches the goal of the visible figure, and waits until the page receives an event. The last
+// argument is the name of that event. Then solveFigure checks how the figure is printed.
 func (b *tab) solveFigure(figure, solved string) {
 	b.t.Helper()
 	b.until("there is a figure", `heard.includes("ready") && partitaTest.find(`+quote(figure)+`)`)

@@ -78,7 +78,8 @@ type lossyProxy struct {
 	conns []*proxyConn
 }
 
-// proxyConn is one connection through a lossyProxy. While dead is set, its traffic is dropped.
+// proxyConn is one connection through a lossyProxy. While the field dead is set, the connection's traffic is
+// dropped.
 type proxyConn struct {
 	air  *lossyProxy
 	near net.Conn

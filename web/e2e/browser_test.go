@@ -55,7 +55,8 @@ var flags = map[string]any{
 	"window-size":                   "1440,900",
 }
 
-// launch starts a browser with a temporary profile. stop ends the browser and deletes the profile.
+// launch starts a browser with a temporary profile. The returned function ends the browser and deletes the
+// profile.
 func launch() (ctx context.Context, stop func(), err error) {
 	path, err := chromium()
 	if err != nil {

@@ -81,7 +81,8 @@ func TestClassPlan(t *testing.T) {
 	zoe.until("she has a cluster of her own", `document.querySelector(".repair iframe")`)
 	press(remote, "button", "Finish")
 	laptop.until("the wall has the room again", `!document.querySelector("partita-class")`)
-	if len(named) != 1 || named[0] != "Take this run home" { // TestTakenHome tests this last button
+	// This test does not press the last button. TestTakenHome covers it.
+	if len(named) != 1 || named[0] != "Take this run home" {
 		t.Errorf("the test did not press the buttons %q of web/CLASS.md: update the plan or this test", named)
 	}
 }

@@ -210,7 +210,7 @@ func TestClassRepairs(t *testing.T) {
 	s := serve(t)
 	wall := visit(t, s).on(screen{1920, 1080}).open("/room/main")
 	wall.untilMoving()
-	class := visit(t, s).on(phone).prefers("prefers-reduced-motion", "reduce") // skip the animation of the outcome
+	class := visit(t, s).on(phone).prefers("prefers-reduced-motion", "reduce") // skip the lesson's animations
 	zoe := class.open("/room/main/seat?name=Zoe")
 	bo := class.open("/room/main/seat?name=Bo")
 	for _, line := range []string{"class open at-least-once", "class next", "class see", "class next", "class repair"} {
@@ -239,7 +239,8 @@ func TestClassRepairs(t *testing.T) {
 }
 
 // TestRemote checks the presenter's remote control on a phone. The presenter points at a member, puts the room on
-// hold and picks a participant. Then she freezes, thaws and removes a seat, and restarts the room.
+// hold and picks a participant. Then she freezes, unfreezes and removes a participant's consumer, and restarts the
+// room.
 func TestRemote(t *testing.T) {
 	t.Parallel()
 	s := &server{t: t, reach: web.Reach{Hosts: []string{"kafka.school.example"}}}

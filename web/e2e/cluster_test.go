@@ -17,8 +17,8 @@ import (
 	"partita/web/watch/watchtest"
 )
 
-// clusterOf starts a second server that shows the Kafka cluster of s as a real cluster. Its seats can join the
-// group "demo".
+// clusterOf starts a second server. That server treats the Kafka listener of s as a real cluster and shows it. Its
+// consumer tabs can join the group "demo".
 func clusterOf(t *testing.T, s *server) *server {
 	t.Helper()
 	return clusterEvery(t, s, 0)

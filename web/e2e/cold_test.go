@@ -22,8 +22,8 @@ import (
 // coldStarts is the number of first visits that are measured, each with a new browser profile.
 const coldStarts = 7
 
-// watchPicture is JavaScript that sets the performance mark "picture-moves". It does so in the first animation
-// frame in which a record moves in the server-rendered picture.
+// watchPicture is JavaScript that watches the server-rendered picture. It sets the performance mark
+// "picture-moves" in the first animation frame in which a record moves.
 const watchPicture = `(() => {
 	let from;
 	const look = () => {
@@ -46,8 +46,9 @@ const watchPicture = `(() => {
 //   - running: the engine in the browser produces its first frame
 func BenchmarkColdStart(b *testing.B) {
 	b.Run("here", func(b *testing.B) { benchmarkColdStart(b, "/", 1) })
-	b.Run("page-4x-slower", func(b *testing.B) { benchmarkColdStart(b, "/", 4) })          // slows only the main thread, not the workers
-	b.Run("lesson", func(b *testing.B) { benchmarkColdStart(b, "/learn/next-offset", 1) }) // its clock is paused until the user answers
+	b.Run("page-4x-slower", func(b *testing.B) { benchmarkColdStart(b, "/", 4) }) // slows only the main thread, not the workers
+	// A lesson's clock is paused until the user answers.
+	b.Run("lesson", func(b *testing.B) { benchmarkColdStart(b, "/learn/next-offset", 1) })
 }
 
 func benchmarkColdStart(b *testing.B, path string, slower float64) {

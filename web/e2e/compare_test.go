@@ -9,8 +9,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// TestCompare checks that two runs are shown side by side and stay at the same time. It controls the comparison
-// from the dialog and from the console.
+// TestCompare checks that two simulations are shown side by side and that their clocks stay equal. It controls the
+// comparison from the dialog and from the console.
 func TestCompare(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -49,8 +49,8 @@ func TestCompare(t *testing.T) {
 	b.until("the run before it is there", member("billing", "mine"))
 }
 
-// comparedValue returns a JavaScript expression for a named result of one of the two compared runs. run is "here"
-// or "there".
+// comparedValue returns a JavaScript expression for a named result of one of the two compared simulations. The
+// second argument selects the simulation: "here" or "there".
 func comparedValue(name, run string) string {
 	return fmt.Sprintf(`partitaTest.frame.figures.find((f) => f.name === %q).%s`, name, run)
 }
@@ -78,8 +78,8 @@ func TestComparisonsKeepTheirPromise(t *testing.T) {
 	}
 }
 
-// TestComparisonIsOneClickAway checks that one click starts a comparison, both from the setting that caused
-// duplicates and from the settings panel.
+// TestComparisonIsOneClickAway checks that one click starts a comparison of two simulations. The user can click on
+// the setting that caused duplicates, or in the settings panel.
 func TestComparisonIsOneClickAway(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -99,8 +99,8 @@ func TestComparisonIsOneClickAway(t *testing.T) {
 	b.until("both runs are in sight", `document.querySelector(".versus code")?.innerText === "acks=0" && !document.querySelector(".drawer")`)
 }
 
-// TestRunFiles checks that a run can be saved as a script and opened again, and that an invalid file leaves the
-// current run unchanged.
+// TestRunFiles checks that a simulation can be saved as a script and opened again. An invalid file must leave the
+// current simulation unchanged.
 func TestRunFiles(t *testing.T) {
 	t.Parallel()
 	b := playground(t)

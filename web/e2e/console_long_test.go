@@ -46,9 +46,9 @@ const frameTime = `(async () => {
 	return (performance.now() - start) / 120;
 })()`
 
-// BenchmarkFramesByConsoleText logs the frame rate after three "show events" commands, for runs of three lengths.
-// It also logs the exponent k in: frame time ~ (text length)^k. If k is 0, the amount of text does not affect the
-// frame rate.
+// BenchmarkFramesByConsoleText logs the frame rate after three "show events" commands. It uses simulations of
+// three lengths, which give different amounts of console text. It also logs the exponent k in: frame time ~ (text
+// length)^k. If k is 0, the amount of text does not affect the frame rate.
 func BenchmarkFramesByConsoleText(b *testing.B) {
 	for b.Loop() {
 		var lastMs, lastLength float64

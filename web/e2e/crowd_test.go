@@ -79,9 +79,9 @@ func TestCrowd(t *testing.T) {
 	}
 }
 
-// TestCrowdComesAndGoes checks both layouts of a topic. With many partitions the stage lists them and draws only
-// one log, and with few it draws every log. Both layouts can be saved as a picture. The stage must also keep
-// running after it is removed from the DOM and inserted again.
+// TestCrowdComesAndGoes checks both layouts of a topic. With many partitions, the stage shows a list and draws
+// only one log. With few partitions, it draws every log. Both layouts can be saved as a picture. The stage must
+// also keep running after it is removed from the DOM and inserted again.
 func TestCrowdComesAndGoes(t *testing.T) {
 	t.Parallel()
 	b := playground(t)

@@ -35,9 +35,9 @@ func (s *server) floodWithSeats(n int) {
 	}
 }
 
-// TestDoorOfAClass checks the two buttons at the top of the remote control, and what the projector and the seats
-// show meanwhile. It also checks "Look here" on the projector, and the remote control after a restart with a new
-// key.
+// TestDoorOfAClass checks the presenter's buttons that close the room and remove newcomers, and their effect on
+// the projector and the participants' tabs. It also checks "Look here" on the projector, and the presenter's
+// remote control after a restart with a new key.
 func TestDoorOfAClass(t *testing.T) {
 	t.Parallel()
 	s := &server{t: t, reach: web.Reach{Hosts: []string{"kafka.school.example"}}}

@@ -13,15 +13,15 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// course is the format of a third-party page that loads embed.js. Its arguments are the body and the URL of the
-// Partita server.
+// course is a format string for a third-party page that loads embed.js. Its arguments are the body and the URL of
+// the Partita server.
 const course = `<!doctype html><html lang="en"><meta charset="utf-8"><title>A course</title><link rel="icon" href="data:,">
 <script>globalThis.told = []; for (const name of ["ready", "error"]) addEventListener("partita-" + name, (e) => told.push([name, e.detail]));</script>
 %s<script src="%s/embed.js"></script>`
 
 // TestEmbedInMarkdown checks a <partita-embed> element that Markdown has wrapped in <p>. The browser closes the
-// paragraph at <pre>, so the script lines end up after the element, which must find them there. An unrelated code
-// block must not be used as a script.
+// paragraph at <pre>, so the script lines end up after the element. The element must find them there, but must not
+// use an unrelated code block as its script.
 func TestEmbedInMarkdown(t *testing.T) {
 	t.Parallel()
 	s := serve(t)

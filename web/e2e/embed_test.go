@@ -22,8 +22,8 @@ import (
 	"partita/web"
 )
 
-// article is the format of a third-party page with a fenced code block between two links. Its arguments are the
-// script and the URL of the Partita server.
+// article is a format string for a third-party page with a fenced code block between two links. Its arguments are
+// the script and the URL of the Partita server.
 const article = `<!doctype html><html lang="en"><meta charset="utf-8"><title>An article</title><link rel="icon" href="data:,">
 <h1>Who reads what</h1><p><a id="before" href="#">before</a></p>
 <div class="highlight"><pre><code class="language-partita">%s</code></pre></div>
@@ -46,8 +46,8 @@ func serveForeignPage(t *testing.T, page string, header ...string) *server {
 	return &server{url: host.URL}
 }
 
-// openForeignPage opens page in a new tab. The page is allowed to load figures from the Partita server at the URL
-// partita.
+// openForeignPage opens a third-party page in a new tab. The parameter partita is the URL of the Partita server.
+// The page is allowed to load figures from there.
 func openForeignPage(t *testing.T, page string, partita string, header ...string) *tab {
 	t.Helper()
 	return openForeignPageAt(t, serveForeignPage(t, page, header...), "/", partita)
@@ -203,8 +203,8 @@ func TestEmbedIsAsHighAsItNeeds(t *testing.T) {
 	}
 }
 
-// TestEmbedHalfSeen checks that a figure is laid out for its full height, even if too little of it is visible to
-// start its animation.
+// TestEmbedHalfSeen checks a figure that is only partly visible, so its animation has not started. The figure must
+// still be laid out for its full height.
 func TestEmbedHalfSeen(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).on(laptop).open("/embed")
@@ -260,7 +260,7 @@ func TestEmbedRests(t *testing.T) {
 }
 
 // TestEmbedsShareTheEngine checks that a page with several figures downloads the engine only once. One of the
-// figures contains a link to a run instead of a script.
+// figures contains a link to a shared simulation instead of a script.
 func TestEmbedsShareTheEngine(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -347,8 +347,8 @@ func TestEmbedFromAFile(t *testing.T) {
 	b.checkPrinted("partita-embed")
 }
 
-// blocks maps each Markdown tool to the HTML that it generates for the same three-line code block. The last
-// entries are special cases.
+// blocks maps each Markdown tool to its HTML output. All tools got the same three-line code block as input. The
+// last entries are special cases.
 var blocks = map[string]string{
 	"mdBook":              `<pre><div class="buttons"><button class="clip-button" title="Copy to clipboard"><i class="tooltiptext"></i></button></div><code class="language-partita hljs">topic create a\nproducer add p topic=a\nadvance 1s\n</code></pre>`,
 	"Hugo":                `<div class="highlight"><pre tabindex="0"><code class="language-partita" data-lang="partita">topic create a\nproducer add p topic=a\nadvance 1s\n</code></pre></div>`,

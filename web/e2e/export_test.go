@@ -21,8 +21,8 @@ func serveExport(t testing.TB) *httptest.Server {
 	return files
 }
 
-// TestExport checks that the exported playground works as static files under a path prefix. The same link to a run
-// must produce the same digest as on the server.
+// TestExport checks that the exported playground works as static files under a path prefix. A link to a shared
+// simulation must produce the same digest there as on the server.
 func TestExport(t *testing.T) {
 	t.Parallel()
 	files := serveExport(t)

@@ -14,8 +14,8 @@ import (
 )
 
 // BenchmarkFigures measures pages with one and with ten figures, each with two consumers and a producer. It
-// reports the bytes downloaded, the frame rate while the page scrolls to its end and back, and the memory that the
-// figures use afterwards.
+// scrolls to the end of the page and back. It reports the bytes downloaded, the frame rate during the scrolling,
+// and the figures' memory use afterwards.
 func BenchmarkFigures(b *testing.B) {
 	for _, figures := range []int{1, 10} {
 		b.Run(fmt.Sprint(figures), func(b *testing.B) { benchmarkFigures(b, figures) })

@@ -14,10 +14,11 @@ import (
 	"partita/engine/scene"
 )
 
-// The load that the stage must be able to draw. benchScreen is a screen that is large enough for these cells.
+// The load that the stage must be able to draw. benchScreen is a screen that is large enough to show all these
+// record cells.
 const (
 	benchLogs    = 16 // with more partitions, the stage shows a list
-	benchCells   = 40 // minimum number of cells drawn for each log
+	benchCells   = 40 // minimum number of record cells drawn for each log
 	benchFlights = 500
 	benchFrames  = 60 // number of distinct frames, shown in a loop
 	benchShown   = 240
@@ -25,8 +26,8 @@ const (
 
 var benchScreen = screen{2720, 1240}
 
-// crowdedFrame returns frame number step of a series in which every partition grows and every in-flight record
-// moves.
+// crowdedFrame returns one frame of a series; the parameter step is the frame's index. From frame to frame, every
+// partition grows and every in-flight record moves.
 func crowdedFrame(logs, step int) *scene.Frame {
 	f := &scene.Frame{Room: "main", Speed: 1000, Time: 60_000 + int64(step)*16, Viewers: 1,
 		Brokers: []scene.Broker{{ID: 101, Up: true, Controller: true}},
@@ -63,7 +64,8 @@ func crowdedFrame(logs, step int) *scene.Frame {
 	return f
 }
 
-// loadCrowdedFrames stores the series of crowdedFrame, encoded, in the page's global variable crowd.
+// loadCrowdedFrames encodes the series of frames from crowdedFrame, and stores it in the page's global variable
+// "crowd".
 func (b *tab) loadCrowdedFrames(logs int) {
 	b.t.Helper()
 	b.eval(nil, `globalThis.crowd = []`)
@@ -87,9 +89,9 @@ type measured struct {
 	Ages          int
 }
 
-// showKept is JavaScript that draws a sequence of frames from crowd, with time jumps and theme changes. It then
-// draws the same sequence without the stage's cell cache. It returns the number of distinct pictures and the
-// indexes at which the two passes differ.
+// showKept is JavaScript that draws a sequence of frames from the global variable "crowd", with time jumps and
+// theme changes. It then draws the same sequence without the stage's cache of record cells. It returns the number
+// of distinct pictures and the indexes at which the two passes differ.
 const showKept = `(async () => {
 	const { session } = document.querySelector("partita-app"), stage = document.querySelector("partita-stage");
 	session.source.close();
@@ -123,7 +125,7 @@ const showKept = `(async () => {
 	return { Different: new Set(kept).size, Wrong: kept.flatMap((picture, i) => (picture === anew[i] ? [] : [i])) };
 })()`
 
-// TestKeptCells checks that the stage draws the same picture with and without its cache of drawn cells.
+// TestKeptCells checks that the stage draws the same picture with and without its cache of drawn record cells.
 func TestKeptCells(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -249,7 +251,8 @@ const showNothing = `(async () => {
 	return { Frames: %[1]d, Rate: %[1]d / (performance.now() - start) * 1000, Long: long };
 })()`
 
-// benchmarkNothing measures the baseline for the other cases: the stage cannot reach a higher frame rate.
+// benchmarkNothing measures the frame rate of an almost empty screen. This is the upper bound for the other
+// benchmark cases.
 func benchmarkNothing(b *testing.B, slower float64) {
 	var m measured
 	for b.Loop() {
@@ -294,11 +297,11 @@ func (b *tab) scriptMs() (ms float64) {
 	return ms
 }
 
-// watchAges is JavaScript that measures for ten seconds how old each frame is when it is drawn. A frame carries
-// the room's time, and the frame with the shortest delay defines age zero.
+// watchAges is JavaScript that measures for ten seconds how old each frame is when it is drawn. Each frame carries
+// the room's time. Ages are relative to the frame that arrived with the shortest delay.
 //
-// The measurement starts three seconds after the consumer has begun to read all partitions. By then the whole path
-// is in use and the browser has optimized the code.
+// The measurement starts three seconds after the consumer has begun to read all partitions. By then records flow
+// all the way to the consumer, and the browser has optimized the code.
 const watchAges = `(async () => {
 	const app = document.querySelector("partita-app"), stage = document.querySelector("partita-stage"), session = app.session;
 	const seen = [], draws = [];

@@ -2,8 +2,9 @@ package e2e
 
 import "testing"
 
-// TestTakenHome checks that a presenter can save the run of a live room as a file and open it in the playground.
-// The run must open paused at its end, seek to an earlier time, and answer "Why?".
+// TestTakenHome checks that a presenter can save the recording of a live room as a file and open it in the
+// playground. The recording must open paused at its end. The user must be able to seek to an earlier time and to
+// ask "Why?".
 func TestTakenHome(t *testing.T) {
 	t.Parallel()
 	s := serve(t)

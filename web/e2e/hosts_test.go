@@ -14,8 +14,8 @@ import (
 // packages is the folder where "make install-tools" installs the npm packages of the publishing tools.
 const packages = "testdata/hosts/node_modules"
 
-// TestHosts builds pages with real publishing tools and solves the figures in them. It needs the build tag
-// "hosts", because the tools are installed from package registries.
+// TestHosts builds pages with real publishing tools and reaches the goals of the embedded figures. It needs the
+// build tag "hosts", because the tools are installed from package registries.
 func TestHosts(t *testing.T) {
 	t.Parallel()
 	from, err := filepath.Abs(packages)
@@ -105,8 +105,8 @@ func revealJS(t *testing.T, dir string) {
 	paper.checkPrinted(".pdf-page partita-embed")
 }
 
-// jupyter runs the Jupyter recipe as a notebook cell, converts the notebook to HTML, and tests the figure in that
-// file.
+// jupyter runs the embedding snippet for Jupyter as a notebook cell, converts the notebook to HTML, and tests the
+// figure in that file.
 func jupyter(t *testing.T, dir string) {
 	s := serve(t)
 	before, rest, _ := strings.Cut(recipe(t, "Jupyter", s), "\"\"\"\n")

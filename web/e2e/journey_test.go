@@ -69,7 +69,8 @@ var journeys = []journey{
 	{"time stands, steps and goes back, and another future begins", func(p person) {
 		p.activate("button.play")
 		p.until("it is paused", `partitaTest.frame.paused`)
-		p.typeLine("consumer crash c2") // creates future events to step to
+		// Cause some events, so that the step buttons have events to move to.
+		p.typeLine("consumer crash c2")
 		for _, step := range []struct{ title, when string }{{"step", ">"}, {"step back", "<"}, {"next back", "<"}, {"next", ">"}} {
 			var shown bool // a phone shows only the two step buttons
 			if p.eval(&shown, fmt.Sprintf(`!!partitaTest.find(".transport button[data-line='%s']")`, step.title)); !shown {

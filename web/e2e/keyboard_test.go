@@ -9,8 +9,9 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// nextKeyTo is JavaScript that returns the key that moves the focus closer to an element, or "" if the element has
-// the focus. The key is Tab or Shift+Tab, or an arrow key inside a tab list or a group that is a single tab stop.
+// nextKeyTo is JavaScript that returns the next key to press on the way to an element. It returns "" if the
+// element has the focus. The key is usually Tab or Shift+Tab. It is an arrow key inside a tab list, or inside a
+// group that is a single tab stop.
 const nextKeyTo = `(() => {
 	const to = partitaTest.find(%s, %s), at = document.activeElement;
 	if (!to) return "nothing is called so";

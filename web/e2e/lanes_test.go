@@ -13,8 +13,9 @@ func rebalances(strategy string) string {
 		"consumer add c1" + settings + "\nconsumer add c2" + settings + "\nadvance 20s\nconsumer add c3" + settings + "\nadvance 15s\npause"
 }
 
-// ribbonCountsJS is a JavaScript expression that counts two kinds of cells in each column of the ribbon (the table
-// of assignments by generation). A hatched cell is a paused partition, and a ringed cell is a moved partition.
+// ribbonCountsJS is a JavaScript expression that examines the table of assignments by generation (the ribbon). For
+// each column, it counts the hatched cells, which are paused partitions. It also counts the cells with a ring,
+// which are moved partitions.
 const ribbonCountsJS = `(() => {
 	const rows = [...document.querySelectorAll(".ribbon tbody tr")];
 	const columns = rows[0].querySelectorAll("td").length;

@@ -228,7 +228,8 @@ func TestKoreanRefusals(t *testing.T) {
 		"why nothing here", "why note x", "why flight thrown p1 orders-0", "why member nobody c1", "why exchange billing c1 sing")
 }
 
-// TestKoreanAnswers checks that the output of show and help is in Korean, including the table headers.
+// TestKoreanAnswers checks that the output of the commands "show" and "help" is in Korean, including the table
+// headers.
 func TestKoreanAnswers(t *testing.T) {
 	t.Parallel()
 	b := koreanPlayground(t)
@@ -251,7 +252,7 @@ func TestKoreanAnswers(t *testing.T) {
 	}
 }
 
-// TestKoreanWhyAndTrace checks that the console prints the output of why and of trace in Korean.
+// TestKoreanWhyAndTrace checks that the console prints the output of the commands "why" and "trace" in Korean.
 func TestKoreanWhyAndTrace(t *testing.T) {
 	t.Parallel()
 	b := koreanPlayground(t)
@@ -260,7 +261,8 @@ func TestKoreanWhyAndTrace(t *testing.T) {
 		{"why member billing c1", "맡았나요?"},
 		{"why partition orders-0", "하이 워터마크는 왜"},
 		{"why producer p1", "설정 acks="},
-		{"pause", "pause"}, // a trace prints only the events that a line causes
+		// Pause first, because "trace" prints only the events that a script line causes.
+		{"pause", "pause"},
 		{"trace on", "trace on"},
 		{"consumer add x1 group=new topics=orders", "x1"},
 		{"advance 10s", "x1이 new에 들어왔습니다."},

@@ -49,7 +49,7 @@ func rowsOf(t testing.TB, text string) (rows []row) {
 }
 
 // check verifies the guarantees of a consumer group: one owner per partition and generation, offsets in order, one
-// partition per key, and no record skipped. ends maps each partition to its log end offset.
+// partition per key, and no record skipped. The parameter ends maps each partition to its log end offset.
 func (l *ledger) check(t *testing.T, ends map[int]int64) {
 	t.Helper()
 	type reign struct{ partition, generation int }

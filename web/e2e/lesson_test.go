@@ -17,8 +17,8 @@ var lessonAt = map[string]string{
 
 func (b *tab) untilLessonPart(part string) { b.t.Helper(); b.until(part+" is there", lessonAt[part]) }
 
-// backAsFar is JavaScript that rewinds as far as possible, with seek and step back. It then resumes playing and
-// returns the earliest frame.
+// backAsFar is JavaScript that rewinds as far as possible, with the commands "seek" and "step back". It then
+// resumes playing and returns the earliest frame.
 const backAsFar = `(async () => {
 	const { desk, session } = document.querySelector("partita-app");
 	await desk.run("pause");
@@ -29,8 +29,8 @@ const backAsFar = `(async () => {
 	return frame;
 })()`
 
-// TestLesson plays a whole lesson. The learner guesses wrong, sees the outcome, solves the task with the button in
-// a hint, and answers a review question. The list of lessons must then mark the lesson as answered.
+// TestLesson plays a whole lesson. The learner guesses wrong, watches what really happens, solves the task with
+// the button in a hint, and answers a review question. The list of lessons must then mark the lesson as answered.
 func TestLesson(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).on(laptop).open("/learn")
@@ -64,8 +64,9 @@ func TestLesson(t *testing.T) {
 	b.fits()
 }
 
-// TestLessonTriedAgain checks that repeating a lesson's trial without a change fails in the same way. If a line of
-// the trial cannot run, the page must explain the problem.
+// TestLessonTriedAgain checks a lesson's trial, the script that tests the learner's fix. A second trial without a
+// change must fail in the same way as the first. If a line of the trial cannot run, the page must explain the
+// problem.
 func TestLessonTriedAgain(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).on(laptop).open("/learn/silent-crash")
@@ -78,15 +79,17 @@ func TestLessonTriedAgain(t *testing.T) {
 		b.click("partita-lesson .row button", "Go back and change something")
 	}
 	b.until("there is no trouble", `partitaTest.find("partita-lesson .row button", "Try it") && !document.querySelector("partita-lesson .trouble")`)
-	b.eval(nil, `document.querySelector("partita-app").run("consumer crash a2")`) // the trial crashes a2 too, so its line will fail
+	// The lesson's trial script also crashes a2, so that script line will now fail.
+	b.eval(nil, `document.querySelector("partita-app").run("consumer crash a2")`)
 	b.click("partita-lesson .row button", "Try it")
 	b.until("it says why it does not go on", `partitaTest.find("partita-lesson .trouble", "consumer restart a2")`)
 	b.click("partita-lesson .row button", "Go back and change something")
 	b.untilLessonPart("the task")
 }
 
-// shownLessons lists the lessons that TestLessonsShown plays by default. They cover lessons with and without a
-// trial, on a laptop and a phone. PARTITA_LESSONS=all plays all lessons, which takes minutes.
+// shownLessons lists the lessons that TestLessonsShown plays by default. They cover a laptop and a phone, and
+// lessons with and without a trial (a script that tests the fix). PARTITA_LESSONS=all plays all lessons, which
+// takes minutes.
 var shownLessons = []string{"wait-or-lose", "idle-consumer", "acks-one"}
 
 // TestLessonsShown checks that showing the solution leads to the end of a lesson but does not count as solving it.
@@ -131,8 +134,8 @@ func TestLessonsShown(t *testing.T) {
 	}
 }
 
-// TestLessonInAPage checks that a code block that names a lesson embeds the lesson in a third-party page, both
-// from a server and from an exported site.
+// TestLessonInAPage checks that a third-party page can embed a lesson by naming it in a code block. This must work
+// with a server and with an exported site.
 func TestLessonInAPage(t *testing.T) {
 	t.Parallel()
 	for _, home := range []string{serve(t).url, serveExport(t).URL + "/some/where"} {

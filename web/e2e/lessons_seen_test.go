@@ -10,8 +10,8 @@ import (
 	"partita/engine/scene"
 )
 
-// visibleOnStage returns a JavaScript expression for a "see" line of a lesson. The expression is true if the named
-// object or its label is on the stage and is not covered.
+// visibleOnStage returns a JavaScript expression for a "see" line of a lesson file. Such a line names an object
+// that the learner must see. The expression is true if the object or its label is on the stage and is not covered.
 func visibleOnStage(t *testing.T, line string) string {
 	what := strings.Fields(line)[1:]
 	dash := strings.LastIndex(what[1], "-")
@@ -39,7 +39,8 @@ func visibleOnStage(t *testing.T, line string) string {
 	return fmt.Sprintf(`document.querySelector("partita-stage").texts().some((t) => t.text.includes(%s) && partitaTest.inSight(t))`, quote(words[what[0]]))
 }
 
-// underlinedRanges maps the kinds of "see" lines that have no label on a phone to their range kinds.
+// underlinedRanges lists the kinds of "see" lines that a phone shows only as underlined records, without a label.
+// It maps each kind to its scene.RangeKind.
 var underlinedRanges = map[string]scene.RangeKind{"overtaken": scene.RangeOvertaken, "failed": scene.RangeFailed, "reordered": scene.RangeReordered}
 
 // TestLessonsShow checks that the clock is paused when a lesson reveals its answer. The objects that the text

@@ -59,7 +59,7 @@ func clicks(selector, name string) step {
 	return func(l learner) { l.t.Helper(); l.press(selector, name) }
 }
 
-// opens is a step that opens the side panel that the lesson offers, if it offers one.
+// opens is a test step. If the lesson offers a side panel, the step opens it.
 func opens(l learner) {
 	l.t.Helper()
 	there := false
@@ -117,7 +117,7 @@ func moves(group string, offset int64) step {
 	return func(l learner) { l.t.Helper(); l.drag(group, "committed", offset, "--reset-offsets") }
 }
 
-// hinted returns a step that opens two hints and activates the given script line in them.
+// hinted returns a test step that reveals two hints, and then activates the given script line in the hints.
 func hinted(line string) step {
 	return func(l learner) {
 		l.t.Helper()
@@ -132,11 +132,11 @@ func hinted(line string) step {
 // audits is a step that checks the accessibility of the page with axe-core.
 func audits(l learner) { l.t.Helper(); l.audit("a task") }
 
-// tries is a step that presses "Try it", which runs the lesson's trial.
+// tries is a test step that presses "Try it". The button runs the lesson's script that tests the learner's fix.
 func tries(l learner) { l.t.Helper(); l.press("partita-lesson .row button", "Try it") }
 
-// solved lists the steps that solve each lesson. If keys is true, the lesson is also solved with the keyboard
-// only.
+// solved lists the steps that solve each lesson. If the field keys is true, the lesson is also solved with the
+// keyboard only.
 var solved = []struct {
 	lesson string
 	keys   bool

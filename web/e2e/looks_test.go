@@ -15,7 +15,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// Screen sizes for the tests. narrow has the smallest width that WCAG requires, and wall is a 4K display.
+// Screen sizes for the tests. The size "narrow" has the smallest width that WCAG requires, and the size "wall" is
+// a 4K display.
 var (
 	desk   = screen{1440, 900}
 	laptop = screen{1280, 720}
@@ -278,7 +279,7 @@ func TestHeaderOfAPhone(t *testing.T) {
 			b.fits()
 		}
 		b.do(narrow.resize)
-		// On these pages the header has no run buttons, so it has room for all links.
+		// On these pages the header has no simulation buttons, so all links fit.
 		for _, path := range []string{"/learn", "/about"} {
 			b.click("header nav a[href='"+path+"']", "")
 			b.until("another page came", `location.pathname === "`+path+`"`)

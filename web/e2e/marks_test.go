@@ -12,8 +12,9 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// pausedGroupScript is a script that ends paused, with a consumer whose position is ahead of its committed offset.
-// It has a second group, because then the stage draws each group's offset markers on a separate line.
+// pausedGroupScript is a script that leaves the simulation paused. A consumer's position is then ahead of its
+// committed offset. The script adds a second group, because the stage then draws each group's offset markers on a
+// separate line.
 const pausedGroupScript = `clear
 topic create orders partitions=1
 producer add p1 topic=orders rate=5/s keys=truck-1..truck-3
@@ -30,14 +31,15 @@ producer pause p1
 advance 1s
 pause`
 
-// drag drags a group's offset marker ("committed" or "position") to offset. Before it releases the mouse, it waits
-// until the tooltip contains the text shows.
+// drag drags a group's offset marker ("committed" or "position") to the given offset. The last argument is the
+// expected tooltip text. drag waits for that text before it releases the mouse.
 func (b *tab) drag(group, what string, offset int64, shows string) {
 	b.t.Helper()
 	b.dragIn(false, group, what, offset, shows)
 }
 
-// dragIn is like drag. If beside is true, it drags on the stage of the comparison run.
+// dragIn is like drag. If the first argument is true, it drags in the second simulation of a side-by-side
+// comparison.
 func (b *tab) dragIn(beside bool, group, what string, offset int64, shows string) {
 	b.t.Helper()
 	stage := fmt.Sprintf(`document.querySelectorAll("partita-stage")[%d]`, map[bool]int{true: 1}[beside])
@@ -193,7 +195,8 @@ func TestMarksByTouch(t *testing.T) {
 	b.until("it is explained", `partitaTest.find(".why-panel .name", "billing in orders-0")`)
 }
 
-// TestMarksOfTheOtherRun drags an offset marker of the comparison run, and checks that only that run changes.
+// TestMarksOfTheOtherRun drags an offset marker in the second simulation of a side-by-side comparison. Only that
+// simulation must change.
 func TestMarksOfTheOtherRun(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -227,9 +230,9 @@ func TestMarksOfTheOtherRun(t *testing.T) {
 	b.until("it is explained", `partitaTest.find(".why-panel .name", "orders-0, log start offset")`)
 }
 
-// TestMarksAmongCells drags the committed offset when the topic has only one group. The offset is then the
-// boundary between pale and bright cells. The test covers both layouts: all logs drawn, and a list with one
-// partition expanded.
+// TestMarksAmongCells drags the committed offset when the topic has only one group. The stage then shows the
+// offset as the boundary between pale and bright record cells. The test covers both layouts: all logs drawn, and a
+// list with one partition expanded.
 func TestMarksAmongCells(t *testing.T) {
 	t.Parallel()
 	b := playground(t)

@@ -7,8 +7,8 @@ import (
 	"partita/engine/lesson"
 )
 
-// wellAgain is a JavaScript expression that is true when a night is over and the page shows the result and the
-// cluster.
+// wellAgain is a JavaScript expression that is true when an on-call exercise is over and the page shows the result
+// and the cluster.
 const wellAgain = `document.querySelector("partita-night dl") && document.querySelector("partita-stage").getBoundingClientRect().height > 100`
 
 // TestNight plays a night (an on-call exercise) alone. The user repairs the service in the console, and the
@@ -68,8 +68,8 @@ func TestNight(t *testing.T) {
 	other.until("and helps", `!document.querySelector("partita-night").busy && document.querySelectorAll(".deck button").length > 1`)
 }
 
-// TestNightsShown checks that every night reaches its end in a browser when the solution is shown, and that the
-// page fits the screen.
+// TestNightsShown reveals the solution of every on-call exercise in a browser. Each exercise must then reach its
+// end, and the page must fit the screen.
 func TestNightsShown(t *testing.T) {
 	t.Parallel()
 	s := serve(t)

@@ -92,8 +92,8 @@ func TestPlaygroundConsumerCrashes(t *testing.T) {
 	b.untilText("No heartbeat from c3 within its session timeout: the coordinator removes it from billing.")
 }
 
-// TestRunOutlivesItsPage checks that a reloaded page continues its run. A page that is opened again in the same
-// tab offers a button to continue the run.
+// TestRunOutlivesItsPage checks that a reloaded page continues its simulation. If the user opens the page again in
+// the same tab, a button offers to continue the simulation.
 func TestRunOutlivesItsPage(t *testing.T) {
 	t.Parallel()
 	b := playground(t)

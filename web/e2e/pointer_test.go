@@ -2,8 +2,8 @@ package e2e
 
 import "testing"
 
-// TestPointerIsGone checks that the tooltip for a record is shown only while the pointer is over the record, even
-// if the tooltip's text arrives after the pointer has left.
+// TestPointerIsGone checks that the tooltip for a record is shown only while the pointer is over the record. This
+// must hold even if the tooltip's text arrives after the pointer has left.
 func TestPointerIsGone(t *testing.T) {
 	t.Parallel()
 	b := playground(t)

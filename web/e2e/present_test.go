@@ -18,7 +18,8 @@ import (
 )
 
 // TestPresenter checks that the pages work behind a reverse proxy with a path prefix. A visitor starts as a
-// participant with limited controls, takes a seat, and becomes a presenter with the link that the server printed.
+// participant with limited controls, and joins as a consumer. The visitor then becomes a presenter with the link
+// that the server printed.
 func TestPresenter(t *testing.T) {
 	t.Parallel()
 	var behind atomic.Pointer[url.URL]

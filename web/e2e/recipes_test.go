@@ -15,8 +15,8 @@ import (
 // drawnFigures is a JavaScript expression that is true when the page has figures and all of them are drawn.
 const drawnFigures = `Promise.all([...document.querySelectorAll("partita-embed")].map((e) => e.state())).then((all) => all.length > 0 && all.every((s) => s.groups.length > 0))`
 
-// TestRecipes checks that the /embed page draws its figures, and that its code examples use the URL of the server
-// or exported site that serves the page.
+// TestRecipes checks that the /embed page draws its figures. The page's code examples must use the URL of the site
+// that serves the page, whether that is a server or an exported site.
 func TestRecipes(t *testing.T) {
 	t.Parallel()
 	files := serveExport(t)
@@ -31,7 +31,8 @@ func TestRecipes(t *testing.T) {
 	}
 }
 
-// TestEmbedCode checks that the playground's menu generates code that embeds the current run in another website.
+// TestEmbedCode checks the embed code that the playground's menu generates. The code must show the current
+// simulation on another website.
 func TestEmbedCode(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).open("/#script=" + url.PathEscape(sharingScript(1, 1)))
@@ -90,8 +91,8 @@ func TestSingleFigure(t *testing.T) {
 	alone.until("the figure is there", `told.includes("ready")`)
 }
 
-// TestSingleLesson checks that a lesson exported as one HTML file can be played from disk to its end, including
-// the review question from an earlier lesson. The file uses the lesson's language and contains no links.
+// TestSingleLesson exports a lesson as one HTML file and plays it from disk to its end. This includes the review
+// question from an earlier lesson. The file must use the lesson's language and contain no links.
 func TestSingleLesson(t *testing.T) {
 	t.Parallel()
 	text, err := lesson.Read(lesson.Built(), "idle-consumer", "ko")

@@ -42,8 +42,8 @@ func TestServerRestarts(t *testing.T) {
 	seat.until("the seat reads on", `document.body.innerText.includes("1 record processed")`)
 }
 
-// TestClassGoesOn checks that a seat that uses the KIP-848 protocol rejoins and continues to read after "class
-// restart" and after a server restart.
+// TestClassGoesOn checks a consumer tab that uses the KIP-848 protocol. The tab must rejoin and continue to read
+// after the command "class restart" and after a server restart.
 func TestClassGoesOn(t *testing.T) {
 	t.Parallel()
 	s := serve(t)

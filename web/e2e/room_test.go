@@ -116,8 +116,8 @@ func TestTabsShareAGroup(t *testing.T) {
 	}
 }
 
-// shares returns a JavaScript expression that is true when the stage shows the members of the group "tabs" with
-// the given partition counts, in ascending order.
+// shares returns a JavaScript expression that checks the members of the group "tabs" on the stage. It is true when
+// they own the given numbers of partitions. Pass the numbers in ascending order.
 func shares(counts ...int) string {
 	return fmt.Sprintf(`(() => {
 		const count = {};
@@ -126,7 +126,8 @@ func shares(counts ...int) string {
 	})()`, strings.Trim(fmt.Sprint(counts), "[]"))
 }
 
-// TestRoomHasAWayToASeat checks that the "Take a seat" button on the room page opens a working seat.
+// TestRoomHasAWayToASeat checks that the "Take a seat" button on the room page opens a tab with a working
+// consumer.
 func TestRoomHasAWayToASeat(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -223,8 +224,8 @@ func (b *tab) partitions() (labels []string) {
 	return labels
 }
 
-// setPace presses a key on the slider for the processing time, which must set it to the maximum of 10 s. It then
-// waits until the count of processed records stops growing.
+// setPace presses a key on the slider for the processing time. The key must move the slider to its maximum of 10
+// s. setPace then waits until the count of processed records stops growing.
 func (b *tab) setPace(key string) {
 	b.t.Helper()
 	b.eval(nil, `document.querySelector(".pace input").focus()`)

@@ -6,9 +6,9 @@ import (
 	"testing"
 )
 
-// TestQuestionsAreFound checks, on a phone, that the search finds lessons by common terms, including words that
-// are in no lesson's question. It also checks that the "Five for Monday" filter shows its five lessons and is
-// still active after going back.
+// TestQuestionsAreFound checks, on a phone, that the search finds lessons by common terms, even by words that do
+// not appear in a lesson's question. It also checks that the filter "Five for Monday" shows its five lessons. The
+// filter must still be active after the user navigates back.
 func TestQuestionsAreFound(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).on(phone).open("/learn")
@@ -38,8 +38,8 @@ func TestQuestionsAreFound(t *testing.T) {
 	b.until("all are back", `document.querySelectorAll(".shelf li[data-name][hidden]").length === 0 && !partitaTest.find("main h2", "Kafka's errors")`)
 }
 
-// TestKoreanQuestionsAreFound checks that the search finds lessons by terms that Korean engineers use but that are
-// not in the lessons' texts.
+// TestKoreanQuestionsAreFound checks that the search finds lessons by the usual terms of Korean engineers, even if
+// the lessons' texts do not contain these terms.
 func TestKoreanQuestionsAreFound(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).open("/learn?lang=ko")

@@ -209,8 +209,8 @@ func (s *server) runLines(code string, lines ...string) (problem string) {
 	return ""
 }
 
-// untilRoom polls the state of a room until the condition is true, and returns that state. It fails the test after
-// limit.
+// untilRoom polls the state of a room until the condition is true, and returns that state. It fails the test when
+// the time limit has passed.
 func (s *server) untilRoom(code string, limit time.Duration, what string, so func(roomView) bool) roomView {
 	s.t.Helper()
 	deadline := time.NewTimer(limit)

@@ -29,8 +29,8 @@ func TestPlaygroundShares(t *testing.T) {
 	}
 }
 
-// TestPlaygroundBadLinks checks that for a broken link the page shows what is wrong and where, and still plays the
-// default run.
+// TestPlaygroundBadLinks opens broken share links. The page must show what is wrong and where, and must still play
+// the default simulation.
 func TestPlaygroundBadLinks(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -84,11 +84,11 @@ func TestPlaygroundMends(t *testing.T) {
 	b.until("and the run stays", `partitaTest.frame.topics.some((t) => t.name === "mended")`)
 }
 
-// untilUncommitted advances a paused run until the named member of billing has processed several records that it
-// has not committed. If the member crashes then, another member reads these records again.
+// untilUncommitted advances a paused simulation until a member of the group "billing" has several processed but
+// uncommitted records. If the member crashes then, another member reads these records again.
 //
-// The check runs 1.8 s after a commit has arrived. At that time the next commit is not in flight, so it cannot
-// arrive after the crash.
+// The function stops 1.8 s after a commit has arrived. At that time the next commit is not in flight yet, so no
+// commit can arrive after the crash.
 func (b *tab) untilUncommitted(name string) {
 	b.t.Helper()
 	marks := fmt.Sprintf(`partitaTest.frame.marks.filter((m) => m.group === 0 && partitaTest.frame.groups[0].members[m.member]?.name === %q)`, name)
@@ -110,8 +110,8 @@ func (b *tab) untilUncommitted(name string) {
 	b.t.Fatalf("%s never had two or more processed but uncommitted records", name)
 }
 
-// TestPlaygroundLedger checks that the ledger reports the duplicates after a consumer crash, and names the setting
-// that allowed them.
+// TestPlaygroundLedger checks that the panel with the record counts reports the duplicates after a consumer crash,
+// and names the setting that allowed them.
 func TestPlaygroundLedger(t *testing.T) {
 	t.Parallel()
 	b := playground(t)

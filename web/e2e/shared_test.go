@@ -99,8 +99,9 @@ func TestTabsWithoutAServer(t *testing.T) {
 	stage.untilText("1 viewer · 2 tabs")
 }
 
-// TestSharedRoomOutlivesTabs checks that a room without a server survives when the tab that created it closes, and
-// when its only tab is reloaded. If the tab that runs the room crashes, the other tabs connect to a new room.
+// TestSharedRoomOutlivesTabs checks a room that runs in the browser without a server. The room must survive when
+// the tab that created it closes, and when its only tab is reloaded. If the tab that runs the room crashes, the
+// other tabs must connect to a new room.
 func TestSharedRoomOutlivesTabs(t *testing.T) {
 	t.Parallel()
 	files := plainFiles(t)
@@ -168,8 +169,8 @@ const watchFrames = `(async () => {
 	return { Rate: frames / took * 1000, Records: (records() - first) / took * 1000, Pace: (session.frame.time - time) / took };
 })()`
 
-// BenchmarkSharedRoom measures the frame rate of the slowest of three tabs that show the same room without a
-// server. The room produces and consumes 100,000 records a second.
+// BenchmarkSharedRoom opens three tabs that show the same room without a server, and measures the frame rate of
+// the slowest tab. The room produces and consumes 100,000 records a second.
 func BenchmarkSharedRoom(b *testing.B) {
 	lines := ""
 	for i := range 10 {

@@ -48,7 +48,8 @@ func TestSmoke(t *testing.T) {
 			g.checkLayout(stage, "room")
 			g.checkLayout(second, "seat")
 			second.leave()
-			// The closed seat left the group explicitly, so the rebalance does not wait for its session timeout.
+			// The consumer of the closed tab left the group explicitly, so the rebalance does not wait for its
+			// session timeout.
 			s.untilSharesIn(longSession/2, 6)
 			first.untilText("You own 6 of 6 partitions.")
 			first.leave()

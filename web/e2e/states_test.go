@@ -6,15 +6,15 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// state describes a UI state of the page: the steps that lead to it, and the condition that shows it was reached.
-// The steps and the condition work in every language.
+// state describes a UI state of the page. It has the steps that lead to the state, and a condition that is true
+// once the state is reached. The steps and the condition work in every language.
 type state struct {
 	name   string
 	lines  string // script lines to run first
 	drawer string // name of a drawer to open
 	typing bool   // whether to open the console
 	act    string // JavaScript to run next
-	keys   string // keys to type after running act
+	keys   string // keys to type after the JavaScript in the field act has run
 	ready  string // JavaScript condition that is true once the state is reached
 	leave  string // JavaScript that closes anything that would cover later states
 }
@@ -147,8 +147,8 @@ func TestStates(t *testing.T) {
 	}
 }
 
-// checkState brings the tab into a state and checks the page on a desktop and on a phone. Whether nth is even or
-// odd decides which screen gets the light theme and the axe-core check.
+// checkState brings the tab into a state and checks the page on a desktop and on a phone. Only one of the two
+// screens gets the light theme and the axe-core check. The screens alternate with the parameter nth.
 func (b *tab) checkState(t *testing.T, s state, language string, nth int) {
 	t.Helper()
 	b.do(desk.resize)

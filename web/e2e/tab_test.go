@@ -57,7 +57,7 @@ func (v *visitor) attachFor(t testing.TB, name string) *tab {
 	return v.attach(t, name, chromedp.WithExistingBrowserContext(v.profile))
 }
 
-// attach creates an empty tab, or connects to the existing tab that the where option selects. It then starts to
+// attach creates an empty tab or connects to an existing tab, depending on the chromedp option. It then starts to
 // record the tab's errors.
 func (v *visitor) attach(t testing.TB, name string, where chromedp.ContextOption) *tab {
 	t.Helper()
@@ -90,8 +90,8 @@ func (b *tab) addInitScript(script string) {
 	})
 }
 
-// followNewTab calls act, which must open a new tab, and returns that tab. Errors that the new tab logs before the
-// test attaches to it are not recorded.
+// followNewTab calls the callback, which must open a new tab, and returns that tab. The new tab's errors are
+// recorded only from the moment when the test attaches to it.
 func (b *tab) followNewTab(name string, act func()) *tab {
 	b.t.Helper()
 	self := chromedp.FromContext(b.ctx).Target.TargetID
@@ -102,7 +102,7 @@ func (b *tab) followNewTab(name string, act func()) *tab {
 	select {
 	case id := <-found:
 		made := b.visitor.attach(b.t, name, chromedp.WithTargetID(id))
-		// The debugger requests style sheets that were loaded before it attached.
+		// Expect cache misses, because the debugger requests the style sheets that were loaded before it attached.
 		made.watch.expect("ERR_CACHE_MISS")
 		made.eval(nil, helpers)
 		return made
@@ -118,7 +118,8 @@ func (b *tab) do(actions ...chromedp.Action[chromedp.Void]) {
 	ctx, cancel := context.WithTimeout(b.ctx, patience)
 	defer cancel()
 	if chromedp.FromContext(b.ctx).Target == nil {
-		ctx = b.ctx // no timeout: the tab is closed when the context of its first run ends
+		// Use no timeout for the first call, because chromedp closes the tab when the context of that call ends.
+		ctx = b.ctx
 	}
 	if err := chromedp.Do(ctx, actions...); err != nil {
 		b.t.Fatalf("tab %s: %v", b.name, err)
@@ -183,7 +184,7 @@ const pollScript = `(async () => {
   }
 })()`
 
-// until waits until a JavaScript expression is true in the page. The what argument describes the condition in the
+// until waits until a JavaScript expression is true in the page. The first argument describes the condition in the
 // failure message.
 func (b *tab) until(what, expression string) {
 	b.t.Helper()
@@ -228,8 +229,8 @@ func quote(text string) string {
 	return string(literal)
 }
 
-// clickPoint returns the center of the first visible element that matches the selector and whose name contains
-// name. It waits until a click at that point would hit the element.
+// clickPoint returns the center of an element. It takes the first visible element that matches the selector and
+// has the given text in its name. It waits until a click at that point would hit the element.
 func (b *tab) clickPoint(selector, name string) (x, y float64) {
 	b.t.Helper()
 	what := fmt.Sprintf("%s named %q", selector, name)

@@ -124,8 +124,9 @@ func (c *classroom) next(on *tab, label string) {
 	}
 }
 
-// attackScript is JavaScript that simulates a participant who knows the protocol. It tries presenter commands and
-// votes with made-up keys. It returns the command results that are not the expected "Only presenters" error.
+// attackScript is JavaScript that simulates a participant who knows the protocol. The script tries presenter
+// commands, and it sends votes with made-up keys. Each command should fail with the error "Only presenters". The
+// script returns all other results.
 const attackScript = `(async (step) => {
 	const said = [];
 	for (const line of ["class next", "class close", "class open all", "member freeze tabs Student2", "seat remove Student2", "topic delete orders"]) {
@@ -200,7 +201,8 @@ func TestTwelveStudents(t *testing.T) {
 	reloads.tap(2)
 	c.untilAllAgree("vote")
 	var heard []string
-	hello := room.AppendHello(nil, room.Hello{Role: room.RoleTab}) // its last byte is the length of the key
+	// The last byte of the packet is the length of the tab's key.
+	hello := room.AppendHello(nil, room.Hello{Role: room.RoleTab})
 	wrecker.eval(&heard, fmt.Sprintf(attackScript, strings.ReplaceAll(fmt.Sprint(hello[:len(hello)-1]), " ", ",")))
 	if len(heard) > 0 {
 		t.Errorf("a participant ran presenter commands and got %q, want the \"Only presenters\" error for each", heard)

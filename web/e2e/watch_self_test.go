@@ -8,8 +8,8 @@ import (
 	"testing"
 )
 
-// TestWatch checks that watch records every kind of page error, so that such errors fail a test. Each test page
-// except "fine" causes one kind of error.
+// TestWatch checks that the type watch records every kind of page error, so that such errors fail a test. Each
+// test page except "fine" causes one kind of error.
 func TestWatch(t *testing.T) {
 	const elsewhere = "http://elsewhere.invalid/x"
 	pages := map[string]struct{ script, want string }{

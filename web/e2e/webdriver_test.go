@@ -30,7 +30,7 @@ type remote interface {
 // object is a JSON object.
 type object map[string]any
 
-// window implements the hands interface (mouse, keyboard and evaluation) for one window of a WebDriver browser.
+// window implements tabDriver (mouse, keyboard and evaluation) for one window of a WebDriver browser.
 type window struct {
 	remote
 	name string

@@ -24,7 +24,7 @@ import (
 type classState struct {
 	class  *class.Class  // the running lesson, or nil
 	notice *class.Notice // the presenter's current notice, or nil
-	lesson string        // id of the running or most recent lesson; see class.Kept
+	lesson string        // id of the running or most recent lesson; see class.Snapshot
 	rests  []string      // names of the producers that "class hold" has paused
 	told   map[room.Session]sentState
 	ticks  bool      // whether the class state changes with time, as absent voters and newcomers expire
@@ -35,14 +35,15 @@ type classState struct {
 // sentState is the class state that was last sent to a session.
 type sentState struct {
 	packet []byte // the last class packet, encoded without the lesson's texts
-	text   [2]int // identifies the texts that the session has; see class.Class.Text
+	text   [2]int // identifies the texts that the session has; see class.Class.TextKey
 	keeps  bool   // whether the page stores a backup of the lesson
 }
 
 // classUpdateInterval is the minimum time between two class updates. It limits the traffic that votes cause.
 const classUpdateInterval = 100 * time.Millisecond
 
-// classTickInterval is the time between two class updates while only the passing of time changes the state.
+// classTickInterval is the interval between periodic class updates. They are needed while votes or newcomers can
+// expire.
 const classTickInterval = time.Second
 
 // classWord is the first word of the commands that control the class (web/class). Such a command must be the only
@@ -138,8 +139,8 @@ func (h *Host) handleClassPacket(s room.Session, text string) error {
 	return broken
 }
 
-// withClass calls act with the running lesson and the session's guest, if both exist. act returns true if it
-// changed the class state.
+// withClass passes the running lesson and the session's guest to the callback, if both exist. The callback returns
+// true if it changed the class state.
 func (h *Host) withClass(s room.Session, act func(c *class.Class, g *room.Guest) bool) error {
 	return h.doFor(s, 0, func(r *room.Room) {
 		g, here := r.Guest(s)
@@ -150,8 +151,8 @@ func (h *Host) withClass(s room.Session, act func(c *class.Class, g *room.Guest)
 	})
 }
 
-// verifyRepair replays a run that a student submitted as the solution of a task, and records the success. The
-// replay does not lock the room, and it is scheduled like the work of a room.
+// verifyRepair replays the script that a student submitted as the solution of a task, and records a success. The
+// replay does not lock the room. It waits for CPU time in the same queue as the rooms.
 func (h *Host) verifyRepair(s room.Session, step int, run string) error {
 	var proof *class.Proof
 	err := h.withClass(s, func(c *class.Class, g *room.Guest) bool {
@@ -170,9 +171,9 @@ func (h *Host) verifyRepair(s room.Session, step int, run string) error {
 	})
 }
 
-// replayProof replays a student's run and reports whether the run reaches the goals. Only Limits.Proofs replays
-// exist at a time, and their memory counts against Limits.ServerMemory. Together they get the processor time of
-// one room.
+// replayProof replays a student's solution and reports whether it reaches the goals. Limits.Proofs limits the
+// number of concurrent replays, and their memory counts against Limits.ServerMemory. All replays together get as
+// much CPU time as one room.
 func (h *Host) replayProof(sender door.Guest, proof *class.Proof) (holds bool) {
 	d, proofs := h.rooms.door, door.Guest{Address: "/proofs", Person: sender.Person}
 	defer d.Proofs.Enter(sender, 0).Leave()
@@ -228,8 +229,8 @@ func (h *Host) advanceClass(r *room.Room, now protocol.Time) (wait time.Duration
 	return wait, moves
 }
 
-// advanceLesson advances the simulated time of the lesson's world, and removes the lesson when it is over. Its
-// results are the same as those of advanceClass.
+// advanceLesson advances the simulated time of the lesson, and removes the lesson when it is over. It returns the
+// time until it should be called again, and whether the lesson is animating.
 func (h *Host) advanceLesson(now protocol.Time) (wait time.Duration, moves bool) {
 	t, wait := &h.taught, idleCheck
 	if at, due := t.class.Deadline(); due {
@@ -269,7 +270,7 @@ func (t *classState) view(guest *room.Guest) (view *class.View) {
 	return view
 }
 
-// isUpdatePending reports whether a lesson or notice is active that has not been sent to the session yet.
+// isUpdatePending reports whether the session still waits for its first update about the active lesson or notice.
 func (t *classState) isUpdatePending(s room.Session) bool {
 	return (t.class != nil || t.notice != nil) && t.told[s].packet == nil
 }
@@ -312,8 +313,8 @@ func (h *Host) sendClassState(r *room.Room) {
 	}
 }
 
-// withDoor adds the state of the door to a view, which may be nil. Seats do not get it, and other participants
-// learn only that the door is closed.
+// withDoor adds the room's admission state to a view. The view may be nil. Tabs with a seat do not get this state,
+// and other participants learn only whether the room is closed.
 func withDoor(view *class.View, guest *room.Guest, state class.Door) *class.View {
 	presents := class.CanPresent(&guest.Visitor)
 	if !presents {

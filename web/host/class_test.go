@@ -58,8 +58,8 @@ func order(t *testing.T, h *Host, standing room.Standing, line string) string {
 	return results[0].Error
 }
 
-// TestClassVotes checks that each of 200 seats counts once, even if it changes its vote or reloads. A seat that
-// joins late must also get the question.
+// TestClassVotes checks that each of 200 participants has one vote, even after a changed answer or a page reload.
+// A participant who joins late must also get the question.
 func TestClassVotes(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		later := func() { // waits until all sessions have received the updates

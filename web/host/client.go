@@ -10,14 +10,14 @@ import (
 	"partita/web/door"
 )
 
-// Client is the transport side of a Kafka client's session, which uses engine commands instead of packets. Its
-// methods are called with the room locked, so they must not block and must not call the Host.
+// Client is the transport side of a Kafka client's session. Such a session exchanges engine commands instead of
+// packets. The methods are called with the room locked, so they must not block and must not call the Host.
 type Client interface {
 	// Reply delivers the reply to one command. The reply is valid only during the call, but the client can keep
 	// its Body.
 	Reply(reply *protocol.Reply)
-	// Disturbed is called when the set of frozen clients or of network faults changes. any is true if at least one
-	// client is frozen or has faults.
+	// Disturbed is called when the set of frozen clients or of network faults changes. The argument is true if at
+	// least one client is frozen or has faults.
 	Disturbed(any bool)
 	// End is called when the room has closed the session, with the reason. No other call follows.
 	End(why error)
@@ -39,8 +39,8 @@ func (d Desk) Submit(broker int32, tok protocol.Token, cmd protocol.Command) {
 	d.host.room.Submit(d.now, broker, d.session, tok, cmd)
 }
 
-// DecideFate returns the simulated network fault for a request of this session, or for its response if answer is
-// true. See sim.World.DecideFate.
+// DecideFate returns the simulated network fault for a request of this session. If the parameter answer is true,
+// it returns the fault for the response instead. See sim.World.DecideFate.
 func (d Desk) DecideFate(member string, broker int32, request string, answer bool) sim.Fate {
 	return d.host.room.World().DecideFate(d.session, member, broker, request, answer)
 }
@@ -65,7 +65,8 @@ func (h *Host) Part(s room.Session) {
 	})
 }
 
-// At calls work with the room locked. All reads and commands in work happen at the same simulated time.
+// At runs the callback with the room locked. All reads and commands in the callback happen at the same simulated
+// time.
 func (h *Host) At(s room.Session, work func(d Desk)) error {
 	return h.do(func(*room.Room) {
 		work(Desk{h, s, h.now()})
@@ -74,7 +75,8 @@ func (h *Host) At(s room.Session, work func(d Desk)) error {
 	})
 }
 
-// AtInTurn is like At, for a request of the given size in bytes. It first waits for the guest's turn.
+// AtInTurn waits for the guest's turn in the room's fair queue, and then runs the callback with the room locked,
+// as At does. The parameter bytes is the size of the guest's request.
 func (h *Host) AtInTurn(g door.Guest, bytes int, s room.Session, work func(d Desk)) error {
 	defer h.queue.Enter(g, bytes).Leave()
 	return h.At(s, work)
@@ -94,8 +96,8 @@ func (h *Host) forwardReply(reply *protocol.Reply) {
 	}
 }
 
-// replan wakes the room's goroutine only if work or a frame is due before its planned wake-up. Commands arrive too
-// often to wake the goroutine for each command.
+// replan wakes the room's goroutine, but only if work or a frame is due before the goroutine would wake up anyway.
+// Commands arrive too often to wake the goroutine for each command.
 func (h *Host) replan() {
 	due, ok := h.room.Deadline()
 	if len(h.guests) > 0 {

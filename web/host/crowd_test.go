@@ -11,7 +11,7 @@ import (
 	"partita/engine/room"
 )
 
-// TestOneNameForAll checks that a tab's hello looks at each other tab's name a constant number of times, even if all
+// TestOneNameForAll checks that choosing a name for a new tab takes linear time in the number of tabs, even if all
 // tabs ask for the same name.
 func TestOneNameForAll(t *testing.T) {
 	const tabs = 300
@@ -32,8 +32,8 @@ func TestOneNameForAll(t *testing.T) {
 	}
 }
 
-// TestOddViewports checks that viewers with odd sizes and invented topics share a few frames, that a viewer of the
-// whole room gets every frame, and that the viewers of single topics all get their turn.
+// TestOddViewports connects viewers with unusual window sizes and nonexistent topics. They must share a few
+// rendered frames. A viewer of the whole room must get every frame, and no viewer of a single topic may starve.
 func TestOddViewports(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const topics, viewers, rounds = 20, 300, 12
@@ -70,8 +70,8 @@ func TestOddViewports(t *testing.T) {
 	})
 }
 
-// TestLinesOverManyPartitions checks that no line that a participant can run does quadratic work in a room with
-// 6,000 partitions. It measures allocated bytes, which such work causes when it builds a text.
+// TestLinesOverManyPartitions checks that participants' script lines do no quadratic work in a room with 6,000
+// partitions. It measures allocated bytes, because quadratic string building shows up there.
 func TestLinesOverManyPartitions(t *testing.T) {
 	const maxAllocated = 24 << 20
 	r, err := room.NewLive(room.Config{Start: 1e6, Script: "topic create wide partitions=6000\nconsumer add c1 group=g topics=wide\n"})

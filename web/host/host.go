@@ -39,14 +39,15 @@ var (
 
 // Limits on a room's work and frame rate.
 const (
-	// sliceMost is the most work that a room does in one turn before it releases its lock. lookMost is the most
-	// work that it does to catch up before a read. Both count simulation steps and records.
+	// sliceMost is the maximum work that a room does before it releases its lock. lookMost is the maximum work for
+	// advancing the room to the current time before a read. Both count simulation steps and records.
 	sliceMost, lookMost = 2000, 500
 	// frameInterval is the shortest time between two frames.
 	frameInterval = 33 * time.Millisecond
-	// stillInterval is the time between two frames while only timers change in the picture.
+	// stillInterval is the time between two frames while nothing changes in the picture except countdown timers.
 	stillInterval = 250 * time.Millisecond
-	// A room counts as moving, and uses frameInterval, if its next event is due within nearDeadline.
+	// If a room's next event is due within nearDeadline, the room counts as active and sends a frame every
+	// frameInterval.
 	nearDeadline = 100 // ms
 )
 
@@ -58,7 +59,7 @@ type Host struct {
 	rooms   *Rooms
 	log     *slog.Logger
 	start   time.Time     // when the room was created; base for the monotonic clock
-	zero    protocol.Time // Unix milliseconds at start
+	zero    protocol.Time // the room's creation time, in Unix milliseconds
 	wake    chan struct{}
 	quit    chan struct{} // closed when the room has ended
 
@@ -102,8 +103,9 @@ type guest struct {
 	session room.Session
 	waits   bool     // whether a frame request is pending
 	view    viewport // the viewport of the last frame request
-	served  viewport // the fixed viewport of the last frame; see room.Room.Viewport
-	seen    uint64   // Host.version when the last frame was sent
+	// The viewport of the last frame, rounded to a standard size; see room.Room.Viewport.
+	served viewport
+	seen   uint64 // Host.version when the last frame was sent
 
 	unpacks bool   // whether the page accepts compressed frames
 	last    uint64 // id of the last frame sent, if it was compressed
@@ -201,8 +203,8 @@ func (h *Host) Receive(s room.Session, packet []byte) error {
 	return errors.Join(err, broken)
 }
 
-// handleScriptPacket runs the script in a packet and queues the results for the session. done is false if the
-// packet must be handled by Room.Receive instead.
+// handleScriptPacket runs the script in a packet and queues the results for the session. The first result is false
+// if Room.Receive must handle the packet instead.
 func (h *Host) handleScriptPacket(s room.Session, packet []byte) (done bool, err error) {
 	var who room.Visitor
 	var lines *room.Script
@@ -225,14 +227,14 @@ func (h *Host) Close(s room.Session, polite bool) {
 	})
 }
 
-// Suggest returns an unused name for a new seat. Each call returns a different name.
+// Suggest returns an unused name for a new participant. Each call returns a different name.
 func (h *Host) Suggest() (name string) {
 	h.do(func(r *room.Room) { name = r.SuggestName() })
 	return name
 }
 
-// Run returns the room's recording as the chunks of a file that the playground can open. from and to are the
-// recording's start and end, in Unix milliseconds.
+// Run returns the room's recording as the chunks of a file that the playground can open. It also returns the
+// recording's start and end time, in Unix milliseconds.
 func (h *Host) Run() (file [][]byte, from, to protocol.Time, err error) {
 	forgotten := false
 	err = h.do(func(r *room.Room) {
@@ -246,8 +248,8 @@ func (h *Host) Run() (file [][]byte, from, to protocol.Time, err error) {
 	return file, from, to, err
 }
 
-// Look advances the room to the current time and calls look with its world. The world is valid only during the
-// call.
+// Look advances the room to the current time and passes the room's world to the callback. The world is valid only
+// during the call.
 func (h *Host) Look(look func(w *sim.World)) error {
 	return h.do(func(r *room.Room) {
 		r.Advance(h.now(), lookMost)
@@ -262,7 +264,7 @@ func (h *Host) Trouble() (text string) {
 	return text
 }
 
-// Picture calls look with a current frame of the whole room. The frame is valid only during the call.
+// Picture passes a current frame of the whole room to the callback. The frame is valid only during the call.
 func (h *Host) Picture(cells uint16, look func(f *scene.Frame)) error {
 	return h.do(func(r *room.Room) {
 		r.Advance(h.now(), lookMost)
@@ -270,7 +272,8 @@ func (h *Host) Picture(cells uint16, look func(f *scene.Frame)) error {
 	})
 }
 
-// doFor is like doInTurn, for the guest behind a page's session.
+// doFor waits until it is the turn of the session's guest, and then runs the callback with the room locked. See
+// doInTurn.
 func (h *Host) doFor(s room.Session, bytes int, work func(r *room.Room)) error {
 	return h.doInTurn(h.senderOf(s), bytes, work)
 }
@@ -282,15 +285,16 @@ func (h *Host) senderOf(s room.Session) door.Guest {
 	return sender
 }
 
-// doInTurn is like do, for a guest's request of the given size in bytes. Only one such request competes for the
-// lock at a time, so a flood of requests delays neither the room's goroutine nor the other guests.
+// doInTurn waits for the guest's turn, and then runs the callback with the room locked. The parameter bytes is the
+// size of the guest's request. Only one request competes for the lock at a time, so a flood of requests delays
+// neither the room's goroutine nor the other guests.
 func (h *Host) doInTurn(g door.Guest, bytes int, work func(r *room.Room)) error {
 	defer h.queue.Enter(g, bytes).Leave()
 	return h.do(work)
 }
 
-// do runs work with the room locked, and then sends the resulting packets to the sessions. A panic in work ends
-// this room but does not affect the rest of the server.
+// do runs the callback with the room locked, and then sends the resulting packets to the sessions. A panic in the
+// callback ends this room but does not affect the rest of the server.
 func (h *Host) do(work func(r *room.Room)) (err error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -311,8 +315,8 @@ func (h *Host) do(work func(r *room.Room)) (err error) {
 	return nil
 }
 
-// digest returns the digest of the engine's state for the log of a panic, or "unknown" if computing the digest
-// panics too.
+// digest returns the digest of the engine's state, which is logged after a panic. It returns "unknown" if
+// computing the digest panics too.
 func (h *Host) digest() (text string) {
 	defer func() {
 		if recover() != nil {

@@ -86,8 +86,8 @@ func (p *guestPeer) script(t *testing.T, lines string) {
 
 func (p *guestPeer) pull(t *testing.T) { t.Helper(); p.sendPacket(t, room.ToPull, 24, 0) }
 
-// TestFrames checks that a viewer gets one frame for each pull: about 30 a second while records move, and 4 a
-// second otherwise. Viewers with the same viewport must share the frame's bytes.
+// TestFrames checks that a viewer gets one frame for each frame request: about 30 a second while records move, and
+// 4 a second otherwise. Viewers with the same viewport must share the frame's bytes.
 func TestFrames(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		rooms, _ := open(t)

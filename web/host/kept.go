@@ -12,26 +12,27 @@ import (
 // store a backup of the lesson (room.FromKeep) and send it back when they reconnect. Other pages get no backup,
 // and the room ignores backups that they send.
 
-// backWord is the first line of a packet in which a page sends its backup of a lesson.
+// backWord marks a packet in which a page sends its backup of a lesson. It is the packet's first line.
 const backWord = "back"
 
 // keptMost is the maximum age of a lesson backup. It keeps a forgotten tab from restoring an old lesson.
 const keptMost = time.Hour
 
-// lessonBackupPacket returns the packet with the backup of the lesson that presenters' pages store.
+// lessonBackupPacket returns a packet with the backup of the current lesson. Presenters' pages store this backup.
 func (h *Host) lessonBackupPacket() []byte {
 	k := h.taught.class.Snapshot()
 	k.ID, k.At = h.taught.lesson, h.now()
 	text, err := json.Marshal(k)
 	if err != nil {
-		panic(err) // cannot happen: class.Kept has only types that JSON can encode
+		// This cannot happen: class.Snapshot has only types that JSON can encode.
+		panic(err)
 	}
 	return append([]byte{room.FromKeep}, text...)
 }
 
 // restoreLesson restores a lesson from the backup that a presenter's page sent. It ignores the backup if the room
-// has already run a different lesson. If the same lesson is running, it merges the votes, or replaces the lesson
-// if the backup is at a later step.
+// has already run a different lesson. If the same lesson is running, it merges the backup's votes into that
+// lesson. A backup that is at a later step replaces the running lesson.
 func (h *Host) restoreLesson(s room.Session, text string) error {
 	var k class.Snapshot
 	wrong, wanted := json.Unmarshal([]byte(text), &k), false

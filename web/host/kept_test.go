@@ -114,8 +114,8 @@ func TestLessonsOutliveTheServer(t *testing.T) {
 	}
 }
 
-// wantAnswer returns the expected vote of seat i in TestLessonsOutliveTheServer. The last vote in an open round
-// counts.
+// wantAnswer returns the expected vote of participant i in TestLessonsOutliveTheServer. That is the participant's
+// last vote from a phase that accepted votes.
 func wantAnswer(phase string, i int) int {
 	switch phase {
 	case "situation":

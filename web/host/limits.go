@@ -15,13 +15,15 @@ type Limits struct {
 	// RoomMemory is the memory limit of one room, in bytes. It covers records, data in flight and all cluster
 	// state. Above the limit, the room refuses new data (see engine.Weigh) and pauses simulated producers.
 	RoomMemory int64
-	// ServerMemory is the memory limit of all rooms and proofs together, in bytes.
+	// ServerMemory is the memory limit of all rooms together, in bytes. It includes the replays that verify
+	// students' solutions.
 	ServerMemory int64
 	// Topics and Partitions are the maximum numbers in one room, not counting internal topics. They apply to
 	// scripts, pages and Kafka clients. A request for more fails with POLICY_VIOLATION.
 	Topics, Partitions int
-	// Unpacked is the number of bytes a second that one room can decompress for drawing, for seats and for log
-	// compaction. Above the limit, records are drawn without keys, and reading and compaction are delayed.
+	// Unpacked is the number of bytes per second that one room can decompress. A room decompresses records for
+	// drawing, for consumer tabs and for log compaction. Above the limit, records are drawn without keys, and
+	// reading and compaction are delayed.
 	Unpacked int
 }
 

@@ -12,11 +12,11 @@ import (
 // This file implements the presenter's commands against unwanted participants: "class door close", "class door
 // open" and "class remove". They work with or without a running lesson.
 
-// newcomerTime is the default period of "class remove".
+// newcomerTime is how far back "class remove" looks for newcomers by default.
 const newcomerTime = time.Minute
 
-// settleTime is how long a browser must be connected before it gets its own rate limit for script lines. That limit
-// needs the same time to refill, so a new cookie gains nothing.
+// settleTime is how long a browser must be connected before it gets its own rate limit for script lines. An
+// exhausted limit refills in the same time, so an attacker gains nothing by changing cookies.
 const settleTime = door.GuestBurst * time.Second
 
 var (
@@ -31,14 +31,15 @@ type classDoor struct {
 
 func (d *classDoor) isClosed() bool { return !d.closedAt.IsZero() }
 
-// keepsOut reports whether the door keeps a person from sitting and sending. nil means an unknown participant.
+// keepsOut reports whether the closed door prevents p from taking a seat and sending records. p is nil for an
+// unknown participant.
 func (d *classDoor) keepsOut(p *person) bool {
 	return d.isClosed() && (p == nil || p.participant && !p.admitted)
 }
 
-// lastEntry returns the end of the period that "class remove" covers: the last moment at which newcomers could
-// enter. That is now, unless the door is closed or an address has taken all its seats. So a presenter who reacts
-// late to a flood still removes it.
+// lastEntry returns the last moment at which newcomers could enter. That is now, unless the door is closed or an
+// IP address has reached its seat limit. "class remove" counts back from this moment, so it still removes a flood
+// of tabs if the presenter reacts late.
 func (h *Host) lastEntry() (at time.Time, isPast bool) {
 	at = time.Now()
 	if h.classDoor.isClosed() {
@@ -83,7 +84,8 @@ func (h *Host) closeDoor() {
 }
 
 // removeNewcomers runs "class remove". It removes the participants who came in the given period, with their votes,
-// and masks their records. It also closes the door, or a script would come back at once.
+// and masks their records. It also closes the room to newcomers, because an attacker's script would reconnect at
+// once.
 func (h *Host) removeNewcomers(r *room.Room, periodText string) error {
 	period, err := newcomerTime, error(nil)
 	if periodText != "" {
@@ -125,7 +127,7 @@ func (h *Host) removeNewcomers(r *room.Room, periodText string) error {
 	return nil
 }
 
-// isNewcomer reports whether the person is a participant who took the first seat at or after since.
+// isNewcomer reports whether the person is a participant who first took a seat at or after the given time.
 func (p *person) isNewcomer(since time.Time) bool { return p.participant && !p.cameAt.Before(since) }
 
 // doorView returns the state of the door as presenters see it.
@@ -145,8 +147,8 @@ func (h *Host) doorView() (view class.Door) {
 	return view
 }
 
-// prepareSender applies the room's rules to a participant's script: it mutes a sender that the door keeps out, and
-// notes the sent records for "class remove". It returns the guest whose rate limit the lines count against.
+// prepareSender applies the room's rules to a participant's script. It mutes a sender who is locked out, and
+// remembers the sent records for "class remove". It returns the guest to charge in the rate limiter.
 func (h *Host) prepareSender(who *room.Visitor, s *room.Script) (payer door.Guest, err error) {
 	if payer = door.GuestOf(who); who.Standing != room.Participant {
 		return payer, nil

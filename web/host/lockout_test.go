@@ -32,7 +32,8 @@ func fromSchool(browser string) room.Visitor {
 	return room.Visitor{Host: schoolAddress, Standing: room.Participant, Browser: browser}
 }
 
-// inClassroom runs test in virtual time. The pupils have sat for two minutes, and have voted for answer 2.
+// inClassroom runs test in virtual time. The pupils have been connected for two minutes, and have voted for answer
+// 2.
 func inClassroom(t *testing.T, test func(c *classroom)) {
 	synctest.Test(t, func(t *testing.T) {
 		rooms, _ := open(t)
@@ -163,8 +164,8 @@ func TestHonestVotesSurvive(t *testing.T) {
 	})
 }
 
-// TestSeatsOfOneAddress fills the school's address. Pupils who reconnect must keep their seats, a waiting tab must
-// get a seat that becomes free, and one tap must end the flood even minutes later.
+// TestSeatsOfOneAddress uses up the seat limit of the school's IP address. Pupils who reconnect must keep their
+// seats, and a waiting tab must get a freed seat. One "class remove" must end the flood, even minutes later.
 func TestSeatsOfOneAddress(t *testing.T) {
 	inClassroom(t, func(c *classroom) {
 		var flood []*guestPeer
@@ -191,11 +192,11 @@ func TestSeatsOfOneAddress(t *testing.T) {
 	})
 }
 
-// TestClosedDoor checks that only people who had a seat can sit, vote and send while the door is closed.
+// TestClosedDoor checks that while the door is closed, only earlier participants can join, vote and send records.
 func TestClosedDoor(t *testing.T) {
 	inClassroom(t, func(c *classroom) {
 		c.h.Close(c.sit("prepared").s, true) // a cookie that a script has registered in advance
-		c.h.Close(c.pupils[0].s, false)      // a phone in a pocket
+		c.h.Close(c.pupils[0].s, false)      // a phone that has gone to sleep
 		c.pass(5 * time.Minute)
 		if wrong := c.send("pupil 1", "class door close"); !strings.Contains(wrong, "Only presenters") {
 			c.t.Errorf("a pupil closed the door: got error %q", wrong)

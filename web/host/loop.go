@@ -25,7 +25,8 @@ func (h *Host) run() {
 
 // turn does the room's due work and returns the time until more work is due.
 func (h *Host) turn() (wait time.Duration) {
-	defer h.rooms.door.Processors.Enter(door.Guest{Address: h.code}, 0).Leave() // each room has the share of one address
+	// In the queue for CPU time, each room counts as one address, so all rooms get equal shares.
+	defer h.rooms.door.Processors.Enter(door.Guest{Address: h.code}, 0).Leave()
 	h.do(func(r *room.Room) {
 		if h.isIdle() {
 			h.end(ErrIdle)
@@ -38,7 +39,8 @@ func (h *Host) turn() (wait time.Duration) {
 		}
 		wait = idleCheck
 		if r.Advance(now, sliceMost) {
-			wait = 0 // more work is due; continue after other users of the lock
+			// More work is due. Continue as soon as the other goroutines have had the lock.
+			wait = 0
 		}
 		if at, ok = r.Deadline(); ok {
 			wait = min(wait, time.Duration(max(at-now, 1))*time.Millisecond)

@@ -12,8 +12,9 @@ import (
 // limits of one room allow in a minute.
 const sentMost = 1 << 15
 
-// masks hides the records of removed participants. It recognizes a record by its key and value, because one
-// producer sends the records of all users, and their offsets are known only later. So copies are hidden too.
+// masks hides the records of removed participants. It recognizes a record by its key and value, so it hides
+// identical records too. It cannot use the producer, which all users share, or the offset, which is known only
+// later.
 type masks struct {
 	sent   []sentRecord // oldest first
 	hidden map[uint64]bool
@@ -39,7 +40,7 @@ func (m *masks) note(key, value []byte, cameAt time.Time) {
 	m.sent = append(m.sent, sentRecord{contentHash(key, value), cameAt})
 }
 
-// hideSince hides the records of all senders who came at or after since.
+// hideSince hides the records of all senders who entered the room at or after the given time.
 func (m *masks) hideSince(since time.Time) {
 	if m.hidden == nil {
 		m.hidden = map[uint64]bool{}

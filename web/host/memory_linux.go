@@ -7,7 +7,7 @@ import (
 )
 
 // lastAsked is the address of the huge page that was requested last. The next allocation is often in the same
-// page, which saves a system call.
+// page, and then needs no system call.
 var lastAsked atomic.Uintptr
 
 // inLargePages asks the kernel to use huge pages for the capacity of b. The pages can also cover neighboring

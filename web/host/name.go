@@ -14,9 +14,9 @@ const (
 	shortWord = 3 // maximum letters in a word that ends with a dot: Dr., J.
 )
 
-// PlainName sanitizes a user's name for display. It keeps up to four words of letters in any writing system,
-// digits, hyphens, underscores and apostrophes. The result cannot change the text direction, look like a sentence
-// or contain "presenter". Kafka itself accepts any text as a client id.
+// PlainName sanitizes a user's name for display. It keeps up to four words. A word can contain letters of any
+// writing system, digits, hyphens, underscores and apostrophes. The result cannot change the text direction, look
+// like a sentence or contain "presenter". Kafka itself accepts any text as a client id.
 func PlainName(name string) string {
 	kept, marks := make([]rune, 0, nameMost), 0
 	for _, r := range name {
@@ -31,7 +31,7 @@ func PlainName(name string) string {
 		case r == ' ' && (len(kept) == 0 || kept[len(kept)-1] == ' '):
 		case r == '.' && !endsInAbbreviation(kept):
 		case unicode.IsMark(r):
-			// Drop a leading mark, because it would combine with the text before the name.
+			// Drop a combining mark at the start, because it would combine with the text before the name.
 			if marks++; len(kept) > 0 && marks <= marksMost {
 				kept = append(kept, r)
 			}
@@ -89,7 +89,8 @@ var looksLike = func() map[rune]rune {
 	return all
 }()
 
-// presenterSkeleton is the skeleton of the word "presenter", which only the room is allowed to add to a name.
+// presenterSkeleton is the normalized form of the word "presenter". Only the room is allowed to add this word to a
+// name.
 var presenterSkeleton = skeleton("presenter")
 
 // skeleton normalizes a name for comparison. It converts to lower case, replaces look-alike letters, and drops

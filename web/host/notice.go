@@ -40,8 +40,9 @@ func (h *Host) notify(r *room.Room, verb, rest string) (err error) {
 	return nil
 }
 
-// pickSeat returns a notice for a random seat, or nil if the room has no seats. It avoids the seat that was picked
-// last, unless that is the only seat.
+// pickSeat picks a random participant with a consumer tab, and returns the notice that announces the choice. It
+// returns nil if the room has no such participant. It does not pick the same tab twice in a row, unless that is
+// the only tab.
 func pickSeat(r *room.Room, last *class.Notice) *class.Notice {
 	var seats []room.Guest
 	for _, g := range r.Guests() {
@@ -59,8 +60,8 @@ func pickSeat(r *room.Room, last *class.Notice) *class.Notice {
 	return nil
 }
 
-// pauseProducers pauses all running producers if on is true. If on is false, it resumes only the producers that it
-// paused.
+// pauseProducers pauses all running producers if the last argument is true. Otherwise it resumes only the
+// producers that an earlier call has paused.
 func (h *Host) pauseProducers(r *room.Room, on bool) {
 	t := &h.taught
 	var lines []string
@@ -91,7 +92,7 @@ func (h *Host) mustWait(who *room.Visitor) bool {
 	return who.Standing == room.Participant && h.taught.notice != nil && h.taught.notice.Kind == class.Hold
 }
 
-// restart ends the room, and makes its successor announce the restart.
+// restart ends the room. The new room that replaces it will announce the restart.
 func (h *Host) restart() {
 	h.rooms.mu.Lock()
 	h.rooms.restarted[h.code] = true

@@ -9,13 +9,13 @@ import (
 	"partita/engine/script"
 )
 
-// Opening runs the playground's opening script and calls look with the resulting frame. The engine in a visitor's
-// browser starts with the same frame. The frame is valid only during the call.
+// Opening runs the playground's opening script and passes the resulting frame to the callback. The engine in a
+// visitor's browser starts with the same frame. The frame is valid only during the call.
 func Opening(cells uint16, look func(f *scene.Frame)) error {
 	return After(script.Opening, cells, look)
 }
 
-// After runs a script in a new playground world and calls look with the resulting frame.
+// After runs a script in a new playground world and passes the resulting frame to the callback.
 func After(script string, cells uint16, look func(f *scene.Frame)) error {
 	r, err := room.New(room.Config{Code: "playground", Seed: OpeningSeed, Script: script})
 	if err != nil {
@@ -25,7 +25,7 @@ func After(script string, cells uint16, look func(f *scene.Frame)) error {
 	return nil
 }
 
-// LiveOpening calls look with the frame of a new live room that has no visitors yet.
+// LiveOpening creates a live room without visitors and passes its first frame to the callback.
 func LiveOpening(cells uint16, look func(f *scene.Frame)) error {
 	r, err := room.NewLive(room.Config{Code: MainCode, Seed: OpeningSeed, Start: protocol.Time(time.Now().UnixMilli())})
 	if err != nil {

@@ -16,9 +16,9 @@ const (
 	recentMost = 8
 	// viewportsMost is the maximum number of viewports whose frames are cached.
 	viewportsMost = 32
-	// partBytes is the approximate size of the parts into which a frame is split. Each part is compressed against
-	// the same part of the previous frame. DEFLATE can refer back only 32 KB, and the frame for a class of 200 is
-	// larger.
+	// partBytes is the approximate size of the parts into which a frame is split. Each part is compressed with the
+	// same part of the previous frame as its dictionary. Splitting is needed because DEFLATE can refer back only
+	// 32 KB, and the frame for a class of 200 is larger.
 	partBytes = 12 << 10
 	// partsMost is the maximum number of parts. A larger frame is compressed without reference to the previous
 	// frame.
@@ -34,8 +34,8 @@ type packer struct {
 	count  uint64
 }
 
-// writers is a pool of compressors for all rooms, because each holds about 1 MB and is needed only during
-// compress.
+// writers is a pool of compressors that all rooms share. Each compressor holds about 1 MB and is needed only while
+// a frame is compressed.
 var writers = sync.Pool{New: func() any {
 	w, _ := flate.NewWriter(nil, flate.DefaultCompression) // only an invalid level is an error
 	return w
@@ -53,8 +53,8 @@ type change struct {
 	base uint64
 }
 
-// pack compresses a frame for a viewer whose last frame had the id base. It returns the compressed packet and the
-// id of the new frame.
+// pack compresses a frame for one viewer. The parameter base is the id of the last frame that this viewer
+// received. pack returns the compressed packet and the id of the new frame.
 func (p *packer) pack(view viewport, packet []byte, base uint64) ([]byte, uint64) {
 	list := p.recent[view]
 	if len(list) == 0 || &list[len(list)-1].packet[0] != &packet[0] { // the frame is not in the list yet
@@ -87,8 +87,8 @@ func (p *packer) pack(view viewport, packet []byte, base uint64) ([]byte, uint64
 	return packed, id
 }
 
-// compress compresses a packet, with the receiver's previous frame (before) as the dictionary. If before is nil,
-// it uses no dictionary.
+// compress compresses a packet. The second argument is the receiver's previous frame, which serves as the
+// dictionary. If it is nil, no dictionary is used.
 func (p *packer) compress(packet, before []byte) []byte {
 	p.out.Reset()
 	writer := writers.Get().(*flate.Writer)

@@ -13,7 +13,7 @@ import (
 	"partita/engine/room"
 )
 
-// unpackFrame decompresses a frame in the same way as the page does. before is the previous frame.
+// unpackFrame decompresses a frame in the same way as the page does. The last argument is the previous frame.
 func unpackFrame(t testing.TB, packet, before []byte) []byte {
 	t.Helper()
 	if packet[0] != room.FromPacked {
@@ -65,8 +65,8 @@ func crowd(t testing.TB, h *Host, seats, viewers int) []*guestPeer {
 	return list
 }
 
-// TestPackedFrames checks that delta-compressed frames decompress to the same bytes that a viewer without
-// compression gets. One viewer pulls less often, so its base frame is older.
+// TestPackedFrames checks that delta-compressed frames decompress to the same bytes as uncompressed frames. One
+// viewer requests frames less often, so its deltas refer to an older frame.
 func TestPackedFrames(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		rooms, _ := open(t)

@@ -11,27 +11,29 @@ import (
 // A browser id costs nothing, so a script can invent any number of people. Time in a seat cannot be invented,
 // because an address has a limited number of seats. So a person's privileges grow with that time.
 
-// graceMost is the longest time for which a person counts as present after losing the connection. A person who sat
-// for a shorter time gets only that time.
+// graceMost is the longest time for which a person counts as present after losing the connection. This grace
+// period is never longer than the person's total time in a seat.
 const graceMost = time.Minute
 
-// absentMost is the number of absent people above which a room forgets those that sat for the shortest time.
+// absentMost limits how many absent people a room remembers. People with the least time in a seat are forgotten
+// first.
 const absentMost = 1000
 
 // person is a visitor with at least one page or seat in the room, now or earlier.
 type person struct {
 	id          string
-	address     string // the address of the newest connection, as the door counts it
+	address     string // the IP address of the newest connection, as package door counts it
 	participant bool
-	admitted    bool // whether the person can sit and send while the door is closed
+	// Whether the person can take a seat and send records while the room is closed to newcomers.
+	admitted bool
 
 	pages     int       // number of open connections, including seats
-	openSince time.Time // since when pages is not 0
+	openSince time.Time // when the field pages last rose from 0
 
 	seats    int           // number of connected seats
 	cameAt   time.Time     // when the person took the first seat; zero if never
-	seatedAt time.Time     // since when seats is not 0
-	leftAt   time.Time     // when seats last became 0
+	seatedAt time.Time     // when the field seats last rose from 0
+	leftAt   time.Time     // when the field seats last became 0
 	sat      time.Duration // total time with a seat before seatedAt
 }
 
@@ -40,7 +42,8 @@ func (p *person) isPresent(now time.Time) bool {
 	return p.seats > 0 || now.Sub(p.leftAt) < min(p.sat, graceMost)
 }
 
-// belongs reports whether the person is part of the class: present, or with a seat for a long time before.
+// belongs reports whether the person is part of the class. The person must be present, or must have had a seat for
+// at least graceMost.
 func (p *person) belongs(now time.Time) bool { return p.isPresent(now) || p.sat >= graceMost }
 
 func (p *person) sitDown(now time.Time) {
@@ -75,8 +78,9 @@ func (all people) connect(id, address string, participant bool, now time.Time) *
 	return p
 }
 
-// present returns the ids of the people whose votes count. People without a connection are included only while
-// their address has fewer than seatsMost, the longest seated first. waiting is true if such people exist.
+// present returns the ids of the people whose votes count. Recently disconnected people are included, up to
+// seatsMost people per address. Those with the most time in a seat come first. The result waiting is true if
+// anyone has recently disconnected.
 func (all people) present(now time.Time, seatsMost int) (ids []string, waiting bool) {
 	var away []*person
 	seats := map[string]int{}

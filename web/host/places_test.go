@@ -12,7 +12,8 @@ import (
 	"partita/web/door"
 )
 
-// roomsOf creates rooms with the default limits as modified by change, and stops them when the test ends.
+// roomsOf creates rooms with the default limits, and stops them when the test ends. The callback can modify the
+// limits first.
 func roomsOf(t *testing.T, change func(l *Limits)) *Rooms {
 	t.Helper()
 	limits := Usual

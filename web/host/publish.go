@@ -7,8 +7,9 @@ import (
 	"partita/engine/room"
 )
 
-// maxTopicViewports is the number of viewports with a named topic for which one round builds frames. Their viewers
-// take turns, the longest waiting first. Viewports without a topic have a few fixed sizes and are always served.
+// maxTopicViewports limits the frames built in one round of publishing. It counts only viewports that show a
+// specific topic. Viewers over the limit wait for a later round, and the viewer that has waited longest goes
+// first. Viewports without a topic have only a few fixed sizes and are always served.
 const maxTopicViewports = 8
 
 // viewport is the part of a room that a viewer requested. Viewers with the same viewport share a frame.
@@ -18,7 +19,7 @@ type viewport struct {
 }
 
 // publisher holds a room's state for sending frames. Frames are sent in rounds, at most one round in each
-// frameInterval. A long round releases the room's lock and continues in the next turn.
+// frameInterval. If a round takes long, the room releases its lock and continues the round afterwards.
 type publisher struct {
 	waiting   []*guest            // viewers with a pending frame request, the longest waiting first
 	round     []*guest            // viewers of the current round that have no frame yet
@@ -65,9 +66,9 @@ func (h *Host) publish(r *room.Room, moving bool) (next time.Duration) {
 	return next
 }
 
-// beginRound moves the viewers whose frames are due into h.round, and returns the time until the frames of the other
-// viewers are due. If nothing has changed, a frame is due after stillInterval, because timers in the picture count
-// down.
+// beginRound starts a round of publishing. It moves each viewer whose frame is due into h.round, and returns the
+// time until the next of the other viewers is due. Even if nothing has changed, a frame is due after
+// stillInterval, because timers in the picture count down.
 func (h *Host) beginRound(r *room.Room, moving bool, now time.Time) (next time.Duration) {
 	if h.frames == nil {
 		h.frames = map[viewport][]byte{}

@@ -38,15 +38,14 @@ const (
 // MainCode is the code of the main room, which always exists.
 const MainCode = "main"
 
-// TabsGroup is the consumer group that a tab joins when it takes a seat, and TabsTopic
-// the topic that it reads.
+// TabsGroup is the consumer group that the consumers in browser tabs join. TabsTopic is the topic that they read.
 const (
 	TabsGroup = room.TabsGroup
 	TabsTopic = room.TabsTopic
 )
 
-// onlyRules is the broker setting that denies Kafka clients everything that no ACL allows. With this setting,
-// every room starts with ACLs for participants.
+// onlyRules is the broker setting that denies access by default: Kafka clients can do only what an ACL allows.
+// With this setting, every room starts with ACLs for participants.
 var onlyRules = protocol.ConfigEntry{Name: "allow.everyone.if.no.acl.found", Value: "false"}
 
 // WrongScript is the error for a room's initial script that fails.
@@ -89,8 +88,8 @@ func (rs *Rooms) checkScripts() error {
 	return nil
 }
 
-// startScript returns the script lines that the server runs first in every live room: the participants' ACLs, if
-// access is denied by default.
+// startScript returns the script lines that the server runs first in every live room. If access is denied by
+// default, these lines create the participants' ACLs.
 func (rs *Rooms) startScript() string {
 	if slices.Contains(rs.config, onlyRules) {
 		return script.ParticipantsRules
@@ -116,8 +115,9 @@ type Rooms struct {
 	opened atomic.Int64   // number of open rooms
 	wait   sync.WaitGroup // waits for the rooms' goroutines
 
-	sample sync.Mutex       // guards fresh
-	fresh  map[string]*Host // preview rooms for Picture, by initial script
+	sample sync.Mutex // guards the field fresh
+	// Rooms that the method Picture uses for previews, keyed by their initial script.
+	fresh map[string]*Host
 
 	opener atomic.Pointer[func(batches []byte) []byte]
 
@@ -162,11 +162,11 @@ func NewRoomsOf(config Config) (*Rooms, error) {
 // Limits returns the server's limits.
 func (rs *Rooms) Limits() *Limits { return &rs.limits }
 
-// Door returns the door that admits the guests of these rooms on all ports.
+// Door returns the admission control for these rooms. It enforces the limits on guests for all ports.
 func (rs *Rooms) Door() *door.Door { return rs.door }
 
-// OpenWith sets the function that decompresses record batches for viewers and seats, which have no codecs. The
-// function returns the batches either uncompressed or unchanged.
+// OpenWith sets the function that decompresses record batches for viewers and consumer tabs, which have no codecs
+// of their own. If the function cannot decompress the batches, it returns them unchanged.
 func (rs *Rooms) OpenWith(open func(batches []byte) []byte) { rs.opener.Store(&open) }
 
 func (rs *Rooms) open(batches []byte) []byte {
@@ -229,8 +229,8 @@ func (rs *Rooms) VisitBy(who *room.Visitor, code string) (*Host, error) {
 	return h, nil
 }
 
-// Picture calls look with a frame of a whole room, like Host.Picture. If the room is not open, it shows the room's
-// initial state and does not open the room. It returns the same errors as VisitBy.
+// Picture passes a frame of a whole room to the callback. If the room is not open, the frame shows the room's
+// initial state, and the room stays closed. Picture returns the same errors as VisitBy.
 func (rs *Rooms) Picture(who *room.Visitor, code string, cells uint16, look func(f *scene.Frame)) error {
 	code, err := ParseCode(code)
 	if err != nil {

@@ -24,8 +24,9 @@ func (h *Host) ScriptOf(who room.Visitor, lines string) (results []room.Result, 
 	return s.Results, err
 }
 
-// runScript runs a script or a class command, and then calls answer. If the command restarts the room, answer is
-// called before the room stops. Otherwise the presenter's page would report a lost connection.
+// runScript runs a script or a class command, and then calls the callback answer. If the command restarts the
+// room, the callback runs before the room stops. With the opposite order, the presenter's page would report a lost
+// connection.
 func (h *Host) runScript(who *room.Visitor, s *room.Script, answer func() error) error {
 	if order, ok := s.Order(classWord); ok {
 		said, err := h.runClassCommand(who, order)

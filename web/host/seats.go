@@ -14,8 +14,8 @@ import (
 // This file admits tabs to the seats of a room. A tab that gets no seat keeps its connection and waits. The room
 // sees its hello packet only when the tab is admitted.
 
-// ErrUnseated is the reason with which the room ends the session of a tab that has lost its seat. The page
-// reconnects and then waits for a seat.
+// ErrUnseated is the error that ends a tab's session when the tab loses its seat. The page then reconnects and
+// waits for a seat.
 var ErrUnseated = errors.New("this tab has lost its seat")
 
 // The reasons why a tab waits, as translatable text.
@@ -76,8 +76,9 @@ func (h *Host) takeSeat(r *room.Room, g *guest) (why string) {
 	return ""
 }
 
-// reclaimSeat frees a seat at a full address for a person who returns, and reports whether it did. It ends the
-// tab's own old connection, or else the session of the last person who came later.
+// reclaimSeat frees a seat for a returning person whose address has reached its seat limit, and reports whether it
+// did. It closes the same tab's old connection if one exists. Otherwise it disconnects the newest person at that
+// address, if that person is newer than the returning one.
 func (h *Host) reclaimSeat(r *room.Room, g *guest) bool {
 	p := g.person
 	if !p.belongs(time.Now()) {

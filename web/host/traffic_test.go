@@ -14,7 +14,8 @@ import (
 
 const busyProducer = "producer add p1 topic=orders rate=50/s keys=k1..k9"
 
-// TestViewerOfSmallRoom checks that a single viewer gets at most 25 % more bytes than each of 16 viewers.
+// TestViewerOfSmallRoom compares a room with one viewer and a room with 16 viewers. The single viewer must get at
+// most 25 % more bytes than each of the 16.
 func TestViewerOfSmallRoom(t *testing.T) {
 	perViewer := func(viewers int) (sent int) {
 		synctest.Test(t, func(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 )
 
 // TestLookingMakesNoRoom checks that a preview does not open a room, and that an unchanged room closes when its
-// last viewer leaves. Neither may use up the room limit.
+// last viewer leaves. So visitors who only look cannot use up the room limit.
 func TestLookingMakesNoRoom(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		limits := Usual

@@ -32,7 +32,7 @@ func (h *Host) checkMemory(r *room.Room) {
 		w.Retain()
 		holds = w.Weigh(budget)
 	}
-	// Discard the recording, because accepting new data is more important.
+	// Discard the room's recording to free memory, because accepting new data is more important.
 	if w.Full() && h.record.Size() > 0 {
 		h.record.Forget()
 		holds = w.Weigh(h.rooms.budget())
@@ -66,9 +66,9 @@ func (rs *Rooms) budget() int64 {
 	return rs.limits.RoomMemory
 }
 
-// unpack decompresses record batches for the parts of a room that have no codecs. If the room has used up its
-// decompression budget, it returns the batches unchanged. The decompressed size is known only afterwards, so a
-// batch can exceed the budget. The room then waits longer for the refill.
+// unpack decompresses record batches for the parts of a room that have no codecs. If the room has used up its rate
+// limit for decompression, unpack returns the batches unchanged. A batch can exceed the limit, because its
+// decompressed size is known only afterwards. The room must then wait longer before it can decompress again.
 func (h *Host) unpack(batches []byte) []byte {
 	if rate := int64(h.rooms.limits.Unpacked); h.unpacked.Refill(rate, rate) <= 0 {
 		return batches

@@ -27,11 +27,12 @@ import (
 // A batch is either appended or rejected as a whole. The response lists the records that caused a rejection.
 func init() { on(0, 3, 13, produce) }
 
-// keptLeast is the smallest batch that the engine stores without copying it, in bytes.
+// keptLeast is the minimum size, in bytes, of a batch that the engine stores without copying it.
 const keptLeast = 32 << 10
 
-// keptMostOf is the maximum number of large batches in a request whose buffer the engine keeps. The whole buffer
-// stays in memory as long as any of these batches is in a log.
+// keptMostOf limits when the engine keeps a request's buffer instead of copying the batches. The request can have
+// at most this many large batches. The limit exists because the whole buffer stays in memory as long as any of
+// these batches is in a log.
 const keptMostOf = 8
 
 // canKeepBuffer reports whether the large batches of a request almost fill its buffer. The engine can then keep
@@ -54,7 +55,8 @@ type produced struct {
 	early bool // rejected before log access, so the response has no log start offset
 }
 
-// checkProduce parses and validates the batches of a request, and appends the results to all in request order.
+// checkProduce parses and validates the batches of a request. It appends the results to the given slice, in
+// request order.
 func checkProduce(q *kmsg.ProduceRequest, all []produced) []produced {
 	for i := range q.Topics {
 		for j := range q.Topics[i].Partitions {
@@ -72,7 +74,8 @@ func checkRecords(records []byte, version int16) produced {
 	h, err := batch.Check(records)
 	switch {
 	case errors.Is(err, batch.ErrShort) && (len(records) <= atMagic || records[atMagic] <= 2):
-		return produced{code: protocol.InvalidRecord, why: err.Error(), early: true} // Kafka sees no batch in such short data
+		// The data is so short that Kafka would find no batch in it.
+		return produced{code: protocol.InvalidRecord, why: err.Error(), early: true}
 	case errors.Is(err, batch.ErrMagic) && isOldFormat(records):
 		return produced{code: protocol.InvalidRecord, why: err.Error(), early: true} // as in Kafka's ProduceRequest.validateRecords
 	case err != nil:
@@ -207,8 +210,8 @@ const (
 	oldLengthLeast = 14 // bytes of a format 0 record with a null key and value
 )
 
-// isOldFormat reports whether records begin like a record of message format 0 or 1.
-// The records must be longer than atMagic.
+// isOldFormat reports whether the data begins like a record of message format 0 or 1. The data must be long enough
+// to contain the magic byte at the index atMagic.
 func isOldFormat(records []byte) bool {
 	return records[atMagic] < 2 && int32(binary.BigEndian.Uint32(records[atLength:])) >= oldLengthLeast
 }

@@ -94,8 +94,9 @@ func (c *call) fetchCommand(e *engine.Engine, q *kmsg.FetchRequest, s *fetchSess
 	return cmd
 }
 
-// fetching holds the buffers that a connection reuses for its Fetch requests. An abandoned fetch can stay in the
-// engine for a while, but its connection has ended by then, so the buffers are not reused.
+// fetching holds the buffers that a connection reuses for its Fetch requests. An abandoned fetch can keep using
+// these buffers in the engine for a while. That is safe, because its connection has ended and sends no more
+// requests.
 type fetching struct {
 	command protocol.Fetch
 	reply   protocol.FetchReply

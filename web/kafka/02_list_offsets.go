@@ -111,8 +111,9 @@ func (c *call) listedOffset(topic protocol.TopicID, p *kmsg.ListOffsetsRequestTo
 	return a
 }
 
-// findInCompressedBatch updates r to the exact record that matches the timestamp, if the engine found a compressed
-// batch. The engine knows only the largest timestamp of such a batch.
+// findInCompressedBatch refines the reply r if the engine's search ended at a compressed batch. It finds the exact
+// record that matches the timestamp. The engine cannot do this, because it knows only the largest timestamp of
+// such a batch.
 func (c *call) findInCompressedBatch(topic protocol.TopicID, p *kmsg.ListOffsetsRequestTopicPartition, r *protocol.Reply) {
 	var found []byte
 	c.withEngine(func(e *engine.Engine) { found, _ = e.Read(topic, protocol.Partition(p.Partition), r.Offset, 1) })

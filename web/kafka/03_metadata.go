@@ -59,8 +59,8 @@ func metadata(c *call, q *kmsg.MetadataRequest, a *kmsg.MetadataResponse) {
 	}
 }
 
-// operations returns the bit set of operations that the client is authorized for on a resource. It returns
-// noOperations if asked is false.
+// operations returns a bit set of the operations that the client is allowed to perform on a resource. If the
+// client did not ask for them (first argument), it returns noOperations.
 func (c *call) operations(asked bool, resource, name string) (bits int32) {
 	if !asked {
 		return noOperations

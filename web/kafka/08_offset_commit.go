@@ -51,9 +51,9 @@ func commitOf(topic string, partition int32, offset int64, epoch int32, metadata
 	return protocol.CommitOffset{Topic: topic, Partition: protocol.Partition(partition), Offset: protocol.Offset(offset), LeaderEpoch: epoch, Metadata: text(metadata)}
 }
 
-// commit commits offsets and returns a function that yields their error codes. Call that function once for each
-// offset, in request order, with the offset's topic name. Offsets with an empty topic name are not committed. A
-// name is empty if the client sent none, or if byID is true and the topic id is unknown.
+// commit commits offsets and returns a function that returns their error codes. Call that function once for each
+// offset, in request order, and pass the offset's topic name. Offsets with an empty topic name are not committed.
+// The name is empty if the client sent no name, or if the client sent an unknown topic id (with byID).
 func (c *call) commit(cmd protocol.Command, offsets *[]protocol.CommitOffset, byID bool) func(topic string) int16 {
 	asked, nameless := len(*offsets), protocol.UnknownTopicOrPartition
 	if byID {
@@ -78,8 +78,8 @@ func (c *call) commit(cmd protocol.Command, offsets *[]protocol.CommitOffset, by
 	}
 }
 
-// codeAt returns the n-th error code of a reply. If the reply has no such entry, it returns whole, the reply's
-// top-level code.
+// codeAt returns the n-th error code of a reply. If the reply has no such entry, it returns the last argument,
+// which is the reply's top-level code.
 func codeAt(codes []protocol.Code, n int, whole protocol.Code) int16 {
 	if n < len(codes) {
 		return int16(codes[n])

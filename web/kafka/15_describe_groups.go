@@ -48,9 +48,9 @@ func (c *call) describedGroup(g *protocol.DescribedGroup) kmsg.DescribeGroupsRes
 	return out
 }
 
-// groupNotFoundMessage returns Kafka's message for GROUP_ID_NOT_FOUND: either the group does not exist, or it is
-// not of the given kind. The argument none is the start of the first message, which differs between APIs, such as
-// "Group" or "Consumer group".
+// groupNotFoundMessage returns Kafka's message for GROUP_ID_NOT_FOUND. The message says that the group does not
+// exist, or that it is not of the given kind. The first argument starts the message for a missing group. It
+// differs between APIs, such as "Group" or "Consumer group".
 func (c *call) groupNotFoundMessage(none, group, kind string) (why string) {
 	why = none + " " + group + " not found."
 	c.withEngine(func(e *engine.Engine) {

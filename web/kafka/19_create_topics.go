@@ -33,7 +33,7 @@ func createTopics(c *call, q *kmsg.CreateTopicsRequest, a *kmsg.CreateTopicsResp
 }
 
 // validateNewTopic does the checks that do not depend on the cluster's state, and returns a zero Reply if they
-// pass. times is how often the request lists the topic.
+// pass. The parameter times says how often the request lists the topic.
 func validateNewTopic(t *kmsg.CreateTopicsRequestTopic, times int) protocol.Reply {
 	byHand := len(t.ReplicaAssignment) > 0
 	switch {

@@ -29,8 +29,8 @@ func deleteTopics(c *call, q *kmsg.DeleteTopicsRequest, a *kmsg.DeleteTopicsResp
 	}
 }
 
-// deleteTopic deletes a topic and returns its entry for the response. If again is true, the request lists the
-// topic more than once, and it is rejected.
+// deleteTopic deletes a topic and returns its entry for the response. The last argument is true if the request
+// lists the topic more than once. The deletion is then rejected.
 func (c *call) deleteTopic(t *kmsg.DeleteTopicsRequestTopic, again bool) kmsg.DeleteTopicsResponseTopic {
 	out := kmsg.DeleteTopicsResponseTopic{Topic: t.Topic, TopicID: t.TopicID}
 	wrong := ""

@@ -63,5 +63,6 @@ func (c *call) enlist(cmd *protocol.AddPartitionsToTxn) func(n int) int16 {
 	return func(n int) int16 { return c.txnCode(protocol.Code(codeAt(codes, n, r.Code)), 24) }
 }
 
-// txnCode converts an error code to the code that this version of the API with the given key can return.
+// txnCode converts an error code for older clients. The result is a code that the request's API version supports.
+// The parameter key is the API key.
 func (c *call) txnCode(code protocol.Code, key int16) int16 { return int16(code.For(key, c.version)) }

@@ -16,7 +16,9 @@ func electLeaders(c *call, q *kmsg.ElectLeadersRequest, a *kmsg.ElectLeadersResp
 		cmd.Partitions = appendPartitions(cmd.Partitions, q.Topics[i].Topic, q.Topics[i].Partitions)
 	}
 	if q.Topics != nil && len(cmd.Partitions) == 0 {
-		return // no partitions requested; the engine would read an empty list as all
+		// The request names no partitions. Stop here, because the engine would read an empty list as "all
+		// partitions".
+		return
 	}
 	r := c.apply(cmd)
 	body, ok := r.Body.(*protocol.ElectLeadersReply)
@@ -27,7 +29,8 @@ func electLeaders(c *call, q *kmsg.ElectLeadersRequest, a *kmsg.ElectLeadersResp
 	for i := range body.Partitions {
 		p := &body.Partitions[i]
 		if q.Topics == nil && p.Code == protocol.ElectionNotNeeded {
-			continue // a request for all partitions omits those that need no election
+			// If the client asked for all partitions, the response omits the partitions that need no election.
+			continue
 		}
 		if n := len(a.Topics); n == 0 || a.Topics[n-1].Topic != p.Topic {
 			a.Topics = append(a.Topics, kmsg.ElectLeadersResponseTopic{Topic: p.Topic})

@@ -15,7 +15,9 @@ func listReassignments(c *call, q *kmsg.ListPartitionReassignmentsRequest, a *km
 		cmd.Partitions = appendPartitions(cmd.Partitions, q.Topics[i].Topic, q.Topics[i].Partitions)
 	}
 	if q.Topics != nil && len(cmd.Partitions) == 0 {
-		return // no partitions requested; the engine would read an empty list as all
+		// The request names no partitions. Stop here, because the engine would read an empty list as "all
+		// partitions".
+		return
 	}
 	r := c.apply(cmd)
 	a.ErrorCode, a.ErrorMessage = int16(r.Code), orNull(r.Reason)

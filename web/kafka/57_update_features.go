@@ -36,7 +36,7 @@ func updateFeatures(c *call, q *kmsg.UpdateFeaturesRequest, a *kmsg.UpdateFeatur
 }
 
 // featureUpdateError returns the message for a rejected feature update. It returns "" if the feature already has
-// the level, or if a valid change is only being validated.
+// the requested level. It also returns "" for a valid change in validate-only mode.
 func featureUpdateError(u *kmsg.UpdateFeaturesRequestFeatureUpdate, upgrade, validate bool) string {
 	invalid := fmt.Sprintf("Invalid update version %d for feature %s. ", u.MaxVersionLevel, u.Feature)
 	for _, f := range protocol.Features {

@@ -9,7 +9,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// matchMost limits the regular expression matching for one request. It counts steps, as estimated by Pattern.Work.
+// matchMost limits the work of regular expression matching for one request. The unit is matching steps, as
+// estimated by Pattern.Work.
 const matchMost = 200e6
 
 // ListTransactions is served in versions 0 to 2 (KIP-664). v1 can filter by duration (KIP-994). v2 can filter

@@ -9,8 +9,8 @@ import (
 )
 
 // DescribeTopicPartitions is served in version 0 (KIP-966). An empty topic list means all topics. A response has
-// at most 2000 partitions, or fewer if the client asks for fewer, and a cursor for the next page. Lists are never
-// null, because the Java client does not accept null.
+// at most 2000 partitions, and the client can ask for fewer. It also has a cursor for the next page. Lists are
+// never null, because the Java client does not accept null.
 func init() { on(75, 0, 0, describeTopicPartitions) }
 
 // describedMost is the maximum number of partitions in a response (Kafka's max.request.partition.size.limit).

@@ -80,7 +80,8 @@ func (c *call) foreignShares(q *kmsg.ShareFetchRequest) (topics []kmsg.ShareFetc
 		for _, p := range t.Partitions {
 			out := kmsg.NewShareFetchResponseTopicPartition()
 			out.Partition, out.ErrorCode, out.Records = p.Partition, int16(protocol.UnknownTopicID), []byte{}
-			out.CurrentLeader.LeaderID, out.CurrentLeader.LeaderEpoch = -1, -1 // no leader, as in leaderHints.of
+			// The value -1 means that the response names no leader.
+			out.CurrentLeader.LeaderID, out.CurrentLeader.LeaderEpoch = -1, -1
 			if len(p.AcknowledgementBatches) > 0 {
 				out.AcknowledgeErrorCode = out.ErrorCode
 			}

@@ -1,7 +1,7 @@
 package kafka
 
-// absent maps the key of each Kafka API that Partita does not serve to the reason. A request for such an API
-// closes the connection, as it does in Kafka. Clients avoid this by checking ApiVersions first.
+// absent lists the Kafka APIs that Partita does not serve. It maps each API key to the reason. A request for such
+// an API closes the connection, as it does in Kafka. Clients avoid this by checking ApiVersions first.
 //
 // For an API that is served, the comment at the top of its file lists the unsupported parts.
 var absent = map[int16]string{

@@ -9,8 +9,8 @@ import (
 )
 
 const (
-	// strangersMost is the maximum number of open connections that are not admitted yet, because they have sent no
-	// data or no password. See door.Lobby.
+	// strangersMost limits the number of open connections that are not admitted yet. A connection is admitted
+	// after it has sent data and, if required, a password. See door.Lobby.
 	strangersMost = 500
 	// quietLeast is how long a connection must be idle before a new connection can take its slot.
 	quietLeast = 10 * time.Second
@@ -116,8 +116,9 @@ func (s *Server) admit(c *conn) error {
 	return err
 }
 
-// longestIdle returns the admitted connection that has been idle longest, or nil if none has been idle for
-// quietLeast. If same is true, it considers only connections from the same address as c.
+// longestIdle returns the admitted connection that has been idle longest, or nil if no connection has been idle
+// for the duration quietLeast. If the parameter same is true, it considers only connections from the same address
+// as c.
 func (s *Server) longestIdle(c *conn, same bool) (quiet *conn) {
 	since := time.Now().Add(-quietLeast).UnixNano()
 	for other := range s.conns {

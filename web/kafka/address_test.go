@@ -12,8 +12,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 )
 
-// startForwarder starts a TCP forwarder, like the port mapping of a container, and returns its address. It
-// forwards connections to the address to(), which clients do not know.
+// startForwarder starts a TCP forwarder, like the port mapping of a container, and returns its address. The
+// function "to" returns the destination address, which clients do not know.
 func startForwarder(t *testing.T, to func() string) (addr string) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {

@@ -14,7 +14,7 @@ import (
 
 // This file is not built with the race detector, because sync.Pool then drops items at random.
 
-// serialTB hides the *testing.T from start, so that start does not make the test parallel.
+// serialTB wraps a *testing.T so that the helper function start cannot mark the test as parallel.
 type serialTB struct{ testing.TB }
 
 // epochAt is the byte offset of the session epoch in a version 11 Fetch request with a client id of three letters.

@@ -42,8 +42,9 @@ func init() {
 	})
 }
 
-// perfTest runs a Kafka perf-test tool and returns the duration computed from the rate in its last output line.
-// The producer tool prints the rate between the strings before and after. The consumer tool prints CSV columns.
+// perfTest runs a Kafka perf-test tool. It reads the rate from the tool's last output line, and returns the
+// resulting duration. For the producer tool, the parameters "before" and "after" are the strings around the rate.
+// The consumer tool prints CSV columns.
 func perfTest(t *testing.T, records int, before, after string, cmd *exec.Cmd) time.Duration {
 	t.Helper()
 	out, err := cmd.Output()

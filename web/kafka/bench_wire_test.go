@@ -47,7 +47,7 @@ func (s *benchServer) run(t *testing.T, by *benchClient, c benchCase) (f figures
 	return f
 }
 
-// median returns the median of one measurement over all runs. The function of selects the measurement.
+// median returns the median of one measurement over all runs. The function parameter "of" selects the measurement.
 func median(all []figures, of func(f *figures) float64) float64 {
 	list := make([]float64, len(all))
 	for i := range all {
@@ -170,7 +170,8 @@ func benchLatency(t *testing.T, servers []string, rounds int) {
 	}
 }
 
-// envNumber returns the number in an environment variable, or otherwise if the variable is unset or invalid.
+// envNumber returns the number in an environment variable. If the variable is unset or invalid, it returns the
+// given default.
 func envNumber(name string, otherwise float64) float64 {
 	if n, err := strconv.ParseFloat(os.Getenv(name), 64); err == nil {
 		return n

@@ -15,8 +15,8 @@ import (
 	"partita/web/host"
 )
 
-// fillWithName sets every string field of a request to name and every int8 field to kind. Each top-level list gets
-// as many equal elements as the parameter again says.
+// fillWithName sets every string field of a request to name and every int8 field to kind. It fills each top-level
+// list with identical elements. The parameter again is their number.
 func fillWithName(v reflect.Value, name string, kind int8, again int) {
 	switch v.Kind() {
 	case reflect.Struct:
@@ -45,8 +45,8 @@ func fillWithName(v reflect.Value, name string, kind int8, again int) {
 	}
 }
 
-// TestDoublesCostNothing checks that a request that names the same item 1,000 times gets at most 100 more response
-// bytes per duplicate. The test covers all registered APIs, including new ones.
+// TestDoublesCostNothing sends requests that name the same item 1,000 times. Each duplicate may add at most 100
+// bytes to the response. The test covers all registered APIs, including new ones.
 func TestDoublesCostNothing(t *testing.T) {
 	const times, eachMost = 1000, 100
 	told := map[int16]bool{}
@@ -129,8 +129,8 @@ func TestLargeAnswers(t *testing.T) {
 	}
 }
 
-// TestAnswersCountTogether checks that clients that request large responses and never read them share one memory
-// budget. Other clients still get their responses.
+// TestAnswersCountTogether lets several clients request large responses and never read them. It checks that these
+// clients share one memory budget, and that other clients still get their responses.
 func TestAnswersCountTogether(t *testing.T) {
 	limits := host.Usual
 	limits.AnswerMemory = 1 << 20

@@ -30,9 +30,9 @@ func (c *call) apply(cmd protocol.Command) protocol.Reply {
 	return c.applyAll(1, func(host.Desk, int) protocol.Command { return cmd })[0]
 }
 
-// applyAll submits up to n commands at the same instant and waits for all replies. If command returns nil, that
-// reply has token 0. In the reply to a Produce with acks=0, only the token is meaningful. The replies are valid
-// until the next call of apply or applyAll.
+// applyAll submits up to n commands at the same instant and waits for all replies. The function parameter command
+// builds each command. If it returns nil, the matching reply has token 0. In the reply to a Produce with acks=0,
+// only the token is meaningful. The replies are valid until the next call of apply or applyAll.
 func (c *call) applyAll(n int, command func(d host.Desk, i int) protocol.Command) []protocol.Reply {
 	delayed := false
 	for c.busy = true; c.busy && !c.gone && !c.full; {
@@ -68,7 +68,8 @@ func (c *call) applyAll(n int, command func(d host.Desk, i int) protocol.Command
 }
 
 // withDesk calls work with the room locked. A Produce or Fetch with few partitions takes the lock at once, because
-// its work is small and a queue would cost throughput. Any other request waits for its guest's turn.
+// its work is small and a queue would cost throughput. Any other request waits in a queue in which clients take
+// turns.
 func (c *call) withDesk(work func(d host.Desk)) error {
 	if c.request.response != nil && len(c.request.checked)+c.fetched <= fewPartitions {
 		return c.host.At(c.session, work)
@@ -152,7 +153,8 @@ func (c *call) endTrial() {
 	}
 }
 
-// withEngine calls at with the room locked, so that at sees a consistent state of the cluster.
+// withEngine calls the given function with the room locked, so that the function sees a consistent state of the
+// cluster.
 func (c *call) withEngine(at func(e *engine.Engine)) {
 	if !c.gone && c.withDesk(func(d host.Desk) { at(d.Engine()) }) != nil {
 		c.gone = true

@@ -96,7 +96,8 @@ func (c *call) whyNoChange(kind kmsg.ConfigResourceType, name string, code proto
 	return ""
 }
 
-// reason returns the error message for a response: why, or Kafka's default message for the code if why is empty.
+// reason returns the error message for a response. That is the parameter why or, if it is empty, Kafka's default
+// message for the code.
 func reason(code protocol.Code, why string) *string {
 	if why == "" {
 		why = defaultReasons[code]
@@ -113,8 +114,8 @@ var defaultReasons = map[protocol.Code]string{
 	protocol.EligibleLeadersNotAvailable: "Eligible topic partition leaders are not available.",
 }
 
-// entriesToReplace returns the given entries plus an Unset entry for every other setting that the resource
-// overrides. Applying the result replaces all overrides of the resource.
+// entriesToReplace returns the config changes that replace all overrides of a resource. The result has the given
+// entries, plus an Unset entry for every other current override.
 func (c *call) entriesToReplace(kind kmsg.ConfigResourceType, name string, given []protocol.ConfigEntry) ([]protocol.ConfigEntry, protocol.Code) {
 	now, code := c.settings(kind, name)
 	one := kind == kmsg.ConfigResourceTypeBroker && name != ""
@@ -128,8 +129,8 @@ func (c *call) entriesToReplace(kind kmsg.ConfigResourceType, name string, given
 	return given, code
 }
 
-// editList adds the comma-separated words to the list setting now, or removes them if subtract is true. It returns
-// the new value.
+// editList changes a setting whose value is a comma-separated list, and returns the new value. The parameter now
+// is the current value. editList adds the given words, or removes them if subtract is true.
 func editList(now string, words string, subtract bool) string {
 	var list []string
 	if now != "" {

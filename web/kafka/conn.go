@@ -25,9 +25,9 @@ type conn struct {
 	net    net.Conn
 	from   string // the client's address as Kafka shows it: /127.0.0.1
 
-	guest    door.Guest      // the sender in the door's budgets; used only by the answering goroutine
+	guest    door.Guest      // identifies the client for the server's limits; used only by the answering goroutine
 	account  *door.Account   // counts the memory of requests until they are answered
-	stranger *door.LobbyConn // counts the connection until it is admitted
+	stranger *door.LobbyConn // counts the connection as not yet admitted, until it is admitted
 
 	leave      func()       // frees the connection's slot in the server's limit; nil if it has no slot
 	lastReadAt atomic.Int64 // when reading of the latest request began, in Unix nanoseconds
@@ -42,7 +42,7 @@ type conn struct {
 	bare            atomic.Bool    // SASL tokens arrive without a Kafka request header
 	sasl            exchange       // the SASL authentication in progress, or nil
 	user            string         // the authenticated user; empty before authentication
-	super           bool           // the user is a presenter
+	super           bool           // the user is a super user, with the rights of a room's presenter
 	sentIdentity    clientIdentity // the user and client id last sent to the engine
 
 	disturbed atomic.Bool   // some client in the room is frozen or has a network fault
@@ -66,7 +66,7 @@ type conn struct {
 	first   protocol.Token // token of the first submitted command
 	replies []protocol.Reply
 	left    int  // number of replies still pending
-	waiting bool // the answering goroutine is blocked on signal
+	waiting bool // the answering goroutine is waiting on the channel signal
 	signal  chan struct{}
 }
 
@@ -120,7 +120,7 @@ func (c *conn) visitor() room.Visitor {
 	return who
 }
 
-// identify returns the guest for this connection with the given user.
+// identify returns the identity under which the server's limits count this connection when it has the given user.
 func (c *conn) identify(user string) door.Guest {
 	who := c.visitor()
 	who.Browser = user

@@ -10,8 +10,8 @@ import (
 // earlier request, so it allocates nothing. Unusual requests (a tagged field, an unexpected null, too few bytes)
 // are left to kmsg. FuzzDecode checks that both decoders agree.
 
-// decoder reads the fields of a request body in order. The first invalid or unusual field sets odd, and all later
-// reads return zero.
+// decoder reads the fields of a request body in order. The first invalid or unusual field sets the flag d.odd, and
+// all later reads return zero.
 type decoder struct {
 	b        []byte
 	counted  int // total number of array elements so far
@@ -70,8 +70,9 @@ func (d *decoder) compact() int {
 	return int(v) - 1
 }
 
-// count reads the length of an array whose elements have at least one byte each. It sets odd if the request has
-// more than elementsMost elements, because decoding them can take many times the request's size.
+// count reads the length of an array whose elements have at least one byte each. It sets the flag d.odd if the
+// request has more than elementsMost elements. Decoding that many elements can need far more memory than the
+// request's size.
 func (d *decoder) count() int {
 	n := 0
 	if d.flexible {

@@ -15,7 +15,7 @@ import (
 	"partita/engine/sim"
 )
 
-// finalState returns a text that describes the world's log end offsets, committed offsets and partition
+// finalState returns a text that describes a cluster's log end offsets, committed offsets and partition
 // assignments.
 func finalState(w *sim.World) string {
 	var all []string

@@ -169,7 +169,8 @@ func (s *fetchSession) update(q *kmsg.FetchRequest) {
 		}
 		s.parts = slices.DeleteFunc(s.parts, func(p fetchPart) bool { return gone[p.key()] })
 	}
-	// known indexes only the existing partitions, because a request does not list a partition twice.
+	// The map known holds only the partitions that the session had before this request. New partitions need no
+	// entry, because a request does not list a partition twice.
 	var known map[partKey]int
 	before := len(s.parts)
 	if before > fewParts && len(q.Topics) > 0 {

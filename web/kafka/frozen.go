@@ -9,8 +9,8 @@ import (
 	"partita/web/host"
 )
 
-// Disturbed is called when the frozen clients or the network faults in the room change. any reports whether some
-// client is still affected.
+// Disturbed is called when the frozen clients or the network faults in the room change. The parameter "any" is
+// true if some client is still affected.
 func (c *conn) Disturbed(any bool) {
 	c.disturbed.Store(any)
 	select {
@@ -19,9 +19,10 @@ func (c *conn) Disturbed(any bool) {
 	}
 }
 
-// applyNetworkFaults applies the client's simulated network faults to the request, or to its response if answer is
-// true. It blocks while the client is frozen or its link is cut, and later requests wait behind this one. A lost
-// request or response closes the connection, like a TCP timeout. The client then reconnects and can retry.
+// applyNetworkFaults applies the client's simulated network faults to the request. If the parameter answer is
+// true, it applies them to the response. It blocks while the client is frozen or its link is cut, and later
+// requests wait behind this one. A lost request or response closes the connection, like a TCP timeout. The client
+// then reconnects and can retry.
 func (c *call) applyNetworkFaults(answer bool) {
 	for c.disturbed.Load() && !c.gone {
 		fate := sim.Fate{}

@@ -47,7 +47,7 @@ func (p *testServer) membersShown() (list []string) {
 }
 
 // TestFreeze checks that a presenter can freeze a real Kafka client. Its session times out, other members take its
-// partitions, and it rejoins after a thaw. Another client with the same client id is not affected.
+// partitions, and it rejoins after it is unfrozen. Another client with the same client id is not affected.
 func TestFreeze(t *testing.T) {
 	p := start(t)
 	p.topic("cold partitions=4")
@@ -106,8 +106,8 @@ func (p *testServer) refusal(line string) string {
 	return results[0].Error
 }
 
-// TestFreezeEverything checks that freezing a member with a unique client id blocks all its requests, including
-// Produce, until it is thawed. Other clients can still connect and produce.
+// TestFreezeEverything freezes a member that has a unique client id. It checks that all requests of that client,
+// including Produce, are blocked until it is unfrozen. Other clients can still connect and produce.
 func TestFreezeEverything(t *testing.T) {
 	p := start(t)
 	p.topic("cold partitions=1")

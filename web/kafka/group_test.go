@@ -33,7 +33,7 @@ func (s *tab) Show([]byte) {}
 // End does nothing, because the session ends only with the test.
 func (s *tab) End(error) {}
 
-// tab starts a seat that joins group g and consumes a topic until the test ends.
+// tab starts a simulated browser tab that joins group g and consumes a topic until the test ends.
 func (p *testServer) tab(topic string) {
 	p.t.Helper()
 	seat, err := room.NewSeat("room=main\nname=tab-9\ntopics=" + topic + "\ngroup.id=g\npartition.assignment.strategy=range\nsession.timeout.ms=3000\nheartbeat.interval.ms=500")
@@ -119,8 +119,9 @@ func TestGroupOfMany(t *testing.T) {
 	groupOfMany(t, "another", func(p *testServer) (end func()) { return p.reader("another", "many").Close })
 }
 
-// groupOfMany checks that a tab, franz-go and the client started by begin share a group, and that the stage shows
-// all three. Each partition must have exactly one owner, also after the third client stops.
+// groupOfMany checks that three clients share a group: a browser tab, franz-go, and a client that the function
+// begin starts. The page must show all three. Each partition must have exactly one owner, also after the third
+// client stops.
 func groupOfMany(t *testing.T, name string, begin func(*testServer) (end func())) {
 	p := start(t)
 	p.topic("many partitions=6")

@@ -10,23 +10,24 @@ const (
 	// requestMost is the maximum size of a request, in bytes (socket.request.max.bytes).
 	requestMost = 100 << 20
 	// plainMost is the maximum size of any request other than Produce, in bytes. The limit is low because decoding
-	// can take many times the request's size.
+	// can need far more memory than the request's size.
 	plainMost = 2 << 20
 	// pieceMost is the maximum number of bytes read from a large request between two updates of its progress.
 	pieceMost = 128 << 10
-	// smallMost is the maximum size of a request before authentication, in bytes. Larger requests count against
-	// heldMost.
+	// smallMost is the maximum size of a request before authentication, in bytes. After authentication, larger
+	// requests are allowed, but count against the limit heldMost.
 	smallMost = 64 << 10
 	// heldMost is the maximum total size of one connection's unanswered large requests, in bytes. A single request
 	// can exceed it.
 	heldMost = 32 << 20
-	// fewPartitions is the largest number of partitions with which a Produce or Fetch does not wait for its turn.
+	// fewPartitions is the most partitions that a Produce or Fetch can have and still skip the room's request
+	// queue.
 	fewPartitions = 128
 	// aheadMost is how many requests a connection queues while an earlier request is being answered.
 	aheadMost = 8
-	// atOnceMost is the largest request whose buffer is allocated in full before the data arrives, in bytes. It
-	// fits a typical Produce with batches for several partitions. door.Budgets.RequestMemory limits the total of
-	// these buffers.
+	// atOnceMost is a request size in bytes. Up to this size, the whole buffer is allocated before the data
+	// arrives. The size is enough for a typical Produce with batches for several partitions.
+	// door.Budgets.RequestMemory limits the total of these buffers.
 	atOnceMost = 8 << 20
 	// firstBytes is the initial buffer size for a request above atOnceMost. The buffer starts small because the
 	// client may never send the announced bytes.

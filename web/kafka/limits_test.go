@@ -28,8 +28,8 @@ func pipe(t testing.TB, s *Server) (r *raw, ended chan struct{}) {
 	return &raw{t: t, Conn: ours}, ended
 }
 
-// waitForEnd waits until ended is closed, and fails the test after a timeout. what describes the connection in the
-// failure message.
+// waitForEnd waits until the channel ended is closed, and fails the test after a timeout. The parameter "what"
+// describes the connection in the failure message.
 func waitForEnd(t *testing.T, what string, ended chan struct{}) {
 	t.Helper()
 	select {

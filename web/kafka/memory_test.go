@@ -12,8 +12,8 @@ import (
 	"partita/web/host"
 )
 
-// pipesWithRequestMemory returns a server with the given budget in bytes, of which large requests can use three
-// quarters.
+// pipesWithRequestMemory returns a server with the given memory budget for requests, in bytes. Large requests can
+// use three quarters of the budget.
 func pipesWithRequestMemory(t *testing.T, bytes int64) *Server {
 	limits := host.Usual
 	limits.RequestMemory = bytes
@@ -109,8 +109,8 @@ func firstOf(two []chan struct{}) chan struct{} {
 	return any
 }
 
-// TestSmallRequestsCount checks that a small request counts while it waits, and that it does not keep the buffer of
-// an earlier large request.
+// TestSmallRequestsCount checks that a waiting small request counts against the memory limit. The request must not
+// keep the buffer of an earlier large request.
 func TestSmallRequestsCount(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s, _ := pipes(t)

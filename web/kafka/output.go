@@ -12,11 +12,12 @@ import (
 type output struct {
 	bytes   []byte
 	lent    []lent
-	size    int // total size of the slices in lent, in bytes
+	size    int // total size of the slices that are referenced instead of copied, in bytes
 	buffers net.Buffers
 }
 
-// lent is a byte slice that is written without being copied. It belongs at the position after in output.bytes.
+// lent is a byte slice that is written without being copied. The field "after" is the index in output.bytes at
+// which the slice is inserted.
 type lent struct {
 	after int
 	bytes []byte
@@ -50,7 +51,7 @@ func (o *output) writeTo(to net.Conn) (err error) {
 		}
 		all = append(all, o.bytes[from:])
 		o.buffers = all
-		_, err = all.WriteTo(to) // WriteTo consumes the slice all, so o.buffers keeps the original
+		_, err = all.WriteTo(to) // WriteTo empties its receiver, so the original slice is kept in o.buffers
 		clear(o.buffers)
 		clear(o.lent)
 	}
@@ -61,8 +62,8 @@ func (o *output) writeTo(to net.Conn) (err error) {
 	return err
 }
 
-// respond appends a response with its length and header. For a Fetch response, more holds additional record
-// batches for each partition, which follow the partition's RecordBatches.
+// respond appends a response with its length and header. For a Fetch response, the parameter "more" holds
+// additional record batches for each partition. They are written after the partition's RecordBatches.
 func (o *output) respond(correlation int32, a kmsg.Response, more [][][]byte) {
 	if f, ok := a.(*kmsg.FetchResponse); ok {
 		o.respondFetch(correlation, f, more)

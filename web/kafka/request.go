@@ -28,7 +28,8 @@ type request struct {
 	bare         bool       // the frame is a SASL token without a request header
 	kept         bool       // the engine may still reference part of frame
 	size         int        // the announced size in bytes
-	claimed      int        // the bytes that the connection's account counts: the size, or the capacity of a reused buffer
+	// The bytes charged to the connection's memory account: the request size, or the capacity of a reused buffer.
+	claimed int
 
 	// Reusable structs for a decoded Produce or Fetch request and its response.
 	produce         kmsg.ProduceRequest
@@ -87,9 +88,9 @@ func (q *request) recycle() {
 
 const apiVersionsKey = 18
 
-// read reads the q.size bytes that follow a request's length prefix. It allocates about room bytes at first and
-// grows the buffer as data arrives, because the client may never send the announced size. It claims the
-// memory from account first.
+// read reads the q.size bytes that follow a request's length prefix. The parameter room is the approximate initial
+// buffer size. The buffer grows as data arrives, because the client may never send the announced size. The memory
+// is charged to account before it is allocated.
 func (q *request) read(r *bufio.Reader, room int, account *door.Account, gone <-chan struct{}) error {
 	size, least, dst := q.size, 0, []byte(nil)
 	if key, err := r.Peek(min(2, size)); err == nil && size > 2 && key[0] == 0 && key[1] <= 1 {
@@ -120,8 +121,8 @@ func (q *request) read(r *bufio.Reader, room int, account *door.Account, gone <-
 	return nil
 }
 
-// parse parses the request header, and decodes the body of an ordinary Produce or Fetch. Other bodies can take
-// many times their size when decoded, so decodeBody decodes them later. An error closes the connection.
+// parse parses the request header, and decodes the body of an ordinary Produce or Fetch. Other bodies can need
+// much more memory when decoded, so decodeBody decodes them later. An error closes the connection.
 func (q *request) parse(names *names) error {
 	frame := q.frame
 	if len(frame) < 8 {

@@ -15,8 +15,8 @@ import (
 )
 
 // TestRoles checks that Kafka clients have the same roles as browser users. Super users are presenters. Other
-// users are participants, who can only produce, consume and describe. The room's notes name the user behind each
-// change.
+// users are participants, who can only produce, consume and describe. The room's event messages name the user who
+// made each change.
 func TestRoles(t *testing.T) {
 	p := startWith(t, 1, Config{Users: map[string]string{"main": "m", "main/ann": "a", "admin": "a"}},
 		protocol.ConfigEntry{Name: "authorizer.class.name", Value: "StandardAuthorizer"},

@@ -80,7 +80,7 @@ func (m scramMechanism) mac(key []byte, text string) []byte {
 
 // users stores the names and credentials of the users who can log in.
 type users struct {
-	pepper [32]byte // random key from which decoy derives the salts for unknown users
+	pepper [32]byte // random key for deriving the fake salts of unknown users
 
 	mu    sync.Mutex
 	plain map[string]string
@@ -160,7 +160,7 @@ func (u *users) set(name string, m scramMechanism, s *scramSecret) bool {
 	return had
 }
 
-// usersMost is the number of users with SCRAM credentials at which clients can no longer add users.
+// usersMost limits the number of users with SCRAM credentials. At this limit, clients can no longer add users.
 const usersMost = 1000
 
 // isFull reports whether adding credentials for name would exceed usersMost.

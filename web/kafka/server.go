@@ -27,9 +27,10 @@ type Config struct {
 	Room string       // the room that clients join; empty means the main room
 	Log  *slog.Logger // nil disables logging
 
-	// Advertised lists the broker addresses (host:port) that clients receive in metadata. It has one address for
-	// each broker, or only the first broker's, and then the others use the following ports. If it is empty,
-	// clients receive the host they connected to, which is wrong behind a port forwarder, a container or a proxy.
+	// Advertised lists the broker addresses (host:port) that clients receive in metadata. It has either one
+	// address per broker, or only the first broker's address. In the second case, the other brokers use the
+	// following ports. If the list is empty, clients receive the host they connected to, which is wrong behind a
+	// port forwarder, a container or a proxy.
 	Advertised []string
 
 	// Users maps user names to passwords for SASL PLAIN and SCRAM. The part of a name before the first slash
@@ -52,8 +53,8 @@ type Server struct {
 	strangers *door.Lobby // connections that are not admitted yet
 	limits    limits
 	users     *users // nil if clients do not authenticate
-	// accounts holds the credentials that the SCRAM admin APIs manage. It equals users if clients authenticate.
-	// Otherwise no login checks these credentials.
+	// accounts holds the credentials that the SCRAM admin APIs manage. If clients authenticate, it is the same
+	// object as the field users. Otherwise these credentials are stored but never checked.
 	accounts  *users
 	secrets   map[string]string
 	super     map[string]bool // the names of the users who are presenters

@@ -24,8 +24,8 @@ func (s *shareParts) add(topic [16]byte, partition int32, acks []protocol.ShareA
 // recordLimit is the ShareAcquireMode in which a fetch never acquires more than MaxRecords records.
 const recordLimit = 1
 
-// shareAck converts an acknowledgement to the engine's type. The type RENEW is valid only if the request sets
-// IsRenewAck (renews). Otherwise it becomes the invalid type -1.
+// shareAck converts an acknowledgement to the engine's type. The parameter renews is the request's IsRenewAck
+// flag. Without that flag, the type RENEW becomes the invalid type -1.
 func shareAck(first, last int64, types []int8, renews bool) protocol.ShareAck {
 	ack := protocol.ShareAck{First: protocol.Offset(first), Last: protocol.Offset(last)}
 	for _, t := range types {
@@ -52,9 +52,9 @@ type leaderHints struct {
 	brokers []int32 // ids of the leaders in the response, without duplicates
 }
 
-// of returns the leader id and leader epoch to send with a partition's error code. Both are -1 unless the code is
-// NOT_LEADER_OR_FOLLOWER and the partition has a leader. Apache Kafka sends 0 for other errors, but franz-go then
-// fetches from broker 0 until the partition's leader changes.
+// of returns the leader id and leader epoch to send with a partition's error code. It returns the real leader only
+// for NOT_LEADER_OR_FOLLOWER, if the partition has a leader. Otherwise both are -1. Apache Kafka sends 0 for other
+// errors, but franz-go then fetches from broker 0 until the partition's leader changes.
 func (h *leaderHints) of(topic protocol.TopicID, partition protocol.Partition, code protocol.Code) (leader, epoch int32) {
 	leader, epoch = -1, -1
 	if code != protocol.NotLeaderOrFollower {

@@ -18,8 +18,8 @@ import (
 // over reading. It queues further requests and detects when the client disconnects.
 type turns struct {
 	mu        sync.Mutex
-	free      sync.Cond  // signaled when ahead has room, memory is released, or the connection ends
-	ahead     []*request // requests that wait to be answered; empty unless answering is true
+	free      sync.Cond  // signaled when the queue has space, memory is released, or the connection ends
+	ahead     []*request // requests that wait to be answered; empty while no goroutine is answering
 	held      int        // total size of the large requests that are read or being read, in bytes
 	answering bool
 	over      bool

@@ -21,8 +21,8 @@ func topicOf(cluster string, uuid [16]byte) protocol.TopicID {
 	return id
 }
 
-// topicNames returns the names of the count topics in a request. If byID is true, it looks the names up by topic
-// id, and an unknown id gives "".
+// topicNames returns the names of the topics in a request; count is their number. If byID is true, it looks the
+// names up by topic id, and an unknown id gives "".
 func (c *call) topicNames(byID bool, count int, topic func(i int) (name string, id [16]byte)) []string {
 	names := make([]string, count)
 	for i := range names {

@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// particlePairs lists the pairs of Korean particles that are supported by particles in Go and by josa in
-// TypeScript.
+// particlePairs lists the supported pairs of Korean particles. Both the Go function particles and the TypeScript
+// function josa handle these pairs.
 var particlePairs = []string{"[이/가]", "[은/는]", "[을/를]", "[과/와]", "[으로/로]", "[이라/라]"}
 
 var particlePair = regexp.MustCompile(`\[[가-힣]*/[가-힣]*\]`)

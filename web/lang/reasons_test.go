@@ -47,11 +47,11 @@ func TestReasons(t *testing.T) {
 	}
 }
 
-// reasons returns the English templates that the why command uses in its answers. It finds them as string literals
-// in the Go source.
+// reasons returns the English templates that the "why" command uses in its answers. It finds them as string
+// literals in the Go source.
 func reasons(t *testing.T) (list []string) {
 	files, _ := filepath.Glob("../../engine/why/*.go")
-	files = append(files, "../watch/records.go") // this file builds answers in the same way as package why
+	files = append(files, "../watch/records.go") // this file builds answers in the same way as the package "why"
 	for _, file := range files {
 		if strings.HasSuffix(file, "_test.go") {
 			continue

@@ -14,10 +14,11 @@ import (
 const stringLiteral = `"(?:[^"\\\n]|\\.)*"`
 
 var (
-	// sayCall matches a call of say in TypeScript. Its group is the template, if that is a string literal.
+	// sayCall matches a call of the TypeScript translation function say(). Its capture group holds the first
+	// argument, if that is a string literal.
 	sayCall = regexp.MustCompile(`\bsay\(\s*(` + stringLiteral + `)?`)
-	// notText matches the strings that need no translation: paths of imports, names of properties, and the
-	// search's synonyms, of which each language has its own.
+	// notText matches the strings that need no translation: import paths, property names, and search synonyms.
+	// Each language has its own list of synonyms.
 	notText = regexp.MustCompile(`(?ms)from ` + stringLiteral + `|^\s*` + stringLiteral + `:|const synonyms = .*?;`)
 	// anyString matches a string literal or a template string.
 	anyString = regexp.MustCompile(stringLiteral + "|`[^`]*`")
@@ -25,11 +26,13 @@ var (
 	plainWord = regexp.MustCompile(`[^\w{.][A-Za-z][a-z]+`)
 	// properName matches the names that are the same in every language.
 	properName = regexp.MustCompile(`^"(Markdown|acks|range|roundrobin|(cooperative-)?sticky|kafka-[a-z-]+)"$`)
-	// textName matches the name of a text in the object that a file of web/ui/lang exports.
+	// textName matches a property name in the exported object of a file in web/ui/lang. Each property is one UI
+	// text.
 	textName = regexp.MustCompile(`(?m)^  (\w+):`)
 )
 
-// textFiles returns the source of each file in web/ui/lang that calls say, without comments, by file name.
+// textFiles returns the source of the files in web/ui/lang that call say(), with comments removed. The map key is
+// the file name.
 func textFiles(t *testing.T) map[string]string {
 	t.Helper()
 	paths, _ := filepath.Glob(ui + "/lang/*.ts")
@@ -49,7 +52,7 @@ func textFiles(t *testing.T) map[string]string {
 	return sources
 }
 
-// TestUITexts checks that the catalogues translate exactly the templates that TypeScript passes to say.
+// TestUITexts checks that the translation files have exactly the templates that TypeScript code passes to say().
 func TestUITexts(t *testing.T) {
 	keys := map[string]map[string]bool{"ko/ui.json": {}, "ko/embed.json": {}}
 	for name, source := range textFiles(t) {
@@ -71,7 +74,8 @@ func TestUITexts(t *testing.T) {
 	}
 }
 
-// TestUITextsUseSay checks that web/ui/lang has no English text outside a call of say.
+// TestUITextsUseSay checks that every English text in web/ui/lang is inside a call of the translation function
+// say().
 func TestUITextsUseSay(t *testing.T) {
 	for name, source := range textFiles(t) {
 		source = notText.ReplaceAllString(sayCall.ReplaceAllString(source, "say("), "")
@@ -83,7 +87,7 @@ func TestUITextsUseSay(t *testing.T) {
 	}
 }
 
-// TestUITextsAreShown checks that some script refers to each text of web/ui/lang by its name.
+// TestUITextsAreShown checks that each text in web/ui/lang is used: some TypeScript file must refer to it by name.
 func TestUITextsAreShown(t *testing.T) {
 	used := map[string]bool{}
 	reference := regexp.MustCompile(`(?:[."]|[{,] )(\w+)`)

@@ -15,7 +15,8 @@ import (
 var (
 	argument = regexp.MustCompile(`\{\d+\}`)
 	letter   = regexp.MustCompile(`[A-Za-z]`)
-	// englishWord does not match a unit such as ms, which is the same in Korean.
+	// englishWord matches a word of three or more letters. So it skips units such as ms, which are the same in
+	// Korean.
 	englishWord = regexp.MustCompile(`[A-Za-z]{3,}`)
 )
 

@@ -18,7 +18,7 @@ type rule struct {
 	example string // a text that the rule must reject
 }
 
-// slot matches a placeholder such as {0}, or a group of a regular expression such as $1.
+// slot matches a placeholder such as {0}, or a reference to a capture group such as $1.
 const slot = `(\{\d+\}|\$\d)`
 
 // terms forbids synonyms, so that each concept has only one Korean term.

@@ -93,8 +93,8 @@ func TestClassOf200(t *testing.T) {
 
 // heap returns the allocated heap bytes after a garbage collection.
 func heap() uint64 {
-	// A sync.Pool keeps unused objects through one collection. The number of pooled compressors
-	// depends on scheduling, and each takes 0.8 MB.
+	// Collect twice, because a sync.Pool keeps unused objects through one collection. Pooled compressors would
+	// distort the result: their number depends on scheduling, and each takes 0.8 MB.
 	runtime.GC()
 	runtime.GC()
 	var m runtime.MemStats

@@ -12,8 +12,8 @@ import (
 	"partita/web/host"
 )
 
-// TestUnfinishedFragments checks that the fragments of an unfinished packet count, and that their sender is
-// disconnected with a reason when another tab needs the memory.
+// TestUnfinishedFragments checks that the fragments of an unfinished packet count against the memory limit. When
+// another tab needs the memory, their sender must be disconnected with a reason.
 func TestUnfinishedFragments(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		limits := host.Usual

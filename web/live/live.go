@@ -32,7 +32,7 @@ type Room interface {
 	Close(s room.Session, polite bool)
 }
 
-// otherRoom is a room that host.Rooms does not manage, with the queue in which its guests' packets wait.
+// otherRoom is a room that host.Rooms does not manage. It has its own queue for the packets from its visitors.
 type otherRoom struct {
 	Room
 	queue *door.Queue
@@ -48,9 +48,9 @@ type Sockets struct {
 	named    sync.Map // maps the URL parameter "tab" to its *socket
 }
 
-// New returns a WebSocket handler for the rooms. It accepts sockets only from the server's own pages: the Origin
-// header must be absent, match the request's host, or equal public (the origin behind a proxy). Other requests get
-// status 403. The function who identifies the visitor of a request.
+// New returns a WebSocket handler for the rooms. It accepts sockets only from the server's own pages. The Origin
+// header must be absent, match the request's host, or equal the parameter public (the server's origin behind a
+// proxy). Other requests get status 403. The function parameter "who" identifies the visitor of a request.
 func New(rooms *host.Rooms, public string, who func(r *http.Request) room.Visitor) *Sockets {
 	return &Sockets{rooms: rooms, others: map[string]*otherRoom{}, who: who, upgrader: websocket.Upgrader{
 		HandshakeTimeout: handshakeTimeout,

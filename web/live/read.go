@@ -76,8 +76,9 @@ func (s *socket) openSession(l *Sockets, code string, who room.Visitor) (h Room,
 	return nil, 0, err
 }
 
-// readPackets passes packets to receive until the socket ends, and returns the read error. If receive returns an
-// error, the socket starts to close. After that, packets are discarded until the client's close frame arrives.
+// readPackets passes each packet to the function receive until the socket ends, and returns the read error. If
+// that function returns an error, the socket starts to close. After that, packets are discarded until the client's
+// close frame arrives.
 func (s *socket) readPackets(receive func(packet []byte) error) error {
 	handle := func(packet []byte) {
 		if err := receive(packet); err != nil {
@@ -113,9 +114,9 @@ func (s *socket) isClosing() bool {
 	return s.closing
 }
 
-// closedCleanly reports whether the client ended the session on purpose. That is true for the close codes 1001
-// (the user left the page), 1000 and 1005 (the page called close() with or without a code), and after a Goodbye
-// request. Any other end is treated as a crash of the client.
+// closedCleanly reports whether the client ended the session on purpose. That is true after a Goodbye request, and
+// for three close codes: 1001 (the user left the page), 1000 (the page called close() with a code) and 1005
+// (close() without a code). Any other end is treated as a crash of the client.
 func (s *socket) closedCleanly(err error) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()

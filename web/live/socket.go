@@ -120,7 +120,7 @@ func (s *socket) finishWrite() {
 	s.budgetShare.SetSize(len(s.out))
 }
 
-// End starts to close the socket, and sends why as the close reason.
+// End starts to close the socket, and sends the given error as the close reason.
 func (s *socket) End(why error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -185,7 +185,7 @@ func (s *socket) write() {
 		spare   []byte // the previously written buffer, kept for reuse
 		header  [maxHeaderSize]byte
 		parts   [3][]byte
-		buffers net.Buffers // the slice of parts that the next write sends
+		buffers net.Buffers // the byte slices that the next write sends
 		expires time.Time   // the current write deadline
 	)
 	for {

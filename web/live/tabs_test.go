@@ -18,7 +18,8 @@ import (
 	"partita/web/host"
 )
 
-// tab simulates a browser tab that is a consumer. It runs the engine's room.Seat over a real WebSocket.
+// tab simulates a browser tab that is a consumer. It runs the tab's consumer code (room.Seat) over a real
+// WebSocket.
 type tab struct {
 	client *socketClient
 	seat   *room.Seat
@@ -144,7 +145,7 @@ func (s *server) owners() string {
 	return strings.Join(parts, " ")
 }
 
-// waitForOwners waits until owners returns want. It returns how long it waited.
+// waitForOwners waits until the method owners returns the wanted text. It returns how long it waited.
 func (s *server) waitForOwners(want string) time.Duration {
 	s.t.Helper()
 	began, tick := time.Now(), time.NewTicker(10*time.Millisecond) // the clock is synctest's fake clock

@@ -21,8 +21,8 @@ type Cluster struct {
 }
 
 // Handler returns an HTTP handler that serves the metrics of the rooms and of the process (memory, goroutines and
-// file descriptors). If a room shows a real cluster, real returns the state of that cluster.
-// Otherwise real is nil.
+// file descriptors). The parameter real returns the state of the watched Kafka cluster. It is nil if no room
+// watches a real cluster.
 func Handler(rooms *host.Rooms, real func() Cluster) http.Handler {
 	r := prometheus.NewRegistry()
 	r.MustRegister(roomCollector{rooms, real}, collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))

@@ -23,7 +23,8 @@ type Code struct {
 	Says string   // the meaning of the error, in one or two sentences
 	Why  string
 	Do   string
-	// The script of a figure that shows the error. It is empty if no script can cause the error.
+	// Script is the script of an embedded simulation (a figure) that shows the error. It is empty if no script can
+	// cause the error.
 	Script  string
 	Buttons string // the figure's buttons, which cause or fix the error
 }
@@ -112,7 +113,7 @@ var inCode = regexp.MustCompile("`([^`]+)`")
 const anyServer = " --bootstrap-server localhost:9092"
 
 // words returns additional search keywords for the error: the settings and commands that its page mentions. It
-// removes anyServer, because a search for that flag would match every command.
+// removes the --bootstrap-server flag, because a search for that flag would match every command.
 func (c *Code) words() string {
 	var words []string
 	for _, m := range inCode.FindAllStringSubmatch(c.Why+c.Do, -1) {
@@ -129,8 +130,8 @@ const besides = ` target="_blank" rel="noopener"`
 
 var codeInText = regexp.MustCompile(`\b[A-Z]+(?:_[A-Z]+)+\b`)
 
-// explained returns html with each error name linked to the error's page, except for the error named but. A
-// single-file export has no error pages, so it gets no links.
+// explained returns html with each error name linked to the error's page. The parameter "but" names one error that
+// gets no link. A single-file export has no error pages, so it gets no links at all.
 func explained(ctx context.Context, html, but, attributes string) string {
 	return codeInText.ReplaceAllStringFunc(html, func(name string) string {
 		c := codeNamed(lang.English, name)
@@ -145,8 +146,7 @@ func explained(ctx context.Context, html, but, attributes string) string {
 	})
 }
 
-// facts returns a text with the error's number in the protocol, which also says whether clients retry
-// automatically.
+// facts returns a text that gives the error's number in the protocol and says whether clients retry automatically.
 func (c *Code) facts(l lang.Lang) string {
 	for code := protocol.Code(-1); code < 200; code++ {
 		if code.String() != c.Name {

@@ -161,8 +161,8 @@ var unexplained = map[string]string{
 	"TRANSACTION_COORDINATOR_FENCED": "one broker says it to another",
 }
 
-// TestEachCodeIsExplained checks that every error code that the engine uses has a page or is listed in
-// unexplained.
+// TestEachCodeIsExplained checks that each error code in the engine either has a page or is listed in the map
+// "unexplained".
 func TestEachCodeIsExplained(t *testing.T) {
 	used := map[string]bool{}
 	names := map[string]string{} // maps the name of a Go constant to Kafka's error name

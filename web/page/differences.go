@@ -9,9 +9,9 @@ import (
 // Absent is the value shown for a field that is missing from a response.
 const Absent = "(nothing)"
 
-// Difference is one observable difference between Partita and Apache Kafka. The page /differences and the referee
-// tests use the same table. The tests fail if a difference is not listed, or if a listed difference does not
-// occur.
+// Difference is one observable difference between Partita and Apache Kafka. The page /differences and the
+// comparison tests in package referee use the same table. The tests fail if a difference is not listed, or if a
+// listed difference does not occur.
 type Difference struct {
 	What  string // the test scenario, step and field; * matches any text
 	Kafka string // the value from Apache Kafka; * matches any text

@@ -20,7 +20,7 @@ type LearnView struct {
 	Chrome
 	Parts []LearnPart
 	Bad   []LearnEntry // lesson files with errors; their pages show the errors
-	// The total minutes of the five starter lessons, or 0 if the course lacks one of them.
+	// Monday is the total duration of the five starter lessons in minutes, or 0 if the course lacks one of them.
 	Monday int
 }
 
@@ -36,7 +36,7 @@ type LearnPart struct {
 
 // LearnEntry describes one lesson in lists and links.
 type LearnEntry struct {
-	// The lesson's number, counted from 1 across all parts. On-call nights are numbered separately.
+	// The lesson's number, counted from 1 across all parts. On-call exercises are numbered separately.
 	Number   int
 	Name     string
 	Question string
@@ -108,7 +108,7 @@ func wordsOf(l *lesson.Lesson) string {
 }
 
 // Lesson returns the view model of a lesson's page, or nil if the course has no lesson with that name. The
-// function played must run a script and call look with the final frame.
+// parameter "played" is a function that must run a script and pass the final frame to its callback.
 func Lesson(l lang.Lang, course *lesson.Course, name string, played func(script string, look func(*scene.Frame)) error) (*LessonView, error) {
 	all := Learn(l, course)
 	for p, part := range course.Parts {
@@ -153,7 +153,7 @@ func says(goal lesson.Line) string {
 	return sentence
 }
 
-// above returns a text without its last paragraph, as HTML. The function last returns that paragraph.
+// above returns a text without its last paragraph, as HTML. To get that paragraph, call last().
 func above(t lesson.Text) string {
 	before, _ := markdown.CutLastParagraph(t.Markdown)
 	return markdown.HTML(before)

@@ -31,7 +31,8 @@ type Chrome struct {
 	Addresses   []Address
 	Alone       bool   // true in a static export, where no server hosts the live room
 	Errors      string // names of the errors that have a page, so that scripts can link them
-	// The lessons that the header links to instead of the main navigation. It is nil outside lesson pages.
+	// Steps lists the lessons that the header links to. These links replace the main navigation. Steps is nil
+	// outside lesson pages.
 	Steps []LearnEntry
 	Step  int // the number of the current lesson
 }
@@ -58,7 +59,8 @@ func chrome(l lang.Lang, kind, entry, title, description string) Chrome {
 	if kind == "playground" || kind == "lesson" || kind == "seat" {
 		c.Engine, c.Worker = static.URL(engineOf(kind)), static.URL("worker.js")
 	}
-	// Lesson pages omit these links: they have no space for them, and have their own explanations.
+	// Only these pages link to the error pages and the article. Lesson pages have no space for the links, and have
+	// their own explanations.
 	if kind == "playground" || kind == "room" {
 		c.Errors = codeNames()
 		c.Addresses = append(c.Addresses, Address{"partita-error", Codes(l)[0].URL()}, Address{"partita-article", ArticlePath})
@@ -88,7 +90,7 @@ func (c *Chrome) ShareRoom() {
 	c.Addresses = append(c.Addresses, Address{"partita-tabs", static.URL("shared-worker.js")}, Address{"partita-tabs-wasm", static.URL("partita.wasm")})
 }
 
-// ofRoom returns c with the URLs of a live room and of its seat page added.
+// ofRoom returns c with two URLs added: a live room, and the page on which a tab joins that room as a consumer.
 func (c Chrome) ofRoom(code string) Chrome {
 	c.Addresses = append(c.Addresses, Address{"partita-room", "/room/" + code}, Address{"partita-seat", "/room/" + code + "/seat"})
 	return c
@@ -170,7 +172,8 @@ func (v *RoomView) ShareRoom() {
 	v.First.Sentence = v.Lang.Text("Take a seat: a new tab opens and joins as a consumer. Take another, and they share the work.")
 }
 
-// WithoutSeats removes the link to the seat page. Use it for a room in which tabs cannot be consumers.
+// WithoutSeats removes the link with which a tab joins as a consumer. Use it for a room in which tabs cannot be
+// consumers.
 func (v *RoomView) WithoutSeats() {
 	v.Addresses = slices.DeleteFunc(v.Addresses, func(a Address) bool { return a.Name == "partita-seat" })
 }
@@ -180,13 +183,14 @@ type SeatView struct {
 	Chrome
 	Code   string
 	Group  string
-	Topics string // the topics that the seat consumes, separated by commas
+	Topics string // the topics that the tab consumes, separated by commas
 	Others string // a sentence that says how many members the group has
 	Name   string // an unused name to suggest to the user; can be empty
 	First  First
 }
 
-// Seat returns the view model of a seat's page. The tab joins group as a consumer and reads topics.
+// Seat returns the view model of the page on which a tab acts as a consumer. The tab joins the given group and
+// reads the given topics.
 func Seat(l lang.Lang, code, group string, topics []string, frame *scene.Frame) SeatView {
 	return SeatView{
 		Chrome: chrome(l, "seat", "seat.js", l.Text("A seat in room {0} · Partita", code),

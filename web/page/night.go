@@ -11,13 +11,14 @@ import (
 type NightView struct {
 	Chrome
 	LearnEntry
-	Of    int         // the total number of nights in the course
-	Next  *LearnEntry // the next night, or nil for the last night
+	Of    int         // the total number of on-call exercises in the course
+	Next  *LearnEntry // the next exercise, or nil for the last one
 	Night *lesson.Night
 }
 
-// Night returns the view model of a night's page, or nil if the course has no night with that name. It runs the
-// night's start script with played, and returns an error if the script fails.
+// Night returns the view model of an on-call exercise's page, or nil if the course has no exercise with that name.
+// It runs the exercise's start script with the function parameter "played", and returns an error if the script
+// fails.
 func Night(l lang.Lang, course *lesson.Course, name string, played func(script string, look func(*scene.Frame)) error) (*NightView, error) {
 	var nights []LearnEntry
 	all := Learn(l, course)
@@ -41,6 +42,6 @@ func Night(l lang.Lang, course *lesson.Course, name string, played func(script s
 	return nil, nil
 }
 
-// Start returns the script that sets up the night's cluster. The script ends by pausing the clock and clearing the
-// history, so that the user cannot rewind into the setup.
+// Start returns the script that sets up the exercise's cluster. The script ends by pausing the clock and clearing
+// the history, so that the user cannot rewind into the setup.
 func (v *NightView) Start() string { return joined(v.Night.Start) + "\npause\nfork forget" }

@@ -16,12 +16,13 @@ import (
 	"partita/web/lang"
 )
 
-// keepsUpMs is the longest time that a record can wait unprocessed while its group still counts as keeping up.
+// keepsUpMs is a limit on how long a record waits to be processed. If a record waits longer, its group does not
+// count as keeping up.
 const keepsUpMs = 15_000
 
 // TestGroupsCatchUp crashes all consumers of each example cluster and restarts them after an outage. A group that
 // kept up before the outage must catch up. Otherwise the example would wrongly teach that Kafka does not recover.
-// A typical cause is a poll that takes longer than max.poll.interval.ms.
+// This test typically fails because a poll takes longer than max.poll.interval.ms.
 func TestGroupsCatchUp(t *testing.T) {
 	tried := 0
 	for name, text := range shownClusters(t) {
@@ -74,7 +75,7 @@ func TestOpeningRecovers(t *testing.T) {
 type busyGroup struct {
 	name      string
 	perMinute int64
-	commits   bool // false if a consumer commits only when a reader presses a button
+	commits   bool // false if a consumer commits only when the user presses a button
 }
 
 // keepsUp reports whether no record has waited longer than keepsUpMs, and the committed offsets are close to the
@@ -129,7 +130,7 @@ func outage(r *script.Runner, groups []busyGroup, ms protocol.Time) (behind []bu
 }
 
 // shownClusters returns the scripts of all example clusters in the product, by name. A lesson appears twice,
-// before and after its solution. A night appears only after its repair.
+// before and after its solution. An on-call exercise appears only after its repair.
 func shownClusters(t *testing.T) map[string]string {
 	all := map[string]string{"opening": script.Opening, "embed 1": firstFigure, "embed 2": secondFigure}
 	_, article := textOf(lang.English, "article")

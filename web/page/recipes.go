@@ -106,7 +106,7 @@ func Recipes(l lang.Lang) RecipesView {
 // fenced returns a script as a fenced Markdown code block.
 func fenced(script string) string { return "```partita\n" + script + "\n```" }
 
-// listening is example code that listens for the event that a goal was reached.
+// listening is example code that listens for the event "partita-goal", which fires when a goal is reached.
 const listening = `addEventListener("partita-goal", (event) => {
   console.log(event.target, event.detail.says);
 });`

@@ -10,8 +10,9 @@ import (
 	"partita/web/lang"
 )
 
-// Stage is the server-rendered picture of a frame, as SVG shapes. Each partition is a row of cells with the newest
-// record on the right, followed by the member that owns it. Lengths are pixels before the picture is scaled.
+// Stage is the server-rendered picture of a frame, as SVG shapes. Each partition is a row with one cell per
+// record, the newest on the right. The partition's owner is drawn to the right of the row. Lengths are pixels
+// before the picture is scaled.
 type Stage struct {
 	// CSS class, "wide" or "narrow". The window's width decides which stage is visible.
 	Look          string
@@ -46,8 +47,8 @@ var measures = [...]measure{
 // CellsMost is the maximum number of cells per partition in the server-rendered picture.
 const CellsMost = 23
 
-// rulerAll is the largest log end offset at which every cell is labelled with its offset. Longer logs label every
-// fifth cell.
+// rulerAll limits the offset labels. Up to this log end offset, every record cell is labelled with its offset. In
+// longer logs, only every fifth cell is labelled.
 const rulerAll = 10
 
 // groupsMost and partitionsMost limit the server-rendered picture. The animated stage shows all groups and
@@ -246,7 +247,7 @@ func token(name string) string { return "var(--" + name + ")" }
 
 func px(n int) string { return strconv.Itoa(n) }
 
-// clip shortens text to at most the given number of characters, ending in an ellipsis.
+// clip shortens text to at most the given number of characters. A shortened text ends in an ellipsis.
 func clip(text string, most int) string {
 	runes := []rune(text)
 	if len(runes) <= most {

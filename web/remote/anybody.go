@@ -18,15 +18,15 @@ const (
 // otherAfter is how long to wait for a response before the same request is also sent to another broker.
 const otherAfter = 300 * time.Millisecond
 
-// AskAny calls ask for a request that any broker can answer, and returns the first response. A broker may hang or
-// may have just stopped, so AskAny starts more attempts in parallel after a short delay. took is the duration of
-// the attempt that got the response.
+// AskAny sends a request that any broker can answer, and returns the first response. The function ask makes one
+// attempt. A broker may hang or may have just stopped, so AskAny starts more attempts in parallel after a short
+// delay. The result took is the duration of the successful attempt.
 func AskAny[T any](ctx context.Context, ask func(ctx context.Context) (T, error)) (answer T, took time.Duration, err error) {
 	return firstAnswer(ctx, anyMost, triesMost, func(ctx context.Context, _ int) (T, error) { return ask(ctx) })
 }
 
-// firstAnswer calls ask with i from 0 to tries-1, and returns the first success or authorization error. It starts
-// the next call when all earlier calls have failed, or after otherAfter.
+// firstAnswer calls the function ask with i from 0 to tries-1, and returns the first success or authorization
+// error. It starts the next call when all earlier calls have failed, or when the delay otherAfter has passed.
 func firstAnswer[T any](ctx context.Context, most time.Duration, tries int, ask func(ctx context.Context, i int) (T, error)) (answer T, took time.Duration, err error) {
 	ctx, cancel := context.WithTimeout(ctx, most)
 	defer cancel() // cancels the attempts that are still running

@@ -28,8 +28,8 @@ type Bench struct {
 	Acks       string
 	// how long to measure end-to-end latency at 1,000 records a second; 0 skips that phase
 	Latency time.Duration
-	// Tell is an optional progress callback. It is called periodically with the number of finished records in a
-	// phase, and with done == of when the phase ends.
+	// Tell is an optional progress callback. It is called periodically with the name of a phase, the number of
+	// finished records and the total number. When the phase ends, the two numbers are equal.
 	Tell func(stage string, done, of int)
 }
 
@@ -89,8 +89,8 @@ func (b Bench) row(what string, took time.Duration) []string {
 	return []string{what, fmt.Sprintf("%.0f", perSecond), fmt.Sprintf("%.1f", perSecond*float64(b.Size)/1e6)}
 }
 
-// benchTopic creates the topic if it does not exist. least is the minimum number of partitions to expect. remove
-// deletes the topic if benchTopic created it.
+// benchTopic creates the topic if it does not exist. The result least is the minimum number of partitions to
+// expect. The returned function deletes the topic if benchTopic created it.
 func (c *Cluster) benchTopic(ctx context.Context, b Bench) (least int, remove func() error, err error) {
 	made, err := c.admin.CreateTopics(ctx, b.Partitions, -1, nil, b.Topic)
 	if err != nil {

@@ -38,9 +38,9 @@ type Options struct {
 
 	Later bool     // Dial succeeds even if the cluster is not up yet
 	Only  Requests // allowed request types; nil allows all
-	Shown Shown    // which parts of records are visible; applies if Only is set
+	Shown Shown    // which parts of records are visible; applies only if the field Only is set
 
-	unreadable chan error // buffers one error about an invalid response; shared with seats
+	unreadable chan error // buffers one error about an invalid response; shared with the tabs' consumers
 }
 
 // Mechanisms are the SASL mechanisms that Options.Mechanism may name.
@@ -169,12 +169,13 @@ func (c *Cluster) Shown() *Shown { return &c.opts.Shown }
 // these errors appear only here.
 func (c *Cluster) Unreadable() <-chan error { return c.opts.unreadable }
 
-// EndWith makes all requests fail Timeout after ctx ends. The delay leaves time for final requests, such as a
-// commit. The limit is needed because the client library sends some requests that ignore their context, and a
-// broker can delay them for a long time.
+// EndWith limits how long requests can run after ctx ends: when Options.Timeout has passed, all requests fail. The
+// delay leaves time for final requests, such as a commit. The limit is needed because the client library sends
+// some requests that ignore their context, and a broker can delay them for a long time.
 func (c *Cluster) EndWith(ctx context.Context) { context.AfterFunc(ctx, c.abortSoon) }
 
-// Close closes the connection. Unsent records are lost. A group member has Timeout to leave its group.
+// Close closes the connection. Unsent records are lost. A group member gets at most Options.Timeout to leave its
+// group.
 func (c *Cluster) Close() {
 	c.abortSoon()
 	c.client.Close()
@@ -273,7 +274,8 @@ func explainCode(err error) error {
 	return err
 }
 
-// withMessage prefixes err with what, such as "topic orders", and appends the broker's error message, if any.
+// withMessage prefixes err with the name of its subject, such as "topic orders". It appends the broker's error
+// message, if any.
 func withMessage(what string, err error, message string) error {
 	err = explainCode(err)
 	if message != "" && !strings.Contains(err.Error(), message) {

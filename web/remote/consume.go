@@ -23,8 +23,8 @@ type ToolClients struct {
 	out io.Writer
 }
 
-// Clients returns the producers and consumers for one command line. A producer reads lines from in, and a consumer
-// writes records to out. Cancelling ctx stops them.
+// Clients returns the producers and consumers for one command line. A producer reads lines from the given reader,
+// and a consumer writes records to the given writer. Cancelling ctx stops them.
 func (c *Cluster) Clients(ctx context.Context, in io.Reader, out io.Writer) *ToolClients {
 	return &ToolClients{c, ctx, in, out}
 }
@@ -49,7 +49,8 @@ func (t *ToolClients) WriteRecord(text []byte) error {
 	})
 }
 
-// follower is a consumer that writes the records of one Consumption.
+// follower is a consumer that prints records, as described by a tools.Consumption. It is not a Kafka follower
+// replica.
 type follower struct {
 	*tools.Consumption
 	c          *Cluster
@@ -65,7 +66,7 @@ func (t *ToolClients) Follow(s *tools.Consumption) (written int, err error) {
 	if f.c, err = t.dial(f.options()); err != nil {
 		return 0, err
 	}
-	defer f.c.Close() // a member of a share group releases its other records and leaves
+	defer f.c.Close() // a share group member releases its unwritten records and leaves
 	member := s.Group != "" && s.Ack == 0
 	if member && s.IdleMs > 0 {
 		f.c.waitUntilJoined(t.ctx)
@@ -130,7 +131,7 @@ func (f *follower) commit(ctx context.Context, client *kgo.Client) error {
 	return client.CommitMarkedOffsets(ctx)
 }
 
-// pollSize returns the number of records to poll next. It is 0 when Most records are written.
+// pollSize returns the number of records to poll next. It is 0 once the limit f.Most is reached.
 func (f *follower) pollSize() int {
 	if f.Most > 0 {
 		return min(pollMost, f.Most-int(f.written.Load()))
@@ -163,8 +164,8 @@ func (f *follower) copyRecords(ctx context.Context) error {
 	}
 }
 
-// runUntilUnreadable calls do with a context that is cancelled by the first invalid response, and then returns the
-// error for that response. Without this, the client library would retry forever.
+// runUntilUnreadable calls the function do, and cancels its context at the first invalid response from a broker.
+// It then returns the error for that response. Without this, the client library would retry forever.
 func (c *Cluster) runUntilUnreadable(ctx context.Context, do func(ctx context.Context) error) error {
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)

@@ -93,7 +93,8 @@ func (r Requests) checkAllowed(kind requestKind) error {
 
 type dialer = func(ctx context.Context, network, address string) (net.Conn, error)
 
-// gatedDialer returns a dialer that wraps each connection from dial in a gate.
+// gatedDialer wraps the given dialer, so that each new connection is a gate, which filters requests and validates
+// responses.
 func (o *Options) gatedDialer(dial dialer) dialer {
 	return func(ctx context.Context, network, address string) (net.Conn, error) {
 		conn, err := dial(ctx, network, address)

@@ -16,8 +16,8 @@ import (
 	"partita/web/shape"
 )
 
-// fetchVersion is the newest Fetch version whose responses contain topic names. Masks are matched by topic name,
-// and later versions have only topic ids (KIP-516).
+// fetchVersion is the newest Fetch version whose responses contain topic names. Later versions have only topic ids
+// (KIP-516). The rules that hide record fields (masks) need the topic name.
 const fetchVersion = 12
 
 const (
@@ -34,9 +34,9 @@ const (
 // ErrUnreadable is wrapped by the error for a response that is malformed or has impossible values.
 var ErrUnreadable = errors.New("a broker sent an invalid answer")
 
-// answers is the receiving side of a gate. Each response is read completely and validated (gate_check.go). An
-// invalid response ends the connection. The hidden parts of records are removed before other code reads them, so
-// they cannot leak into a frame, a packet or the log.
+// answers is the receiving side of a gate (a checked broker connection). Each response is read completely and
+// validated (gate_check.go). An invalid response ends the connection. The hidden parts of records are removed
+// before other code reads them, so they cannot leak to a browser or into the server's log.
 type answers struct {
 	shown      *Shown       // which parts of records are visible; nil means all
 	unreadable chan<- error // receives errors about invalid responses, unless it is full
@@ -158,8 +158,8 @@ func (g *gate) rewriteResponse(a kmsg.Response) (changed bool) {
 	return changed
 }
 
-// decodeAnswer decodes a response from b, the bytes after the correlation id. body is b without the rest of the
-// header.
+// decodeAnswer decodes a response. b holds the bytes after the correlation id. The result body is the part of b
+// after the response header.
 func decodeAnswer(kind requestKind, b []byte) (a kmsg.Response, body []byte, err error) {
 	a, body = kind.key.Response(), b
 	a.SetVersion(kind.version)

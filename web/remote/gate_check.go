@@ -156,7 +156,8 @@ func checkMetadata(a *kmsg.MetadataResponse) error {
 }
 
 // checkBatches validates the headers of record batches. It stops without an error at an incomplete or malformed
-// batch: brokers truncate the last batch, and every reader rejects a wrong length or format itself.
+// batch. This is safe because brokers may truncate the last batch, and all code that reads batches rejects a wrong
+// length or format.
 func checkBatches(batches []byte) error {
 	for h := (batch.Header{}); h.Read(batches) == nil; batches = batches[h.Size():] {
 		if h.BaseOffset < 0 || h.BaseOffset > offsetMost || h.Count < 0 || int64(h.Count) > int64(h.LastOffsetDelta)+1 {

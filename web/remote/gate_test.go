@@ -18,8 +18,8 @@ func request(key kmsg.Key, size int) []byte {
 	return append(b, bytes.Repeat([]byte{7}, size)...)
 }
 
-// TestGate checks that allowed requests arrive unchanged and that no byte of a forbidden request arrives, however
-// the requests are split into writes.
+// TestGate checks that allowed requests arrive unchanged and that no byte of a forbidden request arrives. This
+// must hold for every way of splitting the requests into writes.
 func TestGate(t *testing.T) {
 	t.Parallel()
 	allowed := append(request(kmsg.Metadata, 40), request(kmsg.ListOffsets, 8)...)

@@ -58,7 +58,7 @@ type seenMember struct {
 }
 
 // Import writes a script that recreates the cluster's brokers, topics, groups and members, scaled down to the
-// limits of a world. Comments in the script list everything that is left out.
+// limits of the simulator. Comments in the script list everything that is left out.
 func (c *Cluster) Import(ctx context.Context, out io.Writer, im Import) error {
 	for _, pattern := range slices.Concat(im.Topics, im.Groups) {
 		if _, err := path.Match(pattern, ""); err != nil {
@@ -80,8 +80,8 @@ func matchesAny(patterns []string, name string) bool {
 	})
 }
 
-// readSnapshot reads the state of the cluster. A partition, group or broker that cannot be read adds a note and is
-// not an error.
+// readSnapshot reads the state of the cluster. An unreadable partition, group or broker is not an error: the
+// snapshot only lists it as unreadable.
 func (c *Cluster) readSnapshot(ctx context.Context, im Import) (*picture, error) {
 	cluster := c.ForTools(ctx)
 	admin, err := tools.NewAdmin(cluster)
@@ -124,8 +124,8 @@ func (p *picture) addDownBrokers() {
 	slices.Sort(p.down)
 }
 
-// checkVisible reports whether err is nil. Otherwise it notes that what could not be read, so that the user does
-// not assume that it does not exist.
+// checkVisible reports whether err is nil. Otherwise it lists the item named by the parameter "what" as
+// unreadable. Without that entry, the user would assume that the item does not exist.
 func (p *picture) checkVisible(what string, err error) bool {
 	if err != nil {
 		p.hidden = append(p.hidden, fmt.Sprintf("%s: %v", what, err))
@@ -157,8 +157,8 @@ func (p *picture) readTopics(admin *tools.Admin, patterns []string) error {
 	return err
 }
 
-// measure records the start and end offset of each partition, and each topic's growth rate over the duration
-// watch.
+// measure records the start and end offset of each partition, and each topic's growth rate. The parameter watch is
+// how long it measures the growth.
 func (p *picture) measure(ctx context.Context, admin *tools.Admin, watch time.Duration) {
 	var parts []protocol.TopicPartition
 	for _, t := range p.topics {

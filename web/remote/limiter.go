@@ -15,18 +15,19 @@ type Limiter struct {
 	shared   *Limiter
 
 	turn chan struct{} // semaphore: callers wait in the order of their arrival
-	next time.Time     // earliest time of the next request; guarded by turn
+	next time.Time     // earliest time of the next request; guarded by the semaphore turn
 }
 
-// NewLimiter returns a limiter for perSecond requests a second, and for burst requests at once after a pause. Each
-// request must also pass shared, which may be nil. A limiter takes at most one place in the queue of shared, so a
-// visitor with many requests cannot displace the other visitors.
+// NewLimiter returns a limiter that allows perSecond requests a second. After a pause, it allows a burst of the
+// given size. Each request must also pass the parent limiter "shared", which may be nil. A limiter has at most one
+// request waiting in its parent, so a visitor with many requests cannot displace the other visitors.
 func NewLimiter(perSecond, burst int, shared *Limiter) *Limiter {
 	interval := time.Second / time.Duration(perSecond)
 	return &Limiter{interval: interval, credit: time.Duration(burst-1) * interval, shared: shared, turn: make(chan struct{}, 1)}
 }
 
-// Wait blocks until one request may be sent, or returns the error of ctx. A cancelled call uses none of the rate.
+// Wait blocks until one request may be sent, or returns the error of ctx. A cancelled call does not count against
+// the rate.
 func (l *Limiter) Wait(ctx context.Context) error {
 	if l == nil {
 		return nil
@@ -56,7 +57,7 @@ func (l *Limiter) Wait(ctx context.Context) error {
 	return nil
 }
 
-// cacheFor is how long a Cached keeps a result.
+// cacheFor is how long the type Cached keeps a result.
 const cacheFor = time.Second
 
 // Cached shares one answer of the cluster among all visitors, so that more visitors add no requests. The zero
@@ -68,8 +69,8 @@ type Cached[T any] struct {
 	value   atomic.Pointer[T] // the last value that was loaded without an error
 }
 
-// Get returns the cached value or error. It first calls load if that result is older than a second. Other callers
-// wait for load, so load must have a timeout of its own and must not end with the caller's context.
+// Get returns the cached value or error. If that result is older than a second, it first calls the function load.
+// Other callers wait for that call too. So load must have its own timeout, and must not use the caller's context.
 func (c *Cached[T]) Get(load func() (T, error)) (value T, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

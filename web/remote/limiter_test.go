@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// flood starts goroutines that pass l as often as possible until ctx ends. It returns the number of passes so far.
+// flood starts goroutines that call l.Wait in a loop until ctx ends. It returns a counter of the successful calls.
 func flood(ctx context.Context, l *Limiter, goroutines int) *atomic.Int64 {
 	var passed atomic.Int64
 	for range goroutines {
@@ -41,7 +41,8 @@ func TestLimiter(t *testing.T) {
 	})
 }
 
-// TestCancelledWaitsAreFree checks that a guest cannot use up the shared rate by asking and disconnecting.
+// TestCancelledWaitsAreFree checks that a visitor cannot use up the shared rate by sending requests and then
+// disconnecting.
 func TestCancelledWaitsAreFree(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		shared := NewLimiter(1, 1, nil)

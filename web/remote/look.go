@@ -48,7 +48,7 @@ type Metadata struct {
 }
 
 // Metadata fetches metadata for the named topics. If names is nil, it fetches all topics, which can be slow for
-// thousands of topics. took is the response time of the broker that answered.
+// thousands of topics. The result took is the response time of the broker that answered.
 func (c *Cluster) Metadata(ctx context.Context, names []string) (m Metadata, took time.Duration, err error) {
 	return askAnyBroker(ctx, c, func(ctx context.Context, to kmsg.Requestor) (Metadata, error) { return metadata(ctx, to, names) })
 }
@@ -148,8 +148,9 @@ var (
 	OwnLogEnd     = Place{at: -1, own: true} // not supported by Redpanda
 )
 
-// Offsets asks a broker for the offset at place in each partition. A partition that fails has the offset Unknown
-// and an entry in errs. If the whole request fails, every partition has its error.
+// Offsets asks a broker for one offset in each partition. The parameter place selects which offset. A partition
+// that fails has the offset Unknown and an entry in errs. If the whole request fails, every partition gets that
+// error.
 func (c *Cluster) Offsets(ctx context.Context, broker int32, place Place, parts []protocol.TopicPartition) (offsets []int64, errs []error) {
 	offsets, errs, err := listOffsets(ctx, c.client.Broker(int(broker)), place, parts)
 	if err != nil {

@@ -16,8 +16,8 @@ type Filtered struct{ Topics, Groups bool }
 // Filtered finds out whether the user is allowed to see all topics and all groups.
 //
 // ListGroups returns all groups to a user with Describe on the cluster (KIP-231). Topics have no such rule, so
-// Filtered lets the broker's authorizer decide: it requests the metadata of the name "*", which only a wildcard ACL
-// covers, and of one name for each topic ACL, because any of these ACLs can exclude the user.
+// Filtered tests the broker's authorizer with a Metadata request. It asks for the name "*", which only a wildcard
+// ACL covers. It also asks for one name per topic ACL, because any of these ACLs can exclude the user.
 func (c *Cluster) Filtered(ctx context.Context) (Filtered, error) {
 	lists, _, err := askAnyBroker(ctx, c, func(ctx context.Context, to kmsg.Requestor) (h Filtered, err error) {
 		describesCluster, err := mayDescribeCluster(ctx, to)

@@ -8,8 +8,8 @@ import (
 	"sync"
 )
 
-// Panic is a recovered panic. A worker goroutine passes it to the goroutine that waits for the worker, which
-// panics again with it. So one Try around a task covers all goroutines of that task.
+// Panic is a recovered panic. A worker goroutine passes it to the waiting goroutine, and that goroutine panics
+// again with the same value. So one call of Try around a task covers all goroutines of that task.
 type Panic struct {
 	Value any
 	Place string // the file and line that panicked
@@ -19,7 +19,7 @@ type Panic struct {
 // Error returns a message for users, without the stack trace.
 func (p *Panic) Error() string { return fmt.Sprintf("an internal error at %s: %v", p.Place, p.Value) }
 
-// Try calls do and recovers from a panic in it. It returns the panic, or nil.
+// Try calls the given function and recovers from a panic in it. It returns the panic, or nil.
 func Try(do func()) (p *Panic) {
 	defer func() {
 		value := recover()

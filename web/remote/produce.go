@@ -18,7 +18,7 @@ import (
 // lineMost is the maximum length of an input line, in bytes.
 const lineMost = 16 << 20
 
-// Production adds the options that only "partita produce" has to those of Kafka's console producer.
+// Production holds the options of Kafka's console producer, plus the options that only "partita produce" has.
 type Production struct {
 	tools.Production
 	Key         *string  // the key of every record, unless KeySeparator is set
@@ -85,7 +85,7 @@ var codecs = map[string]kgo.CompressionCodec{
 	"lz4": kgo.Lz4Compression(), "zstd": kgo.ZstdCompression(),
 }
 
-// Produce sends each line of in as a record and waits for the acknowledgements. It returns the number of
+// Produce sends each line of the input as a record and waits for the acknowledgements. It returns the number of
 // acknowledged records.
 func (c *Cluster) Produce(ctx context.Context, in io.Reader, p Production) (sent int, err error) {
 	headers, err := p.headers()
@@ -182,8 +182,8 @@ func (a *acknowledgements) wait(c *Cluster, err error) (int, error) {
 	return a.acked, err
 }
 
-// checkPartition returns an error if the topic has no partition part; -1 always passes. A missing topic also
-// passes, because the broker may auto-create it.
+// checkPartition returns an error if the topic does not have the given partition. Partition -1 is always accepted.
+// A missing topic is accepted too, because the broker may auto-create it.
 func (c *Cluster) checkPartition(ctx context.Context, topic string, part int32) error {
 	if part < 0 {
 		return nil

@@ -15,9 +15,10 @@ type From struct {
 	Offset int64
 }
 
-// Read fetches record batches from the partitions' leader, without waiting for new records. It reads up to most
-// bytes per partition, unless a single batch is larger. batches has one entry per partition, nil if nothing
-// arrived. If Options.Only is set, the batches are complete, uncompressed, and stripped of their hidden parts.
+// Read fetches record batches from the partitions' leader, without waiting for new records. The parameter most
+// limits the bytes per partition, but a single batch can be larger. The result has one entry per partition, nil if
+// nothing arrived. If Options.Only is set, the batches are complete, uncompressed, and stripped of their hidden
+// parts.
 func (c *Cluster) Read(ctx context.Context, broker int32, parts []From, most int32) (batches [][]byte, err error) {
 	q := kmsg.NewPtrFetchRequest()
 	q.ReplicaID, q.MaxBytes, q.SessionEpoch = Unknown, most*int32(len(parts)), Unknown

@@ -15,23 +15,24 @@ import (
 	"partita/engine/protocol"
 )
 
-// SeatMark is the suffix of every seat's client id. It shows other users of the cluster that a member belongs to
-// Partita.
+// SeatMark is the suffix of the client id of every tab's consumer. It shows other users of the cluster that a
+// member belongs to Partita.
 const SeatMark = "@partita"
 
-// Seat is the consumer of a real cluster that acts for one browser tab. The tab sends the same engine commands as in
-// a simulation. The real coordinator manages the membership, and evicts a tab that stops sending heartbeats.
+// Seat is the consumer of a real cluster that acts for one browser tab. The tab sends the same engine commands as
+// in a simulation. The real coordinator manages the membership, and evicts a tab that stops sending heartbeats.
 //
-// A tab belongs to a guest, so Seat never forwards a command. It writes each request itself, and chooses the broker,
+// A tab is not trusted, so Seat never forwards a command. It builds each request itself, and chooses the broker,
 // names, ids, sizes and timeouts. It takes only numbers and choices from the command, such as an offset or an
-// assignor. No reply depends on a topic outside the scope, so a tab cannot tell whether such a topic exists.
+// assignor. No reply depends on a topic outside the allowed topics (SeatScope), so a tab cannot tell whether such
+// a topic exists.
 type Seat struct {
 	scope  *SeatScope
 	member *Member
 	client *kgo.Client
 
 	mu      sync.Mutex // a tab's commands run concurrently
-	brokers []int32    // broker ids; a broker's number is its index here plus 1
+	brokers []int32    // real broker ids; the tab knows each broker by its index here plus 1
 	fetches int        // number of Fetch requests so far
 }
 
@@ -40,8 +41,8 @@ type seatTopic struct {
 	id   [16]byte
 }
 
-// Seat creates the connection for a member, with the tab's name in the client id. It waits if too many seats were
-// created lately.
+// Seat creates the connection for a member, with the tab's name in the client id. It waits if too many such
+// connections were created recently.
 func (sc *SeatScope) Seat(ctx context.Context, name string, member *Member) (*Seat, error) {
 	if err := sc.arrivals.Wait(ctx); err != nil {
 		return nil, err
@@ -159,10 +160,12 @@ func (s *Seat) brokerNumbers(ids []int32) (list []int32) {
 	return list
 }
 
-// unknownNamesMost is how many names a Metadata command may have in addition to the topics of the scope.
+// unknownNamesMost limits the topic names in a tab's Metadata command. The command may have this many names in
+// addition to the allowed topics.
 const unknownNamesMost = 100
 
-// metadata answers from the layout that all seats share. Every topic outside the scope gets the same error.
+// metadata answers a tab's Metadata command from the metadata cache that all tabs share. Every topic that tabs are
+// not allowed to read gets the same error.
 func (s *Seat) metadata(c *protocol.Metadata, r *protocol.Reply) error {
 	names := c.Names
 	if c.All {
@@ -209,7 +212,7 @@ func (s *Seat) topicMetadata(number protocol.TopicID, t *Topic) protocol.TopicMe
 	return topic
 }
 
-// coordinator answers with the coordinator that all seats share.
+// coordinator answers a tab's FindCoordinator command from the cache that all tabs share.
 func (s *Seat) coordinator(c *protocol.FindCoordinator, r *protocol.Reply) error {
 	if c.Key != s.scope.group || c.Transactional {
 		return kerr.GroupAuthorizationFailed

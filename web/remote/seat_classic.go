@@ -12,8 +12,9 @@ import (
 	"partita/engine/protocol"
 )
 
-// This file implements a seat's classic group protocol. If the member becomes the group leader, the server assigns
-// the partitions. A guest must neither see the subscriptions of other members nor choose their partitions.
+// This file implements the classic group protocol for a tab's consumer. If the member becomes the group leader,
+// the server assigns the partitions. The tab is not trusted, so it must neither see the subscriptions of other
+// members nor choose their partitions.
 
 const consumerProtocol = "consumer"
 
@@ -65,8 +66,9 @@ func (s *Seat) join(ctx context.Context, c *protocol.JoinGroup, r *protocol.Repl
 	return nil
 }
 
-// subscriptions writes a subscription for each assignor that the tab names. A subscription has only topics of the
-// scope. It claims only partitions that the member was given, because sticky assignors trust these claims.
+// subscriptions builds a subscription for each assignor that the tab names. A subscription has only the allowed
+// topics. It lists as owned only partitions that were really assigned to the member, because sticky assignors
+// trust that list.
 func (s *Seat) subscriptions(wishes []protocol.JoinProtocol, state memberState) (list []kmsg.JoinGroupRequestProtocol, err error) {
 	for _, wish := range wishes {
 		assignor, known := assign.Named(wish.Name)
@@ -87,7 +89,7 @@ func (s *Seat) subscriptions(wishes []protocol.JoinProtocol, state memberState) 
 	return list, nil
 }
 
-// commonPartitions returns the partitions of given that also occur in claimed.
+// commonPartitions returns the partitions that occur in both lists.
 func commonPartitions(given, claimed []assign.TopicPartitions) (common []assign.TopicPartitions) {
 	for _, topic := range given {
 		i := slices.IndexFunc(claimed, func(c assign.TopicPartitions) bool { return c.Topic == topic.Topic })
@@ -138,7 +140,8 @@ func (s *Seat) sync(ctx context.Context, c *protocol.SyncGroup, r *protocol.Repl
 	if a.ErrorCode != 0 {
 		return kerr.ErrorForCode(a.ErrorCode)
 	}
-	// The group leader can be an application, which can put any topic and any user data into the assignment.
+	// Filter the assignment. The group leader can be an external application, which can put any topic and any user
+	// data into it.
 	received, err := assign.ParseAssignment(a.MemberAssignment)
 	if err != nil {
 		return kerr.InconsistentGroupProtocol
@@ -150,7 +153,7 @@ func (s *Seat) sync(ctx context.Context, c *protocol.SyncGroup, r *protocol.Repl
 }
 
 // assignPartitions runs the group's assignor if the member is the group leader. Other members can subscribe to
-// topics outside the scope, so it fetches the metadata of all subscribed topics.
+// topics that tabs are not allowed to read, so it fetches the metadata of all subscribed topics.
 func (s *Seat) assignPartitions(ctx context.Context, state memberState) (list []kmsg.SyncGroupRequestGroupAssignment, err error) {
 	if state.followers == nil {
 		return nil, nil

@@ -13,8 +13,9 @@ import (
 	"partita/engine/protocol"
 )
 
-// Limits of a member's timeouts, in milliseconds. The upper limits are the defaults of a seat (room.NewSeat). A tab
-// can only shorten a timeout, because the whole group waits for a member with a long timeout.
+// Limits of a member's timeouts, in milliseconds. The upper limits are the defaults of a tab's consumer
+// (room.NewSeat). A tab can only shorten a timeout, because the whole group waits for a member with a long
+// timeout.
 const (
 	timeoutLeastMs  = 6_000 // Kafka's default of group.min.session.timeout.ms
 	sessionMostMs   = 10_000
@@ -24,8 +25,8 @@ const (
 func sessionTimeout(wanted int32) int32   { return min(max(wanted, timeoutLeastMs), sessionMostMs) }
 func rebalanceTimeout(wanted int32) int32 { return min(max(wanted, timeoutLeastMs), rebalanceMostMs) }
 
-// Member is the one place that a tab has in the group, together with the tab's request rates. It outlives the tab's
-// connections. When the tab joins with a new consumer, its old member leaves first.
+// Member holds a tab's group membership and its rate limits. A tab has at most one member in the group: when the
+// tab joins with a new consumer, its old member leaves first. A Member outlives the tab's connections.
 type Member struct {
 	instance              string // the group.instance.id if the tab wants to be a static member
 	groupLimit, readLimit *Limiter
@@ -46,7 +47,7 @@ type memberState struct {
 	generation int32           // the generation of the last JoinGroup response
 	followers  []assign.Member // all members, if this member is the group leader and must assign partitions
 	given      []assign.TopicPartitions
-	givenAt    int32 // the generation of given
+	givenAt    int32 // the generation of the assignment in the field given
 }
 
 // NewMember returns the member for a new tab. The member has not joined yet.
@@ -87,8 +88,8 @@ func (m *Member) instanceID(state memberState) *string {
 	return &m.instance
 }
 
-// lockIdentity waits until no other request can create a member. The caller must call unlockIdentity after a
-// success.
+// lockIdentity takes the lock for requests that can create a member. If it returns nil, the caller must call
+// unlockIdentity.
 func (m *Member) lockIdentity(ctx context.Context) error {
 	select {
 	case m.changing <- struct{}{}:
@@ -100,7 +101,7 @@ func (m *Member) lockIdentity(ctx context.Context) error {
 
 func (m *Member) unlockIdentity() { <-m.changing }
 
-// ownMember returns the member's state if a command names the scope's group and the tab's own member id. The error
+// ownMember returns the member's state if a command names the allowed group and the tab's own member id. The error
 // for another id is UNKNOWN_MEMBER_ID, which makes a consumer join again.
 func (s *Seat) ownMember(group, id string) (memberState, error) {
 	state := s.member.current()
@@ -113,9 +114,9 @@ func (s *Seat) ownMember(group, id string) (memberState, error) {
 	return state, nil
 }
 
-// makeWayFor removes the tab's old member before a new member joins. A static member stays if the new member is
-// static too, because the coordinator then replaces it without a rebalance (KIP-345). The caller has locked the
-// identity.
+// makeWayFor removes the tab's old member before a new member joins. If both members are static, the old member is
+// not removed, because the coordinator then replaces it without a rebalance (KIP-345). The caller must have called
+// lockIdentity.
 func (s *Seat) makeWayFor(ctx context.Context, next memberState) error {
 	if old := s.member.current(); old.static && next.static && old.modern == next.modern {
 		return nil
@@ -123,7 +124,8 @@ func (s *Seat) makeWayFor(ctx context.Context, next memberState) error {
 	return s.removeMember(ctx, "the tab has started a new consumer")
 }
 
-// removeMember removes the tab's member from the group, if the tab has a member. The caller has locked the identity.
+// removeMember removes the tab's member from the group, if the tab has a member. The caller must have called
+// lockIdentity.
 func (s *Seat) removeMember(ctx context.Context, reason string) error {
 	state := s.member.current()
 	if state.id == "" && !state.static {
@@ -134,7 +136,7 @@ func (s *Seat) removeMember(ctx context.Context, reason string) error {
 		Members: []kmsg.LeaveGroupRequestMember{{MemberID: state.id, InstanceID: instance, Reason: &reason}}}
 	if state.modern {
 		q = &kmsg.ConsumerGroupHeartbeatRequest{Group: s.scope.group, MemberID: state.id, InstanceID: instance, MemberEpoch: leaveEpoch, RebalanceTimeoutMillis: Unknown}
-	} else if state.static { // name only the instance: a lost response may have replaced the member id
+	} else if state.static { // send only the instance id: after a lost response, the member id may be outdated
 		q.(*kmsg.LeaveGroupRequest).Members[0].MemberID = ""
 	}
 	answer, err := s.askCoordinator(ctx, q)

@@ -11,7 +11,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// This file implements a seat's consumer group protocol (KIP-848), where one request joins, heartbeats and leaves.
+// This file implements the KIP-848 group protocol for a tab's consumer. One request type is used to join, to send
+// heartbeats and to leave.
 
 // Member epochs with a special meaning.
 const (
@@ -55,7 +56,7 @@ func (s *Seat) joinConsumerGroup(ctx context.Context, c *protocol.ConsumerGroupH
 		return err
 	}
 	old := s.member.current()
-	s.member.set(next) // before the request, because the member can join although the response is lost
+	s.member.set(next) // store it first: the join can succeed even if the response is lost
 	err := s.sendGroupHeartbeat(ctx, c, next, r)
 	if r.Code != protocol.None {
 		s.member.set(old)
@@ -95,8 +96,8 @@ func (s *Seat) sendGroupHeartbeat(ctx context.Context, c *protocol.ConsumerGroup
 	return nil
 }
 
-// ownedPartitions returns the existing partitions of the scope that occur in claimed. The result is never nil,
-// because null means "unchanged" in a heartbeat.
+// ownedPartitions filters the partitions that a tab claims to own. It keeps only existing partitions of the
+// allowed topics. The result is never nil, because null means "unchanged" in a heartbeat.
 func ownedPartitions(layout Metadata, claimed []protocol.OwnedTopic) []kmsg.ConsumerGroupHeartbeatRequestTopic {
 	owned := []kmsg.ConsumerGroupHeartbeatRequestTopic{}
 	for i, topic := range layout.Topics {
@@ -112,9 +113,9 @@ func ownedPartitions(layout Metadata, claimed []protocol.OwnedTopic) []kmsg.Cons
 	return owned
 }
 
-// assignedTopics converts an assignment for the tab. The member subscribes only to topics of the scope, so an
-// unknown id means that a topic was created after the layout was loaded. The error makes the tab send a full
-// heartbeat, and the coordinator then sends the assignment again.
+// assignedTopics converts an assignment for the tab. It returns an error for an unknown topic id. The member
+// subscribes only to allowed topics, so such a topic was created after the metadata was cached. The error makes
+// the tab send a full heartbeat, and the coordinator then sends the assignment again.
 func assignedTopics(layout Metadata, topics []kmsg.ConsumerGroupHeartbeatResponseAssignmentTopic) (list []protocol.OwnedTopic, err error) {
 	for _, t := range topics {
 		number := topicWithID(layout, t.TopicID)

@@ -9,9 +9,9 @@ import (
 	"partita/engine/protocol"
 )
 
-// This file writes a seat's requests for committed offsets, log offsets and records.
+// This file builds the requests of a tab's consumer for committed offsets, log offsets and records.
 
-// Settings of every Fetch request of a seat.
+// Settings of every Fetch request of a tab's consumer.
 const (
 	fetchMost   = 128 << 10 // bytes in one response; a broker always returns the first batch
 	fetchWaitMs = 500
@@ -81,7 +81,7 @@ func (s *Seat) commit(ctx context.Context, c *protocol.OffsetCommit, r *protocol
 	state, err := s.ownMember(c.Group, c.Member)
 	if err != nil {
 		return err
-	} else if c.Generation < 0 { // Kafka would accept this commit from any client while the group is empty
+	} else if c.Generation < 0 { // reject it: in an empty group, Kafka would accept it from any client
 		return kerr.IllegalGeneration
 	}
 	sel, err := s.scope.selectPartitions(len(c.Offsets), func(i int) (protocol.TopicID, protocol.Partition) {
@@ -97,7 +97,7 @@ func (s *Seat) commit(ctx context.Context, c *protocol.OffsetCommit, r *protocol
 		if o.Offset < 0 || o.Offset > offsetMost {
 			return kerr.InvalidRequest
 		}
-		if o.LeaderEpoch < 0 || o.LeaderEpoch > at.Partitions[at.index].Epoch { // the next consumer would wait for a future epoch
+		if o.LeaderEpoch < 0 || o.LeaderEpoch > at.Partitions[at.index].Epoch { // a future epoch would make the next consumer wait for that epoch
 			o.LeaderEpoch = Unknown
 		}
 		p := kmsg.NewOffsetCommitRequestTopicPartition()
@@ -140,8 +140,8 @@ type offsetLookup struct {
 	body protocol.FoundOffsetsReply
 }
 
-// newOffsetLookup returns a lookup for parts, or an error if the seat may not read one of them. Each partition has
-// the code UnknownServerError until its result is set.
+// newOffsetLookup returns a lookup for the given partitions, or an error if the tab is not allowed to read one of
+// them. Each partition has the code UnknownServerError until its result is set.
 func (s *Seat) newOffsetLookup(parts []protocol.AskedPart) (*offsetLookup, error) {
 	sel, err := s.scope.selectPartitions(len(parts), func(i int) (protocol.TopicID, protocol.Partition) { return parts[i].Topic, parts[i].Partition })
 	if err != nil {

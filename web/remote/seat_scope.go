@@ -10,9 +10,9 @@ import (
 	"partita/engine/protocol"
 )
 
-// Rates of the requests that seats cause, per second. Each rate allows a burst of two seconds. Group requests and
-// reads are counted separately, so that fetches cannot delay a heartbeat. With 200 busy tabs, a request waits for
-// about 0.8 s, which is far below the session timeout.
+// Rate limits for the requests of the tabs' consumers, per second. Each limit allows a burst of two seconds' worth
+// of requests. Group requests and reads are counted separately, so that fetches cannot delay a heartbeat. With 200
+// busy tabs, a request waits for about 0.8 s, which is far below the session timeout.
 const (
 	tabGroupRate = 10
 	tabReadRate  = 20
@@ -20,26 +20,27 @@ const (
 	allReadRate  = 250
 )
 
-// A new seat opens connections and logs in, so new seats have a rate too. The burst is enough for a whole class.
+// Rate limit for creating a tab's consumer, because each new consumer opens connections and logs in. The burst is
+// enough for all students of a class to join at once.
 const (
 	arrivalRate  = 20
 	arrivalBurst = 200
 )
 
-// SeatScope is the part of a cluster that seats may use: one group and a list of topics. It holds the state that
-// all seats share.
+// SeatScope is the part of a cluster that the tabs' consumers (seats) may use: one group and a list of topics. It
+// holds the state that all seats share.
 type SeatScope struct {
 	cluster *Cluster
 	group   string
-	topics  []string // a topic's number is its index here plus 1
+	topics  []string // the allowed topics; tabs know each topic by its index here plus 1
 
 	arrivals, groupLimit, readLimit *Limiter
 
-	layout      Cached[Metadata] // Topics is parallel to topics
+	layout      Cached[Metadata] // cached metadata of the allowed topics, in the same order
 	coordinator Cached[int32]
 }
 
-// SeatScope returns the scope for seats that read the given topics in the given group.
+// SeatScope returns a scope that allows the tabs' consumers to read the given topics in the given group.
 func (c *Cluster) SeatScope(group string, topics []string) *SeatScope {
 	return &SeatScope{
 		cluster: c, group: group, topics: slices.Compact(slices.Sorted(slices.Values(topics))),
@@ -78,7 +79,7 @@ func (sc *SeatScope) loadCoordinator() (int32, error) {
 	return id, err
 }
 
-// number returns the number of a topic, or 0 if the topic is outside the scope.
+// number returns the number by which tabs know a topic, or 0 if the topic is not allowed.
 func (sc *SeatScope) number(name string) protocol.TopicID {
 	return protocol.TopicID(slices.Index(sc.topics, name) + 1)
 }
@@ -101,8 +102,9 @@ type selection struct {
 	layout    Metadata
 }
 
-// selectPartitions checks the n partitions of a command, which at returns. All of them must be in the scope, must
-// exist, and must differ. So the topics of the scope bound the size of every request.
+// selectPartitions validates the n partitions of a command. The function "at" returns partition i. Each partition
+// must belong to an allowed topic, must exist, and must appear only once. So the allowed topics limit the size of
+// every request.
 func (sc *SeatScope) selectPartitions(n int, at func(i int) (protocol.TopicID, protocol.Partition)) (*selection, error) {
 	if n == 0 { // an OffsetFetch without partitions would ask for all topics
 		return nil, kerr.InvalidRequest
@@ -138,7 +140,7 @@ func (sel *selection) position(topic string, id [16]byte, partition int32) (i in
 	return i, ok
 }
 
-// topicWithID returns the number of the topic with the given id, or 0 if the topic is outside the scope.
+// topicWithID returns the number by which tabs know the topic with the given id, or 0 if the topic is not allowed.
 func topicWithID(layout Metadata, id [16]byte) protocol.TopicID {
 	return protocol.TopicID(slices.IndexFunc(layout.Topics, func(t Topic) bool { return t.ID == id }) + 1)
 }

@@ -16,8 +16,8 @@ import (
 )
 
 // Shown defines which parts of a cluster's records the server's visitors can see. The zero value hides everything.
-// It applies to every record that arrives on a connection with Options.Only set, whichever code requested the
-// record (gate_answer.go).
+// If Options.Only is set, the connection itself applies these rules to every arriving record (gate_answer.go). So
+// no caller can bypass them.
 type Shown struct {
 	Keys   bool
 	Values bool // show values and headers
@@ -75,8 +75,9 @@ func (s *Shown) ShowsAll(topic string) bool {
 }
 
 // filterBatches returns a partition's record batches, decompressed and with the hidden parts removed. Offsets,
-// timestamps and transactions are preserved. It stops when the byte budget *left is used up, or at an unreadable
-// batch, which could contain hidden data. It returns an error only if the first batch is unreadable.
+// timestamps and transactions are preserved. It stops when the byte budget *left is used up. It also stops at an
+// unreadable batch, because that batch could contain hidden data. It returns an error only if the first batch is
+// unreadable.
 func (s *Shown) filterBatches(topic string, batches []byte, left *int) (shown []byte, err error) {
 	whole, fields := s.ShowsAll(topic), s.maskedFields(topic)
 	for len(batches) > 0 && *left > 0 {
@@ -99,7 +100,8 @@ func (s *Shown) filterBatches(topic string, batches []byte, left *int) (shown []
 	return shown, nil
 }
 
-// appendBatch appends the batch from to dst, with its hidden parts removed.
+// appendBatch appends a copy of a batch to dst, with its hidden parts removed. The parameter "from" is the
+// original batch.
 func (s *Shown) appendBatch(dst, from []byte, whole bool, fields [][]string) ([]byte, error) {
 	if s.Open != nil {
 		from = s.Open(from)
@@ -177,9 +179,9 @@ func mask(value []byte, fields [][]string) []byte {
 	return bytes.TrimSpace(out.Bytes())
 }
 
-// hide replaces the field at a path with Hidden, also in each element of an array along the path. Programs read
-// JSON differently, so a name can also be a path (see followName). A scalar where an object is expected is also
-// hidden, because it may contain the field (for example, JSON in a string).
+// hide replaces the JSON field at a path with the placeholder Hidden. If the path passes through an array, it does
+// so in every element. A JSON key can itself be a path, such as "customer.email" (see followName). A scalar in
+// place of an expected object is hidden too, because it may contain the field, for example as JSON in a string.
 func hide(doc any, field []string) any {
 	if len(field) == 0 {
 		return Hidden
@@ -195,7 +197,8 @@ func hide(doc any, field []string) any {
 	case map[string]any:
 		for name, value := range in {
 			_, isObject := value.(map[string]any)
-			// An object under a name such as "0" is an element of an array that was written as an object.
+			// Also descend into an object under a numeric key such as "0". Some programs write arrays in this
+			// form.
 			if rest, ok := followName(name, field); ok && (len(rest) < len(field) || isObject) {
 				in[name] = hide(value, rest)
 			}
@@ -205,9 +208,9 @@ func hide(doc any, field []string) any {
 	return Hidden
 }
 
-// followName returns the part of a field's path that lies below a JSON name. The rest is empty if the name begins
-// with the whole path, as "customer.email" does with customer. ok is false if the name leads to another field. The
-// comparison ignores case and array indexes.
+// followName matches a JSON key against the path of a masked field, and returns the rest of the path. For the path
+// customer.email, the key "customer" leaves email. The rest is empty if the key begins with the whole path. ok is
+// false if the key leads to another field. The comparison ignores case and array indexes.
 func followName(name string, field []string) (rest []string, ok bool) {
 	for _, step := range splitPath(name) {
 		switch {

@@ -21,8 +21,8 @@ import (
 )
 
 // ToolCluster implements tools.Cluster for a real cluster, for the duration of one command line. It translates the
-// engine's commands to Kafka requests. Options.Only and response validation apply to them. A broker that does not
-// respond costs one timeout, and is not contacted again.
+// engine's commands to Kafka requests. The request filter (Options.Only) and response validation apply to these
+// requests. After one timeout, a broker is not contacted again.
 type ToolCluster struct {
 	// ValidateOnly makes brokers validate changes to topics and settings without applying them.
 	ValidateOnly bool
@@ -37,7 +37,7 @@ type ToolCluster struct {
 	mu        sync.Mutex // requests to different brokers run concurrently
 	silent    map[int32]error
 	addresses map[int32]string
-	topics    []seatTopic // the number of a topic is its index plus 1
+	topics    []seatTopic // commands identify each topic by its index here plus 1
 	numbers   map[string]protocol.TopicID
 }
 
@@ -126,7 +126,8 @@ func (t *ToolCluster) topic(number protocol.TopicID) seatTopic {
 	return t.topics[number-1]
 }
 
-// number records a topic from a response and returns its number, assigning a new number if needed.
+// number records a topic from a response. It returns the number by which engine commands identify the topic, and
+// assigns a new number if needed.
 func (t *ToolCluster) number(name string, id [16]byte) protocol.TopicID {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -218,7 +219,7 @@ func (t *ToolCluster) send(batch []*tools.Call) (err error) {
 	return err
 }
 
-// sendToCoordinator is the part of send for the commands about groups and transactions.
+// sendToCoordinator sends a command about groups or transactions, and returns the body of the reply.
 func (t *ToolCluster) sendToCoordinator(to brokerOf, command protocol.Command) (protocol.Body, error) {
 	switch cmd := command.(type) {
 	case *protocol.FindCoordinator:
@@ -286,7 +287,7 @@ func (t *ToolCluster) errorReply(broker int32, err error) protocol.Reply {
 	return protocol.Reply{Code: codeOf(err), Reason: fmt.Sprintf("%s: %v", who, err)}
 }
 
-// toolError converts an error of a request to the bootstrap broker to a *tools.Error.
+// toolError converts err to a *tools.Error. err must come from a request to the bootstrap broker.
 func (t *ToolCluster) toolError(err error) error {
 	reply := t.errorReply(t.first, err)
 	return &tools.Error{Code: reply.Code, Reason: reply.Reason}
@@ -319,7 +320,8 @@ type brokerOf struct {
 // Request sends a request and waits at most Options.Timeout for its answer.
 func (b brokerOf) Request(ctx context.Context, q kmsg.Request) (a kmsg.Response, err error) {
 	t, key := b.t, kmsg.Key(q.Key())
-	// Check before sending, because the gate would close a connection that other requests share.
+	// Check here that the request is allowed. The connection checks this too, but it closes on a forbidden
+	// request, and other requests share it.
 	if err := t.c.opts.Only.checkAllowed(requestKind{key: key}); err != nil {
 		return nil, &tools.Error{Code: protocol.ClusterAuthorizationFailed, Reason: err.Error()}
 	}

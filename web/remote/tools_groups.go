@@ -154,8 +154,8 @@ func (t *ToolCluster) fetchOffsets(to brokerOf, cmd *protocol.OffsetFetch) (prot
 // partitionCodes maps each partition in a response to its error code.
 type partitionCodes map[protocol.TopicPartition]int16
 
-// of returns the codes of parts, in order. It returns an error if a partition is missing or has a coordinator
-// error.
+// of returns the error codes of the given partitions, in order. It returns an error if a partition is missing or
+// has a coordinator error.
 func (all partitionCodes) of(parts []protocol.TopicPartition) (codes []protocol.Code, err error) {
 	for _, at := range parts {
 		code, ok := all[at]

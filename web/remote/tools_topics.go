@@ -81,7 +81,8 @@ func (t *ToolCluster) addELR(to brokerOf, topics map[string]protocol.TopicMetada
 			for _, p := range in.Partitions {
 				if int(p.Partition) < len(parts) && parts[p.Partition].UnknownELR {
 					part := &parts[p.Partition]
-					// Overwrite these fields too, so that a partition's line of output comes from one response.
+					// Overwrite these fields too, so that all data about one partition comes from the same
+					// response.
 					part.Leader, part.Replicas, part.ISR = p.LeaderID, p.Replicas, p.ISR
 					part.ELR, part.LastELR, part.UnknownELR, learnt = p.EligibleLeaderReplicas, p.LastKnownELR, false, true
 				}
@@ -94,8 +95,8 @@ func (t *ToolCluster) addELR(to brokerOf, topics map[string]protocol.TopicMetada
 	}
 }
 
-// sendToController calls send with the broker that Connect found, which forwards the request to the controller
-// (KIP-590). On NOT_CONTROLLER, it retries and lets the client library find the controller.
+// sendToController sends a request to the bootstrap broker, which forwards it to the controller (KIP-590). The
+// function send does the sending. On NOT_CONTROLLER, it retries and lets the client library find the controller.
 func (t *ToolCluster) sendToController(send func(to kmsg.Requestor) error) error {
 	err := send(brokerOf{t, t.first})
 	if tools.Code(err) == protocol.NotController {

@@ -25,8 +25,8 @@ const (
 	twinReplicas = 64 // topics with more partitions get the default replica placement
 )
 
-// twin writes a script that recreates a real cluster. It first runs each line in a world. A line that fails is
-// written as a comment, with the reason.
+// twin writes a script that recreates a real cluster. It first tries each line in a simulation. A line that fails
+// is written as a comment, with the reason.
 type twin struct {
 	*picture
 	to    *bufio.Writer
@@ -176,8 +176,8 @@ func (t *twin) topicConfig(topic *seenTopic) (words []string) {
 	return words
 }
 
-// writeOutage notes the leaderless partitions, and crashes the brokers that are down in the real cluster. It runs
-// last, because earlier lines need those brokers.
+// writeOutage writes a script comment for each leaderless partition, and crashes the brokers that are down in the
+// real cluster. It runs last, because earlier script lines need those brokers.
 func (t *twin) writeOutage() {
 	for _, topic := range t.topics {
 		for i, part := range topic.partitions {
@@ -192,8 +192,8 @@ func (t *twin) writeOutage() {
 	}
 }
 
-// writeProducers adds a producer for each non-empty topic, at the real rate scaled down to twinRate. It then
-// advances the clock to fill the logs.
+// writeProducers adds a producer for each non-empty topic. The real rates are scaled down so that none exceeds
+// twinRate. It then advances the clock to fill the logs.
 func (t *twin) writeProducers() {
 	most := 0.0
 	for _, topic := range t.topics {
@@ -323,7 +323,7 @@ func (t *twin) writeMember(g *seenGroup, m *seenMember) {
 	t.writeLine(words...)
 }
 
-// uniqueName returns an unused client name based on from.
+// uniqueName returns an unused client name that is derived from its argument.
 func (t *twin) uniqueName(from string) string {
 	from = plainName(from)
 	if from == "" {

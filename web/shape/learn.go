@@ -43,9 +43,9 @@ func cachedShape(at shapeKey) Shape {
 	return s
 }
 
-// deriveFields returns the fields of struct v, a part of m, that are on the wire. It changes each field in turn
-// and checks whether m's encoding changes. inTag is true if v is inside a tagged field. Such structs have no
-// tagged fields that kmsg knows.
+// deriveFields returns the fields of struct v that are on the wire; v is a part of message m. It changes each
+// field in turn and checks whether m's encoding changes. inTag is true if v is inside a tagged field. There, kmsg
+// knows no further tagged fields.
 func deriveFields(m message, v reflect.Value, inTag bool) (fields []field) {
 	var known []field
 	unknown := v.FieldByName("UnknownTags")
@@ -63,8 +63,8 @@ func deriveFields(m message, v reflect.Value, inTag bool) (fields []field) {
 		}
 		if f.Kind() == reflect.Struct && !tagged {
 			f.Set(was)
-			// mutate changed only the struct's first field, which this version may lack, so always keep the
-			// struct.
+			// Always count a struct as encoded. The test above changed only its first field, and this version may
+			// lack that field.
 			onWire = true
 		}
 		s := shapeOf(m, f, inTag || tagged)
@@ -81,7 +81,8 @@ func deriveFields(m message, v reflect.Value, inTag bool) (fields []field) {
 	return fields
 }
 
-// withTag encodes m twice: unchanged, and with an extra tagged field added to unknown.
+// withTag encodes m twice: unchanged, and with an extra tagged field. The parameter unknown is the UnknownTags
+// field that receives the extra tag.
 func withTag(m message, unknown reflect.Value) (without, with []byte) {
 	without = m.AppendTo(nil)
 	unknown.Addr().Interface().(*kmsg.Tags).Set(127, nil)
@@ -90,7 +91,8 @@ func withTag(m message, unknown reflect.Value) (without, with []byte) {
 	return without, with
 }
 
-// isOnWire reports whether the struct that contains unknown is encoded in m's version.
+// isOnWire reports whether a struct is encoded in m's version. The parameter unknown is that struct's UnknownTags
+// field.
 func isOnWire(m message, unknown reflect.Value) bool { return !bytes.Equal(withTag(m, unknown)) }
 
 // firstTag returns the tag number of the first tagged field that is encoded for a struct. It adds an extra tagged
@@ -108,7 +110,7 @@ func firstTag(m message, unknown reflect.Value) (tag uint64, ok bool) {
 	return 0, false
 }
 
-// shapeOf returns the shape of f. mutate must have filled f.
+// shapeOf returns the wire layout of field f. The caller must first fill f by calling mutate.
 func shapeOf(m message, f reflect.Value, inTag bool) field {
 	switch t := f.Type(); {
 	case t.Kind() == reflect.String, t.Kind() == reflect.Pointer && t.Elem().Kind() == reflect.String:

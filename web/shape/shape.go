@@ -31,7 +31,7 @@ const (
 	kindTags                 // the tagged fields at the end of a struct
 )
 
-// Size is the total number of elements, and their bytes in memory, in the arrays of a decoded message.
+// Size measures all arrays of a decoded message: the total number of elements, and their bytes in memory.
 type Size struct{ Elements, Bytes int }
 
 // Walk checks body against the shape. It returns the bytes after the body and the size of its arrays. ok is false
@@ -118,8 +118,8 @@ func (w *walker) tags(known []field, b []byte) (rest []byte, ok bool) {
 	return b, ok
 }
 
-// length reads the length prefix of a string, bytes or array; -1 means null. wide is the size of the prefix in
-// bytes in non-flexible versions.
+// length reads the length prefix of a string, bytes or array; -1 means null. The parameter wide is the prefix's
+// size in bytes in non-flexible versions.
 func (w *walker) length(b []byte, wide int) (n int, rest []byte, ok bool) {
 	switch {
 	case w.flexible:

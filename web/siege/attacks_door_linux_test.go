@@ -96,7 +96,7 @@ var unfinishedHeader = func() []byte {
 
 var unfinishedProduce = append([]byte{0, 0, 0xff, 0xff, 0, 0, 0, 9}, make([]byte, 65_000)...)
 
-// distinctPlaces returns the entries of a report for n partitions.
+// distinctPlaces returns the encoded entries of a tab's report, one for each of n different partitions.
 func distinctPlaces(n int) (entries []byte) {
 	for i := range uint64(n) {
 		entries = append(binary.LittleEndian.AppendUint64(entries, i<<32|1), make([]byte, 8)...)
@@ -161,7 +161,7 @@ func stallsKafka(r *raider, tried func()) {
 
 var repairStep = regexp.MustCompile(`"step":(\d+),"phase":"repair"`)
 
-// proves returns a raid that submits a run with the given lines as a solution.
+// proves returns a raid that submits the given script lines as a solution to the class's repair task.
 func proves(lines string) func(*raider, func()) {
 	return func(r *raider, tried func()) {
 		_, text, err := r.request(r.ctx, "GET", "/api/rooms/"+r.room, "")
@@ -197,7 +197,8 @@ func pulls(topic func(number int) string) func(*raider, func()) {
 	return func(r *raider, tried func()) {
 		r.connect(room.Hello{}, func(conn *websocket.Conn) {
 			conn.WriteMessage(websocket.BinaryMessage, []byte{room.ToUnpack})
-			tried() // viewers of single topics take turns, so the last of them waits long for its first frame
+			// Count this as an attempt now. Viewers of single topics take turns, so the first frame can take long.
+			tried()
 			repeat(conn, tried, append([]byte{room.ToPull, byte(r.number * 7), 0}, topic(r.number)...), room.FromPacked)
 		})
 	}

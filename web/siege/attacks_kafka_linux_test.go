@@ -42,7 +42,8 @@ func parked(e *enemy, n int) error {
 	return nil
 }
 
-// bombs produces 16 KB batches that decompress to 16 MB, and then requests a frame of that room.
+// bombs produces 16 KB batches that decompress to 16 MB. It then requests a frame (display snapshot) of the room
+// that holds them.
 func bombs(e *enemy, n int) error {
 	client, err := e.client("bombs", kgo.ProducerBatchCompression(kgo.GzipCompression()), kgo.ProducerBatchMaxBytes(20<<20), kgo.BrokerMaxWriteBytes(64<<20), kgo.RecordDeliveryTimeout(10*time.Second))
 	if err != nil {
@@ -57,7 +58,7 @@ func bombs(e *enemy, n int) error {
 	return nil
 }
 
-// names uses a string with control characters and HTML as the name of clients, members, tabs and topics.
+// names gives clients, members, tabs and topics a hostile name that contains control characters and HTML.
 func names(e *enemy, n int) error {
 	client, err := e.client("names", kgo.ClientID(evil), kgo.ConsumerGroup("g"+evil), kgo.InstanceID(evil), kgo.ConsumeTopics("orders"))
 	if err != nil {

@@ -39,8 +39,8 @@ func (p *person) present(ctx context.Context, key string) (status int, cookie st
 	return r.StatusCode, cookie, nil
 }
 
-// crowd starts each goroutines per address. They call does in a loop until leave is called. times counts the
-// calls.
+// crowd starts goroutines that call the function `does` in a loop. `each` is the number of goroutines per address.
+// The result `times` counts the calls, and the result `leave` stops the goroutines.
 func crowd(s *server, addresses []byte, each int, does func(ctx context.Context, p *person)) (times *atomic.Int64, leave func()) {
 	ctx, stop := context.WithCancel(context.Background())
 	var all sync.WaitGroup
@@ -198,8 +198,8 @@ func TestAFullServerTakesPresenters(t *testing.T) {
 	}
 }
 
-// retried calls do until it succeeds, at most 50 times, as a browser or user would. A full server closes the
-// connection that has been idle longest, which can interrupt a call.
+// retried calls the given function until it succeeds, at most 50 times, as a browser or user would. Calls can fail
+// because a full server closes its longest-idle connection.
 func retried[A, B any](do func() (A, B, error)) (a A, b B, err error) {
 	for range 50 {
 		if a, b, err = do(); err == nil {

@@ -105,7 +105,7 @@ func (e *enemy) sendRaw(addr string, text []byte) {
 	}
 }
 
-// attack starts the listed attacks. retreat stops them and waits until their connections are closed.
+// attack starts the listed attacks. The returned function stops them and waits until their connections are closed.
 func (s *server) attack(list []*attack) (retreat func()) {
 	ctx, stop := context.WithCancel(context.Background())
 	var all sync.WaitGroup

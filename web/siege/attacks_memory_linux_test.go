@@ -42,8 +42,8 @@ func static(n, i int) []kmsg.Request {
 	return []kmsg.Request{q}
 }
 
-// offsets commits offsets for a new group with a long name, including the last partition and partitions that do
-// not exist.
+// offsets commits offsets for a new group with a long name. The commit includes the last partition and partitions
+// that do not exist.
 func offsets(n, i int) []kmsg.Request {
 	commit := &kmsg.OffsetCommitRequest{Version: 7, Group: fmt.Sprint("offsets-", n, "-", i, long), Generation: -1}
 	metadata := long[:4000]
@@ -73,7 +73,8 @@ func transactions(n, i int) []kmsg.Request {
 	return []kmsg.Request{&kmsg.InitProducerIDRequest{Version: 3, TransactionalID: &id, TransactionTimeoutMillis: 60_000, ProducerID: -1, ProducerEpoch: -1}}
 }
 
-// fills returns an attack that pipelines the requests from more, without reading responses.
+// fills returns an attack that pipelines requests and never reads the responses. The function `more` supplies the
+// requests.
 func fills(more func(n, i int) []kmsg.Request) func(*enemy, int) error {
 	return func(e *enemy, n int) error {
 		w, err := e.login(e.ctx, "full", password)
@@ -157,8 +158,8 @@ func TestFullRoom(t *testing.T) {
 		}
 		lines++
 		text, _ := p.script(t.Context(), "full", fmt.Sprintf("topic create more-%d partitions=1", lines))
-		// Also wait for full=true in the server's log. The room stays full only when its exact memory count
-		// confirms the estimate that it uses between counts.
+		// Also wait for full=true in the server's log. Between exact memory counts, the room uses an estimate. It
+		// stays full only if the next exact count confirms that estimate.
 		return strings.Contains(text, engine.NoMemory) && strings.Contains(s.recentOutput(), "full=true")
 	})
 	if err := awaitFrame(viewer); err != nil {

@@ -27,7 +27,7 @@ type guest struct {
 // asPresenter is the header for a tab that must create groups or send its own assignments.
 var asPresenter = []string{"Authorization", "Bearer " + key}
 
-// takeSeat connects to a room as a seat and waits for the welcome packet.
+// takeSeat connects to a room as a seat (a browser tab that is a consumer) and waits for the welcome packet.
 func (p *person) takeSeat(code, name string, header ...string) (*guest, error) {
 	conn, err := p.seat(code, name, header...)
 	if err != nil {
@@ -78,8 +78,8 @@ func (p *person) createGroup(code, group string) error {
 	return err
 }
 
-// join joins a group and returns the reply with the member id. It retries for the duration long, because the group
-// may have no coordinator yet, or may be full.
+// join joins a group and returns the reply with the member id. It retries, because the group may be full or have
+// no coordinator yet. The parameter `long` limits the time for retries.
 func (g *guest) join(group string, long time.Duration) (*protocol.JoinGroupReply, error) {
 	for late := time.Now().Add(long); ; {
 		cmd := &protocol.JoinGroup{Group: group, ClientID: "Ms Kim (presenter)", ProtocolType: "consumer", SessionTimeoutMs: 600_000, RebalanceTimeoutMs: 600_000, Version: 5,
@@ -192,7 +192,8 @@ func usurps(e *enemy, n int) error {
 	return nil
 }
 
-// checkStaysInGroup checks that a seat that joins a group is not removed from it before it leaves.
+// checkStaysInGroup joins a group as a tab's consumer, and checks that no attacker can remove that consumer from
+// the group.
 func checkStaysInGroup(p *person) error {
 	g, err := p.takeSeat("main", "pupil", asPresenter...)
 	if err != nil {

@@ -26,7 +26,8 @@ type raid struct {
 	run func(r *raider, tried func())
 }
 
-// raidKind is a known attack and its similar attacks. They run together, in the room with the given code.
+// raidKind is a known attack together with its variants. They run at the same time, in the room with the given
+// code.
 type raidKind struct {
 	name, room string
 	setup      []string // a presenter's script lines that prepare the room
@@ -44,11 +45,11 @@ type raider struct {
 // framesLeast is the number of frames that the honest viewer must get during each kind of raid.
 const framesLeast = 10
 
-// TestDoor checks that the server stays within its memory and serves an honest viewer during each kind of raid. The
-// viewer shares its address with a fifth of the raiders, as a pupil shares the address of a school.
+// TestDoor checks that the server stays within its memory and serves an honest viewer during each kind of raid.
+// The viewer shares its address with a fifth of the raiders, as a pupil shares the address of a school.
 //
-// With $PARTITA_SOAK, the kinds share that time, and the raids have their full number of sockets. Otherwise they
-// have a quarter. The log has the viewer's frame rate.
+// If $PARTITA_SOAK is set, its duration is divided among the kinds, and the raids open all their sockets.
+// Otherwise they open a quarter. The test log shows the viewer's frame rate.
 func TestDoor(t *testing.T) {
 	s := start(t, "--max-room-memory", "64", "--max-memory", "256", "--max-request-memory", "64", "--max-answer-memory", "32")
 	duration, divisor := time.Duration(0), 4
@@ -105,7 +106,7 @@ func (s *server) withstand(t *testing.T, kind *raidKind, duration time.Duration,
 	if peak > memoryMost {
 		t.Errorf("the server has used %d MB of resident memory, more than memoryMost", peak>>20)
 	}
-	// Each of a few warnings is logged once a second, so a slow machine only raises the allowed number.
+	// A few warnings may each be logged once a second, so the allowed number of lines grows with the elapsed time.
 	if allowed := 5 * int64(2+time.Since(began).Seconds()); lines > allowed {
 		t.Errorf("the server logged %d lines, want at most %d. Log refusals with Door.Warn", lines, allowed)
 	}
@@ -148,7 +149,7 @@ func (r *raider) pause(d time.Duration) {
 // cookie returns the Cookie header of the browser with the given number.
 func cookie(number int) string { return fmt.Sprintf("partita-browser=%026d", number+1) }
 
-// repeat sends a packet again and again, and waits for a packet of the type reply each time.
+// repeat sends a packet again and again. After each send, it waits for the packet type in the parameter reply.
 func repeat(conn *websocket.Conn, tried func(), packet []byte, reply ...byte) {
 	for conn.WriteMessage(websocket.BinaryMessage, packet) == nil {
 		for conn.SetReadDeadline(time.Now().Add(patience)); len(reply) > 0; {

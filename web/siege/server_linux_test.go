@@ -22,8 +22,8 @@ import (
 	"time"
 )
 
-// patience is the timeout for every wait in these tests. It is long because the machine may be busy, and longer in
-// a soak run, where that is almost certain to happen.
+// patience is the timeout for every wait in these tests. It is long because the machine may be busy. It is even
+// longer in a soak test, where the machine is almost certainly busy at some point.
 var patience = func() time.Duration {
 	if os.Getenv("PARTITA_SOAK") != "" {
 		return 5 * time.Minute
@@ -138,8 +138,8 @@ func start(t *testing.T, flags ...string) *server {
 	return s
 }
 
-// readOutput keeps the last lines of the server's output. It closes ready once it has found both listen addresses
-// in them.
+// readOutput keeps the last lines of the server's output. It closes the channel `ready` once the server has
+// printed both listen addresses.
 func (s *server) readOutput(out io.Reader, ready chan struct{}) {
 	for lines := bufio.NewScanner(out); lines.Scan(); {
 		s.lines.Add(1)
@@ -245,7 +245,7 @@ func (p *person) request(ctx context.Context, method, path, body string, header 
 		}
 	}
 	// The server may close an idle connection just as a request is sent on it. Browsers then retry on a new
-	// connection. This key makes Go's client retry a POST too. A nil value is not sent.
+	// connection. This header makes Go's client do the same for a POST. With a nil value, the header is not sent.
 	q.Header["X-Idempotency-Key"] = nil
 	r, err := p.web.Do(q)
 	if err != nil {

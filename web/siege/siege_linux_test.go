@@ -35,8 +35,8 @@ func length(t *testing.T) time.Duration {
 	return d
 }
 
-// honest lists the ordinary visitors of the main room. ready sets a visitor up, and returns the action to repeat
-// and a cleanup function.
+// honest lists the ordinary visitors of the main room. The function in the field `ready` sets a visitor up. It
+// returns the action to repeat and a cleanup function.
 var honest = []struct {
 	who   string
 	ready func(p *person) (again func(n int) error, leave func(), err error)
@@ -129,7 +129,7 @@ func readBack(ctx context.Context, client *kgo.Client, sent *kgo.Record) error {
 	}
 }
 
-// visit repeats one honest visitor's action until over is closed, and counts the successes.
+// visit repeats one honest visitor's action until the channel `over` is closed, and counts the successes.
 func visit(p *person, who string, ready func(*person) (func(int) error, func(), error), count *atomic.Int64, over <-chan struct{}) {
 	again, leave, err := ready(p)
 	if err != nil {
@@ -226,7 +226,8 @@ func TestSiege(t *testing.T) {
 		for _, a := range last {
 			tried += int(min(1, a.tried.Load()))
 		}
-		// Half is enough, because the server delays attackers that have guessed passwords.
+		// Wait for only half of the attacks, because the server delays attackers that have tried to guess
+		// passwords.
 		return tried >= len(last)/2
 	})
 	s.stop()

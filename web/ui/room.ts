@@ -3,8 +3,8 @@ import { loadWithRetry } from "./common/part.ts";
 import { afterPicture } from "./page/painted.ts";
 import { topBar } from "./page/top-bar.ts";
 
-// The class screen is loaded on demand: when a lesson replaces the room's stage, or when a presenter's phone
-// becomes a remote control. This promise chain keeps its updates in order.
+// This promise chain keeps the updates of the class screen in order. That screen is loaded on demand: when a
+// lesson replaces the room's stage, or when a presenter's phone becomes a remote control.
 let told: Promise<unknown> = Promise.resolve();
 let heard = false; // true once a non-empty class state has arrived
 const screen = () => import("./class/screen.ts");

@@ -1,6 +1,6 @@
 // Reports the goals of a figure or lesson to a learning platform as a SCORM 1.2 score. The platform provides its
-// API in a parent or opener window. This classic script runs after the element is parsed and before the element's
-// own script (web/single.go).
+// API in a parent or opener window. This non-module script runs after the browser has parsed the figure or lesson
+// element, and before that element's own script (web/single.go).
 
 import { words } from "./lang/scorm.ts";
 
@@ -83,7 +83,8 @@ function reportProgress(platform: Platform): void {
       set("core.score.raw", Math.round((100 * best) / marks.length));
       set("suspend_data", reached.join(" "));
     }
-    const all = marks.length > 0 ? "passed" : "completed"; // without goals, opening the page completes it
+    // Without goals, the lesson counts as completed as soon as the page is opened.
+    const all = marks.length > 0 ? "passed" : "completed";
     set("core.lesson_status", best < marks.length ? "incomplete" : all);
     check(platform.LMSCommit(""));
   };

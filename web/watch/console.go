@@ -22,7 +22,7 @@ const (
 	linesMost  = 20 // the maximum number of lines in one script
 	foundMost  = 30 // the maximum number of topics and groups in a search result
 	linePeriod = 20 * time.Second
-	// lineBytesMost limits the names in a line, which become part of requests.
+	// lineBytesMost limits the size of a console line, because the names in the line become part of requests.
 	lineBytesMost = 1000
 	// questionsMost is how many questions of one session may wait for brokers.
 	questionsMost = 4
@@ -128,8 +128,9 @@ func (r *Room) explain(s *session, packet []byte) {
 	}()
 }
 
-// answerSlowly starts a goroutine that answers a question with requests to the brokers. The goroutine gives up after
-// linePeriod. It outlives the session, because all viewers share the result of the question "lags".
+// answerSlowly starts a goroutine that answers a question by sending requests to the brokers. The goroutine gives
+// up after linePeriod. It continues if the session ends, because all viewers share the answer to the question
+// "lags".
 func (r *Room) answerSlowly(s *session, number []byte, ask func(ctx context.Context) (string, error)) {
 	send := answerSender(s, number)
 	select {

@@ -15,7 +15,7 @@ import (
 // This file converts a snapshot to the input of package diagnosis, which alone decides what is wrong. It also
 // stores when each state began, because a cluster reports only its present state.
 
-// state identifies a state whose onset is stored. Fields that do not apply are zero.
+// state identifies a condition, such as "broker 1 is down", whose start time is stored. Unused fields are zero.
 type state struct {
 	name      string // such as "down" or "leader"
 	number    int32  // a broker id or a gapKind
@@ -33,11 +33,11 @@ func onsetAt(t time.Time, longer bool) diagnosis.Onset {
 // collector builds the facts of one snapshot.
 type collector struct {
 	*snapshot
-	before onsets          // the onsets of the previous snapshot
-	now    diagnosis.Onset // the onset of a state that the previous snapshot does not have
+	before onsets          // the start times of the states in the previous snapshot
+	now    diagnosis.Onset // the start time for a state that is new in this snapshot
 }
 
-// since stores and returns the onset of a present state.
+// since stores and returns the time at which a current state began.
 func (c collector) since(s state) diagnosis.Onset {
 	onset, continues := c.before[s]
 	if !continues {
@@ -78,8 +78,8 @@ func (p *snapshot) diagnose(was *snapshot) {
 	}
 }
 
-// keepOnsets gives each cause that continues its earlier onset. The facts alone would move the onset: the oldest
-// unread record of a slow group gets newer, and old samples are dropped.
+// keepOnsets copies the start time of each continuing cause from the previous report. A recomputed start time
+// would drift, because the oldest unread record of a slow group gets newer, and old samples are dropped.
 func keepOnsets(now, before *diagnosis.Report) {
 	type identity struct {
 		kind diagnosis.Kind
@@ -131,7 +131,8 @@ func (c collector) collectBrokers() (list []diagnosis.Broker) {
 		case c.slow[id] > 0:
 			b.DelayMs, b.SlowSince = c.slow[id].Milliseconds(), c.since(state{name: "slow", number: id})
 		}
-		if b.State != diagnosis.BrokerRunning { // a killed broker is first silent and then down, with one onset
+		// A killed broker is first silent and then down. Both states share one start time.
+		if b.State != diagnosis.BrokerRunning {
 			b.Since = c.since(state{name: "away", number: id})
 		}
 		list = append(list, b)
@@ -184,7 +185,7 @@ func (c collector) collectGroup(in *groupProgress) diagnosis.Group {
 	case "CompletingRebalance":
 		g.Phase = diagnosis.Syncing
 	}
-	// The state of a group that the previous poll could not read began at an unknown time.
+	// If the previous poll could not read this group, the start time of the group's state is unknown.
 	read := state{name: "read", group: in.Name}
 	_, known := c.before[read]
 	c.now.Longer = c.now.Longer || !known // c is a copy

@@ -17,8 +17,8 @@ import (
 // formerMs is how long a frame shows the previous owner of a partition after a reassignment.
 const formerMs = 6000
 
-// frame builds the frame for one viewer. wish names the topic, group or broker to show, and cells is the maximum
-// number of cells per partition.
+// frame builds the frame for one viewer. The parameter wish names the topic, group or broker to show. The
+// parameter cells is the maximum number of record cells per partition.
 func (p *snapshot) frame(wish string, cells int) *scene.Frame {
 	f := &scene.Frame{Live: true, Speed: 1000, Time: p.time().UnixMilli(), Trouble: p.warning()}
 	view := p.selectedTopics(wish)
@@ -36,10 +36,10 @@ func (p *snapshot) frame(wish string, cells int) *scene.Frame {
 	return f
 }
 
-// neverAnswered reports whether the cluster has never responded, so that the picture has no data.
+// neverAnswered reports whether the cluster has never responded. The snapshot then has no data.
 func (p *snapshot) neverAnswered() bool { return p.trouble != "" && p.brokers == nil }
 
-// warning returns why the picture is stale or incomplete, or "" if it is neither.
+// warning returns why the snapshot is stale or incomplete, or "" if it is neither.
 func (p *snapshot) warning() string {
 	hidden := slices.Clone(p.denied)
 	if p.hidden.Groups {
@@ -63,7 +63,8 @@ func (p *snapshot) warning() string {
 	return ""
 }
 
-// addBrokers adds the live brokers to the frame. It also adds, as down, any other broker that has a known replica.
+// addBrokers adds the live brokers to the frame. Any other broker that has a known replica is added too, marked as
+// down.
 func (p *snapshot) addBrokers(f *scene.Frame) {
 	all := map[int32]scene.Broker{}
 	for i := range p.topics {
@@ -255,7 +256,8 @@ func (g *group) assignedCount() (n int) {
 	return n
 }
 
-// formerOwner returns the previous owner of a partition that was reassigned within formerMs, or else "".
+// formerOwner returns a partition's previous owner if the partition was reassigned in the last formerMs
+// milliseconds. Otherwise it returns "".
 func (p *snapshot) formerOwner(g *group, at protocol.TopicPartition) string {
 	n := len(g.eras)
 	if n < 2 || p.at.Sub(g.eras[n-1].at) > formerMs*time.Millisecond {

@@ -12,7 +12,8 @@ import (
 	"partita/web/remote"
 )
 
-// gap is a part of the cluster that could not be read. With a gap, the diagnosis cannot call the cluster well.
+// gap is a part of the cluster that could not be read. With a gap, the diagnosis cannot report the cluster as
+// healthy.
 type gap struct {
 	kind         gapKind
 	text, advice string // phrases; text continues the words "Cannot tell:"
@@ -66,7 +67,8 @@ func (p *poller) findGaps(next *snapshot, s *survey) (list []gap) {
 	if unlisted != nil {
 		add(gapList, sim.Say("the groups of broker {0} could not be listed.", number(unlisted[0])), p.reason(p.peers[unlisted[0]].listErr))
 	}
-	// After the first complete survey, a new group or broker is no gap: the next survey starts at once.
+	// Once a survey has covered all groups, do not report a new group or broker as unread. The next survey starts
+	// at once and reads it.
 	p.surveyor.covered = s != nil && (p.surveyor.covered || answered && p.whole.hasFinishedOnce() &&
 		!slices.ContainsFunc(next.progress, func(g groupProgress) bool { return s.groups[g.Name] == nil && p.listed[g.Name].gone.IsZero() }))
 	if !p.surveyor.covered {
@@ -112,7 +114,7 @@ func (p *poller) findSurveyGaps(next *snapshot, s *survey) (list []gap) {
 
 // findUnknownPositions returns a gap if a group owns a partition with records but has no commit there. Kafka does
 // not reveal a consumer's position. So a consumer that is stuck at its first record looks the same as a consumer
-// that started at the end of the log. A new consumer has commitsWithin for its first commit.
+// that started at the end of the log. A new consumer gets a grace period (commitsWithin) for its first commit.
 func (t *progressTracker) findUnknownPositions(next *snapshot, s *survey) []gap {
 	var groups []string
 	var parts []protocol.TopicPartition

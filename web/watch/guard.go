@@ -10,8 +10,8 @@ import (
 )
 
 // A cluster's responses must not crash the server. Package remote rejects invalid responses. If the room panics
-// anyway, only the current task ends: a poll, a frame, a question, or a seat's request. Every goroutine of the
-// room runs under guard, or passes its panic to a goroutine that does (job, remote.Goroutines). Code that can
+// anyway, only the current task ends: a poll, a frame, a question, or a tab's request. Every goroutine of the room
+// runs inside the method guard, or passes its panic to a guarded goroutine (job, remote.Goroutines). Code that can
 // panic must release its lock with defer.
 
 // unreadFor is how long the page shows that a response could not be read. It exceeds maxCooldown, so the message
@@ -42,7 +42,7 @@ func (r *Room) logPanic(p *remote.Panic) {
 	}
 }
 
-// logFailure logs why the next picture is incomplete, unless the previous picture had already failed. The caller
+// logFailure logs why the new snapshot is incomplete, unless the previous poll had already failed. The caller
 // holds mu.
 func (r *Room) logFailure(next *snapshot) {
 	switch p, panicked := errors.AsType[*remote.Panic](next.unread); {
@@ -55,7 +55,7 @@ func (r *Room) logFailure(next *snapshot) {
 	}
 }
 
-// round polls the cluster once and publishes the picture, unless ctx is done. It returns the poller for the next
+// round polls the cluster once and publishes the snapshot, unless ctx is done. It returns the poller for the next
 // round. After a panic it returns a new poller, because the old poller's state may be inconsistent.
 func (r *Room) round(ctx context.Context, p *poller, wishes []string) *poller {
 	panicked := r.guard(func() {
@@ -77,8 +77,8 @@ func (r *Room) round(ctx context.Context, p *poller, wishes []string) *poller {
 	return fresh
 }
 
-// recentReadError returns the error of the last unreadable response, or nil if that is older than unreadFor.
-// failure is the error of the current poll.
+// recentReadError returns the error of the last unreadable response, or nil if that error is older than unreadFor.
+// The parameter failure is the error of the current poll.
 func (p *poller) recentReadError(failure error) error {
 	select {
 	case err := <-p.cluster.Unreadable():

@@ -124,7 +124,8 @@ func TestPanicEndsOneRound(t *testing.T) {
 		"the poller": func(f *liarRoom) { f.poller.last = &snapshot{groups: map[string]*group{"g": nil}} },
 		"a goroutine of a job": func(f *liarRoom) {
 			if underWay := f.poller.whole.answer; underWay != nil {
-				<-underWay // wait for the running job, whose goroutine still writes to it
+				// Wait for the running job, because its goroutine still writes to the job's fields.
+				<-underWay
 			}
 			f.poller.whole = job[wholeAnswer]{}
 			f.poller.whole.start(func() (a wholeAnswer) {
@@ -151,7 +152,7 @@ func TestPanicEndsOneRound(t *testing.T) {
 }
 
 // TestPanicUnderTheLock checks that the room recovers from a panic while it holds its lock. The test corrupts the
-// picture, so that drawing and querying it panic.
+// snapshot, so that drawing or querying the snapshot causes a panic.
 func TestPanicUnderTheLock(t *testing.T) {
 	t.Parallel()
 	f := newLiarRoom(t, newTwin(t, Config{}, quietCluster), "", watchtest.Most, kafka.Open)
@@ -169,7 +170,7 @@ func TestPanicUnderTheLock(t *testing.T) {
 	f.untilWhole(t)
 }
 
-// panicsOnce is a session's peer that panics at the first packet of a type.
+// panicsOnce is the client side of a session. It panics when it receives the first packet of a given type.
 type panicsOnce struct {
 	host.Peer
 	kind     byte
@@ -186,8 +187,8 @@ func (p *panicsOnce) Send(packet []byte) {
 	p.packets <- packet
 }
 
-// TestPanicOfASeat checks that a panic while a seat joins ends the session, and that a panic in a request fails
-// only that request.
+// TestPanicOfASeat checks two cases. A panic while a tab joins as a consumer ends its session. A panic in a
+// request fails only that request.
 func TestPanicOfASeat(t *testing.T) {
 	t.Parallel()
 	f := newLiarRoom(t, newTwin(t, Config{}, quietCluster), "demo", watchtest.Most, kafka.Open)

@@ -21,12 +21,13 @@ import (
 	"partita/web/watch/watchtest"
 )
 
-// The tests in this file attack a real cluster through seats. A proxy records the requests that reach the cluster.
+// The tests in this file attack a real cluster through seats (browser tabs that are consumers). A proxy records
+// the requests that reach the cluster.
 
-// guestCluster has the topic places for seats, and the topic secret, which guests must not discover.
+// guestCluster creates two topics. Tabs are allowed to read "places". They must not discover "secret".
 const guestCluster = "topic delete orders\ntopic create places partitions=2\ntopic create secret partitions=3"
 
-// recorded is a room with seats whose requests are recorded.
+// recorded is a room that tabs can join as consumers. Its requests to the cluster are recorded.
 type recorded struct {
 	*liarRoom
 	twin *twin
@@ -118,7 +119,7 @@ func joinCommand(member string, s assign.Subscription) *protocol.JoinGroup {
 		Protocols: []protocol.JoinProtocol{{Name: "range", Metadata: s.Append(nil, assign.ProtocolVersion)}}}
 }
 
-// join repeats c until the tab is a member of the classic group.
+// join repeats the JoinGroup request c until the tab is a member of the classic group.
 func (g *guest) join(c *protocol.JoinGroup) (joined *protocol.JoinGroupReply) {
 	g.t.Helper()
 	watchtest.Until(g.t, "the guest has joined", func() bool {
@@ -175,7 +176,7 @@ func TestSeatsWriteTheirOwnRequests(t *testing.T) {
 	}
 }
 
-// TestSeatsRefuseWithoutAsking checks that commands outside a seat's rights cause no request.
+// TestSeatsRefuseWithoutAsking checks that a tab's forbidden commands cause no request to the cluster.
 func TestSeatsRefuseWithoutAsking(t *testing.T) {
 	t.Parallel()
 	r := newRecorded(t)
@@ -250,8 +251,8 @@ func TestSeatsCannotGuessTopics(t *testing.T) {
 	}
 }
 
-// TestGuestAsGroupLeader checks that a guest that leads a group does not learn the topics of an application in that
-// group, and cannot take the application's partitions away.
+// TestGuestAsGroupLeader makes a guest the leader of a group that also contains an application. It checks that the
+// guest does not learn the application's topics, and cannot take its partitions away.
 func TestGuestAsGroupLeader(t *testing.T) {
 	t.Parallel()
 	r := newRecorded(t)
@@ -317,8 +318,8 @@ func TestGuestThatReconnects(t *testing.T) {
 	}
 }
 
-// checkRate fails the test if more requests were sent than the rate and the burst allow since began. A slow machine
-// only raises the allowed number.
+// checkRate fails the test if more requests were sent than the rate and the burst allow. The parameter began is
+// the start of the measured period. A slow machine only raises the allowed number.
 func checkRate(t *testing.T, what string, sent int, began time.Time, perSecond, burst float64) {
 	t.Helper()
 	if most := int(burst + perSecond*time.Since(began).Seconds()); sent == 0 || sent > most {

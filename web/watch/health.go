@@ -112,7 +112,8 @@ func (r *Room) Status(ctx context.Context) Status {
 		}
 		r.mu.Lock()
 	}
-	if time.Since(r.looked) > surveyValid { // the poll is still waiting for a cluster that was last read long ago
+	// The last successful poll is too old, and the current poll has not returned.
+	if time.Since(r.looked) > surveyValid {
 		stale := snapshot{at: r.looked, tried: time.Now(), trouble: context.DeadlineExceeded.Error()}
 		stale.diagnoseFailure()
 		return stale.status()
@@ -127,7 +128,7 @@ func (p *snapshot) showDiagnosis(f *scene.Frame) {
 		return
 	}
 	if f.Headline.Tone == sim.ToneBad {
-		f.Headline = scene.Headline{} // omit bad news: it only announces the same problem
+		f.Headline = scene.Headline{} // omit this news, because it repeats the diagnosed problem
 	}
 	f.LeadWith(&p.report.Causes[0])
 	f.Headline.Why = "" // package why cannot answer questions about a real cluster

@@ -29,7 +29,7 @@ func lookAnew(t *testing.T, cluster *remote.Cluster, ignored GroupPatterns) (now
 }
 
 // TestVerdicts checks the verdict, the sentences and the lag for each case of watchtest.Verdicts at Partita's own
-// Kafka port. The referee's TestHealth runs the same cases against Apache Kafka.
+// Kafka port. TestHealth in web/kafka/referee runs the same cases against Apache Kafka.
 func TestVerdicts(t *testing.T) {
 	t.Parallel()
 	for _, row := range watchtest.Verdicts {
@@ -49,7 +49,8 @@ func TestVerdicts(t *testing.T) {
 			c.Prepare(true)
 			row.Cause(c)
 			last := ""
-			// Repeat the look, because a busy machine can make a broker seem slow. A false "well" is never excused.
+			// Retry, because a busy machine can make a broker seem slow. But a wrong verdict "well" fails the test
+			// at once.
 			watchtest.Until(t, "the diagnosis is the expected one", func() bool {
 				now := lookAnew(t, w.outside.cluster, row.Ignore)
 				status := now.status()
@@ -113,7 +114,7 @@ func TestCommitsAreReadFirst(t *testing.T) {
 	})
 }
 
-// TestFailedRequestIsAGap makes each kind of request fail with an error code. The verdict must never be well.
+// TestFailedRequestIsAGap makes each kind of request fail with an error code. The verdict must never be "well".
 func TestFailedRequestIsAGap(t *testing.T) {
 	t.Parallel()
 	w := newTwin(t, Config{}, "topic delete orders\ntopic create orders\ngroup reset billing orders-0 0")

@@ -46,7 +46,7 @@ func (h Hour) Plain() Hour {
 	return h
 }
 
-// hint returns a note that a problem occurred and ended in the last hour, or "" if none did.
+// hint returns a sentence saying that a problem occurred and ended in the last hour, or "" if none did.
 func (h Hour) hint() string {
 	if !slices.ContainsFunc(h.Events, func(e Event) bool { return e.Over > 0 && e.Tone != sim.TonePlain }) {
 		return ""
@@ -58,12 +58,13 @@ const (
 	// hourLong is how long a finished event is kept. rowsMost is the maximum number of events.
 	hourLong = time.Hour
 	rowsMost = 200
-	// sameMost is how many occurrences of the same event get their own row. A further occurrence within
-	// againWithin only increments the count of the last row, so that a flapping problem does not push out other
-	// events.
+	// sameMost is how many occurrences of the same event get their own row. A further occurrence only increments
+	// the last row's count, if it follows within the duration againWithin. So a flapping problem does not push out
+	// other events.
 	sameMost    = 3
 	againWithin = 5 * time.Minute
-	// oldest is the maximum age of a response that a poll uses, and the maximum delay in noticing a silent broker.
+	// oldest limits how stale a poll's data can be. It is the maximum age of a response, and also the maximum
+	// delay until a broker that does not respond is noticed.
 	oldest = 3 * time.Second
 	// pauseLeast is the shortest gap between two polls that is reported as an event.
 	pauseLeast = 2 * time.Minute
@@ -87,7 +88,8 @@ type hour struct {
 	tried   time.Time     // the time of the last poll, successful or not
 	rows    []*row
 	lasting map[symptom]*row
-	// The intervals that the latest polls covered, the newest last. A cause can be reported some polls after its onset.
+	// The time intervals of the latest polls, the newest last. They are kept because a cause can be reported
+	// several polls after it began.
 	polls []interval
 }
 
@@ -150,7 +152,7 @@ func (h *hour) snapshot(now time.Time) Hour {
 	return all
 }
 
-// recordPoll records the time of a poll. After a long gap, it adds an event that says that the history is
+// recordPoll records the time of a poll. After a long gap between polls, it adds an event to mark the history as
 // incomplete.
 func (h *hour) recordPoll(now time.Time) {
 	if h.since.IsZero() {

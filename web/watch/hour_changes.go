@@ -11,8 +11,8 @@ import (
 	"partita/web/remote"
 )
 
-// recordChanges records the changes between two pictures that are not problems: created and deleted topics, new
-// partition leaders, and brokers without replicas that join or leave.
+// recordChanges records the harmless changes between two snapshots: created and deleted topics, new partition
+// leaders, and brokers that join or leave while they have no replicas.
 func (h *hour) recordChanges(was, is *snapshot, after int64) {
 	tell := func(tone sim.Tone, text, about string) {
 		h.add(&row{Event: Event{After: after, At: is.at.UnixMilli(), Tone: tone, Text: text, About: about}, key: text})
@@ -62,11 +62,12 @@ func (h *hour) recordChanges(was, is *snapshot, after int64) {
 	}
 }
 
-// topicsApart is the maximum number of topics that get separate events when they change in the same way at once.
+// topicsApart limits the events when several topics change in the same way at once. Up to this many topics each
+// get their own event.
 const topicsApart = 5
 
-// reportTopics calls tell once for each topic. With more than topicsApart topics, it calls tell once with their
-// count.
+// reportTopics calls the callback once for each topic. If the number of topics exceeds topicsApart, it calls the
+// callback only once, with their count.
 func reportTopics(topics []string, tell func(which, about string)) {
 	if len(topics) > topicsApart {
 		tell(sim.Count(int64(len(topics)), "{0} topic", "{0} topics"), "topic "+topics[0])

@@ -20,7 +20,8 @@ type hourFixture struct {
 	told Hour
 }
 
-// observe adds a snapshot to the history: sampleSnapshot at the given time after the start, modified by change.
+// observe adds a sample snapshot to the history. The parameter after is its time since the start, and the function
+// change modifies it.
 func (n *hourFixture) observe(after time.Duration, change func(p *snapshot, g *group)) {
 	next := sampleSnapshot(after, change)
 	next.listed = next.at

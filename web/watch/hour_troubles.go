@@ -8,8 +8,9 @@ import (
 	"partita/engine/protocol"
 )
 
-// symptom is the part of a cause or effect that concerns a single broker, partition or group. The symptoms that
-// one sentence first reports in the same poll form one event. The event ends when all its symptoms have ended.
+// symptom is the part of a cause or effect that concerns a single broker, partition or group. New symptoms form
+// one event if they come from the same sentence of the diagnosis in the same poll. The event ends when all its
+// symptoms have ended.
 type symptom struct {
 	kind   diagnosis.Kind
 	at     protocol.TopicPartition
@@ -20,14 +21,14 @@ type symptom struct {
 // unanswered is the symptom of a cluster that does not respond.
 var unanswered = symptom{kind: diagnosis.Unreachable}
 
-// interval is the period in which the changes that one poll found have happened, in Unix ms.
+// interval is the time between two polls, in Unix ms. The changes that the later poll found happened in it.
 type interval struct{ after, at int64 }
 
 // pollsKept is the number of intervals that the history remembers.
 const pollsKept = 32
 
 // update adds the differences between the previous and the current snapshot to the history, and returns the
-// history. On the first poll, was is nil.
+// history. On the first poll, the previous snapshot is nil.
 func (h *hour) update(was, is *snapshot) Hour {
 	if r := h.lasting[unanswered]; r != nil {
 		h.closeSymptom(unanswered, r, h.tried.UnixMilli(), is.at)
@@ -59,8 +60,9 @@ func (h *hour) update(was, is *snapshot) Hour {
 	return h.snapshot(is.at)
 }
 
-// recordCause adds an event for a cause and for each effect that stops writes or commits, if they have new
-// symptoms. It adds all their symptoms to present. Gaps and idle members are not events.
+// recordCause adds history events for a cause and for those effects that stop writes or commits. Only new symptoms
+// create an event, but all symptoms go into the map present. Unread parts of the cluster and idle members create
+// no events.
 func (h *hour) recordCause(c *diagnosis.Cause, present map[symptom]bool) {
 	if !c.Kind.Harms() && c.Kind != diagnosis.Moving {
 		return
@@ -117,10 +119,11 @@ func symptomsIn(kind diagnosis.Kind, group string, parts []protocol.TopicPartiti
 	return list
 }
 
-// recordSymptoms adds one event for the symptoms that are not open yet, and adds all symptoms to present.
+// recordSymptoms adds one event for all symptoms that are new. It also adds every symptom to the map present.
 func (h *hour) recordSymptoms(symptoms []symptom, e Event, present map[symptom]bool) {
 	var r *row
-	// Begin with the last symptom, because the event links to its subject and Kafka's internal topics sort first.
+	// Iterate backward. The event links to the first new symptom found, which should not be an internal topic.
+	// Internal topics sort first.
 	for _, w := range slices.Backward(symptoms) {
 		if present[w] = true; h.lasting[w] != nil {
 			continue
@@ -133,7 +136,7 @@ func (h *hour) recordSymptoms(symptoms []symptom, e Event, present map[symptom]b
 	}
 }
 
-// subject returns the selection that shows a symptom on the stage, or "" if the symptom has no place there.
+// subject returns the object to select on the page to show a symptom, or "" if the page draws no such object.
 func (w symptom) subject() string {
 	switch {
 	case w.group != "":

@@ -31,7 +31,8 @@ type job[T any] struct {
 	silent bool
 }
 
-// start runs ask in a new goroutine, unless a request is in flight or the next request is not due yet.
+// start runs the given function in a new goroutine, unless a request is in flight or the next request is not due
+// yet.
 func (j *job[T]) start(ask func() T) {
 	if j.answer != nil || time.Now().Before(j.due) {
 		return
@@ -51,8 +52,8 @@ func (j *job[T]) start(ask func() T) {
 // lateAfter is how long a request may stay unanswered before the broker counts as silent.
 const lateAfter = 2 * time.Second
 
-// awaitResult returns the result of the request in flight, if the result arrives before the channel over is
-// closed. It does not wait if the broker is marked as silent.
+// awaitResult waits for the result of the request in flight. It gives up when the given channel is closed. It does
+// not wait if the broker is marked as silent (not responding).
 func (j *job[T]) awaitResult(over <-chan struct{}) (answer T, ok bool) {
 	if j.answer == nil {
 		return answer, false

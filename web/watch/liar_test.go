@@ -132,7 +132,7 @@ func TestRoomSurvivesLies(t *testing.T) {
 		})
 	}
 	all.Wait()
-	// A run can reach 24 response types. A slow machine reaches fewer.
+	// One test run can reach up to 24 response types. A slow machine reaches fewer.
 	if t.Log("lies:", lies); len(lies) < 10 {
 		t.Errorf("only %d response types were falsified, want at least 10", len(lies))
 	}
@@ -186,7 +186,7 @@ func (f *liarRoom) askEverything(ctx context.Context) {
 	}
 }
 
-// seatCommands returns the seat commands that a real tab sends rarely or only late in a session.
+// seatCommands returns the consumer commands that a real tab sends rarely or only late in a session.
 func seatCommands(group string) []protocol.Command {
 	return []protocol.Command{
 		&protocol.Metadata{Names: []string{"places"}}, &protocol.FindCoordinator{Key: group},

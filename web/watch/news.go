@@ -80,8 +80,8 @@ func reportBrokerChanges(was, is *snapshot, tell func(tone sim.Tone, text string
 	}
 }
 
-// reportTopicChanges calls tell for added partitions, ISR changes and leader changes of a topic. Partitions with
-// the same change share one sentence.
+// reportTopicChanges calls the callback for added partitions, ISR changes and leader changes of a topic.
+// Partitions with the same change share one sentence.
 func reportTopicChanges(was, is *remote.Topic, tell func(tone sim.Tone, text string)) {
 	if more := len(is.Partitions) - len(was.Partitions); more > 0 {
 		tell(sim.TonePlain, sim.Say("{0} has {1}.", is.Name, sim.Count(int64(more), "{0} more partition", "{0} more partitions")))
@@ -126,8 +126,8 @@ func leaderChangeText(broker int32, which string, before int32) string {
 	return sim.Say("Broker {0} leads {1} now; it was broker {2}.", number(broker), which, number(before))
 }
 
-// reportGroupChanges calls tell with one sentence about the members that joined or left a group and the partitions
-// that moved.
+// reportGroupChanges passes one sentence to the callback. The sentence says which members joined or left the
+// group, and which partitions moved.
 func reportGroupChanges(was, is *group, tell func(tone sim.Tone, text string)) {
 	came, gone := missingMembers(&is.Group, &was.Group), missingMembers(&was.Group, &is.Group)
 	moved := int64(0)
@@ -171,7 +171,7 @@ func isRebalancing(state string) bool {
 	return slices.Contains([]string{"PreparingRebalance", "CompletingRebalance", "Assigning", "Reconciling"}, state)
 }
 
-// missingMembers returns the names of the members that are in g but not in other.
+// missingMembers returns the names of the members that are in the first group but not in the second.
 func missingMembers(g, other *remote.Group) (names []string) {
 	for i := range g.Members {
 		known := false

@@ -11,8 +11,8 @@ import (
 	"partita/web/remote"
 )
 
-// sampleSnapshot returns a snapshot with two brokers, a topic with two partitions, and a group. If change is not
-// nil, it is applied to the snapshot.
+// sampleSnapshot returns a snapshot with two brokers, a topic with two partitions, and a group. The optional
+// function `change` then modifies the snapshot.
 func sampleSnapshot(after time.Duration, change func(p *snapshot, g *group)) *snapshot {
 	at := time.Unix(1_000_000, 0).Add(after)
 	part := func(leader int32, inSync ...int32) remote.Partition {
@@ -67,8 +67,8 @@ func TestNews(t *testing.T) {
 	}
 }
 
-// TestMovedTogether checks that partitions that move in several steps of one rebalance are reported once, when the
-// rebalance ends.
+// TestMovedTogether moves partitions in several steps of one rebalance. It checks that the moves are reported
+// once, when the rebalance ends.
 func TestMovedTogether(t *testing.T) {
 	t.Parallel()
 	p := &poller{}

@@ -12,7 +12,8 @@ import (
 	"partita/web/watch/watchtest"
 )
 
-// askAndDecode sends a question as the page does, and decodes the JSON response into to. An error fails the test.
+// askAndDecode sends a question as the page does, and decodes the JSON response into the last argument. An error
+// fails the test.
 func askAndDecode(t *testing.T, v *watchtest.Viewer, question string, to any) {
 	t.Helper()
 	v.Ask(room.ToAsk, question)

@@ -24,12 +24,12 @@ type peer struct {
 	silent bool
 	// delay is the response time at which the broker was found slow. It is 0 if the broker is not slow.
 	delay time.Duration
-	// hesitated is when a ping last took at least half of slowFrom.
+	// hesitated is the last time at which a ping took at least half of the threshold slowFrom.
 	hesitated time.Time
 }
 
 // pong is the result of a ping, which shows whether a broker responds at all. Other requests cannot show that,
-// because their responses can depend on another broker, as group requests do.
+// because their responses can depend on another broker. Group requests are an example.
 type pong struct {
 	took time.Duration
 	err  error
@@ -40,8 +40,9 @@ const (
 	slowFrom = diagnosis.SlowMs * time.Millisecond
 	// pongsMost is the number of pings that decide whether a broker is slow. A single ping can be late by chance.
 	pongsMost = 3
-	// calmFor is how long all pings of a slow broker must take less than half of slowFrom before the broker counts
-	// as healthy again. Without this margin, a broker near the threshold would change its state at every poll.
+	// calmFor is how long a slow broker must answer quickly to count as healthy again. Every ping must take less
+	// than half of slowFrom. Without this margin, a broker near the threshold would change its state at every
+	// poll.
 	calmFor = 10 * time.Second
 )
 
@@ -70,8 +71,8 @@ func (p *poller) startPings(ctx context.Context) {
 	}
 }
 
-// collectPings reads the ping results, and records the silent and the slow brokers in next. If a viewer is waiting
-// for the snapshot, it does not wait for pending pings.
+// collectPings reads the ping results, and records the unresponsive and the slow brokers in the given snapshot. If
+// a viewer is waiting for the snapshot, collectPings does not wait for pending pings.
 func (p *poller) collectPings(ctx context.Context, next *snapshot) {
 	over, cancel := p.responseDeadline(ctx)
 	if p.isHurried() {
@@ -102,7 +103,7 @@ func (b *peer) recordPong(answer pong, now time.Time) {
 		b.silent = true
 		return
 	}
-	// A late response does not end the silence. The next ping shows whether the broker is slow or has recovered.
+	// A silent broker stays silent after a late response. The next ping shows whether it is slow or has recovered.
 	b.silent = b.silent && answer.took > b.pingTimeout()
 	b.pongs = append(b.pongs[max(0, len(b.pongs)-pongsMost+1):], answer.took)
 	if answer.took >= slowFrom/2 {

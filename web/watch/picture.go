@@ -76,8 +76,8 @@ type offsetSample struct {
 	offset int64
 }
 
-// maxSamples is how many high watermarks are kept per partition. It exceeds the number of samples between two
-// polls of a group.
+// maxSamples is how many high watermark samples are kept per partition. It is more than the number of samples that
+// are taken between two polls of the same group.
 const maxSamples = 16
 
 // highWatermarkAfter returns the first high watermark that was sampled at or after the given time. If all samples
@@ -184,8 +184,8 @@ func (p *snapshot) topicsInView(wishes []string) (topicsInView []string) {
 	return topicsInView
 }
 
-// topicsThatFit returns the named topics that exist and together have at most partitionsMost partitions. The first
-// existing topic is always included, whatever its size.
+// topicsThatFit returns those of the named topics that exist and fit on the stage: at most partitionsMost
+// partitions in total. The first existing topic is always included, whatever its size.
 func (p *snapshot) topicsThatFit(names []string) (list []string) {
 	room := partitionsMost
 	for _, name := range names {

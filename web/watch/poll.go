@@ -13,11 +13,11 @@ import (
 // Intervals and limits for polling the cluster.
 const (
 	lookEvery = time.Second // poll interval for the topics that viewers see
-	// listEach is added to the interval between two listings of all topics or groups, once per entry of the last
-	// listing. A longer list costs the broker more.
+	// listEach lengthens the interval between two listings of all topics or groups. It is added once for each
+	// partition or group in the last listing, because a longer list costs the broker more.
 	listEach = 2 * time.Millisecond
 	// answerMost is the timeout for requests to a specific broker. firstMost is how long a poll waits for the
-	// responses if it is the first poll or no viewer is waiting.
+	// responses when it is not in a hurry: in the first poll, and when no viewer is waiting.
 	answerMost = 10 * time.Second
 	firstMost  = 3 * time.Second
 	erasMost   = 8
@@ -44,14 +44,14 @@ type poller struct {
 	listed    map[string]*listing // all groups, by name
 	slow      time.Duration       // the slowest Metadata response of the current poll
 	denied    []string            // the resources in view that the Kafka user is not allowed to see, as phrases
-	elected   time.Time           // when a controller last replaced a broker that did not answer
+	elected   time.Time           // when a new controller last took over from an unresponsive broker
 
 	unread   error     // a recent error from an invalid response or a panic
 	unreadAt time.Time // when the error in unread last occurred
 }
 
-// checkAccess reports whether err is nil. If err is an authorization error, it adds what to the list of resources
-// that the Kafka user may not see.
+// checkAccess reports whether err is nil. If err is an authorization error, it adds the named resource to the list
+// of resources that the Kafka user is not allowed to see.
 func (p *poller) checkAccess(what string, err error) bool {
 	if remote.IsAuthorizationError(err) && !slices.Contains(p.denied, what) {
 		p.denied = append(p.denied, what)
@@ -127,8 +127,9 @@ func (p *poller) fill(ctx context.Context, next *snapshot, wishes []string, now 
 	return nil
 }
 
-// isHurried reports whether the poll should finish quickly because a viewer is waiting for it. The first poll and
-// polls without viewers wait longer for a complete snapshot. Without viewers, the next poll is a long time away.
+// isHurried reports whether the poll should finish quickly because a viewer is waiting for it. The first poll
+// waits longer, to get a complete snapshot. So does a poll without viewers, because the next poll is then a long
+// time away.
 func (p *poller) isHurried() bool { return p.last != nil && !p.alone }
 
 // responseDeadline returns a channel that is closed when the current poll should stop waiting for responses.
@@ -192,8 +193,8 @@ func (p *poller) refreshTopicsInView(ctx context.Context, next *snapshot, view [
 	return nil
 }
 
-// trackOwners copies each group's assignment history from the previous snapshot, and adds an era if the assignment
-// has changed. It also records the assignment of each group that is not rebalancing.
+// trackOwners copies each group's assignment history from the previous snapshot, and adds an entry if the
+// assignment has changed. It also records the assignment of each group that is not rebalancing.
 func (p *poller) trackOwners(next *snapshot) {
 	for name, g := range next.groups {
 		now := owners(&g.Group)
@@ -210,7 +211,7 @@ func (p *poller) trackOwners(next *snapshot) {
 			continue
 		}
 		epoch := g.Epoch
-		// A classic group reports no epoch, but each era needs a unique number.
+		// A classic group reports no epoch, but each entry of the assignment history needs a unique number.
 		if n := len(g.eras); epoch < 0 && n > 0 {
 			epoch = g.eras[n-1].epoch - 1
 		}

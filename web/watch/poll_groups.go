@@ -11,8 +11,8 @@ import (
 	"partita/web/remote"
 )
 
-// groupsAtOnce is how many groups of one coordinator a poll describes in round-robin order. Groups that viewers
-// see and rebalancing groups are described in addition.
+// groupsAtOnce is how many groups of one coordinator are described in one poll. The groups take turns. Groups that
+// viewers see and rebalancing groups are always described in addition.
 const groupsAtOnce = 100
 
 // groupPoller caches the list of groups that one broker coordinates. Only one request uses it at a time.
@@ -35,16 +35,17 @@ type groupsAnswer struct {
 type listing struct {
 	remote.Listed
 	broker int32
-	gone   time.Time // since when no coordinator lists the group; zero if it is listed
-	rest   *group    // the group's last state outside a rebalance; nil if never seen
+	// When the group disappeared from all coordinators' lists; zero if it is listed.
+	gone time.Time
+	rest *group // the group's last state outside a rebalance; nil if never seen
 }
 
 // forgetAfter is how long a group must be missing from all group lists before it counts as deleted. The group may
 // only be moving to another coordinator.
 const forgetAfter = 3 * time.Second
 
-// pollGroups asks each coordinator about the groups that read a topic in view, and about the next batch of its
-// other groups. A group without a response keeps its previous state.
+// pollGroups asks each coordinator about the groups that read a displayed topic. It also asks about the next batch
+// of that coordinator's other groups. A group without a response keeps its previous state.
 func (p *poller) pollGroups(ctx context.Context, next *snapshot, peers map[int32]*peer, view []string) {
 	reads := next.reads // safe to share with the goroutines: this map is never modified
 	for id, b := range peers {
@@ -106,7 +107,7 @@ func (p *poller) applyGroupList(broker int32, answer *groupsAnswer) {
 }
 
 // applyGroupDescriptions copies the group descriptions and committed offsets from a coordinator's response into
-// next.
+// the given snapshot.
 func (p *poller) applyGroupDescriptions(next *snapshot, answer *groupsAnswer) {
 	for _, g := range answer.described {
 		if !p.checkAccess(sim.Say("group {0}", g.Name), g.Err) {
@@ -123,8 +124,8 @@ func (p *poller) applyGroupDescriptions(next *snapshot, answer *groupsAnswer) {
 	}
 }
 
-// removeDeletedGroups removes the groups that no coordinator has listed for forgetAfter. It removes none while a
-// coordinator is unavailable, because that coordinator may have the group.
+// removeDeletedGroups removes the groups that no coordinator has listed for the duration forgetAfter. It removes
+// none while a coordinator is unavailable, because that coordinator may have the group.
 func (p *poller) removeDeletedGroups(next *snapshot, peers map[int32]*peer) {
 	whole := true
 	for _, b := range peers {

@@ -13,8 +13,10 @@ import (
 
 // offsetsAnswer holds one broker's responses about the partitions that it leads or replicates.
 type offsetsAnswer struct {
-	leads, has               []protocol.TopicPartition
-	start, stable, high, end []int64   // start, stable and high are indexed like leads, and end like has
+	leads, has []protocol.TopicPartition
+	// Offsets by partition. The slices `start`, `stable` and `high` are parallel to the field `leads`. The slice
+	// `end` is parallel to the field `has`.
+	start, stable, high, end []int64
 	at                       time.Time // when the high watermarks were requested
 	txns                     []remote.Open
 	refused                  map[string]error
@@ -84,8 +86,8 @@ func (p *poller) newLogState(at protocol.TopicPartition) *logState {
 	return &logState{start: remote.Unknown, stable: remote.Unknown, high: remote.Unknown, ends: map[int32]int64{}}
 }
 
-// poll fills a with the broker's offsets, open transactions and records. It sends the requests one after the
-// other.
+// poll fetches the broker's offsets, open transactions and records, and stores them in the receiver. It sends the
+// requests one after the other.
 func (a *offsetsAnswer) poll(ctx context.Context, cluster *remote.Cluster, broker int32) {
 	ctx, cancel := context.WithTimeout(ctx, answerMost)
 	defer cancel()

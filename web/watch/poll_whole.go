@@ -11,8 +11,8 @@ import (
 	"partita/web/remote"
 )
 
-// wholeEvery is the interval between requests for cluster-wide state. troubledMost is the maximum number of
-// under-replicated topics whose min.insync.replicas is fetched.
+// wholeEvery is the interval between requests for cluster-wide state. min.insync.replicas is fetched for
+// under-replicated topics, and troubledMost limits the number of these topics.
 const (
 	wholeEvery   = 2 * time.Second
 	troubledMost = 200
@@ -32,8 +32,8 @@ type wholeAnswer struct {
 func (p *poller) pollClusterState(ctx context.Context, next *snapshot) {
 	troubled := next.underReplicatedTopics()
 	if p.whole.answer == nil && !slices.Equal(troubled, p.lacked) {
-		// The under-replicated topics have changed, so refresh now: a reassignment may be the cause, or writes may
-		// be rejected.
+		// The set of under-replicated topics has changed, so refresh now. A reassignment may be the cause, or the
+		// topics may be below min.insync.replicas and reject writes.
 		p.lacked, p.whole.due = troubled, time.Time{}
 	}
 	known := wholeAnswer{controller: next.controller, moving: next.moving, least: next.least}
@@ -86,9 +86,9 @@ func (p *poller) pollClusterState(ctx context.Context, next *snapshot) {
 // has taken over. It is the broker's default request.timeout.ms of 30 s, plus the timeout of one request.
 const forwardingStall = 35 * time.Second
 
-// noteController sets next.headless. Requests for the controller also time out during forwardingStall, so a
-// timeout proves nothing if the cluster has just fenced a broker or elected a leader: only a controller does that.
-// If another broker falls silent meanwhile, the quorum may be lost, and timeouts count again.
+// noteController sets next.headless, which means that no controller answers. It ignores timeouts for the duration
+// forwardingStall after the cluster has fenced a broker or elected a leader, because only a working controller
+// does that. If another broker stops responding meanwhile, the quorum may be lost, and timeouts count again.
 func (p *poller) noteController(next *snapshot) {
 	if p.last != nil && (p.last.headless || len(p.last.silent) > 0) && next.hasOtherLeadersThan(p.last) {
 		p.elected = next.at

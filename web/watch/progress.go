@@ -12,13 +12,14 @@ import (
 )
 
 // Kafka does not report how long a record has waited for a group. This file derives that time from samples of the
-// high watermark: a record existed at the time of the first sample that is above its offset.
+// high watermark. Once a sample is above a record's offset, the record is known to exist.
 
 const (
-	// commitsWithin is the time within which a group that keeps up commits a record. By default, consumers commit
-	// every five seconds (auto.commit.interval.ms).
+	// commitsWithin is the longest time that a healthy group needs to commit a new record. By default, consumers
+	// commit every five seconds (auto.commit.interval.ms).
 	commitsWithin = 10 * time.Second
-	// sampleEvery is the minimum interval between two stored samples. maxSamples of them cover nearly three minutes.
+	// sampleEvery is the minimum interval between two stored samples. A full list of samples covers nearly three
+	// minutes.
 	sampleEvery = 10 * time.Second
 )
 
@@ -28,14 +29,14 @@ type samples struct {
 	list  []offsetSample // oldest first; never empty
 }
 
-// belongTo reports whether the samples describe the same log, which was neither recreated nor truncated since. s
-// can be nil.
+// belongTo reports whether the samples are still valid for log: the log was not recreated or truncated. s can be
+// nil.
 func (s *samples) belongTo(log *surveyedLog) bool {
 	return s != nil && s.topic == log.topic && log.end >= s.list[len(s.list)-1].offset
 }
 
-// explains reports whether the samples can date the record at an offset. They can if the oldest sample precedes
-// the record, or if that sample is old enough to prove a long wait. s can be nil.
+// explains reports whether the samples are enough to tell how long the record at an offset has waited. The oldest
+// sample must be older than the record, or old enough to prove a long wait. s can be nil.
 func (s *samples) explains(log *surveyedLog, offset int64, now time.Time) bool {
 	return s.belongTo(log) && now.Sub(s.list[len(s.list)-1].at) < surveyValid &&
 		(s.list[0].offset <= offset || now.Sub(s.list[0].at) >= diagnosis.StalledMs*time.Millisecond)
@@ -77,7 +78,7 @@ type uncommitted struct {
 	topic [16]byte  // the topic id
 	end   int64     // the high watermark when this state was first seen
 	since time.Time // when this state was first seen
-	old   bool      // the state may have existed long before since
+	old   bool      // the state may be much older than the field since says
 }
 
 // progressTracker holds the facts about progress that need more than one survey.
@@ -126,7 +127,7 @@ type groupProgress struct {
 	cooperative bool
 }
 
-// addSurvey stores the progress of all groups in next, together with the gaps in this knowledge.
+// addSurvey stores the progress of all groups in the snapshot next. It also stores what could not be read.
 func (p *poller) addSurvey(next *snapshot) {
 	s := p.surveyor.last
 	if s != nil && next.at.Sub(s.at) > surveyValid {
@@ -139,7 +140,8 @@ func (p *poller) addSurvey(next *snapshot) {
 		l := p.listed[name]
 		progress := groupProgress{Listed: l.Listed}
 		if g := s.group(name); g != nil && g.err == nil {
-			// Use the state that belongs to the surveyed members. A change of the state starts a new survey.
+			// Use the group state from the survey, so that it matches the members. A change of the state starts a
+			// new survey.
 			if progress.Listed, progress.read = g.Listed, true; g.described != nil {
 				progress.State = g.described.State
 			}
@@ -156,8 +158,8 @@ func (p *poller) addSurvey(next *snapshot) {
 
 // addMembers sets the members of a group, and marks the members that may be blocking its rebalance. A KIP-848
 // coordinator reports each member's current and target assignment, so these members are known exactly. A classic
-// coordinator reports only the member list, so every member from before the rebalance is a candidate. rest is the
-// group before the rebalance, or nil.
+// coordinator reports only the member list, so every member from before the rebalance is a candidate. The
+// parameter rest is the group before the rebalance, or nil.
 func (g *groupProgress) addMembers(now *remote.Group, rest *group) {
 	if now == nil {
 		return
@@ -196,7 +198,8 @@ func (t *progressTracker) progressOf(g *surveyedGroup, s *survey) (list []diagno
 		one := diagnosis.Progress{TopicPartition: at, Owner: owner[at] - 1, Committed: protocol.Offset(committed), Processed: remote.Unknown, End: remote.Unknown}
 		if log.err == nil {
 			one.Start, one.End = protocol.Offset(max(0, log.start)), protocol.Offset(log.end)
-			// A consumer without a commit may have started at the end of the log, so only newer records wait.
+			// A consumer without a commit may have started at the end of the log. So count only records that
+			// arrived later.
 			next := max(committed, log.start, t.uncommitted[groupPartition{g.Name, at}].end)
 			one.WaitingSince, one.Waiting = t.samples[at].firstSeen(next)
 			if since, open := t.samples[at].firstSeen(log.stable); open && log.stable >= 0 {

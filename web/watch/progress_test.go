@@ -88,8 +88,8 @@ func TestProgressOverTime(t *testing.T) {
 	}
 }
 
-// TestConsumerStartsAtTheEnd checks that old records without a commit are a gap and never a cause: the consumer
-// may have started after them.
+// TestConsumerStartsAtTheEnd checks that old records without a commit are reported as unknown, not as a problem.
+// The consumer may have started after them.
 func TestConsumerStartsAtTheEnd(t *testing.T) {
 	t.Parallel()
 	var f surveyFixture
@@ -115,8 +115,8 @@ func TestLogBeginsAnew(t *testing.T) {
 	}
 }
 
-// TestGroupIsReadLate checks that a group without partitions is reported at once if the first poll could not read
-// it. The time before the second poll must not count as a fresh start of the group.
+// TestGroupIsReadLate lets the first poll fail to read a group whose members have no partitions. The second poll
+// must report the problem at once, and must not treat the group as newly started.
 func TestGroupIsReadLate(t *testing.T) {
 	t.Parallel()
 	f := surveyFixture{change: func(_ *survey, g *surveyedGroup, _ *surveyedLog) { g.err = errNoBroker }}

@@ -22,7 +22,8 @@ const (
 	valueMost = 2000     // bytes of a key or value that are shown
 )
 
-// tape holds the stage cells for the newest fetched records of a partition, one cell per offset. It is immutable.
+// tape holds the newest fetched records of a partition, encoded for display as one cell per offset. It is
+// immutable.
 type tape struct {
 	first int64
 	cells []uint32
@@ -30,8 +31,8 @@ type tape struct {
 
 func (t tape) end() int64 { return t.first + int64(len(t.cells)) }
 
-// copy fills cells with the tape's cells, starting at offset first. Cells for offsets outside the tape stay
-// unchanged.
+// copy fills the given slice with the tape's record cells. The parameter `first` is the offset of the slice's
+// first element. Elements for offsets outside the tape stay unchanged.
 func (t tape) copy(cells []uint32, first int64) {
 	for i := range cells {
 		if at := first + int64(i) - t.first; at >= 0 && at < int64(len(t.cells)) {
@@ -40,7 +41,8 @@ func (t tape) copy(cells []uint32, first int64) {
 	}
 }
 
-// extendTapes fetches the newest records below the high watermark and appends them to each partition's tape.
+// extendTapes fetches the newest records below the high watermark and appends them to each partition's list of
+// recent records (its tape).
 func (a *offsetsAnswer) extendTapes(ctx context.Context, cluster *remote.Cluster, broker int32) {
 	var parts []remote.From
 	for i, at := range a.leads {
@@ -61,8 +63,8 @@ func (a *offsetsAnswer) extendTapes(ctx context.Context, cluster *remote.Cluster
 	}
 }
 
-// withBatches returns a new tape with the records of batches appended. If from is not the tape's end offset, the
-// old cells are dropped.
+// withBatches returns a new tape with the records of the batches appended. The parameter `from` is the offset at
+// which they were fetched. If that is not the tape's end offset, the old records are dropped.
 func (t tape) withBatches(from int64, batches []byte) tape {
 	if from != t.end() {
 		t = tape{first: from}

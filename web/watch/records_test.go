@@ -11,8 +11,8 @@ import (
 	"partita/web/watch/watchtest"
 )
 
-// TestRecords checks that a room that watches a cluster draws the same record cells as the simulation, if the
-// operator enables records. Masked fields stay hidden, and a room without that permission reveals no records.
+// TestRecords checks that a room that watches a cluster draws the same record cells as the simulation. The
+// operator must allow showing records; otherwise the room must reveal none. Masked fields must stay hidden.
 func TestRecords(t *testing.T) {
 	t.Parallel()
 	const script = `topic delete orders

@@ -25,7 +25,7 @@ const Code = "cluster"
 const (
 	// wishesMost is the maximum number of different selections (topic, group or broker) across all viewers.
 	wishesMost = 16
-	// awayAfter is how long after a viewer's last frame request the room stops polling for that viewer.
+	// awayAfter is how long the room keeps polling for a viewer after that viewer's last frame request.
 	awayAfter = 5 * time.Second
 	newsMost  = 100
 	// headlineMs is how long a news item stays the headline if no newer item replaces it.
@@ -57,14 +57,16 @@ type Room struct {
 	told     int64           // sequence number of the newest news item
 	frames   map[view][]byte // cache of encoded frames for the current snapshot
 
-	scope        *remote.SeatScope
-	groupIsFree  remote.Cached[struct{}] // the result of checkGroupIsFree
-	consoleLimit *remote.Limiter         // shared by the consoles of all sessions
+	scope *remote.SeatScope
+	// The cached check that no real application is a member of the tabs' group (checkGroupIsFree).
+	groupIsFree  remote.Cached[struct{}]
+	consoleLimit *remote.Limiter // shared by the consoles of all sessions
 
 	panics sync.Map // code locations whose panic has been logged
 
-	looked    time.Time     // when the last snapshot was published
-	asked     bool          // an extra poll was requested, not by a viewer
+	looked time.Time // when the last snapshot was published
+	// Whether requestPoll has asked for an extra poll, which runs even without viewers.
+	asked     bool
 	published chan struct{} // closed when the next snapshot is published
 }
 
@@ -87,11 +89,12 @@ type session struct {
 	cancel  context.CancelFunc
 	console *console
 
-	name         string       // the seat's name; empty for a viewer
-	tab          *tab         // nil for a viewer
-	seat         *remote.Seat // nil until the tab has been given a seat
-	commands     int          // number of unanswered commands
-	commandBytes int          // size of the unanswered commands
+	name string // the seat's name; empty for a viewer
+	tab  *tab   // nil for a viewer
+	// The tab's consumer; nil until the tab has been admitted.
+	seat         *remote.Seat
+	commands     int // number of unanswered commands
+	commandBytes int // size of the unanswered commands
 }
 
 // Config configures a room's logging, seats and background polling.
@@ -99,7 +102,7 @@ type Config struct {
 	Log   *slog.Logger
 	Seats Seats
 	Every time.Duration // poll interval without viewers; 0 disables these polls
-	// Ignored selects groups that the diagnosis and the lags leave out. The stage still draws these groups.
+	// Ignored selects groups that the diagnosis and the lags leave out. The page still draws these groups.
 	Ignored GroupPatterns
 }
 
@@ -195,8 +198,9 @@ func (r *Room) requestPoll() {
 	r.asked = true
 }
 
-// waitAfterPoll sleeps for lookEvery, or until a viewer changes the selection. It always sleeps at least for the
-// cooldown of slow, the slowest response time of the last poll.
+// waitAfterPoll sleeps for the poll interval lookEvery, or until a viewer changes the selection. It always sleeps
+// at least for the brokers' cooldown. The cooldown is computed from the parameter, the slowest response time of
+// the last poll.
 func (r *Room) waitAfterPoll(slow time.Duration) {
 	owed := time.After(cooldown(slow))
 	select {
@@ -211,8 +215,8 @@ func (r *Room) waitAfterPoll(slow time.Duration) {
 	}
 }
 
-// activeSelections returns the distinct selections of all active viewers and seats. If there are none but a poll
-// was requested, it returns the default selection and alone is true.
+// activeSelections returns the distinct selections of all active viewers and consumer tabs. If there are none but
+// a poll was requested, it returns the default selection and sets the second result to true.
 func (r *Room) activeSelections() (list []string, alone bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -232,7 +236,7 @@ func (r *Room) activeSelections() (list []string, alone bool) {
 	return list, alone
 }
 
-// publish makes next the current snapshot, records its news, and sends a frame to each waiting viewer.
+// publish makes the given snapshot current, records its news, and sends a frame to each waiting viewer.
 func (r *Room) publish(next *snapshot) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -316,7 +320,7 @@ func (r *Room) hourLocked() Hour {
 	return h
 }
 
-// Picture calls look with the current frame of the default view.
+// Picture calls the given function with the current frame of the default view.
 func (r *Room) Picture(cells uint16, look func(f *scene.Frame)) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -130,8 +130,8 @@ func TestConsole(t *testing.T) {
 	}
 }
 
-// TestParticipants checks that a participant can neither view a real cluster nor take a seat in a room without
-// seats.
+// TestParticipants checks that a participant cannot view a real cluster. A participant also cannot join as a
+// consumer if the room has that feature disabled.
 func TestParticipants(t *testing.T) {
 	t.Parallel()
 	w := newTwin(t, Config{}, "")

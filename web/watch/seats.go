@@ -24,7 +24,8 @@ import (
 type Seats struct {
 	Group  string // the group that tabs join; empty disables seats
 	Topics []string
-	Shared bool // allow seats even if the group has members that are not seats
+	// Whether tabs can join even if the group has other members, such as a real application.
+	Shared bool
 }
 
 // Limits for seats.
@@ -38,8 +39,8 @@ const (
 	goodbyeMost = 5 * time.Second
 )
 
-// takeSeat checks that the group is free and then gives the tab a seat. It waits for the cluster, so it must run
-// in its own goroutine, without holding mu.
+// takeSeat checks that no real application is a member of the tabs' group, and then creates the tab's consumer. It
+// waits for the cluster, so it must run in its own goroutine, without holding mu.
 func (r *Room) takeSeat(id room.Session, s *session, name string) {
 	_, err := r.groupIsFree.Get(func() (struct{}, error) { return struct{}{}, r.checkGroupIsFree() })
 	var seat *remote.Seat
@@ -66,8 +67,8 @@ func (r *Room) takeSeat(id room.Session, s *session, name string) {
 	}
 }
 
-// checkGroupIsFree returns an error if the seats' group has a member that is not a seat, or if the members cannot
-// be listed. Tabs must not take partitions from a real application, unless Seats.Shared is set.
+// checkGroupIsFree returns an error if the tabs' group has a member that is not a tab, or if the members cannot be
+// listed. Tabs must not take partitions from a real application, unless Seats.Shared is set.
 func (r *Room) checkGroupIsFree() error {
 	if r.config.Seats.Shared {
 		return nil
@@ -104,7 +105,8 @@ func (r *Room) unknownMembersError(cause error) error {
 	return fmt.Errorf("the members of group %s cannot be listed: try again later", r.config.Seats.Group)
 }
 
-// seatName returns a name for a tab that is based on name and unique in the room. The caller holds mu.
+// seatName derives a name for a tab from the requested name. The result is unique in the room. The caller holds
+// mu.
 func (r *Room) seatName(name string) string {
 	taken := map[string]bool{}
 	for _, s := range r.sessions {
@@ -130,20 +132,22 @@ func (r *Room) answerSeat(question string) string {
 	switch {
 	case strings.HasPrefix(question, "members "):
 		return strconv.Itoa(len(members))
-	case slices.ContainsFunc(members, r.readsHiddenTopic): // the answer can name the partitions of a member
+	// Give no answer, because it could name a member's partitions of a hidden topic.
+	case slices.ContainsFunc(members, r.readsHiddenTopic):
 		return ""
 	}
 	return r.picture.report.RebalanceWait(sim.Name(name))
 }
 
-// readsHiddenTopic reports whether a member has or gets a partition of a topic that is not offered to seats.
+// readsHiddenTopic reports whether a member's current or target assignment includes a topic that tabs are not
+// allowed to read.
 func (r *Room) readsHiddenTopic(m table.Member) bool {
 	isHidden := func(at protocol.TopicPartition) bool { return !slices.Contains(r.config.Seats.Topics, at.Topic) }
 	return slices.ContainsFunc(m.Now, isHidden) || slices.ContainsFunc(m.Next, isHidden)
 }
 
-// executeCommand gives a tab's command to its seat in a new goroutine, and sends the reply back to the tab. The
-// caller holds mu.
+// executeCommand passes a tab's command to the tab's consumer in a new goroutine, and sends the reply back to the
+// tab. The caller holds mu.
 func (r *Room) executeCommand(s *session, body []byte) error {
 	switch {
 	case s.seat == nil:
@@ -154,7 +158,8 @@ func (r *Room) executeCommand(s *session, body []byte) error {
 		return errors.New("the unanswered requests of this tab are too many or too large")
 	}
 	token := protocol.Token(binary.LittleEndian.Uint64(body))
-	cmd, err := codec.DecodeCommand(body[9:]) // body[8] is the tab's choice of a broker, but the seat chooses
+	// body[8] is the broker that the tab chose. It is ignored: the server-side consumer chooses the broker.
+	cmd, err := codec.DecodeCommand(body[9:])
 	if err != nil {
 		return err
 	}
@@ -180,8 +185,8 @@ func (r *Room) executeCommand(s *session, body []byte) error {
 	return nil
 }
 
-// endSeat closes a seat. If polite is true, the seat first leaves its group. Otherwise the coordinator removes the
-// member when its session times out.
+// endSeat closes a tab's consumer. If polite is true, the consumer first leaves its group. Otherwise the
+// coordinator removes the member when its session times out.
 func (r *Room) endSeat(seat *remote.Seat, polite bool) {
 	defer seat.Close()
 	if polite {

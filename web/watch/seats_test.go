@@ -123,7 +123,8 @@ func TestSeatAsksSideBySide(t *testing.T) {
 }
 
 // TestHiddenRecordsComeInTurn checks that a tab gets one batch per fetch when record contents are hidden, and that
-// its partitions take turns. Otherwise the number of batches that fit into MaxBytes would reveal their size.
+// its partitions take turns. With several batches per fetch, the tab could infer their size from how many fit into
+// MaxBytes.
 func TestHiddenRecordsComeInTurn(t *testing.T) {
 	t.Parallel()
 	w := newTwin(t, demo, "topic delete orders\ntopic create places partitions=4\n"+strings.Repeat("send places secret partition=0\nsend places secret partition=3\n", 3))

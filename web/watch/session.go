@@ -13,8 +13,8 @@ import (
 	"partita/web/host"
 )
 
-// CheckAccess returns an error if a visitor with this standing may not view the cluster or, if sit is true, may
-// not take a seat.
+// CheckAccess returns an error if a visitor with this permission level is not allowed to view the cluster. If the
+// parameter sit is true, it checks the right to join as a consumer instead.
 func (r *Room) CheckAccess(standing room.Standing, sit bool) error {
 	switch {
 	case sit && r.config.Seats.Group == "":
@@ -140,7 +140,7 @@ func (r *Room) handleHello(id room.Session, s *session, body []byte) error {
 	return nil
 }
 
-// ErrNoSeats is returned when a tab asks for a seat in a room that has no group for seats.
+// ErrNoSeats is returned when a tab asks to join as a consumer, but the room has no group for tabs.
 var ErrNoSeats = errors.New("this room has no seats, because its groups are real. The server's operator can name a group with --seats")
 
 // seatCount returns the number of sessions that have a seat or are waiting for one.
@@ -186,8 +186,8 @@ func trySignal(c chan struct{}) {
 	}
 }
 
-// exceedsSelectionLimit reports whether wish is a new selection and the room already has wishesMost different
-// selections.
+// exceedsSelectionLimit reports whether a viewer's selection (wish) is new and would exceed wishesMost, the room's
+// limit on different selections.
 func (r *Room) exceedsSelectionLimit(wish string) bool {
 	others := map[string]bool{}
 	for _, s := range r.sessions {

@@ -48,8 +48,10 @@ type surveyedGroup struct {
 
 // surveyedLog is one partition in a survey. An offset that was not read is remote.Unknown.
 type surveyedLog struct {
-	topic              [16]byte // the topic id
-	start, stable, end int64    // start and stable are read only if a group lags in the partition
+	topic [16]byte // the topic id
+	// The log start offset, last stable offset and high watermark. The first two are read only if a group lags
+	// here.
+	start, stable, end int64
 	// The high watermarks at earlier times, oldest first. They are looked up by record timestamp, and only for a
 	// partition that has no samples yet.
 	history []offsetSample
@@ -58,11 +60,12 @@ type surveyedLog struct {
 
 // surveyor starts surveys and keeps the latest result.
 type surveyor struct {
-	job     job[*survey]
-	last    *survey
-	rested  time.Time // when the cooldown after the last survey ends
-	doubted bool      // the last survey failed in part for the first time, so the next survey starts early
-	covered bool      // a survey has included the groups of all brokers
+	job    job[*survey]
+	last   *survey
+	rested time.Time // when the cooldown after the last survey ends
+	// The last survey had a new partial failure, so the next survey starts early.
+	doubted bool
+	covered bool // a survey has included the groups of all brokers
 	tracker progressTracker
 }
 
@@ -113,7 +116,7 @@ func (p *poller) isSurveyOutdated() bool {
 	return false
 }
 
-// hasFailure reports whether a request failed for a reason that can pass, such as a change of the leader.
+// hasFailure reports whether a request failed for a temporary reason, such as a leader change.
 func (s *survey) hasFailure() bool {
 	passes := func(err error) bool {
 		return err != nil && !remote.IsAuthorizationError(err) && !errors.Is(err, errNoBroker)
@@ -221,7 +224,7 @@ func (plan *surveyPlan) partitionsOf(g *surveyedGroup) []protocol.TopicPartition
 	return slices.Compact(list)
 }
 
-// historyAges are the ages at which a survey looks up past high watermarks, so that the first survey already
+// historyAges lists how far back in time a survey looks up past high watermarks. With these, even the first survey
 // knows how long records have waited.
 var historyAges = []time.Duration{time.Hour, diagnosis.StalledMs * time.Millisecond, diagnosis.DesertedMs * time.Millisecond}
 

@@ -16,9 +16,9 @@ type tab struct {
 // tabsMost is the maximum number of tabs, including the disconnected tabs.
 const tabsMost = 2 * seatsMost
 
-// tabOf returns the tab with the given key, and creates it if necessary. If the room is full, the new tab takes over
-// the member of the oldest disconnected tab, and removes that member when it joins. So a guest that reconnects all
-// the time cannot fill the group. The caller holds mu.
+// tabOf returns the tab with the given key, and creates it if necessary. If the room is full, the new tab replaces
+// the oldest disconnected tab. When the new tab joins the group, it removes the old tab's member. So a guest that
+// reconnects all the time cannot fill the group. The caller holds mu.
 func (r *Room) tabOf(key string) *tab {
 	if i := slices.IndexFunc(r.tabs, func(t *tab) bool { return key != "" && t.key == key }); i >= 0 {
 		return r.tabs[i]

@@ -65,8 +65,8 @@ func TestTroubleLasts(t *testing.T) {
 	}
 }
 
-// TestGroupNameIsNoPhrase checks that a client cannot put control characters or an unbounded text into a cause by
-// the name of its group.
+// TestGroupNameIsNoPhrase checks that a group's name cannot bring control characters or unlimited text into the
+// diagnosis.
 func TestGroupNameIsNoPhrase(t *testing.T) {
 	t.Parallel()
 	p := sampleSnapshot(0, func(p *snapshot, _ *group) {
@@ -141,10 +141,12 @@ func TestInTrouble(t *testing.T) {
 				w.run(t, act)
 			}
 			says := cmp.Or(row.Outside, row.Says)
-			// Health does not know the members from before the rebalance, so it cannot name the blocking members.
+			// The function Health does not know the members from before the rebalance, so it cannot name the
+			// blocking members.
 			once, _, _ := strings.Cut(says, ": it waits for")
 			inside := row.Says
-			if row.Outside != "" { // Says may name other brokers or consumers than the live script
+			// The expected text row.Says may name other brokers or consumers than this script uses.
+			if row.Outside != "" {
 				inside = "."
 			}
 			for _, place := range []struct {

@@ -25,8 +25,9 @@ type twin struct {
 	outside *Room
 	addr    string
 
-	password string       // password of the watching user main/ann; empty without authentication
-	shown    remote.Shown // the record contents that rooms created from now on may show
+	password string // password of the watching user main/ann; empty without authentication
+	// Which record contents a room is allowed to show. It applies to rooms that are created later.
+	shown remote.Shown
 }
 
 // newTwin starts a simulated cluster, runs script on it, and opens a room that watches it.
@@ -189,8 +190,8 @@ func observableState(f *scene.Frame) string {
 	return strings.Join(lines, "\n")
 }
 
-// TestFromOutside checks that, after each of a series of changes to a simulated cluster, a room that watches it
-// over the Kafka protocol eventually draws the same state as the simulation.
+// TestFromOutside makes a series of changes to a simulated cluster, while a room watches the cluster over the
+// Kafka protocol. After each change, the room must eventually draw the same state as the simulation.
 func TestFromOutside(t *testing.T) {
 	t.Parallel()
 	w := newTwin(t, Config{}, "topic delete orders\ntopic create places partitions=4 replication=3 min.insync.replicas=2")

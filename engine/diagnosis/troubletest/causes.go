@@ -1,6 +1,6 @@
 package troubletest
 
-// Two healthy clusters, from which the rows of Causes start.
+// The scripts of two healthy clusters. The scenarios in Causes start from these clusters.
 const (
 	two = `topic create orders partitions=4
 producer add p1 topic=orders rate=8/s keys=truck-*
@@ -16,8 +16,8 @@ advance 12s
 `
 )
 
-// Causes holds the causes and remedies that Rows and Storm do not show. Like the rows of Storm, these rows describe
-// only the moment after Begin.
+// Causes holds test scenarios for the causes and remedies that the tables Rows and Storm do not cover. Each
+// scenario describes only the state directly after its Begin script.
 var Causes = []Row{
 	{Name: "broker-crashed", Begin: three + `broker crash 102
 advance 2s`,

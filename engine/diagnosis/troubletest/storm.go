@@ -1,7 +1,7 @@
 package troubletest
 
-// Storm holds twelve situations in which one cause has several symptoms that suggest different remedies. The rows
-// describe only the moment after Begin, with a network latency of 10 ms.
+// Storm holds twelve test scenarios. In each, one cause has several symptoms that suggest different remedies. A
+// scenario describes only the state directly after its Begin script, with a network latency of 10 ms.
 var Storm = []Row{
 	{Name: "open-transaction", Begin: `topic create orders partitions=1
 producer add p1 topic=orders rate=0 transactional.id=t1

@@ -16,11 +16,11 @@ type Row struct {
 	Says    string // the expected headline while the problem lasts
 	Follows string // part of the expected consequences
 	Advice  string // part of the expected advice; empty if the damage is already done
-	Button  string // the label of the button that follows the advice; empty: none
+	Button  string // the label of the button that applies the advice; empty: none
 	Lasts   int    // the minimum duration of the problem, in seconds
 	Mend    string // a script after which the headline no longer shows the problem
-	// Never is text that would contradict the headline. It must not appear in the news or on a member's card while
-	// the problem lasts. If Never is empty, nothing is checked.
+	// Never is text that would contradict the headline. While the problem lasts, this text must not appear in the
+	// page's event messages or on a member's card. If Never is empty, nothing is checked.
 	Never string
 	// Stage reports whether a frame shows the problem in the picture.
 	Stage func(f *scene.Frame) bool

@@ -95,8 +95,8 @@ func startApache(ctx context.Context) (*apache, error) {
 	return a, errors.Join(a.serve(ctx), a.wait(ctx))
 }
 
-// newApache writes a broker's config and formats its log directory, but does not start the broker. If the second
-// listener is not needed, pass 0 as away to use any free port.
+// newApache writes a broker's config and formats its log directory, but does not start the broker. The parameter
+// away is the port of the second listener. If that listener is not needed, pass 0 to use any free port.
 func newApache(ctx context.Context, id, port, away, control int, voters string) (*apache, error) {
 	dir, err := os.MkdirTemp("", "partita-referee")
 	if err != nil {

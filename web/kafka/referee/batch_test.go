@@ -16,7 +16,7 @@ const first = 1_750_000_000_000
 // rec is one record to send. A nil value is a tombstone.
 type rec struct {
 	key, value []byte
-	at         int64 // the timestamp, in milliseconds after the constant first
+	at         int64 // the timestamp, in milliseconds after the base timestamp "first"
 }
 
 // recs returns one record without a key for each value.

@@ -42,8 +42,8 @@ func apacheTrio(t *testing.T) *trio {
 // too slowly.
 var trios sync.Mutex
 
-// apacheTrioWith is like apacheTrio, but broker i gets the lines that settings returns for its listening port and
-// its controller port. These lines override the usual settings.
+// apacheTrioWith starts three Apache Kafka brokers with extra config lines, which override the usual settings. The
+// function settings returns these lines for broker i, given its listening port and its controller port.
 func apacheTrioWith(t *testing.T, settings func(i, port, control int) (string, error)) *trio {
 	trios.Lock()
 	t.Cleanup(trios.Unlock)
@@ -267,8 +267,9 @@ func (p *play) partitionStates() string {
 	return joinSorted(lines)
 }
 
-// seePartitionStates waits until the partition states stop changing, and records them for the comparison. If want
-// is not empty, it also waits until the states of the four partitions with three replicas contain want.
+// seePartitionStates waits until the partition states stop changing, and records them for the comparison. Four of
+// the partitions have three replicas. If want is not empty, it also waits until the state of each of these four
+// contains that text.
 func (p *play) seePartitionStates(step, want string) {
 	last, all := "", 0
 	for _, t := range placed {

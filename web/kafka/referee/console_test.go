@@ -20,7 +20,7 @@ import (
 type moment struct {
 	name  string
 	lines string // the script lines that create the state
-	until string // an expect line that passes once the state is reached
+	until string // an "expect" script line that passes once the state is reached
 	ask   []string
 }
 
@@ -224,7 +224,7 @@ func TestConsole(t *testing.T) {
 	}
 }
 
-// waitForExpectation runs an expect script line repeatedly until it passes.
+// waitForExpectation runs an "expect" script line repeatedly until it passes.
 func waitForExpectation(t *testing.T, h *host.Host, expectation string) {
 	t.Helper()
 	tick := time.NewTicker(50 * time.Millisecond)
@@ -243,9 +243,9 @@ func waitForExpectation(t *testing.T, h *host.Host, expectation string) {
 	}
 }
 
-// compareConsole runs a command with Kafka's tool, in the console, and with Partita's tool over the network, and
-// compares the outputs. On a busy machine a member's session can time out between two runs. After a mismatch it
-// therefore waits for the state to return and retries.
+// compareConsole runs a command in three ways and compares the outputs: with Kafka's tool, in the console, and
+// with Partita's tool over the network. On a busy machine a member's session can time out between two runs. So
+// after a mismatch, compareConsole waits until the room is in the expected state again, and retries.
 func compareConsole(t *testing.T, p *target, h *host.Host, m moment, command string, overNetwork func(string) string) {
 	own, theirs := strings.ReplaceAll(command, "#", "a"), strings.ReplaceAll(command, "#", "b")
 	args := strings.Fields(theirs)

@@ -22,10 +22,9 @@ import (
 	"partita/web/watch/watchtest"
 )
 
-// everywhere lists command lines that must print the same output on every kind of cluster. They run in order. Each
-// run replaces # with its own letter, and FILE:text with a file that contains text. A line with
-// <<< writes one record to every-#-one. The topic every-#-log has two
-// records in partition 0.
+// everywhere lists command lines that must print the same output on every kind of cluster. They run in order. For
+// each cluster, # is replaced by a different letter. FILE:text is replaced by the path of a file with that text. A
+// line with <<< writes one record to the topic every-#-one. The topic every-#-log has two records in partition 0.
 var everywhere = []string{
 	"kafka-topics --create --topic every-#-a --partitions 2 --config retention.ms=60000",
 	"kafka-topics --create --topic every-#-a",
@@ -120,7 +119,7 @@ var everywhere = []string{
 
 const oneReassignment = `FILE:{"version":1,"partitions":[{"topic":"every-#-one","partition":0,"replicas":[101]}]}`
 
-// TestEveryToolIsCompared checks that everywhere has a line for each tool.
+// TestEveryToolIsCompared checks that the list "everywhere" has a command line for each tool.
 func TestEveryToolIsCompared(t *testing.T) {
 	for _, tool := range kafkatools.All() {
 		if !slices.ContainsFunc(everywhere, func(line string) bool { return strings.HasPrefix(line, tool.Name+" ") }) {
@@ -129,7 +128,7 @@ func TestEveryToolIsCompared(t *testing.T) {
 	}
 }
 
-// mask replaces text that cannot be equal in two outputs.
+// mask is a pattern with its replacement. It removes text that always differs between two outputs.
 type mask struct {
 	of *regexp.Regexp
 	by string
@@ -142,7 +141,7 @@ var variesByRun = []mask{
 	{regexp.MustCompile(`"log_dirs":\[[^\]]*\]`), `"log_dirs":[DIRS]`},                              // Partita's tool does not pin replicas to directories
 	{regexp.MustCompile(`(-t\s+)\d+(\s+0\s+Empty)`), "${1}PRODUCER$2"},                              // each transactional id has its own producer id
 	{regexp.MustCompile(`(HighWatermark:\s+|  Epoch: )\d+`), "${1}OFFSET"},                          // the metadata log grows all the time
-	{regexp.MustCompile(`(\S{22}\s+)\d+(\s+0)\s+\S+\s+\S+(\s+Leader)`), "${1}OFFSET$2 TIME TIME$3"}, // the same in --replication
+	{regexp.MustCompile(`(\S{22}\s+)\d+(\s+0)\s+\S+\s+\S+(\s+Leader)`), "${1}OFFSET$2 TIME TIME$3"}, // the output of --replication also has growing offsets and times
 }
 
 // variesByCluster lists the output that also differs between Apache Kafka and Partita's engine.
@@ -150,11 +149,11 @@ var variesByCluster = []mask{
 	{regexp.MustCompile(`"logDir":"[^"]*"`), `"logDir":DIR`},
 	{regexp.MustCompile(`LeaderEpoch: +\d+`), "LeaderEpoch: EPOCH"},  // the engine has its own history of elections
 	{regexp.MustCompile(`Feature: streams.version .*`), ""},          // the engine has no streams groups
-	{regexp.MustCompile(`(kraft.version.*Level: +)\d`), "${1}LEVEL"}, // the referee's quorum is static
+	{regexp.MustCompile(`(kraft.version.*Level: +)\d`), "${1}LEVEL"}, // the Apache Kafka test cluster has a static quorum
 	{regexp.MustCompile(`, "endpoints": \[[^\]]*\]`), ""},            // the engine's controllers have no listener
 }
 
-// normalize prepares the output of a line of everywhere for comparison.
+// normalize prepares the output of one command line for comparison.
 func normalize(line, text string, masks []mask) string {
 	for _, m := range masks {
 		text = m.of.ReplaceAllString(text, m.by)
@@ -214,8 +213,8 @@ func TestToolsEverywhere(t *testing.T) {
 	}
 }
 
-// runEverywhere runs all lines of everywhere and returns the output of each. at is nil for a simulated
-// cluster, which has no port.
+// runEverywhere runs all command lines of the list "everywhere" and returns the output of each. The parameter "at"
+// is nil for a simulated cluster, which has no port.
 func runEverywhere(t *testing.T, letter string, at *target, run func(line string) string) (printed []string) {
 	log := "every-" + letter + "-log"
 	run("kafka-topics --create --topic " + log + " --partitions 2")
@@ -238,7 +237,7 @@ func runEverywhere(t *testing.T, letter string, at *target, run func(line string
 			before = run(ends)
 		}
 		printed = append(printed, strings.ReplaceAll(run(strings.ReplaceAll(line, "#", letter)), "every-"+letter, "every-#"))
-		if produces { // a room's producer sends the record after the line has ended
+		if produces { // in a room, the record is sent after the command has returned
 			watchtest.Until(t, "the record of this line arrives: "+line, func() bool { return run(ends) != before })
 		}
 	}

@@ -144,7 +144,8 @@ func TestHealth(t *testing.T) {
 	run(true)
 }
 
-// testSlowBroker varies a broker's response time around the threshold. The cause and its onset must stay.
+// testSlowBroker varies a broker's response time around the threshold for "slow". The reported cause and its start
+// time must not change.
 func (w *watchedTrio) testSlowBroker(t *testing.T) {
 	w.prepare(t, false)
 	next, delay := w.look(t), &w.proxies[2].delay
@@ -164,8 +165,8 @@ func (w *watchedTrio) testSlowBroker(t *testing.T) {
 	}
 }
 
-// testFrozenController freezes the broker that is the active controller. When its successor has fenced the broker,
-// the room must not claim that no controller answers.
+// testFrozenController freezes the broker that is the active controller. After the new controller has fenced that
+// broker, the room must not claim that no controller answers.
 func (w *watchedTrio) testFrozenController(t *testing.T) {
 	w.prepare(t, false)
 	next, cluster := w.look(t), w.dial(t)

@@ -39,7 +39,8 @@ func (s *seat) Show([]byte) {}
 // End does nothing, because the session ends only with the test.
 func (s *seat) End(error) {}
 
-// tab starts a seat that consumes a topic until the test ends. Its group has the same name as the topic.
+// tab starts a simulated browser tab that consumes a topic until the test ends. Its group has the same name as the
+// topic.
 func tab(t *testing.T, h *host.Host, topic, groupProtocol string) {
 	t.Helper()
 	config := "room=main\nname=tab-" + topic + "\ntopics=" + topic + "\ngroup.id=" + topic + "\ngroup.protocol=" + groupProtocol

@@ -60,8 +60,8 @@ func listeners(c *claimant) string {
 	return fmt.Sprint(text, "; then ", fetches.NumRecords())
 }
 
-// mailOnce simulates a consumer that sends an email for a record, and logs the email to Kafka in the same
-// transaction as the record's offset. The first attempt stops before the commit.
+// mailOnce simulates a consumer that sends an email for a record. The consumer then logs the email to Kafka and
+// commits the record's offset, both in one transaction. The first attempt stops before the commit.
 func mailOnce(c *claimant) string {
 	sent, mails := c.topicName+"-sent", 0
 	c.topic(sent, 1)
@@ -110,8 +110,8 @@ func joins(c *claimant) string {
 	return c.runJava("Joins.java")
 }
 
-// inShareGroup lets two members of a share group read one partition. The second member gets the record that the
-// first has not acquired, and then the record that the first releases.
+// inShareGroup lets two members of a share group read one partition with two records. Each member acquires one
+// record. The first member then releases its record, and the second member receives that record too.
 func inShareGroup(c *claimant) string {
 	c.createFilledTopic(2)
 	c.alter("from the start", kmsg.ConfigResourceTypeGroupConfig, c.topicName, kmsg.IncrementalAlterConfigOpSet,

@@ -54,8 +54,8 @@ const (
 	brokerConfig   = "kafka.server.KafkaConfig"
 )
 
-// claims lists statements from the lessons. For each, did runs an experiment on one Apache Kafka broker, and saw
-// is the expected result.
+// claims lists statements from the lessons. In each entry, the field "did" runs an experiment on one Apache Kafka
+// broker, and the field "saw" is the expected result.
 var claims = []struct {
 	lesson, claim string
 	did           func(c *claimant) string
@@ -142,8 +142,8 @@ var elsewhere = map[string]string{
 	"slow-member":    "a member that is busy for 20 seconds: vector group_coordinator_scenarios",
 }
 
-// TestLessons checks the lessons' claims against Apache Kafka. Every lesson of the course must appear in defaults,
-// claims or elsewhere.
+// TestLessons checks the lessons' claims against Apache Kafka. Every lesson of the course must appear in one of
+// three tables: "defaults", "claims" or "elsewhere".
 func TestLessons(t *testing.T) {
 	t.Parallel()
 	course, err := lesson.Load(lesson.Built(), "")

@@ -11,8 +11,8 @@ import (
 	"partita/engine/assign"
 )
 
-// rackCase describes a new group that subscribes to one topic. Each letter in members and partitions is the name
-// of a rack.
+// rackCase describes a new group that subscribes to one topic. In the fields members and partitions, each letter
+// is the name of a rack.
 type rackCase struct {
 	assignor   assign.Assignor
 	members    string
@@ -49,9 +49,10 @@ func (c rackCase) nearby(owners string) (n int) {
 	return n
 }
 
-// TestRackAwareAssignors compares Kafka's assignors with Partita's on random groups with racks. Range must return
-// the same assignment. Sticky breaks ties differently, so the test checks only its locality: with one replica per
-// partition, Partita must assign at least as many partitions within their rack as Kafka.
+// TestRackAwareAssignors compares Kafka's assignors with Partita's on random groups with racks. The range
+// assignors must return the same assignment. The sticky assignors break ties differently, so only rack locality is
+// compared. With one replica per partition, Partita must give at least as many partitions to a member in the same
+// rack as Kafka does.
 func TestRackAwareAssignors(t *testing.T) {
 	t.Parallel()
 	r := rand.New(rand.NewPCG(seed, 881))

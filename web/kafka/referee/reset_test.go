@@ -48,7 +48,8 @@ func resetCases(leaderless bool) (all []resetCase) {
 			all = append(all, resetCase{flags: "--execute --topic half " + scenario}, resetCase{flags: "--execute --topic half:0 " + scenario})
 			continue
 		}
-		// Offsets are committed for no partition, one partition, all partitions, and outside the log.
+		// The cases have committed offsets for no partition, for one partition, for all partitions, and outside
+		// the log's range.
 		for _, committed := range [][]int64{nil, {5}, {5, 6, 0}, {1, 50, 7}} {
 			all = append(all, resetCase{flags: "--execute --topic log " + scenario, committed: committed}, resetCase{flags: "--execute --all-topics " + scenario, committed: committed})
 		}

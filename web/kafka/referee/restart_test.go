@@ -69,7 +69,7 @@ func (s *restartable) run(lines ...string) {
 }
 
 // printLines starts a client process that runs until the test ends. It sends each line of the process's output to
-// lines, with name as a prefix.
+// the given channel, prefixed with the client's name.
 func printLines(t *testing.T, name string, cmd *exec.Cmd, lines chan<- string) {
 	out, err := cmd.StdoutPipe()
 	cmd.Stderr = cmd.Stdout
@@ -123,8 +123,8 @@ func (s *restartable) untilAllWork(value string, lines <-chan string) {
 }
 
 // TestClientsOutliveTheCluster checks that Java and librdkafka producers and consumers continue after a restart of
-// the server, and after a restart of the room. The clients have then cached higher leader epochs than the new
-// cluster has.
+// the server, and after a restart of the room. After such a restart, the leader epochs in the clients' caches are
+// higher than those of the new cluster.
 func TestClientsOutliveTheCluster(t *testing.T) {
 	t.Parallel()
 	s := &restartable{t: t, addr: "127.0.0.1:0"}

@@ -21,8 +21,8 @@ var ignoredFields = map[string]bool{
 	"ClientHost": true, "Rack": true, "StartTimestamp": true, "LastTimestamp": true,
 }
 
-// generatedFields maps response fields that hold ids chosen by the cluster to the kind of id. For the comparison,
-// each id is replaced by an alias such as "member 1".
+// generatedFields lists the response fields that hold an id chosen by the cluster, each with the kind of id. For
+// the comparison, each id is replaced by an alias such as "member 1".
 var generatedFields = map[string]string{
 	"TopicID": "id", "MemberID": "member", "LeaderID": "member", "ProducerID": "pid", "SessionID": "session", "Leader": "broker", "NodeID": "broker",
 	"ControllerID": "broker", "Coordinator": "broker", "CoordinatorID": "broker", "Replicas": "broker", "ISR": "broker", "OfflineReplicas": "broker",

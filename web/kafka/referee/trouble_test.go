@@ -106,8 +106,8 @@ func TestTroubles(t *testing.T) {
 	t.Cleanup(r.Stop)
 	v := watchtest.Enter(t, r, room.RoleViewer, room.Owner, "")
 	last, bad := "", false
-	// told refreshes the page's headline and its tone (last and bad). It returns the text of all problems that the
-	// JSON API reports.
+	// told stores the page's current headline in the variable last, and sets the variable bad if the headline
+	// warns of a problem. It returns the text of all problems that the JSON API reports.
 	told := func() (all string) {
 		headline := ""
 		v.Pull("places")

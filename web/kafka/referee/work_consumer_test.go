@@ -326,8 +326,8 @@ func staticChangesProtocol(p *play) {
 	}
 }
 
-// firstShares subscribes members of a share group to partitions that the group has not used before. A member gets
-// these partitions one epoch after the epoch in which it subscribed.
+// firstShares subscribes members of a share group to partitions that the group has not used before. A member does
+// not get these partitions in the epoch in which it subscribes, but in the next epoch.
 func firstShares(p *play) {
 	const group, one, two = "firstshares", "firstshares.one", "firstshares.two"
 	p.topic(one, 4)

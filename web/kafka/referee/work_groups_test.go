@@ -147,8 +147,8 @@ func members(p *play) {
 	p.do("delete again", &kmsg.DeleteGroupsRequest{Groups: []string{"members"}})
 }
 
-// addSecondMember adds a second member to the group and makes member a rejoin. It returns the id of the new
-// member.
+// addSecondMember adds a second member to the group, and makes the existing member (parameter a) rejoin. It
+// returns the id of the new member.
 func (p *play) addSecondMember(a string, generation int32) (b string) {
 	other := &play{T: p.T, at: p.at, act: p.act, names: p.names, kinds: p.kinds, seen: map[string]string{}, steps: map[string]int{}}
 	first, err := other.request(anyVersion, joinRequest("members", "", "", "range"))

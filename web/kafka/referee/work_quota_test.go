@@ -10,7 +10,8 @@ import (
 
 func init() { addAct("throttle", throttledFetches) }
 
-// throttledFetches fetches more than a quota of 1000 bytes per second allows. The quota window holds 10,000 bytes.
+// throttledFetches tests fetches that exceed a quota of 1000 bytes per second. The quota allows 10,000 bytes per
+// measurement window.
 func throttledFetches(p *play) {
 	p.topic("throttle", 1)
 	p.topic("throttle.large", 1)
@@ -31,9 +32,9 @@ func throttledFetches(p *play) {
 	p.observe("a batch larger than the window", p.fetchAs(p.limitFetches(), "throttle.large", 0))
 }
 
-// limitFetches sets a fetch quota for a new client id, waits until the broker enforces it, and returns the id. To
-// avoid using up that quota, it polls with a second client id whose quota is set later. This works because the
-// broker applies changes in order.
+// limitFetches sets a fetch quota for a new client id, waits until the broker enforces it, and returns the id.
+// Polling with that id would use up its quota. So limitFetches sets the same quota for a second client id
+// afterwards, and polls with the second id. This works because the broker applies changes in order.
 func (p *play) limitFetches() (client string) {
 	client = p.step(p.act + ".client")
 	for _, name := range []string{client, client + ".probe"} {

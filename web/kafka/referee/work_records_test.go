@@ -22,8 +22,8 @@ func init() {
 	addAct("deleted", deleteRecords)
 }
 
-// produce sends record batches to partition 0 of a topic and saves the response for comparison. The change
-// functions can modify the request first.
+// produce sends record batches to partition 0 of a topic and saves the response for comparison. The optional
+// functions in the parameter change can modify the request first.
 func (p *play) produce(step, topic string, batch []byte, change ...func(q *kmsg.ProduceRequest)) {
 	q := kmsg.NewPtrProduceRequest()
 	q.Acks, q.TimeoutMillis = -1, 5000
@@ -194,8 +194,8 @@ func send(p *play) {
 	}
 }
 
-// produceModified sends a batch whose header is modified by change. The checksum is computed afterwards, so it is
-// valid.
+// produceModified sends a batch after the given function has modified its header. The checksum is computed
+// afterwards, so it is valid.
 func (p *play) produceModified(step, topic string, list []rec, produceModified func(b *kmsg.RecordBatch)) {
 	p.produce(step, topic, batchOf(list, produceModified))
 }

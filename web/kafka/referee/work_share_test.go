@@ -103,8 +103,8 @@ func (s *sharer) fetchUntilRecords() (got []delivery) {
 	return got
 }
 
-// acknowledge acknowledges records of partition 0. The function how chooses the acknowledgement type for each
-// record.
+// acknowledge acknowledges records of partition 0. The function parameter "how" chooses the acknowledgement type
+// for each record.
 func (s *sharer) acknowledge(records []delivery, how func(delivery) int8) {
 	a, err := s.request(anyVersion, s.acknowledgement(records, how))
 	if r, _ := a.(*kmsg.ShareAcknowledgeResponse); err != nil || r.ErrorCode != 0 || r.Topics[0].Partitions[0].ErrorCode != 0 {
@@ -142,8 +142,8 @@ func (p *play) put(topic string, partition int32, n int) {
 	}
 }
 
-// shareDeliveries accepts or releases records at random until all are accepted or archived. It saves the records
-// that each fetch acquires for comparison.
+// shareDeliveries accepts or releases records at random until all are accepted or archived. For the comparison, it
+// saves which records each fetch acquires.
 func shareDeliveries(p *play) {
 	for i, c := range []struct {
 		limit                 int16

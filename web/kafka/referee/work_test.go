@@ -98,15 +98,16 @@ func (p *play) request(version int16, q kmsg.Request) (a kmsg.Response, err erro
 	return a, err
 }
 
-// until calls done repeatedly until it returns true. Only a timeout is saved for comparison.
+// until calls the function done repeatedly until that returns true. If the wait times out, the timeout is saved
+// for comparison.
 func (p *play) until(what string, done func() bool) {
 	if !p.repeat(testTimeout/2, done) {
 		p.observe(what, "it never came to this")
 	}
 }
 
-// repeat calls done every 50 ms until it returns true or the time longest has passed. It reports whether done
-// returned true.
+// repeat calls the function done every 50 ms until that returns true. It returns false if the timeout (parameter
+// longest) expires first.
 func (p *play) repeat(longest time.Duration, done func() bool) bool {
 	tick := time.NewTicker(50 * time.Millisecond)
 	defer tick.Stop()

@@ -16,7 +16,8 @@ func init() {
 	addAct("settings2", settingsOfOthers)
 }
 
-// topic creates a topic and waits until its partitions have leaders. Only a failure is saved for comparison.
+// topic creates a topic and waits until its partitions have leaders. It saves a result for comparison only if this
+// fails.
 func (p *play) topic(name string, partitions int32, config ...string) {
 	q := kmsg.NewPtrCreateTopicsRequest()
 	q.TimeoutMillis = 10_000

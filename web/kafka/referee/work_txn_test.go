@@ -48,7 +48,7 @@ func (x *txn) begin(step string) {
 }
 
 // addPartitions adds partition 0 of each topic to the transaction. Only clients from before KIP-890 send this
-// request, so it does nothing for newer versions.
+// request, so the method does nothing for newer versions.
 func (x *txn) addPartitions(step string, topics ...string) {
 	if x.end >= 5 {
 		return
@@ -68,8 +68,8 @@ func (x *txn) addPartitions(step string, topics ...string) {
 	})
 }
 
-// doWhenReady repeats a request until ready reports that the previous transaction has finished. Then it sends the
-// request once more and saves that response for comparison.
+// doWhenReady repeats a request until the function ready finds that the previous transaction has finished. Then it
+// sends the request once more and saves that response for comparison.
 func (x *txn) doWhenReady(step string, version int16, q kmsg.Request, ready func(a kmsg.Response) bool) {
 	x.until(step, func() bool {
 		a, err := x.request(version, q)

@@ -8,7 +8,10 @@ import { FrameReader } from "../source/reader.ts";
 import { trouble } from "../testing/cluster.ts";
 import { actions, actionsFor, lineNow } from "./actions.ts";
 
-/** Returns the test frame that Go encoded, changed to have healthy brokers and enough partitions for all members. */
+/**
+ * Returns the test frame that Go encoded, with two changes: the brokers are healthy, and there are enough
+ * partitions for all members.
+ */
 function roomy(): Frame {
   const frame = new FrameReader().frame(frameBytes);
   for (const topic of frame.topics) topic.partitions = 9;
@@ -34,7 +37,8 @@ test("a new consumer is like those that are there, under a name of its own, and 
     lines().join("; "),
   );
   assert.ok(lines().includes("consumer crash c2"), lines().join("; "));
-  member.state = MemberState.gone; // out of its group, but the process comes back by itself
+  // The member is out of its group, but its process comes back by itself.
+  member.state = MemberState.gone;
   assert.ok(lines().includes("consumer crash c2"), lines().join("; "));
   Object.assign(member, { state: MemberState.crashed, running: false });
   assert.ok(

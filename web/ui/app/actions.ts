@@ -17,9 +17,10 @@ import {
 export type { Action };
 
 /**
- * Returns up to three actions that suit the current frame. Each kind of action has a fixed position, so that
- * pressing the same button again undoes the action. The row is right-aligned, so the consumer's crash or restart
- * button comes last. A remedy from the frame replaces the experiment that is otherwise in its position.
+ * Returns up to three action buttons that suit the current frame. Each kind of action has a fixed position, so
+ * that a second press on the same button undoes the action. The row is right-aligned, so the consumer's crash or
+ * restart button comes last. If the frame suggests a fix for a problem, that fix replaces the usual action in its
+ * position.
  */
 export function actionsFor(frame: Frame): Action[] {
   const topic = frame.topics.find((t) => t.inView) ?? frame.topics[0];
@@ -32,11 +33,12 @@ export function actionsFor(frame: Frame): Action[] {
   ]
     .map((action, i) => frame.troubles.find((t) => positionOf(t.action) === i)?.action ?? action)
     .filter((a) => a !== null);
-  const flows = frame.live && frame.producers.length > 0 && list.length < 3; // only rooms need this button: their clock cannot be paused
+  // Only live rooms need a button that pauses the producers, because their clock cannot be paused.
+  const flows = frame.live && frame.producers.length > 0 && list.length < 3;
   return flows ? [toggleProducersAction(frame.producers), ...list] : list;
 }
 
-/** Returns the position of a remedy's button, or -1 if the trouble has no remedy. */
+/** Returns the button position for an action that fixes a problem, or -1 if the action has no script line. */
 const positionOf = ({ line }: Action): number =>
   !line ? -1 : line.startsWith("advance") ? 0 : line.startsWith("consumer restart") ? 2 : 1;
 
@@ -55,8 +57,8 @@ function consumerAction(frame: Frame, group: Group | undefined): Action | null {
 }
 
 /**
- * Returns the action that adds a producer to a topic. It sends one record per second per partition, and soon also
- * uses partitions that are added later.
+ * Returns the action that adds a producer to a topic. The producer sends one record per second per partition. If
+ * partitions are added later, it soon uses them too.
  */
 export const letFlow = ({ name, partitions }: Topic): Action => ({
   label: words.letFlow,
@@ -68,7 +70,10 @@ export const letFlow = ({ name, partitions }: Topic): Action => ({
   }),
 });
 
-/** Returns the action that adds a producer to a room without one, or else crashes the busiest broker. */
+/**
+ * Returns the action that adds a producer, if a live room has none. Otherwise the action crashes the busiest
+ * broker.
+ */
 function producerOrBroker(frame: Frame, topic: Topic): Action | null {
   if (frame.live && frame.producers.length === 0) return letFlow(topic);
   if (frame.brokers.length < 2 || frame.brokers.some((b) => b.state === BrokerState.down)) return null;
@@ -78,15 +83,15 @@ function producerOrBroker(frame: Frame, topic: Topic): Action | null {
 }
 
 /**
- * Returns an action's script line for the newest frame. A name that was free when the button was drawn may be in
- * use now.
+ * Returns an action's script line, recomputed for the newest frame. The old line may use a name that has been
+ * taken since the button was drawn.
  */
 export const lineNow = (newest: Frame | null, action: Action): string =>
   (newest && actionsFor(newest).find((a) => a.label === action.label)?.line) || action.line;
 
 /**
- * The context for the action row. A guest may only send records. `taught` is true in a lesson, which gives its own
- * suggestions.
+ * The context for the row of action buttons. A guest is only allowed to send records. `taught` is true in a
+ * lesson; a lesson suggests its own actions.
  */
 interface Person {
   frame: Frame | null; // the latest frame
@@ -95,8 +100,8 @@ interface Person {
 }
 
 /**
- * Renders a form that reruns the simulation side by side with different settings. It is shown when a setting has
- * allowed harm.
+ * Renders a form that reruns the simulation side by side with different settings. It is shown when a setting is to
+ * blame for a problem.
  */
 function compareForm(settings: string, run: (line: string) => void): TemplateResult {
   const go = (event: SubmitEvent): void => {
@@ -119,7 +124,8 @@ const exampleOf = ({ frame, taught }: Person): string => (example ||= (taught &&
 export function actions(person: Person, run: (line: string) => void): TemplateResult {
   const { frame, guest, taught } = person;
   const other = frame && !guest && !taught && !frame.live && !frame.compared ? frame.headline.instead : "";
-  const advised = (!guest && frame?.troubles[0]?.action.line) || ""; // the script that follows the headline's advice
+  // The script that carries out the advice in the headline.
+  const advised = (!guest && frame?.troubles[0]?.action.line) || "";
   const grave = frame?.headline.tone === Tone.bad; // during a serious problem, "Send" is not the primary button
   const topic = frame?.topics.find((t) => t.inView)?.name ?? frame?.topics[0]?.name;
   const send = (event: SubmitEvent): void => {

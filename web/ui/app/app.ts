@@ -58,7 +58,7 @@ export class PartitaApp extends LitElement {
   /** Renders the part of the top bar that only a live room has. */
   @property({ attribute: false }) ofRoom: typeof ofRoom | null = null;
 
-  /** A lesson sets these two: the text of its task, and the function that opens its settings. */
+  /** A lesson sets the next two fields: the text of its task, and the function that opens its settings. */
   aim = "";
   settings = (): unknown => this.opened.show("settings");
   session: Session | null = null;
@@ -82,8 +82,8 @@ export class PartitaApp extends LitElement {
   );
 
   /**
-   * Whether the user has limited rights: a participant can only watch, take a seat and send records, and a watcher
-   * can only watch.
+   * Whether the user has limited rights. A participant can only watch, join as a consumer and send records. A
+   * watcher can only watch.
    */
   get guest(): boolean {
     return this.standing === Standing.participant || this.watching;
@@ -145,13 +145,13 @@ export class PartitaApp extends LitElement {
     this.session = null;
   }
 
-  /** Plays the run that is encoded in the URL hash. Falls back to the default run if the hash has no valid run. */
+  /** Plays the simulation run that is encoded in the URL hash. Plays the default run if the hash has no valid run. */
   private openShared = async (): Promise<void> => {
     if (/^#(run|script)/.test(location.hash)) await this.runs.open(location.hash);
     if (!this.session) this.open();
   };
 
-  /** Resumes the saved run after a page reload. On a later visit, the saved run is only offered. */
+  /** Resumes the saved simulation run after a page reload. On a later visit, the page only offers to resume it. */
   private async openOwn(): Promise<void> {
     this.runs.find();
     if (!(await this.runs.restoreAfterReload())) this.open();
@@ -226,7 +226,7 @@ export class PartitaApp extends LitElement {
     }
   }
 
-  /** Handles a new stage layout by requesting as many cells as now fit. */
+  /** Handles a new stage layout: requests as many record cells as now fit. */
   private arranged = (): void => {
     const { layout } = this.stage;
     // Render again: the details drawer is placed next to the selected record, and on a phone the stage may need to
@@ -236,13 +236,13 @@ export class PartitaApp extends LitElement {
   };
 
   /**
-   * Opens a drawer; "" closes it. If owner is set (such as "consumer c1"), opens that owner's settings with the
-   * given name.
+   * Opens a drawer; "" closes it. If `owner` is set (such as "consumer c1"), opens that owner's settings instead,
+   * at the setting called `name`.
    */
   show = (drawer: DrawerName | "", owner = "", name = ""): Promise<void> =>
     owner ? this.opened.settingOf({ owner, name }) : this.opened.show(drawer, false);
 
-  /** Opens or closes the console without moving the focus, to show the output of a line. */
+  /** Opens the console to show a script line's output, or closes the console. The focus does not move. */
   hearAnswer = (open = true): unknown => this.opened.console === open || this.opened.turnConsole(false);
 
   /** Replaces the current run with the given script. */

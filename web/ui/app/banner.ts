@@ -9,8 +9,9 @@ const reload = (): TemplateResult =>
   html`<button type="button" @click=${() => location.reload()}>${words.reload}</button>`;
 
 /**
- * Shows an error until it is resolved or the user closes it. A connection error covers the headline, which is
- * stale then. Other errors appear at the bottom of the stage, so that the headline stays visible.
+ * Shows an error until it is resolved or the user closes it. A connection error covers the headline, because the
+ * headline is stale without a connection. Other errors appear at the bottom of the stage, so that the headline
+ * stays visible.
  */
 export class Banner {
   link: SourceState = { kind: "opening" };
@@ -37,8 +38,8 @@ export class Banner {
   }
 
   /**
-   * Handles a failed dynamic import. If the server responds, it was upgraded and has different modules, so the
-   * banner offers a reload. Otherwise the next use of the module tries again.
+   * Handles a failed dynamic import. If the server still responds, it must have been upgraded and has different
+   * modules, so the banner offers a reload. Otherwise the import is retried when the module is next needed.
    */
   handleFailedImport = async (event: PromiseRejectionEvent): Promise<void> => {
     if (!/module/i.test(String(event.reason))) return;

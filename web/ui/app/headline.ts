@@ -11,7 +11,10 @@ const longestFrom = 100;
 const longWrongFrom = 60;
 const longestWrongFrom = 90;
 
-/** Longer consequences share their last line with the advice, so that both fit into two lines. */
+/**
+ * The text about a problem's consequences ends with a line break up to this many characters. A longer text shares
+ * its last line with the advice, so that both fit into two lines.
+ */
 const ownLineUpTo = 130;
 
 /** The headline shows the duration of a problem once the problem has lasted this long, in ms. */
@@ -21,8 +24,9 @@ const lastsFrom = 10_000;
 export const welcomeLive = (): string => (inTabs() ? words.welcomeTabs : words.welcomeLive);
 
 /**
- * Returns the text below the headline when the cluster has a problem. `follows` has the consequences, `advice` what
- * would end the problem and its duration, and `more` other problems and the latest event.
+ * Returns the texts below the headline when the cluster has a problem. `follows` describes the consequences.
+ * `advice` says how to end the problem and how long it has lasted. `more` lists other problems and the latest
+ * event.
  */
 export function headlineDetails(frame: Frame): { follows: string; advice: string; more: string } {
   const [first, ...others] = frame.troubles;
@@ -31,7 +35,8 @@ export function headlineDetails(frame: Frame): { follows: string; advice: string
   const lasts = frame.time - first.since;
   const since = lasts < lastsFrom ? "" : (first.longer ? words.lastsLonger : words.lasts)(duration(lasts));
   return {
-    follows: text === first.text ? first.follows : joined([cause, first.text]), // lost records can take the headline
+    // The headline may report lost records instead of the first problem.
+    follows: text === first.text ? first.follows : joined([cause, first.text]),
     advice: joined([first.advice, since]),
     more: joined([...others.map((trouble) => trouble.text), news]),
   };

@@ -27,7 +27,7 @@ export interface Happening {
 /** Number of events that are shown until the user expands the list. */
 const few = 5;
 
-/** Formats the interval between the two polls between which an event happened. */
+/** Formats the time range in which an event happened: from the poll before it to the poll after it. */
 function between(after: number, at: number): string {
   const [from, to] = [formatTime(after, true), formatTime(at, true)];
   return after === 0 ? words.before(to) : from === to ? to : `${from}–${to}`;

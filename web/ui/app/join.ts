@@ -13,8 +13,8 @@ import { at } from "../source/address.ts";
 const ownNames = /^(localhost|127\.[\d.]+|\[::1\])$/;
 
 /**
- * Renders the join column next to the members. `others` is the server's URL for other devices, if they cannot use
- * the page's own origin.
+ * Renders the column with the instructions for joining, next to the members. `others` is the server's URL for
+ * other devices, if they cannot use the page's own origin.
  */
 export function join(room: string, others: string, standing: number): TemplateResult {
   const base = others || location.origin;

@@ -80,24 +80,24 @@ export class Opened {
   }
 
   /**
-   * Returns the object that the "about" drawer describes, if it is in the given run. `elsewhere` selects the
-   * comparison run.
+   * Returns the object that the "about" drawer describes, or null if that object is not in the given simulation
+   * run. `elsewhere` is true for the comparison run and false for the main run.
    */
   selectionIn(elsewhere: boolean): Thing | null {
     return this.drawer === "about" && this.elsewhere === elsewhere ? this.selected : null;
   }
 
   /**
-   * Whether only one panel can be open. In a narrow lesson, all panels share one area below the stage, over the
-   * text.
+   * Whether only one panel can be open at a time. This is so in a lesson on a narrow screen: all panels then share
+   * one area below the stage, which covers the lesson text.
    */
   private get oneAtATime(): boolean {
     return this.page.taught && matchMedia("(max-width: 56.24rem)").matches;
   }
 
   /**
-   * Reports whether the stage must be short. That is the case on a phone, when the "about" drawer or a comparison
-   * run is below it.
+   * Reports whether the stage must use less height. That is the case on a phone, when the "about" drawer or a
+   * comparison run is below the stage.
    */
   low(frame: Frame | null): boolean {
     return (

@@ -26,10 +26,13 @@ const columnsMost = 4;
 const idleNamed = 8;
 /** Number of records that are shown per partition, indexed by the number of columns. */
 const cellsShown = [0, 22, 10, 5, 3];
-/** Like cellsShown, but for when the join column is visible. */
+/**
+ * The number of records shown per partition while the instructions for joining are visible, indexed by the number
+ * of columns.
+ */
 const cellsBeside = [0, 14, 6, 2, 1];
 
-/** The URL hashes of the projector view, with and without the join column. */
+/** The URL hashes of the projector view, with and without the instructions for joining. */
 export const projectorAddresses = ["#projector", "#projector-members"] as const;
 
 /** The data that the projector view needs in addition to the frame. */
@@ -62,7 +65,8 @@ export function projector(frame: Frame, { room, others, standing, link, run }: P
   const below = `${follows} ${advice} ${more}`.trim();
   const away = "why" in link ? `${link.why} ${link.kind === "failed" ? "" : app.tryingAgain}` : ""; // set while disconnected, when the frame is stale
   const pointed = nameOfObject(forProjector.lookAt);
-  idle.sort((a, b) => Number(b.name === pointed) - Number(a.name === pointed)); // the marked member must be named
+  // Put the member that the presenter points at first, so that its name is always shown.
+  idle.sort((a, b) => Number(b.name === pointed) - Number(a.name === pointed));
   const [open, closed] = projectorAddresses;
   const joins = !inTabs() && location.hash !== closed;
   return html`<section class="projector g${group?.hue ?? 1}" aria-label=${words.projector}>
@@ -107,7 +111,7 @@ function producers(frame: Frame, run: (line: string) => void): TemplateResult | 
   return html`<button type="button" @click=${() => run(line)}>${label}</button>`;
 }
 
-/** Reports whether a member is crashed or frozen, so that its session is running out. */
+/** Reports whether a member is crashed or frozen. Its session timeout is then running out. */
 const silent = (member: Member): boolean =>
   member.state === MemberState.crashed || member.state === MemberState.frozen;
 

@@ -6,8 +6,8 @@ import { at, hasSeats, inTabs, seatPage } from "../source/address.ts";
 import type { BarOfRun } from "./run-bar.ts";
 
 /**
- * Renders a live room's part of the top bar: the room's name, the user's role, and links to a seat and to the
- * projector view.
+ * Renders a live room's part of the top bar: the room's name, the user's role, a link to join as a consumer, and a
+ * link to the projector view.
  */
 export function ofRoom({ room, frame, standing, large }: BarOfRun): TemplateResult {
   const guest = standing === Standing.participant;

@@ -23,10 +23,14 @@ export class PartitaTransport extends LitElement {
   @property({ type: Boolean }) paused = false;
   @property({ type: Number }) speed = 1000;
   @property({ type: Number }) time = 0;
-  /** Describes the keyboard focus on the stage. A screen reader announces it at once, before any notes. */
+  /**
+   * Describes the keyboard focus on the stage. A screen reader announces this text at once, before any event
+   * sentences.
+   */
   @property() spot = "";
   @state() private said = "";
-  private spoken = 0; // seq of the last note that was announced
+  // The sequence number of the last event sentence that was announced.
+  private spoken = 0;
   private timer: ReturnType<typeof setTimeout> | undefined;
 
   protected override createRenderRoot(): HTMLElement {
@@ -36,14 +40,15 @@ export class PartitaTransport extends LitElement {
   protected override willUpdate(changed: Map<string, unknown>): void {
     if (changed.has("spot")) {
       this.said = this.spot;
-      clearTimeout(this.timer); // delay the notes until the focus has been announced
+      // Delay the event sentences until the focus has been announced.
+      clearTimeout(this.timer);
       this.timer = setTimeout(this.speak, sayEveryMs);
     } else if (changed.has("notes") && this.timer === undefined) this.speak();
   }
 
   /**
-   * Announces the new notes to a screen reader. Notes that arrive within sayEveryMs are combined, keeping the last
-   * three.
+   * Announces the new event sentences to a screen reader. Sentences that arrive within sayEveryMs are combined,
+   * and only the last three are kept.
    */
   private speak = (): void => {
     this.timer = undefined;

@@ -5,7 +5,8 @@ import { words } from "../lang/class.ts";
 import css from "./class.lazy.css";
 import { desk } from "./desk.ts";
 
-// The dialog in which a presenter chooses lessons for the class: single lessons, a part, or the whole course.
+// The dialog in which a presenter chooses lessons for the class: single lessons, one part of the course, or the
+// whole course.
 
 addStyles(css);
 

@@ -16,17 +16,20 @@ import { buttonOf, tally } from "./wall.ts";
 
 addStyles(css);
 
-// The projected screen for a night (on-call exercise) that a whole room plays together. It shows the complaints,
-// the metrics, and a shared console in which presenters type.
+// The projector screen for an on-call exercise (a "night") that a whole room plays together. It shows the
+// complaints, the metrics, and a shared console in which presenters type.
 
-/** Sends console lines to the night's cluster. The whole room sees their results. */
+/** Sends console lines to the cluster of the on-call exercise. The whole room sees their results. */
 const commands = new Commands(async (lines) => {
   const results = [];
   for (const line of lines.split("\n")) results.push(...(await desk().run(`class do ${line}`)));
   return results;
 });
 
-/** Converts the lines typed during the night to console entries, which are the same on every screen. */
+/**
+ * Converts the script lines typed during the on-call exercise to console entries. Every screen shows the same
+ * entries.
+ */
 const entriesOf = ({ typed = [] }: OnCall): Entry[] =>
   typed.map(({ by, line, told = "", failed = false }) => ({
     lines: by ? `${by}: ${line}` : line,
@@ -38,8 +41,8 @@ export const timeSinceAlert = (night: OnCall, frame: Frame | null): TemplateResu
   frame && night.since >= 0 ? html`<time>${clock(Math.max(0, frame.time - night.since))}</time>` : nothing;
 
 /**
- * Renders the complaints, the metrics and the console. `heard` counts the updates from the room. A change in it
- * makes the console scroll.
+ * Renders the complaints, the metrics and the console. `heard` counts the updates from the room; the console
+ * scrolls when this count changes.
  */
 export function nightWall(
   asked: Asked,
@@ -61,7 +64,10 @@ export function nightWall(
     }<strong>${tally(asked)}</strong></footer>`;
 }
 
-/** Renders a night on the presenter's phone: the service's objectives, the hints, and the button for the next step. */
+/**
+ * Renders an on-call exercise on the presenter's phone: the service's objectives, the hints, and the button for
+ * the next step.
+ */
 export function nightRemote(
   asked: Asked,
   frame: Frame | null,

@@ -47,7 +47,8 @@ export function roomDesk(desk: RoomDesk): TemplateResult {
 
 /** Renders a member's row. Pressing the row shows the actions for that member. */
 function person(frame: Frame, group: Group, m: Member, { open, run, turn }: RoomDesk): TemplateResult {
-  const id = m.kind === MemberKind.tab ? m.name : m.id || m.name; // a seat gets a new member id when it rejoins, so use its name
+  // Identify a tab's consumer by its name, because it gets a new member id when it rejoins.
+  const id = m.kind === MemberKind.tab ? m.name : m.id || m.name;
   const owned = m.chips.map((c) => `${frame.topics[c.topic]?.name}-${c.partition}`).join(", ");
   return html`<li><button type="button" class="plain" aria-expanded=${open === id} @click=${() => turn({ open: open === id ? "" : id })}><span>${m.name}</span><small>${m.status || owned}</small></button>
     ${open === id ? html`<div class="choices-row">${actionsOf(group, m).map(([label, line]) => html`<button type="button" @click=${() => run(line)}>${label}</button>`)}</div>` : nothing}</li>`;
@@ -80,8 +81,8 @@ function actionsOf(group: Group, m: Member): [string, string][] {
 }
 
 /**
- * Renders a button that makes all seats rejoin with the other group protocol, so that the class can compare the
- * rebalances.
+ * Renders a button that makes the consumers of all tabs rejoin with the other group protocol. The class can then
+ * compare the rebalances.
  */
 function protocolOf(groups: Group[], run: (line: string) => void): TemplateResult | typeof nothing {
   const group = groups.find((group) => group.members.some((m) => m.kind === MemberKind.tab));

@@ -17,8 +17,8 @@ import { roomDesk } from "./room-desk.ts";
 import { nextStep } from "./steps.ts";
 import { noticeWall, wall } from "./wall.ts";
 
-// The overlay on the room's page. During a lesson it shows the projected screen (the wall). On a presenter's phone
-// it shows the remote control, even without a lesson.
+// The overlay on the room's page. During a lesson it shows the projector screen (called the wall). On a
+// presenter's phone it shows the remote control, even without a lesson.
 
 addStyles(css);
 
@@ -63,7 +63,8 @@ export class PartitaClass extends LitElement {
   private frame: Frame | null = null;
   private textAt = 0;
   private session: Session | null = null;
-  private under: Pick<Session, "ondraw" | "onstate" | "view"> | null = null; // the page's own handlers and view, restored on removal
+  // The page's own handlers and view. They are restored when this overlay is removed.
+  private under: Pick<Session, "ondraw" | "onstate" | "view"> | null = null;
 
   /** The current class state, exposed for tests and debugging. */
   get asked(): Asked | null {
@@ -122,7 +123,7 @@ export class PartitaClass extends LitElement {
     this.wrong = wrong && this.link.kind === "open" ? wrong.text : "";
   };
 
-  /** Handles a new stage layout by requesting as many cells as fit. */
+  /** Handles a new stage layout: requests as many record cells as now fit. */
   private arranged = (event: Event): void => {
     const { layout } = event.target as PartitaStage;
     if (layout) this.session!.view = { topic: "", cells: cellsWanted(layout) };

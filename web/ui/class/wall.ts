@@ -56,7 +56,7 @@ export const quickest = ({ repaired = [] }: Asked): TemplateResult =>
     ? html`<p class="soon">${words.nobodyYet}</p>`
     : html`<h2>${words.had}</h2><ol class="quickest">${repaired.map((name, i) => html`<li><i>${i + 1}</i><b>${name}</b></li>`)}</ol>`;
 
-/** Returns a sentence on how many votes were correct, after and before the discussion. */
+/** Returns a sentence that says how many votes were correct after the discussion, and how many before it. */
 export function voteSummary({ right = 0, votes = [], before }: Asked): string {
   if (right === 0) return words.noneRight;
   const all = votes.reduce((sum, n) => sum + n, 0);
@@ -94,7 +94,7 @@ const buttons = (asked: Asked, say: Say): TemplateResult =>
 const round = (asked: Asked): TemplateResult =>
   html`<ol class="round" aria-label=${words.round}>${words.rounds.map((name, i) => html`<li aria-current=${i === roundOf(asked) ? "step" : nothing}>${name}</li>`)}</ol>`;
 
-/** Returns the number of votes during a vote, and otherwise the number of the question. */
+/** Returns a status text: the vote count while the class votes, and otherwise the number of the current question. */
 export function tally({ phase, voted = 0, seats = 0, question, questions }: Asked): string {
   if (phase === "vote" && seats === 0) return words.nobody;
   if (phase === "vote") return words.voted(voted, seats);

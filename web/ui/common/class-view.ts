@@ -1,6 +1,9 @@
 // The state of a class quiz in a live room, as the server sends it (web/class/view.go).
 
-/** The texts of a question in one language, as HTML. learned, seen and task arrive after the answer is revealed. */
+/**
+ * The texts of a question in one language, as HTML. The fields `learned`, `seen` and `task` arrive after the
+ * answer is revealed.
+ */
 export interface ClassText {
   title: string;
   told: string;
@@ -16,7 +19,8 @@ type InLanguages<T> = Record<string, T>;
 
 /** The state of the quiz. The server omits fields that are zero, false or empty. */
 export interface ClassView {
-  step: number; // counts the phases so far; 0 if no lesson runs and only a notice is shown
+  // Counts the phases so far. It is 0 if only a notice is shown, without a lesson.
+  step: number;
   phase: "" | "situation" | "vote" | "talk" | "again" | "happens" | "call" | "seen" | "repair";
   question: number; // the number of the current question, starting at 1
   questions: number;
@@ -29,7 +33,8 @@ export interface ClassView {
   right?: number; // the number of the correct answer, starting at 1
   lesson?: string; // the name of the lesson page where students try to fix the problem
   repaired?: string[]; // the names of the students who fixed the problem, fastest first
-  place?: number; // this seat's rank among the students who fixed it, starting at 1
+  // This student's rank among the students who fixed the problem, starting at 1.
+  place?: number;
   mine?: number; // the answer that this seat voted for
   sent?: boolean; // true if this seat has voted in the current round
   presents?: boolean; // true if this user is a presenter and may start the next phase
@@ -44,7 +49,8 @@ export interface ClassView {
 export interface OnCall {
   since: number; // when the on-call alert came; -1 before the alert
   left?: number; // the number of hints that have not been opened
-  // The lines that users typed, newest last. The field told holds a line's output as a translatable phrase.
+  // The script lines that users typed, newest last. The field `told` holds a line's output as a translatable
+  // phrase.
   typed?: { by?: string; line: string; told?: string; failed?: boolean }[];
   tried?: number;
   shown?: boolean; // true if a user asked to be shown the solution
@@ -64,7 +70,8 @@ export interface Notice {
 export interface Door {
   closed?: boolean;
   newcomers?: number; // the number of people that "class remove" would remove
-  earlier?: boolean; // true if their minute is over, because nobody could enter since
+  // True if the newcomers arrived before the last minute, and nobody could enter after them.
+  earlier?: boolean;
   waiting?: number; // the number of tabs that wait for a seat
 }
 
@@ -75,7 +82,7 @@ export const forProjector = { lookAt: "", doorClosed: false };
 export const pointedAt = (view: ClassView | null): string =>
   view?.notice?.kind === "look" ? view.notice.what! : "";
 
-/** Returns the name of an object from pointedAt, such as "Zoe" or "orders-1". A broker keeps its kind. */
+/** Returns the name in a result of `pointedAt`, such as "Zoe" or "orders-1". For a broker, the word "broker" stays. */
 export const nameOfObject = (what: string): string =>
   what.replace(/^(member \S+|topic|partition|group) /, "");
 

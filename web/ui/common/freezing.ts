@@ -3,8 +3,8 @@ import { type Group, type Member, MemberState } from "../source/frame.ts";
 import { lineOf } from "./lines.ts";
 
 /**
- * Returns the button that freezes or thaws a member that is not simulated. A member in the state "gone" counts as
- * frozen: after its session times out, it stays in the list only so that it can be thawed.
+ * Returns the button that freezes or unfreezes a real (not simulated) member. A member in the state "gone" counts
+ * as frozen: after its session times out, it stays in the list only so that it can be unfrozen.
  */
 export function freezeAction(group: Group, m: Member): { label: string; line: string; frozen: boolean } {
   const frozen = m.state === MemberState.frozen || m.state === MemberState.gone;

@@ -1,11 +1,14 @@
-/** The delay between retries (waitMs), and how old the page must be before it may reload (settledMs), in ms. */
+/**
+ * waitMs is the delay between retries. settledMs is the minimum time after page load before the page reloads
+ * itself.
+ */
 const waitMs = 1000;
 const settledMs = 10_000;
 
 /**
- * Loads a script that the page needs, and retries until it succeeds. Some browsers never request a failed script
- * again, and after an update the server has different scripts. So the page also reloads itself as soon as the
- * server responds.
+ * Loads a script that the page needs, and retries until it succeeds. After a failure, the page also reloads itself
+ * as soon as the server responds. Retries alone are not enough: some browsers never request a failed script again,
+ * and an updated server has different scripts.
  */
 export async function loadWithRetry<T>(
   load: () => Promise<T>,

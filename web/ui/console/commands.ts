@@ -12,7 +12,7 @@ export interface Entry {
 
 const entriesMost = 200;
 const historyMost = 300;
-/** The maximum number of lines of one entry for which the Kafka equivalent is shown. */
+/** The console shows the equivalent Kafka commands for at most this many lines of one entry. */
 const sameMost = 8;
 /** Matches lines that only control the clock. They are not added to the history. */
 const moves = /^(play|pause|step|speed|seek)\b/;
@@ -28,7 +28,7 @@ export class Commands {
   /** Called with lines that ran without an error, unless they only control the clock. */
   ondone: (lines: string) => void = () => {};
 
-  /** send runs script lines in the room. ask sends the room a read-only query. */
+  /** The parameter `send` runs script lines in the room. The parameter `ask` sends the room a read-only query. */
   constructor(
     private send: (lines: string) => Promise<LineResult[]>,
     readonly ask: (question: string) => Promise<Answer> = () => Promise.resolve({ failed: true, text: "" }),

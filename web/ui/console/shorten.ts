@@ -7,7 +7,10 @@ import type { Entry } from "./commands.ts";
 /** The maximum number of lines and characters shown for one entry. Errors have a separate budget of the same size. */
 export const linesMost = 300;
 export const charactersMost = 40_000;
-/** How many of the newest long answers keep their file. `show events` can print 10 MB. */
+/**
+ * The console keeps the downloadable file of only this many long answers, the newest. `show events` can print 10
+ * MB.
+ */
 export const filesMost = 8;
 
 /** The entries that shorten has already checked. An entry's results do not change after they have arrived. */
@@ -35,7 +38,10 @@ function shortenEntry(entry: Entry, results: LineResult[]): void {
   entry.file = new Blob(texts.flatMap((text) => [text, "\n"]));
 }
 
-/** Returns as much of the start of text as fits the remaining budget (room), and subtracts that from the budget. */
+/**
+ * Returns the longest prefix of the text that fits the remaining budget. The parameter `room` is that budget, and
+ * the prefix is subtracted from it.
+ */
 function cutToBudget(text: string, room: { lines: number; characters: number }): string {
   if (!text || room.lines <= 0) return "";
   const lines = text.slice(0, room.characters).split("\n");

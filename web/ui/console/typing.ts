@@ -25,7 +25,10 @@ export function parseOptions(text: string): { word: string; options: Option[] } 
   };
 }
 
-/** Returns the index of the newest history line that contains text and is below the index before, or -1. */
+/**
+ * Searches the history backwards, starting below the index `before`. Returns the index of the newest line that
+ * contains `text`, or -1.
+ */
 export function searchBack(history: string[], text: string, before: number): number {
   for (let i = Math.min(before, history.length) - 1; i >= 0; i--) if (history[i]!.includes(text)) return i;
   return -1;
@@ -90,8 +93,8 @@ export class Typing {
   }
 
   /**
-   * Reports whether Enter should send the line. If a completion is selected, it accepts that completion and
-   * returns false. If a Tab press still waits for its completion, it waits too.
+   * Reports whether Enter should send the line. If a completion is selected, this method accepts the completion
+   * and returns false. If a Tab press is still waiting for its completion, this method waits for that first.
    */
   async isReadyToSend(): Promise<boolean> {
     if (this.chosen >= 0 && this.of === this.line) {
@@ -157,7 +160,10 @@ export class Typing {
     event.preventDefault();
   };
 
-  /** Moves through the history by step lines. Moving past the newest line restores the user's draft. */
+  /**
+   * Moves through the history; `step` is the number of lines. Moving past the newest line restores the user's
+   * draft.
+   */
   private stepHistory(step: number): void {
     const { history } = this.desk;
     if (this.place < 0) {

@@ -54,7 +54,8 @@ export const loadDrawer = async (name: DrawerName): Promise<void> => void (await
 
 export interface DrawerEvents {
   commands: Commands;
-  guest: boolean; // true if the user may only watch, take a seat and send records
+  // True if the user is only allowed to watch, join as a consumer and send records.
+  guest: boolean;
   group: string; // the selected group, or the group of the selected member
   selected: Thing | null;
   pick(thing: Thing | null): void;
@@ -66,7 +67,9 @@ export interface DrawerEvents {
   aim: string; // the lesson's task, repeated here because on a phone the drawer covers the lesson text
   why: TemplateResult | typeof nothing;
   place: Beside | null; // the position of the drawer if it shows a record's details
-  over: string; // in a comparison, the CSS classes that place the drawer over the run that it does not describe
+  // CSS classes for a comparison of two runs. The drawer describes one run, and these classes place it over the
+  // other run.
+  over: string;
   notes: Note[];
   wanted: Pick<Setting, "owner" | "name"> | null; // the setting to show in the settings drawer
   // Starts a comparison run with a changed setting. It is null where no comparison is possible.

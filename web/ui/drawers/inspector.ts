@@ -185,7 +185,8 @@ function seatActions(g: Group, m: Member, e: InspectorEvents): TemplateResult {
       lineOf(["seat", "rename", m.name, String(new FormData(event.target as HTMLFormElement).get("name"))]),
     );
   };
-  const keeps = e.run && !inTabs(); // no moderation if all tabs belong to one user's browser
+  // Offer no moderation if the room runs in one user's browser: all tabs then belong to that user.
+  const keeps = e.run && !inTabs();
   return html`<p class="hint">${words.ofTab}</p>
     ${keeps ? actions([freezeAction(g, m), say(words.pollAgain, "poll"), m.muted ? say(words.unmute, "unmute") : say(words.mute, "mute"), say(words.remove, "remove", true)], e) : nothing}
     ${
@@ -196,7 +197,7 @@ function seatActions(g: Group, m: Member, e: InspectorEvents): TemplateResult {
     }`;
 }
 
-/** Renders the only action for an external client: freeze or thaw. Brokers stop responding to a frozen client. */
+/** Renders the only action for an external client: freeze or unfreeze. Brokers stop responding to a frozen client. */
 function foreignActions(g: Group, m: Member, e: InspectorEvents): TemplateResult | typeof nothing {
   if (e.watching) return nothing;
   const turn = freezeAction(g, m);
@@ -310,8 +311,8 @@ function aboutTopic(frame: Frame, name: string, e: InspectorEvents): TemplateRes
 }
 
 /**
- * Returns the action that adds one replica to each partition of a topic. Returns no action unless every partition
- * has a running broker to add.
+ * Returns the action that adds one replica to each partition of a topic. Returns no action if any partition lacks
+ * a running broker for the new replica.
  */
 function addReplicaAction(frame: Frame, topic: Topic): Action[] {
   const logs = frame.logs.filter((s) => frame.topics[s.topic] === topic);

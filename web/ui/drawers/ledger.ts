@@ -7,10 +7,13 @@ import { questionOfAlarm } from "../stage/question.ts";
 
 /** The number of alarms to show. Only the newest alarms are shown. */
 const alarmsShown = 3;
-/** From this value on, two counts no longer fit on one line. */
+/** If any record count reaches this value, two counts no longer fit side by side on one line. */
 const wide = 100_000;
 
-/** Renders the ledger: the totals of sent, lost and duplicated records, and the setting that allowed each problem. */
+/**
+ * Renders the record counts (the ledger): sent, lost and duplicated records. For each problem it also names the
+ * setting that made the problem possible.
+ */
 export function ledger(frame: Frame, ask: (question: string) => void): TemplateResult {
   const { sent, acked, failed, lost, skipped, duplicated, disordered, alarms, clean, doubts } = frame.ledger;
   const bad = lost + skipped + duplicated + disordered > 0;

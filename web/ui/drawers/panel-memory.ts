@@ -1,4 +1,7 @@
-/** Caches the items of earlier frames, so that items in the future stay visible after the user seeks back. */
+/**
+ * Caches the items of the frames received so far. When the user seeks back in time, items from later times then
+ * stay visible.
+ */
 export class Memory<T> {
   private seen: T[] = [];
 
@@ -9,9 +12,9 @@ export class Memory<T> {
   ) {}
 
   /**
-   * Merges a frame's list (oldest first) into the cache and returns all items. Cached items that are older than
-   * the list or later than now are kept. Other cached items that the list lacks are dropped, because they did not
-   * happen in this timeline.
+   * Merges a frame's list (oldest first) into the cache and returns all items. A cached item that is missing from
+   * the list is kept only if it is older than the list's first item, or later than the time `now`. Other missing
+   * items are dropped, because they did not happen in this timeline.
    */
   merge(list: T[], now: number): T[] {
     const here = new Set(list.map(this.key));

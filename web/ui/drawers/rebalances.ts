@@ -9,7 +9,10 @@ import { Memory } from "./panel-memory.ts";
 const hues = 6;
 const patterns = 3;
 const erasMost = 12;
-/** Thresholds for the length of a pause, in ms. Each threshold that a pause reaches makes its hatched edge wider. */
+/**
+ * Thresholds for how long a partition had no reader, in ms. Each threshold that is reached makes the hatched edge
+ * of the table cell wider.
+ */
 const pauseSteps = [1, 400, 1500, 5000, 15_000];
 
 /**
@@ -39,7 +42,8 @@ export class PartitaRibbon extends GroupPanel {
     }
     const eras = this.memory
       .merge(group.eras, frame.time)
-      // Drop a generation if a later entry has no higher epoch: that generation belongs to an earlier run.
+      // Drop a generation if a later entry has the same or a lower epoch. Such a generation belongs to an earlier
+      // simulation run.
       .filter((era, i, all) => all.slice(i + 1).every(({ epoch }) => epoch > era.epoch));
     if (eras.length === 0) return html`<p class="hint">${words.noEras}</p>`;
     const logs = [...new Set(eras.flatMap((era) => era.cells.map((c) => c.log)))]
@@ -85,7 +89,10 @@ export class PartitaRibbon extends GroupPanel {
     void this.updateComplete.then(() => this.querySelector<HTMLElement>(`[data-cell="${this.at}"]`)?.focus());
   }
 
-  /** Asks why a partition has its owner. If the generation lies in the future, it first seeks to that time. */
+  /**
+   * Asks the engine why a partition has its owner. If the generation began after the time now shown, first seeks
+   * to that generation.
+   */
   private choose(era: Era, group: string, partition: string, frame: Frame): void {
     if (era.at > frame.time) this.go(era.at);
     this.ask("owned", group, partition, String(era.epoch));

@@ -23,7 +23,10 @@ function seekLine(frame: Frame, thing: Thing & { kind: "cell" }, name: string): 
   return lineOf(reader ? ["consumer", "seek", reader.name, ...at] : ["group", "reset", name, ...at]);
 }
 
-/** Renders which groups have read a record. This comes from the frame, so it appears before the engine's answer. */
+/**
+ * Renders which groups have read a record. The data is already in the frame, so it appears before the engine's
+ * explanation of the record arrives.
+ */
 export function aboutRecord(
   frame: Frame,
   thing: Thing,

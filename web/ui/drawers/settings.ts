@@ -28,7 +28,7 @@ export class PartitaSettings extends LitElement {
   @property({ attribute: false }) frame: Frame | null = null;
   /** True if the user is a guest, who may only read the settings. */
   @property({ type: Boolean }) guest = false;
-  /** The setting to show, with its owner, such as "consumer c1". */
+  /** The setting to show. `owner` is the client, topic or broker that has the setting, such as "consumer c1". */
   @property({ attribute: false }) wanted: { owner: string; name: string } | null = null;
   /** Starts a comparison: a copy of this run with one setting changed, shown beside this run. */
   @property({ attribute: false }) compare: ((setting: string) => void) | null = null;
@@ -38,7 +38,8 @@ export class PartitaSettings extends LitElement {
   @state() private changedOnly = false;
   @state() private rows: SettingRow[] = [];
   @state() private wrong: { name: string; text: string } | null = null;
-  private read = ""; // the kind and name of the owner whose settings are in rows
+  // The kind and name of the client, topic or broker whose settings are loaded in the field `rows`.
+  private read = "";
 
   protected override createRenderRoot(): HTMLElement {
     return this;
@@ -88,7 +89,7 @@ export class PartitaSettings extends LitElement {
 
   protected override willUpdate(changed: PropertyValues): void {
     if (changed.has("wanted") && this.wanted) this.find(this.wanted);
-    // Start on the first tab that has an owner to show.
+    // Start on the first tab that has a client, topic or broker to show.
     if (!this.hasUpdated && !this.wanted)
       this.kind = kinds.find((kind) => this.owners(kind).length > 0) ?? this.kind;
     const owners = this.owners();

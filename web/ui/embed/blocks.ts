@@ -54,8 +54,8 @@ const hide = (element: Element): void =>
 
 /**
  * Shows a figure instead of a code block. The block is hidden but stays in the DOM, because its framework may want
- * to remove it later. Vue and React expect the same number of sibling elements that they rendered, so the figure
- * goes inside the block's wrapper if there is one.
+ * to remove it later. The figure goes inside the block's wrapper, if the block has a wrapper. This keeps the
+ * number of sibling elements unchanged, as Vue and React expect.
  */
 function place(figure: HTMLElement, block: HTMLElement): void {
   if (block.matches("pre")) {
@@ -89,7 +89,7 @@ function updateFigures(): void {
     place(figure, block);
     changed = true;
   }
-  // Make scripts that have measured the page, such as a slide deck, measure it again.
+  // Other scripts, such as a slide deck, may have measured the page. Make them measure it again.
   if (changed) dispatchEvent(new Event("resize"));
 }
 

@@ -53,7 +53,10 @@ function dedent(text: string): string {
     .trim();
 }
 
-/** Matches the content "lesson NAME", which embeds a lesson from the site of embed.js instead of a script. */
+/**
+ * Matches the element content "lesson NAME". The element then embeds a lesson instead of a script. The lesson
+ * comes from the site that serves embed.js.
+ */
 const lesson = /^\s*lesson ([a-z0-9-]+)\s*$/;
 /** Matches content that is a link to a run, as the playground's Share button creates it. */
 const linked = /^\s*(\w+:\/\/\S+#\S+)\s*$/;
@@ -221,9 +224,9 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
   }
 
   /**
-   * Sets the element's height from the height attribute: a number of pixels, a CSS length, or "auto" to always
-   * follow the figure's preferred height. Without the attribute, the height fits the first picture and then stays
-   * fixed, so that the page does not jump while the user reads.
+   * Sets the element's height from the height attribute: a number of pixels, a CSS length, or "auto". With "auto",
+   * the height always follows the figure's preferred height. Without the attribute, the height fits the first
+   * picture and then stays fixed, so that the page does not jump while the user reads.
    */
   private size(): void {
     const height = this.attributeOrDefault("height") ?? String(this.defaultHeight());
@@ -297,7 +300,10 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
     this.dispatchEvent(new CustomEvent(`partita-${partita}`, { detail, bubbles: true, composed: true }));
   };
 
-  /** Dispatches a key that the figure does not use to the embedding page, for example PageDown in a slide deck. */
+  /**
+   * Passes a key press that the figure does not use on to the embedding page, for example PageDown in a slide
+   * deck.
+   */
   private press({ key, code, keyCode, shiftKey }: PageKey): void {
     const how = { key, code, keyCode, shiftKey, bubbles: true, composed: true, cancelable: true };
     this.dispatchEvent(new KeyboardEvent("keydown", how));

@@ -3,7 +3,10 @@
 
 import type { Look } from "./messages.ts";
 
-/** Luminance limits for using the page's background. A background between them would make the figure hard to read. */
+/**
+ * A figure uses the page's background only if its luminance is outside the range between these two limits. A
+ * background inside the range would make the figure hard to read.
+ */
 const lightFrom = 0.7;
 const darkTo = 0.25;
 
@@ -27,7 +30,10 @@ function backgroundOf(element: Element | null): Uint8ClampedArray | null {
   return null;
 }
 
-/** Returns the theme and background for a figure. wanted is "light" or "dark"; any other value follows the page. */
+/**
+ * Returns the theme and background for a figure. The parameter `wanted` is "light" or "dark"; with any other
+ * value, the figure follows the page's theme.
+ */
 export function lookAt(element: Element, wanted: string | null): Look {
   const found = backgroundOf(element);
   const dark = getComputedStyle(document.documentElement).colorScheme.includes("dark");
@@ -45,7 +51,7 @@ export function lookAt(element: Element, wanted: string | null): Look {
   return { theme, prints, paper: paper && fits ? `#${paper.map(hex).join("")}` : "" };
 }
 
-/** Calls changed whenever the page's theme may have changed. Returns a function that stops the calls. */
+/** Calls the given callback whenever the page's theme may have changed. Returns a function that stops the calls. */
 export function watchLook(changed: () => void): () => void {
   const system = matchMedia("(prefers-color-scheme: dark)");
   const switches = new MutationObserver(changed);

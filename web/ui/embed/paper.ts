@@ -5,7 +5,10 @@ interface Drawable extends HTMLElement {
   drawAhead(): Promise<void>;
 }
 
-/** The maximum number of figures to draw in advance, because each uses 14 MB. Further figures print as a sentence. */
+/**
+ * The maximum number of figures to draw in advance, because each uses 14 MB. For further figures, a placeholder
+ * sentence is printed.
+ */
 const most = 12;
 
 const waiting: Drawable[] = [];

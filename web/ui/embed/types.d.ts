@@ -29,16 +29,16 @@ export interface PartitaState {
 export interface PartitaDetails {
   /** The figure has drawn its first picture. */
   ready: { height: number };
-  /** The reader has performed an action. line is the script line that the action ran. */
+  /** The reader has performed an action. `line` is the script line that the action ran. */
   asked: { line: string };
   /**
-   * A goal was reached. id is its position, starting at 1, says is its description, and at is the run's time in
-   * ms.
+   * A goal was reached. `id` is the goal's position, starting at 1. `says` is its description. `at` is the
+   * simulated time in ms.
    */
   goal: { id: number; says: string; at: number };
-  /** All goals were reached. goals is their number. */
+  /** All goals were reached. The field `goals` is the number of goals. */
   solved: { goals: number };
-  /** An error occurred. line is the line number in the script, if a line caused the error. */
+  /** An error occurred. If a script line caused the error, the field `line` is that line's number. */
   error: { text: string; line?: number | undefined };
   /** The figure's preferred height, in pixels. */
   height: { height: number };

@@ -4,8 +4,8 @@ import { words } from "../lang/actions.ts";
 import { BrokerState, type Frame } from "../source/frame.ts";
 import { choices } from "./choices.ts";
 
-// The author of a figure can define its buttons, each by the script line that it runs. A button that crashes a
-// consumer or a broker turns into a restart button while the target is down, like the default buttons.
+// The author of a figure can define its buttons by giving one script line for each button. As with the default
+// buttons, a crash button turns into a restart button while its consumer or broker is down.
 
 /** Matches a quoted button label followed by a script line, such as: "Send a ride" send rides hello */
 const named = /^"([^"]+)"\s+(.+)$/;

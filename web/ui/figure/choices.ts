@@ -24,7 +24,7 @@ export function choices({ name, state, running }: Member): Action[] {
   ];
 }
 
-/** Appends to an error message the script line whose number the message mentions. */
+/** If an error message mentions a line number, appends that line of the script to the message. */
 export function withLine(trouble: string, script: string): string {
   const line = script.split("\n")[Number(/\d+/.exec(trouble)?.[0] ?? 0) - 1]?.trim();
   return line ? `${trouble}\n› ${line}` : trouble;

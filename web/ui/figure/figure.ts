@@ -137,7 +137,8 @@ export class PartitaFigure extends LitElement {
       this.requestUpdate();
       this.performUpdate();
     }
-    // Do not draw a figure that is out of view. It gets a frame only because a script requested its state.
+    // Do not draw a figure that is out of view. Such a figure receives a frame only when a script on the page
+    // requests its state.
     if (first || this.inView) this.stage!.draw(frame, fresh);
     if (!first) return;
     // This observer runs after the stage's own resize observer.
@@ -278,8 +279,8 @@ export class PartitaFigure extends LitElement {
   }
 
   /**
-   * Returns the action buttons: those of the clicked consumer, else the author's, else defaults for the current
-   * state.
+   * Returns the action buttons. A clicked consumer's buttons have priority, then the author's buttons, then the
+   * defaults for the current state.
    */
   private offers(frame: Frame): Action[] {
     const member = choosable(frame, this.chosen);

@@ -12,8 +12,9 @@ const pageKeys = /^(Page|Arrow|Escape$)/;
 const always = /^Page/;
 
 /**
- * Makes the element stop, which fills the page, a single tab stop. end is an empty element at the end of the page.
- * The returned function reports whether the user moved into the figure with Enter.
+ * Makes the figure a single tab stop. The parameter `stop` is the element that fills the page, and `end` is an
+ * empty element at the end of the page. The returned function reports whether the user moved into the figure with
+ * Enter.
  */
 export function makeSingleTabStop(stop: HTMLElement, end: HTMLElement): () => boolean {
   let keyed = false;
@@ -40,7 +41,7 @@ export function makeSingleTabStop(stop: HTMLElement, end: HTMLElement): () => bo
         enter(true, true);
         stop.querySelector<HTMLElement>('button, a, [tabindex="0"]')?.focus();
       } else if (event.key === "Tab" && !event.shiftKey && !inside) {
-        // Make end tabbable. From an element that is not, a browser may tab back to the first element.
+        // Make the element `end` tabbable. Otherwise a browser may tab from there back to the first element.
         end.tabIndex = 0;
         end.focus(); // the browser's Tab then continues from here, out of the figure
       }

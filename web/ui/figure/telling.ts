@@ -25,7 +25,10 @@ export function notifyHeight(height: number): void {
   parent.postMessage(JSON.stringify({ src: location.href, context: "iframe.resize", height }), embedder);
 }
 
-/** Calls hear for each message from the embedding page. Messages from other windows or origins are ignored. */
+/**
+ * Calls the given callback for each message from the embedding page. Messages from other windows or origins are
+ * ignored.
+ */
 export function listen(hear: (message: ToFigure) => void): void {
   addEventListener("message", (event: MessageEvent<ToFigure | null>) => {
     const known = embedder === "*" || event.origin === embedder;

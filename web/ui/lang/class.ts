@@ -92,7 +92,7 @@ export const words = {
   pointsAtYou: say("The presenter points at your consumer."),
   stopLooking: say("Everybody looks at this. Stop"),
 
-  // The buttons against unwanted participants, each with a line about the current state.
+  // The buttons that keep out or remove unwanted participants, each with a status text.
   door: say("The door"),
   closeDoor: say("Close the door"),
   doorOpen: say("Anybody can join"),

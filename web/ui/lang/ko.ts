@@ -9,8 +9,8 @@ import { synonyms } from "./ko/synonyms.ts";
 import type { Global } from "./language.ts";
 
 /**
- * Renumbers the placeholders of a `why` template and its translation in the order of the English text, as phrases
- * do.
+ * Renumbers the placeholders of a `why` template and its translation, in the order in which they appear in the
+ * English text. The engine numbers the arguments of its phrases (translatable sentences) in the same way.
  */
 function asPhrase([english, korean]: [string, string]): [string, string] {
   const slots: string[] = [];

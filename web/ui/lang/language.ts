@@ -3,7 +3,7 @@ type Catalogue = ReadonlyMap<string, string>;
 
 /** Everything that a page needs to show a language other than English. */
 export interface Language {
-  /** The texts that TypeScript passes to say. */
+  /** Translations of the texts that TypeScript code passes to say(). */
   ui: Catalogue;
   /** The sentences that Go passes to sim.Say. */
   sentences: Catalogue;

@@ -1,6 +1,6 @@
 import { say } from "./lang.ts";
 
-/** Texts for the ledger, which shows what happened to every record. */
+/** Texts for the panel with the record counts (the ledger), which shows what happened to every record. */
 export const words = {
   title: say("What happened to every record"),
   allWell: say("Nothing lost, nothing twice, everything in order."),

@@ -3,7 +3,10 @@ import { say } from "./lang.ts";
 /** Texts for the page of a seat, a browser tab that is a consumer. */
 export const words = {
   seat: say("Seat"),
-  /** The document title. The argument what is the seat's number of partitions, or the reason why it reads none. */
+  /**
+   * The document title. The second argument is the number of partitions that the tab reads, or the reason why it
+   * reads none.
+   */
   title: (name: string, what: string, room: string) => say("{0} ({1}) · room {2}", name, what, room),
   isFrozen: say("frozen"),
   isAway: say("no network"),

@@ -24,6 +24,7 @@ export function translate(text: string): string {
   between.push(text.slice(from));
   const join = (parts: string[]): string => between.map((fixed, i) => fixed + (parts[i] ?? "")).join("");
   const translation = language?.sentences.get(join(args.map((_, i) => `{${i}}`)));
-  // The output of a script line has no translation as a whole, but the phrases inside it are translated.
+  // The output of a script line has no translation as a whole, but the translatable sentences inside it are
+  // translated.
   return translation ? format(translation, args) : join(args).replace(marks, "");
 }

@@ -2,8 +2,9 @@ import { say } from "./lang.ts";
 
 /**
  * Error messages about the connection between a page and its room. They must be plain strings, because the page
- * posts them to its worker, which cannot find out the page's language itself. So a placeholder is passed through
- * say as an argument, and the code that shows the message replaces it with fill.
+ * posts them to its worker. (The worker cannot find out the page's language itself.) So placeholders stay in the
+ * text: "{0}" is passed to say() as its own argument. The code that shows the message replaces them by calling
+ * fill().
  */
 export const words = {
   noConnection: say("There is no connection to the room now: try again when it is back."),

@@ -16,8 +16,8 @@ export interface Stage extends HTMLElement {
   /** Replaces the current run with a script. */
   replay(script: string): Promise<void>;
   /**
-   * Opens a drawer, or closes it if drawer is "". owner (such as "consumer c1") and name select the settings to
-   * show.
+   * Opens a drawer, or closes it if `drawer` is "". The parameters `owner` (such as "consumer c1") and `name`
+   * select the settings to show.
    */
   show(drawer: DrawerName | "", owner?: string, name?: string): Promise<void>;
 }
@@ -33,7 +33,10 @@ export function advanceDuration(line: string): number {
   return n ? Number(n) * units[unit as keyof typeof units] : 0;
 }
 
-/** Returns the slowest speed at which ms of simulated time play within seenMs, but at most 100. */
+/**
+ * Returns the slowest speed that plays the given simulated duration within the real-time limit seenMs. The maximum
+ * speed is 100.
+ */
 export const paceOf = (ms: number): number => speeds.find((speed) => ms / speed <= seenMs) ?? 100;
 
 /**
@@ -52,7 +55,8 @@ export class Cluster {
   async begin(): Promise<void> {
     await this.do("fork forget");
     this.began = (await this.look()).time;
-    await this.do("advance 1ms"); // leaves a moment before the next action to seek back to
+    // Leaves a moment before the next action, so that the user can seek back to that moment.
+    await this.do("advance 1ms");
   }
 
   /** Seeks back to the start of the current part, and starts the part again. */
@@ -72,8 +76,8 @@ export class Cluster {
   }
 
   /**
-   * Runs lines one by one and calls begins before each. It animates `advance` lines, unless the user prefers
-   * reduced motion.
+   * Runs script lines one by one, and calls the callback `begins` before each line. It animates `advance` lines,
+   * unless the user prefers reduced motion.
    */
   async play(lines: string[], begins: (index: number) => void = () => {}): Promise<void> {
     const still = matchMedia("(prefers-reduced-motion: reduce)").matches;
@@ -91,7 +95,7 @@ export class Cluster {
     }
   }
 
-  /** Waits until the cluster's clock reaches time. */
+  /** Waits until the cluster's clock reaches the given time. */
   private waitUntil(time: number): Promise<void> {
     return new Promise((resolve) => {
       const see = (event: Event): void => {

@@ -17,7 +17,10 @@ export interface GoalWords {
   open: string;
 }
 
-/** Renders the goals. It calls point with the index of the hovered or focused goal, and with -1 when that ends. */
+/**
+ * Renders the goals. The callback `point` gets the index of the hovered or focused goal, and -1 when the pointer
+ * or focus leaves the goal.
+ */
 export const goalList = (
   goals: GoalState[],
   point: (goal: number) => void,

@@ -1,12 +1,13 @@
-// This file highlights the topic, partition, group, member or broker that a goal's condition names. The stage's
-// elements carry their script names in data attributes.
+// A goal's condition can name a topic, partition, group, member or broker. This file highlights that object on the
+// stage. Each stage element has a data attribute with the name that scripts use for it.
 
 /** How long the highlight lasts after a goal is reached, in ms. */
 const newsMs = 2500;
 
 /**
- * Returns the possible object names in a condition such as "expect key orders truck-1 0": the words after the
- * first two. It also joins the first and last name ("orders-0"), because a partition may be written as two words.
+ * Returns the possible object names in a condition such as "expect key orders truck-1 0". These are all words
+ * except the first two. The result also has the first and last name joined ("orders-0"), because a partition may
+ * be written as two words.
  */
 export function namesIn(condition: string): string[] {
   const names = condition
@@ -31,15 +32,18 @@ export class Lights {
   constructor(private stage: Element) {}
 
   /**
-   * Highlights the objects of the condition of the goal under the pointer. An empty condition clears the
-   * highlight.
+   * Highlights the objects that a goal's condition names, while the pointer is over that goal. An empty condition
+   * clears the highlight.
    */
   point(condition = ""): void {
     this.pointed = namesIn(condition);
     this.draw();
   }
 
-  /** Briefly highlights the objects of the conditions of goals that were just reached. */
+  /**
+   * Briefly highlights the objects that these conditions name. It is called when their goals have just been
+   * reached.
+   */
   flash(conditions: string[]): void {
     clearTimeout(this.timer);
     this.news = conditions.flatMap(namesIn);

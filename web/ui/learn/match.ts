@@ -41,7 +41,10 @@ function stem(word: string): string {
   return word.length > 4 ? word.replace(/(ing|ies|ed|es|s|e|y)$/, "") : word.replace(/(...)[sy]$/, "$1");
 }
 
-/** Returns the stems of the query's words, each in a list with its synonyms from known. */
+/**
+ * Returns one list for each word of the query: the word's stem and its synonyms. The parameter `known` holds the
+ * groups of synonyms.
+ */
 function queryTerms(asked: string, known: string[][]): string[][] {
   const all = plain(asked).normalize().trim().split(" ");
   const telling = all.filter((word) => !little.has(word) && !/^[a-z]$/.test(word));
@@ -66,6 +69,9 @@ export function matchScores(texts: string[], asked: string, known: string[][]): 
   return found.map((weight) => weight / most);
 }
 
-/** Reports whether text contains one of the comma-separated names in known. It finds error names in log lines. */
+/**
+ * Reports whether the text contains any name from the comma-separated list `known`. This is used to find error
+ * names in log lines.
+ */
 export const names = (text: string, known: string): boolean =>
   known.split(",").some((name) => name && plain(text).includes(plain(name)));

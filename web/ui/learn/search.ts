@@ -81,7 +81,10 @@ export function search(page: HTMLElement, box: HTMLElement, words: typeof Words)
     if (field.value) await look();
   };
 
-  /** Scores each item for a query. An error whose name appears in the query, as in a pasted log line, comes first. */
+  /**
+   * Scores each item for a query. If the query contains an error's name, as a pasted log line does, that error
+   * comes first.
+   */
   const worthOf = (asked: string): Worth => {
     const items = parts.flatMap((part) => part.items);
     const texts = items.map(

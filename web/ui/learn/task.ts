@@ -20,7 +20,10 @@ import type { Choice, QuestionText } from "./text.ts";
 
 addStyles(css);
 
-/** Matches a line that changes a setting. It captures the owner and the setting's name without its last part. */
+/**
+ * Matches a script line that changes a setting. It captures the client or topic, and the setting's name without
+ * its last dot-separated part.
+ */
 const settingIn = /^(?:((?:consumer|producer) set \S+)|topic config (\S+)) ([^.=]+(?:\.[^.=]+(?=\.))*)/;
 /** Matches a line that a form can build, and captures the form's name. */
 const formOf = /^(?:(consumer|producer) add|(topic) create|(send)) /;
@@ -28,7 +31,10 @@ const formOf = /^(?:(consumer|producer) add|(topic) create|(send)) /;
 const looking = /^(show |kafka-)/;
 /** Matches a read-only line. */
 const asking = /^(show|why|help) /;
-/** The maximum number of events to step through after the solution, while waiting for its goals to be reached. */
+/**
+ * After the solution has played, the lesson steps from event to event until the goals are reached. This is the
+ * maximum number of steps.
+ */
 const momentsMost = 200;
 
 /**
@@ -109,7 +115,8 @@ export class Task {
     stage.actions = actions;
     if (this.lesson.drawer === "settings")
       stage.settings = async () => {
-        // After a trial, go back first. Otherwise the learner's changes would be lost on going back.
+        // If the learner's changes were just tested, rewind to before the test first. Otherwise that rewind would
+        // later discard the new changes.
         if (this.lesson.phase === "tried") await this.goBack();
         await this.open();
       };
@@ -121,8 +128,9 @@ export class Task {
   }
 
   /**
-   * Opens the drawer that the task needs. The settings drawer shows the owner that the solution changes. After a
-   * hint, it lists only the settings with the same name prefix, so that the learner still has to choose.
+   * Opens the drawer that the task needs. The settings drawer shows the client or topic that the solution changes.
+   * After a hint, it lists only the settings that share a name prefix with the solution's setting, so the learner
+   * still has to choose.
    */
   private open = async (): Promise<void> => {
     const [, client, topic, name] = settingIn.exec(this.text.solution[0]!) ?? [];
@@ -145,8 +153,8 @@ export class Task {
   };
 
   /**
-   * Updates the goals from a frame. This applies only to lessons without a trial, whose goals are checked
-   * continuously.
+   * Updates the goals from a frame. This applies only to lessons that check their goals continuously. Other
+   * lessons check them after a test script (the trial).
    */
   private follow(frame: Frame): void {
     if (this.text.trial.length > 0 || (this.lesson.phase !== "do" && this.lesson.phase !== "show")) return;
@@ -160,7 +168,10 @@ export class Task {
     this.goals = this.text.goals.map(({ says }) => ({ says, met: false, missing: "", at: -1 }));
   }
 
-  /** Stores the goal states and highlights newly reached goals. It reports them unless the solution was shown. */
+  /**
+   * Stores the goal states and highlights newly reached goals. It also reports those goals to the embedding page,
+   * unless the learner was shown the solution.
+   */
   private mark(goals: GoalState[]): void {
     const news = goals.flatMap((goal, i) => (goal.met && !this.goals[i]?.met ? [i] : []));
     this.goals = goals;
@@ -200,7 +211,8 @@ export class Task {
         await this.cluster.play(this.text.trial);
         await this.judge();
       } catch (error) {
-        await this.lesson.turn("tried"); // the learner's settings may be the cause, so offer to go back
+        // The learner's settings may have caused the error, so offer to go back.
+        await this.lesson.turn("tried");
         throw error;
       }
       if (this.goals.every((goal) => goal.met)) await this.finish();
@@ -216,7 +228,7 @@ export class Task {
   private async judge(): Promise<void> {
     const { goals } = this.text;
     const lack = await Promise.all(goals.map(({ expect }) => this.cluster.checkCondition(expect)));
-    // Set the goals in the engine, so that the frame has a short text about what each goal is missing.
+    // Set the goals in the engine. The frame then says, for each goal, what is still missing.
     await this.cluster.do(...goals.map(({ line }) => line));
     const { time, goals: set } = await this.cluster.look();
     this.mark(
@@ -227,7 +239,7 @@ export class Task {
     );
   }
 
-  /** Returns to the state before the trial. */
+  /** Returns to the state before the trial (the script that tests the learner's changes). */
   private goBack = (): Promise<void> =>
     this.lesson.attempt(async () => {
       await this.cluster.restartPart();

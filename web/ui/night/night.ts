@@ -14,11 +14,14 @@ import { type NightText, readNight, type Way } from "./text.ts";
 const looking =
   /^\s*(show|why|help|play|pause|speed|advance|kcat|kafka-console-consumer|kafka-get-offsets|kafka-log-dirs|kafka-\S+ (.* )?--(describe|list)\b)/;
 const lookEveryMs = 100;
-/** The waits after a repair, played in order until the service is healthy. Promises must hold for a while to count. */
+/**
+ * The waits after a repair. They are played in order until the service is healthy. Waiting is needed because the
+ * service's goals count only after they have held for a while.
+ */
 const rounds = ["advance 2m", "advance 4m", "advance 9m", "advance 9m"];
 const trapRounds = 2;
 
-/** Reports whether all promises of the service are kept. */
+/** Reports whether the service meets all its goals (its promises). */
 const allPromisesKept = (frame: Frame): boolean => frame.goals.every((goal) => goal.reached >= 0);
 
 /** The phase of the exercise: the user is on call, a possible repair is playing, or the service is healthy again. */
@@ -147,7 +150,8 @@ export class PartitaNight extends LitElement {
     this.end = this.frame;
     this.way = null;
     this.phase = "done";
-    // The exercise counts as solved only if the user found the repair and broke no promise.
+    // The exercise counts as solved only if the user found the repair without seeing the solution, and all goals
+    // of the service are met.
     if (!this.shown && allPromisesKept(this.end!)) answer(this.name);
     markAnswered();
     await this.stage.show("");
@@ -172,7 +176,8 @@ export class PartitaNight extends LitElement {
       this.choosing = false;
       await this.stage.show("");
       await this.cluster.restartPart();
-      await this.pass("advance 1s", ...way.lines); // the first second leaves a moment to seek back to
+      // The first second gives the user a moment before the repair to seek back to.
+      await this.pass("advance 1s", ...way.lines);
       for (const round of way.helps ? rounds : rounds.slice(0, trapRounds))
         if (this.frame!.well < 0) await this.pass(round);
       this.helped = this.frame!.well >= 0 && allPromisesKept(this.frame!);
@@ -180,7 +185,10 @@ export class PartitaNight extends LitElement {
       if (before === "call") await this.finish();
     });
 
-  /** Replays the user's own repair, or the solution if it was shown, even if other attempts were played since. */
+  /**
+   * Replays the repair that ended the exercise: the user's own, or the solution if it was shown. Attempts that
+   * were played later are ignored.
+   */
   private replay = (): Promise<void> =>
     this.attempt(async () => {
       const { first, end, tried } = this;
@@ -198,14 +206,18 @@ export class PartitaNight extends LitElement {
       this.copied = true;
     });
 
-  /** The time from the alert until the promises were kept again, in ms. It excludes the wait that confirmed this. */
+  /**
+   * The time from the alert until the service met its goals again, in ms. It excludes the wait that confirmed the
+   * recovery.
+   */
   private get took(): number {
     return this.end!.well - this.first!.time;
   }
 
   private get lost(): number {
     const all = ({ ledger }: Frame): number => ledger.lost + ledger.skipped;
-    return Math.max(0, all(this.end!) - all(this.first!)); // losses from before the alert can heal
+    // The count can fall, because records that were lost before the alert can come back.
+    return Math.max(0, all(this.end!) - all(this.first!));
   }
 
   protected override updated(): void {

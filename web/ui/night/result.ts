@@ -18,8 +18,8 @@ export interface Colleague {
 const head = "# repaired after ";
 
 /**
- * Returns a script that replays the user's lines, with `advance` lines between them. since is the time of the
- * alert.
+ * Returns a script that replays the user's lines, with `advance` lines between them. The parameter `since` is the
+ * time of the alert.
  */
 export function linesOf(since: number, tried: Tried[]): string[] {
   const lines: string[] = [];
@@ -32,7 +32,7 @@ export function linesOf(since: number, tried: Tried[]): string[] {
   return lines;
 }
 
-/** Returns a link to an exercise that contains the user's repair. since is the time of the alert. */
+/** Returns a link that opens the exercise with the user's repair. The parameter `since` is the time of the alert. */
 export async function linkOf(page: string, took: number, since: number, tried: Tried[]): Promise<string> {
   const lines = [`${head}${Math.round(took)} ms`, ...linesOf(since, tried)];
   return page + (await fragmentOf(lines.join("\n")));

@@ -1,6 +1,6 @@
 import { linesOf, nodesOf, partOf, textOf } from "../learn/text.ts";
 
-/** A possible repair attempt and its script lines. helps is false for an attempt that is a trap. */
+/** A possible repair attempt and its script lines. The field `helps` is false if the attempt is a trap. */
 export interface Way {
   says: string;
   lines: string[];

@@ -50,7 +50,10 @@ function hideSoon(): void {
   going = setTimeout(() => about !== document.activeElement && hide(), graceMs);
 }
 
-/** Shows the definition of a term in a tooltip next to it. how is the type of the event that triggered it. */
+/**
+ * Shows the definition of a term in a tooltip next to the term. The parameter `how` is the type of the triggering
+ * DOM event.
+ */
 export function explain(word: HTMLElement, how: string): void {
   clearTimeout(going);
   const [name, meaning] = glossary[word.dataset["term"] as Term] ?? [];

@@ -2,8 +2,8 @@
 const patienceMs = 300;
 
 /**
- * Calls act after the page's pre-rendered picture is painted. That picture is animated without JavaScript, so the
- * page's script can wait. Running it earlier would only delay the paint.
+ * Calls the callback after the page's pre-rendered picture is painted. That picture is animated without
+ * JavaScript, so the page's script can wait. Running the script earlier would only delay the paint.
  */
 export function afterPicture(act: () => Promise<void>): void {
   let begun = false;

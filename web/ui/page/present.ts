@@ -1,6 +1,6 @@
 /**
  * Sets up the page /present. It moves the secret of a presenter's link into the form, so that the secret does not
- * stay visible in the address bar. It also adds a QR code to the link for another device.
+ * stay visible in the address bar. It also shows the link for another device as a QR code.
  */
 export function present(): void {
   const page = document.querySelector(".presenters");

@@ -3,8 +3,8 @@ import encodeQR from "qr";
 const codes = new Map<string, string>();
 
 /**
- * Returns a QR code as SVG. It uses low error correction, which gives the largest dots; a screen shows it
- * undamaged.
+ * Returns a QR code as SVG. It uses low error correction, which gives the largest dots. That is enough, because a
+ * code on a screen cannot be damaged.
  */
 export function codeOf(text: string): string {
   let code = codes.get(text);

@@ -11,7 +11,10 @@ function remembered(key: string, value?: string): string | null {
   }
 }
 
-/** Reports whether shortcuts without Ctrl or Alt are enabled. Passing on changes this user preference. */
+/**
+ * Reports whether shortcuts without Ctrl or Alt are enabled. With an argument, it also changes this user
+ * preference.
+ */
 export const singleKeys = (on?: boolean): boolean =>
   remembered("partita-single-keys", on === undefined ? on : on ? "on" : "off") !== "off";
 

@@ -1,5 +1,5 @@
-// Page-wide keyboard shortcuts and tooltips for glossary terms (lang/term.ts). The definitions and the help
-// dialog, which the key ? opens, are loaded on first use.
+// Page-wide keyboard shortcuts, and tooltips for glossary terms (lang/term.ts). The definitions and the help
+// dialog are loaded on first use. The key "?" opens the help dialog.
 
 import { singleKeys } from "./remembered.ts";
 
@@ -15,8 +15,8 @@ const isTextInput = (target: EventTarget | null): boolean =>
   target instanceof Element && target.matches("input, select, textarea, [contenteditable]");
 
 /**
- * Selects the app element if the cluster is private to this user. Undo is not available in live rooms and on-call
- * exercises.
+ * A CSS selector that matches the app element only if the cluster is private to this user. Undo needs such a
+ * cluster: it is not available in live rooms and on-call exercises.
  */
 const own = "body:not(.night) partita-app:not([mode=room])";
 

@@ -28,8 +28,8 @@ export class PartitaCompare extends LitElement {
   /** True if the two stages are stacked, so that each has little height. */
   @property({ type: Boolean }) low = false;
   /**
-   * act runs a script line, and same returns its Kafka equivalent. Lines for the comparison run start with "other
-   * ".
+   * The callback `act` runs a script line. The callback `same` returns the line's equivalent Kafka command. Lines
+   * for the comparison run start with the word "other".
    */
   @property({ attribute: false }) act: (line: string) => Promise<string> = async () => "";
   @property({ attribute: false }) same: (line: string) => Promise<string> = async () => "";
@@ -60,12 +60,16 @@ export class PartitaCompare extends LitElement {
 
 /** The names of the statistics that count damage to records, most severe first. */
 const harms = ["lost", "skipped", "duplicated", "out of order"];
-/** The names of the statistics that distinguish two runs with the same damage to records. */
+/**
+ * The names of the statistics that count costs. They show the difference when two runs damaged the records
+ * equally.
+ */
 const costs = ["ms without a reader, over all partitions", "lag of all groups"];
 
 /**
- * Returns the statistics that best show how the runs differ. These are up to two kinds of damage, because one kind
- * is often the price for avoiding another. If the damage is equal, it returns one cost.
+ * Returns the statistics that best show how the runs differ. These are up to two kinds of damage to records,
+ * because avoiding one kind often causes another. If the damage is equal, it returns one cost statistic, such as
+ * lag.
  */
 function keyDifferences(figures: Difference[]): Difference[] {
   const differ = (names: string[]): Difference[] =>
@@ -95,7 +99,10 @@ export class PartitaFigures extends LitElement {
   }
 }
 
-/** Runs script lines and returns the error text, or "". If instead is true, the lines replace the current run. */
+/**
+ * Runs script lines and returns the error text, or "". If the parameter `instead` is true, the lines replace the
+ * current simulation run.
+ */
 type Run = (lines: string, instead?: boolean) => Promise<string>;
 
 let dialog: HTMLDialogElement | null = null;
@@ -106,7 +113,10 @@ interface Fork {
   text: string;
 }
 
-/** Opens the dialog in which the user chooses a comparison. quietly runs a line and returns its output. */
+/**
+ * Opens the dialog in which the user chooses a comparison. The callback `quietly` runs a script line and returns
+ * its output.
+ */
 export async function openCompare(run: Run, quietly: Run): Promise<void> {
   if (!dialog) {
     addStyles(dialogCss);

@@ -38,7 +38,10 @@ interface Choice {
 const escaped = (text: string): string =>
   text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll('"', "&quot;");
 
-/** Returns the code to paste into another site. fragment encodes the script, and figure is the figure page's URL. */
+/**
+ * Returns the code to paste into another site. The parameter `fragment` is the encoded script, and `figure` is the
+ * URL of the figure's page.
+ */
 export function codeOf(script: string, fragment: string, figure: string, choice: Choice): string {
   const { kind, theme } = choice;
   const [width, height] = sizes[choice.size]!;

@@ -10,7 +10,7 @@ import { BadLink, fragmentOf, type Play, scriptOf, type Wrong } from "./share.ts
 
 let dialog: HTMLDialogElement | null = null;
 
-/** Opens the dialog for a script that has an error. done is called when the corrected script plays. */
+/** Opens the dialog for a script that has an error. The callback `done` is called when the corrected script plays. */
 export function openMend(wrong: Wrong, play: Play, done: () => void): void {
   if (!dialog) {
     addStyles(css);

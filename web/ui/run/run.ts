@@ -21,7 +21,8 @@ import type { Wrong } from "./share.ts";
 export interface RunDesk {
   live: boolean;
   guest: boolean; // true for a guest of a live room, who has fewer rights than a presenter
-  watching: boolean; // true for a real cluster, which has no settings to change and no ledger
+  // True for a real cluster. It has no settings to change and no counts of lost or duplicated records.
+  watching: boolean;
   show(drawer: DrawerName): void;
   stage(): Element;
   /** Runs a line without a console entry and returns its output. Rejects with the line's error. */
@@ -52,7 +53,7 @@ const toTry: DrawerName[] = ["add", "settings"];
 
 /** The maximum size of a script file, in bytes. It is enough for a class of several hours. */
 const fileMost = 32_000_000;
-/** A downloaded run is reported as incomplete if it ends more than this long ago, in ms. */
+/** A live room's downloaded recording is reported as incomplete if its end is older than this, in ms. */
 const missingMs = 10_000;
 let dialog: HTMLDialogElement | null = null;
 
@@ -122,13 +123,16 @@ function content(desk: RunDesk): TemplateResult {
     <div class="choices of-page">${one("help", topBar.help, openHelp)}${one("turn", themeToggleLabel(), toggleTheme)}</div>`;
 }
 
-/** Returns the name of the live room whose run the user may download. Returns "" for a guest or a real cluster. */
+/**
+ * Returns the name of the live room if the user is allowed to download its recording. Returns "" for a guest or a
+ * real cluster.
+ */
 function downloadableRoom(desk: RunDesk): string {
   const page = document.querySelector<HTMLElement & { room: string; guest: boolean }>("partita-app");
   return desk.live && !desk.watching && !inTabs() && page && !page.guest ? page.room : "";
 }
 
-/** Downloads the run of a live room as a file, and warns if its end is missing. */
+/** Downloads the recording of a live room as a file, and warns if the end of the recording is missing. */
 async function downloadRun(room: string, desk: RunDesk): Promise<void> {
   const answer = await fetch(at(`/api/rooms/${room}/run`));
   if (!answer.ok) throw new Error(((await answer.json()) as { error: string }).error);

@@ -26,7 +26,8 @@ export class Runs {
   copied = false; // true after a link was copied to the clipboard
   // The script of the tab's previous run, from before a reload or a replacement. The page offers to restore it.
   before = "";
-  private aside = ""; // the script of the run that a preset comparison replaced
+  // The script of the user's own run, kept while a preset comparison replaces that run.
+  private aside = "";
 
   constructor(private page: RunPage) {}
 
@@ -123,7 +124,7 @@ export class Runs {
     this.page.requestUpdate();
   };
 
-  /** Plays a script like play, and then offers to restore the replaced run. */
+  /** Replaces the current run with a script, and then offers to restore the replaced run. */
   private replace = async (script: string): Promise<Wrong | null> => {
     const own = this.kept;
     const wrong = await this.play(script);

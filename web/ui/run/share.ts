@@ -9,7 +9,10 @@ const linkMost = 60_000;
 const shortMost = 400;
 /** The maximum size of a script in a link, in bytes. */
 const scriptMost = 1_000_000;
-/** The number of bytes to decompress at a time. Small pieces allow recovering the text before a damaged spot. */
+/**
+ * The number of bytes to decompress at a time. With small pieces, the text in front of a damaged spot can still be
+ * recovered.
+ */
 const pieceBytes = 256;
 const plain = "#script";
 const plainParts = /^(?:\.([^=]{4})([^=]+))?=(.*)$/s; // checksum, length and text; old links have only the text
@@ -26,7 +29,7 @@ export interface Wrong {
 /** Replaces the run with a script. Returns the script's error, or null on success. */
 export type Play = (script: string) => Promise<Wrong | null>;
 
-/** The error for a damaged link. script is the part of the script that could be recovered. */
+/** The error for a damaged link. The field `script` holds the part of the script that could be recovered. */
 export class BadLink extends Error {
   constructor(
     message: string,
@@ -125,7 +128,10 @@ async function fromPacked(text: string): Promise<string> {
   return script;
 }
 
-/** Decompresses as many bytes as possible. wrong says why the rest could not be decompressed, or is "" on success. */
+/**
+ * Decompresses as many bytes as possible. The result field `wrong` says why the rest could not be decompressed; it
+ * is "" on success.
+ */
 async function unpack(
   bytes: Uint8Array<ArrayBuffer>,
 ): Promise<{ bytes: Uint8Array<ArrayBuffer>; wrong: "" | "cut" | "changed" | "long" }> {
@@ -140,7 +146,8 @@ async function unpack(
       wrong ||= "changed";
       return;
     }
-    // Let the reader take the output so far, because an error in close would discard it.
+    // Let the stream's reader take the output so far, because an error in writer.close() would discard that
+    // output.
     await new Promise((resolve) => setTimeout(resolve));
     await writer.close().catch(() => (wrong ||= "cut"));
   })();
@@ -157,7 +164,7 @@ async function unpack(
       break;
     }
   } catch {
-    // Ignore the error: the writer above records its cause in wrong.
+    // Ignore the error: the writer above has stored its cause in the variable `wrong`.
   }
   await fed;
   return { bytes: new Uint8Array(await new Blob(pieces).arrayBuffer()).subarray(0, scriptMost), wrong };

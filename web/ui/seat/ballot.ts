@@ -20,7 +20,8 @@ export function applyClassState(json: string): boolean {
     const { step, text, sent, mine } = asked;
     if (step !== tapped.step || text.asked !== tapped.to || (sent && mine === tapped.answer)) tapped = null;
   }
-  // A "look" notice does not replace the seat; see pointer.
+  // A "Look here" notice does not replace the seat's normal view. The function `pointer` returns a sentence for
+  // it.
   return asked !== null && (asked.phase !== "" || asked.notice!.kind !== "look");
 }
 
@@ -33,10 +34,13 @@ export function pointer(name: string): string {
     : words.pointsAt(nameOfObject(what));
 }
 
-/** Returns the line for the unconfirmed vote, or "". It must be sent again, because it may have been lost offline. */
+/**
+ * Returns the script line for the unconfirmed vote, or "". The vote must be sent again, because it may have been
+ * lost while the tab was offline.
+ */
 export const unconfirmedVote = (): string => (tapped ? `class vote ${tapped.step} ${tapped.answer}` : "");
 
-/** Renders a seat during a class quiz. order sends the student's vote to the room. */
+/** Renders a student's page during a class quiz. The callback `order` sends the student's vote to the room. */
 export function ballot(room: string, name: string, order: (line: string) => void): TemplateResult {
   if (!asked) return html``;
   const { notice } = asked;
@@ -90,8 +94,8 @@ function repair(
     if (!frame || event.source !== frame) return;
     const app = frame.document.querySelector<App>("partita-app")!;
     if (event.data?.partita === "ready") {
-      // The class has already seen the answer. Replay the scenario in this lesson, and then the student's task
-      // begins.
+      // The class has already seen the answer. Replay the scenario in the embedded lesson; the student's task
+      // begins after that.
       const begin = (): void => {
         const lesson = frame.document.querySelector<Lesson>("partita-lesson")!;
         // After a reload the lesson is already past the question and continues by itself.

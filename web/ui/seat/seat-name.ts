@@ -35,7 +35,10 @@ function ownName(): string {
   }
 }
 
-/** Returns this seat's URL with another name. With null the room chooses a name, and with "" the page asks for one. */
+/**
+ * Returns this page's URL with another user name. If the name is null, the room will choose a name. If it is "",
+ * the page will ask for a name.
+ */
 export function seatAddress(name: string | null): string {
   const here = new URL(location.href);
   here.searchParams.delete("name");
@@ -44,8 +47,8 @@ export function seatAddress(name: string | null): string {
 }
 
 /**
- * Puts the name into the URL, so that a reload does not ask again. If the user chose the name (own), it is also
- * stored for other rooms.
+ * Puts the name into the URL, so that a reload does not ask again. `own` is true if the user chose the name. The
+ * name is then also stored for other rooms.
  */
 export function joinAs(room: string, name: string, own: boolean): void {
   history.replaceState(null, "", seatAddress(name || null));

@@ -8,7 +8,10 @@ import { seat } from "../testing/cluster.ts";
 import { buttonsIn, press, show, textOf } from "../testing/page.ts";
 import { PartitaSeat } from "./seat.ts";
 
-/** A fake SeatSource without a worker. It records the commands in orders, and responds to each with answer. */
+/**
+ * A fake SeatSource without a worker. It records the commands in the field `orders`, and responds to each command
+ * with the field `answer`.
+ */
 class Script {
   onseat: (seat: Seat) => void = () => {};
   onstate: (state: SourceState) => void = () => {};

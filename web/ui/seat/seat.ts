@@ -28,7 +28,10 @@ const paces = [0, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000];
  */
 const defaults: Record<string, string> = { process: "100ms" };
 
-/** A countdown is shown when less than this fraction of its time is left, or when nothing will reset it. */
+/**
+ * A countdown is shown when less than this fraction of its time is left. It is also shown when the consumer has
+ * stopped the heartbeats or polls that reset it.
+ */
 const clockFrom = 0.7;
 
 /** The page of a seat, a browser tab that is a consumer. Attributes: room, group, topics. */
@@ -162,7 +165,8 @@ export class PartitaSeat extends LitElement {
     const news = seat.notes.filter((note) => note.seq > this.spoken);
     this.spoken = Math.max(this.spoken, seat.lastNote);
     if (news.length > 0) this.said = news.map((note) => note.text).join(" ");
-    // Pull now, not in an animation frame: a hidden tab gets no animation frames, but its title must stay current.
+    // Request the next frame now, not in requestAnimationFrame. A hidden tab gets no such callbacks, but its title
+    // must stay current.
     this.source?.pull();
   }
 
@@ -299,7 +303,8 @@ export class PartitaSeat extends LitElement {
     if (this.frozen)
       return html`<button type="button" class="go" @click=${() => this.freeze(false)}>${words.thaw}</button>`;
     if (out) return html`${button(words.restart, "restart", "go")}`;
-    if (this.still) return html``; // a presenter froze the seat, and only a presenter can thaw it
+    // A presenter froze this consumer, and only a presenter can unfreeze it.
+    if (this.still) return html``;
     return html`
       ${button(seat.uncommitted > 0 ? words.commitSome(seat.uncommitted) : words.commit, "commit", "go")}
       ${seat.polling ? button(words.stopPolling, "stop") : button(words.pollAgain, "poll")}
@@ -309,7 +314,7 @@ export class PartitaSeat extends LitElement {
   }
 }
 
-/** Returns the text about the seat's partitions that follows its name in the heading. */
+/** Returns the rest of the heading after the consumer's name: a text about the partitions that it reads. */
 function whatIsYours(seat: Seat): string {
   const { parts } = seat;
   if (parts.length === 0) return seat.state === MemberState.joining ? words.joins : words.hasNone;

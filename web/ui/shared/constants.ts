@@ -46,11 +46,11 @@ export const Role = {
 
 /** What one may do in a room. */
 export const Standing = {
-  /** Owner can do everything, in a room where all visitors have the same rights. Examples are a room inside a page, and a server that only its own machine can reach. */
+  /** Owner can do everything. This level is used where all visitors have the same rights: in a room that runs inside a page, and on a server that accepts only local connections. */
   owner: 0,
   /** Presenter can do everything. Other visitors see the presenter's name next to each action. */
   presenter: 1,
-  /** Participant can watch, take a seat and send records. */
+  /** Participant can watch, join as a consumer and send records. */
   participant: 2,
   /** Watcher views a real cluster and cannot change anything. */
   watcher: 3,

@@ -28,8 +28,8 @@ export class EngineSource implements Source {
   private worker: Worker;
 
   /**
-   * config is the room's script. begins is the performance.now() time at which its clock starts; NaN starts it at
-   * once.
+   * `config` is the room's script. `begins` is the performance.now() time at which the room's clock starts; NaN
+   * starts the clock at once.
    */
   constructor(config: string, begins = NaN, parts = builtParts()) {
     const at = Number.isNaN(begins) ? undefined : performance.timeOrigin + begins;

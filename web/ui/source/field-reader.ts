@@ -7,7 +7,7 @@ export class FrameError extends Error {}
 
 /**
  * Reads the fields of a frame one by one. It caches the decoded strings of the last frame, because most strings
- * keep their value and index from frame to frame. Phrases are translated into the page's language.
+ * keep their value and index from frame to frame. The engine's sentences are translated into the page's language.
  */
 export class FieldReader {
   private bytes: Uint8Array = new Uint8Array();
@@ -18,7 +18,10 @@ export class FieldReader {
   private spans: Uint8Array[] = [];
   private decoder = new TextDecoder();
 
-  /** Decodes bytes with read. The cell arrays in the result share memory with bytes if they are aligned. */
+  /**
+   * Decodes the bytes by calling the function `read`. If the bytes are aligned, the record cell arrays in the
+   * result share their memory.
+   */
   decode<T>(bytes: Uint8Array, version: number, read: (r: FieldReader) => T): T {
     this.bytes = bytes;
     this.view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);

@@ -85,7 +85,7 @@ export const RangeKind = {
   acquired: 3,
   /** records that a share group delivered before and will deliver again */
   available: 4,
-  /** records that a share group has acknowledged, after older unacknowledged records */
+  /** records that a share group has acknowledged while older records are still open */
   acknowledged: 5,
   /** records that a share group rejected or delivered too often */
   archived: 6,
@@ -154,7 +154,7 @@ export const FlightKind = {
 } as const;
 export type FlightKind = (typeof FlightKind)[keyof typeof FlightKind];
 
-/** Tone says whether a sentence is neutral, good news, a warning or bad news. The picture styles the sentence accordingly. */
+/** Tone says whether a sentence is neutral, good news, a warning or bad news. The page styles the sentence accordingly. */
 export const Tone = {
   plain: 0,
   good: 1,
@@ -241,7 +241,7 @@ export interface Range {
   group: number;
   /** for RangeAcquired, the index into the group's Members; otherwise -1 */
   member: number;
-  /** Count depends on Kind. It is the delivery count for RangeAcquired and RangeAvailable, the times processed for RangeRepeated, and the attempts for RangeFailed. For RangeHandedOver it is the index into Topics of the target topic, or -1 if that topic is missing. */
+  /** Count depends on Kind. For RangeAcquired and RangeAvailable it is the delivery count. For RangeRepeated it says how often the records were processed. For RangeFailed it is the number of attempts. For RangeHandedOver it is the target topic's index in Topics, or -1 if that topic is missing. */
   count: number;
 }
 
@@ -262,7 +262,7 @@ export interface Log {
   lso: number;
   /** log end offset */
   leo: number;
-  /** offset of the first cell */
+  /** offset of the first record that is drawn */
   first: number;
   cells: Uint32Array;
   /** all replicas, with the preferred leader first */
@@ -273,7 +273,7 @@ export interface Log {
   problem: string;
 }
 
-/** Countdown is the time left until a timeout. Total is 0 if no timeout is running. The encoding replaces Left with the end time, as a float64, because that value stays the same from frame to frame. */
+/** Countdown is the time left until a timeout. Total is 0 if no timeout is running. The encoded frame holds the end time (a float64) instead of the field Left, because the end time stays the same from frame to frame. */
 export interface Countdown {
   /** remaining time, in ms */
   left: number;
@@ -304,7 +304,7 @@ export interface Member {
   leader: boolean;
   kind: MemberKind;
   state: MemberState;
-  /** "reading", "caught up", "idle: 6 partitions for 7 members", "timed out" */
+  /** such as "reading", "caught up", "idle: 6 partitions for 7 members", "timed out" */
   status: string;
   lag: number;
   /** time until the session timeout */
@@ -333,7 +333,7 @@ export interface Member {
   processed: number;
   /** a presenter has forbidden this tab's user to send records */
   muted: boolean;
-  /** the process of a simulated consumer runs, even if it is not a member now */
+  /** a simulated consumer's process is running, even if it is not a member now */
   running: boolean;
   /** a few words about the fault of this member, such as "over its quota"; may be empty */
   problem: string;
@@ -347,7 +347,7 @@ export interface EraCell {
   owner: string;
   /** the partition had another owner before */
   moved: boolean;
-  /** ms without a reader before this owner took over; can still grow in the newest era */
+  /** Paused is how long the partition had no reader before this owner took over, in ms. In the current generation or epoch it can still grow. */
   paused: number;
 }
 
@@ -379,7 +379,7 @@ export interface Group {
   lost: number;
   /** number of records processed after a later record with the same key */
   disorder: number;
-  /** number of side effects outside the cluster, by consumers with a sink */
+  /** number of side effects outside the cluster; only consumers with sink= have them */
   effects: number;
   /** number of side effects that were repeated for the same record */
   repeats: number;
@@ -410,7 +410,7 @@ export interface Mark {
 /** Flight is one record batch in transit between a client and a broker, or between two brokers. */
 export interface Flight {
   kind: FlightKind;
-  /** FlightProduce: index into Producers, or ByHand */
+  /** for FlightProduce: index into Producers, or ByHand if a user sent the record */
   producer: number;
   /** index into Logs */
   log: number;
@@ -422,7 +422,7 @@ export interface Flight {
   progress: number;
   /** number of records in the batch */
   records: number;
-  /** the cell of the batch's first record */
+  /** label and colour of the batch's first record; see the function Cell */
   cell: number;
   /** the broker that sends or receives the batch (FlightReplica: the leader); 0: not known */
   broker: number;
@@ -460,7 +460,7 @@ export interface Alarm {
   setting: string;
 }
 
-/** Ledger sums up the custody of all records, over all logs and groups. */
+/** Ledger holds the record counts (sent, lost, duplicated and so on) over all logs and groups. */
 export interface Ledger {
   /** number of records that producers have sent */
   sent: number;
@@ -476,7 +476,7 @@ export interface Ledger {
   alarms: Alarm[];
   /** true if it is certain that nothing was lost, skipped, duplicated or reordered */
   clean: boolean;
-  /** sentences about gaps in the tracking; if there are any, the counts are lower bounds */
+  /** Doubts has sentences about records whose fate is unknown. If it is not empty, the counts are lower bounds. */
   doubts: string[];
 }
 
@@ -495,22 +495,22 @@ export interface Exchange {
   broker: number;
 }
 
-/** Difference is one statistic, with its value in this run (Here) and in the comparison run (There). */
+/** Difference is one statistic with two values. The field Here is its value in the main simulation, and the field There is its value in the comparison run. */
 export interface Difference {
   name: string;
   here: number;
   there: number;
 }
 
-/** Headline is the large sentence on the stage. It shows a current problem, or else a recent event, or else the welcome. See Builder.buildHeadline. */
+/** Headline is the large sentence on the stage. It shows a current problem, or else a recent event, or else a welcome message. See Builder.buildHeadline. */
 export interface Headline {
-  /** changes when the headline changes; 0 is the welcome, which has no Text */
+  /** changes when the headline changes; 0 means the welcome message (Text is empty) */
   seq: number;
   tone: Tone;
   text: string;
   /** the argument of a "why" question for more details, such as "note 12"; may be empty */
   why: string;
-  /** a sentence about the setting that allowed records to be lost, duplicated or reordered */
+  /** names the setting that allowed records to be lost, duplicated or reordered */
   cause: string;
   /** safer settings to try, such as "acks=all"; may be empty */
   instead: string;
@@ -529,15 +529,15 @@ export interface Action {
 export interface Trouble {
   /** when the problem began, in ms */
   since: number;
-  /** the problem is older than Since, which is when Partita began to watch a real cluster */
+  /** Longer is true if the problem already existed when Partita began to watch a real cluster. The field Since is then the time at which watching began. */
   longer: boolean;
   /** says what is wrong */
   text: string;
-  /** says what follows from it; may be empty */
+  /** says what the consequences of the problem are; may be empty */
   follows: string;
   /** says how the problem can end; may be empty */
   advice: string;
-  /** the button that follows Advice; empty if no script can */
+  /** the button that applies the advice; empty if no script can apply it */
   action: Action;
 }
 
@@ -546,7 +546,7 @@ export interface Answer {
   /** index into Logs */
   log: number;
   offset: number;
-  /** "alice → partition 0: its hash % 3 is 0" */
+  /** the explanation, such as "alice → partition 0: its hash % 3 is 0" */
   text: string;
 }
 
@@ -561,7 +561,7 @@ export interface Key {
 export interface Goal {
   /** the description for users, as written by the goal's author */
   says: string;
-  /** when the goal was reached, in ms; -1: not reached, or a promise that is broken again */
+  /** Reached is when the goal was reached, in ms, or -1 if it is not reached. A goal that must stay true (a promise) returns to -1 when its condition fails again. */
   reached: number;
   /** the part of the condition that is not met yet; empty once reached */
   missing: string;
@@ -619,13 +619,13 @@ export interface Frame {
   troubles: Trouble[];
   /** explanations of records that a user sent, newest last */
   answers: Answer[];
-  /** a key in view, as an example that explains the label of a cell */
+  /** a visible record's key, used as an example to explain the cell labels */
   key: Key;
-  /** the goals, in the order in which they were set */
+  /** the conditions that users must reach, in the order in which they were set */
   goals: Goal[];
   /** the tracked metrics, in the order in which they were added */
   metrics: Metric[];
-  /** the time since which a broken service is healthy again, in ms; otherwise -1 */
+  /** Well is used in the on-call exercise: the time at which the broken service recovered, in ms. It is -1 if the service has not recovered. */
   well: number;
 }
 
@@ -643,7 +643,7 @@ export interface SeatPart {
   processed: number;
   /** the high watermark; -1: not known */
   hw: number;
-  /** offset of the first cell */
+  /** offset of the first record that is drawn */
   first: number;
   cells: Uint32Array;
 }

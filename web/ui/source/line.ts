@@ -1,5 +1,5 @@
-// A Line is one connection to a live room: a WebSocket to a server, or a port of the worker that a browser's tabs
-// share. Both kinds use the member names of WebSocket.
+// A Line is one connection to a live room. It is either a WebSocket to a server, or a MessagePort to the worker
+// that a browser's tabs share. Both kinds have the same method and field names as WebSocket.
 
 import type { LineState } from "./messages.ts";
 
@@ -8,8 +8,8 @@ export interface Line {
   onmessage: ((event: { data: unknown }) => void) | null;
   onclose: ((event: { code: number; reason: string }) => void) | null;
   /**
-   * 1 while the connection is open. Check it before send, because a closed WebSocket changes it before onclose
-   * fires.
+   * 1 while the connection is open. Check this value before calling send(), because a closed WebSocket changes the
+   * value before onclose fires.
    */
   readonly readyState: number;
   send(packet: Uint8Array<ArrayBuffer>): void;
@@ -26,7 +26,10 @@ export function socketLine(url: string): Line {
 /** The close event for a connection that ended without a close frame (RFC 6455, section 7.4.1). */
 const lost = { code: 1006, reason: "" };
 
-/** Opens a connection to the room that the tabs share. join must pass the other port to the shared worker. */
+/**
+ * Opens a connection to the room that the tabs share. The callback `join` must pass the channel's other port to
+ * the shared worker.
+ */
 export function portLine(join: (port: MessagePort) => void): Line {
   const { port1, port2 } = new MessageChannel();
   const line: Line = {
@@ -47,7 +50,8 @@ export function portLine(join: (port: MessagePort) => void): Line {
     else if ("code" in data) end(data);
     else {
       line.onopen?.();
-      // The worker holds this lock while it runs. The lock is granted here only if the worker's tab has crashed.
+      // The worker holds this lock while it runs. So this request is granted only if the tab that hosts the worker
+      // has crashed.
       void navigator.locks?.request(data.lock, { mode: "shared" }, () => end(lost));
     }
   };

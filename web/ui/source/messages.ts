@@ -6,7 +6,9 @@ import type { SourceWords } from "../lang/source.ts";
 export interface Start {
   start: "room" | "seat" | "tabs"; // the worker's role; "tabs" is a live room that the browser's tabs share
   wasm: string | ArrayBuffer | WebAssembly.Module; // the engine's WebAssembly module, or its URL
-  config: string; // the room's script, the seat's name=value lines, or the live room's code
+  // Depends on the worker's role: the room's script, the seat's settings as name=value lines, or the live room's
+  // code.
+  config: string;
   at?: number | undefined; // when the room's clock starts, in Unix ms; by default at once
   words: SourceWords; // error messages in the page's language
   socket?: string | null; // for a seat, the live room's WebSocket URL; null if the tabs share the room
@@ -30,7 +32,8 @@ export type FromWorker =
 
 /** A message from a page to the shared worker that runs the tabs' room. */
 export type ToTabs =
-  | { join: MessagePort; start: Start } // the first message; start is used only if the room is not running yet
+  // The first message. Its field `start` is used only if the room is not running yet.
+  | { join: MessagePort; start: Start }
   | { lock: string } // the name of a Web Lock that the page holds as long as it exists
   | { bye: true };
 

@@ -25,7 +25,8 @@ export class SeatSource {
 
   constructor(room: string, config: Promise<string>) {
     const url = socketUrl(room);
-    const socket = url && `${url}?tab=${Math.random()}`; // the random id identifies this tab in bye's beacon
+    // The random id identifies this tab in the beacon that the method bye() sends.
+    const socket = url && `${url}?tab=${Math.random()}`;
     this.socket = socket;
     void config.then((config) => this.start(room, config));
   }
@@ -87,7 +88,7 @@ export class SeatSource {
   bye(): void {
     this.left = true;
     this.worker?.postMessage({ bye: true });
-    // Also send a beacon, because WebKit terminates a closed tab's worker before it receives the message.
+    // Also send a beacon, because WebKit terminates a closed tab's worker before the worker receives the message.
     if (this.socket) navigator.sendBeacon(this.socket.replace(/^ws/, "http"));
   }
 

@@ -31,8 +31,8 @@ export interface Answer {
 /** The safety margin in ms: a frame is requested so that it arrives this long before it is drawn. */
 const earlyMs = 1;
 /**
- * The steps, in ms, by which answerMs is adjusted after a fast or a slow response. With this ratio, answerMs
- * settles at the 75th percentile of the response time.
+ * The steps, in ms, by which the estimated response time (answerMs) is adjusted after a fast or a slow response.
+ * With this ratio, the estimate settles at the 75th percentile.
  */
 const learnMs = { sooner: 0.1, later: 0.3 };
 
@@ -40,8 +40,9 @@ const learnMs = { sooner: 0.1, later: 0.3 };
 const restMs = 80;
 
 /**
- * One viewer's session with a room. It sends the hello packet and pulls one frame per animation frame, with at
- * most one pull in flight. It also matches results to the scripts that were sent.
+ * One viewer's session with a room. It sends the hello packet. It then requests (pulls) one frame of data per
+ * browser animation frame, with at most one request in flight. It also matches results to the scripts that were
+ * sent.
  */
 export class Session {
   frame: Frame | null = null;
@@ -72,14 +73,15 @@ export class Session {
   private answerMs = 8; // the estimated 75th percentile of the time until a pull is answered
   private fresh = false;
   private between = false; // true if a late frame was drawn since the last animation frame
-  private seen = 0; // the seq of the newest note that was passed to onnotes
+  // The sequence number of the newest event sentence that was passed to onnotes.
+  private seen = 0;
   private scripts = 0;
   private waiting = new Map<number, (results: LineResult[]) => void>();
   private asked = new Map<number, (answer: Answer) => void>();
   private looks: ((frame: Frame) => void)[] = [];
   private loop = 0;
 
-  /** first is an encoded frame to draw until the room sends a frame. */
+  /** The parameter `first` is an encoded frame to draw until the room sends a frame. */
   constructor(
     private source: Source,
     first: Uint8Array | null = null,
@@ -202,7 +204,8 @@ export class Session {
         this.pulled = false;
         this.applyFrame(packet.subarray(1));
         if (this.turnedAt > this.pulledAt) {
-          // The frame missed its animation frame. Draw it now instead of waiting for the next one.
+          // This frame arrived too late for the browser's animation frame. Draw it now instead of waiting for the
+          // next animation frame.
           this.between = true;
           this.show();
           this.schedulePull();
@@ -246,7 +249,10 @@ export class Session {
     for (const resolve of this.looks.splice(0)) resolve(frame);
   }
 
-  /** Returns the frame that read decodes. If decoding fails, it ends the session and returns null. */
+  /**
+   * Calls the given function to decode a frame, and returns the frame. If decoding fails, it ends the session and
+   * returns null.
+   */
   private decode(read: () => Frame): Frame | null {
     try {
       return read();

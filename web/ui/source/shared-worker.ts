@@ -82,7 +82,10 @@ class Room {
 
 let room: Room | null = null;
 
-/** A Web Lock that this worker holds while it runs. Pages wait for it to detect that the worker died with its tab. */
+/**
+ * A Web Lock that this worker holds while it runs. Pages wait for the lock: getting it means that the worker has
+ * died together with its tab.
+ */
 const lock = `partita-${Math.random()}`;
 void navigator.locks?.request(lock, () => new Promise(() => {}));
 

@@ -66,7 +66,10 @@ export class SocketSource implements Source {
     if (lesson) this.socket.send(new Uint8Array([To.class, ...new TextEncoder().encode(`back\n${lesson}`)]));
   }
 
-  /** Decompresses a packet and passes it on. Frames stay in order, because the next is pulled only after this one. */
+  /**
+   * Decompresses a packet and passes it on. Frames stay in order, because the page requests the next frame only
+   * after it has received the current frame.
+   */
   private async handlePacket(bytes: Uint8Array): Promise<void> {
     this.askedAt = 0;
     if (bytes[0] === From.packed) bytes = await unpack(bytes, this.frame);

@@ -23,7 +23,8 @@ export function join(room: string, line: MessagePort, failed: (why: string) => v
   worker.onerror = () => failed(fill(words.noStart, words.noScript));
   say({ join: line, start: { start: "tabs", wasm: builtUrl("tabs-wasm"), config: room, words } }, line);
   addEventListener("pagehide", () => say({ bye: true }));
-  // A crashed page cannot send `bye`. So the page holds a Web Lock, and the worker notices when it is released.
+  // A crashed page cannot send `bye`. So the page holds a Web Lock, and the worker notices when the lock is
+  // released.
   const name = `partita-${Math.random()}`;
   void navigator.locks?.request(name, () => {
     say({ lock: name });

@@ -7,7 +7,10 @@ const bytes = (size: number, step: number): Uint8Array =>
   Uint8Array.from({ length: size }, (_, i) => (i * i * step) >> 8);
 const packAlone = (frame: Uint8Array): Uint8Array => Uint8Array.from([73, 0, ...deflateRawSync(frame)]);
 
-/** Compresses a frame in parts, as the server does. Each part uses the same part of `before` as its dictionary. */
+/**
+ * Compresses a frame in parts, as the server does. Each part's dictionary is the same part of the previous frame
+ * (the parameter `before`).
+ */
 function packWithDictionary(frame: Uint8Array, before: Uint8Array, parts: number): Uint8Array {
   const cut = (all: Uint8Array, i: number): Uint8Array =>
     all.subarray(Math.floor((all.length * i) / parts), Math.floor((all.length * (i + 1)) / parts));

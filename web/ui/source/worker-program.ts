@@ -38,7 +38,8 @@ export class Program {
   private timer: ReturnType<typeof setTimeout> | undefined;
   // Schedules a tick for the next turn of the event loop, without the minimum delay of setTimeout.
   private soon = new MessageChannel();
-  // True while a tick is scheduled through `soon`. A second scheduled tick would repeat forever and delay packets.
+  // True while a tick is scheduled through the channel `soon`. This prevents a second scheduled tick: each tick
+  // schedules the next, so the duplicate would never end and would delay packets.
   private due = false;
   private heldAt = 0; // when the clock was paused; 0 while it runs
   private heldMs = 0; // the total length of the clock's earlier pauses
@@ -60,7 +61,10 @@ export class Program {
     return this.exports !== null;
   }
 
-  /** Loads and starts the program. `ahead` is its module, if the download has already begun. */
+  /**
+   * Loads and starts the program. The parameter `ahead` is the WebAssembly module, if its download has already
+   * begun.
+   */
   async start(message: Start, ahead: Promise<WebAssembly.Module> | null = null): Promise<void> {
     const { words } = this;
     try {
@@ -149,7 +153,10 @@ export class Program {
     if (this.exports && this.check(this.exports.leave(session, Number(polite)))) this.run();
   }
 
-  /** Passes a packet to the program. An invalid packet calls `mind`, which by default ends the program. */
+  /**
+   * Passes a packet to the program. If the packet is invalid, calls the callback `mind`, which by default ends the
+   * program.
+   */
   receive(packet: Uint8Array, session = 0, mind = this.broken): void {
     if (!this.exports) return;
     if (this.exports.receive(this.writeInput(packet), session) === faulted) mind(this.fault());

@@ -5,7 +5,10 @@ import type { Thing } from "./thing.ts";
 // Places the panel that explains a record. The panel goes below the record's partition, or above it if the
 // partition is near the bottom. The record and its consumers stay visible.
 
-/** The highlighted record, and the side of its partition on which its panel is ("" if the panel is elsewhere). */
+/**
+ * The highlighted record, and whether its explanation panel is above or below its partition ("" if the panel is
+ * elsewhere).
+ */
 export interface Told {
   log: number; // index into frame.logs
   offset: number;
@@ -21,10 +24,16 @@ export interface Beside {
   height: number;
 }
 
-/** Heights for the panel, in design pixels: the minimum, and the height at which the first free area is accepted. */
+/**
+ * Panel heights in design pixels. roomLeast is the minimum. The first free area that reaches roomEnough is used;
+ * otherwise the tallest area is used.
+ */
 const roomLeast = 150;
 const roomEnough = 200;
-/** The minimum readable width of the panel. If the row's cells are narrower, the panel extends under the names. */
+/**
+ * The minimum readable width of the panel. If the row of record cells is narrower, the panel extends left into the
+ * column of partition names.
+ */
 const widthLeast = 440;
 const air = 8;
 
@@ -35,9 +44,9 @@ export function besideRow(l: Layout, row: number, height: number): Beside | null
   const gap = air * l.unit;
   const foot = Math.max(height, l.height);
   const places = [
-    // Below the whole row, including its group lines.
+    // Below the whole row, including the lines that show each group's offsets.
     { above: false, top: r.bottom, height: foot - r.bottom },
-    // Directly below the cells, covering the group lines.
+    // Directly below the record cells, covering the lines that show each group's offsets.
     { above: false, top: r.lines + gap, height: foot - r.lines - gap },
     { above: true, top: 0, height: r.top },
   ];

@@ -19,9 +19,11 @@ export interface Brush {
   log: Log;
   tape: Tape;
   marks: NamedMark[];
-  // Returns the name of the share group member that holds these records, or of the topic that they were moved to.
+  // Returns the name of the share group member that holds the records in a range. If the records were moved to
+  // another topic, returns that topic's name.
   holder: (range: Range) => string;
-  explains: boolean; // whether to label the group lines for first-time visitors
+  // Whether to label the lines that show each group's offsets, for first-time visitors.
+  explains: boolean;
   // True if the viewer's tab is the consumer. The record that it is processing then gets an outline.
   own?: boolean;
   told?: Told | null; // the highlighted record, if it is in this partition

@@ -11,12 +11,15 @@ import { lostBeyondEnd } from "./tape.ts";
 /** The gap between two cells, in design pixels. */
 const gap = 3;
 
-/** Returns the offset below which cells are pale: the first group's committed offset, or -1 if groups have lines. */
+/**
+ * Returns the offset below which record cells are drawn pale. This is the first group's committed offset. Returns
+ * -1 if each group's offsets are drawn as a separate line instead.
+ */
 export const committedOf = (b: Brush): number => (b.layout.lineH > 0 ? -1 : (b.marks[0]?.committed ?? -1));
 
 /**
- * Reports whether the cells show the view of this range's group. That is the case for the partition's only group,
- * or for its first group if the layout has no group lines.
+ * Reports whether the record cells show the progress of the group that this range belongs to. They do if it is the
+ * partition's only group. They also do if it is the first group and groups have no separate lines.
  */
 export const showsGroupOf = (b: Brush, { group }: Range): boolean =>
   b.marks[0]?.group === group && (b.layout.lineH === 0 || b.marks.length === 1);

@@ -59,8 +59,8 @@ export function walk(frame: Frame, from: Thing | null, step: 1 | -1): Thing | nu
 }
 
 /**
- * Returns the record that is `logs` partitions and `offsets` offsets away from `from`. Without a starting point,
- * returns the newest record of the first partition.
+ * Returns the record that is reached by moving from the item `from`. `logs` is the distance in partitions, and
+ * `offsets` is the distance in offsets. Without a starting item, returns the newest record of the first partition.
  */
 export function nextCell(frame: Frame, from: Thing | null, [logs, offsets]: [number, number]): Thing {
   const was = logOf(frame, from);
@@ -78,7 +78,7 @@ export function nextCell(frame: Frame, from: Thing | null, [logs, offsets]: [num
 const offsetOf = (s: Log, edge: "hw" | "lso" | "start" | "leo"): number =>
   edge === "start" ? s.logStart : s[edge];
 
-/** Returns each group's progress with a record. The list is empty if the offset has no record. */
+/** Returns how far each group has got with one record. The list is empty if the offset has no record. */
 export function readersOf(frame: Frame, thing: Thing): { group: string; hue: number; done: string }[] {
   const index = logOf(frame, thing);
   const log = frame.logs[index];

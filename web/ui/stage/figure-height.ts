@@ -3,7 +3,10 @@ import { preferredHeight } from "./layout.ts";
 /** The maximum height of a figure that specifies no height, in CSS pixels. More content is drawn smaller. */
 export const usualHeight = 400;
 
-/** Heights around the stage: the headline and buttons, then the goals, which take two lines on a phone. */
+/**
+ * Heights that are added to the stage's height. `around` is for the headline and buttons. `goals` is for the
+ * goals, which take two lines on a phone.
+ */
 const around = 84;
 const goals = { wide: 10, phone: 32 };
 const phone = 480;

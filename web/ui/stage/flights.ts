@@ -11,7 +11,10 @@ import { Face, lookOf } from "./sprites.ts";
 /** The maximum number of fetch and replication flights that are drawn for one partition. */
 const drawnMost = 12;
 
-/** Returns a flight's progress `ahead` ms after its frame was made: 0 at departure, 1 at arrival. */
+/**
+ * Returns the progress of records in transit: 0 at departure, 1 at arrival. The parameter `ahead` is the time
+ * since the frame was made, in ms.
+ */
 export const progressOf = (f: Flight, ahead: number): number =>
   Math.min(1, f.progress / 65535 + ahead / Math.max(1, f.lasts));
 
@@ -29,7 +32,10 @@ export function drawFlights(b: Brush, frame: Frame, flights: Flight[], ahead: nu
   }
 }
 
-/** Reports whether a label covers this point. A flight is not drawn there, so it seems to pass behind the label. */
+/**
+ * Reports whether a label covers this point. Records in transit are not drawn there, so they seem to pass behind
+ * the label.
+ */
 function isUnderLabel({ labels, layout: l }: Brush, { x, y }: Point): boolean {
   const side = 8 * l.unit;
   return !labels.free({ x: x - side / 2, y: y - side / 2, w: side, h: side, text: "" });
@@ -53,7 +59,7 @@ interface Point {
   y: number;
 }
 
-/** Returns the centre of a flight on the canvas, or null if the flight is not drawn. */
+/** Returns the canvas position of the centre of a flight (records in transit), or null if the flight is not drawn. */
 export function spotOf(b: Brush, frame: Frame, f: Flight, far: number): Point | null {
   const { layout: l, row, log } = b;
   if (f.kind === FlightKind.produce) return { x: at(b, log.leo) + l.cellW / 2, y: row.cells + l.cellH / 2 };

@@ -42,7 +42,7 @@ function drawLine(b: Brush, mark: NamedMark, y: number, i: number): void {
   const style = styleOf(b, mark);
   const wide = widthOf(ctx, who, fontOf(style));
   if (from - wide - 8 * u < l.left) {
-    // If the name fits on neither side, only the line's colour identifies the group.
+    // If the group's name fits on neither side, only the line's colour identifies the group.
     if (read + 11 * u + wide < l.right) name(b, mark, read + 11 * u, y, "left");
   } else if (b.explains && i === 1 && mark.committed >= 0) {
     explain(b, mark, from, read, end, y);

@@ -29,7 +29,8 @@ export function headings(
   pick: Pick,
 ): TemplateResult {
   const top = frame.topics.findIndex((t) => t.inView);
-  // The topic whose heading is at the top. In list form, it is the topic of the partition that is drawn in full.
+  // The topic whose heading is at the top. If the partitions are shown as a list, one partition is still drawn in
+  // full, and this is its topic.
   const first = l.form === "list" ? (frame.logs[shown[0]!]?.topic ?? top) : top;
   return html`${frame.topics.map((topic, i) =>
     topic.inView && (i === first || l.form === "tapes")
@@ -41,11 +42,11 @@ export function headings(
 }
 
 /**
- * The minimum width of a heading that lists the producers, in design pixels. `lines` applies if groups have lines.
- * Otherwise the legend is longer, and `pale` applies.
+ * A heading lists the producers only from this width on, in design pixels. The value `lines` applies if each
+ * group's offsets are drawn as a line. Otherwise the legend is longer, and the value `pale` applies.
  */
 const writersFrom = { lines: 470, pale: 700 };
-/** The minimum width, in design pixels, of a heading that shows the legend while a drawer is open. */
+/** While a drawer is open, a heading shows the legend only from this width on, in design pixels. */
 const keysFrom = 330;
 
 /** Renders a topic's partition count and the names of its producers. */
@@ -66,7 +67,8 @@ function keys(frame: Frame, l: Layout, seenBy: number): TemplateResult {
   if (frame.logs.every((s) => s.cells.length === 0)) return html``;
   const committed = l.lineH === 0 && frame.groups.length > 0;
   const keyless = !committed && frame.logs.some((s) => s.cells.some(isKeyless));
-  // Explain unreadable records only while the cluster has a problem. Normally they are replicated within a moment.
+  // Explain records above the high watermark only while the cluster has a problem. Normally they are replicated
+  // within a moment.
   const waits = frame.troubles.length > 0 && frame.logs.some((s) => s.hw >= 0 && s.hw < s.leo);
   return html`<div class="keys">${text ? html`<span>${sample(cell, Face.bright)}${small ? text : words.key(text)}</span>` : nothing}
     ${committed ? html`<span>${sample(cell, Face.pale)}${small ? words.committed : words.committedBy(frame.groups[seenBy]!.name)}</span>` : nothing}
@@ -99,7 +101,10 @@ export function numbers(frame: Frame, l: Layout, shown: number[], pick: Pick): T
   })}</div>`;
 }
 
-/** The minimum heights of a follower's bar at which its broker's name is a button, and is shown at all. */
+/**
+ * Minimum heights of a follower's bar. From the height `read` on, the broker's name is shown. From the height
+ * `pressed` on, the name is a button.
+ */
 const nameH = { pressed: 24, read: 17 };
 
 function brokers(log: Log, ill: Map<number, string>, l: Layout, pick: Pick): TemplateResult {

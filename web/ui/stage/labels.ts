@@ -43,7 +43,7 @@ export const fontOf = (s: Pick<Style, "size" | "family" | "weight">): string =>
 export class Labels {
   boxes: Box[] = [];
 
-  /** Removes all labels except the first `kept`. */
+  /** Removes labels from the end of the list. The parameter is the number of labels to keep. */
   clear(kept = 0): void {
     this.boxes.length = Math.min(this.boxes.length, kept);
   }

@@ -36,7 +36,8 @@ export interface Layout {
   // "tapes" draws each partition as a row of cells. "list" draws one such row above a list of all partitions.
   form: "tapes" | "list";
   unit: number;
-  // The x at which the names begin. It is to the right of an open drawer, if some cells still fit.
+  // The x at which the partition names begin. It is to the right of an open drawer, if that leaves room for some
+  // record cells.
   inset: number;
   left: number; // the left edge of the cells
   right: number;
@@ -44,7 +45,8 @@ export interface Layout {
   cellH: number;
   columns: number; // cells per row, including the slot for the next record
   rulers: boolean; // whether offsets are shown above the cells
-  // The number of groups with a line below the cells. If 0, pale cells show the commits of one group instead.
+  // The number of groups whose offsets are drawn as a line below the record cells. If 0, the cells themselves show
+  // one group's commits: committed records are pale.
   lines: number;
   lineH: number; // the height of each group line
   railH: number; // the height of each follower's bar; 0 if bars are not shown
@@ -61,9 +63,12 @@ export interface Layout {
 
 /** With more partitions than this, the stage shows them as a list. */
 export const tapesMost = 16;
-/** The maximum number of members for which each member gets its own sub-column in its group's column. */
+/** In a group with at most this many members, each member gets its own sub-column within the group's column. */
 const placesMost = 8;
-/** The minimum number of partitions for those sub-columns. With fewer, the assignment shows no pattern. */
+/**
+ * Members get their own sub-columns only with at least this many partitions. With fewer, the assignment shows no
+ * pattern.
+ */
 const placesFrom = 7;
 
 const head = 54;
@@ -90,11 +95,17 @@ const looks: Look[] = [
   ...[45, 39, 36, 33].map((cell) => ({ cell, ruler: true, lines: false, rails: 0.75 })),
   ...[33, 30, 27, 24, 21].map((cell) => ({ cell, ruler: false, lines: false, rails: 0.5 })),
 ];
-/** Zoom factors for large screens. A factor is used only if the stage stays `zoomedWidth` design pixels wide. */
+/**
+ * Zoom factors for large screens. A factor is used only if the zoomed stage is still at least `zoomedWidth` design
+ * pixels wide.
+ */
 const zooms = [2, 1.75, 1.5, 1.25];
 const zoomedWidth = 1080;
 
-/** Width limits in design pixels, for a phone and for half a window. Below them, names get less space. */
+/**
+ * Width limits in design pixels: `phone` for a phone, and `half` for half a window. On a narrower stage, names get
+ * less space.
+ */
 const phone = 480;
 const phoneCell = 33; // the maximum cell size on a phone
 const half = 1000;
@@ -136,8 +147,8 @@ const listRow = 32;
 const listColumn = 138;
 
 /**
- * Returns a list layout for a stage with little height. Shrinks the drawn row so that the whole list fits, if
- * possible.
+ * Returns the layout that shows the partitions as a list, for a stage with little height. One partition is drawn
+ * in full above the list. Its row shrinks so that the whole list fits, if possible.
  */
 function lowList(needs: Needs, partitions: number): Layout {
   const { unit } = needs;
@@ -178,7 +189,10 @@ function belowCells(
   const railH = needs.followers > 0 ? rail * look.rails : 0;
   return { lines, lineH: lines && line, railH, height: line * lines + railH * needs.followers };
 }
-/** The maximum number of group lines below the cells. On a phone, only groups that have a column get a line. */
+/**
+ * The maximum number of groups whose offsets are drawn as lines below the record cells. On a phone, a group gets a
+ * line only if it also has a column of partition owners.
+ */
 const linesMost = { phone: 2, usual: 4 };
 
 const rowHeight = (look: Look, needs: Needs): number =>

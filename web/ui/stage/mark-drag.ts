@@ -40,10 +40,13 @@ export interface Holder {
 
 /** The maximum distance at which the pointer grabs a marker, in px. Touch gets more tolerance. */
 const reach = { mouse: 13, touch: 24 };
-/** The grab distance for the border between pale and bright cells. It is small so that cells stay clickable. */
+/**
+ * The grab distance when the committed offset is shown only as the border between pale and bright cells. It is
+ * small so that the cells stay clickable.
+ */
 const reachBetween = { mouse: 5, touch: 11 };
 
-/** Returns the handles of one row, in keyboard order. */
+/** Returns the draggable offset markers (handles) of one row, in keyboard order. */
 export function handlesOf(frame: Frame, renderer: Renderer, row: number): Handle[] {
   const b = renderer.brush(frame, row);
   if (!b) return [];
@@ -62,7 +65,10 @@ export function handlesOf(frame: Frame, renderer: Renderer, row: number): Handle
   });
 }
 
-/** Returns the handle under the pointer. Handles are on the group lines or, without lines, between the cells. */
+/**
+ * Returns the draggable offset marker under the pointer. Markers are on each group's line. If groups have no
+ * lines, markers are between the record cells.
+ */
 export function handleAt(
   frame: Frame,
   renderer: Renderer,
@@ -74,14 +80,14 @@ export function handleAt(
   if (!l) return null;
   const lines = l.lineH > 0;
   const far = lines ? reach : reachBetween;
-  // If both handles are at the same point, the position wins over the committed offset.
+  // If both markers are at the same point, choose the consumer's position, not the committed offset.
   let best: Handle | null = null;
   let least = touch ? far.touch : far.mouse;
   const row = l.rows.findIndex((box) =>
     lines ? y >= box.top && y < box.bottom : y >= box.cells && y < box.lines,
   );
   for (const h of handlesOf(frame, renderer, row)) {
-    // Without group lines, the position is not drawn.
+    // If groups have no lines below the cells, the consumer's position is not drawn.
     if (!lines && h.what === "position") continue;
     const d = lines ? Math.hypot(x - h.x, y - h.y) : Math.abs(x - h.x);
     if (d <= least) {
@@ -92,7 +98,10 @@ export function handleAt(
   return best;
 }
 
-/** Returns the script line that moves a handle to an offset, or "" if no command can move the handle. */
+/**
+ * Returns the script line that moves an offset marker to the given offset, or "" if no command can move that
+ * marker.
+ */
 export function lineFor(frame: Frame, h: Handle, offset: number): string {
   const partition = partitionOf(frame, h);
   const group = frame.groups[h.mark.group];
@@ -105,21 +114,23 @@ export function lineFor(frame: Frame, h: Handle, offset: number): string {
   return lineOf(["group", "reset", h.mark.groupName, partition, String(offset)]);
 }
 
-/** Returns a handle's partition in script notation, such as orders-0. */
+/** Returns the partition of an offset marker in script notation, such as orders-0. */
 function partitionOf(frame: Frame, h: Handle): string {
   const log = frame.logs[h.mark.log];
   return log ? `${frame.topics[log.topic]?.name ?? ""}-${log.partition}` : "";
 }
 
-/** Lets the user move a handle with the pointer or the keyboard. */
+/** Lets the user move an offset marker (a handle) with the pointer or the keyboard. */
 export class MarkDrag {
   private node = document.createElement("div");
   private held: Handle | null = null;
   private offset = 0;
-  dragged = false; // whether the pointer has moved a handle since the last press
+  // Whether the pointer has moved an offset marker since the last press.
+  dragged = false;
   private asked = "";
   private same = "";
-  private toldAt = -1; // the handle's x on the stage when its tooltip was last placed
+  // The offset marker's x on the stage when its tooltip was last placed.
+  private toldAt = -1;
 
   private readonly room: HTMLElement;
 
@@ -170,7 +181,7 @@ export class MarkDrag {
     this.room.classList.toggle("grasp", this.handleUnderPointer(event) !== null);
   }
 
-  /** Handles pointerdown. If the pointer is on a handle, moving the pointer then drags the handle. */
+  /** Handles pointerdown. If the pointer is on an offset marker, moving the pointer then drags that marker. */
   press(event: PointerEvent, room: HTMLElement): void {
     this.dragged = false;
     const handle = event.button === 0 ? this.handleUnderPointer(event) : null;
@@ -200,7 +211,7 @@ export class MarkDrag {
     room.addEventListener("pointercancel", end);
   }
 
-  /** Moves the keyboard focus to the first handle of the partition that contains the keyboard cursor. */
+  /** Moves the keyboard focus to the first offset marker of the partition under the keyboard cursor. */
   enter(at: Thing | null): void {
     const frame = this.holder.frame();
     const index = frame.logs.findIndex(
@@ -242,7 +253,7 @@ export class MarkDrag {
     this.describeAim();
   }
 
-  /** Repositions the handle, because the cells scroll while the user holds it. */
+  /** Repositions the dragged offset marker, because the record cells scroll while the user holds the marker. */
   place(): void {
     const h = this.held;
     const b = h && this.holder.renderer.brush(this.holder.frame(), h.row);
@@ -274,7 +285,10 @@ export class MarkDrag {
     );
   }
 
-  /** Returns the script line that moves a handle to the currently chosen offset, or "" if it cannot be moved. */
+  /**
+   * Returns the script line that moves a marker to the currently chosen offset, or "" if the marker cannot be
+   * moved.
+   */
   private lineNow(h: Handle): string {
     const line = lineFor(this.holder.frame(), h, this.offset);
     return line && this.holder.whose + line;
@@ -291,7 +305,10 @@ export class MarkDrag {
     this.describeAim();
   }
 
-  /** Runs the script line for the move. An error appears at the handle if it has the focus, else over the headline. */
+  /**
+   * Runs the script line that moves the offset marker. An error appears at the marker if the marker has the focus,
+   * and otherwise over the headline.
+   */
   async apply(): Promise<void> {
     const h = this.held;
     if (!h) return;
@@ -355,7 +372,7 @@ export class MarkDrag {
     });
   }
 
-  /** Moves the focus to the next handle of the row. */
+  /** Moves the focus to the next offset marker of the row. */
   private next(): void {
     const h = this.held!;
     const list = handlesOf(this.holder.frame(), this.holder.renderer, h.row);

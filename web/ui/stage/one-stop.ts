@@ -22,9 +22,9 @@ export function oneStop(root: ParentNode): void {
 }
 
 /**
- * Preserves the focus across a redraw that removes the focused button or reuses it for another item. Call
- * saveFocus before the redraw, and call its result afterwards. The focus then goes to the button of the same item,
- * or else to the first button of the list.
+ * Preserves the focus across a redraw. A redraw can remove the focused button or reuse it for another item. Call
+ * saveFocus before the redraw, and call the returned function afterwards. The focus then goes to the button of the
+ * same item, or else to the first button of the list.
  */
 export function saveFocus(root: Element): () => void {
   const held = document.activeElement as HTMLElement | null;

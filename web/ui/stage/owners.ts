@@ -108,7 +108,10 @@ export function owners(
   })}${idleFooter(frame, l, selected, pick)}`;
 }
 
-/** Renders a note beside each topic that a group does not read, because an empty column would look like an error. */
+/**
+ * Renders a remark beside each topic that a group does not read. Without it, the group's empty column would look
+ * like an error.
+ */
 function unread(frame: Frame, l: Layout, shown: number[], g: number): TemplateResult[] {
   const read = new Set(frame.marks.filter((m) => m.group === g).map((m) => frame.logs[m.log]?.topic));
   if (read.size === 0) return [];
@@ -143,7 +146,7 @@ function card(
 ): TemplateResult {
   const column = l.owners[g]!;
   const u = l.unit;
-  // The card can extend upwards, because this column has no offset ruler.
+  // The card can extend upwards, because this column has no offset labels above the row.
   const top = l.rows[o.from]!.cells - (l.rulers ? 9 : 3) * u;
   const bottom = Math.max(l.rows[o.to]!.lines + 3 * u, l.rows[o.to]!.bottom - (l.rulers ? 8 : 2) * u);
   const member = group.members[o.member];
@@ -173,7 +176,10 @@ function card(
   </button></div>`;
 }
 
-/** Renders a card in the layout that gives each member a sub-column, so that a member's cards line up vertically. */
+/**
+ * Renders a partition owner's card when each member has its own sub-column. A member's cards then line up
+ * vertically.
+ */
 function subColumnCard(
   l: Layout,
   group: Group,
@@ -232,7 +238,8 @@ function idleFooter(
   if (picked >= shown.length) shown[shown.length - 1] = all[picked]!;
   const hidden = (one: (typeof all)[0]): boolean => !shown.includes(one);
   const next = (all.slice(picked + 1).find(hidden) ?? all.find(hidden))?.group.name;
-  // Right-align the footer with the column of the last shown item's group, or else with the last column.
+  // Right-align the footer with a group's column. Use the group of the last item shown. If that group has no
+  // column, use the last column.
   const column =
     l.owners[frame.groups.indexOf(shown[shown.length - 1]!.group)] ?? l.owners[l.owners.length - 1];
   const last = l.owners[l.owners.length - 1];

@@ -26,8 +26,8 @@ export function listed(frame: Frame, group: number): Listed[] {
 }
 
 /**
- * Returns the first partition with a problem, or else the partition with the largest lag. It is drawn in full until
- * the user chooses a partition.
+ * Returns the first partition with a problem, or else the partition with the largest lag. That partition is drawn
+ * in full until the user chooses another.
  */
 export const mostLagging = (list: Listed[]): number =>
   list.find((item) => item.problem)?.log ??

@@ -9,7 +9,10 @@ import { fontOf, widthOf } from "./labels.ts";
 // ISR gets an arrow and a dotted line to the log end. Records that the leader does not have are marked, because
 // they will be truncated. headings.ts renders the broker names.
 
-/** Returns the replicas that are drawn as bars: all except the leader, even if the leader has failed unnoticed. */
+/**
+ * Returns the replicas that are drawn as bars: all except the leader. A failed leader is still excluded while the
+ * cluster has not noticed the failure.
+ */
 export const followers = (log: Log): Replica[] => log.replicas.filter((r) => r.broker !== log.leader);
 
 /** Reports whether a replica is unavailable: its broker is offline, does not respond, or has a failed disk. */

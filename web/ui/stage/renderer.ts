@@ -23,12 +23,14 @@ const aheadMost = 1000;
 /** Draws the partitions on one canvas. Redraws only rows that changed, are scrolling, or have records in transit. */
 export class Renderer {
   layout: Layout | null = null;
-  shown: number[] = []; // for each row, its index into frame.logs
+  // For each row, the index of its partition in frame.logs.
+  shown: number[] = [];
   marks: NamedMark[][] = []; // the group markers of each partition, indexed like frame.logs
   explains = false; // whether to label the group lines for first-time visitors
   // How far the animation of records in transit is ahead of the frame, in ms of the room's time.
   ahead = 0;
-  age = 0; // how long the page has already shown the next new frame, in ms
+  // The age of the next frame to be drawn, in ms: how long the page has already shown that frame by other means.
+  age = 0;
 
   private palette: Palette;
   private sprites!: Sprites;
@@ -105,7 +107,10 @@ export class Renderer {
     this.strips = [];
   }
 
-  /** Applies the partitions and markers of a new frame. Without group lines, cells show the view of group `seenBy`. */
+  /**
+   * Applies the partitions and offset markers of a new frame. If groups have no separate lines, the record cells
+   * show the progress of one group. `seenBy` is that group's index.
+   */
   applyFrame(frame: Frame, seenBy: number): void {
     this.marks = marksOf(frame);
     if (this.layout?.lineH === 0)
@@ -204,10 +209,16 @@ export class Renderer {
   }
 }
 
-/** The drawing steps of a partition. Spans come first, so that their labels have priority over the offset labels. */
+/**
+ * The drawing steps of a partition. Spans (marked ranges of records) come first, so that their labels have
+ * priority over the offset labels.
+ */
 const layers = [drawSpans, drawCells, drawLines, drawRails, drawHighlight];
 
-/** Clears and redraws one partition, then calls `over` to draw on top. A step that throws is skipped. */
+/**
+ * Clears and redraws one partition, then calls the callback `over` to draw on top. A drawing step that throws is
+ * skipped.
+ */
 export function drawTape(b: Brush, over: () => unknown = () => {}): void {
   const { ctx, layout: l, row } = b;
   b.labels.clear();
@@ -237,7 +248,10 @@ export function drawTape(b: Brush, over: () => unknown = () => {}): void {
   ctx.restore();
 }
 
-/** Draws a note that the log end is unknown, which can happen on a real cluster. The log must not look empty. */
+/**
+ * Draws a text saying that the log end is unknown, so that the log does not look empty. This can happen on a real
+ * cluster.
+ */
 function drawUnknown({ ctx, layout: l, row, labels, palette: p }: Brush): void {
   const style = { align: "left", size: 15 * l.unit, family: p.sans, colour: p.ink3 } as const;
   labels.put(ctx, words.notKnown, l.left + 6 * l.unit, row.cells + l.cellH / 2, style);

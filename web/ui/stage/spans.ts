@@ -89,13 +89,15 @@ function spanOf(b: Brush, range: Range): Span | null {
         away: words.further(records, words.outOfOrder),
       };
     case RangeKind.unread:
-      return null; // these records are deleted; drawUnread draws them
+      // These records are deleted. The function drawUnread draws them.
+      return null;
   }
 }
 
 /**
- * Returns the span for records that a group mishandled. If groups have lines, the label names the group where
- * needed. Otherwise returns null unless the cells show this group's view.
+ * Returns the span for records that a group mishandled. If the record cells show this group's progress, the label
+ * is the plain text. Otherwise the label also names the group; but if groups have no separate lines, the result is
+ * null.
  */
 function harmSpan(b: Brush, range: Range, span: Pick<Span, "from" | "to">, text: string): Span | null {
   const group = b.marks.find((mark) => mark.group === range.group)?.groupName;
@@ -153,7 +155,7 @@ function drawOffscreenArrow(b: Brush, text: string, colour: string): void {
   ctx.fill(new Path2D(`M${l.left} ${y}l${9 * u} ${-6 * u}v${12 * u}z`));
 }
 
-/** Labels the longest visible run of missing offsets as compacted: their keys have newer records. */
+/** Labels the longest visible sequence of missing offsets as compacted: their keys have newer records. */
 function drawCompacted(b: Brush): void {
   const { layout: l, log, row } = b;
   let from = 0;
@@ -172,7 +174,7 @@ function drawCompacted(b: Brush): void {
     b.labels.put(b.ctx, words.compacted, Math.max(x, l.left + 40 * l.unit), row.lines + 14 * l.unit, style);
 }
 
-/** Draws the offsets beyond the log end whose acknowledged records were lost in a leader election. */
+/** Draws acknowledged records that were lost in a leader election. Their offsets are now beyond the log end. */
 function drawTail(b: Brush): void {
   const { log } = b;
   const torn = lostBeyondEnd(log);
@@ -182,7 +184,7 @@ function drawTail(b: Brush): void {
   drawGone(b, log.leo, log.leo + torn);
 }
 
-/** Draws the records before the log start that were deleted before a group read them. */
+/** Draws records that were deleted before a group read them. Their offsets are below the log start. */
 function drawUnread(b: Brush): void {
   const { log } = b;
   const range = log.ranges.filter((r) => r.kind === RangeKind.unread).at(-1);
@@ -197,7 +199,7 @@ function drawUnread(b: Brush): void {
   drawGone(b, range.first, range.end);
 }
 
-/** Draws a label above the row, for records that were lost after the log end or before the log start. */
+/** Draws a label above the row for lost records. Their offsets are beyond the log end or below the log start. */
 function drawLossLabel(b: Brush, text: string, x: number, align: "left" | "right"): void {
   const { ctx, layout: l, palette: p, row } = b;
   if (!l.rulers) return;

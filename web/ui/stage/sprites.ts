@@ -39,7 +39,10 @@ export class Sprites {
     ctx.drawImage(sprite, x, y, sprite.width / this.ratio, sprite.height / this.ratio);
   }
 
-  /** Returns the cached image for a look (see lookOf). Its size is in device pixels. */
+  /**
+   * Returns the cached image for a cell's appearance, which lookOf packs into one number. The image's size is in
+   * device pixels.
+   */
   of(look: number): HTMLCanvasElement {
     let sprite = this.made.get(look);
     if (!sprite) {
@@ -86,7 +89,10 @@ export class Sprites {
 /** Packs a cell's appearance into one number: its colour, the end of its key, and its Face. */
 export const lookOf = (cell: number, face: number): number => (cell & 0xfffff) * 8 + face;
 
-/** Chooses a cell's Face. `unread` means at or above the high watermark. `missed` means never to be processed. */
+/**
+ * Chooses the state in which a record cell is drawn. `unread` is true at or above the high watermark. `missed` is
+ * true if the record will never be processed.
+ */
 export function faceOf(cell: number, unread: boolean, committed: boolean, missed = false): number {
   if (cell & Cell.gap) return Face.gap;
   if (cell & Cell.commit) return Face.commit;

@@ -57,7 +57,8 @@ export class PartitaStage extends LitElement {
   timings: number[] = [];
   /** The preferred height for the current content, in CSS pixels. */
   liked = 0;
-  // The partition that the list form draws in full, such as orders-0. If empty, the largest lag decides.
+  // The partition that is drawn in full above the partition list, such as orders-0. If empty, the partition with
+  // the largest lag is drawn.
   @state() private chosen = "";
   private frame: Frame | null = null;
   private renderer: Renderer | null = null;
@@ -106,8 +107,8 @@ export class PartitaStage extends LitElement {
   }
 
   /**
-   * Draws a frame. It is called in every animation frame, and `fresh` is true if the frame is new. `age` is how
-   * long the page has already shown this frame by other means, in ms.
+   * Draws a frame of data. It is called in every browser animation frame, and `fresh` is true if the data is new.
+   * `age` is how long the page has already shown this data by other means, in ms.
    */
   draw(frame: Frame, fresh: boolean, age = 0): void {
     const now = performance.now();
@@ -416,7 +417,10 @@ export class PartitaStage extends LitElement {
       <div class="tip" hidden></div>`;
   }
 
-  /** Renders a note on the outcome of each record that the user sent: below its cell, or above if space is short. */
+  /**
+   * Renders a label that says what happened to each record that the user sent. The label is below the record's
+   * cell, or above it if space is short.
+   */
   private answers(frame: Frame, l: Layout): TemplateResult[] {
     return frame.answers.flatMap((answer) => {
       const row = this.shown.indexOf(answer.log);
@@ -424,7 +428,8 @@ export class PartitaStage extends LitElement {
       if (row < 0 || !log) return [];
       const x = xOf(answer.offset, log.leo, l) + l.cellW / 2;
       if (x < l.left) return [];
-      const right = Math.min(l.right, x + 160 * l.unit); // the note moves with its record
+      // The label moves with its record.
+      const right = Math.min(l.right, x + 160 * l.unit);
       const { lines, cells } = l.rows[row]!;
       const below = lines + (8 + answerHeight) * l.unit < this.clientHeight;
       return [
@@ -451,7 +456,7 @@ export class PartitaStage extends LitElement {
   }
 }
 
-/** The height of a two-line note about a sent record, in design pixels. */
+/** The height of a two-line label about a sent record, in design pixels. */
 const answerHeight = 60;
 
 /** Returns a text summary of the stage for screen readers. */
@@ -472,7 +477,10 @@ function partitionsOf(frame: Frame): number[] {
   return counts;
 }
 
-/** Returns a key of all data that the layout depends on. The layout is kept while the key is unchanged. */
+/**
+ * Returns a cache key built from all data that the layout depends on. The layout is kept while the key is
+ * unchanged.
+ */
 const structureOf = (frame: Frame): string =>
   [
     partitionsOf(frame).join(),

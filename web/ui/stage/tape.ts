@@ -83,7 +83,10 @@ export class Tape {
   }
 }
 
-/** Returns how many offsets beyond the log end held acknowledged records that were lost in a leader election. */
+/**
+ * Counts the offsets beyond the log end that once held acknowledged records. Those records were lost in a leader
+ * election.
+ */
 export function lostBeyondEnd(log: Log): number {
   let end = log.leo;
   for (const range of log.ranges) if (range.kind === RangeKind.lost) end = Math.max(end, range.end);

@@ -32,7 +32,7 @@ export function member(change: Partial<Member> = {}): Member {
   };
 }
 
-/** Returns a trouble without texts and without a remedy. */
+/** Returns a cluster problem without texts and without a suggested fix. */
 export function trouble(change: Partial<Trouble> = {}): Trouble {
   return {
     since: 0,

@@ -18,7 +18,7 @@ import (
 // The end of the test undoes every change except Kill.
 type Cluster struct {
 	T       *testing.T
-	Options []kgo.Opt // connect a client as a super user
+	Options []kgo.Opt // the client options for connecting as a super user
 	Watcher string    // the principal of the watching user, such as "User:ann"
 	Kill    func(brokers ...int32)
 
@@ -125,8 +125,8 @@ func (c *Cluster) Join() {
 	})
 }
 
-// JoinMissingTopic adds a member called worker that subscribes to a topic that does not exist. It sends single
-// requests, because the client library would wait for the topic.
+// JoinMissingTopic adds a member called worker, which subscribes to a nonexistent topic. It sends the protocol
+// requests itself, because the client library would wait for the topic.
 func (c *Cluster) JoinMissingTopic() {
 	subscription := kmsg.ConsumerMemberMetadata{Topics: []string{"missing"}}
 	join := kmsg.NewPtrJoinGroupRequest()

@@ -77,7 +77,8 @@ func (l *Liar) recordRequest(frame []byte) {
 	if l.record == nil {
 		return
 	}
-	const clientIDAt = 4 + 2 + 2 + 4 + 2 // behind the size, key, version, correlation id and the id's length
+	// The client id follows the size, key, version, correlation id and the client id's length.
+	const clientIDAt = 4 + 2 + 2 + 4 + 2
 	q := kmsg.RequestForKey(int16(binary.BigEndian.Uint16(frame[4:])))
 	q.SetVersion(int16(binary.BigEndian.Uint16(frame[6:])))
 	end := clientIDAt + max(0, int(int16(binary.BigEndian.Uint16(frame[clientIDAt-2:]))))
@@ -153,8 +154,8 @@ func readFrame(from io.Reader) []byte {
 	return frame
 }
 
-// falsify returns the bytes to send to the client in place of the broker's response, frame. The argument a is an
-// empty response of the same type and version.
+// falsify returns the bytes to send to the client instead of the broker's response. The parameter frame is that
+// response. The parameter a is an empty response of the same type and version.
 func (l *Liar) falsify(a kmsg.Response, frame []byte) []byte {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -163,8 +164,8 @@ func (l *Liar) falsify(a kmsg.Response, frame []byte) []byte {
 		head++
 	}
 	if a.ReadFrom(frame[head:]) != nil {
-		// Forward it unchanged. This happens when ApiVersions rejects a version: that response uses the format of
-		// version 0.
+		// Forward the response unchanged. Decoding fails when ApiVersions rejects a version, because that response
+		// uses the format of version 0.
 		return frame
 	}
 	setPorts(a, l.proxyPort)
@@ -213,7 +214,8 @@ func (l *Liar) keepAddresses(a kmsg.Response, body []byte) []byte {
 	return a.AppendTo(nil)
 }
 
-// setPorts passes every broker port in a response through replace, and sets every host to 127.0.0.1.
+// setPorts replaces every broker port in a response by calling the given function, and sets every host to
+// 127.0.0.1.
 func setPorts(a kmsg.Response, replace func(port int32) int32) {
 	eachField(reflect.ValueOf(a), "", func(name string, v reflect.Value) {
 		switch {

@@ -40,8 +40,8 @@ func eachField(v reflect.Value, name string, visit func(name string, v reflect.V
 
 func pick[T any](r *rand.Rand, values ...T) T { return values[r.IntN(len(values))] }
 
-// falseNumber returns a number that is negative, huge, or slightly different from truth. It is truncated when
-// stored in a smaller type.
+// falseNumber returns a number that is negative, huge, or slightly different from the true value. The result is
+// truncated when stored in a smaller type.
 func falseNumber(r *rand.Rand, truth int64) int64 {
 	return pick(r, -1, -2, -1000, 0, truth+1, truth-1, truth+100, 65_536, 999_999, 1<<30, math.MaxInt32, math.MinInt32, 1<<40, 1<<53, math.MaxInt64, math.MinInt64)
 }

@@ -24,9 +24,9 @@ type Tab struct {
 	viewer *Viewer
 }
 
-// Sit opens a tab that takes a seat in r. The argument more holds extra consumer settings, one name=value per
-// line. If the session ends and next is not nil, the tab reconnects, like a browser, to the room that next
-// returns.
+// Sit opens a tab that joins room r as a consumer. The parameter `more` holds extra consumer settings, one
+// name=value per line. The optional function `next` returns a room. When the session ends, the tab reconnects to
+// that room, like a browser.
 func Sit(t testing.TB, r Room, name, group, topics, more string, next func() Room) *Tab {
 	t.Helper()
 	seat, err := room.NewSeat("room=cluster\nname=" + name + "\ngroup.id=" + group + "\ntopics=" + topics + "\n" + more)
@@ -103,7 +103,7 @@ func (b *Tab) flush() {
 	}
 }
 
-// do runs order in the tab's goroutine and waits for it to finish.
+// do runs the given function in the tab's goroutine and waits for it to finish.
 func (b *Tab) do(order func(now protocol.Time)) {
 	ready := make(chan struct{})
 	select {

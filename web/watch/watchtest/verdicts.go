@@ -100,7 +100,7 @@ var Verdicts = []Verdict{
 // literal returns a builder for ACLs on exact resource names.
 func literal() *kadm.ACLBuilder { return kadm.NewACLs().ResourcePatternType(kadm.ACLPatternLiteral) }
 
-// abandon leaves four old records unread for a group without members.
+// abandon creates a group that has no members and a lag of four old records.
 func abandon(c *Cluster) {
 	c.Produce(5, longAgo)
 	c.Commit(1)

@@ -155,8 +155,8 @@ func (v *Viewer) WaitForEnd() error {
 // Leave ends the session.
 func (v *Viewer) Leave() { v.room.Close(v.id, true) }
 
-// Until calls so every 20 ms until it returns true. After the timeout Most, it fails the test with the description
-// in what.
+// Until calls the condition function every 20 ms until it returns true. After the timeout (the constant Most), it
+// fails the test with the given description.
 func Until(t testing.TB, what string, so func() bool) {
 	t.Helper()
 	tick := time.NewTicker(20 * time.Millisecond)

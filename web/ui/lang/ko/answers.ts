@@ -3,7 +3,7 @@
 
 import catalogue from "../../../lang/ko/sentences.json";
 
-/** The catalogue of sentences contains the column titles and the help texts. Kafka's tools print two more titles. */
+/** Korean column titles and help texts for Kafka's tools. The catalogue has all but the two titles added here. */
 const korean = new Map(Object.entries({ ...catalogue, Option: "옵션", Description: "설명" }));
 
 /** For each column header, the English word that the engine prints when a cell has no value. */
