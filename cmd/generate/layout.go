@@ -204,7 +204,7 @@ func sharedConstants(l *loader) ([]byte, error) {
 	} {
 		values, err := l.constants(c.path, func(k *types.Const) bool { return k.Name() == c.of })
 		if err != nil || len(values) != 1 {
-			return nil, fmt.Errorf("%s.%s: there is no such constant (%v)", c.path, c.of, err)
+			return nil, fmt.Errorf("%s.%s: the constant does not exist (%v)", c.path, c.of, err)
 		}
 		if k := l.packages[c.path].Scope().Lookup(c.of).(*types.Const); k.Val().Kind() == constant.String { // a one-character string is written as its byte value
 			values[0].text = fmt.Sprint(constant.StringVal(k.Val())[0])

@@ -73,7 +73,7 @@ func projectRoot() (string, error) {
 		}
 		up := filepath.Dir(dir)
 		if up == dir {
-			return "", errors.New("there is no go.mod here or above")
+			return "", errors.New("go.mod was not found in this folder or above it")
 		}
 		dir = up
 	}

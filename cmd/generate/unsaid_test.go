@@ -13,6 +13,8 @@ var unsaid = []struct{ word, reason string }{
 	{"Frame.Compared", "a room compares two runs: engine/room/beside_test.go"},
 	{"Frame.Figures", "see Frame.Compared"},
 	{"Difference.*", "see Frame.Compared"},
+	{"Cannot tell: {0}", "a simulated cluster can always be read: web/watch tests real clusters"},
+	{"Partita cannot tell whether all is well.", "see Cannot tell"},
 	{"Cell=done", "of a seat"},
 	{"* Member.Kind=tab", "a script has no browser tabs: web/live tests them"},
 	{"* Member.Kind=foreign", "nor clients from elsewhere: web/kafka tests them"},

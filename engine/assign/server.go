@@ -20,7 +20,7 @@ const uniform = CooperativeSticky + 1
 
 // Errors that OnServer returns.
 var (
-	ErrAssignor = errors.New("there is no such assignor")
+	ErrAssignor = errors.New("unknown assignor")
 	ErrTopic    = errors.New("a member subscribes to a topic that does not exist")
 )
 
