@@ -66,7 +66,7 @@ func specificReaction(kind callKind, code protocol.Code) (r reaction, ok bool) {
 		return rejoins, outOfGeneration
 	case callOffsets: // Java's CommitRequestManager; the next heartbeat repairs the membership
 		return retries, is(protocol.StaleMemberEpoch, protocol.UnknownMemberID)
-	case callReset, callValidate: // Java's OffsetFetcherUtils and OffsetsForLeaderEpochUtils
+	case callReset, callValidate: // as in Java's OffsetFetcherUtils and OffsetsForLeaderEpochUtils
 		return retries, code != protocol.TopicAuthorizationFailed
 	case callFetch, callShare: // Java's FetchCollector and ShareFetchCollector
 		return retries, code == protocol.UnknownServerError

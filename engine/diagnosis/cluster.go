@@ -252,7 +252,7 @@ func (g *Group) HasLag() bool {
 // Transaction is an open transaction in a partition.
 type Transaction struct {
 	ID    string          // transactional.id; empty: not known
-	First protocol.Offset // the first offset, which is the partition's last stable offset
+	First protocol.Offset // where the open transaction begins; the last stable offset stays there
 	Since Onset
 	Until protocol.Time // when transaction.timeout.ms expires; 0: not known
 }

@@ -102,7 +102,7 @@ var worldFields = statetest.Fields{
 	"memberName.consumer":         statetest.Copied,
 	"ledger.topics":               statetest.Copied,
 	"account.counts.pages":        statetest.Listed,
-	"account.counts.own":          statetest.Buffer, // cleared by a copy, so that shared pages are read-only
+	"account.counts.own":          statetest.Buffer, // marks the writable pages; a snapshot clears the marks, because it shares all pages
 	"ledger.keys":                 statetest.Copied,
 	"account.mishaps":             statetest.Copied,
 	"mishaps.lost.offsets":        statetest.Copied,

@@ -28,7 +28,7 @@ type stage struct {
 	room  *room.Room
 	lines []string
 	until protocol.Time // world time at which the next line runs
-	ms    int64         // maximum real time for one line, in milliseconds
+	ms    int64         // maximum real time for one script line, in milliseconds
 	now   protocol.Time
 }
 

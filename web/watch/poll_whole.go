@@ -48,7 +48,7 @@ func (p *poller) pollClusterState(ctx context.Context, next *snapshot) {
 			a.controller = id
 		})
 		all.Go(func() {
-			// A user that may not see groups may not see reassignments either.
+			// A user without the right to list groups also lacks the right to list reassignments.
 			if moving, err := p.cluster.Reassignments(ctx); err == nil || remote.IsAuthorizationError(err) {
 				a.moving = moving
 			}

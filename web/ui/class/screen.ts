@@ -32,7 +32,7 @@ let asked: Asked | null = null;
 let heard = 0; // number of class updates received from the room
 let carries = false; // this is a presenter's phone, showing the remote control
 
-/** Applies a class update (JSON) from the room. An empty string ends the lesson or notice. */
+/** Applies the classroom's new state (JSON) from the room. An empty string means that the screen shows nothing. */
 export function applyClassUpdate(json: string): void {
   asked = reader.read(json);
   heard++;

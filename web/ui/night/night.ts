@@ -216,7 +216,7 @@ export class PartitaNight extends LitElement {
 
   private get lost(): number {
     const all = ({ ledger }: Frame): number => ledger.lost + ledger.skipped;
-    // The count can fall, because records that were lost before the alert can come back.
+    // The difference can be negative: records that were skipped before the alert can still be processed later.
     return Math.max(0, all(this.end!) - all(this.first!));
   }
 
