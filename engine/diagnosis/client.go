@@ -55,6 +55,16 @@ func (x *examination) unreachableFrom(client string) string {
 	return brokerPhrase(ids)
 }
 
+// unreachablePartitions returns the partitions of a producer's topic whose leaders the producer cannot reach.
+func (x *examination) unreachablePartitions(p *Producer) (list []protocol.TopicPartition) {
+	for i := range x.Partitions {
+		if part := &x.Partitions[i]; part.Topic == p.Topic && x.isCutOff(p.Name, part.Leader) {
+			list = append(list, part.TopicPartition)
+		}
+	}
+	return list
+}
+
 // examineQuotas adds one cause for each client that a quota throttles.
 func (x *examination) examineQuotas() {
 	for _, q := range x.Quotas {
@@ -94,7 +104,7 @@ func (x *examination) examineProducer(p *Producer) {
 		}
 	}
 	if from := x.unreachableFrom(p.Name); from != "" {
-		x.links[p.Name].addEffect(Effect{Kind: Delayed,
+		x.links[p.Name].addEffect(Effect{Kind: Disconnected, Partitions: x.unreachablePartitions(p), Label: sim.Say("cut off from {0}", p.Name),
 			Text: sim.Say("Records for {0} wait in {1}, and fail after delivery.timeout.ms.", from, p.Name)})
 	}
 	if p.FencedBy == "" && p.Error == protocol.None {
@@ -109,8 +119,8 @@ func (x *examination) examineProducer(p *Producer) {
 		return
 	}
 	c.Label = sim.Say("fenced")
-	c.Text = sim.Say("{0} is fenced: {1} has taken over its transactional.id, {2}.", p.Name, p.FencedBy, p.TransactionalID)
-	label := c.offerSetting(sim.Say("Give {0} its own id", p.Name), "producer set "+word(p.Name)+" transactional.id="+word(p.TransactionalID+"-"+p.Name))
+	c.Text = sim.Say("Producer {0} is fenced: {1} has taken over its transactional.id, {2}.", p.Name, p.FencedBy, p.TransactionalID)
+	label := c.offerSetting(sim.Say("Give producer {0} its own id", p.Name), "producer set "+word(p.Name)+" transactional.id="+word(p.TransactionalID+"-"+p.Name))
 	c.Advice = sim.Say("{0}: a restart would only fence {1}.", label, p.FencedBy)
 }
 

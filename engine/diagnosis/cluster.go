@@ -15,7 +15,7 @@ type Cluster struct {
 	Brokers []Broker      // all brokers that host a replica, including those that are down
 	Topics  []Topic
 	// Partitions must contain every partition that lacks a leader or an in-sync replica, is being reassigned, or
-	// has a replica on an unhealthy broker. Other partitions may be left out.
+	// has a replica on an unhealthy broker. Other partitions may be left out if Links is empty.
 	Partitions []Partition
 	Groups     []Group
 	Producers  []Producer

@@ -183,9 +183,8 @@ func (g *groupExam) addUnread(c *Cause, list []*Progress) bool {
 }
 
 // addAbandoned adds an effect to c which says that no consumer of the group reads any partition.
+// An effect about deleted records comes first, because no remedy brings them back.
 func (g *groupExam) addAbandoned(c *Cause) {
-	c.addEffect(Effect{Kind: Unread, Group: g.Name, Text: sim.Say("Nobody reads for {0}, and its lag is {1}.", g.Name, itoa(g.Lag()))})
-	g.explainAll()
 	var deleted int64
 	for i := range g.Progress {
 		if p := &g.Progress[i]; p.Committed >= 0 {
@@ -193,8 +192,10 @@ func (g *groupExam) addAbandoned(c *Cause) {
 		}
 	}
 	if deleted > 0 {
-		c.addEffect(Effect{Kind: Behind, Group: g.Name, Text: sim.Say("The log no longer has the oldest {0} of that lag.", countRecords(deleted))})
+		c.addEffect(Effect{Kind: Unread, Group: g.Name, Text: sim.Say("Retention or an admin has deleted {0} that {1} still had to read.", countRecords(deleted), g.Name)})
 	}
+	c.addEffect(Effect{Kind: Unread, Group: g.Name, Text: sim.Say("Nobody reads for {0}, and its lag is {1}.", g.Name, itoa(g.Lag()))})
+	g.explainAll()
 }
 
 // examineRebalance finds the members that delay a classic rebalance although they have no known fault.

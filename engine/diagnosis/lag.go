@@ -44,7 +44,6 @@ func (g *groupExam) examineLag() {
 		return
 	}
 	growing := g.unexplained(func(p *Progress) bool {
-
 		m := g.owner(p)
 		return p.Growing && !p.Paused && m != nil && m.State == MemberRunning && !g.isCatchingUp(m)
 	})
@@ -85,23 +84,38 @@ func (g *groupExam) reportGrowth(growing []*Progress) {
 		c.Since, owners = earliest(c.Since, p.GrowingSince), appendOnce(owners, g.owner(p))
 	}
 	g.explain(g.ownedBy(owners...))
-	text := sim.Say("The lag there is {0} and grows.", itoa(lagOf(growing)))
+	effect := Effect{Kind: Behind, Group: g.Name, Partitions: names, Text: sim.Say("The lag there is {0} and grows.", itoa(lagOf(growing)))}
 	busiest := slices.MaxFunc(growing, func(a, b *Progress) int { return int(g.loadOf(a) - g.loadOf(b)) })
-	switch {
-	case g.isHot(busiest):
-		c.Kind, text = HotKey, sim.Say("{0} falls behind in {1}: the lag there is {2}.", g.Name, g.partitionList(names), itoa(lagOf(growing)))
-		c.Text = sim.Say("The key {0} brings more records than {1} can process.", busiest.TopKey, g.owner(busiest).Name)
-		c.Advice = sim.Say("{0}. More consumers or partitions would not help: one key has one partition, and so one reader.", g.offerSpeed(c, owners))
-	case g.loadOf(busiest) < fullLoad && slices.ContainsFunc(owners, func(m *Member) bool { return len(g.owned[m]) > 1 }) && g.missingReaders(busiest) > 0:
-		c.Advice = sim.Say("{0} to share the work, or process faster.", g.offerReaders(c, g.owner(busiest), g.missingReaders(busiest)))
+	if g.isHot(busiest) {
+		c.Kind, c.Text = HotKey, sim.Say("The key {0} brings more records than {1} can process.", busiest.TopKey, g.owner(busiest).Name)
+		c.Advice = sim.Say("{0}. More consumers or partitions can help only other keys: one key has one reader.", g.offerSpeed(c, owners))
+		c.addEffect(Effect{Kind: HotKey, Group: g.Name, Partitions: namesOf([]*Progress{busiest}), Label: sim.Say("hot key"), Text: c.Text})
+		effect.Text = sim.Say("{0} falls behind in {1}: the lag there is {2}.", g.Name, g.partitionList(names), itoa(lagOf(growing)))
+	} else {
+		g.adviseCapacity(c, busiest, owners)
+	}
+	c.addEffect(effect)
+}
+
+// adviseCapacity sets the advice for owners that process too slowly. More consumers help as long as an owner has
+// several partitions. They are not enough if the busiest partition alone overloads a consumer.
+func (g *groupExam) adviseCapacity(c *Cause, busiest *Progress, owners []*Member) {
+	divisible := slices.ContainsFunc(owners, func(m *Member) bool { return len(g.owned[m]) > 1 })
+	switch missing := g.missingReaders(busiest); {
+	case divisible && missing > 0 && g.loadOf(busiest) < fullLoad:
+		c.Advice = sim.Say("{0} to share the work, or process faster.", g.offerReaders(c, g.owner(busiest), missing))
 		g.offerSpeed(c, owners)
+	case divisible && missing > 0:
+		c.Advice = sim.Say("{0}: at this speed, even one consumer for each partition is not enough.", g.offerFasterReaders(c, busiest, missing))
+		g.offerSpeed(c, owners)
+	case divisible || g.Share:
+		c.Advice = sim.Say("{0}.", g.offerSpeed(c, owners))
 	default:
 		c.Advice = sim.Say("{0}. Another consumer would not help: a partition has one reader.", g.offerSpeed(c, owners))
-		if n := len(g.readers()); n > g.partitionCount(busiest.Topic) {
-			c.offer(sim.Say("Add partitions"), "topic partitions "+busiest.Topic+" "+itoa(n))
-		}
 	}
-	c.addEffect(Effect{Kind: Behind, Group: g.Name, Partitions: names, Text: text})
+	if n := len(g.readers()); n > g.partitionCount(busiest.Topic) {
+		c.offer(sim.Say("Add partitions"), "topic partitions "+busiest.Topic+" "+itoa(n))
+	}
 }
 
 // loadOf returns the load that a partition puts on its owner, or 0 if the processing time is not known.
@@ -153,7 +167,22 @@ func (g *groupExam) offerReaders(c *Cause, like *Member, n int) (label string) {
 	if down := g.membersWhere(func(m *Member) bool { return m.ID == "" && m.State == MemberCrashed && m.App != nil }); len(down) > 0 {
 		return c.offer(sim.Say("Start {0} again", memberList(down)), consumerLines("restart", down, "")...)
 	}
-	return c.offer(byNumber(n, sim.Say("Add a consumer"), sim.Say("Add {0} consumers", itoa(n))), g.newConsumerLines(like, n)...)
+	return c.offer(addConsumersLabel(n), g.newConsumerLines(like, n, "")...)
+}
+
+func addConsumersLabel(n int) string {
+	return byNumber(n, sim.Say("Add a consumer"), sim.Say("Add {0} consumers", itoa(n)))
+}
+
+// offerFasterReaders offers to add n consumers, and to shorten the processing time of all consumers so that the
+// busiest partition is a safe load. That partition's load must be known.
+func (g *groupExam) offerFasterReaders(c *Cause, busiest *Progress, n int) (label string) {
+	like := g.owner(busiest)
+	ms := like.App.ProcessMs * safeLoad / g.loadOf(busiest)
+	process := "process=" + itoa(ms) + "ms"
+	slow := slices.DeleteFunc(g.readers(), func(m *Member) bool { return m.App == nil || m.App.ProcessMs <= ms })
+	lines := append(consumerLines("set", slow, " "+process), g.newConsumerLines(like, n, process)...)
+	return c.offerSetting(sim.Say("{0} and speed up", addConsumersLabel(n)), lines...)
 }
 
 // offerSpeed offers a remedy that shortens the processing time of lagging and overloaded members. The new time

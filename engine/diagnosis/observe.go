@@ -37,7 +37,8 @@ func (o *Observer) Observe(w *sim.World) *Cluster {
 	*c = Cluster{Now: w.Now(), Scripted: true, Live: w.Config().LiveID != 0,
 		Brokers: c.Brokers[:0], Topics: c.Topics[:0], Partitions: c.Partitions[:0], Groups: c.Groups[:0], Producers: c.Producers[:0]}
 	o.apps = slices.Grow(o.apps[:0], len(w.Consumers()))
-	healthy := o.observeBrokers()
+	o.observeLimits()
+	healthy := o.observeBrokers() && len(c.Links) == 0
 	w.Engine().Topics(func(t engine.TopicView) bool {
 		c.Topics = append(c.Topics, Topic{t.Name, t.Partitions, t.Internal})
 		for p := protocol.Partition(0); !t.Internal && int32(p) < t.Partitions; p++ {
@@ -49,7 +50,6 @@ func (o *Observer) Observe(w *sim.World) *Cluster {
 	})
 	o.observeGroups()
 	o.observeProducers()
-	o.observeLimits()
 	return c
 }
 

@@ -54,14 +54,18 @@ func consumerLines(verb string, members []*Member, suffix string) (lines []strin
 }
 
 // newConsumerLines returns the script lines that add n consumers with the settings of a simulated member. The new
-// names continue the numbering: after b1 and b2 comes b3.
-func (x *examination) newConsumerLines(like *Member, n int) (lines []string) {
+// names continue the numbering: after b1 and b2 comes b3. If process is not empty, it replaces the member's
+// processing time, as in "process=20ms".
+func (x *examination) newConsumerLines(like *Member, n int, process string) (lines []string) {
 	if like.App == nil {
 		return nil
 	}
 	settings := slices.DeleteFunc(strings.Split(like.App.Settings, " "), func(s string) bool {
 		return strings.HasPrefix(s, "group.instance.id=") || strings.HasPrefix(s, "transactional.id=") // these ids must be unique, so do not copy them
 	})
+	if process != "" {
+		settings = append(slices.DeleteFunc(settings, func(s string) bool { return strings.HasPrefix(s, "process=") }), process)
+	}
 	stem := strings.TrimRight(like.Name, "0123456789")
 	for number := 1; len(lines) < n; number++ {
 		if name := stem + itoa(number); !x.hasClient(name) {

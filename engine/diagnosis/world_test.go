@@ -95,6 +95,22 @@ func TestSymptomsAreFolded(t *testing.T) {
 	}
 }
 
+// TestSufferingPartitionIsLabelled checks that a hot key and a producer's cut link label only their own partition.
+func TestSufferingPartitionIsLabelled(t *testing.T) {
+	const cluster = "cluster brokers=2\ntopic create orders replicas=101,102\nconsumer add c1 group=billing topics=orders process=200ms max.poll.records=10\n"
+	for label, lines := range map[string]string{
+		"hot key":         "producer add p1 topic=orders rate=9/s keys=vip\nproducer add p2 topic=orders rate=1/s keys=k-*",
+		"cut off from p1": "producer add p1 topic=orders rate=1/s keys=k-*\nlink cut p1 102",
+	} {
+		causes := newWorld(t, cluster+lines).run("advance 60s")
+		if len(causes) == 0 || !slices.ContainsFunc(causes[0].Effects, func(e diagnosis.Effect) bool {
+			return sim.Plain(e.Label) == label && len(e.Partitions) == 1
+		}) {
+			t.Errorf("got causes %q, want the label %q on one partition", describe(causes), label)
+		}
+	}
+}
+
 // TestSinceIsStored checks that the start time of a cause stays the same after the event history has dropped the
 // fault's event.
 func TestSinceIsStored(t *testing.T) {

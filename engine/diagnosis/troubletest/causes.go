@@ -137,7 +137,7 @@ consumer add c1 group=billing topics=orders auto.offset.reset=earliest
 advance 15s
 consumer crash c1
 advance 60s`,
-		Says: "c1 has crashed.", Follows: "The log no longer has the oldest ",
+		Says: "c1 has crashed.", Follows: "Retention or an admin has deleted ",
 		Advice: "nobody else takes over", Button: "Start c1 again"},
 	{Name: "reset-to-latest", Begin: two + `consumer leave c1
 consumer leave c2

@@ -135,7 +135,7 @@ consumer add c1 group=billing topics=orders process=150ms
 consumer add c2 group=billing topics=orders process=150ms
 consumer add c3 group=billing topics=orders process=150ms
 advance 25s`, Says: "The key truck-15 brings more records than c1 can process.", Follows: "billing falls behind in partition 0",
-		Button: "Process faster", Advice: "More consumers or partitions would not help", Lasts: 30,
+		Button: "Process faster", Advice: "More consumers or partitions can help only other keys", Lasts: 30,
 		Mend: "producer pause p1\nconsumer set c1 process=0\nconsumer set c2 process=0\nconsumer set c3 process=0\nadvance 5m", Never: "joined", Stage: hasHighLag},
 	{Name: "idle", Begin: `topic create orders partitions=2
 producer add p1 topic=orders rate=4/s keys=truck-10..truck-15

@@ -38,7 +38,7 @@ producer add p1 topic=orders rate=4/s keys=truck-10..truck-15
 consumer add c1 group=billing topics=orders process=1500ms max.poll.records=1
 advance 45s`,
 		Says: "billing falls behind in partitions 0, 1", Follows: "and grows",
-		Advice: "Another consumer would not help", Button: "Process faster"},
+		Advice: "even one consumer for each partition is not enough", Button: "Add a consumer and speed up"},
 	{Name: "one-replica-left", Begin: `cluster brokers=3
 topic create orders partitions=2 replication=3 min.insync.replicas=2
 producer add p1 topic=orders rate=3/s keys=truck-10..truck-15 acks=all
@@ -117,6 +117,6 @@ producer commit p2
 producer thaw p1
 advance 1s
 advance 4s`,
-		Says: "p1 is fenced: p2 has taken over its transactional.id, t1.", Follows: "The brokers refuse every record of p1.",
-		Advice: "would only fence p2", Button: "Give p1 its own id"},
+		Says: "Producer p1 is fenced: p2 has taken over its transactional.id, t1.", Follows: "The brokers refuse every record of p1.",
+		Advice: "would only fence p2", Button: "Give producer p1 its own id"},
 }
