@@ -167,6 +167,7 @@ func TestAppStaysWhole(t *testing.T) {
 		"app/one.ts":    lazy("one"),
 		"app/two.ts":    lazy("two"),
 		"app/help.ts":   "export const help = (): void => console.log('help');\n",
+		topBar:          "export {};\n",
 	}), out)
 	if err != nil {
 		t.Fatal(err)
