@@ -17,7 +17,7 @@ import (
 func (p *guestPeer) lastClassView(t *testing.T) *class.View {
 	t.Helper()
 	var view *class.View
-	for _, packet := range p.sent {
+	for _, packet := range p.received().sent {
 		if packet[0] != room.FromClass {
 			continue
 		}
@@ -188,11 +188,11 @@ func TestClassWorld(t *testing.T) {
 		}
 		wall := enter(t, h, room.RoleViewer)
 		sees := func(name string) bool {
-			wall.frames = nil
+			wall.clearFrames()
 			wall.pull(t)
 			time.Sleep(time.Second)
 			synctest.Wait()
-			return len(wall.frames) == 1 && strings.Contains(string(wall.frames[0]), name)
+			return len(wall.received().frames) == 1 && strings.Contains(string(wall.received().frames[0]), name)
 		}
 		if !sees("exams") {
 			t.Fatal("before the lesson, the viewer's frame does not show the room's topic")
@@ -274,8 +274,8 @@ func TestNotices(t *testing.T) {
 			t.Error("after \"class free\" and \"class close\", a seat still has a class view or a participant cannot send")
 		}
 		order(t, h, room.Presenter, "class restart")
-		if a.why != ErrAgain {
-			t.Errorf("after \"class restart\" the session ended with %v, want ErrAgain", a.why)
+		if a.received().why != ErrAgain {
+			t.Errorf("after \"class restart\" the session ended with %v, want ErrAgain", a.received().why)
 		}
 		again := visit(t, rooms, "main")
 		if again == h {

@@ -57,10 +57,10 @@ func TestOddViewports(t *testing.T) {
 		}
 		distinct := map[*byte]bool{}
 		for i, p := range peers {
-			if len(p.frames) == 0 || i%3 == 0 && len(p.frames) < rounds-1 {
-				t.Errorf("viewer %d got %d frames in %d rounds", i, len(p.frames), rounds)
+			if len(p.received().frames) == 0 || i%3 == 0 && len(p.received().frames) < rounds-1 {
+				t.Errorf("viewer %d got %d frames in %d rounds", i, len(p.received().frames), rounds)
 			}
-			for _, frame := range p.frames {
+			for _, frame := range p.received().frames {
 				distinct[&frame[0]] = true
 			}
 		}

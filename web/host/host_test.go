@@ -6,6 +6,7 @@ import (
 	"errors"
 	"log/slog"
 	"strings"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -46,19 +47,43 @@ func visit(t *testing.T, rooms *Rooms, code string) *Host {
 
 // guestPeer is a Peer that records all packets and frames that it receives.
 type guestPeer struct {
-	h      *Host
-	s      room.Session
+	h *Host
+	s room.Session
+
+	// The room writes from its own goroutine. synctest.Wait does not order a test's read before a later write.
+	mu  sync.Mutex
+	log peerLog
+}
+
+// peerLog is what a guestPeer has received.
+type peerLog struct {
 	sent   [][]byte
 	frames [][]byte
 	times  []time.Time // arrival time of each frame
 	why    error
 }
 
-func (p *guestPeer) Send(packet []byte) { p.sent = append(p.sent, bytes.Clone(packet)) }
-func (p *guestPeer) End(why error)      { p.why = why }
+func (p *guestPeer) Send(packet []byte) {
+	p.update(func(l *peerLog) { l.sent = append(l.sent, bytes.Clone(packet)) })
+}
+
+func (p *guestPeer) End(why error) { p.update(func(l *peerLog) { l.why = why }) }
+
 func (p *guestPeer) Show(packet []byte) {
-	p.frames = append(p.frames, packet)
-	p.times = append(p.times, time.Now())
+	p.update(func(l *peerLog) { l.frames, l.times = append(l.frames, packet), append(l.times, time.Now()) })
+}
+
+func (p *guestPeer) clearFrames() { p.update(func(l *peerLog) { l.frames = nil }) }
+
+func (p *guestPeer) received() (log peerLog) {
+	p.update(func(l *peerLog) { log = *l })
+	return log
+}
+
+func (p *guestPeer) update(change func(*peerLog)) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	change(&p.log)
 }
 
 func enter(t *testing.T, h *Host, role uint8) *guestPeer {
@@ -95,31 +120,31 @@ func TestFrames(t *testing.T) {
 		a, b := enter(t, h, room.RoleViewer), enter(t, h, room.RoleViewer)
 		time.Sleep(time.Second)
 		synctest.Wait()
-		if len(a.frames) != 0 {
-			t.Fatalf("got %d frames before the first pull, want 0", len(a.frames))
+		if len(a.received().frames) != 0 {
+			t.Fatalf("got %d frames before the first pull, want 0", len(a.received().frames))
 		}
 		a.pull(t)
 		b.pull(t)
 		time.Sleep(time.Second)
 		synctest.Wait()
-		if len(a.frames) != 1 || len(b.frames) != 1 {
-			t.Fatalf("two viewers got %d and %d frames for one pull each, want 1 and 1", len(a.frames), len(b.frames))
+		if len(a.received().frames) != 1 || len(b.received().frames) != 1 {
+			t.Fatalf("two viewers got %d and %d frames for one pull each, want 1 and 1", len(a.received().frames), len(b.received().frames))
 		}
 		a.pull(t)
 		b.pull(t)
 		synctest.Wait()
-		if len(a.frames) == 2 && len(b.frames) == 2 && &a.frames[1][0] != &b.frames[1][0] {
+		if len(a.received().frames) == 2 && len(b.received().frames) == 2 && &a.received().frames[1][0] != &b.received().frames[1][0] {
 			t.Error("two viewers with the same viewport got separately encoded frames, want one shared frame")
 		}
 		rate := func(seconds int) int {
 			synctest.Wait()
-			n := len(a.frames)
+			n := len(a.received().frames)
 			for range seconds * 100 {
 				a.pull(t)
 				time.Sleep(10 * time.Millisecond)
 			}
 			synctest.Wait()
-			return (len(a.frames) - n) / seconds
+			return (len(a.received().frames) - n) / seconds
 		}
 		if got := rate(5); got < 3 || got > 5 {
 			t.Errorf("%d frames a second while nothing moves, want 4", got)
@@ -146,8 +171,8 @@ func TestFrames(t *testing.T) {
 		if got := rate(5); got < 24 || got > 31 {
 			t.Errorf("got %d frames a second while a producer sends, want about 30", got)
 		}
-		for i := 1; i < len(a.times); i++ {
-			if d := a.times[i].Sub(a.times[i-1]); d < frameInterval {
+		for i := 1; i < len(a.received().times); i++ {
+			if d := a.received().times[i].Sub(a.received().times[i-1]); d < frameInterval {
 				t.Fatalf("two frames were %v apart, want at least frameInterval", d)
 			}
 		}
@@ -169,12 +194,12 @@ func TestNews(t *testing.T) {
 		a.pull(t) // stays pending, because nothing has changed
 		time.Sleep(frameInterval + time.Millisecond)
 		synctest.Wait()
-		n := len(a.frames)
+		n := len(a.received().frames)
 		h.Script("topic create news partitions=1")
 		time.Sleep(time.Millisecond)
 		synctest.Wait()
-		if len(a.frames) != n+1 || !bytes.Contains(a.frames[n], []byte("news")) {
-			t.Errorf("got %d new frames, want one frame with the new topic", len(a.frames)-n)
+		if len(a.received().frames) != n+1 || !bytes.Contains(a.received().frames[n], []byte("news")) {
+			t.Errorf("got %d new frames, want one frame with the new topic", len(a.received().frames)-n)
 		}
 	})
 }
@@ -190,8 +215,8 @@ func TestPanic(t *testing.T) {
 		if err := main.Receive(a.s, append([]byte{room.ToScript, 0, 0, 0, 0}, "topic create t partitions=1"...)); !errors.Is(err, ErrBroken) {
 			t.Errorf("Receive of the packet that caused the panic returned %v, want ErrBroken", err)
 		}
-		if !errors.Is(a.why, ErrBroken) {
-			t.Errorf("the session ended with %v, want ErrBroken", a.why)
+		if !errors.Is(a.received().why, ErrBroken) {
+			t.Errorf("the session ended with %v, want ErrBroken", a.received().why)
 		}
 		if _, err := main.Open(a, room.Visitor{Host: "/test"}); !errors.Is(err, ErrBroken) {
 			t.Errorf("Open on a broken room returned %v, want ErrBroken", err)
@@ -200,8 +225,8 @@ func TestPanic(t *testing.T) {
 		if text := log.String(); strings.Count(text, "level=ERROR") != 1 || !strings.Contains(text, "a mistake") || !strings.Contains(text, "digest=") {
 			t.Errorf("want exactly one error in the log, with the panic's cause and a digest; got: %s", text)
 		}
-		if b.why != nil {
-			t.Errorf("the panic also ended a session in another room: %v", b.why)
+		if b.received().why != nil {
+			t.Errorf("the panic also ended a session in another room: %v", b.received().why)
 		}
 		again := visit(t, rooms, "main")
 		if again == main {
@@ -221,8 +246,8 @@ func TestPanicInTime(t *testing.T) {
 		h.Look(func(w *sim.World) { w.OnEvent = func(*protocol.Event) { panic("a mistake") } })
 		time.Sleep(5 * time.Second)
 		synctest.Wait()
-		if !errors.Is(a.why, ErrBroken) {
-			t.Errorf("the session ended with %v, want ErrBroken", a.why)
+		if !errors.Is(a.received().why, ErrBroken) {
+			t.Errorf("the session ended with %v, want ErrBroken", a.received().why)
 		}
 		if visit(t, rooms, "main") == h {
 			t.Error("Visit returned the broken room, want a new room")
@@ -249,7 +274,7 @@ func TestIdle(t *testing.T) {
 		if err := left.Receive(a.s, []byte{room.ToBye}); !errors.Is(err, ErrIdle) {
 			t.Errorf("Receive on a closed room returned %v, want ErrIdle", err)
 		}
-		if _, ok := rooms.Find("used"); !ok || b.why != nil {
+		if _, ok := rooms.Find("used"); !ok || b.received().why != nil {
 			t.Error("a room with an open session was closed as idle")
 		}
 		if _, ok := rooms.Find("main"); !ok {
@@ -290,8 +315,8 @@ func TestStop(t *testing.T) {
 	if err := rooms.Stop(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if !errors.Is(a.why, ErrStopping) {
-		t.Errorf("the session ended with %v, want ErrStopping", a.why)
+	if !errors.Is(a.received().why, ErrStopping) {
+		t.Errorf("the session ended with %v, want ErrStopping", a.received().why)
 	}
 	if _, err := rooms.Visit("main"); !errors.Is(err, ErrStopping) {
 		t.Errorf("Visit after Stop returned %v, want ErrStopping", err)

@@ -13,7 +13,7 @@ import (
 
 // storedLesson returns the last lesson backup that the page received, or "" if the page has none.
 func (p *guestPeer) storedLesson() (kept string) {
-	for _, packet := range p.sent {
+	for _, packet := range p.received().sent {
 		if packet[0] == room.FromKeep {
 			kept = string(packet[1:])
 		}

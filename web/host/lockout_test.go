@@ -102,12 +102,12 @@ func (c *classroom) wantVotes(when string, want ...int) {
 
 // isSeated reports whether the room has welcomed the tab and has not ended its session.
 func (p *guestPeer) isSeated() bool {
-	return p.why == nil && slices.ContainsFunc(p.sent, func(packet []byte) bool { return packet[0] == room.FromWelcome })
+	return p.received().why == nil && slices.ContainsFunc(p.received().sent, func(packet []byte) bool { return packet[0] == room.FromWelcome })
 }
 
 // wasTold reports whether the tab has received an order with the given text.
 func (p *guestPeer) wasTold(text string) bool {
-	return slices.ContainsFunc(p.sent, func(packet []byte) bool { return packet[0] == room.FromOrder && strings.Contains(string(packet), text) })
+	return slices.ContainsFunc(p.received().sent, func(packet []byte) bool { return packet[0] == room.FromOrder && strings.Contains(string(packet), text) })
 }
 
 // joinAndStall joins the group as a static member with the longest timeouts, and never rejoins.

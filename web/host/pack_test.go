@@ -85,13 +85,13 @@ func TestPackedFrames(t *testing.T) {
 			}
 			time.Sleep(frameInterval)
 			synctest.Wait()
-			want, at := plain.frames[len(plain.frames)-1], plain.times[len(plain.times)-1]
+			want, at := plain.received().frames[len(plain.received().frames)-1], plain.received().times[len(plain.received().times)-1]
 			for i, p := range list {
-				if len(p.frames) == 0 {
+				if len(p.received().frames) == 0 {
 					continue
 				}
-				frames[i] = unpackFrame(t, p.frames[len(p.frames)-1], frames[i])
-				if p.frames = nil; !p.times[len(p.times)-1].Equal(at) {
+				frames[i] = unpackFrame(t, p.received().frames[len(p.received().frames)-1], frames[i])
+				if p.clearFrames(); !p.received().times[len(p.received().times)-1].Equal(at) {
 					continue // this viewer got a later frame, so the two cannot be compared
 				}
 				if same++; !bytes.Equal(frames[i], want) {
@@ -122,10 +122,10 @@ func TestCrowdTraffic(t *testing.T) {
 			time.Sleep(frameInterval)
 			synctest.Wait()
 			for _, p := range list {
-				for _, f := range p.frames {
+				for _, f := range p.received().frames {
 					sent, frames = sent+len(f), frames+1
 				}
-				p.frames = nil
+				p.clearFrames()
 			}
 		}
 		t.Logf("%.1f MB/s, %d frames a second for each, of %d bytes", float64(sent)/seconds/1e6, frames/seconds/len(list), sent/frames)

@@ -32,7 +32,7 @@ func TestViewerOfSmallRoom(t *testing.T) {
 				synctest.Wait()
 			}
 			for _, p := range list {
-				for _, frame := range p.frames {
+				for _, frame := range p.received().frames {
 					sent += len(frame)
 				}
 			}
