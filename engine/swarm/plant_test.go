@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -75,6 +76,9 @@ func TestPlantedBugsAreFound(t *testing.T) {
 	}
 }
 
+// trailingComment matches a comment after code. Patches ignore these comments, so that they can be reworded.
+var trailingComment = regexp.MustCompile(`(?m)(\S) +// .*$`)
+
 // plant applies all patches of testdata/bugs.txt in memory. It returns the patched files by name, and the number
 // of bugs.
 func plant(t *testing.T) (files map[string]string, bugs int) {
@@ -112,7 +116,7 @@ func plant(t *testing.T) (files map[string]string, bugs int) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				files[name] = string(own)
+				files[name] = trailingComment.ReplaceAllString(string(own), "$1")
 			}
 		}
 	}
