@@ -68,13 +68,14 @@ type enemy struct {
 	holding []net.Conn
 }
 
-// keepOpen keeps c open. If heldMost connections are already open, it closes the oldest.
+// keepOpen keeps c open until the attack ends. If heldMost connections are already open, it closes the oldest.
 func (e *enemy) keepOpen(c net.Conn) {
 	if len(e.holding) == heldMost {
 		e.holding[0].Close()
 		e.holding = e.holding[1:]
 	}
 	e.holding = append(e.holding, c)
+	context.AfterFunc(e.ctx, func() { c.Close() }) // ends a request that still waits for its reply
 }
 
 // open opens a room and stays connected to it.
