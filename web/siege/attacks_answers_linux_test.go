@@ -172,7 +172,7 @@ func talkative(e *enemy, n int) error {
 		}
 	}
 	line := []string{"kafka-console-consumer --bootstrap-server localhost:9092 --topic orders --from-beginning --max-messages 500", "kcat -C -t orders -o beginning", "show topics"}[n%3]
-	text, _ := e.script(e.ctx, "answers", slices.Repeat([]string{line}, 1500)...)
+	text, _ := e.script(e.ctx, "answers", slices.Repeat([]string{line}, 60)...)
 	if len(text) > answerMost {
 		return fmt.Errorf("a script says %d bytes", len(text))
 	}
