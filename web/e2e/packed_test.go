@@ -14,8 +14,8 @@ func TestPackedFrames(t *testing.T) {
 	stage.eval(&kinds, `(async () => {
 		const kinds = new Set();
 		const { source } = document.querySelector("partita-app").session;
-		const take = source.take;
-		source.take = (bytes) => { kinds.add(bytes[0]); return take.call(source, bytes); };
+		const handle = source.handlePacket;
+		source.handlePacket = (bytes) => { kinds.add(bytes[0]); return handle.call(source, bytes); };
 		const from = partitaTest.frame.time;
 		while (partitaTest.frame.time < from + 2000) await new Promise(requestAnimationFrame);
 		return [...kinds];
