@@ -185,6 +185,9 @@ func (o *order) Poll(name string) string {
 // Limit implements script.Seats. It sets the maximum number of seats for one participant's browser.
 func (o *order) Limit(seats int) { o.seats = seats }
 
+// SeatLimit returns the number of consumers that one participant's browser can have, as set by "seat limit".
+func (r *Room) SeatLimit() int { return r.order.seats }
+
 var _ script.Seats = (*order)(nil)
 
 // sendOrder queues a FromOrder packet for a tab. The parameter rest is the order's argument. The parameter

@@ -123,7 +123,7 @@ func TestOneVoiceEach(t *testing.T) {
 		order(t, h, room.Presenter, "class open at-least-once")
 		order(t, h, room.Presenter, "class next")
 		takeSeat(t, h, "the key of somebody else").vote(t, 2, 1)
-		tabs := make([]*guestPeer, 50)
+		tabs := make([]*guestPeer, 8)
 		for i := range tabs {
 			p := &guestPeer{h: h}
 			p.s, _ = h.Open(p, room.Visitor{Host: "/test", Standing: room.Participant, Browser: "one and the same"})

@@ -37,23 +37,23 @@ func (d *classDoor) keepsOut(p *person) bool {
 	return d.isClosed() && (p == nil || p.participant && !p.admitted)
 }
 
-// lastEntry returns the last moment at which newcomers could enter. That is now, unless the door is closed or an
-// IP address has reached its seat limit. "class remove" counts back from this moment, so it still removes a flood
-// of tabs if the presenter reacts late.
+// lastEntry returns the last moment at which newcomers could enter. That is now, unless the door is closed or
+// different people hold all seats of an IP address. A person's extra seats do not count, because newcomers can take
+// them. "class remove" counts back from this moment, so it still removes a flood if the presenter reacts late.
 func (h *Host) lastEntry() (at time.Time, isPast bool) {
 	at = time.Now()
 	if h.classDoor.isClosed() {
 		at, isPast = h.classDoor.closedAt, true
 	}
-	seats, newest := map[string]int{}, map[string]time.Time{}
+	seated, newest := map[string]int{}, map[string]time.Time{}
 	for _, p := range h.people {
 		if p.participant && p.seats > 0 {
-			if seats[p.address] += p.seats; p.cameAt.After(newest[p.address]) {
+			if seated[p.address]++; p.cameAt.After(newest[p.address]) {
 				newest[p.address] = p.cameAt
 			}
 		}
 	}
-	for address, n := range seats {
+	for address, n := range seated {
 		if n >= h.rooms.limits.AddressSeats && newest[address].Before(at) {
 			at, isPast = newest[address], true
 		}
@@ -67,19 +67,24 @@ func (h *Host) moveDoor(r *room.Room, how string) error {
 	case how != "close" && how != "open":
 		return errDoor
 	case how == "close" && !h.classDoor.isClosed():
-		h.closeDoor()
+		h.classDoor.closedAt = time.Now()
+		h.admitPresent()
 		r.Announce(sim.Say("The door is closed. Only people who have a seat can take part."))
 	case how == "open" && h.classDoor.isClosed():
 		h.classDoor.closedAt, h.seatFreed = time.Time{}, true
+		for _, p := range h.people {
+			p.admitted = false
+		}
 		r.Announce(sim.Say("The door is open again."))
 	}
 	return nil
 }
 
-func (h *Host) closeDoor() {
-	h.classDoor.closedAt = time.Now()
-	for _, p := range h.people {
-		p.admitted = p.belongs(h.classDoor.closedAt)
+// admitPresent lets the people whose votes count pass the closed door. Their number fits the seats of each address.
+func (h *Host) admitPresent() {
+	ids, _ := h.people.present(time.Now(), h.rooms.limits.AddressSeats)
+	for _, id := range ids {
+		h.people[id].admitted = true
 	}
 }
 
@@ -95,7 +100,7 @@ func (h *Host) removeNewcomers(r *room.Room, periodText string) error {
 		return errPeriod
 	}
 	if !h.classDoor.isClosed() {
-		h.closeDoor()
+		h.classDoor.closedAt = time.Now()
 	}
 	end, _ := h.lastEntry()
 	since := end.Add(-period)
@@ -113,8 +118,9 @@ func (h *Host) removeNewcomers(r *room.Room, periodText string) error {
 	}
 	for _, id := range ids {
 		p := h.people[id]
-		p.admitted, p.sat, p.cameAt = false, 0, time.Time{}
+		p.admitted, p.sat, p.grace, p.cameAt = false, 0, 0, time.Time{}
 	}
+	h.admitPresent()
 	if c := h.taught.class; c != nil {
 		c.Remove(ids)
 	}
@@ -127,7 +133,7 @@ func (h *Host) removeNewcomers(r *room.Room, periodText string) error {
 	return nil
 }
 
-// isNewcomer reports whether the person is a participant who first took a seat at or after the given time.
+// isNewcomer reports whether the person is a participant who came at or after the given time.
 func (p *person) isNewcomer(since time.Time) bool { return p.participant && !p.cameAt.Before(since) }
 
 // doorView returns the state of the door as presenters see it.
@@ -161,7 +167,7 @@ func (h *Host) prepareSender(who *room.Visitor, s *room.Script) (payer door.Gues
 		if p == nil || p.pages == 0 || time.Since(p.openSince) < settleTime {
 			payer.Person = "" // All such senders of one address share one rate limit.
 		}
-		if p != nil && !p.cameAt.IsZero() {
+		if p != nil && p.belongs(time.Now()) {
 			cameAt = p.cameAt
 		} else if p != nil && p.pages > 0 {
 			cameAt = p.openSince

@@ -192,12 +192,13 @@ func TestSeatsOfOneAddress(t *testing.T) {
 	})
 }
 
-// TestClosedDoor checks that while the door is closed, only earlier participants can join, vote and send records.
+// TestClosedDoor checks that while the door is closed, only present participants can join, vote and send records.
 func TestClosedDoor(t *testing.T) {
 	inClassroom(t, func(c *classroom) {
 		c.h.Close(c.sit("prepared").s, true) // a cookie that a script has registered in advance
-		c.h.Close(c.pupils[0].s, false)      // a phone that has gone to sleep
 		c.pass(5 * time.Minute)
+		c.h.Close(c.pupils[0].s, false) // a phone that has gone to sleep
+		c.pass(50 * time.Second)
 		if wrong := c.send("pupil 1", "class door close"); !strings.Contains(wrong, "Only presenters") {
 			c.t.Errorf("a pupil closed the door: got error %q", wrong)
 		}

@@ -11,8 +11,8 @@ import (
 // A browser id costs nothing, so a script can invent any number of people. Time in a seat cannot be invented,
 // because an address has a limited number of seats. So a person's privileges grow with that time.
 
-// graceMost is the longest time for which a person counts as present after losing the connection. This grace
-// period is never longer than the person's total time in a seat.
+// graceMost is the longest time for which a person counts as present after losing the connection. Time in a seat
+// earns this grace period and absence uses it up, so short visits do not keep a person present.
 const graceMost = time.Minute
 
 // absentMost limits how many absent people a room remembers. People with the least time in a seat are forgotten
@@ -24,40 +24,42 @@ type person struct {
 	id          string
 	address     string // the IP address of the newest connection, as package door counts it
 	participant bool
-	// Whether the person can take a seat and send records while the room is closed to newcomers.
+	// Whether the room is closed to newcomers, and the person can still take a seat and send records.
 	admitted bool
 
 	pages     int       // number of open connections, including seats
 	openSince time.Time // when the field pages last rose from 0
 
 	seats    int           // number of connected seats
-	cameAt   time.Time     // when the person took the first seat; zero if never
+	cameAt   time.Time     // when the person last came as a newcomer; zero if never
 	seatedAt time.Time     // when the field seats last rose from 0
 	leftAt   time.Time     // when the field seats last became 0
 	sat      time.Duration // total time with a seat before seatedAt
+	grace    time.Duration // how long the person counts as present after leftAt
 }
 
 // isPresent reports whether the person has a seat, or has lost it only a moment ago.
 func (p *person) isPresent(now time.Time) bool {
-	return p.seats > 0 || now.Sub(p.leftAt) < min(p.sat, graceMost)
+	return p.seats > 0 || now.Sub(p.leftAt) < p.grace
 }
 
-// belongs reports whether the person is part of the class. The person must be present, or must have had a seat for
-// at least graceMost.
-func (p *person) belongs(now time.Time) bool { return p.isPresent(now) || p.sat >= graceMost }
+// belongs reports whether the person is part of the class. The person must be present, or admitted to a closed
+// room. Any other person is a newcomer, even after a long time in a seat.
+func (p *person) belongs(now time.Time) bool { return p.isPresent(now) || p.admitted }
 
 func (p *person) sitDown(now time.Time) {
 	if !p.belongs(now) {
 		p.cameAt = now
 	}
 	if p.seats++; p.seats == 1 {
-		p.seatedAt = now
+		p.seatedAt, p.grace = now, max(0, p.grace-now.Sub(p.leftAt))
 	}
 }
 
 func (p *person) standUp(now time.Time) {
 	if p.seats--; p.seats == 0 {
-		p.sat, p.leftAt = p.sat+now.Sub(p.seatedAt), now
+		seated := now.Sub(p.seatedAt)
+		p.sat, p.grace, p.leftAt = p.sat+seated, min(p.grace+seated, graceMost), now
 	}
 }
 

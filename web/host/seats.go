@@ -1,6 +1,7 @@
 package host
 
 import (
+	"cmp"
 	"errors"
 	"maps"
 	"slices"
@@ -22,7 +23,12 @@ var ErrUnseated = errors.New("this tab has lost its seat")
 var (
 	doorClosed  = sim.Say("The presenter has closed the door. This page joins by itself when the door opens.")
 	addressFull = sim.Say("All seats for your network are taken. This page joins by itself when a seat is free.")
+	browserFull = sim.Say("This browser has too many tabs in this room. This page joins by itself when you close another.")
 )
+
+// spareSeats is the number of seats that a participant can have above the room's "seat limit". They are for tabs
+// whose consumers have stopped, and for old connections that have not timed out yet.
+const spareSeats = 7
 
 // seating holds the host's state for the seat of one session.
 type seating struct {
@@ -64,6 +70,9 @@ func (h *Host) takeSeat(r *room.Room, g *guest) (why string) {
 	if h.classDoor.keepsOut(g.person) {
 		return doorClosed
 	}
+	if g.person.participant && g.person.seats >= r.SeatLimit()+spareSeats {
+		return browserFull
+	}
 	release, err := h.seats.Acquire(door.GuestOf(&g.who))
 	if err != nil && h.reclaimSeat(r, g) {
 		release, err = h.seats.Acquire(door.GuestOf(&g.who))
@@ -76,25 +85,30 @@ func (h *Host) takeSeat(r *room.Room, g *guest) (why string) {
 	return ""
 }
 
-// reclaimSeat frees a seat for a returning person whose address has reached its seat limit, and reports whether it
-// did. It closes the same tab's old connection if one exists. Otherwise it disconnects the newest person at that
-// address, if that person is newer than the returning one.
+// reclaimSeat frees a seat at a full address, and reports whether it did. It ends the first of these sessions:
+//   - the tab's own old connection
+//   - for a person without a seat, the newest session of the person with the most seats, if those are several
+//   - for a person who was offline for a moment, the session of the last newcomer who sat down meanwhile. This
+//     case applies only while the door is open.
 func (h *Host) reclaimSeat(r *room.Room, g *guest) bool {
 	p := g.person
-	if !p.belongs(time.Now()) {
-		return false
-	}
-	victim, latest := room.Session(0), p.cameAt
+	returns := p.isPresent(time.Now()) && !h.classDoor.isClosed()
+	var extra, newcomer room.Session
+	most, latest := 2, p.cameAt
 	for s, other := range h.guests {
-		switch {
-		case other.release == nil || other.person.address != p.address || other.person.participant != p.participant:
-		case other.person == p && other.seat == g.seat:
+		switch o := other.person; {
+		case other.release == nil || o.address != p.address || o.participant != p.participant:
+		case o == p && other.seat == g.seat:
 			h.unseat(r, s, "")
 			return true
-		case p.seats == 0 && other.person.cameAt.After(latest):
-			victim, latest = s, other.person.cameAt
+		case p.seats > 0:
+		case o.seats > most || o.seats == most && s > extra:
+			extra, most = s, o.seats
+		case returns && o.cameAt.After(latest) && !o.seatedAt.Before(p.leftAt):
+			newcomer, latest = s, o.cameAt
 		}
 	}
+	victim := cmp.Or(extra, newcomer)
 	if victim != 0 {
 		h.unseat(r, victim, addressFull)
 	}
