@@ -38,3 +38,32 @@ func TestFull(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+// TestKeysAreBounded checks that a short line cannot create long keys, that the keys count as the world's memory,
+// and that a removed producer releases its keys.
+func TestKeysAreBounded(t *testing.T) {
+	r := NewStandalone(1, 0)
+	run := func(line string) {
+		t.Helper()
+		if _, err := r.Run(line); err != nil {
+			t.Fatal(err)
+		}
+	}
+	run("topic create orders")
+	run("producer add p topic=orders rate=0")
+	prefix := strings.Repeat("y", 64)
+	for _, keys := range []string{"y" + prefix + "1..y" + prefix + "9", "y" + prefix + "*", "a," + strings.Repeat("y", 1025)} {
+		if _, err := r.Run("producer set p keys=" + keys); err == nil || !strings.Contains(err.Error(), "at most") {
+			t.Errorf("keys=%.80s: got error %v, want the limit", keys, err)
+		}
+	}
+	before := r.World.Weigh(0)
+	run("producer set p keys=" + prefix + "1.." + prefix + "10000")
+	if grown := r.World.Weigh(0) - before; grown < 10_000*64 {
+		t.Errorf("10,000 keys of 64 bytes weigh %d bytes", grown)
+	}
+	old := r.World.Producer("p")
+	if run("producer set p linger.ms=1"); len(old.Generator().Keys) > 0 || len(r.World.Producer("p").Generator().Keys) != 10_000 {
+		t.Error("after a restart, want the keys only in the new producer")
+	}
+}

@@ -90,7 +90,7 @@ func (r *Runner) applyGeneratorSetting(gen *sim.Generator, s Setting) bool {
 	case "keys":
 		stem, every := strings.CutSuffix(s.Value, "*")
 		if gen.Keys, gen.Stem = nil, ""; every && stem != "" {
-			r.checkLength(s)
+			r.checkKeyPrefix(stem)
 			gen.Stem = stem
 		} else {
 			gen.Keys = r.keys(s.Value)

@@ -78,7 +78,17 @@ func (r *Runner) splitPartition(text string) (topic string, p protocol.Partition
 	return tp.Topic, tp.Partition
 }
 
-const maxKeys = 10_000
+// maxKeys limits the number of a producer's keys. maxKeyPrefix limits the prefix of generated keys, in bytes,
+// because each key has its own copy of the prefix.
+const maxKeys, maxKeyPrefix = 10_000, 64
+
+// checkKeyPrefix fails the line if prefix is longer than maxKeyPrefix. It reports whether the prefix fits.
+func (r *Runner) checkKeyPrefix(prefix string) bool {
+	if len(prefix) > maxKeyPrefix {
+		r.fail(sim.Say("The prefix of the keys can have at most 64 bytes."))
+	}
+	return len(prefix) <= maxKeyPrefix
+}
 
 // keys parses the keys= setting: a range (truck-1..truck-6), a list (a,b,c) or null.
 func (r *Runner) keys(text string) (list []string) {
@@ -88,6 +98,9 @@ func (r *Runner) keys(text string) (list []string) {
 	from, to, ok := strings.Cut(text, "..")
 	if !ok {
 		list = strings.SplitN(text, ",", maxKeys+1)
+		for _, key := range list {
+			r.checkLength(Setting{Name: "key", Value: key})
+		}
 	} else {
 		stem := strings.TrimRight(from, "0123456789")
 		last, same := strings.CutPrefix(to, stem)
@@ -95,6 +108,9 @@ func (r *Runner) keys(text string) (list []string) {
 		b, errB := ascii.ParseUint(last, math.MaxInt32)
 		if !same || errA != nil || errB != nil || b < a {
 			r.fail(sim.Say("keys={0} is not a range. Both ends need the same prefix. Example: truck-1..truck-6", clip(text)))
+			return nil
+		}
+		if !r.checkKeyPrefix(stem) {
 			return nil
 		}
 		for ; a <= b && len(list) <= maxKeys; a++ {

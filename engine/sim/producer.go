@@ -145,7 +145,7 @@ func (w *World) SetPaused(p *Producer, paused bool) {
 
 // RemoveProducer deletes a producer from the world. Records that it has already sent still arrive.
 func (w *World) RemoveProducer(p *Producer) {
-	p.paused = true
+	p.paused, p.gen.Keys = true, nil // The link can outlive the producer, and Weigh no longer counts the keys.
 	w.restartPacing(p)
 	w.retire(p)
 	w.producers = lists.RemoveFunc(w.producers, func(o *Producer) bool { return o == p })

@@ -41,6 +41,7 @@ const (
 	Consumer  = 2500 // a simulated consumer, without its partitions
 	Assigned  = 850  // a partition of a simulated consumer, with its metadata and its part of a fetch
 	Producer  = 1200 // a simulated producer, without its batches
+	Key       = 96   // a generated key of a simulated producer, with the longest prefix
 	Batch     = 512  // a batch in a producer, without its records
 	Happening = 300  // an entry in the world's history, with its texts
 	// The data with which a timeline tracks one array that several snapshots share.

@@ -76,9 +76,9 @@ func (p *Proof) Verify(rest func()) bool {
 	}
 	changes := linesAfter(p.run, w.World.Now(), texts(l.Trial))
 	if l.Trial != nil {
-		return w.run(changes) && w.run(texts(l.Trial)) && w.goalsHoldNow(l.Goals)
+		return w.runSubmitted(changes) && w.run(texts(l.Trial)) && w.goalsHoldNow(l.Goals)
 	}
-	if !w.run(texts(l.Goals)) || !w.run(changes) {
+	if !w.run(texts(l.Goals)) || !w.runSubmitted(changes) {
 		return false
 	}
 	for end := w.World.Now() + patience; w.World.Now() < end; {
@@ -137,6 +137,14 @@ func (w *boundedRunner) run(lines []string) bool {
 		}
 	}
 	return true
+}
+
+// runSubmitted runs a participant's lines. Except for "advance", it refuses the verbs that a live room refuses.
+// Verbs such as "compare" and "seek" replay the run, and the limits do not count that work or a second world.
+func (w *boundedRunner) runSubmitted(lines []string) bool {
+	w.Live = true
+	defer func() { w.Live = false }()
+	return w.run(lines)
 }
 
 // advance advances the world by ms. It returns false as soon as the work or memory limit is exceeded.

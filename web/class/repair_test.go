@@ -104,3 +104,19 @@ func TestFalseProofs(t *testing.T) {
 		t.Error("NewProof accepted a run after too many attempts, after a success, or above the size limit")
 	}
 }
+
+// TestProofsCannotReplay checks that a proof fails if it has a line that replays the run or starts a second world.
+// The limits of a proof do not count that work and memory.
+func TestProofsCannotReplay(t *testing.T) {
+	t.Parallel()
+	q, err := read(lesson.Built(), "idle-consumer")
+	if err != nil {
+		t.Fatal(err)
+	}
+	run := runAsLearner(t, q.lesson, texts(q.lesson.Solution))
+	for line, want := range map[string]bool{"": true, "compare begin": false, "compare set acks=1": false, "step back": false, "fork forget": false} {
+		if got := (&Proof{run: run + "\n" + line, question: q}).Verify(func() {}); got != want {
+			t.Errorf("the solution with the line %q: Verify returned %v, want %v", line, got, want)
+		}
+	}
+}
