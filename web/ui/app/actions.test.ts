@@ -45,6 +45,10 @@ test("a new consumer is like those that are there, under a name of its own, and 
     !lines().includes("consumer crash c2") && lines().includes("consumer restart c2"),
     lines().join("; "),
   );
+  frame.troubles = [
+    trouble({ action: { label: "Repair", line: "consumer set c2 process=0\nconsumer restart c2" } }),
+  ];
+  assert.ok(!lines().includes("consumer restart c2"), "got a plain restart, want only the whole remedy");
 });
 
 test("the first consumer of a group speaks the new protocol, unless its group speaks the older one", () => {

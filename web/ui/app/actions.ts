@@ -47,8 +47,12 @@ function consumerAction(frame: Frame, group: Group | undefined): Action | null {
   const stopped = frame.groups
     .flatMap((g) => g.members)
     .find((m) => m.kind === MemberKind.sim && !m.running && m.state >= MemberState.crashed);
-  if (stopped)
-    return { label: words.startAgain(stopped.name), line: lineOf(["consumer", "restart", stopped.name]) };
+  if (stopped) {
+    const line = lineOf(["consumer", "restart", stopped.name]);
+    // If the restart is only one step of a remedy, a restart alone would fail again.
+    const isStep = frame.troubles.some((t) => t.action.line.split("\n").includes(line));
+    return isStep ? null : { label: words.startAgain(stopped.name), line };
+  }
   const running = group?.members.filter((m) => m.running) ?? [];
   const victim = running.find((m) => m.chips.length > 0 || m.state === MemberState.gone);
   return victim

@@ -219,7 +219,9 @@ export class PartitaApp extends LitElement {
     }
     if (!this.large) this.stage.draw(frame, fresh);
     this.start.note(frame, this.stage);
-    if (fresh && now - this.textAt > textEveryMs) {
+    // Render together with the stage's texts, so that the headline and the cards show the numbers of one frame.
+    const stageWrote = !this.large && this.stage.textAt >= now;
+    if (fresh && (stageWrote || now - this.textAt > textEveryMs)) {
       this.textAt = now;
       this.requestUpdate();
       if (this.taught) this.dispatchEvent(new CustomEvent("frame", { detail: frame }));

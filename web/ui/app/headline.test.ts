@@ -75,6 +75,7 @@ test("below what is wrong stands for how long, what would end it, what else is w
     small && textOf(small),
     "Nobody reads. The session ends in 6 s. It has been so for 15 s. c4 is idle. c3 joins.",
   );
+  assert.equal(small?.querySelector("b")?.textContent, "Nobody reads.");
   frame.troubles[0]!.longer = true; // on a real cluster, the problem may predate the first poll
   assert.match(textOf(shown(t, frame)), /for at least 15 s/);
   assert.equal(shown(t, says({ text: "c3 joins." })).querySelector("small"), null);

@@ -44,6 +44,12 @@ export function headlineDetails(frame: Frame): { follows: string; advice: string
 
 const joined = (texts: string[]): string => texts.filter((text) => text).join(" ");
 
+/** Renders the consequences of a problem. The first statement names the harm, so it stands out. */
+function consequences(text: string): TemplateResult {
+  const end = text.search(/[.:] /) + 1 || text.length;
+  return html`<span class=${text.length < ownLineUpTo ? "line" : ""}><b>${text.slice(0, end)}</b>${text.slice(end)}</span>`;
+}
+
 /** Renders the headline: one sentence about the current problem, or else about the latest event. */
 export function headline(
   frame: Frame | null,
@@ -63,7 +69,7 @@ export function headline(
   const long = letters > (below ? longWrongFrom : longFrom);
   const longest = letters > (below ? longestWrongFrom : longestFrom);
   return html`<section class="headline ${news?.tone === Tone.bad ? "grave" : ""} ${below ? "wrong" : ""}">
-    <div><p class=${longest ? "longest" : long ? "long" : ""}>${text}</p>${below ? html`<small>${begins || html`<span class=${follows.length < ownLineUpTo ? "line" : ""}>${follows}</span> ${advice} <i>${more}</i>`}</small>` : nothing}</div>
+    <div><p class=${longest ? "longest" : long ? "long" : ""}>${text}</p>${below ? html`<small>${begins || html`${consequences(follows)} ${advice} <i>${more}</i>`}</small>` : nothing}</div>
     ${goBack ? html`<button type="button" class="plain why" @click=${goBack}>${words.goBack}</button>` : nothing}
     ${news?.why ? html`<button type="button" class="plain why" @click=${() => ask(news.why)}>${words.why}</button>` : nothing}</section>`;
 }

@@ -56,7 +56,7 @@ export const words = {
   readsHere: say("and reads here"),
   committed: say("committed"),
   txnOpen: say("open"),
-  txnWaits: say("an open transaction: read_committed waits here"),
+  txnWaits: (offset: number) => say("an open transaction: read_committed waits at offset {0}", offset),
   txnAborted: say("aborted"),
   lostHere: say("others were lost here"),
   lostCount: (n: number) => say("{0} lost|bare number", n),

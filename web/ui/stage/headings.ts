@@ -49,7 +49,7 @@ const writersFrom = { lines: 470, pale: 700 };
 /** While a drawer is open, a heading shows the legend only from this width on, in design pixels. */
 const keysFrom = 330;
 
-/** Renders a topic's partition count and the names of its producers. */
+/** Renders a topic's partition count and the names of its producers. A narrow heading names only a faulty producer. */
 function writers(
   frame: Frame,
   { name, partitions }: Topic,
@@ -57,7 +57,8 @@ function writers(
   pick: Pick,
 ): TemplateResult | typeof nothing {
   const list = frame.producers.filter((p) => p.topic === name);
-  return html`<i class="writers" ?hidden=${hidden}>, ${words.partitionCount(partitions)}${list.length === 0 ? nothing : html`, ${words.writtenBy} ${list.slice(0, 3).map((p, i) => html`${i > 0 ? ", " : ""}<button type="button" class="plain producer" @click=${() => pick({ kind: "producer", name: p.name })}>${p.name}</button>${p.problem ? html` <span class="bad">(${p.problem})</span>` : nothing}`)}${list.length > 3 ? ` +${list.length - 3}` : ""}`}</i>`;
+  const faulty = list.find((p) => p.problem);
+  return html`<i class="writers" ?hidden=${hidden}>, ${words.partitionCount(partitions)}${list.length === 0 ? nothing : html`, ${words.writtenBy} ${list.slice(0, 3).map((p, i) => html`${i > 0 ? ", " : ""}<button type="button" class="plain producer" @click=${() => pick({ kind: "producer", name: p.name })}>${p.name}</button>${p.problem ? html` <span class="bad">(${p.problem})</span>` : nothing}`)}${list.length > 3 ? ` +${list.length - 3}` : ""}`}</i>${faulty ? html`<i class="faulty">, ${faulty.name} (${faulty.problem})</i>` : nothing}`;
 }
 
 /** Renders the legend: a cell shows its key, a pale cell is committed, and a bar is a follower's copy. */
@@ -95,7 +96,7 @@ export function numbers(frame: Frame, l: Layout, shown: number[], pick: Pick): T
     const box = l.rows[row]!;
     if (!log) return nothing;
     return html`<div class="partition" data-name="${frame.topics[log.topic]?.name}-${log.partition}" .style=${`left:${l.inset}px;top:${box.cells}px;width:${l.left - l.inset - 12 * l.unit}px`}>
-      <button type="button" class="plain number" .style=${`height:${l.cellH}px;--air:${Math.min(8, (box.bottom - box.top - l.cellH) / 2)}px`} aria-label=${words.partition(log.partition)}
+      <button type="button" class="plain number ${log.problem ? "bad" : ""}" .style=${`height:${l.cellH}px;--air:${Math.min(8, (box.bottom - box.top - l.cellH) / 2)}px`} aria-label=${words.partition(log.partition)}
         @click=${() => pick({ kind: "log", topic: frame.topics[log.topic]?.name ?? "", partition: log.partition })}>${log.partition}</button>
       ${l.railH > 0 ? brokers(log, ill, l, pick) : nothing}</div>`;
   })}</div>`;

@@ -27,6 +27,14 @@ export function drawSpans(b: Brush): void {
   drawCompacted(b);
   drawTail(b);
   drawUnread(b);
+  drawProblem(b);
+}
+
+/** Writes a partition's problem above its row, unless the names of its brokers already show a fault. */
+function drawProblem(b: Brush): void {
+  const { problem, leader, replicas } = b.log;
+  if (problem && leader >= 0 && replicas.every((r) => r.inSync))
+    drawWarning(b, problem, b.layout.left, "left");
 }
 
 /** Returns how to draw a range, or null. The return type makes the compiler report a missing RangeKind. */
@@ -37,7 +45,7 @@ function spanOf(b: Brush, range: Range): Span | null {
   const records = end - first;
   switch (kind) {
     case RangeKind.open:
-      return { ...span, text: words.txnOpen, more: words.txnWaits, colour: p.ink, dash: true };
+      return { ...span, text: words.txnOpen, more: words.txnWaits(b.log.lso), colour: p.ink, dash: true };
     case RangeKind.committed:
       return { ...span, text: words.committed, colour: p.ok };
     case RangeKind.aborted:
@@ -180,7 +188,7 @@ function drawTail(b: Brush): void {
   const torn = lostBeyondEnd(log);
   if (torn === 0) return;
   const lost = log.ranges.reduce((n, r) => n + (r.kind === RangeKind.lost ? r.end - r.first : 0), 0);
-  drawLossLabel(b, words.lostCount(lost), at(b, log.leo) + 4 * b.layout.unit, "left");
+  drawWarning(b, words.lostCount(lost), at(b, log.leo) + 4 * b.layout.unit, "left");
   drawGone(b, log.leo, log.leo + torn);
 }
 
@@ -195,12 +203,12 @@ function drawUnread(b: Brush): void {
     drawOffscreenArrow(b, text, b.palette.bad);
     return;
   }
-  drawLossLabel(b, text, at(b, log.logStart) - 4 * b.layout.unit, "right");
+  drawWarning(b, text, at(b, log.logStart) - 4 * b.layout.unit, "right");
   drawGone(b, range.first, range.end);
 }
 
-/** Draws a label above the row for lost records. Their offsets are beyond the log end or below the log start. */
-function drawLossLabel(b: Brush, text: string, x: number, align: "left" | "right"): void {
+/** Draws a red label above the row, such as the count of records that were lost after the log end. */
+function drawWarning(b: Brush, text: string, x: number, align: "left" | "right"): void {
   const { ctx, layout: l, palette: p, row } = b;
   if (!l.rulers) return;
   const style = { align, size: 15 * l.unit, family: p.sans, weight: 600, colour: p.bad } as const;

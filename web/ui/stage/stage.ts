@@ -57,6 +57,8 @@ export class PartitaStage extends LitElement {
   timings: number[] = [];
   /** The preferred height for the current content, in CSS pixels. */
   liked = 0;
+  /** When the stage last wrote its texts, as a value of performance.now(). */
+  textAt = 0;
   // The partition that is drawn in full above the partition list, such as orders-0. If empty, the partition with
   // the largest lag is drawn.
   @state() private chosen = "";
@@ -65,7 +67,6 @@ export class PartitaStage extends LitElement {
   private layoutNow: Layout | null = null;
   private shown: number[] = [];
   private stale = true; // whether the layout must be recomputed
-  private textAt = 0;
   private structure = "";
   private cursor: Thing | null = null;
   private curves = new LagCurves();

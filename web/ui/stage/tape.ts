@@ -22,6 +22,7 @@ const lagMost = 1.4;
 export class Tape {
   end = NaN;
   private cells: Uint32Array = new Uint32Array();
+  private problem = "";
   private numbers: number[] = [];
 
   /** Advances the scrolling by one animation frame, and reports whether the row moved. */
@@ -51,6 +52,8 @@ export class Tape {
       n++;
     };
     for (const value of [log.logStart, log.hw, log.lso, log.leo, log.first, log.leader]) put(value);
+    changed ||= log.problem !== this.problem;
+    this.problem = log.problem;
     for (const r of log.replicas) {
       put(r.broker);
       put(r.leo);
