@@ -8,6 +8,9 @@ import { howItWent } from "./night-words.ts";
 import { nextStep, otherSteps } from "./steps.ts";
 import { buttonOf, quickest, tally, voteSummary } from "./wall.ts";
 
+/** Ends a text with a period, unless the text is empty or already has one. */
+const asSentence = (text: string): string => text.replace(/[^.]$/, "$&.");
+
 /** Renders a lesson on the presenter's phone: the current question, the votes, and the button for the next step. */
 export function remote(asked: Asked, say: (order: string) => Promise<void>): TemplateResult {
   const { text, phase, votes = [], right = 0, list = [], question } = asked;
@@ -15,7 +18,7 @@ export function remote(asked: Asked, say: (order: string) => Promise<void>): Tem
   const secret = voting && !asked.shown;
   return html`${remoteHead(asked.door, say)}
     <h1>${unsafeHTML(phase === "situation" || asked.night ? text.title : text.asked)}</h1>
-    <p class="count">${asked.night ? howItWent(asked.night) : phase === "seen" || phase === "repair" ? voteSummary(asked) : html`<b>${tally(asked)}.</b> ${secret ? words.onlyYou : nothing}`}</p>
+    <p class="count">${asked.night ? howItWent(asked.night) : phase === "seen" || phase === "repair" ? voteSummary(asked) : html`<b>${asSentence(tally(asked))}</b> ${secret ? words.onlyYou : nothing}`}</p>
     <ol class="tally">${text.answers.map(
       (answer, i) =>
         html`<li class=${right === i + 1 ? "yes" : ""}><span>${unsafeHTML(answer)}</span><b>${votes[i] ?? 0}</b></li>`,
