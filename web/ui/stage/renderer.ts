@@ -30,7 +30,6 @@ export class Renderer {
   // How far the animation of records in transit is ahead of the frame, in ms of the room's time.
   ahead = 0;
   // The age of the next frame to be drawn, in ms: how long the page has already shown that frame by other means.
-  age = 0;
 
   private palette: Palette;
   private sprites!: Sprites;
@@ -131,8 +130,7 @@ export class Renderer {
     const ms = Math.min(100, now - this.drawnAt);
     this.drawnAt = now;
     if (fresh || frame.paused) {
-      this.freshAt = now - this.age;
-      this.age = 0;
+      this.freshAt = now;
     }
     this.ahead = Math.min(aheadMost, now - this.freshAt) * (frame.speed / 1000);
     const flights = this.flightsOf(frame);

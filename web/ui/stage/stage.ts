@@ -107,16 +107,12 @@ export class PartitaStage extends LitElement {
     this.stale = true;
   }
 
-  /**
-   * Draws a frame of data. It is called in every browser animation frame, and `fresh` is true if the data is new.
-   * `age` is how long the page has already shown this data by other means, in ms.
-   */
-  draw(frame: Frame, fresh: boolean, age = 0): void {
+  /** Draws a frame of data. It is called in every browser animation frame, and `fresh` is true if the data is new. */
+  draw(frame: Frame, fresh: boolean): void {
     const now = performance.now();
     this.frame = frame;
     if (fresh || this.stale) safely(() => this.applyFrame(frame, now));
     if (this.renderer) {
-      if (age > 0) this.renderer.age = age;
       this.renderer.explains = this.explains;
       this.renderer.highlight(this.highlightedRecord(frame));
       this.renderer.paint(frame, fresh, now);
