@@ -34,7 +34,7 @@ func (q *query) explainFlight(kind, who string, p place, sent, due protocol.Time
 			}
 		}
 	default:
-		q.bad = sim.Say("{0} is not how records travel: there are produce, fetch and replica", sim.Quote(kind))
+		q.bad = sim.Say("{0} is not a way in which records travel. Use: produce, fetch or replica", sim.Quote(kind))
 		return
 	}
 	if !underway {
@@ -155,7 +155,7 @@ func (q *query) explainExchange(group, client, what string, sent protocol.Time, 
 	g, ok := q.e.Group(group)
 	name, settings := classicRequest(what)
 	if (!ok || name == "") && q.bad == "" {
-		q.bad = sim.Say("there is no {0} in a group called {1} now", sim.Quote(what), sim.Quote(group))
+		q.bad = sim.Say("No {0} exists in a group called {1} now.", sim.Quote(what), sim.Quote(group))
 	}
 	if q.bad != "" {
 		return

@@ -83,7 +83,7 @@ func (q *query) explainMember(group, name string) {
 	}
 	c := q.w.Consumer(name)
 	if m == nil && (c == nil || c.Group != group) {
-		q.bad = sim.Say("there is no member {0} in {1} now", name, group)
+		q.bad = sim.Say("No member is called {0} in {1} now.", name, group)
 		return
 	}
 	q.put('t', "member {0}", name)
