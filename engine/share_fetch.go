@@ -258,7 +258,7 @@ func (e *Engine) forgetShareSessions(id protocol.GroupID) {
 	e.shares.sessions = lists.RemoveFunc(e.shares.sessions, func(s *shareSession) bool { return s.group == id })
 }
 
-// withoutForgotten returns the given partitions, except those that the request removes from the share session.
+// withoutForgotten returns the given partitions, except the partitions that the request removes from the share session.
 func withoutForgotten(parts []place, forget []protocol.OwnedTopic) []place {
 	if len(forget) == 0 {
 		return parts

@@ -150,7 +150,7 @@ func readPieces(body []byte) ([]piece, error) {
 	return pieces, nil
 }
 
-// joinPieces sorts data segments by address and joins those that are close together. It fills the gaps with zeros,
+// joinPieces sorts data segments by address and joins neighbouring segments. It fills the gaps with zeros,
 // which is safe because linear memory starts as zeros.
 func joinPieces(pieces []piece) []piece {
 	slices.SortFunc(pieces, func(a, b piece) int { return a.at - b.at })

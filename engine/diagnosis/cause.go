@@ -83,7 +83,7 @@ func (k Kind) Harms() bool { return k != Unreachable && k < Unknown }
 type Cause struct {
 	Kind    Kind
 	Tone    sim.Tone // the severity; ToneBad if records cannot be written or read
-	Text    string   // the headline: what is wrong
+	Text    string   // the headline, which names the problem
 	Follows string   // the most severe consequences; may be empty
 	Advice  string   // how to fix the problem; describes Remedies[0] if there are remedies
 	// A short status to show beside the faulty Members and Producers, such as "over its quota". It may be empty.

@@ -12,7 +12,7 @@ import (
 // unless its comment says otherwise.
 type Cluster struct {
 	Now     protocol.Time // in ms, on the same clock as all other times in this struct
-	Brokers []Broker      // all brokers that host a replica, including those that are down
+	Brokers []Broker      // all brokers that host a replica, including stopped brokers
 	Topics  []Topic
 	// Partitions must contain every partition that lacks a leader or an in-sync replica, is being reassigned, or
 	// has a replica on an unhealthy broker. Other partitions may be left out if Links is empty.

@@ -53,7 +53,7 @@ func (r *Room) showAnnouncement(f *scene.Frame) {
 }
 
 // announceIntruder announces which Kafka client has removed or replaced a tab's group member. Kafka allows this
-// for every client with Read permission on the group, and does not tell the member who did it.
+// for every client with Read permission on the group, and does not name that client to the member.
 func (r *Room) announceIntruder(ev *protocol.Event) {
 	if ev.Session < WireBase || ev.Kind == protocol.KindMemberRemoved && protocol.Removal(ev.Aux) != protocol.RemovedFenced {
 		return

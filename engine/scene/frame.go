@@ -100,7 +100,7 @@ type Trouble struct {
 	// Longer is true if the problem already existed when Partita began to watch a real cluster. The field Since is
 	// then the time at which watching began.
 	Longer  bool
-	Text    string // says what is wrong
+	Text    string // names the problem
 	Follows string // says what the consequences of the problem are; may be empty
 	Advice  string // says how the problem can end; may be empty
 	Action  Action // the button that applies the advice; empty if no script can apply it
@@ -200,7 +200,7 @@ type Log struct {
 	Cells       []uint32
 	Replicas    []Replica // all replicas, with the preferred leader first
 	Ranges      []Range   // marked offset ranges, such as transactions or lost records
-	Problem     string    // a few words about what is wrong here, such as "no leader"; may be empty
+	Problem     string    // a few words that name the problem here, such as "no leader"; may be empty
 }
 
 // Replica is the state of one replica of a partition on its broker.

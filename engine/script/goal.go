@@ -11,7 +11,7 @@ import (
 
 // goalVerbs are the script commands for goals and promises. A goal is a sentence for the user plus a condition in
 // the syntax of the "expect" command. The goal is reached when the condition changes from false to true (see
-// sim.Goal). Until then it reports what is missing. A promise is a goal whose condition must stay true.
+// sim.Goal). Until then it reports the unmet condition. A promise is a goal whose condition must stay true.
 var goalVerbs = []verb{
 	{words: "goal", form: anyWords, settings: "*", run: setGoal, example: `goal "Three consumers share the partitions" group billing members=3 state=Stable`},
 	{words: "promise", form: anyWords, settings: "*", run: setGoal, example: `promise "No record is lost" ledger lost=0`},
@@ -95,7 +95,7 @@ func (r *Runner) whyUnmet(condition string) string {
 	return ErrorPhrase(r.err)
 }
 
-// showGoals prints each goal, whether it is reached, and what is still missing.
+// showGoals prints each goal, whether it is reached, and its unmet condition.
 func showGoals(r *Runner, _ *args) {
 	r.row("", "goal", "reached", "missing")
 	goals := r.World.Goals()

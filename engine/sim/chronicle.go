@@ -324,7 +324,7 @@ func (w *World) MaskReply(reply *protocol.Reply) {
 	}
 }
 
-// announceAuthor tells users (through OnNote) which script line is running and who wrote it. It does so once,
+// announceAuthor tells users (through OnNote) the running script line and its author. It does so once,
 // before any other sentence about the line.
 func (w *World) announceAuthor() {
 	if text := w.chronicle.signature; text != "" && w.OnNote != nil {

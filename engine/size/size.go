@@ -4,7 +4,7 @@
 // An object is counted in one of three ways:
 //
 //   - With a constant of this package, if the object has parts in several slices and maps. The constant includes
-//     those entries, but not names and other bytes, whose lengths the caller adds.
+//     the entries, but not names and other bytes, whose lengths the caller adds.
 //   - With List or Of, if the object is a plain slice element. The compiler knows its size.
 //   - With the generated protocol.SizeOfCommand and protocol.SizeOfBody, for messages.
 //

@@ -38,7 +38,7 @@ func flood(q *Queue, n, bytes int, cost time.Duration, guest func(i, k int) Gues
 }
 
 // TestModestGuestWaitsOneTurn checks that a guest with cheap requests waits only briefly behind 200 expensive
-// requests, no matter who sent them. In a first-come, first-served queue, the guest would wait for all 200.
+// requests, whatever their sender. In a first-come, first-served queue, the guest would wait for all 200.
 func TestModestGuestWaitsOneTurn(t *testing.T) {
 	const cost = 10 * time.Millisecond
 	for name, attacker := range map[string]func(i, k int) Guest{

@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// This file tracks who is in a room. A person is a participant's browser, or a single tab (see room.Identify).
+// This file tracks the people in a room. A person is a participant's browser, or a single tab (see room.Identify).
 //
 // A browser id costs nothing, so a script can invent any number of people. Time in a seat cannot be invented,
 // because an address has a limited number of seats. So a person's privileges grow with that time.
@@ -81,8 +81,8 @@ func (all people) connect(id, address string, participant bool, now time.Time) *
 }
 
 // present returns the ids of the people whose votes count. Recently disconnected people are included, up to
-// seatsMost people per address. Those with the most time in a seat come first. The result waiting is true if
-// anyone has recently disconnected.
+// seatsMost people per address. People with the most time in a seat come first. The result waiting is true if
+// any person has recently disconnected.
 func (all people) present(now time.Time, seatsMost int) (ids []string, waiting bool) {
 	var away []*person
 	seats := map[string]int{}

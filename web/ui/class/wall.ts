@@ -50,7 +50,7 @@ function headline(asked: Asked): [unknown, unknown] {
   }
 }
 
-/** Renders the participants who have solved the repair task, fastest first. */
+/** Renders the ranking of participants in the repair task, fastest first. */
 export const quickest = ({ repaired = [] }: Asked): TemplateResult =>
   repaired.length === 0
     ? html`<p class="soon">${words.nobodyYet}</p>`

@@ -269,7 +269,7 @@ export interface Log {
   replicas: Replica[];
   /** marked offset ranges, such as transactions or lost records */
   ranges: Range[];
-  /** a few words about what is wrong here, such as "no leader"; may be empty */
+  /** a few words that name the problem here, such as "no leader"; may be empty */
   problem: string;
 }
 
@@ -531,7 +531,7 @@ export interface Trouble {
   since: number;
   /** Longer is true if the problem already existed when Partita began to watch a real cluster. The field Since is then the time at which watching began. */
   longer: boolean;
-  /** says what is wrong */
+  /** names the problem */
   text: string;
   /** says what the consequences of the problem are; may be empty */
   follows: string;
