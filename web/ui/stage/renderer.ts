@@ -29,7 +29,6 @@ export class Renderer {
   explains = false; // whether to label the group lines for first-time visitors
   // How far the animation of records in transit is ahead of the frame, in ms of the room's time.
   ahead = 0;
-  // The age of the next frame to be drawn, in ms: how long the page has already shown that frame by other means.
 
   private palette: Palette;
   private sprites!: Sprites;
