@@ -49,7 +49,7 @@ func (w *World) unsharedBytes() int64 {
 	bytes := size.Producer*int64(len(w.producers)) + size.Of[link]()*int64(len(w.links)) + size.List(w.agenda.heap) +
 		size.List(w.members) + size.List(w.exchanges) + size.List(w.custody.breaches) + size.List(w.outside.loans) + size.List(w.outside.clients)
 	for _, p := range w.producers {
-		bytes += size.Key * int64(len(p.gen.Keys)) // Snapshots share the keys, but each snapshot can keep another list alive.
+		bytes += size.SimilarTexts(p.gen.Keys) // Snapshots share the keys, but each snapshot can keep another list alive.
 	}
 	for _, l := range w.links {
 		if l != nil && l.machine != nil {

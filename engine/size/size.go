@@ -41,7 +41,6 @@ const (
 	Consumer  = 2500 // a simulated consumer, without its partitions
 	Assigned  = 850  // a partition of a simulated consumer, with its metadata and its part of a fetch
 	Producer  = 1200 // a simulated producer, without its batches
-	Key       = 96   // a generated key of a simulated producer, with the longest prefix
 	Batch     = 512  // a batch in a producer, without its records
 	Happening = 300  // an entry in the world's history, with its texts
 	// The data with which a timeline tracks one array that several snapshots share.
@@ -64,6 +63,14 @@ func Of[T any]() int64 {
 // List returns the size of a slice's elements in bytes, without the memory that they refer to. It uses the length,
 // not the capacity, so that a copy has the same size as the original.
 func List[T any](list []T) int64 { return int64(len(list)) * Of[T]() }
+
+// SimilarTexts estimates Texts in constant time. It assumes that all strings are about as long as the last string.
+func SimilarTexts(list []string) int64 {
+	if len(list) == 0 {
+		return 0
+	}
+	return int64(len(list)) * Texts(list[len(list)-1:])
+}
 
 // Texts returns the size of a slice of strings in bytes, including their contents.
 func Texts(list []string) int64 {
