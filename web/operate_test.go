@@ -69,6 +69,8 @@ func TestConnections(t *testing.T) {
 	if _, _, err := second.ReadMessage(); !websocket.IsCloseError(err, websocket.CloseTryAgainLater) || !strings.Contains(err.Error(), "your address has too many") {
 		t.Errorf("second WebSocket from the same address: got error %v, want close code TryAgainLater", err)
 	}
+	// A refused WebSocket counts as an HTTP connection until the server has read its close frame.
+	waitUntil(t, "the refused WebSocket is closed", func() bool { return s.rooms.Figures().PageConnections == 0 })
 
 	// Ten idle connections: three fill the limit, and seven are refused.
 	silent := make([]net.Conn, 10)

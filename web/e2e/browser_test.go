@@ -3,6 +3,7 @@ package e2e
 import (
 	"context"
 	"fmt"
+	"net/http"
 	"os"
 	"os/exec"
 	"sync"
@@ -85,6 +86,9 @@ var shared struct {
 }
 
 func TestMain(m *testing.M) {
+	// Tests restart servers on the same port. A kept connection would lead to the stopped server, and net/http does
+	// not repeat a POST that fails on such a connection.
+	http.DefaultTransport.(*http.Transport).DisableKeepAlives = true
 	code := m.Run()
 	if shared.stop != nil {
 		shared.stop()
