@@ -15,7 +15,7 @@ type Config struct {
 	Defaults []protocol.ConfigEntry
 
 	// Brokers is the number of brokers, 1 to 9; 0 means 1. Broker ids count up from FirstBroker. Racks holds the
-	// broker.rack of each broker and can have fewer entries than there are brokers.
+	// broker.rack of each broker and can have fewer entries than the cluster has brokers.
 	Brokers int
 	Racks   []string
 

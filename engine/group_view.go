@@ -148,8 +148,8 @@ func (e *Engine) MemberIDsOf(group, member, instance string) (named, static stri
 	return named, static
 }
 
-// Committed returns the last replicated offset that a group has committed for a partition, or false if there is
-// none.
+// Committed returns the last replicated offset that a group has committed for a partition, or false if the
+// group has no commit.
 func (e *Engine) Committed(id protocol.GroupID, topic string, p protocol.Partition) (protocol.FetchedOffset, bool) {
 	g := e.groupAt(id)
 	if g != nil && g.kind == protocol.GroupShare {

@@ -12,7 +12,7 @@ type cluster struct {
 	brokers []broker      // indexed by broker id minus FirstBroker
 	latency protocol.Time // one-way network latency between brokers
 
-	controller      int32 // broker id of the controller; -1 if there is no controller
+	controller      int32 // broker id of the controller; -1 if the cluster has no controller
 	controllerEpoch int32
 	electing        bool // a timer is set for the next controller election
 	elections       uint64

@@ -34,7 +34,7 @@ type replica struct {
 	hw     protocol.Offset // high watermark at this replica
 	start  protocol.Offset // log start offset
 	epochs commitlog.EpochCache
-	tail   *commitlog.Log // records that are not in the partition's log; nil if there are none
+	tail   *commitlog.Log // records that are not in the partition's log; can be nil
 	cuts   uint32         // number of truncations of this replica's log
 
 	// producers is the replica's own producer state. It is set only while a replaced leader still acts as leader.

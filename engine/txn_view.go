@@ -14,7 +14,7 @@ type TransactionView struct {
 	ProducerID      int64
 	Epoch           int16
 	TimeoutMs       int32
-	Start           protocol.Time             // start time of the transaction, or -1 if there is none
+	Start           protocol.Time             // start time of the transaction, or -1 without an open transaction
 	Partitions      []protocol.TopicPartition // the transaction's partitions; shares the engine's memory
 	Unmarked        []protocol.TopicPartition // partitions that still need a marker; shares the engine's memory
 	Coordinator     protocol.Partition        // the partition of TransactionsTopic whose leader is the coordinator

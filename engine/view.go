@@ -25,7 +25,7 @@ type PartitionView struct {
 	LastStable    protocol.Offset
 	LogEnd        protocol.Offset
 	Cleaned       protocol.Offset // the offset up to which the log is compacted
-	Leader        int32           // the leader's broker id, or -1 if there is no leader
+	Leader        int32           // the leader's broker id, or -1 without a leader
 	LeaderEpoch   int32
 	Replicas      int32 // number of assigned replicas
 	InSync        int32 // number of replicas in the ISR

@@ -48,8 +48,8 @@ func (e *Engine) lacksMemory(bytes int64, fresh bool) bool {
 	return m.most > 0 && (fresh && (m.full || bytes > m.most) || bytes > m.most+m.most/8)
 }
 
-// lacksMemoryToWait reports whether the cluster lacks the memory to keep cmd as a pending request. If there is
-// enough memory, it adds the size of cmd to the usage.
+// lacksMemoryToWait reports whether the cluster lacks the memory to keep cmd as a pending request. If the memory
+// suffices, it adds the size of cmd to the usage.
 func (e *Engine) lacksMemoryToWait(cmd protocol.Command) (lacks bool) {
 	if e.memory.most == 0 {
 		return false

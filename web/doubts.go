@@ -20,7 +20,7 @@ const wideBits = 8
 // startupWarnings returns warnings about proxy settings that look wrong.
 func (r *Reach) startupWarnings() (list []string) {
 	if r.Public != nil && len(r.Proxies) == 0 {
-		list = append(list, "there is a --public-url and no --trusted-proxies: all who come through the proxy have its address, and one of them can use up what all may take. Name the proxy's, as in --trusted-proxies 127.0.0.1 for one on this machine")
+		list = append(list, "--public-url is set without --trusted-proxies: all visitors have the proxy's address, so one visitor can use up the limits of all. Name the proxy's address, as in --trusted-proxies 127.0.0.1 for one on this machine")
 	}
 	for _, p := range r.Proxies {
 		if p.Bits() < wideBits {

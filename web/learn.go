@@ -153,7 +153,7 @@ func (s *Server) lesson(w http.ResponseWriter, r *http.Request) {
 	case err != nil:
 		s.renderLessonError(w, r, err)
 	case v == nil:
-		s.render(w, r, http.StatusNotFound, page.ErrorPage(page.Error(l, l.Text("There is no such lesson"),
+		s.render(w, r, http.StatusNotFound, page.ErrorPage(page.Error(l, l.Text("This lesson does not exist"),
 			l.Text("The address may have been cut off or mistyped."), page.Way{URL: page.LearnPath, Text: l.Text("To all lessons")})))
 	default:
 		s.render(w, r, http.StatusOK, v)

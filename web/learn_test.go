@@ -29,7 +29,7 @@ func TestBadLessonSpoilsNothing(t *testing.T) {
 		"/learn/good":  {200, "Who decides which partition"},
 		"/learn/half":  {500, "that ends this block is missing"},
 		"/learn/stuck": {500, "No topic is called rides"},
-		"/learn/none":  {404, "There is no such lesson"},
+		"/learn/none":  {404, "This lesson does not exist"},
 	} {
 		response, body := request(t, s.Handler(), "GET", path)
 		if response.StatusCode != want.status || !strings.Contains(body, want.text) || strings.Contains(body, "README") {

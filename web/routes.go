@@ -154,7 +154,7 @@ func (s *Server) errorCodePage(w http.ResponseWriter, r *http.Request) {
 	v := page.CodeOf(l, name)
 	switch {
 	case v == nil:
-		s.render(w, r, http.StatusNotFound, page.ErrorPage(page.Error(l, l.Text("There is no page about this error"),
+		s.render(w, r, http.StatusNotFound, page.ErrorPage(page.Error(l, l.Text("This error has no page"),
 			l.Text("It may be misspelt, or nobody has written about it yet."), page.Way{URL: page.ErrorsPath, Text: l.Text("All errors")})))
 	case v.Code.Name != name:
 		http.Redirect(w, r, s.reach.base+v.Code.URL(), http.StatusSeeOther)
@@ -232,7 +232,7 @@ func (s *Server) serveRoomPage(w http.ResponseWriter, r *http.Request, under str
 	case errors.Is(err, watch.ErrPresenters):
 		s.render(w, r, http.StatusForbidden, page.ErrorPage(page.Error(l, l.Text("This room shows a real cluster"), l.Text("Only presenters may look at it."), page.Way{URL: presentPath, Text: l.Text("Be a presenter")}, main)))
 	case errors.Is(err, watch.ErrNoSeats):
-		s.render(w, r, http.StatusForbidden, page.ErrorPage(page.Error(l, l.Text("There are no seats here"), l.Text("The groups of this room are real. Whoever runs the server can name one for seats, with --seats."), main)))
+		s.render(w, r, http.StatusForbidden, page.ErrorPage(page.Error(l, l.Text("This room has no seats"), l.Text("The groups of this room are real. The server's operator can name a group for seats, with --seats."), main)))
 	case errors.Is(err, door.ErrTooMany):
 		s.render(w, r, http.StatusServiceUnavailable, page.ErrorPage(page.Error(l, l.Text("This server has no room left"), explainRoomError(l, err), main)))
 	default:
@@ -272,7 +272,7 @@ func (s *Server) serveNotFound(w http.ResponseWriter, r *http.Request, mux *http
 			l.Text("This address can only be read. Scripts change a room with POST /api/rooms/{code}/script."))))
 		return
 	}
-	s.render(w, r, http.StatusNotFound, page.ErrorPage(page.Error(l, l.Text("There is no such page"),
+	s.render(w, r, http.StatusNotFound, page.ErrorPage(page.Error(l, l.Text("This page does not exist"),
 		l.Text("The address may have been cut off or mistyped."), page.Way{URL: mainRoom, Text: l.Text("To the live room")})))
 }
 

@@ -179,7 +179,7 @@ func checkImports(p pkg) []string {
 	name := p.relativePath()
 	support := slices.Contains(testSupport, name)
 	if _, known := allowedImports[name]; !known && !support {
-		wrong = append(wrong, name+": a package without a place; cmd/check/tidy_imports_test.go says which there are")
+		wrong = append(wrong, name+": unknown package: add it to the list in cmd/check/tidy_imports_test.go")
 	}
 	allowed := transitiveDeps(allowedImports, name, map[string]bool{})
 	for _, path := range p.Imports {

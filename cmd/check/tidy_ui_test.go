@@ -51,7 +51,7 @@ func checkUILayers(scripts map[string]string) (wrong []string) {
 	for _, name := range slices.Sorted(maps.Keys(scripts)) {
 		room := layerOf(name)
 		if _, known := uiLayers[room]; !known {
-			wrong = append(wrong, name+": a folder without a place; cmd/check/tidy_ui_test.go says which there are")
+			wrong = append(wrong, name+": unknown folder: add it to the list in cmd/check/tidy_ui_test.go")
 			continue
 		}
 		allowed := transitiveDeps(uiLayers, room, map[string]bool{room: true, forTests: strings.HasSuffix(name, ".test.ts") || room == forTests})

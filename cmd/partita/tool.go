@@ -84,7 +84,7 @@ func (t *toolCommand) line(option string, values ...string) []string {
 	return line
 }
 
-// run runs tool command lines against the cluster. If there are several, it first runs all of them in
+// run runs tool command lines against the cluster. If it gets several lines, it first runs all of them in
 // validate-only mode, so that a rejected line does not leave the change half done.
 func (t *toolCommand) run(lines ...[]string) error {
 	all := func(c *tools.Console) (err error) {

@@ -79,7 +79,7 @@ type Header struct {
 	CRC             uint32
 	Attributes      Attributes
 	LastOffsetDelta int32 // unchanged by compaction, even if the last record is removed
-	BaseTimestamp   int64 // base of the records' timestamp deltas; -1 if there are none
+	BaseTimestamp   int64 // base of the records' timestamp deltas; -1 in a batch without timestamps
 	MaxTimestamp    int64 // largest timestamp; with LogAppendTime, all records have it
 	ProducerID      int64 // -1 if the producer has no id
 	ProducerEpoch   int16 // -1 if the producer has no id

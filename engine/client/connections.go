@@ -73,7 +73,7 @@ func (all *connections) backoff(ms, most int64, failures *int) protocol.Time {
 
 // leader is the client's cached information about a partition's leader.
 type leader struct {
-	broker int32 // -1 if there is no leader or it is unknown
+	broker int32 // -1 if the leader is missing or unknown
 	epoch  int32 // leader epoch; -1 if unknown
 }
 

@@ -72,7 +72,7 @@ func NewConsumer(cfg ConsumerConfig) *Consumer {
 	return c
 }
 
-// SetClock sets the wall clock skew of the consumer, and of its application's producer if there is one.
+// SetClock sets the wall clock skew of the consumer, and of its application's producer, if any.
 func (c *Consumer) SetClock(ahead protocol.Time) {
 	c.clock.SetClock(ahead)
 	if c.out != nil {

@@ -150,7 +150,7 @@ func (c *Consumer) poll() {
 	}
 }
 
-// collectRecords moves up to max.poll.records fetched records to the application, and reports whether there were
+// collectRecords moves up to max.poll.records fetched records to the application, and reports whether it moved
 // any.
 func (c *Consumer) collectRecords() bool {
 	c.hand, c.records = c.hand[:0], 0

@@ -66,7 +66,7 @@ func (c *Consumer) autoCommit() {
 	}
 }
 
-// commitPositions starts a commit and returns it, or nil if there is nothing to commit.
+// commitPositions starts a commit and returns it, or nil if no position needs a commit.
 func (c *Consumer) commitPositions(why commitReason) *commit {
 	m := &commit{why: why, deadline: c.now.Plus(apiTimeout), offsets: c.offsetsToCommit(why)}
 	switch {

@@ -76,7 +76,7 @@ func (c *Consumer) InHand(id protocol.TopicID, index protocol.Partition, visit f
 	}
 }
 
-// Processing returns the record that the application is processing, or false if there is none.
+// Processing returns the record that the application is processing, or false if the application is idle.
 func (c *Consumer) Processing() (id protocol.TopicID, index protocol.Partition, o protocol.Offset, ok bool) {
 	if len(c.working) > 0 {
 		h := &c.working[0]

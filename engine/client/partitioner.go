@@ -143,8 +143,8 @@ func (r *roundRobin) Wrote(protocol.TopicID, protocol.Partition, int, bool, int3
 
 func (r *roundRobin) Clone() Partitioner { return &roundRobin{next: append(r.next[:0:0], r.next...)} }
 
-// hashed is the partitioner of librdkafka and Sarama. It hashes the key, and picks a random partition if there is
-// no key.
+// hashed is the partitioner of librdkafka and Sarama. It hashes the key, and picks a random partition for a
+// record without a key.
 type hashed struct {
 	chance rand.PCG
 	place  func(key []byte, partitions int32) int32

@@ -3,7 +3,7 @@ package client
 import "partita/engine/protocol"
 
 // With acks=0, a producer gets no replies that would show whether a broker is alive. Kafka's client uses the
-// connection state instead: records wait while there is no connection, and only records in flight are lost when it
+// connection state instead: records wait while the producer is disconnected, and only records in flight are lost when it
 // breaks. Here a connection is open once its first request is answered, like Kafka's ApiVersions handshake. It
 // closes when a request to that broker fails with NetworkException.
 

@@ -63,12 +63,12 @@ func TestFacts(t *testing.T) {
 		{"two brokers down", func(c *cluster, _ *group) {
 			c.Brokers[1].State, c.Brokers[2].State, c.Partitions[1].Leader = diagnosis.BrokerDown, diagnosis.BrokerDown, -1
 			c.Partitions[0].Replicas[1].InSync, c.Partitions[0].Replicas[2].InSync = false, false
-		}, wrong, "Brokers 2, 3 are down. Nobody can write to or read orders-1: there is no partition leader. " +
+		}, wrong, "Brokers 2, 3 are down. Nobody can write to or read orders-1: the partition leader is missing. " +
 			"Producers with acks=all cannot write to orders-0: 1 replica in sync, and min.insync.replicas is 2."},
 		{"a failed disk", func(c *cluster, _ *group) { c.Partitions[0].Replicas[2] = diagnosis.Replica{Broker: 3, Offline: true} }, wrong,
 			"A disk of broker 3 has failed or is full. Fewer replicas of orders-0 are in sync."},
 		{"no eligible replica", func(c *cluster, _ *group) { c.Partitions[0].Leader = -1 }, wrong,
-			"Nobody can write to or read orders-0: there is no partition leader."},
+			"Nobody can write to or read orders-0: the partition leader is missing."},
 		{"two late replicas", func(c *cluster, _ *group) {
 			c.Partitions[0].Replicas[2].InSync, c.Partitions[1].Replicas[0].InSync = false, false
 		}, wrong,

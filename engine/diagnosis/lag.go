@@ -265,7 +265,7 @@ func (g *groupExam) examineIdle() {
 	switch {
 	case len(lacking) > 0:
 		topic := lacking[0].App.MissingTopic
-		c, idle, reason = g.addCause(&Cause{Kind: NoTopic}), lacking, sim.Say("there is no topic {0}", topic)
+		c, idle, reason = g.addCause(&Cause{Kind: NoTopic}), lacking, sim.Say("topic {0} does not exist", topic)
 		c.Advice = sim.Say("{0}, or subscribe to another one.", c.offer(sim.Say("Create the topic"), "topic create "+word(topic)))
 	case partitions == 0:
 		c, reason = g.addCause(&Cause{Kind: NoTopic}), sim.Say("no subscribed topic was found")

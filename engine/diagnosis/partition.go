@@ -213,7 +213,7 @@ func (x *examination) addEffects(f *fault) {
 		switch s {
 		case noLeader:
 			e.Kind, e.Label = Leaderless, sim.Say("no leader")
-			e.Text = sim.Say("Nobody can write to or read {0}: there is no partition leader.", where)
+			e.Text = sim.Say("Nobody can write to or read {0}: the partition leader is missing.", where)
 		case deadLeader:
 			e.Kind, e.Label = Leaderless, sim.Say("no answer")
 			e.Text = sim.Say("Nobody can write to or read {0}: the partition leader does not answer.", where)

@@ -329,11 +329,11 @@ func (s *Seat) title(now protocol.Time, owned int32) string {
 	}
 	switch {
 	case s.total == 0:
-		return sim.Say("There is nothing to read: the topic is gone.")
+		return sim.Say("You have nothing to read: the topic is gone.")
 	case owned > 0 && s.hasNoRecords():
-		return sim.Say("{0} There are no records yet: you read them as soon as somebody sends some.", own)
+		return sim.Say("{0} No records have arrived yet: you read them as soon as a producer sends some.", own)
 	case owned == 0:
-		return sim.Say("{0} There are more members than partitions, so you are idle.", own)
+		return sim.Say("{0} The group has more members than partitions, so you are idle.", own)
 	case s.members > 2:
 		return sim.Say("{0} {1} other members share the rest.", own, strconv.Itoa(int(s.members-1)))
 	case s.members == 2:

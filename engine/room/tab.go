@@ -101,7 +101,7 @@ func (r *Room) detachSession(s *session) {
 	})
 }
 
-// forgetTabs removes the tabs that have no open session. There are two exceptions: a tab that still has members,
+// forgetTabs removes the tabs that have no open session. Two kinds of tab stay: a tab that still has members,
 // and a frozen tab that may be reloading.
 func (r *Room) forgetTabs() {
 	var gone []*tab

@@ -17,7 +17,7 @@ func TestWhoIsWaitedForHasAName(t *testing.T) {
 	a := h.takeSeat("client.id=Hana\n")
 	b := h.takeSeat("")
 	h.run(5000)
-	if !a.showsText("There are no records yet") {
+	if !a.showsText("No records have arrived yet") {
 		t.Errorf("got page %q, want it to say that the topic has no records yet", a.page)
 	}
 	if err := a.seat.Order(h.now, "stop"); err != nil {

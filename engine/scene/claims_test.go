@@ -71,7 +71,7 @@ var claims = [...]claim{
 	}},
 	{`Broker NAME (?:is too far behind(?: in|:)|drops out of the ISR of) PARTS`, func(p *page, args []string) { aboutParts(args[0]+" in the ISR", false)(p, args[1:]) }},
 	{`Nobody can write to or read PARTS`, aboutParts("available", false)},
-	{`PARTS: there is no partition leader`, aboutParts("has a leader", false)},
+	{`PARTS: the partition leader is missing`, aboutParts("has a leader", false)},
 	{`PARTS: the partition leader does not answer`, aboutParts("has a leader", true)},
 	{`acks=all cannot write to PARTS`, aboutParts("below min.insync.replicas", true)},
 	{`(?:wait in|Fewer replicas of) PARTS`, aboutParts("available", true)},

@@ -33,7 +33,7 @@ advance 3s`)
 		{"advance 1ms", "Broker 103 is too far behind: partition 0 does not wait for it any more."},
 		{"broker slow 103 0\nadvance 10s\nconsumer add c1 group=billing topics=orders\nadvance 1s", "c1 joins billing. Rebalance: the partitions are dealt out again."},
 		{"advance 10s", "c1 joined billing: c1 reads 1 partition."},
-		{"consumer add c9 group=billing topics=ordres\nadvance 14s", "c9 has nothing to read: there is no topic ordres."},
+		{"consumer add c9 group=billing topics=ordres\nadvance 14s", "c9 has nothing to read: topic ordres does not exist."},
 	} {
 		s.wantHeadline(c.lines, c.want)
 	}
@@ -110,7 +110,7 @@ advance 3s`)
 	s.run("group config crew errors.deadletterqueue.topic.name=")
 	s.wantHeadline("send photos half key=truck-7\nadvance 3s", "crew gives up on offset 1 of photos-0: it was delivered 5 times.")
 	s.run("group config crew errors.deadletterqueue.topic.name=dlq.photos\ntopic delete dlq.photos")
-	s.wantHeadline("send photos half key=truck-7\nadvance 3s", "crew gives up on 1 record of photos-0 without a dead letter: there is no topic dlq.photos.")
+	s.wantHeadline("send photos half key=truck-7\nadvance 3s", "crew gives up on 1 record of photos-0 without a dead letter: topic dlq.photos does not exist.")
 	if n := len(s.f.Logs[0].Ranges); n != 3 || s.f.Logs[0].Ranges[0].Count != -1 || s.f.Logs[0].Ranges[2].Kind != scene.RangeGivenUp {
 		t.Errorf("after dlq.photos was deleted: got ranges %+v, want 3, the first with Count -1 and the last a RangeGivenUp", s.f.Logs[0].Ranges)
 	}

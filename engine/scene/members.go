@@ -104,7 +104,7 @@ func (b *Builder) addGroup(f *Frame, v Viewport, name, state string, g engine.Gr
 // has not yet computed the assignment for the current epoch.
 func (b *Builder) whyIdle(g *Group, m *Member, partitions int, behind bool) string {
 	if missing := b.missingTopic(m); missing != "" {
-		return sim.Say("idle: there is no topic {0}", missing)
+		return sim.Say("idle: topic {0} does not exist", missing)
 	}
 	if behind || len(m.Awaiting) > 0 {
 		return sim.Say("waiting for its assignment")

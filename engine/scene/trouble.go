@@ -129,7 +129,7 @@ func (f *Frame) LeadWith(c *diagnosis.Cause) {
 }
 
 // buildHeadline sets the headline of an otherwise complete frame. The priority order is: a diagnosed problem, a
-// recent event, the welcome message. There is one exception: an event about lost or duplicated records comes
+// recent event, the welcome message. The only exception: an event about lost or duplicated records comes
 // before a problem that does not stop any work.
 func (b *Builder) buildHeadline(f *Frame) {
 	if len(b.report.Causes) == 0 {

@@ -18,7 +18,7 @@ var saferSettingsByPrefix = [...][2]string{
 }
 
 // SaferSettings takes a setting that allowed lost, duplicated or reordered records, and suggests settings that may
-// prevent this. The result has the syntax of the command "compare set". It is "" if there is no suggestion.
+// prevent this. The result has the syntax of the command "compare set". It is "" if no setting would help.
 func SaferSettings(setting string) string {
 	for _, i := range saferSettingsByPrefix {
 		if strings.HasPrefix(setting, i[0]) {

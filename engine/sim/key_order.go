@@ -37,7 +37,7 @@ func (k *newestOfKey) compare(o *newestOfKey) int {
 }
 
 // scatteredBy returns the reason why one key's records can be in several partitions of the topic, as a value for
-// Breach.Setting. It returns "" if there is no such reason.
+// Breach.Setting. It returns "" if no such reason exists.
 func (k *custody) scatteredBy(id protocol.TopicID) string {
 	if int(id) < len(k.topics) && len(k.topics[id]) > 0 {
 		return k.topics[id][0].scatteredBy

@@ -43,7 +43,7 @@ func (w *World) checkPromises(now protocol.Time) {
 
 // RecoveredSince returns when the service recovered, or -1. It looks only at the promises (see Promise) that were
 // broken when they were added. The service has recovered once all of them have held for 30 s (see
-// SetRecoveryTime). If there are no such promises, it returns -1.
+// SetRecoveryTime). If no such promise exists, it returns -1.
 func (w *World) RecoveredSince() protocol.Time {
 	since := protocol.Time(-1)
 	for i := range w.goals.list {

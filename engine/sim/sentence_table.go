@@ -71,7 +71,7 @@ var brokerChanges = [...]sentence{
 
 // letterSentences holds the templates for a dead letter that could not be written, indexed by LetterFate.
 var letterSentences = [...]sentence{
-	protocol.LetterNoTopic:    {ToneBad, "{0} gives up on {1} of {2} without a dead letter: there is no topic {3}.", fields{theGroup, nRecords, theParts, theText}},
+	protocol.LetterNoTopic:    {ToneBad, "{0} gives up on {1} of {2} without a dead letter: topic {3} does not exist.", fields{theGroup, nRecords, theParts, theText}},
 	protocol.LetterNotEnabled: {ToneBad, "{0} gives up on {1} of {2} without a dead letter: topic {3} has errors.deadletterqueue.group.enable=false.", fields{theGroup, nRecords, theParts, theText}},
 	protocol.LetterPrefix:     {ToneBad, "{0} gives up on {1} of {2} without a dead letter: topic {3} does not begin with errors.deadletterqueue.topic.name.prefix.", fields{theGroup, nRecords, theParts, theText}},
 	protocol.LetterRefused:    {ToneBad, "{0} gives up on {1} of {2} without a dead letter: topic {3} answers {4}.", fields{theGroup, nRecords, theParts, theText, theCode}},
@@ -83,7 +83,7 @@ var lettersSentence = sentence{ToneWarn, "{0} gives up on {1} of {2}, from offse
 
 var (
 	unslowedSentence     = sentence{TonePlain, "Broker {0} is as fast as before.", fields{theNumber}}
-	noControllerSentence = sentence{ToneBad, "There is no controller now: no partition leader can be elected.", fields{}}
+	noControllerSentence = sentence{ToneBad, "The cluster has no controller now: no partition leader can be elected.", fields{}}
 	cutSentence          = sentence{ToneBad, "The network from {0} to {1} is cut.", fields{theFrom, theAt}}
 	noLeaderSentence     = sentence{ToneBad, "{0} has no leader now: no in-sync replica is up.", fields{theParts}}
 	uncleanSentence      = sentence{ToneBad, "Unclean election: broker {0} is now the leader of {1}, at leader epoch {2}, though it was not in the ISR. Records that it had not copied are lost.", fields{theAt, theParts, theEpoch}}

@@ -31,7 +31,7 @@ func Plant(n int) {
 	client.Plant(n)
 }
 
-// Bugs is how many there are.
+// Bugs is their number.
 const Bugs = %d
 `
 

@@ -158,7 +158,7 @@ func toolQuorum(r *runner, o *options) {
 	switch leader := lists.Index(len(q.Voters), func(i int) bool { return q.Voters[i].ID == q.Leader }); {
 	case c.failOnError("", err):
 	case leader < 0:
-		r.fail("There is no controller now: no partition leader can be elected.")
+		r.fail("The cluster has no controller now: no partition leader can be elected.")
 	case o.has("status"):
 		r.printQuorumStatus(&q, &q.Voters[leader])
 	default:

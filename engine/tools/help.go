@@ -52,7 +52,7 @@ var helps = [...][2]string{
 	{"producer", "what a producer needs"}, {"idempotent", "what an idempotent producer needed before 2.8"}, {"offset-json-file", "the JSON itself, between quotes"}, {"reassignment-json-file", "the JSON itself, between quotes"},
 	{"verify", "says how far it is"}, {"cancel", "takes it back"}, {"generate", "needs a file"}, {"topics-to-move-json-file", "needs a file"}, {"additional", "beside those under way"},
 	{"preserve-throttles", "changes nothing here"}, {"disable-rack-aware", "changes nothing here"}, {"dry-run", "only shows it"}, {"unsafe", "changes nothing here"},
-	{"bootstrap-server", "there is one cluster here: localhost:9092"}, {"command-config", "is taken and not read"}, {"broker", "a broker's id"}, {"help", "prints this"},
+	{"bootstrap-server", "the only cluster here is localhost:9092"}, {"command-config", "is taken and not read"}, {"broker", "a broker's id"}, {"help", "prints this"},
 
 	{"-P", "writes records"}, {"-C", "prints records"}, {"-L", "lists topics"}, {"-t", "a topic"}, {"-p", "a partition"}, {"-o", "beginning, end, an offset, or the last -N"},
 	{"-c", "how many"}, {"-K", "separator of keys"}, {"-f", "format: %t %p %o %k %s %T"}, {"-b", "brokers"},

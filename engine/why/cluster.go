@@ -90,7 +90,7 @@ func (q *query) explainBroker(id int32) {
 	q.put('h', "What is it now, and why?")
 	switch {
 	case b.DiskFull:
-		q.put('n', "Its disk is full. Kafka ends when it cannot write, and does not start before there is room.")
+		q.put('n', "Its disk is full. Kafka ends when it cannot write, and does not start until the disk has free space.")
 	case b.State == engine.BrokerDown:
 		q.put('n', "Its process is not running.")
 	case b.Fenced:

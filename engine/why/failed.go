@@ -52,7 +52,7 @@ func (q *query) explainDeadLetter(f *sim.Failure, group string) {
 	case protocol.LetterRefused:
 		q.put('n', "{0} has given up on it, and topic {1} did not take its dead letter. Kafka tells only the log of a broker.", group, f.Topic)
 	default:
-		q.put('n', "{0} has given up on it, and there is no dead letter: topic {1} took none. Kafka tells only the log of a broker.", group, f.Topic)
+		q.put('n', "{0} has given up on it without a dead letter: topic {1} did not take the letter. Kafka reports this only in a broker's log.", group, f.Topic)
 		q.topicSettings(f.Topic, "errors.deadletterqueue.group.enable")
 		q.brokerSettings(0, "errors.deadletterqueue.auto.create.topics.enable", "errors.deadletterqueue.topic.name.prefix")
 	}

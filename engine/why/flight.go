@@ -262,6 +262,6 @@ func (q *query) explainPurpose(what string, classic bool) {
 	case "commit":
 		q.put('n', "It writes down the next offset to read of each partition: whoever owns the partition later starts there.")
 	case "offsets":
-		q.put('n', "A new owner asks where to start: at the committed offset, or where auto.offset.reset says when there is none.")
+		q.put('n', "A new owner asks where to start: at the committed offset, or, without a commit, where auto.offset.reset says.")
 	}
 }

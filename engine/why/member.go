@@ -206,7 +206,7 @@ func (q *query) explainAssignment(g *engine.GroupView, members []engine.MemberVi
 		q.put('h', "Why is it idle?")
 		if c := q.w.Consumer(q.w.MemberName(m.ID)); c != nil {
 			if topic := q.w.MissingTopic(c); topic != "" {
-				q.put('n', "It subscribes to {0}, and there is no such topic.", topic)
+				q.put('n', "It subscribes to {0}, and that topic does not exist.", topic)
 				return
 			}
 		}
@@ -276,7 +276,7 @@ func (q *query) explainRange(topic string, partitions int32, rank, n int, m *eng
 	q.put('=', "it is number {0} from 0: {0} × {1} + {2} = {3}, so it gets {4}", itoa(rank), itoa(each), itoa(min(rank, extra)), itoa(first), text)
 	for _, t := range q.w.Assigned(m.Assignment) {
 		if t.Topic == topic && (len(t.Partitions) != count || count > 0 && int(t.Partitions[0]) != first) {
-			q.put('n', "It has others now: it was assigned when there were other members or partitions, by racks, or not everybody subscribes to the topic.")
+			q.put('n', "It has other partitions now. Members or partitions have changed since the assignment, racks were used, or some members do not subscribe to the topic.")
 		}
 	}
 }

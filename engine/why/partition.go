@@ -97,9 +97,9 @@ func (q *query) explainWatermark(p place) {
 	}
 	switch {
 	case len(replicas) == 1:
-		q.put('n', "There is one replica only: whatever it has written can be read at once, and is gone with its disk.")
+		q.put('n', "The partition has only one replica. Its records can be read at once, and are lost with its disk.")
 	case list == "":
-		q.put('n', "Nobody is in the ISR: it stays where it is until there is a partition leader again.")
+		q.put('n', "The ISR is empty. The high watermark does not move until the partition has a leader again.")
 	case least != p.v.HighWatermark:
 		q.put('n', "It still stands at {0}: the partition leader learns what a follower has from its next fetch.", itoa(p.v.HighWatermark))
 	}

@@ -130,7 +130,7 @@ func (q *query) explainIfDeadLetter(p place, r *batch.Record, producer string) (
 	}
 	q.put('h', "Why is it in partition {0}?", itoa(p.Partition))
 	t, _ := q.e.Topic(p.Topic)
-	q.put('n', "The broker that leads {0} has written it, to the partition of the same number, as far as there are as many.", from.String())
+	q.put('n', "The broker that leads {0} has written it, to the partition with the same number, if that partition exists.", from.String())
 	q.put('=', "{0} % {1} partitions = {2}", itoa(from.Partition), itoa(t.Partitions), itoa(int32(from.Partition)%t.Partitions))
 	return true
 }

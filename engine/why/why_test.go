@@ -303,7 +303,7 @@ advance 5s`)
 func TestNothingToRead(t *testing.T) {
 	w, _ := world(t, "cluster auto.create.topics.enable=false\ntopic create orders\nconsumer add c1 group=billing topics=orders\nconsumer add c9 group=billing topics=ordres\nadvance 12s")
 	text := answerTo(t, w, "member c9")
-	inOrder(t, text, "Why is it idle?", "It subscribes to ordres, and there is no such topic.")
+	inOrder(t, text, "Why is it idle?", "It subscribes to ordres, and that topic does not exist.")
 	if strings.Contains(text, "so it gets") {
 		t.Errorf("the answer computes a share for a member whose topic does not exist:\n%s", text)
 	}

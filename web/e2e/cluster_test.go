@@ -203,7 +203,7 @@ func TestClusterAtNight(t *testing.T) {
 		t.Errorf("the JSON API returned %s, want lastHour with the deletion of topic refunds", text)
 	}
 	s.script("main", "broker start 103")
-	b.until("who sees that all is well is told that it was not", `document.querySelector(".headline small")?.innerText.includes("There was trouble in the last hour")`)
+	b.until("who sees that all is well is told that it was not", `document.querySelector(".headline small")?.innerText.includes("The last hour had trouble")`)
 	ko := visit(t, shown).on(laptop).open("/room/cluster?lang=ko#whole")
 	ko.until("it is Korean", `[...document.querySelectorAll(".overview ol li")].some((li) => li.innerText.includes("삭제됨: 토픽 refunds"))`)
 	ko.fits()

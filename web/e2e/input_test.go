@@ -92,8 +92,8 @@ func TestBadAddresses(t *testing.T) {
 	t.Parallel()
 	v := visit(t, serve(t))
 	for _, c := range []struct{ path, says string }{
-		{"/nowhere", "There is no such page"},
-		{"/room/a/b", "There is no such page"},
+		{"/nowhere", "This page does not exist"},
+		{"/room/a/b", "This page does not exist"},
 		{"/room/a%2Fb", "1 to 32 characters"},
 		{"/room/..%2F..%2Fetc", "1 to 32 characters"},
 		{"/room/%3Cscript%3E", "1 to 32 characters"},

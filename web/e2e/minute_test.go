@@ -25,7 +25,7 @@ func TestFirstMinute(t *testing.T) {
 	for range 3 {
 		room.bringToFront()
 		seat := room.followNewTab("a seat", func() { room.click("header a", "Take a seat") })
-		seat.untilText("There are no records yet")
+		seat.untilText("No records have arrived yet")
 		names[seat.seatName()] = true
 	}
 	if len(names) != 3 || names[""] {

@@ -86,7 +86,7 @@ func alterUserSCRAM(c *call, q *kmsg.AlterUserSCRAMCredentialsRequest, a *kmsg.A
 		case len(n.SaltedPassword) == 0:
 			code, why = codeUnacceptableCredential, "A credential has a password."
 		case u.isFull(n.Name):
-			code, why = codeUnacceptableCredential, "There are too many users with credentials."
+			code, why = codeUnacceptableCredential, "Too many users have credentials."
 		default:
 			u.set(n.Name, m, m.secret(slices.Clone(n.SaltedPassword), slices.Clone(n.Salt), int(n.Iterations)))
 		}

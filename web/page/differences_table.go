@@ -5,7 +5,7 @@ import "partita/web/lang"
 // differences lists the known differences from Apache Kafka, grouped by reason. lang.English.Text returns its
 // argument unchanged; the call marks the text as needing a translation.
 var differences = []Reason{
-	{lang.English.Text("There is no tiered storage: its settings are accepted only where they say so, and are not listed."), []Difference{
+	{lang.English.Text("Partita has no tiered storage. Its settings are not listed, and are accepted only if they turn it off."), []Difference{
 		{"settings: all Resources[settings.a].Configs[local.retention.*]", "*", Absent},
 		{"settings: all Resources[settings.a].Configs[remote.*]", "*", Absent},
 	}},
@@ -13,7 +13,7 @@ var differences = []Reason{
 		{"create: config leader.replication.throttled.replicas=* create.config", "NONE partitions=1 replicas=1", "INVALID_CONFIG partitions=-1 replicas=-1"},
 		{"settings: all Resources[settings.a].Configs[*.replication.throttled.replicas]", "*", Absent},
 	}},
-	{lang.English.Text("There are no Kafka Streams groups, so groups have no settings for them."), []Difference{
+	{lang.English.Text("Partita has no Kafka Streams groups, so it has no settings for them."), []Difference{
 		{"settings2: group #2 Resources[settings2.g].Configs[streams.*]", "*", Absent},
 	}},
 	{lang.English.Text("Partita shows how long records are kept in milliseconds. Apache Kafka shows nothing there when the setting in hours decides."), []Difference{
@@ -38,7 +38,7 @@ var differences = []Reason{
 		{"fetch: last epoch *9 Topics[fetch.a].Partitions[0].*", "*", "*"},
 		{"fetch: last epoch 1 Topics[fetch.a].Partitions[0].*", "*", "*"},
 	}},
-	{lang.English.Text("For a batch that came again Apache Kafka gives the time of the producer's own records as the time of appending. Partita says that there is none."), []Difference{
+	{lang.English.Text("For a duplicate batch, Apache Kafka returns the producer's timestamp as the append time. Partita returns no append time."), []Difference{
 		{"ids: *again Topics[ids.a].Partitions[0].LogAppendTime", "a time", "none"},
 		{"ids: two batches of a producer Topics[ids.a].Partitions[0].LogAppendTime", "a time", "none"},
 	}},

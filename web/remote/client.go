@@ -250,10 +250,10 @@ func IsNoResponse(err error) bool {
 
 // advice maps Kafka error codes to advice for the user.
 var advice = map[*kerr.Error]string{
-	kerr.UnknownTopicOrPartition:    "there is no such topic: `partita topics list` shows which there are, and so does kafka-topics --list",
-	kerr.TopicAlreadyExists:         "there is such a topic already: choose another name, or change it with `partita topics alter`",
+	kerr.UnknownTopicOrPartition:    "the topic does not exist: list the topics with `partita topics list` or kafka-topics --list",
+	kerr.TopicAlreadyExists:         "the topic already exists: choose another name, or change it with `partita topics alter`",
 	kerr.InvalidTopicException:      "that is no name for a topic: 1 to 249 of a-z, A-Z, 0-9, dot, underscore and hyphen",
-	kerr.InvalidPartitions:          "that many partitions cannot be: at least 1, and never fewer than there are",
+	kerr.InvalidPartitions:          "the number of partitions must be at least 1, and cannot decrease",
 	kerr.InvalidReplicationFactor:   "the cluster has fewer brokers than that",
 	kerr.UnknownMemberID:            "the group has members: stop its consumers first",
 	kerr.TopicAuthorizationFailed:   "you may not do that with this topic: an ACL is missing, or you are not who you think (--user)",

@@ -285,7 +285,7 @@ func topicIn(f *scene.Frame, name string) int {
 	return slices.IndexFunc(f.Topics, func(t scene.Topic) bool { return t.Name == name })
 }
 
-// summary returns one sentence that describes the frame. It is the headline when there is no news.
+// summary returns one sentence that describes the frame. It is the headline of a frame without news.
 func (p *snapshot) summary(f *scene.Frame) string {
 	if len(f.Topics) == 0 && len(p.topics) > 0 {
 		return sim.Say("This group has read nothing yet.")

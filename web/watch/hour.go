@@ -9,7 +9,7 @@ import (
 )
 
 // An on-call engineer needs to know what happened before they opened the page. So the poller also polls the whole
-// cluster, slowly, while there are no viewers, and keeps the events for an hour. An event is either a problem,
+// cluster, slowly, while the room has no viewers, and keeps the events for an hour. An event is either a problem,
 // with a start and an end, or a change at one moment. A client cannot see exact times, so each time is reported as
 // the interval between two polls.
 
@@ -51,7 +51,7 @@ func (h Hour) hint() string {
 	if !slices.ContainsFunc(h.Events, func(e Event) bool { return e.Over > 0 && e.Tone != sim.TonePlain }) {
 		return ""
 	}
-	return sim.Say("There was trouble in the last hour: Whole cluster tells what, and when.")
+	return sim.Say("The last hour had trouble: see Whole cluster for details.")
 }
 
 const (
@@ -83,7 +83,7 @@ func (r *row) last() int64 { return max(r.At, r.Over) }
 
 // hour collects the events of the last hour. Only the poller uses it.
 type hour struct {
-	every   time.Duration // the poll interval while there are no viewers
+	every   time.Duration // the poll interval while the room has no viewers
 	since   time.Time     // the start of the history
 	tried   time.Time     // the time of the last poll, successful or not
 	rows    []*row

@@ -73,7 +73,7 @@ func TestLastHour(t *testing.T) {
 		{name: "a broker without replicas comes", since: func(p *snapshot, _ *group) { p.brokers = append(p.brokers, remote.Broker{ID: 3}) },
 			says: "87..120: Broker 3 is gone. [broker 3]\n27..60: Broker 3 is there. [broker 3]"},
 		{name: "nobody leads", since: func(p *snapshot, _ *group) { p.topics[0].Partitions[1].Leader = -1 },
-			says: "27..60 over 87..120: Nobody can write to or read orders-1: there is no partition leader. [topic orders]"},
+			says: "27..60 over 87..120: Nobody can write to or read orders-1: the partition leader is missing. [topic orders]"},
 		{name: "too few are in sync", since: func(p *snapshot, _ *group) {
 			p.least, p.topics[0].Partitions[0].InSync = map[string]int{"orders": 2}, []int32{1}
 		}, says: "27..60 over 87..120: Broker 2 is too far behind in orders-0: it is out of the ISR. [topic orders]\n" +
@@ -196,7 +196,7 @@ func TestHourIsBounded(t *testing.T) {
 	n.observe(60*time.Second, large(-1, 0))
 	n.observe(90*time.Second, large(1, 1))
 	const want = "57..90: Deleted and made again: 1000 topics. [topic t000]\n" +
-		"27..60 over 57..90: Nobody can write to or read 10000 partitions: there is no partition leader. [topic t999]\n" +
+		"27..60 over 57..90: Nobody can write to or read 10000 partitions: the partition leader is missing. [topic t999]\n" +
 		"-3..30: Broker 2 leads 10000 partitions now; it was broker 1. [broker 1]"
 	if got := n.formatEvents(); got != want {
 		t.Errorf("got the events\n%s\nwant\n%s", got, want)

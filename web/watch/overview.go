@@ -90,7 +90,7 @@ func (p *snapshot) overview() (string, error) {
 type groupLag struct {
 	Name   string   `json:"name"`
 	State  string   `json:"state"`  // empty if the group could not be read
-	Lag    *int64   `json:"lag"`    // sum over the partitions with a known lag; null if there are none
+	Lag    *int64   `json:"lag"`    // sum over the partitions with a known lag; null if no lag is known
 	Partly bool     `json:"partly"` // the lag of some partitions is unknown
 	Topics []string `json:"topics"`
 }

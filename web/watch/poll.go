@@ -31,7 +31,7 @@ type poller struct {
 	alone   bool // no viewer is waiting for the next snapshot
 	hour    hour
 
-	unsettled bool // more polls are needed to decide whether there is a problem
+	unsettled bool // more polls are needed to decide whether a problem exists
 
 	first     time.Time // when the first poll began
 	began     time.Time // when the current poll began

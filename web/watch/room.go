@@ -215,7 +215,7 @@ func (r *Room) waitAfterPoll(slow time.Duration) {
 	}
 }
 
-// activeSelections returns the distinct selections of all active viewers and consumer tabs. If there are none but
+// activeSelections returns the distinct selections of all active viewers and consumer tabs. If none exists but
 // a poll was requested, it returns the default selection and sets the second result to true.
 func (r *Room) activeSelections() (list []string, alone bool) {
 	r.mu.Lock()

@@ -21,7 +21,7 @@ import (
 func TestTroubleLasts(t *testing.T) {
 	t.Parallel()
 	for want, change := range map[string]func(p *snapshot, g *group){
-		"Broker 2 is down. Nobody can write to or read orders-1: there is no partition leader. Producers with acks=all cannot write to orders-0": func(p *snapshot, _ *group) {
+		"Broker 2 is down. Nobody can write to or read orders-1: the partition leader is missing. Producers with acks=all cannot write to orders-0": func(p *snapshot, _ *group) {
 			p.brokers, p.least = p.brokers[:1], map[string]int{"orders": 2}
 			p.topics[0].Partitions[0].InSync, p.topics[0].Partitions[1].InSync, p.topics[0].Partitions[1].Leader = []int32{1}, nil, -1
 		},

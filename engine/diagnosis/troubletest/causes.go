@@ -150,7 +150,7 @@ advance 60s`,
 	{Name: "no-topic", Begin: `cluster auto.create.topics.enable=false
 consumer add c1 group=billing topics=ordres
 advance 10s`,
-		Says:   "c1 has nothing to read: there is no topic ordres.",
+		Says:   "c1 has nothing to read: topic ordres does not exist.",
 		Advice: "or subscribe to another one", Button: "Create the topic"},
 	{Name: "no-topic-fits", Begin: `consumer add c1 group=billing topics=rides.*
 advance 10s`,

@@ -117,7 +117,7 @@ broker stop 103`, Stage: hasReplica(scene.ReplicaOffline)},
 topic create orders
 advance 1s
 broker crash 101
-advance 8s`, Says: "Broker 101 is down.", Follows: "Nobody can write to or read partition 0: there is no partition leader.",
+advance 8s`, Says: "Broker 101 is down.", Follows: "Nobody can write to or read partition 0: the partition leader is missing.",
 		Button: "Start broker 101", Advice: "may lead.", Lasts: 60,
 		Mend: "broker start 101\nadvance 8s", Never: "now leads", Live: `topic create orders replicas=103
 broker stop 103`, Outside: "Broker 103 is down.", Stage: hasLeaderless},

@@ -44,7 +44,7 @@ var clientsDiffer = []struct {
 	{"brokers come and go by script", []page.Difference{
 		{What: "Cluster: unregister a broker that is not there", Kafka: "BrokerIdNotRegisteredException*", Here: "UnsupportedVersionException*"},
 	}},
-	{"there are no delegation tokens", []page.Difference{
+	{"Partita has no delegation tokens", []page.Difference{
 		{What: "Cluster: *delegation token*", Kafka: "UnsupportedByAuthenticationException*", Here: "UnsupportedVersionException*"},
 	}},
 	{"brokers alone write the markers that end a transaction", []page.Difference{

@@ -15,13 +15,13 @@ test("what is missing is said as people say it", () => {
     "committed is 11, goal: >=24": "The committed offset is 11, and not 24 yet.",
     "lost is 10, goal: <=7": "3 more are lost.",
     "lost is 1, goal: 0": "1 is lost.",
-    "key is none, goal: 1": "There is no such record yet.",
+    "key is none, goal: 1": "This record does not exist yet.",
     "key is 0, goal: none": "Such a record is still there.",
     "leader is none, goal: 101": "It has no leader.",
     "type is Classic, goal: Consumer": "It still uses classic.",
     "epoch is 3, goal: <=2": "epoch is 3, and should be at most 2.",
     "owner is c2, goal: !=c2": "owner is c2, and should be something else than c2.",
-    "No group is called audit. The only one is billing.": "There is no group audit yet.",
+    "No group is called audit. The only one is billing.": "The group audit does not exist yet.",
     "this is already true: it counts once it has changed and is true again":
       "this is already true: it counts once it has changed and is true again",
   };

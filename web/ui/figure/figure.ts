@@ -84,7 +84,7 @@ export class PartitaFigure extends LitElement {
     this.opened = this.open();
   }
 
-  /** Starts the script from the URL fragment or, if there is none, from the script attribute. */
+  /** Starts the script from the URL fragment or, without a fragment, from the script attribute. */
   private async open(): Promise<void> {
     try {
       // A figure that was exported as a single file has its script in the attribute.

@@ -21,7 +21,7 @@ export const words = {
   at: (partition: string, offset: number) => say("{0}, offset {1}", partition, offset),
   forMore: say("Click or press Enter for details"),
   nextHere: say("Log end offset: the next record goes here."),
-  recordGone: say("There is no record at this offset any more."),
+  recordGone: say("The record at this offset no longer exists."),
   keyEnds: (letter: string) => say("key {0}|last letter", letter),
   tombstone: say("tombstone: its value is null"),
   notReadable: (hw: number) => say("not readable yet: the high watermark is {0}", hw),

@@ -30,7 +30,7 @@ test("what records say stays as it is", () => {
 
 test("help of Kafka's tools", () => {
   const text =
-    "kafka-topics: creates, changes, describes and deletes topics\nOption                     Description\n--topic <value>            a topic's name\n--bootstrap-server <value> there is one cluster here: localhost:9092";
+    "kafka-topics: creates, changes, describes and deletes topics\nOption                     Description\n--topic <value>            a topic's name\n--bootstrap-server <value> the only cluster here is localhost:9092";
   assert.deepEqual(answer(text, "help kafka-topics"), [
     "kafka-topics: 토픽을 만들고, 바꾸고, 보고, 삭제합니다",
     [

@@ -13,7 +13,7 @@ export function wordsIn(language: string) {
   return {
     figure: say("A live Kafka-style cluster"),
     empty: say("This figure has no lines yet. Put its script between its tags, inside <pre>."),
-    unseen: (page: string) => say("There is a live figure here. See it move at {0}", page),
+    unseen: (page: string) => say("This figure is interactive. See it move at {0}", page),
     silent: (from: string) => say("The figure from {0} does not answer. This is its script:", from),
     blocked: (from: string) =>
       say("The content security policy of this page blocks the figure. Add {0} to its frame-src.", from),

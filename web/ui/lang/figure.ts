@@ -10,7 +10,7 @@ export const words = {
   leave: (name: string) => say("Let {0} leave", name),
   arrive: say("New records arrive on the right.|figure"),
   open: say("Open in the playground"),
-  noScript: say("There is no script in the address of this figure."),
+  noScript: say("The address of this figure contains no script."),
   notHere: (file: string) => say("The engine could not be loaded: something blocks {0}.", file),
   policy: (site: string, kind: string, source: string) =>
     say("The content security policy of {0} blocks the engine. Add {1} to its {2}.", site, source, kind),

@@ -14,7 +14,7 @@ export const words = {
   open: say("Not yet:"),
 
   // Texts that say what is still missing for a goal. Each is shown below the goal's own description.
-  absent: (kind: string, name: string) => say("There is no {0} {1} yet.", kinds[kind] ?? kind, name),
+  absent: (kind: string, name: string) => say("The {0} {1} does not exist yet.", kinds[kind] ?? kind, name),
   notRead: say("Not read yet."),
   readSoFar: (n: number) =>
     n === 1
@@ -47,7 +47,7 @@ export const words = {
   uses: (name: string) => say("It still uses {0}.", name),
   nobodyLeads: say("It has no leader."),
   leads: (name: string) => say("{0} is its leader now.", name),
-  noRecord: say("There is no such record yet."),
+  noRecord: say("This record does not exist yet."),
   stillThere: say("Such a record is still there."),
   newestIn: (partition: string) => say("The newest one is in partition {0}.", partition),
   other: (name: string, is: string, sign: string, goal: string) => {

@@ -11,7 +11,7 @@ export const words = {
     "A ring marks a partition that moved. A hatched edge is a pause: nobody read the partition until its new owner did.",
   ),
   ribbonWhy: say("Select a cell to see why."),
-  noGroup: say("There is no consumer group yet."),
+  noGroup: say("No consumer group exists yet."),
   noEras: say("Nobody in this group has had a partition yet."),
   generation: (n: number) => say("generation {0}", n),
   moved: (n: number) => say("{0} moved", n),

@@ -8,7 +8,7 @@ export const words = {
   all: say("all brokers"),
   search: say("Search"),
   changedOnly: (n: number) => say("only what is changed ({0})", n),
-  nobody: say("There is none yet."),
+  nobody: say("None exists yet."),
   none: say("No setting of that name."),
   newProcess: say("A client reads its settings when it starts, so a change here restarts it."),
   application: say("Your application, no Kafka settings"),

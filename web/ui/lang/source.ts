@@ -7,7 +7,7 @@ import { say } from "./lang.ts";
  * fill().
  */
 export const words = {
-  noConnection: say("There is no connection to the room now: try again when it is back."),
+  noConnection: say("The page has no connection to the room. Try again when the connection is back."),
   lostBefore: say("The connection was lost before the room answered: check whether it was done."),
   lost: say("The connection to the room was lost."),
   notUnderstood: say("The room did not understand this page. Reload it."),
@@ -28,7 +28,7 @@ export const words = {
   noLoad: say("The engine could not be loaded: {0}. Reload the page.", "{0}"),
   answered: say("the server answered {0} for it", "{0}"),
   startAgain: say("{0}. Reload the page to start again.", "{0}"),
-  ended: say("The engine ended with code {0}: mostly there is no more memory then. Reload the page.", "{0}"),
+  ended: say("The engine ended with code {0}: it probably ran out of memory. Reload the page.", "{0}"),
   stopped: say("The engine stopped."),
   stoppedWhy: say("The engine stopped ({0}).", "{0}"),
   notRunning: say("The engine does not run."),

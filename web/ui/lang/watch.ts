@@ -7,7 +7,7 @@ export const words = {
   kinds: { topic: say("topic"), group: say("group"), broker: say("broker") } as Record<string, string>,
   partitions: (n: number) => (n === 1 ? say("1 partition") : say("{0} partitions", n)),
   reads: (topics: string) => (topics ? say("reads {0}", topics) : say("has read nothing")),
-  nothing: say("There is no such topic or group, or you may not see it."),
+  nothing: say("This topic or group does not exist, or you are not allowed to see it."),
   seen: (s: number) => (s < 2 ? say("Seen just now") : say("Seen {0} s ago", s)),
   aboutSeen: say("Partita asks the cluster about once a second. It cannot see what happens in between."),
   whole: say("Whole cluster"),

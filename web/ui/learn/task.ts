@@ -284,7 +284,7 @@ export class Task {
     this.lesson.querySelector(".row")?.scrollIntoView({ block: "nearest" });
   };
 
-  /** Skips to the next notable event, or advances by 10 s if there is none. */
+  /** Skips to the next notable event, or advances by 10 s if no such event comes. */
   private skip = (): Promise<void> =>
     this.lesson.attempt(async () => {
       await this.cluster.do("next").catch(() => this.cluster.do("advance 10s"));

@@ -76,7 +76,7 @@ export function explain(word: HTMLElement, how: string): void {
   place(card, word.getBoundingClientRect());
 }
 
-/** Positions the tooltip below the term, or above it if there is no room. The tooltip stays inside the window. */
+/** Positions the tooltip below the term, or above it if the space below is too small. The tooltip stays inside the window. */
 function place(box: HTMLElement, word: DOMRect): void {
   const gap = 6;
   const left = Math.max(8, Math.min(word.left, innerWidth - box.offsetWidth - 8));

@@ -44,7 +44,7 @@ export class Runs {
     this.before = this.kept;
   }
 
-  /** The saved script of the run that the user has changed; "" if there is none. */
+  /** The saved script of the run that the user has changed; "" if no run was changed. */
   private get kept(): string {
     try {
       return sessionStorage.getItem(keptIn) ?? "";

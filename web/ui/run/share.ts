@@ -69,7 +69,7 @@ export async function scriptOf(fragment: string): Promise<string | null> {
 }
 
 /**
- * Plays the run in a fragment, if there is one. On failure, returns the error and the recovered part of the
+ * Plays the run that a fragment contains, if any. On failure, returns the error and the recovered part of the
  * script.
  */
 export async function playLink(fragment: string, play: Play): Promise<Wrong | null> {

@@ -13,7 +13,7 @@ export function saveClassState(room: string, text: string): void {
   }
 }
 
-/** Returns the stored quiz state of a room, or "" if there is none. */
+/** Returns the stored quiz state of a room, or "" if no state is stored. */
 export function savedClassState(room: string): string {
   try {
     return localStorage.getItem(slotOf(room)) ?? "";

@@ -13,7 +13,7 @@ import { join } from "./tabs.ts";
  */
 export class SeatSource {
   onseat: (seat: Seat) => void = () => {};
-  /** Called with the state of the class quiz as JSON, or with "" if there is no quiz. */
+  /** Called with the state of the class quiz as JSON, or with "" if the room has no quiz. */
   onasked: (json: string) => void = () => {};
   onstate: (state: SourceState) => void = () => {};
   private worker: Worker | null = null;

@@ -46,7 +46,7 @@ const restMs = 80;
  */
 export class Session {
   frame: Frame | null = null;
-  /** The newest frame of the comparison run; null if there is no comparison. */
+  /** The newest frame of the comparison run; null without a comparison. */
   beside: Frame | null = null;
   state: SourceState = { kind: "opening" };
   view: View = { cells: 24, topic: "" };

@@ -75,7 +75,7 @@ export class SocketSource implements Source {
     if (bytes[0] === From.packed) bytes = await unpack(bytes, this.frame);
     if (bytes[0] === From.frame) this.frame = bytes;
     if (bytes[0] === From.keep) return saveClassState(this.room, new TextDecoder().decode(bytes.subarray(1)));
-    // The room sends its quiz state before the first frame. If a frame comes first, there is no quiz.
+    // The room sends its quiz state before the first frame. If a frame comes first, the room has no quiz.
     if (bytes[0] === From.class) this.dispatchClassState((this.asked = bytes));
     else if (bytes[0] === From.frame && !this.asked)
       this.dispatchClassState((this.asked = new Uint8Array(1)));

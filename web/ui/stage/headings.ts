@@ -84,7 +84,7 @@ const isKeyless = (cell: number): boolean =>
 const sample = (cell: number, face: number): TemplateResult =>
   html`<i class="sample k${(cell >> 16) & 0xf} ${face === Face.pale ? "pale" : ""}" aria-hidden="true">${letterOf(cell) || "·"}</i>`;
 
-/** Renders the number of each partition and, if there are followers, the brokers of its replicas. */
+/** Renders the number of each partition and, if the partition has followers, the brokers of its replicas. */
 export function numbers(frame: Frame, l: Layout, shown: number[], pick: Pick): TemplateResult {
   // Status texts of the brokers that are running but slow or suspended, by broker id.
   const ill = new Map<number, string>();

@@ -15,7 +15,7 @@ import type { Thing } from "./thing.ts";
 export interface Owned {
   from: number; // the card's first row
   to: number; // the card's last row
-  member: number; // index into the group's members; -1 if there is no owner
+  member: number; // index into the group's members; -1 without an owner
   lag: number;
   was: string; // the previous owner, if some of the partitions moved recently
   moved: number[]; // the numbers of the partitions that moved from the previous owner

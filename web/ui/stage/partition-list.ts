@@ -3,7 +3,7 @@ import { words } from "../lang/stage.ts";
 import type { Frame } from "../source/frame.ts";
 import type { Layout } from "./layout.ts";
 
-// The list that is used when there are too many partitions to draw. It shows each partition as a number, its owner
+// The list that replaces the picture when a topic has too many partitions. It shows each partition as a number, its owner
 // and a bar for its lag. One partition is drawn in full above the list.
 
 /** One entry of the list: a partition, with its owner and its lag in one group. */

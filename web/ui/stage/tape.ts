@@ -4,7 +4,7 @@ import { clamp } from "./layout.ts";
 /** A group's offsets in one partition, with the names and the colour that are needed to draw them. */
 export interface NamedMark extends Mark {
   groupName: string;
-  owner: string; // the owning member's name; empty if there is no owner
+  owner: string; // the owning member's name; empty without an owner
   hue: number;
 }
 

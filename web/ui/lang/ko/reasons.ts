@@ -83,11 +83,11 @@ export const reasons: Record<string, string> = {
     "{0}[이/가] 포기했습니다. 데드 레터는 {1}의 오프셋 {2}에 있습니다.",
   "{0} has given up on it, and topic {1} did not take its dead letter. Kafka tells only the log of a broker.":
     "{0}[이/가] 포기했고, 토픽 {1}[이/가] 데드 레터를 받지 않았습니다. Kafka는 브로커의 로그에만 알립니다.",
-  "{0} has given up on it, and there is no dead letter: topic {1} took none. Kafka tells only the log of a broker.":
+  "{0} has given up on it without a dead letter: topic {1} did not take the letter. Kafka reports this only in a broker's log.":
     "{0}[이/가] 포기했고, 데드 레터는 없습니다. 토픽 {1}[이/가] 받지 않았습니다. Kafka는 브로커의 로그에만 알립니다.",
   "Whose dead letter is it?": "무엇의 데드 레터인가요?",
   "{0} has given up on offset {1} of {2}.": "{0}[이/가] {2}의 오프셋 {1}[을/를] 포기했습니다.",
-  "The broker that leads {0} has written it, to the partition of the same number, as far as there are as many.":
+  "The broker that leads {0} has written it, to the partition with the same number, if that partition exists.":
     "{0}의 리더 브로커가 썼습니다. 파티션이 그만큼 있으면 같은 번호의 파티션에 씁니다.",
   "{0} could not process it, and went on with the next one.":
     "{0}[이/가] 처리하지 못하고 다음 레코드로 넘어갔습니다.",
@@ -128,10 +128,10 @@ export const reasons: Record<string, string> = {
   "high watermark = min(log end offsets of the ISR)": "하이 워터마크 = min(ISR의 로그 끝 오프셋)",
   "May lead when the ISR is empty: {0}. Nothing has been committed since, so no committed record is missing there.":
     "ISR이 비면 리더가 될 수 있습니다: {0}. 그 뒤로 커밋된 것이 없으므로, 거기에 빠진 커밋된 레코드는 없습니다.",
-  "Nobody is in the ISR: it stays where it is until there is a partition leader again.":
+  "The ISR is empty. The high watermark does not move until the partition has a leader again.":
     "ISR에 아무도 없습니다. 파티션 리더가 다시 생길 때까지 그대로 있습니다.",
   "Not in the ISR, so they do not count: {0}.": "ISR에 없어서 계산에 들지 않습니다: {0}.",
-  "There is one replica only: whatever it has written can be read at once, and is gone with its disk.":
+  "The partition has only one replica. Its records can be read at once, and are lost with its disk.":
     "복제본이 하나뿐입니다. 쓴 것은 바로 읽을 수 있고, 디스크와 함께 사라집니다.",
   "It still stands at {0}: the partition leader learns what a follower has from its next fetch.":
     "아직 {0}입니다. 파티션 리더는 팔로워가 어디까지 가졌는지 그다음 fetch에서 알게 됩니다.",
@@ -244,7 +244,7 @@ export const reasons: Record<string, string> = {
     "그룹이 리밸런스 중입니다. 코디네이터는 모든 멤버가 다시 들어오거나 리밸런스 타임아웃(max.poll.interval.ms)이 지날 때까지 아무에게도 답하지 않습니다. 모두 가장 느린 멤버를 기다립니다.",
   "Why is it idle?": "왜 놀고 있나요?",
   "{0} partitions < {1} members": "파티션 {0}개 < 멤버 {1}명",
-  "It subscribes to {0}, and there is no such topic.": "{0} 토픽을 구독하지만 그런 토픽이 없습니다.",
+  "It subscribes to {0}, and that topic does not exist.": "{0} 토픽을 구독하지만 그런 토픽이 없습니다.",
   "The group had an assignment just before it came. The next one is made with the first heartbeat after {0}, so that many who come at once do not cost one each.":
     "이 멤버가 오기 바로 전에 그룹이 할당을 마쳤습니다. 다음 할당은 {0}[이/가] 지난 뒤 첫 하트비트 때 합니다. 여럿이 한꺼번에 와도 한 명마다 새로 할당하지 않으려는 것입니다.",
   "The group has just begun: its coordinator first notes from where it reads each partition. Members get them with their next heartbeat.":
@@ -274,7 +274,7 @@ export const reasons: Record<string, string> = {
     "{0}: {1} / {2} = 각각 {3}개, 앞의 멤버 {4}명은 하나 더",
   "it is number {0} from 0: {0} × {1} + {2} = {3}, so it gets {4}":
     "0부터 {0}번: {0} × {1} + {2} = {3}, 그래서 {4}",
-  "It has others now: it was assigned when there were other members or partitions, by racks, or not everybody subscribes to the topic.":
+  "It has other partitions now. Members or partitions have changed since the assignment, racks were used, or some members do not subscribe to the topic.":
     "지금 맡은 것은 이와 다릅니다. 멤버나 파티션이 지금과 다를 때 할당되었거나, 랙(rack)에 따라 나누었거나, 이 토픽을 구독하지 않는 멤버가 있습니다.",
   "When would the coordinator give up on it?": "코디네이터는 언제 이 멤버를 포기하나요?",
   "last heartbeat {0} + {1} {2} = {3} ms: {4} ms from now":
@@ -331,7 +331,7 @@ export const reasons: Record<string, string> = {
 
   // Descriptions of the Kafka equivalents of script lines.
   "It runs, and everything takes it {0} ms longer.": "실행 중이지만 모든 일에 {0}ms씩 더 걸립니다.",
-  "Its disk is full. Kafka ends when it cannot write, and does not start before there is room.":
+  "Its disk is full. Kafka ends when it cannot write, and does not start until the disk has free space.":
     "디스크가 가득 찼습니다. Kafka는 쓸 수 없으면 종료하고, 공간이 생기기 전에는 시작하지 않습니다.",
 
   // Answers about lost, duplicated, reordered and skipped records.
@@ -417,7 +417,7 @@ export const reasons: Record<string, string> = {
     "멤버가 떠난다고 알립니다. 그래서 세션이 만료되기를 기다릴 필요가 없습니다.",
   "It writes down the next offset to read of each partition: whoever owns the partition later starts there.":
     "파티션마다 다음에 읽을 오프셋을 기록합니다. 나중에 그 파티션을 맡는 멤버가 거기서 시작합니다.",
-  "A new owner asks where to start: at the committed offset, or where auto.offset.reset says when there is none.":
+  "A new owner asks where to start: at the committed offset, or, without a commit, where auto.offset.reset says.":
     "새 담당 멤버가 어디서 시작할지 묻습니다. 커밋된 오프셋에서, 없으면 auto.offset.reset이 정한 곳에서 시작합니다.",
   "{0} in {1}, generation {2}": "{1}의 {0}, 세대 {2}",
   "Who had it?": "누가 맡았나요?",
