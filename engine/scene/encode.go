@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"hash/maphash"
 	"math"
 
 	"partita/engine/sim"
@@ -104,18 +105,17 @@ func (e *encoder) add(s string, place *slot) *slot {
 	return place
 }
 
+// slotSeed differs in each process. A frame does not depend on it, because strings are numbered in order of use.
+var slotSeed = maphash.MakeSeed()
+
 // find returns the slot that holds s, or the free slot into which s would be inserted.
 func (e *encoder) find(s string) *slot {
 	slots := e.many
 	if slots == nil {
 		slots = e.few[:]
 	}
-	hash := uint32(2166136261) // FNV-1a
-	for i := 0; i < len(s); i++ {
-		hash = (hash ^ uint32(s[i])) * 16777619
-	}
 	mask := len(slots) - 1
-	for at := int(hash) & mask; ; at = (at + 1) & mask {
+	for at := int(maphash.String(slotSeed, s)) & mask; ; at = (at + 1) & mask {
 		place := &slots[at]
 		from := e.start + int(place.at)
 		if place.at == 0 || int(place.size) == len(s) && string(e.out[from:from+len(s)]) == s {
