@@ -177,7 +177,7 @@ func (s *coverage) play(l *layout, lines []string, latencyMs int64) {
 		b.Build(&f, scene.Viewport{Cells: 32})
 		s.groups = f.Groups
 		s.walk(l, "", reflect.ValueOf(f))
-		// Read the full diagnosis, because a frame has only the first remedy and the most severe effects.
+		// Read the full diagnosis, because a frame has no remedies and only the most severe effects.
 		for _, cause := range b.Report().Causes {
 			for _, remedy := range cause.Remedies {
 				s.recordText(remedy.Label)

@@ -17,7 +17,7 @@ import (
 func (p *program) health() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "health", Short: "Say what is wrong with a cluster, by a line and by the exit code", Args: cobra.NoArgs,
-		Long: "Prints one line for each cause of trouble, the most severe first: the cause, its consequences, and advice.\n" +
+		Long: "Prints one line for each cause of trouble, the most severe first: the cause and its consequences.\n" +
 			"Only requests that change nothing are sent. The exit code is the verdict:\n\n" +
 			"  0  well: every broker, topic and group was read, and nothing is wrong. A reassignment is not trouble.\n" +
 			"  1  wrong: for example, a broker is down, writes are refused, or a group does not read.\n" +
@@ -37,7 +37,7 @@ func (p *program) health() *cobra.Command {
 			}
 			for i := range status.Causes {
 				c := &status.Causes[i]
-				sentences := slices.DeleteFunc([]string{sim.Plain(c.Text), sim.Plain(c.Follows), sim.Plain(c.Advice)}, func(s string) bool { return s == "" })
+				sentences := slices.DeleteFunc([]string{sim.Plain(c.Text), sim.Plain(c.Follows), sim.Plain(c.Outlook)}, func(s string) bool { return s == "" })
 				fmt.Fprintln(p.out, strings.Join(sentences, " "))
 			}
 			if status.Verdict != diagnosis.Well {

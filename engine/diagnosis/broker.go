@@ -33,7 +33,7 @@ func (x *examination) examineBrokers() {
 		x.add(&Cause{Kind: Uncontrolled, Tone: sim.ToneBad, Since: x.ControllerSince,
 			Text:    sim.Say("No controller answers."),
 			Effects: []Effect{{Kind: Uncontrolled, Text: sim.Say("No partition gets another leader, and no topic can be created or changed.")}},
-			Advice:  sim.Say("It ends when most of the controllers run and reach each other.")})
+			Outlook: sim.Say("It ends when most of the controllers run and reach each other.")})
 	}
 }
 
@@ -87,8 +87,8 @@ func (x *examination) isCut(a, b int32) bool {
 	return from != nil && to != nil && (slices.Contains(from.CutFrom, b) || slices.Contains(to.CutFrom, a))
 }
 
-// describeDown describes brokers that are down. If leaderless partitions wait for some of these brokers, it
-// advises starting only those. Otherwise it advises starting all of them.
+// describeDown describes brokers that are down. If leaderless partitions wait for some of these brokers, the remedy
+// starts only the awaited brokers. Otherwise the remedy starts all of them.
 func describeDown(x *examination, f *fault) {
 	ids := BrokerList(f.Brokers)
 	f.Text = byNumber(len(f.Brokers), sim.Say("Broker {0} is down.", ids), sim.Say("Brokers {0} are down.", ids))
@@ -101,18 +101,16 @@ func describeDown(x *examination, f *fault) {
 		if len(f.Brokers) == 1 {
 			f.Text = sim.Say("Broker {0} is down: its disk is full.", ids)
 		}
-		label := f.offer(sim.Say("Make room on {0}", brokerPhrase(full)), append(brokerLines("disk-free", full, ""), brokerLines("start", full, "")...)...)
-		f.Advice = sim.Say("{0}: a broker with a full disk cannot start.", label)
+		f.offer(sim.Say("Make room on {0}", brokerPhrase(full)), append(brokerLines("disk-free", full, ""), brokerLines("start", full, "")...)...)
+		f.Outlook = sim.Say("A broker with a full disk cannot start.")
 		return
 	}
-	label := f.offer(sim.Say("Start {0}", brokerPhrase(needed)), brokerLines("start", needed, "")...)
+	f.offer(sim.Say("Start {0}", brokerPhrase(needed)), brokerLines("start", needed, "")...)
 	switch {
 	case len(f.has[noLeader].brokers) > 0:
-		f.Advice = sim.Say("{0}: only a replica that surely has every committed record may lead.", label)
+		f.Outlook = sim.Say("Only a replica that surely has every committed record may lead.")
 	case f.has[deadLeader].hasSuccessors(x) && !x.NoController:
-		f.Advice = sim.Say("{0}, or wait until the controller elects a replica that is in sync.", label)
-	default:
-		f.Advice = sim.Say("{0}: the replicas catch up by themselves.", label)
+		f.Outlook = sim.Say("The controller will elect a replica that is in sync.")
 	}
 	x.offerLessSafety(f)
 }
@@ -126,12 +124,12 @@ func (s *sufferers) hasSuccessors(x *examination) bool {
 
 // offerLessSafety offers a remedy that sets min.insync.replicas=1 and, for leaderless partitions, forces an
 // unclean election. An unclean election alone does not help, because the new ISR is still below
-// min.insync.replicas. It returns the remedy's label, or "" if a leaderless partition has no running replica.
-func (x *examination) offerLessSafety(f *fault) (label string) {
+// min.insync.replicas. The remedy is left out if a leaderless partition has no running replica.
+func (x *examination) offerLessSafety(f *fault) {
 	if slices.ContainsFunc(f.has[noLeader].partitions, func(p *Partition) bool {
 		return !slices.ContainsFunc(p.Replicas, func(r Replica) bool { return x.isRunning(r.Broker) })
 	}) {
-		return ""
+		return
 	}
 	var lines []string
 	for _, p := range slices.Concat(f.has[noLeader].partitions, f.has[tooFewInSync].partitions) {
@@ -140,33 +138,31 @@ func (x *examination) offerLessSafety(f *fault) (label string) {
 		}
 	}
 	if len(f.has[noLeader].partitions) > 0 {
-		return f.offerSetting(sim.Say("Force an unclean election"), append(lines, "elect unclean")...)
+		f.offerSetting(sim.Say("Force an unclean election"), append(lines, "elect unclean")...)
+		return
 	}
-	return f.offerSetting(sim.Say("Accept a single replica"), lines...)
+	f.offerSetting(sim.Say("Accept a single replica"), lines...)
 }
 
 func describeFrozen(_ *examination, f *fault) {
 	ids, which := BrokerList(f.Brokers), brokerPhrase(f.Brokers)
 	f.Text = byNumber(len(f.Brokers), sim.Say("Broker {0} is frozen.", ids), sim.Say("Brokers {0} are frozen.", ids))
-	f.Advice = sim.Say("{0}, or kill the process: clients notice a dead broker sooner than a frozen one.",
-		f.offer(sim.Say("Let {0} go on", which), brokerLines("resume", f.Brokers, "")...))
+	f.offer(sim.Say("Let {0} go on", which), brokerLines("resume", f.Brokers, "")...)
 	f.offer(sim.Say("Kill {0}", which), brokerLines("crash", f.Brokers, "")...)
 }
 
 func describeSilent(_ *examination, f *fault) {
 	ids := BrokerList(f.Brokers)
 	f.Text = byNumber(len(f.Brokers), sim.Say("Broker {0} does not answer.", ids), sim.Say("Brokers {0} do not answer.", ids))
-	f.Advice = sim.Say("If this lasts, check whether the process hangs, and check the network.")
 }
 
 func describeDisk(_ *examination, f *fault) {
 	f.Text = sim.Say("A disk of {0} has failed or is full.", brokerPhrase(f.Brokers))
-	f.Advice = sim.Say("Make room there or replace the disk, then start the broker again: it catches up by itself.")
 }
 
 func describeCut(x *examination, f *fault) {
 	f.Text = sim.Say("The network between brokers {0} is cut.", BrokerList(f.Brokers))
-	f.Advice = sim.Say("{0}.", f.offer(sim.Say("Repair the network"), "link heal"))
+	f.offer(sim.Say("Repair the network"), "link heal")
 	if len(f.Brokers) == 2 {
 		return
 	}
@@ -186,10 +182,7 @@ func describeSlow(x *examination, f *fault) {
 	ids, which := BrokerList(f.Brokers), brokerPhrase(f.Brokers)
 	f.Text = byNumber(len(f.Brokers), sim.Say("Broker {0} is slow: each answer takes more than half a second.", ids),
 		sim.Say("Brokers {0} are slow: each answer takes more than half a second.", ids))
-	f.Advice = sim.Say("Look at its load, its disk and the network.")
-	if x.Scripted {
-		f.Advice = sim.Say("{0}.", f.offer(sim.Say("Speed up {0}", which), brokerLines("slow", f.Brokers, " 0")...))
-	}
+	f.offer(sim.Say("Speed up {0}", which), brokerLines("slow", f.Brokers, " 0")...)
 	if len(f.Brokers) < len(x.Brokers)-1 {
 		f.offer(sim.Say("Stop {0}", which), brokerLines("stop", f.Brokers, "")...)
 	}
@@ -200,13 +193,12 @@ func describeLeaderless(x *examination, f *fault) {
 	has := &f.has[noLeader]
 	f.Partitions = has.names()
 	f.Text, f.Why = f.Effects[0].Text, "partition "+f.Partitions[0].String()
-	f.Advice = sim.Say("It ends when a replica that has all records is back.")
+	f.Outlook = sim.Say("It ends when a replica that has all records is back.")
 	if slices.ContainsFunc(has.partitions, func(p *Partition) bool {
 		return !slices.ContainsFunc(p.Replicas, func(r Replica) bool { return r.Awaited })
 	}) {
-		if label := x.offerLessSafety(f); label != "" {
-			f.Advice = sim.Say("{0}: no replica surely has every committed record, so records may be lost.", label)
-		}
+		f.Outlook = sim.Say("No replica surely has every committed record.")
+		x.offerLessSafety(f)
 	}
 }
 
@@ -223,11 +215,10 @@ func describeLate(x *examination, f *fault) {
 	if len(f.Brokers) == 0 { // only replicas that a reassignment is adding are missing
 		f.Text = f.Effects[0].Text
 	}
-	f.Advice = sim.Say("It is in sync again when it has every record. If it does not get closer, its disk or its network is too slow.")
+	f.Outlook = sim.Say("A replica is in sync again when it has every record.")
 	slow := slices.DeleteFunc(slices.Clone(f.Brokers), func(id int32) bool { return x.broker(id) == nil || x.broker(id).DelayMs == 0 })
 	if x.Scripted && len(slow) > 0 {
-		f.Advice = sim.Say("{0}: a replica is in sync again when it has every record.",
-			f.offer(sim.Say("Speed up {0}", brokerPhrase(slow)), brokerLines("slow", slow, " 0")...))
+		f.offer(sim.Say("Speed up {0}", brokerPhrase(slow)), brokerLines("slow", slow, " 0")...)
 	}
 }
 
@@ -239,5 +230,5 @@ func describeMoving(x *examination, f *fault) {
 		f.Text = byNumber(len(f.Brokers), sim.Say("A reassignment moves {0}: broker {1} copies the records.", where, ids),
 			sim.Say("A reassignment moves {0}: brokers {1} copy the records.", where, ids))
 	}
-	f.Advice = sim.Say("It ends when the new replica has every record. Until then the old ones stay.")
+	f.Outlook = sim.Say("It ends when the new replica has every record. Until then the old ones stay.")
 }

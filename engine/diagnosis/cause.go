@@ -85,7 +85,7 @@ type Cause struct {
 	Tone    sim.Tone // the severity; ToneBad if records cannot be written or read
 	Text    string   // the headline, which names the problem
 	Follows string   // the most severe consequences; may be empty
-	Advice  string   // how to fix the problem; describes Remedies[0] if there are remedies
+	Outlook string   // what happens without intervention, or why the cause lasts; never a proposal; may be empty
 	// A short status to show beside the faulty Members and Producers, such as "over its quota". It may be empty.
 	Label string
 	Why   string // the argument for the "why" command, such as "broker 102"
@@ -101,7 +101,9 @@ type Cause struct {
 	Producers []string
 	Effects   []Effect // most severe first
 
-	Remedies []Remedy // best first; empty unless Cluster.Scripted is set
+	// Remedies are untried candidates, the most promising first. Show a remedy only with the result of its trial.
+	// The list is empty unless Cluster.Scripted is set.
+	Remedies []Remedy
 }
 
 // MemberRef identifies a member that is at fault.
@@ -123,7 +125,7 @@ type Effect struct {
 
 // Remedy is a way to end a cause.
 type Remedy struct {
-	Label        string // the text of the button, such as "Start broker 103"
+	Label        string // a short imperative, such as "Start broker 103"
 	Lines        string // the script commands that apply the remedy, separated by newlines
 	Reconfigures bool   // the remedy changes a setting, instead of undoing a fault or adding capacity
 }
@@ -152,11 +154,11 @@ func (r *Report) RebalanceWait(group string) string {
 	for i := range r.Causes {
 		c := &r.Causes[i]
 		if c.Kind == Waiting && slices.Contains(c.Groups, group) {
-			return sim.Say("{0} {1}", c.Text, c.Advice)
+			return sim.Say("{0} {1}", c.Text, c.Outlook)
 		}
 		for _, e := range c.Effects {
 			if e.Kind == Waiting && e.Group == group {
-				return sim.Say("{0} {1}", e.Text, c.Advice)
+				return sim.Say("{0} {1}", e.Text, c.Outlook)
 			}
 		}
 	}

@@ -17,7 +17,7 @@ func (x *examination) examineLinks() {
 			continue
 		}
 		c := x.add(&Cause{Kind: Disconnected, Since: l.Since, Label: sim.Say("cut off")})
-		c.Advice = sim.Say("{0}.", c.offer(sim.Say("Repair the network"), "link heal"))
+		c.offer(sim.Say("Repair the network"), "link heal")
 		if from := x.unreachableFrom(l.Client); from != "" {
 			c.Text = sim.Say("{0} is cut off from {1}.", l.Client, from)
 		} else {
@@ -81,7 +81,7 @@ func (x *examination) examineQuotas() {
 		if q.Rule.User != "" {
 			line += " user=" + word(q.Rule.User)
 		}
-		c.Advice = sim.Say("{0}, or raise it.", c.offerSetting(sim.Say("Remove the quota"), line+" "+q.Rule.Key+"="))
+		c.offerSetting(sim.Say("Remove the quota"), line+" "+q.Rule.Key+"=")
 		if x.quotas == nil {
 			x.quotas = map[string]*Cause{}
 		}
@@ -114,14 +114,12 @@ func (x *examination) examineProducer(p *Producer) {
 	c.addEffect(Effect{Kind: Rejected, Text: sim.Say("The brokers refuse every record of {0}.", p.Name)})
 	if p.FencedBy == "" {
 		c.Text = sim.Say("{0} cannot write: {1}.", p.Name, p.Error.String())
-		c.Advice = sim.Say("Remove the reason for this error, then start {0} again.", p.Name)
 		c.Label = sim.Say("refused")
 		return
 	}
 	c.Label = sim.Say("fenced")
 	c.Text = sim.Say("Producer {0} is fenced: {1} has taken over its transactional.id, {2}.", p.Name, p.FencedBy, p.TransactionalID)
-	label := c.offerSetting(sim.Say("Give producer {0} its own id", p.Name), "producer set "+word(p.Name)+" transactional.id="+word(p.TransactionalID+"-"+p.Name))
-	c.Advice = sim.Say("{0}: a restart would only fence {1}.", label, p.FencedBy)
+	c.offerSetting(sim.Say("Give producer {0} its own id", p.Name), "producer set "+word(p.Name)+" transactional.id="+word(p.TransactionalID+"-"+p.Name))
 }
 
 // affects reports whether an effect on partitions stops or delays the writes of a producer.

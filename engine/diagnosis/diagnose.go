@@ -80,7 +80,7 @@ func earliest(a, b Onset) Onset {
 // examineGaps adds a cause for each part of the cluster that could not be read.
 func (x *examination) examineGaps() {
 	for _, gap := range x.Gaps {
-		c := x.add(&Cause{Kind: Unknown, Text: sim.Say("Cannot tell: {0}", gap.Text), Advice: gap.Advice, Since: gap.Since})
+		c := x.add(&Cause{Kind: Unknown, Text: sim.Say("Cannot tell: {0}", gap.Text), Outlook: gap.Advice, Since: gap.Since})
 		if gap.Total {
 			c.Kind, c.Tone, c.Text = Unreachable, sim.ToneBad, gap.Text
 			c.Follows = sim.Say("Partita cannot tell whether all is well.")

@@ -223,18 +223,18 @@ func (g *groupExam) examineRebalance() {
 	if !g.Cooperative {
 		c.addEffect(Effect{Kind: Unread, Group: g.Name, Text: sim.Say("Until then nobody in {0} reads.", g.Name)})
 	}
-	c.Advice = sim.Say("It goes on when every member has joined again, or without the late members: session.timeout.ms and max.poll.interval.ms say when.")
+	c.Outlook = sim.Say("It goes on when every member has joined again, or without the late members: session.timeout.ms and max.poll.interval.ms say when.")
 	if len(late) == 0 {
 		return
 	}
 	why := c.Why
 	g.blame(c, late...)
 	if c.Why = why; c.Members[0].Until > 0 {
-		c.Advice = g.describeWait(late, c.Members[0].Until)
+		c.Outlook = g.describeWait(late, c.Members[0].Until)
 	}
 }
 
-// describeWait returns the advice for a group that waits until some members poll.
+// describeWait returns the outlook for a group that waits until some members poll.
 func (g *groupExam) describeWait(late []*Member, until protocol.Time) string {
 	return byNumber(len(late), sim.Say("It goes on when {0} polls, or without it in {1}.", memberList(late), g.timeLeft(until)),
 		sim.Say("It goes on when they poll, or without them in {0}.", g.timeLeft(until)))
@@ -249,10 +249,10 @@ func (g *groupExam) examineRevocations() {
 		c := g.addCause(&Cause{Kind: Waiting, Tone: sim.ToneBad, Since: g.Since, Partitions: slices.Clone(m.Revoking),
 			Text:    sim.Say("{0} waits for {1} to give up {2}.", g.Name, m.Name, g.partitionList(m.Revoking)),
 			Members: []MemberRef{{Group: g.Name, Name: m.Name, ID: m.ID}}})
-		c.Advice = sim.Say("It goes on when {0} polls.", m.Name)
+		c.Outlook = sim.Say("It goes on when {0} polls.", m.Name)
 		if m.RebalanceMs > 0 {
 			until := g.Since.At.Plus(protocol.Time(m.RebalanceMs))
-			c.Members[0].From, c.Members[0].Until, c.Advice = g.Since.At, until, g.describeWait([]*Member{m}, until)
+			c.Members[0].From, c.Members[0].Until, c.Outlook = g.Since.At, until, g.describeWait([]*Member{m}, until)
 		}
 		g.blamed[m] = true
 		g.explain(g.owned[m])

@@ -70,8 +70,7 @@ func (g *groupExam) examineDeserted() {
 	if len(waiting) == 0 || g.Retired {
 		return
 	}
-	g.addAbandoned(g.addCause(&Cause{Kind: Unread, Since: g.Since, Partitions: namesOf(waiting), Text: sim.Say("{0} has no members.", g.Name),
-		Advice: sim.Say("Start its consumers again, or delete the group if nobody needs it.")}))
+	g.addAbandoned(g.addCause(&Cause{Kind: Unread, Since: g.Since, Partitions: namesOf(waiting), Text: sim.Say("{0} has no members.", g.Name)}))
 }
 
 // reportGrowth reports partitions whose lag grows because their owners process too slowly.
@@ -88,31 +87,27 @@ func (g *groupExam) reportGrowth(growing []*Progress) {
 	busiest := slices.MaxFunc(growing, func(a, b *Progress) int { return int(g.loadOf(a) - g.loadOf(b)) })
 	if g.isHot(busiest) {
 		c.Kind, c.Text = HotKey, sim.Say("The key {0} brings more records than {1} can process.", busiest.TopKey, g.owner(busiest).Name)
-		c.Advice = sim.Say("{0}. More consumers or partitions can help only other keys: one key has one reader.", g.offerSpeed(c, owners))
+		c.Outlook = sim.Say("One key has only one reader.")
+		g.offerSpeed(c, owners)
 		c.addEffect(Effect{Kind: HotKey, Group: g.Name, Partitions: namesOf([]*Progress{busiest}), Label: sim.Say("hot key"), Text: c.Text})
 		effect.Text = sim.Say("{0} falls behind in {1}: the lag there is {2}.", g.Name, g.partitionList(names), itoa(lagOf(growing)))
 	} else {
-		g.adviseCapacity(c, busiest, owners)
+		g.offerCapacity(c, busiest, owners)
 	}
 	c.addEffect(effect)
 }
 
-// adviseCapacity sets the advice for owners that process too slowly. More consumers help as long as an owner has
+// offerCapacity offers the remedies for owners that process too slowly. More consumers help as long as an owner has
 // several partitions. They are not enough if the busiest partition alone overloads a consumer.
-func (g *groupExam) adviseCapacity(c *Cause, busiest *Progress, owners []*Member) {
+func (g *groupExam) offerCapacity(c *Cause, busiest *Progress, owners []*Member) {
 	divisible := slices.ContainsFunc(owners, func(m *Member) bool { return len(g.owned[m]) > 1 })
 	switch missing := g.missingReaders(busiest); {
 	case divisible && missing > 0 && g.loadOf(busiest) < fullLoad:
-		c.Advice = sim.Say("{0} to share the work, or process faster.", g.offerReaders(c, g.owner(busiest), missing))
-		g.offerSpeed(c, owners)
+		g.offerReaders(c, g.owner(busiest), missing)
 	case divisible && missing > 0:
-		c.Advice = sim.Say("{0}: at this speed, even one consumer for each partition is not enough.", g.offerFasterReaders(c, busiest, missing))
-		g.offerSpeed(c, owners)
-	case divisible || g.Share:
-		c.Advice = sim.Say("{0}.", g.offerSpeed(c, owners))
-	default:
-		c.Advice = sim.Say("{0}. Another consumer would not help: a partition has one reader.", g.offerSpeed(c, owners))
+		g.offerFasterReaders(c, busiest, missing)
 	}
+	g.offerSpeed(c, owners)
 	if n := len(g.readers()); n > g.partitionCount(busiest.Topic) {
 		c.offer(sim.Say("Add partitions"), "topic partitions "+busiest.Topic+" "+itoa(n))
 	}
@@ -163,11 +158,12 @@ func (g *groupExam) missingReaders(p *Progress) int {
 }
 
 // offerReaders offers to restart the group's stopped consumers, or else to add n consumers.
-func (g *groupExam) offerReaders(c *Cause, like *Member, n int) (label string) {
+func (g *groupExam) offerReaders(c *Cause, like *Member, n int) {
 	if down := g.membersWhere(func(m *Member) bool { return m.ID == "" && m.State == MemberCrashed && m.App != nil }); len(down) > 0 {
-		return c.offer(sim.Say("Start {0} again", memberList(down)), consumerLines("restart", down, "")...)
+		c.offer(sim.Say("Start {0} again", memberList(down)), consumerLines("restart", down, "")...)
+		return
 	}
-	return c.offer(addConsumersLabel(n), g.newConsumerLines(like, n, "")...)
+	c.offer(addConsumersLabel(n), g.newConsumerLines(like, n, "")...)
 }
 
 func addConsumersLabel(n int) string {
@@ -176,18 +172,18 @@ func addConsumersLabel(n int) string {
 
 // offerFasterReaders offers to add n consumers, and to shorten the processing time of all consumers so that the
 // busiest partition is a safe load. That partition's load must be known.
-func (g *groupExam) offerFasterReaders(c *Cause, busiest *Progress, n int) (label string) {
+func (g *groupExam) offerFasterReaders(c *Cause, busiest *Progress, n int) {
 	like := g.owner(busiest)
 	ms := like.App.ProcessMs * safeLoad / g.loadOf(busiest)
 	process := "process=" + itoa(ms) + "ms"
 	slow := slices.DeleteFunc(g.readers(), func(m *Member) bool { return m.App == nil || m.App.ProcessMs <= ms })
 	lines := append(consumerLines("set", slow, " "+process), g.newConsumerLines(like, n, process)...)
-	return c.offerSetting(sim.Say("{0} and speed up", addConsumersLabel(n)), lines...)
+	c.offerSetting(sim.Say("{0} and speed up", addConsumersLabel(n)), lines...)
 }
 
 // offerSpeed offers a remedy that shortens the processing time of lagging and overloaded members. The new time
 // reduces the load to safeLoad or less, and is at most half of the old time.
-func (g *groupExam) offerSpeed(c *Cause, lagging []*Member) (label string) {
+func (g *groupExam) offerSpeed(c *Cause, lagging []*Member) {
 	var lines []string
 	for _, m := range g.readers() {
 		if load := g.loadOn(m); m.App != nil && m.App.ProcessMs > 0 && (load >= fullLoad || slices.Contains(lagging, m)) {
@@ -195,7 +191,7 @@ func (g *groupExam) offerSpeed(c *Cause, lagging []*Member) (label string) {
 			lines = append(lines, "consumer set "+word(m.Name)+" process="+itoa(ms)+"ms")
 		}
 	}
-	return c.offerSetting(sim.Say("Process faster"), lines...)
+	c.offerSetting(sim.Say("Process faster"), lines...)
 }
 
 // examineBusy finds simulated consumers that have been processing one batch for long.
@@ -208,8 +204,8 @@ func (g *groupExam) examineBusy() {
 		}
 		until := app.Polled.Plus(protocol.Time(app.MaxPollMs))
 		c := g.addCause(&Cause{Kind: Busy, Since: Onset{At: app.Polled},
-			Text:   sim.Say("{0} has not polled for long: it still works on the records of its last poll.", m.Name),
-			Advice: sim.Say("It must poll within {0} (max.poll.interval.ms), or others take over.", g.timeLeft(until))})
+			Text:    sim.Say("{0} has not polled for long: it still works on the records of its last poll.", m.Name),
+			Outlook: sim.Say("It must poll within {0} (max.poll.interval.ms), or others take over.", g.timeLeft(until))})
 		g.blame(c, m)
 		c.Members[0].From, c.Members[0].Until = app.Polled, until
 	}
@@ -223,21 +219,14 @@ func (g *groupExam) examineStalled() {
 	}
 	names := namesOf(stalled)
 	c := g.addCause(&Cause{Kind: Behind, Since: stalled[0].WaitingSince, Partitions: names,
-		Text:   sim.Say("{0} is behind: records wait for long in {1}.", g.Name, g.partitionList(names)),
-		Advice: sim.Say("If its lag does not shrink, look at its members: one may hang, fail at a record, or be too slow.")})
-	var owners []*Member
+		Text: sim.Say("{0} is behind: records wait for long in {1}.", g.Name, g.partitionList(names))})
 	for _, p := range stalled {
-		if c.Since = earliest(c.Since, p.WaitingSince); g.owner(p) != nil {
-			owners = appendOnce(owners, g.owner(p))
-		}
+		c.Since = earliest(c.Since, p.WaitingSince)
 	}
 	if !slices.ContainsFunc(stalled, func(p *Progress) bool { return p.Committed >= 0 }) {
 		c.Text = sim.Say("{0} has never committed an offset in {1}.", g.Name, g.partitionList(names))
 	}
 	c.addEffect(Effect{Kind: Behind, Group: g.Name, Partitions: names, Text: sim.Say("The lag there is {0}.", itoa(lagOf(stalled)))})
-	if len(owners) > 0 {
-		c.Advice = sim.Say("If its lag does not shrink, look at {0}: does it hang, fail at a record, or is it too slow?", memberList(owners))
-	}
 }
 
 // examineIdle finds members without partitions. It reports them if the group has more members than partitions, or
@@ -266,14 +255,13 @@ func (g *groupExam) examineIdle() {
 	case len(lacking) > 0:
 		topic := lacking[0].App.MissingTopic
 		c, idle, reason = g.addCause(&Cause{Kind: NoTopic}), lacking, sim.Say("topic {0} does not exist", topic)
-		c.Advice = sim.Say("{0}, or subscribe to another one.", c.offer(sim.Say("Create the topic"), "topic create "+word(topic)))
+		c.offer(sim.Say("Create the topic"), "topic create "+word(topic))
 	case partitions == 0:
 		c, reason = g.addCause(&Cause{Kind: NoTopic}), sim.Say("no subscribed topic was found")
-		c.Advice = sim.Say("{0}, or subscribe to another one.", sim.Say("Create the topic"))
 	case members > partitions:
 		c, reason = g.addCause(&Cause{Kind: Idle}), sim.Say("{0}, {1}", sim.Count(int64(partitions), "{0} partition", "{0} partitions"), sim.Count(int64(members), "{0} member", "{0} members"))
-		label := c.offer(sim.Say("Add a partition"), "topic partitions "+topics[0]+" "+itoa(g.partitionCount(topics[0])+1))
-		c.Advice = sim.Say("{0}: one more consumer would be idle, too.", label)
+		c.offer(sim.Say("Add a partition"), "topic partitions "+topics[0]+" "+itoa(g.partitionCount(topics[0])+1))
+		c.Outlook = sim.Say("A partition has only one reader in a group.")
 	default:
 		return
 	}

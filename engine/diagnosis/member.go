@@ -49,8 +49,7 @@ func (g *groupExam) reportBadRecord(p *Progress, members []*Member) {
 		lines = append(lines, consumerLines("restart", members, "")...)
 		g.explainAll()
 	}
-	label := c.offerSetting(sim.Say("Put the record aside"), lines...)
-	c.Advice = sim.Say("{0} in a dead-letter topic. A restart or another consumer would fail there too.", label)
+	c.offerSetting(sim.Say("Put the record aside"), lines...)
 	if !p.Failure.Crashes {
 		c.offerSetting(sim.Say("Skip the record"), consumerLines("seek", members, " "+p.TopicPartition.String()+" "+itoa(p.Failure.Offset+1))...)
 	}
@@ -98,15 +97,10 @@ func (g *groupExam) offerShorterBatches(c *Cause, app *App) {
 	all := g.membersWhere(func(m *Member) bool {
 		return m.App != nil && m.State == MemberRunning && m.App.MaxPollRecords*m.App.ProcessMs > m.App.MaxPollMs
 	})
-	var label string
 	if fit := app.MaxPollMs / 2 / app.ProcessMs; fit > 0 {
-		label = c.offerSetting(sim.Say("Set max.poll.records to {0}", itoa(fit)), consumerLines("set", all, " max.poll.records="+itoa(fit))...)
+		c.offerSetting(sim.Say("Set max.poll.records to {0}", itoa(fit)), consumerLines("set", all, " max.poll.records="+itoa(fit))...)
 	}
-	longer := c.offerSetting(sim.Say("Raise max.poll.interval.ms"), consumerLines("set", all, " max.poll.interval.ms="+itoa(min(2*app.MaxPollRecords*app.ProcessMs, 1<<31-1)))...)
-	if label == "" {
-		label = longer
-	}
-	c.Advice = sim.Say("{0}. A restart or another consumer would not help.", label)
+	c.offerSetting(sim.Say("Raise max.poll.interval.ms"), consumerLines("set", all, " max.poll.interval.ms="+itoa(min(2*app.MaxPollRecords*app.ProcessMs, 1<<31-1)))...)
 }
 
 // examineNetworks adds the effects of faulty networks on the group's running members.
@@ -177,7 +171,9 @@ func (g *groupExam) examineStopped() {
 		if !g.addWait(c, stopped...) && (deserted && until == 0 || !g.addUnread(c, g.ownedBy(stopped...))) {
 			g.addAbandoned(c)
 		}
-		g.adviseStopped(c, stopped, until, deserted)
+		alone := deserted || until == 0 || g.orphaned // without a coordinator no session times out, so no member takes over
+		c.Outlook = g.describeTakeover(stopped[0], until, alone)
+		g.offerReturn(c, stopped, until, alone)
 	}
 }
 
@@ -210,65 +206,57 @@ func describeStop(members []*Member) string {
 	return sim.Say("No heartbeat comes from {0}.", names)
 }
 
-// adviseStopped sets the advice for stopped members. The parameter until is the time when the coordinator removes
-// them. Before that time, waiting is better than a restart: a new process would start a rebalance, which blocks a
-// classic group until the dead member is removed.
-func (g *groupExam) adviseStopped(c *Cause, members []*Member, until protocol.Time, deserted bool) {
-	m, names, left := members[0], memberList(members), g.timeLeft(until)
-	restart := func() string {
-		return c.offer(sim.Say("Start {0} again", names), consumerLines("restart", members, "")...)
-	}
-	var resume string
-	switch {
-	case m.App == nil:
-	case m.State == MemberFrozen:
-		resume = c.offer(sim.Say("Let {0} go on", names), consumerLines("thaw", members, "")...)
-	case m.State == MemberHung:
-		resume = c.offer(sim.Say("Let {0} poll again", names), consumerLines("poll", members, "")...)
-	}
-	// Without a coordinator no session times out, so no other member takes over.
-	switch alone := deserted || until == 0 || g.orphaned; {
-	case resume != "" && alone:
-		c.Advice = sim.Say("{0}: nobody else takes over.", resume)
-	case resume != "":
-		c.Advice = sim.Say("{0}, or the others take over in {1}.", resume, left)
-		g.offerWait(c, until)
+// describeTakeover returns a sentence that says when other members take over from a stopped member. The coordinator
+// removes the member at the time until, which is 0 if the member is already out of the group.
+func (g *groupExam) describeTakeover(m *Member, until protocol.Time, alone bool) string {
+	switch left := g.timeLeft(until); {
 	case m.State == MemberFailed:
-		c.Advice = sim.Say("Remove the reason for this error, then start {0} again.", names)
+		return ""
+	case m.State == MemberReplaced:
+		return sim.Say("The old session ends in {0}. Then the group goes on.", left)
+	case alone:
+		return sim.Say("No other member takes over.")
+	case m.State == MemberHung:
+		return sim.Say("The others take over in {0}.", left)
+	default:
+		return sim.Say("The session ends in {0}. Then the others take over.", left)
+	}
+}
+
+// offerReturn offers the remedies for stopped members. Before the time until, waiting comes before a restart. A new
+// process would start a rebalance, which blocks a classic group until the dead member is removed.
+func (g *groupExam) offerReturn(c *Cause, members []*Member, until protocol.Time, alone bool) {
+	m, names := members[0], memberList(members)
+	switch {
+	case m.State == MemberFailed:
+		return
 	case m.State == MemberReplaced && m.App != nil && m.App.Deployed:
 		g.offerPoliteDeploys(c)
-	case m.State == MemberReplaced:
-		c.Advice = sim.Say("The old session ends in {0}. Then the group goes on.", left)
+		return
+	case m.State == MemberFrozen:
+		c.offer(sim.Say("Let {0} go on", names), consumerLines("thaw", members, "")...)
+	case m.State == MemberHung:
+		c.offer(sim.Say("Let {0} poll again", names), consumerLines("poll", members, "")...)
+	}
+	if !alone || m.State == MemberReplaced {
 		g.offerWait(c, until)
-	case alone && m.App != nil:
-		c.Advice = sim.Say("{0}: nobody else takes over.", restart())
-	case until == 0:
-		c.Advice = sim.Say("Start its consumers again, or delete the group if nobody needs it.")
-	case deserted:
-		c.Advice = sim.Say("The session ends in {0}, and nobody else is there to take over.", left)
-	default:
-		if c.Advice = sim.Say("The session ends in {0}. Then the others take over.", left); g.offerWait(c, until) {
-			restart()
-		}
+	}
+	if m.State == MemberCrashed || m.State == MemberUnheard {
+		c.offer(sim.Say("Start {0} again", names), consumerLines("restart", members, "")...)
 	}
 }
 
 // offerPoliteDeploys offers settings that keep a deployment from leaving a dead member in the group.
 func (g *groupExam) offerPoliteDeploys(c *Cause) {
 	deployed := g.membersWhere(func(m *Member) bool { return m.App != nil && m.App.Deployed })
-	politely := func() string {
-		return c.offerSetting(sim.Say("Close consumers before a deploy"), consumerLines("set", deployed, " deploy.close=true")...)
-	}
 	// Under KIP-848, a static member that stops without leaving keeps its instance id. The process that replaces
 	// it gets UNRELEASED_INSTANCE_ID.
-	if slices.ContainsFunc(deployed, func(m *Member) bool { return m.App.Modern }) {
-		c.Advice = sim.Say("{0}: after a deploy the new process then gets its partitions at once.", politely())
-		return
+	if !slices.ContainsFunc(deployed, func(m *Member) bool { return m.App.Modern }) {
+		var static []string
+		for _, m := range deployed {
+			static = appendOnce(static, "consumer set "+word(m.Name)+" group.instance.id="+word(m.Name))
+		}
+		c.offerSetting(sim.Say("Make the members static"), static...)
 	}
-	var static []string
-	for _, m := range deployed {
-		static = appendOnce(static, "consumer set "+word(m.Name)+" group.instance.id="+word(m.Name))
-	}
-	c.Advice = sim.Say("{0}: after a deploy the new process then gets its partitions at once.", c.offerSetting(sim.Say("Make the members static"), static...))
-	politely()
+	c.offerSetting(sim.Say("Close consumers before a deploy"), consumerLines("set", deployed, " deploy.close=true")...)
 }

@@ -29,7 +29,7 @@ func (g *groupExam) examineOffsets() {
 		c.Since = earliest(c.Since, p.AheadSince)
 		lines = append(lines, "group reset "+word(g.Name)+" "+p.TopicPartition.String()+" earliest")
 	}
-	c.Advice = sim.Say("{0} while the group has no members.", g.offerReset(c, lines))
+	g.offerReset(c, lines)
 }
 
 // A group can skip records on purpose, and an observer cannot know the intent. So a skip is reported only if it is
@@ -60,13 +60,13 @@ func (g *groupExam) examineMissed() {
 		c.Since = earliest(c.Since, p.Missed.Since)
 		lines = append(lines, "group reset "+word(g.Name)+" "+p.TopicPartition.String()+" "+itoa(p.Missed.First))
 	}
-	c.Advice = sim.Say("{0} while the group has no members.", g.offerReset(c, lines))
+	g.offerReset(c, lines)
 }
 
 // offerReset offers a remedy that resets offsets. The coordinator accepts a reset only for a group without
 // members, so the remedy closes the consumers first. No remedy is added if closing them would take time or is
 // impossible.
-func (g *groupExam) offerReset(c *Cause, resets []string) (label string) {
+func (g *groupExam) offerReset(c *Cause, resets []string) {
 	members := g.membersWhere(func(m *Member) bool { return m.ID != "" })
 	if len(members) > 0 {
 		resets = slices.Concat(consumerLines("leave", members, ""), []string{"advance 5s"}, resets, consumerLines("restart", members, ""))
@@ -76,5 +76,5 @@ func (g *groupExam) offerReset(c *Cause, resets []string) (label string) {
 	}) {
 		resets = nil
 	}
-	return c.offerSetting(sim.Say("Reset the offsets"), resets...)
+	c.offerSetting(sim.Say("Reset the offsets"), resets...)
 }

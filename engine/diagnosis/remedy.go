@@ -8,31 +8,26 @@ import (
 	"partita/engine/sim"
 )
 
-// offer appends a remedy that undoes a fault or adds capacity. It appends nothing if there are no script lines. It
-// returns the button's label. Callers begin the advice with that label, so the advice and the button always agree.
-func (c *Cause) offer(label string, lines ...string) string {
+// offer appends a remedy that undoes a fault or adds capacity. It appends nothing if lines is empty.
+func (c *Cause) offer(label string, lines ...string) {
 	if len(lines) > 0 {
 		c.Remedies = append(c.Remedies, Remedy{Label: label, Lines: strings.Join(lines, "\n")})
 	}
-	return label
 }
 
-// offerSetting appends a remedy that changes a setting, and returns the label of its button.
-func (c *Cause) offerSetting(label string, lines ...string) string {
+// offerSetting appends a remedy that changes a setting.
+func (c *Cause) offerSetting(label string, lines ...string) {
 	if c.offer(label, lines...); len(lines) > 0 {
 		c.Remedies[len(c.Remedies)-1].Reconfigures = true
 	}
-	return label
 }
 
-// offerWait appends a remedy that advances the virtual clock to a deadline. It returns false if the cluster runs
+// offerWait appends a remedy that advances the virtual clock to a deadline. It appends nothing if the cluster runs
 // in real time or the deadline has passed.
-func (x *examination) offerWait(c *Cause, until protocol.Time) bool {
-	if x.Live || until <= x.Now {
-		return false
+func (x *examination) offerWait(c *Cause, until protocol.Time) {
+	if !x.Live && until > x.Now {
+		c.offer(sim.Say("Skip the wait"), "advance "+itoa(until-x.Now)+"ms")
 	}
-	c.offer(sim.Say("Skip the wait"), "advance "+itoa(until-x.Now)+"ms")
-	return true
 }
 
 // brokerLines returns the script line "broker VERB ID SUFFIX" for each broker.

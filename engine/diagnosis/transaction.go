@@ -57,7 +57,7 @@ func (g *groupExam) reportTransaction(txn *Transaction, writer *Producer, held [
 		c = g.causes[i] // the transaction also holds back another group
 	} else {
 		c = g.addCause(&Cause{Kind: OpenTxn, Since: txn.Since, Text: text, Why: "lso " + held[0].TopicPartition.String()})
-		g.adviseTransaction(c, txn, writer)
+		g.offerTransactionEnd(c, txn, writer)
 	}
 	var waiting int64
 	for _, p := range held {
@@ -68,17 +68,14 @@ func (g *groupExam) reportTransaction(txn *Transaction, writer *Producer, held [
 		Text: sim.Say("{0} uses read_committed, so it cannot read the last {1} of {2} yet.", g.Name, countRecords(waiting), g.partitionList(namesOf(held)))})
 }
 
-func (g *groupExam) adviseTransaction(c *Cause, txn *Transaction, writer *Producer) {
-	var label string
+// offerTransactionEnd offers to commit or abort an open transaction, and says when the transaction times out.
+func (g *groupExam) offerTransactionEnd(c *Cause, txn *Transaction, writer *Producer) {
 	if writer != nil {
-		label = c.offer(sim.Say("Commit the transaction"), "producer commit "+word(writer.Name))
+		c.offer(sim.Say("Commit the transaction"), "producer commit "+word(writer.Name))
 		c.Producers = []string{writer.Name}
 	}
-	abort := c.offer(sim.Say("Abort the transaction"), "kafka-transactions forceTerminateTransaction --transactionalId "+word(txn.ID))
-	if writer == nil {
-		label = abort
-	}
-	if c.Advice = sim.Say("{0}.", label); txn.Until > g.Now {
-		c.Advice = sim.Say("{0}, or it times out in {1}.", label, g.timeLeft(txn.Until))
+	c.offer(sim.Say("Abort the transaction"), "kafka-transactions forceTerminateTransaction --transactionalId "+word(txn.ID))
+	if txn.Until > g.Now {
+		c.Outlook = sim.Say("The transaction times out in {0}.", g.timeLeft(txn.Until))
 	}
 }

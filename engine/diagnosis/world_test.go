@@ -47,8 +47,7 @@ func describe(causes []diagnosis.Cause) (text string) {
 }
 
 // TestCausesAndRemedies checks the first cause of each test scenario, and runs each of its remedies on a copy of
-// the cluster. Every remedy must run without an error. The first remedy must match the advice, and must remove the
-// reported cause.
+// the cluster. Every remedy must run without an error. The first remedy must remove the reported cause.
 func TestCausesAndRemedies(t *testing.T) {
 	for _, row := range slices.Concat(troubletest.Storm, troubletest.Causes) {
 		t.Run(row.Name, func(t *testing.T) {
@@ -57,16 +56,18 @@ func TestCausesAndRemedies(t *testing.T) {
 			if report.Verdict != diagnosis.Wrong {
 				t.Fatalf("got verdict %s with causes %q, want wrong", report.Verdict, describe(report.Causes))
 			}
-			c, button := report.Causes[0], ""
+			c, first := report.Causes[0], ""
 			if len(c.Remedies) > 0 {
-				button = sim.Plain(c.Remedies[0].Label)
+				first = sim.Plain(c.Remedies[0].Label)
 			}
-			text, follows, advice := sim.Plain(c.Text), sim.Plain(c.Follows), sim.Plain(c.Advice)
-			if !strings.HasPrefix(text, row.Says) || !strings.Contains(follows, row.Follows) || !strings.Contains(advice, row.Advice) || button != row.Button {
-				t.Fatalf("got %q, %q, %q and button %q\nwant %q, %q, %q and button %q", text, follows, advice, button, row.Says, row.Follows, row.Advice, row.Button)
+			text, follows, outlook := sim.Plain(c.Text), sim.Plain(c.Follows), sim.Plain(c.Outlook)
+			if !strings.HasPrefix(text, row.Says) || !strings.Contains(follows, row.Follows) || !strings.Contains(outlook, row.Outlook) || first != row.Remedy {
+				t.Fatalf("got %q, %q, %q and first remedy %q\nwant %q, %q, %q and first remedy %q", text, follows, outlook, first, row.Says, row.Follows, row.Outlook, row.Remedy)
 			}
-			if !strings.HasPrefix(advice, button) && button != "Skip the wait" {
-				t.Errorf("the advice %q does not begin with its button %q", advice, button)
+			for _, remedy := range c.Remedies {
+				if label := sim.Plain(remedy.Label); strings.Contains(text+follows+outlook, label) {
+					t.Errorf("the cause's texts propose %q without a trial. Leave the proposal to Cause.Remedies", label)
+				}
 			}
 			if answer, err := (&why.Asker{World: w.World}).Why(c.Why); err != nil || !strings.Contains(why.Text(answer), text) {
 				t.Errorf("why %s: got %q and error %v, want an answer that contains the headline", c.Why, why.Text(answer), err)

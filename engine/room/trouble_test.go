@@ -27,7 +27,7 @@ func TestWhoIsWaitedForHasAName(t *testing.T) {
 	h.takeSeat("")
 	h.run(9000)
 	f := h.r.Picture(24, "")
-	if got := sim.Plain(f.Headline.Text); !strings.HasPrefix(got, "tabs cannot finish its rebalance: it waits for Hana") || !strings.Contains(sim.Plain(f.Troubles[0].Advice), "or without it in 52 s") {
+	if got := sim.Plain(f.Headline.Text); !strings.HasPrefix(got, "tabs cannot finish its rebalance: it waits for Hana") || !strings.Contains(sim.Plain(f.Troubles[0].Outlook), "or without it in 52 s") {
 		t.Errorf("got headline %q and troubles %+v, want the rebalance to wait for Hana for another 52 s", got, f.Troubles)
 	}
 	if !b.showsText("its rebalance: it waits for \x02Hana") || !b.showsText("or without it in ") || !a.showsText("The others wait for you: press Poll again.") {
@@ -67,7 +67,7 @@ func TestSilenceIsToldSoon(t *testing.T) {
 			h.run(1000)
 			f := h.r.Picture(24, "")
 			if got := sim.Plain(f.Headline.Text); got != "No heartbeat comes from Hana." || !strings.HasPrefix(sim.Plain(f.Troubles[0].Follows), "Nobody in tabs reads partitions ") ||
-				!strings.HasPrefix(sim.Plain(f.Troubles[0].Advice), "The session ends in 8 s.") {
+				!strings.HasPrefix(sim.Plain(f.Troubles[0].Outlook), "The session ends in 8 s.") {
 				t.Errorf("2.5 s after the crash: got headline %q and troubles %+v, want Hana's missing heartbeat and 8 s left", got, f.Troubles)
 			}
 			for _, m := range f.Groups[0].Members {

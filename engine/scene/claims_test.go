@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"partita/engine/scene"
 	"partita/engine/sim"
 )
 
@@ -58,12 +57,8 @@ func aboutParts(aspect string, value any) func(*page, []string) {
 // claims lists the patterns of the page's sentences that describe the current state of the cluster.
 var claims = [...]claim{
 	{`Brokers? NAMES (?:is|are) down`, about("down", true)},
-	{`Start brokers? NAMES`, about("down", true)},
-	{`Make room on brokers? NAMES`, about("disk full", true)},
 	{`Brokers? NAMES (?:is|are) frozen`, about("frozen", true)},
-	{`Let (?:brokers? )?NAMES go on`, about("frozen", true)},
 	{`Brokers? NAMES (?:is|are) slow`, about("slow", true)},
-	{`Speed up brokers? NAMES`, about("slow", true)},
 	{`Broker NAME is (?:back|running again)`, about("down", false)},
 	{`Broker NAME now leads PARTS`, func(p *page, args []string) {
 		aboutParts("leader", args[0])(p, args[1:])
@@ -80,8 +75,6 @@ var claims = [...]claim{
 	{`NAMES (?:has|have) crashed\.`, about("crashed", true)},
 	{`^NAMES (?:is|are) frozen\.`, about("frozen", true)},
 	{`NAMES (?:has|have) stopped polling`, about("polling", false)},
-	{`Let NAMES poll again`, about("polling", false)},
-	{`Start NAMES again`, about("running", false)},
 	{`NAMES (?:has|have) nothing to read`, about("partitions", 0)},
 	{`NAME joined \w+:`, about("member", true)},
 	{`NAME (?:left \w+[:,]|is no longer in|was silent for too long)`, about("member", false)},
@@ -159,15 +152,14 @@ func (p *page) partitions(text string) (names []string, count int) {
 	return names, 0
 }
 
-// readSentences records the statements in the headline, the news, the problem reports and their buttons.
+// readSentences records the statements in the headline, the news, and the problem reports.
 func (p *page) readSentences() {
 	p.readText("the headline", p.f.Headline.Text)
 	p.readText("the news", p.f.Headline.News)
 	for _, t := range p.f.Troubles {
 		p.readText("the trouble", t.Text+" "+t.Follows)
-		p.readText("the advice", t.Advice)
+		p.readText("the outlook", t.Outlook)
 		p.require(sim.Plain(t.Text), "it began in the past", t.Since <= p.f.Time)
-		p.readButton(&t)
 	}
 }
 
@@ -183,21 +175,5 @@ func (p *page) readText(where, phrase string) {
 				p.used[claims[i].pattern] = true
 			}
 		}
-	}
-}
-
-var brokerOrClient = regexp.MustCompile(`\b(10\d|[a-z]\d+)\b`)
-
-// readButton requires that a problem's button matches the problem's advice. The button's script must also act on
-// the names in the button's label.
-func (p *page) readButton(t *scene.Trouble) {
-	label := sim.Plain(t.Action.Label)
-	if label == "" {
-		return
-	}
-	p.readText("the button", label)
-	p.require(sim.Plain(t.Advice), "the advice names the button", strings.HasPrefix(sim.Plain(t.Advice), label) || strings.HasPrefix(t.Action.Line, "advance "))
-	for _, name := range brokerOrClient.FindAllString(label, -1) {
-		p.require(label, "the script of the button names "+name, slices.Contains(strings.Fields(t.Action.Line), name) || strings.Contains(t.Action.Line, "="+name))
 	}
 }

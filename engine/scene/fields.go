@@ -5,8 +5,8 @@ package scene
 // The version of an encoded picture follows from its definition, so that a page from before a
 // change is told to reload.
 const (
-	FrameVersion uint32 = 0x8e03486d
-	SeatVersion  uint32 = 0x53583e37
+	FrameVersion uint32 = 0xd64590d7
+	SeatVersion  uint32 = 0xf745f7fd
 )
 
 func (e *encoder) putBroker(b *Broker) {
@@ -251,18 +251,13 @@ func (e *encoder) putHeadline(h *Headline) {
 	e.text(h.News)
 }
 
-func (e *encoder) putAction(a *Action) {
-	e.text(a.Label)
-	e.text(a.Line)
-}
-
 func (e *encoder) putTrouble(t *Trouble) {
 	e.number(t.Since)
 	e.flag(t.Longer)
 	e.text(t.Text)
 	e.text(t.Follows)
-	e.text(t.Advice)
-	e.putAction(&t.Action)
+	e.text(t.Outlook)
+	e.flag(t.Harms)
 }
 
 func (e *encoder) putAnswer(a *Answer) {

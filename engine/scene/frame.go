@@ -102,14 +102,8 @@ type Trouble struct {
 	Longer  bool
 	Text    string // names the problem
 	Follows string // says what the consequences of the problem are; may be empty
-	Advice  string // says how the problem can end; may be empty
-	Action  Action // the button that applies the advice; empty if no script can apply it
-}
-
-// Action is a button.
-type Action struct {
-	Label string
-	Line  string // the script that the button runs; may have several lines
+	Outlook string // says what happens without intervention; may be empty
+	Harms   bool   // true if the problem does harm, so that remedies can be tried for it
 }
 
 const TroublesMost = 16 // maximum number of troubles in a frame

@@ -57,7 +57,7 @@ func overlap[T comparable](a, b []T) bool {
 
 func describeCauses(list []diagnosis.Cause) (text string) {
 	for _, c := range list {
-		text += sim.Plain(fmt.Sprintf("\n  %s: %s %s %s", c.Kind, c.Text, c.Follows, c.Advice))
+		text += sim.Plain(fmt.Sprintf("\n  %s: %s %s %s", c.Kind, c.Text, c.Follows, c.Outlook))
 	}
 	return text
 }
@@ -171,8 +171,8 @@ func (s *storm) findHarm() string {
 func TestARemovedCauseTakesItsConsequences(t *testing.T) {
 	tried, played := map[diagnosis.Kind]bool{}, 0
 	eachStormScript(t, func(_ *testing.T, s *storm) {
-		// Some rows show a problem that no button can end, such as a missing access rule.
-		if len(s.f.Troubles) == 0 || s.f.Troubles[0].Action.Line != "" {
+		// Some rows show a problem that no remedy can end, such as a missing access rule.
+		if len(s.f.Troubles) == 0 || len(s.b.Report().Causes[0].Remedies) > 0 {
 			s.tryRemedies(tried)
 		}
 	})

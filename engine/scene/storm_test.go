@@ -186,7 +186,9 @@ func TestNoFrameContradictsItself(t *testing.T) {
 			}
 			s.watch(6, used)
 			for i := 0; i < 2 && len(s.f.Troubles) > 0; i++ {
-				s.try(s.f.Troubles[0].Action.Line)
+				if remedies := s.b.Report().Causes[0].Remedies; len(remedies) > 0 {
+					s.try(remedies[0].Lines)
+				}
 				s.watch(4, used)
 			}
 		})
@@ -212,8 +214,6 @@ func TestPlantedContradictionsAreFound(t *testing.T) {
 	}{
 		{"open-transaction", "reason for the lag", func(f *scene.Frame) { f.Troubles[0] = slowReading }},
 		{"poison-pill", "reason for the lag", func(f *scene.Frame) { f.Troubles = append(f.Troubles, slowReading) }},
-		{"both-replicas-down", "the advice names the button", func(f *scene.Frame) { f.Troubles[0].Action.Label = "Start broker 102 now" }},
-		{"both-replicas-down", "the script of the button", func(f *scene.Frame) { f.Troubles[0].Action.Line = "broker start 101" }},
 		{"both-replicas-down", "101, down", func(f *scene.Frame) { f.Headline.Text = "Broker 101 is down." }},
 		{"wrong-broker-back", "orders-0, leader", func(f *scene.Frame) { f.Headline.News = "Broker 102 now leads partition 0." }},
 		{"wrong-broker-back", "available", func(f *scene.Frame) { f.Logs[0].Problem = "" }},
@@ -222,7 +222,7 @@ func TestPlantedContradictionsAreFound(t *testing.T) {
 		{"group-crashed", "billing, lag", func(f *scene.Frame) { f.Groups[f.Marks[0].Group].Lag = 0 }},
 		{"group-crashed", "c2, crashed", func(f *scene.Frame) { card(f, "c2").Status = "caught up" }},
 		{"group-crashed", "has a reader", func(f *scene.Frame) { f.Headline.News = "Nobody in audit reads partition 1." }},
-		{"out-again-and-again", "c1, running", func(f *scene.Frame) { f.Troubles[0].Advice = "Start c1 again, or add a consumer." }},
+		{"out-again-and-again", "c1, crashed", func(f *scene.Frame) { f.Troubles[0].Follows = "c1 has crashed." }},
 		{"consumer-cut-off", "leaves out skipped", func(f *scene.Frame) { f.Marks[3].Lag = f.Logs[3].HW }},
 		{"consumer-cut-off", "c1, partitions", func(f *scene.Frame) { f.Headline.News = "c1 has nothing to read." }},
 	} {

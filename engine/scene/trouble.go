@@ -2,7 +2,6 @@ package scene
 
 import (
 	"slices"
-	"strings"
 
 	"partita/engine/diagnosis"
 	"partita/engine/protocol"
@@ -12,20 +11,15 @@ import (
 // Report returns the diagnosis that the last built frame shows.
 func (b *Builder) Report() *diagnosis.Report { return &b.report }
 
-// buildTroubles diagnoses the world and adds the result to a frame. A lesson asks the user to find the remedy, so
-// its frames have no button that changes a setting or chooses a number of consumers, and no advice while the
-// question is open.
+// buildTroubles diagnoses the world and adds the result to a frame. While a lesson's question is open, the frame
+// has no outlook, because the outlook could give the answer away.
 func (b *Builder) buildTroubles(f *Frame) {
 	b.cluster.Live = f.Live
 	b.report = diagnosis.Diagnose(b.cluster)
 	f.ShowDiagnosis(&b.report)
-	for i := range f.Troubles {
-		t, remedies := &f.Troubles[i], b.report.Causes[i].Remedies
-		if b.theirs > 0 && len(remedies) > 0 && (remedies[0].Reconfigures || strings.HasPrefix(remedies[0].Lines, "consumer add ")) {
-			t.Action = Action{}
-		}
-		if b.theirs > 0 && b.asks == b.world.Now() {
-			t.Advice = ""
+	if b.theirs > 0 && b.asks == b.world.Now() {
+		for i := range f.Troubles {
+			f.Troubles[i].Outlook = ""
 		}
 	}
 }
@@ -37,11 +31,8 @@ func (f *Frame) ShowDiagnosis(r *diagnosis.Report) {
 	for i := range r.Causes {
 		c := &r.Causes[i]
 		if i < TroublesMost {
-			t := Trouble{Since: int64(c.Since.At), Longer: c.Since.Longer, Text: c.Text, Follows: c.Follows, Advice: c.Advice}
-			if len(c.Remedies) > 0 && len(c.Remedies[0].Lines) <= sim.TextMost { // a longer script would be truncated in the frame
-				t.Action = Action{c.Remedies[0].Label, c.Remedies[0].Lines}
-			}
-			f.Troubles = append(f.Troubles, t)
+			f.Troubles = append(f.Troubles, Trouble{Since: int64(c.Since.At), Longer: c.Since.Longer, Text: c.Text, Follows: c.Follows,
+				Outlook: c.Outlook, Harms: c.Kind.Harms()})
 		}
 		for j := range c.Effects {
 			f.markLogs(&c.Effects[j])
@@ -121,11 +112,7 @@ func (f *Frame) markMember(c *diagnosis.Cause, ref *diagnosis.MemberRef) {
 // LeadWith makes a diagnosed problem the headline. The previous headline moves to the line below it
 // (Headline.News).
 func (f *Frame) LeadWith(c *diagnosis.Cause) {
-	news := f.Headline
-	f.Headline = Headline{Seq: int64(c.Since.At) + 1, Tone: c.Tone, Text: c.Text, Why: c.Why, News: news.Text}
-	if len(c.Remedies) == 0 { // suggest safer settings only if the problem has no remedy of its own
-		f.Headline.Instead = news.Instead
-	}
+	f.Headline = Headline{Seq: int64(c.Since.At) + 1, Tone: c.Tone, Text: c.Text, Why: c.Why, News: f.Headline.Text}
 }
 
 // buildHeadline sets the headline of an otherwise complete frame. The priority order is: a diagnosed problem, a

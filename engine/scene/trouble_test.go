@@ -42,7 +42,7 @@ func TestTroubleStaysInSight(t *testing.T) {
 				}
 				s.run("advance 1s")
 			}
-			if row.Advice != "" {
+			if !row.Over {
 				s.run("topic create elsewhere partitions=1\nadvance 1ms")
 				s.b.Build(&s.f, scene.Viewport{Cells: 8, Topic: "elsewhere"})
 				if len(s.f.Troubles) == 0 {
@@ -66,19 +66,19 @@ func TestTroubleStaysInSight(t *testing.T) {
 	}
 }
 
-// mismatch compares the headline, the text below it and the button with the expected values in row. It returns ""
+// mismatch compares the headline and the text below it with the expected values in row. It returns ""
 // if they match.
 func mismatch(f *scene.Frame, row *troubletest.Row) string {
 	var first scene.Trouble
-	if len(f.Troubles) > 0 && row.Advice != "" {
+	if len(f.Troubles) > 0 && !row.Over {
 		first = f.Troubles[0]
 	}
-	says, follows, advice, button := sim.Plain(f.Headline.Text), sim.Plain(first.Follows), sim.Plain(first.Advice), sim.Plain(first.Action.Label)
-	if strings.HasPrefix(says, row.Says) && strings.Contains(follows, row.Follows) && strings.Contains(advice, row.Advice) && button == row.Button && f.Headline.Why != "" {
+	says, follows, outlook := sim.Plain(f.Headline.Text), sim.Plain(first.Follows), sim.Plain(first.Outlook)
+	if strings.HasPrefix(says, row.Says) && strings.Contains(follows, row.Follows) && strings.Contains(outlook, row.Outlook) && f.Headline.Why != "" {
 		return ""
 	}
-	return fmt.Sprintf("got headline %q, consequences %q, advice %q, button %q and question %q\nwant %q, %q, %q, %q and a question",
-		says, follows, advice, button, f.Headline.Why, row.Says, row.Follows, row.Advice, row.Button)
+	return fmt.Sprintf("got headline %q, consequences %q, outlook %q and question %q\nwant %q, %q, %q and a question",
+		says, follows, outlook, f.Headline.Why, row.Says, row.Follows, row.Outlook)
 }
 
 // secondaryText returns the line below the headline and the status lines of all members.
@@ -119,33 +119,18 @@ advance 40s`)
 	t.Errorf("got headline %q, want one about the records that audit missed", sim.Plain(s.f.Headline.Text))
 }
 
-// TestLessonsAskFirst checks that a frame hides the remedy for a problem while a lesson asks its question.
+// TestLessonsAskFirst checks that a frame hides the outlook for a problem while a lesson asks its question.
 func TestLessonsAskFirst(t *testing.T) {
 	s := newStage(t, "topic create orders partitions=1\nconsumer add c1 group=billing topics=orders\nconsumer add c2 group=billing topics=orders\nadvance 10s")
-	if len(s.f.Troubles) != 1 || s.f.Troubles[0].Advice == "" {
-		t.Fatalf("got the troubles %+v, want one with advice", s.f.Troubles)
+	if len(s.f.Troubles) != 1 || s.f.Troubles[0].Outlook == "" {
+		t.Fatalf("got the troubles %+v, want one with an outlook", s.f.Troubles)
 	}
 	s.b.ForgetAnswers()
-	if s.run("show brokers"); len(s.f.Troubles) != 1 || s.f.Troubles[0].Advice != "" {
-		t.Errorf("while the lesson asks: got troubles %+v, want one with an empty Advice", s.f.Troubles)
+	if s.run("show brokers"); len(s.f.Troubles) != 1 || s.f.Troubles[0].Outlook != "" {
+		t.Errorf("while the lesson asks: got troubles %+v, want one with an empty Outlook", s.f.Troubles)
 	}
-	if s.run("advance 1s"); s.f.Troubles[0].Advice == "" {
-		t.Error("Advice is still empty after time has advanced, want the remedy")
-	}
-}
-
-// TestLessonsKeepOnlyRepairs checks that a lesson has the button that undoes a fault, but no button that solves
-// its task.
-func TestLessonsKeepOnlyRepairs(t *testing.T) {
-	kept := map[string]bool{"disk-full": true, "too-few-consumers": false, "consumer-quota": false}
-	for _, row := range troubletest.Causes {
-		if want, ok := kept[row.Name]; ok {
-			s := newStage(t, row.Begin)
-			s.b.ForgetAnswers()
-			if action := s.run("advance 1ms").Troubles[0].Action; (action.Line != "") != want {
-				t.Errorf("%s: got the button %q in a lesson, want a button: %t", row.Name, sim.Plain(action.Label), want)
-			}
-		}
+	if s.run("advance 1s"); s.f.Troubles[0].Outlook == "" {
+		t.Error("Outlook is still empty after time has advanced")
 	}
 }
 

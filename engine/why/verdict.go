@@ -56,7 +56,7 @@ func (q *query) explainBreach(b *sim.Breach) {
 }
 
 // explainBreachSetting names the setting that allowed records to be lost, duplicated, reordered or skipped. It
-// adds advice on how to prevent this.
+// explains the risk of the setting.
 func (q *query) explainBreachSetting(b *sim.Breach) {
 	if b.Setting == "" {
 		return
@@ -77,7 +77,7 @@ func (q *query) explainBreachSetting(b *sim.Breach) {
 		q.producerSettings(p, name, "acks", "enable.idempotence")
 	}
 	q.topicSettings(q.e.TopicName(b.Topic), name)
-	for _, a := range advice {
+	for _, a := range risks {
 		if a[0] == name || a[0] == name+"="+value {
 			q.put('n', a[1])
 			break
@@ -85,9 +85,9 @@ func (q *query) explainBreachSetting(b *sim.Breach) {
 	}
 }
 
-// advice lists settings that can cause lost or repeated records. Each has a sentence that explains the risk or how
-// to avoid it.
-var advice = [...][2]string{
+// risks lists the settings that can cause lost or repeated records. Each sentence explains how Kafka behaves. It
+// proposes no change, because only a trial can show whether a change helps.
+var risks = [...][2]string{
 	{"acks=0", "acks=all waits until every replica in the ISR has a record."},
 	{"acks=1", "acks=all, with min.insync.replicas of at least 2, waits until another broker has a record too."},
 	{"min.insync.replicas", "With min.insync.replicas=2 a record is acknowledged only when a second broker has it."},
@@ -96,17 +96,17 @@ var advice = [...][2]string{
 	{"--election-type", "Somebody had a replica lead that was not in the ISR. Otherwise the partition would have waited for one that was."},
 	{"enable.idempotence", "enable.idempotence=true lets brokers find out that they have a batch already."},
 	{"auto.offset.reset=earliest", "The group had no committed offset that is still valid, so it began at the oldest record."},
-	{"offsets.retention.minutes", "The group was away for longer than offsets.retention.minutes, and Kafka forgot its committed offset. A longer time outlasts a break; auto.offset.reset=latest would skip records instead of repeating them."},
+	{"offsets.retention.minutes", "The group was away for longer than offsets.retention.minutes, and Kafka forgot its committed offset."},
 	{"--delete-offsets", "Somebody has deleted the group's committed offset, so that it begins where auto.offset.reset says."},
 	{"--delete", "Somebody has deleted the group, and its committed offsets with it. A new group of that name begins where auto.offset.reset says."},
-	{"auto.offset.reset", "A partition has records before its consumers hear of it, which takes up to metadata.max.age.ms. auto.offset.reset=earliest reads them too."},
-	{"enable.auto.commit=true", "Whatever was processed after the last commit is processed again by the next owner. It can only become less, by committing more often; or harmless, by an idempotent handler."},
+	{"auto.offset.reset", "A partition has records before its consumers hear of it, which takes up to metadata.max.age.ms. With auto.offset.reset=latest the consumers start after these records."},
+	{"enable.auto.commit=true", "Whatever was processed after the last commit is processed again by the next owner."},
 	{"enable.auto.commit=false", "Nobody commits: the next owner starts where the last commit was, or where auto.offset.reset says."},
 	{"session.timeout.ms", "A member that the coordinator does not hear of loses its partitions. What it has in hand it processes all the same, as it cannot know."},
 	{"max.poll.interval.ms", "A member that does not poll in time leaves its group. What it has in hand it processes all the same, beside the next owner."},
 	{sim.Seek, "The application has moved the consumer back to an earlier offset."},
-	{sim.Repartitioned, "Kafka keeps order only within a partition. Before you add partitions, stop the producers until the groups have caught up."},
-	{sim.OtherPartitioner, "Kafka keeps order only within a partition. All producers of a topic must choose the same partition for a key."},
+	{sim.Repartitioned, "Kafka keeps order only within a partition. After partitions are added, a key can move to another partition."},
+	{sim.OtherPartitioner, "Kafka keeps order only within a partition. The producers of this topic chose different partitions for a key."},
 	{"share.delivery.count.limit", "A share group delivers a record again when it was released, or not acknowledged in time, up to share.delivery.count.limit times. Whoever processes it must be able to do so twice."},
 	{sim.ByHand, "With assign() an application chooses partitions itself, and nothing keeps others away from them. With subscribe() the group gives each partition to one member."},
 	{"--reset-offsets", "Somebody has set the group back, so that it reads these records once more."},

@@ -17,26 +17,19 @@ type Cause struct {
 	Since   int64    `json:"since"`            // when the cause began, in Unix milliseconds
 	Longer  bool     `json:"longer,omitempty"` // the cause began at an unknown time before Since
 	Text    string   `json:"text"`
-	Effects []Effect `json:"effects"` // the consequences, the most severe first
-	Advice  string   `json:"advice"`  // how the cause can end
+	Effects []Effect `json:"effects"`           // the consequences, the most severe first
+	Outlook string   `json:"outlook,omitempty"` // what happens without intervention
 
 	Brokers    []int32  `json:"brokers,omitempty"`    // the brokers at fault
 	Partitions []string `json:"partitions,omitempty"` // the partitions at fault, such as "orders-0"
 	Groups     []string `json:"groups,omitempty"`     // the affected groups
 	Producers  []string `json:"producers,omitempty"`  // the affected simulated producers
-	Remedies   []Remedy `json:"remedies,omitempty"`   // the best first; a real cluster has none
 }
 
 // Effect is one consequence of a cause.
 type Effect struct {
 	Kind string `json:"kind"`
 	Text string `json:"text"`
-}
-
-// Remedy is a way to end a cause.
-type Remedy struct {
-	Label  string `json:"label"`
-	Script string `json:"script"` // lines for POST /api/rooms/{code}/script
 }
 
 func viewDiagnosis(r diagnosis.Report) Diagnosis {
@@ -49,7 +42,7 @@ func viewDiagnosis(r diagnosis.Report) Diagnosis {
 
 func viewCause(c *diagnosis.Cause) Cause {
 	view := Cause{Kind: c.Kind.String(), Since: int64(c.Since.At), Longer: c.Since.Longer, Text: sim.Plain(c.Text), Effects: []Effect{},
-		Advice: sim.Plain(c.Advice), Brokers: c.Brokers, Producers: c.Producers}
+		Outlook: sim.Plain(c.Outlook), Brokers: c.Brokers, Producers: c.Producers}
 	for _, e := range c.Effects {
 		view.Effects = append(view.Effects, Effect{e.Kind.String(), sim.Plain(e.Text)})
 	}
@@ -58,9 +51,6 @@ func viewCause(c *diagnosis.Cause) Cause {
 	}
 	for _, name := range c.Groups {
 		view.Groups = append(view.Groups, sim.Name(name))
-	}
-	for _, remedy := range c.Remedies {
-		view.Remedies = append(view.Remedies, Remedy{sim.Plain(remedy.Label), remedy.Lines})
 	}
 	return view
 }

@@ -31,8 +31,8 @@ advance 1s`, "\n") {
 		t.Fatalf("got %+v, want the verdict wrong and one cause", view.Diagnosis)
 	}
 	if c := view.Causes[0]; c.Kind != "stopped" || c.Since != view.Time-1000 || c.Text != sim.Plain(f.Headline.Text) ||
-		c.Effects[0].Kind != "unread" || c.Groups[0] != "billing" || c.Remedies[0].Script != f.Troubles[0].Action.Line {
-		t.Errorf("got the cause %+v, want a stopped consumer with the page's text %q and the page's button", c, sim.Plain(f.Headline.Text))
+		c.Effects[0].Kind != "unread" || c.Groups[0] != "billing" || c.Outlook != sim.Plain(f.Troubles[0].Outlook) {
+		t.Errorf("got the cause %+v, want a stopped consumer with the page's text %q and the page's outlook", c, sim.Plain(f.Headline.Text))
 	}
 	if _, err := r.Run("consumer restart c1"); err != nil {
 		t.Fatal(err)
@@ -51,7 +51,7 @@ func TestTroublesOfARealCluster(t *testing.T) {
 	var view map[string]any
 	request(t, serve(t), "GET", "/api/rooms/cluster", "", 200, &view)
 	text, _ := json.Marshal(view)
-	if want := `{"causes":[{"advice":"Start broker 2: the replicas catch up by themselves.","brokers":[2],"effects":[],"kind":"down","since":2000,"text":"Broker 2 is down."}],` +
+	if want := `{"causes":[{"brokers":[2],"effects":[],"kind":"down","since":2000,"text":"Broker 2 is down."}],` +
 		`"code":"cluster","lags":{"billing":7},"lastHour":["it went"],"time":3000,"verdict":"wrong"}`; string(text) != want {
 		t.Errorf("got %s, want %s", text, want)
 	}

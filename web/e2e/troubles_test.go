@@ -7,7 +7,7 @@ import (
 )
 
 // TestTroubles checks each cluster problem in troubletest.Rows on a laptop and on a phone. The headline must name
-// the problem, the suggested fix must be fully visible, and no texts may overlap.
+// the problem, the outlook must be fully visible, and no texts may overlap.
 func TestTroubles(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).open("/?lang=en")
@@ -22,7 +22,7 @@ func TestTroubles(t *testing.T) {
 			if b.eval(&found, `partitaTest.overlaps(document.querySelector("partita-stage"))`); len(found) > 0 {
 				t.Errorf("%s: these texts overlap: %q", row.Name, found)
 			}
-			if row.Advice == "" {
+			if row.Outlook == "" {
 				continue
 			}
 			var seen bool
@@ -30,13 +30,10 @@ func TestTroubles(t *testing.T) {
 				const small = document.querySelector(".headline small"), text = document.createRange();
 				text.setStart(small, 0);
 				text.setEndBefore(small.querySelector("i"));
-				return small.innerText.includes(`+quote(row.Advice)+`) && text.getBoundingClientRect().bottom <= small.getBoundingClientRect().bottom + 1;
+				return small.innerText.includes(`+quote(row.Outlook)+`) && text.getBoundingClientRect().bottom <= small.getBoundingClientRect().bottom + 1;
 			})()`)
-			if row.Button != "" {
-				b.until("the button that follows the advice is visible", `partitaTest.find(".actions .primary", `+quote(row.Button)+`)?.checkVisibility()`)
-			}
 			if !seen {
-				t.Errorf("%s: at a width of %d px, the suggested fix is missing or cut off", row.Name, size.width)
+				t.Errorf("%s: at a width of %d px, the outlook is missing or cut off", row.Name, size.width)
 			}
 		}
 	}

@@ -76,7 +76,7 @@ func reasons(t *testing.T) (list []string) {
 					}
 				}
 			case *ast.ValueSpec:
-				if n.Names[0].Name == "advice" || n.Names[0].Name == "questions" {
+				if n.Names[0].Name == "risks" || n.Names[0].Name == "questions" {
 					ast.Inspect(n, func(n ast.Node) bool {
 						switch n := n.(type) {
 						case *ast.KeyValueExpr:

@@ -22,29 +22,29 @@ var Causes = []Row{
 	{Name: "broker-crashed", Begin: three + `broker crash 102
 advance 2s`,
 		Says: "Broker 102 is down.", Follows: "the partition leader does not answer",
-		Advice: "or wait until the controller elects", Button: "Start broker 102"},
+		Outlook: "The controller will elect", Remedy: "Start broker 102"},
 	{Name: "brokers-frozen", Begin: three + `broker pause 102
 broker pause 103
 advance 15s`,
 		Says: "Brokers 102, 103 are frozen.", Follows: "cannot write",
-		Advice: "or kill the process", Button: "Let brokers 102, 103 go on"},
+		Remedy: "Let brokers 102, 103 go on"},
 	{Name: "broker-frozen", Begin: three + `broker pause 102
 advance 15s`,
 		Says: "Broker 102 is frozen.", Follows: "Fewer replicas",
-		Advice: "or kill the process", Button: "Let broker 102 go on"},
+		Remedy: "Let broker 102 go on"},
 	{Name: "brokers-slow", Begin: three + `broker slow 102 1s
 broker slow 103 1s
 advance 5s`,
 		Says: "Brokers 102, 103 are slow", Follows: "All writes and reads wait",
-		Advice: "Speed up", Button: "Speed up brokers 102, 103"},
+		Remedy: "Speed up brokers 102, 103"},
 	{Name: "disk-full", Begin: three + `broker disk-full 102
 advance 15s`,
 		Says: "Broker 102 is down: its disk is full.", Follows: "Fewer replicas",
-		Advice: "cannot start", Button: "Make room on broker 102"},
+		Outlook: "cannot start", Remedy: "Make room on broker 102"},
 	{Name: "producer-cut-off", Begin: three + `link cut p1 102
 advance 5s`,
 		Says: "p1 is cut off from broker 102.", Follows: "Records for broker 102 wait in p1",
-		Advice: "Repair", Button: "Repair the network"},
+		Remedy: "Repair the network"},
 	{Name: "coordinator-cut-off", Begin: `cluster brokers=3
 topic create orders replicas=101
 consumer add c1 group=billing topics=orders
@@ -52,74 +52,74 @@ advance 10s
 link cut c1 102
 advance 5s`,
 		Says: "c1 is cut off from broker 102.", Follows: "Its heartbeats and commits do not reach the group coordinator.",
-		Advice: "Repair", Button: "Repair the network"},
+		Remedy: "Repair the network"},
 	{Name: "lossy-network", Begin: two + `link drop c1 10%
 advance 1s`,
 		Says:   "The network of c1 loses or delays packets.",
-		Advice: "Repair", Button: "Repair the network"},
+		Remedy: "Repair the network"},
 	{Name: "hung", Begin: two + `consumer stop c1
 advance 10s`,
 		Says: "c1 has stopped polling.", Follows: "Nobody in billing reads partitions 0, 1.",
-		Advice: "or the others take over in 4 min", Button: "Let c1 poll again"},
+		Outlook: "The others take over in 4 min", Remedy: "Let c1 poll again"},
 	{Name: "all-hung", Begin: two + `consumer stop c1
 consumer stop c2
 advance 10s`,
 		Says: "c1, c2 have stopped polling.", Follows: "Nobody in billing reads 4 partitions.",
-		Advice: "nobody else takes over", Button: "Let c1, c2 poll again"},
+		Outlook: "No other member takes over.", Remedy: "Let c1, c2 poll again"},
 	{Name: "all-frozen", Begin: two + `consumer freeze c1
 consumer freeze c2
 advance 60s`,
 		Says: "c1, c2 are frozen.", Follows: "Nobody reads for billing",
-		Advice: "nobody else takes over", Button: "Let c1, c2 go on"},
+		Outlook: "No other member takes over.", Remedy: "Let c1, c2 go on"},
 	{Name: "joins-behind-a-crash", Begin: two + `consumer crash c1
 consumer add c3 group=billing topics=orders
 advance 8s`,
 		Says: "c1 has crashed.", Follows: "Nobody in billing reads: its rebalance waits for c1.",
-		Advice: "The session ends in", Button: "Skip the wait"},
+		Outlook: "The session ends in", Remedy: "Skip the wait"},
 	{Name: "restarted", Begin: two + `consumer restart c1
 advance 8s`,
 		Says: "The old process of c1 ended without leaving the group.", Follows: "its rebalance waits for c1",
-		Advice: "The old session ends in", Button: "Skip the wait"},
+		Outlook: "The old session ends in", Remedy: "Skip the wait"},
 	{Name: "deployed", Begin: two + `consumer set c1 deploy.every=30s
 advance 40s`,
 		Says: "The old process of c1 ended without leaving the group.", Follows: "its rebalance waits for c1",
-		Advice: "after a deploy", Button: "Make the members static"},
+		Outlook: "The old session ends in", Remedy: "Make the members static"},
 	{Name: "crashing-record", Begin: two + `consumer set c1 fail.key=bad on.error=crash
 consumer set c2 fail.key=bad on.error=crash
 advance 15s
 send orders broken key=bad
 advance 2m`,
 		Says: "The record at offset ", Follows: "Each member that takes over the partition crashes there too.",
-		Advice: "dead-letter topic", Button: "Put the record aside"},
+		Remedy: "Put the record aside"},
 	{Name: "one-record-too-slow", Begin: `topic create orders
 consumer add c1 group=billing topics=orders process=15s max.poll.records=1 max.poll.interval.ms=10s
 advance 5s
 send orders one
 advance 2s`,
 		Says: "c1 takes 15 s for a batch", Follows: "So it will drop out of billing in",
-		Advice: "would not help", Button: "Raise max.poll.interval.ms"},
+		Remedy: "Raise max.poll.interval.ms"},
 	{Name: "too-few-consumers", Begin: `topic create orders partitions=6
 producer add p1 topic=orders rate=20/s keys=truck-*
 consumer add c1 group=billing topics=orders process=150ms max.poll.records=20
 consumer add c2 group=billing topics=orders process=150ms max.poll.records=20
 advance 60s`,
 		Says: "billing falls behind in ", Follows: "and grows",
-		Advice: "to share the work", Button: "Add 4 consumers"},
+		Remedy: "Add 4 consumers"},
 	{Name: "too-few-partitions", Begin: `topic create orders
 producer add p1 topic=orders rate=8/s keys=truck-1..truck-60
 consumer add c1 group=billing topics=orders process=150ms max.poll.records=20
 consumer add c2 group=billing topics=orders process=150ms max.poll.records=20
 advance 60s`,
 		Says: "billing falls behind in partition 0", Follows: "and grows",
-		Advice: "Another consumer would not help", Button: "Process faster"},
+		Remedy: "Process faster"},
 	{Name: "consumer-quota", Begin: two + `quota c1 consumer_byte_rate=100
 advance 60s`,
 		Says: "c1 is over its quota: consumer_byte_rate is 100.", Follows: "billing falls behind in partitions 0, 1",
-		Advice: "or raise it", Button: "Remove the quota"},
+		Remedy: "Remove the quota"},
 	{Name: "producer-quota", Begin: two + `quota p1 producer_byte_rate=100
 advance 20s`,
 		Says: "p1 is over its quota: producer_byte_rate is 100.", Follows: "The brokers delay its requests.",
-		Advice: "or raise it", Button: "Remove the quota"},
+		Remedy: "Remove the quota"},
 	{Name: "abandoned-transaction", Begin: two + `consumer set c1 isolation.level=read_committed
 producer add sink topic=orders rate=0 transactional.id=sink-1 transaction.timeout.ms=15m
 advance 10s
@@ -129,7 +129,7 @@ advance 1s
 producer crash sink
 advance 20s`,
 		Says: "The transaction sink-1 is still open.", Follows: "billing uses read_committed",
-		Advice: "or it times out in 14 min", Button: "Abort the transaction"},
+		Outlook: "times out in 14 min", Remedy: "Abort the transaction"},
 	{Name: "retention-passes", Begin: `cluster log.retention.check.interval.ms=2000
 topic create orders retention.ms=20s segment.ms=5s
 producer add p1 topic=orders rate=4/s
@@ -138,7 +138,7 @@ advance 15s
 consumer crash c1
 advance 60s`,
 		Says: "c1 has crashed.", Follows: "Retention or an admin has deleted ",
-		Advice: "nobody else takes over", Button: "Start c1 again"},
+		Outlook: "No other member takes over.", Remedy: "Start c1 again"},
 	{Name: "reset-to-latest", Begin: two + `consumer leave c1
 consumer leave c2
 advance 30s
@@ -146,32 +146,32 @@ kafka-consumer-groups --group billing --topic orders --reset-offsets --to-latest
 consumer restart c1
 advance 60s`,
 		Says: "billing has skipped ", Follows: "They are still in the log",
-		Advice: "while the group has no members", Button: "Reset the offsets"},
+		Remedy: "Reset the offsets"},
 	{Name: "no-topic", Begin: `cluster auto.create.topics.enable=false
 consumer add c1 group=billing topics=ordres
 advance 10s`,
 		Says:   "c1 has nothing to read: topic ordres does not exist.",
-		Advice: "or subscribe to another one", Button: "Create the topic"},
+		Remedy: "Create the topic"},
 	{Name: "no-topic-fits", Begin: `consumer add c1 group=billing topics=rides.*
 advance 10s`,
-		Says: "c1 has nothing to read: no subscribed topic was found.", Advice: "or subscribe to another one"},
+		Says: "c1 has nothing to read: no subscribed topic was found."},
 	{Name: "share-consumer-cut-off", Begin: `topic create jobs
 share add s1 group=crew topics=jobs
 advance 10s
 link cut s1
 advance 1s`,
 		Says: "s1 is cut off from the cluster.", Follows: "Nobody in crew reads partition 0.",
-		Advice: "Repair", Button: "Repair the network"},
+		Remedy: "Repair the network"},
 	{Name: "consumer-denied", Begin: `cluster authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer super.users=User:admin
 topic create orders
 consumer add c1 group=billing topics=orders
 advance 10s`,
 		Says: "An error has stopped c1: ", Follows: "Nobody reads for billing",
-		Advice: "Remove the reason for this error"},
+	},
 	{Name: "producer-denied", Begin: `cluster authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer super.users=User:admin
 topic create orders
 producer add p1 topic=orders rate=2/s enable.idempotence=false
 advance 10s`,
 		Says: "p1 cannot write: TOPIC_AUTHORIZATION_FAILED.", Follows: "The brokers refuse every record of p1.",
-		Advice: "Remove the reason for this error"},
+	},
 }

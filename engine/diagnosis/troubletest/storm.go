@@ -12,14 +12,14 @@ producer begin p1
 producer send p1 "one" key=truck-12
 advance 10s`,
 		Says: "The transaction of p1 is still open.", Follows: "billing uses read_committed, so it cannot read the last ",
-		Advice: "or it times out in", Button: "Commit the transaction"},
+		Outlook: "times out in", Remedy: "Commit the transaction"},
 	{Name: "long-batch", Begin: `topic create orders partitions=3
 producer add p1 topic=orders rate=6/s keys=truck-10..truck-15
 consumer add c1 group=billing topics=orders process=2s max.poll.records=10 max.poll.interval.ms=8s
 consumer add c2 group=billing topics=orders
 advance 24s`,
 		Says: "c1 takes 16 s for a batch, but max.poll.interval.ms allows 8 s.", Follows: "So it drops out of billing",
-		Advice: "another consumer would not help", Button: "Set max.poll.records to 2"},
+		Remedy: "Set max.poll.records to 2"},
 	{Name: "wrong-broker-back", Begin: `cluster brokers=3
 topic create orders partitions=3 replication=3
 producer add p1 topic=orders rate=6/s keys=truck-10..truck-15
@@ -32,13 +32,13 @@ advance 5s
 broker start 102
 advance 12s`,
 		Says: "Brokers 101, 103 are down.", Follows: "Nobody can write to or read partitions 0, 1, 2",
-		Advice: "may lead", Button: "Start broker 103"},
+		Outlook: "may lead", Remedy: "Start broker 103"},
 	{Name: "slow-consumer", Begin: `topic create orders partitions=2 retention.ms=10s segment.ms=3s
 producer add p1 topic=orders rate=4/s keys=truck-10..truck-15
 consumer add c1 group=billing topics=orders process=1500ms max.poll.records=1
 advance 45s`,
 		Says: "billing falls behind in partitions 0, 1", Follows: "and grows",
-		Advice: "even one consumer for each partition is not enough", Button: "Add a consumer and speed up"},
+		Remedy: "Add a consumer and speed up"},
 	{Name: "one-replica-left", Begin: `cluster brokers=3
 topic create orders partitions=2 replication=3 min.insync.replicas=2
 producer add p1 topic=orders rate=3/s keys=truck-10..truck-15 acks=all
@@ -48,7 +48,7 @@ broker crash 102
 broker crash 103
 advance 40s`,
 		Says: "Brokers 102, 103 are down.", Follows: "The last 6 records are not readable yet",
-		Advice: "catch up by themselves", Button: "Start brokers 102, 103"},
+		Remedy: "Start brokers 102, 103"},
 	{Name: "consumer-cut-off", Begin: `topic create orders partitions=4
 producer add p1 topic=orders rate=4/s keys=truck-*
 consumer add c1 group=billing topics=orders session.timeout.ms=6000 process=300ms
@@ -57,7 +57,7 @@ advance 8s
 link cut c2
 advance 9s`,
 		Says: "c2 is cut off from the cluster.", Follows: "billing goes on without it",
-		Advice: "Repair", Button: "Repair the network"},
+		Remedy: "Repair the network"},
 	{Name: "slow-follower", Begin: `cluster brokers=3
 topic create orders partitions=3 replication=3
 producer add p1 topic=orders rate=4/s keys=truck-*
@@ -66,14 +66,14 @@ advance 6s
 broker slow 103 4s
 advance 9s`,
 		Says: "Broker 103 is slow", Follows: "Writes with acks=all wait in partitions 0, 1",
-		Advice: "Speed up", Button: "Speed up broker 103"},
+		Remedy: "Speed up broker 103"},
 	{Name: "poison-pill", Begin: `topic create orders partitions=3
 producer add p1 topic=orders rate=3/s keys=truck-10..truck-15
 consumer add c1 group=billing topics=orders fail.key=truck-12 on.error=retry
 consumer add c2 group=billing topics=orders
 advance 25s`,
 		Says: "billing is stuck at offset 11 of orders-1: c1 fails there.", Follows: "cannot get past that record",
-		Advice: "dead-letter topic", Button: "Put the record aside"},
+		Remedy: "Put the record aside"},
 	{Name: "group-crashed", Begin: `topic create orders partitions=3
 producer add p1 topic=orders rate=5/s keys=truck-10..truck-15
 consumer add c1 group=billing topics=orders
@@ -84,7 +84,7 @@ consumer crash c1
 consumer crash c2
 advance 60s`,
 		Says: "c1, c2 have crashed.", Follows: "Nobody reads for billing, and its lag is 3",
-		Advice: "nobody else takes over", Button: "Start c1, c2 again"},
+		Outlook: "No other member takes over.", Remedy: "Start c1, c2 again"},
 	{Name: "both-replicas-down", Begin: `cluster brokers=3
 topic create orders partitions=3 replication=2
 producer add p1 topic=orders rate=3/s keys=truck-*
@@ -94,14 +94,14 @@ broker crash 102
 broker crash 103
 advance 15s`,
 		Says: "Brokers 102, 103 are down.", Follows: "Nobody can write to or read partition 1",
-		Advice: "may lead", Button: "Start broker 103"},
+		Outlook: "may lead", Remedy: "Start broker 103"},
 	{Name: "out-again-and-again", Begin: `topic create orders partitions=3
 producer add p1 topic=orders rate=5/s keys=truck-10..truck-15
 consumer add c1 group=billing topics=orders process=1s max.poll.records=20 max.poll.interval.ms=10s
 consumer add c2 group=billing topics=orders
 advance 70s`,
 		Says: "c1 takes 13 s for a batch, but max.poll.interval.ms allows 10 s.", Follows: "records again",
-		Advice: "another consumer would not help", Button: "Set max.poll.records to 5"},
+		Remedy: "Set max.poll.records to 5"},
 	{Name: "zombie-producer", Begin: `topic create orders partitions=1
 producer add p1 topic=orders rate=0 transactional.id=t1
 consumer add c1 group=billing topics=orders
@@ -118,5 +118,5 @@ producer thaw p1
 advance 1s
 advance 4s`,
 		Says: "Producer p1 is fenced: p2 has taken over its transactional.id, t1.", Follows: "The brokers refuse every record of p1.",
-		Advice: "would only fence p2", Button: "Give producer p1 its own id"},
+		Remedy: "Give producer p1 its own id"},
 }

@@ -15,8 +15,9 @@ type Row struct {
 	Begin   string // the script that causes the problem
 	Says    string // the expected headline while the problem lasts
 	Follows string // part of the expected consequences
-	Advice  string // part of the expected advice; empty if the damage is already done
-	Button  string // the label of the button that applies the advice; empty: none
+	Outlook string // part of the expected outlook
+	Remedy  string // the label of the cause's first remedy; empty: none
+	Over    bool   // the damage is already done, so the diagnosis has no cause for the headline
 	Lasts   int    // the minimum duration of the problem, in seconds
 	Mend    string // a script after which the headline no longer shows the problem
 	// Never is text that would contradict the headline. While the problem lasts, this text must not appear in the

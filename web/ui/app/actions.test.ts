@@ -45,10 +45,6 @@ test("a new consumer is like those that are there, under a name of its own, and 
     !lines().includes("consumer crash c2") && lines().includes("consumer restart c2"),
     lines().join("; "),
   );
-  frame.troubles = [
-    trouble({ action: { label: "Repair", line: "consumer set c2 process=0\nconsumer restart c2" } }),
-  ];
-  assert.ok(!lines().includes("consumer restart c2"), "got a plain restart, want only the whole remedy");
 });
 
 test("the first consumer of a group speaks the new protocol, unless its group speaks the older one", () => {
@@ -108,27 +104,16 @@ test("in a room records are made to come, to rest, and to come again, by the sam
   assert.doesNotMatch(actionsFor(frame)[0]!.line, /^producer/);
 });
 
-test("the remedy of the headline's trouble is the primary button, and replaces the experiment in its position", () => {
+test("during a trouble, the row can undo a crash but recommends no button", () => {
   const frame = roomy();
-  const remedy = (label: string, line: string) => trouble({ action: { label, line } });
-  frame.troubles = [
-    remedy("Start broker 103", "broker start 103"),
-    remedy("Process faster", "consumer set c1 process=1ms"),
-    remedy("Start c7 again", "consumer restart c7"),
-  ];
-  assert.deepEqual(
-    actionsFor(frame)
-      .slice(-2)
-      .map((a) => a.label),
-    ["Start broker 103", "Start c7 again"],
-  );
+  Object.assign(frame.brokers[0]!, { state: BrokerState.down, up: false });
+  frame.headline = { ...frame.headline, tone: Tone.plain, instead: "" };
+  frame.troubles = [trouble({ harms: true })];
+  assert.equal(actionsFor(frame)[0]!.line, `broker start ${frame.brokers[0]!.id}`);
   const page = document.createElement("div");
   render(
-    actions({ frame, guest: false, taught: true }, () => {}),
+    actions({ frame, guest: false, taught: false }, () => {}),
     page,
   );
-  assert.deepEqual(
-    [...page.querySelectorAll(".primary")].map((button) => button.textContent),
-    ["Start broker 103"],
-  );
+  assert.equal(page.querySelector(".primary"), null);
 });

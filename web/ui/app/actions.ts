@@ -4,7 +4,6 @@ import { newConsumer } from "../common/new-consumer.ts";
 import { toggleProducersAction } from "../common/turn-producers.ts";
 import { words } from "../lang/actions.ts";
 import {
-  type Action,
   BrokerState,
   type Frame,
   type Group,
@@ -14,45 +13,38 @@ import {
   type Topic,
 } from "../source/frame.ts";
 
-export type { Action };
+/** A button, and the script that the button runs. */
+export interface Action {
+  label: string;
+  line: string;
+}
 
 /**
- * Returns up to three action buttons that suit the current frame. Each kind of action has a fixed position, so
+ * Returns the action buttons that suit the current frame. Each kind of action has a fixed position, so
  * that a second press on the same button undoes the action. The row is right-aligned, so the consumer's crash or
- * restart button comes last. If the frame suggests a fix for a problem, that fix replaces the usual action in its
- * position.
+ * restart button comes last. The buttons are controls and recommend nothing: only "What helps?" names remedies.
  */
 export function actionsFor(frame: Frame): Action[] {
   const topic = frame.topics.find((t) => t.inView) ?? frame.topics[0];
   if (!topic) return [];
   const group = frame.groups.find((g) => g.members.some((m) => m.kind === MemberKind.sim)) ?? frame.groups[0];
   const list = [
-    producerOrBroker(frame, topic),
+    ...producerOrBrokers(frame, topic),
     { label: words.addConsumer, line: newConsumer(frame, group, topic.name) },
     consumerAction(frame, group),
-  ]
-    .map((action, i) => frame.troubles.find((t) => positionOf(t.action) === i)?.action ?? action)
-    .filter((a) => a !== null);
+  ].filter((a) => a !== null);
   // Only live rooms need a button that pauses the producers, because their clock cannot be paused.
   const flows = frame.live && frame.producers.length > 0 && list.length < 3;
   return flows ? [toggleProducersAction(frame.producers), ...list] : list;
 }
-
-/** Returns the button position for an action that fixes a problem, or -1 if the action has no script line. */
-const positionOf = ({ line }: Action): number =>
-  !line ? -1 : line.startsWith("advance") ? 0 : line.startsWith("consumer restart") ? 2 : 1;
 
 /** Returns the action that restarts a stopped consumer, or else crashes the first consumer that has partitions. */
 function consumerAction(frame: Frame, group: Group | undefined): Action | null {
   const stopped = frame.groups
     .flatMap((g) => g.members)
     .find((m) => m.kind === MemberKind.sim && !m.running && m.state >= MemberState.crashed);
-  if (stopped) {
-    const line = lineOf(["consumer", "restart", stopped.name]);
-    // If the restart is only one step of a remedy, a restart alone would fail again.
-    const isStep = frame.troubles.some((t) => t.action.line.split("\n").includes(line));
-    return isStep ? null : { label: words.startAgain(stopped.name), line };
-  }
+  if (stopped)
+    return { label: words.startAgain(stopped.name), line: lineOf(["consumer", "restart", stopped.name]) };
   const running = group?.members.filter((m) => m.running) ?? [];
   const victim = running.find((m) => m.chips.length > 0 || m.state === MemberState.gone);
   return victim
@@ -74,16 +66,26 @@ export const letFlow = ({ name, partitions }: Topic): Action => ({
   }),
 });
 
+/** The maximum number of buttons that start a broker. */
+const startsMost = 2;
+
 /**
- * Returns the action that adds a producer, if a live room has none. Otherwise the action crashes the busiest
- * broker.
+ * Returns the action that adds a producer, if a live room has none. Otherwise it returns the actions that undo a
+ * crash of a broker or a cut, or else the action that crashes the busiest broker.
  */
-function producerOrBroker(frame: Frame, topic: Topic): Action | null {
-  if (frame.live && frame.producers.length === 0) return letFlow(topic);
-  if (frame.brokers.length < 2 || frame.brokers.some((b) => b.state === BrokerState.down)) return null;
+function producerOrBrokers(frame: Frame, topic: Topic): Action[] {
+  const down = frame.brokers.filter((b) => b.state === BrokerState.down);
+  if (down.length > 0)
+    return down
+      .filter((b) => !b.diskFull)
+      .slice(0, startsMost)
+      .map(({ id }) => ({ label: words.startBroker(id), line: lineOf(["broker", "start", String(id)]) }));
+  if (frame.brokers.some((b) => b.cut)) return [{ label: words.mendNetwork, line: "link heal" }];
+  if (frame.live && frame.producers.length === 0) return [letFlow(topic)];
+  if (frame.brokers.length < 2 || !frame.brokers.some((b) => b.up)) return [];
   const leads = (id: number): number => frame.logs.filter((s) => s.leader === id).length;
   const most = frame.brokers.filter((b) => b.up).reduce((a, b) => (leads(b.id) > leads(a.id) ? b : a));
-  return { label: words.crashBroker(most.id), line: lineOf(["broker", "crash", String(most.id)]) };
+  return [{ label: words.crashBroker(most.id), line: lineOf(["broker", "crash", String(most.id)]) }];
 }
 
 /**
@@ -107,13 +109,13 @@ interface Person {
  * Renders a form that reruns the simulation side by side with different settings. It is shown when a setting is to
  * blame for a problem.
  */
-function compareForm(settings: string, run: (line: string) => void): TemplateResult {
+function compareForm(settings: string, primary: boolean, run: (line: string) => void): TemplateResult {
   const go = (event: SubmitEvent): void => {
     event.preventDefault();
     run(`compare set ${String(new FormData(event.target as HTMLFormElement).get("settings")).trim()}`);
   };
   return html`<form class="again" @submit=${go}><label>${words.again} <input name="settings" .value=${settings} required autocomplete="off" spellcheck="false"></label>
-    <button class="primary" title=${words.aboutRun}>${words.run}</button></form>`;
+    <button class=${primary ? "primary" : ""} title=${words.aboutRun}>${words.run}</button></form>`;
 }
 
 let example = ""; // cached, so that the example key does not change once it is shown
@@ -128,8 +130,7 @@ const exampleOf = ({ frame, taught }: Person): string => (example ||= (taught &&
 export function actions(person: Person, run: (line: string) => void): TemplateResult {
   const { frame, guest, taught } = person;
   const other = frame && !guest && !taught && !frame.live && !frame.compared ? frame.headline.instead : "";
-  // The script that carries out the advice in the headline.
-  const advised = (!guest && frame?.troubles[0]?.action.line) || "";
+  const helps = !taught && frame?.troubles[0]?.harms; // "What helps?" is then the primary button
   const grave = frame?.headline.tone === Tone.bad; // during a serious problem, "Send" is not the primary button
   const topic = frame?.topics.find((t) => t.inView)?.name ?? frame?.topics[0]?.name;
   const send = (event: SubmitEvent): void => {
@@ -141,17 +142,17 @@ export function actions(person: Person, run: (line: string) => void): TemplateRe
     ${
       topic
         ? html`<form @submit=${send}><label>${words.key} <input name="key" value=${exampleOf(person)} @focus=${(e: FocusEvent) => (e.target as HTMLInputElement).select()} autocomplete="off" spellcheck="false" maxlength="200"></label>
-      <button class=${other || grave || advised ? "" : "primary"}>${words.send}</button></form>`
+      <button class=${other || grave || helps ? "" : "primary"}>${words.send}</button></form>`
         : html`<span></span>`
     }
-    ${other ? compareForm(other, run) : nothing}
+    ${other ? compareForm(other, !helps, run) : nothing}
     ${
       frame && !guest
         ? actionsFor(frame)
-            .filter((a, i, all) => !other || (advised ? a.line === advised : i === all.length - 1))
+            .filter((_, i, all) => !other || i === all.length - 1)
             .map(
               (a) =>
-                html`<button type="button" class=${a.line === advised && !other ? "primary" : ""} title=${a.line} @click=${(e: MouseEvent) => e.detail < 2 && run(lineNow(person.frame, a))}>${a.label}</button>`,
+                html`<button type="button" title=${a.line} @click=${(e: MouseEvent) => e.detail < 2 && run(lineNow(person.frame, a))}>${a.label}</button>`,
             )
         : nothing
     }</section>`;

@@ -58,7 +58,7 @@ test("the way back to the run before stands beside the news", (t) => {
   assert.equal(back, 1);
 });
 
-test("below what is wrong stands for how long, what would end it, what else is wrong, and the news", (t) => {
+test("below what is wrong stands for how long, what happens next, what else is wrong, and the news", (t) => {
   const frame = says({ text: "c1 crashed.", tone: Tone.bad, news: "c3 joins." });
   frame.time = 20_400;
   frame.troubles = [
@@ -66,9 +66,9 @@ test("below what is wrong stands for how long, what would end it, what else is w
       since: 5000,
       text: "c1 crashed.",
       follows: "Nobody reads.",
-      advice: "The session ends in 6 s.",
+      outlook: "The session ends in 6 s.",
     }),
-    trouble({ text: "c4 is idle.", advice: "Add partitions." }),
+    trouble({ text: "c4 is idle." }),
   ];
   const small = shown(t, frame).querySelector("small");
   assert.equal(

@@ -13,7 +13,7 @@ const longestWrongFrom = 90;
 
 /**
  * The text about a problem's consequences ends with a line break up to this many characters. A longer text shares
- * its last line with the advice, so that both fit into two lines.
+ * its last line with the outlook, so that both fit into two lines.
  */
 const ownLineUpTo = 130;
 
@@ -25,19 +25,19 @@ export const welcomeLive = (): string => (inTabs() ? words.welcomeTabs : words.w
 
 /**
  * Returns the texts below the headline when the cluster has a problem. `follows` describes the consequences.
- * `advice` says how to end the problem and how long it has lasted. `more` lists other problems and the latest
- * event.
+ * `outlook` says what happens without intervention, and how long the problem has lasted. `more` lists other problems
+ * and the latest event.
  */
-export function headlineDetails(frame: Frame): { follows: string; advice: string; more: string } {
+export function headlineDetails(frame: Frame): { follows: string; outlook: string; more: string } {
   const [first, ...others] = frame.troubles;
   const { cause, text, news } = frame.headline;
-  if (!first) return { follows: cause, advice: "", more: "" };
+  if (!first) return { follows: cause, outlook: "", more: "" };
   const lasts = frame.time - first.since;
   const since = lasts < lastsFrom ? "" : (first.longer ? words.lastsLonger : words.lasts)(duration(lasts));
   return {
     // The headline may report lost records instead of the first problem.
     follows: text === first.text ? first.follows : joined([cause, first.text]),
-    advice: joined([first.advice, since]),
+    outlook: joined([first.outlook, since]),
     more: joined([...others.map((trouble) => trouble.text), news]),
   };
 }
@@ -61,15 +61,15 @@ export function headline(
   const welcome = live ? welcomeLive() : frame?.groups.length === 0 ? words.arrive : words.welcome;
   const text = news?.text || welcome;
   const letters = text.length + (goBack ? words.goBack.length : 0); // the "go back" button takes space from the text
-  const { follows = "", advice = "", more = "" } = frame ? headlineDetails(frame) : {};
+  const { follows = "", outlook = "", more = "" } = frame ? headlineDetails(frame) : {};
   const begins =
     text === words.welcome &&
     html`<span class="inline">${words.about}</span> <a href=${at("/article")}>${words.newHere}</a>`;
-  const below = begins || follows || advice || more;
+  const below = begins || follows || outlook || more;
   const long = letters > (below ? longWrongFrom : longFrom);
   const longest = letters > (below ? longestWrongFrom : longestFrom);
   return html`<section class="headline ${news?.tone === Tone.bad ? "grave" : ""} ${below ? "wrong" : ""}">
-    <div><p class=${longest ? "longest" : long ? "long" : ""}>${text}</p>${below ? html`<small>${begins || html`${consequences(follows)} ${advice} <i>${more}</i>`}</small>` : nothing}</div>
+    <div><p class=${longest ? "longest" : long ? "long" : ""}>${text}</p>${below ? html`<small>${begins || html`${consequences(follows)} ${outlook} <i>${more}</i>`}</small>` : nothing}</div>
     ${goBack ? html`<button type="button" class="plain why" @click=${goBack}>${words.goBack}</button>` : nothing}
     ${news?.why ? html`<button type="button" class="plain why" @click=${() => ask(news.why)}>${words.why}</button>` : nothing}</section>`;
 }

@@ -61,8 +61,8 @@ export function projector(frame: Frame, { room, others, standing, link, run }: P
   const members = group?.members.filter((member) => member.state !== MemberState.gone) ?? [];
   const idle = members.filter((member) => member.chips.length === 0);
   const { headline } = frame;
-  const { follows, advice, more } = headlineDetails(frame);
-  const below = `${follows} ${advice} ${more}`.trim();
+  const { follows, outlook, more } = headlineDetails(frame);
+  const below = `${follows} ${outlook} ${more}`.trim();
   const away = "why" in link ? `${link.why} ${link.kind === "failed" ? "" : app.tryingAgain}` : ""; // set while disconnected, when the frame is stale
   const pointed = nameOfObject(forProjector.lookAt);
   // Put the member that the presenter points at first, so that its name is always shown.

@@ -16,5 +16,6 @@ export const words = {
   pause: (producers: number) => (producers === 1 ? say("Pause the producer") : say("Pause the producers")),
   resume: (producers: number) => (producers === 1 ? say("Resume the producer") : say("Resume the producers")),
   startBroker: (id: number) => say("Start broker {0}", id),
+  mendNetwork: say("Repair the network|inspector"),
   crashBroker: (id: number) => say("Crash broker {0}", id),
 };

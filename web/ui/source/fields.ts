@@ -223,18 +223,13 @@ export const readHeadline = (r: FieldReader): frame.Headline => ({
   news: r.text(),
 });
 
-export const readAction = (r: FieldReader): frame.Action => ({
-  label: r.text(),
-  line: r.text(),
-});
-
 export const readTrouble = (r: FieldReader): frame.Trouble => ({
   since: r.number(),
   longer: r.flag(),
   text: r.text(),
   follows: r.text(),
-  advice: r.text(),
-  action: readAction(r),
+  outlook: r.text(),
+  harms: r.flag(),
 });
 
 export const readAnswer = (r: FieldReader): frame.Answer => ({

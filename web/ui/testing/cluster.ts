@@ -32,15 +32,15 @@ export function member(change: Partial<Member> = {}): Member {
   };
 }
 
-/** Returns a cluster problem without texts and without a suggested fix. */
+/** Returns a cluster problem without texts. */
 export function trouble(change: Partial<Trouble> = {}): Trouble {
   return {
     since: 0,
     longer: false,
     text: "",
     follows: "",
-    advice: "",
-    action: { label: "", line: "" },
+    outlook: "",
+    harms: false,
     ...change,
   };
 }

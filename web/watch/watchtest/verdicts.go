@@ -117,7 +117,7 @@ func (v *Verdict) Matches(r *diagnosis.Report, lags map[string]int64) bool {
 		!slices.ContainsFunc(v.Says, func(part string) bool { return !strings.Contains(text, part) })
 }
 
-// Sentences returns one line for each cause of a report: the cause, all its effects, and the advice.
+// Sentences returns one line for each cause of a report: the cause, all its effects, and the outlook.
 func Sentences(r *diagnosis.Report) string {
 	var text strings.Builder
 	for i := range r.Causes {
@@ -126,7 +126,7 @@ func Sentences(r *diagnosis.Report) string {
 		for _, e := range c.Effects {
 			text.WriteString(sim.Plain(e.Text) + " ")
 		}
-		text.WriteString(sim.Plain(c.Advice) + "\n")
+		text.WriteString(sim.Plain(c.Outlook) + "\n")
 	}
 	return text.String()
 }

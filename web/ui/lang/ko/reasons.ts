@@ -187,18 +187,18 @@ export const reasons: Record<string, string> = {
   "What led to this?": "무엇 때문인가요?",
   "The group had no committed offset that is still valid, so it began at the oldest record.":
     "그룹에 아직 유효한 커밋된 오프셋이 없어서, 가장 오래된 레코드부터 시작했습니다.",
-  "The group was away for longer than offsets.retention.minutes, and Kafka forgot its committed offset. A longer time outlasts a break; auto.offset.reset=latest would skip records instead of repeating them.":
-    "그룹이 offsets.retention.minutes보다 오래 자리를 비워서 Kafka가 커밋된 오프셋을 잊었습니다. 보관 시간을 늘리면 오래 쉬어도 오프셋이 남고, auto.offset.reset=latest라면 레코드를 반복하는 대신 건너뜁니다.",
+  "The group was away for longer than offsets.retention.minutes, and Kafka forgot its committed offset.":
+    "그룹이 offsets.retention.minutes보다 오래 자리를 비워서 Kafka가 커밋된 오프셋을 잊었습니다.",
   "A member that the coordinator does not hear of loses its partitions. What it has in hand it processes all the same, as it cannot know.":
     "하트비트가 끊긴 멤버는 파티션을 빼앗깁니다. 멤버는 그 사실을 모르니, 이미 가져간 레코드는 그대로 처리합니다.",
   "A member that does not poll in time leaves its group. What it has in hand it processes all the same, beside the next owner.":
     "제때 poll하지 않는 멤버는 그룹을 떠납니다. 그래도 이미 가져간 레코드는 다음 담당 멤버와 동시에 그대로 처리합니다.",
   "The application has moved the consumer back to an earlier offset.":
     "애플리케이션이 컨슈머를 더 앞의 오프셋으로 되돌렸습니다.",
-  "Kafka keeps order only within a partition. Before you add partitions, stop the producers until the groups have caught up.":
-    "Kafka는 파티션 안에서만 순서를 지킵니다. 파티션을 늘리기 전에 그룹이 따라잡을 때까지 프로듀서를 멈추세요.",
-  "Kafka keeps order only within a partition. All producers of a topic must choose the same partition for a key.":
-    "Kafka는 파티션 안에서만 순서를 지킵니다. 토픽의 모든 프로듀서가 같은 키에 같은 파티션을 골라야 합니다.",
+  "Kafka keeps order only within a partition. After partitions are added, a key can move to another partition.":
+    "Kafka는 파티션 안에서만 순서를 지킵니다. 파티션을 늘리면 키가 다른 파티션으로 옮겨 갈 수 있습니다.",
+  "Kafka keeps order only within a partition. The producers of this topic chose different partitions for a key.":
+    "Kafka는 파티션 안에서만 순서를 지킵니다. 이 토픽의 프로듀서들이 같은 키에 서로 다른 파티션을 골랐습니다.",
   "{0} took over {1}: {2} s after the last heartbeat of {3}.":
     "{0}[이/가] {1}[을/를] 이어받았습니다. {3}의 마지막 하트비트로부터 {2}초 뒤입니다.",
   "lag = high watermark {0} − offset {1}, where auto.offset.reset started the consumer = {2}":
@@ -357,10 +357,10 @@ export const reasons: Record<string, string> = {
     "unclean.leader.election.enable=false였다면 대신 파티션에 리더가 없었을 것입니다.",
   "enable.idempotence=true lets brokers find out that they have a batch already.":
     "enable.idempotence=true이면 브로커가 이미 가진 배치인지 알아냅니다.",
-  "A partition has records before its consumers hear of it, which takes up to metadata.max.age.ms. auto.offset.reset=earliest reads them too.":
-    "파티션에는 컨슈머가 알기 전부터 레코드가 쌓이고, 알게 되기까지 최대 metadata.max.age.ms가 걸립니다. auto.offset.reset=earliest이면 그것도 읽습니다.",
-  "Whatever was processed after the last commit is processed again by the next owner. It can only become less, by committing more often; or harmless, by an idempotent handler.":
-    "마지막 커밋 뒤에 처리한 것은 다음 담당 멤버가 다시 처리합니다. 더 자주 커밋해서 줄이거나, 멱등하게 처리해서 문제가 없게 만들 수 있을 뿐입니다.",
+  "A partition has records before its consumers hear of it, which takes up to metadata.max.age.ms. With auto.offset.reset=latest the consumers start after these records.":
+    "파티션에는 컨슈머가 알기 전부터 레코드가 쌓이고, 알게 되기까지 최대 metadata.max.age.ms가 걸립니다. auto.offset.reset=latest이면 컨슈머는 그 레코드 뒤에서 시작합니다.",
+  "Whatever was processed after the last commit is processed again by the next owner.":
+    "마지막 커밋 뒤에 처리한 것은 다음 담당 멤버가 다시 처리합니다.",
   "Nobody commits: the next owner starts where the last commit was, or where auto.offset.reset says.":
     "아무도 커밋하지 않습니다. 다음 담당 멤버는 마지막 커밋이나 auto.offset.reset이 정한 곳에서 시작합니다.",
   "A commit and the work that it stands for are two things, and a crash may come between them: after the work means at least once, before it means at most once.":
