@@ -233,7 +233,7 @@ func TestCheckImports(t *testing.T) {
 		"wasm must not import web/host":                    {ImportPath: "partita/wasm", Imports: []string{"partita/web/host"}},
 		"web must not import github.com/gorilla/websocket": {ImportPath: "partita/web", Imports: []string{"github.com/gorilla/websocket"}},
 		"tests of engine must not import github.com/a-h":   {ImportPath: "partita/engine", TestImports: []string{"github.com/a-h/templ"}},
-		"engine/extra: unknown package":          {ImportPath: "partita/engine/extra"},
+		"engine/extra: unknown package":                    {ImportPath: "partita/engine/extra"},
 		"web/host must not import web/e2e":                 {ImportPath: "partita/web/host", Imports: []string{"partita/web/e2e"}},
 	} {
 		got := strings.Join(checkImports(p), "\n")

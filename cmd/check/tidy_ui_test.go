@@ -110,7 +110,7 @@ func TestCheckRooms(t *testing.T) {
 		"console/a.ts must not import stage/b.ts":        {"console/a.ts": `export { b } from "../stage/b.ts";`, "stage/b.ts": ""},
 		"app/a.ts must not import room.ts":               {"app/a.ts": `import "../room.ts";`, "room.ts": ""},
 		"stage/a.ts must not import testing/b.ts":        {"stage/a.ts": `import "../testing/b.ts";`, "stage/a.test.ts": `import "../testing/b.ts";`, "testing/b.ts": ""},
-		"panel/a.ts: unknown folder":           {"panel/a.ts": ""},
+		"panel/a.ts: unknown folder":                     {"panel/a.ts": ""},
 		"circle of imports: lang/a.ts → lang/b.ts → lan": {"lang/a.ts": `import "./b.ts";`, "lang/b.ts": `import type { A } from "./a.ts";`},
 	} {
 		got := strings.Join(checkUILayers(scripts), "\n")

@@ -108,6 +108,8 @@ func (b *Builder) Build(f *Frame, v Viewport) {
 	w := b.world
 	f.Time = int64(w.Now())
 	b.cluster = b.observer.Observe(w)
+	b.cluster.Live = f.Live
+	b.report = diagnosis.Diagnose(b.cluster)
 	b.buildBrokers(f)
 	b.buildTopics(f, v)
 	b.buildProducers(f)

@@ -459,3 +459,17 @@ func TestHandedOver(t *testing.T) {
 		t.Errorf("6.5 s after c3 got its partition: got former owner %q, want none", told())
 	}
 }
+
+// TestNamedConsumersHaveCards checks that each consumer in the headline is on the stage, even long after its crash.
+func TestNamedConsumersHaveCards(t *testing.T) {
+	s := newStage(t, "")
+	s.run(`topic create orders partitions=2
+consumer add c1 group=billing topics=orders commit=after fail.key=bad on.error=crash auto.offset.reset=earliest
+consumer add c2 group=billing topics=orders commit=after fail.key=bad on.error=crash auto.offset.reset=earliest
+advance 10s
+send orders fine key=bad
+advance 5m`)
+	if got, cards := sim.Plain(s.f.Headline.Text), s.f.Groups[0].Members; !strings.Contains(got, "c1, c2") || len(cards) != 2 {
+		t.Errorf("got the headline %q and %d cards, want c1 and c2 in both", got, len(cards))
+	}
+}

@@ -35,7 +35,7 @@ func (b *Builder) buildGroups(f *Frame, v Viewport) (more int) {
 	}
 	// A consumer's group may not exist on the coordinator yet, or may no longer exist. Add these groups too.
 	for _, c := range b.world.Consumers() {
-		if _, known := e.Group(c.Group); !known && b.world.Shown(c) {
+		if _, known := e.Group(c.Group); !known && b.shows(c) {
 			more += b.addGoneGroup(f, v, c.Group)
 		}
 	}
@@ -47,6 +47,12 @@ func (b *Builder) buildGroups(f *Frame, v Viewport) (more int) {
 	b.buildMarks(f)
 	f.AddHues()
 	return more
+}
+
+// shows reports whether a consumer gets a card. A consumer that the diagnosis names always gets one.
+func (b *Builder) shows(c *sim.Consumer) bool {
+	named := func(ref diagnosis.MemberRef) bool { return ref.Group == c.Group && ref.Name == c.Name }
+	return b.world.Shown(c) || slices.ContainsFunc(b.report.Causes, func(cause diagnosis.Cause) bool { return slices.ContainsFunc(cause.Members, named) })
 }
 
 // addGoneGroup adds a group that does not exist on any coordinator, in state Dead. It returns 1 if the group does
@@ -85,7 +91,7 @@ func (b *Builder) addGroup(f *Frame, v Viewport, name, state string, g engine.Gr
 	}
 	partitions := subscribedPartitions(f, group)
 	for _, c := range b.world.Consumers() {
-		if c.Group == name && b.world.Shown(c) && !b.isMember(c) {
+		if c.Group == name && b.shows(c) && !b.isMember(c) {
 			b.addNonMember(f, group, c)
 		}
 	}

@@ -14,8 +14,6 @@ func (b *Builder) Report() *diagnosis.Report { return &b.report }
 // buildTroubles diagnoses the world and adds the result to a frame. While a lesson's question is open, the frame
 // has no outlook, because the outlook could give the answer away.
 func (b *Builder) buildTroubles(f *Frame) {
-	b.cluster.Live = f.Live
-	b.report = diagnosis.Diagnose(b.cluster)
 	f.ShowDiagnosis(&b.report)
 	if b.theirs > 0 && b.asks == b.world.Now() {
 		for i := range f.Troubles {
