@@ -43,7 +43,7 @@ func relativeLinks(l lang.Lang, name string) func(path string) string {
 		case page.ErrorsPath:
 			return up + fileOf(to, errorsFile)
 		}
-		if path == "/about" || path == "/differences" || path == page.ArticlePath || strings.HasPrefix(path, page.LearnPath+"/") || strings.HasPrefix(path, page.ErrorsPath+"/") {
+		if path == "/about" || path == "/differences" || path == page.ScriptPath || path == page.ArticlePath || strings.HasPrefix(path, page.LearnPath+"/") || strings.HasPrefix(path, page.ErrorsPath+"/") {
 			return up + fileOf(to, path[1:])
 		}
 		return up + path[1:] // a static file, or a file for embedding figures
@@ -108,6 +108,7 @@ func exportPages(ctx context.Context, dir string, l lang.Lang) error {
 	recipes, article := page.Recipes(l), page.Article(l)
 	about.Alone, differences.Alone, recipes.Alone, article.Alone = true, true, true, true
 	pages := map[string]component{"about": page.AboutPage(about), "differences": page.DifferencesPage(differences), recipesFile: page.RecipesPage(recipes), "article": page.ArticlePage(article)}
+	pages["script"] = page.ScriptPage(page.Script(l))
 	err := host.Opening(page.CellsMost, func(f *scene.Frame) {
 		view := page.Playground(l, f)
 		view.Alone = true

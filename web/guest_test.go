@@ -14,23 +14,26 @@ import (
 	"github.com/gorilla/websocket"
 
 	"partita/engine/room"
+	"partita/engine/script"
 	"partita/engine/sim"
 	"partita/web/host"
 )
 
-// presenterCommands returns every command from the console's help and from the tables in README.md. New commands
+// presenterCommands returns every command from the table of meanings and from the tables in README.md. New commands
 // are therefore tested without a change to this file.
-func presenterCommands(t *testing.T, h *host.Host) (lines []string) {
+func presenterCommands(t *testing.T) (lines []string) {
 	t.Helper()
-	results, err := h.Script("help")
-	if err != nil {
-		t.Fatal(err)
-	}
 	readme, err := os.ReadFile("README.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	lines = strings.Split(results[0].Output, "\n")
+	for _, section := range script.Reference() {
+		for _, m := range section.Meanings {
+			if !section.Settings && !strings.HasPrefix(m.Name, "#") {
+				lines = append(lines, m.Example)
+			}
+		}
+	}
 	for _, row := range regexp.MustCompile("(?m)^\\| (`.*?) \\| ").FindAllStringSubmatch(string(readme), -1) {
 		for _, line := range regexp.MustCompile("`([^`]+)`").FindAllStringSubmatch(row[1], -1) {
 			if !strings.HasPrefix(line[1], "GET ") && !strings.HasPrefix(line[1], "POST ") {
@@ -76,7 +79,7 @@ func TestGuestsChangeNothing(t *testing.T) {
 			t.Fatal(line, err, results)
 		}
 	}
-	lines := presenterCommands(t, main)
+	lines := presenterCommands(t)
 	var shows []string
 	for _, line := range lines {
 		if strings.HasPrefix(line, "show ") {

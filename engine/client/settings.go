@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"partita/engine/ascii"
-	"partita/engine/assign"
 	"partita/engine/setting"
 )
 
@@ -473,21 +472,4 @@ func (c *ProducerConfig) value(o *option) string {
 		return "all"
 	}
 	return itoa(int64(c.Acks))
-}
-
-// setAssignors parses a comma-separated list of assignor names or Java class names.
-func (c *ConsumerConfig) setAssignors(value string) error {
-	var list []string
-	for _, name := range strings.Split(value, ",") {
-		name = strings.TrimSpace(name)
-		if class, ok := strings.CutSuffix(strings.TrimPrefix(name, "org.apache.kafka.clients.consumer."), "Assignor"); ok {
-			name = ascii.Lower(strings.Replace(class, "eS", "e-S", 1)) // CooperativeSticky becomes cooperative-sticky
-		}
-		if _, ok := assign.Named(name); !ok {
-			return (&option{name: "partition.assignment.strategy"}).invalidValueError(value, "String must be one of: "+strings.Join(assignors, ", "))
-		}
-		list = append(list, name)
-	}
-	c.Assignors = list
-	return nil
 }

@@ -20,11 +20,13 @@ const MaxQuestion = 8192
 //	other why THING    the same for the comparison run
 //	complete LINE      the last word of LINE, then one line per completion, with a hint
 //	same LINE          the equivalent of LINE in Kafka's own tools or client; empty if none exists
+//	means LINE         four lines: the meaning of LINE, its equivalent in Kafka, why LINE is malformed, and a
+//	                   name that the world lacks. Then one line per setting: name and meaning
 //	waits GROUP        the members that the group's rebalance waits for, and the longest wait; may be empty
 //	members GROUP      the number of members; 0 if the group does not exist. A seat gets a second line
 //	                   with the cause that hinders its consumer, which may be empty
 //	settings KIND NAME the settings of a consumer, producer, topic or broker: name, value, default,
-//	                   valid values and flags (k: a Kafka setting, l: cannot be changed now)
+//	                   valid values, flags (k: a Kafka setting, l: cannot be changed now) and meaning
 func (r *Room) Ask(question string) (answer string, err error) {
 	verb, rest, _ := strings.Cut(question, " ")
 	world := r.world
@@ -41,6 +43,8 @@ func (r *Room) Ask(question string) (answer string, err error) {
 		return completionAnswer(world, rest), nil
 	case "same":
 		return (&script.Runner{World: world}).Equivalent(rest), nil
+	case "means":
+		return meaningAnswer(world, rest), nil
 	case "waits":
 		return r.recentReport().RebalanceWait(rest), nil
 	case "members":
@@ -73,6 +77,15 @@ func completionAnswer(w *sim.World, line string) string {
 	return word
 }
 
+func meaningAnswer(w *sim.World, line string) string {
+	e := (&script.Runner{World: w}).Explain(line)
+	answer := e.Text + "\n" + e.Kafka + "\n" + e.Problem + "\n" + e.Missing
+	for _, s := range e.Settings {
+		answer += "\n" + s.Name + "\t" + s.Value
+	}
+	return answer
+}
+
 func settings(w *sim.World, of string) (answer string, err error) {
 	kind, name, _ := strings.Cut(of, " ")
 	rows, err := (&script.Runner{World: w}).Settings(kind, name)
@@ -85,7 +98,7 @@ func settings(w *sim.World, of string) (answer string, err error) {
 		if s.Locked {
 			answer += "l"
 		}
-		answer += "\n"
+		answer += "\t" + s.Meaning + "\n"
 	}
 	return answer, err
 }

@@ -433,11 +433,14 @@ func TestAskAboutTabs(t *testing.T) {
 		t.Errorf("why group: got error %v and answer %s, want a mention of the session timeout", err, answer)
 	}
 	answer, err = h.r.Ask("settings topic orders")
-	if err != nil || !strings.Contains(answer, "min.insync.replicas\t1\t1\t[1,...]\tk\n") {
+	if err != nil || !strings.Contains(answer, "min.insync.replicas\t1\t1\t[1,...]\tk\t") {
 		t.Errorf("settings topic: got error %v and answer %s, want a row for min.insync.replicas", err, answer)
 	}
 	if answer, err := h.r.Ask("complete kafka-topics --des"); err != nil || !strings.HasPrefix(answer, "--des\n--describe\t") {
 		t.Errorf("complete: got error %v and answer %s, want --describe", err, answer)
+	}
+	if answer, err := h.r.Ask("means topic config orders retention.ms=1"); err != nil || !strings.Contains(sim.Plain(answer), "retention.ms=1\n\n\nretention.ms\tA segment") {
+		t.Errorf("means: got error %v and answer %q, want Kafka's command, no problem, and the setting", err, answer)
 	}
 	if answer, err := h.r.Ask("same topic delete orders"); err != nil || !strings.HasSuffix(answer, "--delete --topic orders") {
 		t.Errorf("same: got error %v and answer %s, want the kafka-topics command that deletes orders", err, answer)

@@ -11,14 +11,13 @@ import (
 
 func accessVerbs() []verb {
 	return []verb{
-		{words: "user", form: "ww", run: user, example: "user c1 alice", same: same{text: "sasl.jaas.config=… username=@2, of @1"}},
+		{words: "user", form: "ww", run: user, same: same{text: "sasl.jaas.config=… username=@2, of @1"}},
 		aclVerb("allow", "Allow"),
 		aclVerb("deny", "Deny"),
-		{words: "acl remove", form: "|www", settings: "host", run: removeACLs, example: "acl remove alice Read topic:orders",
+		{words: "acl remove", form: "|www", settings: "host", run: removeACLs,
 			same: same{text: "kafka-acls" + server + " --remove --allow-principal User:@2 --operation @3 # @4"}},
-		{words: "quota", form: "|w", settings: "user producer_byte_rate consumer_byte_rate request_percentage", run: quota,
-			example: "quota p1 producer_byte_rate=1000", same: same{text: "kafka-configs" + server + " --alter --entity-type clients --entity-name @1",
-				props: " --add-config "}},
+		{words: "quota", form: "|w", settings: "user producer_byte_rate consumer_byte_rate request_percentage", run: quota, same: same{text: "kafka-configs" + server + " --alter --entity-type clients --entity-name @1",
+			props: " --add-config "}},
 	}
 }
 
@@ -83,7 +82,7 @@ func (r *Runner) parseACL(words []string, a *args) (parseACL protocol.ACL) {
 
 func aclVerb(second, permission string) verb {
 	words := "acl " + second
-	return verb{words: words, form: "www", settings: "host", example: words + " alice Read topic:orders",
+	return verb{words: words, form: "www", settings: "host",
 		same: same{write: func(l *Line) string {
 			var r Runner
 			a := args{Line: l, words: l.Words[2:]}

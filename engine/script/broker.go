@@ -10,32 +10,32 @@ import (
 
 func brokerVerbs() []verb {
 	return []verb{
-		{words: "cluster", settings: "*", run: cluster, time: true, example: "cluster brokers=3 racks=a,b,c",
+		{words: "cluster", settings: "*", run: cluster, time: true,
 			same: same{text: "kafka-storage format, and kafka-server-start for each broker"}},
-		brokerVerb("crash", "|w", " unsynced", sim.Say("{0}, of the process of broker {1}", "kill -9", "@2"), func(a *args) protocol.Command {
+		brokerVerb("crash", "|w", sim.Say("{0}, of the process of broker {1}", "kill -9", "@2"), func(a *args) protocol.Command {
 			return &protocol.CrashBroker{Broker: a.broker, LoseUnsynced: a.word(1) == "unsynced"}
 		}),
-		brokerVerb("stop", "", "", sim.Say("{0}, on broker {1}", "kafka-server-stop", "@2"), func(a *args) protocol.Command { return &protocol.StopBroker{Broker: a.broker} }),
-		brokerVerb("start", "", "", sim.Say("{0}, on broker {1}", "kafka-server-start server.properties", "@2"), func(a *args) protocol.Command {
+		brokerVerb("stop", "", sim.Say("{0}, on broker {1}", "kafka-server-stop", "@2"), func(a *args) protocol.Command { return &protocol.StopBroker{Broker: a.broker} }),
+		brokerVerb("start", "", sim.Say("{0}, on broker {1}", "kafka-server-start server.properties", "@2"), func(a *args) protocol.Command {
 			return &protocol.StartBroker{Broker: a.broker}
 		}),
-		brokerVerb("pause", "", "", sim.Say("{0}, of the process of broker {1}", "kill -STOP", "@2"), func(a *args) protocol.Command {
+		brokerVerb("pause", "", sim.Say("{0}, of the process of broker {1}", "kill -STOP", "@2"), func(a *args) protocol.Command {
 			return &protocol.PauseBroker{Broker: a.broker}
 		}),
-		brokerVerb("resume", "", "", sim.Say("{0}, of the process of broker {1}", "kill -CONT", "@2"), func(a *args) protocol.Command {
+		brokerVerb("resume", "", sim.Say("{0}, of the process of broker {1}", "kill -CONT", "@2"), func(a *args) protocol.Command {
 			return &protocol.ResumeBroker{Broker: a.broker}
 		}),
-		{words: "broker slow", form: "bw", run: slowBroker, example: "broker slow 102 200ms",
+		{words: "broker slow", form: "bw", run: slowBroker,
 			same: same{text: sim.Say("no Kafka setting: a slow disk, or a machine with too much to do")}},
 		fillDisk("broker disk-full", true, sim.Say("no Kafka setting: the disk is full")),
 		fillDisk("broker disk-free", false, sim.Say("no Kafka setting: somebody makes room on the disk")),
-		{words: "broker config", form: "w", settings: "*", run: configBroker, example: "broker config 102 replica.lag.time.max.ms=10s",
+		{words: "broker config", form: "w", settings: "*", run: configBroker,
 			same: same{write: sameBrokerConfig}},
 		elect("preferred", false),
 		elect("unclean", true),
-		{words: "reassign", form: "pw", run: reassign, example: "reassign orders-0 102,103",
+		{words: "reassign", form: "pw", run: reassign,
 			same: same{text: "kafka-reassign-partitions" + server + " --execute --reassignment-json-file move.json  # @1 to @2"}},
-		{words: "records delete", form: "pw", run: deleteRecords, example: "records delete orders-0 5",
+		{words: "records delete", form: "pw", run: deleteRecords,
 			same: same{text: "kafka-delete-records" + server + " --offset-json-file before.json  # %2 before @3"}},
 	}
 }
@@ -72,9 +72,9 @@ func cluster(r *Runner, a *args) {
 
 // brokerVerb returns a script command such as "broker stop"; the parameter second is its second word. The script
 // command calls cmd to build the request for one broker, and sends that request.
-func brokerVerb(second, form, more, text string, cmd func(a *args) protocol.Command) verb {
+func brokerVerb(second, form, text string, cmd func(a *args) protocol.Command) verb {
 	words := "broker " + second
-	return verb{words: words, form: "b" + form, example: words + " 102" + more, same: same{text: text}, run: func(r *Runner, a *args) {
+	return verb{words: words, form: "b" + form, same: same{text: text}, run: func(r *Runner, a *args) {
 		if a.word(1) != "" && a.word(1) != "unsynced" {
 			r.fail(sim.Say("The only option of broker crash is unsynced, which loses the data that was not flushed to disk."))
 		}
@@ -91,7 +91,7 @@ func slowBroker(r *Runner, a *args) {
 }
 
 func fillDisk(words string, full bool, text string) verb {
-	return verb{words: words, form: "b", example: words + " 102", same: same{text: text}, run: func(r *Runner, a *args) {
+	return verb{words: words, form: "b", same: same{text: text}, run: func(r *Runner, a *args) {
 		r.brokerCall(&protocol.FillDisk{Broker: a.broker, Full: full}, "do this")
 	}}
 }
@@ -154,7 +154,7 @@ func (r *Runner) brokers(text string) (list []int32) {
 
 func elect(second string, unclean bool) verb {
 	words := "elect " + second
-	return verb{words: words, form: "|p", example: words + " orders-0",
+	return verb{words: words, form: "|p",
 		same: same{write: func(l *Line) string {
 			s := same{text: "kafka-leader-election" + server + " --election-type " + second + " --all-topic-partitions"}
 			if len(l.Words) > 2 {

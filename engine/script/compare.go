@@ -8,13 +8,13 @@ import (
 
 func compareVerbs() []verb {
 	return []verb{
-		{words: "compare set", settings: "*", time: true, run: compareSet, example: "compare set acks=all"},
-		{words: "compare begin", time: true, run: compareBegin, example: "compare begin"},
-		{words: "compare fork", form: "w", time: true, run: compareFork, example: "compare fork 1"},
-		{words: "compare show", time: true, run: compareShow, example: "compare show"},
-		{words: "show events", time: true, run: showEvents, example: "show events"},
-		{words: "compare end", time: true, run: func(r *Runner, _ *args) { r.beside = nil }, example: "compare end"},
-		{words: "other", form: anyWords, settings: "*", time: true, example: "other broker crash 102",
+		{words: "compare set", settings: "*", time: true, run: compareSet},
+		{words: "compare begin", time: true, run: compareBegin},
+		{words: "compare fork", form: "w", time: true, run: compareFork},
+		{words: "compare show", time: true, run: compareShow},
+		{words: "show events", time: true, run: showEvents},
+		{words: "compare end", time: true, run: func(r *Runner, _ *args) { r.beside = nil }},
+		{words: "other", form: anyWords, settings: "*", time: true,
 			// Runner.Run normally handles the command "other" itself, before it parses the line. This function
 			// only reports an error.
 			run: func(r *Runner, _ *args) { r.failNoOther() }},

@@ -15,8 +15,7 @@ import (
 // Candidate is one possible completion of the last word of a line.
 type Candidate struct {
 	Text string // the whole completed word; the name of a setting ends in "="
-	// Hint says what the command or option does, or shows the setting's default. It is plain text or a
-	// translatable phrase.
+	// Hint says what the command, option or setting does. It is plain text or a translatable phrase.
 	Hint string
 }
 
@@ -122,11 +121,27 @@ func (c *completion) addAll(before string, words []string) {
 
 func (c *completion) addNouns() {
 	for i := range verbs {
-		c.add(verbs[i].noun(), verbs[i].example)
+		if noun := verbs[i].noun(); strings.HasPrefix(noun, c.word) && (i == 0 || noun != verbs[i-1].noun()) {
+			c.add(noun, nounHint(noun))
+		}
 	}
 	for _, t := range tools.All() {
 		c.add(t.Name, tools.Help(t.Name))
 	}
+}
+
+// nounHint returns the meaning of a command of one word. For any other first word, it returns the second words.
+func nounHint(noun string) string {
+	if row := firstRow(noun); row != nil && len(commandRows(noun)) < 3 {
+		return row.exampleMeaning()
+	}
+	list := ""
+	for i := range verbs {
+		if second, ok := strings.CutPrefix(verbs[i].words, noun+" "); ok {
+			list += ", " + second
+		}
+	}
+	return strings.TrimPrefix(list, ", ")
 }
 
 // completeVerb completes a script line that is not a call of a Kafka tool.
@@ -141,7 +156,7 @@ func (c *completion) completeVerb(words []string) {
 		switch {
 		case first != words[0]:
 		case len(words) == 1 && second != "":
-			c.add(second, verbs[i].example)
+			c.add(second, firstRow(verbs[i].words).exampleMeaning())
 		case second == "" && (v == nil || v.words == first) || len(words) > 1 && second == words[1]:
 			if v == nil || second != "" {
 				v = &verbs[i]
@@ -300,52 +315,47 @@ func (c *completion) completeSettings(v *verb, given []string) {
 	})
 }
 
-// nonKafkaSettings lists, for each verb, the settings that exist only in Partita. All other settings of these
-// verbs are Kafka settings.
-var nonKafkaSettings = [...][2]string{
-	{"consumer add", "group topics assign process commit sink host"}, {"share add", "group topics process acknowledge"},
-	{"producer add", "topic rate keys value transaction"}, {"topic create", "partitions replication replicas"}, {"cluster", "brokers racks latency date"},
-}
-
-// visitSettings calls visit for each setting of a verb: first Partita's own settings, then the Kafka settings with
-// their defaults.
+// visitSettings calls visit with the name and meaning of each setting of a verb: first the script's own settings,
+// then Kafka's.
 func (c *completion) visitSettings(v *verb, visit func(name, hint string)) {
-	if v.settings != "*" {
-		for _, name := range strings.Fields(v.settings) {
-			visit(name, "")
-		}
-		return
+	v.visitOwnSettings(visit)
+	if v.settings == "*" {
+		c.visitKafkaSettings(v.noun(), visit)
 	}
-	for _, name := range strings.Fields(tableValue(nonKafkaSettings[:], v.words)) {
-		visit(name, noKafkaSetting)
-	}
-	c.visitKafkaSettings(v.noun(), visit)
 }
 
-var noKafkaSetting = sim.Say("no Kafka setting")
-
-// visitKafkaSettings calls visit with the name and default of each Kafka setting of a consumer, producer, topic or
-// broker, as selected by noun.
+// visitKafkaSettings calls visit with the name of each Kafka setting of a consumer, producer, topic, group or
+// broker, as selected by noun. The hint is the setting's meaning and its default.
 func (c *completion) visitKafkaSettings(noun string, visit func(name, hint string)) {
+	command := noun + " config"
+	add := func(name, standard string) {
+		hint, _ := settingMeaning(command, name)
+		if standard != "" {
+			hint = sim.Say("{0} Default: {1}", hint, standard)
+		}
+		visit(name, hint)
+	}
+	var ofClient []client.Setting
+	var ofCluster []protocol.DescribedConfig
 	switch noun {
 	case "consumer", "share":
 		cfg := client.DefaultConsumerConfig()
-		for _, s := range cfg.Settings() {
-			visit(s.Name, s.Default)
-		}
+		ofClient = cfg.Settings()
 	case "producer":
 		cfg := client.DefaultProducerConfig()
-		for _, s := range cfg.Settings() {
-			visit(s.Name, s.Default)
-		}
+		ofClient = cfg.Settings()
 	case "topic":
-		for _, s := range setting.TopicRules() {
-			visit(s.Name, s.Kafka)
-		}
+		ofCluster = setting.TopicRules()
+	case "group":
+		ofCluster = new(setting.Group).Describe(new(setting.Brokers))
 	case "broker", "cluster", "compare":
-		for _, s := range c.e.BrokerConfigs(0) {
-			visit(s.Name, s.Kafka)
-		}
+		ofCluster = c.e.BrokerConfigs(0)
+	}
+	for i := range ofClient {
+		add(ofClient[i].Name, ofClient[i].Default)
+	}
+	for i := range ofCluster {
+		add(ofCluster[i].Name, ofCluster[i].Kafka)
 	}
 }
 

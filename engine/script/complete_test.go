@@ -101,6 +101,7 @@ func TestComplete(t *testing.T) {
 		"nonsense ":                                                        "=",
 		"kafka-nothing --":                                                 "=",
 		"group reset billing orders-0 ":                                    "time= shift=",
+		"group config crew share.auto":                                     "= share.auto.offset.reset=",
 		"producer add p2 topic=":                                           "= topic=orders topic=notes",
 	} {
 		got := texts(r, line)
@@ -118,8 +119,8 @@ func TestComplete(t *testing.T) {
 			t.Errorf("completing %q: got %q, want %q", line, got, list)
 		}
 	}
-	if word, all := r.Complete("producer add p2 lin"); word != "lin" || len(all) != 1 || all[0].Hint != "5" {
-		t.Errorf("got word %q and candidates %v, want the word lin and one candidate with the hint 5", word, all)
+	if word, all := r.Complete("producer add p2 lin"); word != "lin" || len(all) != 1 || !strings.HasSuffix(sim.Plain(all[0].Hint), "before it is sent. Default: 5") {
+		t.Errorf("got word %q and candidates %v, want the word lin and one candidate with its meaning and its default", word, all)
 	}
 	if digest := r.World.Engine().Digest(); digest == 0 {
 		t.Error("the digest is 0, want a hash of the events so far")

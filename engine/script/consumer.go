@@ -14,36 +14,35 @@ import (
 func consumerVerbs() []verb {
 	return []verb{
 		{words: "consumer add", form: "w", settings: "*", run: addConsumer,
-			example: "consumer add c1 group=billing topics=orders process=200ms commit=auto session.timeout.ms=6000",
-			same:    same{write: sameConsumerAdd, flags: consoleConsumer.flags}},
-		{words: "share add", form: "w", settings: "*", run: addShare, example: "share add s1 group=crew topics=jobs process=200ms max.poll.records=1",
+			same: same{write: sameConsumerAdd, flags: consoleConsumer.flags}},
+		{words: "share add", form: "w", settings: "*", run: addShare,
 			same: same{text: "kafka-console-share-consumer" + server, props: " --consumer-property ",
 				flags: "topics=--topic group=--group process= acknowledge="}},
-		{words: "consumer set", form: "c", settings: "*", run: setConsumer, example: "consumer set c1 process=2s", same: same{write: sameConsumer}},
+		{words: "consumer set", form: "c", settings: "*", run: setConsumer, same: same{write: sameConsumer}},
 		processVerb("leave", "consumer.close()", (*sim.World).Close, sim.Running),
 		processVerb("crash", sim.Say("{0}, of the process of {1}", "kill -9", "@2"), (*sim.World).Crash, sim.Running, sim.Frozen),
 		processVerb("restart", sim.Say("a new process of {0}", "@2"), (*sim.World).Restart, sim.Running, sim.Frozen, sim.Crashed, sim.Left),
 		processVerb("freeze", sim.Say("{0}, of the process of {1}", "kill -STOP", "@2"), (*sim.World).Freeze, sim.Running),
 		processVerb("thaw", sim.Say("{0}, of the process of {1}", "kill -CONT", "@2"), (*sim.World).Thaw, sim.Frozen),
 		processVerb("remove", "consumer.close()", (*sim.World).Remove, sim.Running, sim.Frozen, sim.Crashed, sim.Left),
-		applicationVerb("stop", "no consumer.poll() for a while", "", func(m *client.Consumer, _ *call) error {
+		applicationVerb("stop", "no consumer.poll() for a while", "c", func(m *client.Consumer, _ *call) error {
 			m.StopPolling(true)
 			return nil
 		}),
-		applicationVerb("poll", "consumer.poll(Duration.ofMillis(500))", "", func(m *client.Consumer, _ *call) error {
+		applicationVerb("poll", "consumer.poll(Duration.ofMillis(500))", "c", func(m *client.Consumer, _ *call) error {
 			m.StopPolling(false)
 			return nil
 		}),
-		applicationVerb("commit", "consumer.commitSync()", "", func(m *client.Consumer, a *call) error {
+		applicationVerb("commit", "consumer.commitSync()", "c", func(m *client.Consumer, a *call) error {
 			return m.Commit(a.now)
 		}),
-		applicationVerb("seek", "consumer.seek($3, @4)", " orders-0 5", func(m *client.Consumer, a *call) error {
+		applicationVerb("seek", "consumer.seek($3, @4)", "cpo", func(m *client.Consumer, a *call) error {
 			return m.Seek(a.now, a.Topic, a.Partition, a.offset)
 		}),
-		applicationVerb("pause", "consumer.pause(List.of($3))", " orders-0", func(m *client.Consumer, a *call) error {
+		applicationVerb("pause", "consumer.pause(List.of($3))", "cp", func(m *client.Consumer, a *call) error {
 			return m.Pause(a.now, a.Topic, a.Partition)
 		}),
-		applicationVerb("resume", "consumer.resume(List.of($3))", " orders-0", func(m *client.Consumer, a *call) error {
+		applicationVerb("resume", "consumer.resume(List.of($3))", "cp", func(m *client.Consumer, a *call) error {
 			return m.Resume(a.now, a.Topic, a.Partition)
 		}),
 	}
@@ -74,7 +73,7 @@ var stateNames = [...]string{sim.Running: "running", sim.Frozen: "frozen", sim.C
 // from lists the process states in which the command is allowed.
 func processVerb(second, text string, do func(*sim.World, *sim.Consumer), from ...sim.State) verb {
 	words := "consumer " + second
-	return verb{words: words, form: "c", example: words + " c1", same: same{text: text}, run: func(r *Runner, a *args) {
+	return verb{words: words, form: "c", same: same{text: text}, run: func(r *Runner, a *args) {
 		if r.checkState(a.consumer, second, from) {
 			do(r.World, a.consumer)
 		}
@@ -108,11 +107,8 @@ type call struct {
 }
 
 // applicationVerb returns a script command that calls a method of a running consumer, as its application would.
-// The parameter words holds example arguments. Their number decides what the command takes: nothing, a partition,
-// or a partition and an offset.
-func applicationVerb(second, text, words string, do func(m *client.Consumer, a *call) error) verb {
-	form := "cpo"[:1+strings.Count(words, " ")]
-	return verb{words: "consumer " + second, form: form, example: "consumer " + second + " c1" + words, same: same{text: text},
+func applicationVerb(second, text, form string, do func(m *client.Consumer, a *call) error) verb {
+	return verb{words: "consumer " + second, form: form, same: same{text: text},
 		run: func(r *Runner, a *args) {
 			if !r.checkState(a.consumer, second, []sim.State{sim.Running}) {
 				return
@@ -272,7 +268,7 @@ func setConsumer(r *Runner, a *args) {
 func onlyProcess(l *Line) bool { return len(l.Settings) == 1 && l.Settings[0].Name == "process" }
 
 func sameConsumer(l *Line) string {
-	if len(l.Settings) == 1 && strings.Contains(" sink "+applicationSettings+" ", " "+l.Settings[0].Name+" ") {
+	if len(l.Settings) == 1 && isOwnSetting("consumer set", l.Settings[0].Name) {
 		return sim.Say("no Kafka setting: what your own program does")
 	}
 	return sim.Say("consumer.properties: {0}, and a new process", whole(configsText(l)))

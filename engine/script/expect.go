@@ -14,27 +14,20 @@ import (
 // name=value settings. A mismatch is an error that includes the value found.
 func expectVerbs() []verb {
 	return []verb{
-		// Without group=, this checks the group of the named consumer, or all groups if no such consumer exists.
-		// The owner "none" means that the partition is unassigned.
-		{words: "expect owner", form: "pw", settings: "group", run: expectOwner, example: "expect owner orders-0 c1 group=billing"},
-		// The setting idle= checks the number of members that own no partition.
-		settingsExpectation("group", "g", "state generation members protocol leader lag idle type",
-			"billing state=Stable type=Classic generation=2 members>=3 protocol=range leader=c1 lag<=5 idle=0", groupNow),
-		// Checks the lag of the whole group, or of one partition.
-		lastWordExpectation("lag", "gw|w", "billing orders-0 3", lagNow),
-		// Checks the committed offset, which is the next offset to read, or "none".
-		lastWordExpectation("committed", "gpw", "billing orders-0 5", func(r *Runner, a *args) string {
+		{words: "expect owner", form: "pw", settings: "group", run: expectOwner},
+		settingsExpectation("group", "g", "state generation members protocol leader lag idle type", groupNow),
+		lastWordExpectation("lag", "gw|w", lagNow),
+		lastWordExpectation("committed", "gpw", func(r *Runner, a *args) string {
 			return offset(r.groupPartitionAt(a.group, a.at).committed)
 		}),
-		// Checks the consumer's position, which is the next offset that poll returns, or "none".
-		lastWordExpectation("position", "cpw", "c1 orders-0 5", position),
-		settingsExpectation("topic", "t", "partitions records", "orders partitions=3 records=12", func(r *Runner, a *args, name string) string {
+		lastWordExpectation("position", "cpw", position),
+		settingsExpectation("topic", "t", "partitions records", func(r *Runner, a *args, name string) string {
 			if name == "records" {
 				return itoa(r.offsetCount(a.topic))
 			}
 			return itoa(int64(a.topic.Partitions))
 		}),
-		settingsExpectation("partition", "p", "start end hw lso epoch", "orders-0 start=0 end=12 hw=12 lso=12 epoch=0", func(_ *Runner, a *args, name string) string {
+		settingsExpectation("partition", "p", "start end hw lso epoch", func(_ *Runner, a *args, name string) string {
 			switch name {
 			case "lso":
 				return offset(a.at.view.LastStable)
@@ -47,12 +40,9 @@ func expectVerbs() []verb {
 			}
 			return offset(a.at.view.LogEnd)
 		}),
-		// Checks which partition has the newest record with the given key, or "none".
-		lastWordExpectation("key", "tww", "orders truck-1 2", func(r *Runner, a *args) string { return r.partitionOfKey(a.topic, a.words[1]) }),
-		// Checks how many records have the given key.
-		lastWordExpectation("records", "tww", "orders truck-1 2", func(r *Runner, a *args) string { return itoa(r.countKey(a.topic, a.words[1])) }),
-		// Checks how many times the consumers of a group processed the given record.
-		settingsExpectation("processed", "gpo", "times", "billing orders-0 5 times=2", func(r *Runner, a *args, _ string) string {
+		lastWordExpectation("key", "tww", func(r *Runner, a *args) string { return r.partitionOfKey(a.topic, a.words[1]) }),
+		lastWordExpectation("records", "tww", func(r *Runner, a *args) string { return itoa(r.countKey(a.topic, a.words[1])) }),
+		settingsExpectation("processed", "gpo", "times", func(r *Runner, a *args, _ string) string {
 			return itoa(int64(r.World.Processed(a.group.Name, a.at.id, a.at.Partition, a.offset)))
 		}),
 		tallyExpectation("duplicates", func(t *sim.Tally) int64 { return t.Duplicates }),
@@ -60,23 +50,20 @@ func expectVerbs() []verb {
 		tallyExpectation("skipped", func(t *sim.Tally) int64 { return t.Skipped }),
 		tallyExpectation("revoked", func(t *sim.Tally) int64 { return t.Revoked }),
 		tallyExpectation("dropped", func(t *sim.Tally) int64 { return t.Dropped }),
-		{words: "expect order", form: "g", run: expectOrder, example: "expect order billing"},
-		{words: "expect idle", form: "c", run: expectIdle, example: "expect idle c4"},
-		// Checks the state of a consumer. Its process is "running", "frozen", "crashed" or "left". A running
-		// consumer also matches its detailed state: "starting", "joining", "syncing", "stable", "out-of-group" or
-		// "closing". A consumer that has ended is "left", "fenced" or "failed".
-		lastWordExpectation("state", "cw", "c2 crashed", func(_ *Runner, a *args) string {
+		{words: "expect order", form: "g", run: expectOrder},
+		{words: "expect idle", form: "c", run: expectIdle},
+		lastWordExpectation("state", "cw", func(_ *Runner, a *args) string {
 			if a.words[1] == stateNames[sim.Running] && a.consumer.State() == sim.Running {
 				return a.words[1]
 			}
 			return state(a.consumer)
 		}),
-		lastWordExpectation("sent", "dw", "p1 10", func(_ *Runner, a *args) string { return itoa(a.producer.Sent()) }),
-		lastWordExpectation("failed", "dw", "p1 0", func(_ *Runner, a *args) string { return itoa(a.producer.Failed()) }),
+		lastWordExpectation("sent", "dw", func(_ *Runner, a *args) string { return itoa(a.producer.Sent()) }),
+		lastWordExpectation("failed", "dw", func(_ *Runner, a *args) string { return itoa(a.producer.Failed()) }),
 	}
 }
 
-var failVerbs = []verb{{words: "fails", form: anyWords, settings: "*", run: fails, example: "fails topic create orders"}}
+var failVerbs = []verb{{words: "fails", form: anyWords, settings: "*", run: fails}}
 
 // anyWords is the argument signature (verb.form) of a command that accepts any number of arguments.
 const anyWords = "*"
@@ -114,9 +101,9 @@ var displayNames = [...][2]string{
 
 // lastWordExpectation returns an "expect" command. The command calls the function got, and compares the result
 // with the last word of the script line.
-func lastWordExpectation(second, form, example string, got func(r *Runner, a *args) string) verb {
+func lastWordExpectation(second, form string, got func(r *Runner, a *args) string) verb {
 	words := "expect " + second
-	return verb{words: words, form: form, example: words + " " + example, run: func(r *Runner, a *args) {
+	return verb{words: words, form: form, run: func(r *Runner, a *args) {
 		n := len(a.words) - 1
 		r.expect(second, strings.Join(a.words[:n], ", "), got(r, a), a.words[n])
 	}}
@@ -124,21 +111,21 @@ func lastWordExpectation(second, form, example string, got func(r *Runner, a *ar
 
 // settingsExpectation returns an "expect" command. For each name=value setting of the script line, the command
 // calls the function got and compares the result with the value.
-func settingsExpectation(second, form, names, example string, got func(r *Runner, a *args, name string) string) verb {
+func settingsExpectation(second, form, names string, got func(r *Runner, a *args, name string) string) verb {
 	words := "expect " + second
-	return verb{words: words, form: form, settings: names, example: words + " " + example, run: func(r *Runner, a *args) {
+	return verb{words: words, form: form, settings: names, run: func(r *Runner, a *args) {
 		for _, s := range a.Settings {
 			r.expect(s.Name, strings.Join(a.words, ", "), got(r, a, s.Name), s.Value)
 		}
 		if a.Settings == nil {
-			r.fail(sim.Say("{0} needs a setting. Example: {1} {2}", words, words, example))
+			r.fail(sim.Say("{0} needs a setting. Example: {1}", words, firstRow(words).example()))
 		}
 	}}
 }
 
 // tallyExpectation returns an "expect" verb that checks one counter of a group, such as its lost records.
 func tallyExpectation(second string, of func(*sim.Tally) int64) verb {
-	return lastWordExpectation(second, "gw", "billing 2", func(r *Runner, a *args) string {
+	return lastWordExpectation(second, "gw", func(r *Runner, a *args) string {
 		t := r.World.Tally(a.group.Name)
 		return itoa(of(&t))
 	})
@@ -233,7 +220,7 @@ func expectIdle(r *Runner, a *args) {
 // does not count as the expected failure.
 func fails(r *Runner, a *args) {
 	rest, code := Line{Words: a.Words[1:], Settings: a.Settings}, ""
-	if first := rest.Words[0]; len(rest.Words) > 1 && !strings.ContainsAny(first, "abcdefghijklmnopqrstuvwxyz") {
+	if first := rest.Words[0]; len(rest.Words) > 1 && isErrorName(first) {
 		rest.Words, code = rest.Words[1:], first
 	}
 	r.unmet = false
@@ -242,6 +229,9 @@ func fails(r *Runner, a *args) {
 	}
 	r.requireFailure(rest.String(), code)
 }
+
+// isErrorName reports whether a word can be the name of a Kafka error code, which has no lower-case letters.
+func isErrorName(word string) bool { return !strings.ContainsAny(word, "abcdefghijklmnopqrstuvwxyz") }
 
 // requireFailure prints and clears the error of the current script line. It fails the line if no error occurred,
 // or if the error does not begin with the given error code.

@@ -12,17 +12,17 @@ import (
 // (custody).
 func clusterExpectations() []verb {
 	return []verb{
-		lastWordExpectation("leader", "pw", "orders-0 102", func(_ *Runner, a *args) string { return brokerText(a.at.view.Leader) }),
-		lastWordExpectation("isr", "pw", "orders-0 101,102", func(r *Runner, a *args) string {
+		lastWordExpectation("leader", "pw", func(_ *Runner, a *args) string { return brokerText(a.at.view.Leader) }),
+		lastWordExpectation("isr", "pw", func(r *Runner, a *args) string {
 			return r.replicas(a.at, func(v *engine.ReplicaView) bool { return v.InSync })
 		}),
-		lastWordExpectation("eligible", "pw", "orders-0 103", func(r *Runner, a *args) string { return r.replicas(a.at, eligibleReplica) }),
-		lastWordExpectation("replicas", "pw", "orders-0 101,102,103", func(r *Runner, a *args) string {
+		lastWordExpectation("eligible", "pw", func(r *Runner, a *args) string { return r.replicas(a.at, eligibleReplica) }),
+		lastWordExpectation("replicas", "pw", func(r *Runner, a *args) string {
 			return r.replicas(a.at, func(*engine.ReplicaView) bool { return true })
 		}),
-		settingsExpectation("replica", "pb", "leo hw start state diverged", "orders-0 102 leo=5 hw=5 state=follows diverged=none", replicaNow),
-		settingsExpectation("broker", "b", "state fenced rack", "102 state=running fenced=false rack=b", brokerNow),
-		lastWordExpectation("controller", "w", "102", func(r *Runner, _ *args) string {
+		settingsExpectation("replica", "pb", "leo hw start state diverged", replicaNow),
+		settingsExpectation("broker", "b", "state fenced rack", brokerNow),
+		lastWordExpectation("controller", "w", func(r *Runner, _ *args) string {
 			for _, b := range r.World.Engine().Brokers(nil) {
 				if b.Controller {
 					return brokerText(b.ID)
@@ -30,13 +30,11 @@ func clusterExpectations() []verb {
 			}
 			return "none"
 		}),
-		// Checks the transaction coordinator's state for a transactional id.
-		settingsExpectation("txn", "w", "state epoch partitions", "t1 state=Ongoing epoch=0 partitions=2", txnNow),
-		// Checks the transaction state in the producer. The states have the names that the Java client uses.
-		lastWordExpectation("producer", "dw", "p1 IN_TRANSACTION", func(_ *Runner, a *args) string { return a.producer.View().State.String() }),
-		settingsExpectation("custody", "po", "producer acked replicated aborted copy late", "orders-0 5 producer=p1 acked=true replicated=true", custodyNow),
-		settingsExpectation("ledger", "", "sent acked failed appended lost skipped duplicated disordered unknown", "lost=0 duplicated=0 disordered=0", ledgerNow),
-		{words: "expect alarm", form: "|w", settings: "*", run: expectAlarm, example: "expect alarm acks=1"},
+		settingsExpectation("txn", "w", "state epoch partitions", txnNow),
+		lastWordExpectation("producer", "dw", func(_ *Runner, a *args) string { return a.producer.View().State.String() }),
+		settingsExpectation("custody", "po", "producer acked replicated aborted copy late", custodyNow),
+		settingsExpectation("ledger", "", "sent acked failed appended lost skipped duplicated disordered unknown", ledgerNow),
+		{words: "expect alarm", form: "|w", settings: "*", run: expectAlarm},
 		tallyExpectation("disorder", func(t *sim.Tally) int64 { return t.KeyDisorder }),
 		tallyExpectation("effects", func(t *sim.Tally) int64 { return t.Effects }),
 		tallyExpectation("repeats", func(t *sim.Tally) int64 { return t.Repeats }),

@@ -13,10 +13,10 @@ import (
 // the syntax of the "expect" command. The goal is reached when the condition changes from false to true (see
 // sim.Goal). Until then it reports the unmet condition. A promise is a goal whose condition must stay true.
 var goalVerbs = []verb{
-	{words: "goal", form: anyWords, settings: "*", run: setGoal, example: `goal "Three consumers share the partitions" group billing members=3 state=Stable`},
-	{words: "promise", form: anyWords, settings: "*", run: setGoal, example: `promise "No record is lost" ledger lost=0`},
-	{words: "well after", form: "w", run: wellAfter, example: "well after 4m"},
-	{words: "show goals", run: showGoals, example: "show goals"},
+	{words: "goal", form: anyWords, settings: "*", run: setGoal},
+	{words: "promise", form: anyWords, settings: "*", run: setGoal},
+	{words: "well after", form: "w", run: wellAfter},
+	{words: "show goals", run: showGoals},
 }
 
 func setGoal(r *Runner, a *args) {

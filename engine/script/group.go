@@ -7,12 +7,12 @@ import (
 )
 
 var groupVerbs = []verb{
-	{words: "group delete", form: "w", run: deleteGroup, example: "group delete billing",
+	{words: "group delete", form: "w", run: deleteGroup,
 		same: same{text: kafkaGroups + " --delete --group @2"}},
-	{words: "group reset", form: "wp|w", settings: "time shift", run: resetGroup, example: "group reset billing orders-0 5", same: same{write: sameReset}},
-	{words: "group forget", form: "gp", run: forgetOffset, example: "group forget billing orders-0",
+	{words: "group reset", form: "wp|w", settings: "time shift", run: resetGroup, same: same{write: sameReset}},
+	{words: "group forget", form: "gp", run: forgetOffset,
 		same: same{text: kafkaGroups + " --delete-offsets --group @2 --topic %3"}},
-	{words: "group config", form: "w", settings: "*", run: configGroup, example: "group config crew share.auto.offset.reset=earliest",
+	{words: "group config", form: "w", settings: "*", run: configGroup,
 		same: same{write: func(l *Line) string { return configText(l, "groups --entity-name "+arg(l.Words[2])) }}},
 }
 

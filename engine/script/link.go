@@ -9,21 +9,21 @@ import (
 
 func linkVerbs() []verb {
 	return []verb{
-		{words: "link cut", form: "w|w", settings: "direction", run: cutLink, example: "link cut c1 102 direction=out",
+		{words: "link cut", form: "w|w", settings: "direction", run: cutLink,
 			same: same{text: sim.Say("iptables -A INPUT -s (the other end) -j DROP")}},
-		{words: "link heal", form: "|ww", settings: "direction", run: cutLink, example: "link heal c1 102",
+		{words: "link heal", form: "|ww", settings: "direction", run: cutLink,
 			same: same{text: sim.Say("iptables -D INPUT -s (the other end) -j DROP")}},
-		faultVerb("drop", "10%", func(f *sim.Faults, n, _ int64) { f.Drop = n }),
-		faultVerb("duplicate", "10%", func(f *sim.Faults, n, _ int64) { f.Duplicate = n }),
-		faultVerb("reorder", "10%", func(f *sim.Faults, n, _ int64) { f.Reorder = n }),
-		faultVerb("delay", "10% by=500ms", func(f *sim.Faults, n, by int64) {
+		faultVerb("drop", func(f *sim.Faults, n, _ int64) { f.Drop = n }),
+		faultVerb("duplicate", func(f *sim.Faults, n, _ int64) { f.Duplicate = n }),
+		faultVerb("reorder", func(f *sim.Faults, n, _ int64) { f.Reorder = n }),
+		faultVerb("delay", func(f *sim.Faults, n, by int64) {
 			if f.Delay, f.DelayMs = n, by; n == 0 { // 0% ends the fault, so clear the delay too
 				f.DelayMs = 0
 			}
 		}),
-		faultVerb("jitter", "20ms", func(f *sim.Faults, n, _ int64) { f.JitterMs = n }),
-		{words: "link", settings: "latency", run: link, example: "link latency=50ms"},
-		{words: "skew", form: "ww", run: skew, example: "skew p1 -5s", same: same{text: sim.Say("date -s (a wrong time), on the machine of {0}", "@1")}},
+		faultVerb("jitter", func(f *sim.Faults, n, _ int64) { f.JitterMs = n }),
+		{words: "link", settings: "latency", run: link},
+		{words: "skew", form: "ww", run: skew, same: same{text: sim.Say("date -s (a wrong time), on the machine of {0}", "@1")}},
 	}
 }
 
@@ -92,7 +92,7 @@ func (r *Runner) noClient(name string) string {
 // faultVerb returns a script command that sets one kind of fault on a client's network links. The fault applies to
 // one broker or all brokers, and to one direction or both. The value 0 ends the fault. "link drop" and "link
 // delay" also accept a request name instead of a percentage.
-func faultVerb(second, example string, set func(f *sim.Faults, n, by int64)) verb {
+func faultVerb(second string, set func(f *sim.Faults, n, by int64)) verb {
 	words := "link " + second
 	known, chooses := "direction", second == "drop" || second == "delay"
 	switch second {
@@ -101,7 +101,7 @@ func faultVerb(second, example string, set func(f *sim.Faults, n, by int64)) ver
 	case "delay":
 		known = "by times direction"
 	}
-	return verb{words: words, form: "ww|w", settings: known, example: words + " p1 " + example,
+	return verb{words: words, form: "ww|w", settings: known,
 		same: same{text: sim.Say("tc qdisc add dev eth0 root netem {0}, on the machine of {1}", second, "@2")}, run: func(r *Runner, a *args) {
 			broker := int32(0)
 			last := a.words[len(a.words)-1]

@@ -7,8 +7,8 @@ import (
 
 // memberVerbs are the verbs for group members that are not simulated: real Kafka clients and browser tabs.
 var memberVerbs = []verb{
-	{words: "member freeze", form: "gw", run: freezeMember, example: "member freeze billing kcat", same: same{text: sim.Say("{0}, of the process of {1}", "kill -STOP", "@3")}},
-	{words: "member thaw", form: "ww", run: thawMember, example: "member thaw billing kcat", same: same{text: sim.Say("{0}, of the process of {1}", "kill -CONT", "@3")}},
+	{words: "member freeze", form: "gw", run: freezeMember, same: same{text: sim.Say("{0}, of the process of {1}", "kill -STOP", "@3")}},
+	{words: "member thaw", form: "ww", run: thawMember, same: same{text: sim.Say("{0}, of the process of {1}", "kill -CONT", "@3")}},
 }
 
 // freezeMember runs "member freeze": the brokers stop answering the requests of a real Kafka client or a browser

@@ -9,10 +9,10 @@ import (
 // metricVerbs returns the verbs for metrics. A metric has the same name as in Kafka's clients and brokers.
 func metricVerbs() []verb {
 	return []verb{
-		{words: "metric", form: "w|w", run: addMetric, example: "metric records-lag-max billing"},
-		{words: "show metrics", run: showMetrics, example: "show metrics"},
-		{words: "expect metric", form: "ww|w", run: expectMetric, example: "expect metric records-lag-max billing <=100"},
-		lastWordExpectation("wait", "gw", "billing <=5", func(r *Runner, a *args) string { return itoa(r.World.BacklogAgeMs(a.group.Name) / 1000) }),
+		{words: "metric", form: "w|w", run: addMetric},
+		{words: "show metrics", run: showMetrics},
+		{words: "expect metric", form: "ww|w", run: expectMetric},
+		lastWordExpectation("wait", "gw", func(r *Runner, a *args) string { return itoa(r.World.BacklogAgeMs(a.group.Name) / 1000) }),
 	}
 }
 

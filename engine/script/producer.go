@@ -11,18 +11,17 @@ import (
 func producerVerbs() []verb {
 	return []verb{
 		{words: "producer add", form: "w", settings: "*", run: addProducer,
-			example: "producer add p1 topic=orders rate=5/s keys=truck-1..truck-6 value=\"ride {n}\" acks=all",
 			same: same{text: "kafka-producer-perf-test --num-records 1000000 --record-size 100",
 				tail: " --producer-props bootstrap.servers=localhost:9092", props: " ",
 				flags: "topic=--topic rate=--throughput keys= value= transaction="}},
-		{words: "producer set", form: "d", settings: "*", run: setProducer, example: "producer set p1 rate=20/s", same: same{write: sameProducer}},
+		{words: "producer set", form: "d", settings: "*", run: setProducer, same: same{write: sameProducer}},
 		onProducer("pause", sim.Say("no Kafka setting: your code does not call send() for a while"), func(w *sim.World, p *sim.Producer) { w.SetPaused(p, true) }),
 		onProducer("resume", sim.Say("no Kafka setting: your code calls send() again"), func(w *sim.World, p *sim.Producer) { w.SetPaused(p, false) }),
 		onProducer("remove", "producer.close()", (*sim.World).RemoveProducer),
 		onProducer("crash", sim.Say("{0}, of the process of {1}", "kill -9", "@2"), (*sim.World).CrashProducer),
 		freezeVerb("freeze", sim.Say("{0}, of the process of {1}", "kill -STOP", "@2"), (*sim.World).FreezeProducer),
 		freezeVerb("thaw", sim.Say("{0}, of the process of {1}", "kill -CONT", "@2"), (*sim.World).ThawProducer),
-		{words: "producer send", form: "d|w", settings: "key partition value timestamp", run: sendBy, example: "producer send p1 \"a value\" key=truck-7", same: same{text: "producer.send(new ProducerRecord(topic, key, value))"}},
+		{words: "producer send", form: "d|w", settings: "key partition value timestamp", run: sendBy, same: same{text: "producer.send(new ProducerRecord(topic, key, value))"}},
 		transactionVerb("begin", "beginTransaction", (*client.Producer).Begin),
 		transactionVerb("commit", "commitTransaction", (*client.Producer).Commit),
 		transactionVerb("abort", "abortTransaction", (*client.Producer).Abort),
@@ -31,7 +30,7 @@ func producerVerbs() []verb {
 
 func onProducer(second, text string, do func(*sim.World, *sim.Producer)) verb {
 	words := "producer " + second
-	return verb{words: words, form: "d", example: words + " p1", same: same{text: text}, run: func(r *Runner, a *args) { do(r.World, a.producer) }}
+	return verb{words: words, form: "d", same: same{text: text}, run: func(r *Runner, a *args) { do(r.World, a.producer) }}
 }
 
 // freezeVerb returns the verb "producer freeze" or "producer thaw". Unlike other producer verbs, these also accept
@@ -54,7 +53,7 @@ func freezeVerb(second, text string, do func(*sim.World, *sim.Producer)) verb {
 // transactionVerb returns a verb that calls a transaction method of a producer, as its application would.
 func transactionVerb(second, method string, do func(*client.Producer, protocol.Time) error) verb {
 	words := "producer " + second
-	return verb{words: words, form: "d", example: words + " p1", same: same{text: "producer." + method + "()"}, run: func(r *Runner, a *args) {
+	return verb{words: words, form: "d", same: same{text: "producer." + method + "()"}, run: func(r *Runner, a *args) {
 		if err := r.World.DoProducer(a.producer, do); err != nil {
 			r.fail(sim.Say("{0}: {1}", a.producer.Name, err.Error()))
 		}
@@ -169,7 +168,7 @@ func setProducer(r *Runner, a *args) {
 // changesOnlyGenerator reports whether a line only sets values of the record generator, such as rate or keys.
 func changesOnlyGenerator(l *Line) bool {
 	for _, s := range l.Settings {
-		if !strings.Contains(" "+tableValue(nonKafkaSettings[:], "producer add")+" ", " "+s.Name+" ") || s.Value == "" {
+		if !isOwnSetting("producer set", s.Name) || s.Value == "" {
 			return false
 		}
 	}

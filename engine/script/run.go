@@ -63,12 +63,12 @@ type Runner struct {
 	before  func(at protocol.Time, tone sim.Tone, text string) // the value of World.OnNote before "trace on"
 }
 
-// verb describes one script command, such as "topic create".
+// verb describes one script command, such as "topic create". Its meaning and its example are in
+// meaning_commands.go.
 type verb struct {
 	words    string // the one or two words that name the command
 	form     string // the kinds of its arguments, one letter each (see args.go)
 	settings string // the names of the accepted settings; "*" accepts any
-	example  string // an example line, for help and for error messages
 	time     bool   // true if the command moves time, which a live room does not allow
 	run      func(r *Runner, a *args)
 	same     same // the equivalent in Kafka's tools or Java client
@@ -82,7 +82,7 @@ var (
 // loadVerbs fills the table of script commands (verbs). It is not an init function, so that a program that runs no
 // script does not link all the commands.
 func loadVerbs() {
-	for _, list := range [...][]verb{topicVerbs, sendVerbs, producerVerbs(), consumerVerbs(), groupVerbs, memberVerbs, enabledSeatVerbs(), brokerVerbs(), linkVerbs(), accessVerbs(), timeVerbs, timelineVerbs, compareVerbs(), goalVerbs, metricVerbs(), clusterShows, showVerbs, expectVerbs(), clusterExpectations(), failVerbs} {
+	for _, list := range [...][]verb{topicVerbs, sendVerbs, producerVerbs(), consumerVerbs(), groupVerbs, memberVerbs, enabledSeatVerbs(), brokerVerbs(), linkVerbs(), accessVerbs(), timeVerbs, timelineVerbs, compareVerbs(), goalVerbs, metricVerbs(), clusterShows, showVerbs, helpVerbs(), expectVerbs(), clusterExpectations(), failVerbs} {
 		verbs = append(verbs, list...)
 	}
 }
@@ -281,17 +281,17 @@ func (r *Runner) checkForm(v *verb, l *Line) {
 	switch n := len(l.Words); {
 	case v.form == anyWords && n > 1:
 	case n < v.count()+len(least):
-		r.fail(sim.Say("{0} needs more words. Example: {1}", v.words, v.example))
+		r.fail(sim.Say("{0} needs more words. Example: {1}", v.words, v.example()))
 	case n > most && v.same.settingForOption(l, most) != "":
 		r.fail(sim.Say("Use {0} instead of {1}.", v.same.settingForOption(l, most), clip(l.Words[most])))
 	case n > most && strings.ContainsAny(l.Words[most], "<>") && l.Words[0] == "expect":
 		r.fail(noBound(l.Words[most]))
 	case n > most:
-		r.fail(sim.Say("{0} does not expect the word {1}. Example: {2}", v.words, clip(l.Words[most]), v.example))
+		r.fail(sim.Say("{0} does not expect the word {1}. Example: {2}", v.words, clip(l.Words[most]), v.example()))
 	}
 	for _, s := range l.Settings {
-		if v.settings != "*" && !strings.Contains(" "+v.settings+" ", " "+s.Name+" ") {
-			r.fail(sim.Say("{0} has no setting {1}. Example: {2}", v.words, clip(s.Name), v.example))
+		if !v.hasSetting(s.Name) {
+			r.fail(sim.Say("{0} has no setting {1}. Example: {2}", v.words, clip(s.Name), v.example()))
 		}
 	}
 }
@@ -305,6 +305,11 @@ func nouns() string {
 		}
 	}
 	return list[2:]
+}
+
+// hasSetting reports whether the verb's form allows a setting.
+func (v *verb) hasSetting(name string) bool {
+	return v.settings == "*" || strings.Contains(" "+v.settings+" ", " "+name+" ")
 }
 
 // count returns the number of words in the verb's name.

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"partita/engine/client"
 	"partita/engine/protocol"
 )
 
@@ -94,6 +95,12 @@ func (s *same) options(l *Line) (out string) {
 		name := set.Name
 		if name == "commit" {
 			name, value = "enable.auto.commit", strconv.FormatBool(value == "auto")
+		}
+		if name == "partition.assignment.strategy" {
+			value = client.AssignorClasses(value)
+		}
+		if isOwnSetting(l.word(0)+" "+l.word(1), name) && l.word(1) == "add" {
+			option = "" // Kafka's clients lack this setting, unless flags maps it to an option
 		}
 		for _, word := range strings.Fields(s.flags) {
 			if setting, flag, _ := strings.Cut(word, "="); setting == name {

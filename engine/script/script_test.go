@@ -1,7 +1,6 @@
 package script_test
 
 import (
-	_ "embed"
 	"strings"
 	"testing"
 	"unicode/utf8"
@@ -129,41 +128,6 @@ func TestEquivalentOfShares(t *testing.T) {
 	}
 }
 
-// doc is the source of doc.go. TestHelp checks that it shows every verb, and that each verb accepts its own
-// example.
-//
-//go:embed doc.go
-var doc string
-
-func TestHelp(t *testing.T) {
-	r := newRunner()
-	out, err := r.Run("help")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, line := range []string{
-		"topic create orders partitions=8", "producer add p1 topic=orders",
-	} {
-		if _, err := r.Run(line); err != nil {
-			t.Fatal(err)
-		}
-	}
-	for _, example := range strings.Split(out, "\n") {
-		_, err := r.Run(example)
-		if err != nil && (strings.Contains(err.Error(), "needs more words") || strings.Contains(err.Error(), "no setting") || strings.Contains(err.Error(), "does not expect")) {
-			t.Errorf("the example %s does not fit its own verb: %v. Correct the verb's example or form", example, err)
-		}
-		words := strings.Fields(example)
-		head := words[0]
-		if len(words) > 1 && head != "send" && head != "advance" && head != "speed" && head != "fails" && head != "link" {
-			head += " " + words[1]
-		}
-		if !strings.Contains(doc, head) {
-			t.Errorf("doc.go does not show the verb %s: add an example line to engine/script/doc.go", head)
-		}
-	}
-}
-
 // FuzzScript runs arbitrary lines. It checks that nothing panics, work is limited, the cluster's invariants hold,
 // and every error is a single line of valid UTF-8.
 func FuzzScript(f *testing.F) {
@@ -184,6 +148,7 @@ func FuzzScript(f *testing.F) {
 		r.MaxWork = 3_000
 		lines := strings.Split(text, "\n")
 		for _, line := range lines[:min(len(lines), 60)] {
+			r.Explain(line)
 			out, err := r.Run(line)
 			if !utf8.ValidString(out) {
 				t.Fatalf("the output of %q is not valid UTF-8", line)

@@ -38,15 +38,15 @@ func EnableSeatVerbs() { enabledSeatVerbs = seatVerbs }
 // seatVerbs returns the verbs with which a presenter moderates a live room.
 func seatVerbs() []verb {
 	return []verb{
-		onSeat("seat remove", "w", "seat remove Hana", func(s Seats, a *args) string { return s.Remove(a.words[0]) }),
-		onSeat("seat rename", "ww", "seat rename Hana \"Hana K\"", func(s Seats, a *args) string { return s.Rename(a.words[0], a.words[1]) }),
-		onSeat("seat mute", "w", "seat mute Hana", func(s Seats, a *args) string { return s.Mute(muteTarget(a.words[0]), true) }),
-		onSeat("seat unmute", "w", "seat unmute Hana", func(s Seats, a *args) string { return s.Mute(muteTarget(a.words[0]), false) }),
-		onSeat("seat poll", "w", "seat poll Hana", func(s Seats, a *args) string { return s.Poll(a.words[0]) }),
-		onSeat("seat protocol", "w", "seat protocol consumer", func(s Seats, a *args) string { return s.Protocol(a.words[0]) }),
-		onSeat("seat topics", "w", "seat topics orders,payments", func(s Seats, a *args) string { return s.Topics(strings.Split(a.words[0], ",")) }),
-		onSeat("seat crash", "w", "seat crash Hana", func(s Seats, a *args) string { return s.Crash(a.words[0]) }),
-		{words: "seat limit", form: "w", example: "seat limit 3", same: same{text: seatEquivalent}, run: func(r *Runner, a *args) {
+		onSeat("seat remove", "w", func(s Seats, a *args) string { return s.Remove(a.words[0]) }),
+		onSeat("seat rename", "ww", func(s Seats, a *args) string { return s.Rename(a.words[0], a.words[1]) }),
+		onSeat("seat mute", "w", func(s Seats, a *args) string { return s.Mute(muteTarget(a.words[0]), true) }),
+		onSeat("seat unmute", "w", func(s Seats, a *args) string { return s.Mute(muteTarget(a.words[0]), false) }),
+		onSeat("seat poll", "w", func(s Seats, a *args) string { return s.Poll(a.words[0]) }),
+		onSeat("seat protocol", "w", func(s Seats, a *args) string { return s.Protocol(a.words[0]) }),
+		onSeat("seat topics", "w", func(s Seats, a *args) string { return s.Topics(strings.Split(a.words[0], ",")) }),
+		onSeat("seat crash", "w", func(s Seats, a *args) string { return s.Crash(a.words[0]) }),
+		{words: "seat limit", form: "w", same: same{text: seatEquivalent}, run: func(r *Runner, a *args) {
 			if n := r.number("how many seats a browser may have", a.words[0], 0, 1000); r.checkSeats() && r.err == nil {
 				r.Seats.Limit(int(n))
 			}
@@ -57,8 +57,8 @@ func seatVerbs() []verb {
 // seatEquivalent is the text that Equivalent returns for the seat verbs, which have no counterpart in Kafka.
 const seatEquivalent = "nothing in Kafka: this keeps order among the people in a room"
 
-func onSeat(words, form, example string, do func(s Seats, a *args) (wrong string)) verb {
-	return verb{words: words, form: form, example: example, same: same{text: seatEquivalent}, run: func(r *Runner, a *args) {
+func onSeat(words, form string, do func(s Seats, a *args) (wrong string)) verb {
+	return verb{words: words, form: form, same: same{text: seatEquivalent}, run: func(r *Runner, a *args) {
 		if r.checkSeats() {
 			if wrong := do(r.Seats, a); wrong != "" {
 				r.fail(wrong)

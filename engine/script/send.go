@@ -13,8 +13,7 @@ import (
 // sendVerbs holds the verb "send", which writes one record through the console's producer. The key is null if it
 // is omitted or written as key=null. value=null in place of a value writes a tombstone.
 var sendVerbs = []verb{
-	{words: "send", form: "t|w", settings: "key partition value timestamp", run: send, same: same{write: sameSend},
-		example: "send orders \"a value\" key=truck-7 partition=1"},
+	{words: "send", form: "t|w", settings: "key partition value timestamp", run: send, same: same{write: sameSend}},
 }
 
 func send(r *Runner, a *args) {

@@ -16,25 +16,35 @@ type SettingRow struct {
 	Valid                string // the valid values, in the notation of Kafka's documentation: [0,...,10] or [a, b]
 	Kafka                bool   // true for a Kafka setting, false for a setting of the simulated application
 	Locked               bool   // true if the setting cannot be changed at run time
+	Meaning              string // what the setting does, as a phrase
 }
 
 // Settings returns the settings of the named consumer, producer, topic or broker, as selected by kind. The broker
 // name "all" returns the settings that apply to all brokers.
-func (r *Runner) Settings(kind, name string) (list []SettingRow, err error) {
+func (r *Runner) Settings(kind, name string) ([]SettingRow, error) {
+	list, err := r.settingValues(kind, name)
+	for i := range list {
+		meaning, own := settingMeaning(kind, list[i].Name)
+		list[i].Meaning, list[i].Kafka = meaning, !own
+	}
+	return list, err
+}
+
+func (r *Runner) settingValues(kind, name string) (list []SettingRow, err error) {
 	w := r.World
 	switch kind {
 	case "consumer":
 		if c := w.Consumer(name); c != nil {
 			cfg := c.Config()
-			list = clientRows(cfg.Settings(), "group.id client.id", applicationSettings)
+			list = clientRows(cfg.Settings(), "group.id client.id")
 			if sink := c.Sink(); sink != sim.NoSink {
-				list = append(list, SettingRow{"sink", [...]string{"", "plain", "idempotent"}[sink], "plain", "[plain, idempotent]", false, false})
+				list = append(list, SettingRow{Name: "sink", Value: [...]string{"", "plain", "idempotent"}[sink], Default: "plain", Valid: "[plain, idempotent]"})
 			}
 			return list, nil
 		}
 	case "producer":
 		if p := w.Producer(name); p != nil {
-			return clientRows(p.Config().Settings(), "client.id", ""), nil
+			return clientRows(p.Config().Settings(), "client.id"), nil
 		}
 	case "topic":
 		if list := w.Engine().TopicConfigs(name); list != nil {
@@ -66,15 +76,11 @@ func kindName(kind string) string {
 	return clip(kind)
 }
 
-// applicationSettings lists the settings that configure the application around a consumer, not the Kafka consumer
-// itself.
-const applicationSettings = "acknowledge commit crash.at deploy.close deploy.every fail.every fail.key fail.times on.error on.error.backoff.ms on.error.copy on.error.topic output process process.spread processing.guarantee share threads threads.commit threads.order transaction.timeout.ms transactional.id"
-
-func clientRows(settings []client.Setting, locked, others string) (list []SettingRow) {
-	in := func(words, name string) bool { return strings.Contains(" "+words+" ", " "+name+" ") }
+func clientRows(settings []client.Setting, locked string) (list []SettingRow) {
 	for i := range settings {
 		s := &settings[i]
-		list = append(list, SettingRow{s.Name, s.Value, s.Default, validValuesText(s.Words, s.Min, s.Max), !in(others, s.Name), in(locked, s.Name)})
+		list = append(list, SettingRow{Name: s.Name, Value: s.Value, Default: s.Default, Valid: validValuesText(s.Words, s.Min, s.Max),
+			Locked: strings.Contains(" "+locked+" ", " "+s.Name+" ")})
 	}
 	return list
 }
@@ -86,7 +92,7 @@ func configRows(configs []protocol.DescribedConfig) (list []SettingRow) {
 		if c.Type == setting.Double {
 			text = "[0,...,1]"
 		}
-		list = append(list, SettingRow{c.Name, c.Value, c.Kafka, text, true, c.ReadOnly})
+		list = append(list, SettingRow{Name: c.Name, Value: c.Value, Default: c.Kafka, Valid: text, Locked: c.ReadOnly})
 	}
 	return list
 }

@@ -8,24 +8,22 @@ import (
 	"partita/engine/client"
 	"partita/engine/protocol"
 	"partita/engine/sim"
-	"partita/engine/tools"
 )
 
 var showVerbs = []verb{
-	{words: "show group", form: "g", run: showGroup, example: "show group billing", same: same{text: kafkaGroups + " --describe --group @2"}},
-	{words: "show groups", run: showGroups, example: "show groups", same: same{text: kafkaGroups + " --list --state"}},
-	{words: "show topic", form: "t", run: showTopic, example: "show topic orders",
+	{words: "show group", form: "g", run: showGroup, same: same{text: kafkaGroups + " --describe --group @2"}},
+	{words: "show groups", run: showGroups, same: same{text: kafkaGroups + " --list --state"}},
+	{words: "show topic", form: "t", run: showTopic,
 		same: same{text: "kafka-topics" + server + " --describe --topic @2"}},
-	{words: "show topics", run: showTopics, example: "show topics", same: same{text: "kafka-topics" + server + " --list"}},
-	{words: "show config", form: "t", run: showConfig, example: "show config orders",
+	{words: "show topics", run: showTopics, same: same{text: "kafka-topics" + server + " --list"}},
+	{words: "show config", form: "t", run: showConfig,
 		same: same{text: "kafka-configs" + server + " --describe --all --entity-type topics --entity-name @2"}},
-	{words: "show records", form: "p|o", run: showRecords, same: same{write: sameRecords}, example: "show records orders-0 5"},
-	{words: "show consumer", form: "c", run: showConsumer, example: "show consumer c1"},
-	{words: "show log", form: "c", run: showLog, example: "show log c1"},
-	{words: "show producers", run: showProducers, example: "show producers"},
-	{words: "why", form: "ww|wwww", run: askWhy, example: "why record orders-0 5"},
-	{words: "digest", run: digest, example: "digest"},
-	{words: "help", form: "|ww", run: help, example: "help consumer"},
+	{words: "show records", form: "p|o", run: showRecords, same: same{write: sameRecords}},
+	{words: "show consumer", form: "c", run: showConsumer},
+	{words: "show log", form: "c", run: showLog},
+	{words: "show producers", run: showProducers},
+	{words: "why", form: "ww|wwww", run: askWhy},
+	{words: "digest", run: digest},
 }
 
 // showGroup prints the same information as kafka-consumer-groups --describe, and lists the members without a
@@ -184,18 +182,4 @@ func showProducers(r *Runner, _ *args) {
 func digest(r *Runner, _ *args) {
 	text := strconv.FormatUint(r.World.Engine().Digest(), 16)
 	r.say("0000000000000000"[len(text):] + text)
-}
-
-// help prints an example of every verb, or only of the verbs that begin with the given words. For a Kafka tool it
-// prints the tool's --help.
-func help(r *Runner, a *args) {
-	if tools.Find(a.word(0)) != nil {
-		r.runTool(a.word(0) + " --help")
-		return
-	}
-	for i := range verbs {
-		if v := &verbs[i]; len(a.words) == 0 || v.noun() == a.words[0] && (len(a.words) == 1 || v.words == a.words[0]+" "+a.words[1]) {
-			r.say(v.example)
-		}
-	}
 }

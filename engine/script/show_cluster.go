@@ -9,20 +9,20 @@ import (
 )
 
 var clusterShows = []verb{
-	{words: "show brokers", run: showBrokers, example: "show brokers", same: same{text: "kafka-broker-api-versions" + server}},
-	{words: "show replicas", form: "t", run: showReplicas, example: "show replicas orders",
+	{words: "show brokers", run: showBrokers, same: same{text: "kafka-broker-api-versions" + server}},
+	{words: "show replicas", form: "t", run: showReplicas,
 		same: same{text: "kafka-topics" + server + " --describe --topic @2"}},
-	{words: "show transactions", run: showTransactions, example: "show transactions", same: same{text: "kafka-transactions" + server + " list"}},
-	{words: "show record", form: "po", run: showRecord, example: "show record orders-0 5", same: same{write: func(l *Line) string {
+	{words: "show transactions", run: showTransactions, same: same{text: "kafka-transactions" + server + " list"}},
+	{words: "show record", form: "po", run: showRecord, same: same{write: func(l *Line) string {
 		return sameRecords(l) + " --max-messages 1 --property print.timestamp=true --property print.headers=true"
 	}}},
-	{words: "show ledger", run: showLedger, example: "show ledger"},
-	{words: "show links", run: showLinks, example: "show links"},
-	{words: "show broker", form: "b", run: showBroker, example: "show broker 102",
+	{words: "show ledger", run: showLedger},
+	{words: "show links", run: showLinks},
+	{words: "show broker", form: "b", run: showBroker,
 		same: same{text: "kafka-configs" + server + " --describe --all --entity-type brokers --entity-name @2"}},
-	{words: "show acls", run: showACLs, example: "show acls", same: same{text: "kafka-acls" + server + " --list"}},
-	{words: "show quotas", run: showQuotas, example: "show quotas", same: same{text: "kafka-configs" + server + " --describe --entity-type clients"}},
-	{words: "show share", form: "g", run: showShare, example: "show share jobs", same: same{text: "kafka-share-groups" + server + " --describe --group @2"}},
+	{words: "show acls", run: showACLs, same: same{text: "kafka-acls" + server + " --list"}},
+	{words: "show quotas", run: showQuotas, same: same{text: "kafka-configs" + server + " --describe --entity-type clients"}},
+	{words: "show share", form: "g", run: showShare, same: same{text: "kafka-share-groups" + server + " --describe --group @2"}},
 }
 
 func showBrokers(r *Runner, _ *args) {

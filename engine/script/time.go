@@ -8,14 +8,14 @@ import (
 )
 
 var timeVerbs = []verb{
-	{words: "advance", form: "w", time: true, run: advance, example: "advance 500ms"},
-	{words: "settle", time: true, run: settle, example: "settle"},
-	{words: "play for", form: "w", time: true, run: playFor, example: "play for 6s"},
-	{words: "play", time: true, run: func(r *Runner, _ *args) { r.clock(Clock.Play) }, example: "play"},
-	{words: "pause", time: true, run: func(r *Runner, _ *args) { r.clock(Clock.Pause) }, example: "pause"},
-	{words: "speed", form: "w", time: true, run: speed, example: "speed 2"},
-	{words: "trace", form: "w", time: true, run: trace, example: "trace on"},
-	{words: "clear", time: true, run: func(r *Runner, _ *args) { r.World.Clear() }, example: "clear"},
+	{words: "advance", form: "w", time: true, run: advance},
+	{words: "settle", time: true, run: settle},
+	{words: "play for", form: "w", time: true, run: playFor},
+	{words: "play", time: true, run: func(r *Runner, _ *args) { r.clock(Clock.Play) }},
+	{words: "pause", time: true, run: func(r *Runner, _ *args) { r.clock(Clock.Pause) }},
+	{words: "speed", form: "w", time: true, run: speed},
+	{words: "trace", form: "w", time: true, run: trace},
+	{words: "clear", time: true, run: func(r *Runner, _ *args) { r.World.Clear() }},
 }
 
 const (

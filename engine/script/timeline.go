@@ -6,16 +6,16 @@ import (
 )
 
 var timelineVerbs = []verb{
-	{words: "seek", form: "w", time: true, run: seek, example: "seek 12s"},
-	{words: "step back", time: true, run: stepBack, example: "step back"},
-	{words: "step", time: true, run: step, example: "step"},
-	{words: "next back", time: true, run: func(r *Runner, _ *args) { r.goTo((*sim.Timeline).Previous) }, example: "next back"},
-	{words: "next", time: true, run: func(r *Runner, _ *args) { r.goTo((*sim.Timeline).Next) }, example: "next"},
-	{words: "undo", time: true, run: undo, example: "undo"},
-	{words: "fork list", time: true, run: forkList, example: "fork list"},
-	{words: "fork forget", time: true, run: forkForget, example: "fork forget"},
-	{words: "show script", time: true, run: showScript, example: "show script"},
-	{words: "fork go", form: "w", time: true, run: forkGo, example: "fork go 2"},
+	{words: "seek", form: "w", time: true, run: seek},
+	{words: "step back", time: true, run: stepBack},
+	{words: "step", time: true, run: step},
+	{words: "next back", time: true, run: func(r *Runner, _ *args) { r.goTo((*sim.Timeline).Previous) }},
+	{words: "next", time: true, run: func(r *Runner, _ *args) { r.goTo((*sim.Timeline).Next) }},
+	{words: "undo", time: true, run: undo},
+	{words: "fork list", time: true, run: forkList},
+	{words: "fork forget", time: true, run: forkForget},
+	{words: "show script", time: true, run: showScript},
+	{words: "fork go", form: "w", time: true, run: forkGo},
 }
 
 // unrecordedNouns lists the first words of the lines that the timeline does not record for replay. These lines

@@ -9,15 +9,15 @@ import (
 )
 
 var topicVerbs = []verb{
-	{words: "topic create", form: "w", settings: "*", run: createTopic, example: "topic create orders partitions=3 replication=1 retention.ms=60000",
+	{words: "topic create", form: "w", settings: "*", run: createTopic,
 		same: same{text: "kafka-topics" + server + " --create --topic @2", props: " --config ",
 			flags: "partitions=--partitions replication=--replication-factor replicas=--replica-assignment"}},
-	{words: "topic delete", form: "w", example: "topic delete orders",
+	{words: "topic delete", form: "w",
 		run:  func(r *Runner, a *args) { r.topicCall(&protocol.DeleteTopic{Name: a.words[0]}, a.words[0], "") },
 		same: same{text: "kafka-topics" + server + " --delete --topic @2"}},
-	{words: "topic partitions", form: "ww", run: addPartitions, example: "topic partitions orders 6",
+	{words: "topic partitions", form: "ww", run: addPartitions,
 		same: same{text: "kafka-topics" + server + " --alter --topic @2 --partitions @3"}},
-	{words: "topic config", form: "w", settings: "*", run: configTopic, example: "topic config orders retention.ms=60000",
+	{words: "topic config", form: "w", settings: "*", run: configTopic,
 		same: same{write: sameConfig}},
 }
 

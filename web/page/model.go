@@ -63,7 +63,7 @@ func chrome(l lang.Lang, kind, entry, title, description string) Chrome {
 	// their own explanations.
 	if kind == "playground" || kind == "room" {
 		c.Errors = codeNames()
-		c.Addresses = append(c.Addresses, Address{"partita-error", Codes(l)[0].URL()}, Address{"partita-article", ArticlePath})
+		c.Addresses = append(c.Addresses, Address{"partita-error", Codes(l)[0].URL()}, Address{"partita-article", ArticlePath}, Address{"partita-script", ScriptPath})
 	}
 	if kind == "seat" {
 		c.Wear = static.URL("seat.css")

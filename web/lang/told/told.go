@@ -97,6 +97,9 @@ func collect(n ast.Node, found map[string]bool) error {
 				}
 			}
 		}
+		if name := n.Names[0].Name; name == "commandMeanings" || name == "settingMeanings" {
+			return addMeanings(n.Values[0].(*ast.CompositeLit), found)
+		}
 		if !slices.Contains(tables, n.Names[0].Name) {
 			return nil
 		}
@@ -108,6 +111,20 @@ func collect(n ast.Node, found map[string]bool) error {
 		})
 	}
 	return nil
+}
+
+// addMeanings adds the texts of the table of meanings in engine/script. A section begins with its title and ends
+// with its rows, and a row ends with its meaning.
+func addMeanings(table *ast.CompositeLit, found map[string]bool) (err error) {
+	last := func(e ast.Expr) ast.Expr { return e.(*ast.CompositeLit).Elts[len(e.(*ast.CompositeLit).Elts)-1] }
+	for _, section := range table.Elts {
+		err = errors.Join(err, addTemplate(section.(*ast.CompositeLit).Elts[0], 0, found))
+		for _, row := range last(section).(*ast.CompositeLit).Elts {
+			text, _ := Literal(last(row))
+			err = errors.Join(err, addTemplate(last(row), len(argument.FindAllString(text, -1)), found))
+		}
+	}
+	return err
 }
 
 // addTemplate adds a template to found. It returns an error if the template is not a string literal, or if its

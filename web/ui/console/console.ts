@@ -7,6 +7,7 @@ import { downloadFile } from "../common/save.ts";
 import { words as app } from "../lang/app.ts";
 import { words } from "../lang/console.ts";
 import { translate } from "../lang/sentences.ts";
+import { builtUrlIfAny } from "../source/source.ts";
 import type { Commands, Entry } from "./commands.ts";
 import css from "./console.lazy.css";
 import { paste, splitLines } from "./pasted.ts";
@@ -71,6 +72,7 @@ export class PartitaConsole extends LitElement {
   };
 
   protected override render(): TemplateResult {
+    const reference = builtUrlIfAny("script");
     return html`<div class="console">
         <button type="button" class="quiet" aria-label=${app.close} @click=${() => this.dispatchEvent(new Event("close"))}>${icons.close()}</button>
         <div class="lines" tabindex="0" aria-label=${words.title} role="log"><ol>
@@ -83,7 +85,7 @@ export class PartitaConsole extends LitElement {
           <input role="combobox" aria-label=${words.line} aria-describedby="console-keys" aria-autocomplete="list" aria-expanded="false" aria-controls="console-options" autocomplete="off" autocapitalize="off" spellcheck="false"
             enterkeyhint="send" maxlength="60000" placeholder=${this.watching ? "kafka-consumer-groups --describe --all-groups" : "consumer add c9 group=billing topics=orders"} @focus=${this.begin} @paste=${paste}>
         </form>
-        <p id="console-keys">${words.keys}</p>
+        <p><span id="console-keys">${words.keys}</span> ${reference && !this.watching ? html`<a href=${reference} target="_blank" rel="noopener">${words.reference}</a>` : nothing}</p>
       </div>`;
   }
 

@@ -8,6 +8,7 @@ export interface SettingRow {
   valid: string;
   kafka: boolean;
   locked: boolean;
+  meaning: string; // a translatable phrase
 }
 
 export function parseSettings(text: string): SettingRow[] {
@@ -15,8 +16,16 @@ export function parseSettings(text: string): SettingRow[] {
     .split("\n")
     .filter(Boolean)
     .map((line) => {
-      const [name = "", value = "", standard = "", valid = "", flags = ""] = line.split("\t");
-      return { name, value, standard, valid, kafka: flags.includes("k"), locked: flags.includes("l") };
+      const [name = "", value = "", standard = "", valid = "", flags = "", meaning = ""] = line.split("\t");
+      return {
+        name,
+        value,
+        standard,
+        valid,
+        kafka: flags.includes("k"),
+        locked: flags.includes("l"),
+        meaning,
+      };
     });
 }
 

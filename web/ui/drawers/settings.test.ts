@@ -4,11 +4,29 @@ import { choicesOf, lineOfSetting, parseSettings } from "./settings-lines.ts";
 
 test("settings come with their defaults", () => {
   assert.deepEqual(
-    parseSettings("acks\t1\tall\t[0, 1, all]\tk\nthreads\t1\t1\t[1,...,100]\t\nclient.id\tp1\t\t\tkl\n"),
+    parseSettings(
+      "acks\t1\tall\t[0, 1, all]\tk\tA\nthreads\t1\t1\t[1,...,100]\t\tB\nclient.id\tp1\t\t\tkl\tC\n",
+    ),
     [
-      { name: "acks", value: "1", standard: "all", valid: "[0, 1, all]", kafka: true, locked: false },
-      { name: "threads", value: "1", standard: "1", valid: "[1,...,100]", kafka: false, locked: false },
-      { name: "client.id", value: "p1", standard: "", valid: "", kafka: true, locked: true },
+      {
+        name: "acks",
+        value: "1",
+        standard: "all",
+        valid: "[0, 1, all]",
+        kafka: true,
+        locked: false,
+        meaning: "A",
+      },
+      {
+        name: "threads",
+        value: "1",
+        standard: "1",
+        valid: "[1,...,100]",
+        kafka: false,
+        locked: false,
+        meaning: "B",
+      },
+      { name: "client.id", value: "p1", standard: "", valid: "", kafka: true, locked: true, meaning: "C" },
     ],
   );
   assert.deepEqual(choicesOf("[0, 1, all]"), ["0", "1", "all"]);

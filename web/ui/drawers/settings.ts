@@ -3,6 +3,7 @@ import { customElement, property, state } from "lit/decorators.js";
 import { repeat } from "lit/directives/repeat.js";
 import { addStyles } from "../common/add-styles.ts";
 import type { Commands } from "../console/commands.ts";
+import { translate } from "../lang/sentences.ts";
 import { words } from "../lang/settings.ts";
 import { type Frame, MemberKind } from "../source/frame.ts";
 import css from "./settings.lazy.css";
@@ -182,7 +183,7 @@ export class PartitaSettings extends LitElement {
             ? html`<select id=${id} name=${r.name} .value=${r.value} @change=${put}>${choices.map((c) => html`<option value=${c} .selected=${c === r.value}>${c || words.empty}</option>`)}</select>`
             : html`<input id=${id} name=${r.name} .value=${r.value} autocomplete="off" spellcheck="false" aria-invalid=${wrong !== ""} aria-describedby="${id}-about" @change=${put}>`
       }
-      ${words.about[r.name] ? html`<p>${words.about[r.name]}</p>` : nothing}
+      <p>${translate(r.meaning)}</p>
       <small id="${id}-about">${changed ? html`<b>${words.changed}</b> ` : nothing}${words.standard(r.standard || words.empty)}${r.valid ? ` ${r.valid}` : ""}${r.locked ? ` ${words.locked}` : ""}
         ${changed && !fixed ? html`<button class="quiet" type="button" aria-label=${words.resetOf(r.name)} @click=${() => void this.set(r, "")}>${words.reset}</button>` : nothing}
         ${other && !fixed && this.compare ? html`<button class="quiet" type="button" @click=${() => this.compare?.(`${r.name}=${other}`)}>${words.compare(other)}</button>` : nothing}</small>

@@ -8,6 +8,7 @@ export const words = {
   error: say("Error:"),
   line: say("A line of script"),
   options: say("Suggestions"),
+  reference: say("All lines"),
   keys: say("Tab completes, ↑ ↓ earlier, Ctrl+R searches"),
   same: say("The same in Kafka:"),
   long: (lines: number) =>

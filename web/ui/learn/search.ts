@@ -2,7 +2,7 @@ import type { Entry } from "../lang/glossary.ts";
 import type { words as Words } from "../lang/shelf.ts";
 import { matchScores, names } from "./match.ts";
 
-// The search over all lessons and all errors. The lesson list and the error list share it. It needs no server,
+// The search over all lessons, errors and lines of script. The pages that list them share it. It needs no server,
 // because the page contains the keywords of each lesson, including those of its hidden answer.
 //
 // This file gets its texts as a parameter. If it imported a module that lessons also load, the bundler would split
@@ -19,10 +19,7 @@ interface Part {
 
 const partOf = (section: HTMLElement): Part => ({ section, items: [...section.querySelectorAll("li")] });
 
-/**
- * Fetches the other page's list (lessons or errors) as a section. Its relative links work here, because both pages
- * are in the same folder.
- */
+/** Fetches the list of another page as a section. */
 async function fetchOtherList(address: string): Promise<Part> {
   const answer = await fetch(`${address}?lang=${document.documentElement.lang}`);
   const other = new DOMParser().parseFromString(await answer.text(), "text/html");
@@ -32,6 +29,8 @@ async function fetchOtherList(address: string): Promise<Part> {
   const list = document.createElement("ol");
   list.className = other.querySelector(".parts ol")!.className;
   list.append(...other.querySelectorAll(".parts li"));
+  for (const link of list.querySelectorAll("a"))
+    link.href = new URL(link.getAttribute("href")!, new URL(address, location.href)).href;
   section.className = "beside";
   section.hidden = true; // hidden until the search finds one of its items
   section.append(title, list);
@@ -72,12 +71,12 @@ export function search(page: HTMLElement, box: HTMLElement, words: typeof Words)
   const own: Worth = (li) => (li.closest(".beside") ? 0 : 1);
   let wide = false;
 
-  /** Adds the other page's list to the search. It is called on the first query. */
+  /** Adds the lists of the other pages to the search. It is called on the first query. */
   const widen = async (): Promise<void> => {
     wide = true;
-    const part = await fetchOtherList(box.dataset["beside"]!);
-    page.querySelector(".parts")!.append(part.section);
-    parts.push(part);
+    const others = await Promise.all(box.dataset["beside"]?.split(" ").map(fetchOtherList) ?? []);
+    page.querySelector(".parts")!.append(...others.map((part) => part.section));
+    parts.push(...others);
     if (field.value) await look();
   };
 

@@ -1,0 +1,56 @@
+package script_test
+
+import (
+	_ "embed"
+	"os"
+	"strings"
+	"testing"
+
+	"partita/engine/script"
+	"partita/engine/sim"
+)
+
+//go:embed doc.go
+var doc string
+
+const docStart = `// Code generated from the table of meanings by "go test ./engine/script -run Doc -rewrite". DO NOT EDIT.
+
+// Package script implements Partita's command language. Every user action is one line: buttons emit lines, and the
+// console reads lines. Lessons, share links and golden tests are lists of lines.
+//
+`
+
+// TestDocFollowsTheTable checks that doc.go shows the current table of meanings.
+func TestDocFollowsTheTable(t *testing.T) {
+	want := docStart
+	for _, rule := range script.Syntax() {
+		want += wrap("// ", sim.Plain(rule))
+	}
+	for _, section := range script.Reference() {
+		title := sim.Plain(section.Title)
+		if section.Settings {
+			title = "Settings: " + title
+		}
+		want += "//\n// # " + title + "\n//\n"
+		for _, m := range section.Meanings {
+			want += wrap("//\t", m.Example) + wrap("//\t    ", sim.Plain(m.Text))
+		}
+	}
+	want += "package script\n"
+	if *rewrite {
+		if err := os.WriteFile("doc.go", []byte(want), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	} else if doc != want {
+		t.Error("doc.go differs from the table of meanings. Run: go test ./engine/script -run Doc -rewrite")
+	}
+}
+
+// wrap breaks text into lines of at most 110 bytes, and puts the prefix before each line.
+func wrap(prefix, text string) (lines string) {
+	for len(text) > 110 {
+		end := strings.LastIndexByte(text[:110], ' ')
+		lines, text = lines+prefix+text[:end]+"\n", text[end+1:]
+	}
+	return lines + prefix + text + "\n"
+}

@@ -1,0 +1,40 @@
+package script
+
+import "strings"
+
+// Header holds the title and the buttons of a figure. A script gives them in comments, so that the same text works
+// in a Markdown block, in a link and in a file. The page reads them in web/ui/figure/header.ts.
+type Header struct {
+	Title string
+	// Buttons has one item for each "# button:" line: an optional label in quotes, and a line. It is nil if the
+	// script has no such line, and empty after "# button: none".
+	Buttons []string
+}
+
+// noButtons is the value of a "# button:" line that removes the figure's default buttons.
+const noButtons = "none"
+
+// HeaderOf returns the title and the buttons that a script's comments give. The last title wins.
+func HeaderOf(script string) (h Header) {
+	for line := range strings.SplitSeq(script, "\n") {
+		switch name, value := headerField(line); {
+		case name == "title":
+			h.Title = value
+		case name == "button" && value != noButtons:
+			h.Buttons = append(h.Buttons, value)
+		case name == "button" && h.Buttons == nil:
+			h.Buttons = []string{}
+		}
+	}
+	return h
+}
+
+// headerField splits a comment of the form "# name: value". The name is empty for any other line.
+func headerField(line string) (name, value string) {
+	comment, isComment := strings.CutPrefix(strings.TrimSpace(line), "#")
+	name, value, isField := strings.Cut(comment, ":")
+	if !isComment || !isField {
+		return "", ""
+	}
+	return strings.TrimSpace(name), strings.TrimSpace(value)
+}

@@ -1,0 +1,88 @@
+package script
+
+import (
+	"strings"
+
+	"partita/engine/sim"
+	"partita/engine/tools"
+)
+
+func helpVerbs() []verb { return []verb{{words: "help", form: "|ww", run: help}} }
+
+// help explains the commands that begin with the given words, a setting, or one of Kafka's tools. Without words,
+// it lists the first words of all commands.
+func help(r *Runner, a *args) {
+	asked := strings.Join(a.words, " ")
+	switch rows := commandRows(asked); {
+	case asked == "":
+		r.listCommands()
+	case tools.Find(a.words[0]) != nil:
+		r.runTool(a.words[0] + " --help")
+	case rows != nil:
+		r.explainCommands(rows)
+	default:
+		r.explainSetting(asked)
+	}
+}
+
+// listCommands prints the first words of the commands of each section, and then Kafka's tools.
+func (r *Runner) listCommands() {
+	for i := range commandMeanings {
+		list := ""
+		for _, row := range commandMeanings[i].rows {
+			if noun, _, _ := strings.Cut(row.command, " "); noun != "#" && !strings.Contains(list+",", " "+noun+",") {
+				list += ", " + noun
+			}
+		}
+		r.say(sim.Say("{0}: {1}", sim.Fill(commandMeanings[i].title), list[2:]))
+	}
+	list := ""
+	for _, t := range tools.All() {
+		list += ", " + t.Name
+	}
+	r.say(sim.Say("{0}: {1}", sim.Say("Kafka's tools, with their real flags"), list[2:]))
+	r.say(sim.Say("Ask for more with help consumer, help consumer stop or help acks. The page /script explains every line."))
+}
+
+// explainCommands prints each row's example with its meaning. If the rows are of one command, it adds Kafka's
+// equivalent and the script's own settings.
+func (r *Runner) explainCommands(rows []*commandRow) {
+	command := rows[0].command
+	single := command == rows[len(rows)-1].command
+	for _, row := range rows {
+		r.say(row.example())
+		r.sayIndented(row.exampleMeaning())
+		if kafka := Equivalent(row.example()); single && kafka != "" {
+			r.sayIndented(sim.Say("In Kafka: {0}", kafka))
+		}
+	}
+	for i := range verbs {
+		if v := &verbs[i]; single && v.words == command {
+			v.visitOwnSettings(func(name, meaning string) { r.say(sim.Say("{0} {1}", name+"=", meaning)) })
+		}
+	}
+}
+
+// explainSetting prints each meaning of a setting, below the title of its section.
+func (r *Runner) explainSetting(setting string) {
+	visitSettingRows("", func(s *settingSection, row *settingRow, name string) {
+		if name == setting {
+			r.say(sim.Fill(s.title))
+			r.sayIndented(sim.Say("{0} {1}", name+"=", sim.Fill(row.meaning)))
+		}
+	})
+	if len(r.out) == 0 {
+		r.fail(sim.Say("No command or setting is called {0}. Use: help", clip(setting)))
+	}
+}
+
+func (r *Runner) sayIndented(phrase string) { r.say(sim.Words + "  " + sim.Enclose(phrase)) }
+
+// visitOwnSettings calls visit with the name and meaning of each setting of the verb that is not a Kafka setting.
+func (v *verb) visitOwnSettings(visit func(name, meaning string)) {
+	visitSettingRows(v.words, func(s *settingSection, row *settingRow, name string) {
+		if !s.kafka && v.hasSetting(name) {
+			visit(name, sim.Fill(row.meaning))
+		}
+	})
+}
