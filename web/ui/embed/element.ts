@@ -1,3 +1,4 @@
+import { headerOf } from "../figure/header.ts";
 import { wordsIn } from "../lang/embed.ts";
 import { expectedHeight, usualHeight } from "../stage/figure-height.ts";
 import { home, usual } from "./home.ts";
@@ -183,7 +184,7 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
     const buttons = this.attributeOrDefault("buttons"); // an empty value means no buttons
     if (buttons !== null) query.set("buttons", buttons);
     const frame = document.createElement("iframe");
-    frame.title = this.title || this.words.figure;
+    frame.title = this.title || headerOf(this.textContent!).title || this.words.figure;
     frame.loading = "lazy";
     frame.slot = "figure";
     frame.style.cssText = frameCss;

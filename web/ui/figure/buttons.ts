@@ -1,7 +1,10 @@
 import type { Action } from "../app/actions.ts";
 import { newConsumer } from "../common/new-consumer.ts";
 import { words } from "../lang/actions.ts";
+import { words as figureWords } from "../lang/figure.ts";
 import { BrokerState, type Frame } from "../source/frame.ts";
+import { meaningOf } from "../source/meaning.ts";
+import type { Session } from "../source/session.ts";
 import { choices } from "./choices.ts";
 
 // The author of a figure can define its buttons by giving one script line for each button. As with the default
@@ -30,10 +33,20 @@ function button(frame: Frame, text: string): Action {
   return { label: text, line: text };
 }
 
-/** Returns one button for each line in a semicolon-separated list of script lines. */
-export const buttonsOf = (frame: Frame, lines: string): Action[] =>
-  lines
-    .split(";")
-    .map((line) => line.trim())
-    .filter((line) => line)
-    .map((line) => button(frame, line));
+/** Returns the author's buttons. Each item is an optional label in quotes, and a script line. */
+export const buttonsOf = (frame: Frame, items: string[]): Action[] =>
+  items.map((item) => button(frame, item));
+
+/**
+ * Returns the error of the first button that cannot work, or "". A name that does not exist yet is an error only if
+ * no button can create it. A group is never an error, because it appears when its first member has joined.
+ */
+export async function checkButtons(session: Session, items: string[]): Promise<string> {
+  const creates = items.some((item) => /(add|create|partitions)|--(create|alter)/.test(item));
+  for (const item of items) {
+    const { problem, missing } = await meaningOf((question) => session.ask(question), `# button: ${item}`);
+    const wrong = problem || (creates || /group/.test(item) ? "" : missing);
+    if (wrong) return figureWords.wrongButton(item, wrong);
+  }
+  return "";
+}

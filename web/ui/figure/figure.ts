@@ -17,8 +17,9 @@ import { cellsWanted } from "../stage/layout.ts";
 import type { PartitaStage } from "../stage/stage.ts";
 import type { Thing } from "../stage/thing.ts";
 import "../stage/stage.ts";
-import { buttonsOf } from "./buttons.ts";
+import { buttonsOf, checkButtons } from "./buttons.ts";
 import { choices, choosable, withLine } from "./choices.ts";
+import { type Header, headerOf } from "./header.ts";
 import { findParts } from "./parts.ts";
 import { forwardPageKeys, makeSingleTabStop } from "./passing.ts";
 import { policyViolation } from "./policy.ts";
@@ -50,6 +51,7 @@ export class PartitaFigure extends LitElement {
   private source: EngineSource | null = null;
   private session: Session | null = null;
   private script = "";
+  private header: Header = headerOf("");
   private seen = false; // true if enough of the figure is visible to run it
   private inView = false; // true if any part of the figure is visible
   private textAt = 0;
@@ -102,6 +104,9 @@ export class PartitaFigure extends LitElement {
     this.session?.close();
     this.frame = null;
     this.trouble = "";
+    const { title, buttons } = headerOf(this.script);
+    this.header = { title, buttons: namedButtons ?? buttons };
+    this.setAttribute("aria-label", title || words.label);
     this.source = new EngineSource(startsByClick ? `${this.script}\npause` : this.script, NaN, parts);
     this.source.setClockStopped(!this.seen);
     const session = new Session(this.source);
@@ -115,6 +120,12 @@ export class PartitaFigure extends LitElement {
       };
     });
     if (this.stage?.layout) this.arranged();
+  }
+
+  /** Shows a mistake in a button as soon as the figure starts, so that the author sees it before a reader does. */
+  private async reportWrongButton(session: Session): Promise<void> {
+    const wrong = await checkButtons(session, this.header.buttons ?? []);
+    if (wrong && session === this.session) this.fail(wrong);
   }
 
   /** Shows an error in the figure and reports it to the embedding page. */
@@ -141,6 +152,7 @@ export class PartitaFigure extends LitElement {
     // requests its state.
     if (first || this.inView) this.stage!.draw(frame, fresh);
     if (!first) return;
+    void this.reportWrongButton(this.session!);
     // This observer runs after the stage's own resize observer.
     this.resized ??= new ResizeObserver(() => this.inView && this.show());
     this.resized.observe(this.stage!);
@@ -271,7 +283,8 @@ export class PartitaFigure extends LitElement {
         : withLine(this.trouble, this.script);
     const news = frame?.headline;
     const bad = this.trouble || (!chosen && news?.tone === Tone.bad);
-    return html`<partita-stage low .selected=${this.chosen} .legend=${this.clientHeight >= 360} @pick=${this.pick} @arranged=${this.arranged} @toggle-play=${this.toggle}
+    return html`${frame && this.header.title ? html`<p class="title">${this.header.title}</p>` : nothing}
+      <partita-stage low .selected=${this.chosen} .legend=${this.clientHeight >= 360} @pick=${this.pick} @arranged=${this.arranged} @toggle-play=${this.toggle}
         @line=${(e: CustomEvent<string>) => void this.act(e.detail)}></partita-stage>
       <p class="news ${bad ? "grave" : ""}" role="status">${trouble || news?.text || (frame ? (frame.groups.length > 0 ? app.welcome : words.arrive) : nothing)}</p>
       ${frame?.goals.length ? html`<partita-goals .goals=${this.goals(frame)} @partita-goal=${this.reach} @partita-solved=${() => notifyEmbedder({ partita: "solved", goals: frame.goals.length })}></partita-goals>` : nothing}
@@ -285,12 +298,12 @@ export class PartitaFigure extends LitElement {
   private offers(frame: Frame): Action[] {
     const member = choosable(frame, this.chosen);
     if (member) return choices(member);
-    return namedButtons === null ? actionsFor(frame) : buttonsOf(frame, namedButtons);
+    return this.header.buttons ? buttonsOf(frame, this.header.buttons) : actionsFor(frame);
   }
 
   private row(frame: Frame | null): TemplateResult {
     const paused = frame?.paused ?? true;
-    const named = namedButtons !== null;
+    const named = this.header.buttons !== null;
     return html`<div class="row ${choosable(frame, this.chosen) ? "asks" : named ? "named" : ""}">
       <button type="button" aria-label=${paused ? words.play : words.pause} @click=${this.toggle}>${paused ? icons.play() : icons.pause()}</button>
       ${named ? nothing : html`<button type="button" aria-label=${words.on} @click=${this.step}>${icons.on()}</button>`}

@@ -10,8 +10,12 @@ export const showsTransport = (asked.get("show") ?? "transport").split(",").incl
 /** True if the figure stays paused until the user presses play. */
 export const startsByClick = asked.get("start") === "click";
 
-/** The script lines of the author's buttons, which replace the default buttons; null if the URL has none. */
-export const namedButtons = asked.get("buttons");
+/** The author's buttons, which replace the buttons that the script gives; undefined if the URL has none. */
+export const namedButtons = asked
+  .get("buttons")
+  ?.split(";")
+  .map((item) => item.trim())
+  .filter(Boolean);
 
 /** The origin to which events are posted. Without the origin parameter, any embedding page receives them. */
 export const embedder = asked.get("origin") ?? "*";

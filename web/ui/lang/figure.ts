@@ -2,6 +2,7 @@ import { say } from "./lang.ts";
 
 /** Texts for a figure that is embedded in another site. */
 export const words = {
+  wrongButton: (button: string, why: string) => say("The button {0} cannot work. {1}", button, why),
   label: say("A live Kafka-style cluster. Enter goes into it, Escape leaves it, Tab skips it."),
   play: say("Play"),
   pause: say("Pause"),
