@@ -314,6 +314,15 @@ func (p *Producer) View() ProducerView {
 	return v
 }
 
+// AwaitingMetadata returns the number of records that have no partition yet, because their topic's metadata has not
+// arrived.
+func (p *Producer) AwaitingMetadata() (records int64) {
+	for _, t := range p.topics {
+		records += int64(len(t.early))
+	}
+	return records
+}
+
 // Size returns the producer's approximate memory usage in bytes: unacknowledged records, and batches kept for
 // reuse.
 func (p *Producer) Size() int64 {

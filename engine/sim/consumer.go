@@ -263,14 +263,15 @@ func (w *World) endConsumer(c *Consumer, state State) {
 
 // Reconfigure changes a consumer's settings. A running consumer leaves its group and restarts with the new
 // settings. If an error has stopped the consumer, it also restarts, as an operator would restart it after a fix.
-// Any other consumer uses the new settings at its next start.
+// A consumer that has stopped polling cannot close, so its process is killed first. Any other consumer uses the new
+// settings at its next start.
 func (w *World) Reconfigure(c *Consumer, cfg client.ConsumerConfig, settings string) {
 	c.cfg, c.Settings = cfg, settings
 	switch {
-	case c.state == Running:
+	case c.state == Running && c.View().Polling:
 		c.again = true
 		w.leave(c)
-	case c.state == Left && c.hasFailed():
+	case c.state == Running, c.state == Left && c.hasFailed():
 		w.Restart(c)
 	}
 }

@@ -19,15 +19,9 @@ func (w *World) Figures() []Figure {
 	w.engine.Groups(func(g engine.GroupView) bool {
 		rebalances += int64(g.Generation)
 		if l := w.ledgerNamed(g.Name); l != nil {
-			revoked, dropped, paused = revoked+l.counts.Revoked, dropped+l.counts.Dropped, paused+int64(l.paused)
-			for _, parts := range l.topics {
-				for i := range parts {
-					if a := &parts[i]; a.unread { // the partition has no reader now, so add that time too
-						paused += int64(w.now - a.since)
-					}
-				}
-			}
+			revoked, dropped = revoked+l.counts.Revoked, dropped+l.counts.Dropped
 		}
+		paused += w.UnreadMs(g.Name)
 		behind += w.groupLag(&g)
 		return true
 	})
@@ -38,6 +32,23 @@ func (w *World) Figures() []Figure {
 		{"partitions given up in good order", revoked}, {"partitions taken away", dropped},
 		{"ms without a reader, over all partitions", paused},
 	}
+}
+
+// UnreadMs returns how long a group's partitions have had no reader, summed over the partitions.
+func (w *World) UnreadMs(group string) int64 {
+	l := w.ledgerNamed(group)
+	if l == nil {
+		return 0
+	}
+	ms := l.paused
+	for _, parts := range l.topics {
+		for i := range parts {
+			if a := &parts[i]; a.unread { // the partition has no reader now, so add that time too
+				ms = ms.Plus(w.now - a.since)
+			}
+		}
+	}
+	return int64(ms)
 }
 
 // groupLag returns a group's total lag over all partitions that have a committed offset.

@@ -188,8 +188,8 @@ func (w *World) setUnread(c *Consumer, stopped bool) {
 		for i := range parts {
 			if a := &parts[i]; stopped {
 				a.markUnread(c, w.now)
-			} else if a.owner == c {
-				a.unread = false
+			} else if a.owner == c && a.unread {
+				c.ledger.paused, a.unread = c.ledger.paused.Plus(w.now-a.since), false
 			}
 		}
 	}

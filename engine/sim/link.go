@@ -225,7 +225,7 @@ func (w *World) deliver(p *packet) {
 	}
 	if l.open {
 		if _, asked := p.reply.Body.(*protocol.MetadataReply); asked && l.producer != nil {
-			w.work += l.producer.View().Queued // count the records that were waiting for metadata
+			w.work += l.producer.machine.AwaitingMetadata() // the producer now chooses a partition for each of these records
 		}
 		l.machine.Reply(w.now, &p.reply)
 		if _, fetched := p.reply.Body.(*protocol.FetchReply); !fetched && p.reply.Body != nil {

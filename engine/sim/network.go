@@ -52,6 +52,15 @@ func (w *World) newNetwork() *network {
 	return c
 }
 
+// copyHost gives a new network the identity and the faults of another network. The two networks stay separate,
+// because the old process may still send while the new process runs.
+func (c *network) copyHost(o *network) {
+	c.skew, c.user, c.faults, c.cut, c.since = o.skew, o.user, o.faults, o.cut, o.since
+	for _, y := range o.ways {
+		c.ways = append(c.ways, way{broker: y.broker, cut: y.cut, faults: y.faults})
+	}
+}
+
 // way returns the index of the route (way) to a broker, and creates the route if needed.
 func (c *network) way(broker int32) int {
 	for i := range c.ways {

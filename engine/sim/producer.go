@@ -86,13 +86,18 @@ func (w *World) Producer(name string) *Producer {
 
 // AddProducer starts a producer named cfg.ClientID.
 func (w *World) AddProducer(cfg client.ProducerConfig, gen Generator, settings string) (*Producer, error) {
+	return w.addProducer(cfg, gen, settings, nil)
+}
+
+// addProducer starts a producer. host is the network of the process that it replaces, or nil.
+func (w *World) addProducer(cfg client.ProducerConfig, gen Generator, settings string, host *network) (*Producer, error) {
 	if w.Producer(cfg.ClientID) != nil {
 		return nil, Refusal(Say("A producer called {0} already exists.", cfg.ClientID))
 	}
 	if len(w.producers) >= MaxProducers {
 		return nil, Refusal(Say("A run can have at most 50 producers. Remove some first."))
 	}
-	p := w.newProducer(cfg)
+	p := w.newProducer(cfg, host)
 	p.Settings, p.gen, p.value = settings, gen, counting{}
 	w.producers = append(w.producers, p)
 	if cfg.TransactionalID != "" {
@@ -102,13 +107,15 @@ func (w *World) AddProducer(cfg client.ProducerConfig, gen Generator, settings s
 	return p, nil
 }
 
-func (w *World) newProducer(cfg client.ProducerConfig) *Producer {
+func (w *World) newProducer(cfg client.ProducerConfig, host *network) *Producer {
 	w.made++
 	p := &Producer{Name: cfg.ClientID, next: -1}
 	p.sender = w.newSender()
 	p.chance.Seed(w.cfg.Seed, w.made)
 	p.machine = client.NewProducer(cfg, w.cfg.Seed^w.made*0x9e3779b97f4a7c15)
-	p.network = w.newNetwork()
+	if p.network = w.newNetwork(); host != nil {
+		p.network.copyHost(host)
+	}
 	p.link = w.newLink(p.machine, p.network)
 	p.link.producer = p
 	if cfg.ClientID == consoleName {
@@ -125,11 +132,11 @@ func (w *World) SetGenerator(p *Producer, gen Generator, settings string) {
 }
 
 // ReconfigureProducer replaces a producer with a new process that has the new settings. Records that the old
-// process has sent still arrive.
+// process has sent still arrive. The new process runs on the same host, so it has the same network and principal.
 func (w *World) ReconfigureProducer(p *Producer, cfg client.ProducerConfig, gen Generator, settings string) error {
 	i := slices.Index(w.producers, p)
 	w.RemoveProducer(p)
-	q, err := w.AddProducer(cfg, gen, settings)
+	q, err := w.addProducer(cfg, gen, settings, p.network)
 	if err == nil {
 		q.sent, q.failed, q.made = p.sent, p.failed, p.made
 		w.producers = lists.InsertAt(w.producers[:len(w.producers)-1], i, q)
@@ -160,7 +167,7 @@ func (w *World) Send(topic string, p protocol.Partition, key, value []byte, at i
 		w.console = nil
 	}
 	if w.console == nil {
-		w.console, w.consoleStale = w.newProducer(consoleConfig()), false
+		w.console, w.consoleStale = w.newProducer(consoleConfig(), nil), false
 	}
 	return w.SendBy(w.console, topic, p, key, value, at)
 }
@@ -238,6 +245,9 @@ func (w *World) restartPacing(p *Producer) {
 func (w *World) planNext(p *Producer) {
 	if p.Busy() {
 		p.next = p.dueAt(p.count + 1)
+		if w.burstMs > 0 && p.Config().TransactionalID == "" {
+			p.next = p.next.Plus((w.burstMs - p.next%w.burstMs) % w.burstMs)
+		}
 		w.agenda.add(due{at: p.next, kind: dueGenerate, link: p.link})
 	}
 }

@@ -97,6 +97,7 @@ type World struct {
 	now      protocol.Time
 	latency  protocol.Time // one-way latency of new links
 	date     protocol.Time // the value of Cluster.Date
+	burstMs  protocol.Time // the interval at which producers create records; 0: each record when it is due
 	agenda   agenda
 	links    []*link // indexed by session minus firstSession; nil when closed
 	underway []*packet
