@@ -88,7 +88,7 @@ FIRST := install packed
 IN_TURN := types style source generated vet bare race siege kafka smoke e2e
 ENGINE_ASIDE := wasm swarm
 ASIDE := ui newest next fuzz
-SLOW := slow-siege slow-kafka slow-hosts
+SLOW := slow-trials slow-siege slow-kafka slow-hosts
 
 LOGS := bin/check
 SUBMAKE := env MAKEFLAGS= $(MAKE) --no-print-directory --silent
@@ -150,6 +150,9 @@ test-race: #: live rooms under the race detector, with real Kafka clients
 
 test-siege: #: a server is attacked on all its ports while honest visitors use it
 	$(SUM) $(GOTEST) -tags=siege ./web/siege
+
+test-slow-trials: #: "What helps?" for every cause on 20 seeds: each remedy that works is done for real
+	$(SUM) env PARTITA_SEEDS=20 $(GOTEST) -timeout=30m -run='^TestPromisesHold$$' ./engine/trial
 
 test-slow-siege: #: the raids on the door with all their sockets, for two minutes
 	$(SUM) env PARTITA_SOAK=2m $(GOTEST) -tags=siege -run='^TestDoor$$' ./web/siege

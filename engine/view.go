@@ -11,11 +11,12 @@ import (
 
 // TopicView is the current state of one topic.
 type TopicView struct {
-	ID         protocol.TopicID
-	Name       string
-	Partitions int32
-	Internal   bool
-	MinISR     int64 // min.insync.replicas
+	ID          protocol.TopicID
+	Name        string
+	Partitions  int32
+	Internal    bool
+	MinISR      int64 // min.insync.replicas
+	RetentionMs int64 // retention.ms; -1: no limit
 }
 
 // PartitionView is the current state of one partition.
@@ -68,7 +69,8 @@ func (e *Engine) TopicName(id protocol.TopicID) string {
 }
 
 func (t *topic) view() TopicView {
-	return TopicView{ID: t.id, Name: t.name, Partitions: int32(len(t.partitions)), Internal: t.internal, MinISR: t.config.Value[setting.MinISR]}
+	return TopicView{ID: t.id, Name: t.name, Partitions: int32(len(t.partitions)), Internal: t.internal,
+		MinISR: t.config.Value[setting.MinISR], RetentionMs: t.config.Value[setting.RetentionMs]}
 }
 
 // Partition returns one partition of a topic, and reports whether it exists.

@@ -73,9 +73,10 @@ type Broker struct {
 
 // Topic is one topic.
 type Topic struct {
-	Name       string
-	Partitions int32
-	Internal   bool
+	Name        string
+	Partitions  int32
+	Internal    bool
+	RetentionMs int64 // retention.ms; -1: no limit; 0: not known
 }
 
 // Partition is the replication state of one partition.
@@ -275,6 +276,7 @@ type Failure struct {
 type Producer struct {
 	Name            string
 	Topic           string
+	Keys            []string // the keys of its records, if the producer chooses them from a list
 	AcksAll         bool
 	Running         bool
 	TransactionalID string

@@ -20,7 +20,7 @@ type groupExam struct {
 	rebalanceMs int64 // the longest rebalance timeout of all members
 }
 
-func (x *examination) examineGroup(group *Group) {
+func (x *examination) newGroupExam(group *Group) *groupExam {
 	g := &groupExam{examination: x, Group: group, owned: map[*Member][]*Progress{}, blamed: map[*Member]bool{}, explained: map[*Progress]bool{}}
 	for i := range group.Members {
 		g.members = append(g.members, &group.Members[i])
@@ -31,6 +31,14 @@ func (x *examination) examineGroup(group *Group) {
 		if m := g.owner(p); m != nil {
 			g.owned[m] = append(g.owned[m], p)
 		}
+	}
+	return g
+}
+
+func (x *examination) examineGroup(group *Group) {
+	g := x.newGroupExam(group)
+	for i := range group.Progress {
+		p := &group.Progress[i]
 		if c := x.blocked[p.TopicPartition]; c != nil {
 			g.explained[p], c.Groups = true, appendOnce(c.Groups, g.Name)
 		}

@@ -40,7 +40,7 @@ func (o *Observer) Observe(w *sim.World) *Cluster {
 	o.observeLimits()
 	healthy := o.observeBrokers() && len(c.Links) == 0
 	w.Engine().Topics(func(t engine.TopicView) bool {
-		c.Topics = append(c.Topics, Topic{t.Name, t.Partitions, t.Internal})
+		c.Topics = append(c.Topics, Topic{t.Name, t.Partitions, t.Internal, t.RetentionMs})
 		for p := protocol.Partition(0); !t.Internal && int32(p) < t.Partitions; p++ {
 			if v, _ := w.Engine().Partition(t.ID, p); !healthy || v.Leader < 0 || v.InSync < v.Replicas {
 				o.observePartition(&t, p, &v)
@@ -114,7 +114,7 @@ func (o *Observer) observeProducers() {
 		cfg, gen := p.Config(), p.Generator()
 		code, since := p.Rejection()
 		state := p.View().State
-		o.cluster.Producers = append(o.cluster.Producers, Producer{Name: p.Name, Topic: gen.Topic, AcksAll: cfg.Acks < 0,
+		o.cluster.Producers = append(o.cluster.Producers, Producer{Name: p.Name, Topic: gen.Topic, Keys: gen.Keys, AcksAll: cfg.Acks < 0,
 			Running: p.State() == sim.Running, TransactionalID: cfg.TransactionalID, Commits: gen.PerTxn > 0,
 			Ending: state == client.Committing || state == client.Aborting, FencedBy: o.successorOf(p), Error: code, Since: Onset{At: since}})
 	}

@@ -19,8 +19,8 @@ type Candidate struct {
 	Hint string
 }
 
-// candidatesMost is the maximum number of candidates that Complete returns.
-const candidatesMost = 60
+// candidatesMost is the maximum number of candidates that Complete returns. All first words of lines must fit.
+const candidatesMost = 80
 
 // Complete returns the last word of a line as typed so far, and the possible completions of that word. It
 // completes verbs, Kafka's tools, the names of things in the world (topics, groups, clients, brokers), and the

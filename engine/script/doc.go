@@ -312,6 +312,8 @@
 //	    Prints a script that reproduces this run.
 //	why record orders-0 5
 //	    Explains a state with its causes. Ask about a record, partition, topic, group, member, producer or broker.
+//	what helps
+//	    Tries remedies for the worst trouble on copies of the run, ten minutes ahead. A line in quotes is tried too.
 //	trace on
 //	    Turns a printed sentence for each notable event on or off.
 //	digest

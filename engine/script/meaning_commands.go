@@ -154,6 +154,7 @@ var commandMeanings = [...]commandSection{
 		{"show events", "", "", "Prints all events so far as a tab-separated table."},
 		{"show script", "", "", "Prints a script that reproduces this run."},
 		{"why", "record orders-0 5", "", "Explains a state with its causes. Ask about a record, partition, topic, group, member, producer or broker."},
+		{"what helps", "", "", "Tries remedies for the worst trouble on copies of the run, ten minutes ahead. A line in quotes is tried too."},
 		{"trace", "on", "", "Turns a printed sentence for each notable event on or off."},
 		{"digest", "", "", "Prints a hash of all events. Equal runs have equal hashes."},
 		{"help", "consumer", "", "Explains a command, a setting or one of Kafka's tools."},

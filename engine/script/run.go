@@ -49,8 +49,9 @@ type Runner struct {
 	// lines alone cannot reproduce the simulation.
 	Whole func() string
 
-	beside *beside // the second run of a comparison, or nil
-	looked bool    // true if the current line only reads the world
+	beside  *beside // the second run of a comparison, or nil
+	inTrial bool    // true if the world is a copy in which a remedy is tried
+	looked  bool    // true if the current line only reads the world
 	// aims is true if this runner checks goals. A failed "expect" then reports what is missing.
 	aims    bool
 	unmet   bool  // true if the current line failed because of the world's state, not its syntax
@@ -82,7 +83,7 @@ var (
 // loadVerbs fills the table of script commands (verbs). It is not an init function, so that a program that runs no
 // script does not link all the commands.
 func loadVerbs() {
-	for _, list := range [...][]verb{topicVerbs, sendVerbs, producerVerbs(), consumerVerbs(), groupVerbs, memberVerbs, enabledSeatVerbs(), brokerVerbs(), linkVerbs(), accessVerbs(), timeVerbs, timelineVerbs, compareVerbs(), goalVerbs, metricVerbs(), clusterShows, showVerbs, helpVerbs(), expectVerbs(), clusterExpectations(), failVerbs} {
+	for _, list := range [...][]verb{topicVerbs, sendVerbs, producerVerbs(), consumerVerbs(), groupVerbs, memberVerbs, enabledSeatVerbs(), brokerVerbs(), linkVerbs(), accessVerbs(), timeVerbs, timelineVerbs, compareVerbs(), trialVerbs(), goalVerbs, metricVerbs(), clusterShows, showVerbs, helpVerbs(), expectVerbs(), clusterExpectations(), failVerbs} {
 		verbs = append(verbs, list...)
 	}
 }
@@ -139,7 +140,7 @@ func (r *Runner) runAny(line string) {
 	}
 	switch {
 	case len(l.Words) > 0 && strings.Contains(unrecordedNouns, " "+l.Words[0]+" "):
-		r.looked = l.Words[0] == "show" || l.Words[0] == "help"
+		r.looked = l.Words[0] == "show" || l.Words[0] == "help" || l.Words[0] == "what"
 		if r.do(&l); r.beside != nil && r.err == nil {
 			r.syncOtherOrFail()
 		}
@@ -183,6 +184,9 @@ func (r *Runner) do(l *Line) {
 	v := r.find(l)
 	if v != nil && v.time && r.Live {
 		r.fail(sim.Say("This room follows the wall clock. {0} works only in a run with its own clock, such as the playground.", v.words))
+	}
+	if v != nil {
+		r.checkTrial(v)
 	}
 	if r.err != nil || !r.permitted(l) {
 		return

@@ -20,7 +20,7 @@ var timelineVerbs = []verb{
 
 // unrecordedNouns lists the first words of the lines that the timeline does not record for replay. These lines
 // only read the world or move time.
-const unrecordedNouns = " show why expect digest help fails trace advance settle play pause speed seek step next undo fork compare "
+const unrecordedNouns = " show why what expect digest help fails trace advance settle play pause speed seek step next undo fork compare "
 
 // Record starts recording the world's timeline. The script commands "seek", "step" and "fork" need the timeline.
 // For the arguments, see sim.NewTimeline.

@@ -1,0 +1,217 @@
+package diagnosis
+
+import (
+	"slices"
+	"strings"
+
+	"partita/engine/sim"
+)
+
+// This file lists the candidates for a cause in a group. Only simulated consumers get script lines.
+
+// keepMs is the retention.ms that a candidate sets to save unread records: one day.
+const keepMs = 86_400_000
+
+// keyParts is the number of keys into which a candidate divides a hot key.
+const keyParts = 8
+
+// offerForGroup offers the remedies for a cause that concerns this group.
+func (g *groupExam) offerForGroup(c *Cause) {
+	running := g.runningConsumers()
+	switch c.Kind {
+	case Stopped, Unread:
+		g.offerStarts(c)
+	case LongBatch:
+		g.offerFasterWork(c, running)
+	case HotKey:
+		g.offerDividedKey(c, running)
+		c.offerSetting(sim.Say("Process in 4 threads, out of order"), consumerLines("set", running, " threads=4 threads.order=record")...)
+	case Behind, Busy:
+		g.offerMoreCapacity(c, running)
+		g.offerFasterWork(c, running)
+	case OpenTxn:
+		c.offerSetting(sim.Say("Read uncommitted records"), consumerLines("set", running, " isolation.level=read_uncommitted")...)
+	case Missed, Ahead:
+		g.offerJump(c, sim.Say("Read again from the beginning"), "earliest")
+	}
+	if c.Kind != Missed && c.Kind != Ahead && c.Kind != Disconnected && g.Lag() >= missedLeast {
+		g.offerJump(c, sim.Say("Skip all that waits"), "latest")
+	}
+	if len(running) > 0 {
+		c.offer(byNumber(len(running), sim.Say("Start {0} again", running[0].Name), sim.Say("Restart the consumers")), consumerLines("restart", running, "")...)
+		if c.Kind != Missed && c.Kind != Ahead {
+			c.offer(addConsumersLabel(1), g.newConsumerLines(running[0], 1, "")...)
+		}
+	}
+}
+
+// runningConsumers returns the simulated consumers that run and poll.
+func (g *groupExam) runningConsumers() []*Member {
+	return g.membersWhere(func(m *Member) bool { return m.App != nil && m.State == MemberRunning })
+}
+
+// stoppedConsumers returns the simulated consumers that a restart can bring back.
+func (g *groupExam) stoppedConsumers() []*Member {
+	return g.membersWhere(func(m *Member) bool { return m.App != nil && m.State != MemberRunning && m.State != MemberReplaced })
+}
+
+// readerLines returns the lines that add consumers until each of a topic's partitions has its own consumer.
+func (g *groupExam) readerLines(consumers []*Member, partitions int) []string {
+	if len(consumers) == 0 {
+		return nil
+	}
+	return g.newConsumerLines(consumers[0], min(partitions, sim.MaxConsumers/2)-len(consumers), "")
+}
+
+// busiestTopic returns the topic of the partition with the largest lag, or "".
+func (g *groupExam) busiestTopic() (topic string) {
+	most := int64(-1)
+	for i := range g.Progress {
+		if p := &g.Progress[i]; p.Lag() > most {
+			topic, most = p.Topic, p.Lag()
+		}
+	}
+	return topic
+}
+
+// offerStarts offers to replace stopped consumers. If the whole group has stopped, it also offers to start the
+// consumers with more capacity, and with a longer retention, because the group has a backlog to read.
+func (g *groupExam) offerStarts(c *Cause) {
+	stopped := g.stoppedConsumers()
+	if c.Kind == Stopped { // leave out consumers that have left on purpose
+		stopped = slices.DeleteFunc(stopped, func(m *Member) bool { return m.State == MemberClosed })
+	}
+	if len(stopped) == 0 {
+		return
+	}
+	names, starts := memberList(stopped), consumerLines("restart", stopped, "")
+	label := sim.Say("Start {0} again", names)
+	c.offer(label, starts...)
+	if alive := g.membersWhere(func(m *Member) bool { return m.State == MemberFrozen || m.State == MemberHung }); len(alive) > 0 {
+		c.offer(sim.Say("Kill {0}", memberList(alive)), consumerLines("crash", alive, "")...)
+		return
+	}
+	if g.hasWorker() || slices.ContainsFunc(stopped, func(m *Member) bool { return m.ID != "" }) {
+		return
+	}
+	if longer := g.retentionLines(); len(longer) > 0 {
+		starts = append(longer, starts...)
+		label = sim.Say("{0}, and keep records for a day", label)
+		c.offerSetting(label, starts...)
+	}
+	if more := g.readerLines(stopped, g.partitionCount(g.busiestTopic())); len(more) > 0 {
+		c.offer(sim.Say("{0}, with {1} more", label, itoa(len(more))), slices.Concat(starts, more)...)
+	}
+	if stopped[0].App.ProcessMs > 0 && stopped[0].App.Threads <= 1 && !g.Share {
+		c.offerSetting(sim.Say("{0}, with 4 threads", label), append(consumerLines("set", stopped, " threads=4"), starts...)...)
+	}
+}
+
+// retentionLines returns the lines that keep the group's unread records for a day, in topics that delete them
+// sooner.
+func (g *groupExam) retentionLines() (lines []string) {
+	for _, t := range g.Topics {
+		if t.RetentionMs > 0 && t.RetentionMs < keepMs && slices.ContainsFunc(g.Progress, func(p Progress) bool { return p.Topic == t.Name }) {
+			lines = append(lines, "topic config "+t.Name+" retention.ms="+itoa(keepMs))
+		}
+	}
+	return lines
+}
+
+// offerFasterWork offers to halve the time for a record, and to process in threads.
+func (g *groupExam) offerFasterWork(c *Cause, consumers []*Member) {
+	var halved, threads []string
+	for _, m := range consumers {
+		if m.App.ProcessMs > 0 {
+			halved = appendOnce(halved, "consumer set "+word(m.Name)+" process="+itoa(m.App.ProcessMs/2)+"ms")
+		}
+		if m.App.ProcessMs > 0 && m.App.Threads <= 1 && !g.Share {
+			threads = appendOnce(threads, "consumer set "+word(m.Name)+" threads=4")
+		}
+	}
+	if !slices.ContainsFunc(c.Remedies, func(r Remedy) bool { return r.Label == sim.Say("Process faster") }) {
+		c.offerSetting(sim.Say("Process faster"), halved...)
+	}
+	c.offerSetting(sim.Say("Process in 4 threads"), threads...)
+}
+
+// offerMoreCapacity offers one consumer for each partition. If each partition already has its own consumer, it
+// offers twice as many partitions together with their consumers.
+func (g *groupExam) offerMoreCapacity(c *Cause, consumers []*Member) {
+	topic := g.busiestTopic()
+	partitions := g.partitionCount(topic)
+	if more := g.readerLines(consumers, partitions); len(more) > 0 {
+		c.offer(addConsumersLabel(len(more)), more...)
+	} else if more := g.readerLines(consumers, 2*partitions); len(more) > 0 {
+		c.offer(sim.Say("Add partitions and consumers"), append([]string{"topic partitions " + topic + " " + itoa(2*partitions)}, more...)...)
+	}
+}
+
+// offerDividedKey offers to spread a hot key over several keys, together with one consumer for each partition.
+// The new keys alone do not help while the owner of the hot partition must also read other partitions.
+func (g *groupExam) offerDividedKey(c *Cause, consumers []*Member) {
+	i := slices.IndexFunc(c.Effects, func(e Effect) bool { return e.Kind == HotKey })
+	at := slices.IndexFunc(g.Progress, func(p Progress) bool { return i >= 0 && p.TopicPartition == c.Effects[i].Partitions[0] })
+	if at < 0 {
+		return
+	}
+	hot := &g.Progress[at]
+	var lines []string
+	for _, p := range g.Producers {
+		if p.Topic == hot.Topic && slices.Contains(p.Keys, hot.TopKey) && len(p.Keys) <= 4*keyParts {
+			lines = append(lines, "producer set "+word(p.Name)+" keys="+word(dividedKeys(p.Keys, hot.TopKey)))
+		}
+	}
+	if len(lines) == 0 {
+		return
+	}
+	label := sim.Say("Divide the key {0} into 8", hot.TopKey)
+	more := g.readerLines(consumers, g.partitionCount(hot.Topic))
+	if len(more) > 0 {
+		label = sim.Say("{0}, and add consumers", label)
+	}
+	c.offerSetting(label, append(lines, more...)...)
+}
+
+// dividedKeys returns a value for a producer's keys= in which the hot key has keyParts suffixes. Each other key is
+// repeated as often, so that it keeps its share of the records.
+func dividedKeys(keys []string, hot string) string {
+	if len(keys) == 1 {
+		return hot + "#1.." + hot + "#" + itoa(keyParts)
+	}
+	var list []string
+	for _, key := range keys {
+		for part := 1; part <= keyParts; part++ {
+			if key == hot {
+				list = append(list, key+"#"+itoa(part))
+			} else {
+				list = append(list, key)
+			}
+		}
+	}
+	return strings.Join(list, ",")
+}
+
+// offerJump offers to reset the group's offsets to "earliest" or "latest", and to start its consumers again. The
+// coordinator accepts a reset only for a group without members. So the remedy needs consumers that can leave, and
+// in a live room a group that is already empty.
+func (g *groupExam) offerJump(c *Cause, label, target string) {
+	running := g.runningConsumers()
+	stays := slices.ContainsFunc(g.members, func(m *Member) bool {
+		return m.ID != "" && (m.App == nil || m.App.Static || m.State != MemberRunning)
+	})
+	if stays || g.Share || g.Live && len(running) > 0 || len(g.Progress) == 0 {
+		return
+	}
+	lines := consumerLines("leave", running, "")
+	if len(lines) > 0 {
+		lines = append(lines, "advance 2s")
+	}
+	for i := range g.Progress {
+		lines = append(lines, "group reset "+word(g.Name)+" "+g.Progress[i].TopicPartition.String()+" "+target)
+	}
+	if len(running) == 0 {
+		running = g.stoppedConsumers()
+	}
+	c.offerSetting(label, append(lines, consumerLines("restart", running, "")...)...)
+}

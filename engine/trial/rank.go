@@ -1,0 +1,134 @@
+package trial
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"partita/engine/lists"
+	"partita/engine/sim"
+)
+
+// judge returns the outcome of a trial, compared with "Do nothing".
+func (s *Set) judge(t *trial) (Outcome, string) {
+	nothing := s.trials[0]
+	switch {
+	case !t.ended:
+		return Running, ""
+	case t.err != nil:
+		if phrase, ok := errors.AsType[sim.Refusal](t.err); ok {
+			return NoHelp, string(phrase)
+		}
+		return NoHelp, t.err.Error()
+	case s.scope.hidden:
+		return Undecided, sim.Say("cannot be tried on a copy")
+	case t.unsure:
+		return Undecided, sim.Say("too busy to tell: played only {0}", sim.Span(int64(len(t.samples)-1)*tickMs))
+	case t == nothing && t.WorksMs < 0:
+		return NoHelp, sim.Say("the trouble stays")
+	case t == nothing:
+	case !nothing.ended:
+		// A remedy works in any case if "Do nothing" still has the trouble well after the remedy has ended it.
+		h := history{nothing.samples, s.scope}
+		if t.WorksMs < 0 || len(h.samples) < len(t.samples) || h.worksAt() >= 0 || s.restartsFor(t) != nil {
+			return Running, ""
+		}
+	case t.WorksMs < 0 || !t.beats(nothing):
+		if t.harmsMoreThan(nothing) {
+			return Worse, sim.Say("makes it worse")
+		} else if t.WorksMs >= 0 {
+			return NoHelp, sim.Say("no better than doing nothing")
+		}
+		return NoHelp, sim.Say("doesn't help")
+	}
+	for _, restart := range s.restartsFor(t) {
+		if !restart.ended {
+			return Running, ""
+		} else if !t.beats(restart) {
+			return NoHelp, sim.Say("no better than a restart")
+		}
+	}
+	return Works, sim.Say("works again after {0}", sim.Span(t.WorksMs))
+}
+
+// restartsFor returns the trials that only restart consumers, if t is a line of the user that changes a
+// consumer's settings. A new setting starts a new process, and that restart alone can end the trouble.
+func (s *Set) restartsFor(t *trial) (list []*trial) {
+	for _, other := range s.trials {
+		if t.Own && t.consistsOf("consumer set ") && other.consistsOf("consumer restart ") && other.err == nil {
+			list = append(list, other)
+		}
+	}
+	return list
+}
+
+// consistsOf reports whether every line of the remedy begins with the prefix.
+func (t *trial) consistsOf(prefix string) bool {
+	return !slices.ContainsFunc(strings.Split(t.Lines, "\n"), func(line string) bool { return !strings.HasPrefix(line, prefix) })
+}
+
+// exceeds reports whether a is clearly more than b: by a quarter, and by the given slack.
+func exceeds(a, b, slack int64) bool { return a > b+b/4+slack }
+
+// commonSamples returns the samples of two trials at the last second that both have results for.
+func commonSamples(a, b *trial) (*sample, *sample) {
+	second := AheadMs / tickMs
+	for _, t := range [...]*trial{a, b} {
+		if t.Partial {
+			second = min(second, len(t.samples)-1)
+		}
+	}
+	return a.sampleAt(second), b.sampleAt(second)
+}
+
+// sampleAt returns the sample of a second, or the last sample if the trial ended before that second.
+func (t *trial) sampleAt(second int) *sample { return &t.samples[min(second, len(t.samples)-1)] }
+
+// beats reports whether t, which ends the trouble, is clearly better than another trial in some way.
+func (t *trial) beats(other *trial) bool {
+	if other.WorksMs < 0 {
+		return true
+	}
+	a, b := commonSamples(t, other)
+	later := other.CaughtUpMs
+	if later < 0 && !other.Partial {
+		later = AheadMs
+	}
+	return exceeds(b.lost+b.refused, a.lost+a.refused, 0) || exceeds(b.twice, a.twice, normalLeast) || t.Replicas > other.Replicas ||
+		exceeds(other.WorksMs, t.WorksMs, tickMs) || t.CaughtUpMs >= 0 && exceeds(later, t.CaughtUpMs, normalMs) ||
+		exceeds(b.height(), a.height(), t.set.scope.normal)
+}
+
+// harmsMoreThan reports whether t is clearly worse than another trial in some way.
+func (t *trial) harmsMoreThan(other *trial) bool {
+	a, b := commonSamples(t, other)
+	if other.WorksMs >= 0 && (t.WorksMs < 0 || exceeds(t.WorksMs, other.WorksMs, normalMs) || exceeds(a.gapMs, b.gapMs, normalMs)) {
+		return true
+	}
+	return exceeds(a.lost, b.lost, 0) || exceeds(a.refused, b.refused, normalLeast) || exceeds(a.twice, b.twice, t.set.scope.normal) ||
+		exceeds(a.height(), b.height(), t.set.scope.normal)
+}
+
+// sortResults puts the remedies that work first, then "Do nothing", then the other remedies.
+func sortResults(list []Result) {
+	lists.SortBy(len(list), func(i, j int) bool {
+		a, b := list[i].rank(), list[j].rank()
+		return slices.Compare(a[:], b[:]) < 0
+	}, func(i, j int) { list[i], list[j] = list[j], list[i] })
+}
+
+// rank returns the sort key of a result. Losses weigh most, because skipping records is nearly always the fastest
+// remedy. Safety comes next, then speed, then the records that are processed twice.
+func (r *Result) rank() [6]int64 {
+	switch {
+	case r.ID == 0:
+		return [6]int64{1}
+	case r.Outcome != Works:
+		return [6]int64{int64(r.Outcome), int64(r.ID)}
+	}
+	single := int64(0)
+	if r.SingleReplica {
+		single = 1
+	}
+	return [6]int64{0, r.Lost + r.Refused, single, r.WorksMs, r.Twice, int64(r.ID)}
+}

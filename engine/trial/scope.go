@@ -1,0 +1,154 @@
+package trial
+
+import (
+	"slices"
+
+	"partita/engine/diagnosis"
+	"partita/engine/sim"
+)
+
+// A backlog is normal if it is at most normalLeast records, plus the records that arrive in normalMs. A healthy
+// group that commits every five seconds stays well below that limit.
+const (
+	normalMs    = 10_000
+	normalLeast = 10
+)
+
+// scope selects the parts of a cluster by which the remedies of one cause are judged. Other causes can exist at
+// the same time. They must not count against a remedy.
+type scope struct {
+	cause  diagnosis.Cause
+	others []diagnosis.Cause // the other causes at the start
+	groups []string          // the groups whose lag counts
+	topics []string          // the topics that these groups read, or all topics if writes is true
+	writes bool              // the cause lies with brokers or producers, so waiting writes count
+	// The cause does not stop any records, like a dead broker whose partitions have other leaders. A remedy works
+	// only if the cause disappears.
+	strict bool
+	// The cause lies in a tab or a real Kafka client. A copy cannot play that client, so no trial runs.
+	hidden     bool
+	normal     int64    // the largest backlog that is normal, in records
+	replicated []string // the topics with more than one replica
+}
+
+func newScope(w *sim.World, cluster *diagnosis.Cluster, causes []diagnosis.Cause, index int) *scope {
+	c := &causes[index]
+	s := &scope{cause: *c, others: slices.Delete(slices.Clone(causes), index, index+1), normal: normalLeast,
+		writes: c.Kind < diagnosis.Disconnected || len(c.Groups) == 0}
+	for i := range cluster.Groups {
+		if g := &cluster.Groups[i]; s.includes(g) {
+			s.groups = append(s.groups, g.Name)
+			s.hidden = s.hidden || s.blamesOutsider(g)
+			s.addTraffic(w, g)
+		}
+	}
+	if s.writes = s.writes || len(s.groups) == 0; s.writes {
+		s.topics = nil
+		for _, t := range cluster.Topics {
+			s.topics = append(s.topics, t.Name)
+		}
+		s.normal = max(s.normal, normalLeast+s.writeRate(w, false)*normalMs/1_000_000)
+	}
+	for _, name := range s.topics {
+		t, _ := w.Engine().Topic(name)
+		if v, _ := w.Engine().Partition(t.ID, 0); v.Replicas > 1 && !t.Internal {
+			s.replicated = append(s.replicated, name)
+		}
+	}
+	s.strict = !stopsRecords(c) && c.Kind != diagnosis.Behind && c.Kind != diagnosis.HotKey && c.Kind != diagnosis.Busy
+	return s
+}
+
+// includes reports whether a group's lag counts. For a cause in brokers or producers, these are the groups that
+// have a running member and no trouble of their own.
+func (s *scope) includes(g *diagnosis.Group) bool {
+	if !s.writes {
+		return slices.Contains(s.cause.Groups, g.Name)
+	}
+	return slices.ContainsFunc(g.Members, func(m diagnosis.Member) bool { return m.State == diagnosis.MemberRunning }) &&
+		!slices.ContainsFunc(s.others, func(c diagnosis.Cause) bool {
+			return c.Kind >= diagnosis.Disconnected && c.Kind.Harms() && slices.Contains(c.Groups, g.Name)
+		})
+}
+
+// addTraffic adds the topics of a group, and the backlog that is normal for the rate of these topics.
+func (s *scope) addTraffic(w *sim.World, g *diagnosis.Group) {
+	var read scope
+	for i := range g.Progress {
+		if topic := g.Progress[i].Topic; !slices.Contains(read.topics, topic) {
+			read.topics = append(read.topics, topic)
+		}
+	}
+	s.topics = append(s.topics, read.topics...)
+	s.normal += read.writeRate(w, false) * normalMs / 1_000_000
+}
+
+// writeRate returns the rate at which producers create records for the scope's topics, in thousandths of a record
+// per second. If able is true, it leaves out transactional producers that a fatal error has stopped. Such a
+// producer creates no records, so its failed writes appear in no other count.
+func (s *scope) writeRate(w *sim.World, able bool) (rate int64) {
+	for _, p := range w.Producers() {
+		if gen := p.Generator(); p.Busy() && slices.Contains(s.topics, gen.Topic) && !(able && p.IsStopped()) {
+			rate += gen.Rate
+		}
+	}
+	return rate
+}
+
+// blamesOutsider reports whether the cause lies in a running member of the group that is not simulated.
+func (s *scope) blamesOutsider(g *diagnosis.Group) bool {
+	isOutsider := func(m *diagnosis.Member) bool { return m.App == nil && m.State == diagnosis.MemberRunning }
+	for i := range g.Members {
+		m := &g.Members[i]
+		if isOutsider(m) && slices.ContainsFunc(s.cause.Members, func(ref diagnosis.MemberRef) bool { return ref.ID == m.ID }) {
+			return true
+		}
+	}
+	slow := s.cause.Kind == diagnosis.Behind || s.cause.Kind == diagnosis.HotKey
+	return slow && slices.ContainsFunc(g.Progress, func(p diagnosis.Progress) bool {
+		return p.Owner >= 0 && isOutsider(&g.Members[p.Owner]) && slices.Contains(s.cause.Partitions, p.TopicPartition)
+	})
+}
+
+// concerns reports whether a cause in a copy counts against the remedy. A new cause counts unless it is confined
+// to groups outside the scope.
+func (s *scope) concerns(c *diagnosis.Cause) bool {
+	if isSameCause(c, &s.cause) {
+		return true
+	}
+	if slices.ContainsFunc(s.others, func(o diagnosis.Cause) bool { return isSameCause(c, &o) }) {
+		return !s.writes && overlap(c.Groups, s.groups) // a second cause in the same group keeps the group from working
+	}
+	return c.Kind < diagnosis.Disconnected || len(c.Groups) == 0 || overlap(c.Groups, s.groups)
+}
+
+// persists reports whether a cause in a copy is the original cause. A cause that has lost all its effects no longer
+// counts, such as a cut link to a broker that the remedy has stopped.
+func (s *scope) persists(c *diagnosis.Cause) bool {
+	return isSameCause(c, &s.cause) && (len(c.Effects) > 0 || len(s.cause.Effects) == 0)
+}
+
+// isSameCause reports whether two causes, diagnosed at different times, have the same kind and subject.
+func isSameCause(a, b *diagnosis.Cause) bool {
+	return a.Kind == b.Kind && (a.Kind < diagnosis.Disconnected || overlap(a.Groups, b.Groups) || overlap(a.Producers, b.Producers))
+}
+
+func overlap(a, b []string) bool {
+	return slices.ContainsFunc(a, func(name string) bool { return slices.Contains(b, name) })
+}
+
+// stopsRecords reports whether a cause keeps records from being written, read or committed. A group that is only
+// too slow does not count: its lag shows whether it recovers.
+func stopsRecords(c *diagnosis.Cause) bool {
+	switch c.Kind {
+	case diagnosis.Down, diagnosis.Silent, diagnosis.DiskFailed, diagnosis.Cut, diagnosis.Slow, diagnosis.Late:
+		return slices.ContainsFunc(c.Effects, func(e diagnosis.Effect) bool { return e.Kind != diagnosis.Late })
+	case diagnosis.Disconnected:
+		return slices.ContainsFunc(c.Effects, func(e diagnosis.Effect) bool {
+			return e.Kind == diagnosis.Waiting || e.Kind == diagnosis.Unread || len(e.Partitions) > 0
+		})
+	case diagnosis.Behind, diagnosis.HotKey, diagnosis.Busy, diagnosis.Missed:
+		return false
+	}
+	return c.Kind.Harms()
+}
