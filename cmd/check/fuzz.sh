@@ -18,7 +18,7 @@ only_timed_out() {
 for dir in $(git grep -l --untracked '^func Fuzz' -- '*_test.go' | sed 's,/[^/]*$,,' | sort -u); do
 	$go test -c -o "$program" "./$dir"
 	for name in $(cd "$dir" && "$program" -test.list='^Fuzz'); do
-		if fuzz || { only_timed_out && fuzz; }; then
+		if fuzz || only_timed_out; then
 			passed=$((passed + 1))
 			echo "ok $dir $name"
 		else
