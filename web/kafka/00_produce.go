@@ -103,6 +103,11 @@ func produce(c *call, q *kmsg.ProduceRequest, a *kmsg.ProduceResponse) {
 	w.topics, w.leaders, w.commands = resizeKeeping(w.topics, len(q.Topics)), resizeKeeping(w.leaders, len(checked)), resizeKeeping(w.commands, len(checked))
 	topics, leaders := w.topics, w.leaders
 	defer clear(w.commands) // drop the references to the batches
+	// With acks=0 the only way to report an error is to close the connection. A slow broker does that later, from
+	// another goroutine. Send the responses to earlier requests first.
+	if c.silent = q.Acks == 0; c.silent && c.flush() != nil {
+		c.gone = true
+	}
 	c.request.kept = c.request.canKeepBuffer()
 	topic, partition := 0, -1 // position in the request of the next command
 	replies := c.applyAll(len(checked), func(d host.Desk, i int) protocol.Command {
@@ -123,12 +128,8 @@ func produce(c *call, q *kmsg.ProduceRequest, a *kmsg.ProduceResponse) {
 			TimeoutMs: q.TimeoutMillis, TransactionalID: text(q.TransactionID), Version: c.version}
 		return &w.commands[i]
 	})
-	if c.silent = q.Acks == 0; c.silent {
-		if c.gone = c.gone || slices.ContainsFunc(checked, func(p produced) bool { return p.code != protocol.None }); c.gone {
-			// With acks=0 the only way to report an error is to close the connection. Send the responses to
-			// earlier requests first.
-			c.flush()
-		}
+	if c.silent {
+		c.gone = c.gone || slices.ContainsFunc(checked, func(p produced) bool { return p.code != protocol.None })
 		return
 	}
 	i := 0
