@@ -216,7 +216,8 @@ func (s *Server) Close() error {
 	if s.cluster != nil {
 		s.cluster.Stop()
 	}
-	err := errors.Join(s.rooms.Stop(ctx), s.sockets.Wait(ctx), s.http.Shutdown(ctx))
+	// Shutdown comes before Wait, so that no socket opens during the wait.
+	err := errors.Join(s.rooms.Stop(ctx), s.http.Shutdown(ctx), s.sockets.Wait(ctx))
 	if errors.Is(err, context.DeadlineExceeded) {
 		s.log.Warn("some connections were cut, because they did not end in time")
 		return s.http.Close()

@@ -113,7 +113,8 @@ func tabName(r *http.Request) string {
 	return strings.Clone(name[:min(len(name), maxTabName)])
 }
 
-// Wait waits until every socket is closed or ctx is done. Call it after Rooms.Stop.
+// Wait waits until every socket is closed or ctx is done. Call it after Rooms.Stop, when the HTTP server
+// takes no more requests.
 func (l *Sockets) Wait(ctx context.Context) error {
 	closed := make(chan struct{})
 	go func() { l.open.Wait(); close(closed) }()
