@@ -65,24 +65,26 @@ func versions(r *raw) {
 func TestSilentConnections(t *testing.T) {
 	for name, config := range map[string]Config{"open": {}, "with passwords": {Users: map[string]string{"main": "secret"}}} {
 		t.Run(name, func(t *testing.T) {
-			limits := host.Usual
-			limits.Connections, limits.AddressConnections, limits.FirstRequest = 20, 10, time.Second
-			s, _ := pipesWith(t, limits, config)
-			const many = 2000
-			gone := make(chan struct{}, many)
-			for range many {
-				_, ended := pipe(t, s)
-				go func() { <-ended; gone <- struct{}{} }()
-			}
-			for range many - strangersMost {
-				waitForEnd(t, "one of too many connections that say nothing", gone)
-			}
-			r, _ := pipe(t, s)
-			versions(r)
-			for range strangersMost {
-				waitForEnd(t, "a silent connection", gone)
-			}
-			versions(r)
+			synctest.Test(t, func(t *testing.T) {
+				limits := host.Usual
+				limits.Connections, limits.AddressConnections, limits.FirstRequest = 20, 10, time.Second
+				s, _ := pipesWith(t, limits, config)
+				const many = 2000
+				gone := make(chan struct{}, many)
+				for range many {
+					_, ended := pipe(t, s)
+					go func() { <-ended; gone <- struct{}{} }()
+				}
+				for range many - strangersMost {
+					waitForEnd(t, "one of too many connections that say nothing", gone)
+				}
+				r, _ := pipe(t, s)
+				versions(r)
+				for range strangersMost {
+					waitForEnd(t, "a silent connection", gone)
+				}
+				versions(r)
+			})
 		})
 	}
 }
@@ -90,22 +92,24 @@ func TestSilentConnections(t *testing.T) {
 // TestLoginTakesTooLong checks that the server closes a connection that sends requests but does not authenticate
 // in time.
 func TestLoginTakesTooLong(t *testing.T) {
-	limits := host.Usual
-	limits.Login = 200 * time.Millisecond
-	s, _ := pipesWith(t, limits, Config{Users: map[string]string{"main": "secret"}})
-	r, ended := pipe(t, s)
-	for {
-		select {
-		case <-ended:
-			return
-		case <-time.After(10 * time.Millisecond):
+	synctest.Test(t, func(t *testing.T) {
+		limits := host.Usual
+		limits.Login = 200 * time.Millisecond
+		s, _ := pipesWith(t, limits, Config{Users: map[string]string{"main": "secret"}})
+		r, ended := pipe(t, s)
+		for {
+			select {
+			case <-ended:
+				return
+			case <-time.After(10 * time.Millisecond):
+			}
+			if _, err := r.Write(bytesOf(kmsg.NewPtrApiVersionsRequest(), 1)); err != nil {
+				waitForEnd(t, "a connection that was closed", ended)
+				return
+			}
+			r.readResponse(1, kmsg.NewPtrApiVersionsResponse())
 		}
-		if _, err := r.Write(bytesOf(kmsg.NewPtrApiVersionsRequest(), 1)); err != nil {
-			waitForEnd(t, "a connection that was closed", ended)
-			return
-		}
-		r.readResponse(1, kmsg.NewPtrApiVersionsResponse())
-	}
+	})
 }
 
 // TestManyConnections checks that at the connection limit the server rejects a new connection if all others are

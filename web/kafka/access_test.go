@@ -203,22 +203,17 @@ func TestQuotas(t *testing.T) {
 	set(kadm.AlterClientQuotaOp{Key: "producer_byte_rate", Remove: true})
 	for _, name := range []string{"idle", "busy"} {
 		c, told := client(name)
-		poll, stop := context.WithCancel(ctx)
-		go func() {
-			for poll.Err() == nil {
-				c.PollFetches(poll)
-			}
-		}()
-		for limit := time.After(3 * time.Second); told.longest() == 0 && name == "busy"; {
-			select {
-			case <-time.After(10 * time.Millisecond):
-				continue
-			case <-limit:
-				t.Error("client busy fetched more than its quota but was never throttled")
-			}
-			break
+		if name == "idle" {
+			pollRecords(t, c, 4)
 		}
-		if stop(); name == "idle" && told.longest() > 0 {
+		for name == "busy" && told.longest() == 0 {
+			poll, stop := context.WithTimeout(ctx, 10*time.Millisecond) // a throttled response has no records
+			c.PollFetches(poll)
+			if stop(); ctx.Err() != nil {
+				t.Fatal("client busy fetched more than its quota but was never throttled")
+			}
+		}
+		if name == "idle" && told.longest() > 0 {
 			t.Errorf("client idle has no quota but was throttled for %v while fetching", told.longest())
 		}
 	}

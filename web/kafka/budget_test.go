@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-	"time"
+	"testing/synctest"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
@@ -132,36 +132,35 @@ func TestLargeAnswers(t *testing.T) {
 // TestAnswersCountTogether lets several clients request large responses and never read them. It checks that these
 // clients share one memory budget, and that other clients still get their responses.
 func TestAnswersCountTogether(t *testing.T) {
-	limits := host.Usual
-	limits.AnswerMemory = 1 << 20
-	s, rooms := pipesWith(t, limits, Config{})
-	h, err := rooms.Visit(host.MainCode)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err := h.Script("topic create wide partitions=5000"); err != nil {
-		t.Fatal(err)
-	}
-	all := kmsg.NewPtrMetadataRequest()
-	all.Version = 9
-	var ends []chan struct{}
-	for range 20 {
-		r, ended := pipe(t, s)
-		go r.Write(bytesOf(all, 1))
-		ends = append(ends, ended)
-	}
-	for limit := time.After(testMost); !rooms.Door().Answers.Full(); {
-		select {
-		case <-time.After(time.Millisecond):
-		case <-limit:
-			t.Fatal("timed out: unread responses did not fill the response memory budget")
+	synctest.Test(t, func(t *testing.T) {
+		limits := host.Usual
+		limits.AnswerMemory = 1 << 20
+		s, rooms := pipesWith(t, limits, Config{})
+		h, err := rooms.Visit(host.MainCode)
+		if err != nil {
+			t.Fatal(err)
 		}
-	}
-	good, _ := pipe(t, s)
-	if a := roundTrip(good, all, kmsg.NewPtrMetadataResponse()); len(a.Topics) == 0 {
-		t.Errorf("got the metadata %+v, want at least one topic", a)
-	}
-	waitForEnd(t, "one who does not read", firstOf(ends[:2]))
+		if _, err := h.Script("topic create wide partitions=5000"); err != nil {
+			t.Fatal(err)
+		}
+		all := kmsg.NewPtrMetadataRequest()
+		all.Version = 9
+		var ends []chan struct{}
+		for range 20 {
+			r, ended := pipe(t, s)
+			go r.Write(bytesOf(all, 1))
+			synctest.Wait() // the first connections must get the first responses
+			ends = append(ends, ended)
+		}
+		if !rooms.Door().Answers.Full() {
+			t.Fatal("unread responses did not fill the response memory budget")
+		}
+		good, _ := pipe(t, s)
+		if a := roundTrip(good, all, kmsg.NewPtrMetadataResponse()); len(a.Topics) == 0 {
+			t.Errorf("got the metadata %+v, want at least one topic", a)
+		}
+		waitForEnd(t, "one who does not read", firstOf(ends[:2]))
+	})
 }
 
 // TestEvilPatterns checks that ListTransactions rejects transactional id patterns that are too expensive or

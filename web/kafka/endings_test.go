@@ -156,7 +156,8 @@ func TestEndings(t *testing.T) {
 			p.script("topic delete orders")
 			c.live(p)
 			last := ""
-			for late := time.Now().Add(testMost / 2); last != want && time.Now().Before(late); {
+			tick := time.Tick(10 * time.Millisecond)
+			for late := time.Now().Add(testMost / 2); last != want && time.Now().Before(late); <-tick {
 				p.main().Look(func(w *sim.World) { last = finalState(w) })
 			}
 			if last != want {

@@ -18,8 +18,14 @@ import (
 // reader returns a member of group g that polls in the background until the test ends.
 func (p *testServer) reader(name, topic string) *kgo.Client {
 	p.t.Helper()
+	return p.readerWithSession(name, topic, testMost/2)
+}
+
+// readerWithSession is like reader, but with the given session timeout.
+func (p *testServer) readerWithSession(name, topic string, session time.Duration) *kgo.Client {
+	p.t.Helper()
 	c := p.franz(kgo.ClientID(name), kgo.ConsumeTopics(topic), kgo.ConsumerGroup("g"), kgo.Balancers(kgo.RangeBalancer()),
-		kgo.SessionTimeout(3*time.Second), kgo.HeartbeatInterval(300*time.Millisecond), kgo.DefaultProduceTopic(topic))
+		kgo.SessionTimeout(session), kgo.HeartbeatInterval(300*time.Millisecond), kgo.DefaultProduceTopic(topic))
 	ctx, stop := context.WithCancel(within(p.t))
 	done := make(chan struct{})
 	p.t.Cleanup(func() { stop(); <-done })
@@ -51,9 +57,9 @@ func (p *testServer) membersShown() (list []string) {
 func TestFreeze(t *testing.T) {
 	p := start(t)
 	p.topic("cold partitions=4")
-	p.reader("kgo", "cold")
-	p.reader("kgo", "cold") // a second client with the same client id and address
-	p.reader("alone", "cold")
+	for _, name := range []string{"kgo", "kgo", "alone"} { // two clients have the same client id and address
+		p.readerWithSession(name, "cold", 3*time.Second)
+	}
 	p.waitForOwners("cold", 4, 3)
 	var twin engine.MemberView
 	p.main().Look(func(w *sim.World) {

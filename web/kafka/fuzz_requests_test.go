@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
@@ -209,18 +210,20 @@ func sendAndHangUp(t *testing.T, s *Server, data []byte) {
 // TestAbsurdRequests checks that well-formed requests with random contents, in random order, do not affect other
 // clients.
 func TestAbsurdRequests(t *testing.T) {
-	s, rooms := pipes(t)
-	w, r := newWitness(t, s), rand.New(rand.NewPCG(1, 2))
-	for range 60 {
-		data := make([]byte, 400)
-		for i := range data {
-			data[i] = byte(r.Uint32())
+	synctest.Test(t, func(t *testing.T) {
+		s, rooms := pipes(t)
+		w, r := newWitness(t, s), rand.New(rand.NewPCG(1, 2))
+		for range 60 {
+			data := make([]byte, 400)
+			for i := range data {
+				data[i] = byte(r.Uint32())
+			}
+			sendRandomRequests(t, s, rooms, w, data)
+			if t.Failed() {
+				t.Fatalf("the failure was caused by the random data %x", data)
+			}
 		}
-		sendRandomRequests(t, s, rooms, w, data)
-		if t.Failed() {
-			t.Fatalf("the failure was caused by the random data %x", data)
-		}
-	}
+	})
 }
 
 // FuzzRequests checks that well-formed requests built from fuzz data do not affect other clients.

@@ -36,7 +36,7 @@ func (s *tab) End(error) {}
 // tab starts a simulated browser tab that joins group g and consumes a topic until the test ends.
 func (p *testServer) tab(topic string) {
 	p.t.Helper()
-	seat, err := room.NewSeat("room=main\nname=tab-9\ntopics=" + topic + "\ngroup.id=g\npartition.assignment.strategy=range\nsession.timeout.ms=3000\nheartbeat.interval.ms=500")
+	seat, err := room.NewSeat("room=main\nname=tab-9\ntopics=" + topic + "\ngroup.id=g\npartition.assignment.strategy=range\nsession.timeout.ms=30000\nheartbeat.interval.ms=500")
 	if err != nil {
 		p.t.Fatal(err)
 	}

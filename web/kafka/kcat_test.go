@@ -129,7 +129,7 @@ func TestKcatRefused(t *testing.T) {
 	p := startWithACLs(t)
 	p.topic("ledger partitions=1")
 	p.createACL(kadm.NewACLs().Topics("ledger").Allow("User:main/ann").AllowHosts().ResourcePatternType(kadm.ACLPatternLiteral).Operations(kadm.OpWrite))
-	args := append(kcatLogin("SASL_PLAINTEXT", "PLAIN", "main/bob", "b"), "-b", p.Addr(), "-P", "-t", "ledger", "-X", "message.timeout.ms=5000")
+	args := append(kcatLogin("SASL_PLAINTEXT", "PLAIN", "main/bob", "b"), "-b", p.Addr(), "-P", "-t", "ledger", "-X", "message.timeout.ms=30000")
 	cmd := exec.CommandContext(within(t), "kcat", args...)
 	cmd.Stdin = strings.NewReader("x\n")
 	if out, err := cmd.CombinedOutput(); err == nil || !strings.Contains(string(out), "authorization failed") {

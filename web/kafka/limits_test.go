@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kadm"
@@ -42,40 +43,42 @@ func waitForEnd(t *testing.T, what string, ended chan struct{}) {
 // TestSlowConnections checks that the server closes a connection that is silent, sends a request byte by byte, or
 // does not read its responses. A normal connection stays open.
 func TestSlowConnections(t *testing.T) {
-	s, _ := pipes(t)
-	s.limits = limits{idle: 200 * time.Millisecond, frame: 200 * time.Millisecond, write: 200 * time.Millisecond}
-	_, silent := pipe(t, s)
-	waitForEnd(t, "a silent connection", silent)
+	synctest.Test(t, func(t *testing.T) {
+		s, _ := pipes(t)
+		s.limits = limits{idle: 200 * time.Millisecond, frame: 200 * time.Millisecond, write: 200 * time.Millisecond}
+		_, silent := pipe(t, s)
+		waitForEnd(t, "a silent connection", silent)
 
-	slow, slowEnded := pipe(t, s)
-	go func() {
-		for _, b := range bytesOf(produceOf(1), 1) {
-			if _, err := slow.Write([]byte{b}); err != nil {
-				return
+		slow, slowEnded := pipe(t, s)
+		go func() {
+			for _, b := range bytesOf(produceOf(1), 1) {
+				if _, err := slow.Write([]byte{b}); err != nil {
+					return
+				}
+				select {
+				case <-slowEnded:
+				case <-time.After(20 * time.Millisecond):
+				}
+			}
+		}()
+		waitForEnd(t, "a connection that sends a byte at a time", slowEnded)
+
+		deaf, deafEnded := pipe(t, s) // a pipe has no buffer, so an unread response blocks the write
+		deaf.send(kmsg.NewPtrApiVersionsRequest())
+		waitForEnd(t, "a connection that does not read", deafEnded)
+
+		good, goodEnded := pipe(t, s)
+		for range 20 {
+			if a := roundTrip(good, kmsg.NewPtrApiVersionsRequest(), kmsg.NewPtrApiVersionsResponse()); len(a.ApiKeys) == 0 {
+				t.Error("ApiVersions returned no APIs")
 			}
 			select {
-			case <-slowEnded:
+			case <-goodEnded:
+				t.Fatal("the server closed a well-behaved connection")
 			case <-time.After(20 * time.Millisecond):
 			}
 		}
-	}()
-	waitForEnd(t, "a connection that sends a byte at a time", slowEnded)
-
-	deaf, deafEnded := pipe(t, s) // a pipe has no buffer, so an unread response blocks the write
-	deaf.send(kmsg.NewPtrApiVersionsRequest())
-	waitForEnd(t, "a connection that does not read", deafEnded)
-
-	good, goodEnded := pipe(t, s)
-	for range 20 {
-		if a := roundTrip(good, kmsg.NewPtrApiVersionsRequest(), kmsg.NewPtrApiVersionsResponse()); len(a.ApiKeys) == 0 {
-			t.Error("ApiVersions returned no APIs")
-		}
-		select {
-		case <-goodEnded:
-			t.Fatal("the server closed a well-behaved connection")
-		case <-time.After(20 * time.Millisecond):
-		}
-	}
+	})
 }
 
 // TestLargeRequests checks that a request over 100 MiB, or over 2 MiB without records, closes only its own

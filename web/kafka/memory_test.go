@@ -49,29 +49,31 @@ func TestWaitingRequests(t *testing.T) {
 		"behind that join": {join, largeProduce(1e6), largeProduce(1e6)},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := pipesWithRequestMemory(t, 4_700_000)
-			for range 4 {
-				r, _ := pipe(t, s)
-				go func() {
-					for _, q := range requests {
-						if _, err := r.Write(bytesOf(q, 1)); err != nil {
-							return
+			synctest.Test(t, func(t *testing.T) {
+				s := pipesWithRequestMemory(t, 4_700_000)
+				for range 4 {
+					r, _ := pipe(t, s)
+					go func() {
+						for _, q := range requests {
+							if _, err := r.Write(bytesOf(q, 1)); err != nil {
+								return
+							}
 						}
-					}
-				}()
-			}
-			for full, limit := false, time.After(testMost); !full; {
-				select {
-				case <-time.After(time.Millisecond):
-				case <-limit:
-					t.Fatal("timed out: the waiting requests never used up the memory budget")
+					}()
 				}
-				full = s.door.RequestBytes() > 3e6
-			}
-			good, _ := pipe(t, s)
-			if a := roundTrip(good, largeProduce(1e6), kmsg.NewPtrProduceResponse()); a.Topics[0].Partitions[0].ErrorCode != 0 {
-				t.Errorf("got the reply %+v to a large Produce request, want no error", a)
-			}
+				for full, limit := false, time.After(testMost); !full; {
+					select {
+					case <-time.After(time.Millisecond):
+					case <-limit:
+						t.Fatal("timed out: the waiting requests never used up the memory budget")
+					}
+					full = s.door.RequestBytes() > 3e6
+				}
+				good, _ := pipe(t, s)
+				if a := roundTrip(good, largeProduce(1e6), kmsg.NewPtrProduceResponse()); a.Topics[0].Partitions[0].ErrorCode != 0 {
+					t.Errorf("got the reply %+v to a large Produce request, want no error", a)
+				}
+			})
 		})
 	}
 }

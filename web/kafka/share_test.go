@@ -100,12 +100,12 @@ func TestFranzShareGroup(t *testing.T) {
 				c.PollFetches(ctx).EachRecord(func(r *kgo.Record) {
 					value := string(r.Value)
 					again := value[len(value)-1] == '7' && !released[value] && r.DeliveryCount() < 2
+					all <- got{value, again} // report before the release, which lets the other member accept the record
 					if released[value] = true; again {
 						c.MarkAcks(kgo.AckRelease, r)
 					} else {
 						c.MarkAcks(kgo.AckAccept, r)
 					}
-					all <- got{value, again}
 				})
 				c.FlushAcks(ctx)
 			}

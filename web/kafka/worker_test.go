@@ -137,29 +137,28 @@ func (p *testServer) exactlyOnce(run func() *worker, phases ...string) {
 	p.topic("in partitions=2")
 	p.topic("in-out partitions=2")
 	producer, ctx := p.franz(kgo.DefaultProduceTopic("in")), within(t)
-	const n = 150
-	for i := range n {
-		producer.Produce(ctx, &kgo.Record{Key: fmt.Append(nil, i%7), Value: fmt.Append(nil, i)}, nil)
-	}
-	if err := producer.Flush(ctx); err != nil {
-		t.Fatal(err)
-	}
+	n := 0 // the number of records in the input
 	for _, phase := range phases {
+		// Each worker gets new records, because the previous worker can finish all records before the kill.
+		for range 40 {
+			producer.Produce(ctx, &kgo.Record{Key: fmt.Append(nil, n%7), Value: fmt.Append(nil, n)}, nil)
+			n++
+		}
+		if err := producer.Flush(ctx); err != nil {
+			t.Fatal(err)
+		}
 		w := run()
 		w.waitForLine(phase)
 		w.kill()
 	}
 	last := run()
-	for committed := int64(0); committed < n; last.waitForLine("committed") {
+	for committed, tick := 0, time.Tick(20*time.Millisecond); committed < n; <-tick {
 		offsets, err := kadm.NewClient(producer).FetchOffsets(ctx, "etl")
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("the workers committed %d of %d records: %v", committed, n, err)
 		}
 		committed = 0
-		offsets.Each(func(o kadm.OffsetResponse) { committed += o.At })
-		if committed == n {
-			break
-		}
+		offsets.Each(func(o kadm.OffsetResponse) { committed += int(o.At) })
 	}
 	last.kill()
 	for part := range int32(2) { // write an end marker to each partition, so the consumer knows when to stop

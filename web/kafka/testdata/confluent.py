@@ -168,7 +168,8 @@ if verb in ("group", "next", "static"):
     else:
         settings.update({"session.timeout.ms": 3000, "heartbeat.interval.ms": 500, "partition.assignment.strategy": "range"})
     if verb == "static":
-        settings["group.instance.id"] = "static"
+        # The session must outlast the restart of this program, also on a busy machine.
+        settings.update({"group.instance.id": "static", "session.timeout.ms": 45000})
     c = Consumer(settings)
     c.subscribe([topic], on_assign=lambda c, parts: print("assigned", *sorted(p.partition for p in parts), flush=True))
     while not stop.is_set():
