@@ -53,6 +53,11 @@ func newGuesses(first, most time.Duration) *Guesses {
 	return &Guesses{first: first, most: most, seed: maphash.MakeSeed()}
 }
 
+// slot returns the entry for a user at an address.
+func (g *Guesses) slot(address, user string) *guess {
+	return &g.slots[maphash.Comparable(g.seed, [2]string{addressKey(address), user})%guessSlots]
+}
+
 // Check verifies a password with the callback right. If the attempt is throttled, it returns how long the caller
 // must wait before it tries again. The parameter long must be true if the user's real password has at least
 // SecretLeast characters.
@@ -63,7 +68,7 @@ func (g *Guesses) Check(address, user string, long bool, right func() bool) (ok 
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	now := time.Now()
-	at := &g.slots[maphash.Comparable(g.seed, [2]string{addressKey(address), user})%guessSlots]
+	at := g.slot(address, user)
 	if wait = at.until.Sub(now); wait > 0 {
 		return false, wait
 	}

@@ -12,7 +12,15 @@ import (
 // must get only a short delay.
 func TestGuessing(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		g := newGuesses(250*time.Millisecond, 30*time.Second)
+		// The seed of the hash is random. Choose a seed that gives each pair of this test its own slot.
+		var g *Guesses
+		for slots := map[*guess]bool{}; len(slots) < 6; {
+			g = newGuesses(250*time.Millisecond, 30*time.Second)
+			slots = map[*guess]bool{g.slot("home", "ann"): true}
+			for _, user := range []string{"ann", "ben", "carl", "eve", "nobody"} {
+				slots[g.slot("school", user)] = true
+			}
+		}
 		try := func(address, user string, long, right bool) (waited time.Duration) {
 			t.Helper()
 			start := time.Now()
