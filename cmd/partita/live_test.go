@@ -49,7 +49,9 @@ func TestLiveGroups(t *testing.T) {
 	go next.PollFetches(ctx)
 
 	for group, want := range map[string][2]string{"classic": {"reader", "cooperative-sticky"}, "next": {"modern", "uniform"}} {
-		out := waitForOutput(t, s, want[0], "groups", "describe", group)
+		waitForOutput(t, s, "orders:0,1,2", "groups", "describe", group, "--members", "--verbose")
+		waitForOutput(t, s, "Stable", "groups", "describe", group, "--state")
+		out := mustRun(t, s, "", "groups", "describe", group)
 		fields := strings.Fields(row(out, "orders          2"))
 		if len(fields) != 9 || fields[0] != group || fields[2] != "2" || fields[4] != "0" || fields[7] != "/127.0.0.1" || fields[8] != want[0] {
 			t.Errorf("groups describe %s: unexpected row %q for partition 2 in\n%s", group, fields, out)

@@ -178,7 +178,7 @@ func TestPrintedCommands(t *testing.T) {
 					break
 				}
 				if args[0] == "groups" { // first create the group, with offsets and without members
-					mustRun(t, server, "", "consume", "orders", "--group", args[2], "--from-beginning", "--idle", "1s")
+					mustRun(t, server, "", "groups", "reset-offsets", args[2], "--topic", "orders", "--to-latest", "--execute")
 				}
 				p := program{in: strings.NewReader(input), out: io.Discard, errors: io.Discard}
 				err = p.run(t.Context(), slices.Concat(args, []string{"--bootstrap-server", server}, bounds[args[0]])...)

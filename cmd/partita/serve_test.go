@@ -5,13 +5,15 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
-	"net"
 	"net/http"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"partita/web/watch/watchtest"
 )
 
 // TestServeOthers starts a server that other machines can reach. It checks that the given presenter key works,
@@ -70,18 +72,17 @@ func TestServeOthers(t *testing.T) {
 // must print a notice and still serve the cluster's room.
 func TestServeBeforeItsCluster(t *testing.T) {
 	t.Parallel()
-	taken, err := net.Listen("tcp", "127.0.0.1:0")
+	port, err := watchtest.ReservePort()
 	if err != nil {
 		t.Fatal(err)
 	}
-	address := taken.Addr().(*net.TCPAddr)
-	taken.Close() // nothing listens on this port now
+	address := fmt.Sprint("127.0.0.1:", port) // nothing listens on this port
 	ctx, stop := context.WithCancel(t.Context())
 	var out bytes.Buffer
 	url, ended := make(chan string, 1), make(chan error, 1)
 	p := program{out: &out, errors: io.Discard, ready: func(u string) { url <- u }}
 	go func() {
-		ended <- p.run(ctx, "serve", "--addr", "127.0.0.1:0", "--kafka=", "--bootstrap-server", address.String())
+		ended <- p.run(ctx, "serve", "--addr", "127.0.0.1:0", "--kafka=", "--bootstrap-server", address)
 	}()
 	var at string
 	select {
@@ -89,7 +90,7 @@ func TestServeBeforeItsCluster(t *testing.T) {
 		t.Fatal(err)
 	case at = <-url:
 	}
-	if !strings.Contains(out.String(), "It does not answer yet") || !strings.Contains(out.String(), "no broker answers at "+address.String()) {
+	if !strings.Contains(out.String(), "It does not answer yet") || !strings.Contains(out.String(), "no broker answers at "+address) {
 		t.Errorf("serve printed %q, want a notice that the cluster does not answer", out.String())
 	}
 	r, err := http.Get(at + "/room/cluster")

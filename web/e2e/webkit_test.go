@@ -7,12 +7,13 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
 	"os"
 	"os/exec"
 	"testing"
 	"time"
+
+	"partita/web/watch/watchtest"
 )
 
 // webkit is WebKitGTK's MiniBrowser on a virtual display, controlled through classic WebDriver. It is the closest
@@ -25,12 +26,11 @@ type webkit struct {
 func startWebKit(t testing.TB) remote {
 	t.Helper()
 	display := startAt(t, `^(\d+)$`, exec.Command("Xvfb", "-displayfd", "2", "-screen", "0", "1600x1000x24", "-nolisten", "tcp"))
-	free, err := net.Listen("tcp", "127.0.0.1:0") // find a free port, because the driver cannot choose one
+	free, err := watchtest.ReservePort() // the driver cannot choose a port
 	if err != nil {
 		t.Fatal(err)
 	}
-	free.Close()
-	_, port, _ := net.SplitHostPort(free.Addr().String())
+	port := fmt.Sprint(free)
 	driver := exec.Command("WebKitWebDriver", "--port="+port)
 	driver.Env = append(os.Environ(), "DISPLAY=:"+display, "GDK_BACKEND=x11")
 	start(t, driver)

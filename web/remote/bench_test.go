@@ -108,7 +108,8 @@ func TestBenchLostRecords(t *testing.T) {
 		return nil, errors.New("the connection is lost"), true
 	})
 	b := Bench{Topic: "new", Partitions: 1, Records: 5, Size: 10, Acks: "all"}
-	err = b.Run(t.Context(), Options{Servers: broker.ListenAddrs(), Timeout: time.Second}, io.Discard)
+	// The timeout also limits the steps that must succeed.
+	err = b.Run(t.Context(), Options{Servers: broker.ListenAddrs(), Timeout: 4 * time.Second}, io.Discard)
 	if err == nil || !strings.Contains(err.Error(), "0 of 5 records came back") {
 		t.Error(err)
 	}

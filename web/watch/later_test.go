@@ -1,8 +1,8 @@
 package watch
 
 import (
+	"fmt"
 	"log/slog"
-	"net"
 	"strings"
 	"testing"
 	"time"
@@ -19,15 +19,13 @@ import (
 // not respond, and shows the cluster once it is up. It must not announce each broker as new.
 func TestClusterComesLater(t *testing.T) {
 	t.Parallel()
-	taken, err := net.Listen("tcp", "127.0.0.1:0")
+	port, err := watchtest.ReservePort()
 	if err != nil {
 		t.Fatal(err)
 	}
-	address := taken.Addr().(*net.TCPAddr)
-	taken.Close()
-	options := remote.Options{Servers: []string{address.String()}, Timeout: watchtest.Most, Only: remote.Looking}
+	options := remote.Options{Servers: []string{fmt.Sprint("127.0.0.1:", port)}, Timeout: watchtest.Most, Only: remote.Looking}
 	if _, err := remote.Dial(t.Context(), remote.Options{Servers: options.Servers, Timeout: time.Second}); err == nil {
-		t.Fatal("Dial succeeded on a closed port, want an error: another process may have taken the port")
+		t.Fatal("Dial succeeded on a closed port, want an error")
 	}
 	options.Later = true
 	cluster, err := remote.Dial(t.Context(), options)
@@ -46,7 +44,7 @@ func TestClusterComesLater(t *testing.T) {
 	if text, _, _ := headline(); !strings.Contains(text, "does not answer yet") || !strings.Contains(r.Trouble(), "no broker answers") {
 		t.Errorf("before the cluster is up, got headline %q and error %q, want \"does not answer yet\" and \"no broker answers\"", text, r.Trouble())
 	}
-	broker, err := kfake.NewCluster(kfake.Ports(address.Port), kfake.SeedTopics(3, "orders"))
+	broker, err := kfake.NewCluster(kfake.Ports(port), kfake.SeedTopics(3, "orders"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -169,6 +169,8 @@ func TestIdle(t *testing.T) {
 		t.Errorf("with only an idle viewer (a hidden page), the room polls for %q, want nothing", wishes)
 	}
 	watchtest.Enter(t, w.outside, room.RoleViewer, room.Owner, "").RequestFrame("orders")
+	w.outside.cancel() // stop the polls, because a new frame would end the wait
+	<-w.outside.done
 	w.outside.mu.Lock()
 	for _, s := range w.outside.sessions {
 		s.waits, s.asked = true, time.Now().Add(-awayAfter) // simulates a viewer that has waited long for a frame

@@ -47,7 +47,7 @@ consumer add c3 group=billing topics=orders
 advance 9s`, Says: "billing cannot finish its rebalance: it waits for c2.", Follows: "Until then nobody in billing reads.", Outlook: "It goes on when c2 polls, or without it in 4 min", Lasts: 20,
 		Mend: "consumer leave c2\nconsumer set c2 process=0\nadvance 70s", Never: "each member", Live: `topic create orders partitions=2
 consumer add c1 group=billing topics=orders
-consumer add c2 group=billing topics=orders
+consumer add c2 group=billing topics=orders session.timeout.ms=5m
 await
 consumer crash c2
 consumer add c3 group=billing topics=orders`, Outside: "billing cannot finish its rebalance: it waits for ", Stage: hasMember(scene.MemberJoining)},

@@ -16,6 +16,7 @@ type Tab struct {
 	t      testing.TB
 	orders chan func(now protocol.Time)
 	done   chan struct{}
+	runs   sync.WaitGroup
 	end    sync.Once
 
 	seat   *room.Seat // only the tab's goroutine uses seat and the fields below
@@ -35,7 +36,7 @@ func Sit(t testing.TB, r Room, name, group, topics, more string, next func() Roo
 	}
 	tab := &Tab{t: t, seat: seat, orders: make(chan func(protocol.Time)), done: make(chan struct{})}
 	tab.connect(r)
-	go tab.run(next)
+	tab.runs.Go(func() { tab.run(next) })
 	t.Cleanup(func() { tab.Close(false) })
 	return tab
 }
@@ -138,6 +139,7 @@ func (b *Tab) Records() (lines []string) {
 func (b *Tab) Close(polite bool) {
 	b.end.Do(func() {
 		close(b.done)
+		b.runs.Wait() // the goroutine may be reconnecting
 		b.viewer.room.Close(b.viewer.id, polite)
 	})
 }
