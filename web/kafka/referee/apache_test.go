@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"partita/engine/protocol"
+	"partita/web/watch/watchtest"
 )
 
 // firstBroker is the id of the first broker in both Apache Kafka and Partita, so that tools print the same output.
@@ -64,27 +65,17 @@ type apache struct {
 // broker that advertises localhost to clients on other machines.
 const farAway = "broker.invalid:9092"
 
-// freePort returns an unused TCP port on this machine.
-func freePort() (int, error) {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		return 0, err
-	}
-	defer l.Close()
-	return l.Addr().(*net.TCPAddr).Port, nil
-}
-
 // startApache starts a new Apache Kafka cluster with one broker, and waits until the broker accepts connections.
 func startApache(ctx context.Context) (*apache, error) {
-	port, err := freePort()
+	port, err := watchtest.ReservePort()
 	if err != nil {
 		return nil, err
 	}
-	control, err := freePort()
+	control, err := watchtest.ReservePort()
 	if err != nil {
 		return nil, err
 	}
-	away, err := freePort()
+	away, err := watchtest.ReservePort()
 	if err != nil {
 		return nil, err
 	}

@@ -13,6 +13,7 @@ import (
 
 	"partita/web/host"
 	"partita/web/page"
+	"partita/web/watch/watchtest"
 )
 
 // This file compares Apache Kafka and Partita on clusters of three brokers. One broker stops gracefully and
@@ -52,8 +53,8 @@ func apacheTrioWith(t *testing.T, settings func(i, port, control int) (string, e
 	var voters []string
 	for i := range ports {
 		var err error
-		if ports[i], err = freePort(); err == nil {
-			controls[i], err = freePort()
+		if ports[i], err = watchtest.ReservePort(); err == nil {
+			controls[i], err = watchtest.ReservePort()
 		}
 		if err != nil {
 			t.Fatal(err)

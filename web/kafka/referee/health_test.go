@@ -41,7 +41,7 @@ transaction.state.log.replication.factor=3
 func newWatchedTrio(t *testing.T) *watchedTrio {
 	w := &watchedTrio{}
 	w.trio = apacheTrioWith(t, func(i, port, control int) (string, error) {
-		users, err := freePort()
+		users, err := watchtest.ReservePort()
 		w.proxies[i] = newDelayProxy(t, users)
 		return fmt.Sprintf(watchedSettings, port, users, control, w.proxies[i].Addr().(*net.TCPAddr).Port), err
 	})

@@ -18,10 +18,6 @@ import (
 // testTimeout is the longest time that a test waits for anything.
 const testTimeout = 3 * time.Minute
 
-// shortTimeout limits the wait for a result that may never come, because Apache Kafka and Partita are known to
-// differ there.
-const shortTimeout = 5 * time.Second
-
 // installHint is added to error messages about a missing program.
 const installHint = `"make test-kafka" installs it`
 

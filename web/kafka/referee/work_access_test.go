@@ -16,18 +16,20 @@ func init() {
 
 // observeSettled sends a request and saves the text of the response for comparison. With Apache Kafka it retries
 // until the text equals want or a timeout expires, because the brokers apply the controller's changes with a
-// delay. An empty want accepts any response.
+// delay. An empty want accepts any response or error.
 func (p *play) observeSettled(step, want string, q kmsg.Request, text func(a kmsg.Response) string) {
 	last := ""
-	p.repeat(shortTimeout, func() bool {
-		a, err := p.request(anyVersion, q)
-		if err != nil {
+	p.repeat(testTimeout/2, func() bool {
+		if a, err := p.request(anyVersion, q); err != nil {
 			last = errorText(err)
-			return false
+		} else {
+			last = text(a)
 		}
-		last = text(a)
 		return want == "" || last == want || p.at.name != nameApache
 	})
+	if want != "" && last != want && p.at.name == nameApache {
+		p.Errorf("%s: %s: Apache Kafka returns %q, want %q", p.act, step, last, want)
+	}
 	p.observe(step, last)
 }
 

@@ -3,7 +3,6 @@ package referee
 import (
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
@@ -126,7 +125,7 @@ func (p *play) waitUntilAssignable(topic string) {
 	group := p.act + ".scout"
 	in := p.joinHeartbeat("scout", topic)
 	in.Group = group
-	p.repeat(5*time.Second, func() bool {
+	p.until("the coordinator knows "+topic, func() bool {
 		a, err := p.request(anyVersion, in)
 		r, ok := a.(*kmsg.ConsumerGroupHeartbeatResponse)
 		return err != nil || ok && r.Assignment != nil && len(r.Assignment.Topics) > 0

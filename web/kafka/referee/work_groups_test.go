@@ -272,8 +272,8 @@ func commits(p *play) {
 }
 
 // assign tests an assignor with franz-go consumers that share two topics. Three consumers join, and then a fourth
-// joins and leaves. After each step, assign waits until every partition has an owner and saves the assignment for
-// comparison.
+// joins and leaves. After each step, assign waits until the partitions are spread evenly and saves the assignment
+// for comparison.
 func (p *play) assign(name string, balancer kgo.Opt) {
 	one, two := p.act+".one", p.act+".two"
 	p.topic(one, 4)
@@ -284,7 +284,9 @@ func (p *play) assign(name string, balancer kgo.Opt) {
 	defer stop()
 	var readers sync.WaitGroup
 	reader := func(who string) *kgo.Client {
+		mu.Lock()
 		owned[who] = map[string]bool{}
+		mu.Unlock()
 		change := func(have bool) func(context.Context, *kgo.Client, map[string][]int32) {
 			return func(_ context.Context, _ *kgo.Client, of map[string][]int32) {
 				mu.Lock()
@@ -313,14 +315,15 @@ func (p *play) assign(name string, balancer kgo.Opt) {
 		return func() bool {
 			mu.Lock()
 			defer mu.Unlock()
-			total, all, idle := 0, map[string]bool{}, false
+			total, all, least, most := 0, map[string]bool{}, 7, 0
 			for _, of := range owned {
-				total, idle = total+len(of), idle || len(of) == 0
+				total, least, most = total+len(of), min(least, len(of)), max(most, len(of))
 				for key := range of {
 					all[key] = true
 				}
 			}
-			return n == len(owned) && !idle && total == 7 && len(all) == 7
+			// A cooperative rebalance has uneven steps in which every partition has an owner.
+			return n == len(owned) && most-least <= 1 && total == 7 && len(all) == 7
 		}
 	}
 	tell := func(step string) {

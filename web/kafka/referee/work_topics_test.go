@@ -298,7 +298,9 @@ func settingsOfTopics(p *play) {
 	p.waitForConfig(kmsg.ConfigResourceTypeTopic, "settings.a", "cleanup.policy", "")
 	p.describe("in the end", kmsg.ConfigResourceTypeTopic, "settings.a", "cleanup.policy", "retention.ms")
 	alter("policies the other way round", "cleanup.policy", "compact,delete", kmsg.IncrementalAlterConfigOpSet)
-	p.waitForConfig(kmsg.ConfigResourceTypeTopic, "settings.a", "cleanup.policy", "compact,delete")
+	if p.at.name == nameApache { // Partita reports the policies in a fixed order, which is a known difference
+		p.waitForConfig(kmsg.ConfigResourceTypeTopic, "settings.a", "cleanup.policy", "compact,delete")
+	}
 	p.describe("policies", kmsg.ConfigResourceTypeTopic, "settings.a", "cleanup.policy")
 	p.alter("twice", kmsg.ConfigResourceTypeTopic, "settings.a", kmsg.IncrementalAlterConfigOpSet, "retention.ms=1", "retention.ms=2")
 	p.alter("unknown topic", kmsg.ConfigResourceTypeTopic, "settings.none", kmsg.IncrementalAlterConfigOpSet, "retention.ms=1")
@@ -319,9 +321,9 @@ func (p *play) describe(step string, kind kmsg.ConfigResourceType, name string, 
 	p.do(step, q)
 }
 
-// waitForConfig waits until the broker reports the given value for a setting, or until a timeout expires.
+// waitForConfig waits until the broker reports the given value for a setting.
 func (p *play) waitForConfig(kind kmsg.ConfigResourceType, name, key, value string) {
-	p.repeat(shortTimeout, func() bool {
+	p.until(key+" is "+value, func() bool {
 		a, err := p.request(anyVersion, &kmsg.DescribeConfigsRequest{Resources: []kmsg.DescribeConfigsRequestResource{{ResourceType: kind, ResourceName: name, ConfigNames: []string{key}}}})
 		if err != nil {
 			return false

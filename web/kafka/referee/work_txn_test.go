@@ -315,7 +315,8 @@ func slowTransaction(p *play) {
 	p.topic("slowtxn.t", 1)
 	x := &txn{play: p, name: "slowtxn.x", end: 4, produce: 11}
 	q := kmsg.NewPtrInitProducerIDRequest()
-	q.TransactionalID, q.TransactionTimeoutMillis, q.ProducerID, q.ProducerEpoch = &x.name, 1000, -1, -1
+	// The step "send" must come before the timeout, also on a busy machine.
+	q.TransactionalID, q.TransactionTimeoutMillis, q.ProducerID, q.ProducerEpoch = &x.name, 4000, -1, -1
 	a, ok := p.do("begin", q).(*kmsg.InitProducerIDResponse)
 	if !ok {
 		return
