@@ -18,7 +18,7 @@ func TestDoubts(t *testing.T) {
 	}{
 		"no proxy":                          {Reach{}, "", ""},
 		"a proxy that is trusted":           {Reach{Public: at, Proxies: []netip.Prefix{one}}, "", ""},
-		"one of which nothing is said":      {Reach{Public: at}, "", "no --trusted-proxies"},
+		"one of which nothing is said":      {Reach{Public: at}, "", "without --trusted-proxies"},
 		"everybody is trusted":              {Reach{Public: at, Proxies: []netip.Prefix{one, all}}, "", "--trusted-proxies 0.0.0.0/0 believes strangers"},
 		"another one than that on the host": {Reach{Public: at, Proxies: []netip.Prefix{one}}, "198.51.100.1", "add --trusted-proxies 127.0.0.1"},
 		"one without an address of its own": {Reach{}, "198.51.100.1", "add --trusted-proxies 127.0.0.1"},

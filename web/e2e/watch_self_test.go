@@ -6,6 +6,7 @@ import (
 	"net/http/httptest"
 	"strings"
 	"testing"
+	"time"
 )
 
 // TestWatch checks that the type watch records every kind of page error, so that such errors fail a test. Each
@@ -60,7 +61,7 @@ func TestWatch(t *testing.T) {
 			// Poll for the error. The page's own events arrive after a few turns of its event loop, but a worker
 			// has a separate event loop and can take longer.
 			heard := false
-			for range 400 {
+			for end := time.Now().Add(patience); time.Now().Before(end); {
 				b.eval(nil, "new Promise((next) => setTimeout(next, 10))")
 				if list := b.watch.complaints(); strings.Contains(strings.Join(list, "\n"), c.want) {
 					heard = true
