@@ -52,7 +52,7 @@ var allowedImports = map[string][]string{
 	"web/live":     {"web/host"},
 	"web/shape":    {},
 	"web/kafka":    {"web/host", "web/shape"},
-	"web/remote":   {"engine/table", "engine/script", "engine/setting", "web/shape"},
+	"web/remote":   {"engine/table", "engine/script", "engine/setting", "web/door", "web/shape"},
 	"web/watch":    {"web/host", "web/remote"},
 	"web/lang":     {},
 	"web/markdown": {"engine/script"},

@@ -7,7 +7,7 @@
 //   - Memory. Every byte of a request counts in the connection's Account, from its arrival until the request is
 //     answered. All protocols share this budget. Answers counts the responses that clients have not read yet.
 //   - Processor time. Work waits in a Queue, which divides the time equally among addresses, and then among the
-//     people at one address. GrantLines also limits the rate of script lines.
+//     people at one address. A Limiter bounds a rate, such as script lines or requests to a real cluster.
 //   - People. Places limits connections, rooms and seats. A Lobby limits the connections of unknown senders.
 //
 // When a budget is used up, the guests that use the most wait or are disconnected first. Presenters are counted

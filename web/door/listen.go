@@ -69,7 +69,7 @@ func (l *listener) Accept() (net.Conn, error) {
 	if at, err := netip.ParseAddrPort(from); err == nil && !l.isProxy(at.Addr()) {
 		from = at.Addr().String()
 	}
-	c := &httpConn{Conn: conn, closed: make(chan struct{})}
+	c := &httpConn{Conn: conn, closed: make(chan struct{}), noiseLeft: NewLimiter(noiseRate, noiseBurst, nil)}
 	c.account = l.door.OpenAccount(Guest{Address: addressKey(from)}, func(error) { c.Close() })
 	c.place = l.door.PageConnections.Enter(from, func() { c.Close() })
 	return c, nil
@@ -86,7 +86,7 @@ type httpConn struct {
 
 	// Only the reader of a WebSocket uses these fields.
 	noise     int // bytes read that are not known to belong to a packet
-	noiseLeft Bucket
+	noiseLeft *Limiter
 }
 
 // connKey is the context key of a request's *httpConn.
@@ -165,7 +165,7 @@ func (c *httpConn) allowNoise() bool {
 		return true
 	}
 	c.noise -= step
-	return c.noiseLeft.Take(step, noiseRate, noiseBurst) == step
+	return c.noiseLeft.Take(step) == step
 }
 
 // excuse records that n of the received bytes belong to a packet, so they do not count against the rate limit for

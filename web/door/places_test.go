@@ -112,15 +112,15 @@ func TestLobby(t *testing.T) {
 func TestLinesWithoutCookie(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d := newDoor(func(*Budgets) {})
-		var without, changing int64
+		var without, changing int
 		for i := range 5000 {
 			without += d.GrantLines(participant("10.0.0.1", ""), 5)
 			changing += d.GrantLines(participant("10.0.0.2", strconv.Itoa(i)), 5)
 		}
-		if want := int64(Usual.GuestLines * GuestBurst); without != want {
+		if want := Usual.GuestLines * GuestBurst; without != want {
 			t.Errorf("a participant without a cookie got %d lines, want %d", without, want)
 		}
-		if want := int64(Usual.Lines * LineBurst); changing != want {
+		if want := Usual.Lines * LineBurst; changing != want {
 			t.Errorf("a participant with ever new cookies got %d lines, want %d", changing, want)
 		}
 	})

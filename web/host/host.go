@@ -73,10 +73,10 @@ type Host struct {
 	wires  map[room.Session]Client
 	used   time.Time // time of the last activity
 
-	visited  bool                  // whether a page has ever opened a session
-	touched  bool                  // whether a visitor has changed the room
-	lines    map[bool]*door.Bucket // script rate limits: true for presenters, false for others
-	unpacked door.Bucket           // rate limit for decompressed record bytes
+	visited  bool                   // whether a page has ever opened a session
+	touched  bool                   // whether a visitor has changed the room
+	lines    map[bool]*door.Limiter // script rate limits: true for presenters, false for others
+	unpacked *door.Limiter          // rate limit for decompressed record bytes
 
 	weighs time.Time  // earliest time for the next checkMemory
 	holds  int64      // memory use in bytes at the last checkMemory
@@ -119,7 +119,11 @@ func newHost(code string, rooms *Rooms) (*Host, error) {
 		start: start, zero: protocol.Time(start.UnixMilli()), used: start,
 		wake: make(chan struct{}, 1), quit: make(chan struct{}), queue: door.NewQueue(1),
 		guests: map[room.Session]*guest{}, wires: map[room.Session]Client{}, version: 1,
-		lines: map[bool]*door.Bucket{false: {}, true: {}}, people: people{}, seats: rooms.door.NewSeats(),
+		people: people{}, seats: rooms.door.NewSeats(),
+		lines: map[bool]*door.Limiter{}, unpacked: door.NewLimiter(rooms.limits.Unpacked, rooms.limits.Unpacked, nil),
+	}
+	for _, presenter := range []bool{false, true} {
+		h.lines[presenter] = door.NewLimiter(rooms.limits.RoomLines, rooms.limits.RoomLines*door.LineBurst, nil)
 	}
 	config := room.Config{
 		Code: code, Recorder: &h.record, Seed: rooms.seed(), Start: h.zero, Script: rooms.startScript(),

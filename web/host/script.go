@@ -49,7 +49,7 @@ func (h *Host) runLines(who *room.Visitor, s *room.Script) error {
 	if err != nil {
 		return err
 	}
-	granted := h.rooms.door.GrantLines(payer, int64(s.Len()))
+	granted := h.rooms.door.GrantLines(payer, s.Len())
 	for first, done := true, false; !done; first = false {
 		err := h.doInTurn(sender, 0, func(r *room.Room) {
 			if h.mustWait(who) {
@@ -57,12 +57,12 @@ func (h *Host) runLines(who *room.Visitor, s *room.Script) error {
 				done = true
 				return
 			}
-			if rate := int64(h.rooms.limits.RoomLines); first && who.Host != "" {
-				granted = h.lines[sender.Presenter].Take(granted, rate, rate*door.LineBurst)
+			if first && who.Host != "" {
+				granted = h.lines[sender.Presenter].Take(granted)
 			}
-			if first && granted < int64(s.Len()) {
+			if first && granted < s.Len() {
 				h.rooms.door.CountRefusal("lines of script")
-				s.Cut(int(granted))
+				s.Cut(granted)
 			}
 			began := time.Now()
 			done = r.Run(h.now(), who, s, func() bool { return time.Since(began) > holdMost })

@@ -70,12 +70,12 @@ func (rs *Rooms) budget() int64 {
 // limit for decompression, unpack returns the batches unchanged. A batch can exceed the limit, because its
 // decompressed size is known only afterwards. The room must then wait longer before it can decompress again.
 func (h *Host) unpack(batches []byte) []byte {
-	if rate := int64(h.rooms.limits.Unpacked); h.unpacked.Refill(rate, rate) <= 0 {
+	if h.unpacked.Tokens() <= 0 {
 		return batches
 	}
 	opened := h.rooms.open(batches)
 	if len(opened) != len(batches) {
-		h.unpacked.Spend(int64(len(opened)))
+		h.unpacked.Spend(len(opened))
 	}
 	return opened
 }

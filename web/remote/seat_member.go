@@ -11,6 +11,7 @@ import (
 
 	"partita/engine/assign"
 	"partita/engine/protocol"
+	"partita/web/door"
 )
 
 // Limits of a member's timeouts, in milliseconds. The upper limits are the defaults of a tab's consumer
@@ -29,7 +30,7 @@ func rebalanceTimeout(wanted int32) int32 { return min(max(wanted, timeoutLeastM
 // tab joins with a new consumer, its old member leaves first. A Member outlives the tab's connections.
 type Member struct {
 	instance              string // the group.instance.id if the tab wants to be a static member
-	groupLimit, readLimit *Limiter
+	groupLimit, readLimit *door.Limiter
 	changing              chan struct{} // semaphore: held during a request that can create a member
 
 	mu    sync.Mutex
@@ -54,8 +55,8 @@ type memberState struct {
 func (sc *SeatScope) NewMember() *Member {
 	return &Member{
 		instance: uuid() + SeatMark, changing: make(chan struct{}, 1),
-		groupLimit: NewLimiter(tabGroupRate, 2*tabGroupRate, sc.groupLimit),
-		readLimit:  NewLimiter(tabReadRate, 2*tabReadRate, sc.readLimit),
+		groupLimit: door.NewLimiter(tabGroupRate, 2*tabGroupRate, sc.groupLimit),
+		readLimit:  door.NewLimiter(tabReadRate, 2*tabReadRate, sc.readLimit),
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"partita/engine/protocol"
+	"partita/web/door"
 )
 
 // Rate limits for the requests of the tabs' consumers, per second. Each limit allows a burst of two seconds' worth
@@ -34,7 +35,7 @@ type SeatScope struct {
 	group   string
 	topics  []string // the allowed topics; tabs know each topic by its index here plus 1
 
-	arrivals, groupLimit, readLimit *Limiter
+	arrivals, groupLimit, readLimit *door.Limiter
 
 	layout      Cached[Metadata] // cached metadata of the allowed topics, in the same order
 	coordinator Cached[int32]
@@ -44,9 +45,9 @@ type SeatScope struct {
 func (c *Cluster) SeatScope(group string, topics []string) *SeatScope {
 	return &SeatScope{
 		cluster: c, group: group, topics: slices.Compact(slices.Sorted(slices.Values(topics))),
-		arrivals:   NewLimiter(arrivalRate, arrivalBurst, nil),
-		groupLimit: NewLimiter(allGroupRate, 2*allGroupRate, nil),
-		readLimit:  NewLimiter(allReadRate, 2*allReadRate, nil),
+		arrivals:   door.NewLimiter(arrivalRate, arrivalBurst, nil),
+		groupLimit: door.NewLimiter(allGroupRate, 2*allGroupRate, nil),
+		readLimit:  door.NewLimiter(allReadRate, 2*allReadRate, nil),
 	}
 }
 

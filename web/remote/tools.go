@@ -18,6 +18,7 @@ import (
 
 	"partita/engine/protocol"
 	"partita/engine/tools"
+	"partita/web/door"
 )
 
 // ToolCluster implements tools.Cluster for a real cluster, for the duration of one command line. It translates the
@@ -27,7 +28,7 @@ type ToolCluster struct {
 	// ValidateOnly makes brokers validate changes to topics and settings without applying them.
 	ValidateOnly bool
 	// Limit bounds the rate of requests. It may be nil.
-	Limit *Limiter
+	Limit *door.Limiter
 
 	c         *Cluster
 	ctx       context.Context

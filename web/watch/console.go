@@ -14,7 +14,7 @@ import (
 	"partita/engine/room"
 	"partita/engine/sim"
 	"partita/engine/tools"
-	"partita/web/remote"
+	"partita/web/door"
 )
 
 // Limits for the requests of viewers.
@@ -39,11 +39,11 @@ const (
 type console struct {
 	scripts   chan struct{} // semaphore: one script at a time
 	questions chan struct{} // semaphore: the questions that wait for brokers
-	limit     *remote.Limiter
+	limit     *door.Limiter
 }
 
 func (r *Room) newConsole() *console {
-	return &console{make(chan struct{}, 1), make(chan struct{}, questionsMost), remote.NewLimiter(consoleRate, consoleBurst*consoleRate, r.consoleLimit)}
+	return &console{make(chan struct{}, 1), make(chan struct{}, questionsMost), door.NewLimiter(consoleRate, consoleBurst*consoleRate, r.consoleLimit)}
 }
 
 var errBusy = sim.Refusal(sim.Say("The previous line is still running. Wait for its answer."))
@@ -65,7 +65,7 @@ var offers = []struct{ line, hint string }{
 }
 
 // runLine runs one console line. It can return both output and an error.
-func (r *Room) runLine(ctx context.Context, limit *remote.Limiter, text string) (string, error) {
+func (r *Room) runLine(ctx context.Context, limit *door.Limiter, text string) (string, error) {
 	if len(text) > lineBytesMost {
 		return "", sim.Refusal(sim.Say("A line can have at most {0} bytes. This line has {1}.", strconv.Itoa(lineBytesMost), strconv.Itoa(len(text))))
 	}

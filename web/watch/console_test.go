@@ -8,7 +8,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"partita/engine/room"
-	"partita/web/remote"
+	"partita/web/door"
 	"partita/web/watch/watchtest"
 )
 
@@ -17,7 +17,7 @@ func TestConsolesHaveARate(t *testing.T) {
 	t.Parallel()
 	const rate, burst = 100, 1
 	r := newRecorded(t)
-	r.consoleLimit = remote.NewLimiter(rate, burst, nil)
+	r.consoleLimit = door.NewLimiter(rate, burst, nil)
 	began := time.Now()
 	var viewers []*watchtest.Viewer
 	for range 3 {
@@ -30,7 +30,7 @@ func TestConsolesHaveARate(t *testing.T) {
 	}
 	checkRate(t, "requests of scripts", len(r.sent(kmsg.ListGroups)), began, rate, burst+1)
 
-	r.consoleLimit = remote.NewLimiter(1, 1, nil)
+	r.consoleLimit = door.NewLimiter(1, 1, nil)
 	v := watchtest.Enter(t, r.Room, room.RoleViewer, room.Owner, "")
 	began = time.Now()
 	for range 500 {

@@ -327,7 +327,7 @@ func checkRate(t *testing.T, what string, sent int, began time.Time, perSecond, 
 	}
 }
 
-// TestSeatsHaveARate floods the cluster with the commands of one tab. TestLimiter in package remote checks the rate
+// TestSeatsHaveARate floods the cluster with the commands of one tab. TestLimiter in package door checks the rate
 // of all tabs together.
 func TestSeatsHaveARate(t *testing.T) {
 	t.Parallel()

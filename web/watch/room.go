@@ -14,6 +14,7 @@ import (
 	"partita/engine/room"
 	"partita/engine/scene"
 	"partita/engine/sim"
+	"partita/web/door"
 	"partita/web/host"
 	"partita/web/remote"
 )
@@ -60,7 +61,7 @@ type Room struct {
 	scope *remote.SeatScope
 	// The cached check that no real application is a member of the tabs' group (checkGroupIsFree).
 	groupIsFree  remote.Cached[struct{}]
-	consoleLimit *remote.Limiter // shared by the consoles of all sessions
+	consoleLimit *door.Limiter // shared by the consoles of all sessions
 
 	panics sync.Map // code locations whose panic has been logged
 
@@ -111,7 +112,7 @@ type Config struct {
 func New(ctx context.Context, cluster *remote.Cluster, config Config) (*Room, error) {
 	r := &Room{cluster: cluster, config: config, log: config.Log.With("room", Code), wake: make(chan struct{}, 1), wish: make(chan struct{}, 1), done: make(chan struct{}),
 		sessions: map[room.Session]*session{}, next: 1, published: make(chan struct{})}
-	r.scope, r.consoleLimit = cluster.SeatScope(config.Seats.Group, config.Seats.Topics), remote.NewLimiter(allConsolesRate, consoleBurst*allConsolesRate, nil)
+	r.scope, r.consoleLimit = cluster.SeatScope(config.Seats.Group, config.Seats.Topics), door.NewLimiter(allConsolesRate, consoleBurst*allConsolesRate, nil)
 	p := r.round(ctx, &poller{cluster: cluster, config: &r.config, hour: hour{every: config.Every}}, []string{""})
 	first := r.newest()
 	if first == nil {

@@ -1,16 +1,15 @@
-package remote
+package door
 
 import (
 	"context"
-	"errors"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
 )
 
-// flood starts goroutines that call l.Wait in a loop until ctx ends. It returns a counter of the successful calls.
-func flood(ctx context.Context, l *Limiter, goroutines int) *atomic.Int64 {
+// waitInLoops starts goroutines that call l.Wait in a loop until ctx ends. It returns a counter of the successful calls.
+func waitInLoops(ctx context.Context, l *Limiter, goroutines int) *atomic.Int64 {
 	var passed atomic.Int64
 	for range goroutines {
 		go func() {
@@ -27,9 +26,9 @@ func TestLimiter(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, stop := context.WithTimeout(t.Context(), 10*time.Second)
 		defer stop()
-		alone := flood(ctx, NewLimiter(10, 20, nil), 64)
+		alone := waitInLoops(ctx, NewLimiter(10, 20, nil), 64)
 		shared := NewLimiter(10, 1, nil)
-		greedy, modest := flood(ctx, NewLimiter(100, 1, shared), 64), flood(ctx, NewLimiter(100, 1, shared), 1)
+		greedy, modest := waitInLoops(ctx, NewLimiter(100, 1, shared), 64), waitInLoops(ctx, NewLimiter(100, 1, shared), 1)
 		<-ctx.Done()
 		synctest.Wait()
 		if n := alone.Load(); n < 119 || n > 120 {
@@ -49,7 +48,7 @@ func TestCancelledWaitsAreFree(t *testing.T) {
 		brief, stop := context.WithTimeout(t.Context(), time.Second/2)
 		defer stop()
 		for range 1000 {
-			flood(brief, NewLimiter(1, 1, shared), 1)
+			waitInLoops(brief, NewLimiter(1, 1, shared), 1)
 		}
 		<-brief.Done()
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
@@ -60,25 +59,21 @@ func TestCancelledWaitsAreFree(t *testing.T) {
 	})
 }
 
-func TestCached(t *testing.T) {
+// TestTakeAndSpend checks that frequent calls lose no fraction of a token, and that a debt delays later calls.
+func TestTakeAndSpend(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		var c Cached[int]
-		loads, failure := 0, error(nil)
-		load := func() (int, error) { loads++; return loads, failure }
-		for range 2 {
-			if n, err := c.Get(load); n != 1 || err != nil {
-				t.Errorf("got %d, %v; want the first value", n, err)
-			}
+		l := NewLimiter(2, 20, nil)
+		taken := l.Take(100)
+		for range 34 {
+			<-time.After(300 * time.Millisecond)
+			taken += l.Take(100)
 		}
-		<-time.After(cacheFor)
-		failure = errors.New("no broker answers")
-		for range 2 {
-			if _, err := c.Get(load); err != failure || loads != 2 {
-				t.Errorf("got the error %v after %d loads, want the cached error of the second load", err, loads)
-			}
+		if taken != 40 {
+			t.Errorf("took %d tokens in 10.2 s, want a burst of 20 and then 2 a second", taken)
 		}
-		if n, err := c.latest(load); n != 1 || err != nil {
-			t.Errorf("latest returned %d, %v; want the first value", n, err)
+		l.Spend(10)
+		if <-time.After(6 * time.Second); l.Take(100) != 2 {
+			t.Error("want 2 tokens 6 s after a debt of 10")
 		}
 	})
 }
