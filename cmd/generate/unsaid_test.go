@@ -79,7 +79,6 @@ var unsaid = []struct{ word, reason string }{
 	{"{0} got a member id, but never joined with it*", "see RemovedPending"},
 	{"event Kind=MemberFenced", "a member that was away for long, or somebody with an old epoch: engine/group_consumer_test.go"},
 	{"{0} is fenced in {1}: its member epoch*", "see MemberFenced"},
-	{"The cluster has no memory left for this.*", "a script's cluster has no bound: engine/weigh_full_test.go"},
 	{"This picture has no room for {0}.", "nobody writes a script of hundreds of groups: engine/scene/fit_test.go"},
 	{"{0} more group*", "see the one before"},
 	{"{0} more member*", "see the one before"},

@@ -11,9 +11,6 @@ import (
 // TestFull checks that script lines and Kafka's tools report the reason when the cluster is out of memory, and
 // that deleting a topic still works.
 func TestFull(t *testing.T) {
-	if sim.Plain(sim.NoMemory) != engine.NoMemory {
-		t.Error("sim.NoMemory and engine.NoMemory differ: give both the same text")
-	}
 	w := sim.New(sim.Config{Seed: 1})
 	r := &Runner{World: w}
 	for _, line := range []string{"topic create orders partitions=1", "group reset billing orders-0 0"} {

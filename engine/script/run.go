@@ -4,6 +4,7 @@ import (
 	"strings"
 	"sync"
 
+	"partita/engine"
 	"partita/engine/protocol"
 	"partita/engine/sim"
 	"partita/engine/tools"
@@ -226,7 +227,7 @@ func (r *Runner) failWithCode(code protocol.Code, text string) bool {
 		return false
 	}
 	if r.World.RefusedForMemory() {
-		text = sim.NoMemory
+		text = sim.Fill(engine.NoMemory)
 	}
 	r.fail(sim.Say("{0}: {1}", code.String(), text))
 	return true

@@ -1,6 +1,7 @@
 package script
 
 import (
+	"partita/engine"
 	"partita/engine/protocol"
 	"partita/engine/sim"
 	"partita/engine/tools"
@@ -116,7 +117,7 @@ func (w toolWorld) Whole(word string) string { return w.r.World.NameOfShown(word
 func (w toolWorld) Explain(code protocol.Code) string {
 	switch {
 	case w.r.World.RefusedForMemory():
-		return sim.NoMemory
+		return sim.Fill(engine.NoMemory)
 	case code == protocol.PolicyViolation:
 		return w.r.limitMessage()
 	case code.Retriable() && code != protocol.UnknownTopicOrPartition:

@@ -83,9 +83,6 @@ func (w *World) SetFull(full bool) {
 // Full reports whether the world is out of memory and rejects new data.
 func (w *World) Full() bool { return w.full }
 
-// NoMemory is the text of engine.NoMemory as a translatable phrase.
-var NoMemory = Say("The cluster has no memory left for this. Delete a topic or a group, or set retention.bytes, and try again.")
-
 // RefusedForMemory reports whether the last Call or Ask was refused because no memory was left.
 func (w *World) RefusedForMemory() bool { return w.reason == engine.NoMemory }
 

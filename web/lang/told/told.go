@@ -18,10 +18,10 @@ import (
 )
 
 // SourcePackages lists the packages whose Go code contains user-visible sentences.
-var SourcePackages = []string{"engine/sim", "engine/diagnosis", "engine/scene", "engine/room", "engine/script", "engine/tools", "engine/trial", "engine/why", "web/class", "web/host", "web/watch"}
+var SourcePackages = []string{"engine", "engine/sim", "engine/diagnosis", "engine/scene", "engine/room", "engine/script", "engine/tools", "engine/trial", "engine/why", "web/class", "web/host", "web/watch"}
 
-// tables lists the variables whose strings are passed to sim.Say as templates.
-var tables = []string{"brokerStates", "stateNames"}
+// tables lists the variables and constants whose strings are passed to sim.Say or sim.Fill as templates.
+var tables = []string{"brokerStates", "stateNames", "NoMemory"}
 
 var (
 	argument = regexp.MustCompile(`\{\d+\}`)
