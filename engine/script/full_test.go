@@ -64,3 +64,20 @@ func TestKeysAreBounded(t *testing.T) {
 		t.Error("after a restart, want the keys only in the new producer")
 	}
 }
+
+// TestGeneratedKeysAreWork checks that the search for keys that reach every partition counts against the work limit
+// of a line. For 3,000 partitions, the search tries more than 20,000 keys.
+func TestGeneratedKeysAreWork(t *testing.T) {
+	worked := func(keys string) int64 {
+		r := NewStandalone(1, 0)
+		for _, line := range []string{"topic create wide partitions=3000", "producer add p topic=wide rate=1/s keys=" + keys, "advance 1s"} {
+			if _, err := r.Run(line); err != nil {
+				t.Fatal(err)
+			}
+		}
+		return r.World.Worked()
+	}
+	if extra := worked("a*") - worked("a"); extra < 20_000 {
+		t.Errorf("the generated keys count as %d units of work, want at least 20,000", extra)
+	}
+}

@@ -7,11 +7,12 @@ import (
 )
 
 // keyInTurn returns the key of a producer's n-th record. The keys rotate so that every partition of the topic gets
-// records. They are generated again when partitions are added.
+// records. They are generated again when partitions are added. Each key that the search tries is a unit of work.
 func (w *World) keyInTurn(g *Generator, n int64) string {
 	t, _ := w.engine.Topic(g.Topic)
 	if count := max(1, int(t.Partitions)); len(g.Keys) != keysEach*count {
-		g.Keys = keysOf(g.Stem, count)
+		keys, tried := keysOf(g.Stem, count)
+		g.Keys, w.work = keys, w.work+int64(tried)
 	}
 	return g.Keys[n%int64(len(g.Keys))]
 }
@@ -22,10 +23,12 @@ const keysEach = 2
 
 // keysOf returns keysEach keys for each partition. It tries stem1, stem2, … in order, and gives each partition the
 // first keys that Kafka's default partitioner maps to it. Key i of the result belongs to partition i % partitions.
-func keysOf(stem string, partitions int) []string {
-	keys := make([]string, keysEach*partitions)
-	for n, left := 1, len(keys); left > 0; n++ {
-		key := stem + strconv.Itoa(n)
+// The second result is the number of keys tried.
+func keysOf(stem string, partitions int) (keys []string, tried int) {
+	keys = make([]string, keysEach*partitions)
+	for left := len(keys); left > 0; {
+		tried++
+		key := stem + strconv.Itoa(tried)
 		for at := int(protocol.PartitionForKey([]byte(key), int32(partitions))); at < len(keys); at += partitions {
 			if keys[at] == "" {
 				keys[at] = key
@@ -34,5 +37,5 @@ func keysOf(stem string, partitions int) []string {
 			}
 		}
 	}
-	return keys
+	return keys, tried
 }
