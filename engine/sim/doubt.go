@@ -47,7 +47,7 @@ func (w *World) Doubts() Doubts {
 		list := w.offsetsInDoubt(loans[:n])
 		d.Unreported += list.count()
 		for i := 0; i < n && len(list) > 0; i++ {
-			if len(list.within(loans[i].First, loans[i].End)) > 0 {
+			if list.overlaps(loans[i].First, loans[i].End) {
 				d.Tabs = append(d.Tabs, w.tabName(loans[i].Reader))
 			}
 		}
@@ -88,10 +88,7 @@ func (w *World) offsetsInDoubt(loans []Loan) (list stretches) {
 		}
 		list = list.add(next, s.end)
 	}
-	for _, s := range twice {
-		list = list.with(s.first, s.end)
-	}
-	return list.minus(a.unknown)
+	return list.union(twice).minus(a.unknown)
 }
 
 // Unsure reports whether a group may have processed a record more often than World.Processed reports.

@@ -38,6 +38,24 @@ func (s stretches) with(first, end protocol.Offset) stretches {
 	return append(append(all, stretch{first, end}), s[i:]...)
 }
 
+// union returns the offsets that are in s or in other. It takes linear time.
+func (s stretches) union(other stretches) (all stretches) {
+	for len(s)+len(other) > 0 {
+		if len(s) == 0 || len(other) > 0 && other[0].first < s[0].first {
+			s, other = other, s
+		}
+		first := s[0].first
+		if n := len(all); n > 0 {
+			first = max(first, all[n-1].end)
+		}
+		if first < s[0].end {
+			all = all.add(first, s[0].end)
+		}
+		s = s[1:]
+	}
+	return all
+}
+
 // cover adds the offsets from first to end to the list. If the list gets too long, cover merges the two oldest
 // ranges. The result can therefore contain extra offsets, but never lacks any.
 func (s stretches) cover(first, end protocol.Offset) stretches {
@@ -84,9 +102,18 @@ func (s stretches) within(first, end protocol.Offset) (part stretches) {
 	return part
 }
 
-func (s stretches) has(o protocol.Offset) bool {
-	return lists.Any(len(s), func(i int) bool { return o >= s[i].first && o < s[i].end })
+// overlaps reports whether the list has an offset from first to end. It takes logarithmic time.
+func (s stretches) overlaps(first, end protocol.Offset) bool {
+	i, _ := lists.Search(len(s), func(i int) int {
+		if s[i].end <= first {
+			return -1
+		}
+		return 1
+	})
+	return i < len(s) && max(first, s[i].first) < end
 }
+
+func (s stretches) has(o protocol.Offset) bool { return s.overlaps(o, o+1) }
 
 func (s stretches) count() (n int64) {
 	for _, one := range s {

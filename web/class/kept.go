@@ -135,5 +135,5 @@ func (c *Class) addSolver(one solved) {
 		return
 	}
 	at, _ := slices.BinarySearchFunc(c.repaired, one.Number, func(s solved, number int) int { return s.Number - number })
-	c.repaired = slices.Insert(c.repaired, at, one)
+	c.repaired, c.cached = slices.Insert(c.repaired, at, one), nil
 }

@@ -40,8 +40,9 @@ func (b *ballot) latest() int {
 
 // tally holds the sums of the ballots that count.
 type tally struct {
-	first, latest     []int // number of votes for each answer
-	voted, votedAgain int   // number of voters
+	first, latest     []int          // number of votes for each answer
+	voted, votedAgain int            // number of voters
+	places            map[string]int // rank of each voter that fixed the problem, from 1
 }
 
 // ballotOf returns a voter's ballot, and creates it if necessary.
@@ -131,7 +132,10 @@ func (c *Class) tally() *tally {
 		return c.cached
 	}
 	answers := len(c.question().conditions)
-	t := &tally{first: make([]int, answers), latest: make([]int, answers)}
+	t := &tally{first: make([]int, answers), latest: make([]int, answers), places: map[string]int{}}
+	for i, s := range c.repaired {
+		t.places[s.Voter] = i + 1
+	}
 	for _, b := range c.ballots {
 		if !b.counts || b.latest() == 0 {
 			continue
