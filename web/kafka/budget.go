@@ -1,6 +1,9 @@
 package kafka
 
-import "partita/engine/protocol"
+import (
+	"partita/engine/protocol"
+	"partita/web/host"
+)
 
 // This file limits the memory for responses ("answers") before they are built. The limits apply to every API
 // automatically, including new ones. Only ordinary Produce and Fetch requests are exempt, because they have their
@@ -53,6 +56,24 @@ func (c *call) decodeWithinBudget() error {
 
 // updateAnswerMemory reports to the server's budget how much memory this connection's responses use now.
 func (c *conn) updateAnswerMemory() { c.answers.SetSize(c.call.weight + len(c.out.bytes)) }
+
+// dropScratch releases the memory of an answered request. The budget no longer counts that memory, so an idle
+// connection must not keep it.
+func (c *conn) dropScratch() {
+	c.call = call{}
+	if cap(c.producing.commands) > fewPartitions || cap(c.producing.topics) > fewPartitions {
+		c.producing = producing{}
+	}
+	if cap(c.fetching.command.Parts) > fewPartitions {
+		c.fetching = fetching{}
+	}
+	if cap(c.replies) > fewPartitions {
+		c.host.At(c.session, func(host.Desk) { c.first, c.replies = c.first+protocol.Token(len(c.replies)), nil })
+	}
+	for i := range c.replies {
+		c.replies[i].Body = nil // The room's lock is not needed, because conn.Reply skips answered commands.
+	}
+}
 
 // waitForAnswerMemory flushes pending responses and waits until the server has memory for another large response.
 func (c *call) waitForAnswerMemory() {

@@ -107,6 +107,8 @@ func (c *call) wait() {
 		return
 	}
 	c.handOverReading()
+	c.awaitsEngine.Store(true)
+	defer c.awaitsEngine.Store(false)
 	select {
 	case <-c.signal:
 	case <-c.conn.gone:

@@ -21,7 +21,7 @@ const (
 	// can exceed it.
 	heldMost = 32 << 20
 	// fewPartitions is the most partitions that a Produce or Fetch can have and still skip the room's request
-	// queue.
+	// queue. A connection keeps its scratch buffers only up to this number of partitions.
 	fewPartitions = 128
 	// aheadMost is how many requests a connection queues while an earlier request is being answered.
 	aheadMost = 8
@@ -38,7 +38,7 @@ const (
 	frameLeast = 2 << 10
 	// pooledMost is the maximum capacity of a request buffer that is kept for reuse, in bytes.
 	pooledMost = 1 << 20
-	// keptMost is the maximum size of a buffer that a connection keeps for reuse, in bytes.
+	// keptMost is the maximum size of a buffer for responses that is kept for reuse, in bytes.
 	keptMost = 128 << 10
 	// fetchMost is the maximum size of the records in one Fetch response, in bytes (fetch.max.bytes).
 	fetchMost = 55 << 20
@@ -52,9 +52,10 @@ type limits struct {
 	idle  time.Duration // maximum time without a request (connections.max.idle.ms)
 	frame time.Duration // maximum time for the rest of a request to arrive after its length
 	write time.Duration // timeout for one write to the client
+	stall time.Duration // maximum time that a full request queue waits for a reply of the engine
 }
 
-var usual = limits{idle: 10 * time.Minute, frame: 30 * time.Second, write: 30 * time.Second}
+var usual = limits{idle: 10 * time.Minute, frame: 30 * time.Second, write: 30 * time.Second, stall: 10 * time.Second}
 
 // Errors that close a connection.
 var (

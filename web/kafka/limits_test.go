@@ -45,7 +45,7 @@ func waitForEnd(t *testing.T, what string, ended chan struct{}) {
 func TestSlowConnections(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s, _ := pipes(t)
-		s.limits = limits{idle: 200 * time.Millisecond, frame: 200 * time.Millisecond, write: 200 * time.Millisecond}
+		s.limits = limits{idle: 200 * time.Millisecond, frame: 200 * time.Millisecond, write: 200 * time.Millisecond, stall: usual.stall}
 		_, silent := pipe(t, s)
 		waitForEnd(t, "a silent connection", silent)
 

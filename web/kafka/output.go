@@ -3,6 +3,7 @@ package kafka
 import (
 	"encoding/binary"
 	"net"
+	"sync"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
@@ -14,7 +15,12 @@ type output struct {
 	lent    []lent
 	size    int // total size of the slices that are referenced instead of copied, in bytes
 	buffers net.Buffers
+	pooled  *[]byte // the entry of outputPool that the field bytes came from; nil while no response is pending
 }
+
+// outputPool holds the buffers for responses. A connection borrows a buffer only until its responses are written,
+// so idle connections hold none.
+var outputPool = sync.Pool{New: func() any { return new([]byte) }}
 
 // lent is a byte slice that is written without being copied. The field "after" is the index in output.bytes at
 // which the slice is inserted.
@@ -55,10 +61,14 @@ func (o *output) writeTo(to net.Conn) (err error) {
 		clear(o.buffers)
 		clear(o.lent)
 	}
-	o.bytes, o.lent, o.size = o.bytes[:0], o.lent[:0], 0
-	if cap(o.bytes) > keptMost {
-		o.bytes = nil
+	if o.pooled != nil && cap(o.bytes) <= keptMost {
+		*o.pooled = o.bytes[:0]
+		outputPool.Put(o.pooled)
 	}
+	if cap(o.lent) > fewPartitions {
+		o.lent, o.buffers = nil, nil
+	}
+	o.bytes, o.pooled, o.lent, o.size = nil, nil, o.lent[:0], 0
 	return err
 }
 
@@ -79,6 +89,10 @@ func (o *output) respond(correlation int32, a kmsg.Response, more [][][]byte) {
 }
 
 func (o *output) begin(correlation int32, flexible bool) (start int) {
+	if o.bytes == nil {
+		o.pooled = outputPool.Get().(*[]byte)
+		o.bytes = *o.pooled
+	}
 	start = len(o.bytes)
 	o.bytes = append(o.bytes, 0, 0, 0, 0)
 	o.bytes = binary.BigEndian.AppendUint32(o.bytes, uint32(correlation))

@@ -5,8 +5,10 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"io"
 	"runtime/debug"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -23,7 +25,10 @@ type turns struct {
 	held      int        // total size of the large requests that are read or being read, in bytes
 	answering bool
 	over      bool
+	stalled   bool  // the reader has given up waiting; see waitForResponder
 	err       error // why the connection ended
+
+	awaitsEngine atomic.Bool // the answering goroutine waits for a reply, for example to a JoinGroup
 
 	buffer  *bufio.Reader // used only by the goroutine that reads
 	reading chan struct{} // passes the reader role to the goroutine that receives from it
@@ -87,11 +92,13 @@ func (c *conn) readAndAnswer() error {
 		q, err := c.read()
 		if err != nil {
 			c.flushIfIdle()
+			c.discardIfStalled()
 			return err
 		}
 		mine, err := c.queueOrAnswer(q)
 		if err != nil {
 			c.release(q)
+			c.discardIfStalled()
 			return err
 		}
 		if !mine {
@@ -104,6 +111,9 @@ func (c *conn) readAndAnswer() error {
 			}
 			reads = c.reads // copy now: after nextQueued, the other goroutine may own c.reads
 		}
+		if !reads && c.isStalled() {
+			return errGone
+		}
 		if !reads {
 			return nil
 		}
@@ -115,11 +125,11 @@ func (c *conn) readAndAnswer() error {
 func (c *conn) queueOrAnswer(q *request) (mine bool, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	for c.answering && len(c.ahead) == aheadMost && !c.over {
+	for c.answering && len(c.ahead) == aheadMost && !c.over && !c.stalled {
 		c.waitForResponder()
 	}
 	switch {
-	case c.over:
+	case c.over, c.stalled:
 		return false, errGone
 	case c.answering:
 		c.ahead = append(c.ahead, q)
@@ -129,24 +139,50 @@ func (c *conn) queueOrAnswer(q *request) (mine bool, err error) {
 	return true, nil
 }
 
-// waitForResponder blocks the reader until the answering goroutine makes progress. A disconnect is not detected
-// during this wait, so the connection is closed after the idle timeout.
+// waitForResponder blocks the reader until the answering goroutine makes progress. The caller must hold c.mu.
+//
+// A disconnect arrives behind the client's unread requests, so the reader cannot see it during this wait. The
+// reader therefore gives up if the engine's reply takes longer than limits.stall. A throttled or frozen client has
+// until the idle timeout, because only a presenter can cause those waits.
 func (c *conn) waitForResponder() {
-	most := time.AfterFunc(c.server.limits.idle, c.end)
-	defer most.Stop()
+	limits, began := &c.server.limits, time.Now()
+	wake := time.AfterFunc(limits.stall, func() {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		c.free.Broadcast()
+	})
+	defer wake.Stop()
 	c.free.Wait()
+	c.stalled = c.answering && time.Since(began) >= limits.stall &&
+		(c.awaitsEngine.Load() || time.Since(time.Unix(0, c.lastReadAt.Load())) >= limits.idle)
+}
+
+func (c *conn) isStalled() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.stalled
+}
+
+// discardIfStalled discards the input of a stalled connection until the connection ends, so that a disconnect is
+// noticed at once. A client that stays gets the responses to the queued requests. The connection then closes, and
+// the client sends the discarded requests again.
+func (c *conn) discardIfStalled() {
+	if c.isStalled() {
+		c.net.SetReadDeadline(time.Now().Add(c.server.limits.idle))
+		io.CopyN(io.Discard, c.buffer, requestMost)
+	}
 }
 
 // reserveLarge waits until a large request of size bytes fits within heldMost, and adds the size to c.held. It
-// returns false if the connection has ended.
+// returns false if the connection has ended or is stalled.
 func (c *conn) reserveLarge(size int) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	for c.held > 0 && c.held+size > heldMost && !c.over {
+	for c.held > 0 && c.held+size > heldMost && !c.over && !c.stalled {
 		c.waitForResponder()
 	}
 	c.held += size
-	return !c.over
+	return !c.over && !c.stalled
 }
 
 // releaseClaim returns a request's memory to the budgets of the server and the connection.
@@ -241,6 +277,7 @@ func (c *conn) respond(q *request) error {
 	if err != nil {
 		return err
 	}
+	c.dropScratch()
 	if throttle == 0 && c.out.pendingBytes() <= keptMost && c.hasNextRequest() {
 		return nil
 	}

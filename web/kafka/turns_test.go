@@ -1,7 +1,10 @@
 package kafka
 
 import (
+	"io"
+	"slices"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
@@ -32,6 +35,64 @@ func TestGoneWhileItWaits(t *testing.T) {
 		r.Close()
 		waitForEnd(t, "a client that went", ended)
 	}
+}
+
+// TestFullPipelineBehindAJoin sends more requests behind a waiting JoinGroup than the server reads ahead. The server
+// must notice a disconnect before the rebalance ends. A client that stays must get the queued responses.
+func TestFullPipelineBehindAJoin(t *testing.T) {
+	join := kmsg.NewPtrJoinGroupRequest()
+	join.Version, join.Group, join.ProtocolType, join.SessionTimeoutMillis, join.RebalanceTimeoutMillis = 1, "g", "consumer", 300_000, 300_000
+	join.Protocols = []kmsg.JoinGroupRequestProtocol{{Name: "range"}}
+	for _, stays := range []bool{false, true} {
+		synctest.Test(t, func(t *testing.T) {
+			s, _ := pipes(t)
+			first, _ := pipe(t, s)
+			roundTrip(first, join, kmsg.NewPtrJoinGroupResponse()) // This member never rejoins.
+			r, ended := pipe(t, s)
+			r.SetDeadline(time.Time{})
+			began := time.Now()
+			r.send(join)
+			for range 10 * aheadMost {
+				r.send(kmsg.NewPtrApiVersionsRequest())
+			}
+			if !stays {
+				r.Close()
+				if <-ended; time.Since(began) > usual.stall {
+					t.Errorf("the server noticed the disconnect after %v of virtual time, want %v", time.Since(began), usual.stall)
+				}
+				return
+			}
+			for i := range 1 + aheadMost {
+				if _, err := r.sizeOfNext(); err != nil {
+					t.Fatalf("response %d: %v", i, err)
+				}
+			}
+			if _, err := r.sizeOfNext(); err != io.EOF {
+				t.Errorf("after the queued responses: got %v, want a closed connection", err)
+			}
+		})
+	}
+}
+
+// TestIdleConnectionsKeepLittle checks that a connection keeps no buffer of a large request or its response.
+func TestIdleConnectionsKeepLittle(t *testing.T) {
+	produce, fetch := produceOf(1), longPoll()
+	produce.Topics[0].Partitions = slices.Repeat(produce.Topics[0].Partitions, 1500)
+	for i := range int32(1500) {
+		fetch.Topics[0].Partitions = append(fetch.Topics[0].Partitions, kmsg.FetchRequestTopicPartition{Partition: i + 1})
+	}
+	synctest.Test(t, func(t *testing.T) {
+		s, _ := pipes(t)
+		r, _ := pipe(t, s)
+		roundTrip(r, produce, kmsg.NewPtrProduceResponse())
+		roundTrip(r, fetch, kmsg.NewPtrFetchResponse())
+		synctest.Wait()
+		for c := range s.conns {
+			if n := cap(c.out.bytes) + cap(c.replies) + cap(c.producing.commands) + cap(c.fetching.command.Parts); n > fewPartitions || c.call.request != nil {
+				t.Errorf("the idle connection keeps its request, or buffers with %d elements: release them in dropScratch", n)
+			}
+		}
+	})
 }
 
 // TestManyAtOnce checks that pipelined requests are answered in order, even if some of them wait. If a malformed

@@ -36,10 +36,7 @@ func join(group string, instance *string, metadata []byte) kmsg.Request {
 
 func static(n, i int) []kmsg.Request {
 	instance := fmt.Sprint(n, "-", i, long)
-	q := join("static", &instance, make([]byte, 100_000)).(*kmsg.JoinGroupRequest)
-	// The server notices a disconnect behind a full pipeline only when it answers, so the rebalance must end soon.
-	q.RebalanceTimeoutMillis = 5000
-	return []kmsg.Request{q}
+	return []kmsg.Request{join("static", &instance, make([]byte, 100_000))}
 }
 
 // offsets commits offsets for a new group with a long name. The commit includes the last partition and partitions
