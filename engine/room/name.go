@@ -15,18 +15,28 @@ func (r *Room) freeName(wanted string, s *session) string {
 	return FreeName(wanted, r.takenNames(s))
 }
 
+// setName gives a session the requested name, or an unused variant of that name.
+func (r *Room) setName(s *session, wanted string) {
+	s.name = r.freeName(wanted, s)
+	s.nameKey = r.nameKey(s.name)
+}
+
+// nameKey returns the same key for names that look alike; see Config.NameKey.
+func (r *Room) nameKey(name string) string {
+	if r.config.NameKey == nil {
+		return name
+	}
+	return r.config.NameKey(name)
+}
+
 // takenNames returns a function that reports whether a name is unavailable to session s. Other tabs, presenters
 // and simulated clients can hold names. The function takes constant time, because FreeName can call it once for
 // each tab.
 func (r *Room) takenNames(s *session) func(name string) bool {
-	key := r.config.NameKey
-	if key == nil {
-		key = func(name string) string { return name }
-	}
-	taken := map[string]bool{}
+	key, taken := r.nameKey, make(map[string]bool, len(r.sessions))
 	for _, other := range r.sessions {
 		if other.role == RoleTab && other.tab != s.tab {
-			taken[key(other.name)] = true
+			taken[other.nameKey] = true
 		}
 		if other.who.Standing == Presenter && s.who.Standing != Presenter {
 			taken[key(other.who.Name)] = true

@@ -132,7 +132,7 @@ func (o *order) Rename(name, to string) string {
 	if to == s.name {
 		return ""
 	}
-	s.name = o.r.freeName(to, s)
+	o.r.setName(s, to)
 	if s.who.Standing == Participant {
 		o.ensureRuling(s.who.Browser).name, s.who.Name = to, s.name
 	}

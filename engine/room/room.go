@@ -75,8 +75,9 @@ type Room struct {
 	order      order
 	opening    opening
 	news       announcement
-	overBudget string // why the room paused itself, as translatable text; empty after the next Play
-	failed     error  // the error of the opening script
+	unsent     []scene.Note // the newest notes that the tabs have not got yet
+	overBudget string       // why the room paused itself, as translatable text; empty after the next Play
+	failed     error        // the error of the opening script
 
 	sessions []*session
 	tabs     []*tab
@@ -193,13 +194,6 @@ func (r *Room) handleEvent(ev *protocol.Event) {
 		r.removeMembership(ev.Member)
 	case protocol.KindTopicCreated:
 		r.order.followNewTopic(string(ev.Bytes))
-	}
-}
-
-func (r *Room) addNote(at protocol.Time, tone sim.Tone, text string) {
-	note := r.builder.Note(at, tone, sim.Text(text))
-	if r.config.Live {
-		r.notifyTabs(note)
 	}
 }
 

@@ -10,7 +10,6 @@ import (
 	"partita/engine/codec"
 	"partita/engine/lists"
 	"partita/engine/protocol"
-	"partita/engine/scene"
 )
 
 // Session identifies the connection of a page or tab within its room.
@@ -18,17 +17,18 @@ type Session = protocol.Session
 
 // session is the room's state for one connected page or tab.
 type session struct {
-	id     Session
-	who    Visitor
-	role   uint8
-	name   string
-	hello  bool
-	dirty  bool
-	out    outbox
-	cells  uint16 // record cells per log, from the page's last frame request
-	topic  string
-	credit bool // true if the page has requested a frame and is waiting for it
-	beside bool // true if the page is waiting for a frame of the comparison run
+	id      Session
+	who     Visitor
+	role    uint8
+	name    string
+	nameKey string // the result of Room.nameKey for the name
+	hello   bool
+	dirty   bool
+	out     outbox
+	cells   uint16 // record cells per log, from the page's last frame request
+	topic   string
+	credit  bool // true if the page has requested a frame and is waiting for it
+	beside  bool // true if the page is waiting for a frame of the comparison run
 
 	tab *tab // nil for a viewer
 	// reads has the offsets of the tab's last fetch, keyed by placeKey. The room shows them as the tab's
@@ -188,7 +188,7 @@ func (r *Room) handleHello(s *session, body []byte) error {
 	if ruled := r.order.findRuling(s.who.Browser); ruled != nil && ruled.name != "" {
 		name = ruled.name
 	}
-	s.name = r.freeName(name, s)
+	r.setName(s, name)
 	if s.name != "" && s.who.Name == "" {
 		s.who.Name = s.name
 	}
@@ -226,6 +226,7 @@ func (r *Room) endPacket(s *session) {
 // DirtySessions returns the sessions for which packets were queued since the last call. The slice is valid until
 // the next call.
 func (r *Room) DirtySessions() []Session {
+	r.sendNotes()
 	list := append(r.lent[:0], r.dirty...)
 	r.lent, r.dirty = list, r.dirty[:0]
 	for _, id := range list {
@@ -239,6 +240,7 @@ func (r *Room) DirtySessions() []Session {
 // DrainOutbox calls the function send for each packet that is queued for a session. The packet is valid only
 // during that call.
 func (r *Room) DrainOutbox(id Session, send func(packet []byte)) {
+	r.sendNotes()
 	if s := r.session(id); s != nil {
 		for packet := s.out.next(); packet != nil; packet = s.out.next() {
 			send(packet)
@@ -249,6 +251,7 @@ func (r *Room) DrainOutbox(id Session, send func(packet []byte)) {
 // NextPacket removes and returns the oldest packet that is queued for a session, or nil. The packet is valid until
 // the next call.
 func (r *Room) NextPacket(id Session) []byte {
+	r.sendNotes()
 	if s := r.session(id); s != nil {
 		return s.out.next()
 	}
@@ -450,16 +453,4 @@ func (r *Room) instanceOf(ev *protocol.Event) string {
 		}
 	}
 	return ""
-}
-
-// notifyTabs sends an event sentence (note) to every tab of the room.
-func (r *Room) notifyTabs(note *scene.Note) {
-	for _, s := range r.sessions {
-		if s.role != RoleTab || !s.hello {
-			continue
-		}
-		s.out.bytes = appendFloat(append(s.out.bytes, FromNotes), note.Seq)
-		s.out.bytes = append(append(s.out.bytes, '0'+byte(note.Tone)), note.Text...)
-		r.endPacket(s)
-	}
 }

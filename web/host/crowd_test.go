@@ -8,7 +8,10 @@ import (
 	"testing/synctest"
 	"time"
 
+	"partita/engine/codec"
+	"partita/engine/protocol"
 	"partita/engine/room"
+	"partita/engine/scene"
 )
 
 // TestOneNameForAll checks that choosing a name for a new tab takes linear time in the number of tabs, even if all
@@ -29,6 +32,34 @@ func TestOneNameForAll(t *testing.T) {
 	}
 	if name, _ := r.Tab(last); name != "Kim 300" || keys > 3*tabs {
 		t.Errorf("the last tab got the name %q after %d comparisons, want Kim 300 after at most %d", name, keys, 3*tabs)
+	}
+}
+
+// TestNotesOfACrowd lets the sessions of 300 members expire at once. Each expiry has an event sentence, and a tab
+// must get only the newest of them.
+func TestNotesOfACrowd(t *testing.T) {
+	const tabs = 300
+	r, err := room.NewLive(room.Config{Start: 1e6})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var last room.Session
+	for i := range tabs {
+		last = r.Open(room.Visitor{})
+		join := &protocol.ConsumerGroupHeartbeat{Group: TabsGroup, Member: strconv.Itoa(i), RebalanceTimeoutMs: 60_000, Subscribed: true, Topics: []string{TabsTopic}, Owns: true}
+		r.Receive(1e6, last, room.AppendHello(nil, room.Hello{Role: room.RoleTab}))
+		r.Receive(1e6, last, codec.AppendCommand([]byte{room.ToCommand, 1, 0, 0, 0, 0, 0, 0, 0, 0}, join))
+	}
+	r.DrainOutbox(last, func([]byte) {})
+	r.Advance(1e6+60_000, 0)
+	notes := 0
+	r.DrainOutbox(last, func(packet []byte) {
+		if packet[0] == room.FromNotes {
+			notes += 1 + strings.Count(string(packet[9:]), "\n")
+		}
+	})
+	if notes == 0 || notes > scene.NotesMost {
+		t.Errorf("a tab got %d sentences about %d members, want the newest %d", notes, tabs, scene.NotesMost)
 	}
 }
 
