@@ -1,6 +1,7 @@
 package room
 
 import (
+	"slices"
 	"strings"
 
 	"partita/engine/script"
@@ -56,21 +57,27 @@ func Identify(who *Visitor, key string, id Session) (seat, person string) {
 	return seat, seat
 }
 
-// Order reports whether the script is a single line that begins with the given word. It also returns the rest of
-// that line.
-func (s *Script) Order(word string) (rest string, ok bool) {
-	if len(s.lines) != 1 {
+// NextOrder reports whether the next line of the script begins with the given word. It also returns the rest of
+// that line. The caller can then run the line itself, and pass the result to Answer.
+func (s *Script) NextOrder(word string) (rest string, ok bool) {
+	if s.next == len(s.lines) {
 		return "", false
 	}
-	first, rest, _ := strings.Cut(strings.TrimSpace(s.lines[0]), " ")
+	first, rest, _ := strings.Cut(strings.TrimSpace(s.lines[s.next]), " ")
 	return strings.TrimSpace(rest), first == word
 }
 
-// Answer finishes a one-line script that the caller has executed itself, with the given output or error.
+// Answer completes the next line of the script with the given output or error. It does nothing if no line is left.
 func (s *Script) Answer(said string, err error) {
-	result := Result{Line: 1, Text: strings.TrimSpace(s.lines[0]), Output: said, phrase: said}
+	if s.next == len(s.lines) {
+		return
+	}
+	result := Result{Line: s.next + 1, Text: strings.TrimSpace(s.lines[s.next]), Output: said, phrase: said}
 	if err != nil {
 		result.Error, result.phrase = err.Error(), script.ErrorPhrase(err)
 	}
-	s.Results, s.next = []Result{result}, 1
+	s.Results, s.next = append(s.Results, result), s.next+1
 }
+
+// IsAtLastLine reports whether only blank lines and comments follow the next line.
+func (s *Script) IsAtLastLine() bool { return !slices.ContainsFunc(s.lines[s.next+1:], isCommand) }

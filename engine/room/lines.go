@@ -82,8 +82,8 @@ func (r *Room) Run(now protocol.Time, who *Visitor, s *Script, enough func() boo
 		r.looked = s.looked
 		r.changed = r.changed || !r.looked
 	}()
-	for ; s.next < len(s.lines); s.next++ {
-		if line := strings.TrimSpace(s.lines[s.next]); line != "" && !strings.HasPrefix(line, "#") {
+	for s.next < len(s.lines) {
+		if line := strings.TrimSpace(s.lines[s.next]); isCommand(line) {
 			result := r.runScriptLine(s.next+1, line, scriptSaidMost-s.said)
 			s.Results = append(s.Results, result)
 			if result.phrase == script.ForPresenters {
@@ -94,8 +94,7 @@ func (r *Room) Run(now protocol.Time, who *Visitor, s *Script, enough func() boo
 				s.countOutput(&result, r.runner.Cut())
 			}
 		}
-		if enough != nil && enough() {
-			s.next++
+		if s.next++; enough != nil && enough() {
 			return false
 		}
 	}
@@ -105,6 +104,12 @@ func (r *Room) Run(now protocol.Time, who *Visitor, s *Script, enough func() boo
 		s.cut = false
 	}
 	return true
+}
+
+// isCommand reports whether a line is neither blank nor a comment.
+func isCommand(line string) bool {
+	line = strings.TrimSpace(line)
+	return line != "" && line[0] != '#'
 }
 
 // countOutput adds the size of a line's output to the script's total. The parameter cut says whether that output

@@ -3,6 +3,7 @@ package host
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -280,6 +281,37 @@ func TestNotices(t *testing.T) {
 		again := visit(t, rooms, "main")
 		if again == h {
 			t.Error("Visit returned the old room after \"class restart\", want a new room")
+		}
+	})
+}
+
+// TestClassCommandsInAScript checks that class commands run in order among other lines, each with its own result.
+func TestClassCommandsInAScript(t *testing.T) {
+	inClassroom(t, func(c *classroom) {
+		run := func(standing room.Standing, lines string) (failed []int) {
+			results, err := c.h.ScriptOf(room.Visitor{Host: "/test", Standing: standing}, lines)
+			if err != nil {
+				c.t.Fatal(err)
+			}
+			for _, result := range results {
+				if result.Error != "" {
+					failed = append(failed, result.Line)
+				}
+			}
+			return failed
+		}
+		const lines = "show topics\nclass next\n\n# a comment\nclass restart\nclass door close\nshow groups\n"
+		if failed := run(room.Participant, lines); !slices.Equal(failed, []int{2, 5, 6}) {
+			c.t.Errorf("a participant's lines %v failed, want the class commands", failed)
+		}
+		if failed := run(room.Presenter, lines); !slices.Equal(failed, []int{5}) {
+			c.t.Errorf("a presenter's lines %v failed, want only the restart in the middle", failed)
+		}
+		if c.h.Class(room.Visitor{}).Phase != "talk" || c.sit("late").isSeated() {
+			c.t.Error("want the next phase and a closed door")
+		}
+		if failed := run(room.Presenter, "class door open\nclass restart\n"); failed != nil || c.pupils[0].received().why != ErrAgain {
+			c.t.Errorf("lines %v failed, want a restart at the end of the script", failed)
 		}
 	})
 }

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"partita/engine/room"
+	"partita/engine/sim"
 	"partita/web/class"
 	"partita/web/door"
 )
@@ -24,59 +25,71 @@ func (h *Host) ScriptOf(who room.Visitor, lines string) (results []room.Result, 
 	return s.Results, err
 }
 
-// runScript runs a script or a class command, and then calls the callback answer. If the command restarts the
+// errRestartNotLast refuses a restart in the middle of a script, because the later lines would have no room.
+var errRestartNotLast error = sim.Refusal(sim.Say("class restart ends the room, so it must be the last line."))
+
+// runScript runs a script within the rate limits, and then calls the callback answer. If the script restarts the
 // room, the callback runs before the room stops. With the opposite order, the presenter's page would report a lost
 // connection.
 func (h *Host) runScript(who *room.Visitor, s *room.Script, answer func() error) error {
-	if order, ok := s.Order(classWord); ok {
-		said, err := h.runClassCommand(who, order)
-		if err == ErrAgain {
-			defer h.restart()
-			err = nil
-		}
-		s.Answer(said, err)
-	} else if err := h.runLines(who, s); err != nil {
-		return err
-	}
-	return answer()
-}
-
-// runLines runs the lines of a script within the rate limits. A long script releases the room's lock between
-// lines.
-func (h *Host) runLines(who *room.Visitor, s *room.Script) error {
-	sender := door.GuestOf(who)
 	payer, err := h.prepareSender(who, s)
 	if err != nil {
 		return err
 	}
-	granted := h.rooms.door.GrantLines(payer, s.Len())
-	for first, done := true, false; !done; first = false {
-		err := h.doInTurn(sender, 0, func(r *room.Room) {
-			if h.mustWait(who) {
-				s.Answer("", class.ErrHeld)
-				done = true
-				return
+	h.limitLines(payer, s)
+	for done := false; !done; {
+		order, ok := s.NextOrder(classWord)
+		if !ok {
+			if done, err = h.runLines(who, s); err != nil {
+				return err
 			}
-			if first && who.Host != "" {
-				granted = h.lines[sender.Presenter].Take(granted)
-			}
-			if first && granted < s.Len() {
-				h.rooms.door.CountRefusal("lines of script")
-				s.Cut(granted)
-			}
-			began := time.Now()
-			done = r.Run(h.now(), who, s, func() bool { return time.Since(began) > holdMost })
-			if h.used = began; !r.WasReadOnly() {
-				h.touched = true
-				h.markChanged()
-			}
-		})
-		if err != nil {
-			return err
+			continue
 		}
+		said, err := h.runClassCommand(who, order)
+		if err == ErrAgain && s.IsAtLastLine() {
+			defer h.restart()
+			err = nil
+		} else if err == ErrAgain {
+			err = errRestartNotLast
+		}
+		s.Answer(said, err)
 	}
 	for range s.Denied {
 		h.rooms.door.CountRefusal("rights")
 	}
-	return nil
+	return answer()
+}
+
+// limitLines removes the lines of a script that exceed the rate limit of the sender or of the room.
+func (h *Host) limitLines(payer door.Guest, s *room.Script) {
+	if payer.Address == "" {
+		return // The server's own scripts have no limit.
+	}
+	if granted := h.lines[payer.Presenter].Take(h.rooms.door.GrantLines(payer, s.Len())); granted < s.Len() {
+		h.rooms.door.CountRefusal("lines of script")
+		s.Cut(granted)
+	}
+}
+
+// runLines runs the lines of a script in one turn at the room's lock. It stops after holdMost, or before a class
+// command. It reports whether the script is finished.
+func (h *Host) runLines(who *room.Visitor, s *room.Script) (done bool, err error) {
+	err = h.doInTurn(door.GuestOf(who), 0, func(r *room.Room) {
+		if h.mustWait(who) {
+			s.Answer("", class.ErrHeld)
+			if done = len(s.Results) > 0; done {
+				return
+			}
+		}
+		began := time.Now()
+		done = r.Run(h.now(), who, s, func() bool {
+			_, isOrder := s.NextOrder(classWord)
+			return isOrder || time.Since(began) > holdMost
+		})
+		if h.used = began; !r.WasReadOnly() {
+			h.touched = true
+			h.markChanged()
+		}
+	})
+	return done, err
 }
