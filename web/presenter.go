@@ -143,7 +143,7 @@ func (s *Server) visitor(r *http.Request) room.Visitor {
 	if ip, _, err := net.SplitHostPort(r.RemoteAddr); err == nil {
 		who.Host = "/" + ip // Kafka shows a member's host with a leading slash
 	}
-	if c, err := r.Cookie(browserCookie); err == nil && len(c.Value) == len(rand.Text()) {
+	if c, err := r.Cookie(browserCookie); err == nil && !s.Alone() && len(c.Value) == len(rand.Text()) {
 		// Copy the value, so that a session does not keep the whole header in memory.
 		who.Browser = strings.Clone(c.Value)
 	}

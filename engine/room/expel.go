@@ -3,6 +3,9 @@ package room
 import (
 	"slices"
 	"strings"
+
+	"partita/engine"
+	"partita/engine/sim"
 )
 
 // This file has the methods of Room that keep unwanted visitors out. The server (web/host) calls them.
@@ -34,11 +37,36 @@ func (r *Room) Expel(expelled func(person string) bool) {
 	}
 }
 
+// ClientMember is a group member that belongs to a Kafka client.
+type ClientMember struct{ group, member, instance string }
+
+// ClientMembers returns the group members of the Kafka clients that match, even if those clients are no longer
+// connected.
+func (r *Room) ClientMembers(matches func(host, clientID string) bool) (list []ClientMember) {
+	e := r.world.Engine()
+	e.Groups(func(g engine.GroupView) bool {
+		for _, m := range e.Members(g.ID, nil) {
+			if m.Session >= WireBase && matches(m.Host, m.ClientID) {
+				list = append(list, ClientMember{g.Name, m.Name, m.Instance})
+			}
+		}
+		return true
+	})
+	return list
+}
+
+// ExpelMembers removes members of Kafka clients from their groups.
+func (r *Room) ExpelMembers(list []ClientMember) {
+	for _, m := range list {
+		r.removeMember(sim.AdminSession, &membership{group: m.group, member: m.member, instance: m.instance}, "a presenter took it out")
+	}
+}
+
 // Mask hides record content from all pages and script lines from now on; see sim.Hooks.Mask. It also clears the
 // event sentences, and masks earlier script lines that send records. The partition logs do not change, so Kafka
 // clients still read the content.
 func (r *Room) Mask(mask func(batches []byte) []byte) {
-	r.world.Mask, r.changed = mask, true
+	r.world.Mask, r.changed, r.unsent = mask, true, nil
 	r.world.MaskLines(sendsRecords, "send ****")
 	r.builder.Clear()
 	r.builder.ClearNotes()

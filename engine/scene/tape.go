@@ -146,7 +146,7 @@ func (t *tape) draw(h *batch.Header, bytes []byte, from protocol.Offset, open fu
 // readable returns a batch as users see it: decompressed if possible, and with hidden content masked.
 func (b *Builder) readable(h *batch.Header, bytes []byte) []byte {
 	if h.Codec() != batch.None && b.Open != nil {
-		return b.Open(bytes)
+		bytes = b.Open(bytes)
 	}
 	return b.world.Masked(bytes)
 }

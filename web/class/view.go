@@ -56,6 +56,8 @@ type Door struct {
 	// True if the newcomers arrived before the last minute, and nobody could enter after them.
 	Earlier bool `json:"earlier,omitempty"`
 	Waiting int  `json:"waiting,omitempty"` // number of tabs that wait for a seat
+	// Early is the number of people that "class remove early" would remove. It is 0 unless they keep tabs waiting.
+	Early int `json:"early,omitempty"`
 }
 
 // Listed is one entry in the presenter's list of questions.
@@ -94,14 +96,10 @@ func (c *Class) View(who *room.Guest) *View {
 	}
 	if c.phase == Repair {
 		v.Lesson = c.question().name
-		for i, s := range c.repaired {
-			if len(v.Repaired) < namedMost {
-				v.Repaired = append(v.Repaired, s.Name)
-			}
-			if s.Voter == me {
-				v.Place = i + 1
-			}
+		for _, s := range c.repaired[:min(len(c.repaired), namedMost)] {
+			v.Repaired = append(v.Repaired, s.Name)
 		}
+		v.Place = sums.places[me]
 	}
 	if v.Presents {
 		for i, q := range c.questions {

@@ -46,8 +46,7 @@ const classUpdateInterval = 100 * time.Millisecond
 // expire.
 const classTickInterval = time.Second
 
-// classWord is the first word of the commands that control the class (web/class). Such a command must be the only
-// line of its script.
+// classWord is the first word of the commands that control the class (web/class).
 const classWord = "class"
 
 // lessonsFolder returns the lessons that presenters can choose from: the configured folder, or the built-in
@@ -72,6 +71,8 @@ func (h *Host) runClassCommand(who *room.Visitor, runClassCommand string) (said 
 		return class.List(h.rooms.lessonsFolder(), rest)
 	case "restart":
 		return "", ErrAgain // runScript stops the room after it has sent the response
+	case "remove":
+		return "", h.removeParticipants(rest)
 	case "open":
 		if questions, err = class.Questions(h.rooms.lessonsFolder(), strings.TrimSpace(rest)); err != nil {
 			return "", err
@@ -93,8 +94,6 @@ func (h *Host) runClassCommand(who *room.Visitor, runClassCommand string) (said 
 			err = h.notify(r, verb, strings.TrimSpace(rest))
 		case verb == "door":
 			err = h.moveDoor(r, strings.TrimSpace(rest))
-		case verb == "remove":
-			err = h.removeNewcomers(r, strings.TrimSpace(rest))
 		case t.class == nil:
 			err = class.ErrNone
 		case verb == "do":
@@ -286,7 +285,7 @@ func (h *Host) sendClassState(r *room.Room) {
 		text, kept = t.class.TextKey(), h.lessonBackupPacket()
 	}
 	was := t.told
-	t.told, t.stale, t.at = map[room.Session]sentState{}, false, time.Now()
+	t.told, t.stale, t.at = map[room.Session]sentState{}, h.seats.freed, time.Now()
 	for i := range guests {
 		g := h.guests[guests[i].Session]
 		if g == nil {

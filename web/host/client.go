@@ -23,6 +23,13 @@ type Client interface {
 	End(why error)
 }
 
+// wire holds the host's state for the session of a Kafka client.
+type wire struct {
+	Client
+	who    room.Visitor
+	person *person // nil for a presenter, and before the client has sent its client id
+}
+
 // Desk lets a Client submit commands and read the cluster while the room is locked. See Host.At.
 type Desk struct {
 	host    *Host
@@ -33,9 +40,15 @@ type Desk struct {
 // Engine returns the room's cluster for reading. Use Submit to change it.
 func (d Desk) Engine() *engine.Engine { return d.host.room.World().Engine() }
 
-// Submit applies a command at a broker. If the broker replies immediately, Client.Reply is called before Submit
-// returns.
+// Submit applies a command at a broker, unless the closed door refuses it. If the reply is immediate, Client.Reply
+// is called before Submit returns.
 func (d Desk) Submit(broker int32, tok protocol.Token, cmd protocol.Command) {
+	if w := d.host.wires[d.session]; w != nil && w.who.Standing != room.Presenter {
+		if code := d.host.admitCommand(w, cmd); code != protocol.None {
+			w.Reply(&protocol.Reply{To: d.session, Token: tok, Code: code, Reason: closedToClients, Offset: -1, At: -1})
+			return
+		}
+	}
 	d.host.room.Submit(d.now, broker, d.session, tok, cmd)
 }
 
@@ -46,10 +59,10 @@ func (d Desk) DecideFate(member string, broker int32, request string, answer boo
 }
 
 // Join opens a session for a Kafka client.
-func (h *Host) Join(c Client) (s room.Session, err error) {
+func (h *Host) Join(c Client, who room.Visitor) (s room.Session, err error) {
 	err = h.do(func(r *room.Room) {
 		s = r.OpenWire()
-		h.wires[s], h.touched = c, true
+		h.wires[s], h.touched = &wire{Client: c, who: who}, true
 		c.Disturbed(r.World().HasOutsideFaults())
 		h.markChanged()
 	})
@@ -59,6 +72,9 @@ func (h *Host) Join(c Client) (s room.Session, err error) {
 // Part closes a session that Join opened.
 func (h *Host) Part(s room.Session) {
 	h.do(func(r *room.Room) {
+		if w := h.wires[s]; w != nil {
+			h.detachClient(w)
+		}
 		delete(h.wires, s)
 		r.CloseWire(h.now(), s)
 		h.markChanged()

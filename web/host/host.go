@@ -70,7 +70,7 @@ type Host struct {
 	room   *room.Room
 	ended  error // why the room ended; nil while it is open
 	guests map[room.Session]*guest
-	wires  map[room.Session]Client
+	wires  map[room.Session]*wire
 	used   time.Time // time of the last activity
 
 	visited  bool                   // whether a page has ever opened a session
@@ -89,9 +89,9 @@ type Host struct {
 
 	taught classState // state of the lesson that a presenter runs
 
-	people    people
-	seats     *door.Places
-	seatFreed bool // whether a waiting tab may get a seat now
+	people    people // the people of pages and tabs
+	clients   people // the Kafka clients; see clientKey
+	seats     seatsOfRoom
 	classDoor classDoor
 	masks     masks
 }
@@ -118,8 +118,8 @@ func newHost(code string, rooms *Rooms) (*Host, error) {
 		code: code, rooms: rooms, log: rooms.log.With("room", code),
 		start: start, zero: protocol.Time(start.UnixMilli()), used: start,
 		wake: make(chan struct{}, 1), quit: make(chan struct{}), queue: door.NewQueue(1),
-		guests: map[room.Session]*guest{}, wires: map[room.Session]Client{}, version: 1,
-		people: people{}, seats: rooms.door.NewSeats(),
+		guests: map[room.Session]*guest{}, wires: map[room.Session]*wire{}, version: 1,
+		people: people{}, clients: people{}, seats: seatsOfRoom{places: rooms.door.NewSeats(), byAddress: map[seatPool][]*guest{}},
 		lines: map[bool]*door.Limiter{}, unpacked: door.NewLimiter(rooms.limits.Unpacked, rooms.limits.Unpacked, nil),
 	}
 	for _, presenter := range []bool{false, true} {
@@ -139,7 +139,7 @@ func newHost(code string, rooms *Rooms) (*Host, error) {
 	if err != nil {
 		return nil, fmt.Errorf("making room %s: %w", code, err)
 	}
-	h.room, h.cluster = made, made.Cluster()
+	h.room, h.cluster, h.masks.open = made, made.Cluster(), h.unpack
 	made.OnWire, made.OnFrozen = h.forwardReply, h.notifyFaults
 	return h, nil
 }

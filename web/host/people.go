@@ -7,6 +7,7 @@ import (
 )
 
 // This file tracks the people in a room. A person is a participant's browser, or a single tab (see room.Identify).
+// A Kafka client is a person too, and each of its connections counts as a seat.
 //
 // A browser id costs nothing, so a script can invent any number of people. Time in a seat cannot be invented,
 // because an address has a limited number of seats. So a person's privileges grow with that time.
@@ -21,8 +22,10 @@ const absentMost = 1000
 
 // person is a visitor with at least one page or seat in the room, now or earlier.
 type person struct {
-	id          string
-	address     string // the IP address of the newest connection, as package door counts it
+	id      string
+	address string // the IP address of the newest connection, as package door counts it
+	// Whether the door applies to the person. Only a signed-in presenter is exempt. On a local-only server, seats
+	// count as participants, so that a teacher can try the door on one machine.
 	participant bool
 	// Whether the room is closed to newcomers, and the person can still take a seat and send records.
 	admitted bool

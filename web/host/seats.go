@@ -3,7 +3,6 @@ package host
 import (
 	"cmp"
 	"errors"
-	"maps"
 	"slices"
 	"time"
 
@@ -30,6 +29,31 @@ var (
 // whose consumers have stopped, and for old connections that have not timed out yet.
 const spareSeats = 7
 
+// batchMost is the maximum number of tabs that a room admits or removes before it releases its lock. Each admission
+// and each removal visits all other tabs.
+const batchMost = 25
+
+// seatsOfRoom holds the seats of a room, and the tabs that wait for them.
+type seatsOfRoom struct {
+	places *door.Places
+	// The seated tabs of each address. Budgets.AddressSeats bounds the length of a list.
+	byAddress    map[seatPool][]*guest
+	waiting      []*guest // in the order of arrival; can contain tabs that have left
+	waitingCount int      // number of waiting tabs that are still connected
+	freed        bool     // whether a waiting tab may get a seat now
+}
+
+// seatPool identifies the seats that the tabs of one address compete for. Presenters have their own seats.
+type seatPool struct {
+	address   string
+	presenter bool
+}
+
+func (g *guest) pool() seatPool {
+	sender := door.GuestOf(&g.who)
+	return seatPool{sender.Address, sender.Presenter}
+}
+
 // seating holds the host's state for the seat of one session.
 type seating struct {
 	who     room.Visitor
@@ -52,17 +76,26 @@ func (h *Host) handleHello(r *room.Room, s room.Session, packet []byte) error {
 	}
 	seat, id := room.Identify(&g.who, hello.Key, s)
 	if hello.Role == room.RoleTab || id == g.who.Browser {
-		g.person = h.people.connect(id, door.GuestOf(&g.who).Address, g.who.Standing == room.Participant, time.Now())
+		g.person = h.people.connect(id, door.GuestOf(&g.who).Address, g.who.Standing != room.Presenter, time.Now())
 	}
 	if hello.Role == room.RoleTab {
 		g.seat = seat
 		if why := h.takeSeat(r, g); why != "" {
 			g.hello = slices.Clone(packet)
+			h.seats.addWaiting(g)
 			g.peer.Send(room.WaitPacket(why))
 			return nil
 		}
 	}
 	return r.Receive(h.now(), s, packet)
+}
+
+// addWaiting appends a tab to the waiting list. It first drops the tabs that have left, if they are the majority.
+func (s *seatsOfRoom) addWaiting(g *guest) {
+	if len(s.waiting) > 2*s.waitingCount {
+		s.waiting = slices.DeleteFunc(s.waiting, func(g *guest) bool { return g.hello == nil })
+	}
+	s.waiting, s.waitingCount = append(s.waiting, g), s.waitingCount+1
 }
 
 // takeSeat gives a tab a seat. If the tab must wait, it returns the reason as translatable text.
@@ -73,14 +106,15 @@ func (h *Host) takeSeat(r *room.Room, g *guest) (why string) {
 	if g.person.participant && g.person.seats >= r.SeatLimit()+spareSeats {
 		return browserFull
 	}
-	release, err := h.seats.Acquire(door.GuestOf(&g.who))
+	release, err := h.seats.places.Acquire(door.GuestOf(&g.who))
 	if err != nil && h.reclaimSeat(r, g) {
-		release, err = h.seats.Acquire(door.GuestOf(&g.who))
+		release, err = h.seats.places.Acquire(door.GuestOf(&g.who))
 	}
 	if err != nil {
 		return addressFull
 	}
 	g.release = release
+	h.seats.byAddress[g.pool()] = append(h.seats.byAddress[g.pool()], g)
 	g.person.sitDown(time.Now())
 	return ""
 }
@@ -95,9 +129,8 @@ func (h *Host) reclaimSeat(r *room.Room, g *guest) bool {
 	returns := p.isPresent(time.Now()) && !h.classDoor.isClosed()
 	var extra, newcomer room.Session
 	most, latest := 2, p.cameAt
-	for s, other := range h.guests {
-		switch o := other.person; {
-		case other.release == nil || o.address != p.address || o.participant != p.participant:
+	for _, other := range h.seats.byAddress[g.pool()] {
+		switch s, o := other.session, other.person; {
 		case o == p && other.seat == g.seat:
 			h.unseat(r, s, "")
 			return true
@@ -132,7 +165,10 @@ func (h *Host) closeSession(r *room.Room, s room.Session, polite bool) {
 		if g.release != nil {
 			g.release()
 			g.person.standUp(time.Now())
-			h.seatFreed = true
+			h.seats.remove(g)
+		}
+		if g.hello != nil {
+			g.hello, h.seats.waitingCount = nil, h.seats.waitingCount-1
 		}
 	}
 	delete(h.guests, s)
@@ -140,32 +176,45 @@ func (h *Host) closeSession(r *room.Room, s room.Session, polite bool) {
 	h.taught.stale = true
 }
 
-// admitWaiting gives free seats to waiting tabs, in the order of their arrival.
-func (h *Host) admitWaiting(r *room.Room) {
-	full := map[string]bool{}
-	for _, s := range slices.Sorted(maps.Keys(h.guests)) {
-		g := h.guests[s]
-		if g == nil || g.hello == nil || full[g.person.address] {
+// remove takes a tab off the list of seated tabs.
+func (s *seatsOfRoom) remove(g *guest) {
+	pool := g.pool()
+	if s.byAddress[pool] = slices.DeleteFunc(s.byAddress[pool], func(o *guest) bool { return o == g }); len(s.byAddress[pool]) == 0 {
+		delete(s.byAddress, pool)
+	}
+	s.freed = true
+}
+
+// admitWaiting gives free seats to at most batchMost waiting tabs, in the order of their arrival. It reports whether
+// more tabs may fit.
+func (h *Host) admitWaiting(r *room.Room) (more bool) {
+	full, admitted := map[seatPool]bool{}, 0
+	for _, g := range h.seats.waiting {
+		if g.hello == nil || full[g.pool()] {
 			continue
 		}
 		switch h.takeSeat(r, g) {
 		case "":
-			_ = r.Receive(h.now(), s, g.hello) // handleHello has checked the packet.
-			g.hello = nil
+			_ = r.Receive(h.now(), g.session, g.hello) // handleHello has checked the packet.
+			g.hello, h.seats.waitingCount = nil, h.seats.waitingCount-1
 			h.markChanged()
+			if admitted++; admitted == batchMost {
+				return true
+			}
 		case addressFull:
-			full[g.person.address] = true
+			full[g.pool()] = true
 		}
 	}
+	return false
 }
 
 // updatePeople admits waiting tabs, forgets absent people, and tells the lesson whose votes count. It reports
 // whether votes can expire without any further event.
 func (h *Host) updatePeople(r *room.Room) (expires bool) {
-	if h.seatFreed {
-		h.admitWaiting(r)
-		h.seatFreed = false
+	if h.seats.freed {
+		h.seats.freed = h.admitWaiting(r)
 	}
+	h.clients.forgetAbsent()
 	forgotten, c := h.people.forgetAbsent(), h.taught.class
 	if c == nil {
 		return false

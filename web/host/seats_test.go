@@ -3,6 +3,7 @@ package host
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -134,6 +135,84 @@ func TestRemovalAdmitsAnOfflinePupil(t *testing.T) {
 		c.present("class remove")
 		if !c.sit("pupil 0").isSeated() {
 			c.t.Error("the pupil got no seat")
+		}
+	})
+}
+
+// TestEarlyFlood lets a script take nearly all seats before the class comes. The remote control must offer to remove
+// those seats, and that one command must seat the class, even if the presenter has first removed the newcomers.
+func TestEarlyFlood(t *testing.T) {
+	for _, before := range []string{"class free", "class door close", "class remove"} {
+		inClassroom(t, func(c *classroom) {
+			flood := append(c.sitMany("flood", 183), c.pupils...)
+			c.voteAll(flood, 3)
+			c.send("flood 0", "send orders rude partition=0")
+			if c.pass(10 * time.Minute); c.remote.lastClassView(c.t).Door != nil {
+				c.t.Error("the remote control offers a removal although no tab waits")
+			}
+			class := c.sitMany("honest", 25)
+			c.present(before)
+			for i, p := range class {
+				if p.received().why != nil { // A page reconnects when its session ends.
+					class[i] = c.sit(fmt.Sprint("honest ", i))
+				}
+			}
+			if c.pass(time.Second); c.remote.lastClassView(c.t).Door.Early != 195 {
+				c.t.Errorf("after %s, the remote control got %+v, want 195 early seats", before, c.remote.lastClassView(c.t).Door)
+			}
+			c.present("class remove early")
+			flood = append(c.sitMany("flood", 183), c.sitMany("fresh", 20)...)
+			c.pass(time.Second)
+			c.voteAll(flood, 3)
+			c.voteAll(class, 1)
+			c.wantVotes("after "+before+" and class remove early", 25, 0, 0)
+			if results, _ := c.h.Script("show records orders-0"); !strings.Contains(results[0].Output, "****") {
+				c.t.Errorf("got records %q, want a masked record", results[0].Output)
+			}
+		})
+	}
+}
+
+// TestDoorOnOneMachine checks that the door applies to the seats of a local-only server, where every visitor has
+// full rights. The console must still send records.
+func TestDoorOnOneMachine(t *testing.T) {
+	inClassroom(t, func(c *classroom) {
+		local := room.Visitor{Host: "/127.0.0.1", Standing: room.Owner}
+		sit := func(key string) *guestPeer {
+			return c.connect(local, room.Hello{Role: room.RoleTab, Key: fmt.Sprintf("%16s", key)})
+		}
+		sit("first")
+		c.present("class door close")
+		if late := sit("late"); late.isSeated() || !late.wasTold("closed the door") || !sit("first").isSeated() {
+			c.t.Error("want a seat only for the tab that came before the door closed")
+		}
+		first := sit("first")
+		if c.present("class remove"); first.isSeated() {
+			c.t.Error("class remove has left a new local seat")
+		}
+		if results, _ := c.h.ScriptOf(local, "send orders x"); results[0].Error != "" {
+			c.t.Errorf("the console cannot send: %s", results[0].Error)
+		}
+	})
+}
+
+// TestWaitingTabsComeInBatches opens the door for tabs from several addresses. One turn at the room's lock must
+// admit only a batch of them, and the later turns must admit the rest without a further event.
+func TestWaitingTabsComeInBatches(t *testing.T) {
+	inClassroom(t, func(c *classroom) {
+		c.present("class door close")
+		var tabs []*guestPeer
+		for i := range 10 * batchMost {
+			who := room.Visitor{Host: fmt.Sprint("/10.1.0.", i%5), Standing: room.Participant}
+			tabs = append(tabs, c.connect(who, room.Hello{Role: room.RoleTab}))
+		}
+		c.pass(time.Second)
+		c.present("class door open")
+		if c.pass(time.Millisecond); countSeated(tabs) != batchMost || !tabs[0].isSeated() {
+			c.t.Errorf("the first turn admitted %d tabs, want the first %d", countSeated(tabs), batchMost)
+		}
+		if c.pass(2 * time.Second); countSeated(tabs) != len(tabs) {
+			c.t.Errorf("%d of %d tabs have a seat", countSeated(tabs), len(tabs))
 		}
 	})
 }

@@ -135,7 +135,10 @@ func (c *conn) enterRoom(code string) error {
 	if err != nil || h == c.host {
 		return err
 	}
-	session, err := h.Join(c)
+	if who.Host = c.from; c.server.users == nil && !c.server.open {
+		who.Standing = room.Owner // only this machine can connect
+	}
+	session, err := h.Join(c, who)
 	if err != nil {
 		return err
 	}

@@ -5,9 +5,10 @@ import { words } from "../lang/class.ts";
 /**
  * Renders the top of the presenter's phone: the room's name, and the two buttons against unwanted participants.
  * The buttons are always in the same place, so that one tap is enough during any step of a lesson.
+ * A third button appears below them while seats that came early keep other tabs waiting.
  */
 export function remoteHead(
-  { closed = false, newcomers = 0, earlier = false, waiting = 0 }: Door = {},
+  { closed = false, newcomers = 0, earlier = false, waiting = 0, early = 0 }: Door = {},
   say: (order: string) => unknown,
 ): TemplateResult {
   const button = (look: string, label: string, state: string, order: string): TemplateResult =>
@@ -16,5 +17,6 @@ export function remoteHead(
     <div class="door" role="group" aria-label=${words.door}>
       ${closed ? button("closed", words.openDoor, words.doorClosed(waiting), "door open") : button("", words.closeDoor, words.doorOpen, "door close")}
       ${button(newcomers > 0 ? "danger" : "", words.removeNewcomers, earlier ? words.cameLast(newcomers) : words.newcomers(newcomers), "remove")}
+      ${early > 0 ? button("danger early", words.removeEarly, words.cameEarly(early, waiting), "remove early") : ""}
     </div>`;
 }

@@ -73,6 +73,7 @@ export interface Door {
   // True if the newcomers arrived before the last minute, and nobody could enter after them.
   earlier?: boolean;
   waiting?: number; // the number of tabs that wait for a seat
+  early?: number; // the number of people that "class remove early" would remove, if they keep tabs waiting
 }
 
 /** The parts of the class state that the projector view shows. class/screen.ts keeps them current. */

@@ -101,6 +101,8 @@ export const words = {
   removeNewcomers: say("Remove newcomers"),
   newcomers: (n: number) => say("{0} in the last minute", n),
   cameLast: (n: number) => say("{0} came last", n),
+  removeEarly: say("Remove early seats"),
+  cameEarly: (n: number, waiting: number) => say("{0} came early, {1} cannot get a seat", n, waiting),
   closedForNew: say("The door is closed. The question comes in a moment."),
 
   // Texts of the dialog in which the presenter chooses questions.

@@ -1,0 +1,110 @@
+package host
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"partita/engine/protocol"
+	"partita/engine/room"
+	"partita/web/door"
+)
+
+// This file applies the door of a class to Kafka clients. A client opens and closes connections as it likes, so the
+// door recognizes a client by its user, address and client id. Super users are exempt.
+
+// closedToClients is the error message for a command that the closed door refuses.
+const closedToClients = "The presenter has closed the door. New clients can look, but cannot send records or join groups."
+
+// clientTimeoutMost is the longest session timeout and rebalance timeout of a participant's Kafka client in the
+// group of the tabs, in milliseconds. Without this limit, one member could stall the class for weeks.
+const clientTimeoutMost = 60_000
+
+// clientIDMost is the number of bytes of a client id that tell clients apart.
+const clientIDMost = 128
+
+// memberKey returns the part of a client's identity that its group members store too.
+func memberKey(host, clientID string) string {
+	return strings.TrimPrefix(host, "/") + " " + strconv.Quote(clientID[:min(len(clientID), clientIDMost)])
+}
+
+// clientKey returns the id of a Kafka client in Host.clients. The id is the memberKey, a newline and the user.
+func clientKey(c *protocol.Authenticate) string {
+	return memberKey(c.Host, c.ClientID) + "\n" + c.Principal
+}
+
+// admitCommand applies the room's rules to a command of a Kafka client that is not a presenter. It returns the
+// error code for a command that the closed door refuses.
+func (h *Host) admitCommand(w *wire, cmd protocol.Command) protocol.Code {
+	if h.classDoor.keepsOut(w.person) {
+		if code := refusalAtClosedDoor(cmd); code != protocol.None {
+			h.rooms.door.CountRefusal("closed door")
+			return code
+		}
+	}
+	restricted := w.who.Standing == room.Participant
+	switch c := cmd.(type) {
+	case *protocol.Authenticate:
+		h.detachClient(w)
+		w.person = h.clients.connect(clientKey(c), door.GuestOf(&w.who).Address, true, time.Now())
+		w.person.sitDown(time.Now())
+	case *protocol.Produce:
+		if w.person != nil {
+			h.masks.noteBatch(c.Batch, w.person.cameAt)
+		}
+	case *protocol.JoinGroup:
+		if restricted && c.Group == TabsGroup {
+			c.SessionTimeoutMs, c.RebalanceTimeoutMs = min(c.SessionTimeoutMs, clientTimeoutMost), min(c.RebalanceTimeoutMs, clientTimeoutMost)
+		}
+	case *protocol.ConsumerGroupHeartbeat:
+		if restricted && c.Group == TabsGroup {
+			c.RebalanceTimeoutMs = min(c.RebalanceTimeoutMs, clientTimeoutMost)
+		}
+	}
+	return protocol.None
+}
+
+// refusalAtClosedDoor returns the error code for a newcomer's command at a closed door. It refuses the commands that
+// need the permission to write, or to read a group. Kafka's clients report these codes and do not retry.
+func refusalAtClosedDoor(cmd protocol.Command) protocol.Code {
+	if c, ok := cmd.(*protocol.Produce); ok && c.Acks == 0 {
+		return protocol.NetworkException // A producer with acks=0 notices only a closed connection.
+	}
+	switch right := protocol.About(cmd).Right; {
+	case right.Resource == protocol.OnGroup && right.Operation == protocol.OpRead:
+		return protocol.GroupAuthorizationFailed
+	case right.Operation != protocol.OpWrite:
+		return protocol.None
+	case right.Resource == protocol.OnTopic:
+		return protocol.TopicAuthorizationFailed
+	case right.Resource == protocol.OnTransactionalID && right.Name != "":
+		return protocol.TransactionalIDAuthorizationFailed
+	}
+	return protocol.None
+}
+
+// detachClient records that a session no longer belongs to its Kafka client.
+func (h *Host) detachClient(w *wire) {
+	if w.person != nil {
+		w.person.pages--
+		w.person.standUp(time.Now())
+	}
+	w.person, h.taught.stale = nil, true
+}
+
+// expelClients removes the group members of the given Kafka clients, batchMost members in each turn at the lock.
+func (h *Host) expelClients(clients []*person) {
+	keys := map[string]bool{}
+	for _, p := range clients {
+		key, _, _ := strings.Cut(p.id, "\n")
+		keys[key] = true
+	}
+	var members []room.ClientMember
+	h.do(func(r *room.Room) {
+		members = r.ClientMembers(func(host, clientID string) bool { return keys[memberKey(host, clientID)] })
+	})
+	for batch := range slices.Chunk(members, batchMost) {
+		h.do(func(r *room.Room) { r.ExpelMembers(batch) })
+	}
+}
