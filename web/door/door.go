@@ -98,6 +98,7 @@ func IsTemporary(err error) bool {
 // Door holds the budgets of one server. It is safe for concurrent use.
 type Door struct {
 	Connections     *Places  // WebSocket and Kafka client connections
+	Reserve         *Places  // further connections for people who can pass a closed door
 	Rooms           *Places  // open rooms, without the main room
 	PageConnections *Lobby   // HTTP connections
 	Answers         *Answers // unread responses of sockets and Kafka clients
@@ -129,6 +130,7 @@ func New(b Budgets, log *slog.Logger) *Door {
 	}
 	d.memory = memory{door: d, limit: b.RequestMemory, accounts: map[*Account]struct{}{}}
 	d.Connections = &Places{door: d, limit: b.Connections, addressLimit: b.AddressConnections, kind: "connections", errFull: ErrFull, errCrowd: ErrCrowd}
+	d.Reserve = &Places{door: d, limit: b.Connections / 4, addressLimit: b.AddressConnections, kind: "reserved connections", errFull: ErrFull, errCrowd: ErrCrowd}
 	d.Rooms = &Places{door: d, limit: b.Rooms - 1, addressLimit: b.AddressRooms, kind: "rooms", errFull: ErrTooMany, errCrowd: ErrRooms}
 	d.overdue = &Places{door: d, limit: maxOverdue, addressLimit: maxOverdue / 4, kind: "slow requests", errFull: ErrFull, errCrowd: ErrCrowd}
 	d.PageConnections = d.NewLobby(b.PageConnections, b.AddressPageConnections)

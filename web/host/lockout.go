@@ -73,6 +73,41 @@ func (h *Host) closeDoor() {
 	h.admitPresent(h.clients)
 }
 
+// reservedMost is the number of reserved connections for one person. The second is for a reconnect, while the server
+// still holds the old connection.
+const reservedMost = 2
+
+// AcquireConnection counts a page's connection to the room with the given code. The caller must call the returned
+// function exactly once when the connection ends.
+//
+// A script can use up the connections of a school's address. So people who can pass a closed door get a connection
+// from a reserve. The reserve is safe, because only a presenter can close a door.
+func (rs *Rooms) AcquireConnection(who *room.Visitor, code string) (leave func(), err error) {
+	sender := door.GuestOf(who)
+	if leave, err = rs.door.Connections.Acquire(sender); err == nil {
+		return leave, nil
+	}
+	h, open := rs.Find(code)
+	if !open {
+		return nil, err
+	}
+	h.doInTurn(sender, 0, func(*room.Room) {
+		p := h.people[who.Browser]
+		if p == nil || !p.admitted || p.reserved == reservedMost {
+			return
+		}
+		var release func()
+		if release, err = rs.door.Reserve.Acquire(sender); err == nil {
+			p.reserved++
+			leave = func() {
+				release()
+				h.do(func(*room.Room) { p.reserved-- })
+			}
+		}
+	})
+	return leave, err
+}
+
 // prepareSender applies the room's rules to a participant's script. It mutes a sender who is locked out, and
 // remembers the sent records for "class remove". It returns the guest to charge in the rate limiter.
 func (h *Host) prepareSender(who *room.Visitor, s *room.Script) (payer door.Guest, err error) {

@@ -226,6 +226,31 @@ func TestClosedDoor(t *testing.T) {
 	})
 }
 
+// TestReserveOfConnections lets a script hold all connections of the school's address. After one tap, a pupil must
+// be able to reconnect. The script must get nothing from the reserve, and a pupil only a few connections.
+func TestReserveOfConnections(t *testing.T) {
+	inClassroom(t, func(c *classroom) {
+		acquire := func(browser string, n int) (leaves []func()) {
+			for range n {
+				if leave, err := c.h.rooms.AcquireConnection(new(fromSchool(browser)), "main"); err == nil {
+					leaves = append(leaves, leave)
+				}
+			}
+			return leaves
+		}
+		c.sit("script")
+		acquire("script", Usual.AddressConnections)
+		c.present("class remove")
+		script, pupil := acquire("script", 10), acquire("pupil 0", 10)
+		if len(script) > 0 || len(pupil) != reservedMost {
+			c.t.Fatalf("the script got %d connections and a pupil %d, want 0 and %d", len(script), len(pupil), reservedMost)
+		}
+		if pupil[0](); len(acquire("pupil 0", 10)) != 1 {
+			c.t.Error("a closed connection did not return to the reserve")
+		}
+	})
+}
+
 // TestAPupilWithAScript lets a script attack a vote for minutes. The lesson must go on meanwhile, and one command
 // must undo everything: seats, members, votes and records.
 func TestAPupilWithAScript(t *testing.T) {

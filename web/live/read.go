@@ -20,7 +20,7 @@ func (s *socket) read(l *Sockets, code string, who room.Visitor) {
 		session room.Session
 		err     error
 	)
-	leave, refusal := rooms.Door().Connections.Acquire(guest)
+	leave, refusal := rooms.AcquireConnection(&who, code)
 	if refusal == nil {
 		defer leave()
 		h, session, refusal = s.openSession(l, code, who)
