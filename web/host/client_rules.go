@@ -47,6 +47,9 @@ func (h *Host) admitCommand(w *wire, cmd protocol.Command) protocol.Code {
 	switch c := cmd.(type) {
 	case *protocol.Authenticate:
 		h.detachClient(w)
+		if len(h.clients) > absentMost+len(h.wires) { // One connection can send a new client id with each request.
+			h.clients.forgetAbsent()
+		}
 		w.person = h.clients.connect(clientKey(c), door.GuestOf(&w.who).Address, true, time.Now())
 		w.person.sitDown(time.Now())
 	case *protocol.Produce:

@@ -214,7 +214,6 @@ func (h *Host) updatePeople(r *room.Room) (expires bool) {
 	if h.seats.freed {
 		h.seats.freed = h.admitWaiting(r)
 	}
-	h.clients.forgetAbsent()
 	forgotten, c := h.people.forgetAbsent(), h.taught.class
 	if c == nil {
 		return false
