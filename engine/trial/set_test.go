@@ -1,0 +1,169 @@
+package trial_test
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"partita/engine/diagnosis"
+	"partita/engine/sim"
+	"partita/engine/trial"
+)
+
+// slowBatch is a quiet cluster in which a batch takes longer than max.poll.interval.ms.
+const slowBatch = "topic create orders partitions=3; producer add p1 topic=orders rate=1/s keys=truck-*; advance 60s; " +
+	"consumer add c1 @b process=250ms max.poll.interval.ms=10s; advance 38s"
+
+// only returns options that try only the given lines. Each remedy has its lines as its label.
+func only(remedies ...string) trial.Options {
+	o := trial.Options{Remedies: []diagnosis.Remedy{}}
+	for _, lines := range remedies {
+		o.Remedies = append(o.Remedies, diagnosis.Remedy{Label: lines, Lines: expand(lines)})
+	}
+	return o
+}
+
+func wantOutcome(t *testing.T, report *trial.Report, label string, want trial.Outcome) *trial.Result {
+	t.Helper()
+	result := resultNamed(t, report, label)
+	if result.Outcome != want {
+		t.Errorf("%s: got %v, want %v\n%s", label, result.Outcome, want, describe(report))
+	}
+	return result
+}
+
+func TestNoTrialsWithoutHarm(t *testing.T) {
+	r := newRun(t, 1, "topic create orders partitions=1; consumer add c1 @b; consumer add c2 @b; advance 30s")
+	if causes := diagnosis.Of(r.World).Causes; len(causes) != 1 || causes[0].Kind != diagnosis.Idle {
+		t.Fatalf("got the causes %v, want one idle member", causes)
+	}
+	for _, cause := range []int{-1, 0, 1} {
+		if r.Trials(trial.Options{Cause: cause}) != nil {
+			t.Errorf("cause %d has trials, but nothing does harm", cause)
+		}
+	}
+}
+
+// TestSmallSteps checks what a page relies on while the run itself goes on. Lines only grow, a shown outcome never
+// changes, and the final report is the same as after one large step.
+func TestSmallSteps(t *testing.T) {
+	r := newRun(t, 1, slowBatch)
+	o := only("consumer set c1 max.poll.records=5", "consumer leave c1; advance 1500ms; group reset billing orders-0 latest; consumer restart c1", "consumer restart c1")
+	whole, set := playTrials(t, r, o), r.Trials(o)
+	steps, shownEarly := 0, false
+	for ; !set.Step(97); steps++ {
+		r.World.Advance(r.World.Now()+100, 0)
+		for _, got := range set.Report().Results {
+			final := &whole.Results[slices.IndexFunc(whole.Results, func(r trial.Result) bool { return r.ID == got.ID })]
+			if !slices.Equal(got.Line, final.Line[:len(got.Line)]) || got.Outcome != trial.Running && got.Outcome != final.Outcome {
+				t.Fatalf("step %d shows %+v, but the final result is %+v", steps, got, final)
+			}
+			shownEarly = shownEarly || got.Outcome == trial.Works
+		}
+	}
+	if steps < 100 || !shownEarly {
+		t.Errorf("got %d steps, and a working remedy before the end: %v", steps, shownEarly)
+	}
+	if got := set.Report(); !reflect.DeepEqual(got, whole) {
+		t.Errorf("small steps give\n%s\none step gives\n%s", describe(&got), describe(&whole))
+	}
+}
+
+func TestOwnLines(t *testing.T) {
+	set := newRun(t, 1, slowBatch).Trials(only("consumer restart c9"))
+	set.Step(0)
+	for lines, want := range map[string]string{"": "Type a line", "consumer restart c9": "c9", "clear": "not a remedy", "what helps": "not a remedy", "advance soon": "not a remedy"} {
+		if err := set.Add(lines); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("Add(%q) = %v, want an error with %q", lines, err, want)
+		}
+	}
+	if report := set.Report(); !report.Done || len(report.Results) != 1 {
+		t.Fatalf("refused lines have left results:\n%s", describe(&report))
+	}
+	for _, lines := range []string{"advance 20s\nconsumer restart c9", "advance 20s\nconsumer set c1 max.poll.records=5"} {
+		if err := set.Add(lines); err != nil || set.Report().Done {
+			t.Fatalf("Add(%q) = %v, want a new trial that has not ended", lines, err)
+		}
+	}
+	set.Step(0)
+	report := set.Report()
+	if best, late := report.Results[0], report.Results[2]; best.Outcome != trial.Works || best.WorksMs < 20_000 || !strings.Contains(late.Text, "c9") {
+		t.Errorf("want a remedy that works after its wait, and the error of the other:\n%s", describe(&report))
+	}
+	for i := 2; set.Add("consumer restart c1") == nil; i++ {
+		if i == 20 {
+			t.Fatal("Add accepts more than 20 lines")
+		}
+	}
+}
+
+func TestScaleMultipliesCounts(t *testing.T) {
+	r, o := newRun(t, 1, slowBatch), only()
+	one := playTrials(t, r, o).Results[0]
+	o.Scale = 10
+	if ten := playTrials(t, r, o).Results[0]; one.Twice == 0 || ten.Twice != 10*one.Twice || ten.Lag != 10*one.Lag || ten.Line[5] != 10*one.Line[5] || ten.GapMs != one.GapMs {
+		t.Errorf("got %+v, want ten times the counts of %+v", ten, one)
+	}
+}
+
+func TestManyStoppedConsumersStartAgain(t *testing.T) {
+	adds, crashes := "", ""
+	for i := range 16 {
+		adds, crashes = adds+fmt.Sprintf("consumer add billing-worker-%d @b; ", i), crashes+fmt.Sprintf("consumer crash billing-worker-%d; ", i)
+	}
+	r := newRun(t, 1, "topic create orders partitions=16; producer add shop topic=orders rate=1/s; "+adds+"advance 10s; "+crashes+"advance 2m")
+	report := playTrials(t, r, trial.Options{Remedies: candidatesOf(r)[:1]})
+	if best := report.Results[0]; best.Outcome != trial.Works || strings.Count(best.Lines, "consumer restart") != 16 {
+		t.Errorf("want a working remedy that restarts 16 consumers, got %q:\n%s", best.Lines, describe(&report))
+	}
+}
+
+func TestTwoCauses(t *testing.T) {
+	const cluster = "cluster brokers=3; topic create orders replicas=101,102; topic create rides replicas=103; producer add shop topic=orders rate=1/s keys=truck-*; " +
+		"producer add app topic=rides rate=1/s; consumer add c1 @b; consumer add m1 group=maps topics=rides; advance 30s; "
+	t.Run("in different groups", func(t *testing.T) {
+		r := newRun(t, 1, cluster+"consumer crash c1; consumer crash m1; advance 60s")
+		report := playTrials(t, r, only("consumer restart c1", "consumer restart m1"))
+		wantOutcome(t, &report, "consumer restart c1", trial.Works)
+		wantOutcome(t, &report, "consumer restart m1", trial.NoHelp)
+	})
+	t.Run("in one group", func(t *testing.T) {
+		r := newRun(t, 1, cluster+"consumer stop c1; link cut c1; advance 20s")
+		report := playTrials(t, r, trial.Options{})
+		wantOutcome(t, &report, "Let c1 poll again", trial.NoHelp)
+		wantOutcome(t, &report, "Repair all 2", trial.Works)
+	})
+	t.Run("in a broker and a group", func(t *testing.T) {
+		r := newRun(t, 1, cluster+"consumer crash c1; advance 60s; broker crash 101; advance 30s")
+		for cause, label := range []string{"Start broker 101", "Repair all 2"} {
+			report := playTrials(t, r, trial.Options{Cause: cause})
+			wantOutcome(t, &report, label, trial.Works)
+		}
+	})
+}
+
+// TestBusyClusters checks that a coarser copy says so, and comes close to the run itself.
+func TestBusyClusters(t *testing.T) {
+	r := newRun(t, 1, "topic create orders partitions=4; topic create clicks; producer add web topic=clicks rate=100/s; producer add shop topic=orders rate=100/s keys=truck-*; "+
+		"consumer add c1 @b process=25ms; consumer add c2 @b process=25ms; advance 50s")
+	const remedy = "consumer set c1 process=10ms; consumer set c2 process=10ms"
+	report := playTrials(t, r, only(remedy, "consumer add c3 @b process=25ms"))
+	if notes := sim.Plain(strings.Join(report.Notes, " ")); !strings.Contains(notes, "other topics: web") || !strings.Contains(notes, "100 records together") {
+		t.Errorf("the notes do not say how the copy was made smaller: %q", notes)
+	}
+	result := wantOutcome(t, &report, remedy, trial.Works)
+	if other := wantOutcome(t, &report, "consumer add", trial.NoHelp); !other.Partial || result.Partial || result.PlayedMs > trial.AheadMs/2 {
+		t.Errorf("want both trials to end when they are decided:\n%s", describe(&report))
+	}
+	mustRun(t, r, expand(remedy)+fmt.Sprintf("\nadvance %dms\nexpect lag billing <=1010", result.CaughtUpMs+10_000))
+}
+
+func TestTooBusyToTell(t *testing.T) {
+	r := newRun(t, 1, "topic create orders partitions=1; consumer add c1 @b; advance 5s; consumer crash c1; producer add shop topic=orders rate=100000/s")
+	report := playTrials(t, r, only())
+	if result := wantOutcome(t, &report, "Do nothing", trial.Undecided); !result.Partial || result.WorksMs >= 0 {
+		t.Errorf("got %+v, want partial counts and no promise", result)
+	}
+}
