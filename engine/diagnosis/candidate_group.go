@@ -21,7 +21,7 @@ func (g *groupExam) offerForGroup(c *Cause) {
 	switch c.Kind {
 	case Stopped, Unread:
 		g.offerStarts(c)
-	case LongBatch:
+	case LongBatch, Waiting:
 		g.offerFasterWork(c, running)
 	case HotKey:
 		g.offerDividedKey(c, running)
@@ -74,8 +74,7 @@ func (g *groupExam) busiestTopic() (topic string) {
 	return topic
 }
 
-// offerStarts offers to replace stopped consumers. If the whole group has stopped, it also offers to start the
-// consumers with more capacity, and with a longer retention, because the group has a backlog to read.
+// offerStarts offers to replace stopped consumers.
 func (g *groupExam) offerStarts(c *Cause) {
 	stopped := g.stoppedConsumers()
 	if c.Kind == Stopped { // leave out consumers that have left on purpose
@@ -84,15 +83,28 @@ func (g *groupExam) offerStarts(c *Cause) {
 	if len(stopped) == 0 {
 		return
 	}
-	names, starts := memberList(stopped), consumerLines("restart", stopped, "")
-	label := sim.Say("Start {0} again", names)
-	c.offer(label, starts...)
+	label := sim.Say("Start {0} again", memberList(stopped))
+	c.offer(label, consumerLines("restart", stopped, "")...)
 	if alive := g.membersWhere(func(m *Member) bool { return m.State == MemberFrozen || m.State == MemberHung }); len(alive) > 0 {
 		c.offer(sim.Say("Kill {0}", memberList(alive)), consumerLines("crash", alive, "")...)
 		return
 	}
-	if g.hasWorker() || slices.ContainsFunc(stopped, func(m *Member) bool { return m.ID != "" }) {
-		return
+	if !g.hasWorker() && !slices.ContainsFunc(stopped, func(m *Member) bool { return m.ID != "" }) {
+		g.offerBetterStarts(c, stopped, label)
+	}
+}
+
+// offerBetterStarts offers to start a whole group again in ways that suit its backlog: without skipping records,
+// with a longer retention, and with more capacity. Each candidate includes the earlier ways that save records.
+func (g *groupExam) offerBetterStarts(c *Cause, stopped []*Member, label string) {
+	starts := consumerLines("restart", stopped, "")
+	// Without a valid commit, a consumer with Kafka's default auto.offset.reset skips the whole backlog.
+	rewinds := !g.Share && !strings.Contains(stopped[0].App.Settings, "auto.offset.reset=earliest") &&
+		slices.ContainsFunc(g.Progress, func(p Progress) bool { return p.Committed < p.Start })
+	if rewinds {
+		starts = append(consumerLines("set", stopped, " auto.offset.reset=earliest"), starts...)
+		label = sim.Say("{0}, from the oldest record", label)
+		c.offerSetting(label, starts...)
 	}
 	if longer := g.retentionLines(); len(longer) > 0 {
 		starts = append(longer, starts...)
@@ -100,6 +112,9 @@ func (g *groupExam) offerStarts(c *Cause) {
 		c.offerSetting(label, starts...)
 	}
 	if more := g.readerLines(stopped, g.partitionCount(g.busiestTopic())); len(more) > 0 {
+		for i := 0; i < len(more) && rewinds; i++ {
+			more[i] += " auto.offset.reset=earliest"
+		}
 		c.offer(sim.Say("{0}, with {1} more", label, itoa(len(more))), slices.Concat(starts, more)...)
 	}
 	if stopped[0].App.ProcessMs > 0 && stopped[0].App.Threads <= 1 && !g.Share {
@@ -111,26 +126,44 @@ func (g *groupExam) offerStarts(c *Cause) {
 // sooner.
 func (g *groupExam) retentionLines() (lines []string) {
 	for _, t := range g.Topics {
-		if t.RetentionMs > 0 && t.RetentionMs < keepMs && slices.ContainsFunc(g.Progress, func(p Progress) bool { return p.Topic == t.Name }) {
+		if t.RetentionMs > 0 && t.RetentionMs < keepMs && g.reads(t.Name) {
 			lines = append(lines, "topic config "+t.Name+" retention.ms="+itoa(keepMs))
 		}
 	}
 	return lines
 }
 
-// offerFasterWork offers to halve the time for a record, and to process in threads.
+// sustainableMs returns the longest time for a record at which one of n consumers can process twice its share of
+// the group's records. The factor allows for keys and partitions that do not divide evenly.
+func (g *groupExam) sustainableMs(n int) int64 {
+	rate := int64(1)
+	for _, p := range g.Producers {
+		if p.Running && g.reads(p.Topic) {
+			rate += p.Rate
+		}
+	}
+	return safeLoad * 1000 * int64(min(n, len(g.Progress))) / min(2, int64(n)) / rate
+}
+
+func (g *groupExam) reads(topic string) bool {
+	return slices.ContainsFunc(g.Progress, func(p Progress) bool { return p.Topic == topic })
+}
+
+// offerFasterWork offers to process in threads, and to need at most half of the time for a record. The new time
+// also keeps pace with the producers, and fits a full batch into max.poll.interval.ms.
 func (g *groupExam) offerFasterWork(c *Cause, consumers []*Member) {
-	var halved, threads []string
+	var faster, threads []string
 	for _, m := range consumers {
 		if m.App.ProcessMs > 0 {
-			halved = appendOnce(halved, "consumer set "+word(m.Name)+" process="+itoa(m.App.ProcessMs/2)+"ms")
+			ms := min(m.App.ProcessMs/2, g.sustainableMs(len(consumers)), m.App.MaxPollMs*safeLoad/1000/m.App.MaxPollRecords)
+			faster = appendOnce(faster, "consumer set "+word(m.Name)+" process="+itoa(ms)+"ms")
 		}
 		if m.App.ProcessMs > 0 && m.App.Threads <= 1 && !g.Share {
 			threads = appendOnce(threads, "consumer set "+word(m.Name)+" threads=4")
 		}
 	}
 	if !slices.ContainsFunc(c.Remedies, func(r Remedy) bool { return r.Label == sim.Say("Process faster") }) {
-		c.offerSetting(sim.Say("Process faster"), halved...)
+		c.offerSetting(sim.Say("Process faster"), faster...)
 	}
 	c.offerSetting(sim.Say("Process in 4 threads"), threads...)
 }

@@ -277,6 +277,7 @@ type Producer struct {
 	Name            string
 	Topic           string
 	Keys            []string // the keys of its records, if the producer chooses them from a list
+	Rate            int64    // thousandths of a record per second
 	AcksAll         bool
 	Running         bool
 	TransactionalID string

@@ -12,6 +12,10 @@ import (
 // Observer fills a Cluster from a sim.World, which runs in virtual or in real time. It reuses its buffers between
 // calls.
 type Observer struct {
+	// SkipTraffic leaves out the rates and the keys of partitions, which take most of the time. The diagnosis then
+	// cannot tell a hot key from a group that is too slow.
+	SkipTraffic bool
+
 	w       *sim.World
 	cluster Cluster
 
@@ -114,7 +118,7 @@ func (o *Observer) observeProducers() {
 		cfg, gen := p.Config(), p.Generator()
 		code, since := p.Rejection()
 		state := p.View().State
-		o.cluster.Producers = append(o.cluster.Producers, Producer{Name: p.Name, Topic: gen.Topic, Keys: gen.Keys, AcksAll: cfg.Acks < 0,
+		o.cluster.Producers = append(o.cluster.Producers, Producer{Name: p.Name, Topic: gen.Topic, Keys: gen.Keys, Rate: gen.Rate, AcksAll: cfg.Acks < 0,
 			Running: p.State() == sim.Running, TransactionalID: cfg.TransactionalID, Commits: gen.PerTxn > 0,
 			Ending: state == client.Committing || state == client.Aborting, FencedBy: o.successorOf(p), Error: code, Since: Onset{At: since}})
 	}

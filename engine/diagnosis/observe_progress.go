@@ -46,7 +46,7 @@ func (o *Observer) observeProgress(g *Group, id protocol.GroupID, outside []*sim
 	lists.SortBy(len(list), func(i, j int) bool {
 		return list[i].Topic < list[j].Topic || list[i].Topic == list[j].Topic && list[i].Partition < list[j].Partition
 	}, func(i, j int) { list[i], list[j] = list[j], list[i] })
-	if slices.ContainsFunc(g.Progress, func(p Progress) bool { return p.Growing }) {
+	if !o.SkipTraffic && slices.ContainsFunc(g.Progress, func(p Progress) bool { return p.Growing }) {
 		for i := range g.Progress {
 			o.observeTraffic(&g.Progress[i])
 		}

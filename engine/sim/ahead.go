@@ -22,6 +22,14 @@ func (s *Snapshot) NewWorld() *World {
 // during a commit.
 func (w *World) SetBursts(ms int64) { w.burstMs = protocol.Time(ms) }
 
+// ExpectReading makes the world expect a group to read a partition from the given offset, if the group has never
+// polled that partition. Records that the group passes over then count as skipped.
+func (w *World) ExpectReading(group string, id protocol.TopicID, p protocol.Partition, from protocol.Offset) {
+	if l := w.ledgerNamed(group); l != nil {
+		l.account(id, p).open(from)
+	}
+}
+
 // IsStopped reports whether a fatal error keeps a transactional producer from creating records.
 func (p *Producer) IsStopped() bool {
 	return p.Config().TransactionalID != "" && p.View().State == client.FatalError

@@ -37,6 +37,9 @@ var troubles = []trouble{
 		planted: "consumer set c1 max.poll.records=50",
 		script: "topic create orders partitions=3; producer add p1 topic=orders rate=3/s keys=truck-10..truck-19; advance 22s; " +
 			"consumer add c1 @b process=250ms max.poll.interval.ms=10s; advance 38s"},
+	{name: "long-batch-and-overload", works: "Process faster", useless: "Do nothing;Set max.poll.records", planted: "consumer restart c2",
+		script: "topic create orders partitions=3; producer add p1 topic=orders rate=5/s keys=truck-*; " +
+			"consumer add c1 @b process=1s max.poll.records=20 max.poll.interval.ms=10s; consumer add c2 @b; advance 75s"},
 	{name: "hot-key", works: "Process faster;Process in 4 threads;Divide the key", useless: "Do nothing;Restart the consumers;Add a consumer",
 		planted: "topic partitions orders 12",
 		script: "topic create orders partitions=6; producer add shop topic=orders rate=8/s keys=truck-1..truck-60; producer add big topic=orders rate=8/s keys=company-1; " +

@@ -24,6 +24,7 @@ func (s *Set) copyWorld(run *sim.World, cluster *diagnosis.Cluster) {
 	if s.scope.hidden {
 		s.addNote(sim.Say("The cause lies in a tab or a real Kafka client. A copy cannot know what that program does."))
 	} else {
+		s.expectBacklog(w, cluster)
 		s.replaceOutsiders(w, cluster)
 		s.reduceTraffic(w)
 	}
@@ -31,6 +32,19 @@ func (s *Set) copyWorld(run *sim.World, cluster *diagnosis.Cluster) {
 }
 
 func (s *Set) addNote(text string) { s.report.Notes = append(s.report.Notes, text) }
+
+// expectBacklog makes every record in the lag count as lost if a remedy skips it. A run does not count the records
+// before a group's first poll.
+func (s *Set) expectBacklog(w *sim.World, cluster *diagnosis.Cluster) {
+	for i := range cluster.Groups {
+		g := &cluster.Groups[i]
+		for j := 0; j < len(g.Progress) && !g.Share && slices.Contains(s.scope.groups, g.Name); j++ {
+			p := &g.Progress[j]
+			topic, _ := w.Engine().Topic(p.Topic)
+			w.ExpectReading(g.Name, topic.ID, p.Partition, p.End-protocol.Offset(p.Lag()))
+		}
+	}
+}
 
 // reduceTraffic makes a busy cluster cheaper to play. Requests cost far more than records. So the copy keeps every
 // record that the cause concerns, and its counts need no scaling.

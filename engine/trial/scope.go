@@ -123,8 +123,11 @@ func (s *scope) concerns(c *diagnosis.Cause) bool {
 }
 
 // persists reports whether a cause in a copy is the original cause. A cause that has lost all its effects no longer
-// counts, such as a cut link to a broker that the remedy has stopped.
+// counts, such as a cut link to a broker that the remedy has stopped. A frozen broker that was killed still counts.
 func (s *scope) persists(c *diagnosis.Cause) bool {
+	if s.cause.Kind == diagnosis.Silent && c.Kind == diagnosis.Down {
+		return true
+	}
 	return isSameCause(c, &s.cause) && (len(c.Effects) > 0 || len(s.cause.Effects) == 0)
 }
 

@@ -120,6 +120,24 @@ func TestManyStoppedConsumersStartAgain(t *testing.T) {
 	}
 }
 
+func TestSkippedBacklogCountsBeforeTheFirstPoll(t *testing.T) {
+	r := newRun(t, 1, "topic create orders partitions=1; consumer add c1 group=billing topics=orders; advance 4s; consumer crash c1; producer add shop topic=orders rate=1/s; advance 60500ms")
+	report := playTrials(t, r, trial.Options{})
+	if lost := wantOutcome(t, &report, "Skip all", trial.Works).Lost; lost != 60 {
+		t.Errorf("got %d lost records, want the 60 that waited", lost)
+	}
+	if best := report.Results[0]; best.Lost != 0 || !strings.Contains(best.Lines, "auto.offset.reset=earliest") {
+		t.Errorf("want a start from the oldest record first:\n%s", describe(&report))
+	}
+}
+
+func TestKillingAFrozenBrokerLeavesItDown(t *testing.T) {
+	r := newRun(t, 1, "cluster brokers=3; topic create orders partitions=1 replication=3; advance 5s; broker pause 102; advance 60s")
+	report := playTrials(t, r, trial.Options{})
+	wantOutcome(t, &report, "Restart broker 102", trial.Works)
+	wantOutcome(t, &report, "Kill broker 102", trial.NoHelp)
+}
+
 func TestTwoCauses(t *testing.T) {
 	const cluster = "cluster brokers=3; topic create orders replicas=101,102; topic create rides replicas=103; producer add shop topic=orders rate=1/s keys=truck-*; " +
 		"producer add app topic=rides rate=1/s; consumer add c1 @b; consumer add m1 group=maps topics=rides; advance 30s; "

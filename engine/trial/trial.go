@@ -46,7 +46,7 @@ func (s *Set) newTrial(r diagnosis.Remedy) *trial {
 // begin restores the copy, takes the first sample and runs the first lines.
 func (t *trial) begin() {
 	t.world = t.set.start.NewWorld()
-	t.meter = meter{scope: t.set.scope, world: t.world}
+	t.meter = meter{scope: t.set.scope, world: t.world, observer: diagnosis.Observer{SkipTraffic: true}}
 	t.worked, t.resume = t.world.Worked(), t.world.Now()
 	t.samples = []sample{t.meter.begin()}
 	if t.Lines != "" {
