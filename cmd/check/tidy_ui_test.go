@@ -23,7 +23,8 @@ var uiLayers = map[string][]string{
 	"page":    {"common"},
 	"drawers": {"stage", "console"},
 	"run":     {"drawers", "page"},
-	"app":     {"run"},
+	"helps":   {"stage", "console"},
+	"app":     {"run", "helps"},
 	"seat":    {"stage"},
 	"embed":   {"stage"}, // needs the height of a figure from stage
 	"figure":  {"app", "embed"},

@@ -53,8 +53,10 @@ func (r *Room) Ask(question string) (answer string, err error) {
 	case "settings":
 		return settings(world, rest)
 	}
-	return "", sim.Refusal(sim.Say("This room does not understand the question. The page may be out of date: reload it."))
+	return "", errUnknownQuestion
 }
+
+var errUnknownQuestion = sim.Refusal(sim.Say("This room does not understand the question. The page may be out of date: reload it."))
 
 // reportMs is how long a diagnosis is cached for the questions of participants' tabs. Each tab asks every few
 // seconds, and a new diagnosis must examine all members.
@@ -108,7 +110,9 @@ func (r *Room) answer(s *session, body []byte) error {
 		return errors.New("the question packet is too short")
 	}
 	text, err := "", error(sim.Refusal(sim.Say("A question can have at most 8 kB.")))
-	if len(body) <= MaxQuestion {
+	if rest, ok := strings.CutPrefix(string(body[4:]), "helps "); ok && len(body) <= MaxQuestion {
+		text, err = r.askHelps(&s.who, rest)
+	} else if len(body) <= MaxQuestion {
 		text, err = r.Ask(string(body[4:]))
 		if group, ok := strings.CutPrefix(string(body[4:]), "members "); ok && s.tab != nil {
 			text += "\n" + r.recentReport().Hindrance(group, s.name)

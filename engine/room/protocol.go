@@ -22,7 +22,7 @@
 //	ToBye      no fields. The tab's members leave their groups
 //	ToUnpack   no fields. Allows the room to send frames as FromPacked. From then on, each
 //	           ToPull also acknowledges the previous frame. Live rooms only
-//	ToAsk      number uint32, question text. See Room.Ask
+//	ToAsk      number uint32, question text. See Room.Ask and helps.go
 //	ToClass    text: a tab's answer to a class question, or the lesson state that a presenter's
 //	           page has stored. See web/host. Rooms on a server only
 //	ToReport   the records that the tab has processed or still holds. See report.go. RoleTab only

@@ -74,6 +74,7 @@ type Room struct {
 	beside     besides
 	order      order
 	opening    opening
+	helps      helps
 	news       announcement
 	unsent     []scene.Note // the newest notes that the tabs have not got yet
 	overBudget string       // why the room paused itself, as translatable text; empty after the next Play
@@ -201,6 +202,7 @@ func (r *Room) handleEvent(ev *protocol.Event) {
 // means no limit) and reports whether work is left.
 func (r *Room) Advance(now protocol.Time, budget int) bool {
 	if r.config.Live {
+		r.expireTrials()
 		return r.advanceLive(now, budget)
 	}
 	if len(r.opening.lines) > 0 {

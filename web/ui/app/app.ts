@@ -13,12 +13,13 @@ import "../stage/stage.ts";
 import { safely } from "../common/safely.ts";
 import { Commands } from "../console/commands.ts";
 import type { DrawerName } from "../drawers/drawers.ts";
+import type { Helps } from "../helps/helps.ts";
 import type { PartitaCompare } from "../run/compare.ts";
 import { Runs } from "../run/runs.ts";
 import type { Wrong } from "../run/share.ts";
 import type { actions } from "./actions.ts";
 import { Banner } from "./banner.ts";
-import { headline } from "./headline.ts";
+import { type HelpsOffer, headline } from "./headline.ts";
 import { Opened } from "./opened.ts";
 import type { ofRoom } from "./room-bar.ts";
 import { drawRunBar } from "./run-bar.ts";
@@ -69,6 +70,7 @@ export class PartitaApp extends LitElement {
   // Renders the projector view; null while that view is off.
   @state() private large: typeof import("./projector.ts").projector | null = null;
   frame: Frame | null = null; // the latest frame
+  helps: Helps | null = null; // the view "What helps?"; null until the view first opens
   private textAt = 0;
   private version = 0;
   private start = new StartMarks();
@@ -127,6 +129,7 @@ export class PartitaApp extends LitElement {
     this.desk.onwhy = (question) => void this.opened.ask(question, false, false);
     this.desk.onchange = () => {
       this.version++;
+      this.helps?.noteLines();
       this.requestUpdate();
     };
     const own = !this.live && !this.taught;
@@ -184,6 +187,7 @@ export class PartitaApp extends LitElement {
   follow(session: Session): void {
     this.session?.close();
     this.session = session;
+    this.helps = null;
     this.notes = [];
     this.opened.selected = null;
     this.banner.setLinkState(session.state);
@@ -210,6 +214,7 @@ export class PartitaApp extends LitElement {
   private draw(frame: Frame, fresh: boolean): void {
     const now = performance.now();
     this.frame = frame;
+    this.helps?.noteFrame(frame);
     if (!this.drawn) {
       this.drawn = true;
       this.textAt = now;
@@ -253,6 +258,21 @@ export class PartitaApp extends LitElement {
     if (wrong) throw new Error(wrong.why);
   };
 
+  /** Loads the view "What helps?", and returns it. */
+  async loadHelps(): Promise<Helps> {
+    const { Helps } = await import("../helps/helps.ts");
+    return (this.helps ??= new Helps(this));
+  }
+
+  /** Returns the headline's part of "What helps?". A lesson opens the view itself, after its task is solved. */
+  private offerHelps(frame: Frame | null): HelpsOffer {
+    const toggle = async (): Promise<void> => (await this.loadHelps()).toggle();
+    return {
+      ...(frame && this.helps?.headline(frame)),
+      toggle: this.taught && !this.helps?.isOpen ? null : toggle,
+    };
+  }
+
   private act = (line: string): Promise<string> => this.desk.run(line);
 
   /** Runs a button's script line, and shows any error in the banner. */
@@ -267,6 +287,7 @@ export class PartitaApp extends LitElement {
   private escape = (event: KeyboardEvent): void => {
     if (event.key !== "Escape" || event.defaultPrevented || document.querySelector("dialog[open]")) return;
     if (this.large) location.hash = "";
+    else if (this.helps?.isOpen) this.helps.close();
     else this.opened.escape(event);
   };
 
@@ -326,7 +347,8 @@ export class PartitaApp extends LitElement {
     if (!this.drawn) return banner;
     return html`
       ${banner}
-      ${safely(() => headline(frame, live, (question) => void opened.ask(question), this.runs.before ? this.runs.goBack : null))}
+      ${safely(() => headline(frame, live, (question) => void opened.ask(question), this.runs.before ? this.runs.goBack : null, this.offerHelps(frame)))}
+      ${this.helps?.render()}
       ${this.taught ? nothing : goals(frame)}
       <div class="stages ${frame?.compared ? "two" : ""}">
         <partita-stage .selected=${opened.selectionIn(false)} .low=${opened.low(frame)} .act=${this.act} .same=${this.same} .watching=${this.watching} .explains=${(frame?.headline.seq ?? 0) === 0 && !this.watching}

@@ -1,5 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { duration } from "../common/words.ts";
+import type { HelpsHeadline } from "../helps/helps.ts";
 import { words } from "../lang/app.ts";
 import { at, inTabs } from "../source/address.ts";
 import { type Frame, Tone } from "../source/frame.ts";
@@ -50,26 +51,39 @@ function consequences(text: string): TemplateResult {
   return html`<span class=${text.length < ownLineUpTo ? "line" : ""}><b>${text.slice(0, end)}</b>${text.slice(end)}</span>`;
 }
 
+/** The state of the view "What helps?". `toggle` opens or closes the view, and is null if the page does not offer it. */
+export type HelpsOffer = HelpsHeadline & { toggle: (() => void) | null };
+
+/** Renders the buttons "What helps?" and "Undo". A double click counts once, because the two swap places. */
+function helpsButtons(frame: Frame | null, { open, waits, undo, toggle }: HelpsOffer): TemplateResult {
+  const once = (press: () => void) => (event: MouseEvent) => event.detail < 2 && press();
+  return html`${toggle && (open || (frame?.troubles[0]?.harms && !waits)) ? html`<button type="button" class="help primary" aria-expanded=${Boolean(open)} @click=${once(toggle)}>${words.helps}</button>` : nothing}
+    ${undo ? html`<button type="button" class="help" @click=${once(undo)}>${words.undo}</button>` : nothing}`;
+}
+
 /** Renders the headline: one sentence about the current problem, or else about the latest event. */
 export function headline(
   frame: Frame | null,
   live: boolean,
   ask: (question: string) => void,
   goBack: (() => void) | null,
+  helps: HelpsOffer = { toggle: null },
 ): TemplateResult {
   const news = frame?.headline;
   const welcome = live ? welcomeLive() : frame?.groups.length === 0 ? words.arrive : words.welcome;
-  const text = news?.text || welcome;
+  const text = helps.says?.text || news?.text || welcome;
   const letters = text.length + (goBack ? words.goBack.length : 0); // the "go back" button takes space from the text
   const { follows = "", outlook = "", more = "" } = frame ? headlineDetails(frame) : {};
   const begins =
-    text === words.welcome &&
-    html`<span class="inline">${words.about}</span> <a href=${at("/article")}>${words.newHere}</a>`;
+    helps.says?.below ||
+    (text === words.welcome &&
+      html`<span class="inline">${words.about}</span> <a href=${at("/article")}>${words.newHere}</a>`);
   const below = begins || follows || outlook || more;
   const long = letters > (below ? longWrongFrom : longFrom);
   const longest = letters > (below ? longestWrongFrom : longestFrom);
   return html`<section class="headline ${news?.tone === Tone.bad ? "grave" : ""} ${below ? "wrong" : ""}">
-    <div><p class=${longest ? "longest" : long ? "long" : ""}>${text}</p>${below ? html`<small>${begins || html`${consequences(follows)} ${outlook} <i>${more}</i>`}</small>` : nothing}</div>
+    <div><p class=${longest ? "longest" : long ? "long" : ""}>${text}</p>${below ? html`<small>${begins || html`${consequences(follows)} ${helps.note || outlook} <i>${more}</i>`}</small>` : nothing}</div>
     ${goBack ? html`<button type="button" class="plain why" @click=${goBack}>${words.goBack}</button>` : nothing}
-    ${news?.why ? html`<button type="button" class="plain why" @click=${() => ask(news.why)}>${words.why}</button>` : nothing}</section>`;
+    ${news?.why ? html`<button type="button" class="plain why" @click=${() => ask(news.why)}>${words.why}</button>` : nothing}
+    ${helpsButtons(frame, helps)}</section>`;
 }

@@ -2,6 +2,7 @@ import { html, type LitElement, nothing, type TemplateResult } from "lit";
 import type { Commands } from "../console/commands.ts";
 import type { Setting } from "../drawers/answer.ts";
 import type { DrawerName } from "../drawers/drawers.ts";
+import type { Helps } from "../helps/helps.ts";
 import { saveDrawer, savedDrawer } from "../page/remembered.ts";
 import type { Frame, Note } from "../source/frame.ts";
 import type { Session } from "../source/session.ts";
@@ -19,6 +20,7 @@ export interface OpenedPage extends LitElement {
   readonly desk: Commands;
   readonly notes: Note[];
   readonly stage: PartitaStage;
+  readonly helps: Helps | null;
   /** Runs a button's script line. */
   run(line: string): Promise<void>;
 }
@@ -63,6 +65,7 @@ export class Opened {
     this.saveOpenPanel(name || (this.console ? "console" : ""));
     const wish = ++this.wishes;
     if (!name) return this.closeDrawer();
+    this.page.helps?.close();
     this.drawers = await import("../drawers/drawers.ts");
     if (!this.drawers.drawerNames.includes(name)) return; // an older version of the page may have saved this name
     await this.drawers.loadDrawer(name); // define the drawer's elements before rendering them
@@ -151,7 +154,8 @@ export class Opened {
   /** Opens or closes the console. */
   turnConsole = async (focus: unknown = true): Promise<void> => {
     // Decide before the await, because restore() may open the console in the meantime.
-    const open = !this.console;
+    const open = !this.console || Boolean(focus && this.page.helps?.isOpen); // that view hides an open console
+    if (open) this.page.helps?.close();
     if (open) await import("../console/console.ts");
     this.console = open;
     if (this.console && this.oneAtATime) await this.closeDrawer();

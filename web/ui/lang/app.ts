@@ -13,6 +13,8 @@ export const words = {
     "Take a seat: a new tab opens and joins as a consumer. Take another, and they share the work.",
   ),
   why: say("Why?"),
+  helps: say("What helps?"),
+  undo: say("Undo"),
   lasts: (time: string) => say("It has been so for {0}.", time),
   lastsLonger: (time: string) => say("It has been so for at least {0}.", time),
   console: say("Console"),

@@ -24,7 +24,6 @@ export const words = {
   but: say("But a promise is still broken. Try another way?"),
   wrong: say("What was wrong:"),
   replay: say("Show the repair"),
-  else: say("What else could one do?"),
   helps: (says: string) => say("{0}: this helps.", says),
   harms: (says: string) => say("{0}: this doesn't help, or does harm.", says),
   plays: (says: string) => say("This happens now: {0}", says),

@@ -1,6 +1,7 @@
 import type { actions } from "../app/actions.ts";
 import type { Commands } from "../console/commands.ts";
 import type { DrawerName } from "../drawers/drawers.ts";
+import type { Helps } from "../helps/helps.ts";
 import type { Frame } from "../source/frame.ts";
 import type { Session } from "../source/session.ts";
 
@@ -10,6 +11,8 @@ export interface Stage extends HTMLElement {
   readonly desk: Commands;
   actions: typeof actions | null;
   aim: string;
+  readonly helps: Helps | null;
+  loadHelps(): Promise<Helps>;
   settings: () => unknown;
   /** Opens the console to show a line's output, or closes it if open is false. */
   hearAnswer(open?: boolean): unknown;
@@ -63,6 +66,14 @@ export class Cluster {
   async restartPart(): Promise<void> {
     await this.do("pause", `seek ${this.began}ms`);
     await this.begin();
+  }
+
+  /**
+   * Has the engine keep a copy of the cluster, on which it can try remedies after the task is solved. It reports
+   * whether the cluster has a trouble to try them for.
+   */
+  async keepCopy(): Promise<boolean> {
+    return !(await this.stage.desk.ask("helps begin")).failed;
   }
 
   look(): Promise<Frame> {

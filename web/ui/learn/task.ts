@@ -69,6 +69,7 @@ export class Task {
   private line = -1; // the index of the solution line that is playing
   private goals: GoalState[] = [];
   private shown = false; // true if the learner was shown the solution
+  private troubled = false; // true if the task began with a trouble, for which remedies can be tried
   private still = false; // true while the clock is paused after the scenario, until the learner acts
   private text: QuestionText & TaskText;
   private cluster: Cluster;
@@ -123,6 +124,7 @@ export class Task {
     stage.aim = this.text.task.map((n) => n.textContent).join("");
     if (trial.length === 0) await this.cluster.do(...goals.map((goal) => goal.line));
     await this.cluster.begin();
+    this.troubled = await this.cluster.keepCopy();
     this.still = trial.length === 0;
     await this.lesson.turn("do");
   }
@@ -291,6 +293,9 @@ export class Task {
       await this.cluster.do("play");
     });
 
+  private review = (): Promise<void> =>
+    this.lesson.attempt(async () => (await this.cluster.stage.loadHelps()).review());
+
   private remember = (): Promise<void> =>
     this.lesson.attempt(async () => {
       this.lesson.guess = this.lesson.truth = -1;
@@ -349,7 +354,8 @@ export class Task {
   private done(): TemplateResult {
     const { claim, learned, after, recall } = this.text;
     return html`<div>${claim ? html`<p class="heard">“${claim}” ${words.no}</p>` : nothing}<h1 tabindex="-1">${learned}</h1></div>
-      ${this.list()}<div class="told">${after}</div>${this.onward}
+      ${this.list()}<div class="told">${after}</div>
+      ${this.troubled ? html`<div class="row"><button type="button" @click=${this.review}>${lesson.whatElse}</button></div>` : nothing}${this.onward}
       ${recall ? html`<button type="button" class="plain earlier" @click=${this.remember}>${words.earlier}</button>` : nothing}`;
   }
 

@@ -1,6 +1,7 @@
 import { html, LitElement, nothing, render, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { duration } from "../common/words.ts";
+import { words as lesson } from "../lang/lesson.ts";
 import { words } from "../lang/night.ts";
 import { Cluster, type Stage } from "../learn/cluster.ts";
 import { makeLinesClickable } from "../learn/lines.ts";
@@ -19,7 +20,6 @@ const lookEveryMs = 100;
  * service's goals count only after they have held for a while.
  */
 const rounds = ["advance 2m", "advance 4m", "advance 9m", "advance 9m"];
-const trapRounds = 2;
 
 /** Reports whether the service meets all its goals (its promises). */
 const allPromisesKept = (frame: Frame): boolean => frame.goals.every((goal) => goal.reached >= 0);
@@ -39,7 +39,6 @@ export class PartitaNight extends LitElement {
   @state() private trouble = "";
   @state() private hints = 0; // the number of hints that the user has opened
   @state() private way: Way | null = null; // the repair attempt that is playing or was played last
-  @state() private choosing = false; // true while the list of other repair attempts is shown
   @state() private copied = false;
   private text!: NightText;
   private heading = ""; // the heading that names this exercise
@@ -92,6 +91,7 @@ export class PartitaNight extends LitElement {
     this.cluster = new Cluster(stage);
     await this.waitForSetup();
     await this.cluster.begin();
+    await this.cluster.keepCopy();
     this.first = this.frame = await this.cluster.look();
     stage.addEventListener("frame", (event) => this.follow((event as CustomEvent<Frame>).detail));
     stage.desk.ondone = (lines) => this.recordAttempts(lines);
@@ -163,6 +163,7 @@ export class PartitaNight extends LitElement {
 
   private async goTo(ms: number): Promise<void> {
     this.way = null;
+    this.stage.helps?.close();
     await this.cluster.do("pause", `seek ${ms}ms`);
   }
 
@@ -173,13 +174,12 @@ export class PartitaNight extends LitElement {
       this.shown ||= before === "call";
       this.way = way;
       this.phase = "plays";
-      this.choosing = false;
+      this.stage.helps?.close();
       await this.stage.show("");
       await this.cluster.restartPart();
       // The first second gives the user a moment before the repair to seek back to.
       await this.pass("advance 1s", ...way.lines);
-      for (const round of way.helps ? rounds : rounds.slice(0, trapRounds))
-        if (this.frame!.well < 0) await this.pass(round);
+      for (const round of rounds) if (this.frame!.well < 0) await this.pass(round);
       this.helped = this.frame!.well >= 0 && allPromisesKept(this.frame!);
       this.phase = before;
       if (before === "call") await this.finish();
@@ -193,10 +193,15 @@ export class PartitaNight extends LitElement {
     this.attempt(async () => {
       const { first, end, tried } = this;
       this.way = null;
+      this.stage.helps?.close();
       await this.cluster.restartPart();
       await this.pass(...(this.shown ? this.text.ways[0]!.lines : linesOf(first!.time, tried)));
       await this.pass(`advance ${Math.max(0, Math.round(end!.time - this.frame!.time))}ms`);
     });
+
+  /** Shows the trials of the engine's remedies and of the author's repairs and traps, from the time of the alert. */
+  private review = (): Promise<void> =>
+    this.attempt(async () => (await this.stage.loadHelps()).review(this.text.ways));
 
   private copy = (): Promise<void> =>
     this.attempt(async () => {
@@ -278,15 +283,10 @@ export class PartitaNight extends LitElement {
   private openDeck(): TemplateResult {
     if (this.phase === "plays") return html``;
     const moments = [this.first!.time, ...this.tried.map(({ at }) => at), this.end!.well];
-    const others = this.colleague
-      ? [...this.text.ways, { says: words.colleague, lines: this.colleague.lines, helps: true }]
-      : this.text.ways;
-    if (this.choosing)
-      return html`<ul class="ways">${others.map(
-        (way) => html`<li><button type="button" @click=${() => this.play(way)}>${way.says}</button></li>`,
-      )}</ul>`;
+    const { colleague } = this;
     return html`<button type="button" @click=${this.replay}>${words.replay}</button>
-      <button type="button" @click=${() => (this.choosing = true)}>${words.else}</button>
+      <button type="button" @click=${this.review}>${lesson.whatElse}</button>
+      ${colleague ? html`<button type="button" @click=${() => this.play({ says: words.colleague, lines: colleague.lines, helps: true })}>${words.colleague}</button>` : nothing}
       <span class="moments" ?hidden=${this.way !== null}>${[...new Set(moments)].map(
         (at) =>
           html`<button type="button" class="quiet" @click=${() => this.attempt(() => this.goTo(at))}>${clock(at - this.first!.time)}</button>`,

@@ -13,7 +13,7 @@ export interface NightText {
   calls: Node[];
   look: string; // the script line that the console runs at the start
   hints: Node[][];
-  ways: Way[];
+  ways: Way[]; // the repairs, then the traps
   again: string;
   cause: string;
   after: Node[];

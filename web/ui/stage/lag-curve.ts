@@ -23,6 +23,11 @@ export class LagCurves {
     }
   }
 
+  /** Returns a group's recent samples as pairs of time and lag, oldest first. */
+  samplesOf(group: string): [number, number][] {
+    return (this.seen.get(group) ?? []).map(({ at, lag }) => [at, lag]);
+  }
+
   /** Renders a small chart of a group's lag. Renders nothing with too few samples or very little lag. */
   draw(group: string): TemplateResult | typeof nothing {
     const list = this.seen.get(group) ?? [];

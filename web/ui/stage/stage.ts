@@ -69,7 +69,7 @@ export class PartitaStage extends LitElement {
   private stale = true; // whether the layout must be recomputed
   private structure = "";
   private cursor: Thing | null = null;
-  private curves = new LagCurves();
+  readonly curves = new LagCurves();
   private drag: MarkDrag | null = null; // the drag handler, loaded at first use
   // The module that describes items, loaded at first use.
   private describing: Promise<Describing> | null = null;

@@ -1,0 +1,97 @@
+package room
+
+import (
+	"strings"
+
+	"partita/engine/protocol"
+	"partita/engine/sim"
+	"partita/engine/trial"
+)
+
+// This file answers the questions of the view "What helps?". The trials run on copies, so no question changes the
+// room. The page drives the work in short slices, and the room sends frames between the slices.
+//
+//	helps begin      copies the world; fails if no cause does harm
+//	helps more       plays one slice; returns the report (see HelpsAnswer), or "" if no report is due
+//	helps try LINES  adds the user's own remedy, and returns its trial.Result.ID
+//	helps end        releases the copies
+//
+// A live room has one set of trials for all its viewers, so a class costs the server no more than one viewer.
+
+const (
+	// sliceWork is the work of one slice, in the units of World.Advance. It takes about 30 ms in WebAssembly.
+	sliceWork = 4000
+	// slicesPerReport keeps most answers empty, because a report has some 20 kB.
+	slicesPerReport = 6
+	// sharedMs is how long the participants of a live room get the existing trials instead of new trials.
+	sharedMs = 30_000
+	// trialsKeptMs is how long a live room keeps trials after they began.
+	trialsKeptMs = 10 * 60_000
+)
+
+// helps is the state of a room's trials.
+type helps struct {
+	set    *trial.Set // nil if no trials have begun
+	at     protocol.Time
+	slices int
+}
+
+// askHelps answers a visitor's question about the trials. The question has no leading "helps".
+func (r *Room) askHelps(who *Visitor, question string) (answer string, err error) {
+	verb, lines, _ := strings.Cut(question, " ")
+	switch h := &r.helps; {
+	case verb == "begin":
+		return "", r.beginTrials(who)
+	case verb == "end":
+		if !r.config.Live { // in a live room, other viewers may still use the trials
+			*h = helps{}
+		}
+		return "", nil
+	case h.set == nil:
+		return "", sim.Refusal(sim.Say("These trials are over. Close this view and open it again."))
+	case verb == "try" && who.Standing == Participant:
+		return "", sim.Refusal(sim.Say("Only presenters can try their own lines."))
+	case verb == "try":
+		return h.add(lines)
+	case verb == "more":
+		if h.slices++; !h.set.Step(sliceWork) && h.slices%slicesPerReport != 1 {
+			return "", nil
+		}
+		report := h.set.Report()
+		return HelpsAnswer(&report, nil), nil
+	}
+	return "", errUnknownQuestion
+}
+
+// beginTrials copies the world for new trials, unless a participant can share recent trials.
+func (r *Room) beginTrials(who *Visitor) error {
+	if who.Standing == Participant && r.helps.set != nil && r.world.Now()-r.helps.at < sharedMs {
+		return nil
+	}
+	r.runDueWork()
+	set := r.runner.Trials(trial.Options{})
+	if set == nil {
+		return sim.Refusal(sim.Say("Nothing is wrong any more, so no remedy was tried."))
+	}
+	r.helps = helps{set: set, at: r.world.Now()}
+	return nil
+}
+
+// add adds a trial of the user's own lines, and returns its id.
+func (h *helps) add(lines string) (id string, err error) {
+	if err := h.set.Add(lines); err != nil {
+		return "", err
+	}
+	newest := 0
+	for _, result := range h.set.Report().Results {
+		newest = max(newest, result.ID)
+	}
+	return itoa(int32(newest)), nil
+}
+
+// expireTrials releases the old trials of a live room, because their copy keeps deleted records in memory.
+func (r *Room) expireTrials() {
+	if r.helps.set != nil && r.world.Now()-r.helps.at > trialsKeptMs {
+		r.helps = helps{}
+	}
+}
