@@ -5,8 +5,8 @@ package scene
 // The version of an encoded picture follows from its definition, so that a page from before a
 // change is told to reload.
 const (
-	FrameVersion uint32 = 0xd64590d7
-	SeatVersion  uint32 = 0xf745f7fd
+	FrameVersion uint32 = 0x5f5e5a49
+	SeatVersion  uint32 = 0xd69b5a2b
 )
 
 func (e *encoder) putBroker(b *Broker) {
@@ -247,7 +247,6 @@ func (e *encoder) putHeadline(h *Headline) {
 	e.text(h.Text)
 	e.text(h.Why)
 	e.text(h.Cause)
-	e.text(h.Instead)
 	e.text(h.News)
 }
 

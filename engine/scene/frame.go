@@ -85,13 +85,12 @@ type Goal struct {
 // Headline is the large sentence on the stage. It shows a current problem, or else a recent event, or else a
 // welcome message. See Builder.buildHeadline.
 type Headline struct {
-	Seq     int64 // changes when the headline changes; 0 means the welcome message (Text is empty)
-	Tone    sim.Tone
-	Text    string
-	Why     string // the argument of a "why" question for more details, such as "note 12"; may be empty
-	Cause   string // names the setting that allowed records to be lost, duplicated or reordered
-	Instead string // safer settings to try, such as "acks=all"; may be empty
-	News    string // a recent event, shown below a headline about a current problem; may be empty
+	Seq   int64 // changes when the headline changes; 0 means the welcome message (Text is empty)
+	Tone  sim.Tone
+	Text  string
+	Why   string // the argument of a "why" question for more details, such as "note 12"; may be empty
+	Cause string // names the setting that allowed records to be lost, duplicated or reordered
+	News  string // a recent event, shown below a headline about a current problem; may be empty
 }
 
 // Trouble is the cause of a current problem, with its consequences. See diagnosis.Cause.

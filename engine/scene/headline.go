@@ -85,7 +85,7 @@ func (b *Builder) setNewsHeadline(f *Frame, since protocol.Time) {
 			f.Headline.Why = "note " + itoa(h.Note)
 		}
 		if h.What == sim.Breached {
-			f.Headline.Instead, f.Headline.Cause = sim.SaferSettings(h.Setting), causeText(b.world.BreachOf(h))
+			f.Headline.Cause = causeText(b.world.BreachOf(h))
 			b.markOutOfView(f, h)
 		}
 		f.Headline.Tone, f.Headline.Text = b.headlineOf(f, h, list[:best])

@@ -116,28 +116,6 @@ advance 3s`)
 	}
 }
 
-// TestHarmCanBeTriedAgain checks that a headline about records that were processed twice suggests safer settings.
-func TestHarmCanBeTriedAgain(t *testing.T) {
-	s := newStage(t, "cluster")
-	s.w.OnNote = func(protocol.Time, sim.Tone, string) {}
-	s.run(`topic create orders partitions=1
-producer add p1 topic=orders rate=20/s
-consumer add c1 group=billing topics=orders process=10ms auto.offset.reset=earliest auto.commit.interval.ms=3s session.timeout.ms=6s heartbeat.interval.ms=1s
-advance 13500ms
-consumer crash c1
-consumer add c2 group=billing topics=orders process=10ms auto.offset.reset=earliest
-advance 6s`)
-	for range 30 {
-		if s.f.Headline.Instead != "" {
-			break
-		}
-		s.run("advance 500ms")
-	}
-	if got, text := s.f.Headline.Instead, sim.Plain(s.f.Headline.Text); got != "auto.commit.interval.ms=100 max.poll.records=1" || !strings.Contains(text, " again.") {
-		t.Errorf("got headline %q with suggestion %q, want one about repeated records that suggests more frequent commits", text, got)
-	}
-}
-
 // TestTroubleThatIsOver checks that the headline shows a problem only while the problem lasts.
 func TestTroubleThatIsOver(t *testing.T) {
 	s := newStage(t, "cluster brokers=3 latency=2ms broker.session.timeout.ms=5s")

@@ -78,22 +78,10 @@ func TestComparisonsKeepTheirPromise(t *testing.T) {
 	}
 }
 
-// TestComparisonIsOneClickAway checks that one click starts a comparison of two simulations. The user can click on
-// the setting that caused duplicates, or in the settings panel.
+// TestComparisonIsOneClickAway checks that one click in the settings panel starts a comparison of two simulations.
 func TestComparisonIsOneClickAway(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
-	b.play("pause\nseek 16300ms\nconsumer crash c1\nadvance 10s") // c1 crashes with processed but uncommitted records
-	twice := false
-	for i := 0; i < 30 && !twice; i++ {
-		b.play("advance 1s")
-		b.eval(&twice, `partitaTest.frame.ledger.duplicated > 0`)
-	}
-	b.until("what permitted it stands among the actions", `document.querySelector(".again input")?.value.startsWith("auto.commit.interval.ms=")`)
-	b.fits()
-	b.click(".again button", "Compare")
-	b.until("it goes otherwise", comparedValue("duplicated", "there")+" < "+comparedValue("duplicated", "here"))
-	b.click(".versus button", "End the comparison")
 	b.drawer("settings")
 	b.click("#setting-acks-about button", "Compare with 0")
 	b.until("both runs are in sight", `document.querySelector(".versus code")?.innerText === "acks=0" && !document.querySelector(".drawer")`)

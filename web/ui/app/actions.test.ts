@@ -107,7 +107,7 @@ test("in a room records are made to come, to rest, and to come again, by the sam
 test("during a trouble, the row can undo a crash but recommends no button", () => {
   const frame = roomy();
   Object.assign(frame.brokers[0]!, { state: BrokerState.down, up: false });
-  frame.headline = { ...frame.headline, tone: Tone.plain, instead: "" };
+  frame.headline = { ...frame.headline, tone: Tone.plain };
   frame.troubles = [trouble({ harms: true })];
   assert.equal(actionsFor(frame)[0]!.line, `broker start ${frame.brokers[0]!.id}`);
   const page = document.createElement("div");

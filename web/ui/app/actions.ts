@@ -105,19 +105,6 @@ interface Person {
   taught: boolean;
 }
 
-/**
- * Renders a form that reruns the simulation side by side with different settings. It is shown when a setting is to
- * blame for a problem.
- */
-function compareForm(settings: string, primary: boolean, run: (line: string) => void): TemplateResult {
-  const go = (event: SubmitEvent): void => {
-    event.preventDefault();
-    run(`compare set ${String(new FormData(event.target as HTMLFormElement).get("settings")).trim()}`);
-  };
-  return html`<form class="again" @submit=${go}><label>${words.again} <input name="settings" .value=${settings} required autocomplete="off" spellcheck="false"></label>
-    <button class=${primary ? "primary" : ""} title=${words.aboutRun}>${words.run}</button></form>`;
-}
-
 let example = ""; // cached, so that the example key does not change once it is shown
 
 /** Returns the initial value of the key field. In a lesson, it resembles the keys of the lesson's records. */
@@ -129,7 +116,6 @@ const exampleOf = ({ frame, taught }: Person): string => (example ||= (taught &&
  */
 export function actions(person: Person, run: (line: string) => void): TemplateResult {
   const { frame, guest, taught } = person;
-  const other = frame && !guest && !taught && !frame.live && !frame.compared ? frame.headline.instead : "";
   const helps = !taught && frame?.troubles[0]?.harms; // "What helps?" is then the primary button
   const grave = frame?.headline.tone === Tone.bad; // during a serious problem, "Send" is not the primary button
   const topic = frame?.topics.find((t) => t.inView)?.name ?? frame?.topics[0]?.name;
@@ -142,18 +128,15 @@ export function actions(person: Person, run: (line: string) => void): TemplateRe
     ${
       topic
         ? html`<form @submit=${send}><label>${words.key} <input name="key" value=${exampleOf(person)} @focus=${(e: FocusEvent) => (e.target as HTMLInputElement).select()} autocomplete="off" spellcheck="false" maxlength="200"></label>
-      <button class=${other || grave || helps ? "" : "primary"}>${words.send}</button></form>`
+      <button class=${grave || helps ? "" : "primary"}>${words.send}</button></form>`
         : html`<span></span>`
     }
-    ${other ? compareForm(other, !helps, run) : nothing}
     ${
       frame && !guest
-        ? actionsFor(frame)
-            .filter((_, i, all) => !other || i === all.length - 1)
-            .map(
-              (a) =>
-                html`<button type="button" title=${a.line} @click=${(e: MouseEvent) => e.detail < 2 && run(lineNow(person.frame, a))}>${a.label}</button>`,
-            )
+        ? actionsFor(frame).map(
+            (a) =>
+              html`<button type="button" title=${a.line} @click=${(e: MouseEvent) => e.detail < 2 && run(lineNow(person.frame, a))}>${a.label}</button>`,
+          )
         : nothing
     }</section>`;
 }

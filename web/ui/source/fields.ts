@@ -219,7 +219,6 @@ export const readHeadline = (r: FieldReader): frame.Headline => ({
   text: r.text(),
   why: r.text(),
   cause: r.text(),
-  instead: r.text(),
   news: r.text(),
 });
 

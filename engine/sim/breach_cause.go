@@ -2,32 +2,6 @@ package sim
 
 import "strings"
 
-// saferSettingsByPrefix maps a risky setting to safer settings that may prevent lost, duplicated or reordered
-// records. Each key is a prefix of Breach.Setting.
-var saferSettingsByPrefix = [...][2]string{
-	{"acks=", "acks=all"},
-	{"enable.auto.commit=true", "auto.commit.interval.ms=100 max.poll.records=1"}, // auto-commit happens only in poll
-	{"enable.auto.commit=false", "commit=after"},
-	{"commit=after", "max.poll.records=1"},
-	{"commit=before", "commit=after"},
-	{PollTimeout, "max.poll.records=1"},
-	{"unclean.leader.election.enable=", "unclean.leader.election.enable=false"},
-	{"enable.idempotence=", "enable.idempotence=true"},
-	{"min.insync.replicas=", "min.insync.replicas=2"},
-	{"auto.offset.reset=latest", "auto.offset.reset=earliest"},
-}
-
-// SaferSettings takes a setting that allowed lost, duplicated or reordered records, and suggests settings that may
-// prevent this. The result has the syntax of the command "compare set". It is "" if no setting would help.
-func SaferSettings(setting string) string {
-	for _, i := range saferSettingsByPrefix {
-		if strings.HasPrefix(setting, i[0]) {
-			return i[1]
-		}
-	}
-	return ""
-}
-
 // Cause returns a translatable phrase that says how the records came to be lost, duplicated or reordered. It
 // returns "" if the field Setting alone says enough.
 func (b *Breach) Cause() string {
