@@ -69,7 +69,7 @@ func (r *Room) beginTrials(who *Visitor) error {
 		return nil
 	}
 	r.runDueWork()
-	set := r.runner.Trials(trial.Options{})
+	set := r.runner.Trials(trial.Options{Promises: true})
 	if set == nil {
 		return sim.Refusal(sim.Say("Nothing is wrong any more, so no remedy was tried."))
 	}

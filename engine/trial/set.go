@@ -31,6 +31,9 @@ type Options struct {
 	Cause    int                // index into the causes that diagnosis.Of returns; 0 is the headline
 	Remedies []diagnosis.Remedy // nil means diagnosis.Candidates
 	Scale    int64              // how many real records one record stands for; it multiplies all counts; 0 means 1
+	// Promises lets a broken promise (see sim.World.Promise) stand in for the cause if no cause does harm. The set
+	// then has no candidates, and its outcomes judge only the lag.
+	Promises bool
 }
 
 // ownMost is the maximum number of trials that Add accepts.
@@ -53,6 +56,9 @@ type Set struct {
 func Start(w *sim.World, run RunFunc, o Options) *Set {
 	cluster := new(diagnosis.Observer).Observe(w)
 	causes := diagnosis.Diagnose(cluster).Causes
+	if c, broken := promiseCause(w, cluster); o.Promises && broken && (len(causes) == 0 || !causes[0].Kind.Harms()) {
+		causes, o.Cause, o.Remedies = []diagnosis.Cause{c}, 0, []diagnosis.Remedy{}
+	}
 	if o.Cause < 0 || o.Cause >= len(causes) || !causes[o.Cause].Kind.Harms() {
 		return nil
 	}
