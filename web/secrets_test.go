@@ -75,6 +75,7 @@ var requestsByRoute = map[string][]string{
 	`"GET "+page.LearnPath+"/{name}"`:    {"GET /learn/cluster"},
 	`"GET /about"`:                       {"GET /about"},
 	`"GET /differences"`:                 {"GET /differences"},
+	`"GET "+page.ScriptPath`:             {"GET /script"},
 	`"GET "+page.RecipesPath`:            {"GET " + page.RecipesPath},
 	`"GET "+page.ArticlePath`:            {"GET " + page.ArticlePath},
 	`"GET "+page.ErrorsPath`:             {"GET " + page.ErrorsPath},
