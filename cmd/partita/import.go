@@ -1,17 +1,16 @@
 package main
 
 import (
-	"io"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"partita/web/remote"
+	"partita/web/twin"
 )
 
 func (p *program) importing() *cobra.Command {
-	var im remote.Import
+	var im twin.Selection
 	cmd := &cobra.Command{
 		Use: "import", Short: "Write a script that rebuilds a cluster in the playground", Args: cobra.NoArgs,
 		Long: "Write a cluster as a script: its brokers, topics with their replicas and settings, groups with\n" +
@@ -24,12 +23,7 @@ func (p *program) importing() *cobra.Command {
 	o := remoteFlags(cmd)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		return withCluster(cmd.Context(), o, func(c *remote.Cluster) error {
-			var text strings.Builder
-			if err := c.Import(cmd.Context(), &text, im); err != nil {
-				return err
-			}
-			_, err := io.WriteString(p.out, text.String())
-			return err
+			return twin.Import(cmd.Context(), c, p.out, im)
 		})
 	}
 	cmd.Flags().StringArrayVar(&im.Topics, "topic", nil, "import only this topic, or the topics that match a pattern such as 'orders*'; can be repeated")

@@ -66,12 +66,12 @@ func (t *ToolCluster) describeConfigs(to brokerOf, batch []*tools.Call) error {
 	return nil
 }
 
-// nullValue is what Kafka's tools print for a setting that is unset or sensitive.
-const nullValue = "null"
+// NullValue is what Kafka's tools print for a setting that is unset or sensitive.
+const NullValue = "null"
 
 // describedConfigs returns the settings sorted by name, and the synonyms of each setting.
 func describedConfigs(configs []kmsg.DescribeConfigsResponseResourceConfig) (protocol.Body, [][]setting.Synonym) {
-	value := func(v *string) string { return *cmp.Or(v, kmsg.StringPtr(nullValue)) }
+	value := func(v *string) string { return *cmp.Or(v, kmsg.StringPtr(NullValue)) }
 	source := func(s kmsg.ConfigSource) setting.Source {
 		if s < 0 || setting.Source(s) > setting.DynamicGroup { // a source that package setting does not define
 			return 0

@@ -1,8 +1,9 @@
-package remote
+package twin
 
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"path"
@@ -11,10 +12,11 @@ import (
 
 	"partita/engine/protocol"
 	"partita/engine/tools"
+	"partita/web/remote"
 )
 
-// Import selects which parts of a cluster to import.
-type Import struct {
+// Selection selects the parts of a cluster to import.
+type Selection struct {
 	Topics []string // topic names, or patterns such as orders.*; empty means all
 	Groups []string // group names or patterns; empty means all
 	Watch  time.Duration
@@ -59,13 +61,13 @@ type seenMember struct {
 
 // Import writes a script that recreates the cluster's brokers, topics, groups and members, scaled down to the
 // limits of the simulator. Comments in the script list everything that is left out.
-func (c *Cluster) Import(ctx context.Context, out io.Writer, im Import) error {
+func Import(ctx context.Context, c *remote.Cluster, out io.Writer, im Selection) error {
 	for _, pattern := range slices.Concat(im.Topics, im.Groups) {
 		if _, err := path.Match(pattern, ""); err != nil {
 			return fmt.Errorf("%s is not a valid pattern. Use a name with the wildcards * and ?, such as orders.*", pattern)
 		}
 	}
-	p, err := c.readSnapshot(ctx, im)
+	p, err := readSnapshot(ctx, c, im)
 	if err := cmp.Or(ctx.Err(), err); err != nil {
 		return err
 	}
@@ -82,15 +84,15 @@ func matchesAny(patterns []string, name string) bool {
 
 // readSnapshot reads the state of the cluster. An unreadable partition, group or broker is not an error: the
 // snapshot only lists it as unreadable.
-func (c *Cluster) readSnapshot(ctx context.Context, im Import) (*picture, error) {
+func readSnapshot(ctx context.Context, c *remote.Cluster, im Selection) (*picture, error) {
 	cluster := c.ForTools(ctx)
 	admin, err := tools.NewAdmin(cluster)
 	if err != nil {
 		return nil, err
 	}
-	p := &picture{at: time.Now().UTC(), servers: c.opts.Servers[0]}
+	p := &picture{at: time.Now().UTC(), servers: c.Server()}
 	if p.brokers, err = admin.Brokers(); err != nil || len(p.brokers) == 0 {
-		return nil, cmp.Or(err, errIncomplete)
+		return nil, cmp.Or(err, errors.New("the cluster lists no broker"))
 	}
 	calls := []tools.Call{{Broker: admin.Bootstrap(), Command: &protocol.DescribeBrokerConfigs{Broker: admin.Bootstrap()}}}
 	cluster.Ask(calls)
@@ -140,7 +142,11 @@ func (p *picture) readTopics(admin *tools.Admin, patterns []string) error {
 		if t.Code == protocol.None && len(t.Partitions) == 0 {
 			t.Code = protocol.LeaderNotAvailable // the topic is being created
 		}
-		if t.Internal || !matchesAny(patterns, t.Name) || !p.checkVisible("topic "+t.Name, codeError(int16(t.Code), nil)) {
+		if t.Internal || !matchesAny(patterns, t.Name) {
+			continue
+		}
+		if t.Code != protocol.None {
+			p.checkVisible("topic "+t.Name, &tools.Error{Code: t.Code})
 			continue
 		}
 		seen := seenTopic{name: t.Name}
@@ -225,7 +231,7 @@ func readGroup(admin *tools.Admin, listed protocol.ListedGroup) (seen seenGroup,
 	for _, m := range g.Members {
 		seen.members = append(seen.members, seenMember{m.Client, m.Instance, m.Rack, m.Regex, m.Topics})
 	}
-	if g.Type != Share {
+	if g.Type != remote.Share {
 		seen.assignor = g.Assignor
 		seen.committed, err = admin.Committed(g.Name)
 	}
