@@ -50,6 +50,10 @@ var errBusy = sim.Refusal(sim.Say("The previous line is still running. Wait for 
 
 var errLook = sim.Refusal(sim.Say("This is a real cluster, so the console only reads. Examples: kafka-topics --describe, kafka-consumer-groups --describe --group …"))
 
+func errLongLine(line string) error {
+	return sim.Refusal(sim.Say("A line can have at most {0} bytes. This line has {1}.", strconv.Itoa(lineBytesMost), strconv.Itoa(len(line))))
+}
+
 // offers lists the example commands for completion and help.
 var offers = []struct{ line, hint string }{
 	{"kafka-topics --list", "names of all topics"},
@@ -67,7 +71,7 @@ var offers = []struct{ line, hint string }{
 // runLine runs one console line. It can return both output and an error.
 func (r *Room) runLine(ctx context.Context, limit *door.Limiter, text string) (string, error) {
 	if len(text) > lineBytesMost {
-		return "", sim.Refusal(sim.Say("A line can have at most {0} bytes. This line has {1}.", strconv.Itoa(lineBytesMost), strconv.Itoa(len(text))))
+		return "", errLongLine(text)
 	}
 	var out []string
 	switch words := strings.Fields(text); {
@@ -99,6 +103,8 @@ func (r *Room) explain(s *session, packet []byte) {
 	if packet[0] == room.ToAsk {
 		if at, offset, ok := parseRecordQuestion(text); ok {
 			r.answerSlowly(s, number, func(ctx context.Context) (string, error) { return r.record(ctx, at, offset) })
+		} else if question, ok := strings.CutPrefix(text, "helps "); ok {
+			r.answerSlowly(s, number, func(ctx context.Context) (string, error) { return r.answerHelps(ctx, s, question) })
 		} else {
 			answerSender(s, number)(r.guardText(func() (string, error) { return r.answer(text) }))
 		}

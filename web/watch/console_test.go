@@ -47,7 +47,7 @@ func TestConsolesHaveARate(t *testing.T) {
 // the server's Kafka user may not describe.
 func TestConsoleCannotGuessTopics(t *testing.T) {
 	t.Parallel()
-	w := newTwinFor(t, Config{}, map[string]string{"main": "m", "main/ann": "a"}, guestCluster+`
+	w := newPairFor(t, Config{}, map[string]string{"main": "m", "main/ann": "a"}, guestCluster+`
 acl allow main/ann Describe topic:places
 acl allow main/ann Describe cluster
 acl allow main/ann Describe group:*`)

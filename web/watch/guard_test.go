@@ -44,7 +44,7 @@ func (f *liarRoom) untilWhole(t *testing.T) {
 // health check, and that the room recovers.
 func TestNegativePartition(t *testing.T) {
 	t.Parallel()
-	f := newLiarRoom(t, newTwin(t, Config{}, quietCluster), "demo", watchtest.Most, kafka.Open)
+	f := newLiarRoom(t, newPair(t, Config{}, quietCluster), "demo", watchtest.Most, kafka.Open)
 	seat, err := f.scope.Seat(t.Context(), "ann", f.scope.NewMember())
 	if err != nil {
 		t.Fatal(err)
@@ -80,7 +80,7 @@ func TestNegativePartition(t *testing.T) {
 // TestAnswersThatDisagree checks that the room handles responses that are each valid but contradict each other.
 func TestAnswersThatDisagree(t *testing.T) {
 	t.Parallel()
-	w := newTwin(t, Config{}, quietCluster)
+	w := newPair(t, Config{}, quietCluster)
 	for name, edit := range map[string]func(kmsg.Response){
 		"the log start lies above the high watermark": func(a kmsg.Response) {
 			if list, ok := a.(*kmsg.ListOffsetsResponse); ok {
@@ -112,7 +112,7 @@ func TestAnswersThatDisagree(t *testing.T) {
 // the panic, that the panic is logged once, and that later polls work.
 func TestPanicEndsOneRound(t *testing.T) {
 	t.Parallel()
-	w := newTwin(t, Config{}, quietCluster)
+	w := newPair(t, Config{}, quietCluster)
 	var broken atomic.Bool
 	open := func(b []byte) []byte {
 		if broken.Load() {
@@ -155,7 +155,7 @@ func TestPanicEndsOneRound(t *testing.T) {
 // snapshot, so that drawing or querying the snapshot causes a panic.
 func TestPanicUnderTheLock(t *testing.T) {
 	t.Parallel()
-	f := newLiarRoom(t, newTwin(t, Config{}, quietCluster), "", watchtest.Most, kafka.Open)
+	f := newLiarRoom(t, newPair(t, Config{}, quietCluster), "", watchtest.Most, kafka.Open)
 	f.mu.Lock()
 	spoilt := *f.picture
 	spoilt.groups = map[string]*group{"g": nil}
@@ -191,7 +191,7 @@ func (p *panicsOnce) Send(packet []byte) {
 // request fails only that request.
 func TestPanicOfASeat(t *testing.T) {
 	t.Parallel()
-	f := newLiarRoom(t, newTwin(t, Config{}, quietCluster), "demo", watchtest.Most, kafka.Open)
+	f := newLiarRoom(t, newPair(t, Config{}, quietCluster), "demo", watchtest.Most, kafka.Open)
 	sit := func(kind byte) (room.Session, *panicsOnce) {
 		peer := &panicsOnce{kind: kind, packets: make(chan []byte, 100)}
 		id, err := f.Open(peer, room.Visitor{Standing: room.Participant})

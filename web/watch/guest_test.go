@@ -30,14 +30,14 @@ const guestCluster = "topic delete orders\ntopic create places partitions=2\ntop
 // recorded is a room that tabs can join as consumers. Its requests to the cluster are recorded.
 type recorded struct {
 	*liarRoom
-	twin *twin
+	twin *pair
 
 	mu       sync.Mutex
 	requests []watchtest.Request
 }
 
 func newRecorded(t *testing.T) *recorded {
-	w := newTwin(t, demo, guestCluster)
+	w := newPair(t, demo, guestCluster)
 	r := &recorded{liarRoom: newLiarRoom(t, w, demo.Seats.Group, watchtest.Most, nil), twin: w}
 	r.liar.Record(func(q watchtest.Request) {
 		r.mu.Lock()

@@ -3,6 +3,7 @@ package watch
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"partita/engine/diagnosis"
@@ -17,11 +18,13 @@ type Status struct {
 	At time.Time // when the cluster was last polled
 	// Lags has the total lag of each group, by name. It omits a group whose lag is not known in every partition.
 	Lags map[string]int64
+
+	snapshot *snapshot
 }
 
 // status returns the diagnosis of a snapshot. After a failed poll, no lag is known.
 func (p *snapshot) status() Status {
-	s := Status{Report: p.report, At: p.time(), Lags: map[string]int64{}}
+	s := Status{Report: p.report, At: p.time(), Lags: map[string]int64{}, snapshot: p}
 	for i := range p.progress {
 		if g := &p.facts.Groups[i]; p.trouble == "" && p.progress[i].read && !p.hidden.Topics && g.HasLag() {
 			s.Lags[p.progress[i].Name] = g.Lag()
@@ -37,6 +40,12 @@ const settleMost = commitsWithin + 2*time.Second
 // Health returns the diagnosis of a cluster, without the ignored groups. It usually polls once, but keeps polling
 // for up to settleMost while the verdict is not final. It returns an error if the cluster cannot be read at all.
 func Health(ctx context.Context, cluster *remote.Cluster, ignored GroupPatterns) (Status, error) {
+	return HealthWithPaces(ctx, cluster, ignored, 0)
+}
+
+// HealthWithPaces is like Health. If a group is behind, it polls for at least the given time, so that a twin can
+// derive the speed of the group's members from their commits.
+func HealthWithPaces(ctx context.Context, cluster *remote.Cluster, ignored GroupPatterns, watch time.Duration) (Status, error) {
 	p := &poller{cluster: cluster, config: &Config{Ignored: ignored}, alone: true}
 	for {
 		var now *snapshot
@@ -48,6 +57,7 @@ func Health(ctx context.Context, cluster *remote.Cluster, ignored GroupPatterns)
 			return Status{}, now.unread
 		case now.trouble != "":
 			return Status{}, errors.New(now.trouble)
+		case now.at.Sub(p.first) < watch && slices.ContainsFunc(now.report.Causes, func(c diagnosis.Cause) bool { return c.Kind == diagnosis.Behind }):
 		case p.settled(now) || p.surveyor.covered && !now.awaitsPatience() && now.at.Sub(p.first) > settleMost,
 			now.at.Sub(p.first) > 2*settleMost:
 			return now.status(), nil

@@ -35,7 +35,7 @@ func TestVerdicts(t *testing.T) {
 	for _, row := range watchtest.Verdicts {
 		t.Run(row.Name, func(t *testing.T) {
 			t.Parallel()
-			w := newTwinFor(t, Config{}, map[string]string{"main": "m", "main/ann": "a"}, "topic delete orders",
+			w := newPairFor(t, Config{}, map[string]string{"main": "m", "main/ann": "a"}, "topic delete orders",
 				protocol.ConfigEntry{Name: "group.initial.rebalance.delay.ms", Value: "0"},
 				// Apache Kafka cannot fence two of three brokers either, because the controllers have lost their quorum.
 				protocol.ConfigEntry{Name: "broker.session.timeout.ms", Value: "600000"})
@@ -65,7 +65,12 @@ func TestVerdicts(t *testing.T) {
 					return false
 				}
 				checkPage(t, now, &row)
-				return true
+				if row.Helps == nil {
+					return true
+				}
+				text := watchtest.WhatHelps(status.TwinOf(t.Context(), w.outside.cluster, &status.Causes[0]))
+				t.Log(text)
+				return row.MatchesHelps(text)
 			})
 		})
 	}
@@ -88,7 +93,7 @@ func checkPage(t *testing.T, now *snapshot, row *watchtest.Verdict) {
 // as the lag of kafka-consumer-groups does.
 func TestCommitsAreReadFirst(t *testing.T) {
 	t.Parallel()
-	w := newTwin(t, Config{}, "topic delete orders\ntopic create orders\ngroup reset billing orders-0 0")
+	w := newPair(t, Config{}, "topic delete orders\ntopic create orders\ngroup reset billing orders-0 0")
 	producer, err := kgo.NewClient(kgo.SeedBrokers(w.addr), kgo.DefaultProduceTopic("orders"))
 	if err != nil {
 		t.Fatal(err)
@@ -117,7 +122,7 @@ func TestCommitsAreReadFirst(t *testing.T) {
 // TestFailedRequestIsAGap makes each kind of request fail with an error code. The verdict must never be "well".
 func TestFailedRequestIsAGap(t *testing.T) {
 	t.Parallel()
-	w := newTwin(t, Config{}, "topic delete orders\ntopic create orders\ngroup reset billing orders-0 0")
+	w := newPair(t, Config{}, "topic delete orders\ntopic create orders\ngroup reset billing orders-0 0")
 	const unknownServerError = -1
 	for says, edit := range map[string]func(kmsg.Response){
 		"could not be listed": func(a kmsg.Response) {

@@ -69,7 +69,7 @@ type liarRoom struct {
 	log    *logLines
 }
 
-func newLiarRoom(t *testing.T, w *twin, group string, timeout time.Duration, open func([]byte) []byte) *liarRoom {
+func newLiarRoom(t *testing.T, w *pair, group string, timeout time.Duration, open func([]byte) []byte) *liarRoom {
 	f := &liarRoom{liar: watchtest.NewLiar(t, w.addr), log: &logLines{}}
 	cluster, err := remote.Dial(t.Context(), remote.Options{Servers: []string{f.liar.Addr}, Timeout: timeout, Later: true, Only: remote.Reading, Shown: remote.Shown{Keys: true, Values: true, Open: open}})
 	if err != nil {
@@ -107,7 +107,7 @@ func (f *liarRoom) pollOnce(ctx context.Context) (frame *scene.Frame) {
 // TestRoomSurvivesLies serves viewers and seats from a cluster whose responses are falsified. It checks that the
 // room never panics (a recovered panic also fails the test) and allocates little memory.
 func TestRoomSurvivesLies(t *testing.T) {
-	w := newTwin(t, Config{}, busyCluster)
+	w := newPair(t, Config{}, busyCluster)
 	watchtest.Until(t, "the groups read", func() bool {
 		results, err := w.inside.Script("expect group billing state=Stable")
 		return err == nil && results[0].Error == ""
@@ -138,7 +138,7 @@ func TestRoomSurvivesLies(t *testing.T) {
 	}
 }
 
-func surviveLies(t *testing.T, w *twin, seed uint64) map[kmsg.Key]int {
+func surviveLies(t *testing.T, w *pair, seed uint64) map[kmsg.Key]int {
 	group := fmt.Sprint("seats-", seed)
 	f := newLiarRoom(t, w, group, 300*time.Millisecond, kafka.Open)
 	f.liar.Lie(seed)

@@ -22,7 +22,7 @@ import (
 // connects later.
 func TestAtNight(t *testing.T) {
 	t.Parallel()
-	w := newTwin(t, Config{Every: time.Millisecond}, `topic create places partitions=2 replication=3
+	w := newPair(t, Config{Every: time.Millisecond}, `topic create places partitions=2 replication=3
 topic create trips partitions=2
 consumer add c1 group=billing topics=places heartbeat.interval.ms=200ms
 consumer add c2 group=billing topics=places heartbeat.interval.ms=200ms`)
@@ -67,7 +67,7 @@ func (a *requestCounter) OnBrokerConnect(kgo.BrokerMetadata, time.Duration, net.
 // this load.
 func TestNightIsCheap(t *testing.T) {
 	t.Parallel()
-	w := newTwin(t, Config{}, "topic create places partitions=6 replication=3\nconsumer add c1 group=billing topics=places\nconsumer add c2 group=audit topics=orders")
+	w := newPair(t, Config{}, "topic create places partitions=6 replication=3\nconsumer add c1 group=billing topics=places\nconsumer add c2 group=audit topics=orders")
 	sent := &requestCounter{count: map[string]int{}}
 	cluster, err := remote.Dial(t.Context(), remote.Options{Servers: []string{w.addr}, Timeout: watchtest.Most, Only: remote.Looking}, kgo.WithHooks(sent))
 	if err != nil {

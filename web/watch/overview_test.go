@@ -27,7 +27,7 @@ func askAndDecode(t *testing.T, v *watchtest.Viewer, question string, to any) {
 // partition problems. The lag of a partition whose broker is down must be reported as unknown.
 func TestOnCall(t *testing.T) {
 	t.Parallel()
-	w := newTwin(t, Config{}, `topic create trips replicas=101,103
+	w := newPair(t, Config{}, `topic create trips replicas=101,103
 topic create bills replicas=101:102
 `+strings.Repeat("send trips hello partition=0\n", 5)+`send trips hello partition=1
 `)

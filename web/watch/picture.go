@@ -11,6 +11,7 @@ import (
 	"partita/engine/protocol"
 	"partita/engine/sim"
 	"partita/web/remote"
+	"partita/web/twin"
 )
 
 // Limits on the data that one viewer sees. The stage does not draw more, and more would be unreadable.
@@ -44,11 +45,12 @@ type snapshot struct {
 	moving map[protocol.TopicPartition]remote.Reassignment // reassignments in progress
 	least  map[string]int                                  // min.insync.replicas of under-replicated topics
 
-	hidden   remote.Filtered   // the lists that Kafka may shorten for this user
-	progress []groupProgress   // all groups that are not ignored, sorted by name
-	gaps     []gap             // the parts of the cluster that could not be read
-	onsets   onsets            // when each present state began
-	facts    diagnosis.Cluster // the input of the diagnosis
+	hidden   remote.Filtered       // the lists that Kafka may shorten for this user
+	progress []groupProgress       // all groups that are not ignored, sorted by name
+	paces    map[string]*twin.Pace // the commits of each member, by member id
+	gaps     []gap                 // the parts of the cluster that could not be read
+	onsets   onsets                // when each present state began
+	facts    diagnosis.Cluster     // the input of the diagnosis
 	report   diagnosis.Report
 	hour     Hour // the events of the last hour
 }

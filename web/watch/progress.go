@@ -9,6 +9,7 @@ import (
 	"partita/engine/diagnosis"
 	"partita/engine/protocol"
 	"partita/web/remote"
+	"partita/web/twin"
 )
 
 // Kafka does not report how long a record has waited for a group. This file derives that time from samples of the
@@ -117,10 +118,33 @@ func (t *progressTracker) record(s *survey, followsGap bool) {
 	*t = next
 }
 
+// nextPaces returns the commit history of each member after the survey s. The parameter before is the previous
+// survey, or nil. Snapshots share the maps, so the old map stays unchanged.
+func nextPaces(old map[string]*twin.Pace, before, s *survey) map[string]*twin.Pace {
+	paces := map[string]*twin.Pace{}
+	for name, g := range s.groups {
+		if g.described == nil {
+			continue
+		}
+		was := before.group(name)
+		for i := range g.described.Members {
+			m, records := &g.described.Members[i], int64(0)
+			for j := 0; was != nil && j < len(m.Now); j++ {
+				if from, ok := was.commits.Offsets[m.Now[j]]; ok {
+					records += max(0, g.commits.Offsets[m.Now[j]]-from)
+				}
+			}
+			paces[m.ID] = old[m.ID].With(s.at, records)
+		}
+	}
+	return paces
+}
+
 // groupProgress holds the facts about one group that the diagnosis needs.
 type groupProgress struct {
 	remote.Listed
-	read       bool // the members and commits are known
+	read       bool          // the members and commits are known
+	described  *remote.Group // nil if the group was not read, and for a streams group
 	members    []diagnosis.Member
 	partitions []diagnosis.Progress
 	// cooperative is true if the members keep reading during a rebalance.
@@ -151,7 +175,7 @@ func (p *poller) addSurvey(next *snapshot) {
 		next.progress = append(next.progress, progress)
 	}
 	if p.surveyor.last != nil {
-		next.hidden = p.surveyor.last.hidden
+		next.hidden, next.paces = p.surveyor.last.hidden, p.surveyor.paces
 	}
 	next.gaps = p.findGaps(next, s)
 }
@@ -164,6 +188,7 @@ func (g *groupProgress) addMembers(now *remote.Group, rest *group) {
 	if now == nil {
 		return
 	}
+	g.described = now
 	g.cooperative = now.Kind != remote.Classic || rest != nil && strings.HasPrefix(rest.Assignor, "cooperative")
 	for i := range now.Members {
 		m := &now.Members[i]

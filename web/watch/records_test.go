@@ -20,7 +20,7 @@ topic create places partitions=2
 send places "{\"card\":4111}" key=truck-7 partition=0
 send places hello key=truck-8 partition=0
 send places bye partition=1`
-	w := newTwin(t, Config{}, script)
+	w := newPair(t, Config{}, script)
 	blind := watchtest.Enter(t, w.outside, room.RoleViewer, room.Owner, "")
 	card, err := remote.ParseMask("places:$.card")
 	if err != nil {

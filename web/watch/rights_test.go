@@ -14,7 +14,7 @@ import (
 // It also checks that the ACLs listed in the README are enough to see the groups.
 func TestMissingRights(t *testing.T) {
 	t.Parallel()
-	w := newTwinFor(t, Config{}, map[string]string{"main": "m", "main/ann": "a"}, `topic delete orders
+	w := newPairFor(t, Config{}, map[string]string{"main": "m", "main/ann": "a"}, `topic delete orders
 topic create places partitions=2 replication=3
 topic create secret partitions=2
 acl allow ANONYMOUS Read topic:places

@@ -87,7 +87,7 @@ func runConsoleLine(v *watchtest.Viewer, line string) (answer string, failed boo
 // that would change the cluster with a reason.
 func TestConsole(t *testing.T) {
 	t.Parallel()
-	w := newTwin(t, Config{}, "topic delete orders\ntopic create places partitions=2 replication=3\nconsumer add c1 group=billing topics=places")
+	w := newPair(t, Config{}, "topic delete orders\ntopic create places partitions=2 replication=3\nconsumer add c1 group=billing topics=places")
 	w.waitForAgreement(t)
 	v := watchtest.Enter(t, w.outside, room.RoleViewer, room.Owner, "")
 	for line, want := range map[string]string{
@@ -134,7 +134,7 @@ func TestConsole(t *testing.T) {
 // consumer if the room has that feature disabled.
 func TestParticipants(t *testing.T) {
 	t.Parallel()
-	w := newTwin(t, Config{}, "")
+	w := newPair(t, Config{}, "")
 	id, err := w.outside.Open(&watchtest.Viewer{}, room.Visitor{Standing: room.Participant})
 	if err != nil {
 		t.Fatal(err)
@@ -152,7 +152,7 @@ func TestParticipants(t *testing.T) {
 // TestIdle checks that the room polls only for viewers that are active or are waiting for a frame.
 func TestIdle(t *testing.T) {
 	t.Parallel()
-	w := newTwin(t, Config{}, "")
+	w := newPair(t, Config{}, "")
 	v := watchtest.Enter(t, w.outside, room.RoleViewer, room.Owner, "")
 	v.Pull("")
 	v.Leave()

@@ -22,7 +22,7 @@ const quick = "session.timeout.ms=6000\nheartbeat.interval.ms=500\nprocess=1ms"
 var demo = Config{Seats: Seats{Group: "demo", Topics: []string{"places"}}}
 
 // members returns the members of the seats' group with their partition counts, such as "ann 2, bob 2".
-func (w *twin) members(t *testing.T) string {
+func (w *pair) members(t *testing.T) string {
 	t.Helper()
 	var list []string
 	if err := w.inside.Picture(24, func(f *scene.Frame) {
@@ -47,7 +47,7 @@ func TestSeats(t *testing.T) {
 	for _, groupProtocol := range []string{"classic", "consumer"} {
 		t.Run(groupProtocol, func(t *testing.T) {
 			t.Parallel()
-			w := newTwin(t, demo, "topic delete orders\ntopic create places partitions=4\nproducer add p1 topic=places rate=20/s keys=k-1..k-9")
+			w := newPair(t, demo, "topic delete orders\ntopic create places partitions=4\nproducer add p1 topic=places rate=20/s keys=k-1..k-9")
 			sit := func(name string) *watchtest.Tab {
 				more := quick
 				if groupProtocol == "consumer" {
@@ -79,7 +79,7 @@ func TestSeats(t *testing.T) {
 // sets Seats.Shared.
 func TestOthersGroup(t *testing.T) {
 	t.Parallel()
-	w := newTwin(t, demo, "topic delete orders\ntopic create places partitions=4\nconsumer add app group=demo topics=places")
+	w := newPair(t, demo, "topic delete orders\ntopic create places partitions=4\nconsumer add app group=demo topics=places")
 	watchtest.Until(t, "the application is in its group", func() bool { return w.members(t) == "app 4" })
 	v := watchtest.Enter(t, w.outside, room.RoleTab, room.Participant, "ann")
 	if err := v.WaitForEnd(); err == nil || !strings.Contains(err.Error(), "app reads for group demo") {
@@ -96,7 +96,7 @@ func TestOthersGroup(t *testing.T) {
 // waiting for earlier responses. Data races in the seat show up only with -race.
 func TestSeatAsksSideBySide(t *testing.T) {
 	t.Parallel()
-	w := newTwin(t, demo, "topic delete orders\ntopic create places partitions=4")
+	w := newPair(t, demo, "topic delete orders\ntopic create places partitions=4")
 	seat, err := w.outside.scope.Seat(t.Context(), "ann", w.outside.scope.NewMember())
 	if err != nil {
 		t.Fatal(err)
@@ -127,7 +127,7 @@ func TestSeatAsksSideBySide(t *testing.T) {
 // MaxBytes.
 func TestHiddenRecordsComeInTurn(t *testing.T) {
 	t.Parallel()
-	w := newTwin(t, demo, "topic delete orders\ntopic create places partitions=4\n"+strings.Repeat("send places secret partition=0\nsend places secret partition=3\n", 3))
+	w := newPair(t, demo, "topic delete orders\ntopic create places partitions=4\n"+strings.Repeat("send places secret partition=0\nsend places secret partition=3\n", 3))
 	seat, err := w.outside.scope.Seat(t.Context(), "ann", w.outside.scope.NewMember())
 	if err != nil {
 		t.Fatal(err)
@@ -160,7 +160,7 @@ func TestHiddenRecordsComeInTurn(t *testing.T) {
 // server, and that every record is read.
 func TestServers(t *testing.T) {
 	t.Parallel()
-	w := newTwin(t, demo, "topic delete orders\ntopic create places partitions=6")
+	w := newPair(t, demo, "topic delete orders\ntopic create places partitions=6")
 	rooms := []*Room{w.outside, w.watch(t, demo), w.watch(t, demo)}
 	var tabs []*watchtest.Tab
 	for i, r := range rooms {

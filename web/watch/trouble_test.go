@@ -131,7 +131,7 @@ func TestInTrouble(t *testing.T) {
 		t.Run(row.Name, func(t *testing.T) {
 			t.Parallel()
 			begin, act, _ := strings.Cut(row.Live, "await\n")
-			w := newTwin(t, Config{}, "topic delete orders\n"+begin)
+			w := newPair(t, Config{}, "topic delete orders\n"+begin)
 			v := watchtest.Enter(t, w.outside, room.RoleViewer, room.Owner, "")
 			if act != "" {
 				watchtest.Until(t, "the members have their partitions", func() bool {
@@ -202,7 +202,7 @@ func TestDescribeDrawer(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := newTwin(t, Config{}, "topic create places replicas=103\nbroker crash 103\nproducer add t1 topic=orders rate=0 transactional.id=t1")
+	w := newPair(t, Config{}, "topic create places replicas=103\nbroker crash 103\nproducer add t1 topic=orders rate=0 transactional.id=t1")
 	v := watchtest.Enter(t, w.outside, room.RoleViewer, room.Owner, "")
 	offered := regexp.MustCompile(`"(kafka-[^"]+)"`).FindAllStringSubmatch(string(page), -1)
 	if len(offered) < 4 {

@@ -205,15 +205,15 @@ func (c *Cluster) awaitTopic(want error) {
 	}
 }
 
-// Grant creates the ACLs for the operation Describe.
-func (c *Cluster) Grant(acls *kadm.ACLBuilder) {
-	c.createACLs(acls)
-	c.T.Cleanup(func() { c.Revoke(acls) })
+// Grant creates the ACLs for the operation Describe, and for further operations.
+func (c *Cluster) Grant(acls *kadm.ACLBuilder, more ...kadm.ACLOperation) {
+	c.createACLs(acls, more...)
+	c.T.Cleanup(func() { c.Revoke(acls, more...) })
 }
 
-func (c *Cluster) createACLs(acls *kadm.ACLBuilder) {
+func (c *Cluster) createACLs(acls *kadm.ACLBuilder, more ...kadm.ACLOperation) {
 	c.retry("the ACLs are created", func(ctx context.Context) error {
-		results, err := c.admin.CreateACLs(ctx, acls.Operations(kadm.OpDescribe))
+		results, err := c.admin.CreateACLs(ctx, acls.Operations(append(more, kadm.OpDescribe)...))
 		for i := range results {
 			err = errors.Join(err, results[i].Err)
 		}
@@ -221,10 +221,10 @@ func (c *Cluster) createACLs(acls *kadm.ACLBuilder) {
 	})
 }
 
-// Revoke deletes the ACLs for the operation Describe. The next call of Prepare restores the usual ACLs.
-func (c *Cluster) Revoke(acls *kadm.ACLBuilder) {
+// Revoke deletes the ACLs that Grant creates. The next call of Prepare restores the usual ACLs.
+func (c *Cluster) Revoke(acls *kadm.ACLBuilder, more ...kadm.ACLOperation) {
 	c.retry("the ACLs are deleted", func(ctx context.Context) error {
-		results, err := c.admin.DeleteACLs(ctx, acls.Operations(kadm.OpDescribe))
+		results, err := c.admin.DeleteACLs(ctx, acls.Operations(append(more, kadm.OpDescribe)...))
 		for i := range results {
 			err = errors.Join(err, results[i].Err)
 		}

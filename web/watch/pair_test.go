@@ -19,8 +19,8 @@ import (
 	"partita/web/watch/watchtest"
 )
 
-// twin is a simulated cluster (inside) and a room that watches it over the Kafka protocol (outside).
-type twin struct {
+// pair is a simulated cluster (inside) and a room that watches it over the Kafka protocol (outside).
+type pair struct {
 	inside  *host.Host
 	outside *Room
 	addr    string
@@ -30,15 +30,15 @@ type twin struct {
 	shown remote.Shown
 }
 
-// newTwin starts a simulated cluster, runs script on it, and opens a room that watches it.
-func newTwin(t *testing.T, config Config, script string) *twin {
+// newPair starts a simulated cluster, runs script on it, and opens a room that watches it.
+func newPair(t *testing.T, config Config, script string) *pair {
 	t.Helper()
-	return newTwinFor(t, config, nil, script)
+	return newPairFor(t, config, nil, script)
 }
 
-// newTwinFor is like newTwin, but enables passwords and ACLs if users is not nil. The user main is a super user,
+// newPairFor is like newPair, but enables passwords and ACLs if users is not nil. The user main is a super user,
 // and the watching room logs in as main/ann.
-func newTwinFor(t *testing.T, config Config, users map[string]string, script string, settings ...protocol.ConfigEntry) *twin {
+func newPairFor(t *testing.T, config Config, users map[string]string, script string, settings ...protocol.ConfigEntry) *pair {
 	t.Helper()
 	quiet := slog.New(slog.DiscardHandler)
 	// A short session timeout, so that tests do not wait long for a frozen tab to be removed.
@@ -66,7 +66,7 @@ func newTwinFor(t *testing.T, config Config, users map[string]string, script str
 			t.Error(err)
 		}
 	})
-	w := &twin{addr: s.Addr(), password: users["main/ann"]}
+	w := &pair{addr: s.Addr(), password: users["main/ann"]}
 	w.inside, _ = rooms.Find(host.MainCode)
 	w.run(t, script)
 	w.outside = w.watch(t, config)
@@ -74,7 +74,7 @@ func newTwinFor(t *testing.T, config Config, users map[string]string, script str
 }
 
 // watch opens another room that watches the simulated cluster.
-func (w *twin) watch(t *testing.T, config Config) *Room {
+func (w *pair) watch(t *testing.T, config Config) *Room {
 	t.Helper()
 	may := remote.Looking
 	if w.shown.Keys {
@@ -97,7 +97,7 @@ func (w *twin) watch(t *testing.T, config Config) *Room {
 	return r
 }
 
-func (w *twin) run(t *testing.T, script string) {
+func (w *pair) run(t *testing.T, script string) {
 	t.Helper()
 	for line := range strings.Lines(script) {
 		for late := time.Now().Add(watchtest.Most); ; {
@@ -118,7 +118,7 @@ func (w *twin) run(t *testing.T, script string) {
 
 // waitForAgreement waits until the simulation and the watching room draw the same state. It compares only data
 // that a Kafka client can observe.
-func (w *twin) waitForAgreement(t *testing.T) {
+func (w *pair) waitForAgreement(t *testing.T) {
 	t.Helper()
 	v := watchtest.Enter(t, w.outside, room.RoleViewer, room.Owner, "")
 	defer v.Leave()
@@ -194,7 +194,7 @@ func observableState(f *scene.Frame) string {
 // Kafka protocol. After each change, the room must eventually draw the same state as the simulation.
 func TestFromOutside(t *testing.T) {
 	t.Parallel()
-	w := newTwin(t, Config{}, "topic delete orders\ntopic create places partitions=4 replication=3 min.insync.replicas=2")
+	w := newPair(t, Config{}, "topic delete orders\ntopic create places partitions=4 replication=3 min.insync.replicas=2")
 	for _, act := range []struct{ name, script string }{
 		{"records", "send places a key=1\nsend places b key=2\nsend places c key=3"},
 		{"a group", "consumer add c1 group=billing topics=places auto.offset.reset=earliest heartbeat.interval.ms=200ms\nconsumer add c2 group=billing topics=places auto.offset.reset=earliest heartbeat.interval.ms=200ms"},
