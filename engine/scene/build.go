@@ -126,6 +126,7 @@ func (b *Builder) Build(f *Frame, v Viewport) {
 	f.Notes, f.LastNote = b.notes, b.noted
 	b.buildAnswers(f)
 	b.buildKey(f)
+	b.buildWords(f)
 	b.buildTroubles(f)
 	b.buildHeadline(f)
 	if f.Goals = f.Goals[:0]; len(b.world.Goals()) > 0 {
@@ -176,7 +177,7 @@ func (b *Builder) addLog(f *Frame, id protocol.TopicID, p protocol.Partition, pa
 	*s = Log{
 		Topic: uint16(len(f.Topics)), Partition: uint16(p), Leader: part.Leader, LeaderEpoch: part.LeaderEpoch, Led: b.formerLeader(id, p),
 		LogStart: int64(part.LogStart), HW: int64(part.HighWatermark), LSO: int64(part.LastStable),
-		LEO: int64(part.LogEnd), First: int64(first), Cells: s.Cells[:0],
+		LEO: int64(part.LogEnd), First: int64(first), Cells: s.Cells[:0], Words: s.Words[:0],
 		Replicas: s.Replicas[:0], Ranges: s.Ranges[:0],
 	}
 	b.buildReplicas(s, id, p)

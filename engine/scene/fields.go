@@ -5,8 +5,8 @@ package scene
 // The version of an encoded picture follows from its definition, so that a page from before a
 // change is told to reload.
 const (
-	FrameVersion uint32 = 0x5f5e5a49
-	SeatVersion  uint32 = 0xd69b5a2b
+	FrameVersion uint32 = 0x3e2af45b
+	SeatVersion  uint32 = 0xdf6979b9
 )
 
 func (e *encoder) putBroker(b *Broker) {
@@ -78,6 +78,9 @@ func (e *encoder) putLog(l *Log) {
 	e.number(l.LEO)
 	e.number(l.First)
 	e.cells(l.Cells)
+	for i := range e.list(len(l.Words)) {
+		e.text(l.Words[i])
+	}
 	for i := range e.list(len(l.Replicas)) {
 		e.putReplica(&l.Replicas[i])
 	}

@@ -191,6 +191,7 @@ type Log struct {
 	LEO         int64 // log end offset
 	First       int64 // offset of the first record that is drawn
 	Cells       []uint32
+	Words       []string  // the whole key of each cell, if the run's keys are short words; otherwise empty
 	Replicas    []Replica // all replicas, with the preferred leader first
 	Ranges      []Range   // marked offset ranges, such as transactions or lost records
 	Problem     string    // a few words that name the problem here, such as "no leader"; may be empty

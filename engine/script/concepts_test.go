@@ -16,6 +16,7 @@ var concepts = []struct{ concept, goldens string }{
 	{"no key: the sticky partitioner spreads records", "null_keys"},
 	{"order holds within a partition, for a key", "key_order idempotence reordering threads"},
 	{"more partitions move keys elsewhere", "more_partitions"},
+	{"a second consumer needs a second partition", "second_partition"},
 	{"a record is key, value, headers, timestamp: bytes", "show_record timestamps"},
 	{"reading does not destroy: several groups, each at its own offset", "two_groups committed"},
 	{"a group shares partitions; each has one owner", "pattern first_join eager cooperative compare_assignors kip848"},

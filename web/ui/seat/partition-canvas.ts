@@ -112,6 +112,7 @@ export class PartitaPart extends LitElement {
       leo: end,
       first: part.first,
       cells: part.cells,
+      words: [],
       replicas: [],
       ranges: [],
       problem: "",

@@ -70,6 +70,7 @@ export const readLog = (r: FieldReader): frame.Log => ({
   leo: r.number(),
   first: r.number(),
   cells: r.cells(),
+  words: r.list(() => r.text()),
   replicas: r.list(readReplica),
   ranges: r.list(readRange),
   problem: r.text(),

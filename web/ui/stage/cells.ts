@@ -9,7 +9,9 @@ import { lostBeyondEnd } from "./tape.ts";
 // next record. Also draws the offsets above the cells and the high watermark.
 
 /** The gap between two cells, in design pixels. */
-const gap = 3;
+export const gap = 3;
+/** The minimum width of a cell that shows a whole word, in CSS pixels. */
+const wordsFrom = 33;
 
 /**
  * Returns the offset below which record cells are drawn pale. This is the first group's committed offset. Returns
@@ -36,7 +38,9 @@ export function drawCells(b: Brush): void {
   for (let o = from; o < log.first + log.cells.length; o++) {
     const cell = log.cells[o - log.first]!;
     const never = missed.some((r) => o >= r.first && o < r.end);
-    looks.push(lookOf(cell, faceOf(cell, o >= log.hw, o < committed, never)));
+    const face = faceOf(cell, o >= log.hw, o < committed, never);
+    const word = l.cellW >= wordsFrom && log.words[o - log.first];
+    looks.push(word ? sprites.lookOfWord(cell, face, word) : lookOf(cell, face));
   }
   b.strip.draw(b.ctx, from, looks, left, b.row.cells);
   for (let i = 0; i < looks.length; i++) {

@@ -63,7 +63,8 @@ function writers(
 
 /** Renders the legend: a cell shows its key, a pale cell is committed, and a bar is a follower's copy. */
 function keys(frame: Frame, l: Layout, seenBy: number): TemplateResult {
-  const { cell, text } = frame.key;
+  const { cell } = frame.key;
+  const text = frame.logs[0]?.words.length ? "" : frame.key.text; // a cell with a whole word needs no legend
   const small = l.right - l.inset < 400 * l.unit;
   if (frame.logs.every((s) => s.cells.length === 0)) return html``;
   const committed = l.lineH === 0 && frame.groups.length > 0;

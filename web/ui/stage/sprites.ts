@@ -15,6 +15,8 @@ export const Face = {
 } as const;
 
 const spritesMost = 600;
+/** The results of lookOf are below this number. Its multiples number the words. */
+const wordStep = 2 ** 23;
 
 /**
  * A cache of cell images. Each image is drawn once and then copied. Few different images exist, because a cell
@@ -24,6 +26,7 @@ export class Sprites {
   readonly pixelsHigh: number;
   private made = new Map<number, HTMLCanvasElement>();
   private dots = new Map<string, HTMLCanvasElement>(); // cached images of dotted lines, by colour
+  private words: string[] = []; // the words that lookOfWord has numbered
 
   constructor(
     readonly width: number, // the cell's width in CSS pixels, without the gap
@@ -37,6 +40,11 @@ export class Sprites {
   draw(ctx: CanvasRenderingContext2D, look: number, x: number, y: number): void {
     const sprite = this.of(look);
     ctx.drawImage(sprite, x, y, sprite.width / this.ratio, sprite.height / this.ratio);
+  }
+
+  /** Like lookOf, for a cell that shows a whole word instead of the end of its key. */
+  lookOfWord(cell: number, face: number, word: string): number {
+    return lookOf(cell, face) + (this.words.indexOf(word) + 1 || this.words.push(word)) * wordStep;
   }
 
   /**
@@ -71,7 +79,9 @@ export class Sprites {
 
   private make(look: number): HTMLCanvasElement {
     const ctx = this.canvas(Math.round(this.width * this.ratio), this.pixelsHigh);
-    paintCell(ctx, look >> 3, look & 7, this.width, this.height, this.palette);
+    const cell = (look % wordStep) >> 3;
+    const label = this.words[Math.floor(look / wordStep) - 1] ?? letterOf(cell);
+    paintCell(ctx, cell, label, look & 7, this.width, this.height, this.palette);
     return ctx.canvas;
   }
 
@@ -104,9 +114,10 @@ export function faceOf(cell: number, unread: boolean, committed: boolean, missed
 }
 
 /** Draws one cell at the origin. `w` and `h` are its size without the gap. */
-export function paintCell(
+function paintCell(
   ctx: CanvasRenderingContext2D,
   cell: number,
+  label: string,
   face: number,
   w: number,
   h: number,
@@ -142,7 +153,7 @@ export function paintCell(
     const line = face === Face.unread ? p.rule2 : face === Face.missed ? p.bad : colour;
     outline(ctx, w, h, face === Face.tombstone ? 2.5 : 1.5, line);
   }
-  paintKey(ctx, letterOf(cell), ink, w, h, p);
+  paintKey(ctx, label, ink, w, h, p);
   if (face === Face.tombstone || face === Face.missed) {
     ctx.fillStyle = face === Face.missed ? p.bad : p.ink2;
     ctx.fillRect(w * 0.2, h / 2 - 0.75, w * 0.6, 1.5);
@@ -177,7 +188,8 @@ function paintMarker(ctx: CanvasRenderingContext2D, commit: boolean, w: number, 
   );
 }
 
-function paintKey(
+/** Draws a cell's label. A word gets a smaller font than a letter or a number, and is shortened if necessary. */
+export function paintKey(
   ctx: CanvasRenderingContext2D,
   key: string,
   ink: string,
@@ -192,10 +204,16 @@ function paintKey(
     ctx.fill();
     return;
   }
-  ctx.font = `600 ${Math.round(Math.max(13, w * 0.46) * 10) / 10}px ${p.mono}`;
+  const letters = [...key];
+  // A character beyond the alphabets, such as a Korean syllable, is almost twice as wide.
+  const ems = letters.reduce((sum, letter) => sum + (letter < "\u1100" ? 0.6 : 1), 0);
+  const size = Math.max(13, Math.min(w * (ems > 1.2 ? 0.33 : 0.46), (w * 0.84) / ems));
+  const fitting = Math.floor((letters.length * w * 1.1) / (ems * size));
+  const text = fitting < letters.length ? `${letters.slice(0, Math.max(1, fitting - 1)).join("")}…` : key;
+  ctx.font = `600 ${Math.round(size * 10) / 10}px ${p.mono}`;
   ctx.textAlign = "center";
   ctx.textBaseline = "middle";
-  ctx.fillText(key, w / 2, h / 2 + 0.5, w);
+  ctx.fillText(text, w / 2, h / 2 + 0.5, w - 2);
 }
 
 function hatch(ctx: CanvasRenderingContext2D, w: number, h: number, colour: string): void {
