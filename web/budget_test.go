@@ -30,7 +30,7 @@ const (
 // TestShellBudget checks the download size of the playground and of the lessons. The size is the HTML plus every
 // script, style sheet and image that the page references or imports.
 func TestShellBudget(t *testing.T) {
-	t.Run("playground", func(t *testing.T) { checkPageBudget(t, "/", shellBytesMost, "style.css", "playground.js", "worker.js") })
+	t.Run("playground", func(t *testing.T) { checkPageBudget(t, "/", shellBytesMost, "style.css", "tour.js", "worker.js") })
 	t.Run("lesson", func(t *testing.T) {
 		parts := checkPageBudget(t, "/learn/next-offset", lessonBytesMost, "style.css", "lesson.js", "lesson.css")
 		h := serve(t).Handler()

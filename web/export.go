@@ -109,11 +109,9 @@ func exportPages(ctx context.Context, dir string, l lang.Lang) error {
 	about.Alone, differences.Alone, recipes.Alone, article.Alone = true, true, true, true
 	pages := map[string]component{"about": page.AboutPage(about), "differences": page.DifferencesPage(differences), recipesFile: page.RecipesPage(recipes), "article": page.ArticlePage(article)}
 	pages["script"] = page.ScriptPage(page.Script(l))
-	err := host.Opening(page.CellsMost, func(f *scene.Frame) {
-		view := page.Playground(l, f)
-		view.Alone = true
-		pages["index"] = page.PlaygroundPage(view)
-	})
+	index, err := firstView(l)
+	index.Alone = true
+	pages["index"] = page.PlaygroundPage(index)
 	if err == nil {
 		err = host.LiveOpening(page.CellsMost, func(f *scene.Frame) {
 			room, seat := page.Room(l, host.MainCode, f), page.Seat(l, host.MainCode, host.TabsGroup, []string{host.TabsTopic}, f)

@@ -5,6 +5,7 @@ import (
 	"compress/gzip"
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"net/http"
 	"runtime/debug"
@@ -123,9 +124,21 @@ func compressPage(h http.Header, r *http.Request, body []byte) []byte {
 	return packed.Bytes()
 }
 
+// playground serves the first view, or the whole playground if the visitor has chosen it before.
 func (s *Server) playground(w http.ResponseWriter, r *http.Request) {
-	view := s.opening[lang.Of(r)]
-	s.render(w, r, http.StatusOK, page.PlaygroundPage(view))
+	views := s.firstView
+	if c, err := r.Cookie(page.WholeCookie); err == nil && c.Value == "1" {
+		views = s.opening
+	}
+	s.render(w, r, http.StatusOK, page.PlaygroundPage(views[lang.Of(r)]))
+}
+
+// firstView runs the tour's script and returns the playground page that begins with the tour.
+func firstView(l lang.Lang) (view page.PlaygroundView, err error) {
+	if err := host.After(page.TourScript(l), page.CellsMost, func(f *scene.Frame) { view = page.FirstView(l, f) }); err != nil {
+		return view, fmt.Errorf("the tour's script: %w", err)
+	}
+	return view, nil
 }
 
 func (s *Server) about(w http.ResponseWriter, r *http.Request) {

@@ -64,6 +64,7 @@ type Server struct {
 	sockets    *live.Sockets
 	cluster    *watch.Room // room that shows a real cluster, or nil
 	opening    map[lang.Lang]page.PlaygroundView
+	firstView  map[lang.Lang]page.PlaygroundView
 	lessons    lessons
 	http       *http.Server
 	listener   net.Listener
@@ -72,7 +73,7 @@ type Server struct {
 // New returns a server that does not listen yet. Its main room is already running, so call Close if you never call
 // Serve.
 func New(config Config) (*Server, error) {
-	s := &Server{addr: config.Addr, log: config.Log, opening: map[lang.Lang]page.PlaygroundView{}, lessons: lessons{folder: config.Lessons}}
+	s := &Server{addr: config.Addr, log: config.Log, opening: map[lang.Lang]page.PlaygroundView{}, firstView: map[lang.Lang]page.PlaygroundView{}, lessons: lessons{folder: config.Lessons}}
 	if s.addr == "" {
 		s.addr = DefaultAddr
 	}
@@ -91,6 +92,11 @@ func New(config Config) (*Server, error) {
 	})
 	if err != nil {
 		return nil, fmt.Errorf("the opening script: %w", err)
+	}
+	for _, l := range lang.All() {
+		if s.firstView[l], err = firstView(l); err != nil {
+			return nil, err
+		}
 	}
 	if s.rooms, err = host.NewRoomsOf(host.Config{Log: s.log, Brokers: config.Brokers, Settings: config.Settings, Limits: config.Limits, Lessons: config.Lessons, Scripts: config.Scripts}); err != nil {
 		return nil, err

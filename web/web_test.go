@@ -162,6 +162,12 @@ func TestFirstStates(t *testing.T) {
 	s := serve(t)
 	h := s.Handler()
 	_, body := request(t, h, "GET", "/")
+	for _, want := range []string{"Group billing: Stable", ">tea<", ">reads this<", ">3 still waiting<", "Send your order"} {
+		if !strings.Contains(body, want) {
+			t.Errorf("the first view's initial HTML does not contain %s", want)
+		}
+	}
+	_, body = request(t, h, "GET", "/", "Cookie", "partita-whole=1")
 	for _, want := range []string{"Topic orders", "Group billing: Stable", "Group audit: Stable", ">c1<", `<svg class="first-stage wide"`, `fill="var(--k1)"`} {
 		if !strings.Contains(body, want) {
 			t.Errorf("the playground's initial HTML does not contain %s", want)

@@ -12,7 +12,7 @@ import (
 )
 
 // pages lists the entry points in web/ui that may share chunks: one script for each page, and the style sheets.
-var pages = []string{"playground.ts", "room.ts", "lesson.ts", "night.ts", "seat.ts", "about.ts", "style.css", "seat.css", "lesson.css", "night.css", "text.css", "figure.css"}
+var pages = []string{"playground.ts", "tour.ts", "room.ts", "lesson.ts", "night.ts", "seat.ts", "about.ts", "style.css", "tour.css", "seat.css", "lesson.css", "night.css", "text.css", "figure.css"}
 
 // standaloneScripts lists the entry points that are each bundled into one plain script, not a module:
 //   - workers, so that they start without further requests

@@ -49,7 +49,7 @@ func TestArticle(t *testing.T) {
 		b.do(phone.resize)
 		b.fits()
 		b.audit("the article on a phone")
-		b.click("a.language", "한국어")
+		b.chooseInMenu("한국어")
 		b.until("it is Korean, and so are its figures", `document.documentElement.lang === "ko" && (() => { `+inFigure+` return button(6, "브로커 101 강제 종료") })()`)
 		b.fits()
 	}

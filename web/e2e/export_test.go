@@ -42,7 +42,7 @@ func TestExport(t *testing.T) {
 	if got := digest(alone); got != want {
 		t.Errorf("got digest %s from the exported files, want %s as on the server", got, want)
 	}
-	alone.click("a.language", "한국어")
+	alone.chooseInMenu("한국어")
 	alone.until("the page is Korean, and the run came along", `document.documentElement.lang === "ko" && partitaTest.frame?.groups.length === 1 && partitaTest.find(".of-run button", "콘솔")`)
 	alone.audit("as a file, in Korean")
 	var links []string

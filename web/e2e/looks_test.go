@@ -255,7 +255,7 @@ func TestPhone(t *testing.T) {
 			b.untilText("Topic rides is created")
 			b.fits()
 			b.typeKeys("\x1b")
-			b.click("nav a", "Learn")
+			b.chooseInMenu("Learn")
 			b.until("another page came", `location.pathname === "/learn" && partitaTest.find("h1")`)
 			b.fits()
 		})
@@ -274,14 +274,14 @@ func TestHeaderOfAPhone(t *testing.T) {
 			b.do(size.resize)
 			b.until(fmt.Sprintf("the header is one row of %d px", size.width), `(() => {
 				const boxes = [...document.querySelectorAll("header.top :is(a, button)")].filter((e) => partitaTest.shown(e)).map((e) => e.getBoundingClientRect());
-				return boxes.length >= 6 && boxes.every((a) => boxes.every((b) => a.top < b.bottom && a.right <= innerWidth));
+				return boxes.length >= 5 && boxes.every((a) => boxes.every((b) => a.top < b.bottom && a.right <= innerWidth));
 			})()`)
 			b.fits()
 		}
 		b.do(narrow.resize)
-		// On these pages the header has no simulation buttons, so all links fit.
 		for _, path := range []string{"/learn", "/about"} {
-			b.click("header nav a[href='"+path+"']", "")
+			b.click(".site-menu-button", "")
+			b.click("#site-menu a[href='"+path+"']", "")
 			b.until("another page came", `location.pathname === "`+path+`"`)
 			b.fits()
 		}
@@ -294,18 +294,28 @@ func TestHeaderOfAPhone(t *testing.T) {
 	}
 }
 
+// chooseInMenu clicks an item of the top bar's menu. It opens the menu if necessary.
+func (b *tab) chooseInMenu(name string) {
+	b.t.Helper()
+	var isOpen bool
+	if b.eval(&isOpen, `document.querySelector("#site-menu:popover-open") !== null`); !isOpen {
+		b.click(".site-menu-button", "")
+	}
+	b.click("#site-menu :is(a, button)", name)
+}
+
 func TestThemeIsKept(t *testing.T) {
 	t.Parallel()
 	v := visit(t, serve(t)).prefers("prefers-color-scheme", "light")
 	b := v.open("/about")
-	b.click("header button", "Switch to dark")
+	b.chooseInMenu("Switch to dark")
 	dark := `getComputedStyle(document.body).backgroundColor.match(/[0-9.]+/g).slice(0, 3).every((part) => part < 90)`
 	b.until("the page is dark", dark)
 	for _, path := range []string{"/", "/room/main", "/room/main/seat"} {
 		b.goTo(path)
 		b.until(path+" is dark as well", dark)
 	}
-	b.click("header button", "Switch to light")
+	b.chooseInMenu("Switch to light")
 	b.until("the page is light again", "!("+dark+")")
 }
 

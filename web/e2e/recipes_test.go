@@ -25,7 +25,7 @@ func TestRecipes(t *testing.T) {
 		b.until("its figures are drawn", drawnFigures)
 		b.until("its examples name this address", `partitaTest.find("pre.example", '<script src="`+at.url+`/embed.js"')`)
 		b.audit("the page about figures")
-		b.click("a.language", "한국어")
+		b.chooseInMenu("한국어")
 		b.until("it is Korean, and so are its figures", `document.documentElement.lang === "ko" && `+drawnFigures)
 		b.fits()
 	}

@@ -25,9 +25,15 @@ func TestSmoke(t *testing.T) {
 			s := serve(t)
 			g := &guest{t, name, start(t), startFaultProxy(t, s)}
 
-			t.Log("the playground moves, and answers what is typed")
+			t.Log("the first view takes an order, and leads to the whole playground")
 			b := g.open("/")
 			b.untilMoving()
+			b.click(".actions button", "Send your order")
+			b.untilText("Add a second reader")
+			b.click("button", "The whole playground")
+			b.until("the whole playground is drawn", `partitaTest.find(".member", "a1")`)
+
+			t.Log("the playground moves, and answers what is typed")
 			b.eval(nil, `globalThis.picture = document.querySelector("canvas.tapes").toDataURL()`)
 			b.until("the picture changes", `document.querySelector("canvas.tapes").toDataURL() !== picture`)
 			b.line("kafka-topics --list")

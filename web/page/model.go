@@ -112,12 +112,17 @@ type PlaygroundView struct {
 	Chrome
 	First First
 	Frame string // the initial frame in base64, drawn while the engine loads
+	Tour  *Tour  // nil if the page opens the whole playground
 }
 
-// Playground returns the view model of the playground page at /. frame is the initial state.
+// Playground returns the view model of the whole playground at /. frame is the initial state.
 func Playground(l lang.Lang, frame *scene.Frame) PlaygroundView {
+	return playground(l, "playground.js", frame)
+}
+
+func playground(l lang.Lang, entry string, frame *scene.Frame) PlaygroundView {
 	v := PlaygroundView{
-		Chrome: chrome(l, "playground", "playground.js", l.Text("Partita: a Kafka you can watch"),
+		Chrome: chrome(l, "playground", entry, l.Text("Partita: a Kafka you can watch"),
 			l.Text("Producers, partitions and consumer groups of a Kafka-style cluster, moving in your browser. Crash a consumer and watch the rebalance.")),
 		First: NewFirst(l, frame),
 		Frame: encodeInitialFrame(frame),

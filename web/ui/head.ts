@@ -9,6 +9,15 @@ try {
   // If localStorage is unavailable, the system theme applies.
 }
 
+// The server cannot see a link to a run, and a static export cannot see the cookie. In both cases this attribute
+// hides the picture of the first view, and the page opens the whole playground.
+try {
+  if (/^#(run|script)/.test(location.hash) || document.cookie.includes("partita-whole=1"))
+    document.documentElement.dataset["whole"] = "";
+} catch {
+  // A sandboxed page has no cookies.
+}
+
 // Browsers do not load modules from file: URLs. This attribute makes the page show an explanation.
 if (location.protocol === "file:") document.documentElement.dataset["file"] = "";
 

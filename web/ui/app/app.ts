@@ -24,11 +24,13 @@ import { Opened } from "./opened.ts";
 import type { ofRoom } from "./room-bar.ts";
 import { drawRunBar } from "./run-bar.ts";
 import { StartMarks } from "./start.ts";
+import type { Tour } from "./tour.ts";
 import "./transport.ts";
 
 /** Minimum interval between updates of the text around the stage, in ms. */
 const textEveryMs = 200;
 const notesKept = 300;
+const noNotes: Note[] = [];
 
 /** Renders the goals of the run, if it has any. */
 function goals(frame: Frame | null): TemplateResult | typeof nothing {
@@ -77,6 +79,7 @@ export class PartitaApp extends LitElement {
   private runs = new Runs(this);
   private banner = new Banner(this, this.runs);
   private opened = new Opened(this);
+  private tour: Tour | null = null; // guides a new visitor through the first minute
   private first: Element[] = []; // the server-rendered picture, removed at the first frame
   readonly desk = new Commands(
     (lines) => this.session!.run(lines),
@@ -133,7 +136,7 @@ export class PartitaApp extends LitElement {
       this.requestUpdate();
     };
     const own = !this.live && !this.taught;
-    if (own) this.desk.ondone = () => void this.runs.saveRun();
+    if (own) this.desk.ondone = this.noteChange;
     if (own && location.hash.length > 1) void this.openShared();
     else if (own) void this.openOwn();
     else this.open();
@@ -147,6 +150,13 @@ export class PartitaApp extends LitElement {
     this.session?.close();
     this.session = null;
   }
+
+  /** Handles a change that the user made to the run. A run is saved only after its tour, so a reload begins anew. */
+  private noteChange = (): void => {
+    if (this.tour?.view) return;
+    this.tour = null;
+    void this.runs.saveRun();
+  };
 
   /** Plays the simulation run that is encoded in the URL hash. Plays the default run if the hash has no valid run. */
   private openShared = async (): Promise<void> => {
@@ -162,19 +172,24 @@ export class PartitaApp extends LitElement {
 
   /** Starts the source of frames: a WebSocket for a live room, otherwise the engine in the browser. */
   private open(): void {
+    const toured = this.getAttribute("tour");
     if (this.live)
       void import("../source/socket-source.ts").then(({ SocketSource }) =>
         this.begin(() => new SocketSource(this.room)),
       );
+    else if (toured && !("whole" in document.documentElement.dataset))
+      void import("./tour.ts").then(({ Tour }) =>
+        this.begin(() => new EngineSource(toured), new Tour(this, this.runs)),
+      );
     else this.begin(() => new EngineSource(this.getAttribute("script") ?? ""));
   }
 
-  private begin(source: () => Source): void {
+  private begin(source: () => Source, tour: Tour | null = null): void {
     if (!this.isConnected) return; // the element was removed while loading
     try {
-      const frame =
-        this.hasAttribute("script") && !this.taught ? null : firstFrame(this.getAttribute("frame"));
-      this.follow(new Session(source(), frame));
+      // The server's frame belongs to the page's tour if the page has a tour.
+      const isOtherRun = this.hasAttribute("tour") ? !tour : this.hasAttribute("script") && !this.taught;
+      this.follow(new Session(source(), isOtherRun ? null : firstFrame(this.getAttribute("frame"))), tour);
     } catch (error) {
       this.banner.setLinkState({
         kind: "failed",
@@ -184,7 +199,8 @@ export class PartitaApp extends LitElement {
   }
 
   /** Closes the current session and displays the given session instead. */
-  follow(session: Session): void {
+  follow(session: Session, tour: Tour | null = null): void {
+    this.tour = tour;
     this.session?.close();
     this.session = session;
     this.helps = null;
@@ -220,7 +236,8 @@ export class PartitaApp extends LitElement {
       this.textAt = now;
       for (const old of this.first.splice(0)) old.remove();
       this.performUpdate(); // render now, so that the stage replaces the static picture without a gap
-      this.opened.restore();
+      if (!this.tour) this.opened.restore();
+      if (this.hasAttribute("tour")) void import("./actions.ts").then((m) => (this.actions = m.actions));
     }
     if (!this.large) this.stage.draw(frame, fresh);
     this.start.note(frame, this.stage);
@@ -291,6 +308,11 @@ export class PartitaApp extends LitElement {
     else this.opened.escape(event);
   };
 
+  protected override willUpdate(): void {
+    if (this.frame) this.tour?.update(this.frame);
+    if (this.session) this.classList.toggle("touring", Boolean(this.tour?.view));
+  }
+
   protected override updated(): void {
     const drawer = this.querySelector<HTMLElement>(".stages > .drawer:not(.beside, .over)");
     if (this.drawn)
@@ -327,6 +349,7 @@ export class PartitaApp extends LitElement {
 
   /** Renders the area below the stage: the console, the action row, or the search bar for a real cluster. */
   private below(frame: Frame | null): TemplateResult {
+    if (this.tour?.view) return this.tour.controls();
     const console = this.opened.console
       ? html`<partita-console .desk=${this.desk} .entries=${this.desk.entries} .version=${this.version} .watching=${this.watching} @close=${this.opened.turnConsole}></partita-console>`
       : null;
@@ -342,16 +365,16 @@ export class PartitaApp extends LitElement {
   }
 
   protected override render(): TemplateResult | typeof nothing {
-    const { frame, live, opened } = this;
+    const { frame, live, opened, tour } = this;
     const banner = this.banner.content(frame);
     if (!this.drawn) return banner;
     return html`
       ${banner}
-      ${safely(() => headline(frame, live, (question) => void opened.ask(question), this.runs.before ? this.runs.goBack : null, this.offerHelps(frame)))}
+      ${tour?.headline() ?? safely(() => headline(frame, live, (question) => void opened.ask(question), this.runs.before ? this.runs.goBack : null, this.offerHelps(frame)))}
       ${this.helps?.render()}
       ${this.taught ? nothing : goals(frame)}
       <div class="stages ${frame?.compared ? "two" : ""}">
-        <partita-stage .selected=${opened.selectionIn(false)} .low=${opened.low(frame)} .act=${this.act} .same=${this.same} .watching=${this.watching} .explains=${(frame?.headline.seq ?? 0) === 0 && !this.watching}
+        <partita-stage .simple=${tour?.view ?? null} .selected=${opened.selectionIn(false)} .low=${opened.low(frame)} .act=${this.act} .same=${this.same} .watching=${this.watching} .explains=${tour?.explains || ((frame?.headline.seq ?? 0) === 0 && !this.watching)}
           @pick=${(e: CustomEvent<Thing>) => opened.pickIn(false)(e.detail)} @say=${this.say} @toggle-play=${this.toggle}
           @line=${(e: CustomEvent<string>) => void this.run(e.detail)} @refused=${(e: CustomEvent<string>) => this.warn(e.detail)} @arranged=${this.arranged}></partita-stage>
         ${this.beside(frame)}
@@ -359,6 +382,7 @@ export class PartitaApp extends LitElement {
       </div>
       ${safely(() => this.below(frame))}
       ${this.large && frame ? this.large(frame, { room: this.room, others: this.getAttribute("others") ?? "", standing: this.standing, link: this.banner.link, run: this.guest ? null : (line) => void this.run(line) }) : nothing}
-      <partita-transport .desk=${this.desk} .spot=${this.spot} .notes=${this.notes} .live=${live} .paused=${frame?.paused ?? false} .speed=${frame?.speed ?? 1000} .time=${frame?.time ?? 0}></partita-transport>`;
+      <partita-transport .desk=${this.desk} .spot=${this.spot || (tour?.spoken ?? "")} .notes=${tour?.view ? noNotes : this.notes} .live=${live} .paused=${frame?.paused ?? false} .speed=${frame?.speed ?? 1000} .time=${frame?.time ?? 0}></partita-transport>
+      ${tour?.view ? tour.exit() : nothing}`;
   }
 }

@@ -2,7 +2,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import { duration } from "../common/words.ts";
 import type { HelpsHeadline } from "../helps/helps.ts";
 import { words } from "../lang/app.ts";
-import { at, inTabs } from "../source/address.ts";
+import { inTabs } from "../source/address.ts";
 import { type Frame, Tone } from "../source/frame.ts";
 
 /** On a phone, a headline with more characters than these limits gets a smaller font, in two steps. */
@@ -74,10 +74,7 @@ export function headline(
   const text = helps.says?.text || news?.text || welcome;
   const letters = text.length + (goBack ? words.goBack.length : 0); // the "go back" button takes space from the text
   const { follows = "", outlook = "", more = "" } = frame ? headlineDetails(frame) : {};
-  const begins =
-    helps.says?.below ||
-    (text === words.welcome &&
-      html`<span class="inline">${words.about}</span> <a href=${at("/article")}>${words.newHere}</a>`);
+  const begins = helps.says?.below || (text === words.welcome && words.about);
   const below = begins || follows || outlook || more;
   const long = letters > (below ? longWrongFrom : longFrom);
   const longest = letters > (below ? longestWrongFrom : longestFrom);

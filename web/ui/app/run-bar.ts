@@ -28,7 +28,7 @@ export function drawRunBar(run: BarOfRun): void {
   if (!place) {
     place = document.createElement("div");
     place.className = "of-run";
-    bar.insertBefore(place, bar.querySelector("a.language")); // keep the DOM order equal to the visual order
+    bar.insertBefore(place, bar.querySelector(".site-menu-button")); // keep the DOM order equal to the visual order
   }
   render(content(run), place);
 }

@@ -7,7 +7,6 @@ export const words = {
   about: say(
     "This is a small Kafka cluster: it keeps records in order, for every program that wants to read them.",
   ),
-  newHere: say("New to Kafka? Begin here"),
   welcomeLive: say("Everybody here sees the same cluster. Take a seat, and your tab becomes a consumer."),
   welcomeTabs: say(
     "Take a seat: a new tab opens and joins as a consumer. Take another, and they share the work.",

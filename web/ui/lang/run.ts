@@ -27,6 +27,8 @@ export const words = {
   compareHint: say("Side by side, with one setting changed."),
   brokers: say("Begin again with three brokers"),
   brokersHint: say("Three brokers keep a copy of each record. Crash one, and see which takes over."),
+  first: say("Begin again with one consumer"),
+  firstHint: say("The first view, for a person who is new to Kafka."),
   notText: (name: string) => say("{0} is not a script: it is not text.", name),
   tooLarge: (name: string) => say("{0} is too large for a script: 32 MB at most.", name),
   noPicture: say("This browser cannot draw the page into a picture. Save it as SVG, or take a screenshot."),

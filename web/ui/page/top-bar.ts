@@ -1,10 +1,10 @@
 import { html, render } from "lit";
 import { icons } from "../common/icons.ts";
 import { words } from "../lang/top-bar.ts";
-import { at } from "../source/address.ts";
+import { setCookie } from "./remembered.ts";
 import { listen, openHelp } from "./shortcuts.ts";
 
-// The top bar of every page has a theme switch and a language switch. The theme is stored in localStorage, and
+// The menu in the top bar of every page has a theme switch and a language switch. The theme is stored in localStorage, and
 // head.ts applies it before the first paint. The language is stored in a cookie, because the server renders the
 // page.
 
@@ -16,7 +16,7 @@ function dark(): boolean {
 }
 
 /** Switches between the light and the dark theme. */
-export function toggleTheme(): void {
+function toggleTheme(): void {
   const theme = dark() ? "light" : "dark";
   document.documentElement.dataset["theme"] = theme;
   try {
@@ -27,22 +27,16 @@ export function toggleTheme(): void {
   draw();
 }
 
-/** Returns the label of the theme switch, which names the other theme. */
-export const themeToggleLabel = (): string => (dark() ? words.toLight : words.toDark);
-
 let place: HTMLElement | null = null;
 
 function draw(): void {
   if (!place) return;
-  const label = themeToggleLabel();
   render(
-    html`<button class="quiet" type="button" aria-label=${words.help} title="${words.help} (?)" aria-haspopup="dialog" @click=${openHelp}>?</button>
-    <button class="quiet" type="button" aria-label=${label} title=${label} @click=${toggleTheme}>${icons.theme()}</button>`,
+    html`<button type="button" @click=${toggleTheme}>${dark() ? words.toLight : words.toDark}${icons.theme()}</button>
+    <button type="button" aria-haspopup="dialog" popovertarget="site-menu" @click=${openHelp}>${words.help}<kbd aria-hidden="true">?</kbd></button>`,
     place,
   );
 }
-
-const yearS = 365 * 24 * 3600;
 
 /** Stores the chosen language and loads the same page in that language. The run in the URL is preserved. */
 function switchLanguage(link: HTMLAnchorElement, event: Event): void {
@@ -53,8 +47,7 @@ function switchLanguage(link: HTMLAnchorElement, event: Event): void {
     return;
   }
   event.preventDefault();
-  // biome-ignore lint/suspicious/noDocumentCookie: not every browser has the Cookie Store.
-  document.cookie = `partita-lang=${link.hreflang}; path=${at("/")}; max-age=${yearS}; samesite=lax`;
+  setCookie("partita-lang", link.hreflang);
   const here = new URL(location.href);
   here.searchParams.delete("lang");
   history.replaceState(null, "", here);

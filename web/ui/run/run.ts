@@ -9,9 +9,7 @@ import { formatTime } from "../common/words.ts";
 import { type DrawerName, drawerNames } from "../drawers/drawers.ts";
 import { words as titles } from "../lang/drawers.ts";
 import { words } from "../lang/run.ts";
-import { words as topBar } from "../lang/top-bar.ts";
-import { openHelp } from "../page/shortcuts.ts";
-import { themeToggleLabel, toggleTheme } from "../page/top-bar.ts";
+import { rememberWholePlayground } from "../page/remembered.ts";
 import { at, inTabs } from "../source/address.ts";
 import { pngOf, svgOf } from "./picture.ts";
 import css from "./run.lazy.css";
@@ -99,7 +97,8 @@ function content(desk: RunDesk): TemplateResult {
             words.tryIt,
             html`${own(html`
               ${one("compare", words.compare, () => desk.compare(), words.compareHint)}
-              ${one("brokers", words.brokers, async () => void (await desk.play(threeBrokers)), words.brokersHint)}`)}
+              ${one("brokers", words.brokers, async () => void (await desk.play(threeBrokers)), words.brokersHint)}
+              ${one("first", words.first, returnToFirstView, words.firstHint)}`)}
             ${desk.live && !desk.guest && !inTabs() ? one("class", words.askClass, () => void dispatchEvent(new Event("partita-choose")), words.askClassHint) : nothing}
             ${drawers(toTry)}`,
           )
@@ -119,8 +118,15 @@ function content(desk: RunDesk): TemplateResult {
         <button type="button" data-do="svg" @click=${act(desk, () => downloadFile("partita.svg", svgOf(desk.stage()).text, "image/svg+xml"))}>${words.svg}</button>
       </div>`,
     )}
-    </div>
-    <div class="choices of-page">${one("help", topBar.help, openHelp)}${one("turn", themeToggleLabel(), toggleTheme)}</div>`;
+    </div>`;
+}
+
+/** Forgets that the user chose the whole playground, and loads the page again without its run. */
+function returnToFirstView(): void {
+  rememberWholePlayground(false);
+  // Reading document.cookie forces the browser to finish the write before it requests the page.
+  void document.cookie;
+  location.assign(location.pathname);
 }
 
 /**

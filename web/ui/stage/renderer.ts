@@ -27,6 +27,8 @@ export class Renderer {
   shown: number[] = [];
   marks: NamedMark[][] = []; // the group markers of each partition, indexed like frame.logs
   explains = false; // whether to label the group lines for first-time visitors
+  // If set, a row shows only its cells, and this function draws all labels. See SimpleView.
+  annotate: ((b: Brush) => void) | undefined;
   // How far the animation of records in transit is ahead of the frame, in ms of the room's time.
   ahead = 0;
 
@@ -197,7 +199,8 @@ export class Renderer {
   private drawRow(frame: Frame, row: number, flights: Flight[]): void {
     const b = this.brush(frame, row);
     if (!b) return;
-    drawTape(b, () => flights.length > 0 && drawFlights(b, frame, flights, this.ahead));
+    if (this.annotate) drawTape(b, this.annotate, [drawCells]);
+    else drawTape(b, () => flights.length > 0 && drawFlights(b, frame, flights, this.ahead));
   }
 
   /** Returns the labels on the canvas, in stage coordinates. Tests use it. */
@@ -216,14 +219,14 @@ const layers = [drawSpans, drawCells, drawLines, drawRails, drawHighlight];
  * Clears and redraws one partition, then calls the callback `over` to draw on top. A drawing step that throws is
  * skipped.
  */
-export function drawTape(b: Brush, over: () => unknown = () => {}): void {
+export function drawTape(b: Brush, over: (b: Brush) => unknown = () => {}, steps = layers): void {
   const { ctx, layout: l, row } = b;
   b.labels.clear();
   ctx.fillStyle = b.palette.paper;
   ctx.fillRect(l.left - 2, row.top, l.right - l.left + 4, row.bottom - row.top);
   clipToRow(b);
   let broken = false;
-  for (const layer of b.log.leo < 0 ? [drawUnknown] : [...layers, over])
+  for (const layer of b.log.leo < 0 ? [drawUnknown] : [...steps, over])
     try {
       layer(b);
     } catch (error) {

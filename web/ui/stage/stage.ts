@@ -16,6 +16,7 @@ import { owners } from "./owners.ts";
 import { listed, mostLagging, partitionList } from "./partition-list.ts";
 import { followers } from "./rails.ts";
 import { Renderer } from "./renderer.ts";
+import type { SimpleView } from "./simple-view.ts";
 import { watchPalette } from "./theme.ts";
 import type { Thing } from "./thing.ts";
 
@@ -36,6 +37,8 @@ type Describing = typeof import("./describe-thing.ts");
 @customElement("partita-stage")
 export class PartitaStage extends LitElement {
   @property({ attribute: false }) selected: Thing | null = null;
+  /** If set, the stage shows only this view's large cells and labels, and accepts no input. */
+  @property({ attribute: false }) simple: SimpleView | null = null;
   /** Whether to show the legend that explains cells and lines. */
   @property({ type: Boolean }) legend = true;
   /** Whether the stage may use the compact layout when it has little height (see layout.ts). */
@@ -114,6 +117,7 @@ export class PartitaStage extends LitElement {
     if (fresh || this.stale) safely(() => this.applyFrame(frame, now));
     if (this.renderer) {
       this.renderer.explains = this.explains;
+      this.renderer.annotate = this.simple?.annotate;
       this.renderer.highlight(this.highlightedRecord(frame));
       this.renderer.paint(frame, fresh, now);
     }
@@ -161,7 +165,7 @@ export class PartitaStage extends LitElement {
       low: this.low,
       covered: this.covered,
     };
-    this.layoutNow = layout(needs);
+    this.layoutNow = this.simple?.layout(needs) ?? layout(needs);
     this.liked = preferredHeight(needs);
     this.shown = this.layoutNow.form === "list" ? [this.focused(frame)] : frame.logs.map((_, i) => i);
   }
@@ -199,6 +203,7 @@ export class PartitaStage extends LitElement {
 
   private highlightedRecord(frame: Frame): Told | null {
     const { selected } = this;
+    if (this.simple) return null;
     // If no record is selected, highlight the last record that the user sent.
     const own = frame.answers.at(-1);
     if (selected?.kind !== "cell") return own ? { ...own, side: "" } : null;
@@ -372,7 +377,7 @@ export class PartitaStage extends LitElement {
   }
 
   protected override update(changed: PropertyValues): void {
-    if (changed.has("covered") || changed.has("low")) this.stale = true;
+    if (changed.has("covered") || changed.has("low") || changed.has("simple")) this.stale = true;
     const giveBack = saveFocus(this);
     super.update(changed);
     oneStop(this);
@@ -381,12 +386,13 @@ export class PartitaStage extends LitElement {
 
   protected override render(): TemplateResult {
     const { frame, layoutNow: l } = this;
-    return html`<canvas class="tapes" tabindex="0" role="application" aria-label=${words.label} aria-describedby="stage-summary"
+    return html`<canvas class="tapes" ?inert=${this.simple !== null} tabindex="0" role="application" aria-label=${words.label} aria-describedby="stage-summary"
         @keydown=${this.keys} @blur=${() => this.showTip([], 0, 0)} @pointerdown=${this.press} @pointermove=${this.hover} @pointerleave=${this.left} @click=${this.choosing}></canvas>
-      <p class="unseen" id="stage-summary">${frame ? summary(frame) : words.loading}</p>
+      <p class="unseen" id="stage-summary">${frame ? (this.simple?.describe(frame) ?? summary(frame)) : words.loading}</p>
       ${
         frame && l
-          ? html`${
+          ? (this.simple?.render(frame, l) ??
+            html`${
               frame.topics.length === 0
                 ? this.empty(frame)
                 : [
@@ -408,7 +414,7 @@ export class PartitaStage extends LitElement {
                         ? partitionList(frame, this.seenBy(frame), this.shown[0]!, l, this.choose)
                         : nothing,
                   ].map(safely)
-            }`
+            }`)
           : nothing
       }
       <div class="tip" hidden></div>`;

@@ -1,0 +1,188 @@
+// The tour guides a new visitor from one row of records to the whole playground. Each step raises the question
+// that the next button answers. The run begins with page.TourScript.
+
+import { html, type LitElement, nothing, type TemplateResult } from "lit";
+import { lineOf } from "../common/lines.ts";
+import { words as appWords } from "../lang/app.ts";
+import { words } from "../lang/tour.ts";
+import { rememberWholePlayground } from "../page/remembered.ts";
+import type { Runs } from "../run/runs.ts";
+import type { Frame } from "../source/frame.ts";
+import { type OwnRecord, SimpleView } from "../stage/simple-view.ts";
+
+/** The parts of the page element that the tour uses. */
+interface TourPage extends LitElement {
+  run(line: string): Promise<void>;
+  replay(script: string): Promise<void>;
+}
+
+/** The texts of one step, and the button that leads to the next step. */
+interface Step {
+  headline: string;
+  detail: string; // introduces the terms that the picture now needs
+  next?: { reason: string; label: string; line: string };
+}
+
+const consumerLine = (name: string, group: string, process: string): string =>
+  `consumer add ${name} group=${group} topics=orders group.protocol=consumer process=${process} commit=after max.poll.records=1 auto.offset.reset=earliest`;
+
+/** This rate is too high for one consumer, and low enough for two consumers. */
+const busierShop = "producer set shop rate=0.9/s";
+
+/**
+ * Adds a partition. The shop's first keys all hash to partition 0, so the shop begins to sell goods that hash to
+ * partition 1. It first waits until its metadata has the new partition: a key that moved later could overtake its
+ * own waiting records.
+ */
+const secondPartition = `topic partitions orders 2\nadvance 2s\nproducer set shop keys=${words.allGoods}`;
+
+/** How long the last step's headline stays if the visitor does nothing, in ms of the run's time. */
+const lastStepMs = 45_000;
+
+export class Tour {
+  /** The content of the simple stage; null once the page shows the whole playground. */
+  view: SimpleView | null = new SimpleView(words.example, null);
+  /** The current step as text for a screen reader. It changes once per step, not with each number. */
+  spoken = "";
+  private step: Step | null = { headline: words.arrive, detail: words.aboutKafka };
+  private frame: Frame | null = null;
+  private ordered = ""; // the key of the visitor's last record
+  private grownAt = 0;
+  private pressed = ""; // the line of the last button, until a frame shows its effect
+
+  constructor(
+    private page: TourPage,
+    private runs: Runs,
+  ) {}
+
+  /** Whether the whole playground is shown with the tour's last headline. */
+  get explains(): boolean {
+    return !this.view && this.step !== null;
+  }
+
+  /** Derives the step from a frame, so that Undo also returns to the previous step. */
+  update(frame: Frame): void {
+    this.frame = frame;
+    if (!this.view) {
+      if (frame.time - this.grownAt > lastStepMs) this.step = null;
+      return;
+    }
+    this.findOwnRecord(frame, this.view);
+    const before = this.step!;
+    const step = (this.step = this.stepOf(frame, this.view.own));
+    if (step.detail !== before.detail) {
+      this.spoken = [step.headline, step.detail, step.next?.reason ?? ""].join(" ").replaceAll("*", "");
+      this.pressed = "";
+    }
+    if (frame.groups.length < 2) return;
+    this.view = null;
+    this.grownAt = frame.time;
+    void this.runs.saveRun();
+    void this.focusStage();
+  }
+
+  private findOwnRecord(frame: Frame, { draft, own }: SimpleView): void {
+    const sent = frame.answers.at(-1);
+    if (sent && (sent.log !== own?.log || sent.offset !== own.offset)) {
+      this.view = new SimpleView(draft, sent);
+      this.ordered = frame.logs[sent.log]!.words[sent.offset - frame.logs[sent.log]!.first] ?? draft;
+    } else if (own && own.offset >= (frame.logs[own.log]?.leo ?? 0)) {
+      this.view = new SimpleView(draft, null); // the visitor has undone the order
+    }
+  }
+
+  private stepOf(frame: Frame, own: OwnRecord | null): Step {
+    const members = frame.groups[0]?.members ?? [];
+    if (frame.groups.length > 1) return { headline: words.grown, detail: words.aboutGroup };
+    if (frame.logs.length > 1)
+      return {
+        headline: members.every((m) => m.chips.length === 1) ? words.shared : words.assigning,
+        detail: words.aboutKey,
+        next: { reason: words.auditWants, label: words.addAudit, line: consumerLine("a1", "audit", "400ms") },
+      };
+    if (members.length > 1)
+      return {
+        headline: words.idle,
+        detail: words.aboutConsumer,
+        next: { reason: words.needsPartition, label: words.addPartition, line: secondPartition },
+      };
+    if (!own) return { headline: words.arrive, detail: words.aboutKafka };
+    const before = own.offset - (frame.marks[0]?.committed ?? 0);
+    const { ordered } = this;
+    return {
+      headline:
+        before > 0
+          ? words.isIn(ordered, before)
+          : before === 0
+            ? words.isBeingRead(ordered)
+            : words.wasRead(ordered),
+      detail: words.aboutRecord,
+      next: { reason: words.tooSlow, label: words.addReader, line: consumerLine("c2", "billing", "1600ms") },
+    };
+  }
+
+  /** Runs script lines. It resumes a paused run, because the lines would have no visible effect. */
+  private async run(lines: string): Promise<void> {
+    if (this.frame?.paused) await this.page.run("play");
+    await this.page.run(lines);
+  }
+
+  private sendOrder = (event: SubmitEvent): void => {
+    event.preventDefault();
+    const { draft, own } = this.view!;
+    const line = lineOf(["send", "orders", draft], { key: draft });
+    void this.run(own ? line : `${busierShop}\n${line}`);
+  };
+
+  private editDraft = (event: InputEvent): void => {
+    this.view = new SimpleView((event.target as HTMLInputElement).value.trim(), this.view!.own);
+    this.page.requestUpdate();
+  };
+
+  /** Runs the line of the next step once. The second click of a double click must not skip a step. */
+  private advance = (event: MouseEvent): void => {
+    const line = this.step?.next?.line;
+    if (line && line !== this.pressed && event.detail < 2) void this.run((this.pressed = line));
+  };
+
+  private openWhole = async (): Promise<void> => {
+    rememberWholePlayground(true);
+    await this.page.replay("");
+    await this.focusStage();
+  };
+
+  /** Moves the focus to the stage, because the button that had the focus is gone. */
+  private async focusStage(): Promise<void> {
+    await this.page.updateComplete;
+    await new Promise(requestAnimationFrame);
+    this.page.querySelector<HTMLElement>("canvas.tapes")?.focus();
+  }
+
+  /** Renders the step's headline. Returns null after the last step. */
+  headline(): TemplateResult | null {
+    const { step, view, runs } = this;
+    if (!step) return null;
+    const headline = view ? emphasize(step.headline, /(billing)/) : step.headline;
+    return html`<section class="headline ${view ? "" : "wrong"}">
+      <div><p>${headline}</p><small>${emphasize(step.detail, /\*(.+?)\*/)}</small></div>
+      ${runs.before ? html`<button type="button" class="plain why" @click=${runs.goBack}>${appWords.goBack}</button>` : nothing}</section>`;
+  }
+
+  /** Renders the form for an order, and the button for the next step. Only one of the two buttons is red. */
+  controls(): TemplateResult {
+    const next = this.step?.next;
+    return html`<section class="actions">
+      <form @submit=${this.sendOrder}><label>${words.order} <input value=${words.example} required pattern=".*\\S.*" maxlength="12" autocomplete="off" spellcheck="false" @input=${this.editDraft}></label>
+        <button class=${next ? "" : "primary"}>${words.send}</button></form>
+      ${next ? html`<p class="next-step"><span id="next-reason">${next.reason}</span> <button type="button" class="primary" aria-describedby="next-reason" @click=${this.advance}>${next.label}</button></p>` : nothing}</section>`;
+  }
+
+  /** Renders the button that leaves the tour for the whole playground. */
+  exit(): TemplateResult {
+    return html`<button type="button" class="bare exit" @click=${this.openWhole}>${words.whole}</button>`;
+  }
+}
+
+/** Splits a text at a pattern with one capture group, and renders the captured parts in bold. */
+const emphasize = (text: string, pattern: RegExp): unknown[] =>
+  text.split(pattern).map((part, i) => (i % 2 ? html`<b>${part}</b>` : part));

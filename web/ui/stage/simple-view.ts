@@ -1,0 +1,198 @@
+// The stage with less to show, for a visitor who is new to Kafka: one or two rows of large cells, and labels that
+// say which records are read, being read and waiting. The renderer draws the cells as usual. web/page/tour.go
+// draws the first picture with the same sizes.
+
+import { html, nothing, type TemplateResult } from "lit";
+import { words } from "../lang/tour.ts";
+import type { Frame, Group, Member } from "../source/frame.ts";
+import { at, type Brush, clampedX } from "./brush.ts";
+import { drawHighlight, gap } from "./cells.ts";
+import { fontOf, widthOf } from "./labels.ts";
+import { clamp, type Layout, layout, type Needs } from "./layout.ts";
+import { paintKey } from "./sprites.ts";
+
+/** The position of the record that the visitor sent last. */
+export interface OwnRecord {
+  log: number; // index into frame.logs
+  offset: number;
+}
+
+/** The heights of a row's heading and of the labels below its cells, in design pixels. */
+const headH = 40;
+const labelsH = 60;
+/** Sizes in design pixels. `shared` is the cell size once the readers have cards. */
+const sizes = {
+  wide: { left: 0, cell: 84, shared: 76, card: 156, gap: 12 },
+  narrow: { left: 14, cell: 64, shared: 52, card: 84, gap: 7 },
+};
+const cellLeast = 36;
+/** A stage is narrow in a window of less than 700 design pixels, as in the style sheet. */
+const isNarrow = (unit: number): boolean => innerWidth < 700 * unit;
+
+/** One state of the simple stage. The stage redraws when it gets another SimpleView. */
+export class SimpleView {
+  /** `draft` is the order that the visitor is typing. It stands in the next free cell until a record was sent. */
+  constructor(
+    readonly draft: string,
+    readonly own: OwnRecord | null,
+  ) {}
+
+  /** Centres the rows in the stage. A second member gets a row even while it has no partition. */
+  layout(needs: Needs): Layout {
+    const { unit, width, height } = needs;
+    const size = isNarrow(unit) ? sizes.narrow : sizes.wide;
+    const hasCards = (needs.groups[0] ?? 0) > 1;
+    const places = hasCards ? 2 : 1;
+    const cell = clamp(
+      height / unit / places - headH - labelsH,
+      cellLeast,
+      hasCards ? size.shared : size.cell,
+    );
+    const cellW = Math.floor(cell * unit);
+    const cellH = Math.floor(cellW - 2 * unit);
+    // In a low stage, the labels of the first row reach into the heading of the second row.
+    const pitch = Math.floor(Math.min(cellW + (headH + labelsH) * unit, (height - headH * unit) / places));
+    const top = Math.max(0, Math.round((height - places * (cellW + (headH + labelsH) * unit)) / 2));
+    const left = Math.floor(size.left * unit);
+    const right = Math.floor(width - (hasCards ? (size.card + size.gap) * unit : 0));
+    const rows = Array.from({ length: needs.topics[0] ?? 0 }, (_, i) => {
+      const cells = Math.floor(top + headH * unit) + i * pitch;
+      const bottom = cells + Math.floor(Math.min(cellW + labelsH * unit, pitch - 2));
+      return { top: cells - 2, cells, lines: cells + cellH, bottom };
+    });
+    const owners = hasCards
+      ? [{ left: width - size.card * unit, width: size.card * unit, members: false }]
+      : [];
+    const columns = Math.ceil((right - left) / cellW);
+    const foot = Math.floor(top + headH * unit) + pitch; // the top of the second member's card
+    const bare = { form: "tapes", rulers: false, lines: 0, lineH: 0, railH: 0 } as const;
+    return { ...layout(needs), ...bare, unit, left, right, cellW, cellH, columns, rows, owners, foot };
+  }
+
+  /** Draws the labels of one row, and marks the visitor's order. */
+  annotate = (b: Brush): void => {
+    const { log, palette: p } = b;
+    const [mark] = b.marks;
+    const reading = Math.max(0, mark?.committed ?? 0);
+    const reader = b.layout.owners.length > 0 ? mark?.owner : mark?.groupName;
+    const waitsFrom = reader && reading < log.leo ? reading + 1 : reading;
+    const waiting = log.leo - waitsFrom;
+    if (reader && reading < log.leo) this.labelReader(b, reading, reader);
+    if (!this.own) this.drawDraft(b);
+    else if (this.own.log === log.partition) markOwnRecord(b, this.own.offset);
+    labelSpan(b, waitsFrom, log.leo, p.ink3, p.ink2, [
+      [words.waiting(waiting)],
+      [`${waiting}`, words.stillWaiting],
+    ]);
+    labelSpan(b, 0, reading, p.rule2, p.ink2, [[words.read], [words.readShort]]);
+  };
+
+  /** Labels the record that is being read. If that record is out of view, an arrow points to it. */
+  private labelReader(b: Brush, offset: number, reader: string): void {
+    const colour = b.palette.groups[b.marks[0]!.hue]!;
+    const choices = [[reader, words.readsThis], [reader, words.reads], [reader]];
+    if (!labelSpan(b, offset, offset + 1, colour, colour, choices))
+      b.labels.put(b.ctx, words.readsEarlier(reader), b.layout.left, labelY(b, 1), {
+        ...labelStyle(b, colour),
+        align: "left",
+      });
+  }
+
+  /** Draws the order that the visitor is typing into the next free cell. */
+  private drawDraft(b: Brush): void {
+    const { ctx, log, palette: p, sprites } = b;
+    ctx.save();
+    ctx.translate(at(b, log.leo) + gap * b.layout.unit, b.row.cells);
+    paintKey(ctx, this.draft, p.ink3, sprites.width, sprites.height, p);
+    ctx.restore();
+    const choices = [words.your(this.draft), words.yours].map((first) => [first, words.goesHere]);
+    labelSpan(b, log.leo, log.leo + 1, p.accent, p.accent, [...choices, [words.yours]]);
+  }
+
+  /** Renders the headings of the rows and, once the group has two members, their cards. */
+  render(frame: Frame, l: Layout): TemplateResult {
+    const [group] = frame.groups;
+    const hasCards = l.owners.length > 0;
+    const heads = l.rows.map(
+      (row, i) =>
+        html`<header class="head" .style=${`top:${row.cells - headH * l.unit}px;width:${l.right}px`}><b>${frame.topics[0]?.name}</b> <span>${hasCards ? words.partition(i) : words.list}</span></header>`,
+    );
+    return html`${heads}${group && hasCards ? cards(group, l) : nothing}`;
+  }
+
+  /** Returns the picture as text, for screen readers. */
+  describe(frame: Frame): string {
+    const [group] = frame.groups;
+    return frame.marks
+      .map(({ member, committed, lag }) => {
+        const reader = group!.members.length > 1 ? group!.members[member]?.name : "";
+        return words.describe(reader || group!.name, Math.max(0, committed), lag);
+      })
+      .join(" ");
+  }
+}
+
+/** Renders the group's name, and each member's card beside its partition. An idle member's card is in the second row. */
+function cards(group: Group, l: Layout): TemplateResult {
+  const { left, width } = l.owners[0]!;
+  const box = (top: number, height: number): string =>
+    `left:${left}px;top:${top}px;width:${width}px;height:${height}px`;
+  const card = ({ name, chips: [chip] }: Member): TemplateResult => {
+    const job = !chip
+      ? words.hasNoLine
+      : l.rows.length > 1
+        ? words.readsPartition(chip.partition)
+        : words.readsLine;
+    const top = l.rows[chip?.partition ?? -1]?.cells ?? l.foot;
+    return html`<p class="own ${chip ? "" : "idle"}" .style=${box(top, Math.max(l.cellH, 54 * l.unit))}><b>${name}</b> <small>${job}</small></p>`;
+  };
+  return html`<div class="owners g${group.hue}">
+    <p class="group-head" .style=${box(l.rows[0]!.cells - 54 * l.unit, 54 * l.unit)}><b>${group.name}</b> ${words.consumers}</p>
+    ${group.members.map(card)}</div>`;
+}
+
+const labelSize = ({ layout: l }: Brush): number => Math.max(13 * l.unit, Math.floor(l.cellW / 5));
+const labelStyle = (b: Brush, colour: string) =>
+  ({ align: "center", size: labelSize(b), family: b.palette.sans, weight: 600, colour }) as const;
+/** Returns the y of the centre of a line of text below the cells. */
+const labelY = (b: Brush, line: number): number =>
+  b.row.lines + 16 * b.layout.unit + labelSize(b) * 0.62 + line * (labelSize(b) + 3 * b.layout.unit);
+
+/**
+ * Draws a bar below the offsets from `from` up to `to`, and below the bar the first of the choices that fits. A
+ * choice is a list of lines. A label is never wider than its cells. Reports whether a label was drawn.
+ */
+function labelSpan(
+  b: Brush,
+  from: number,
+  to: number,
+  bar: string,
+  ink: string,
+  choices: string[][],
+): boolean {
+  const { ctx, layout: l } = b;
+  const left = clampedX(b, from) + gap * l.unit;
+  // The free cell is beyond the right edge while the row scrolls, and keeps its label there.
+  const right = Math.max(l.left, at(b, to));
+  if (right <= left) return false;
+  ctx.fillStyle = bar;
+  ctx.fillRect(left, b.row.lines + 6 * l.unit, right - left, 4 * l.unit);
+  const style = labelStyle(b, ink);
+  const fits = (text: string): boolean => widthOf(ctx, text, fontOf(style)) <= right - left + gap * l.unit;
+  const lines = choices.find((choice) => choice.every(fits)) ?? [];
+  for (const [i, text] of lines.entries()) b.labels.put(ctx, text, (left + right) / 2, labelY(b, i), style);
+  return lines.length > 0;
+}
+
+/** Outlines the visitor's record, and says inside the cell that it is the visitor's. */
+function markOwnRecord(b: Brush, offset: number): void {
+  const { layout: l, palette: p } = b;
+  drawHighlight({ ...b, told: { log: b.log.partition, offset, side: "" } });
+  const x = at(b, offset) + (l.cellW + gap * l.unit) / 2;
+  const colour = offset < (b.marks[0]?.committed ?? 0) ? p.ink : p.onKey;
+  if (l.cellW >= 60 * l.unit && at(b, offset) >= l.left)
+    b.labels.put(b.ctx, words.yours, x, b.row.lines - l.cellH / 6, {
+      ...labelStyle(b, colour),
+      size: 13 * l.unit,
+    });
+}
