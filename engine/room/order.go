@@ -104,6 +104,9 @@ func (o *order) Remove(name string) string {
 	s, wrong := o.findTab(name)
 	if s != nil {
 		o.r.removeFromGroups(s, sim.Say("{0} took you out of the group. Press Start again to come back.", o.author()))
+		if o.r.OnRemoved != nil {
+			o.r.OnRemoved(s.tab.person)
+		}
 	}
 	return wrong
 }

@@ -65,6 +65,8 @@ type Room struct {
 	OnWire func(reply *protocol.Reply)
 	// OnFrozen is called after a client was frozen or thawed (see sim.Hooks.OnFrozen).
 	OnFrozen func()
+	// OnRemoved is called after "seat remove", with the Guest.Person of the removed tab. It must not call the Room.
+	OnRemoved func(person string)
 
 	config     Config
 	world      *sim.World

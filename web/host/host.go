@@ -140,7 +140,7 @@ func newHost(code string, rooms *Rooms) (*Host, error) {
 		return nil, fmt.Errorf("making room %s: %w", code, err)
 	}
 	h.room, h.cluster, h.masks.open = made, made.Cluster(), h.unpack
-	made.OnWire, made.OnFrozen = h.forwardReply, h.notifyFaults
+	made.OnWire, made.OnFrozen, made.OnRemoved = h.forwardReply, h.notifyFaults, h.revokeAdmission
 	return h, nil
 }
 

@@ -22,6 +22,7 @@ var errDoor error = sim.Refusal(sim.Say("The door can be closed or opened. Use: 
 // classDoor says whether a room admits new participants.
 type classDoor struct {
 	closedAt time.Time // zero while the door is open
+	revoked  []*person // people that "seat remove" has named during the current turn
 }
 
 func (d *classDoor) isClosed() bool { return !d.closedAt.IsZero() }

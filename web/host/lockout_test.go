@@ -226,6 +226,34 @@ func TestClosedDoor(t *testing.T) {
 	})
 }
 
+// TestSeatRemoveAtAClosedDoor lets a pupil who came with the class stall the group with a script. At a closed door,
+// "seat remove" must end all seats and the vote of that pupil until the door opens.
+func TestSeatRemoveAtAClosedDoor(t *testing.T) {
+	inClassroom(t, func(c *classroom) {
+		if c.present(`seat remove "pupil 1"`); !c.pupils[1].isSeated() {
+			c.t.Error("at an open door, seat remove has ended a session")
+		}
+		second := c.connect(fromSchool("pupil 0"), room.Hello{Role: room.RoleTab})
+		second.joinAndStall(c.t, "stall")
+		c.present("class door close")
+		c.present(`seat remove "pupil 0"`)
+		c.present("class remove")
+		back := c.sit("pupil 0")
+		if c.wantVotes("after seat remove", 0, 11, 0); second.isSeated() || back.isSeated() {
+			c.t.Error("the removed pupil still has a seat")
+		}
+		c.h.Picture(24, func(f *scene.Frame) {
+			if n := len(f.Groups[0].Members); n > 0 {
+				c.t.Errorf("the group has %d members, want none", n)
+			}
+		})
+		c.present("class door open")
+		if c.pass(time.Second); !back.isSeated() {
+			c.t.Error("the pupil got no seat when the door opened")
+		}
+	})
+}
+
 // TestReserveOfConnections lets a script hold all connections of the school's address. After one tap, a pupil must
 // be able to reconnect. The script must get nothing from the reserve, and a pupil only a few connections.
 func TestReserveOfConnections(t *testing.T) {

@@ -108,6 +108,35 @@ func (h *Host) expelPeople(r *room.Room, list []*person) {
 	}
 }
 
+// revokeAdmission handles "seat remove" at a closed door. That command only asks a tab to stop, and a script would
+// join the group again. So the person also loses the right to pass the door.
+func (h *Host) revokeAdmission(id string) {
+	if p := h.people[id]; p != nil && p.participant && h.classDoor.isClosed() {
+		p.admitted, h.classDoor.revoked = false, append(h.classDoor.revoked, p)
+	}
+}
+
+// expelRevoked ends the seats of the people from revokeAdmission, and deletes their votes.
+func (h *Host) expelRevoked(r *room.Room) {
+	if list := h.classDoor.revoked; list != nil {
+		h.classDoor.revoked = nil
+		h.expelPeople(r, list)
+		h.deleteVotes(list)
+	}
+}
+
+// deleteVotes deletes the votes of people who have lost their seats, and ends their time of grace.
+func (h *Host) deleteVotes(list []*person) {
+	var ids []string
+	for _, p := range list {
+		ids = append(ids, p.id)
+		p.sat, p.grace = 0, 0
+	}
+	if c := h.taught.class; c != nil {
+		c.Remove(ids)
+	}
+}
+
 // finishRemoval deletes the votes of the removed people, masks their records, and gives their seats to other people.
 func (h *Host) finishRemoval(r *room.Room, rm removal, removed, clients []*person) {
 	if rm.early { // The early seats have kept the class waiting.
@@ -117,17 +146,10 @@ func (h *Host) finishRemoval(r *room.Room, rm removal, removed, clients []*perso
 			}
 		}
 	}
-	var ids []string
-	for _, p := range removed {
-		ids = append(ids, p.id)
-		p.sat, p.grace = 0, 0
-	}
+	h.deleteVotes(removed)
 	h.admitPresent(h.people)
 	for _, p := range slices.Concat(removed, clients) {
 		p.admitted, p.cameAt = false, time.Time{}
-	}
-	if c := h.taught.class; c != nil {
-		c.Remove(ids)
 	}
 	if n := h.taught.notice; n != nil && n.Kind == class.Pick {
 		h.taught.notice = nil // The notice may show the name of a removed person.

@@ -86,6 +86,7 @@ func (h *Host) runLines(who *room.Visitor, s *room.Script) (done bool, err error
 			_, isOrder := s.NextOrder(classWord)
 			return isOrder || time.Since(began) > holdMost
 		})
+		h.expelRevoked(r)
 		if h.used = began; !r.WasReadOnly() {
 			h.touched = true
 			h.markChanged()
