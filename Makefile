@@ -248,7 +248,7 @@ test-change: ## what a change must pass; installs on Debian what that needs: bro
 	@$(SUBMAKE) -j2 with-site engine-aside IN_TURN="$(IN_TURN)"
 	$(call finish,$(FIRST) $(IN_TURN) $(ENGINE_ASIDE) $(ASIDE))
 
-test-all: ## that, and what takes longest: a long siege, long comparisons with Kafka's tools, and tools of authors
+test-all: ## that, and what takes longest: remedies on 20 seeds, a long siege, long comparisons with Kafka's tools, and tools of authors
 	@$(SUBMAKE) test-change IN_TURN="$(IN_TURN) $(SLOW)"
 
 lint: ## types, vet, formatting, generated code

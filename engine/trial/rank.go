@@ -29,8 +29,8 @@ func (s *Set) judge(t *trial) (Outcome, string) {
 	case t == nothing:
 	case !nothing.ended:
 		// A remedy works in any case if "Do nothing" still has the trouble well after the remedy has ended it.
-		h := history{nothing.samples, s.scope}
-		if t.WorksMs < 0 || len(h.samples) < len(t.samples) || h.worksAt() >= 0 || s.restartsFor(t) != nil {
+		second := history{nothing.samples, s.scope}.worstAt()
+		if t.WorksMs < 0 || second >= 0 && !exceeds(int64(second)*tickMs, t.WorksMs, tickMs) {
 			return Running, ""
 		}
 	case t.WorksMs < 0 || !t.beats(nothing):
@@ -44,7 +44,7 @@ func (s *Set) judge(t *trial) (Outcome, string) {
 	for _, restart := range s.restartsFor(t) {
 		if !restart.ended {
 			return Running, ""
-		} else if !t.beats(restart) {
+		} else if restart.err == nil && !t.beats(restart) {
 			return NoHelp, sim.Say("no better than a restart")
 		}
 	}
@@ -55,7 +55,7 @@ func (s *Set) judge(t *trial) (Outcome, string) {
 // consumer's settings. A new setting starts a new process, and that restart alone can end the trouble.
 func (s *Set) restartsFor(t *trial) (list []*trial) {
 	for _, other := range s.trials {
-		if t.Own && t.consistsOf("consumer set ") && other.consistsOf("consumer restart ") && other.err == nil {
+		if t.Own && t.consistsOf("consumer set ") && other.consistsOf("consumer restart ") {
 			list = append(list, other)
 		}
 	}

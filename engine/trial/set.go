@@ -6,7 +6,7 @@
 //		draw(s.Report())
 //	}
 //
-// Package diagnosis names the cause and its candidates. A trial samples its copy once a second (scope.go), and
+// Package diagnosis names the cause and its candidates. A trial samples its copy once a second (meter.go), and
 // decides from the samples whether the trouble has ended (verdict.go). rank.go compares the trials. The results
 // depend only on the run, not on the size of the steps.
 //

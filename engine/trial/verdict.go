@@ -64,15 +64,21 @@ func (h history) count(seconds int, is func(now, before *sample) bool) (n int) {
 	return n
 }
 
+// worstAt returns the second since which records have flowed and the backlog has not reached a new height. It
+// returns -1 after a relapse. Further samples can only make the result later, or -1.
+func (h history) worstAt() int {
+	second := h.flowsSince()
+	if highest, top := h.peak(0, h.now()); highest > h.normal && second >= 0 {
+		return max(second, top)
+	}
+	return second
+}
+
 // worksAt returns the second at which the trouble ended, or -1. The trouble has ended if records flow, and the
 // backlog is normal or shrinks. The lag alone is not enough: a consumer that is cut off from its coordinator keeps
 // the lag low, but processes every record a second time.
 func (h history) worksAt() int {
-	now, second := h.now(), h.flowsSince()
-	highest, top := h.peak(0, now)
-	if highest > h.normal && second >= 0 {
-		second = max(second, top)
-	}
+	now, second := h.now(), h.worstAt()
 	repeats := h.count(proofSeconds, func(s, before *sample) bool { return s.twice > before.twice })
 	switch {
 	case second < 0 || second > now-proofSeconds || repeats > proofSeconds/2:
