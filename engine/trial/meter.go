@@ -123,6 +123,25 @@ func (m *meter) readGroup(g *diagnosis.Group, s *sample) {
 			s.lost += int64(p.Start - next)
 		}
 	}
+	waiting := m.undiscovered(g)
+	s.lag, s.unprocessed = s.lag+waiting, s.unprocessed+waiting
+}
+
+// undiscovered returns the records in partitions that a remedy has added to a group's topics, and that the group
+// has not discovered yet. Kafka's lag leaves these records out for up to metadata.max.age.ms.
+func (m *meter) undiscovered(g *diagnosis.Group) (records int64) {
+	e := m.world.Engine()
+	for _, before := range m.sizes {
+		t, _ := e.Topic(before.Name)
+		for p := protocol.Partition(before.Partitions); int32(p) < t.Partitions; p++ {
+			reads := slices.ContainsFunc(g.Progress, func(o diagnosis.Progress) bool { return o.Topic == t.Name })
+			knows := slices.ContainsFunc(g.Progress, func(o diagnosis.Progress) bool { return o.Topic == t.Name && o.Partition == p })
+			if v, _ := e.Partition(t.ID, p); reads && !knows {
+				records += v.Lag(-1)
+			}
+		}
+	}
+	return records
 }
 
 // trendSeconds is the interval at which a meter compares the backlog of each member with its previous backlog.

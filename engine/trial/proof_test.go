@@ -75,7 +75,7 @@ func brokenPromises(t *testing.T, r *script.Runner, report *trial.Report, result
 			broken = append(broken, fmt.Sprintf("%s at %d s: got %d, promised %d", name, (w.Now()-report.At)/1000, got, promised))
 		}
 	}
-	start, gap, gone := w.Totals(), figure(w, "ms without a reader"), neverProcessed(w)
+	start, gap, gone := w.Totals(), w.UnreadMs("billing"), neverProcessed(w)
 	if report.Cause.Kind == diagnosis.Missed {
 		gone = 0 // the skipped records are the trouble itself
 	}
@@ -87,19 +87,19 @@ func brokenPromises(t *testing.T, r *script.Runner, report *trial.Report, result
 	}
 	mustRun(t, r, result.Lines)
 	w.Advance(report.At+protocol.Time(result.WorksMs), 0)
-	failed, lag := w.Totals().Failed, figure(w, "lag of all groups")
+	failed, lag := w.Totals().Failed, lagOf(w)
 
 	w.Advance(report.At+protocol.Time(result.PlayedMs), 0)
 	checkCounts()
-	check("lag", figure(w, "lag of all groups"), result.Lag)
-	check("time without a reader", figure(w, "ms without a reader")-gap, result.GapMs)
+	check("lag", lagOf(w), result.Lag)
+	check("time without a reader", w.UnreadMs("billing")-gap, result.GapMs)
 
 	w.Advance(report.At+trial.AheadMs, 0)
 	if !result.Partial {
 		checkCounts()
 	}
 	check("writes refused after it works", w.Totals().Failed-failed, 0)
-	if end := figure(w, "lag of all groups"); end > max(lag, normalLag) || result.CaughtUpMs >= 0 && end > normalLag {
+	if end := lagOf(w); end > max(lag, normalLag) || result.CaughtUpMs >= 0 && end > normalLag {
 		broken = append(broken, fmt.Sprintf("the lag was %d when it worked, and is %d after ten minutes", lag, end))
 	}
 	if harm := lastingHarm(w); harm != "" {
@@ -156,10 +156,18 @@ func isSetAside(w *sim.World, id protocol.TopicID, p protocol.Partition, o proto
 	return slices.ContainsFunc(w.Failures("billing", id, p), func(f sim.Failure) bool { return f.Offset == o && f.Topic != "" })
 }
 
-// figure returns the value of World.Figures whose name has the given beginning.
-func figure(w *sim.World, name string) int64 {
-	list := w.Figures()
-	return list[slices.IndexFunc(list, func(f sim.Figure) bool { return strings.HasPrefix(f.Name, name) })].Value
+// lagOf returns the lag of billing in all partitions of orders, including partitions without a commit.
+func lagOf(w *sim.World) (lag int64) {
+	topic, _ := w.Engine().Topic("orders")
+	group, _ := w.Engine().Group("billing")
+	for p := range protocol.Partition(topic.Partitions) {
+		committed, ok := w.Engine().Committed(group.ID, "orders", p)
+		if !ok {
+			committed.Offset = -1
+		}
+		lag += w.Lag("billing", topic.ID, p, committed.Offset)
+	}
+	return lag
 }
 
 func splitLabels(list string) []string {

@@ -27,13 +27,14 @@ type scope struct {
 	strict bool
 	// The cause lies in a tab or a real Kafka client. A copy cannot play that client, so no trial runs.
 	hidden     bool
-	normal     int64    // the largest backlog that is normal, in records
-	replicated []string // the topics with more than one replica
+	normal     int64             // the largest backlog that is normal, in records
+	sizes      []diagnosis.Topic // the topics with their partition counts at the start
+	replicated []string          // the topics with more than one replica
 }
 
 func newScope(w *sim.World, cluster *diagnosis.Cluster, causes []diagnosis.Cause, index int) *scope {
 	c := &causes[index]
-	s := &scope{cause: *c, others: slices.Delete(slices.Clone(causes), index, index+1), normal: normalLeast,
+	s := &scope{cause: *c, others: slices.Delete(slices.Clone(causes), index, index+1), normal: normalLeast, sizes: slices.Clone(cluster.Topics),
 		writes: c.Kind < diagnosis.Disconnected || len(c.Groups) == 0}
 	for i := range cluster.Groups {
 		if g := &cluster.Groups[i]; s.includes(g) {
