@@ -149,13 +149,16 @@ func (g *groupExam) reads(topic string) bool {
 	return slices.ContainsFunc(g.Progress, func(p Progress) bool { return p.Topic == topic })
 }
 
-// offerFasterWork offers to process in threads, and to need at most half of the time for a record. The new time
-// also keeps pace with the producers, and fits a full batch into max.poll.interval.ms.
+// offerFasterWork offers to process in threads, and to halve the time for a record. If half the time still
+// overloads a consumer, the new time keeps pace with the producers and fits a batch into max.poll.interval.ms.
 func (g *groupExam) offerFasterWork(c *Cause, consumers []*Member) {
 	var faster, threads []string
 	for _, m := range consumers {
 		if m.App.ProcessMs > 0 {
-			ms := min(m.App.ProcessMs/2, g.sustainableMs(len(consumers)), m.App.MaxPollMs*safeLoad/1000/m.App.MaxPollRecords)
+			ms := m.App.ProcessMs / 2
+			if needed := g.sustainableMs(len(consumers)); needed < ms {
+				ms = min(needed, m.App.MaxPollMs*safeLoad/1000/m.App.MaxPollRecords)
+			}
 			faster = appendOnce(faster, "consumer set "+word(m.Name)+" process="+itoa(ms)+"ms")
 		}
 		if m.App.ProcessMs > 0 && m.App.Threads <= 1 && !g.Share {
