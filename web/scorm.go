@@ -4,7 +4,11 @@ import (
 	"archive/zip"
 	"bytes"
 	"encoding/xml"
+	"errors"
 	"fmt"
+
+	"partita/engine/lesson"
+	"partita/engine/playtest"
 )
 
 // scormManifest is the SCORM 1.2 manifest for a package with one lesson on one page. Its format arguments are a
@@ -32,8 +36,11 @@ const scormManifest = `<?xml version="1.0" encoding="UTF-8"?>
 `
 
 // Scorm returns the page as a SCORM 1.2 zip archive for a learning platform. The score is computed from the goals
-// that the learner reaches (web/ui/scorm.ts).
+// that the learner reaches (web/ui/scorm.ts). Scorm returns an error if a goal would make the score meaningless.
 func (s *Single) Scorm() ([]byte, error) {
+	if err := s.checkGoals(); err != nil {
+		return nil, fmt.Errorf("the score would not show what the learner has done:\n%w", err)
+	}
 	index, err := s.html("scorm.js")
 	if err != nil {
 		return nil, err
@@ -58,4 +65,25 @@ func (s *Single) Scorm() ([]byte, error) {
 	}
 	err = z.Close()
 	return archive.Bytes(), err
+}
+
+// checkGoals returns an error for each goal of a figure that is reached by waiting or by no button. For a lesson,
+// it returns the problems that "partita lesson check" reports.
+func (s *Single) checkGoals() error {
+	if s.lesson != nil {
+		if problems := s.lesson.Lesson.Check(s.lesson.Name + ".md"); problems != nil {
+			return lesson.Problems(problems)
+		}
+		return nil
+	}
+	var errs []error
+	for _, g := range playtest.ParseFigure(s.startScript).Try() {
+		if g.IsFaulty() {
+			errs = append(errs, fmt.Errorf("line %d: %s %s", g.Line, s.lang.Translate(g.Headline()), s.lang.Translate(g.Evidence)))
+		}
+	}
+	if errs != nil {
+		errs = append(errs, errors.New(`Change the goal, or add a line such as "# button: consumer add". The page /embed suggests a repair.`))
+	}
+	return errors.Join(errs...)
 }

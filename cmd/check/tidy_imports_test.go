@@ -40,8 +40,10 @@ var allowedImports = map[string][]string{
 	"engine/room":      {"engine/codec", "engine/script", "engine/scene", "engine/why"},
 	"engine/record":    {"engine/room"},
 	"engine/swarm":     {"engine/script"},
-	"engine/lesson":    {"engine/scene"},
-	"wasm":             {"engine/scene", "engine/room", "engine/lesson", "wasm/port"},
+	"engine/playtest":  {"engine/script"},
+	"engine/lesson":    {"engine/scene", "engine/playtest"},
+	"engine/draft":     {"engine/lesson"},
+	"wasm":             {"engine/scene", "engine/room", "engine/draft", "wasm/port"},
 	"wasm/seat":        {"engine/room", "wasm/port"},
 	"wasm/port":        {},
 

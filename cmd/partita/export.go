@@ -29,7 +29,8 @@ func (p *program) export() *cobra.Command {
 			"With --single, write one file that plays a script: offline, from a disk, in a sandbox. SCRIPT is\n" +
 			"a file, - for standard input, or a link to a run.\n\n" +
 			"With --scorm, write the same as a lesson for Moodle, Canvas and others that take SCORM 1.2. The\n" +
-			"score is the share of the script's goals that a learner reaches. Reaching all goals is a pass.\n\n" +
+			"score is the share of the script's goals that a learner reaches. Reaching all goals is a pass.\n" +
+			"The export refuses a goal that is reached by waiting, or by none of the figure's buttons.\n\n" +
 			"Both flags also accept a lesson instead of SCRIPT: --lesson NAME for a lesson of Partita, or\n" +
 			"--lesson FILE for your own. A lesson's name is the last part of its address under /learn.",
 		Example: `  partita export site

@@ -51,7 +51,7 @@ func (p *program) lessonNew() *cobra.Command {
 
 func (p *program) lessonCheck() *cobra.Command {
 	return &cobra.Command{
-		Use: "check [FOLDER]", Short: "Check that each lesson of a folder can be solved, is not solved at the start, and has one right answer", Args: cobra.MaximumNArgs(1),
+		Use: "check [FOLDER]", Short: "Check that each lesson of a folder can be solved, is not solved by waiting, and has one right answer", Args: cobra.MaximumNArgs(1),
 		Example: "partita lesson check lessons",
 		RunE: func(_ *cobra.Command, args []string) error {
 			folder := "."

@@ -56,3 +56,37 @@ func TestLessonTravels(t *testing.T) {
 		t.Errorf("the export of mine.ko.md does not have lang=\"ko\" (error: %v)", err)
 	}
 }
+
+// TestGoalReachedByWaiting checks that "lesson check" and the SCORM export refuse a goal that needs no reader, and
+// that the export writes no file. The export as one file has no score, and accepts the goal.
+func TestGoalReachedByWaiting(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const figure = "topic create orders\nproducer add p1 topic=orders rate=2/s\nconsumer add c1 group=billing topics=orders\nadvance 12s\n"
+	const waiting = "This goal is reached by waiting"
+	for name, text := range map[string]string{
+		"mine.md": strings.NewReplacer("\nsettle\n", "\nsettle\nproducer add p1 topic=orders rate=1/s keys=truck-10\n",
+			"orders-2 end>=1", "orders-2 end>=200").Replace(string(lesson.First)),
+		"waiting.partita":  figure + `goal "The group keeps up" group billing lag<=1`,
+		"noButton.partita": figure + "# button: consumer crash c1\n" + `goal "Two share the work" group billing members=2`,
+	} {
+		if err := os.WriteFile(name, []byte(text), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if got, err := output(t, "lesson", "check"); err == nil || !strings.Contains(got, "mine.md:53: "+waiting) {
+		t.Errorf("lesson check: got %q and error %v, want a refusal of the goal in line 53", got, err)
+	}
+	for source, want := range map[string]string{
+		"--lesson=mine.md": "mine.md:53: " + waiting, "waiting.partita": "line 5: " + waiting, "noButton.partita": "line 6: No button reaches",
+	} {
+		if _, err := output(t, "export", "--scorm", "course.zip", source); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("export --scorm %s: got the error %v, want %q", source, err, want)
+		}
+	}
+	if _, err := os.Stat("course.zip"); err == nil {
+		t.Error("a refused export has written course.zip")
+	}
+	if _, err := output(t, "export", "--single", "figure.html", "waiting.partita"); err != nil {
+		t.Errorf("export --single: %v", err)
+	}
+}

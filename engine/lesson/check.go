@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"partita/engine/playtest"
 	"partita/engine/protocol"
 	"partita/engine/script"
 	"partita/engine/sim"
@@ -17,6 +18,7 @@ const goalTimeout protocol.Time = 5 * 60_000
 //   - All script lines run without an error.
 //   - Each question has exactly one right answer.
 //   - The goals are reached after the solution and not before, whatever names the learner chooses.
+//   - No goal is reached by waiting (see package playtest).
 //   - Inline code that looks like a script line runs without an error.
 func (l *Lesson) Check(file string) (problems []Problem) {
 	c := checker{lesson: l, file: file}
@@ -31,6 +33,7 @@ func (l *Lesson) Check(file string) (problems []Problem) {
 		c.checkChoice(&l.Ask, learner)
 		if c.checkUnsolved() && c.checkSolution(l.Solution, "the solution does not reach this goal: ") {
 			c.checkOtherNames()
+			c.checkWaiting()
 		}
 		c.checkInlineCode()
 	}
@@ -54,16 +57,20 @@ func (c *checker) addProblem(line int, what string) {
 
 // run runs script lines in a new world and reports whether all of them succeeded.
 func (c *checker) run(blocks ...[]Line) (r *script.Runner, well bool) {
-	r, well = script.NewStandalone(1, 0), true
-	for _, lines := range blocks {
-		for _, line := range lines {
-			if _, err := r.Run(line.Text); err != nil {
-				c.addProblem(line.Number, err.Error())
-				well = false
-			}
+	r = script.NewStandalone(1, 0)
+	return r, c.runIn(r, slices.Concat(blocks...))
+}
+
+// runIn runs script lines in the runner's world and reports whether all of them succeeded.
+func (c *checker) runIn(r *script.Runner, lines []Line) (well bool) {
+	well = true
+	for _, line := range lines {
+		if _, err := r.Run(line.Text); err != nil {
+			c.addProblem(line.Number, err.Error())
+			well = false
 		}
 	}
-	return r, well
+	return well
 }
 
 // checkChoice checks that a question has exactly one right answer.
@@ -120,13 +127,46 @@ func (c *checker) checkUnsolved() (well bool) {
 		if _, err := r.Run(Expectation(goal)); err == nil {
 			if met++; l.Trial == nil {
 				c.addProblem(goal.Number, "this is already true before the learner has done anything: a goal counts only after it was false")
+				well = false
 			}
 		}
 	}
 	if l.Trial != nil && met == len(l.Goals) {
 		c.addProblem(l.Goals[0].Number, "the trial succeeds before the learner has done anything")
+		well = false
 	}
 	return well
+}
+
+// checkWaiting checks that a learner who only waits reaches no goal. In a lesson with a trial, the learner waits
+// before the trial, and at least one goal must be false after it.
+func (c *checker) checkWaiting() {
+	l := c.lesson
+	refuse := func(g playtest.Goal) { c.addProblem(g.Line, sim.Plain(g.Headline())+" "+sim.Plain(g.Evidence)) }
+	r, _ := c.run(l.Start, l.Ask.Lines)
+	if l.Trial == nil {
+		began, first := r.World.Now(), len(r.World.Goals())
+		c.runIn(r, l.Goals)
+		playtest.Wait(r.World)
+		for i, g := range r.World.Goals()[first:] {
+			if g.Reached >= 0 {
+				refuse(playtest.Waited(l.Goals[i].Number, g.Reached-began))
+			}
+		}
+		return
+	}
+	waited := playtest.Wait(r.World)
+	for _, line := range l.Trial {
+		if _, err := r.Run(line.Text); err != nil {
+			return // the page shows the error, and the learner gets no goal
+		}
+	}
+	for _, goal := range l.Goals {
+		if _, err := r.Run(Expectation(goal)); err != nil {
+			return
+		}
+	}
+	refuse(playtest.Waited(l.Goals[0].Number, waited))
 }
 
 // checkSolution runs a solution and reports whether it reaches all goals. The parameter wrong is the prefix for

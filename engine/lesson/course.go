@@ -115,7 +115,7 @@ func (c *Course) add(dir fs.FS, name, language string) error {
 	}
 	var l *Lesson
 	var n *Night
-	if isNightFile(f.text) {
+	if IsNightFile(f.text) {
 		n, err = ParseNight(f.name, f.text)
 	} else {
 		l, err = Parse(f.name, f.text)
@@ -152,7 +152,7 @@ func Read(dir fs.FS, name, language string) (*Lesson, error) {
 // lesson.
 func ReadNight(dir fs.FS, name, language string) (*Night, error) {
 	f, err := read(dir, name, language)
-	if err != nil || !isNightFile(f.text) {
+	if err != nil || !IsNightFile(f.text) {
 		return nil, err
 	}
 	n, err := ParseNight(f.name, f.text)

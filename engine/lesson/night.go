@@ -43,8 +43,8 @@ type Way struct {
 	Lines []Line
 }
 
-// isNightFile reports whether a file's front matter describes a night (an on-call exercise) instead of a lesson.
-func isNightFile(text string) bool {
+// IsNightFile reports whether a file's front matter describes a night (an on-call exercise) instead of a lesson.
+func IsNightFile(text string) bool {
 	head, _, _ := strings.Cut(strings.TrimPrefix(text, "---"), "\n---")
 	return strings.Contains(head, "\nnight:")
 }
