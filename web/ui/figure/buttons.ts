@@ -13,15 +13,23 @@ import { choices } from "./choices.ts";
 /** Matches a quoted button label followed by a script line, such as: "Send a ride" send rides hello */
 const named = /^"([^"]+)"\s+(.+)$/;
 
+/** The names of the consumers that a frame has shown and that have a button. */
+const shownBefore = new Set<string>();
+
 function button(frame: Frame, text: string): Action {
   const [, label, line] = named.exec(text) ?? [];
   if (label && line) return { label, line };
-  const [noun, verb, name] = text.split(/\s+/);
+  const [noun, verb, name = ""] = text.split(/\s+/);
   if (text === "consumer add" && frame.topics[0])
     return { label: words.addConsumer, line: newConsumer(frame, frame.groups[0], frame.topics[0].name) };
   if (noun === "consumer" && (verb === "crash" || verb === "restart")) {
     const member = frame.groups.flatMap((g) => g.members).find((m) => m.name === name);
-    return member ? choices(member)[0]! : { label: text, line: text };
+    if (member) shownBefore.add(name);
+    if (member) return choices(member)[0]!;
+    // A frame omits a consumer that has been gone for a while.
+    return verb === "restart" || shownBefore.has(name)
+      ? { label: words.startAgain(name), line: `consumer restart ${name}` }
+      : { label: words.crash(name), line: text };
   }
   if (noun === "broker" && (verb === "crash" || verb === "start")) {
     const id = Number(name);
