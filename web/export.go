@@ -36,8 +36,8 @@ func relativeLinks(l lang.Lang, name string) func(path string) string {
 			return up + fileOf(to, "room")
 		case mainRoom + "/seat":
 			return up + fileOf(to, "seat")
-		case page.RecipesPath:
-			return up + fileOf(to, recipesFile)
+		case page.DeskPath:
+			return up + fileOf(to, deskFile)
 		case page.LearnPath:
 			return up + fileOf(to, learnFile)
 		case page.ErrorsPath:
@@ -50,9 +50,9 @@ func relativeLinks(l lang.Lang, name string) func(path string) string {
 	}
 }
 
-// recipesFile is the file name of the /embed page in an exported site. It is embed/index, because the name
+// deskFile is the file name of the /embed page in an exported site. It is embed/index, because the name
 // embed.html is taken by the page that shows a figure.
-const recipesFile = "embed/index"
+const deskFile = "embed/index"
 
 // learnFile is the exported name of the list of lessons. The lesson pages are in the same folder.
 const learnFile = "learn/index"
@@ -72,7 +72,7 @@ func fileOf(l lang.Lang, name string) string {
 // exported site, the tabs of one browser share a single live room. Export creates dir if needed, and does not
 // remove other files in it.
 func Export(ctx context.Context, dir string) error {
-	for _, file := range []string{recipesFile, learnFile, errorsFile} {
+	for _, file := range []string{deskFile, learnFile, errorsFile} {
 		if err := os.MkdirAll(filepath.Join(dir, filepath.Dir(file)), 0o777); err != nil {
 			return fmt.Errorf("the folder for the site: %w", err)
 		}
@@ -105,9 +105,9 @@ func exportEmbeds(ctx context.Context, dir string) error {
 // exportPages writes the pages in one language.
 func exportPages(ctx context.Context, dir string, l lang.Lang) error {
 	about, differences := page.About(l), page.DifferencesOf(l)
-	recipes, article := page.Recipes(l), page.Article(l)
-	about.Alone, differences.Alone, recipes.Alone, article.Alone = true, true, true, true
-	pages := map[string]component{"about": page.AboutPage(about), "differences": page.DifferencesPage(differences), recipesFile: page.RecipesPage(recipes), "article": page.ArticlePage(article)}
+	desk, article := page.Desk(l), page.Article(l)
+	about.Alone, differences.Alone, desk.Alone, article.Alone = true, true, true, true
+	pages := map[string]component{"about": page.AboutPage(about), "differences": page.DifferencesPage(differences), deskFile: page.DeskPage(desk), "article": page.ArticlePage(article)}
 	pages["script"] = page.ScriptPage(page.Script(l))
 	index, err := firstView(l)
 	index.Alone = true

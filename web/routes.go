@@ -43,7 +43,7 @@ func (s *Server) Handler() http.Handler {
 	mux.HandleFunc("GET /about", s.about)
 	mux.HandleFunc("GET /differences", s.differences)
 	mux.HandleFunc("GET "+page.ScriptPath, s.script)
-	mux.HandleFunc("GET "+page.RecipesPath, s.recipes)
+	mux.HandleFunc("GET "+page.DeskPath, s.desk)
 	mux.HandleFunc("GET "+page.ArticlePath, s.article)
 	mux.HandleFunc("GET "+page.ErrorsPath, s.codes)
 	mux.HandleFunc("GET "+page.ErrorsPath+"/{name}", s.errorCodePage)
@@ -153,8 +153,8 @@ func (s *Server) script(w http.ResponseWriter, r *http.Request) {
 	s.render(w, r, http.StatusOK, page.ScriptPage(page.Script(lang.Of(r))))
 }
 
-func (s *Server) recipes(w http.ResponseWriter, r *http.Request) {
-	s.render(w, r, http.StatusOK, page.RecipesPage(page.Recipes(lang.Of(r))))
+func (s *Server) desk(w http.ResponseWriter, r *http.Request) {
+	s.render(w, r, http.StatusOK, page.DeskPage(page.Desk(lang.Of(r))))
 }
 
 func (s *Server) article(w http.ResponseWriter, r *http.Request) {

@@ -76,7 +76,7 @@ var requestsByRoute = map[string][]string{
 	`"GET /about"`:                       {"GET /about"},
 	`"GET /differences"`:                 {"GET /differences"},
 	`"GET "+page.ScriptPath`:             {"GET /script"},
-	`"GET "+page.RecipesPath`:            {"GET " + page.RecipesPath},
+	`"GET "+page.DeskPath`:               {"GET " + page.DeskPath},
 	`"GET "+page.ArticlePath`:            {"GET " + page.ArticlePath},
 	`"GET "+page.ErrorsPath`:             {"GET " + page.ErrorsPath},
 	`"GET "+page.ErrorsPath+"/{name}"`:   {"GET " + page.ErrorsPath + "/" + secretTopic, "GET " + page.ErrorsPath + "/NON_EMPTY_GROUP"},

@@ -31,7 +31,8 @@ var uiLayers = map[string][]string{
 	"learn":   {"figure"},
 	"night":   {"learn"},
 	"class":   {"night"},
-	pages:     {"seat", "class"},
+	"desk":    {"learn"},
+	pages:     {"seat", "class", "desk"},
 
 	forTests: {"source"},
 }

@@ -54,13 +54,13 @@ func serveFiles(t *testing.T, dir string) *server {
 // URL of the server s.
 func recipe(t *testing.T, tool string, s *server) string {
 	t.Helper()
-	v := page.Recipes(lang.English)
+	v := page.RecipesIn(lang.English)
 	for _, r := range append(v.Tools, v.Others...) {
 		if r.Name == tool {
 			return strings.ReplaceAll(r.Code, "https://partita.example", s.url)
 		}
 	}
-	t.Fatalf("the recipes page has no recipe for %s: add it to page.Recipes", tool)
+	t.Fatalf("the help of the desk has no recipe for %s: add it to page.RecipesIn", tool)
 	return ""
 }
 

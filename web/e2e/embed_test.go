@@ -207,7 +207,7 @@ func TestEmbedIsAsHighAsItNeeds(t *testing.T) {
 // still be laid out for its full height.
 func TestEmbedHalfSeen(t *testing.T) {
 	t.Parallel()
-	b := visit(t, serve(t)).on(laptop).open("/embed")
+	b := visit(t, serve(t)).on(laptop).open("/article")
 	b.eval(nil, `(() => {
 		const box = document.body.appendChild(document.createElement("div"));
 		box.style.cssText = "position: fixed; left: 0; top: calc(100vh - 60px); width: 700px";
@@ -241,7 +241,8 @@ func TestEmbedOutOfSight(t *testing.T) {
 // printed.
 func TestEmbedRests(t *testing.T) {
 	t.Parallel()
-	b := visit(t, serve(t)).on(screen{1000, 700}).open("/embed")
+	b := visit(t, serve(t)).on(screen{1000, 700}).open("/article")
+	b.eval(nil, `document.body.prepend(Object.assign(document.createElement("partita-embed"), { textContent: `+quote(sharingScript(3, 2))+` }))`)
 	const canvas = `document.querySelector("partita-embed iframe")?.contentDocument.querySelector("canvas.tapes")`
 	const rests = `(() => { const c = ` + canvas + `; return c?.width === 0 && c.offsetHeight > 100 })()`
 	const drawn = `(() => { const c = ` + canvas + `; return c?.width > 300 && c.offsetHeight > 100 })()`

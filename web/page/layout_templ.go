@@ -459,7 +459,7 @@ func layout(c Chrome) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = way(RecipesPath, c.Lang.Text("Embed"), c.Kind == "recipes").Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = way(DeskPath, c.Lang.Text("Embed"), c.Kind == "desk").Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

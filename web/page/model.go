@@ -127,7 +127,7 @@ func playground(l lang.Lang, entry string, frame *scene.Frame) PlaygroundView {
 		First: NewFirst(l, frame),
 		Frame: encodeInitialFrame(frame),
 	}
-	v.Addresses = append(v.Addresses, Address{"partita-figure", FigurePath}, Address{"partita-recipes", RecipesPath})
+	v.Addresses = append(v.Addresses, Address{"partita-desk", DeskPath})
 	return v
 }
 

@@ -132,7 +132,12 @@ func outage(r *script.Runner, groups []busyGroup, ms protocol.Time) (behind []bu
 // shownClusters returns the scripts of all example clusters in the product, by name. A lesson appears twice,
 // before and after its solution. An on-call exercise appears only after its repair.
 func shownClusters(t *testing.T) map[string]string {
-	all := map[string]string{"opening": script.Opening, "embed 1": firstFigure, "embed 2": secondFigure}
+	all := map[string]string{"opening": script.Opening}
+	for _, e := range examplesIn(lang.English) {
+		if !strings.HasPrefix(e.Text, "---") {
+			all["desk: "+e.Name] = e.Text
+		}
+	}
 	_, article := textOf(lang.English, "article")
 	for i, m := range regexp.MustCompile("(?s)```partita[^\n]*\n(.*?)```").FindAllStringSubmatch(article, -1) {
 		all[fmt.Sprint("article ", i+1)] = m[1]

@@ -55,7 +55,7 @@ func pages() map[string]renderer {
 		"seat first":       SeatPage(Seat(lang.English, "main", "tabs", []string{"orders"}, &scene.Frame{})),
 		"differences":      DifferencesPage(DifferencesOf(lang.English)),
 		"about":            AboutPage(About(lang.English)),
-		"recipes":          RecipesPage(Recipes(lang.English)),
+		"desk":             DeskPage(Desk(lang.English)),
 		"error":            ErrorPage(Error(lang.English, hostile, hostile, Way{"/room/main", hostile})),
 	}
 }

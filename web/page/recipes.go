@@ -6,16 +6,12 @@ import (
 	"partita/web/lang"
 )
 
-// RecipesPath is the URL path of the page that explains how to embed a figure.
-const RecipesPath = "/embed"
-
 // placeholder is used in the examples for the URL of the server or the export. The page's script replaces it with
 // the real URL.
 const placeholder = "https://partita.example/"
 
-// RecipesView is the view model of the page at RecipesPath.
-type RecipesView struct {
-	Chrome
+// Recipes holds the recipes in the help of the writing desk.
+type Recipes struct {
 	Platforms []Recipe // recipes for learning platforms and sites that forbid scripts
 	Tools     []Recipe // recipes for Markdown tools: where to put the script tag
 	Others    []Recipe
@@ -28,37 +24,8 @@ type Recipe struct {
 	Code string
 }
 
-// firstFigure is the script of the page's first figure. One button press reaches its goal. The session timeout is
-// short, so that the group notices a crashed consumer within seconds.
-const firstFigure = `cluster group.consumer.session.timeout.ms=6s
-topic create orders partitions=3
-producer add p1 topic=orders rate=2/s keys=truck-10..truck-15
-consumer add c1 group=billing topics=orders group.protocol=consumer
-consumer add c2 group=billing topics=orders group.protocol=consumer
-advance 12s
-goal "Three share the work" group billing members=3 state=Stable`
-
-// figureIn returns firstFigure with the text of its goal translated into l.
-func figureIn(l lang.Lang) string {
-	return strings.Replace(firstFigure, "Three share the work", l.Text("Three share the work"), 1)
-}
-
-// secondFigure is the script of the page's second figure, which shows two groups and starts paused.
-const secondFigure = `topic create orders partitions=1
-producer add p1 topic=orders rate=2/s keys=truck-10..truck-15
-consumer add c1 group=billing topics=orders group.protocol=consumer
-consumer add a1 group=audit topics=orders group.protocol=consumer process=900ms
-advance 9s`
-
 // scriptTag is the HTML that loads embed.js, which turns code blocks and <partita-embed> elements into figures.
 const scriptTag = `<script src="` + placeholder + `embed.js" defer></script>`
-
-// element returns the HTML of a <partita-embed> element for a script. Without JavaScript, a browser shows the
-// script as text.
-func element(attributes, script string) string {
-	script = strings.NewReplacer("&", "&amp;", "<", "&lt;").Replace(script)
-	return "<partita-embed" + attributes + "><pre>\n" + script + "\n</pre></partita-embed>"
-}
 
 // mkdocs is the MkDocs configuration that loads embed.js. It also declares a custom fence, because MkDocs Material
 // would otherwise highlight a partita block as plain text and drop the language name.
@@ -71,16 +38,11 @@ markdown_extensions:
           class: partita
           format: !!python/name:pymdownx.superfences.fence_code_format`
 
-// Recipes returns the view model of the page at RecipesPath.
-func Recipes(l lang.Lang) RecipesView {
-	v := RecipesView{Chrome: chrome(l, "recipes", plainEntry, l.Text("Figures in your own text · Partita"),
-		l.Text("Put a small live Kafka between two paragraphs, as you would put a picture there."))}
-	address := placeholder + "embed.html#script=topic%20create%20orders%20partitions%3D3%0Aconsumer%20add%20c1%20group%3Dbilling%20topics%3Dorders"
+// RecipesIn returns the recipes in a language.
+func RecipesIn(l lang.Lang) (v Recipes) {
 	v.Platforms = []Recipe{
 		{l.Text("With a score"), l.Text("Goals that a learner reaches become the score. Moodle, Canvas and others take this file as a SCORM package. The script is a file, or a link to a run."),
 			"partita export --scorm course.zip run.partita"},
-		{l.Text("A frame"), l.Text("Where no script may be added, as in a wiki. It works in a sandbox, and tells its height to Canvas and others. The playground's menu makes this code for any run."),
-			"<iframe width=\"700\" height=\"400\" loading=\"lazy\" style=\"border: 0\"\n  sandbox=\"allow-scripts allow-popups\"\n  src=\"" + address + "\"></iframe>"},
 	}
 	v.Tools = []Recipe{
 		{"mdBook", l.Text("In theme/head.hbs:"), scriptTag},
@@ -90,7 +52,7 @@ func Recipes(l lang.Lang) RecipesView {
 		{"Hugo", l.Text("In the head of your theme, such as layouts/partials/head.html:"), scriptTag},
 		{"Jupyter Book", l.Text("In _config.yml:"), "sphinx:\n  config:\n    html_js_files:\n      - " + placeholder + "embed.js"},
 		{"Quarto", l.Text("In _quarto.yml:"), "format:\n  html:\n    include-in-header:\n      - text: |\n          " + scriptTag},
-		{"Slidev", l.Text("In index.html, beside the slides. They take the element below, not the block:"), "<head>\n  " + scriptTag + "\n</head>"},
+		{"Slidev", l.Text("In index.html, beside the slides. They take the code for HTML, not the code for Markdown:"), "<head>\n  " + scriptTag + "\n</head>"},
 		{"Reveal.js", l.Text("After Reveal's own scripts. Slides in Markdown take the same block:"), scriptTag},
 	}
 	v.Others = []Recipe{
@@ -102,9 +64,6 @@ func Recipes(l lang.Lang) RecipesView {
 	}
 	return v
 }
-
-// fenced returns a script as a fenced Markdown code block.
-func fenced(script string) string { return "```partita\n" + script + "\n```" }
 
 // listening is example code that listens for the event "partita-goal", which fires when a goal is reached.
 const listening = `addEventListener("partita-goal", (event) => {
@@ -133,36 +92,16 @@ func attributesOf(l lang.Lang) []Attribute {
 	}
 }
 
-// partsOf returns the page's table of contents: the anchor and the title of each section.
+// partsOf returns the help's table of contents: the anchor and the title of each section.
 func partsOf(l lang.Lang) []Attribute {
 	return []Attribute{
+		{Name: "writing", Text: l.Text("Writing a figure")},
+		{Name: "publishing", Text: l.Text("Publishing")},
 		{Name: "markdown", Text: l.Text("In Markdown")},
-		{Name: "html", Text: l.Text("In any HTML page")},
 		{Name: "platforms", Text: l.Text("In Moodle, Canvas and other learning platforms")},
-		{Name: "goals", Text: l.Text("Goals")},
 		{Name: "others", Text: l.Text("Other ways")},
 		{Name: "attributes", Text: l.Text("Attributes")},
 		{Name: "events", Text: l.Text("Events and methods")},
-	}
-}
-
-// linesOf returns explanations for the parts of the first figure's script that are not obvious.
-func linesOf(l lang.Lang) []Attribute {
-	return []Attribute{
-		{Name: "keys=truck-10..truck-15", Text: l.Text("spreads the records over the partitions; without keys they fill one for a while")},
-		{Name: "group.consumer.session.timeout.ms=6s", Text: l.Text("has the group miss a consumer that crashed after six seconds, not 45")},
-		{Name: "group.protocol=consumer", Text: l.Text("is the newer kind of group, in which a broker shares out the partitions")},
-		{Name: "advance 12s", Text: l.Text("lets twelve seconds pass before your reader comes")},
-		{Name: "goal", Text: l.Text("is what your reader is to reach; here, by pressing Add a consumer")},
-	}
-}
-
-// goalsOf returns examples of goal conditions, each with a complete script line.
-func goalsOf(l lang.Lang) []Attribute {
-	return []Attribute{
-		{"members>=3", `goal "Three consumers share the work" group billing members>=3`, l.Text("The group has three members or more")},
-		{"lag<=5", `goal "The group keeps up" group billing lag<=5`, l.Text("In all partitions together at most five records wait that the group has not committed")},
-		{"state=Stable", `goal "The rebalance is over" group billing state=Stable`, l.Text("Every member knows its partitions, and no rebalance goes on")},
 	}
 }
 

@@ -1,9 +1,7 @@
 import { shelf } from "./learn/shelf.ts";
 import { present } from "./page/present.ts";
-import { recipes } from "./page/recipes.ts";
 import { topBar } from "./page/top-bar.ts";
 
 present(); // must run first: the URL may contain a secret
 topBar();
-recipes();
 shelf();

@@ -12,7 +12,7 @@ import { icons } from "../common/icons.ts";
 import { fragmentOf, scriptOf } from "../run/share.ts";
 import { EngineSource } from "../source/engine-source.ts";
 import { type Frame, type Goal, Tone } from "../source/frame.ts";
-import { Session } from "../source/session.ts";
+import { type Answer, Session } from "../source/session.ts";
 import { cellsWanted } from "../stage/layout.ts";
 import type { PartitaStage } from "../stage/stage.ts";
 import type { Thing } from "../stage/thing.ts";
@@ -47,6 +47,9 @@ export class PartitaFigure extends LitElement {
   @state() private trouble = "";
   @state() private playground = ""; // the URL of the playground, for the link that opens this run there
   @state() private chosen: Thing | null = null; // the consumer that the user clicked, while its actions are offered
+  /** Renders the action buttons in place of the usual ones. The writing desk sets it, to make them editable. */
+  @state() renderButtons: ((actions: Action[], press: (action: Action) => void) => TemplateResult) | null =
+    null;
   private frame: Frame | null = null;
   private source: EngineSource | null = null;
   private session: Session | null = null;
@@ -97,6 +100,21 @@ export class PartitaFigure extends LitElement {
     } catch (error) {
       this.fail(error instanceof Error ? error.message : String(error));
     }
+  }
+
+  /** Replaces the figure's script, and resolves when the new script has started. */
+  play(script: string): Promise<void> {
+    return (this.opened = this.opened.then(() => {
+      this.script = script;
+      return this.begin().catch((error: Error) => this.fail(error.message));
+    }));
+  }
+
+  /** Sends a read-only question to the figure's room (engine/room/ask.go). */
+  async ask(question: string): Promise<Answer> {
+    await this.updateComplete; // the figure opens when it is connected
+    await this.opened;
+    return this.session?.ask(question) ?? { failed: true, text: this.trouble };
   }
 
   private async begin(): Promise<void> {
@@ -304,10 +322,13 @@ export class PartitaFigure extends LitElement {
   private row(frame: Frame | null): TemplateResult {
     const paused = frame?.paused ?? true;
     const named = this.header.buttons !== null;
+    const press = (action: Action): void => void this.act(named ? action.line : lineNow(this.frame, action));
+    const actions = frame ? this.offers(frame) : [];
+    const editable = !choosable(frame, this.chosen) && this.renderButtons?.(actions, press);
     return html`<div class="row ${choosable(frame, this.chosen) ? "asks" : named ? "named" : ""}">
       <button type="button" aria-label=${paused ? words.play : words.pause} @click=${this.toggle}>${paused ? icons.play() : icons.pause()}</button>
       ${named ? nothing : html`<button type="button" aria-label=${words.on} @click=${this.step}>${icons.on()}</button>`}
-      ${frame ? this.offers(frame).map((a) => html`<button type="button" class="act" title=${a.line} @click=${(e: MouseEvent) => e.detail < 2 && void this.act(named ? a.line : lineNow(this.frame, a))}>${a.label}</button>`) : nothing}
+      ${editable || actions.map((a) => html`<button type="button" class="act" title=${a.line} @click=${(e: MouseEvent) => e.detail < 2 && press(a)}>${a.label}</button>`)}
       ${this.playground ? html`<a href="${this.playground}${location.hash}" target="_blank" rel="noopener" @pointerenter=${this.updatePlaygroundLink} @focus=${this.updatePlaygroundLink}><span class=${named ? "unseen" : ""}>${words.open}</span> ${icons.out()}</a>` : nothing}
     </div>`;
   }

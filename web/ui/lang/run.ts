@@ -8,7 +8,7 @@ export const words = {
   look: say("Look closer"),
   take: say("Share and save"),
   link: say("Copy a link to this run"),
-  embed: say("Copy embed code"),
+  embed: say("Make a figure"),
   embedHint: say("A figure with this run, for your own text."),
   script: say("Save as a script file"),
   openFile: say("Open a saved run or script"),

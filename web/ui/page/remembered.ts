@@ -4,7 +4,7 @@ import { at } from "../source/address.ts";
  * Stores value in localStorage if it is given, and returns the stored value. Returns null if storage is
  * unavailable.
  */
-function remembered(key: string, value?: string): string | null {
+export function remembered(key: string, value?: string): string | null {
   try {
     if (value !== undefined) localStorage.setItem(key, value);
     return localStorage.getItem(key);

@@ -11,9 +11,10 @@ import { words as titles } from "../lang/drawers.ts";
 import { words } from "../lang/run.ts";
 import { rememberWholePlayground } from "../page/remembered.ts";
 import { at, inTabs } from "../source/address.ts";
+import { builtUrl } from "../source/source.ts";
 import { pngOf, svgOf } from "./picture.ts";
 import css from "./run.lazy.css";
-import type { Wrong } from "./share.ts";
+import { fragmentOf, type Wrong } from "./share.ts";
 
 /** The state and the callbacks of the page that the run dialog uses. */
 export interface RunDesk {
@@ -108,7 +109,7 @@ function content(desk: RunDesk): TemplateResult {
       words.take,
       html`${own(html`
         ${one("link", words.link, () => desk.share())}
-        ${one("embed", words.embed, async () => (await import("./embed-code.ts")).openEmbedCode(await desk.ask("show script")), words.embedHint)}
+        ${one("embed", words.embed, async () => void open(builtUrl("desk") + (await fragmentOf(await desk.ask("show script")))), words.embedHint)}
         ${one("script", words.script, async () => downloadFile("run.partita", `${await desk.ask("show script")}\n`, "text/plain"))}
         <label class="button"><b>${words.openFile}</b><input type="file" accept=".partita,.txt,text/plain" @change=${(e: Event) => void openFile(e.target as HTMLInputElement, desk)}></label>
         ${one("events", words.events, async () => downloadFile("events.tsv", `${await desk.ask("show events")}\n`, "text/tab-separated-values"), words.eventsHint)}`)}

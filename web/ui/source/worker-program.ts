@@ -16,6 +16,7 @@ interface Exports {
   input(length: number): number;
   receive(length: number, session: number): number;
   order(length: number): number;
+  review(length: number, whole: number): number;
   tick(at: number): number;
   output(session: number): number;
   outputAt(): number;
@@ -180,6 +181,12 @@ export class Program {
     const answer = length > 0 ? decoder.decode(this.outputView(length).slice()) : "";
     this.run();
     return answer;
+  }
+
+  /** Returns the review of a draft (wasm/draft.go), or "" if the program has ended. */
+  review(draft: string, whole: boolean): string {
+    const length = this.exports?.review(this.writeInput(encoder.encode(draft)), Number(whole)) ?? 0;
+    return length !== 0 && this.check(length) ? decoder.decode(this.outputView(length).slice()) : "";
   }
 
   /** Freezes or unfreezes the program. A frozen program gets no ticks. After unfreezing, call `run` to resume. */

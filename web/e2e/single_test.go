@@ -1,7 +1,6 @@
 package e2e
 
 import (
-	"net/url"
 	"os"
 	"path/filepath"
 	"strings"
@@ -11,46 +10,6 @@ import (
 	"partita/web"
 	"partita/web/lang"
 )
-
-// drawnFigures is a JavaScript expression that is true when the page has figures and all of them are drawn.
-const drawnFigures = `Promise.all([...document.querySelectorAll("partita-embed")].map((e) => e.state())).then((all) => all.length > 0 && all.every((s) => s.groups.length > 0))`
-
-// TestRecipes checks that the /embed page draws its figures. The page's code examples must use the URL of the site
-// that serves the page, whether that is a server or an exported site.
-func TestRecipes(t *testing.T) {
-	t.Parallel()
-	files := serveExport(t)
-	for _, at := range []*server{serve(t), {url: files.URL + "/some/where"}} {
-		b := visit(t, at).open("/embed")
-		b.until("its figures are drawn", drawnFigures)
-		b.until("its examples name this address", `partitaTest.find("pre.example", '<script src="`+at.url+`/embed.js"')`)
-		b.audit("the page about figures")
-		b.chooseInMenu("한국어")
-		b.until("it is Korean, and so are its figures", `document.documentElement.lang === "ko" && `+drawnFigures)
-		b.fits()
-	}
-}
-
-// TestEmbedCode checks the embed code that the playground's menu generates. The code must show the current
-// simulation on another website.
-func TestEmbedCode(t *testing.T) {
-	t.Parallel()
-	b := visit(t, serve(t)).open("/#script=" + url.PathEscape(sharingScript(1, 1)))
-	b.until("the run is there", `partitaTest.frame?.logs.length === 1`)
-	b.click(".of-run button[aria-haspopup=dialog]", "")
-	b.click("dialog.run button", "Copy embed code")
-	b.until("there is a preview, and a block of Markdown", `partitaTest.find(".embed-code iframe") && partitaTest.find(".embed-code textarea").value.startsWith("`+"```partita"+`\n")`)
-	b.eval(nil, `(() => { const kind = document.querySelector(".embed-code select"); kind.selectedIndex = 2; kind.dispatchEvent(new Event("change")) })()`)
-	b.until("the frame is as high as the preview needs, and less than usual", `(({ width, height }) => {
-		const [, asked] = partitaTest.find(".embed-code textarea").value.match(/^<iframe .* width="100%" height="(\d+)"/);
-		return Number(asked) < 400 && Math.abs(height / width - asked / 1000) < 0.01;
-	})(partitaTest.find(".embed-code iframe").getBoundingClientRect())`)
-	var code string
-	b.eval(&code, `document.querySelector(".embed-code textarea").value`)
-	page := `<!doctype html><html lang="en"><title>A wiki</title><link rel="icon" href="data:,"><script>globalThis.told = []; addEventListener("message", (e) => told.push(e.data.partita))</script>` + code
-	other := openForeignPage(t, page, b.visitor.server.url)
-	other.until("the figure is there", `told.includes("ready")`)
-}
 
 // TestSingleFigure checks that a shared run can be exported as one HTML file, and that the file plays from disk in
 // a sandboxed iframe.

@@ -1,0 +1,45 @@
+package draft
+
+import (
+	"strings"
+	"testing"
+
+	"partita/engine/lesson"
+	"partita/engine/sim"
+)
+
+// plain returns a review with one row per line, "|" between fields, and phrases in English.
+func plain(review string) (text string) {
+	for _, row := range strings.Split(review, "\x1e") {
+		fields := strings.Split(row, "\x1f")
+		for i := range fields {
+			fields[i] = sim.Plain(fields[i])
+		}
+		text += strings.Join(fields, "|") + "\n"
+	}
+	return text
+}
+
+// TestReview checks rows that a review must have, and rows that it must not have.
+func TestReview(t *testing.T) {
+	const one = "topic create orders\nconsumer add c1 group=billing topics=orders\n"
+	first := string(lesson.First)
+	waiting := strings.Replace(first, "\nsettle\n", "\nsettle\nproducer add p1 topic=orders rate=1/s keys=truck-10\n", 1)
+	waiting = strings.Replace(waiting, "orders-2 end>=1", "orders-2 end>=200", 1)
+	for name, c := range map[string]struct{ review, has, lacks string }{
+		"a line that fails":        {Read(one + "advance soon"), "error|3|soon is not a duration", "offer"},
+		"a button that fails":      {Read(one + "# button: consumer crash c9"), "error|3|No consumer is called c9", ""},
+		"a button that comes next": {Read(one + "# button: consumer leave c2\n# button: consumer add"), "offer|Crash c1|consumer crash c1|\n", "error"},
+		"a goal with a repair":     {Try(one + `goal "g" group billing members=1`), "repair|3|Ask for members=2|goal \"g\" group billing members=2|||\n", ""},
+		"a good goal":              {Try(one + `goal "g" group billing members=2`), "goal|3||The reader can reach this goal.", "repair"},
+		"the right answer":         {Read(first), "answer|In the next partition.|\nanswer|In the same one as before.|1\n", "error"},
+		"a lesson without a part":  {Read(strings.Replace(first, "partita solution", "partita answer", 1)), "error|", "scene"},
+		"a good lesson":            {Try(first), "", "error"},
+		"a lesson won by waiting":  {Try(waiting), "error|53|This goal is reached by waiting", ""},
+		"an on-call exercise":      {Read(string(lesson.FirstNight)), "scene|1|Receipts come late", "error"},
+	} {
+		if got := plain(c.review); !strings.Contains(got, c.has) || c.lacks != "" && strings.Contains(got, c.lacks) {
+			t.Errorf("%s: want a review with %q and without %q, got:\n%s", name, c.has, c.lacks, got)
+		}
+	}
+}
