@@ -29,7 +29,7 @@ var address = regexp.MustCompile(`http://[^/\s]+`)
 func (b *backend) restart(ctx context.Context) (string, error) {
 	b.stop()
 	ctx, cancel := context.WithCancel(ctx)
-	cmd := exec.CommandContext(ctx, filepath.Join("bin", "partita"), append([]string{"serve", "--addr", "127.0.0.1:0"}, b.args...)...)
+	cmd := exec.CommandContext(ctx, filepath.Join("bin", "partita"), append([]string{"serve", "--addr", "127.0.0.1:0", "--kafka", ""}, b.args...)...)
 	cmd.Env = append(os.Environ(), static.Folder+"="+filepath.Join("static", "dist"))
 	cmd.Stderr = os.Stderr
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
