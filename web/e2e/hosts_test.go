@@ -102,6 +102,11 @@ func revealJS(t *testing.T, dir string) {
 	paper.until("the figure is on its page", `partitaTest.find(".pdf-page partita-embed")`)
 	paper.eval(nil, `document.querySelector("partita-embed").scrollIntoView()`)
 	paper.until("the figure is drawn", `heard.includes("ready")`)
+	paper.until("the slide is in the middle of its page", `(() => {
+		const figure = document.querySelector(".pdf-page partita-embed");
+		const [slide, page] = ["section", ".pdf-page"].map((s) => figure.closest(s).getBoundingClientRect());
+		return slide.bottom <= page.bottom && Math.abs(slide.top - page.top - (page.bottom - slide.bottom)) < 3;
+	})()`)
 	paper.checkPrinted(".pdf-page partita-embed")
 }
 

@@ -1,6 +1,6 @@
 import { headerOf } from "../figure/header.ts";
 import { wordsIn } from "../lang/embed.ts";
-import { expectedHeight, usualHeight } from "../stage/figure-height.ts";
+import { expectedHeight, tallestHeight, usualHeight } from "../stage/figure-height.ts";
 import { home, usual } from "./home.ts";
 import { linesOutside } from "./lines.ts";
 import { lookAt, watchLook } from "./looks.ts";
@@ -240,7 +240,7 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
   private defaultHeight(): number {
     if (lesson.test(this.textContent!)) return lessonHeight;
     return this.liked
-      ? Math.min(this.liked, usualHeight)
+      ? Math.min(this.liked, tallestHeight(this.textContent!, this.clientWidth))
       : expectedHeight(this.textContent!, this.clientWidth);
   }
 

@@ -1,29 +1,29 @@
 // A printout must show every figure, even figures that the user has not scrolled to. The browser does not wait for
 // them when it prints. So the figures are drawn in advance, one at a time, while the page is idle.
 
+import { keepSlideCentred, slidesForPrint } from "./slides.ts";
+
 interface Drawable extends HTMLElement {
   drawAhead(): Promise<void>;
 }
 
 /**
  * The maximum number of figures to draw in advance, because each uses 14 MB. For further figures, a placeholder
- * sentence is printed.
+ * sentence is printed. Slides that are laid out for printing have no other purpose, so more are drawn.
  */
-const most = 12;
+const most = slidesForPrint ? 50 : 12;
 
 const waiting: Drawable[] = [];
 let begun = 0;
 let busy = false;
-
-/** True if Reveal.js has laid out its slides for printing. Most figures are then out of view. */
-const forPrint = /[?&](print-pdf|view=print)\b/.test(location.search);
 
 const { saveData = false } = (navigator as { connection?: { saveData?: boolean } }).connection ?? {};
 
 /** Adds a figure to the queue of figures to draw in advance. */
 export function queueForPrint(figure: Drawable): void {
   waiting.push(figure);
-  if (forPrint) drawNext();
+  keepSlideCentred(figure);
+  if (slidesForPrint) drawNext(); // most of these figures are out of view
 }
 
 /**
@@ -31,7 +31,7 @@ export function queueForPrint(figure: Drawable): void {
  * by then, so further figures cost only memory.
  */
 export function drawNext(): void {
-  if (busy || saveData || begun >= most) return;
+  if (busy || (saveData && !slidesForPrint) || begun >= most) return;
   const next = waiting.shift();
   if (!next) return;
   begun++;

@@ -85,7 +85,7 @@ export class PartitaFigure extends LitElement {
       threshold: [0, 0.01, seenFrom],
     }).observe(this);
     useLightThemeForPrint(() => this.printsDark);
-    addEventListener("beforeprint", this.show);
+    addEventListener("beforeprint", () => void this.drawForPrint());
     this.opened = this.open();
   }
 
@@ -195,6 +195,14 @@ export class PartitaFigure extends LitElement {
     if (!this.frame && this.session?.frame) this.draw(this.session.frame, true);
     if (this.frame) this.stage!.draw(this.frame, false);
   };
+
+  /** Draws the figure for paper. The goals take their room after the first draw, so the stage is laid out again. */
+  private async drawForPrint(): Promise<void> {
+    this.show();
+    await this.querySelector<LitElement>("partita-goals")?.updateComplete;
+    this.stage?.releaseCanvas();
+    this.show();
+  }
 
   private pauseIfHidden(): void {
     this.source?.setClockStopped(!this.seen);

@@ -1,6 +1,6 @@
 import { preferredHeight } from "./layout.ts";
 
-/** The maximum height of a figure that specifies no height, in CSS pixels. More content is drawn smaller. */
+/** The usual limit for the height of a figure, in CSS pixels. More content is drawn smaller. */
 export const usualHeight = 400;
 
 /**
@@ -10,6 +10,14 @@ export const usualHeight = 400;
 const around = 84;
 const goals = { wide: 10, phone: 32 };
 const phone = 480;
+/** The height of a title, and the extra height that a phone allows for the names of brokers. */
+const extra = { title: 28, brokers: 140 };
+
+const titleHeight = (script: string): number => (/^\s*#\s*title\s*:\s*\S/m.test(script) ? extra.title : 0);
+
+/** Returns the maximum height of a figure that specifies no height, for its script and its width. */
+export const tallestHeight = (script: string, width: number): number =>
+  usualHeight + titleHeight(script) + (width < phone && / replica(tion|s)=/.test(script) ? extra.brokers : 0);
 
 /**
  * Estimates the height of a figure from its script. The page reserves this space until the figure reports its real
@@ -30,5 +38,5 @@ export function expectedHeight(script: string, width: number): number {
     followers: Math.max(...topics.map((line) => number(line, "replication"))) - 1,
   });
   const below = lines("goal").length === 0 ? 0 : width < phone ? goals.phone : goals.wide;
-  return Math.min(usualHeight, Math.ceil(stage) + around + below);
+  return Math.min(tallestHeight(script, width), Math.ceil(stage) + around + below + titleHeight(script));
 }

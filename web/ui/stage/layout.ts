@@ -111,11 +111,15 @@ const phoneCell = 33; // the maximum cell size on a phone
 const half = 1000;
 const gap = 12;
 
-/** The minimum width of a stage that shows broker names, in design pixels. */
-const brokersFrom = 320;
+/**
+ * The minimum width of a stage that shows broker names, in design pixels. A compact stage shows them sooner, because
+ * a figure on a phone of 360 pixels loses the margins of its text.
+ */
+const brokersFrom = { usual: 320, low: 280 };
 
 export function layout(wanted: Needs): Layout {
-  const needs = wanted.width < brokersFrom * wanted.unit ? { ...wanted, followers: 0 } : wanted;
+  const least = wanted.low ? brokersFrom.low : brokersFrom.usual;
+  const needs = wanted.width < least * wanted.unit ? { ...wanted, followers: 0 } : wanted;
   const partitions = needs.topics.reduce((sum, n) => sum + n, 0);
   if (partitions > tapesMost)
     return needs.low ? lowList(needs, partitions) : place(needs, needs.unit, looks[2]!, "list");
@@ -214,7 +218,8 @@ function place(needs: Needs, unit: number, look: Look, form: Layout["form"], ter
       : needs.topics;
   const rows = counts.reduce((sum, n) => sum + n, 0);
   const owners = columnsOf(needs, unit, small, rows);
-  const names = (needs.followers > 0 ? (needs.width < half * unit ? 140 : 218) : small ? 44 : 34) * unit;
+  const brokers = needs.width < brokersFrom.usual * unit ? 120 : needs.width < half * unit ? 140 : 218;
+  const names = (needs.followers > 0 ? brokers : small ? 44 : 34) * unit;
   const end = (owners[0]?.left ?? needs.width) - (owners.length > 0 ? (small ? 7 : gap) * unit : 0);
   const cellW =
     Math.max(1, Math.floor((small ? Math.min(look.cell, phoneCell) : look.cell) * unit * ratio)) / ratio;
