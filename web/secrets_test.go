@@ -74,6 +74,7 @@ var requestsByRoute = map[string][]string{
 	`"GET "+page.LearnPath`:              {"GET /learn"},
 	`"GET "+page.LearnPath+"/{name}"`:    {"GET /learn/cluster"},
 	`"GET /about"`:                       {"GET /about"},
+	`"GET "+page.ScriptPath`:             {"GET /script"},
 	`"GET /differences"`:                 {"GET /differences"},
 	`"GET "+page.ScriptPath`:             {"GET /script"},
 	`"GET "+page.DeskPath`:               {"GET " + page.DeskPath},

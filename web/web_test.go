@@ -58,6 +58,7 @@ func TestRoutes(t *testing.T) {
 		{"GET", "/room/main/seat", 200, "text/html", `<partita-seat room="main" group="tabs" topics="orders"`},
 		{"GET", "/room/7f3k-b", 200, "text/html", `room="7f3k-b"`},
 		{"GET", "/about", 200, "text/html", "What is not modelled"},
+		{"GET", "/script", 200, "text/html", "To shut a consumer down"},
 		{"GET", "/differences", 200, "text/html", "Partita has no tiered storage"},
 		{"GET", "/healthz", 200, "application/json", `{"status":"ok"}`},
 		{"GET", "/api/rooms/main", 200, "application/json", `"orders"`},

@@ -53,6 +53,7 @@ func pages() map[string]renderer {
 		"room":             RoomPage(Room(lang.English, "main", frame())),
 		"seat":             SeatPage(Seat(lang.English, "main", hostile, []string{"orders"}, frame())),
 		"seat first":       SeatPage(Seat(lang.English, "main", "tabs", []string{"orders"}, &scene.Frame{})),
+		"script":           ScriptPage(Script(lang.English)),
 		"differences":      DifferencesPage(DifferencesOf(lang.English)),
 		"about":            AboutPage(About(lang.English)),
 		"desk":             DeskPage(Desk(lang.English)),

@@ -3,6 +3,8 @@ package page
 import (
 	"strings"
 
+	"github.com/a-h/templ"
+
 	"partita/engine/script"
 	"partita/web/lang"
 )
@@ -64,4 +66,15 @@ func (a anchors) add(name string) string {
 	}
 	a[id] = true
 	return id
+}
+
+// wholeWords returns text as HTML in which each word with a dash is a span. The style sheet keeps a span on one line.
+func wholeWords(text string) string {
+	words := strings.Split(templ.EscapeString(text), " ")
+	for i, word := range words {
+		if strings.Contains(word, "-") {
+			words[i] = "<span>" + word + "</span>"
+		}
+	}
+	return strings.Join(words, " ")
 }

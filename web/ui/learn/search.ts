@@ -68,6 +68,8 @@ export function search(page: HTMLElement, box: HTMLElement, words: typeof Words)
   const monday = box.querySelector("button");
   const status = box.querySelector<HTMLElement>("[role=status]")!;
   const parts = [...page.querySelectorAll<HTMLElement>(".parts section")].map(partOf);
+  // The lines of script from their own page are ranked apart and come last, so that they displace no lesson.
+  const lines: Part[] = [];
   const own: Worth = (li) => (li.closest(".beside") ? 0 : 1);
   let wide = false;
 
@@ -76,7 +78,7 @@ export function search(page: HTMLElement, box: HTMLElement, words: typeof Words)
     wide = true;
     const others = await Promise.all(box.dataset["beside"]?.split(" ").map(fetchOtherList) ?? []);
     page.querySelector(".parts")!.append(...others.map((part) => part.section));
-    parts.push(...others);
+    for (const part of others) (part.section.querySelector(".meanings") ? lines : parts).push(part);
     if (field.value) await look();
   };
 
@@ -84,8 +86,8 @@ export function search(page: HTMLElement, box: HTMLElement, words: typeof Words)
    * Scores each item for a query. If the query contains an error's name, as a pasted log line does, that error
    * comes first.
    */
-  const worthOf = (asked: string): Worth => {
-    const items = parts.flatMap((part) => part.items);
+  const worthOf = (asked: string, among: Part[]): Worth => {
+    const items = among.flatMap((part) => part.items);
     const texts = items.map(
       ({ textContent, dataset }) => `${textContent} ${dataset["words"]} ${dataset["names"]}`,
     );
@@ -98,7 +100,10 @@ export function search(page: HTMLElement, box: HTMLElement, words: typeof Words)
     const asked = field.value.trim();
     monday?.setAttribute("aria-pressed", "false");
     if (asked && !wide) void widen().catch(() => undefined); // on failure, search only this page's list
-    const found = show(parts, asked ? worthOf(asked) : own);
+    const ofLine = worthOf(asked, lines);
+    const found =
+      show(parts, asked ? worthOf(asked, parts) : own) +
+      show(lines, (li) => Number(asked && ofLine(li) > 0.99));
     const terms = asked.length > 2 ? await glossary() : [];
     if (field.value.trim() !== asked) return; // the query has changed in the meantime
     const fits = matchScores(
@@ -124,7 +129,7 @@ export function search(page: HTMLElement, box: HTMLElement, words: typeof Words)
     const on = monday.getAttribute("aria-pressed") !== "true";
     monday.setAttribute("aria-pressed", String(on));
     field.value = "";
-    show(parts, on ? (li) => Number("monday" in li.dataset) : own);
+    show([...parts, ...lines], on ? (li) => Number("monday" in li.dataset) : own);
     status.textContent = on ? words.monday : "";
     // Store the filter in the URL, so that the back button restores it.
     history.replaceState(null, "", on ? route : location.pathname + location.search);
