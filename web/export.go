@@ -21,7 +21,7 @@ import (
 // exported page with the given name. Relative links let the exported folder work under any URL.
 func relativeLinks(l lang.Lang, name string) func(path string) string {
 	up := strings.Repeat("../", strings.Count(name, "/"))
-	return func(path string) string {
+	file := func(path string) string {
 		path, query, _ := strings.Cut(path, "?")
 		to := l
 		if other, ok := strings.CutPrefix(query, lang.Param+"="); ok {
@@ -48,6 +48,12 @@ func relativeLinks(l lang.Lang, name string) func(path string) string {
 		}
 		return up + path[1:] // a static file, or a file for embedding figures
 	}
+	return func(address string) string {
+		if path, fragment, ok := strings.Cut(address, "#"); ok {
+			return file(path) + "#" + fragment
+		}
+		return file(address)
+	}
 }
 
 // deskFile is the file name of the /embed page in an exported site. It is embed/index, because the name
@@ -70,15 +76,15 @@ func fileOf(l lang.Lang, name string) string {
 
 // Export writes the playground to dir as static files, which any web server can serve under any path. In the
 // exported site, the tabs of one browser share a single live room. Export creates dir if needed, and does not
-// remove other files in it.
-func Export(ctx context.Context, dir string) error {
+// remove other files in it. The lessons in the folder own come before Partita's lessons; own may be nil.
+func Export(ctx context.Context, dir string, own fs.FS) error {
 	for _, file := range []string{deskFile, learnFile, errorsFile} {
 		if err := os.MkdirAll(filepath.Join(dir, filepath.Dir(file)), 0o777); err != nil {
 			return fmt.Errorf("the folder for the site: %w", err)
 		}
 	}
 	for _, l := range lang.All() {
-		if err := exportPages(ctx, dir, l); err != nil {
+		if err := exportPages(ctx, dir, l, own); err != nil {
 			return err
 		}
 	}
@@ -103,7 +109,7 @@ func exportEmbeds(ctx context.Context, dir string) error {
 }
 
 // exportPages writes the pages in one language.
-func exportPages(ctx context.Context, dir string, l lang.Lang) error {
+func exportPages(ctx context.Context, dir string, l lang.Lang, own fs.FS) error {
 	about, differences := page.About(l), page.DifferencesOf(l)
 	desk, article := page.Desk(l), page.Article(l)
 	about.Alone, differences.Alone, desk.Alone, article.Alone = true, true, true, true
@@ -123,7 +129,7 @@ func exportPages(ctx context.Context, dir string, l lang.Lang) error {
 	if err != nil {
 		return fmt.Errorf("the opening script: %w", err)
 	}
-	if err := addLearnPages(l, pages); err != nil {
+	if err := addLearnPages(l, own, pages); err != nil {
 		return err
 	}
 	codes := page.CodesOf(l)

@@ -16,21 +16,17 @@ import (
 	"partita/web/page"
 )
 
-// lessons provides the pages of a course. Pages of built-in lessons are cached. Lessons from a user's folder are
-// reloaded on every request, so that a page shows the latest saved version.
+// lessons provides the pages of a course. Without a user's folder, the pages are cached. With a folder, the course
+// is reloaded on every request, so that a page shows the latest saved version.
 type lessons struct {
-	folder fs.FS // the user's lessons; nil for the built-in course
+	folder fs.FS // the user's lessons, which come before the built-in course; may be nil
 
 	mu   sync.Mutex
 	made map[lang.Lang]map[string]component
 }
 
 func (c *lessons) course(l lang.Lang) (*lesson.Course, error) {
-	from := c.folder
-	if from == nil {
-		from = lesson.Built()
-	}
-	return lesson.Load(from, string(l))
+	return lesson.Load(lesson.WithBuilt(c.folder), string(l))
 }
 
 // page returns the page of the named lesson or on-call exercise, or nil if the course has no such name.
@@ -100,10 +96,9 @@ func afterStart(script string, look func(*scene.Frame)) error {
 	return host.After(script, page.CellsMost, look)
 }
 
-// addLearnPages adds the pages of the built-in course to an exported site.
-func addLearnPages(l lang.Lang, pages map[string]component) error {
-	var own lessons
-	course, err := own.course(l)
+// addLearnPages adds the pages of the user's lessons and of the built-in course to an exported site.
+func addLearnPages(l lang.Lang, folder fs.FS, pages map[string]component) error {
+	course, err := lesson.Load(lesson.WithBuilt(folder), string(l))
 	if err != nil {
 		return err
 	}
@@ -115,9 +110,12 @@ func addLearnPages(l lang.Lang, pages map[string]component) error {
 	pages[learnFile] = page.LearnPage(shelf)
 	for _, part := range shelf.Parts {
 		for _, one := range part.Lessons {
-			v, err := own.page(l, one.Name)
+			if "learn/"+one.Name == learnFile {
+				return fmt.Errorf("the list of lessons takes the name %s. Rename %s.md", one.Name, one.Name)
+			}
+			v, err := pageOf(l, course, one.Name)
 			if err != nil {
-				return fmt.Errorf("the lesson %s: %w", one.Name, err)
+				return fmt.Errorf("the lesson %s: %w", one.Name, diagnoseLesson(course, one.Name, err))
 			}
 			pages["learn/"+one.Name] = v
 		}

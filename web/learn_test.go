@@ -27,6 +27,7 @@ func TestBadLessonSpoilsNothing(t *testing.T) {
 	}{
 		"/learn":       {200, "half.md"},
 		"/learn/good":  {200, "Who decides which partition"},
+		"/learn/retry": {200, "partita-lesson"},
 		"/learn/half":  {500, "that ends this block is missing"},
 		"/learn/stuck": {500, "No topic is called rides"},
 		"/learn/none":  {404, "This lesson does not exist"},

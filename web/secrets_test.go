@@ -76,7 +76,6 @@ var requestsByRoute = map[string][]string{
 	`"GET /about"`:                       {"GET /about"},
 	`"GET "+page.ScriptPath`:             {"GET /script"},
 	`"GET /differences"`:                 {"GET /differences"},
-	`"GET "+page.ScriptPath`:             {"GET /script"},
 	`"GET "+page.DeskPath`:               {"GET " + page.DeskPath},
 	`"GET "+page.ArticlePath`:            {"GET " + page.ArticlePath},
 	`"GET "+page.ErrorsPath`:             {"GET " + page.ErrorsPath},

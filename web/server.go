@@ -44,7 +44,7 @@ type Config struct {
 
 	Cluster *watch.Room // room that shows a real cluster, or nil; Close stops it
 
-	Lessons fs.FS // folder of lessons (engine/lesson); nil means the built-in lessons
+	Lessons fs.FS // folder of own lessons (engine/lesson), which come before the built-in lessons; may be nil
 
 	Reach        Reach
 	PresenterKey string      // secret in the presenter's link; empty generates a new key

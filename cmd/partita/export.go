@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -18,14 +19,14 @@ import (
 )
 
 func (p *program) export() *cobra.Command {
-	var single, scorm, taught, language string
+	var single, scorm, taught, language, lessons string
 	cmd := &cobra.Command{
 		Use:   "export FOLDER | export --single FILE SCRIPT | export --scorm FILE SCRIPT",
 		Short: "Export the playground as a static site, or a figure or a lesson as one file",
 		Long: "Write the playground as files into a folder. Any web server can serve them, under any path:\n" +
 			"the engine runs in the page. Links to a run work there as they do here, and so does embed.js\n" +
 			"for figures in other pages. Its live room is shared by the tabs of one browser; other people and\n" +
-			"Kafka clients need partita serve.\n\n" +
+			"Kafka clients need partita serve. With --lessons, your own lessons come before Partita's.\n\n" +
 			"With --single, write one file that plays a script: offline, from a disk, in a sandbox. SCRIPT is\n" +
 			"a file, - for standard input, or a link to a run.\n\n" +
 			"With --scorm, write the same as a lesson for Moodle, Canvas and others that take SCORM 1.2. The\n" +
@@ -34,6 +35,7 @@ func (p *program) export() *cobra.Command {
 			"Both flags also accept a lesson instead of SCRIPT: --lesson NAME for a lesson of Partita, or\n" +
 			"--lesson FILE for your own. A lesson's name is the last part of its address under /learn.",
 		Example: `  partita export site
+  partita export site --lessons lessons
   partita export --single figure.html run.partita
   partita export --scorm rebalance.zip run.partita
   partita export --scorm consumers.zip --lesson idle-consumer`,
@@ -48,11 +50,7 @@ func (p *program) export() *cobra.Command {
 			case !slices.Contains(lang.All(), l):
 				return fmt.Errorf("--lang must be one of %v, not %q", lang.All(), l)
 			case single+scorm == "":
-				if err := web.Export(cmd.Context(), args[0]); err != nil {
-					return err
-				}
-				fmt.Fprintf(p.out, "The site is in %s: serve that folder as it is.\n", filepath.Clean(args[0]))
-				return nil
+				return p.writeSite(cmd.Context(), args[0], lessons)
 			case taught != "":
 				one, err := singleLesson(l, taught)
 				return p.writeSingle(single, scorm, one, err)
@@ -67,11 +65,25 @@ func (p *program) export() *cobra.Command {
 	cmd.Flags().StringVar(&single, "single", "", "write a figure or a lesson as one `file`")
 	cmd.Flags().StringVar(&scorm, "scorm", "", "write a zip `file` for learning platforms; the file's name becomes the figure's title")
 	cmd.Flags().StringVar(&taught, "lesson", "", "`name` of the lesson to export, such as idle-consumer, or the file of your own lesson")
+	cmd.Flags().StringVar(&lessons, "lessons", "", "`folder` with your own lessons, which the site shows before Partita's")
 	cmd.Flags().StringVar(&language, "lang", string(lang.English), "`language` of the exported file: en or ko")
 	requireOneOf(cmd.Flags(), "lang", "the site has every language", "single", "scorm")
-	requireOneOf(cmd.Flags(), "lesson", "the site has all lessons", "single", "scorm")
-	cmd.MarkFlagsMutuallyExclusive("single", "scorm")
+	requireOneOf(cmd.Flags(), "lesson", "the site has all lessons, and takes your own with --lessons FOLDER", "single", "scorm")
+	cmd.MarkFlagsMutuallyExclusive("single", "scorm", "lessons")
 	return cmd
+}
+
+// writeSite exports the site to dir, with the own lessons of a folder.
+func (p *program) writeSite(ctx context.Context, dir, lessons string) error {
+	own, err := lessonFolder(lessons)
+	if err == nil {
+		err = web.Export(ctx, dir, own)
+	}
+	if err == nil {
+		fmt.Fprintf(p.out, "The site is in %s: serve that folder as it is.\n"+
+			"Let the web server send the .gz files in it (nginx: gzip_static on), or visitors load four times as much.\n", filepath.Clean(dir))
+	}
+	return err
 }
 
 // figure returns an embeddable figure that plays a script, as a single file. The parameter source is a script

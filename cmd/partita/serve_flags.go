@@ -4,6 +4,7 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"strings"
 
@@ -34,7 +35,7 @@ func (f *pageFlags) register(flags *pflag.FlagSet) {
 	flags.StringVar(&f.public, "public-url", "", "public `address` of the server behind a proxy, with its path, such as https://kafka.school.example/lab/")
 	flags.StringSliceVar(&f.proxies, "trusted-proxies", nil, "`addresses` or ranges of the proxies whose X-Forwarded-For and Forwarded headers are trusted")
 	flags.StringSliceVar(&f.embedders, "embed-from", nil, "`sites` that are allowed to show live rooms in frames, such as https://school.example; any site can show figures (/embed)")
-	flags.StringVar(&f.lessons, "lessons", "", "`folder` with your own lessons, which replace Partita's; changes appear at the next visit (see partita lesson)")
+	flags.StringVar(&f.lessons, "lessons", "", "`folder` with your own lessons, which come before Partita's; changes appear at the next visit (see partita lesson)")
 	flags.StringVar(&f.cert, "tls-cert", "", "`file` of the TLS certificate for pages")
 	flags.StringVar(&f.key, "tls-key", "", "`file` of the certificate's private key")
 	flags.StringVar(&f.keyFile, "presenter-key-file", "", "`file` with the presenters' key; by default each start creates a new key. The variable "+keyVariable+" can hold the key instead")
@@ -49,11 +50,8 @@ func (f *pageFlags) config() (c web.Config, err error) {
 			return c, fmt.Errorf("--public-url: %w", err)
 		}
 	}
-	if f.lessons != "" {
-		if _, err := os.ReadDir(f.lessons); err != nil {
-			return c, fmt.Errorf("--lessons: %w", err)
-		}
-		c.Lessons = os.DirFS(f.lessons)
+	if c.Lessons, err = lessonFolder(f.lessons); err != nil {
+		return c, err
 	}
 	for _, text := range f.proxies {
 		p, err := web.ParseProxy(text)
@@ -192,4 +190,15 @@ func (f *budgetFlags) limits() *host.Limits {
 	l := f.Limits
 	l.RoomMemory, l.ServerMemory, l.RequestMemory, l.AnswerMemory = f.roomMiB<<20, f.serverMiB<<20, f.requestMiB<<20, f.answerMiB<<20
 	return &l
+}
+
+// lessonFolder returns the folder that the flag --lessons names, or nil if the flag is empty.
+func lessonFolder(name string) (fs.FS, error) {
+	if name == "" {
+		return nil, nil
+	}
+	if _, err := os.ReadDir(name); err != nil {
+		return nil, fmt.Errorf("--lessons: %w", err)
+	}
+	return os.DirFS(name), nil
 }

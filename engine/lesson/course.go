@@ -90,7 +90,8 @@ func Load(dir fs.FS, language string) (*Course, error) {
 			}
 		}
 	}
-	if c.Parts == nil && c.Bad == nil {
+	c.Parts = slices.DeleteFunc(c.Parts, func(p Part) bool { return p.Lessons == nil && p.Nights == nil })
+	if len(c.Parts) == 0 && c.Bad == nil {
 		return nil, Problem{orderFile, 0, "this folder contains no lesson"}
 	}
 	return c, nil

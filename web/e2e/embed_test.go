@@ -334,7 +334,7 @@ func TestEmbedInSandbox(t *testing.T) {
 func TestEmbedFromAFile(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	if err := web.Export(t.Context(), dir); err != nil {
+	if err := web.Export(t.Context(), dir, nil); err != nil {
 		t.Fatal(err)
 	}
 	if err := os.WriteFile(filepath.Join(dir, "article.html"), fmt.Appendf(nil, article, sharingScript(3, 2)+threeShare, "."), 0o666); err != nil {

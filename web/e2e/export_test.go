@@ -1,9 +1,9 @@
 package e2e
 
 import (
+	"io"
 	"net/http"
 	"net/http/httptest"
-	"strings"
 	"testing"
 
 	"partita/web"
@@ -13,12 +13,76 @@ import (
 func serveExport(t testing.TB) *httptest.Server {
 	t.Helper()
 	dir := t.TempDir()
-	if err := web.Export(t.Context(), dir); err != nil {
+	if err := web.Export(t.Context(), dir, nil); err != nil {
 		t.Fatal(err)
 	}
 	files := httptest.NewServer(http.StripPrefix("/some/where", http.FileServer(http.Dir(dir))))
 	t.Cleanup(files.Close)
 	return files
+}
+
+// serveExportWith serves an exported site under /some/where, with one more page in its folder.
+func serveExportWith(t testing.TB, name, page string) *server {
+	t.Helper()
+	site := serveExport(t).Config.Handler
+	files := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/some/where/"+name {
+			io.WriteString(w, page)
+		} else {
+			site.ServeHTTP(w, r)
+		}
+	}))
+	t.Cleanup(files.Close)
+	return &server{url: files.URL + "/some/where"}
+}
+
+// brokenLinks is an expression that fetches every link of the page. It returns the links that leave the exported
+// site's folder or that the server cannot answer.
+const brokenLinks = `(async () => {
+	const links = new Set([...document.querySelectorAll("a[href], iframe[src]")].map((a) => (a.href ?? a.src).split("#")[0]));
+	const own = [...links].filter((link) => link.startsWith(location.origin));
+	const works = await Promise.all(own.map(async (link) => link.includes("/some/where/") && (await fetch(link, { method: "HEAD" })).ok));
+	return own.filter((_, i) => !works[i]);
+})()`
+
+// TestExportedLinksOfScripts opens the links that scripts add to each kind of exported page, under a sub-path.
+// TestExportedLinks in package web follows the links in the files themselves.
+func TestExportedLinksOfScripts(t *testing.T) {
+	t.Parallel()
+	b := visit(t, &server{url: serveExport(t).URL + "/some/where"}).attachFor(t, "an exported site")
+	check := func(what string) {
+		t.Helper()
+		var broken []string
+		if b.eval(&broken, brokenLinks); len(broken) > 0 {
+			t.Errorf("%s has the broken links %q: pass the page's address from web/page/model.go, and read it with builtUrl", what, broken)
+		}
+	}
+	const drawn = `document.querySelector("partita-stage")?.layout`
+	for _, page := range [][2]string{
+		{"/embed.html#script=topic%20create%20orders", drawn}, {"/embed/", `partitaTest.find("h1")`}, {"/learn/idle-consumer.ko.html", drawn},
+		{"/learn/late-receipts.html", `partitaTest.find("button", "A hint")`}, {"/room.html", drawn}, {"/", drawn},
+		{"/index.html?#script=topic%20create%20orders", drawn},
+	} {
+		b.goTo(page[0])
+		b.until(page[0]+" has started", page[1])
+		check(page[0])
+	}
+	b.line("topic create orders")
+	b.until("the error is linked", `partitaTest.find(".console a", "TOPIC_ALREADY_EXISTS")`)
+	b.eval(nil, `document.activeElement.blur()`)
+	b.typeKeys("?")
+	b.until("the help is open", `document.querySelector("dialog.help[open] a")`)
+	check("the console and the help")
+	b.eval(nil, `document.cookie = "partita-whole=; path=/; max-age=0"`)
+	b.goTo("/")
+	b.until("the first view has started", drawn+` && partitaTest.find("a", "New to Kafka")`)
+	check("the first view")
+	b.goTo("/learn/")
+	b.fill("search input", "", "shut down a consumer")
+	b.until("the search has found a line", `partitaTest.find(".beside a", "consumer leave")`)
+	check("the search")
+	b.click(".beside a", "consumer leave")
+	b.until("the line is explained", `document.querySelector(":target")?.textContent.includes("c1 is shut down cleanly")`)
 }
 
 // TestExport checks that the exported playground works as static files under a path prefix. A link to a shared
@@ -45,13 +109,6 @@ func TestExport(t *testing.T) {
 	alone.chooseInMenu("한국어")
 	alone.until("the page is Korean, and the run came along", `document.documentElement.lang === "ko" && partitaTest.frame?.groups.length === 1 && partitaTest.find(".of-run button", "콘솔")`)
 	alone.audit("as a file, in Korean")
-	var links []string
-	alone.eval(&links, `[...document.querySelectorAll("a[href]")].map((a) => a.href)`)
-	for _, link := range links {
-		if strings.Contains(link, "/room/") || !strings.HasPrefix(link, elsewhere.url) {
-			t.Errorf("the exported page links to %s, which is a live room or outside the export", link)
-		}
-	}
 	for _, page := range []string{"/about.html", "/differences.html"} {
 		alone.goTo(page)
 		alone.until("it is complete", `partitaTest.find("h1")`)

@@ -4,14 +4,12 @@ import (
 	"bytes"
 	"crypto/rand"
 	"errors"
-	"io/fs"
 	"runtime/debug"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
-	"partita/engine/lesson"
 	"partita/engine/protocol"
 	"partita/engine/room"
 	"partita/engine/script"
@@ -49,15 +47,6 @@ const classTickInterval = time.Second
 // classWord is the first word of the commands that control the class (web/class).
 const classWord = "class"
 
-// lessonsFolder returns the lessons that presenters can choose from: the configured folder, or the built-in
-// lessons.
-func (rs *Rooms) lessonsFolder() fs.FS {
-	if rs.lessons != nil {
-		return rs.lessons
-	}
-	return lesson.Built()
-}
-
 // runClassCommand runs a "class ..." command. Only presenters are allowed to run it, over any transport.
 func (h *Host) runClassCommand(who *room.Visitor, runClassCommand string) (said string, err error) {
 	if !class.CanPresent(who) {
@@ -68,13 +57,13 @@ func (h *Host) runClassCommand(who *room.Visitor, runClassCommand string) (said 
 	var questions []*class.Question
 	switch verb {
 	case "list":
-		return class.List(h.rooms.lessonsFolder(), rest)
+		return class.List(h.rooms.lessons, rest)
 	case "restart":
 		return "", ErrAgain // runScript stops the room after it has sent the response
 	case "remove":
 		return "", h.removeParticipants(rest)
 	case "open":
-		if questions, err = class.Questions(h.rooms.lessonsFolder(), strings.TrimSpace(rest)); err != nil {
+		if questions, err = class.Questions(h.rooms.lessons, strings.TrimSpace(rest)); err != nil {
 			return "", err
 		}
 	}

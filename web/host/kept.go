@@ -57,7 +57,7 @@ func (h *Host) restoreLesson(s room.Session, text string) error {
 	if err != nil || !wanted {
 		return err
 	}
-	questions, err := k.Questions(h.rooms.lessonsFolder())
+	questions, err := k.Questions(h.rooms.lessons)
 	if err != nil {
 		return nil // the server no longer has these lessons
 	}

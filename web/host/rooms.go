@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"partita/engine"
+	"partita/engine/lesson"
 	"partita/engine/protocol"
 	"partita/engine/room"
 	"partita/engine/scene"
@@ -107,7 +108,7 @@ type Rooms struct {
 	config  []protocol.ConfigEntry
 	limits  Limits
 	scripts map[string]string // initial scripts, by room code; see Config.Scripts
-	lessons fs.FS             // lesson folder; nil for the built-in lessons
+	lessons fs.FS             // the own and the built-in lessons
 
 	door *door.Door
 
@@ -136,7 +137,7 @@ type Config struct {
 	// Scripts maps a room code to the script that sets up the room. The key "" holds the script for all other
 	// rooms. The script runs again whenever the room is created again.
 	Scripts map[string]string
-	Lessons fs.FS // lessons for classes; nil means the built-in lessons
+	Lessons fs.FS // own lessons, which classes get before the built-in lessons; may be nil
 }
 
 // NewRooms creates the registry with the default configuration, and opens the main room. Each room has one broker.
@@ -146,7 +147,7 @@ func NewRooms(log *slog.Logger) (*Rooms, error) { return NewRoomsOf(Config{Log: 
 func NewRoomsOf(config Config) (*Rooms, error) {
 	rs := &Rooms{
 		log: config.Log, brokers: min(max(config.Brokers, 1), engine.MaxBrokers), hosts: map[string]*Host{}, restarted: map[string]bool{},
-		config: config.Settings, limits: Usual, lessons: config.Lessons, scripts: config.Scripts, fresh: map[string]*Host{},
+		config: config.Settings, limits: Usual, lessons: lesson.WithBuilt(config.Lessons), scripts: config.Scripts, fresh: map[string]*Host{},
 	}
 	if config.Limits != nil {
 		rs.limits = *config.Limits

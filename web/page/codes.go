@@ -124,28 +124,6 @@ func (c *Code) words() string {
 	return strings.Join(words, " ")
 }
 
-// besides holds the attributes that open a link in a new tab, so that the cluster on the current page keeps
-// running.
-const besides = ` target="_blank" rel="noopener"`
-
-var codeInText = regexp.MustCompile(`\b[A-Z]+(?:_[A-Z]+)+\b`)
-
-// explained returns html with each error name linked to the error's page. The parameter "but" names one error that
-// gets no link. A single-file export has no error pages, so it gets no links at all.
-func explained(ctx context.Context, html, but, attributes string) string {
-	return codeInText.ReplaceAllStringFunc(html, func(name string) string {
-		c := codeNamed(lang.English, name)
-		if c == nil || c.Name == but {
-			return name
-		}
-		address := at(ctx, c.URL())
-		if address == "" {
-			return name
-		}
-		return `<a href="` + address + `"` + attributes + `>` + name + `</a>`
-	})
-}
-
 // facts returns a text that gives the error's number in the protocol and says whether clients retry automatically.
 func (c *Code) facts(l lang.Lang) string {
 	for code := protocol.Code(-1); code < 200; code++ {
