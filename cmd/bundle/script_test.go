@@ -38,6 +38,9 @@ func sampleUI(t *testing.T, change map[string]string) string {
 		"lesson-single.ts":        "console.log('all of a lesson');\n",
 		"figure-head.ts":          "console.log('head');\n",
 		"scorm.ts":                "console.log('score');\n",
+		"desk.ts":                 "console.log('desk');\n",
+		"desk.css":                "u { margin: 0 }\n",
+		"source/review-worker.ts": "console.log('review');\n",
 		"figure.css":              "b { margin: 0 }\n",
 	}
 	for name, text := range change {

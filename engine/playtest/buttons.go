@@ -195,8 +195,8 @@ func firstTopic(w *sim.World) (name string, partitions int) {
 	return name, partitions
 }
 
-// buttonsIn returns the figure's buttons. Without "# button:" lines, it returns the default buttons for the world,
-// and the actions that a click on a consumer offers.
+// buttonsIn returns the figure's buttons. Without "# button:" lines, it returns the default buttons for the world
+// (web/ui/app/actions.ts), and the actions that a click on a consumer offers.
 func (f Figure) buttonsIn(w *sim.World) []string {
 	if f.Buttons != nil {
 		return f.Buttons
@@ -208,6 +208,9 @@ func (f Figure) buttonsIn(w *sim.World) []string {
 	if brokers := w.Engine().Brokers(nil); len(brokers) > 1 {
 		for _, b := range brokers {
 			buttons = append(buttons, "broker crash "+strconv.Itoa(int(b.ID)))
+		}
+		if slices.ContainsFunc(brokers, func(b engine.BrokerView) bool { return len(b.Cut) > 0 }) {
+			buttons = append(buttons, "link heal")
 		}
 	}
 	return buttons

@@ -60,6 +60,15 @@ func TestPromiseBesideGoal(t *testing.T) {
 	}
 }
 
+// TestRepairOfNetwork checks that the default buttons of a figure with a cut link can repair that link.
+func TestRepairOfNetwork(t *testing.T) {
+	goals := ParseFigure("cluster brokers=3\ntopic create orders replicas=102:103\nlink cut 102 103\nsend orders a\nadvance 2m\n" +
+		`goal "g" isr orders-0 102,103`).Try()
+	if len(goals) != 1 || !strings.HasSuffix(sim.Plain(goals[0].Evidence), "link heal") {
+		t.Errorf("got %+v, want a goal that the button \"link heal\" reaches", goals)
+	}
+}
+
 // TestWorkLimit checks that a search which runs out of work does not blame the goal.
 func TestWorkLimit(t *testing.T) {
 	work := int64(100)

@@ -34,27 +34,27 @@ func TestDeskFromNothing(t *testing.T) {
 	b.click(".tools button", "Examples")
 	b.click("#examples button", "An empty page")
 	for _, next := range [][2]string{{"A topic", "topic create"}, {"A producer", "producer add"}, {"A consumer", "consumer add c1"}} {
-		b.click(".means button", next[0])
+		b.click(".gloss button", next[0])
 		b.until("the draft has "+next[1], deskText+`.includes(`+quote(next[1])+`)`)
 	}
 	b.paste("advance soon")
-	b.until("the line is marked as wrong", `partitaTest.find(".editor .error", "advance soon") && partitaTest.find(".means .error", "soon is not a duration")`)
+	b.until("the line is marked as wrong", `partitaTest.find(".editor .error", "advance soon") && partitaTest.find(".gloss .error", "soon is not a duration")`)
 	b.typeKeys(kb.Backspace + kb.Backspace + kb.Backspace + kb.Backspace)
-	b.paste("1s\ngoal \"One reads\" group billing members=0\n# button: none")
+	b.paste("1s\ngoal \"One reads\" topic orders partitions=3\n# button: none")
 	b.untilReviewed("# button: none")
 	b.click(".others button", "Line 5: No button reaches this goal.")
-	b.click(".means button", "Leave it")
+	b.click(".gloss button", "Leave it")
 	b.until("the warning is gone", `!partitaTest.find("partita-desk .warning")`)
 
 	b.eval(nil, `(() => { const field = document.querySelector(".editor textarea"); field.focus(); field.select() })()`)
 	b.paste("topic create orders partitions=3\nconsumer add c1 group=billing topics=orders\n# button: consumer add\ngoal \"One reads\" group billing members=1")
-	b.until("the goal is reached by waiting", `partitaTest.find(".editor .warning", "members=1") && partitaTest.find(".means h2", "reached by waiting")`)
-	b.click(".means .primary", "Ask for members=2")
+	b.until("the goal is reached by waiting", `partitaTest.find(".editor .warning", "members=1") && partitaTest.find(".gloss h2", "reached by waiting")`)
+	b.click(".gloss .primary", "Ask for members=2")
 	b.untilReviewed(`goal "Two reads" group billing members=2`)
 	b.click(".editable button", "Remove the button “Add a consumer”")
-	b.until("no button reaches the goal", `partitaTest.find(".means h2", "No button reaches")`)
-	b.click(".means .primary", "Add the button “Add a consumer”")
-	b.until("the goal is good", `partitaTest.find(".means .good + p", "consumer add") && partitaTest.find("partita-take .primary")`)
+	b.until("no button reaches the goal", `partitaTest.find(".gloss h2", "No button reaches")`)
+	b.click(".gloss .primary", "Add the button “Add a consumer”")
+	b.until("the goal is good", `partitaTest.find(".gloss .good + p", "consumer add") && partitaTest.find("partita-take .primary")`)
 
 	b.goTo("/embed")
 	b.untilReviewed("# button: consumer add\ngoal \"Two reads\"")
@@ -78,10 +78,10 @@ func TestDeskSizes(t *testing.T) {
 		t.Run(fmt.Sprint(size), func(t *testing.T) {
 			b := visit(t, site).on(size).open("/embed/")
 			b.untilReviewed("consumer add c1")
-			b.until("the selected line is explained", `partitaTest.find(".means h2", "c1") && partitaTest.find(".means code", "kafka-console-consumer")`)
+			b.until("the selected line is explained", `partitaTest.find(".gloss h2", "c1") && partitaTest.find(".gloss code", "kafka-console-consumer")`)
 			b.until("its consumer has a ring", `partitaTest.find(".own[data-lit]", "c1") && !partitaTest.find(".own[data-lit]", "c2")`)
 			b.until("the code names this site", deskCode+`.includes('<script src="`+site.url+`/embed.js"')`)
-			b.until("figure, buttons, draft, meaning and Copy are on the first screen", `["partita-stage", ".row .add", ".editor li", ".means h2", "partita-take .copy"].every((s) => {
+			b.until("figure, buttons, draft, meaning and Copy are on the first screen", `["partita-stage", ".row .add", ".editor li", ".gloss h2", "partita-take .copy"].every((s) => {
 				const box = document.querySelector(s).getBoundingClientRect();
 				return box.height > 0 && box.top >= 0 && box.bottom <= innerHeight && box.right <= innerWidth;
 			})`)
@@ -93,6 +93,9 @@ func TestDeskSizes(t *testing.T) {
 			b.audit("the writing desk")
 			b.click(".tools button", "Help")
 			b.until("the recipes name this site", `partitaTest.find("#help pre.example", '<script src="`+site.url+`/embed.js"')`)
+			b.click("#help button", "Close")
+			b.chooseInMenu("한국어")
+			b.until("the desk and its example are Korean", `partitaTest.find("h1", "그림") && partitaTest.find(".gloss h2", "그룹") && partitaTest.find("partita-figure .title", "컨슈머")`)
 		})
 	}
 }
@@ -112,7 +115,7 @@ func TestDeskLesson(t *testing.T) {
 	})()`)
 	b.until("the right answer is marked", `partitaTest.find(".scene .right", "In the same one as before.")`)
 	b.paste("3")
-	b.until("the problem is in its line", `partitaTest.find(".means .error", "expected 3") && partitaTest.find(".others button", "none of these answers is right")`)
+	b.until("the problem is in its line", `partitaTest.find(".gloss .error", "expected 3") && partitaTest.find(".others button", "none of these answers is right")`)
 	b.click(".write button", "Write a figure")
 	b.untilReviewed("topic create mine")
 	b.click(".tools button", "Examples")

@@ -309,7 +309,7 @@ export class PartitaDesk extends LitElement implements PanelActions {
         <header><h1>${words.title[kind]}</h1>
           <p><span>${words.lead[kind]}</span> <button type="button" @click=${this.switchKind}>${words.switchFrom[kind]}</button></p></header>
         <div class="sheet">${this.editor.element}</div>
-        <div id="meaning" class="means" tabindex="0" role="region" aria-label=${words.meaning}>${renderPanel(this.panel, here, this)}</div>
+        <div id="meaning" class="gloss" tabindex="0" role="region" aria-label=${words.meaning}>${renderPanel(this.panel, here, this)}</div>
       </section>
       <section class="see figure" aria-label=${words.preview}>${scene ? renderScene(scene) : nothing}${this.figure}</section>
       ${this.renderOthers(open)}

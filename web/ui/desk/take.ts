@@ -75,7 +75,7 @@ export class PartitaTake extends LitElement {
         html`<button type="button" aria-pressed=${one === format} @click=${() => (this.chosen = one)}>${words.formats[one]}</button>`,
     )}</div>
       <div class="deeds">${file ? html`<button type="button" class=${next} @click=${() => downloadFile(fileNameOf(text), this.code, "text/plain")}>${words.download}</button>` : nothing}
-        <button type="button" class="copy ${file ? "" : next}" ?disabled=${!this.code} @click=${this.copy}>${this.copied === "done" ? words.copied : file ? words.copy : html`<span class="long">${words.copyCode}</span><span class="short">${words.copy}</span>`}</button></div>
+        <button type="button" class="copy ${file ? "" : next}" ?disabled=${!this.code} @click=${this.copy}>${this.copied === "done" ? words.copied : file ? words.copy : html`<span class="when-wide">${words.copyCode}</span><span class="when-narrow">${words.copy}</span>`}</button></div>
       <p class=${file || this.failure || this.copied === "refused" ? "needed" : ""} role="status">${this.failure || this.note()}</p>
       <pre tabindex="0">${file && this.copied !== "refused" ? commandsFor(text) : this.code}</pre>`;
   }
