@@ -40,6 +40,8 @@ func sampleUI(t *testing.T, change map[string]string) string {
 		"scorm.ts":                "console.log('score');\n",
 		"desk.ts":                 "console.log('desk');\n",
 		"desk.css":                "u { margin: 0 }\n",
+		"tour.ts":                 "console.log('tour');\n",
+		"tour.css":                "i { margin: 0 }\n",
 		"source/review-worker.ts": "console.log('review');\n",
 		"figure.css":              "b { margin: 0 }\n",
 	}
