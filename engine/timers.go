@@ -14,6 +14,8 @@ type timer struct {
 	epoch uint64 // the owner's counter when the timer was set; the timer is stale if it differs
 }
 
+// timerKind says why a timer fires. In the comments below, "owner=group" means that the field timer.owner holds
+// the id of a group. "key=" and "epoch=" describe the fields timer.key and timer.epoch in the same way.
 type timerKind uint8
 
 const (

@@ -13,7 +13,8 @@ import (
 // TestEngineBudgets checks that the WebAssembly files of the packed site stay within their size budgets. It
 // measures the brotli-compressed bytes that a browser downloads.
 //
-// The design asks for an engine of at most 1,450 kB. The engine misses that since it contains package diagnosis.
+// The design goal for the engine is at most 1,450 kB. The budget here is higher, because the engine also contains
+// package diagnosis.
 func TestEngineBudgets(t *testing.T) {
 	files, err := manifest.Read(os.DirFS(filepath.Join("..", "..", "static", "dist")))
 	if err != nil {

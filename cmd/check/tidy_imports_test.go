@@ -98,8 +98,9 @@ var (
 		"github.com/IBM/sarama":             "web/kafka",
 		"github.com/chromedp":               "web/e2e",
 	}
-	// alsoOwners lists further packages that may import a module. web/remote needs kmsg for requests that
-	// franz-go's client does not build. web/shape needs kmsg because web/remote and web/kafka both use web/shape.
+	// alsoOwners lists further packages that may import a module. web/remote needs kmsg for requests that franz-go's
+	// client does not build. web/shape validates messages before kmsg decodes them; it is a separate package because
+	// web/remote and web/kafka both use it.
 	alsoOwners = map[string][]string{"github.com/twmb/franz-go/pkg/kmsg": {"web/remote", "web/shape"}}
 	testOwners = map[string][]string{
 		"github.com/andybalholm/brotli": {"static/statictest"}, // measures the compressed size of pages

@@ -75,8 +75,9 @@ func TestFront(t *testing.T) {
 	}
 }
 
-// TestNews checks which reload events each kind of change causes. Live rooms reload only for a new server or new
-// pages. Pages that run the engine do not wait for the server.
+// TestNews checks which reload events each kind of change causes. The page of a live room reloads on the events
+// "server" and "pages". Other pages run the engine in the browser, so they reload on "engine" and "pages", and do not
+// wait for "server".
 func TestNews(t *testing.T) {
 	for _, c := range []struct {
 		changed []string

@@ -133,7 +133,7 @@ func (s *coverage) recordPhrase(text string) string {
 	}()
 	for i := 0; i < len(text); i++ {
 		switch text[i] {
-		case 2: // byte 2 starts an argument, and byte 3 ends it
+		case 2: // in a translatable text, each argument is enclosed in the control characters \x02 and \x03
 			key += fmt.Sprintf("{%d}", args)
 			args++
 			if text = text[i+1:]; strings.HasPrefix(text, sim.Words) {

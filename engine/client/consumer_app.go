@@ -53,7 +53,7 @@ type fetched struct {
 	offset     protocol.Offset
 	end        protocol.Offset // the offset after the last record that this entry covers
 	key, value []byte
-	run        []byte // the batch with the records, if this entry covers several records
+	run        []byte // the undecoded record batch, if this entry stands for a range of its records (see deliverRun)
 	deliveries int16  // delivery count, in a share group
 	failed     bool   // whether processing failed, in a share group
 }

@@ -163,8 +163,8 @@ func everyCut(t *testing.T, what string, b []byte, decode func([]byte) error) {
 	}
 }
 
-// TestCodecBytes pins the encoding of basic values, because the generated version numbers do not change when this
-// encoding changes.
+// TestCodecBytes checks the exact bytes that encode basic values. TabVersion and RunVersion are hashes of the message
+// definitions only, so they would not reveal a change in this encoding.
 func TestCodecBytes(t *testing.T) {
 	var w wire
 	n, yes, text := int32(-65), true, "é"

@@ -12,7 +12,8 @@ var ErrCodec = errors.New("malformed command or reply")
 // noBody is the key of a reply without a body.
 const noBody = 0
 
-// AppendCommand appends the encoding of a command that a tab sends. It panics for any other command.
+// AppendCommand encodes a command and appends it to dst. It supports only the commands that a browser tab can send to
+// the server, and panics for any other command.
 func AppendCommand(dst []byte, c protocol.Command) []byte {
 	w := wire{b: append(dst, 0)}
 	key, known := w.tabCommand(c)

@@ -104,8 +104,9 @@ type Fill struct {
 	full bool
 }
 
-// Fill adds the batches below the offset stop to the response size in f, as long as they fit. If all of them fit,
-// f.End reaches stop. The caller can then continue to fill f from another log.
+// Fill computes how many batches fit into a response, without reading them. It goes from f.End towards the offset
+// stop. For each batch that fits, it advances f.End and reduces f.Room. If all batches fit, f.End reaches stop, and
+// the caller can continue with the same f in another log.
 func (l *Log) Fill(f *Fill, stop Offset) {
 	for i := l.segmentAt(f.End); i < len(l.segments) && f.End < stop && !f.full; i++ {
 		s := l.segments[i]

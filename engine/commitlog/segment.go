@@ -1,7 +1,7 @@
 package commitlog
 
-// chunkBytes limits the size of a segment piece in memory. Small pieces keep the active end of the log in the CPU
-// cache and let snapshots work in small steps.
+// chunkBytes limits the size of one in-memory piece of a segment. Small pieces keep the active end of the log in the
+// CPU cache. They also keep snapshots cheap, because a snapshot shares all pieces except the last (see CopyTo).
 const chunkBytes = 64 << 10
 
 // minZeroCopyBytes is the smallest batch size at which Append keeps the caller's bytes instead of copying them.

@@ -197,7 +197,8 @@ func (x *examination) addSymptom(f *fault, s symptom, p *Partition, replicas ...
 	}
 }
 
-// addEffects turns the symptoms of a fault into effects.
+// addEffects describes the consequences of a fault for the user. It adds one Effect for each symptom, such as "no
+// leader", that the fault causes in some partition.
 func (x *examination) addEffects(f *fault) {
 	for s := range symptoms {
 		has := &f.has[s]

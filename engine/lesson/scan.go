@@ -99,8 +99,8 @@ func (s *scanner) hint() Text {
 	return hint
 }
 
-// fence reads the script block that begins at the current line. It returns the word after ```partita and the
-// block's lines. The result ends is false if the closing fence is missing.
+// fence reads the script block that begins at the current line. It returns the word after ```partita and the block's
+// lines. The third result is false if the closing ``` is missing.
 func (s *scanner) fence() (word string, lines []Line, ends bool) {
 	from := s.at + 1
 	word = strings.TrimSpace(strings.TrimPrefix(s.lines[s.at], "```partita"))

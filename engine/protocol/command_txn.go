@@ -49,7 +49,7 @@ type (
 	}
 
 	// EndTxn commits or aborts a transaction (protocol key 26). Body: *EndTxnReply. From version 5, every EndTxn
-	// bumps the producer epoch (KIP-890). Version 0 means 5.
+	// bumps the producer epoch (KIP-890). If the field Version is 0, the engine uses version 5.
 	//wire:26 runs
 	EndTxn struct {
 		TransactionalID string

@@ -63,8 +63,8 @@ func (r *Run) Begin(w *sim.World, code string) {
 
 // Line records a script line that has changed the world.
 func (r *Run) Line(text string) {
-	// Skip the "seat" lines, because their effects are recorded as the tabs' commands. Skip the line "clear",
-	// because it starts a new recording.
+	// Skip lines such as "seat crash", which control the consumers in browser tabs. The tabs then send commands, and
+	// those commands are recorded. Also skip the line "clear", because it starts a new recording.
 	if !strings.HasPrefix(text, "seat ") && text != "clear" {
 		r.add(text)
 	}
@@ -101,7 +101,8 @@ func (r *Run) Command(broker int32, from protocol.Session, tok protocol.Token, c
 	r.appendEntry(r.call)
 }
 
-// Reading records which records a tab or a Kafka client has fetched, processed or dropped.
+// Reading adds an entry that says which Kafka records a browser tab or a Kafka client has fetched, processed or
+// dropped.
 func (r *Run) Reading(reading *sim.Reading) {
 	if !r.ended {
 		r.call = reading.AppendText(append(r.call[:0], '='))

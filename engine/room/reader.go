@@ -20,7 +20,7 @@ type reader struct {
 	key     string  // the tab's key (see Hello)
 	page    uint64  // the page id from report.page
 	group   string  // the group that the page joined last; empty: not known
-	counted uint64  // number of records that the page has reported so far
+	counted uint64  // number of records that the page has reported as processed so far
 	idle    bool    // true if the page last reported that it has no active consumer
 }
 

@@ -72,7 +72,7 @@ type Seat struct {
 
 	out     outbox
 	waiting []protocol.Token // tokens of the requests in flight
-	tokens  protocol.Token   // counter for the tokens of the seat's own requests
+	tokens  protocol.Token   // last id used for a request from the Seat itself, not its consumer; see ownTokens
 	looked  protocol.Time
 	members int32  // the group's size in the room's last answer; 0: unknown
 	total   int32  // number of partitions of all subscribed topics; -1: unknown

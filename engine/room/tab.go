@@ -101,8 +101,8 @@ func (r *Room) detachSession(s *session) {
 	})
 }
 
-// forgetTabs removes the tabs that have no open session. Two kinds of tab stay: a tab that still has members,
-// and a frozen tab that may be reloading.
+// forgetTabs removes the browser tabs that have no open session, with two exceptions. A tab stays while its consumer
+// is still a member of a group. A frozen tab stays for reloadTimeoutMs, because its user may be reloading the page.
 func (r *Room) forgetTabs() {
 	var gone []*tab
 	r.tabs = slices.DeleteFunc(r.tabs, func(t *tab) bool {

@@ -34,7 +34,7 @@ func addMetric(r *Runner, a *args) {
 		r.fail(sim.Say("{0} measures the whole cluster, so it takes no name. Use: {1}", name, "metric "+name))
 	case of == "" && !all:
 		r.fail(sim.Say("{0} measures one {1}. Write its name after the metric.", name, about))
-	// The lookup has already failed the line if the group, topic or producer does not exist.
+	// If the group, topic or producer does not exist, its lookup reports the error, so this case has no body.
 	case of != "" && (about == "group" && r.group(of) == nil || about == "topic" && r.topic(of) == nil || about == "producer" && r.producer(of) == nil):
 	default:
 		r.World.AddMetric(name, of)

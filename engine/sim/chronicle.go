@@ -199,7 +199,8 @@ func (w *World) addFootstep(who, group string, f footstep) {
 	c := &w.chronicle
 	c.trim(len(who) + len(group))
 	f.at, f.who, f.group = w.now, c.nameIndex(who), c.nameIndex(group)
-	for i := len(c.footsteps) - 1; i >= max(0, len(c.footsteps)-16); i-- { // search the last 16 footsteps for the same commit
+	// Check whether f only repeats the group's previous commit. Search only the last 16 stored polls and commits.
+	for i := len(c.footsteps) - 1; i >= max(0, len(c.footsteps)-16); i-- {
 		o := &c.footsteps[i]
 		if o.topic != f.topic || o.part != f.part || o.group != f.group || o.commit != f.commit {
 			continue

@@ -37,7 +37,7 @@ const (
 
 // Estimated sizes of the objects in a simulated world, in bytes.
 const (
-	World     = 4000 // a snapshot of an empty world, with the extra state saved by the timeline
+	World     = 4000 // the fixed part of each snapshot: an empty world, plus the timeline's own data for it
 	Consumer  = 2500 // a simulated consumer, without its partitions
 	Assigned  = 850  // a partition of a simulated consumer, with its metadata and its part of a fetch
 	Producer  = 1200 // a simulated producer, without its batches

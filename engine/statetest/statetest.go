@@ -154,8 +154,8 @@ func (d *dump) value(v reflect.Value, name string) {
 	}
 }
 
-// elementName returns the key prefix in Fields for an element of a collection. For a struct, the prefix is the
-// type name. For other elements, it is the parameter name.
+// elementName returns the prefix of the keys in Fields for v, an element of a slice or map. If v is a struct, the
+// prefix is the name of v's type. Otherwise it is the name of the slice or map, which the caller passes in.
 func elementName(v reflect.Value, name string) string {
 	if v.Kind() == reflect.Struct {
 		return v.Type().Name()

@@ -1,8 +1,9 @@
 //go:build js && wasm
 
-// Command seat runs a tab's consumer for a live room inside a web worker. It exchanges packets with its page and
-// with the room. It is a separate program because it does not need the code for worlds, scripts or the stage.
-// Package port describes how byte data is passed.
+// Command seat runs the Kafka consumer of one browser tab (a seat) inside a web worker. The consumer reads from a live
+// room, which is a shared simulated cluster. The program exchanges packets with its page and with that room. It is
+// separate from the main WebAssembly program because it needs no code to simulate a cluster, run scripts or draw the
+// cluster. Package port describes how byte data is passed.
 package main
 
 import (
@@ -48,8 +49,9 @@ func receive(n int32) (code int32) {
 	return 0
 }
 
-// order runs the command of n bytes in the input buffer. It puts an error message or the requested history at
-// outputAt, and returns the length. It returns 0 if the command succeeded without output.
+// order runs a text command from the page, such as "commit". The command is the n bytes in the input buffer. order
+// puts the output at outputAt and returns its length. The command "history" outputs the processed records as CSV. Any
+// other command outputs an error message if it fails, and nothing if it succeeds.
 //
 //go:wasmexport order
 func order(n int32) (code int32) {

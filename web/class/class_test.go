@@ -121,8 +121,8 @@ func TestQuestion(t *testing.T) {
 	}
 }
 
-// TestLessons checks that every lesson of the course has a right answer in a class, and complete texts in every
-// language.
+// TestLessons plays every lesson of the course in a class. It checks that one answer to each question turns out to be
+// right, and that the texts are complete in every language.
 func TestLessons(t *testing.T) {
 	t.Parallel()
 	c := open(t, "all")

@@ -139,8 +139,9 @@ func (w *boundedRunner) run(lines []string) bool {
 	return true
 }
 
-// runSubmitted runs a participant's lines. Except for "advance", it refuses the verbs that a live room refuses.
-// Verbs such as "compare" and "seek" replay the run, and the limits do not count that work or a second world.
+// runSubmitted runs a participant's script lines. It refuses the same commands as a live room, except "advance". The
+// reason is that commands such as "compare" and "seek" replay the simulation. The limits on work and memory would
+// count neither the replay nor a second simulated world.
 func (w *boundedRunner) runSubmitted(lines []string) bool {
 	w.Live = true
 	defer func() { w.Live = false }()

@@ -53,7 +53,8 @@ type View struct {
 type Door struct {
 	Closed    bool `json:"closed,omitempty"`
 	Newcomers int  `json:"newcomers,omitempty"` // number of people that "class remove" would remove
-	// True if the newcomers arrived before the last minute, and nobody could enter after them.
+	// Earlier is true if entry has stopped, because the door is closed or an IP address has no free seat. Newcomers
+	// then covers the minute before entry stopped, instead of the last minute.
 	Earlier bool `json:"earlier,omitempty"`
 	Waiting int  `json:"waiting,omitempty"` // number of tabs that wait for a seat
 	// Early is the number of people that "class remove early" would remove. It is 0 unless they keep tabs waiting.

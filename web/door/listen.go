@@ -168,8 +168,8 @@ func (c *httpConn) allowNoise() bool {
 	return c.noiseLeft.Take(step) == step
 }
 
-// excuse records that n of the received bytes belong to a packet, so they do not count against the rate limit for
-// noise. c can be nil.
+// excuse records that n of the received bytes were part of a packet. Only bytes outside packets, such as pings, count
+// against the rate limit of allowNoise. c can be nil.
 func (c *httpConn) excuse(n int) {
 	if c != nil {
 		c.noise = max(0, c.noise-n)

@@ -139,8 +139,9 @@ func (s *share) child(key Guest) *share {
 	return c
 }
 
-// addWaiters changes the number of waiters of the child share c. A child gets no credit for working time that it
-// did not use. If a child has used more than its share, the excess is forgotten once no child is waiting.
+// addWaiters adds n, which can be negative, to the number of waiters of c, a child of s. When an idle child starts to
+// wait, its used time is raised to the virtual clock, so it cannot save up time while idle. If no child was waiting,
+// the clock first jumps to the highest used time, so earlier heavy use no longer counts against any child.
 func (s *share) addWaiters(c *share, n int) {
 	if s.active == 0 {
 		s.now = max(s.now, s.latest)

@@ -75,7 +75,8 @@ func vitePress(t *testing.T, dir string) {
 	b.solveFigure("partita-embed", "partita-solved")
 }
 
-// slides is the format of a Reveal.js presentation whose second slide is written in Markdown.
+// slides is a format string for the HTML of a Reveal.js presentation. The first %s is the Markdown of the second
+// slide, and the second %s is the embedding snippet.
 const slides = `<!doctype html><html lang="en"><meta charset="utf-8"><title>Slides</title><link rel="icon" href="data:,">
 <link rel="stylesheet" href="node_modules/reveal.js/dist/reveal.css">
 <div class="reveal"><div class="slides">

@@ -25,9 +25,11 @@ type classState struct {
 	lesson string        // id of the running or most recent lesson; see class.Snapshot
 	rests  []string      // names of the producers that "class hold" has paused
 	told   map[room.Session]sentState
-	ticks  bool      // whether the class state changes with time, as absent voters and newcomers expire
-	stale  bool      // whether a session may need an update
-	at     time.Time // when the last update was sent
+	// ticks is true while time alone can change the class state: the vote of an absent person stops counting, or a
+	// person stops counting as a newcomer.
+	ticks bool
+	stale bool      // whether a session may need an update
+	at    time.Time // when the last update was sent
 }
 
 // sentState is the class state that was last sent to a session.
@@ -40,8 +42,8 @@ type sentState struct {
 // classUpdateInterval is the minimum time between two class updates. It limits the traffic that votes cause.
 const classUpdateInterval = 100 * time.Millisecond
 
-// classTickInterval is the interval between periodic class updates. They are needed while votes or newcomers can
-// expire.
+// classTickInterval is the interval between periodic class updates. They are sent only while the class state can
+// change without any event; see classState.ticks.
 const classTickInterval = time.Second
 
 // classWord is the first word of the commands that control the class (web/class).

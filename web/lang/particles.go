@@ -67,6 +67,7 @@ var latin = []struct {
 	{regexp.MustCompile(`^([a-z]{1,2}|[^aeiouy]+)$`), openSound}, // read letter by letter: db is 디비, cdc is 씨디씨
 	{regexp.MustCompile(`le?$`), soundL},                         // for example: email, table
 	{regexp.MustCompile(`(me?|ne?|ng|out|type|ck|group|pp|eep)$`), closedSound},
+	// Koreans pronounce the following endings with a final consonant. They add a vowel to other words, such as hub.
 	{regexp.MustCompile(`([aeio]b|[aeiou]c|oo?k)$`), closedSound}, // matches web, topic and book, but not hub or sync
 	{regexp.MustCompile(`(^|[^aeiou])[aeiou][pt]$`), closedSound}, // matches map and audit, but not loop or client
 }

@@ -43,9 +43,9 @@ func cachedShape(at shapeKey) Shape {
 	return s
 }
 
-// deriveFields returns the fields of struct v that are on the wire; v is a part of message m. It changes each
-// field in turn and checks whether m's encoding changes. inTag is true if v is inside a tagged field. There, kmsg
-// knows no further tagged fields.
+// deriveFields returns the fields of struct v that are on the wire; v is a part of message m. It changes each field in
+// turn and checks whether m's encoding changes. inTag is true if v is inside a tagged field. deriveFields then does
+// not look for tagged fields in v, because kmsg defines no nested tagged fields.
 func deriveFields(m message, v reflect.Value, inTag bool) (fields []field) {
 	var known []field
 	unknown := v.FieldByName("UnknownTags")

@@ -125,7 +125,8 @@ func (t *progressTracker) findUnknownPositions(next *snapshot, s *survey) []gap 
 			state, ok := t.uncommitted[groupPartition{g.Name, one.TopicPartition}]
 			old := state.end > int64(one.Start) && (state.old || s.at.Sub(state.since) >= commitsWithin)
 			waited := one.Waiting && s.at.UnixMilli()-int64(one.WaitingSince.At) >= commitsWithin.Milliseconds()
-			// After StalledMs the diagnosis reports the waiting records as a cause.
+			// Skip a partition whose records have waited for StalledMs, because package diagnosis already reports it
+			// as a problem.
 			stalled := one.Waiting && one.Lag() >= diagnosis.WaitingLeast && next.at.UnixMilli()-int64(one.WaitingSince.At) >= diagnosis.StalledMs
 			if ok && one.End > one.Start && (old || waited) && !stalled {
 				groups, parts = append(groups, g.Name), append(parts, one.TopicPartition)

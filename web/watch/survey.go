@@ -226,8 +226,8 @@ func (plan *surveyPlan) partitionsOf(g *surveyedGroup) []protocol.TopicPartition
 	return slices.Compact(list)
 }
 
-// historyAges lists how far back in time a survey looks up past high watermarks. With these, even the first survey
-// knows how long records have waited.
+// historyAges lists the ages, such as one hour ago, for which a survey looks up a partition's offset by timestamp.
+// These past high watermarks show how long records have waited, even in the first survey after the start.
 var historyAges = []time.Duration{time.Hour, diagnosis.StalledMs * time.Millisecond, diagnosis.DesertedMs * time.Millisecond}
 
 // readLogs reads the offsets of all partitions that the survey's groups read.

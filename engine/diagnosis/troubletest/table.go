@@ -28,8 +28,8 @@ type Row struct {
 	// Live is a script that causes the same problem in a live room with three brokers, where time cannot be
 	// skipped. It is empty if that would take too long.
 	Live string
-	// Outside is the start of the expected headline when the live cluster is watched from outside. If it is empty,
-	// Says applies.
+	// Outside is the start of the expected headline when package watch observes the live cluster through the Kafka
+	// protocol, like a real cluster. If Outside is empty, the expected headline is the field Says.
 	Outside string
 }
 
