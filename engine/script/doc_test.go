@@ -54,3 +54,30 @@ func wrap(prefix, text string) (lines string) {
 	}
 	return lines + prefix + text + "\n"
 }
+
+// TestGoldenLinesAreExplained checks that Explain accepts and explains every line of the golden scripts that must
+// succeed. This covers the settings that a command reads without listing them.
+func TestGoldenLinesAreExplained(t *testing.T) {
+	files, err := goldens.ReadDir("testdata")
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := newRunner()
+	for _, f := range files {
+		text, _ := goldens.ReadFile("testdata/" + f.Name())
+		for _, entry := range script.Entries(string(text)) {
+			if entry.Line == "" || strings.HasPrefix(entry.Line, "fails ") || strings.Contains(entry.Line, "expect alarm") {
+				continue
+			}
+			e := r.Explain(entry.Line)
+			if e.Text == "" || e.Problem != "" {
+				t.Errorf("%s:%d: %q has the meaning %q and the problem %q", f.Name(), entry.Number, entry.Line, sim.Plain(e.Text), sim.Plain(e.Problem))
+			}
+			for _, s := range e.Settings {
+				if s.Value == "" {
+					t.Errorf("%s:%d: %s has no meaning: add a row to meaning_settings.go", f.Name(), entry.Number, s.Name)
+				}
+			}
+		}
+	}
+}

@@ -2,7 +2,7 @@ package script
 
 // settingMeanings is the half of the table of meanings that explains the settings. See meaning.go.
 var settingMeanings = [...]settingSection{
-	{"A new topic", "topic create", false, []settingRow{
+	{"A new topic", "topic create,compare", false, []settingRow{
 		{"partitions", "--partitions", "The number of partitions."},
 		{"replication", "--replication-factor", "How many brokers hold each partition."},
 		{"replicas", "--replica-assignment", "The brokers of each partition, as in 101:102,102:103. The first broker leads."},
@@ -13,14 +13,14 @@ var settingMeanings = [...]settingSection{
 		{"partition", "ProducerRecord.partition", "The partition, whatever the key is."},
 		{"timestamp", "ProducerRecord.timestamp", "The record's time: -7d, 2026-12-01T09:30 or Unix milliseconds."},
 	}},
-	{"The program around a producer", "producer add,producer set", false, []settingRow{
+	{"The program around a producer", "producer add,producer set,compare", false, []settingRow{
 		{"topic", "ProducerRecord.topic", "The topic that gets the records."},
 		{"rate", "", "Records per second, as in 5/s."},
 		{"keys", "ProducerRecord.key", "The keys, drawn at random from a,b,c or truck-1..truck-6. truck-* serves all partitions in turn, and null sends no key."},
 		{"value", "ProducerRecord.value", "The value of each record. {n} stands for a running number."},
 		{"transaction", "commitTransaction()", "The number of records in each transaction. The producer needs a transactional.id."},
 	}},
-	{"The program around a consumer", "consumer,share", false, []settingRow{
+	{"The program around a consumer", "consumer,share,compare", false, []settingRow{
 		{"group", "group.id", "The consumer's group. Its members share the partitions."},
 		{"topics", "subscribe()", "The topics to read: a list, or a pattern such as orders.* that matches whole names."},
 		{"assign", "assign()", "The partitions to read, without joining the group."},
