@@ -3,7 +3,7 @@ package script
 import "strings"
 
 // Header holds the title and the buttons of a figure. A script gives them in comments, so that the same text works
-// in a Markdown block, in a link and in a file. The page reads them in web/ui/figure/header.ts.
+// in a Markdown block, in a link and in a file. The page reads them in web/ui/common/header.ts.
 type Header struct {
 	Title string
 	// Buttons has one item for each "# button:" line: an optional label in quotes, and a line. It is nil if the

@@ -1,4 +1,4 @@
-import { headerOf } from "../figure/header.ts";
+import { headerOf } from "../common/header.ts";
 import { wordsIn } from "../lang/embed.ts";
 import { expectedHeight, tallestHeight, usualHeight } from "../stage/figure-height.ts";
 import { home, usual } from "./home.ts";

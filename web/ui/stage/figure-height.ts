@@ -1,3 +1,4 @@
+import { headerOf } from "../common/header.ts";
 import { preferredHeight } from "./layout.ts";
 
 /** The usual limit for the height of a figure, in CSS pixels. More content is drawn smaller. */
@@ -13,7 +14,7 @@ const phone = 480;
 /** The height of a title, and the extra height that a phone allows for the names of brokers. */
 const extra = { title: 28, brokers: 140 };
 
-const titleHeight = (script: string): number => (/^\s*#\s*title\s*:\s*\S/m.test(script) ? extra.title : 0);
+const titleHeight = (script: string): number => (headerOf(script).title ? extra.title : 0);
 
 /** Returns the maximum height of a figure that specifies no height, for its script and its width. */
 export const tallestHeight = (script: string, width: number): number =>
