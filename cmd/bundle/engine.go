@@ -34,7 +34,8 @@ var inlining = []string{
 }
 
 // compile builds the program and returns the linker's output, which includes function names. The file stays in
-// bin, in one folder per Go version, so that Go can skip the next build if nothing has changed.
+// bin, in one folder per Go version, so that Go can skip the next build if nothing has changed. The tag nofiles
+// omits the code that reads folders of lessons (see package lesson).
 func (e engine) compile(root string) ([]byte, error) {
 	version, err := goEnv("GOVERSION")
 	if err != nil {
@@ -44,7 +45,7 @@ func (e engine) compile(root string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	cmd := exec.Command("go", append(append([]string{"build", "-ldflags=-w", "-o", target}, inlining...), e.program)...)
+	cmd := exec.Command("go", append(append([]string{"build", "-tags=nofiles", "-ldflags=-w", "-o", target}, inlining...), e.program)...)
 	cmd.Dir = root
 	// Override GOFLAGS from the environment, to keep file paths out of the binary. The same source then produces
 	// the same bytes and the same hashed file name on every machine.

@@ -255,13 +255,13 @@ func TestImports(t *testing.T) {
 	}
 }
 
-// TestWASMDependencies checks that the WASM engine uses no third-party module, and not fmt, encoding/json or
-// reflect. These three alone would add about 240 kB after brotli.
+// TestWASMDependencies checks that the WASM engine uses no third-party module, and not fmt, encoding/json,
+// reflect or time. The first three alone would add about 240 kB after brotli, and time about 50 kB.
 func TestWASMDependencies(t *testing.T) {
 	inRoot(t)
-	for _, p := range list(t, []string{"GOOS=js", "GOARCH=wasm"}, "-deps", "./wasm/...") {
-		if slices.Contains([]string{"fmt", "encoding/json", "reflect"}, p.ImportPath) {
-			t.Errorf("the WASM engine depends on %s, which is too large. Remove the import. To find it, run: GOOS=js GOARCH=wasm go list -deps ./wasm", p.ImportPath)
+	for _, p := range list(t, []string{"GOOS=js", "GOARCH=wasm"}, "-tags=nofiles", "-deps", "./wasm/...") {
+		if slices.Contains([]string{"fmt", "encoding/json", "reflect", "time"}, p.ImportPath) {
+			t.Errorf("the WASM engine depends on %s, which is too large. Remove the import. To find it, run: GOOS=js GOARCH=wasm go list -tags=nofiles -deps ./wasm", p.ImportPath)
 		}
 		if strings.Contains(strings.Split(p.ImportPath, "/")[0], ".") {
 			t.Errorf("the WASM engine depends on %s, but may use only the standard library. Remove the import", p.ImportPath)

@@ -34,4 +34,7 @@
 //
 // Parse reads a lesson. Check verifies that the lesson can be solved and is not already solved. Load reads a
 // folder of lessons.
+//
+// The writing desk runs Parse and Check in the browser. That build has the tag nofiles, which omits the files that
+// read folders, because io/fs would add the package time to the engine.
 package lesson

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"partita/engine/ascii"
 	"partita/engine/script"
 	"partita/engine/sim"
 )
@@ -86,7 +87,8 @@ func proposeBounds(text string) (list []Repair) {
 	l, _ := script.Parse(text)
 	for i, s := range l.Settings {
 		digits := strings.TrimLeft(s.Value, "<>=")
-		n, err := strconv.Atoi(digits)
+		count, err := ascii.ParseInt(digits, 32)
+		n := int(count)
 		if err != nil || !slices.Contains([]string{"members", "partitions", "idle"}, s.Name) {
 			continue
 		}
@@ -94,7 +96,7 @@ func proposeBounds(text string) (list []Repair) {
 			if to < 0 {
 				continue
 			}
-			sentence := strings.NewReplacer(`\`, `\\`, `"`, `\"`).Replace(replaceNumber(l.Words[1], n, to))
+			sentence := strings.ReplaceAll(strings.ReplaceAll(replaceNumber(l.Words[1], n, to), `\`, `\\`), `"`, `\"`)
 			line, condition := l.Words[0]+` "`+sentence+`" `+(&script.Line{Words: l.Words[2:]}).String(), ""
 			for j, other := range l.Settings {
 				if j == i {
