@@ -1,6 +1,7 @@
 package trial_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -78,5 +79,15 @@ func TestSlowTabCannotBeTried(t *testing.T) {
 	report := playTrials(t, r, trial.Options{}, "topic partitions orders 4")
 	for _, label := range []string{"Do nothing", "Your line"} {
 		wantOutcome(t, &report, label, trial.Undecided)
+	}
+}
+
+// TestLagSurvivesRebalances uses a group that has never committed, and that is without members again and again.
+func TestLagSurvivesRebalances(t *testing.T) {
+	report := playTrials(t, newRun(t, 1, slowBatch), only("consumer restart c1"))
+	for _, result := range report.Results {
+		if i := slices.Index(result.Line, 0); i >= 0 {
+			t.Errorf("%s: the lag is 0 in sample %d, although the group has committed nothing", sim.Plain(result.Label), i)
+		}
 	}
 }

@@ -37,6 +37,7 @@ type meter struct {
 	unsent        int64 // records that producers should have created but did not, in thousandths
 	recurs        bool  // a consumer is deployed at intervals, so a quiet minute proves nothing
 
+	lags     map[string]groupLag // the last result of lagOf for each group
 	seconds  int                 // the time since the start
 	backlogs map[memberKey]int64 // the unprocessed records of each member at the last call of updateTrend
 	growing  bool                // the result of that call
@@ -44,6 +45,7 @@ type meter struct {
 
 // begin returns the first sample, and makes later samples count from now.
 func (m *meter) begin() sample {
+	m.lags = map[string]groupLag{}
 	m.rate, m.baseUnnoticed = m.writeRate(m.world, false), m.unnoticedLosses()
 	m.base = m.read()
 	if m.cause.Kind == diagnosis.Missed {
@@ -115,9 +117,10 @@ func (m *meter) readGroup(g *diagnosis.Group, s *sample) {
 	if g.Share { // a share group has no committed offsets
 		return
 	}
+	lag := m.lagOf(g)
+	s.lag, s.unprocessed = s.lag+lag.records, s.unprocessed+lag.unprocessed
 	for i := range g.Progress {
 		p := &g.Progress[i]
-		s.lag, s.unprocessed = s.lag+p.Lag(), s.unprocessed+unprocessed(p)
 		// Retention has deleted these records. The group's own count includes them only after its next fetch.
 		if next := max(p.Committed+protocol.Offset(p.Skipped), p.Processed); p.Committed >= 0 && next < p.Start {
 			s.lost += int64(p.Start - next)
@@ -142,6 +145,27 @@ func (m *meter) undiscovered(g *diagnosis.Group) (records int64) {
 		}
 	}
 	return records
+}
+
+// groupLag is a group's lag, summed over its partitions.
+type groupLag struct {
+	partitions           int
+	records, unprocessed int64
+}
+
+// lagOf returns a group's lag. A partition without an owner and without a commit is missing from Group.Progress,
+// although its records still wait. So the previous lag stays while a rebalance hides partitions.
+func (m *meter) lagOf(g *diagnosis.Group) groupLag {
+	lag, owned := groupLag{partitions: len(g.Progress)}, false
+	for i := range g.Progress {
+		p := &g.Progress[i]
+		lag.records, lag.unprocessed, owned = lag.records+p.Lag(), lag.unprocessed+unprocessed(p), owned || p.Owner >= 0
+	}
+	if before := m.lags[g.Name]; !owned && lag.partitions < before.partitions && lag.records < before.records {
+		return before
+	}
+	m.lags[g.Name] = lag
+	return lag
 }
 
 // trendSeconds is the interval at which a meter compares the backlog of each member with its previous backlog.
