@@ -87,7 +87,7 @@ func (g *groupExam) reportGrowth(growing []*Progress) {
 	busiest := slices.MaxFunc(growing, func(a, b *Progress) int { return int(g.loadOf(a) - g.loadOf(b)) })
 	if g.isHot(busiest) {
 		c.Kind, c.Text = HotKey, sim.Say("The key {0} brings more records than {1} can process.", busiest.TopKey, g.owner(busiest).Name)
-		c.Outlook = sim.Say("One key has only one reader.")
+		c.Outlook = sim.Say("One key has only one consumer.")
 		g.offerSpeed(c, owners)
 		c.addEffect(Effect{Kind: HotKey, Group: g.Name, Partitions: namesOf([]*Progress{busiest}), Label: sim.Say("hot key"), Text: c.Text})
 		effect.Text = sim.Say("{0} falls behind in {1}: the lag there is {2}.", g.Name, g.partitionList(names), itoa(lagOf(growing)))
@@ -261,7 +261,7 @@ func (g *groupExam) examineIdle() {
 	case members > partitions:
 		c, reason = g.addCause(&Cause{Kind: Idle}), sim.Say("{0}, {1}", sim.Count(int64(partitions), "{0} partition", "{0} partitions"), sim.Count(int64(members), "{0} member", "{0} members"))
 		c.offer(sim.Say("Add a partition"), "topic partitions "+topics[0]+" "+itoa(g.partitionCount(topics[0])+1))
-		c.Outlook = sim.Say("A partition has only one reader in a group.")
+		c.Outlook = sim.Say("A partition has only one consumer in a group.")
 	default:
 		return
 	}

@@ -65,7 +65,7 @@ func (r *Room) askHelps(who *Visitor, question string) (answer string, err error
 
 // beginTrials copies the world for new trials, unless a participant can share recent trials.
 func (r *Room) beginTrials(who *Visitor) error {
-	if who.Standing == Participant && r.helps.set != nil && r.world.Now()-r.helps.at < sharedMs {
+	if h := &r.helps; who.Standing == Participant && h.set != nil && r.world.Now()-h.at < sharedMs {
 		return nil
 	}
 	r.runDueWork()

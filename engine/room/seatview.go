@@ -315,7 +315,7 @@ func (s *Seat) title(now protocol.Time, owned int32) string {
 	case s.view.State == client.OutOfGroup && s.overslept:
 		return sim.Say("You did not poll for max.poll.interval.ms, so you left the group. Press Start again to rejoin.")
 	case s.waits != "" && !s.polling:
-		return sim.Say("The others wait for you: press Poll again.")
+		return sim.Say("The others wait for you, because you have stopped polling.")
 	case s.waits != "":
 		return s.waits
 	case s.cause != "":

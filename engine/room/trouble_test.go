@@ -30,7 +30,7 @@ func TestWhoIsWaitedForHasAName(t *testing.T) {
 	if got := sim.Plain(f.Headline.Text); !strings.HasPrefix(got, "tabs cannot finish its rebalance: it waits for Hana") || !strings.Contains(sim.Plain(f.Troubles[0].Outlook), "or without it in 52 s") {
 		t.Errorf("got headline %q and troubles %+v, want the rebalance to wait for Hana for another 52 s", got, f.Troubles)
 	}
-	if !b.showsText("its rebalance: it waits for \x02Hana") || !b.showsText("or without it in ") || !a.showsText("The others wait for you: press Poll again.") {
+	if !b.showsText("its rebalance: it waits for \x02Hana") || !b.showsText("or without it in ") || !a.showsText("The others wait for you, because you have stopped polling.") {
 		t.Errorf("got pages %q and %q, want both to say that the group waits for Hana", b.page, a.page)
 	}
 	if err := a.seat.Order(h.now, "poll"); err != nil {

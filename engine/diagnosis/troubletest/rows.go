@@ -135,14 +135,14 @@ consumer add c1 group=billing topics=orders process=150ms
 consumer add c2 group=billing topics=orders process=150ms
 consumer add c3 group=billing topics=orders process=150ms
 advance 25s`, Says: "The key truck-15 brings more records than c1 can process.", Follows: "billing falls behind in partition 0",
-		Remedy: "Process faster", Outlook: "One key has only one reader.", Lasts: 30,
+		Remedy: "Process faster", Outlook: "One key has only one consumer.", Lasts: 30,
 		Mend: "producer pause p1\nconsumer set c1 process=0\nconsumer set c2 process=0\nconsumer set c3 process=0\nadvance 5m", Never: "joined", Stage: hasHighLag},
 	{Name: "idle", Begin: `topic create orders partitions=2
 producer add p1 topic=orders rate=4/s keys=truck-10..truck-15
 consumer add c1 group=billing topics=orders
 consumer add c2 group=billing topics=orders
 consumer add c3 group=billing topics=orders
-advance 10s`, Says: "c3 has nothing to read: 2 partitions, 3 members.", Remedy: "Add a partition", Outlook: "only one reader", Lasts: 60,
+advance 10s`, Says: "c3 has nothing to read: 2 partitions, 3 members.", Remedy: "Add a partition", Outlook: "only one consumer", Lasts: 60,
 		Mend: "topic partitions orders 3\nadvance 6m", Never: "each member", Stage: hasMember(scene.MemberIdle)},
 	{Name: "stopped-polling", Begin: `topic create orders partitions=1
 producer add p1 topic=orders rate=1/s
