@@ -244,12 +244,18 @@ func TestLessonsSolved(t *testing.T) {
 				l.press("partita-lesson .bets button", "")
 				l.untilLessonPart("the task")
 				l.picture(t, "solve-"+name+"-task", w.size, "light")
+				l.until("no remedy is offered before the task is solved", `!document.querySelector(".headline .help")`)
 				for _, does := range append([]step{opens}, c.steps...) {
 					does(l)
 				}
 				l.untilLessonPart("the end")
 				l.picture(t, "solve-"+name+"-end", w.size, "light")
 				l.until("it counts", fmt.Sprintf(`localStorage.getItem("partita-answered")?.includes(%s)`, quote(c.lesson)))
+				if c.lesson == "poison-pill" {
+					l.press("partita-lesson button", "What else would have helped?")
+					l.until("the trials begin at the trouble that is now over", triedAll+` && document.querySelector(".helps .works") && !document.querySelector(".helps td button")`)
+					l.picture(t, "solve-"+name+"-helps", w.size, "light")
+				}
 			})
 		}
 	}

@@ -55,9 +55,9 @@ function consequences(text: string): TemplateResult {
 export type HelpsOffer = HelpsHeadline & { toggle: (() => void) | null };
 
 /** Renders the buttons "What helps?" and "Undo". A double click counts once, because the two swap places. */
-function helpsButtons(frame: Frame | null, { open, waits, undo, toggle }: HelpsOffer): TemplateResult {
+function helpsButtons(frame: Frame | null, { open, label, waits, undo, toggle }: HelpsOffer): TemplateResult {
   const once = (press: () => void) => (event: MouseEvent) => event.detail < 2 && press();
-  return html`${toggle && (open || (frame?.troubles[0]?.harms && !waits)) ? html`<button type="button" class="help primary" aria-expanded=${Boolean(open)} @click=${once(toggle)}>${words.helps}</button>` : nothing}
+  return html`${toggle && (open || (frame?.troubles[0]?.harms && !waits)) ? html`<button type="button" class="help primary" aria-expanded=${Boolean(open)} @click=${once(toggle)}>${label ?? words.helps}</button>` : nothing}
     ${undo ? html`<button type="button" class="help" @click=${once(undo)}>${words.undo}</button>` : nothing}`;
 }
 

@@ -1,11 +1,18 @@
 import { html, LitElement, nothing, svg, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { count } from "../common/words.ts";
-import { type Curve, labelHeight, type Plot, type Point, plot } from "./plot.ts";
+import { type Curve, type Label, labelHeight, type Plot, type Point, plot } from "./plot.ts";
 import type { Report } from "./trials.ts";
 
 const pathOf = (points: Point[]): string =>
   `M${points.map(([x, y]) => `${x.toFixed(1)} ${y.toFixed(1)}`).join("L")}`;
+
+/** Returns the short stroke that ties a name to its line. */
+const leaderOf = ({ anchor, x, y, width }: Label): string =>
+  pathOf([
+    anchor,
+    [Math.min(Math.max(anchor[0], x + 4), x + width - 4), y < anchor[1] ? y + labelHeight - 1 : y + 2],
+  ]);
 
 /** One chart with a line for each remedy. Screen readers skip the picture, because the table has the same results. */
 @customElement("partita-helps-chart")
@@ -52,6 +59,6 @@ export class PartitaHelpsChart extends LitElement {
       ${past.length > 0 ? svg`<path class="past" d=${pathOf(past)}></path>` : nothing}
       <text class="value" x="0" y=${scale.y - 4}>${this.report.twin?.uncounted ? nothing : count(scale.value)}</text>
       ${ticks.map(({ x, text }) => svg`<text x=${x} y=${bottom + 19} text-anchor=${x > width - 24 ? "end" : "middle"}>${text}</text>`)}
-      ${labels.map((label) => svg`<text class=${classOf(label)} x=${label.x} y=${label.y + labelHeight - 4}>${label.text}</text>`)}`;
+      ${labels.map((label) => svg`<path class="leader" d=${leaderOf(label)}></path><text class=${classOf(label)} x=${label.x} y=${label.y + labelHeight - 4}>${label.text}</text>`)}`;
   }
 }

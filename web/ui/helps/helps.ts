@@ -33,6 +33,8 @@ export interface HelpsPage extends HTMLElement {
 /** The changes that the view makes to the headline. */
 export interface HelpsHeadline {
   open?: boolean;
+  /** Replaces the label "What helps?". */
+  label?: string | undefined;
   /** Replaces the headline and the text below it. */
   says?: { text: string; below: TemplateResult } | undefined;
   /** A sentence about the remedy that was just applied, for the text below a trouble. */
@@ -54,6 +56,9 @@ interface Applied {
 const graceMs = 15_000;
 /** How long "Undo" is offered after a remedy works, in ms of the room's time. */
 const undoMs = 120_000;
+
+/** Matches a line that only starts or stops the clock, or sets its speed. */
+const clockLine = /^(play|pause|speed \S+)$/;
 
 const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
@@ -236,17 +241,23 @@ export class Helps {
 
   /** Forgets the applied remedy when the user runs other lines, because "undo" would then take back those lines. */
   noteLines(): void {
-    if (this.applied?.entry !== this.page.desk.entries.at(-1)) this.applied = null;
+    const newest = this.page.desk.entries.at(-1);
+    if (newest !== this.applied?.entry && !clockLine.test(newest?.lines ?? "")) this.applied = null;
   }
 
   /** Closes the view if the user has moved the clock of a private run, because the results are then out of date. */
   noteFrame(frame: Frame): void {
+    if (this.applied && frame.time < this.applied.at) this.applied = null; // the user went back before the remedy
     if (this.pausedAt >= 0 && (!frame.paused || frame.time !== this.pausedAt)) this.hide();
   }
 
   headline(frame: Frame): HelpsHeadline {
     if (this.isOpen)
-      return { open: true, says: { text: this.report?.cause || frame.headline.text, below: this.origin() } };
+      return {
+        open: true,
+        label: this.mode === "review" ? words.close : undefined,
+        says: { text: this.report?.cause || frame.headline.text, below: this.origin() },
+      };
     const { applied } = this;
     const since = applied ? frame.time - applied.at : -1;
     if (!applied || since < 0 || since > applied.row.worksMs + undoMs) return {};

@@ -18,6 +18,7 @@ export interface Label {
   x: number;
   y: number;
   width: number;
+  anchor: Point; // the point of the line to which the name is tied
 }
 
 export interface Plot {
@@ -117,7 +118,13 @@ export function plot(
     ticks,
     scale,
     past: before.length > 0 && curves[0] ? [...before, curves[0].points[0]!] : [],
-    labels: placeLabels(curves, pointed, { left: now + 4, right: width, bottom, taken }, measure),
+    // Placing names takes time, and their lines still grow while the trials run.
+    labels: placeLabels(
+      report.done ? curves : [],
+      pointed,
+      { left: now + 4, right: width, bottom, taken },
+      measure,
+    ),
   };
 }
 
@@ -147,9 +154,29 @@ function trace(points: Point[]): Point[] {
   return dense.filter(([, y]) => y >= 0);
 }
 
+/** The distance between a name and its line, in pixels. */
+const gap = 7;
+
+/** Counts the points in a box that is widened by a margin above and below. */
+const countIn = (points: Point[], box: Box, margin: number): number =>
+  points.filter(
+    ([x, y]) => x > box.x && x < box.x + box.width && y > box.y - margin && y < box.y + labelHeight + margin,
+  ).length;
+
+/** Returns the free places for a name around a point of its line: above and below, to the right and to the left. */
+function boxesAround([x, y]: Point, width: number, area: Area): Box[] {
+  return [y - gap - labelHeight, y + gap]
+    .flatMap((top) => [x + 2, x - width - 2, x - width / 2].map((left) => ({ x: left, y: top, width })))
+    .filter(
+      (box) =>
+        box.x >= area.left && box.x + width <= area.right && box.y >= 0 && box.y + labelHeight <= area.bottom,
+    )
+    .filter((box) => !area.taken.some((other) => overlaps(box, other)));
+}
+
 /**
- * Puts a name at the highlighted line, at "Do nothing" and at each line that works, in this order. A name goes
- * where it covers the fewest lines and has no other line next to it. A name that fits nowhere is left out.
+ * Names the highlighted line, "Do nothing" and each line that works, in this order. A name is tied to a point where
+ * its line runs alone, and covers as few lines as possible. A name without a clear place is left out.
  */
 function placeLabels(
   curves: Curve[],
@@ -161,33 +188,25 @@ function placeLabels(
   const traces = new Map(curves.map((curve) => [curve, trace(curve.points)]));
   const labels: Label[] = [];
   for (const curve of curves.filter((c) => rank(c) < 3).sort((a, b) => rank(a) - rank(b))) {
+    const { row } = curve;
     const own = traces.get(curve)!;
+    // Lines that do not help mostly run together, so they do not compete for a place.
     const others = curves
-      .filter((c) => c !== curve && (works(c.row) || works(curve.row)))
+      .filter((c) => c !== curve && (works(c.row) || works(row)))
       .flatMap((c) => traces.get(c)!);
-    const width = measure(curve.row.label);
-    let best: { box: Box; cost: number } | null = null;
-    for (const [x, y] of own.filter((_, i) => i % Math.ceil(own.length / 24) === 0))
-      for (const [dx, dy] of [
-        [4, -labelHeight - 1],
-        [-width - 4, -labelHeight - 1],
-        [6, 1],
-        [-width - 4, 1],
-      ] as const) {
-        const box = { x: x + dx, y: y + dy, width };
-        if (box.x < area.left || box.x + width > area.right || box.y < 0 || box.y + labelHeight > area.bottom)
-          continue;
-        if ([...area.taken, ...labels].some((other) => overlaps(box, other))) continue;
-        const covered = (points: Point[], margin: number): number =>
-          points.filter(
-            ([px, py]) =>
-              px > box.x && px < box.x + width && py > box.y - margin && py < box.y + labelHeight + margin,
-          ).length;
-        const cost = 4 * covered(own, 0) + 3 * covered(others, 0) + covered(others, 8);
-        if (!best || cost < best.cost) best = { box, cost };
+    const width = measure(row.label);
+    let [best, least]: [Label | null, number] = [null, rank(curve) < 2 ? Infinity : width / 3];
+    for (const anchor of own.filter((_, i) => i % Math.ceil(own.length / 24) === 0)) {
+      const crowd = others.filter(([x, y]) => Math.hypot(x - anchor[0], y - anchor[1]) < gap).length;
+      for (const box of boxesAround(anchor, width, area)) {
+        const cost =
+          5 * crowd + 4 * countIn(own, box, 0) + 3 * countIn(others, box, 0) + countIn(others, box, gap);
+        if (cost < least) [best, least] = [{ ...box, text: row.label, row, anchor }, cost];
       }
-    if (best && (rank(curve) < 2 || best.cost < width / 2))
-      labels.push({ ...best.box, text: curve.row.label, row: curve.row });
+    }
+    if (!best) continue;
+    labels.push(best);
+    area.taken.push(best);
   }
   return labels;
 }

@@ -4,6 +4,7 @@ import { words as numbers } from "./numbers.ts";
 /** Texts for the view "What helps?". The engine sends the names of the remedies and their outcomes. */
 export const words = {
   title: say("What helps?"),
+  close: say("Close"),
   results: say("Results of the trials"),
   onRun: say("Tried on copies of this run, ten minutes ahead. Nothing has changed here yet."),
   onRoom: (time: string) =>
