@@ -1,3 +1,5 @@
+//go:build !js
+
 package trial_test
 
 import (
@@ -20,11 +22,12 @@ import (
 // compares the run with the trial's counts. A planted wrong remedy must be shown as not helping.
 //
 // With PARTITA_SEEDS=20 it plays all candidates of each cause on 20 seeds. Otherwise each cause gets one seed of its
-// own, and only the first candidate that is expected to work.
+// own, and only the first candidate that is expected to work. These tests are too slow as WebAssembly, where the
+// golden scripts what_helps*.txt check the results.
 func TestPromisesHold(t *testing.T) {
 	seeds, _ := strconv.Atoi(os.Getenv("PARTITA_SEEDS"))
 	for i, tr := range troubles {
-		if seeds == 0 && (!testing.Short() || i%9 == 1) {
+		if seeds == 0 {
 			t.Run(tr.name, func(t *testing.T) { prove(t, tr, uint64(1+i%20), false) })
 		}
 		for seed := range uint64(seeds) {
