@@ -140,6 +140,14 @@ func TestKillingAFrozenBrokerLeavesItDown(t *testing.T) {
 	wantOutcome(t, &report, "Kill broker 102", trial.NoHelp)
 }
 
+func TestPartitionsHelpOnlyWithConsumers(t *testing.T) {
+	r := newRun(t, 1, "topic create orders partitions=1; producer add shop topic=orders rate=1/s keys=truck-*; consumer add c1 @b process=1200ms max.poll.records=5; advance 5m")
+	report := playTrials(t, r, trial.Options{}, "topic partitions orders 2")
+	wantOutcome(t, &report, "Add partitions and consumers", trial.Works)
+	wantOutcome(t, &report, "Add a consumer", trial.NoHelp)
+	wantOutcome(t, &report, "Your line", trial.NoHelp)
+}
+
 func TestTwoCauses(t *testing.T) {
 	const cluster = "cluster brokers=3; topic create orders replicas=101,102; topic create rides replicas=103; producer add shop topic=orders rate=1/s keys=truck-*; " +
 		"producer add app topic=rides rate=1/s; consumer add c1 @b; consumer add m1 group=maps topics=rides; advance 30s; "
