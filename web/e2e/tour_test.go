@@ -50,6 +50,9 @@ func TestTour(t *testing.T) {
 	b.audit("the first view")
 	b.fill(".actions input", "Your order", "pizza") // the cell has the same first letter and colour as pie
 	b.untilLabel("your pizza")
+	// Collect the announcements, because each one replaces the previous one.
+	b.eval(nil, `globalThis.heard = ""; new MutationObserver(() => (heard += document.querySelector("[role=log]").textContent))
+		.observe(document.querySelector("[role=log]"), { subtree: true, childList: true, characterData: true })`)
 
 	steps := []struct {
 		button, headline string
@@ -69,7 +72,7 @@ func TestTour(t *testing.T) {
 		b.until("the headline says "+step.headline, `partitaTest.find(".headline p", `+quote(step.headline)+`)`)
 		for _, term := range step.terms {
 			b.until("the headline and the screen reader introduce "+term,
-				fmt.Sprintf(`partitaTest.find(".headline small b", %s) && document.querySelector("[role=log]").textContent.includes(%[1]s)`, quote(term)))
+				fmt.Sprintf(`partitaTest.find(".headline small b", %s) && heard.includes(%[1]s)`, quote(term)))
 		}
 		text := b.text()
 		for _, later := range steps[i+1:] {

@@ -88,7 +88,7 @@ export function drawHighlight(b: Brush): void {
 }
 
 /** Draws the dashed slot for the next record, at the log end offset. */
-function drawNext(b: Brush): void {
+export function drawNext(b: Brush): void {
   const { ctx, layout: l, palette: p, sprites, row } = b;
   ctx.strokeStyle = p.rule2;
   ctx.lineWidth = 1.5;

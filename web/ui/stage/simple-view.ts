@@ -6,10 +6,11 @@ import { html, nothing, type TemplateResult } from "lit";
 import { words } from "../lang/tour.ts";
 import type { Frame, Group, Member } from "../source/frame.ts";
 import { at, type Brush, clampedX } from "./brush.ts";
-import { drawHighlight, gap } from "./cells.ts";
+import { drawHighlight, drawNext, gap } from "./cells.ts";
 import { fontOf, widthOf } from "./labels.ts";
 import { clamp, type Layout, layout, type Needs } from "./layout.ts";
 import { paintKey } from "./sprites.ts";
+import { Tape } from "./tape.ts";
 
 /** The position of the record that the visitor sent last. */
 export interface OwnRecord {
@@ -17,8 +18,9 @@ export interface OwnRecord {
   offset: number;
 }
 
-/** The heights of a row's heading and of the labels below its cells, in design pixels. */
+/** The heights of a row's heading, of the group's heading and of the labels below the cells, in design pixels. */
 const headH = 40;
+const groupHeadH = 54;
 const labelsH = 60;
 /** Sizes in design pixels. `shared` is the cell size once the readers have cards. */
 const sizes = {
@@ -50,13 +52,15 @@ export class SimpleView {
     );
     const cellW = Math.floor(cell * unit);
     const cellH = Math.floor(cellW - 2 * unit);
+    const fullPitch = cellW + (headH + labelsH) * unit;
+    const top =
+      Math.max(hasCards ? (groupHeadH - headH) * unit : 0, (height - places * fullPitch) / 2) + headH * unit;
     // In a low stage, the labels of the first row reach into the heading of the second row.
-    const pitch = Math.floor(Math.min(cellW + (headH + labelsH) * unit, (height - headH * unit) / places));
-    const top = Math.max(0, Math.round((height - places * (cellW + (headH + labelsH) * unit)) / 2));
+    const pitch = Math.floor(Math.min(fullPitch, (height - top + 10 * unit) / places));
     const left = Math.floor(size.left * unit);
     const right = Math.floor(width - (hasCards ? (size.card + size.gap) * unit : 0));
     const rows = Array.from({ length: needs.topics[0] ?? 0 }, (_, i) => {
-      const cells = Math.floor(top + headH * unit) + i * pitch;
+      const cells = Math.floor(top) + i * pitch;
       const bottom = cells + Math.floor(Math.min(cellW + labelsH * unit, pitch - 2));
       return { top: cells - 2, cells, lines: cells + cellH, bottom };
     });
@@ -64,7 +68,7 @@ export class SimpleView {
       ? [{ left: width - size.card * unit, width: size.card * unit, members: false }]
       : [];
     const columns = Math.ceil((right - left) / cellW);
-    const foot = Math.floor(top + headH * unit) + pitch; // the top of the second member's card
+    const foot = Math.floor(top) + pitch; // the top of the second member's card
     const bare = { form: "tapes", rulers: false, lines: 0, lineH: 0, railH: 0 } as const;
     return { ...layout(needs), ...bare, unit, left, right, cellW, cellH, columns, rows, owners, foot };
   }
@@ -78,8 +82,8 @@ export class SimpleView {
     const waitsFrom = reader && reading < log.leo ? reading + 1 : reading;
     const waiting = log.leo - waitsFrom;
     if (reader && reading < log.leo) this.labelReader(b, reading, reader);
-    if (!this.own) this.drawDraft(b);
-    else if (this.own.log === log.partition) markOwnRecord(b, this.own.offset);
+    if (this.own?.log === log.partition) markOwnRecord(b, this.own.offset);
+    this.drawFreeCell(b);
     labelSpan(b, waitsFrom, log.leo, p.ink3, p.ink2, [
       [words.waiting(waiting)],
       [`${waiting}`, words.stillWaiting],
@@ -91,18 +95,27 @@ export class SimpleView {
   private labelReader(b: Brush, offset: number, reader: string): void {
     const colour = b.palette.groups[b.marks[0]!.hue]!;
     const choices = [[reader, words.readsThis], [reader, words.reads], [reader]];
-    if (!labelSpan(b, offset, offset + 1, colour, colour, choices))
+    const isFarLeft = at(b, offset) < b.layout.left;
+    if (!labelSpan(b, offset, offset + 1, colour, colour, choices) && isFarLeft)
       b.labels.put(b.ctx, words.readsEarlier(reader), b.layout.left, labelY(b, 1), {
         ...labelStyle(b, colour),
         align: "left",
       });
   }
 
-  /** Draws the order that the visitor is typing into the next free cell. */
-  private drawDraft(b: Brush): void {
-    const { ctx, log, palette: p, sprites } = b;
+  /**
+   * Draws the free cell, with the order that the visitor is typing. The free cell does not scroll with its row, so
+   * that its label stands still. A new record slides out from behind it.
+   */
+  private drawFreeCell(scrolling: Brush): void {
+    const b = { ...scrolling, tape: Object.assign(new Tape(), { end: scrolling.log.leo }) };
+    const { ctx, layout: l, log, palette: p, sprites } = b;
+    ctx.fillStyle = p.paper;
+    ctx.fillRect(at(b, log.leo), b.row.top, l.cellW + l.unit, l.cellH + 4);
+    drawNext(b);
+    if (this.own) return;
     ctx.save();
-    ctx.translate(at(b, log.leo) + gap * b.layout.unit, b.row.cells);
+    ctx.translate(at(b, log.leo) + gap * l.unit, b.row.cells);
     paintKey(ctx, this.draft, p.ink3, sprites.width, sprites.height, p);
     ctx.restore();
     const choices = [words.your(this.draft), words.yours].map((first) => [first, words.goesHere]);
@@ -147,7 +160,7 @@ function cards(group: Group, l: Layout): TemplateResult {
     return html`<p class="own ${chip ? "" : "idle"}" .style=${box(top, Math.max(l.cellH, 54 * l.unit))}><b>${name}</b> <small>${job}</small></p>`;
   };
   return html`<div class="owners g${group.hue}">
-    <p class="group-head" .style=${box(l.rows[0]!.cells - 54 * l.unit, 54 * l.unit)}><b>${group.name}</b> ${words.consumers}</p>
+    <p class="group-head" .style=${box(l.rows[0]!.cells - groupHeadH * l.unit, groupHeadH * l.unit)}><b>${group.name}</b> ${words.consumers}</p>
     ${group.members.map(card)}</div>`;
 }
 
@@ -172,8 +185,8 @@ function labelSpan(
 ): boolean {
   const { ctx, layout: l } = b;
   const left = clampedX(b, from) + gap * l.unit;
-  // The free cell is beyond the right edge while the row scrolls, and keeps its label there.
-  const right = Math.max(l.left, at(b, to));
+  // While the row scrolls, the newest record is partly behind the free cell.
+  const right = Math.min(clampedX(b, to), to > b.log.leo ? l.right : l.right - l.cellW);
   if (right <= left) return false;
   ctx.fillStyle = bar;
   ctx.fillRect(left, b.row.lines + 6 * l.unit, right - left, 4 * l.unit);
@@ -190,7 +203,7 @@ function markOwnRecord(b: Brush, offset: number): void {
   drawHighlight({ ...b, told: { log: b.log.partition, offset, side: "" } });
   const x = at(b, offset) + (l.cellW + gap * l.unit) / 2;
   const colour = offset < (b.marks[0]?.committed ?? 0) ? p.ink : p.onKey;
-  if (l.cellW >= 60 * l.unit && at(b, offset) >= l.left)
+  if (l.cellW >= 60 * l.unit && at(b, offset) >= l.left && x < l.right - l.cellW)
     b.labels.put(b.ctx, words.yours, x, b.row.lines - l.cellH / 6, {
       ...labelStyle(b, colour),
       size: 13 * l.unit,
