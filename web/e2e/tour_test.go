@@ -62,7 +62,8 @@ func TestTour(t *testing.T) {
 		{"Send your order", "pizza", []string{"record"}},
 		{"Add a second reader", "Your second reader, c2, is idle", []string{"consumer", "partition"}},
 		{"Add a partition", "c1 and c2 share the work now", []string{"key"}},
-		{"Add audit", "audit reads all orders again.", []string{"group", "commit", "lag", "offset", "topic"}},
+		{"Add audit", "audit reads all orders again", []string{"group", "topic"}},
+		{"Show all controls", "This is the whole playground.", []string{"commit", "lag", "offset"}},
 	}
 	for i, step := range steps {
 		if step.button != "" {
@@ -100,21 +101,24 @@ func TestTourOnAPhone(t *testing.T) {
 	b := firstView(t, serve(t), phone, "/?lang=ko")
 	b.click("button.play", "")
 	b.until("the clock is paused", `partitaTest.frame.paused`)
-	for _, button := range []string{"주문 보내기", "읽는 프로그램 추가", "파티션 추가", "audit 추가"} {
+	for _, button := range []string{"주문 보내기", "읽는 프로그램 추가", "파티션 추가", "audit 추가", "모든 기능 보기"} {
 		b.until("the next step is "+button, `partitaTest.find(".actions .primary", `+quote(button)+`)`)
 		b.checkStep(button)
 		var small []string
 		if b.eval(&small, smallTargets); len(small) > 0 {
 			t.Errorf("step %s: these controls are smaller than 44 px: %q", button, small)
 		}
-		if button == "audit 추가" {
-			b.audit("two partitions on a phone")
+		switch button {
+		case "파티션 추가":
+			b.play("advance 10s") // the time that a person needs for reading: c1 finishes the records whose keys will move
+		case "모든 기능 보기":
+			b.audit("two groups on a phone")
 		}
 		b.click(".actions .primary", button)
 	}
 	b.until("audit is there", `partitaTest.find(".member", "a1")`)
-	b.play("advance 1m")
-	b.until("both partitions have records, and no record was overtaken", `partitaTest.frame.logs[1].leo > 10 && partitaTest.frame.ledger.clean`)
+	b.play("advance 2m")
+	b.until("both partitions have records, and billing processed them in order", `partitaTest.frame.logs[1].leo > 10 && partitaTest.frame.groups[0].disorder === 0`)
 }
 
 // TestWholePlaygroundIsRemembered checks that only the click on "The whole playground" skips the first view on later
@@ -122,7 +126,11 @@ func TestTourOnAPhone(t *testing.T) {
 func TestWholePlaygroundIsRemembered(t *testing.T) {
 	t.Parallel()
 	const first, whole = `partitaTest.find(".actions:not([inert]) button", "Send your order")`, `partitaTest.find(".member", "a1") && partitaTest.frame.logs.length === 3`
-	for _, s := range []*server{serve(t), {url: serveExport(t).URL + "/some/where"}} {
+	servers := []*server{serve(t)}
+	if !testing.Short() {
+		servers = append(servers, &server{url: serveExport(t).URL + "/some/where"})
+	}
+	for _, s := range servers {
 		b := visitAsNewcomer(t, s).on(laptop).open("/?link#script=topic%20create%20payments")
 		b.until("the link's run is in the whole playground", `partitaTest.find(".head button", "payments") && partitaTest.find("header button", "Console")`)
 		b.goTo("/")

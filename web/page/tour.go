@@ -16,12 +16,12 @@ const WholeCookie = "partita-whole"
 // web/ui/app/tour.ts has the lines of the later steps.
 //
 // The consumer commits each record and is exactly as fast as the producer, so the picture keeps its shape for any
-// length of time. Each key has its own colour, and no key is blue, because blue marks the consumer. All keys
-// stay in partition 0 when the tour adds a partition. A key that moved could overtake its own waiting records.
+// length of time. Each key has its own colour, and no key is blue, because blue marks the consumer. Every
+// second key moves to partition 1 when the tour adds that partition.
 func TourScript(l lang.Lang) string {
 	return `cluster group.consumer.session.timeout.ms=8s group.consumer.heartbeat.interval.ms=1s
 topic create orders partitions=1
-producer add shop topic=orders rate=0.625/s keys=` + l.Text("fig,pie,tea") + ` metadata.max.age.ms=500ms
+producer add shop topic=orders rate=0.625/s keys=` + l.Text("tea,egg,pie,rice") + ` metadata.max.age.ms=500ms
 advance 5400ms
 consumer add c1 group=billing topics=orders group.protocol=consumer process=1600ms commit=after max.poll.records=1 auto.offset.reset=earliest
 advance 15500ms`
@@ -88,7 +88,7 @@ func (d *drawing) drawTourRow() {
 	}
 	l := d.lang
 	if first := max(log.First, log.LEO-int64(d.cells)); reading-first > 1 {
-		label(first, reading, "rule-2", "ink-2", l.Text("read, and still here"))
+		label(first, reading, "rule-2", "ink-2", l.Text("already read, and still here"))
 	}
 	label(reading, reading+1, "g1", "g1", d.frame.Groups[0].Name, l.Text("reads this"))
 	label(reading+1, log.LEO, "ink-3", "ink-2", l.Text("{0} still waiting", number(log.LEO-reading-1)))

@@ -18,14 +18,14 @@ func TestTourKeys(t *testing.T) {
 	const blue = 1
 	for _, l := range lang.All() {
 		hues := map[uint32]bool{blue: true}
-		for _, key := range append(strings.Split(l.Text("fig,pie,tea"), ","), l.Text("cake")) {
+		for i, key := range append(strings.Split(l.Text("tea,egg,pie,rice"), ","), l.Text("cake")) {
 			hue := scene.Cell([]byte(key), nil) >> scene.CellHueShift & scene.CellHueMask
 			if hues[hue] {
 				t.Errorf("%s: the key %s is blue or has the colour of another key. Choose a word with another first letter", l, key)
 			}
 			hues[hue] = true
-			if key != l.Text("cake") && protocol.PartitionForKey([]byte(key), 2) != 0 {
-				t.Errorf("%s: the key %s moves when the tour adds a partition. Choose another word", l, key)
+			if key != l.Text("cake") && protocol.PartitionForKey([]byte(key), 2) != int32(i%2) {
+				t.Errorf("%s: the key %s is not in partition %d of 2, as the tour says. Choose another word", l, key, i%2)
 			}
 		}
 	}

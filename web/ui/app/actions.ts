@@ -107,8 +107,9 @@ interface Person {
 
 let example = ""; // cached, so that the example key does not change once it is shown
 
-/** Returns the initial value of the key field. In a lesson, it resembles the keys of the lesson's records. */
-const exampleOf = ({ frame, taught }: Person): string => (example ||= (taught && frame?.key.text) || "alice");
+/** Returns the initial value of the key field. In a lesson or a run of words, it resembles the keys of the records. */
+const exampleOf = ({ frame, taught }: Person): string =>
+  (example ||= ((taught || frame?.logs[0]?.words.length) && frame?.key.text) || "alice");
 
 /**
  * Renders the row below the stage (see PartitaApp.actions): a form to send a record, and the buttons from

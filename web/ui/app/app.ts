@@ -374,7 +374,7 @@ export class PartitaApp extends LitElement {
       ${this.helps?.render()}
       ${this.taught ? nothing : goals(frame)}
       <div class="stages ${frame?.compared ? "two" : ""}">
-        <partita-stage .simple=${tour?.view ?? null} .selected=${opened.selectionIn(false)} .low=${opened.low(frame)} .act=${this.act} .same=${this.same} .watching=${this.watching} .explains=${tour?.explains || ((frame?.headline.seq ?? 0) === 0 && !this.watching)}
+        <partita-stage .simple=${tour?.view ?? null} .selected=${opened.selectionIn(false)} .low=${opened.low(frame)} .act=${this.act} .same=${this.same} .watching=${this.watching} .explains=${!tour && (frame?.headline.seq ?? 0) === 0 && !this.watching}
           @pick=${(e: CustomEvent<Thing>) => opened.pickIn(false)(e.detail)} @say=${this.say} @toggle-play=${this.toggle}
           @line=${(e: CustomEvent<string>) => void this.run(e.detail)} @refused=${(e: CustomEvent<string>) => this.warn(e.detail)} @arranged=${this.arranged}></partita-stage>
         ${this.beside(frame)}

@@ -20,34 +20,29 @@ interface TourPage extends LitElement {
 interface Step {
   headline: string;
   detail: string; // introduces the terms that the picture now needs
-  next?: { reason: string; label: string; line: string };
+  next?: { reason: string; label: string; line: string }; // an empty line leads to the whole playground
 }
 
 const consumerLine = (name: string, group: string, process: string): string =>
   `consumer add ${name} group=${group} topics=orders group.protocol=consumer process=${process} commit=after max.poll.records=1 auto.offset.reset=earliest`;
 
-/** This rate is too high for one consumer, and low enough for two consumers. */
-const busierShop = "producer set shop rate=0.9/s";
+// A second partition moves two of the shop's keys. A new record with such a key could overtake an older record that
+// still waits, and that trouble is too early for the first minute. So the shop does not send these keys between
+// the next two scripts.
 
-/**
- * Adds a partition. The shop's first keys all hash to partition 0, so the shop begins to sell goods that hash to
- * partition 1. It first waits until its metadata has the new partition: a key that moved later could overtake its
- * own waiting records.
- */
-const secondPartition = `topic partitions orders 2\nadvance 2s\nproducer set shop keys=${words.allGoods}`;
-
-/** How long the last step's headline stays if the visitor does nothing, in ms of the run's time. */
-const lastStepMs = 45_000;
+/** Sets a rate that is too high for one consumer, and low enough for two consumers. */
+const busierShop = `producer set shop rate=0.9/s keys=${words.stayingKeys}`;
+/** Adds a partition, and waits until the shop's metadata has the partition. */
+const secondPartition = `topic partitions orders 2\nadvance 2s\nproducer set shop keys=${words.stayingKeys},${words.movingKeys}`;
 
 export class Tour {
   /** The content of the simple stage; null once the page shows the whole playground. */
   view: SimpleView | null = new SimpleView(words.example, null);
   /** The current step as text for a screen reader. It changes once per step, not with each number. */
   spoken = "";
-  private step: Step | null = { headline: words.arrive, detail: words.aboutKafka };
+  private step: Step = { headline: words.arrive, detail: words.aboutKafka };
   private frame: Frame | null = null;
   private ordered = ""; // the key of the visitor's last record
-  private grownAt = 0;
   private pressed = ""; // the line of the last button, until a frame shows its effect
 
   constructor(
@@ -55,28 +50,27 @@ export class Tour {
     private runs: Runs,
   ) {}
 
-  /** Whether the whole playground is shown with the tour's last headline. */
-  get explains(): boolean {
-    return !this.view && this.step !== null;
-  }
-
   /** Derives the step from a frame, so that Undo also returns to the previous step. */
   update(frame: Frame): void {
     this.frame = frame;
-    if (!this.view) {
-      if (frame.time - this.grownAt > lastStepMs) this.step = null;
-      return;
-    }
+    if (!this.view) return;
     this.findOwnRecord(frame, this.view);
-    const before = this.step!;
-    const step = (this.step = this.stepOf(frame, this.view.own));
-    if (step.detail !== before.detail) {
+    this.showStep(this.stepOf(frame, this.view.own));
+  }
+
+  private showStep(step: Step): void {
+    if (step.detail !== this.step.detail) {
       this.spoken = [step.headline, step.detail, step.next?.reason ?? ""].join(" ").replaceAll("*", "");
       this.pressed = "";
     }
-    if (frame.groups.length < 2) return;
+    this.step = step;
+  }
+
+  /** Shows the whole playground with the tour's run. The last headline stays until the visitor changes the run. */
+  private grow(): void {
     this.view = null;
-    this.grownAt = frame.time;
+    this.showStep({ headline: words.grown, detail: words.aboutMarks });
+    this.page.requestUpdate();
     void this.runs.saveRun();
     void this.focusStage();
   }
@@ -93,7 +87,12 @@ export class Tour {
 
   private stepOf(frame: Frame, own: OwnRecord | null): Step {
     const members = frame.groups[0]?.members ?? [];
-    if (frame.groups.length > 1) return { headline: words.grown, detail: words.aboutGroup };
+    if (frame.groups.length > 1)
+      return {
+        headline: words.readsAgain,
+        detail: words.aboutGroup,
+        next: { reason: words.knowsEnough, label: words.showAll, line: "" },
+      };
     if (frame.logs.length > 1)
       return {
         headline: members.every((m) => m.chips.length === 1) ? words.shared : words.assigning,
@@ -108,14 +107,8 @@ export class Tour {
       };
     if (!own) return { headline: words.arrive, detail: words.aboutKafka };
     const before = own.offset - (frame.marks[0]?.committed ?? 0);
-    const { ordered } = this;
     return {
-      headline:
-        before > 0
-          ? words.isIn(ordered, before)
-          : before === 0
-            ? words.isBeingRead(ordered)
-            : words.wasRead(ordered),
+      headline: (before > 0 ? words.isIn : before === 0 ? words.isBeingRead : words.wasRead)(this.ordered),
       detail: words.aboutRecord,
       next: { reason: words.tooSlow, label: words.addReader, line: consumerLine("c2", "billing", "1600ms") },
     };
@@ -141,8 +134,10 @@ export class Tour {
 
   /** Runs the line of the next step once. The second click of a double click must not skip a step. */
   private advance = (event: MouseEvent): void => {
-    const line = this.step?.next?.line;
-    if (line && line !== this.pressed && event.detail < 2) void this.run((this.pressed = line));
+    const { next } = this.step;
+    if (!next || event.detail > 1) return;
+    if (!next.line) this.grow();
+    else if (next.line !== this.pressed) void this.run((this.pressed = next.line));
   };
 
   private openWhole = async (): Promise<void> => {
@@ -158,19 +153,17 @@ export class Tour {
     this.page.querySelector<HTMLElement>("canvas.tapes")?.focus();
   }
 
-  /** Renders the step's headline. Returns null after the last step. */
-  headline(): TemplateResult | null {
-    const { step, view, runs } = this;
-    if (!step) return null;
-    const headline = view ? emphasize(step.headline, /(billing)/) : step.headline;
-    return html`<section class="headline ${view ? "" : "wrong"}">
-      <div><p>${headline}</p><small>${emphasize(step.detail, /\*(.+?)\*/)}</small></div>
+  /** Renders the step's headline, with billing in its colour on the stage. */
+  headline(): TemplateResult {
+    const { step, runs } = this;
+    return html`<section class="headline of-tour">
+      <div><p>${emphasize(step.headline, /(billing)/)}</p><small>${emphasize(step.detail, /\*(.+?)\*/)}</small></div>
       ${runs.before ? html`<button type="button" class="plain why" @click=${runs.goBack}>${appWords.goBack}</button>` : nothing}</section>`;
   }
 
   /** Renders the form for an order, and the button for the next step. Only one of the two buttons is red. */
   controls(): TemplateResult {
-    const next = this.step?.next;
+    const { next } = this.step;
     return html`<section class="actions">
       <form @submit=${this.sendOrder}><label>${words.order} <input value=${words.example} required pattern=".*\\S.*" maxlength="12" autocomplete="off" spellcheck="false" @input=${this.editDraft}></label>
         <button class=${next ? "" : "primary"}>${words.send}</button></form>

@@ -7,18 +7,18 @@ import { say } from "./lang.ts";
 export const words = {
   order: say("Your order"),
   example: say("cake"),
-  // The keys of the shop once it has two partitions. A repeated key is sent more often.
-  allGoods: say("tea,pie,fig,egg,egg,corn,corn"),
+  // The keys of the shop (page.TourScript) that stay in partition 0, and the keys that move to partition 1.
+  stayingKeys: say("tea,pie"),
+  movingKeys: say("egg,rice"),
   send: say("Send your order"),
   whole: say("Know Kafka? The whole playground"),
 
   arrive: say("New orders arrive on the right. The program billing reads them, one by one."),
-  aboutKafka: say("Kafka, the program that keeps this list, does not remove an order when it is read."),
+  aboutKafka: say(
+    "Kafka, the program that keeps this list, lets many programs read the same orders, each at its own pace.",
+  ),
 
-  isIn: (order: string, before: number) =>
-    before === 1
-      ? say("Your {0} is in the list. billing gets to it after 1 other order.", order)
-      : say("Your {0} is in the list. billing gets to it after {1} other orders.", order, before),
+  isIn: (order: string) => say("Your {0} is in the list. It waits until billing gets to it.", order),
   isBeingRead: (order: string) => say("billing reads your {0} now.", order),
   wasRead: (order: string) =>
     say("billing has read your {0}. It stays in the list, for others to read.", order),
@@ -26,9 +26,9 @@ export const words = {
   tooSlow: say("The shop is busier now, and billing is too slow."),
   addReader: say("Add a second reader"),
 
-  idle: say("Your second reader, c2, is idle: only one billing reader can use this line."),
+  idle: say("Your second reader, c2, is idle: only one billing reader can use this list."),
   aboutConsumer: say(
-    "This rule keeps the orders in sequence. Kafka calls a reader a *consumer*, and a line a *partition*.",
+    "This rule keeps the orders in sequence. Kafka calls a reader a *consumer*, and such a list a *partition*.",
   ),
   needsPartition: say("So c2 needs a partition of its own."),
   addPartition: say("Add a partition"),
@@ -36,33 +36,42 @@ export const words = {
   assigning: say("The second partition is ready. Kafka gives it to c2."),
   shared: say("c1 and c2 share the work now: each reads one partition."),
   aboutKey: say(
-    "New orders are divided by their *key*, the word on them. Older orders stay where they are: Kafka never moves a record.",
+    "New orders are divided by their *key*, the word on them: tea and pie go to c1, egg and rice to c2. Older orders stay where they are, because Kafka never moves a record.",
   ),
   auditWants: say("Another program, audit, wants all orders, too."),
   addAudit: say("Add audit"),
 
-  grown: say("audit reads all orders again. Reading takes nothing away."),
+  readsAgain: say("audit reads all orders again, from the first one. Reading takes nothing away."),
   aboutGroup: say(
-    "billing and audit are two *consumer groups*. Each *commits* how far it has read, and the rest is its *lag*. The small numbers are *offsets*, and the whole list is a *topic*.",
+    "billing and audit are two *consumer groups*. Each group gets every order, and only its own consumers share the work. Both partitions together are the *topic* orders.",
+  ),
+  knowsEnough: say("That is the core of Kafka."),
+  showAll: say("Show all controls"),
+
+  grown: say("This is the whole playground. Try any button: it is only a model."),
+  aboutMarks: say(
+    "A group *commits*: it tells Kafka how far it has read. A bar marks that place, and a diamond where it reads now. The records after the bar are its *lag*. Small numbers are *offsets*: places in a partition.",
   ),
 
   // Labels on the stage.
   list: say("a shop's list, kept by Kafka"),
   partition: (n: number) => say("partition {0}", n),
-  read: say("read, and still here"),
-  readShort: say("read|already"),
+  read: say("already read, and still here"),
+  readShort: say("already read"),
   readsThis: say("reads this"),
   reads: say("reads"),
+  isHere: say("is here"),
   readsEarlier: (reader: string) => say("← {0} reads an earlier order", reader),
   waiting: (n: number) => say("{0} still waiting", n),
   stillWaiting: say("waiting|records"),
   your: (order: string) => say("your {0}", order),
   goesHere: say("goes here"),
   yours: say("yours"),
-  consumers: say("2 consumers"),
-  readsLine: say("reads this line"),
+  consumers: (n: number) => (n === 1 ? say("1 consumer") : say("{0} consumers", n)),
+  readsList: say("reads this list"),
+  readsBoth: say("reads both partitions"),
   readsPartition: (n: number) => say("reads partition {0}", n),
-  hasNoLine: say("idle: has no line"),
+  hasNoList: say("idle: has no list"),
   describe: (reader: string, read: number, waiting: number) =>
-    say("A line of orders. {0} has read {1}, and {2} more are in the line.", reader, read, waiting),
+    say("A list of orders. {0} has read {1} of them, and has {2} left.", reader, read, waiting),
 };

@@ -8,9 +8,9 @@ import type { Frame, Group, Member } from "../source/frame.ts";
 import { at, type Brush, clampedX } from "./brush.ts";
 import { drawHighlight, drawNext, gap } from "./cells.ts";
 import { fontOf, widthOf } from "./labels.ts";
-import { clamp, type Layout, layout, type Needs } from "./layout.ts";
+import { type Column, clamp, type Layout, layout, type Needs } from "./layout.ts";
 import { paintKey } from "./sprites.ts";
-import { Tape } from "./tape.ts";
+import { type NamedMark, Tape } from "./tape.ts";
 
 /** The position of the record that the visitor sent last. */
 export interface OwnRecord {
@@ -24,8 +24,8 @@ const groupHeadH = 54;
 const labelsH = 60;
 /** Sizes in design pixels. `shared` is the cell size once the readers have cards. */
 const sizes = {
-  wide: { left: 0, cell: 84, shared: 76, card: 156, gap: 12 },
-  narrow: { left: 14, cell: 64, shared: 52, card: 84, gap: 7 },
+  wide: { cell: 84, shared: 76, card: 148, gap: 12 },
+  narrow: { cell: 64, shared: 52, card: 86, gap: 7 },
 };
 const cellLeast = 36;
 /** A stage is narrow in a window of less than 700 design pixels, as in the style sheet. */
@@ -57,51 +57,45 @@ export class SimpleView {
       Math.max(hasCards ? (groupHeadH - headH) * unit : 0, (height - places * fullPitch) / 2) + headH * unit;
     // In a low stage, the labels of the first row reach into the heading of the second row.
     const pitch = Math.floor(Math.min(fullPitch, (height - top + 10 * unit) / places));
-    const left = Math.floor(size.left * unit);
-    const right = Math.floor(width - (hasCards ? (size.card + size.gap) * unit : 0));
+    const owners = (hasCards ? needs.groups : []).map((_, i, all) => ({
+      left: width - ((all.length - i) * (size.card + size.gap) - size.gap) * unit,
+      width: size.card * unit,
+      members: false,
+    }));
+    const right = Math.floor(owners[0] ? owners[0].left - size.gap * unit : width);
     const rows = Array.from({ length: needs.topics[0] ?? 0 }, (_, i) => {
       const cells = Math.floor(top) + i * pitch;
       const bottom = cells + Math.floor(Math.min(cellW + labelsH * unit, pitch - 2));
       return { top: cells - 2, cells, lines: cells + cellH, bottom };
     });
-    const owners = hasCards
-      ? [{ left: width - size.card * unit, width: size.card * unit, members: false }]
-      : [];
-    const columns = Math.ceil((right - left) / cellW);
+    const columns = Math.ceil(right / cellW);
     const foot = Math.floor(top) + pitch; // the top of the second member's card
     const bare = { form: "tapes", rulers: false, lines: 0, lineH: 0, railH: 0 } as const;
-    return { ...layout(needs), ...bare, unit, left, right, cellW, cellH, columns, rows, owners, foot };
+    return { ...layout(needs), ...bare, unit, left: 0, right, cellW, cellH, columns, rows, owners, foot };
   }
 
   /** Draws the labels of one row, and marks the visitor's order. */
   annotate = (b: Brush): void => {
     const { log, palette: p } = b;
-    const [mark] = b.marks;
+    const [mark, second] = b.marks;
     const reading = Math.max(0, mark?.committed ?? 0);
     const reader = b.layout.owners.length > 0 ? mark?.owner : mark?.groupName;
-    const waitsFrom = reader && reading < log.leo ? reading + 1 : reading;
-    const waiting = log.leo - waitsFrom;
-    if (reader && reading < log.leo) this.labelReader(b, reading, reader);
+    const isReading = mark && reader && reading < log.leo;
+    if (isReading) labelReader(b, mark, reader, [words.readsThis, words.reads]);
     if (this.own?.log === log.partition) markOwnRecord(b, this.own.offset);
     this.drawFreeCell(b);
-    labelSpan(b, waitsFrom, log.leo, p.ink3, p.ink2, [
+    // With two groups, a record can be read by one group and wait for the other. So neither label applies.
+    if (second) {
+      labelReader(b, second, second.groupName, [words.isHere]);
+      return;
+    }
+    const waiting = log.leo - reading - (isReading ? 1 : 0);
+    labelSpan(b, log.leo - waiting, log.leo, p.ink3, p.ink2, [
       [words.waiting(waiting)],
       [`${waiting}`, words.stillWaiting],
     ]);
-    labelSpan(b, 0, reading, p.rule2, p.ink2, [[words.read], [words.readShort]]);
+    labelSpan(b, 0, reading, p.rule2, p.ink2, [[words.read], words.readShort.split(" ")]);
   };
-
-  /** Labels the record that is being read. If that record is out of view, an arrow points to it. */
-  private labelReader(b: Brush, offset: number, reader: string): void {
-    const colour = b.palette.groups[b.marks[0]!.hue]!;
-    const choices = [[reader, words.readsThis], [reader, words.reads], [reader]];
-    const isFarLeft = at(b, offset) < b.layout.left;
-    if (!labelSpan(b, offset, offset + 1, colour, colour, choices) && isFarLeft)
-      b.labels.put(b.ctx, words.readsEarlier(reader), b.layout.left, labelY(b, 1), {
-        ...labelStyle(b, colour),
-        align: "left",
-      });
-  }
 
   /**
    * Draws the free cell, with the order that the visitor is typing. The free cell does not scroll with its row, so
@@ -122,46 +116,67 @@ export class SimpleView {
     labelSpan(b, log.leo, log.leo + 1, p.accent, p.accent, [...choices, [words.yours]]);
   }
 
-  /** Renders the headings of the rows and, once the group has two members, their cards. */
+  /** Renders the headings of the rows and, once the first group has two members, the cards of all members. */
   render(frame: Frame, l: Layout): TemplateResult {
-    const [group] = frame.groups;
-    const hasCards = l.owners.length > 0;
     const heads = l.rows.map(
       (row, i) =>
-        html`<header class="head" .style=${`top:${row.cells - headH * l.unit}px;width:${l.right}px`}><b>${frame.topics[0]?.name}</b> <span>${hasCards ? words.partition(i) : words.list}</span></header>`,
+        html`<header class="head" .style=${`top:${row.cells - headH * l.unit}px;width:${l.right}px`}>${i === 0 ? html`<b>${frame.topics[0]?.name}</b>` : nothing}
+          ${l.owners.length > 0 ? html`<span class="at-end">${words.partition(i)}</span>` : html`<span>${words.list}</span>`}</header>`,
     );
-    return html`${heads}${group && hasCards ? cards(group, l) : nothing}`;
+    return html`${heads}${l.owners.map((column, g) => (frame.groups[g] ? cards(frame.groups[g], column, l) : nothing))}`;
   }
 
   /** Returns the picture as text, for screen readers. */
   describe(frame: Frame): string {
-    const [group] = frame.groups;
     return frame.marks
-      .map(({ member, committed, lag }) => {
-        const reader = group!.members.length > 1 ? group!.members[member]?.name : "";
-        return words.describe(reader || group!.name, Math.max(0, committed), lag);
+      .map(({ group, member, committed, lag }) => {
+        const { name, members } = frame.groups[group]!;
+        return words.describe(
+          (members.length > 1 && members[member]?.name) || name,
+          Math.max(0, committed),
+          lag,
+        );
       })
       .join(" ");
   }
 }
 
-/** Renders the group's name, and each member's card beside its partition. An idle member's card is in the second row. */
-function cards(group: Group, l: Layout): TemplateResult {
-  const { left, width } = l.owners[0]!;
+/** Renders a group's name, and each member's card beside its partitions. An idle member's card is in the second row. */
+function cards({ name, hue, members }: Group, { left, width }: Column, l: Layout): TemplateResult {
   const box = (top: number, height: number): string =>
     `left:${left}px;top:${top}px;width:${width}px;height:${height}px`;
-  const card = ({ name, chips: [chip] }: Member): TemplateResult => {
-    const job = !chip
-      ? words.hasNoLine
-      : l.rows.length > 1
-        ? words.readsPartition(chip.partition)
-        : words.readsLine;
-    const top = l.rows[chip?.partition ?? -1]?.cells ?? l.foot;
-    return html`<p class="own ${chip ? "" : "idle"}" .style=${box(top, Math.max(l.cellH, 54 * l.unit))}><b>${name}</b> <small>${job}</small></p>`;
+  const card = (member: Member): TemplateResult => {
+    const tops = member.chips.map((chip) => l.rows[chip.partition]?.cells ?? l.foot);
+    const top = Math.min(l.foot, ...tops);
+    const height = Math.max(top, ...tops) - top + Math.max(l.cellH, 54 * l.unit);
+    return html`<p class="own ${tops.length > 0 ? "" : "idle"}" .style=${box(top, height)}><b>${member.name}</b> <small>${jobOf(member, l)}</small></p>`;
   };
-  return html`<div class="owners g${group.hue}">
-    <p class="group-head" .style=${box(l.rows[0]!.cells - groupHeadH * l.unit, groupHeadH * l.unit)}><b>${group.name}</b> ${words.consumers}</p>
-    ${group.members.map(card)}</div>`;
+  return html`<div class="owners g${hue}">
+    <p class="group-head" .style=${box(l.rows[0]!.cells - groupHeadH * l.unit, groupHeadH * l.unit)}><b>${name}</b> ${words.consumers(members.length)}</p>
+    ${members.map(card)}</div>`;
+}
+
+/** Returns the text on a member's card, which says what the member reads. */
+function jobOf({ chips: [first, second] }: Member, l: Layout): string {
+  if (!first) return words.hasNoList;
+  if (second) return words.readsBoth;
+  return l.rows.length > 1 ? words.readsPartition(first.partition) : words.readsList;
+}
+
+/** Labels a group's next record with a name and a verb. If that record is out of view, an arrow points to it. */
+function labelReader(b: Brush, mark: NamedMark, name: string, verbs: string[]): void {
+  const { layout: l } = b;
+  const colour = b.palette.groups[mark.hue]!;
+  const offset = Math.max(0, mark.committed);
+  const choices = [...verbs.map((verb) => [name, verb]), [name]];
+  if (labelSpan(b, offset, offset + 1, colour, colour, choices) || at(b, offset) >= l.left) return;
+  const style = { ...labelStyle(b, colour), align: "left" } as const;
+  const x = isNarrow(l.unit) ? 14 * l.unit : 0; // the page's margin
+  // Another group's label can be in the way. The arrow then gets the other line, or loses its sentence.
+  for (const text of [words.readsEarlier(name), `← ${name}`]) {
+    if (x + widthOf(b.ctx, text, fontOf(style)) > l.right) continue;
+    if ([1, 0].some((line) => b.labels.put(b.ctx, text, x, labelY(b, line), style))) return;
+  }
 }
 
 const labelSize = ({ layout: l }: Brush): number => Math.max(13 * l.unit, Math.floor(l.cellW / 5));
@@ -193,7 +208,8 @@ function labelSpan(
   const style = labelStyle(b, ink);
   const fits = (text: string): boolean => widthOf(ctx, text, fontOf(style)) <= right - left + gap * l.unit;
   const lines = choices.find((choice) => choice.every(fits)) ?? [];
-  for (const [i, text] of lines.entries()) b.labels.put(ctx, text, (left + right) / 2, labelY(b, i), style);
+  // If another label is in the way of the first line, omit the second line too.
+  lines.every((text, i) => b.labels.put(ctx, text, (left + right) / 2, labelY(b, i), style));
   return lines.length > 0;
 }
 
