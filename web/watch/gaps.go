@@ -33,6 +33,7 @@ const (
 	gapGroup                      // a group could not be read
 	gapOffsets                    // the offsets of a partition could not be read
 	gapPosition                   // a group has no commit in a partition with records
+	gapController                 // the request for the controller timed out, perhaps only because of a failover
 	gapResponse                   // a response was invalid
 )
 
@@ -49,6 +50,9 @@ func (p *poller) findGaps(next *snapshot, s *survey) (list []gap) {
 	}
 	if next.hidden.Groups {
 		add(gapGroups, sim.Say("Kafka may be hiding groups from this user."), sim.Say("Allow the user to Describe the cluster and all groups."))
+	}
+	if p.headless && !next.headless {
+		add(gapController, sim.Say("the controller has not answered yet."), sim.Say("After a failover, brokers can wait 30 s for the old controller."))
 	}
 	if next.unread != nil {
 		add(gapResponse, sim.Say("Partita could not read the cluster."), sim.Say("Partita keeps asking. The server's log has the details."))

@@ -44,7 +44,8 @@ func Health(ctx context.Context, cluster *remote.Cluster, ignored GroupPatterns)
 }
 
 // HealthWithPaces is like Health. If a group is behind, it polls for at least the given time, so that a twin can
-// derive the speed of the group's members from their commits.
+// derive the speed of the group's members from their commits. If that time is not 0, it also waits until it is known
+// whether a controller answers, because most remedies need a controller.
 func HealthWithPaces(ctx context.Context, cluster *remote.Cluster, ignored GroupPatterns, watch time.Duration) (Status, error) {
 	p := &poller{cluster: cluster, config: &Config{Ignored: ignored}, alone: true}
 	for {
@@ -57,6 +58,7 @@ func HealthWithPaces(ctx context.Context, cluster *remote.Cluster, ignored Group
 			return Status{}, now.unread
 		case now.trouble != "":
 			return Status{}, errors.New(now.trouble)
+		case watch > 0 && now.hasGap(gapController):
 		case now.at.Sub(p.first) < watch && slices.ContainsFunc(now.report.Causes, func(c diagnosis.Cause) bool { return c.Kind == diagnosis.Behind }):
 		case p.settled(now) || p.surveyor.covered && !now.awaitsPatience() && now.at.Sub(p.first) > settleMost,
 			now.at.Sub(p.first) > 2*settleMost:

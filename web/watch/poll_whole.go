@@ -89,11 +89,24 @@ const forwardingStall = 35 * time.Second
 // noteController sets next.headless, which means that no controller answers. It ignores timeouts for the duration
 // forwardingStall after the cluster has fenced a broker or elected a leader, because only a working controller
 // does that. If another broker stops responding meanwhile, the quorum may be lost, and timeouts count again.
+//
+// The stall begins with the first forwarded request, however long ago the controller froze. So a broker that is
+// already fenced in the first poll counts too.
 func (p *poller) noteController(next *snapshot) {
-	if p.last != nil && (p.last.headless || len(p.last.silent) > 0) && next.hasOtherLeadersThan(p.last) {
+	if p.last == nil && next.hasFencedBroker() || p.last != nil && (p.last.headless || len(p.last.silent) > 0) && next.hasOtherLeadersThan(p.last) {
 		p.elected = next.at
 	}
 	next.headless = p.headless && (next.at.Sub(p.elected) > forwardingStall || len(next.silent) > 0)
+}
+
+// hasFencedBroker reports whether a broker has a replica but is not live.
+func (p *snapshot) hasFencedBroker() bool {
+	for _, part := range p.allPartitions() {
+		if slices.ContainsFunc(part.Replicas, func(id int32) bool { return !p.isBrokerLive(id) }) {
+			return true
+		}
+	}
+	return false
 }
 
 // hasOtherLeadersThan reports whether the live brokers or a partition's leader epoch differ between two snapshots.

@@ -219,3 +219,19 @@ func TestDescribeDrawer(t *testing.T) {
 		return strings.Contains(got, "Topic: places") && !strings.Contains(got, "\n")
 	})
 }
+
+// TestFirstLookAfterAFailover checks that a timeout does not prove a missing controller while a broker can still be
+// waiting for the old controller. That also holds if the broker was fenced before the first poll.
+func TestFirstLookAfterAFailover(t *testing.T) {
+	t.Parallel()
+	p := &poller{headless: true}
+	for _, after := range []time.Duration{0, forwardingStall, forwardingStall + time.Second} {
+		next := sampleSnapshot(after, func(p *snapshot, _ *group) { p.brokers = p.brokers[:1] })
+		p.peers = map[int32]*peer{next.brokers[0].ID: {}}
+		p.noteController(next)
+		next.gaps, p.last = p.findGaps(next, nil), next
+		if want := after > forwardingStall; next.headless != want || next.hasGap(gapController) == want {
+			t.Errorf("after %v: got no controller = %t and the gaps %v, want no controller = %t, and otherwise a gap", after, next.headless, next.gaps, want)
+		}
+	}
+}

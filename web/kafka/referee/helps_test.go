@@ -35,7 +35,7 @@ func (w *watchedTrio) testWhatHelps(t *testing.T) {
 	defer w.signal(t, 103, "CONT")
 	var text string
 	watchtest.Until(t, "a twin has the refused writes", func() bool {
-		status, err := watch.Health(t.Context(), cluster, nil)
+		status, err := watch.HealthWithPaces(t.Context(), cluster, nil, time.Second)
 		if cause := causeOf(status, diagnosis.Down); err == nil && cause != nil && cause.Has(diagnosis.Refused) {
 			text = watchtest.WhatHelps(status.TwinOf(t.Context(), cluster, cause))
 			t.Logf("%s\n%s", watchtest.Sentences(&status.Report), text)
