@@ -135,10 +135,15 @@ type Place struct {
 	own       bool
 	committed bool
 	at        int64
+	// return the record's timestamp in Unix ms instead of its offset
+	timestamp bool
 }
 
 // Since selects the first record with a timestamp at or after t. If no such record exists, the offset is Unknown.
 func Since(t time.Time) Place { return Place{at: t.UnixMilli()} }
+
+// TimeSince is like Since, but selects the record's timestamp in Unix milliseconds instead of its offset.
+func TimeSince(t time.Time) Place { return Place{at: t.UnixMilli(), timestamp: true} }
 
 // The predefined places in a log.
 var (
@@ -195,7 +200,9 @@ func listOffsets(ctx context.Context, to kmsg.Requestor, place Place, parts []pr
 	for _, t := range answer.(*kmsg.ListOffsetsResponse).Topics {
 		for _, p := range t.Partitions {
 			if i, ok := index[protocol.TopicPartition{Topic: t.Topic, Partition: protocol.Partition(p.Partition)}]; ok {
-				offsets[i] = p.Offset
+				if offsets[i] = p.Offset; place.timestamp {
+					offsets[i] = p.Timestamp
+				}
 				delete(index, parts[i])
 				if refused[i] = codeError(p.ErrorCode, nil); refused[i] != nil {
 					offsets[i] = Unknown

@@ -167,7 +167,7 @@ func (s *stage) describeBrokers(a *action, all *steps) {
 	switch {
 	case len(all.started) > 0:
 		// A broker that the cluster has fenced can still be a frozen process, which holds its port and its logs.
-		a.add(sim.Say("Restart {0}", brokerPhrase(all.started)), on(all.started)+": kill -9 the process if it still exists, then", "kafka-server-start -daemon server.properties")
+		a.add(sim.Say("Restart {0}", brokerPhrase(all.started)), "kafka-server-start -daemon server.properties  "+on(all.started)+"; first kill -9 the old process if it exists")
 		a.once = sim.Say("works once the start has finished")
 		s.assume(sim.Say("how long a broker takes to start, and whether it can start"))
 	case len(all.killed) > 0:

@@ -23,14 +23,14 @@ func (s *stage) describeMoves(a *action, moves []move) {
 	}
 	var entries []string
 	var targets []int32
-	var copies, bytes int64
+	var bytes int64
 	sized, shrinks := true, false
 	for _, m := range moves {
 		entries = append(entries, fmt.Sprintf(`{"topic":%q,"partition":%d,"replicas":[%s]}`, m.Topic, m.Partition, strings.ReplaceAll(diagnosis.BrokerList(m.to), " ", "")))
 		targets, shrinks = append(targets, m.to...), shrinks || len(m.to) < len(m.meta.Replicas)
 		for _, id := range m.to {
 			if !slices.Contains(m.meta.Replicas, id) {
-				copies, bytes, sized = copies+1, bytes+m.bytes, sized && m.bytes >= 0
+				bytes, sized = bytes+m.bytes, sized && m.bytes >= 0
 			}
 		}
 	}
@@ -41,7 +41,7 @@ func (s *stage) describeMoves(a *action, moves []move) {
 	if shrinks {
 		a.warning = sim.Say("lowers the replication factor")
 	}
-	if copies == 0 {
+	if sized && bytes == 0 {
 		return
 	}
 	s.assume(sim.Say("how long new replicas take to copy the records"))

@@ -6,6 +6,7 @@ import (
 
 	"partita/engine/diagnosis"
 	"partita/engine/sim"
+	"partita/web/remote"
 )
 
 // twinKinds lists the kinds of trouble that a twin can have. The values are the kinds that the same trouble can have
@@ -22,10 +23,14 @@ var twinKinds = map[diagnosis.Kind][]diagnosis.Kind{
 
 // checkKind returns an error if a twin cannot have the trouble of a real cluster.
 func checkKind(s *Source) error {
+	// A trial cannot measure the lag of a share group, and a twin has no streams groups.
+	ofOtherGroup := !s.isAboutBrokers() && slices.ContainsFunc(s.Cause.Groups, func(name string) bool {
+		return s.Groups[name] == nil || s.Groups[name].Kind == remote.Share
+	})
 	switch {
 	case s.Facts.NoController:
 		return sim.Refusal(sim.Say("No remedy was tried: no controller answers, and a twin always has a controller. After a failover, ask again in a minute."))
-	case twinKinds[s.Cause.Kind] == nil:
+	case twinKinds[s.Cause.Kind] == nil, ofOtherGroup:
 		return sim.Refusal(sim.Say("No remedy was tried: Partita cannot cause this kind of trouble in a twin."))
 	}
 	return nil

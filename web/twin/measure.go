@@ -73,27 +73,30 @@ func (m meter) measureLogs(ctx context.Context, broker int32, led []*part) {
 	for _, p := range led {
 		names = append(names, p.TopicPartition)
 	}
-	if m.limit.Wait(ctx) != nil {
-		return
+	failed := make([]bool, len(led))
+	ask := func(place remote.Place) []int64 {
+		_ = m.limit.Wait(ctx) // fails only if ctx has ended, and then the request fails too
+		values, errs := m.cluster.Offsets(ctx, broker, place, names)
+		for i := range failed {
+			failed[i] = failed[i] || errs[i] != nil
+		}
+		return values
 	}
-	now := time.Now()
-	ends, errs := m.cluster.Offsets(ctx, broker, remote.HighWatermark, names)
-	counts := make([][]int64, len(led)) // for each partition and age, the number of records that are younger
-	for age, open := firstAge, true; open && m.limit.Wait(ctx) == nil; age *= 2 {
-		offsets, failed := m.cluster.Offsets(ctx, broker, remote.Since(now.Add(-age)), names)
+	now, ends := time.Now(), ask(remote.HighWatermark)
+	marks := make([][]mark, len(led))
+	for age, open := firstAge, true; open; age *= 2 {
+		offsets, times := ask(remote.Since(now.Add(-age))), ask(remote.TimeSince(now.Add(-age)))
 		open = false
 		for i, p := range led {
-			if failed[i] != nil {
-				errs[i] = failed[i]
-			}
-			if errs[i] != nil || p.rate >= 0 {
+			if failed[i] || p.rate >= 0 {
 				continue
 			}
-			if offsets[i] == remote.Unknown { // no record is that young
-				offsets[i] = ends[i]
+			var next mark
+			if offsets[i] != remote.Unknown {
+				next = mark{max(0, ends[i]-offsets[i]), min(age, now.Sub(time.UnixMilli(times[i])))}
 			}
-			counts[i] = append(counts[i], max(0, ends[i]-offsets[i]))
-			p.rate = rateOf(counts[i], p.blocked)
+			marks[i] = append(marks[i], next)
+			p.rate = rateOf(marks[i], p.blocked)
 			open = open || p.rate < 0
 		}
 	}
@@ -106,20 +109,31 @@ func (m meter) measureLogs(ctx context.Context, broker int32, led []*part) {
 	}
 }
 
-// rateOf returns a partition's rate in records per second, or -1 if it needs the count for the next age. counts[i]
-// is the number of records that are younger than firstAge<<i.
-func rateOf(counts []int64, blocked bool) float64 {
-	n := len(counts) - 1
-	age := firstAge << n
-	switch {
-	case n == 0:
+// mark describes the records of a partition that are younger than some age.
+type mark struct {
+	records int64
+	oldest  time.Duration // the age of the first of these records
+}
+
+// rateOf returns a partition's rate in records per second, or -1 if it needs the mark for the next age. marks[i] is
+// for the age firstAge<<i.
+func rateOf(marks []mark, blocked bool) float64 {
+	n := len(marks) - 1
+	if n == 0 {
 		return -1
-	case !blocked && (counts[n] > 0 || age >= idleAge):
-		return float64(counts[n]) / age.Seconds()
-	case blocked && counts[n-1] > 0:
-		// The writes have stopped within the younger interval, and they may have begun within the older interval.
-		older, younger := float64(counts[n]-counts[n-1])/(age/2).Seconds(), float64(counts[n-1])/max(firstAge, age/4).Seconds()
-		return max(older, younger)
+	}
+	age, older, younger := firstAge<<n, marks[n], marks[n-1]
+	switch span := older.oldest - younger.oldest; {
+	case !blocked && (older.records > 0 || age >= idleAge):
+		return float64(older.records) / age.Seconds()
+	case !blocked:
+	case younger.records > 0 && span >= firstAge/4: // the writes between two records from before the trouble
+		return float64(max(0, older.records-younger.records)) / span.Seconds()
+	case younger.records > 0: // the writes began and stopped within one interval, so this rate is a lower bound
+		if span = younger.oldest; n > 1 {
+			span -= age / 4 // no record is younger than that
+		}
+		return float64(younger.records) / max(firstAge/4, span).Seconds()
 	case age >= blockedAge:
 		return 0
 	}

@@ -24,6 +24,8 @@ const (
 	keysMost = 240
 	// settleMostS is how many seconds a twin may run until it has the replicas and the trouble of the real cluster.
 	settleMostS = 90
+	// lineWorkMost limits the work of one script line, because unusual broker settings can make time expensive.
+	lineWorkMost = 500_000
 )
 
 // stage is a twin that is being built.
@@ -44,6 +46,7 @@ type stage struct {
 // newStage writes and runs the script of a twin.
 func newStage(c *cut, d details) (*stage, error) {
 	s := &stage{cut: c, details: d, w: newWriter(c.picture(&d)), producers: map[string]string{}, consumers: map[string]*reader{}}
+	s.w.run.MaxWork = lineWorkMost
 	s.completeRates()
 	s.chooseScale()
 	if s.config == nil {

@@ -64,7 +64,7 @@ func (s *stage) writeGroup(g *diagnosis.Group) {
 		if described.Kind != remote.Share {
 			settings = append(settings, "commit=after", "auto.offset.reset=earliest")
 		}
-		if described.Kind != remote.Share && s.Cause.Kind == diagnosis.Behind {
+		if s.Cause.Kind == diagnosis.Behind {
 			// A real member that is stuck has stayed in its group, so the stuck consumer of the twin must stay too.
 			settings = append(settings, "max.poll.interval.ms=1h")
 		}

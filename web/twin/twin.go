@@ -30,7 +30,7 @@ type Plan struct {
 	details details
 }
 
-// Read selects the part of a cluster that the cause needs, and reads its settings and rates. It sends fewer than 20
+// Read selects the part of a cluster that the cause needs, and reads its settings and rates. It sends fewer than 30
 // read-only requests to each of at most 9 brokers. The requests wait for limit, which can be nil.
 //
 // An error of type sim.Refusal says why this trouble cannot be copied.

@@ -85,9 +85,11 @@ func (s *sample) addGroup(name string, members int, lag, speed int64) {
 	s.facts.Groups, s.Groups[name] = append(s.facts.Groups, g), described
 }
 
-// build returns the twin of the cluster's first cause.
+// build returns the twin of s.Cause, or of the cluster's first cause.
 func (s *sample) build() (*Twin, error) {
-	s.Cause = &diagnosis.Diagnose(&s.facts).Causes[0]
+	if s.Cause == nil {
+		s.Cause = &diagnosis.Diagnose(&s.facts).Causes[0]
+	}
 	if err := checkKind(&s.Source); err != nil {
 		return nil, err
 	}
@@ -261,19 +263,56 @@ func TestOwnLines(t *testing.T) {
 
 // TestRateOf checks that a blocked partition gets the rate from before the trouble.
 func TestRateOf(t *testing.T) {
+	const day = 24 * time.Hour
 	for _, c := range []struct {
-		stopped time.Duration // how long ago the writes stopped; they came at 10 a second before
-		blocked bool
-		want    float64
-	}{{0, false, 10}, {0, true, 10}, {30 * time.Second, true, 10}, {3 * time.Hour, true, 10}, {3 * time.Hour, false, 0}, {48 * time.Hour, true, 0}} {
-		var counts []int64
+		began, stopped time.Duration // the ages between which the partition got 10 records a second
+		blocked        bool
+		want           float64
+	}{
+		{day, 0, false, 10}, {day, 0, true, 10}, {day, 30 * time.Second, true, 10}, {day, 3 * time.Hour, true, 10},
+		{190 * time.Second, 130 * time.Second, true, 10}, {15 * time.Second, 0, true, 10}, {150 * time.Second, 115 * time.Second, true, 5},
+		{day, 3 * time.Hour, false, 0}, {3 * day, 2 * day, true, 0},
+	} {
+		var marks []mark
 		rate := -1.0
 		for age := firstAge; rate < 0; age *= 2 {
-			counts = append(counts, int64(10*max(0, age-c.stopped).Seconds()))
-			rate = rateOf(counts, c.blocked)
+			oldest := min(age, c.began)
+			marks = append(marks, mark{int64(10 * max(0, oldest-c.stopped).Seconds()), oldest})
+			rate = rateOf(marks, c.blocked)
 		}
 		if rate != c.want {
 			t.Errorf("%+v: got the rate %v", c, rate)
+		}
+	}
+}
+
+// TestKindsOfGroups checks that each kind of consumer group gets a twin with the same diagnosis, also while a broker
+// is down.
+func TestKindsOfGroups(t *testing.T) {
+	for _, kind := range []string{remote.Consumer, remote.Share, "static", "cooperative-sticky"} {
+		for trouble, of := range map[string]struct{ members, speed int64 }{"no members": {0, 0}, "hangs": {2, 0}, "too slow": {1, 1}} {
+			t.Run(kind+" "+trouble, func(t *testing.T) {
+				t.Parallel()
+				s := newSample(3, 3)
+				s.rate = 1
+				s.addTopic("orders", 1, []int32{1, 3}, []int32{3, 2})
+				s.addGroup("billing", int(of.members), 150, of.speed)
+				switch g := s.Groups["billing"]; kind {
+				case "static":
+					for i := range g.Members {
+						g.Members[i].Instance = "pod"
+					}
+				case "cooperative-sticky":
+					g.Assignor = kind
+				default:
+					g.Kind, s.facts.Groups[0].Share = kind, kind == remote.Share
+				}
+				causes := diagnosis.Diagnose(&s.facts).Causes
+				s.Cause = &causes[slices.IndexFunc(causes, func(c diagnosis.Cause) bool { return c.Kind != diagnosis.Down })]
+				if _, err := s.build(); (err != nil) != (kind == remote.Share) {
+					t.Errorf("got the error %v, want a refusal only for a share group", err)
+				}
+			})
 		}
 	}
 }

@@ -273,7 +273,7 @@ export class Helps {
   /** Renders the sentence that says what the remedies were tried on. */
   private origin(): TemplateResult {
     const { report, page } = this;
-    if (page.watching) return html`${report?.follows} <b class="line">${words.onTwin}</b>`;
+    if (page.watching) return report ? html`${report.follows} <b class="line">${words.onTwin}</b>` : html``;
     if (this.mode === "review") return html`${words.onStart}`;
     if (!page.live) return html`${words.onRun}`;
     return html`${report ? words.onRoom(formatTime(report.at, true)) : nothing} ${page.guest ? words.presenterOnly : nothing}`;
@@ -313,13 +313,16 @@ export class Helps {
       : working[0]
         ? words.best(working[0].label, working[0].text)
         : words.noneWorks;
+    // Without a report, the refusal explains why no remedy was tried, so it takes the place of the table.
+    const refusal = this.trouble ? html`<p class="refusal" role="alert">${this.trouble}</p>` : nothing;
     return html`<section class="helps" aria-label=${words.title}>
       <p role="status" class=${report?.done && working.length === 0 ? "none" : "unseen"}>${this.trouble && !report ? nothing : status}</p>
       <div class="tried" tabindex="0" role="group" aria-label=${words.results}>
         ${rows ? table(rows, { pointed, uncounted: Boolean(report?.twin?.uncounted), point: this.point, buttonOf: this.buttonOf }) : this.trouble ? nothing : progress(report?.rows ?? [])}
+        ${report ? nothing : refusal}
         ${report?.rows.length ? html`<div class="aside"><partita-helps-chart .report=${report} .past=${this.past} .pointed=${pointed}></partita-helps-chart>${limits(report)}</div>` : nothing}
       </div>
-      ${this.trouble ? html`<p class="refusal" role="alert">${this.trouble}</p>` : nothing}
+      ${report ? refusal : nothing}
       ${page.guest && !page.watching ? nothing : this.ownLine()}</section>`;
   }
 
