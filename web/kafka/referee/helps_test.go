@@ -3,9 +3,11 @@ package referee
 import (
 	"context"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -21,18 +23,30 @@ import (
 	"partita/web/watch/watchtest"
 )
 
-// testWhatHelps acts as an engineer on call. A broker is frozen, so the topic payments refuses writes. The engineer
-// asks what helps, runs the printed commands with Kafka's own tools, and checks that writes succeed afterwards.
+// testWhatHelps acts as an engineer on call. The broker that is the active controller is frozen, so the topic
+// payments refuses writes. The engineer asks what helps, runs the printed commands with Kafka's own tools, and checks
+// that writes succeed afterwards.
 func (w *watchedTrio) testWhatHelps(t *testing.T) {
 	w.prepare(t, false)
-	w.createPayments(t)
-	cluster, err := remote.Dial(t.Context(), remote.Options{Servers: []string{w.addr}, Timeout: 10 * time.Second, Only: remote.Looking, Shown: remote.Shown{Keys: true, Values: true}})
+	watcher := w.dial(t)
+	frozen, err := watcher.Controller(t.Context())
+	if watcher.Close(); err != nil {
+		t.Fatal(err)
+	}
+	others := slices.DeleteFunc([]int32{101, 102, 103}, func(id int32) bool { return id == frozen })
+	at := &target{name: nameApache, addr: w.brokers[others[0]-firstBroker].addr}
+	createPayments(t, at, [][]int32{{others[0], frozen}, {others[1], frozen}, {frozen, others[0]}})
+	cluster, err := remote.Dial(t.Context(), remote.Options{Servers: []string{at.addr}, Timeout: 10 * time.Second, Only: remote.Looking, Shown: remote.Shown{Keys: true, Values: true}})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer cluster.Close()
-	w.signal(t, 103, "STOP")
-	defer w.signal(t, 103, "CONT")
+	w.signal(t, frozen, "STOP")
+	defer w.signal(t, frozen, "CONT")
+	watchtest.Until(t, "the frozen broker is fenced", func() bool {
+		m, _, err := cluster.Metadata(t.Context(), nil)
+		return err == nil && len(m.Brokers) == 2
+	})
 	var text string
 	watchtest.Until(t, "a twin has the refused writes", func() bool {
 		status, err := watch.HealthWithPaces(t.Context(), cluster, nil, time.Second)
@@ -42,33 +56,34 @@ func (w *watchedTrio) testWhatHelps(t *testing.T) {
 		}
 		return strings.Contains(text, "the same diagnosis")
 	})
-	for _, want := range []string{"+ Restart broker 103", "+ Move the replicas to brokers 101, 102: works once", "+ Accept a single replica", "- Do nothing", "21 records a second"} {
+	for _, want := range []string{fmt.Sprint("+ Restart broker ", frozen), "+ Move the replicas to brokers " + diagnosis.BrokerList(others) + ": works once",
+		"+ Accept a single replica", "- Do nothing", "21 records a second"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("want %q in the results", want)
 		}
 	}
-	w.awaitWrites(t, "nothing is done", false)
+	awaitWrites(t, at, "nothing is done", false)
 
-	w.runPrinted(t, text, "kafka-configs", nil)
-	w.awaitWrites(t, "a single replica is accepted", true)
-	w.runPrinted(t, text, "kafka-configs", strings.NewReplacer("replicas=1", "replicas=2"))
-	w.awaitWrites(t, "two replicas are required again", false)
+	runPrinted(t, at, text, "kafka-configs", nil)
+	awaitWrites(t, at, "a single replica is accepted", true)
+	runPrinted(t, at, text, "kafka-configs", strings.NewReplacer("replicas=1", "replicas=2"))
+	awaitWrites(t, at, "two replicas are required again", false)
 
 	file := filepath.Join(t.TempDir(), "move.json")
 	if err := os.WriteFile(file, []byte(regexp.MustCompile(`\{"version".*\}`).FindString(text)), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	w.runPrinted(t, text, "kafka-reassign-partitions", strings.NewReplacer("move.json", file))
-	w.awaitWrites(t, "the replicas have moved", true)
+	runPrinted(t, at, text, "kafka-reassign-partitions", strings.NewReplacer("move.json", file))
+	awaitWrites(t, at, "the replicas have moved", true)
 }
 
-// createPayments creates a topic that needs broker 103 in each partition, with records from the last ten minutes.
-func (w *watchedTrio) createPayments(t *testing.T) {
-	client := w.franz(t, kgo.RecordPartitioner(kgo.ManualPartitioner()), kgo.UnknownTopicRetries(-1))
+// createPayments creates a topic that needs two replicas in sync, with records from the last ten minutes.
+func createPayments(t *testing.T, at *target, assignment [][]int32) {
+	client := at.franz(t, kgo.RecordPartitioner(kgo.ManualPartitioner()), kgo.UnknownTopicRetries(-1))
 	topic := kmsg.NewCreateTopicsRequestTopic()
 	topic.Topic, topic.NumPartitions, topic.ReplicationFactor = "payments", -1, -1
 	topic.Configs = []kmsg.CreateTopicsRequestTopicConfig{{Name: "min.insync.replicas", Value: kmsg.StringPtr("2")}}
-	for i, replicas := range [][]int32{{101, 103}, {102, 103}, {103, 101}} {
+	for i, replicas := range assignment {
 		topic.ReplicaAssignment = append(topic.ReplicaAssignment, kmsg.CreateTopicsRequestTopicReplicaAssignment{Partition: int32(i), Replicas: replicas})
 	}
 	create := kmsg.NewPtrCreateTopicsRequest()
@@ -87,20 +102,20 @@ func (w *watchedTrio) createPayments(t *testing.T) {
 }
 
 // runPrinted runs each printed command of one of Kafka's tools. The replacer edits the command first, and can be nil.
-func (w *watchedTrio) runPrinted(t *testing.T, text, name string, edit *strings.Replacer) {
+func runPrinted(t *testing.T, at *target, text, name string, edit *strings.Replacer) {
 	for line := range strings.Lines(text) {
 		if edit != nil {
 			line = edit.Replace(line)
 		}
 		if words := strings.Fields(line); len(words) > 3 && words[0] == name {
-			t.Logf("%s%s", line, tool(t, w.target, "", name, words[3:]...).text()) // the function tool adds --bootstrap-server
+			t.Logf("%s%s", line, tool(t, at, "", name, words[3:]...).text()) // the function tool adds --bootstrap-server
 		}
 	}
 }
 
 // awaitWrites waits until all partitions of payments accept a write with acks=all, or until all refuse it.
-func (w *watchedTrio) awaitWrites(t *testing.T, when string, accepted bool) {
-	client := w.franz(t, kgo.RecordPartitioner(kgo.ManualPartitioner()), kgo.DisableIdempotentWrite(), kgo.RecordRetries(1))
+func awaitWrites(t *testing.T, at *target, when string, accepted bool) {
+	client := at.franz(t, kgo.RecordPartitioner(kgo.ManualPartitioner()), kgo.DisableIdempotentWrite(), kgo.RecordRetries(1))
 	for p := range int32(3) {
 		var err error
 		watchtest.Until(t, "the writes are as promised when "+when, func() bool {
