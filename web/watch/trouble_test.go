@@ -55,8 +55,8 @@ func TestTroubleLasts(t *testing.T) {
 		was.showDiagnosis(f)
 		if text := watchtest.Sentences(&was.report); len(f.Troubles) != 1 || !strings.Contains(text, want) {
 			t.Errorf("got the causes %q, want one cause that says %q", text, want)
-		} else if shown := f.Troubles[0]; f.Time-shown.Since != 45_000 || shown.Longer || !shown.Harms || f.Headline.Text != shown.Text {
-			t.Errorf("%q: got %+v at %d, want it as the headline, as harmful and with an onset 45 s ago", want, shown, f.Time)
+		} else if shown := f.Troubles[0]; f.Time-shown.Since != 45_000 || shown.Longer || shown.Harms != was.report.Causes[0].Kind.Harms() || f.Headline.Text != shown.Text {
+			t.Errorf("%q: got %+v at %d, want it as the headline, with its severity and an onset 45 s ago", want, shown, f.Time)
 		}
 		over := sampleSnapshot(50*time.Second, nil)
 		if over.diagnose(was); len(over.onsets) > 0 || over.report.Verdict != diagnosis.Well {
