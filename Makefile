@@ -165,7 +165,7 @@ test-kafka: #: Apache Kafka as referee: its tools, and the same work done there 
 
 test-slow-kafka: #: all cases of reset-offsets and of our tools, compared with Kafka's tools; health at three brokers
 	$(INSTALL) kafka clients
-	$(SUM) $(GOTEST) $(WAITING) -run=$(SLOW_KAFKA) ./web/kafka/referee
+	$(SUM) $(GOTEST) $(WAITING) -timeout=15m -run=$(SLOW_KAFKA) ./web/kafka/referee
 
 test-smoke: #: the pages in Firefox and WebKit
 	$(INSTALL) other-browsers

@@ -102,7 +102,7 @@ var Verdicts = []Verdict{
 			c.Revoke(literal().Clusters().Allow(c.Watcher).AllowHosts("*"))
 		}},
 	{Name: "two brokers are killed", Final: true, Want: diagnosis.Wrong, Kind: diagnosis.Silent, Lag: -1,
-		Says: []string{"Brokers 102, 103 do not answer.", "Writes with acks=all wait in", "orders-0"}, Cause: func(c *Cluster) { c.Kill(102, 103) }},
+		Says: []string{"Brokers 102, 103 do not answer.", "the partition leader does not answer", "Writes with acks=all wait in"}, Cause: func(c *Cluster) { c.Kill(102, 103) }},
 }
 
 // literal returns a builder for ACLs on exact resource names.
