@@ -296,8 +296,10 @@ export class PartitaDesk extends LitElement implements PanelActions {
   private renderOthers(open: Finding[]): TemplateResult {
     const others = open.filter((f) => f.line !== this.line);
     const checked = this.kind === "lesson" && this.review.done && open.length === 0;
+    const trying = !this.review.done && (this.kind === "lesson" || /^goal /m.test(this.text));
     return html`<div class="others" role="status">${this.notice ? html`<p class="error">${this.notice}</p>` : nothing}
       ${others.map((f) => html`<button type="button" class=${f.kind} @click=${() => this.goTo(f.line)}>${f.line > 0 ? words.inLine(f.line, f.headline) : f.headline}</button>`)}
+      ${trying ? html`<p aria-hidden="true">${words.trying}</p>` : nothing}
       ${checked ? html`<p class="good">${isNight(this.text) ? words.nightGood : words.lessonGood}</p>` : nothing}</div>`;
   }
 

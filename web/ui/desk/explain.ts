@@ -5,7 +5,7 @@ import { translate } from "../lang/sentences.ts";
 import { meaningOf } from "../source/meaning.ts";
 import type { Answer } from "../source/session.ts";
 import { type Panel, plainMeaning, type Suggestion } from "./panel.ts";
-import { kindOf, nextLines, partAt } from "./text.ts";
+import { isNight, kindOf, nextLines, partAt } from "./text.ts";
 
 type Ask = (question: string) => Promise<Answer>;
 
@@ -20,7 +20,7 @@ export interface Cursor {
 function describeLessonLine(lines: string[], number: number): string {
   const line = lines[number - 1]!;
   const part = partAt(lines, number);
-  const about = words.parts[part] ?? words.parts["text"]!;
+  const about = isNight(lines.join("\n")) ? words.nightLine : (words.parts[part] ?? words.parts["text"]!);
   if (["front", "text", "hint"].includes(part) || line.startsWith("```")) return about;
   if (line.startsWith("? ")) return words.answerLine;
   return line.startsWith("see ") ? words.seeLine : "";

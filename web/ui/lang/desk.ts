@@ -36,6 +36,7 @@ export const words = {
   meaning: say("The selected line"),
   preview: say("What your reader gets"),
   inKafka: say("The same in Kafka"),
+  trying: say("Trying the goals …"),
   leaveIt: say("Leave it"),
   inLine: (line: number, text: string) => say("Line {0}: {1}", line, text),
 
@@ -51,6 +52,9 @@ export const words = {
   titleText: (topic: string) => say("The consumers of {0}", topic),
 
   parts,
+  nightLine: say(
+    "A night has complaints, a start with promises, hints, fixes that work, and traps that only seem to work.",
+  ),
   answerLine: say("An answer. It is right if all expect lines below it hold."),
   seeLine: say("The named object must be visible on a phone when the answer is shown."),
   rightAnswer: say("✓ right"),

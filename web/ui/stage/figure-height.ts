@@ -28,6 +28,8 @@ export function expectedHeight(script: string, width: number): number {
   const lines = (verb: string): string[] => script.match(new RegExp(`^\\s*${verb} .*$`, "gm")) ?? [];
   const number = (line: string, name: string): number =>
     Number(new RegExp(` ${name}=(\\d+)`).exec(line)?.[1] ?? 1);
+  const replicas = (line: string): number =>
+    / replicas=([\d:]+)/.exec(line)?.[1]!.split(":").length ?? number(line, "replication");
   const topics = lines("topic create");
   if (topics.length === 0) return usualHeight; // the script creates no topics itself
   const stage = preferredHeight({
@@ -36,7 +38,7 @@ export function expectedHeight(script: string, width: number): number {
     unit: 1,
     topics: topics.map((line) => number(line, "partitions")),
     groups: [...new Set(script.match(/ group=\S+/g))].map(() => 1),
-    followers: Math.max(...topics.map((line) => number(line, "replication"))) - 1,
+    followers: Math.max(...topics.map(replicas)) - 1,
   });
   const below = lines("goal").length === 0 ? 0 : width < phone ? goals.phone : goals.wide;
   return Math.min(tallestHeight(script, width), Math.ceil(stage) + around + below + titleHeight(script));
