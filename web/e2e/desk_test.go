@@ -2,10 +2,13 @@ package e2e
 
 import (
 	"fmt"
+	"net/http"
 	"net/url"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
+
+	"partita/web/page"
 )
 
 // JavaScript expressions about the writing desk.
@@ -62,6 +65,7 @@ func TestDeskFromNothing(t *testing.T) {
 	b.until("the code is HTML", deskCode+`.startsWith("<partita-embed>")`)
 	var code string
 	b.eval(&code, deskCode)
+	b.close()
 	other := openForeignPage(t, foreignPage+code, s.url)
 	other.until("the figure is there", `told.includes("ready")`)
 	other.until("its goal is open", `document.querySelector("partita-embed").state().then((s) => s.groups[0].members.length === 1 && !told.includes("goal"))`)
@@ -140,5 +144,15 @@ func TestDeskFromPlayground(t *testing.T) {
 	desk.until("the iframe is lower than usual", `Number(/^<iframe .* height="(\d+)"/.exec(`+deskCode+`)?.[1]) < 400`)
 	var code string
 	desk.eval(&code, deskCode)
-	openForeignPage(t, foreignPage+code, s.url).until("the figure is there", `told.includes("ready")`)
+	desk.close()
+	b.close()
+	// A sandboxed figure loads the engine as a script. The first request compresses that script, which takes long.
+	response, err := http.Get(s.url + page.CarriedPath)
+	if err != nil {
+		t.Fatal(err)
+	}
+	response.Body.Close()
+	other := openForeignPage(t, foreignPage, s.url)
+	other.eval(nil, `void (document.body.innerHTML = `+quote(code)+`)`)
+	other.until("the figure is there", `told.includes("ready")`)
 }

@@ -29,7 +29,7 @@ export function expectedHeight(script: string, width: number): number {
   const number = (line: string, name: string): number =>
     Number(new RegExp(` ${name}=(\\d+)`).exec(line)?.[1] ?? 1);
   const replicas = (line: string): number =>
-    / replicas=([\d:]+)/.exec(line)?.[1]!.split(":").length ?? number(line, "replication");
+    / replicas=([\d:]+)/.exec(line)?.[1]?.split(":").length ?? number(line, "replication");
   const topics = lines("topic create");
   if (topics.length === 0) return usualHeight; // the script creates no topics itself
   const stage = preferredHeight({
