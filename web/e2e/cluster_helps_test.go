@@ -11,7 +11,7 @@ func TestWhatHelpsInACluster(t *testing.T) {
 	b := visit(t, clusterOf(t, s)).on(laptop).open("/room/cluster#topic=payments")
 	b.until("all writes are refused", `document.querySelector(".headline")?.innerText.includes("cannot write to payments-0, payments-1, payments-2")`)
 	b.click(".headline button", "What helps?")
-	b.until("all remedies are tried", triedAll)
+	b.untilIn(trialsPatience, "all remedies are tried", triedAll)
 	for _, text := range []string{"Your cluster was not touched.", "works once the start has finished", "why broker 103 is down", "the same diagnosis"} {
 		b.untilText(text)
 	}

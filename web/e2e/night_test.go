@@ -46,7 +46,7 @@ func TestNight(t *testing.T) {
 	b.eval(&result, "copied")
 	_, path, _ := strings.Cut(result, s.url)
 	b.click(".deck button", "What else would have helped?")
-	b.until("the author's trap is tried, and does not help", triedAll+` && [...document.querySelectorAll(".helps tr:not(.works)")].some((row) => row.textContent.includes("Two more consumers"))`)
+	b.untilIn(trialsPatience, "the author's trap is tried, and does not help", triedAll+` && [...document.querySelectorAll(".helps tr:not(.works)")].some((row) => row.textContent.includes("Two more consumers"))`)
 	b.picture(t, "night-helps", laptop, "light")
 	b.click(".deck button", "Show the repair")
 	b.until("the own repair happens again", `(({ busy, frame }) => !busy && frame.well >= 0)(document.querySelector("partita-night"))`)
