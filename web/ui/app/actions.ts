@@ -17,6 +17,7 @@ import {
 export interface Action {
   label: string;
   line: string;
+  undoes?: boolean; // the button ends a fault of a broker, so a phone shows it in place of other buttons
 }
 
 /**
@@ -79,8 +80,13 @@ function producerOrBrokers(frame: Frame, topic: Topic): Action[] {
     return down
       .filter((b) => !b.diskFull)
       .slice(0, startsMost)
-      .map(({ id }) => ({ label: words.startBroker(id), line: lineOf(["broker", "start", String(id)]) }));
-  if (frame.brokers.some((b) => b.cut)) return [{ label: words.mendNetwork, line: "link heal" }];
+      .map(({ id }) => ({
+        label: words.startBroker(id),
+        line: lineOf(["broker", "start", String(id)]),
+        undoes: true,
+      }));
+  if (frame.brokers.some((b) => b.cut))
+    return [{ label: words.mendNetwork, line: "link heal", undoes: true }];
   if (frame.live && frame.producers.length === 0) return [letFlow(topic)];
   if (frame.brokers.length < 2 || !frame.brokers.some((b) => b.up)) return [];
   const leads = (id: number): number => frame.logs.filter((s) => s.leader === id).length;
@@ -136,7 +142,7 @@ export function actions(person: Person, run: (line: string) => void): TemplateRe
       frame && !guest
         ? actionsFor(frame).map(
             (a) =>
-              html`<button type="button" title=${a.line} @click=${(e: MouseEvent) => e.detail < 2 && run(lineNow(person.frame, a))}>${a.label}</button>`,
+              html`<button type="button" class=${a.undoes ? "undoes" : ""} title=${a.line} @click=${(e: MouseEvent) => e.detail < 2 && run(lineNow(person.frame, a))}>${a.label}</button>`,
           )
         : nothing
     }</section>`;
