@@ -107,6 +107,8 @@ func describeDown(x *examination, f *fault) {
 	}
 	f.offer(sim.Say("Start {0}", brokerPhrase(needed)), brokerLines("start", needed, "")...)
 	switch {
+	case len(f.has[noLeader].brokers) > 0 && !slices.ContainsFunc(f.has[noLeader].partitions, func(p *Partition) bool { return len(p.Replicas) > 1 }):
+		f.Outlook = sim.Say("No other broker has a replica.")
 	case len(f.has[noLeader].brokers) > 0:
 		f.Outlook = sim.Say("Only a replica that surely has every committed record may lead.")
 	case f.has[deadLeader].hasSuccessors(x) && !x.NoController:

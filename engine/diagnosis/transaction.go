@@ -50,7 +50,7 @@ func (g *groupExam) reportTransaction(txn *Transaction, writer *Producer, held [
 	case txn.ID == "":
 		text = sim.Say("A transaction is still open.")
 	case writer != nil:
-		text = sim.Say("The transaction of {0} is still open.", writer.Name)
+		text = sim.Say("Producer {0} has not ended its transaction.", writer.Name)
 	}
 	var c *Cause
 	if i := slices.IndexFunc(g.causes, func(c *Cause) bool { return c.Kind == OpenTxn && c.Text == text }); i >= 0 {

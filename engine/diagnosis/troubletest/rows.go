@@ -118,7 +118,7 @@ topic create orders
 advance 1s
 broker crash 101
 advance 8s`, Says: "Broker 101 is down.", Follows: "Nobody can write to or read partition 0: the partition leader is missing.",
-		Remedy: "Start broker 101", Outlook: "may lead.", Lasts: 60,
+		Remedy: "Start broker 101", Outlook: "No other broker has a replica.", Lasts: 60,
 		Mend: "broker start 101\nadvance 8s", Never: "now leads", Live: `topic create orders replicas=103
 broker stop 103`, Outside: "Broker 103 is down.", Stage: hasLeaderless},
 	{Name: "broker-down", Begin: `cluster brokers=3

@@ -11,7 +11,7 @@ advance 4s
 producer begin p1
 producer send p1 "one" key=truck-12
 advance 10s`,
-		Says: "The transaction of p1 is still open.", Follows: "billing uses read_committed, so it cannot read the last ",
+		Says: "Producer p1 has not ended its transaction.", Follows: "billing uses read_committed, so it cannot read the last ",
 		Outlook: "times out in", Remedy: "Commit the transaction"},
 	{Name: "long-batch", Begin: `topic create orders partitions=3
 producer add p1 topic=orders rate=6/s keys=truck-10..truck-15

@@ -39,11 +39,15 @@ export function actionsFor(frame: Frame): Action[] {
   return flows ? [toggleProducersAction(frame.producers), ...list] : list;
 }
 
-/** Returns the action that restarts a stopped consumer, or else crashes the first consumer that has partitions. */
+/**
+ * Returns the action that thaws a frozen consumer or restarts a stopped one. Otherwise it returns the action that
+ * crashes the first consumer that has partitions.
+ */
 function consumerAction(frame: Frame, group: Group | undefined): Action | null {
-  const stopped = frame.groups
-    .flatMap((g) => g.members)
-    .find((m) => m.kind === MemberKind.sim && !m.running && m.state >= MemberState.crashed);
+  const simulated = frame.groups.flatMap((g) => g.members).filter((m) => m.kind === MemberKind.sim);
+  const frozen = simulated.find((m) => m.state === MemberState.frozen);
+  if (frozen) return { label: words.thaw(frozen.name), line: lineOf(["consumer", "thaw", frozen.name]) };
+  const stopped = simulated.find((m) => !m.running && m.state >= MemberState.crashed);
   if (stopped)
     return { label: words.startAgain(stopped.name), line: lineOf(["consumer", "restart", stopped.name]) };
   const running = group?.members.filter((m) => m.running) ?? [];

@@ -73,7 +73,7 @@ test("below what is wrong stands for how long, what happens next, what else is w
   const small = shown(t, frame).querySelector("small");
   assert.equal(
     small && textOf(small),
-    "Nobody reads. The session ends in 6 s. It has been so for 15 s. c4 is idle. c3 joins.",
+    "Nobody reads. The session ends in 6 s. The trouble began 15 s ago. c4 is idle. c3 joins.",
   );
   assert.equal(small?.querySelector("b")?.textContent, "Nobody reads.");
   frame.troubles[0]!.longer = true; // on a real cluster, the problem may predate the first poll

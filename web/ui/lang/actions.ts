@@ -8,6 +8,7 @@ export const words = {
   hello: say("hello"),
   addConsumer: say("Add a consumer"),
   crash: (name: string) => say("Crash {0}", name),
+  thaw: (name: string) => say("Let {0} go on", name),
   startAgain: (name: string) => say("Start {0} again", name),
   letFlow: say("Keep records coming"),
   pause: (producers: number) => (producers === 1 ? say("Pause the producer") : say("Pause the producers")),

@@ -7,6 +7,8 @@ const everyMs = 2000;
 const samplesMost = 30;
 const width = 64;
 const height = 18;
+/** The smallest difference in lag, in records, that uses the full height of the chart. */
+const rangeLeast = 30;
 
 /** Records the recent lag of each group, so that a small chart can show whether the group is falling behind. */
 export class LagCurves {
@@ -33,11 +35,14 @@ export class LagCurves {
     const list = this.seen.get(group) ?? [];
     const most = Math.max(...list.map((sample) => sample.lag));
     if (list.length < 3 || most < 10) return nothing;
+    // The chart starts at the smallest lag, so that growth is visible on top of a large lag. Its range is at least
+    // rangeLeast, so that a steady lag stays flat.
+    const least = Math.max(0, Math.min(most - rangeLeast, ...list.map((sample) => sample.lag)));
     const first = list[0]!.at;
     const span = Math.max(1, list[list.length - 1]!.at - first);
     const points = list.map(
       ({ at, lag }) =>
-        `${(((at - first) / span) * width).toFixed(1)},${(height - 1 - (lag / most) * (height - 2)).toFixed(1)}`,
+        `${(((at - first) / span) * width).toFixed(1)},${(height - 1 - ((lag - least) / (most - least)) * (height - 2)).toFixed(1)}`,
     );
     return html`<svg class="lag-curve" viewBox="0 0 ${width} ${height}" preserveAspectRatio="none" role="img" aria-label=${words.lagCurve(list[0]!.lag, list[list.length - 1]!.lag)}>${svg`<polyline points=${points.join(" ")}></polyline>`}</svg>`;
   }
