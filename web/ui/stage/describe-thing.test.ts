@@ -71,7 +71,7 @@ test("things are told in words", () => {
   const tell = (offset: number) => describe(frame, { kind: "cell", topic, partition: 1, offset }).join("; ");
   assert.match(tell(log.leo), /the next record goes here/);
   assert.match(tell(log.leo - 1), /not readable yet: the high watermark is/);
-  assert.match(tell(log.first + 4), /no record at this offset any more/);
+  assert.match(tell(log.first + 4), /record at this offset no longer exists/);
   assert.match(tell(log.first + 5), /tombstone/);
   assert.match(tell(log.first + 2), /processed twice/);
   assert.match(tell(log.first), /key .*<b>bold<\/b>: still to read/);
