@@ -63,7 +63,7 @@ func TestTour(t *testing.T) {
 		{"Add a second reader", "Your second reader, c2, is idle", []string{"consumer", "partition"}},
 		{"Add a partition", "c1 and c2 share the work now", []string{"key"}},
 		{"Add audit", "audit reads all orders again", []string{"group", "topic"}},
-		{"Show all controls", "This is the whole playground.", []string{"commit", "lag", "offset"}},
+		{"Show all controls", "This is the whole playground.", []string{"commit", "lag"}},
 	}
 	for i, step := range steps {
 		if step.button != "" {

@@ -28,7 +28,7 @@ export const words = {
 
   idle: say("Your second reader, c2, is idle: only one billing reader can use this list."),
   aboutConsumer: say(
-    "This rule keeps the orders in sequence. Kafka calls a reader a *consumer*, and such a list a *partition*.",
+    "Other programs may read it, but within billing this rule keeps the orders in sequence. Kafka calls a reader a *consumer*, and such a list a *partition*.",
   ),
   needsPartition: say("So c2 needs a partition of its own."),
   addPartition: say("Add a partition"),
@@ -36,21 +36,21 @@ export const words = {
   assigning: say("The second partition is ready. Kafka gives it to c2."),
   shared: say("c1 and c2 share the work now: each reads one partition."),
   aboutKey: say(
-    "New orders are divided by their *key*, the word on them: tea and pie go to c1, egg and rice to c2. Older orders stay where they are, because Kafka never moves a record.",
+    "New orders are divided by their *key*, the word on them: tea and pie go to c1, egg and rice to c2. So all teas stay in sequence. Older orders stay where they are: Kafka never moves a record.",
   ),
   auditWants: say("Another program, audit, wants all orders, too."),
   addAudit: say("Add audit"),
 
   readsAgain: say("audit reads all orders again, from the first one. Reading takes nothing away."),
   aboutGroup: say(
-    "billing and audit are two *consumer groups*. Each group gets every order, and only its own consumers share the work. Both partitions together are the *topic* orders.",
+    "billing and audit are two *consumer groups*, and each group gets every order. Pale still means read by billing. Both partitions together are one *topic*.",
   ),
   knowsEnough: say("That is the core of Kafka."),
   showAll: say("Show all controls"),
 
   grown: say("This is the whole playground. Try any button: it is only a model."),
   aboutMarks: say(
-    "A group *commits*: it tells Kafka how far it has read. A bar marks that place, and a diamond where it reads now. The records after the bar are its *lag*. Small numbers are *offsets*: places in a partition.",
+    "Lines replace the pale colour here. A group reads at its diamond. At its bar it has *committed*: told Kafka that it is done up to there. The records after the bar are its *lag*.",
   ),
 
   // Labels on the stage.
