@@ -45,6 +45,9 @@ func (o *output) add(logical string, data []byte) error {
 // gzip copy, because gzip is fast and other machines may visit the site.
 func (o *output) addNamed(logical, base string, data []byte, imports []string) error {
 	file := manifest.File{Name: base, Hash: hash(data), Raw: len(data), Imports: imports}
+	if err := o.removeStaleCopies(base, data); err != nil {
+		return err
+	}
 	if err := o.write(base, data); err != nil {
 		return err
 	}
@@ -66,8 +69,21 @@ func (o *output) addNamed(logical, base string, data []byte, imports []string) e
 	return nil
 }
 
+// removeStaleCopies removes the compressed copies of a file whose content has changed under the same name. esbuild
+// can keep a chunk's name although the name of a chunk that it imports has changed.
+func (o *output) removeStaleCopies(base string, data []byte) error {
+	path := filepath.Join(o.dir, base)
+	if have, err := os.ReadFile(path); err == nil && bytes.Equal(have, data) {
+		return nil
+	}
+	if err := os.RemoveAll(path + ".gz"); err != nil {
+		return err
+	}
+	return os.RemoveAll(path + ".br")
+}
+
 // writeCompressed writes a compressed copy and returns its size, or 0 if the copy would not be smaller. An
-// existing copy is reused, because its name contains a hash of the content. This saves the seconds that brotli
+// existing copy is reused, because removeStaleCopies has checked the content. This saves the seconds that brotli
 // needs for the engine.
 func (o *output) writeCompressed(name string, data []byte, pack func([]byte) []byte) (int, error) {
 	if info, err := os.Stat(filepath.Join(o.dir, name)); err == nil && info.Size() > 0 {

@@ -125,3 +125,25 @@ func TestOutputRefusesTwoOfOneName(t *testing.T) {
 		t.Error("adding a second file with the same logical name succeeded, want an error")
 	}
 }
+
+// TestChangedChunkIsCompressedAgain checks that a build reuses no compressed copy of a chunk whose content has
+// changed under the same name.
+func TestChangedChunkIsCompressedAgain(t *testing.T) {
+	const name = "shared.AAAAAAAA.js"
+	dir := t.TempDir()
+	for _, word := range []string{"old ", "new "} {
+		data := bytes.Repeat([]byte(word), 100)
+		out, err := newOutput(dir, true)
+		if err == nil {
+			err = out.addNamed(name, name, data, nil)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		for suffix, want := range map[string][]byte{".gz": gzipped(data), ".br": brotliBest(data)} {
+			if got, err := os.ReadFile(filepath.Join(dir, name+suffix)); err != nil || !bytes.Equal(got, want) {
+				t.Errorf("the copy %s does not hold the text %q (error: %v)", suffix, word, err)
+			}
+		}
+	}
+}
