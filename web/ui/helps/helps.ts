@@ -344,5 +344,5 @@ function limits({ twin, notes }: Report): TemplateResult {
       ? html`<div class="limits"><b>${title}</b><ul>${items.map((item) => html`<li>${item}</li>`)}</ul></div>`
       : nothing;
   return html`${twin?.has ? html`<p class="limits"><b>${words.twinHas}</b>${twin.has}</p>` : nothing}
-    ${list(words.differs, notes)}${list(words.cannotKnow, twin?.unknown ?? [])}`;
+    ${list(words.cannotKnow, twin?.unknown ?? [])}${list(words.differs, notes)}`;
 }
