@@ -22,10 +22,11 @@ const (
 const foreignPage = `<!doctype html><html lang="en"><meta charset="utf-8"><title>A course</title><link rel="icon" href="data:,">
 <script>globalThis.told = []; addEventListener("message", (e) => told.push(e.data.partita))</script>`
 
-// untilReviewed waits until the desk has reviewed a draft that contains the text.
+// untilReviewed waits until the desk has reviewed a draft that contains the text. A review simulates 20 minutes or
+// more, so it gets more time than other conditions.
 func (b *tab) untilReviewed(text string) {
 	b.t.Helper()
-	b.until("the desk has reviewed "+text, deskText+`.includes(`+quote(text)+`) && `+deskReviewed)
+	b.untilIn(5*patience, "the desk has reviewed "+text, deskText+`.includes(`+quote(text)+`) && `+deskReviewed)
 }
 
 // TestDeskFromNothing follows an author from an empty page to a figure in another site. On the way, the goal is
@@ -51,12 +52,15 @@ func TestDeskFromNothing(t *testing.T) {
 
 	b.eval(nil, `(() => { const field = document.querySelector(".editor textarea"); field.focus(); field.select() })()`)
 	b.paste("topic create orders partitions=3\nconsumer add c1 group=billing topics=orders\n# button: consumer add\ngoal \"One reads\" group billing members=1")
+	b.untilReviewed("members=1")
 	b.until("the goal is reached by waiting", `partitaTest.find(".editor .warning", "members=1") && partitaTest.find(".gloss h2", "reached by waiting")`)
 	b.click(".gloss .primary", "Ask for members=2")
 	b.untilReviewed(`goal "Two reads" group billing members=2`)
 	b.click(".editable button", "Remove the button “Add a consumer”")
+	b.untilReviewed("# button: none")
 	b.until("no button reaches the goal", `partitaTest.find(".gloss h2", "No button reaches")`)
 	b.click(".gloss .primary", "Add the button “Add a consumer”")
+	b.untilReviewed("# button: consumer add")
 	b.until("the goal is good", `partitaTest.find(".gloss .good + p", "consumer add") && partitaTest.find("partita-take .primary")`)
 
 	b.goTo("/embed")
@@ -81,7 +85,7 @@ func TestDeskSizes(t *testing.T) {
 	for _, size := range []screen{laptop, phone, {360, 740}} {
 		t.Run(fmt.Sprint(size), func(t *testing.T) {
 			b := visit(t, site).on(size).open("/embed/")
-			b.untilReviewed("consumer add c1")
+			b.until("the figure has its buttons", `partitaTest.find(".editable", "Add a consumer")`)
 			b.until("the selected line is explained", `partitaTest.find(".gloss h2", "c1") && partitaTest.find(".gloss code", "kafka-console-consumer")`)
 			b.until("its consumer has a ring", `partitaTest.find(".own[data-lit]", "c1") && !partitaTest.find(".own[data-lit]", "c2")`)
 			b.until("the code names this site", deskCode+`.includes('<script src="`+site.url+`/embed.js"')`)
@@ -110,6 +114,7 @@ func TestDeskLesson(t *testing.T) {
 	b := visit(t, serve(t)).on(laptop).open("/embed#script=" + url.PathEscape("topic create mine"))
 	b.untilReviewed("topic create mine")
 	b.click(".write button", "Write a lesson")
+	b.untilReviewed("partita solution")
 	b.until("the lesson is checked", `partitaTest.find(".others .good") && partitaTest.find(".scene", "Where will its record be?")`)
 	b.eval(nil, `(() => {
 		const field = document.querySelector(".editor textarea"), at = field.value.indexOf("orders-0 end=2") + "orders-0 end=".length;
@@ -119,6 +124,7 @@ func TestDeskLesson(t *testing.T) {
 	})()`)
 	b.until("the right answer is marked", `partitaTest.find(".scene .right", "In the same one as before.")`)
 	b.paste("3")
+	b.untilReviewed("orders-0 end=3")
 	b.until("the problem is in its line", `partitaTest.find(".gloss .error", "expected 3") && partitaTest.find(".others button", "none of these answers is right")`)
 	b.click(".write button", "Write a figure")
 	b.untilReviewed("topic create mine")
