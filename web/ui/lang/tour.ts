@@ -23,7 +23,7 @@ export const words = {
   wasRead: (order: string) =>
     say("billing has read your {0}. It stays in the list, for others to read.", order),
   aboutRecord: say("Kafka calls each entry in the list a *record*."),
-  tooSlow: say("The shop is busier now, and billing is too slow."),
+  tooSlow: say("Many people want tea and pie now, and billing is too slow."),
   addReader: say("Add a second reader"),
 
   idle: say("Your second reader, c2, is idle: only one billing reader can use this list."),
