@@ -348,7 +348,9 @@ func (e *Engine) removeMembers(g *group, from protocol.Session, cause protocol.C
 		e.rebalance(g, from, cause, who)
 		return
 	}
-	e.compareTopics(g)
+	if !e.keepsTopics(g, gone) {
+		e.compareTopics(g)
+	}
 	e.bumpEpoch(g, from, cause, who)
 	if len(g.members) == 0 { // an empty group gets its empty target assignment at once
 		g.assignmentEpoch, g.assignedAt = g.generation, 0

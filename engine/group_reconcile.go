@@ -55,6 +55,13 @@ func (e *Engine) bumpEpoch(g *group, from protocol.Session, cause protocol.Cause
 	e.emitGroup(protocol.KindGroupEpoch, from, g, who, g.generation, int64(cause), assignor)
 }
 
+// keepsTopics reports whether g.subscribed is still correct after the given members were removed. The search ends at
+// the first member with the same subscription, so the expiry of a whole group does not take quadratic time.
+func (e *Engine) keepsTopics(g *group, gone []*member) bool {
+	return len(gone) == 1 && len(g.patterns) == 0 && g.topicsSeen == e.topics.serial &&
+		slices.ContainsFunc(g.members, func(m *member) bool { return slices.Equal(m.topics, gone[0].topics) })
+}
+
 // compareTopics updates g.subscribed, the list of existing subscribed topics with their partition counts. It
 // reports whether the list has changed.
 func (e *Engine) compareTopics(g *group) bool {

@@ -84,6 +84,9 @@ type Room struct {
 
 	sessions []*session
 	tabs     []*tab
+	idleTabs []*tab // the tabs that forgetTabs must examine
+	// owners maps a member to its tab. Members of different groups can have the same id, so the value is a list.
+	owners map[protocol.MemberID][]*tab
 	// The tab of each closed session that still has group members.
 	formerTabs    map[Session]*tab
 	readers       []*reader
@@ -126,7 +129,8 @@ func New(config Config) (*Room, error) {
 	if config.Live {
 		start, config.liveID = config.Start, liveID(config.Seed, config.Start)
 	}
-	r := &Room{config: config, nextSession: sim.ExternalBase, formerTabs: map[Session]*tab{}, clock: config.Start, speed: 1000, until: protocol.Forever}
+	r := &Room{config: config, nextSession: sim.ExternalBase, formerTabs: map[Session]*tab{}, owners: map[protocol.MemberID][]*tab{},
+		clock: config.Start, speed: 1000, until: protocol.Forever}
 	r.world = sim.New(sim.Config{Seed: config.Seed, LiveID: config.liveID, Start: start, LatencyMs: config.LatencyMs, Broker: config.Broker, Cluster: config.Cluster,
 		Buffer: config.Buffer, Super: config.Live || config.run != nil, Readings: true,
 		Topics: config.Topics, Partitions: config.Partitions, Open: config.Open, Memory: config.Memory})

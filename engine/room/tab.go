@@ -99,17 +99,19 @@ func (r *Room) detachSession(s *session) {
 		}
 		return r.formerTabs[id] == nil
 	})
+	r.noteIfIdle(t)
 }
 
 // forgetTabs removes the browser tabs that have no open session, with two exceptions. A tab stays while its consumer
 // is still a member of a group. A frozen tab stays for reloadTimeoutMs, because its user may be reloading the page.
 func (r *Room) forgetTabs() {
+	r.idleTabs = slices.DeleteFunc(r.idleTabs, func(t *tab) bool { return !t.isIdle() })
 	var gone []*tab
-	r.tabs = slices.DeleteFunc(r.tabs, func(t *tab) bool {
-		if len(t.members) > 0 || t.key != "" && r.awaitsReload(t) || len(t.open) > 0 {
+	r.idleTabs = slices.DeleteFunc(r.idleTabs, func(t *tab) bool {
+		if t.key != "" && r.awaitsReload(t) {
 			return false
 		}
-		gone = append(gone, t)
+		gone, r.tabs = append(gone, t), lists.RemoveAt(r.tabs, slices.Index(r.tabs, t))
 		return true
 	})
 	for _, t := range gone {
@@ -117,6 +119,16 @@ func (r *Room) forgetTabs() {
 		for _, id := range t.closed {
 			delete(r.formerTabs, id)
 		}
+	}
+}
+
+// isIdle reports whether a tab has neither an open session nor a group member.
+func (t *tab) isIdle() bool { return len(t.members)+len(t.open) == 0 }
+
+// noteIfIdle lists a tab for forgetTabs if the tab has become idle.
+func (r *Room) noteIfIdle(t *tab) {
+	if t.isIdle() && !slices.Contains(r.idleTabs, t) {
+		r.idleTabs = append(r.idleTabs, t)
 	}
 }
 
@@ -130,15 +142,27 @@ func (r *Room) addMembership(ev *protocol.Event) {
 	if m.joined {
 		m.instance = r.instanceOf(ev)
 	}
-	s.tab.members = slices.DeleteFunc(s.tab.members, func(old membership) bool { return old.id == m.id })
-	s.tab.members = append(s.tab.members, m)
-	s.tab.members = s.tab.members[max(0, len(s.tab.members)-membersMost):]
+	r.unlinkMember(s.tab, m.id)
+	s.tab.members, r.owners[m.id] = append(s.tab.members, m), append(r.owners[m.id], s.tab)
+	if len(s.tab.members) > membersMost {
+		r.unlinkMember(s.tab, s.tab.members[0].id)
+	}
+}
+
+// unlinkMember removes a member from a tab's list and from Room.owners.
+func (r *Room) unlinkMember(t *tab, id protocol.MemberID) {
+	t.members = slices.DeleteFunc(t.members, func(m membership) bool { return m.id == id })
+	if r.owners[id] = slices.DeleteFunc(r.owners[id], func(owner *tab) bool { return owner == t }); len(r.owners[id]) == 0 {
+		delete(r.owners, id)
+	}
 }
 
 // removeMembership removes a member that has left its group from the tab that owned it.
 func (r *Room) removeMembership(id protocol.MemberID) {
-	for _, t := range r.tabs {
-		t.members = slices.DeleteFunc(t.members, func(m membership) bool { return m.id == id })
+	for len(r.owners[id]) > 0 {
+		t := r.owners[id][0]
+		r.unlinkMember(t, id)
+		r.noteIfIdle(t)
 	}
 	r.forgetTabs()
 }
