@@ -37,6 +37,9 @@ func (e *Engine) Weigh(most int64) (bytes int64) {
 	return held
 }
 
+// Bytes returns the same size as Weigh, but leaves the memory limit unchanged.
+func (e *Engine) Bytes() int64 { return e.memoryBytes() }
+
 // Full reports whether the cluster refuses new state. It stays full until Weigh finds an eighth of the limit free.
 func (e *Engine) Full() bool { return e.memory.full }
 

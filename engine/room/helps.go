@@ -1,6 +1,7 @@
 package room
 
 import (
+	"bytes"
 	"strings"
 
 	"partita/engine/protocol"
@@ -34,6 +35,7 @@ type helps struct {
 	set    *trial.Set // nil if no trials have begun
 	at     protocol.Time
 	slices int
+	tooBig bool // true if LimitTrials has released the last set
 }
 
 // askHelps answers a visitor's question about the trials. The question has no leading "helps".
@@ -47,6 +49,8 @@ func (r *Room) askHelps(who *Visitor, question string) (answer string, err error
 			*h = helps{}
 		}
 		return "", nil
+	case h.tooBig:
+		return "", sim.Refusal(sim.Say("The server has too little free memory for copies of this room. Try again later, or delete a topic."))
 	case h.set == nil:
 		return "", sim.Refusal(sim.Say("These trials are over. Close this view and open it again."))
 	case verb == "try" && who.Standing == Participant:
@@ -87,6 +91,25 @@ func (h *helps) add(lines string) (id string, err error) {
 		newest = max(newest, result.ID)
 	}
 	return itoa(int32(newest)), nil
+}
+
+// LimitTrials releases the room's trials if their copies hold more than the given bytes. It returns the bytes that
+// the copies still hold.
+func (r *Room) LimitTrials(most int64) (bytes int64) {
+	if r.helps.set == nil {
+		return 0
+	}
+	if bytes = r.helps.set.Bytes(); bytes > most {
+		r.helps, bytes = helps{tooBig: true}, 0
+	}
+	return bytes
+}
+
+// IsTrialPacket reports whether a packet is a question about trials. A server must budget the processor time of
+// such a packet as it budgets the room's simulation.
+func IsTrialPacket(packet []byte) bool {
+	const header = 5 // the packet's type and the question's number
+	return len(packet) > header && packet[0] == ToAsk && bytes.HasPrefix(packet[header:], []byte("helps "))
 }
 
 // expireTrials releases the old trials of a live room, because their copy keeps deleted records in memory.

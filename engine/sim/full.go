@@ -27,6 +27,9 @@ func (w *World) Weigh(most int64) (bytes int64) {
 	return bytes
 }
 
+// Bytes returns the same size as Weigh, but leaves the memory limit unchanged.
+func (w *World) Bytes() int64 { return w.bytesOutsideCluster() + w.engine.Bytes() }
+
 // bytesOutsideCluster returns the memory of the world without its cluster, in bytes.
 func (w *World) bytesOutsideCluster() int64 {
 	c := &w.chronicle

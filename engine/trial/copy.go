@@ -28,7 +28,7 @@ func (s *Set) copyWorld(run *sim.World, cluster *diagnosis.Cluster) {
 		s.replaceOutsiders(w, cluster)
 		s.reduceTraffic(w)
 	}
-	s.start = w.Capture()
+	s.start, s.startBytes = w.Capture(), w.Bytes()
 }
 
 func (s *Set) addNote(text string) { s.report.Notes = append(s.report.Notes, text) }

@@ -49,6 +49,8 @@ type Set struct {
 	report Report   // the fields that never change
 	trials []*trial // trials[0] is "Do nothing"
 	own    int      // the number of trials that Add has accepted
+
+	startBytes int64 // the memory of the copy in start
 }
 
 // Start copies a world and prepares the trials, but plays nothing yet. It returns nil if the selected cause does
@@ -91,6 +93,7 @@ func (s *Set) Add(lines string) error {
 	}
 	if t.Own = true; !t.ended {
 		t.begin()
+		t.world, t.meter = nil, meter{} // A waiting trial holds no copy. It begins again when it plays.
 	}
 	if t.err == nil {
 		s.trials, s.own = append(s.trials, t), s.own+1
@@ -112,6 +115,18 @@ func (s *Set) Step(work int) (done bool) {
 		left -= t.step(left)
 	}
 	return true
+}
+
+// Bytes returns an upper bound of the memory that the set's copies hold. A set has at most three copies. Each copy
+// counts in full, because the records that it shares with the run stay in memory after the run has deleted them.
+func (s *Set) Bytes() int64 {
+	bytes := s.startBytes
+	for _, t := range s.trials {
+		if t.world != nil {
+			bytes += t.world.Bytes()
+		}
+	}
+	return bytes
 }
 
 // nextTrial returns the trial to play next, or nil if all have ended. The remedies play one after another, so the

@@ -195,3 +195,23 @@ func TestTooBusyToTell(t *testing.T) {
 		t.Errorf("got %+v, want partial counts and no promise", result)
 	}
 }
+
+// TestCopiesAreBounded checks that waiting trials hold no copies, and that a trial of large records ends long
+// before it has done all its work.
+func TestCopiesAreBounded(t *testing.T) {
+	set := newRun(t, 1, slowBatch).Trials(only())
+	before := set.Bytes()
+	for _, line := range []string{"producer add large topic=orders rate=5000/s value=" + strings.Repeat("x", 1000), "consumer set c1 process=1ms"} {
+		if err := set.Add(line); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if set.Bytes() != before {
+		t.Errorf("two waiting trials hold %d bytes, want 0", set.Bytes()-before)
+	}
+	for !set.Step(3000) {
+		if set.Bytes() > 192<<20 {
+			t.Fatalf("the copies hold %d MB, want little more than mostGrowth", set.Bytes()>>20)
+		}
+	}
+}

@@ -23,17 +23,22 @@ const (
 	beginWork, sampleWork = 300, 20
 )
 
+// mostGrowth is the growth of a copy, in bytes, after which its trial ends in any case. The limit on work does not
+// suffice, because that much work can write more than 1 GB of records.
+const mostGrowth = 128 << 20
+
 // trial plays one remedy in its own copy of the run.
 type trial struct {
 	Result
 	set     *Set
-	world   *sim.World // nil before the trial begins and after it ends
+	world   *sim.World // nil before the trial plays and after it ends
 	meter   meter
 	pending []string      // the lines that have not run yet
 	resume  protocol.Time // when the next pending line runs
 	worked  int64         // the value of World.Worked when the trial began
 	samples []sample      // one sample for each second; samples[0] was taken before the first line
 	ended   bool
+	tooBig  bool  // the copy has grown by more than mostGrowth
 	unsure  bool  // the trial ended without a verdict
 	err     error // the error of the line that ended the trial
 }
@@ -46,6 +51,7 @@ func (s *Set) newTrial(r diagnosis.Remedy) *trial {
 // begin restores the copy, takes the first sample and runs the first lines.
 func (t *trial) begin() {
 	t.world = t.set.start.NewWorld()
+	t.world.Halt = t.checkGrowth
 	t.meter = meter{scope: t.set.scope, world: t.world, observer: diagnosis.Observer{SkipTraffic: true}}
 	t.worked, t.resume = t.world.Worked(), t.world.Now()
 	t.samples = []sample{t.meter.begin()}
@@ -53,6 +59,12 @@ func (t *trial) begin() {
 		t.pending = strings.Split(t.Lines, "\n")
 	}
 	t.runLines()
+}
+
+// checkGrowth is the Halt hook of the copy. It stops the copy if the copy has grown too much.
+func (t *trial) checkGrowth() (halt bool) {
+	t.tooBig = t.world.Bytes() > t.set.startBytes+mostGrowth
+	return t.tooBig
 }
 
 // runLines runs the pending lines up to the next "advance". The trial plays that wait itself, in steps.
@@ -85,7 +97,7 @@ func (t *trial) step(work int64) int64 {
 	}
 	w.Advance(to, int(max(1, min(work, t.worked+mostWork-before))))
 	switch at, due := w.Next(); {
-	case w.Worked()-t.worked >= mostWork:
+	case w.Worked()-t.worked >= mostWork || t.tooBig:
 		t.end()
 	case due && at <= to: // the work has run out
 	default:

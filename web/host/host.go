@@ -185,6 +185,9 @@ func (h *Host) Receive(s room.Session, packet []byte) error {
 	if len(packet) > 1 && packet[0] == room.ToClass {
 		return h.handleClassPacket(s, string(packet[1:]))
 	}
+	if room.IsTrialPacket(packet) {
+		return h.handleTrialPacket(s, packet)
+	}
 	var broken error
 	err := h.doFor(s, len(packet), func(r *room.Room) {
 		if len(packet) > 0 && packet[0] == room.ToHello {

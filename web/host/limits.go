@@ -16,7 +16,7 @@ type Limits struct {
 	// state. Above the limit, the room refuses new data (see engine.Weigh) and pauses simulated producers.
 	RoomMemory int64
 	// ServerMemory is the memory limit of all rooms together, in bytes. It includes the replays that verify
-	// students' solutions.
+	// students' solutions, and the copies for "What helps?".
 	ServerMemory int64
 	// Topics and Partitions are the maximum numbers in one room, not counting internal topics. They apply to
 	// scripts, pages and Kafka clients. A request for more fails with POLICY_VIOLATION.

@@ -38,6 +38,9 @@ func (h *Host) checkMemory(r *room.Room) {
 		holds = w.Weigh(h.rooms.budget())
 	}
 	holds += h.record.Size()
+	// Trials get only spare memory, so they never make this room or another room refuse data.
+	others := h.rooms.held.Load() - h.holds
+	holds += r.LimitTrials(min(h.rooms.budget(), h.rooms.limits.ServerMemory-others) - holds)
 	h.rooms.held.Add(holds - h.holds)
 	h.holds = holds
 	if w.Full() != was {
