@@ -154,8 +154,8 @@ test-siege: #: a server is attacked on all its ports while honest visitors use i
 test-slow-trials: #: "What helps?" for every cause on 20 seeds: each remedy that works is done for real
 	$(SUM) env PARTITA_SEEDS=20 $(GOTEST) -timeout=30m -run='^TestPromisesHold$$' ./engine/trial
 
-test-slow-siege: #: the raids on the door with all their sockets, for two minutes
-	$(SUM) env PARTITA_SOAK=2m $(GOTEST) -tags=siege -run='^TestDoor$$' ./web/siege
+test-slow-siege: #: the raids on the door with all their sockets, also in front of a real cluster
+	$(SUM) env PARTITA_SOAK=2m $(GOTEST) -tags=siege -run='^TestDoor' ./web/siege
 
 # These tests start Kafka's command-line tools hundreds of times, so they have a separate step.
 SLOW_KAFKA := '^Test(ResetOffsets|ToolsEverywhere|Health)$$'

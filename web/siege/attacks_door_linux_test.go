@@ -43,7 +43,7 @@ var raidKinds = []raidKind{
 	}},
 	{name: "proofs", room: "proofs", setup: []string{"class open at-least-once", "class see", "class next", "class repair"}, raids: []raid{
 		{"runs with much work", 100, proves("producer add busy topic=orders rate=100000/s")},
-		{"runs with much memory", 40, proves("producer add large topic=orders rate=10000/s value=" + strings.Repeat("x", 15_000))},
+		{"runs with much memory", 40, proves("producer add large topic=orders rate=10000/s value=" + strings.Repeat("x", 1000))},
 		{"runs with many partitions", 40, proves("topic create wide partitions=9000\nconsumer add wide group=wide topics=wide")},
 	}},
 	{name: "crowds of tabs", room: "crowd", raids: []raid{

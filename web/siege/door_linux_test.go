@@ -32,6 +32,8 @@ type raidKind struct {
 	name, room string
 	setup      []string // a presenter's script lines that prepare the room
 	raids      []raid
+	// check is optional. It runs during the raids, and returns an error if they have harmed an honest user.
+	check func(honest *person, code string) error
 }
 
 // raider is one connection of a raid.
@@ -42,6 +44,9 @@ type raider struct {
 	number int // unique among the raiders of a kind
 }
 
+// raiderAddresses is the number of IP addresses that the raiders share.
+const raiderAddresses = 5
+
 // framesLeast is the number of frames that the honest viewer must get during each kind of raid.
 const framesLeast = 10
 
@@ -49,14 +54,15 @@ const framesLeast = 10
 // The viewer shares its address with a fifth of the raiders, as a pupil shares the address of a school.
 //
 // If $PARTITA_SOAK is set, its duration is divided among the kinds, and the raids open all their sockets.
-// Otherwise they open a quarter. The test log shows the viewer's frame rate.
+// Otherwise they open a quarter, and slowRaidKinds is left out. The test log shows the viewer's frame rate.
 func TestDoor(t *testing.T) {
 	s := start(t, "--max-room-memory", "64", "--max-memory", "256", "--max-request-memory", "64", "--max-answer-memory", "32")
-	duration, divisor := time.Duration(0), 4
+	kinds, duration, divisor := raidKinds, time.Duration(0), 4
 	if os.Getenv("PARTITA_SOAK") != "" {
-		duration, divisor = length(t)/time.Duration(len(raidKinds)), 1
+		kinds = slices.Concat(raidKinds, slowRaidKinds)
+		duration, divisor = length(t)/time.Duration(len(kinds)), 1
 	}
-	for _, kind := range raidKinds {
+	for _, kind := range kinds {
 		if !t.Run(kind.name, func(t *testing.T) { s.withstand(t, &kind, duration, divisor) }) {
 			return
 		}
@@ -68,13 +74,17 @@ func TestDoor(t *testing.T) {
 func (s *server) withstand(t *testing.T, kind *raidKind, duration time.Duration, divisor int) {
 	honest := s.person(1)
 	defer honest.web.CloseIdleConnections()
-	viewer, err := honest.watch(kind.room, "", "Cookie", cookie(-1))
+	header := []string{"Cookie", cookie(-1)}
+	if kind.room == clusterRoom {
+		header = asPresenter
+	}
+	viewer, err := honest.watch(kind.room, "", header...)
 	if err == nil {
 		defer viewer.Close()
 		err = awaitFrame(viewer)
 	}
 	for _, line := range append([]string{"producer add honest topic=orders rate=30/s"}, kind.setup...) {
-		if err == nil {
+		if err == nil && kind.room != clusterRoom {
 			_, err = honest.script(t.Context(), kind.room, line)
 		}
 	}
@@ -98,6 +108,11 @@ func (s *server) withstand(t *testing.T, kind *raidKind, duration time.Duration,
 		}
 	}
 	rate := float64(frames) / time.Since(began).Seconds()
+	if kind.check != nil {
+		if err := kind.check(s.person(9), kind.room); err != nil {
+			t.Error(err)
+		}
+	}
 	if err := checkAccess(s.person(9)); err != nil {
 		t.Errorf("an honest visitor got an error: %v", err)
 	}
@@ -112,7 +127,7 @@ func (s *server) withstand(t *testing.T, kind *raidKind, duration time.Duration,
 	}
 }
 
-// raid starts the raids of a kind from five addresses. pending counts the raiders that have not made an attempt
+// raid starts the raids of a kind from all addresses. pending counts the raiders that have not made an attempt
 // yet. retreat ends the raids and waits for them.
 func (s *server) raid(kind *raidKind, divisor int) (pending *atomic.Int64, retreat func()) {
 	ctx, cancel := context.WithCancel(context.Background())
@@ -123,7 +138,7 @@ func (s *server) raid(kind *raidKind, divisor int) (pending *atomic.Int64, retre
 		for range attack.sockets / divisor {
 			number++
 			pending.Add(1)
-			r := &raider{s.person(byte(1 + number%5)), ctx, kind.room, number}
+			r := &raider{s.person(byte(1 + number%raiderAddresses)), ctx, kind.room, number}
 			all.Go(func() {
 				defer r.web.CloseIdleConnections()
 				tried := sync.OnceFunc(func() { pending.Add(-1) })
