@@ -15,7 +15,9 @@ import (
 // shellBytesMost is the download budget of the first page in bytes, without the engine. Static files are measured
 // with brotli. The HTML is measured with gzip, because it is rendered for each visit. The engine's budgets are in
 // cmd/bundle.
-const shellBytesMost = 60_000
+//
+// The design goal is at most 60 kB. The budget here is higher, because the first page also contains the tour.
+const shellBytesMost = 62_500
 
 // lessonBytesMost is the download budget in bytes for a lesson of average length. Such a lesson loads about as
 // much as the playground. Longer lessons must still stay within shellBytesMost.
