@@ -5,6 +5,7 @@
 // the row's kind:
 //
 //	error    line, text                       a mistake; line 0 means the whole draft
+//	warning  line, headline, evidence         a line that runs, but is probably a mistake
 //	offer    label, line, labelled            a button that the author can add (playtest.Offer)
 //	goal     line, warns, headline, evidence  the result for a goal (playtest.Goal)
 //	repair   line, label, lines, and an offer a tried change to the goal in that line (playtest.Repair)
@@ -20,6 +21,7 @@ import (
 
 	"partita/engine/playtest"
 	"partita/engine/script"
+	"partita/engine/sim"
 )
 
 // Read returns the part of the review that is quick to compute: mistakes in single lines, offers and scenes.
@@ -42,6 +44,9 @@ func Try(text string) string {
 		return string(out)
 	}
 	f := playtest.ParseFigure(text)
+	if run := f.Start(); run.Err != nil || typosOf(f, run) != nil {
+		return "" // Read has reported the cause, and a verdict would blame the goal
+	}
 	for _, g := range f.Try() {
 		line := strconv.Itoa(g.Line)
 		doubtful := g.IsFaulty() || g.Verdict == playtest.ByUndoing
@@ -73,13 +78,36 @@ func flag(on bool) string {
 	return ""
 }
 
-// readFigure adds the first line that fails. If all lines run, it adds the offers and the buttons that fail.
+// typosOf returns an error row for each misspelt "# title:" or "# button:", and for each goal with an unknown name.
+func typosOf(f playtest.Figure, run playtest.Run) (rows review) {
+	for i, line := range f.Lines {
+		if typo := script.HeaderTypo(line); typo != "" {
+			rows.add("error", strconv.Itoa(i+1), typo)
+		}
+	}
+	if rows != nil {
+		return rows // the misspelt button may create a goal's name
+	}
+	for _, g := range f.MisnamedGoals(run) {
+		rows.add("error", strconv.Itoa(g.Line), g.Evidence)
+	}
+	return rows
+}
+
+// readFigure adds the first line that fails. If all lines run, it adds the typos, the offers and the buttons that
+// fail.
 func (r *review) readFigure(text string) {
 	f := playtest.ParseFigure(text)
 	run := f.Start()
 	if run.Err != nil {
 		r.add("error", strconv.Itoa(run.Failed), script.ErrorPhrase(run.Err))
 		return
+	}
+	*r = append(*r, typosOf(f, run)...)
+	for i, line := range f.Lines {
+		if why := f.WhyUncreated(run, line); why != "" {
+			r.add("warning", strconv.Itoa(i+1), why, sim.Say("No line creates this topic, so the consumer has nothing to read."))
+		}
 	}
 	for _, o := range playtest.Offers(run.World) {
 		r.add("offer", o.Label, o.Line, flag(o.Labelled))

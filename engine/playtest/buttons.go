@@ -156,6 +156,9 @@ func (r *Run) Press(button string) error {
 	return err
 }
 
+// defaultGroup is the group of an added consumer in a world without groups.
+const defaultGroup = "billing"
+
 // newConsumerLine returns the line that adds a consumer to the first group, with the settings of that group's
 // first consumer.
 func newConsumerLine(w *sim.World) string {
@@ -163,7 +166,7 @@ func newConsumerLine(w *sim.World) string {
 	for n := 2; w.Consumer(name) != nil; n++ {
 		name = "c" + strconv.Itoa(n)
 	}
-	command, group, settings := "consumer add ", "billing", " group.protocol=consumer process=200ms auto.offset.reset=earliest"
+	command, group, settings := "consumer add ", defaultGroup, " group.protocol=consumer process=200ms auto.offset.reset=earliest"
 	w.Engine().Groups(func(g engine.GroupView) bool {
 		if group = g.Name; g.Kind == protocol.GroupShare {
 			command = "share add "

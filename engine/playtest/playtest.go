@@ -110,7 +110,8 @@ func (idleClock) PlayFor(protocol.Time) {}
 func (idleClock) Pause()                {}
 func (idleClock) SetSpeed(int32)        {}
 
-// Try returns a result for each goal of the figure, in the order of the script. It returns nil if a line fails.
+// Try returns a result for each goal of the figure, in the order of the script. It returns nil if a line fails. If
+// goals have unknown names, it returns only these goals and plays nothing.
 //
 // A promise guards the other goals, so it is allowed to hold without the reader. Promises get a result only in a
 // script without other goals. They are then reached by waiting if all of them hold at the same time.
@@ -124,6 +125,9 @@ func (f Figure) try(work *int64) []Goal {
 	idle := f.Start()
 	if idle.Err != nil || len(idle.goalLines) == 0 {
 		return nil
+	}
+	if misnamed := f.MisnamedGoals(idle); misnamed != nil {
+		return misnamed
 	}
 	buttons, began := f.buttonsIn(idle.World), idle.World.Now()
 	if !slices.ContainsFunc(idle.World.Goals(), func(g sim.Goal) bool { return !g.Lasting }) {
@@ -145,7 +149,7 @@ func (f Figure) try(work *int64) []Goal {
 	}
 	open, finished := f.pressButtons(plansFor(buttons), open, work, func(i int, pressed string) {
 		goals[i].Verdict = ByButton
-		goals[i].Evidence = sim.Say("Tried: waiting for {0} does not reach the goal. These buttons reach it: {1}", duration(waited), pressed)
+		goals[i].Evidence = sim.Say("Waiting for {0} does not reach the goal. These buttons reach it: {1}", duration(waited), pressed)
 		if held[i] {
 			goals[i].Verdict = ByUndoing
 			goals[i].Evidence = sim.Say("The goal counts only after its condition was false. Tried: these buttons make it false and true again: {0}", pressed)

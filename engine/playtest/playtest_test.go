@@ -35,6 +35,7 @@ func TestTry(t *testing.T) {
 		"two buttons together": {"# button: \"More\" topic partitions orders 4\n# button: consumer add\nadvance 9s\n" +
 			`goal "g" group billing members=4 idle=0 state=Stable`, ByButton, "More, consumer add"},
 		"the wrong button":     {"# button: consumer crash c1\n" + `goal "g" group billing members=3`, ByNoButton, "each button"},
+		"an unknown name":      {`goal "g" group biling members=3`, ByNoButton, "Did you mean billing?"},
 		"no buttons":           {"# button: none\n" + `goal "g" group billing members=3`, ByNoButton, "no buttons"},
 		"true from the start":  {"# button: consumer crash c1\n" + `goal "g" topic orders partitions=3`, ByNoButton, "true from the start"},
 		"a button that clears": {"# button: clear\n" + `goal "g" group billing members=3`, ByNoButton, "each button"},

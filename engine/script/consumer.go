@@ -169,7 +169,7 @@ func (r *Runner) consumerConfig(name string, settings []Setting) (client.Consume
 		case "assign":
 			r.assign(&cfg, s)
 		default:
-			r.check(cfg.Set(s.Name, kafkaValue(s)))
+			r.check(applyConsumerSetting(&cfg, s))
 		}
 	}
 	switch {
@@ -181,6 +181,14 @@ func (r *Runner) consumerConfig(name string, settings []Setting) (client.Consume
 		r.fail(sim.Say("A group's name can have at most 255 bytes here."))
 	}
 	return cfg, sink
+}
+
+// applyConsumerSetting applies a setting of the Kafka consumer or of its application.
+func applyConsumerSetting(cfg *client.ConsumerConfig, s Setting) error {
+	if s.Name == "rate" {
+		return refusal(sim.Say("A consumer has no rate. Use process= for the time that each record takes: process=200ms allows five records a second."))
+	}
+	return cfg.Set(s.Name, kafkaValue(s))
 }
 
 // assign parses the assign= setting: the partitions that a consumer reads without joining its group.

@@ -31,7 +31,7 @@ func (r *Runner) Explain(line string) Explanation {
 	case name == "title":
 		return Explanation{Text: commandMeaning("# title:", &Line{})}
 	case strings.HasPrefix(line, "#"):
-		return Explanation{Text: commandMeaning("#", &Line{})}
+		return Explanation{Text: commandMeaning("#", &Line{}), Problem: HeaderTypo(line)}
 	}
 	if tool := strings.TrimPrefix(line, "fails "); tools.IsLine(tool) {
 		return explainTool(tool)
@@ -104,7 +104,14 @@ func (r *Runner) explainLine(l *Line) (e Explanation) {
 			text = sim.Say("{0} {1}", text, e.Text)
 		}
 		e.Text = text
+		if command == "goal" || command == "promise" {
+			bounds := Setting{"<= >=", sim.Say("A number can be a bound, as in lag<=5 or members>=3.")}
+			e.Settings = append([]Setting{bounds}, e.Settings...)
+		}
 		return e
+	}
+	if command == "producer add" && sticksToPartition(l) {
+		e.Text = sim.Say("{0} {1}", e.Text, sim.Say("Without keys=, all records go to one partition until they fill batch.size."))
 	}
 	for _, s := range l.Settings {
 		meaning, _ := settingMeaning(command, s.Name)
@@ -116,6 +123,14 @@ func (r *Runner) explainLine(l *Line) (e Explanation) {
 		e.Settings = append(e.Settings, Setting{s.Name, meaning})
 	}
 	return e
+}
+
+// sticksToPartition reports whether the producer of a line sends records without keys through Kafka's default
+// partitioner, which changes the partition only after batch.size bytes (KIP-794).
+func sticksToPartition(l *Line) bool {
+	keys, _ := l.setting("keys")
+	partitioner, _ := l.setting("partitioner.class")
+	return (keys == "" || keys == "null") && partitioner == ""
 }
 
 // innerLine returns the line that a command such as "goal" or "fails" contains. It returns nil for other commands.
@@ -142,7 +157,7 @@ func explainUnmodelled(noun string, s Setting) (meaning, wrong string) {
 	var err error
 	switch noun {
 	case "consumer", "share":
-		err = new(client.ConsumerConfig).Set(s.Name, kafkaValue(s))
+		err = applyConsumerSetting(new(client.ConsumerConfig), s)
 	case "producer":
 		err = new(client.ProducerConfig).Set(s.Name, kafkaValue(s))
 	case "topic":
@@ -151,7 +166,7 @@ func explainUnmodelled(noun string, s Setting) (meaning, wrong string) {
 		return "", ""
 	}
 	if err != nil {
-		wrong = err.Error()
+		wrong = ErrorPhrase(err)
 	}
 	if wrong != "" {
 		return "", wrong

@@ -1,6 +1,10 @@
 package script
 
-import "strings"
+import (
+	"strings"
+
+	"partita/engine/sim"
+)
 
 // Header holds the title and the buttons of a figure. A script gives them in comments, so that the same text works
 // in a Markdown block, in a link and in a file. The page reads them in web/ui/common/header.ts.
@@ -27,6 +31,16 @@ func HeaderOf(script string) (h Header) {
 		}
 	}
 	return h
+}
+
+// HeaderTypo returns a phrase that corrects a comment which is one typo away from "# title:" or "# button:". It
+// returns "" for any other line.
+func HeaderTypo(line string) string {
+	name, _ := headerField(line)
+	if meant := spellingSuggestion(name, "title, button"); meant != "" {
+		return sim.Say("{0} is only a comment. Did you mean {1}?", "# "+name+":", "# "+meant+":")
+	}
+	return ""
 }
 
 // headerField splits a comment of the form "# name: value". The name is empty for any other line.

@@ -104,6 +104,8 @@ func TestExplain(t *testing.T) {
 		{line: `# button: "Stop it" consumer leave old`, text: "old is shut down cleanly.", kafka: "close()"},
 		{line: "#button: consumer add", text: "gets a button"},
 		{line: `# button: "Stop it"`, text: "gets a button", problem: "needs a line"},
+		{line: "# titel: Lag", text: "A comment does nothing.", problem: "Did you mean # title:?"},
+		{line: "consumer add a group=g topics=rides rate=3/s", text: "a starts", problem: "Use process="},
 		{line: "# note: anything", text: "A comment does nothing."},
 		{line: "echo 'kcat' | kafka-console-producer --topic rides", text: "kafka-console-producer: "},
 		{line: `send rides "open`, problem: "never closed"},
@@ -127,6 +129,20 @@ func TestExplain(t *testing.T) {
 	}
 	if r.World.Engine().Digest() != digest {
 		t.Error("Explain changed the world")
+	}
+}
+
+// TestExplainAddsHints checks the hints about settings that a line does not have.
+func TestExplainAddsHints(t *testing.T) {
+	r := &Runner{World: sim.New(sim.Config{})}
+	for settings, want := range map[string]bool{"": true, "keys=null": true, "keys=a,b": false, "partitioner.class=round-robin": false} {
+		text := sim.Plain(r.Explain("producer add p topic=rides " + settings).Text)
+		if strings.Contains(text, "one partition") != want {
+			t.Errorf("a producer with %q is explained as %q, want a hint about one partition: %t", settings, text, want)
+		}
+	}
+	if got := r.Explain(`goal "All read" group g lag=0`).Settings; len(got) != 2 || !strings.Contains(sim.Plain(got[0].Value), "lag<=5") {
+		t.Errorf("a goal has the settings %q, want a hint about bounds and the meaning of lag", got)
 	}
 }
 

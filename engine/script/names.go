@@ -1,0 +1,94 @@
+package script
+
+import (
+	"slices"
+	"strings"
+
+	"partita/engine"
+	"partita/engine/sim"
+)
+
+// Name is the name of a topic, a group, a consumer or a producer in a script line.
+type Name struct {
+	Text string
+	kind byte // isTopic, isGroup, isConsumer or isProducer
+}
+
+// TopicName returns the Name of a topic.
+func TopicName(text string) Name { return Name{text, isTopic} }
+
+// NamesIn returns the names that the arguments of a condition such as "expect lag billing 0" refer to. A partition
+// counts as its topic. The result is nil for a malformed condition.
+func (r *Runner) NamesIn(condition string) (names []Name) {
+	verbsOnce.Do(loadVerbs)
+	l, err := Parse(condition)
+	if err != nil || len(l.Words) == 0 {
+		return nil
+	}
+	probe := Runner{World: r.World}
+	v := probe.find(&l)
+	if probe.err != nil || v.form == anyWords {
+		return nil
+	}
+	form := strings.ReplaceAll(v.form, "|", "")
+	for i, word := range l.Words[v.count():] {
+		switch form[i] {
+		case isTopic, isGroup, isConsumer, isProducer:
+			names = append(names, Name{word, form[i]})
+		case isPartition:
+			topic, _ := probe.splitPartition(word)
+			names = append(names, TopicName(topic))
+		}
+	}
+	return names
+}
+
+// WhyUnknown returns a phrase that says that the world lacks a name, and suggests a similar name or lists the
+// existing names. It returns "" if the name exists. Names for which skip returns true count as absent.
+func (r *Runner) WhyUnknown(n Name, skip func(name string) bool) string {
+	what, names := r.namesOfKind(n.kind)
+	if names = slices.DeleteFunc(names, skip); slices.Contains(names, n.Text) {
+		return ""
+	}
+	m := missing{what: what, name: n.Text}
+	for _, name := range names {
+		if differsByOneTypo(n.Text, name) {
+			return sim.Say("No {0} is called {1}. Did you mean {2}?", what, clip(n.Text), clip(name))
+		}
+		m.addCandidate(name)
+	}
+	return m.text()
+}
+
+// namesOfKind returns the word for a kind of name, and the world's names of that kind. The groups include the groups
+// that consumers have not joined yet.
+func (r *Runner) namesOfKind(kind byte) (what string, names []string) {
+	switch kind {
+	case isTopic:
+		r.World.Engine().Topics(func(t engine.TopicView) bool {
+			names = append(names, t.Name)
+			return true
+		})
+		return sim.Say("topic"), names
+	case isConsumer:
+		for _, c := range r.World.Consumers() {
+			names = append(names, c.Name)
+		}
+		return sim.Say("consumer"), names
+	case isProducer:
+		for _, p := range r.World.Producers() {
+			names = append(names, p.Name)
+		}
+		return sim.Say("producer"), names
+	}
+	r.World.Engine().Groups(func(g engine.GroupView) bool {
+		names = append(names, g.Name)
+		return true
+	})
+	for _, c := range r.World.Consumers() {
+		if !slices.Contains(names, c.Group) {
+			names = append(names, c.Group)
+		}
+	}
+	return sim.Say("group"), names
+}
