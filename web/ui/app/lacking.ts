@@ -37,6 +37,9 @@ function describeNumericGoal(name: string, is: number, goal: number, sign: strin
   if (Number.isNaN(is + goal)) return undefined;
   if (tooMany[name] && is > goal) return tooMany[name](is - goal, goal > 0);
   const fewer = is < goal && sign !== "<";
+  // A bound of zero needs no mention. An exact number above zero gets the generic message, which names it.
+  const withBound = (text: string): string | undefined =>
+    goal === 0 ? text : sign === "<" ? words.withBound(text, goal) : undefined;
   switch (name) {
     case "times":
       return fewer ? (is === 0 ? words.notRead : words.readSoFar(is)) : words.doneOften(is);
@@ -49,13 +52,13 @@ function describeNumericGoal(name: string, is: number, goal: number, sign: strin
     case "partitions":
       return fewer ? words.partitionsOf(is, goal) : undefined;
     case "idle":
-      return is > goal ? words.idle(is) : undefined;
+      return is > goal ? withBound(words.idle(is)) : undefined;
     case "committed":
       return words.committed(is, goal);
     case "wait":
       return is > goal ? words.waits(duration(is * 1000)) : undefined;
     case "lag":
-      return is > goal ? words.behind(is) : undefined;
+      return is > goal ? withBound(words.behind(is)) : undefined;
   }
   return undefined;
 }

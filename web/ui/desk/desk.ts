@@ -44,6 +44,7 @@ export class PartitaDesk extends LitElement implements PanelActions {
   @state() private scenes: Scene[] = []; // the scenes of the last lesson that could be parsed
   @state() private panel: Panel = { meaning: plainMeaning(""), suggestions: [] };
   @state() private notice = ""; // a problem with a link or with the browser's storage
+  @state() private outdated = false; // true if a line fails, so the figure shows an older version of the draft
   private examples: Example[] = [];
   private offers: Offer[] = [];
   private shownButtons: Action[] = []; // the buttons that the figure has drawn last
@@ -156,13 +157,18 @@ export class PartitaDesk extends LitElement implements PanelActions {
     this.review = review;
     if (review.scenes.length > 0) this.scenes = review.scenes;
     // Only a script whose lines all ran has offers. An empty cluster has none either, and has no error.
-    if (
-      this.kind === "figure" &&
-      (review.offers.length > 0 || !review.findings.some((f) => f.kind === "error"))
-    ) {
-      this.offers = review.offers;
-      void this.play(review.text.trim() || emptyScript);
-    }
+    const runs = review.offers.length > 0 || !review.findings.some((f) => f.kind === "error");
+    this.offers = review.offers;
+    this.setOutdated(this.kind === "figure" && !runs);
+    if (this.kind === "figure" && runs) void this.play(review.text.trim() || emptyScript);
+  }
+
+  /** Stops an outdated figure and disables its buttons. The figure starts again with the next script that runs. */
+  private setOutdated(outdated: boolean): void {
+    if (outdated === this.outdated) return;
+    this.outdated = this.figure.inert = outdated;
+    if (outdated) void this.figure.pause();
+    else this.played = "";
   }
 
   private async play(script: string): Promise<void> {
@@ -292,13 +298,33 @@ export class PartitaDesk extends LitElement implements PanelActions {
     this.ariaBusy = String(!this.review.done || this.review.text !== this.text);
   }
 
-  /** Renders the open findings about other lines than the selected one. A click selects the line. */
+  /** Renders the findings that are not about the selected line. A click selects a finding's line. */
+  private renderLinks(findings: Finding[]): TemplateResult[] {
+    return findings
+      .filter((f) => f.line !== this.line)
+      .map(({ kind, line, headline, evidence }) => {
+        const text = kind === "good" ? evidence : headline;
+        return html`<button type="button" class=${kind} @click=${() => this.goTo(line)}>${line > 0 ? words.inLine(line, text) : text}</button>`;
+      });
+  }
+
+  /** Renders a button for each example of the draft's kind. */
+  private renderExamples(): TemplateResult {
+    const examples = this.examples.filter(({ text }) => kindOf(text) === this.kind);
+    const own = this.text.trim() !== "" && !examples.some(({ text }) => text === this.text);
+    return html`<div class="starters ${own ? "own-draft" : ""}" role="group" aria-label=${words.examples}><span aria-hidden="true">${words.examples}</span>${examples.map(
+      ({ name, about, text }) =>
+        html`<button type="button" title=${about} aria-pressed=${text === this.text} @click=${() => this.replaceDraft(text)}>${name}</button>`,
+    )}</div>`;
+  }
+
+  /** Renders the state of the review, and the findings about other lines. The open findings come first. */
   private renderOthers(open: Finding[]): TemplateResult {
-    const others = open.filter((f) => f.line !== this.line);
+    const passed = this.findings.filter((f) => f.kind === "good");
     const checked = this.kind === "lesson" && this.review.done && open.length === 0;
     const trying = !this.review.done && (this.kind === "lesson" || /^goal /m.test(this.text));
     return html`<div class="others" role="status">${this.notice ? html`<p class="error">${this.notice}</p>` : nothing}
-      ${others.map((f) => html`<button type="button" class=${f.kind} @click=${() => this.goTo(f.line)}>${f.line > 0 ? words.inLine(f.line, f.headline) : f.headline}</button>`)}
+      ${this.renderLinks([...open, ...passed])}
       ${trying ? html`<p aria-hidden="true">${words.trying}</p>` : nothing}
       ${checked ? html`<p class="good">${isNight(this.text) ? words.nightGood : words.lessonGood}</p>` : nothing}</div>`;
   }
@@ -310,10 +336,11 @@ export class PartitaDesk extends LitElement implements PanelActions {
     return html`<section class="write">
         <header><h1>${words.title[kind]}</h1>
           <p><span>${words.lead[kind]}</span> <button type="button" @click=${this.switchKind}>${words.switchFrom[kind]}</button></p></header>
+        ${this.renderExamples()}
         <div class="sheet">${this.editor.element}</div>
-        <div id="meaning" class="gloss" tabindex="0" role="region" aria-label=${words.meaning}>${renderPanel(this.panel, here, this)}</div>
+        <div id="meaning" class="gloss" tabindex="0" role="region" aria-label=${words.meaning}><div class="elsewhere" role="status">${this.renderLinks(open)}</div>${renderPanel(this.panel, here, this)}</div>
       </section>
-      <section class="see figure" aria-label=${words.preview}>${scene ? renderScene(scene) : nothing}${this.figure}</section>
+      <section class="see figure" aria-label=${words.preview}>${scene ? renderScene(scene) : nothing}${this.outdated ? html`<p class="outdated">${words.outdated}</p>` : nothing}${this.figure}</section>
       ${this.renderOthers(open)}
       <partita-take .text=${this.text} .ready=${open.length === 0 && this.text.trim() !== ""}></partita-take>
       ${renderMenu("examples", words.examples, this.exampleEntries())}

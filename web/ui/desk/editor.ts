@@ -104,7 +104,8 @@ export class Editor {
 
 /** Renders a script line with its first word emphasized. The <u> element holds the part that a finding underlines. */
 function highlight(line: string): TemplateResult {
-  const [, first, sentence, rest] = /^(\s*(?:#\s*\w+:|[^\s#]*))(\s+(?:"[^"]*"\s+)?|)(.*)$/s.exec(line)!;
+  const [, first, sentence, rest] =
+    /^(\s*(?:#\s*(?:title|button)\s*:|[^\s#]*))(\s+(?:"[^"]*"\s+)?|)(.*)$/s.exec(line)!;
   const command = /^\s*(?:goal|promise|#)/.test(line)
     ? html`<b>${first}</b>${sentence}<u>${rest}</u>`
     : html`<u><b>${first}</b>${sentence}${rest}</u>`;

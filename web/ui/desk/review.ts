@@ -65,6 +65,7 @@ export function addRows(review: Review, rows: string): Review {
     const [first = "", a = "", b = "", c = ""] = fields;
     const line = Number(first);
     if (kind === "error") findings.push({ kind, line, headline: a, evidence: "" });
+    if (kind === "warning") findings.push({ kind, line, headline: a, evidence: b });
     if (kind === "goal") findings.push({ kind: a ? "warning" : "good", line, headline: b, evidence: c });
     if (kind === "repair")
       findings.at(-1)!.repair = { label: a, lines: b, button: offerOf(fields.slice(3)).button };

@@ -110,6 +110,12 @@ export class PartitaFigure extends LitElement {
     }));
   }
 
+  /** Stops the clock after the latest script has started. */
+  async pause(): Promise<void> {
+    await this.opened;
+    await this.session?.run("pause");
+  }
+
   /** Sends a read-only question to the figure's room (engine/room/ask.go). */
   async ask(question: string): Promise<Answer> {
     await this.updateComplete; // the figure opens when it is connected
@@ -312,7 +318,7 @@ export class PartitaFigure extends LitElement {
     return html`${frame && this.header.title ? html`<p class="title">${this.header.title}</p>` : nothing}
       <partita-stage low .selected=${this.chosen} .legend=${this.clientHeight >= 360} @pick=${this.pick} @arranged=${this.arranged} @toggle-play=${this.toggle}
         @line=${(e: CustomEvent<string>) => void this.act(e.detail)}></partita-stage>
-      <p class="news ${bad ? "grave" : ""}" role="status">${trouble || news?.text || (frame ? (frame.groups.length > 0 ? app.welcome : words.arrive) : nothing)}</p>
+      <p class="news ${bad ? "grave" : ""}" role="status">${trouble || news?.text || (frame?.topics.length ? (frame.groups.length > 0 ? app.welcome : words.arrive) : nothing)}</p>
       ${frame?.goals.length ? html`<partita-goals .goals=${this.goals(frame)} @partita-goal=${this.reach} @partita-solved=${() => notifyEmbedder({ partita: "solved", goals: frame.goals.length })}></partita-goals>` : nothing}
       ${showsTransport ? this.row(frame) : nothing}`;
   }

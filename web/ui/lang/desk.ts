@@ -37,6 +37,7 @@ export const words = {
   preview: say("What your reader gets"),
   inKafka: say("The same in Kafka"),
   trying: say("Trying the goals …"),
+  outdated: say("This figure is out of date. It starts again when all lines run."),
   leaveIt: say("Leave it"),
   inLine: (line: number, text: string) => say("Line {0}: {1}", line, text),
 

@@ -36,6 +36,7 @@ export const words = {
   committed: (n: number, goal: number) => say("The committed offset is {0}, and not {1} yet.", n, goal),
   waits: (time: string) => say("{0} now.", time),
   behind: (n: number) => (n === 1 ? say("1 record behind.") : say("{0} records behind.", n)),
+  withBound: (text: string, most: number) => say("{0} Goal: at most {1}.", text, most),
   lost: (n: number, more: boolean) => {
     if (more) return n === 1 ? say("1 more is lost.") : say("{0} more are lost.", n);
     return n === 1 ? say("1 is lost.") : say("{0} are lost.", n);
