@@ -21,7 +21,6 @@ import (
 
 	"partita/engine/playtest"
 	"partita/engine/script"
-	"partita/engine/sim"
 )
 
 // Read returns the part of the review that is quick to compute: mistakes in single lines, offers and scenes.
@@ -105,8 +104,8 @@ func (r *review) readFigure(text string) {
 	}
 	*r = append(*r, typosOf(f, run)...)
 	for i, line := range f.Lines {
-		if why := f.WhyUncreated(run, line); why != "" {
-			r.add("warning", strconv.Itoa(i+1), why, sim.Say("No line creates this topic, so the consumer has nothing to read."))
+		if why, effect := f.WhyUncreated(run, line); why != "" {
+			r.add("warning", strconv.Itoa(i+1), why, effect)
 		}
 	}
 	for _, o := range playtest.Offers(run.World) {

@@ -6,6 +6,7 @@ import (
 
 	"partita/engine"
 	"partita/engine/script"
+	"partita/engine/sim"
 )
 
 // This file finds mistyped names without playing the figure. A name counts as known if any line or button that can
@@ -30,23 +31,23 @@ func (f Figure) MisnamedGoals(r Run) (goals []Goal) {
 	return goals
 }
 
-// WhyUncreated returns a phrase about the first topic that a line subscribes to although no line and no button
-// creates it. It returns "" if the line has no such topic. Kafka accepts such a subscription, and by default creates
+// WhyUncreated returns two phrases about the first topic that a line subscribes to although no line and no button
+// creates it. Both are empty if the line has no such topic. Kafka accepts such a subscription, and by default creates
 // an empty topic. r is the result of f.Start.
-func (f Figure) WhyUncreated(r Run, line string) string {
+func (f Figure) WhyUncreated(r Run, line string) (why, effect string) {
 	l := commandOf(line)
 	i := slices.IndexFunc(l.Settings, isSubscription)
 	if i < 0 {
-		return ""
+		return "", ""
 	}
 	words := f.creatingWords(false)
 	isUncreated := func(topic string) bool { return !mentions(words, topic) }
 	for topic := range strings.SplitSeq(l.Settings[i].Value, ",") {
 		if engine.ValidTopicName(topic) && !isInternal(topic) && isUncreated(topic) { // a pattern is not a valid name
-			return r.WhyUnknown(script.TopicName(topic), isUncreated)
+			return r.WhyUnknown(script.TopicName(topic), isUncreated), sim.Say("No line creates this topic, so the consumer has nothing to read.")
 		}
 	}
-	return ""
+	return "", ""
 }
 
 // commandOf returns the command of a script line, or of the button that the line defines. It is empty for a comment.
