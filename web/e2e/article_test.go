@@ -63,7 +63,7 @@ func TestNamedButtons(t *testing.T) {
 	b.until("there are three", `document.querySelectorAll(".row .act").length === 3`)
 	b.click(".row .act", "Rush <b>hour</b>")
 	b.until("the line has run", `partitaTest.frame.producers[0].rate > 40 || partitaTest.frame.topics[0].records > 200`)
-	b.click(".row .act", "consumer crash nobody")
+	b.click(".row .act", "Crash nobody")
 	b.until("it says what is wrong", `partitaTest.find(".news.grave", "nobody")`)
 	b.click(".row .act", "Crash broker 101")
 	b.until("the button is the way back", `partitaTest.find(".row .act", "Start broker 101")`)

@@ -60,7 +60,7 @@ func TestKorean(t *testing.T) {
 	b.untilText("c3이 그룹에 알리지 못하고 죽었습니다. billing은 세션이 만료될 때에야 알게 됩니다.")
 	b.checkKorean("with all sentences open")
 	b.typeKeys(kb.Escape)
-	b.click("button", "단축키와 용어")
+	b.chooseInMenu("단축키와 용어")
 	b.untilText("하이 워터마크(high watermark)")
 	b.checkKorean("with the help open")
 	b.typeKeys(kb.Escape)
