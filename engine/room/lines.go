@@ -35,6 +35,7 @@ type Script struct {
 	looked bool // true if all lines so far were read-only
 	cut    bool // true if the method Cut removed lines
 	said   int  // bytes of output and errors so far
+	asLive bool // whether the commands that a live room refuses are refused in every room
 }
 
 // Output limits in a live room, in bytes: saidMost for one line, and scriptSaidMost for a whole script.
@@ -65,13 +66,22 @@ func (r *Room) Script(now protocol.Time, lines string) []Result {
 	return s.Results
 }
 
+// ScriptAsLive is like Script, but refuses the commands that a live room refuses. Those commands move the time, or
+// replay or copy the run, so one of them can take a minute.
+func (r *Room) ScriptAsLive(now protocol.Time, lines string) []Result {
+	s := NewScript(lines)
+	s.asLive = true
+	r.Run(now, &Visitor{}, s, nil)
+	return s.Results
+}
+
 // Run continues a visitor's script and reports whether the script is finished. If enough is not nil, Run calls it
 // after each line and stops early when it returns true.
 func (r *Room) Run(now protocol.Time, who *Visitor, s *Script, enough func() bool) (done bool) {
 	r.Advance(now, packetMost)
 	r.world.SetAuthor(who.signature())
 	r.runner.Participant, r.runner.Muted, r.order.by = who.Standing == Participant, r.order.whyMuted(who), who.signature()
-	r.runner.Sent = s.Sent
+	r.runner.Sent, r.runner.Live = s.Sent, r.config.Live || s.asLive
 	paused := r.paused
 	defer func() {
 		if r.paused != paused {
@@ -79,6 +89,7 @@ func (r *Room) Run(now protocol.Time, who *Visitor, s *Script, enough func() boo
 		}
 		r.world.SetAuthor("")
 		r.runner.Participant, r.runner.Muted, r.runner.Sent = false, "", nil
+		r.runner.Live = r.config.Live
 		r.looked = s.looked
 		r.changed = r.changed || !r.looked
 	}()

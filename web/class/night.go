@@ -2,6 +2,7 @@ package class
 
 import (
 	"io/fs"
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -60,6 +61,9 @@ type Typed struct {
 
 // ErrNight is the error for a command that is typed while no on-call exercise is running.
 var ErrNight = sim.Refusal(sim.Say("class do works only while the room plays a night on call."))
+
+// clockLine matches one script line that only starts, stops or paces the clock.
+var clockLine = regexp.MustCompile(`^(pause|play|play for \S+|speed \S+)$`)
 
 // readNight loads an on-call exercise in all languages. It returns nil if the name belongs to an ordinary lesson.
 func readNight(folder fs.FS, name string) (*Question, error) {
@@ -150,7 +154,11 @@ func (c *Class) Type(by, line string) error {
 		c.fastForward(to - r.World().Now())
 		return nil
 	}
-	for _, result := range r.Script(c.stage.now, line) {
+	run := r.ScriptAsLive // the room is locked meanwhile
+	if clockLine.MatchString(line) {
+		run = r.Script
+	}
+	for _, result := range run(c.stage.now, line) {
 		if !r.WasReadOnly() && result.Error == "" {
 			n.Tried++
 		}

@@ -35,6 +35,23 @@ func (c *classroom) untilRecovered(most protocol.Time) {
 	c.wantPhase(Seen)
 }
 
+// TestNightRefusesLongWork checks that a typed line cannot replay or copy the run while the room is locked.
+func TestNightRefusesLongWork(t *testing.T) {
+	t.Parallel()
+	c := openNight(t, "nobody-can-order")
+	for line, refused := range map[string]bool{
+		"what helps": true, "settle": true, "seek 0": true, "compare begin": true, "pause\nadvance 1m": true,
+		"pause": false, "play": false, "speed 2": false,
+	} {
+		if err := c.Type("Ines", line); err != nil {
+			t.Fatal(err)
+		}
+		if last := c.night.Typed[len(c.night.Typed)-1]; last.Failed != refused {
+			t.Errorf("%q: got %+v, want refused=%v", line, last, refused)
+		}
+	}
+}
+
 // TestNight checks that a presenter can repair the service in an on-call exercise by typing commands. Viewers must
 // see the commands, and a replay of the exercise must work.
 func TestNight(t *testing.T) {
