@@ -149,7 +149,7 @@ test-race: #: live rooms under the race detector, with real Kafka clients
 	$(SUM) env CGO_ENABLED=1 $(GOTEST) $(WAITING) -race -short -skip='Budget|GroupsCatchUp|OpeningRecovers' -tags=clients $$($(GO) list -e ./web/... | $(OWN_STEP))
 
 test-siege: #: a server is attacked on all its ports while honest visitors use it
-	$(SUM) $(GOTEST) -tags=siege ./web/siege
+	$(SUM) $(GOTEST) -tags=siege -skip=TestDoorOfRealCluster ./web/siege
 
 test-slow-trials: #: "What helps?" for every cause on 20 seeds: each remedy that works is done for real
 	$(SUM) env PARTITA_SEEDS=20 $(GOTEST) -timeout=30m -run='^TestPromisesHold$$' ./engine/trial

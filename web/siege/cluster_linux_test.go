@@ -47,10 +47,8 @@ var clusterRaidKinds = []raidKind{
 }
 
 // TestDoorOfRealCluster raids a server that has seats in front of a real cluster. A second server is that cluster.
+// The test is part of make test-slow-siege.
 func TestDoorOfRealCluster(t *testing.T) {
-	if os.Getenv("PARTITA_SOAK") == "" {
-		t.Skip("make test-slow-siege runs this test")
-	}
 	cluster := start(t)
 	client, err := cluster.person(1).client("main", kgo.RecordPartitioner(kgo.ManualPartitioner()))
 	if err != nil {
