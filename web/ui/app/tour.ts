@@ -26,9 +26,6 @@ interface Step {
 const consumerLine = (name: string, group: string, process: string): string =>
   `consumer add ${name} group=${group} topics=orders group.protocol=consumer process=${process} commit=after max.poll.records=1 auto.offset.reset=earliest`;
 
-/** Adds the second group. Its small fetches make it advance in both partitions at the same time. */
-const auditLine = `${consumerLine("a1", "audit", "400ms")} max.partition.fetch.bytes=1`;
-
 // A second partition moves two of the shop's keys. A new record with such a key could overtake an older record that
 // still waits, and that trouble is too early for the first minute. So the shop does not send these keys between
 // the next two scripts.
@@ -100,7 +97,7 @@ export class Tour {
       return {
         headline: members.every((m) => m.chips.length === 1) ? words.shared : words.assigning,
         detail: words.aboutKey,
-        next: { reason: words.auditWants, label: words.addAudit, line: auditLine },
+        next: { reason: words.auditWants, label: words.addAudit, line: consumerLine("a1", "audit", "400ms") },
       };
     if (members.length > 1)
       return {
