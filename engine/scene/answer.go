@@ -24,6 +24,8 @@ type landed struct {
 	topic  protocol.TopicID
 	part   protocol.Partition
 	offset protocol.Offset
+
+	partitions int64 // the topic's number of partitions at that time
 }
 
 // NoteSent is the callback for sim.Hooks.OnSent. It remembers the records of the console producer, because only
@@ -35,7 +37,9 @@ func (b *Builder) NoteSent(p *sim.Producer, f *client.Fact) {
 	if len(b.landed) == answersMost {
 		b.landed = append(b.landed[:0], b.landed[1:]...)
 	}
-	b.landed = append(b.landed, landed{at: b.world.Now(), topic: f.ID, part: f.Partition, offset: f.End - 1})
+	e := b.world.Engine()
+	topic, _ := e.Topic(e.TopicName(f.ID))
+	b.landed = append(b.landed, landed{at: b.world.Now(), topic: f.ID, part: f.Partition, offset: f.End - 1, partitions: int64(topic.Partitions)})
 }
 
 // ForgetAnswers drops the remembered user records and marks the current time as the start of a lesson. This keeps
@@ -66,7 +70,7 @@ func (b *Builder) buildAnswers(f *Frame) {
 			continue // The record was deleted, or is already marked as one that a group could not process.
 		}
 		// Show only one answer at a time: the newest.
-		f.Answers = append(f.Answers[:0], Answer{Log: uint16(log), Offset: int64(l.offset), Text: explainPartition(l, key, int64(f.Topics[topic].Partitions))})
+		f.Answers = append(f.Answers[:0], Answer{Log: uint16(log), Offset: int64(l.offset), Text: explainPartition(l, key)})
 	}
 }
 
@@ -122,8 +126,8 @@ func readers(f *Frame, a *Answer) (read, waits []string) {
 
 // explainPartition returns text that says why a record is in its partition. The reason is the hash of its key, as
 // in Kafka's clients, or the choice of the user or the producer.
-func explainPartition(l *landed, key []byte, partitions int64) string {
-	part := itoa(int64(l.part))
+func explainPartition(l *landed, key []byte) string {
+	part, partitions := itoa(int64(l.part)), max(1, l.partitions)
 	switch {
 	case key == nil:
 		return sim.Say("No key, so the producer chose partition {0}.", part)

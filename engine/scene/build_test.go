@@ -473,3 +473,13 @@ advance 5m`)
 		t.Errorf("got the headline %q and %d cards, want c1 and c2 in both", got, len(cards))
 	}
 }
+
+// TestAnswerSurvivesANewPartition checks that a record is explained with the number of partitions at its send.
+func TestAnswerSurvivesANewPartition(t *testing.T) {
+	s := newStage(t, "")
+	s.run("topic create orders partitions=1\nsend orders one key=egg\nadvance 1s\ntopic partitions orders 2\nadvance 1s")
+	const want = "egg → partition 0: its hash % 1 is 0"
+	if len(s.f.Answers) != 1 || sim.Plain(s.f.Answers[0].Text) != want {
+		t.Errorf("got the answers %+v, want %q", s.f.Answers, want)
+	}
+}
