@@ -21,7 +21,7 @@ func (r *Runner) Trials(o trial.Options) *trial.Set {
 	}, o)
 }
 
-// notInTrial lists the first words of lines that need a user who watches the run.
+// notInTrial lists the first words of lines that are useful only in a watched run.
 const notInTrial = " goal promise "
 
 // checkTrial fails a line of a trial that moves time or replaces the run. The trial owns the clock of its copy.

@@ -17,7 +17,7 @@ const restoredMs = 60_000
 type poll struct {
 	ballots  map[string]*ballot // by voter
 	seats    int                // number of possible voters
-	restored bool               // the votes come from a Snapshot, so Merge may add those that other pages saved
+	restored bool               // the votes come from a Snapshot, so Merge may add votes from other pages
 	cached   *tally             // nil after a change
 }
 

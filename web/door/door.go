@@ -98,7 +98,7 @@ func IsTemporary(err error) bool {
 // Door holds the budgets of one server. It is safe for concurrent use.
 type Door struct {
 	Connections     *Places  // WebSocket and Kafka client connections
-	Reserve         *Places  // further connections for people who can pass a closed door
+	Reserve         *Places  // further connections for guests that a closed door admits
 	Rooms           *Places  // open rooms, without the main room
 	PageConnections *Lobby   // HTTP connections
 	Answers         *Answers // unread responses of sockets and Kafka clients

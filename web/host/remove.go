@@ -22,7 +22,7 @@ var errPeriod error = sim.Refusal(sim.Say("This is not a period. Use: class remo
 // removal selects participants by their time of arrival.
 type removal struct {
 	split time.Time // newcomers came at or after this time
-	early bool      // true: select the people who came before the newcomers
+	early bool      // true: select the early arrivals instead of the newcomers
 }
 
 func (rm removal) covers(cameAt time.Time) bool {

@@ -33,7 +33,7 @@ export interface Report {
   cause: string;
   follows: string;
   chart: string; // the title of the chart
-  group: string; // the group whose lag the chart shows; empty if the chart shows more than a lag
+  group: string; // the group in the chart; empty if the chart also counts writes or all groups
   notes: string[]; // how the copy differs from the original
   twin: { uncounted: boolean; has: string; unknown: string[] } | null; // set for a real cluster; see room.Twin
   rows: Row[];
