@@ -169,8 +169,8 @@ func (s *coverage) recordEvent(ev *protocol.Event) {
 }
 
 // play runs script lines and records a frame after each line, and several frames while time advances.
-func (s *coverage) play(l *layout, lines []string, latencyMs int64) {
-	r := script.NewStandalone(1, latencyMs)
+func (s *coverage) play(l *layout, lines []string) {
+	r := script.NewStandalone(1)
 	b := scene.NewBuilder(r.World)
 	var f scene.Frame
 	look := func() {
@@ -277,7 +277,7 @@ func TestEverythingIsSaid(t *testing.T) {
 				lines = append(lines, e.Line)
 			}
 		}
-		s.play(l, lines, 10)
+		s.play(l, lines)
 	}
 	course, err := lesson.Load(lesson.Built(), "")
 	if err != nil {
@@ -290,7 +290,7 @@ func TestEverythingIsSaid(t *testing.T) {
 				lines = append(lines, line.Text)
 			}
 		}
-		s.play(l, lines, 0)
+		s.play(l, lines)
 	}
 	for _, night := range course.Nights() {
 		var lines []string
@@ -299,13 +299,13 @@ func TestEverythingIsSaid(t *testing.T) {
 				lines = append(lines, line.Text)
 			}
 		}
-		s.play(l, lines, 0)
+		s.play(l, lines)
 	}
 	for _, row := range slices.Concat(troubletest.Rows, troubletest.Storm, troubletest.Causes) {
-		s.play(l, strings.Split(row.Begin, "\n"), 10)
+		s.play(l, strings.Split(row.Begin, "\n"))
 	}
 	for seed := range uint64(seeds) {
-		s.play(l, swarm.Run(seed+1, swarm.Options{Keep: true, Event: s.recordEvent}).Script, int64(seed))
+		s.play(l, swarm.Run(seed+1, swarm.Options{Keep: true, Event: s.recordEvent}).Script)
 	}
 	for key := range s.empty {
 		t.Errorf("the phrase %q was shown with an empty argument. Fix the code that builds it", key)

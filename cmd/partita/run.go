@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -47,7 +46,7 @@ func (p *program) script() *cobra.Command {
 // play runs the lines of a script. If check is true, it compares their output with the recorded output instead of
 // printing it.
 func (p *program) play(ctx context.Context, file string, lines []script.Entry, seed uint64, check bool, save string) (err error) {
-	runner, foot := script.NewStandalone(seed, latencyMs), progress{screen: p.screen}
+	runner, foot := script.NewStandalone(seed), progress{screen: p.screen}
 	if save != "" {
 		defer func() { err = errors.Join(err, saveRun(runner, save)) }()
 	}
@@ -94,9 +93,6 @@ func (p *program) play(ctx context.Context, file string, lines []script.Entry, s
 	return nil
 }
 
-// latencyMs is the network latency of the simulated clients in a script.
-const latencyMs = 10
-
 // saveRun writes the simulation so far to a file, as a script with timestamps. The playground can replay that
 // script exactly.
 func saveRun(runner *script.Runner, file string) error {
@@ -104,15 +100,7 @@ func saveRun(runner *script.Runner, file string) error {
 	if err != nil {
 		return err
 	}
-	latency := fmt.Sprintf("link latency=%dms\n", latencyMs)
-	text := latency
-	for line := range strings.Lines(lines + "\n") {
-		// A new cluster starts with the playground's latency, so set the latency again.
-		if text += line; strings.HasPrefix(line, "cluster") || strings.HasPrefix(line, "clear") {
-			text += latency
-		}
-	}
-	return os.WriteFile(file, []byte(text), 0o644)
+	return os.WriteFile(file, []byte(lines+"\n"), 0o644)
 }
 
 // formatVirtualTime formats a simulated time as the duration since the world's start.

@@ -21,7 +21,7 @@ type world struct {
 
 func newWorld(t *testing.T, lines string) world {
 	t.Helper()
-	w := world{t, script.NewStandalone(1, 10)}
+	w := world{t, script.NewStandalone(1)}
 	w.World.OnNote = func(protocol.Time, sim.Tone, string) {}
 	w.run(lines)
 	return w

@@ -61,7 +61,7 @@ func (c *checker) addProblem(line int, what string) {
 
 // run runs script lines in a new world and reports whether all of them succeeded.
 func (c *checker) run(blocks ...[]Line) (r *script.Runner, well bool) {
-	r = script.NewStandalone(1, 0)
+	r = script.NewStandalone(1)
 	return r, c.runIn(r, slices.Concat(blocks...))
 }
 

@@ -17,7 +17,7 @@ func TestNightsCanBeTried(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, night := range course.Nights() {
-		r := script.NewStandalone(1, 0)
+		r := script.NewStandalone(1)
 		for _, line := range night.Start {
 			if _, err := r.Run(line.Text); err != nil {
 				t.Fatalf("%s: %v", night.Name, err)

@@ -84,7 +84,7 @@ type Run struct {
 
 // Start runs the figure's script in a new world. It stops at the first line that fails, as a figure does.
 func (f Figure) Start() Run {
-	r := Run{Runner: script.NewStandalone(1, 0)}
+	r := Run{Runner: script.NewStandalone(1)}
 	r.Clock = idleClock{}
 	for i, line := range f.Lines {
 		if _, r.Err = r.Run(line); r.Err != nil {

@@ -22,7 +22,7 @@ func TestTry(t *testing.T) {
 		verdict  Verdict
 		evidence string
 	}{
-		"members that join by themselves": {`goal "g" group billing members=2`, ByWaiting, "already reached"},
+		"members that join by themselves": {`goal "g" group billing members=2`, ByWaiting, "although the reader does nothing"},
 		"the next automatic commit":       {"advance 12s\n" + `goal "g" group billing lag<=2`, ByWaiting, "after"},
 		"reached within the script":       {`goal "g" group billing members=2` + "\nadvance 9s", ByWaiting, "already reached"},
 		"after many minutes":              {`goal "g" topic orders records>=2000`, ByWaiting, "after 16 min"},

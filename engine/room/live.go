@@ -68,7 +68,7 @@ func NewLive(config Config) (*Room, error) {
 func newLive(config Config, prepare func(r *Room, now protocol.Time) error) (*Room, error) {
 	now := config.Start
 	config.Live, config.Start = true, now-warmUp
-	config.LatencyMs, config.Cluster.LatencyMs = liveLatencyMs, brokerLatencyMs
+	config.latencyMs, config.Cluster.LatencyMs = liveLatencyMs, brokerLatencyMs
 	defaults := liveBroker
 	if config.Bare {
 		defaults = bareBroker

@@ -41,7 +41,7 @@ func fiftyConsumers(settings string) (lines string) {
 // that runs the work script.
 func grow(t testing.TB, setup, work string, partitions int) (r *room.Room, run func()) {
 	sized := func(text string) string { return strings.ReplaceAll(text, "#", strconv.Itoa(partitions)) }
-	r, err := room.New(room.Config{Seed: 1, LatencyMs: 10, Script: sized("cluster brokers=3\ntopic create t partitions=# replication=2\nadvance 1s\n" + setup)})
+	r, err := room.New(room.Config{Seed: 1, Script: sized("cluster brokers=3\ntopic create t partitions=# replication=2\nadvance 1s\n" + setup)})
 	if err != nil {
 		t.Fatal(err)
 	}

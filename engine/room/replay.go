@@ -97,7 +97,7 @@ func parseReplay(config Config) (Config, error) {
 		case "date":
 			config.Cluster.Date = protocol.Time(n)
 		case "latency":
-			config.LatencyMs = int64(n)
+			config.latencyMs = int64(n)
 		case "brokers":
 			config.Cluster.Brokers = int(n)
 		case "between":

@@ -15,15 +15,16 @@ import (
 
 // Config holds the settings of a new Room.
 type Config struct {
-	Code     string        // the room's name, as shown to users
-	Live     bool          // if true, the room follows the wall clock and cannot be paused
-	Bare     bool          // if true, a live room has Kafka's defaults, neither TabsTopic nor TabsGroup, and sim.Config.AnyClient
-	Seed     uint64        // seed for all random choices
-	Start    protocol.Time // the caller's current time
-	Script   string        // lines to run at the start
-	Recorder Recorder      // records the input of a live room; nil: no recording
-	run      *replay       // the recorded run to replay, or nil; see parseReplay
-	liveID   uint32        // passed to sim.Config.LiveID
+	Code      string        // the room's name, as shown to users
+	Live      bool          // if true, the room follows the wall clock and cannot be paused
+	Bare      bool          // if true, a live room has Kafka's defaults, neither TabsTopic nor TabsGroup, and sim.Config.AnyClient
+	Seed      uint64        // seed for all random choices
+	Start     protocol.Time // the caller's current time
+	Script    string        // lines to run at the start
+	Recorder  Recorder      // records the input of a live room; nil: no recording
+	run       *replay       // the recorded run to replay, or nil; see parseReplay
+	liveID    uint32        // passed to sim.Config.LiveID
+	latencyMs int64         // one-way latency of simulated clients, in a live room or its replay
 	// Patience limits how much of Script the function New runs, in the work units of Advance. Later calls of
 	// Advance run the remaining lines, and OpeningError reports a line that fails. If Patience is 0, New runs the
 	// whole script.
@@ -31,10 +32,9 @@ type Config struct {
 	// MemoryBudget is the memory use, in bytes, at which the room pauses. Live rooms ignore it. 0 means no limit.
 	MemoryBudget int64
 
-	LatencyMs int64                  // one-way latency of simulated clients
-	Broker    []protocol.ConfigEntry // broker settings, by Kafka's names
-	Cluster   sim.Cluster            // the number of brokers and the network between them
-	Buffer    int64                  // passed to sim.Config.Buffer
+	Broker  []protocol.ConfigEntry // broker settings, by Kafka's names
+	Cluster sim.Cluster            // the number of brokers and the network between them
+	Buffer  int64                  // passed to sim.Config.Buffer
 
 	Topics, Partitions int                   // limits, passed to engine.Config.Topics and Partitions
 	Memory             func(size int) []byte // allocator for records, passed to engine.Config.Memory
@@ -139,14 +139,18 @@ func New(config Config) (*Room, error) {
 	start := protocol.Time(0)
 	if config.Live {
 		start, config.liveID = config.Start, liveID(config.Seed, config.Start)
+	} else if config.run == nil {
+		config.latencyMs = script.LatencyMs
 	}
 	r := &Room{config: config, nextSession: sim.ExternalBase, formerTabs: map[Session]*tab{}, owners: map[protocol.MemberID][]*tab{},
 		clock: config.Start, speed: 1000, until: protocol.Forever}
-	r.world = sim.New(sim.Config{Seed: config.Seed, LiveID: config.liveID, Start: start, LatencyMs: config.LatencyMs, Broker: config.Broker, Cluster: config.Cluster,
+	r.world = sim.New(sim.Config{Seed: config.Seed, LiveID: config.liveID, Start: start, LatencyMs: config.latencyMs, Broker: config.Broker, Cluster: config.Cluster,
 		Buffer: config.Buffer, Super: config.Live || config.run != nil, Readings: true, AnyClient: config.Bare,
 		Topics: config.Topics, Partitions: config.Partitions, Open: config.Open, Memory: config.Memory})
 	r.runner = &script.Runner{World: r.world, Live: config.Live, Clock: clock{r}}
-	r.runner.Cluster, r.runner.Open = r.Cluster(), config.Open
+	if r.runner.Open = config.Open; config.Live || config.run != nil {
+		r.runner.Cluster = r.Cluster() // Other rooms print the same ids as "partita run".
+	}
 	if r.order = (order{r: r, seats: seatsUsual, topics: []string{TabsTopic}}); config.Live {
 		r.runner.Seats = &r.order
 	}

@@ -16,7 +16,7 @@ func CheckLive(line string) error {
 		return err
 	}
 	verbsOnce.Do(loadVerbs)
-	r := &Runner{World: sim.New(sim.Config{}), Live: true}
+	r := &Runner{World: newWorld(1), Live: true}
 	r.checkClock(r.find(&l))
 	return r.err
 }

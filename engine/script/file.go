@@ -76,11 +76,17 @@ func (e *Entry) Differs(printed string) (now, had string, differs bool) {
 // maxHistoryBytes is the memory limit for the timeline of a standalone runner.
 const maxHistoryBytes = 8 << 20
 
+// LatencyMs is the one-way latency between simulated clients and the brokers until a script sets another one. It
+// is the same in a page, in "partita run" and in the checks of lessons, so that one script gives one run.
+const LatencyMs = 10
+
+// newWorld returns the empty world in which a script begins.
+func newWorld(seed uint64) *sim.World { return sim.New(sim.Config{Seed: seed, LatencyMs: LatencyMs}) }
+
 // NewStandalone returns a runner with an empty world. The world records its timeline and generates event
-// sentences. latencyMs is the one-way latency between clients and the cluster. Script files assume 10 ms, and the
-// page uses 0.
-func NewStandalone(seed uint64, latencyMs int64) *Runner {
-	r := &Runner{World: sim.New(sim.Config{Seed: seed, LatencyMs: latencyMs})}
+// sentences.
+func NewStandalone(seed uint64) *Runner {
+	r := &Runner{World: newWorld(seed)}
 	r.World.OnNote = func(protocol.Time, sim.Tone, string) {}
 	r.Record(maxHistoryBytes, func() any { return nil }, func(any) {})
 	return r

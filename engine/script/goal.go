@@ -136,7 +136,7 @@ func (r *Runner) runAndReportGoals(line string) {
 // NewCopy returns a runner with a new world in the state of a snapshot, including its goals and metrics. For a nil
 // snapshot, the world is the empty world of a lesson's page. The world keeps no timeline.
 func NewCopy(s *sim.Snapshot) *Runner {
-	w := sim.New(sim.Config{Seed: 1})
+	w := newWorld(1)
 	if s != nil {
 		w.Restore(s)
 	}

@@ -73,4 +73,4 @@ func play(t *testing.T, name, text string) string {
 	return out.String()
 }
 
-func newRunner() *script.Runner { return script.NewStandalone(1, 10) }
+func newRunner() *script.Runner { return script.NewStandalone(1) }

@@ -9,7 +9,7 @@ import (
 
 // TestShellRunIsReplayed checks that "show script" repeats a run without the variables and files that it used.
 func TestShellRunIsReplayed(t *testing.T) {
-	r := NewStandalone(1, 10)
+	r := NewStandalone(1)
 	runAll(t, r, "T=orders; for t in $T clicks; do topic create $t partitions=3; done",
 		"printf 'a:it'\\''s\\nb:$T\\n' > records; kafka-console-producer --topic $T --reader-property parse.key=true \\\n --reader-property key.separator=: < records",
 		"sleep 1 && send $T 'a;' key=\"k 1\" && send $T '|'; advance 1s",
@@ -18,7 +18,7 @@ func TestShellRunIsReplayed(t *testing.T) {
 	if got := runAll(t, r, "kcat -C -t $T -K = | sort"); got != "=|\na=it's\nb=$T\nk 1=a;" {
 		t.Errorf("the topic has the records %q", got)
 	}
-	again, text := NewStandalone(1, 10), runAll(t, r, "show script")
+	again, text := NewStandalone(1), runAll(t, r, "show script")
 	runAll(t, again, SplitLines(text, 99)...)
 	if got, want := runAll(t, again, "digest"), runAll(t, r, "digest"); got != want {
 		t.Errorf("this script has the digest %s, want %s:\n%s", got, want, text)
@@ -28,7 +28,7 @@ func TestShellRunIsReplayed(t *testing.T) {
 // TestEachProducerHasItsOwnPartition checks that the lines typed into one producer stay in one partition, even
 // between the lines of other producers, and that different producers choose different partitions.
 func TestEachProducerHasItsOwnPartition(t *testing.T) {
-	r := NewStandalone(1, 10)
+	r := NewStandalone(1)
 	runAll(t, r, "topic create typed partitions=8", "topic create piped partitions=8")
 	if _, err := r.Run("kafka-console-producer --topic typed"); err == nil || r.Sequel().Kind != shell.Reading {
 		t.Fatalf("got the error %v and the sequel %+v, want a producer that waits for lines", err, r.Sequel())
@@ -48,7 +48,7 @@ func TestEachProducerHasItsOwnPartition(t *testing.T) {
 
 // TestShellKeepsRights checks that the shell's syntax does not get a participant past rights and limits.
 func TestShellKeepsRights(t *testing.T) {
-	r := NewStandalone(1, 10)
+	r := NewStandalone(1)
 	runAll(t, r, "topic create orders")
 	r.Participant, r.Live = true, true
 	for line, want := range map[string]string{
@@ -69,7 +69,7 @@ func TestShellKeepsRights(t *testing.T) {
 
 // TestQuotedNamesAreData checks that a name which a Kafka client has chosen cannot add a command to a line.
 func TestQuotedNamesAreData(t *testing.T) {
-	r := NewStandalone(1, 10)
+	r := NewStandalone(1)
 	runAll(t, r, "topic create orders", "A=1")
 	for _, name := range []string{"a;", "|", "&&", "$A", "$A $(topic delete orders)", `\`} {
 		l := Line{Words: []string{"send", "orders", name}}
@@ -82,7 +82,7 @@ func TestQuotedNamesAreData(t *testing.T) {
 
 // TestProducersAreLimited checks that producers which cannot finish do not pile up, and that finished ones do not count.
 func TestProducersAreLimited(t *testing.T) {
-	r := NewStandalone(1, 10)
+	r := NewStandalone(1)
 	runAll(t, r, "topic create orders")
 	const many = "for i in {1..200}; do echo $i | kafka-console-producer --topic orders; done"
 	runAll(t, r, many)

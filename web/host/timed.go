@@ -20,7 +20,7 @@ type TimedLine struct {
 // ParseTimed parses a script in which each line "advance" delays the lines below it. The error is a *room.WrongLine
 // for the first line that no live room can run.
 func ParseTimed(text string) (lines []TimedLine, err error) {
-	clock, after := script.NewStandalone(1, 0), time.Duration(0)
+	clock, after := script.NewStandalone(1), time.Duration(0)
 	for _, entry := range script.Entries(text) {
 		line := strings.TrimSpace(entry.Line)
 		ms, waits := clock.ParseAdvance(line) // The clock stays at 0, so the target time is the delay.

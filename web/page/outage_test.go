@@ -26,7 +26,7 @@ const keepsUpMs = 15_000
 func TestGroupsCatchUp(t *testing.T) {
 	tried := 0
 	for name, text := range shownClusters(t) {
-		r := script.NewStandalone(1, 10)
+		r := script.NewStandalone(1)
 		for _, line := range strings.Split(text, "\n") {
 			// Ignore errors. Some lines are meant to fail, and other tests check each script.
 			r.Run(line)
@@ -62,7 +62,7 @@ func TestOpeningRecovers(t *testing.T) {
 		{"broker crash 101", "broker start 101"},
 		{"producer set p1 rate=30/s", "producer set p1 rate=3/s"},
 	} {
-		r := script.NewStandalone(1, 10)
+		r := script.NewStandalone(1)
 		for _, line := range strings.Split(script.Opening+"\n"+lines[0]+"\nadvance 10m\n"+lines[1]+"\nadvance 90m\nexpect lag billing <=30", "\n") {
 			if _, err := r.Run(line); err != nil {
 				t.Errorf("after the fault %q, the line %s failed: %v", lines[0], line, err)

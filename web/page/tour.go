@@ -15,15 +15,16 @@ const WholeCookie = "partita-whole"
 // TourScript returns the script of the first view: one partition, one consumer, and a few records that wait.
 // web/ui/app/tour.ts has the lines of the later steps.
 //
-// The consumer commits each record and is exactly as fast as the producer, so the picture keeps its shape for any
-// length of time. Each key has its own colour, and no key is blue, because blue marks the consumer. Every
+// The consumer commits each record and is exactly as fast as the producer, with the 20 ms that a commit takes. So the
+// picture keeps its shape for any length of time.
+// Each key has its own colour, and no key is blue, because blue marks the consumer. Every
 // second key moves to partition 1 when the tour adds that partition.
 func TourScript(l lang.Lang) string {
 	return `cluster group.consumer.session.timeout.ms=8s group.consumer.heartbeat.interval.ms=1s
 topic create orders partitions=1
 producer add shop topic=orders rate=0.625/s keys=` + l.Text("tea,egg,pie,rice") + ` metadata.max.age.ms=500ms
 advance 5400ms
-consumer add c1 group=billing topics=orders group.protocol=consumer process=1600ms commit=after max.poll.records=1 auto.offset.reset=earliest
+consumer add c1 group=billing topics=orders group.protocol=consumer process=1580ms commit=after max.poll.records=1 auto.offset.reset=earliest
 advance 15500ms`
 }
 

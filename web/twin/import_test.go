@@ -27,7 +27,7 @@ func TestTwinOfAnOutage(t *testing.T) {
 			t.Errorf("%q is missing from the script:\n%s", want, text)
 		}
 	}
-	r := script.NewStandalone(1, 10)
+	r := script.NewStandalone(1)
 	for line := range strings.Lines(text + "expect broker 102 state=down\nexpect broker 103 state=running") {
 		if _, err := r.Run(strings.TrimSpace(line)); err != nil {
 			t.Errorf("script line `%s` failed: %v", line, err)

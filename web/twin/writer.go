@@ -29,7 +29,7 @@ type writer struct {
 }
 
 func newWriter(p *picture) *writer {
-	return &writer{picture: p, run: script.NewStandalone(1, 10), ids: map[int32]int32{}, names: map[string]bool{}}
+	return &writer{picture: p, run: script.NewStandalone(1), ids: map[int32]int32{}, names: map[string]bool{}}
 }
 
 func (t *writer) note(format string, args ...any) {

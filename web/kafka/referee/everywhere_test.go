@@ -365,7 +365,7 @@ func roomTools(t *testing.T, at *target) func(line string) string {
 // simulatedTools returns a function that runs a command line in a simulated cluster with the test clusters'
 // settings. The clock advances by one second after each line.
 func simulatedTools(t *testing.T) func(line string) string {
-	r, cluster := script.NewStandalone(1, 10), "cluster brokers=1"
+	r, cluster := script.NewStandalone(1), "cluster brokers=1"
 	for _, s := range settings {
 		cluster += " " + s.Name + "=" + s.Value
 	}

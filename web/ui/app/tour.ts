@@ -110,7 +110,7 @@ export class Tour {
     return {
       headline: (before > 0 ? words.isIn : before === 0 ? words.isBeingRead : words.wasRead)(this.ordered),
       detail: words.aboutRecord,
-      next: { reason: words.tooSlow, label: words.addReader, line: consumerLine("c2", "billing", "1600ms") },
+      next: { reason: words.tooSlow, label: words.addReader, line: consumerLine("c2", "billing", "1580ms") },
     };
   }
 
