@@ -131,7 +131,7 @@ func (a *Attempt) finish(v Verdict) { a.verdict, a.done, a.replay, a.straight = 
 
 func (a *Attempt) newPlay() *play {
 	p := a.judge.newPlay(a.lines, a.limits)
-	p.Live = a.run != ""
+	p.Live, p.Untrusted = a.run != "", a.run != ""
 	return p
 }
 

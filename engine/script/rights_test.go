@@ -97,7 +97,7 @@ func TestParticipant(t *testing.T) {
 	r.Participant = true
 	for _, line := range []string{"send orders hello key=a", "show topics", "show config orders", "why member billing c1", "help", "expect owner orders-0 c1 group=billing",
 		"kafka-topics --list", "kafka-topics --describe --topic orders", "kafka-configs --describe --entity-type topics --entity-name orders", "kafka-consumer-groups --describe --group billing",
-		"kafka-transactions list", "echo hello | kafka-console-producer --topic orders", "kafka-console-consumer --topic orders --from-beginning", "kcat -L"} {
+		"kafka-transactions list", "kafka-console-producer --topic orders <<< hello", "kafka-console-consumer --topic orders --from-beginning", "kcat -L"} {
 		if _, err := r.Run(line); err != nil {
 			t.Errorf("a participant ran %s: got error %v, want success", line, err)
 		}

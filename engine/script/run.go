@@ -29,6 +29,9 @@ type Runner struct {
 	Clock Clock // used by play, pause and speed; if nil, these verbs fail
 	// Participant restricts the following lines to the permissions of a participant (see rights.go).
 	Participant bool
+	// Untrusted is true if a server runs the following lines for a guest, with all permissions, in a world of their
+	// own. Such a line has only one command, like the line of a participant.
+	Untrusted bool
 	// Muted is the reason why the author of the following lines may not send records, as a translatable phrase. It
 	// is empty if sending is allowed.
 	Muted string

@@ -55,7 +55,7 @@ func (r *Runner) Equivalent(line string) string {
 		return text
 	}
 	if _, by := l.setting("shift"); by {
-		return "admin.alterShareGroupOffsets(\"" + l.word(2) + "\", …)"
+		return "admin.alterShareGroupOffsets(" + strconv.Quote(l.word(2)) + ", …)"
 	}
 	if l.word(1) == "forget" {
 		text = text[:strings.LastIndexByte(text, ':')]

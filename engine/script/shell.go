@@ -50,16 +50,19 @@ func isOperator(word string) bool {
 	return word == "|" || word == "||" || word == "&&" || word == "2>&1" || strings.HasSuffix(word, ";")
 }
 
-// ShellLimits returns the limits of one line. In a room on a server, a line runs while all other users wait.
-func ShellLimits(onServer, participant bool) shell.Limits {
+// shellLimits returns the limits of one line. In a room on a server, a line runs while all other users wait.
+func (r *Runner) shellLimits() shell.Limits {
 	switch {
-	case participant:
-		return shell.Limits{Kept: 8 << 10, Pipe: 512 << 10, Work: 5_000_000, Commands: 4}
-	case onServer:
+	case r.Participant || r.Untrusted:
+		return shell.Limits{Single: true, Work: 5_000_000, Commands: 1}
+	case r.Live:
 		return shell.Limits{Kept: 64 << 10, Pipe: 2 << 20, Work: 40_000_000, Commands: 32}
 	}
-	return shell.Limits{Kept: 4 << 20, Pipe: 16 << 20, Work: 500_000_000, Commands: 2000}
+	return LocalShellLimits
 }
+
+// LocalShellLimits are the limits of a line that runs on its user's own machine.
+var LocalShellLimits = shell.Limits{Kept: 4 << 20, Pipe: 16 << 20, Work: 500_000_000, Commands: 2000}
 
 // runShell runs a line with the syntax of a shell.
 func (r *Runner) runShell(line string) {
@@ -71,7 +74,7 @@ func (r *Runner) runShell(line string) {
 	}
 	looked, first := true, true
 	sequel, err := r.Shell.Run(line, &shell.Terminal{
-		Limits: ShellLimits(r.Live, r.Participant),
+		Limits: r.shellLimits(),
 		Print:  func(line string) bool { r.say(line); return !r.cut },
 		Run: func(c *shell.Command) error {
 			if !first && r.Between != nil {

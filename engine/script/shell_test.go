@@ -52,14 +52,15 @@ func TestShellKeepsRights(t *testing.T) {
 	runAll(t, r, "topic create orders")
 	r.Participant, r.Live = true, true
 	for line, want := range map[string]string{
-		"echo a; topic delete orders":                       "Only presenters",
-		"A=topic; $A delete orders":                         "Only presenters",
-		"true; other clear":                                 "wall clock",
-		"echo orders | xargs kafka-topics --delete --topic": "Only presenters",
-		"sleep 5": "wall clock",
-		"seq 101 | kafka-console-producer --topic orders":     "at most 100 records",
-		"for i in {1..99}; do kafka-topics --describe; done":  "at most 4 commands",
-		"seq 9999 | grep -E '((a?){30}){30}' | sort | wc -l ": "too much work",
+		"kafka-topics --delete --topic orders": "Only presenters",
+		"topic delete orders;":                 "Only presenters",
+		"other clear;":                         "wall clock",
+		"sleep 5":                              "wall clock",
+		"kafka-console-producer --topic orders <<EOF\n" + strings.Repeat("x\n", 101) + "EOF": "at most 100 records",
+
+		"echo a; topic delete orders":                       "one command at a time",
+		"A=topic; $A delete orders":                         "one command at a time",
+		"echo orders | xargs kafka-topics --delete --topic": "one command at a time",
 	} {
 		if _, err := r.Run(line); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got the error %v, want one that contains %q", line, err, want)
@@ -90,4 +91,17 @@ func TestProducersAreLimited(t *testing.T) {
 		t.Errorf("400 producers at once: got the error %v, want a refusal", err)
 	}
 	runAll(t, r, "advance 5s", many)
+}
+
+// TestNamesForgeNothing checks that a group's name can add neither a line to a tool's output nor a key press to a
+// command that users paste.
+func TestNamesForgeNothing(t *testing.T) {
+	r := NewStandalone(1)
+	runAll(t, r, "topic create orders", `kafka-consumer-groups --reset-offsets --group $'a\nb' --topic orders --to-latest --execute`)
+	if got := runAll(t, r, "kafka-consumer-groups --list"); got != `a\nb` {
+		t.Errorf("the list of groups is %q, want one line", got)
+	}
+	if got := shell.Quote("a\x15$(rm x)\x1b[201~"); got != `$'a\x15$(rm x)\x1b[201~'` {
+		t.Errorf("Quote keeps control characters: %q", got)
+	}
 }

@@ -101,7 +101,7 @@ func (f *filter) parse(switches, valued string) {
 		case len(arg) < 2 || arg[0] != '-' || runsCommand && f.operands != nil:
 			f.operands = append(f.operands, arg)
 		case isDigit(arg[1]) && hasWord("head tail grep egrep fgrep", name):
-			f.options = append(f.options, entry{valued[:1], arg[1:]})
+			f.addOption(valued[:1], arg[1:])
 		default:
 			args = f.parseLetters(args, switches, valued)
 		}
@@ -123,9 +123,15 @@ func (f *filter) parseLetters(args []string, switches, valued string) []string {
 		default:
 			value, args = args[1], args[1:]
 		}
-		f.options = append(f.options, entry{letter, value})
+		f.addOption(letter, value)
 	}
 	return args
+}
+
+func (f *filter) addOption(letter, value string) {
+	if f.options = append(f.options, entry{letter, value}); len(f.options) > maxOptions {
+		f.fail(sim.Refusal(sim.Say("{0} can have at most {1} options.", f.Args[0], itoa(maxOptions))))
+	}
 }
 
 func (f *filter) has(letter string) bool { _, ok := lookUp(f.options, letter); return ok }
@@ -246,8 +252,8 @@ func seq(f *filter) {
 		f.fail(failUsage("seq", "1 10"))
 		return
 	}
-	for _, n := range f.x.sequence(bounds[0], bounds[1], bounds[2]) {
-		f.print(n)
+	if f.x.spend(lineWork * int(max(0, (bounds[2]-bounds[0])/bounds[1]))) {
+		sequence(bounds[0], bounds[1], bounds[2], func(n string) bool { f.print(n); return f.ok() })
 	}
 }
 
@@ -310,15 +316,17 @@ func xargs(f *filter) {
 	once := len(items) == 0 && mark == "" && !f.has("r")
 	for valid := f.ok(); valid && f.x.abort == nil && (len(items) > 0 || once); once = false {
 		c, n := Command{x: f.x, out: f.out, err: f.err, Piped: f.Piped, HasInput: true}, min(each, len(items))
+		args := arguments{x: f.x}
 		for _, arg := range command {
-			if mark != "" && f.x.spend(byteWork*(len(arg)+strings.Count(arg, mark)*len(items[0]))) {
+			if mark != "" && f.x.spend(byteWork*strings.Count(arg, mark)*len(items[0])) {
 				arg = strings.ReplaceAll(arg, mark, strings.TrimSpace(items[0]))
 			}
-			c.Args = append(c.Args, arg)
+			args.add(arg)
 		}
-		if f.x.spend(lineWork * len(command)); mark == "" {
-			c.Args = append(c.Args, items[:n]...)
+		for i := 0; mark == "" && i < n && args.add(items[i]); {
+			i++
 		}
+		c.Args = args.list
 		if err := c.run(); err != nil {
 			f.report(f.status)
 			f.status = err
@@ -331,6 +339,7 @@ func xargs(f *filter) {
 func watch(f *filter) {
 	f.parse("t", "n")
 	p := parser{text: strings.Join(f.operands, " ")}
+	f.x.spend(partWork * len(p.text))
 	list, seconds := p.line(), toNumber(f.value("n", "2"))
 	if f.fail(p.err); list == nil || !f.last || f.Piped || seconds < 1 || seconds > 3600 {
 		f.fail(failUsage("watch", "-n 2 'kafka-consumer-groups --describe --all-groups | grep orders'"))

@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"slices"
 	"strings"
 
 	"partita/engine/sim"
@@ -220,10 +221,8 @@ func (p *parser) redirect() *redirect {
 // readDocuments reads the text of the pending here-documents. It stops at the end of the last delimiter.
 func (p *parser) readDocuments() {
 	for _, r := range p.documents {
-		delimiter, quoted := "", false
-		for _, part := range r.target {
-			delimiter, quoted = delimiter+part.text, quoted || part.quoted
-		}
+		delimiter, _ := r.target.literal()
+		quoted := slices.ContainsFunc(r.target, func(p part) bool { return p.quoted })
 		from, found := p.at+1, false
 		for !found && p.accept("\n") {
 			line := p.restOfLine()

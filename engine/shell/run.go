@@ -17,26 +17,11 @@ type execution struct {
 	abort          error // the error that has ended the whole line, such as an exceeded limit
 }
 
-// The cost of things, in the steps of Limits.Work. Text costs more than its time, so that the limit bounds memory too.
-const (
-	byteWork    = 4
-	lineWork    = 100
-	commandWork = 2000
-)
-
 // stop aborts the line with an error.
 func (x *execution) stop(text string) {
 	if x.abort == nil {
 		x.abort = sim.Refusal(text)
 	}
-}
-
-// spend counts work, and reports whether the line can go on.
-func (x *execution) spend(steps int) bool {
-	if x.work += steps; x.work > x.Work {
-		x.stop(sim.Say("This line is too much work for the console. Ask for less."))
-	}
-	return x.abort == nil
 }
 
 // stream is an output of a command: the terminal, or a buffer for a pipe or a file.

@@ -21,14 +21,6 @@ type Shell struct{ variables, files []entry }
 
 type entry struct{ name, text string }
 
-// Limits bounds the cost of a line, because lines come from untrusted users.
-type Limits struct {
-	Kept     int // bytes of all variables and files together
-	Pipe     int // bytes that one command can write to a pipe or a file
-	Work     int // steps of the filters; a step takes a few nanoseconds
-	Commands int // calls of Terminal.Run
-}
-
 // Terminal connects a line to its user and to the programs that the shell lacks.
 type Terminal struct {
 	Limits
@@ -94,6 +86,8 @@ func (s *Shell) Run(line string, t *Terminal) (Sequel, error) {
 		return Sequel{Unfinished, line}, p.err
 	} else if p.err != nil {
 		return Sequel{}, p.err
+	} else if t.Single && !isSingle(list) {
+		return Sequel{}, errNotSingle
 	}
 	x := &execution{Shell: s, Terminal: t}
 	screen := &stream{terminal: t}
@@ -152,8 +146,16 @@ func Join(args []string) string {
 
 // Quote returns text as one word on one line, in quotes if necessary.
 func Quote(text string) string {
-	if strings.ContainsAny(text, "\n\r") {
-		return "$'" + sim.Swap(text, `\`, `\\`, `'`, `\'`, "\n", `\n`, "\r", `\r`) + "'"
+	if strings.ContainsFunc(text, isControl) {
+		quoted := []byte("$'")
+		for _, c := range []byte(sim.Swap(text, `\`, `\\`, `'`, `\'`, "\n", `\n`, "\r", `\r`)) {
+			if isControl(rune(c)) {
+				quoted = append(quoted, '\\', 'x', hexDigits[c>>4], hexDigits[c&15])
+			} else {
+				quoted = append(quoted, c)
+			}
+		}
+		return string(quoted) + "'"
 	}
 	for i := range len(text) {
 		if !isNameByte(text[i]) && strings.IndexByte(".-,=:/", text[i]) < 0 {
@@ -165,6 +167,11 @@ func Quote(text string) string {
 	}
 	return text
 }
+
+// isControl reports whether a terminal would act on a character in pasted text, even between quotes.
+func isControl(c rune) bool { return c < ' ' || c == 0x7f }
+
+const hexDigits = "0123456789abcdef"
 
 // Lines splits a text into lines. The last line break is optional.
 func Lines(text string) []string {

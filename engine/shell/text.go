@@ -243,8 +243,12 @@ func column(f *filter) {
 	}
 	var rows [][]string
 	var widths []int
+	separator := f.value("s", " ")
 	for _, line := range f.lines() {
-		row := splitFields(line, f.value("s", " "))
+		if !f.x.spend(partWork * len(line)) {
+			return
+		}
+		row := splitFields(line, separator)
 		for i, cell := range row {
 			if i == len(widths) {
 				widths = append(widths, 0)

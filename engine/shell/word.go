@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -138,6 +139,8 @@ func unescape(text string) string {
 		if c == '\\' && i+1 < len(text) {
 			if at := strings.IndexByte(`ntr\'"`, text[i+1]); at >= 0 {
 				c, i = "\n\t\r\\'\""[at], i+1
+			} else if code, ok := sim.DecodeHex(text[i+2 : min(i+4, len(text))]); text[i+1] == 'x' && ok && len(code) == 1 {
+				c, i = code[0], i+3
 			}
 		}
 		out = append(out, c)
@@ -146,10 +149,11 @@ func unescape(text string) string {
 }
 
 // expand returns the arguments that words stand for. Unquoted variables and commands are split at blanks.
-func (x *execution) expand(words []word, c *Command) (args []string) {
+func (x *execution) expand(words []word, c *Command) []string {
+	args := arguments{x: x}
 	for _, w := range words {
-		if numbers := x.expandRange(w); numbers != nil {
-			args = append(args, numbers...)
+		if first, last, ok := w.numberRange(); ok {
+			sequence(first, int64(cmp.Or(cmp.Compare(last, first), 1)), last, args.add)
 			continue
 		}
 		var arg []byte
@@ -160,42 +164,48 @@ func (x *execution) expand(words []word, c *Command) (args []string) {
 				arg, open = append(arg, text...), true
 				continue
 			}
-			for i := range len(text) {
+			for i := 0; i < len(text) && x.abort == nil; i++ {
 				if strings.IndexByte(" \t\n", text[i]) < 0 {
 					arg, open = append(arg, text[i]), true
 				} else if open {
-					args, arg, open = append(args, string(arg)), arg[:0], false
+					args.add(string(arg))
+					arg, open = arg[:0], false
 				}
 			}
 		}
 		if open {
-			args = append(args, string(arg))
+			args.add(string(arg))
 		}
 	}
-	return args
+	return args.list
 }
 
-// expandRange returns the numbers of a word such as {1..5}, or nil for any other word.
-func (x *execution) expandRange(w word) []string {
+// literal returns the texts of a word's parts, and reports whether the word has no variable and no command.
+func (w word) literal() (text string, ok bool) {
+	var all []byte
+	ok = true
+	for _, p := range w {
+		all, ok = append(all, p.text...), ok && p.kind == 0
+	}
+	return string(all), ok
+}
+
+// numberRange returns the bounds of a word such as {1..5}. It returns false for any other word.
+func (w word) numberRange() (first, last int64, ok bool) {
 	if len(w) != 1 || w[0].kind != 0 || w[0].quoted || !strings.HasPrefix(w[0].text, "{") || !strings.HasSuffix(w[0].text, "}") {
-		return nil
+		return 0, 0, false
 	}
 	from, to, _ := strings.Cut(w[0].text[1:len(w[0].text)-1], "..")
 	first, err1 := ascii.ParseInt(from, 32)
 	last, err2 := ascii.ParseInt(to, 32)
-	if err1 != nil || err2 != nil {
-		return nil
-	} else if first > last {
-		return x.sequence(first, -1, last)
-	}
-	return x.sequence(first, 1, last)
+	return first, last, err1 == nil && err2 == nil
 }
 
-func (x *execution) sequence(first, step, last int64) (numbers []string) {
-	for n := first; (step > 0 && n <= last || step < 0 && n >= last) && x.spend(lineWork); n += step {
-		numbers = append(numbers, strconv.FormatInt(n, 10))
+// sequence calls visit with each number from first to last, until visit returns false.
+func sequence(first, step, last int64, visit func(number string) bool) {
+	for n := first; (step > 0 && n <= last || step < 0 && n >= last) && visit(strconv.FormatInt(n, 10)); {
+		n += step
 	}
-	return numbers
 }
 
 // text expands a word without splitting it.
@@ -217,13 +227,14 @@ func (x *execution) partText(p *part, c *Command) (text string) {
 		text = strings.TrimRight(x.drain(out), "\n")
 	case '$':
 		var ok bool
+		x.spend(len(x.variables)) // the search for the name
 		if text, ok = lookUp(x.variables, p.text); !ok && p.text == "KAFKA_HOME" {
 			text = "/opt/kafka" // manuals begin commands with this folder
 		} else if !ok {
 			x.stop(sim.Say("The variable {0} is not set. Set it first, as in: {1}", clip(p.text), clip(p.text)+"=localhost:9092"))
 		}
 	}
-	if !x.spend(byteWork * len(text)) {
+	if !x.spend(partWork + byteWork*len(text)) {
 		return ""
 	}
 	return text

@@ -164,7 +164,11 @@ func (r *runner) failUnsupported(feature, advice string) {
 	r.fail(advice)
 }
 
-func (r *runner) say(text string) { r.cut = !r.Print(text) }
+func (r *runner) say(text string) { r.sayAsIs(strings.ReplaceAll(text, "\n", `\n`)) }
+
+// sayAsIs is like say, but keeps line breaks. say escapes them, because a client could otherwise forge a line of the
+// output with the name of a group.
+func (r *runner) sayAsIs(text string) { r.cut = !r.Print(text) }
 
 func (r *runner) warn(text string) {
 	if r.Warn == nil {

@@ -160,7 +160,7 @@ func (r *runner) startMoves(c *admin, list []moveEntry) {
 		return
 	}
 	// Print the JSON first, because the controller can accept some partitions and reject others.
-	r.say("Current partition replica assignment\n\n" + movesJSON(before) + "\n\nSave this to use as the --reassignment-json-file option during rollback")
+	r.sayAsIs("Current partition replica assignment\n\n" + movesJSON(before) + "\n\nSave this to use as the --reassignment-json-file option during rollback")
 	c.alterReassignments(list, "Error reassigning partition(s):", "Successfully started partition reassignment", " for ")
 }
 

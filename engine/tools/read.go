@@ -54,7 +54,7 @@ func (p *printer) printRecord(rec *Record) bool {
 		r.err = r.Clients.WriteRecord(text)
 		r.cut = r.err != nil
 	} else {
-		r.say(string([]rune(strings.TrimSuffix(string(text), "\n")))) // the conversion replaces invalid UTF-8
+		r.sayAsIs(string([]rune(strings.TrimSuffix(string(text), "\n")))) // the conversion replaces invalid UTF-8
 	}
 	if !r.cut {
 		p.count++

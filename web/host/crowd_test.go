@@ -130,7 +130,6 @@ kafka-consumer-groups --describe --all-groups
 kafka-consumer-groups --describe --group g --members --verbose
 kafka-consumer-groups --reset-offsets --group other --topic wide --to-earliest --dry-run --export
 kcat -L
-kafka-get-offsets --topic wide | grep :1 | tail
 show topics
 show topic wide
 show groups

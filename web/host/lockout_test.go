@@ -210,7 +210,7 @@ func TestClosedDoor(t *testing.T) {
 		}
 		c.wantVotes("with a closed door", 0, 12, 0)
 		for browser, allowed := range map[string]bool{"pupil 1": true, "late": false, "prepared": false, "": false} {
-			for _, line := range []string{"send orders x", "echo x | kafka-console-producer --topic orders"} {
+			for _, line := range []string{"send orders x", "kafka-console-producer --topic orders <<< x"} {
 				if wrong := c.send(browser, line); allowed != (wrong == "") {
 					c.t.Errorf("browser %q ran %q and got error %q, want allowed=%v", browser, line, wrong, allowed)
 				}

@@ -8,6 +8,7 @@ import (
 	"partita/engine/diagnosis"
 	"partita/engine/protocol"
 	"partita/engine/script"
+	"partita/engine/shell"
 	"partita/engine/sim"
 	"partita/engine/tools"
 )
@@ -151,7 +152,7 @@ func shellWord(text string) string {
 	if text != "" && !odd.MatchString(strings.NewReplacer(":", "", ",", "").Replace(text)) {
 		return text
 	}
-	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'"
+	return shell.Quote(text)
 }
 
 func brokerPhrase(ids []int32) string {

@@ -23,17 +23,17 @@ func (s *stage) describeConsumers(a *action, all *steps) {
 		s.describeRestart(a, all.restarted)
 	}
 	if len(all.ended) > 0 {
-		a.add(sim.Say("Kill {0}", memberList(all.ended)), "# kill -9 the process of "+memberList(all.ended))
+		a.add(sim.Say("Kill {0}", memberList(all.ended)), "# kill -9 the process of "+shellWord(memberList(all.ended)))
 	}
 	if all.added > 0 {
 		s.describeAdded(a, all.added)
 	}
 	for _, set := range all.settings {
 		if set.Name == "threads" {
-			a.add(sim.Say("Process in {0} threads", set.Value), "# change the consumers of "+group+": one thread for each partition, at most "+set.Value)
+			a.add(sim.Say("Process in {0} threads", set.Value), "# change the consumers of "+shellWord(group)+": one thread for each partition, at most "+set.Value)
 			a.once, a.needsCode = sim.Say("works once the new code runs"), true
 		} else {
-			a.add(sim.Say("Set {0}", set.Name+"="+set.Value), set.Name+"="+set.Value+"  # in the settings of the consumers of "+group)
+			a.add(sim.Say("Set {0}", set.Name+"="+set.Value), set.Name+"="+set.Value+"  # in the settings of the consumers of "+shellWord(group))
 		}
 		if set.Name == "isolation.level" {
 			a.warning = sim.Say("the group then also reads aborted records")
@@ -41,7 +41,7 @@ func (s *stage) describeConsumers(a *action, all *steps) {
 	}
 	if all.speedup > 0 {
 		factor := strconv.FormatFloat(all.speedup, 'f', 1, 64)
-		a.add(sim.Say("Process {0} times as fast", factor), "# make the consumers of "+group+" "+factor+" times as fast")
+		a.add(sim.Say("Process {0} times as fast", factor), "# make the consumers of "+shellWord(group)+" "+factor+" times as fast")
 		a.once, a.needsCode = sim.Say("works once the new code runs"), true
 	}
 	switch {
@@ -69,11 +69,11 @@ func (s *stage) describeRestart(a *action, readers []*reader) {
 	names := strings.Join(slices.Compact(groups), ", ")
 	switch {
 	case s.Cause.Kind == diagnosis.Unread:
-		a.add(sim.Say("Start the consumers of {0}", names), "# start the consumers of "+names)
+		a.add(sim.Say("Start the consumers of {0}", names), "# start the consumers of "+shellWord(names))
 	case len(readers) == len(s.consumers):
-		a.add(sim.Say("Restart the consumers of {0}", names), "# restart all consumers of "+names)
+		a.add(sim.Say("Restart the consumers of {0}", names), "# restart all consumers of "+shellWord(names))
 	default:
-		a.add(sim.Say("Restart {0}", memberList(readers)), "# restart the process of "+memberList(readers))
+		a.add(sim.Say("Restart {0}", memberList(readers)), "# restart the process of "+shellWord(memberList(readers)))
 	}
 }
 
@@ -82,7 +82,7 @@ func (s *stage) describeAdded(a *action, added int) {
 	g := s.groups[0]
 	if len(g.Members) == 0 {
 		total := strconv.Itoa((len(s.consumers) + added) * len(g.Progress) / len(s.progressOf(g)))
-		a.add(sim.Say("Run {0} consumers", total), "# run "+total+" consumers with group.id="+g.Name)
+		a.add(sim.Say("Run {0} consumers", total), "# run "+total+" consumers with group.id="+shellWord(g.Name))
 		return
 	}
 	added = (added*len(g.Members) + len(s.consumers) - 1) / len(s.consumers)
@@ -90,7 +90,7 @@ func (s *stage) describeAdded(a *action, added int) {
 	if added == 1 {
 		label = sim.Say("Add a consumer")
 	}
-	a.add(label, fmt.Sprintf("# raise the number of consumers with group.id=%s from %d to %d", g.Name, len(g.Members), len(g.Members)+added))
+	a.add(label, fmt.Sprintf("# raise the number of consumers with group.id=%s from %d to %d", shellWord(g.Name), len(g.Members), len(g.Members)+added))
 }
 
 // describeSkip adds a reset of the cause's group to the end of the given partitions.
@@ -109,8 +109,8 @@ func (s *stage) describeSkip(a *action, parts []*part) {
 		}
 	}
 	if len(s.groups[0].Members) > 0 {
-		a.commands = append(a.commands, "# stop all consumers of "+group)
+		a.commands = append(a.commands, "# stop all consumers of "+shellWord(group))
 	}
-	a.add(sim.Say("Skip all that waits"), command+" --reset-offsets --to-latest --execute", "# start the consumers of "+group)
+	a.add(sim.Say("Skip all that waits"), command+" --reset-offsets --to-latest --execute", "# start the consumers of "+shellWord(group))
 	a.warning = sim.Say("{0} are never processed", sim.Count(s.backlog(), "{0} record", "{0} records"))
 }

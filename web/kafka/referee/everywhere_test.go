@@ -333,7 +333,7 @@ func remoteTools(t *testing.T, at *target) func(line string) string {
 	return func(line string) string {
 		var printed strings.Builder
 		console := kafkatools.Console{Cluster: c.ForTools(timeoutContext(t)), Clients: c.Clients(timeoutContext(t), nil, &printed),
-			Limits: script.ShellLimits(false, false),
+			Limits: script.LocalShellLimits,
 			Print:  func(line string) bool { printed.WriteString(line + "\n"); return true },
 			ReadFile: func(name string) (string, error) {
 				text, err := os.ReadFile(name)
