@@ -76,7 +76,7 @@ func replyNumber(s Session, replies uint32) uint64 { return uint64(s)<<32 | uint
 // because the cluster emits events for their records.
 func (r *Room) noteClientReply(reply *protocol.Reply) {
 	if _, ok := reply.Body.(*protocol.FetchReply); ok {
-		visitDelivered(reply, func(span sim.Offsets) {
+		sim.VisitDelivered(reply, func(span sim.Offsets) {
 			r.noteReading(sim.Reading{Kind: sim.ClientFetched, Reader: reply.To, Offsets: span})
 		})
 	}
@@ -85,7 +85,7 @@ func (r *Room) noteClientReply(reply *protocol.Reply) {
 // noteTabReply notifies the world of the records in a reply to a tab.
 func (r *Room) noteTabReply(s *session, reply *protocol.Reply) {
 	s.replies++
-	visitDelivered(reply, func(span sim.Offsets) {
+	sim.VisitDelivered(reply, func(span sim.Offsets) {
 		o := r.readerOf(s, 0)
 		if n := len(s.tab.members); n > 0 {
 			o.group = s.tab.members[n-1].group

@@ -3,7 +3,6 @@ package room
 import (
 	"slices"
 
-	"partita/engine/batch"
 	"partita/engine/client"
 	"partita/engine/protocol"
 	"partita/engine/sim"
@@ -38,7 +37,7 @@ func (p *reporter) connect(session uint32, now protocol.Time) {
 // consumer may discard the records at once.
 func (p *reporter) countReply(reply *protocol.Reply) {
 	p.replies++
-	visitDelivered(reply, func(sim.Offsets) { p.due = true })
+	sim.VisitDelivered(reply, func(sim.Offsets) { p.due = true })
 }
 
 func (p *reporter) addProcessed(f *client.Fact) {
@@ -104,30 +103,4 @@ func (p *report) addHold(id protocol.TopicID, index protocol.Partition, from pro
 		return
 	}
 	p.holds = append(p.holds, sim.Offsets{Topic: id, Partition: index, First: from})
-}
-
-// visitDelivered calls visit for each range of offsets that a Fetch or ShareFetch reply delivers.
-func visitDelivered(reply *protocol.Reply, visit func(sim.Offsets)) {
-	switch body := reply.Body.(type) {
-	case *protocol.FetchReply:
-		for i := range body.Parts {
-			p := &body.Parts[i]
-			s, last := sim.Offsets{Topic: p.Topic, Partition: p.Partition, First: p.From}, p.Records
-			if len(p.More) > 0 {
-				last = p.More[len(p.More)-1]
-			}
-			for h, err := batch.Parse(last); err == nil; h, err = batch.Parse(last) {
-				s.End, last = protocol.Offset(h.NextOffset()), last[h.Size():]
-			}
-			if s.End > s.First {
-				visit(s)
-			}
-		}
-	case *protocol.ShareFetchReply:
-		for i := range body.Parts {
-			for _, a := range body.Parts[i].Acquired {
-				visit(sim.Offsets{Topic: body.Parts[i].Topic, Partition: body.Parts[i].Partition, First: a.First, End: a.Last + 1})
-			}
-		}
-	}
 }

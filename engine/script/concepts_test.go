@@ -19,6 +19,7 @@ var concepts = []struct{ concept, goldens string }{
 	{"a second consumer needs a second partition", "second_partition"},
 	{"a record is key, value, headers, timestamp: bytes", "show_record timestamps"},
 	{"reading does not destroy: several groups, each at its own offset", "two_groups committed"},
+	{"a broker sees that records are fetched again; a fault that never fires is reported", "refetched"},
 	{"a group shares partitions; each has one owner", "pattern first_join eager cooperative compare_assignors kip848"},
 	{"members of one group subscribe to different topics", "two_subscriptions share_subscriptions"},
 	{"a share consumer needs the right to read at each fetch", "share_rights"},

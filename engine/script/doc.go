@@ -348,6 +348,8 @@
 //	    Checks how often billing has processed the record of orders-0 at offset 5.
 //	expect duplicates billing 2
 //	    Checks that billing has processed 2 records again.
+//	expect refetched billing 0
+//	    Checks that billing has fetched 0 records again. This works for real clients too.
 //	expect lost billing 2
 //	    Checks that billing has committed 2 records without processing them.
 //	expect skipped billing 2
@@ -402,6 +404,8 @@
 //	    Checks that billing last processed a record again >=60 seconds ago.
 //	expect ledger lost=0 duplicated=0 disordered=0
 //	    Checks the totals of all logs and groups.
+//	expect fired
+//	    Checks that each fault for a request, and each network fault of a real client, has happened at least once.
 //	expect alarm acks=1
 //	    Checks which setting allowed the newest loss or duplicate.
 //	expect metric records-lag-max billing <=100

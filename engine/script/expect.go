@@ -42,15 +42,6 @@ func expectVerbs() []verb {
 		}),
 		lastWordExpectation("key", "tww", func(r *Runner, a *args) string { return r.partitionOfKey(a.topic, a.words[1]) }),
 		lastWordExpectation("records", "tww", func(r *Runner, a *args) string { return itoa(r.countKey(a.topic, a.words[1])) }),
-		settingsExpectation("processed", "gpo", "times", func(r *Runner, a *args, _ string) string {
-			return itoa(int64(r.World.Processed(a.group.Name, a.at.id, a.at.Partition, a.offset)))
-		}),
-		tallyExpectation("duplicates", func(t *sim.Tally) int64 { return t.Duplicates }),
-		tallyExpectation("lost", func(t *sim.Tally) int64 { return t.Lost }),
-		tallyExpectation("skipped", func(t *sim.Tally) int64 { return t.Skipped }),
-		tallyExpectation("revoked", func(t *sim.Tally) int64 { return t.Revoked }),
-		tallyExpectation("dropped", func(t *sim.Tally) int64 { return t.Dropped }),
-		{words: "expect order", form: "g", run: expectOrder},
 		{words: "expect idle", form: "c", run: expectIdle},
 		lastWordExpectation("state", "cw", func(_ *Runner, a *args) string {
 			if a.words[1] == stateNames[sim.Running] && a.consumer.State() == sim.Running {
@@ -71,12 +62,20 @@ const anyWords = "*"
 // expect fails the script line unless got satisfies want. Two parameters are for the error message: what is the
 // name of the value, and of is its subject, such as a group. An empty subject means the whole world.
 func (r *Runner) expect(what, of, got, want string) {
-	if r.checkBound(want); r.err != nil || satisfies(got, want) {
+	unknown := r.unknown
+	r.unknown = ""
+	if r.checkBound(want); unknown != "" && !isDecidedBy(got, want) {
+		r.requireKnown(what, of, unknown)
+	}
+	if r.err != nil || satisfies(got, want) {
 		return
 	}
 	if r.aims {
 		r.failUnmet(shortfallText(what, got, want))
 		return
+	}
+	if unknown != "" {
+		got = sim.Say("at least {0}", got)
 	}
 	what, want = or(tableValue(displayNames[:], what), what), clip(or(want, "none"))
 	if of == "" {
@@ -91,7 +90,7 @@ var displayNames = [...][2]string{
 	{"duplicated", sim.Say("records duplicated")}, {"disorder", sim.Say("records out of order")}, {"disordered", sim.Say("records out of order")},
 	{"sent", sim.Say("records sent")}, {"acked", sim.Say("records acknowledged")}, {"failed", sim.Say("records given up")},
 	{"appended", sim.Say("records in logs")}, {"revoked", sim.Say("partitions revoked")}, {"dropped", sim.Say("partitions taken away")},
-	{"repeats", sim.Say("effects repeated")}, {"times", sim.Say("times processed")}, {"idle", sim.Say("members without a partition")},
+	{"refetched", sim.Say("records fetched again")}, {"repeats", sim.Say("effects repeated")}, {"times", sim.Say("times processed")}, {"idle", sim.Say("members without a partition")},
 	{"committed", sim.Say("committed offset")}, {"hw", sim.Say("high watermark")}, {"leo", sim.Say("log end offset")},
 	{"lso", sim.Say("last stable offset")}, {"start", sim.Say("log start offset")}, {"end", sim.Say("log end offset")},
 	{"key", sim.Say("partition of the newest record")}, {"isr", sim.Say("ISR")}, {"eligible", sim.Say("eligible leader replicas")}, {"txn", sim.Say("transaction")},
@@ -121,14 +120,6 @@ func settingsExpectation(second, form, names string, got func(r *Runner, a *args
 			r.fail(sim.Say("{0} needs a setting. Example: {1}", words, firstRow(words).example()))
 		}
 	}}
-}
-
-// tallyExpectation returns an "expect" verb that checks one counter of a group, such as its lost records.
-func tallyExpectation(second string, of func(*sim.Tally) int64) verb {
-	return lastWordExpectation(second, "gw", func(r *Runner, a *args) string {
-		t := r.World.Tally(a.group.Name)
-		return itoa(of(&t))
-	})
 }
 
 func expectOwner(r *Runner, a *args) {
@@ -198,14 +189,6 @@ func position(_ *Runner, a *args) string {
 		}
 	}
 	return offset(got)
-}
-
-// expectOrder checks that no consumer processed a record after a later record of the same partition. A key can move to
-// another partition, so only "expect disorder" checks the order of each key.
-func expectOrder(r *Runner, a *args) {
-	if n := r.World.Tally(a.group.Name).Disorder; n > 0 {
-		r.failUnmet(sim.Say("{0} of {1} came after a later record of the same partition.", sim.Count(n, "{0} record", "{0} records"), a.group.Name))
-	}
 }
 
 // expectIdle checks that a consumer is a stable member of its group and owns no partition.

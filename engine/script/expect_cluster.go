@@ -24,17 +24,9 @@ func clusterExpectations() []verb {
 		settingsExpectation("broker", "b", "state fenced rack", brokerNow),
 		lastWordExpectation("controller", "w", func(r *Runner, _ *args) string { return brokerText(r.World.Engine().Quorum().Leader) }),
 		lastWordExpectation("access", "wwww", accessNow),
-		lastWordExpectation("last-duplicate", "gw", func(r *Runner, a *args) string {
-			return itoa(int64(r.World.Now()-r.World.GroupOnsets(a.group.ID).Duplicate) / 1000)
-		}),
 		settingsExpectation("txn", "w", "state epoch partitions", txnNow),
 		lastWordExpectation("producer", "dw", func(_ *Runner, a *args) string { return a.producer.View().State.String() }),
 		settingsExpectation("custody", "po", "producer acked replicated aborted copy late", custodyNow),
-		settingsExpectation("ledger", "", "sent acked failed appended lost skipped duplicated disordered unknown", ledgerNow),
-		{words: "expect alarm", form: "|w", settings: "*", run: expectAlarm},
-		tallyExpectation("disorder", func(t *sim.Tally) int64 { return t.KeyDisorder }),
-		tallyExpectation("effects", func(t *sim.Tally) int64 { return t.Effects }),
-		tallyExpectation("repeats", func(t *sim.Tally) int64 { return t.Repeats }),
 	}
 }
 
@@ -145,6 +137,9 @@ func txnNow(r *Runner, a *args, name string) string {
 
 func custodyNow(r *Runner, a *args, name string) string {
 	c, ok := r.World.Custody(a.at.id, a.at.Partition, a.offset)
+	if ok && c.Producer == "" && (name == "acked" || name == "copy" || name == "late") {
+		r.requireKnown(name, strings.Join(a.words, ", "), r.World.WhyUnknown(sim.CountInProducers, ""))
+	}
 	switch {
 	case !ok:
 		return "none"
@@ -160,28 +155,4 @@ func custodyNow(r *Runner, a *args, name string) string {
 		return boolText(c.Copy)
 	}
 	return boolText(c.Late)
-}
-
-func ledgerNow(r *Runner, _ *args, name string) string {
-	if name == "unknown" {
-		doubts := r.World.Doubts()
-		return itoa(doubts.Unknown())
-	}
-	t := r.World.Totals()
-	for i, word := range [...]string{"sent", "acked", "failed", "appended", "lost", "skipped", "duplicated"} {
-		if word == name {
-			return itoa([...]int64{t.Sent, t.Acked, t.Failed, t.Appended, t.Lost, t.Skipped, t.Duplicated}[i])
-		}
-	}
-	return itoa(t.Disordered)
-}
-
-// expectAlarm checks which setting allowed the newest breach, such as a lost or duplicated record. The value is
-// "none" if no breach has occurred.
-func expectAlarm(r *Runner, a *args) {
-	got := "none"
-	if list := r.World.Breaches(); len(list) > 0 {
-		got = list[len(list)-1].Setting
-	}
-	r.expect("alarm", "", got, strings.TrimSpace(strings.Join(a.words, " ")+" "+settingsText(a.Settings)))
 }

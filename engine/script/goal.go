@@ -63,7 +63,7 @@ func wellAfter(r *Runner, a *args) {
 }
 
 // counts lists the names of the values that a condition must compare with a number.
-const counts = " members generation lag partitions records start end hw lso leo epoch times committed position duplicates lost skipped revoked dropped sent failed acked duplicated disordered disorder "
+const counts = " members generation lag partitions records start end hw lso leo epoch times committed position duplicates refetched lost skipped revoked dropped sent failed acked duplicated disordered disorder "
 
 // checkCount fails the line if a goal compares a numeric value with text, because that goal could never be
 // reached.
@@ -101,7 +101,10 @@ func showGoals(r *Runner, _ *args) {
 	goals := r.World.Goals()
 	for i := range goals {
 		g, at := &goals[i], "not yet"
+		missing := r.World.MissingForGoal(g)
 		switch {
+		case isUnknown(missing):
+			at = "not known"
 		case g.Lasting && g.Reached >= 0:
 			at = "kept"
 		case g.Lasting:
@@ -109,7 +112,7 @@ func showGoals(r *Runner, _ *args) {
 		case g.Reached >= 0:
 			at = seconds(g.Reached)
 		}
-		r.row(itoa(int64(i+1)), g.Says, at, sim.Plain(r.World.MissingForGoal(g)))
+		r.row(itoa(int64(i+1)), g.Says, at, sim.Plain(missing))
 	}
 	r.table(4)
 }

@@ -12,7 +12,6 @@ func metricVerbs() []verb {
 		{words: "metric", form: "w|w", run: addMetric},
 		{words: "show metrics", run: showMetrics},
 		{words: "expect metric", form: "ww|w", run: expectMetric},
-		lastWordExpectation("wait", "gw", func(r *Runner, a *args) string { return itoa(r.World.BacklogAgeMs(a.group.Name) / 1000) }),
 	}
 }
 

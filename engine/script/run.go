@@ -70,8 +70,9 @@ type Runner struct {
 	looked  bool    // true if the current line only reads the world
 	// aims is true if this runner checks goals. A failed "expect" then reports what is missing.
 	aims    bool
-	unmet   bool  // true if the current line failed because of the world's state, not its syntax
-	err     error // the first error of the current line
+	unmet   bool   // true if the current line failed because of the world's state, not its syntax
+	unknown string // why the count that "expect" checks next is only a lower bound; empty if it is exact
+	err     error  // the first error of the current line
 	out     []byte
 	cut     bool     // true if the output was truncated at the limit in the field Most
 	cells   []string // the cells of the table that is being built
@@ -99,7 +100,7 @@ var (
 // loadVerbs fills the table of script commands (verbs). It is not an init function, so that a program that runs no
 // script does not link all the commands.
 func loadVerbs() {
-	for _, list := range [...][]verb{topicVerbs, sendVerbs, producerVerbs(), consumerVerbs(), groupVerbs, memberVerbs, enabledSeatVerbs(), brokerVerbs(), linkVerbs(), accessVerbs(), timeVerbs, timelineVerbs, compareVerbs(), trialVerbs(), goalVerbs, metricVerbs(), clusterShows, showVerbs, helpVerbs(), expectVerbs(), clusterExpectations(), failVerbs} {
+	for _, list := range [...][]verb{topicVerbs, sendVerbs, producerVerbs(), consumerVerbs(), groupVerbs, memberVerbs, enabledSeatVerbs(), brokerVerbs(), linkVerbs(), accessVerbs(), timeVerbs, timelineVerbs, compareVerbs(), trialVerbs(), goalVerbs, metricVerbs(), clusterShows, showVerbs, helpVerbs(), expectVerbs(), countExpectations(), clusterExpectations(), failVerbs} {
 		verbs = append(verbs, list...)
 	}
 }

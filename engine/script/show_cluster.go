@@ -108,7 +108,7 @@ func showRecord(r *Runner, a *args) {
 	}
 	r.World.Engine().Groups(func(g engine.GroupView) bool {
 		n := r.World.Processed(g.Name, a.at.id, a.at.Partition, a.offset)
-		if r.World.Unsure(g.Name, a.at.id, a.at.Partition, a.offset) {
+		if r.World.WhyProcessedUnknown(g.Name, a.at.id, a.at.Partition, a.offset) != "" {
 			r.say(sim.Say("processed in {0}: {1} or more", whole(g.Name), itoa(int64(n))))
 		} else if n > 0 {
 			r.say(sim.Say("processed in {0}: {1}", whole(g.Name), itoa(int64(n))))
@@ -127,9 +127,9 @@ func fullText(b []byte) string {
 }
 
 func showLedger(r *Runner, _ *args) {
-	t := r.World.Totals()
-	r.say(sim.Say("sent {0}, acknowledged {1}, given up {2}, in logs {3}", itoa(t.Sent), itoa(t.Acked), itoa(t.Failed), itoa(t.Appended)))
-	r.say(sim.Say("lost {0}, skipped {1}, duplicated {2}, out of order {3}", itoa(t.Lost), itoa(t.Skipped), itoa(t.Duplicated), itoa(t.Disordered)))
+	t := r.ledgerText
+	r.say(sim.Say("sent {0}, acknowledged {1}, given up {2}, in logs {3}", t("sent"), t("acked"), t("failed"), t("appended")))
+	r.say(sim.Say("lost {0}, skipped {1}, duplicated {2}, out of order {3}", t("lost"), t("skipped"), t("duplicated"), t("disordered")))
 	doubts := r.World.Doubts()
 	for _, sentence := range doubts.Sentences() {
 		r.say(sentence)

@@ -28,7 +28,7 @@ type account struct {
 	moved   bool      // true if the partition has a new owner whose position is not known yet
 	handed  stretches // records that were written to an error topic instead of being processed
 	unknown stretches // records that may have been processed more often than the field counts says
-	sent    stretches // the newest ranges of records that real Kafka clients of the group have fetched
+	sent    stretches // the newest ranges of records that the group has fetched
 	pending bool      // true if a real Kafka client has committed an offset in a transaction that is still open
 	// back is the reason why the group now reads before its committed offset: the name of a setting or tool
 	// option. It is cleared when the group reaches a record that it has not processed before.

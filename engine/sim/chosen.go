@@ -57,6 +57,7 @@ func (w *World) applyRequestFault(p *packet, direction int) (k RequestFault) {
 }
 
 func (w *World) reportRequestFault(k *RequestFault, client string) {
+	w.disarmFault(client, *k)
 	template := requestLostSentence
 	switch {
 	case k.Answer && k.DelayMs > 0:

@@ -45,10 +45,18 @@ func (w *World) noteGroupClient(from protocol.Session, group string, topic proto
 	o.clients = append(o.clients, c)
 }
 
-// noteClientAssigned records which topics a group has assigned to a real Kafka client.
+// noteClientAssigned records that a group has an external member, and which topics it has assigned to a real Kafka
+// client.
 func (w *World) noteClientAssigned(ev *protocol.Event) {
 	m := w.findMember(ev.Member)
-	if m == nil || m.session < WireBase {
+	if m == nil || m.session < ExternalBase {
+		return
+	}
+	w.outside.consumers.note(m.session)
+	if l := w.ledgerAt(ev.Group); l != nil {
+		l.externals.note(m.session)
+	}
+	if m.session < WireBase {
 		return
 	}
 	for _, t := range w.Assigned(ev.Bytes) {
@@ -71,6 +79,7 @@ func (o *outside) noteLeft(member protocol.MemberID) {
 func (w *World) noteClientFetch(r *Reading) {
 	k := w.custody.at(r.Topic, r.Partition)
 	k.fetched = k.fetched.cover(r.First, r.End)
+	w.outside.consumers.note(r.Reader)
 	identity := w.engine.Identity(r.Reader)
 	var groups, present []string
 	for i := range w.outside.clients {
@@ -84,41 +93,19 @@ func (w *World) noteClientFetch(r *Reading) {
 		present = groups
 	}
 	for _, group := range groups {
-		_, a := w.accountOf(group, &r.Offsets)
+		l, a := w.accountOf(group, &r.Offsets)
 		if a == nil {
 			continue
 		}
 		a.open(r.First)
-		w.outside.doubts.Fetched += a.markUnknown(r.First, r.End)
 		if len(present) == 1 && present[0] == group {
-			w.countResent(a, &r.Offsets)
+			// A simulated consumer or a tab may have fetched a record, and is known not to have processed it.
+			again := w.countFetched(l, a, &r.Offsets).minus(a.unseen(r.First, r.End).minus(a.unknown))
+			w.outside.doubts.Resent += again.count()
+		} else if slices.Contains(present, group) {
+			l.externals.unmatched = true
 		}
-	}
-}
-
-// countResent counts the records of a fetch that the group receives again. These are the records that a Kafka
-// client of the group has fetched before, or that the group has already processed.
-func (w *World) countResent(a *account, s *Offsets) {
-	fresh := stretches{{s.First, s.End}}
-	again := fresh.minus(a.unseen(s.First, s.End).minus(a.sent))
-	if len(again) > 0 {
-		w.outside.doubts.Resent += w.withoutHidden(again, s.Topic, s.Partition).count()
-	}
-	a.sent = a.sent.with(s.First, s.End)
-	a.sent = a.sent[max(0, len(a.sent)-stretchesMost):]
-}
-
-// noteClientAcquired handles records that a share group delivered to a real Kafka client: it marks their fate as
-// unknown. It uses the broker's delivery count to detect records that were sent again.
-func (w *World) noteClientAcquired(ev *protocol.Event) {
-	if m := w.findMember(ev.Member); m == nil || m.session < WireBase {
-		return
-	}
-	if _, a := w.accountOf(w.GroupName(ev.Group), &Offsets{Topic: ev.Topic, Partition: ev.Partition}); a != nil {
-		w.outside.doubts.Fetched += a.markUnknown(ev.Offset, ev.End)
-	}
-	if ev.Aux > 1 {
-		w.outside.doubts.Resent += int64(ev.End - ev.Offset)
+		w.outside.doubts.Fetched += a.markUnknown(r.First, r.End)
 	}
 }
 
@@ -145,7 +132,10 @@ func (w *World) noteClientCommit(ev *protocol.Event) {
 		end = math.MaxInt64
 	}
 	for _, s := range w.custody.at(ev.Topic, ev.Partition).fetched.within(a.committed, end) {
-		w.outside.doubts.Fetched += a.markUnknown(s.first, s.end)
+		if n := a.markUnknown(s.first, s.end); n > 0 {
+			w.outside.doubts.Fetched += n
+			l.externals.clients, l.externals.unmatched = true, true
+		}
 	}
 }
 

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"partita/engine/lists"
@@ -33,7 +34,14 @@ func Clean(t *Totals, d *Doubts) bool {
 // that report could reveal a problem. That is the case if the group has committed past them, has processed them,
 // or has received them twice.
 func (w *World) Doubts() Doubts {
-	d, loans := w.outside.doubts, append(w.outside.loans[:0:0], w.outside.loans...)
+	d := w.outside.doubts
+	w.addLoansInDoubt(&d, "")
+	return d
+}
+
+// addLoansInDoubt adds the records that wait for the reports of a group's tabs. An empty group means all groups.
+func (w *World) addLoansInDoubt(d *Doubts, group string) {
+	loans := slices.DeleteFunc(slices.Clone(w.outside.loans), func(l Loan) bool { return group != "" && l.group != group })
 	order := func(a, b *Loan) int {
 		return cmp.Or(strings.Compare(a.group, b.group), cmp.Compare(a.Topic, b.Topic), cmp.Compare(a.Partition, b.Partition))
 	}
@@ -53,7 +61,6 @@ func (w *World) Doubts() Doubts {
 		}
 	}
 	d.Tabs = lists.SortUnique(d.Tabs)
-	return d
 }
 
 // offsetsInDoubt returns the offsets for which a tab's pending report could reveal a loss, a duplicate or a wrong

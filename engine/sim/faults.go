@@ -36,6 +36,9 @@ func (w *World) SetFaults(client string, broker int32, out, in bool, set func(f 
 				set(&f[In])
 			}
 		})
+		if !c.isHealthy() && w.wireOf(client) != nil {
+			w.armFault(client, RequestFault{})
+		}
 		w.notifyFaultsChanged()
 	}
 	return c != nil
@@ -57,6 +60,9 @@ func (w *World) Cut(client string, broker int32, out, in, cut bool) bool {
 			now[In] = cut
 		}
 	})
+	if cut && w.wireOf(client) != nil {
+		w.armFault(client, RequestFault{})
+	}
 	w.stirred = true
 	w.notifyFaultsChanged()
 	return true
@@ -73,8 +79,9 @@ func (w *World) SetRequestFault(client string, next RequestFault) bool {
 		o.DelayMs, o.Times = next.DelayMs, next.Times
 		return o == next
 	})
-	if next.Times > 0 {
+	if w.disarmFault(client, next); next.Times > 0 {
 		c.chosen = append(c.chosen, next)
+		w.armFault(client, next)
 	}
 	w.notifyFaultsChanged()
 	return true

@@ -22,6 +22,8 @@ type ledger struct {
 	paused   protocol.Time // time without a reader, summed over all partitions
 	weight   int64         // memory in bytes; see weighLedger
 	onsets   GroupOnsets
+
+	externals externals
 }
 
 // Sink is the kind of side effect that an application has outside the cluster for each record.
@@ -399,6 +401,7 @@ func (w *World) noteOffsetGone(ev *protocol.Event) {
 
 // Tally holds the record counts of one group.
 type Tally struct {
+	Refetched   int64 // how many times brokers sent a record to the group again
 	Duplicates  int64 // how many times a record was processed again
 	Lost        int64 // records that are committed but unprocessed, and that no consumer still holds
 	Skipped     int64 // records not read so far, because the group started at a later offset

@@ -222,6 +222,9 @@ func (p *packet) storeCommand(cmd protocol.Command) {
 
 // sendReply sends a response to a simulated client. The client may keep the response's body.
 func (w *World) sendReply(l *link, r *protocol.Reply) {
+	if l.consumer != nil {
+		w.noteConsumerFetch(l.consumer, r)
+	}
 	p := w.newPacket(l)
 	p.reply = *r
 	p.way = int32(r.Token & (1<<wayBits - 1))

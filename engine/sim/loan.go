@@ -87,11 +87,15 @@ func (w *World) addLoan(r *Reading) bool {
 	if i < 0 {
 		return false
 	}
-	_, a := w.accountOf(o.tabs[i].group, &r.Offsets)
+	l, a := w.accountOf(o.tabs[i].group, &r.Offsets)
 	if a == nil {
 		return false
 	}
 	a.open(r.First)
+	l.externals.tabs, o.consumers.tabs = true, true
+	if g, _ := w.engine.Group(l.group); g.Kind != protocol.GroupShare {
+		w.countFetched(l, a, &r.Offsets)
+	}
 	o.loans = append(o.loans, Loan{r.Offsets, r.Reader, r.Reply, o.tabs[i].group})
 	w.boundLoans()
 	return true

@@ -130,6 +130,9 @@ func (w *World) sampleMetrics(now protocol.Time) {
 		if m.Rate {
 			value = m.updateRate(value)
 		}
+		if measureNamed(m.Name).of == "group" && m.Name != "rebalance-total" && w.WhyUnknown(CountInConsumers, m.Of) != "" {
+			value = NoValue // A consumer measures these metrics itself.
+		}
 		old := m.Values[max(0, len(m.Values)+1-MetricValuesMost):]
 		m.Values = append(old[:len(old):len(old)], value)
 	}

@@ -158,7 +158,7 @@ func (w *World) noteEvent(ev *protocol.Event) {
 		w.noteAssigned(ev)
 		w.noteClientAssigned(ev)
 	case protocol.KindShareAcquired:
-		w.noteClientAcquired(ev)
+		w.noteAcquired(ev)
 	case protocol.KindOffsetPending:
 		w.noteClientCommit(ev)
 	case protocol.KindAppended:

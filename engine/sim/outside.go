@@ -12,6 +12,9 @@ type outside struct {
 	loans   []Loan      // ranges of records that wait for a tab's report, oldest first
 	clients []groupClient
 	doubts  Doubts // counts of records with an unknown fate; World.Doubts adds the pending loans
+
+	consumers externals // the external clients that have joined a group or fetched records
+	producers bool      // true if an external client may have sent records, even if none arrived
 }
 
 // tabReader is a browser tab that has fetched records.

@@ -32,6 +32,7 @@ var worldFields = statetest.Fields{
 	"World.exchanges":             statetest.Copied,
 	"World.Hooks.OnFrozen":        statetest.Buffer,
 	"World.Hooks.OnBegin":         statetest.Buffer,
+	"World.unfired":               statetest.Copied,
 	"World.outsiders":             statetest.Copied,
 	"World.wires":                 statetest.Copied,
 	"World.Hooks.Missing":         statetest.Buffer,

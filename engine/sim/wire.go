@@ -47,6 +47,7 @@ func (w *World) FreezeOutside(client string, frozen bool) bool {
 		return false
 	}
 	if at.frozen = frozen; frozen {
+		w.armFault(client, RequestFault{})
 		w.say(Happening{What: Freeze}, silentSentence, &words{who: client})
 	} else {
 		w.say(Happening{What: Thaw}, thawSentence, &words{who: client})
@@ -97,6 +98,7 @@ func (w *World) DecideFate(s protocol.Session, member string, broker int32, requ
 	}
 	y := &c.ways[c.way(broker)]
 	if at.frozen || y.cut[direction] {
+		w.disarmFault(at.client, RequestFault{})
 		return Fate{Held: true}
 	}
 	for i := range c.chosen {
@@ -116,6 +118,9 @@ func (w *World) DecideFate(s protocol.Session, member string, broker int32, requ
 	}
 	if c.happens(faults.Delay) {
 		f.DelayMs += faults.DelayMs
+	}
+	if f != (Fate{}) {
+		w.disarmFault(at.client, RequestFault{})
 	}
 	return f
 }

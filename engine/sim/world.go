@@ -128,6 +128,7 @@ type World struct {
 	early     []*ledger
 	outsiders []Outsider
 	wires     []wire // real Kafka clients that were frozen or had network faults
+	unfired   []UnfiredFault
 	outside   outside
 	custody   custody
 	chronicle chronicle
@@ -182,7 +183,7 @@ func (w *World) reset(now protocol.Time, c Cluster) {
 	w.links, w.underway, w.spare = nil, nil, nil
 	w.consumers, w.producers, w.console, w.consoles = nil, nil, nil, 0
 	w.custody, w.applying, w.exchanges = custody{}, nil, nil
-	w.outsiders, w.wires, w.outside = nil, nil, outside{}
+	w.outsiders, w.wires, w.unfired, w.outside = nil, nil, nil, outside{}
 	w.chronicle.dropHistory()
 	w.senders, w.networks, w.made, w.members, w.membersMost, w.ledgers, w.early, w.stirred = 0, 0, 0, nil, 0, nil, nil, true
 	w.books, w.closed, w.onsets = 0, nil, onsets{}
@@ -360,6 +361,9 @@ func (w *World) Submit(from protocol.Session, tok protocol.Token, cmd protocol.C
 func (w *World) SubmitTo(broker int32, from protocol.Session, tok protocol.Token, cmd protocol.Command) {
 	if _, bye := cmd.(*protocol.Disconnect); !bye && w.tape != nil && !w.tape.replaying {
 		w.tape.outside = true
+	}
+	if _, produces := cmd.(*protocol.Produce); from >= WireBase || produces && from >= ExternalBase {
+		w.outside.producers = true
 	}
 	w.engine.ApplyTo(w.now, broker, from, tok, cmd)
 	w.handleReady()

@@ -86,7 +86,8 @@ func runExample(t *testing.T, command []string, flags string) (runs []string, ou
 }
 
 // TestExamples runs the examples of the page /testing. Each must pass. Each must fail at a cluster that refuses its
-// record, and must then save a run in which the playground finds the example's fault.
+// record, and must then save a run in which the playground finds the example's fault. Each must fail if its
+// fault never fires.
 func TestExamples(t *testing.T) {
 	t.Parallel()
 	for _, e := range page.SampleTests() {
@@ -95,6 +96,11 @@ func TestExamples(t *testing.T) {
 			command := exampleCommand(t, e)
 			if runs, output, err := runExample(t, command, ""); err != nil || len(runs) > 0 {
 				t.Fatalf("%s: got %v and the saved runs %q, want it to pass and save nothing\n%s", e.File, err, runs, output)
+			}
+			misspelt := e
+			misspelt.Code = strings.Replace(e.Code, "link drop shop", "link drop shob", 1)
+			if _, output, err := runExample(t, exampleCommand(t, misspelt), ""); err == nil || !strings.Contains(string(output), "never fired") {
+				t.Errorf("%s: got %v with a fault for another client, want it to fail because of that fault\n%s", e.File, err, output)
 			}
 			runs, output, err := runExample(t, command, "--config message.max.bytes=1")
 			if err == nil || len(runs) != 1 {

@@ -26,8 +26,8 @@ class OrdersTest {
     }
 }
 
-// Partita starts a cluster for each test, and saves the run if the test fails.
-class Partita implements BeforeEachCallback, AfterEachCallback {
+// Partita starts a cluster for each test, checks that its faults fired, and saves the run if the test fails.
+class Partita implements BeforeEachCallback, AfterTestExecutionCallback, AfterEachCallback {
     private final HttpClient http = HttpClient.newHttpClient();
     private Process server;
     private String room;
@@ -46,6 +46,10 @@ class Partita implements BeforeEachCallback, AfterEachCallback {
             .POST(HttpRequest.BodyPublishers.ofString(line)).header("Content-Type", "text/x-partita");
         var response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
         assertTrue(response.statusCode() == 200, response.body());
+    }
+
+    public void afterTestExecution(ExtensionContext test) throws Exception {
+        run("expect fired");
     }
 
     public void afterEach(ExtensionContext test) throws Exception {

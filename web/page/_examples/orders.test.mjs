@@ -19,7 +19,7 @@ test("an order is written once", withPartita(async (brokers, run) => {
   await run("expect topic orders records=1");
 }));
 
-// withPartita starts a cluster for one test, and saves the run if the test fails.
+// withPartita starts a cluster for one test, checks that its faults fired, and saves the run if the test fails.
 function withPartita(body) {
   return async (t) => {
     const server = spawn("partita", ["serve", "--test"], { stdio: ["ignore", "pipe", "inherit"] });
@@ -34,6 +34,7 @@ function withPartita(body) {
     };
     try {
       await body(brokers.split(","), run);
+      await run("expect fired");
     } catch (error) {
       await writeFile(`${t.name}.partita`, await (await fetch(`${room}/run`)).text());
       throw error;

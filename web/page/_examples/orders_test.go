@@ -26,7 +26,7 @@ func TestOrderIsWrittenOnce(t *testing.T) {
 	run("expect topic orders records=1")
 }
 
-// startPartita starts a cluster for one test, and saves the run if the test fails.
+// startPartita starts a cluster for one test, checks that its faults fired, and saves the run if the test fails.
 func startPartita(t *testing.T) (brokers []string, run func(line string)) {
 	server := exec.Command("partita", "serve", "--test")
 	server.Stderr = os.Stderr
@@ -60,7 +60,9 @@ func startPartita(t *testing.T) (brokers []string, run func(line string)) {
 			check(t, os.WriteFile(name, call("GET", "/run", ""), 0o644))
 		}
 	})
-	return strings.Split(addresses, ","), func(line string) { call("POST", "/script", line) }
+	run = func(line string) { call("POST", "/script", line) }
+	t.Cleanup(func() { run("expect fired") })
+	return strings.Split(addresses, ","), run
 }
 
 func check(t *testing.T, err error) {

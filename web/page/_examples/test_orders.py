@@ -21,7 +21,7 @@ class OrdersTest(unittest.TestCase):
             run("expect topic orders records=1")
 
 
-# partita starts a cluster for one test, and saves the run if the test fails.
+# partita starts a cluster for one test, checks that its faults fired, and saves the run if the test fails.
 @contextmanager
 def partita(name):
     def run(line):
@@ -35,6 +35,7 @@ def partita(name):
         room = ready["url"] + "/api/rooms/main"
         try:
             yield ready["bootstrap.servers"], run
+            run("expect fired")
         except Exception:
             urlretrieve(room + "/run", name + ".partita")
             raise

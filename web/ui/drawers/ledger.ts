@@ -18,7 +18,7 @@ export function ledger(frame: Frame, ask: (question: string) => void): TemplateR
   const { sent, acked, failed, lost, skipped, duplicated, disordered, alarms, clean, doubts } = frame.ledger;
   const bad = lost + skipped + duplicated + disordered > 0;
   const sum = (name: string, n: number, wrong = false): TemplateResult =>
-    html`<dt>${name}</dt><dd class=${wrong && n > 0 ? "wrong" : ""}>${count(n)}</dd>`;
+    html`<dt>${name}</dt><dd class=${wrong && n > 0 ? "wrong" : ""}>${wrong && n === 0 && doubts.length > 0 ? words.notKnown : count(n)}</dd>`;
   return html`<section class="panel ledger ${bad ? "alarmed" : ""}" aria-label=${words.title}>
     <p>${bad ? html`<b>${verdict(frame.ledger)}</b>` : clean ? words.allWell : words.cannotTell}</p>
     <dl class=${Math.max(sent, acked, failed, lost, skipped, duplicated, disordered) < wide ? "" : "wide"}>${sum(words.sent, sent)}${sum(words.acked, acked)}${failed > 0 ? sum(words.failed, failed) : nothing}

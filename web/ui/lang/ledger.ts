@@ -7,6 +7,7 @@ export const words = {
   cannotTell: say("Cannot tell whether every record was processed exactly once."),
   knownOnly: say("The numbers count only what is known."),
   older: say("Only the newest cases are listed. The numbers above count all of them."),
+  notKnown: say("not known"),
   sent: say("sent"),
   acked: say("acknowledged"),
   failed: say("given up"),
