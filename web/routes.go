@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"compress/gzip"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -11,6 +12,7 @@ import (
 	"runtime/debug"
 	"strings"
 
+	"partita/engine/room"
 	"partita/engine/scene"
 	"partita/static"
 	"partita/web/api"
@@ -27,7 +29,7 @@ func (s *Server) Handler() http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle(static.Prefix, allowAnyOrigin(static.Handler()))
 	s.handleEmbeds(mux)
-	mux.HandleFunc("GET /healthz", health)
+	mux.HandleFunc("GET /healthz", s.health)
 	s.addAPIRoutes(mux)
 	mux.Handle("GET /room/{code}/socket", s.sockets)
 	mux.HandleFunc("POST /room/{code}/socket", s.sockets.Goodbye)
@@ -53,7 +55,18 @@ func (s *Server) Handler() http.Handler {
 	if s.reach.origin != "" {
 		ours.AddTrustedOrigin(s.reach.origin) // behind a proxy, the Host header can differ from the origin
 	}
-	return s.reach.addHeaders(s.recoverPanics(s.reach.prepareRequest(s.reach.checkFraming(ours.Handler(s.rooms.Door().Handler(mux, s.visitor))))))
+	return s.reach.addHeaders(s.recoverPanics(s.reach.prepareRequest(s.reach.checkFraming(ours.Handler(s.rooms.Door().Handler(mux, s.visitor, s.roomQueue))))))
+}
+
+// roomQueue returns the queue of the live room that a request is for, or nil.
+func (s *Server) roomQueue(r *http.Request) *door.Queue {
+	for _, prefix := range [...]string{"/room/", api.Prefix + "rooms/"} {
+		if rest, ok := strings.CutPrefix(r.URL.Path, prefix); ok {
+			code, _, _ := strings.Cut(rest, "/")
+			return s.rooms.RequestQueue(code)
+		}
+	}
+	return nil
 }
 
 // addAPIRoutes adds the routes for programs: the JSON API and the metrics.
@@ -277,6 +290,8 @@ func explainRoomError(l lang.Lang, err error) string {
 		return l.Text("The server is stopping.")
 	case errors.Is(err, host.ErrBroken):
 		return l.Text("This room was closed because of a bug in Partita. The next visitor gets a new room.")
+	case errors.Is(err, host.ErrStuck):
+		return l.Text("This room got stuck because of a bug in Partita. Its presenter can open it to begin again.")
 	case errors.Is(err, host.ErrIdle):
 		return l.Text("This room was closed because nobody was in it.")
 	}
@@ -319,8 +334,22 @@ func (s *Server) recoverPanics(next http.Handler) http.Handler {
 	})
 }
 
-func health(w http.ResponseWriter, _ *http.Request) {
+// health reports whether the server works. Its HTTP status stays 200 while a room is stuck, because a supervisor would
+// otherwise restart the server and end all other rooms. Only presenters get the codes of the rooms.
+func (s *Server) health(w http.ResponseWriter, r *http.Request) {
+	stuck := s.rooms.Stuck()
+	view := struct {
+		Status string   `json:"status"`
+		Stuck  int      `json:"stuck,omitempty"`
+		Rooms  []string `json:"rooms,omitempty"`
+	}{"ok", len(stuck), nil}
+	if len(stuck) > 0 {
+		view.Status = "degraded"
+	}
+	if s.visitor(r).Standing != room.Participant {
+		view.Rooms = stuck
+	}
 	w.Header().Set("Content-Type", "application/json")
 	w.Header().Set("Cache-Control", "no-store")
-	io.WriteString(w, "{\"status\":\"ok\"}\n")
+	json.NewEncoder(w).Encode(view)
 }

@@ -89,7 +89,7 @@ func fail(w http.ResponseWriter, err error) {
 		status = http.StatusBadRequest
 	case errors.Is(err, host.ErrForgotten):
 		status = http.StatusGone
-	case errors.Is(err, host.ErrStopping):
+	case errors.Is(err, host.ErrStopping), errors.Is(err, host.ErrStuck):
 		status = http.StatusServiceUnavailable
 	}
 	send(w, status, marshal(struct {

@@ -39,7 +39,7 @@ func serve(t *testing.T) http.Handler {
 		}
 		return Seen{diagnosis.Diagnose(&diagnosis.Cluster{Now: 3000, Brokers: []diagnosis.Broker{{ID: 2, State: diagnosis.BrokerDown, Since: diagnosis.Onset{At: 2000}}}}),
 			map[string]int64{"billing": 7}, time.UnixMilli(3000), []string{"it went"}}, nil
-	}}), owner)
+	}}), owner, nil)
 }
 
 // request sends one request, checks the status and decodes the JSON response into the last argument.

@@ -29,6 +29,10 @@ const (
 	maxOverdue = 32
 )
 
+// RoomHandlers is how many HTTP handlers can serve one room at the same time. It is less than the overdue handlers of
+// one address, so the requests for a stuck room leave turns for all other requests.
+const RoomHandlers = maxOverdue / 8
+
 // bodyLimit returns the maximum size of a request's body. Only a script can be larger than a small form.
 func bodyLimit(r *http.Request, g Guest) int {
 	switch {
@@ -45,7 +49,10 @@ func bodyLimit(r *http.Request, g Guest) int {
 // The body is read into memory and its size is checked first. So the wrapped handler can read the body without
 // blocking or failing. The wrapped handler waits for its turn in a Queue, and keeps the turn until it starts to
 // write. A large response counts against Budgets.AnswerMemory while it is written.
-func (d *Door) Handler(next http.Handler, who func(*http.Request) room.Visitor) http.Handler {
+//
+// queueOf returns the queue of the room that a request is for, or nil. The request waits there first. queueOf can be
+// nil.
+func (d *Door) Handler(next http.Handler, who func(*http.Request) room.Visitor, queueOf func(*http.Request) *Queue) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		visitor := who(r)
 		g, control := GuestOf(&visitor), http.NewResponseController(w)
@@ -61,6 +68,13 @@ func (d *Door) Handler(next http.Handler, who func(*http.Request) room.Visitor) 
 			}
 			r.Body = io.NopCloser(bytes.NewReader(body))
 		}
+		leaveRoom := func() {}
+		if queueOf != nil {
+			if queue := queueOf(r); queue != nil {
+				leaveRoom = sync.OnceFunc(queue.Enter(g, len(body)).Leave)
+			}
+		}
+		defer leaveRoom()
 		turn := d.handlers.Enter(g, len(body))
 		leave := sync.OnceFunc(turn.Leave)
 		defer leave()
@@ -71,7 +85,7 @@ func (d *Door) Handler(next http.Handler, who func(*http.Request) room.Visitor) 
 		finish := sync.OnceFunc(d.leaveIfOverdue(g, leave))
 		defer finish()
 		unread := d.pages.Track(func() { control.SetWriteDeadline(time.Now()) })
-		next.ServeHTTP(&response{w, func() { finish(); leave() }, unread}, r)
+		next.ServeHTTP(&response{w, func() { finish(); leave(); leaveRoom() }, unread}, r)
 	})
 }
 

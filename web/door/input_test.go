@@ -59,7 +59,7 @@ func TestBodiesAreBounded(t *testing.T) {
 	}{{"/new", room.Presenter, 4 << 10}, {"/api/rooms/a/script", room.Participant, 64 << 10}, {"/api/rooms/a/script", room.Owner, mib}} {
 		d := newDoor(func(*Budgets) {})
 		h := d.Handler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { io.Copy(w, r.Body) }),
-			func(*http.Request) room.Visitor { return room.Visitor{Standing: c.standing} })
+			func(*http.Request) room.Visitor { return room.Visitor{Standing: c.standing} }, nil)
 		for _, size := range []int{c.limit, c.limit + 1} {
 			for _, length := range []int{size, -1} {
 				r, w := httptest.NewRequest("POST", c.path, strings.NewReader(strings.Repeat("x", size))), httptest.NewRecorder()
@@ -102,7 +102,7 @@ func TestUnfinishedHTTPRequests(t *testing.T) {
 				const budget, attackers = mib, 40
 				d, l := newDoor(func(b *Budgets) { b.RequestMemory = budget }), make(pipeListener)
 				server := d.NewHTTPServer(d.Handler(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}),
-					func(r *http.Request) room.Visitor { return room.Visitor{Browser: r.URL.RawQuery} }))
+					func(r *http.Request) room.Visitor { return room.Visitor{Browser: r.URL.RawQuery} }, nil))
 				go server.Serve(d.Listen(l, func(netip.Addr) bool { return false }))
 				send := func(text string, responses chan string) {
 					ours, theirs := net.Pipe()
@@ -145,7 +145,7 @@ func TestSlowHandlers(t *testing.T) {
 		d.handlers = NewQueue(2)
 		var running atomic.Int32
 		h := d.Handler(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { running.Add(1); <-proceed }),
-			func(*http.Request) room.Visitor { return room.Visitor{Host: "/school"} })
+			func(*http.Request) room.Visitor { return room.Visitor{Host: "/school"} }, nil)
 		for range 100 {
 			go h.ServeHTTP(httptest.NewRecorder(), httptest.NewRequest("GET", "/", nil))
 		}

@@ -2,6 +2,7 @@ package door
 
 import (
 	"maps"
+	"math"
 	"slices"
 	"sync"
 	"time"
@@ -85,6 +86,28 @@ func (q *Queue) Enter(g Guest, bytes int) Turn {
 	q.spare = append(q.spare, w)
 	q.mu.Unlock()
 	return Turn{q, g, time.Since(epoch)}
+}
+
+// EnterFor is like Enter, but the turn ends by itself after the given time. So work that is stuck cannot block the
+// queue. The caller must call leave once, when its work is done.
+func (q *Queue) EnterFor(g Guest, limit time.Duration) (leave func()) {
+	turn := q.Enter(g, 0)
+	timer := time.AfterFunc(limit, turn.Leave)
+	return func() {
+		if timer.Stop() {
+			turn.Leave()
+		}
+	}
+}
+
+// Disable gives a turn to every goroutine that waits, now and later. Use it if a turn will never end.
+func (q *Queue) Disable() {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	for _, w := range q.waiting {
+		w.ready <- struct{}{}
+	}
+	q.waiting, q.free = nil, math.MaxInt/2
 }
 
 // Leave ends the turn, and charges its duration to the guest if other goroutines wait.

@@ -40,9 +40,9 @@ func BenchmarkPublish(b *testing.B) {
 				for _, s := range sessions {
 					h.Receive(s, []byte{room.ToPull, 48, 0})
 				}
-				h.mu.Lock()
+				hold, _ := h.mu.lock()
 				h.published = time.Time{}
-				h.mu.Unlock()
+				h.mu.unlock(hold)
 				h.wakeLoop()
 				shown.Wait()
 			}

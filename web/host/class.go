@@ -161,12 +161,15 @@ func (h *Host) verifyRepair(s room.Session, step int, run string) error {
 	})
 }
 
+// maxProofTurn is how long one replay can keep other replays waiting. A replay that is not stuck takes seconds.
+const maxProofTurn = time.Minute
+
 // replayProof replays a student's solution and reports whether it reaches the goals. Limits.Proofs limits the
 // number of concurrent replays, and their memory counts against Limits.ServerMemory. All replays together get as
 // much CPU time as one room.
 func (h *Host) replayProof(sender door.Guest, proof *class.Proof) (holds bool) {
 	d, proofs := h.rooms.door, door.Guest{Address: "/proofs", Person: sender.Person}
-	defer d.Proofs.Enter(sender, 0).Leave()
+	defer d.Proofs.EnterFor(sender, maxProofTurn)()
 	select {
 	case <-h.quit:
 		return false
@@ -174,8 +177,8 @@ func (h *Host) replayProof(sender door.Guest, proof *class.Proof) (holds bool) {
 	}
 	h.rooms.held.Add(class.ProofMemory)
 	defer h.rooms.held.Add(-class.ProofMemory)
-	turn := d.Processors.Enter(proofs, 0)
-	defer func() { turn.Leave() }()
+	leave := d.Processors.EnterFor(proofs, maxProcessorTurn)
+	defer func() { leave() }()
 	defer func() {
 		if cause := recover(); cause != nil {
 			h.log.Error("a run that was to be proved broke down", "cause", cause, "stack", string(debug.Stack()))
@@ -185,8 +188,8 @@ func (h *Host) replayProof(sender door.Guest, proof *class.Proof) (holds bool) {
 	began := time.Now()
 	return proof.Verify(func() {
 		if time.Since(began) > holdMost {
-			turn.Leave()
-			turn = d.Processors.Enter(proofs, 0)
+			leave()
+			leave = d.Processors.EnterFor(proofs, maxProcessorTurn)
 			began = time.Now()
 		}
 	})

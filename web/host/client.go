@@ -20,7 +20,7 @@ type Client interface {
 	// Disturbed is called when the set of frozen clients or of network faults changes. The argument is true if at
 	// least one client is frozen or has faults.
 	Disturbed(any bool)
-	// End is called when the room has closed the session, with the reason. No other call follows.
+	// End is called when the room has closed the session, with the reason. See Peer.End.
 	End(why error)
 }
 
@@ -41,12 +41,12 @@ type Desk struct {
 // Engine returns the room's cluster for reading. Use Submit to change it.
 func (d Desk) Engine() *engine.Engine { return d.host.room.World().Engine() }
 
-// Submit applies a command at a broker, unless the closed door refuses it. If the reply is immediate, Client.Reply
+// Submit applies a command at a broker, unless the room's rules refuse it. If the reply is immediate, Client.Reply
 // is called before Submit returns.
 func (d Desk) Submit(broker int32, tok protocol.Token, cmd protocol.Command) {
 	if w := d.host.wires[d.session]; w != nil && w.who.Standing != room.Presenter {
-		if code := d.host.admitCommand(w, cmd); code != protocol.None {
-			w.Reply(&protocol.Reply{To: d.session, Token: tok, Code: code, Reason: closedToClients, Offset: -1, At: -1})
+		if code, reason := d.host.admitCommand(w, cmd); code != protocol.None {
+			w.Reply(&protocol.Reply{To: d.session, Token: tok, Code: code, Reason: reason, Offset: -1, At: -1})
 			return
 		}
 	}
@@ -72,6 +72,7 @@ func (h *Host) Join(c Client, who room.Visitor) (s room.Session, err error) {
 			close(h.connected)
 		}
 		h.wires[s], h.touched = &wire{Client: c, who: who}, true
+		h.sessions.Store(s, &session{end: c.End})
 		c.Disturbed(r.World().HasOutsideFaults())
 		h.markChanged()
 	})
@@ -80,6 +81,7 @@ func (h *Host) Join(c Client, who room.Visitor) (s room.Session, err error) {
 
 // Part closes a session that Join opened.
 func (h *Host) Part(s room.Session) {
+	defer h.sessions.Delete(s)
 	h.do(func(r *room.Room) {
 		if w := h.wires[s]; w != nil {
 			h.detachClient(w)

@@ -17,6 +17,9 @@ import (
 // closedToClients is the error message for a command that the closed door refuses.
 const closedToClients = "The presenter has closed the door. New clients can look, but cannot send records or join groups."
 
+// onlyConsumers is the error message for a command that takesGroupFromTabs finds.
+const onlyConsumers = "The group " + TabsGroup + " is for consumers. Use another group id."
+
 // clientTimeoutMost is the longest session timeout and rebalance timeout of a participant's Kafka client in the
 // group of the tabs, in milliseconds. Without this limit, one member could stall the class for weeks.
 const clientTimeoutMost = 60_000
@@ -35,15 +38,19 @@ func clientKey(c *protocol.Authenticate) string {
 }
 
 // admitCommand applies the room's rules to a command of a Kafka client that is not a presenter. It returns the
-// error code for a command that the closed door refuses.
-func (h *Host) admitCommand(w *wire, cmd protocol.Command) protocol.Code {
+// error code and the message for a command that it refuses.
+func (h *Host) admitCommand(w *wire, cmd protocol.Command) (code protocol.Code, reason string) {
 	if h.classDoor.keepsOut(w.person) {
 		if code := refusalAtClosedDoor(cmd); code != protocol.None {
 			h.rooms.door.CountRefusal("closed door")
-			return code
+			return code, closedToClients
 		}
 	}
 	restricted := w.who.Standing == room.Participant
+	if restricted && h.takesGroupFromTabs(cmd) {
+		h.rooms.door.CountRefusal("rights")
+		return protocol.GroupAuthorizationFailed, onlyConsumers
+	}
 	switch c := cmd.(type) {
 	case *protocol.Authenticate:
 		h.detachClient(w)
@@ -65,7 +72,28 @@ func (h *Host) admitCommand(w *wire, cmd protocol.Command) protocol.Code {
 			c.RebalanceTimeoutMs = min(c.RebalanceTimeoutMs, clientTimeoutMost)
 		}
 	}
-	return protocol.None
+	return protocol.None, ""
+}
+
+// takesGroupFromTabs reports whether a command would turn TabsGroup into a kind of group that no tab can join.
+func (h *Host) takesGroupFromTabs(cmd protocol.Command) bool {
+	var group string
+	var kind protocol.GroupKind
+	switch c := cmd.(type) {
+	case *protocol.JoinGroup:
+		return c.Group == TabsGroup && c.ProtocolType != "consumer"
+	case *protocol.ShareGroupHeartbeat:
+		group, kind = c.Group, protocol.GroupShare
+	case *protocol.AlterShareOffsets:
+		group, kind = c.Group, protocol.GroupShare
+	case *protocol.StreamsGroupHeartbeat:
+		group, kind = c.Group, protocol.GroupStreams
+	}
+	if group != TabsGroup {
+		return false
+	}
+	g, _ := h.room.World().Engine().Group(group)
+	return g.Kind != kind
 }
 
 // refusalAtClosedDoor returns the error code for a newcomer's command at a closed door. It refuses the commands that

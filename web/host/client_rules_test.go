@@ -3,6 +3,7 @@ package host
 import (
 	"strconv"
 	"testing"
+	"testing/synctest"
 
 	"partita/engine/protocol"
 	"partita/engine/room"
@@ -32,4 +33,53 @@ func TestClientIDsAreForgotten(t *testing.T) {
 			t.Errorf("the room remembers %d clients, want about absentMost", n)
 		}
 	})
+}
+
+// recordingClient is a Kafka client that keeps the code of its last reply.
+type recordingClient struct {
+	deafClient
+	code protocol.Code
+}
+
+func (c *recordingClient) Reply(r *protocol.Reply) { c.code = r.Code }
+
+// joinRequests returns the first request of a member for each kind of group.
+func joinRequests(group string) map[string]protocol.Command {
+	topology := protocol.Topology{Subtopologies: []protocol.Subtopology{{ID: "0", Sources: []string{TabsTopic}}}}
+	return map[string]protocol.Command{
+		"connect":  &protocol.JoinGroup{Group: group, ClientID: "eve", Host: schoolAddress, Instance: "i", ProtocolType: "connect", SessionTimeoutMs: 30_000, RebalanceTimeoutMs: 30_000, Protocols: []protocol.JoinProtocol{{Name: "default"}}},
+		"consumer": &protocol.ConsumerGroupHeartbeat{Group: group, ClientID: "eve", Host: schoolAddress, Member: "m", RebalanceTimeoutMs: 30_000, Subscribed: true, Topics: []string{TabsTopic}, Owns: true},
+		"share":    &protocol.ShareGroupHeartbeat{Group: group, ClientID: "eve", Host: schoolAddress, Member: "m", Topics: []string{TabsTopic}},
+		"streams":  &protocol.StreamsGroupHeartbeat{Group: group, ClientID: "eve", Host: schoolAddress, Member: "m", RebalanceTimeoutMs: 30_000, Process: "p", HasTopology: true, Topology: topology, Owns: true},
+	}
+}
+
+// TestClassRulesHoldForEveryKindOfGroup checks that a participant's client cannot make the group of the tabs useless
+// for tabs, and that the presenter can remove its member from any group.
+func TestClassRulesHoldForEveryKindOfGroup(t *testing.T) {
+	for kind := range joinRequests("") {
+		t.Run(kind, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				rooms, _ := open(t)
+				h, client := visit(t, rooms, MainCode), &recordingClient{}
+				s, _ := h.Join(client, room.Visitor{Host: schoolAddress, Standing: room.Participant})
+				submit := func(cmd protocol.Command) { h.At(s, func(d Desk) { d.Submit(0, 1, cmd) }) }
+				want := func(line string) {
+					t.Helper()
+					if results, err := h.Script(line); err != nil || len(results) > 0 && results[0].Error != "" {
+						t.Errorf("%s: %+v, %v", line, results, err)
+					}
+				}
+				submit(&protocol.Authenticate{Principal: "User:eve", Host: schoolAddress, ClientID: "eve"})
+				want("group delete " + TabsGroup)
+				if submit(joinRequests(TabsGroup)[kind]); (client.code == protocol.GroupAuthorizationFailed) != (kind != "consumer") {
+					t.Errorf("joining the group of the tabs gave %v", client.code)
+				}
+				submit(joinRequests("own")[kind])
+				want("expect group own members=1")
+				want("class remove")
+				want("expect group own members=0")
+			})
+		})
+	}
 }

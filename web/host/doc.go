@@ -7,5 +7,7 @@
 //
 // Guests wait for the lock in a fair queue (package door), so that a flood of requests delays only its sender.
 //
+// A room whose lock stays held is set aside, so that it harms no other room; see stuck.go.
+//
 // Lock order: take a room's lock before the lock of Rooms, never the reverse.
 package host

@@ -24,8 +24,9 @@ type Peer interface {
 	// Show queues a frame and replaces any frame that is still unsent. A slow viewer therefore gets the newest
 	// frame, and its queue does not grow. The packet is shared between viewers and is never modified.
 	Show(packet []byte)
-	// End is called when the room has closed the session, with the reason. It is the last call, and it can also
-	// happen after the peer has called Close itself.
+	// End is called when the room has closed the session, with the reason. It can also happen after the peer
+	// has called Close itself. It is the last call, unless the room is stuck: any goroutine can then call End, and
+	// other calls can follow.
 	End(why error)
 }
 
@@ -61,14 +62,17 @@ type Host struct {
 	start   time.Time     // when the room was created; base for the monotonic clock
 	zero    protocol.Time // the room's creation time, in Unix milliseconds
 	wake    chan struct{}
-	quit    chan struct{} // closed when the room has ended
+	quit    chan struct{} // closed when the room has ended or was set aside
+	finish  func()        // closes quit; it can be called repeatedly
 
 	connected chan struct{} // closed when the first Kafka client has connected
 
-	queue   *door.Queue // orders the guests that wait for mu
-	senders sync.Map    // maps a page's room.Session to its door.Guest
+	queue    *door.Queue // orders the guests that wait for mu
+	trials   *door.Queue // orders the questions of "What helps?" before they wait for a processor
+	requests *door.Queue // orders the HTTP requests before they wait for a handler's turn
+	sessions sync.Map    // maps the room.Session of a page or a Kafka client to its *session
 
-	mu     sync.Mutex
+	mu     roomLock
 	room   *room.Room
 	ended  error // why the room ended; nil while it is open
 	guests map[room.Session]*guest
@@ -99,6 +103,12 @@ type Host struct {
 	apps      appsOfRoom
 }
 
+// session holds the facts about a session that are needed without the room's lock.
+type session struct {
+	sender door.Guest      // zero for a Kafka client
+	end    func(why error) // Peer.End or Client.End
+}
+
 // guest holds the host's state for one page session.
 type guest struct {
 	seating
@@ -114,13 +124,14 @@ type guest struct {
 	last    uint64 // id of the last frame sent, if it was compressed
 }
 
-// newHost creates a room. The caller starts the room's goroutine with run.
+// newHost creates a room. The caller starts the room's goroutines with open.
 func newHost(code string, rooms *Rooms) (*Host, error) {
 	start := time.Now()
 	h := &Host{
 		code: code, rooms: rooms, log: rooms.log.With("room", code),
 		start: start, zero: protocol.Time(start.UnixMilli()), used: start,
-		wake: make(chan struct{}, 1), quit: make(chan struct{}), connected: make(chan struct{}), queue: door.NewQueue(1),
+		wake: make(chan struct{}, 1), quit: make(chan struct{}), connected: make(chan struct{}),
+		queue: door.NewQueue(1), trials: door.NewQueue(1), requests: door.NewQueue(door.RoomHandlers),
 		guests: map[room.Session]*guest{}, wires: map[room.Session]*wire{}, version: 1,
 		people: people{}, clients: people{}, seats: seatsOfRoom{places: rooms.door.NewSeats(), byAddress: map[seatPool][]*guest{}},
 		lines: map[bool]*door.Limiter{}, unpacked: door.NewLimiter(rooms.limits.Unpacked, rooms.limits.Unpacked, nil),
@@ -144,6 +155,7 @@ func newHost(code string, rooms *Rooms) (*Host, error) {
 	}
 	h.room, h.cluster, h.masks.open = made, made.Cluster(), h.unpack
 	made.OnWire, made.OnFrozen, made.OnRemoved = h.forwardReply, h.notifyFaults, h.revokeAdmission
+	made.World().Halt = h.mu.isRevoked // ends the stuck work if that work advances the world
 	made.OnAppended = func(ev *protocol.Event) { h.apps.recorder.NoteAppend(made.World().Engine(), ev) }
 	return h, nil
 }
@@ -164,7 +176,7 @@ func (h *Host) Open(peer Peer, who room.Visitor) (s room.Session, err error) {
 	sender := door.GuestOf(&who)
 	err = h.doInTurn(sender, 0, func(r *room.Room) {
 		s = r.Open(who)
-		h.senders.Store(s, sender)
+		h.sessions.Store(s, &session{sender, peer.End})
 		h.guests[s], h.visited = &guest{seating: seating{who: who}, peer: peer, session: s}, true
 		h.markChanged()
 	})
@@ -234,7 +246,7 @@ func (h *Host) handleScriptPacket(s room.Session, packet []byte) (done bool, err
 // Close ends a session. If polite is true, the tab's consumers leave their groups at once. Otherwise they stay
 // until their session timeout.
 func (h *Host) Close(s room.Session, polite bool) {
-	defer h.senders.Delete(s)
+	defer h.sessions.Delete(s)
 	h.doFor(s, 0, func(r *room.Room) {
 		h.closeSession(r, s, polite)
 		h.markChanged()
@@ -294,9 +306,10 @@ func (h *Host) doFor(s room.Session, bytes int, work func(r *room.Room)) error {
 
 // senderOf returns the guest behind a page's session, or the zero Guest if the session has ended.
 func (h *Host) senderOf(s room.Session) door.Guest {
-	found, _ := h.senders.Load(s)
-	sender, _ := found.(door.Guest)
-	return sender
+	if found, ok := h.sessions.Load(s); ok {
+		return found.(*session).sender
+	}
+	return door.Guest{}
 }
 
 // doInTurn waits for the guest's turn, and then runs the callback with the room locked. The parameter bytes is the
@@ -308,10 +321,18 @@ func (h *Host) doInTurn(g door.Guest, bytes int, work func(r *room.Room)) error 
 }
 
 // do runs the callback with the room locked, and then sends the resulting packets to the sessions. A panic in the
-// callback ends this room but does not affect the rest of the server.
+// callback ends this room but does not affect the rest of the server. So does a callback that never returns.
 func (h *Host) do(work func(r *room.Room)) (err error) {
-	h.mu.Lock()
-	defer h.mu.Unlock()
+	hold, ok := h.mu.lock()
+	if !ok {
+		return ErrStuck
+	}
+	defer func() {
+		if !h.mu.unlock(hold) {
+			h.releaseStuck()
+			err = ErrStuck
+		}
+	}()
 	if h.ended != nil {
 		return h.ended
 	}
@@ -365,7 +386,7 @@ func (h *Host) end(why error) {
 		c.End(why)
 	}
 	clear(h.wires)
-	close(h.quit)
+	h.finish()
 	h.rooms.unregister(h)
 }
 

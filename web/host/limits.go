@@ -1,6 +1,8 @@
 package host
 
 import (
+	"time"
+
 	"partita/engine/protocol"
 	"partita/engine/size"
 	"partita/web/door"
@@ -25,6 +27,8 @@ type Limits struct {
 	// drawing, for consumer tabs and for log compaction. Above the limit, records are drawn without keys, and
 	// reading and compaction are delayed.
 	Unpacked int
+	// Stuck is how long one piece of work can hold a room's lock. The room is then set aside; see ErrStuck.
+	Stuck time.Duration
 }
 
 // Usual holds the default limits. They are sized for a class of 200 on a machine with two CPUs and 4 GB of memory.
@@ -35,6 +39,7 @@ var Usual = Limits{
 	Topics:       1000, // One Kafka Streams application can need dozens.
 	Partitions:   protocol.MaxPartitions,
 	Unpacked:     16 << 20,
+	Stuck:        10 * time.Second,
 }
 
 // Memory estimates how many bytes the whole process needs with these limits. It adds up the memory limits, 25 %

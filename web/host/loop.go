@@ -1,6 +1,7 @@
 package host
 
 import (
+	"sync"
 	"time"
 
 	"partita/engine/protocol"
@@ -8,6 +9,18 @@ import (
 	"partita/web/apps"
 	"partita/web/door"
 )
+
+// open starts the room's goroutine and its watchdog. Rooms.Stop waits for the room's end, and not for these
+// goroutines, because a stuck goroutine never ends.
+func (h *Host) open() {
+	h.rooms.wait.Add(1)
+	h.finish = sync.OnceFunc(func() {
+		close(h.quit)
+		h.rooms.wait.Done()
+	})
+	go h.run()
+	go h.watch()
+}
 
 // run is the room's goroutine. It advances time and publishes frames until the room ends.
 func (h *Host) run() {
@@ -27,8 +40,9 @@ func (h *Host) run() {
 // turn does the room's due work and returns the time until more work is due.
 func (h *Host) turn() (wait time.Duration) {
 	// In the queue for CPU time, each room counts as one address, so all rooms get equal shares.
-	defer h.rooms.door.Processors.Enter(door.Guest{Address: h.code}, 0).Leave()
+	defer h.rooms.door.Processors.EnterFor(door.Guest{Address: h.code}, maxProcessorTurn)()
 	var observed *apps.Cluster
+	wait = idleCheck
 	h.do(func(r *room.Room) {
 		if h.isIdle() {
 			h.end(ErrIdle)
@@ -39,7 +53,6 @@ func (h *Host) turn() (wait time.Duration) {
 		if ok && at <= now {
 			h.version++
 		}
-		wait = idleCheck
 		if r.Advance(now, sliceMost) {
 			// More work is due. Continue as soon as the other goroutines have had the lock.
 			wait = 0

@@ -98,4 +98,5 @@ func (h *Host) restart() {
 	h.rooms.restarted[h.code] = true
 	h.rooms.mu.Unlock()
 	h.stop(ErrAgain)
+	h.rooms.unregister(h) // A stuck room cannot stop.
 }

@@ -115,7 +115,7 @@ type Rooms struct {
 
 	held   atomic.Int64   // memory use of all rooms, in bytes
 	opened atomic.Int64   // number of open rooms
-	wait   sync.WaitGroup // waits for the rooms' goroutines
+	wait   sync.WaitGroup // counts the rooms that have neither ended nor got stuck
 
 	sample sync.Mutex // guards the field fresh
 	// Rooms that the method Picture uses for previews, keyed by their initial script.
@@ -126,6 +126,7 @@ type Rooms struct {
 	mu        sync.Mutex
 	hosts     map[string]*Host
 	restarted map[string]bool // codes of the rooms that a presenter has restarted, until they open again
+	stuck     []*Host         // the rooms that were set aside, until their work ends
 	stopped   bool
 }
 
@@ -196,7 +197,7 @@ func ParseCode(text string) (string, error) {
 func (rs *Rooms) Visit(code string) (*Host, error) { return rs.VisitBy(&room.Visitor{}, code) }
 
 // VisitBy is like Visit, but a new room also counts against Limits.AddressRooms for the visitor's address. Above
-// that limit it returns door.ErrRooms.
+// that limit it returns door.ErrRooms. A presenter's visit replaces a room that is stuck.
 func (rs *Rooms) VisitBy(who *room.Visitor, code string) (*Host, error) {
 	code, err := ParseCode(code)
 	if err != nil {
@@ -207,8 +208,11 @@ func (rs *Rooms) VisitBy(who *room.Visitor, code string) (*Host, error) {
 	if rs.stopped {
 		return nil, ErrStopping
 	}
-	if h := rs.hosts[code]; h != nil {
-		return h, nil
+	old := rs.hosts[code]
+	if old != nil && !old.canReplace(who) {
+		return old, nil
+	} else if old != nil {
+		rs.remove(old)
 	}
 	leave := func() {}
 	if code != MainCode {
@@ -222,13 +226,15 @@ func (rs *Rooms) VisitBy(who *room.Visitor, code string) (*Host, error) {
 		return nil, err
 	}
 	h.leave = leave
-	if rs.restarted[code] {
+	if old != nil {
+		h.room.Announce(sim.Say("The room got stuck because of a bug in Partita. Its topics and groups begin anew."))
+	} else if rs.restarted[code] {
 		delete(rs.restarted, code)
 		h.room.Announce(sim.Say("The presenter has started the room again. Its topics and groups begin anew."))
 	}
 	rs.hosts[code] = h
 	rs.opened.Store(int64(len(rs.hosts)))
-	rs.wait.Go(h.run)
+	h.open()
 	return h, nil
 }
 
@@ -239,7 +245,7 @@ func (rs *Rooms) Picture(who *room.Visitor, code string, cells uint16, look func
 	if err != nil {
 		return err
 	}
-	if h, ok := rs.Find(code); ok {
+	if h, ok := rs.Find(code); ok && !h.canReplace(who) {
 		return h.Picture(cells, look)
 	}
 	rs.mu.Lock()
@@ -269,28 +275,36 @@ func (rs *Rooms) Picture(who *room.Visitor, code string, cells uint16, look func
 
 // Find returns a room only if it is open. The main room is always open.
 func (rs *Rooms) Find(code string) (*Host, bool) {
-	if code, err := ParseCode(code); err == nil && code == MainCode {
-		h, err := rs.Visit(code)
-		return h, err == nil
+	h := rs.lookUp(code)
+	if h == nil && strings.ToLower(code) == MainCode {
+		h, _ = rs.Visit(code)
 	}
-	rs.mu.Lock()
-	defer rs.mu.Unlock()
-	h := rs.hosts[strings.ToLower(code)]
 	return h, h != nil
 }
 
-// unregister removes a room that has ended from the registry.
+func (rs *Rooms) lookUp(code string) *Host {
+	rs.mu.Lock()
+	defer rs.mu.Unlock()
+	return rs.hosts[strings.ToLower(code)]
+}
+
+// unregister removes a room from the registry, unless it is already removed.
 func (rs *Rooms) unregister(h *Host) {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
 	if rs.hosts[h.code] == h {
-		delete(rs.hosts, h.code)
-		h.leave()
-		rs.opened.Store(int64(len(rs.hosts)))
+		rs.remove(h)
 	}
 }
 
-// Stop ends every room and waits until the rooms' goroutines have exited or ctx is done.
+// remove removes a room from the registry. The caller must hold rs.mu.
+func (rs *Rooms) remove(h *Host) {
+	delete(rs.hosts, h.code)
+	h.leave()
+	rs.opened.Store(int64(len(rs.hosts)))
+}
+
+// Stop ends every room and waits until the rooms have ended or ctx is done.
 func (rs *Rooms) Stop(ctx context.Context) error {
 	rs.mu.Lock()
 	rs.stopped = true

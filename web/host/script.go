@@ -33,7 +33,7 @@ var errRestartNotLast error = sim.Refusal(sim.Say("class restart ends the room, 
 // connection.
 func (h *Host) runScript(who *room.Visitor, s *room.Script, answer func() error) error {
 	payer, err := h.prepareSender(who, s)
-	if err != nil {
+	if err != nil && err != ErrStuck { // A stuck room still takes "class restart".
 		return err
 	}
 	h.limitLines(payer, s)
@@ -48,7 +48,7 @@ func (h *Host) runScript(who *room.Visitor, s *room.Script, answer func() error)
 		said, err := h.runClassCommand(who, order)
 		if err == ErrAgain && s.IsAtLastLine() {
 			defer h.restart()
-			err = nil
+			err, done = nil, h.mu.isRevoked()
 		} else if err == ErrAgain {
 			err = errRestartNotLast
 		}

@@ -42,21 +42,25 @@ func ParseTimed(text string) (lines []TimedLine, err error) {
 }
 
 // RunTimed waits for the room's first Kafka client, and then runs each line at its time. It returns nil when the
-// lines are done, ctx is done or the room has ended. If a line fails, the error is a *room.WrongLine.
+// lines are done or a presenter has restarted the room. If a line fails, or ctx is done before a line's time, the
+// error is a *room.WrongLine.
 func (h *Host) RunTimed(ctx context.Context, lines []TimedLine) error {
+	if len(lines) == 0 {
+		return nil
+	}
 	select {
 	case <-h.connected:
 	case <-h.quit:
 		return nil
 	case <-ctx.Done():
-		return nil
+		return &room.WrongLine{Line: lines[0].Number, Why: "This line never ran, because no Kafka client connected."}
 	}
 	began := time.Now()
 	for _, line := range lines {
 		select {
 		case <-time.After(line.After - time.Since(began)):
 		case <-ctx.Done():
-			return nil
+			return &room.WrongLine{Line: line.Number, Why: "This line never ran, because the server stopped before its time."}
 		}
 		results, err := h.Script(line.Text)
 		if errors.Is(err, ErrStopping) || errors.Is(err, ErrAgain) {

@@ -13,8 +13,10 @@ import (
 // presenters. The addresses of the senders divide that time.
 func (h *Host) handleTrialPacket(s room.Session, packet []byte) error {
 	sender := h.senderOf(s)
-	// The question skips the room's own queue, because waiting there would block a processor for all rooms.
-	defer h.rooms.door.Processors.Enter(door.Guest{Address: "/trials", Person: sender.Address, Presenter: sender.Presenter}, 0).Leave()
+	// A question that waits for the room's lock keeps a processor from all rooms. So only one question of a room
+	// waits at a time, and it skips h.queue.
+	defer h.trials.Enter(sender, 0).Leave()
+	defer h.rooms.door.Processors.EnterFor(door.Guest{Address: "/trials", Person: sender.Address, Presenter: sender.Presenter}, maxProcessorTurn)()
 	var broken error
 	err := h.do(func(r *room.Room) {
 		broken = r.Receive(h.now(), s, packet)

@@ -83,11 +83,11 @@ func TestRecordsMakeWay(t *testing.T) {
 func TestStopDoesNotWait(t *testing.T) {
 	rooms, _ := open(t)
 	h := visit(t, rooms, "stuck")
-	h.mu.Lock()
+	hold, _ := h.mu.lock()
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	if err := rooms.Stop(ctx); !errors.Is(err, context.Canceled) {
 		t.Errorf("Stop with a locked room returned %v, want context.Canceled", err)
 	}
-	h.mu.Unlock()
+	h.mu.unlock(hold)
 }

@@ -156,7 +156,7 @@ func closeCode(why error) int {
 	switch {
 	case errors.Is(why, host.ErrStopping), errors.Is(why, host.ErrIdle), errors.Is(why, host.ErrAgain), errors.Is(why, host.ErrUnseated):
 		return websocket.CloseGoingAway
-	case errors.Is(why, host.ErrBroken):
+	case errors.Is(why, host.ErrBroken), errors.Is(why, host.ErrStuck):
 		return websocket.CloseInternalServerErr
 	case door.IsTemporary(why), errors.Is(why, errSlow), errors.Is(why, errBusy), errors.Is(why, errSilent):
 		return websocket.CloseTryAgainLater
