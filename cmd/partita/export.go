@@ -159,7 +159,7 @@ func (p *program) writeSingle(single, scorm string, one *web.Single, err error) 
 	if err != nil {
 		return err
 	}
-	if err := os.WriteFile(file, content, 0o666); err != nil {
+	if err := replaceFile(file, content); err != nil {
 		return err
 	}
 	fmt.Fprintf(p.out, says, filepath.Clean(file))

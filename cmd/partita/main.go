@@ -8,17 +8,13 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"os/signal"
-	"syscall"
 
 	"github.com/spf13/cobra"
 )
 
 func main() {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	defer stop()
 	p := program{in: os.Stdin, out: os.Stdout, errors: os.Stderr, screen: terminal(os.Stderr), outIsTerminal: terminal(os.Stdout) != nil}
-	if err := p.run(ctx, os.Args[1:]...); err != nil {
+	if err := p.run(signalContext(), os.Args[1:]...); err != nil {
 		if _, told := errors.AsType[logged](err); !told {
 			fmt.Fprintln(escaper{os.Stderr}, "partita:", err)
 		}
@@ -59,7 +55,11 @@ type program struct {
 
 // run executes one command line. It returns when the command finishes or ctx is cancelled.
 func (p *program) run(ctx context.Context, args ...string) error {
-	root := p.withEscaping().commands()
+	p = p.withEscaping()
+	if p.in != nil {
+		p.in = interruptible{ctx, p.in}
+	}
+	root := p.commands()
 	root.SetArgs(args)
 	cmd, err := root.ExecuteContextC(ctx)
 	if _, hasCode := errors.AsType[exitError](err); err != nil && !hasCode && cmd.Name() == "health" {

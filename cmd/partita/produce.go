@@ -50,7 +50,7 @@ func (p *program) produce() *cobra.Command {
 			return err
 		}
 		return withCluster(cmd.Context(), o, func(c *remote.Cluster) error {
-			sent, err := c.Produce(cmd.Context(), in, r)
+			sent, err := c.Produce(cmd.Context(), interruptible{cmd.Context(), in}, r)
 			fmt.Fprintf(p.errors, "%d records acknowledged\n", sent)
 			return err
 		}, opts...)

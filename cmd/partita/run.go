@@ -12,6 +12,7 @@ import (
 
 	"partita/engine/protocol"
 	"partita/engine/script"
+	"partita/engine/sim"
 )
 
 func (p *program) script() *cobra.Command {
@@ -33,6 +34,11 @@ func (p *program) script() *cobra.Command {
 			}
 			if save != "" && seed != 1 {
 				return errors.New("--save needs seed 1, because the playground always uses that seed. Omit --seed")
+			}
+			if save != "" {
+				if err := checkSave(save, args[0]); err != nil {
+					return err
+				}
 			}
 			return p.play(cmd.Context(), args[0], script.Entries(text), seed, check, save)
 		},
@@ -87,6 +93,9 @@ func (p *program) play(ctx context.Context, file string, lines []script.Entry, s
 			return fmt.Errorf("%s:%d: %w", file, at.Number, err)
 		}
 	}
+	if text := script.Unfired(runner.World); text != "" && !check {
+		fmt.Fprintf(p.errors, "%s: %s\n", file, sim.Plain(text))
+	}
 	if differ > 0 {
 		return fmt.Errorf("%s: %d of %d lines differ from their recorded output", file, differ, len(lines))
 	}
@@ -100,7 +109,7 @@ func saveRun(runner *script.Runner, file string) error {
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(file, []byte(lines+"\n"), 0o644)
+	return replaceFile(file, []byte(lines+"\n"))
 }
 
 // formatVirtualTime formats a simulated time as the duration since the world's start.

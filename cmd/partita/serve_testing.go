@@ -12,6 +12,8 @@ import (
 	"github.com/spf13/pflag"
 
 	"partita/engine/room"
+	"partita/engine/script"
+	"partita/engine/sim"
 	"partita/web"
 	"partita/web/host"
 )
@@ -47,6 +49,11 @@ func (f *testFlags) prepare(flags *pflag.FlagSet) error {
 			}
 		}
 	}
+	if f.save != "" {
+		if err := checkSave(f.save, f.faults); err != nil {
+			return err
+		}
+	}
 	if f.faults == "" {
 		return nil
 	}
@@ -80,8 +87,8 @@ func (f *testFlags) serve(ctx context.Context, server *web.Server, log *slog.Log
 	return errors.Join(err, <-ended)
 }
 
-// runUntilDone runs the faults, waits until ctx is done, and saves the run. It returns early if a fault fails, so
-// that no test passes without its fault.
+// runUntilDone runs the faults, waits until ctx is done, and saves the run. It returns an error if a fault fails or
+// never fires, so that no test passes without its fault.
 func (f *testFlags) runUntilDone(ctx context.Context, rooms *host.Rooms, log *slog.Logger) error {
 	main, err := rooms.Visit(host.MainCode)
 	if err == nil {
@@ -90,22 +97,29 @@ func (f *testFlags) runUntilDone(ctx context.Context, rooms *host.Rooms, log *sl
 	if err == nil {
 		<-ctx.Done()
 	}
+	main, open := rooms.Find(host.MainCode) // A presenter may have started the room again.
+	if !open {
+		return errors.Join(err, host.ErrStopping)
+	}
+	if err == nil && (f.on || f.faults != "") {
+		main.Look(func(w *sim.World) {
+			if text := script.Unfired(w); text != "" {
+				err = sim.Refusal(text)
+			}
+		})
+	}
 	if f.save == "" {
 		return err
 	}
-	return errors.Join(err, f.saveRun(rooms, log))
+	return errors.Join(err, f.saveRun(main, log))
 }
 
 // saveRun writes the main room's run to the file of --save.
-func (f *testFlags) saveRun(rooms *host.Rooms, log *slog.Logger) error {
-	main, err := rooms.Visit(host.MainCode)
-	if err != nil {
-		return fmt.Errorf("--save: %w", err)
-	}
+func (f *testFlags) saveRun(main *host.Host, log *slog.Logger) error {
 	pieces, from, to, err := main.Run()
 	file := bytes.Join(pieces, nil)
 	if err == nil {
-		err = os.WriteFile(f.save, file, 0o644)
+		err = replaceFile(f.save, file)
 	}
 	if err != nil {
 		return fmt.Errorf("--save: %w", err)

@@ -1,0 +1,38 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"io"
+	"testing"
+)
+
+// silentInput is a terminal at which nobody types. Its first read cancels a context, as Ctrl-C does.
+type silentInput struct {
+	t      *testing.T
+	cancel func()
+}
+
+func (in silentInput) Read([]byte) (int, error) {
+	in.cancel()
+	<-in.t.Context().Done()
+	return 0, io.EOF
+}
+
+// TestInterruptEndsReading checks that a signal ends each command that waits for its input.
+func TestInterruptEndsReading(t *testing.T) {
+	server := startKafkaServer(t)
+	for _, args := range [][]string{
+		{"run", "-"},
+		{"export", "--single", t.TempDir() + "/figure.html", "-"},
+		{"produce", "orders", "--bootstrap-server", server},
+		{"tool", "kafka-console-producer", "--topic", "orders", "--bootstrap-server", server},
+		{"tool", "kcat", "-P", "-t", "orders", "-b", server},
+	} {
+		ctx, cancel := context.WithCancel(t.Context())
+		p := program{in: silentInput{t, cancel}, out: io.Discard, errors: io.Discard}
+		if err := p.run(ctx, args...); !errors.Is(err, errInterrupted) {
+			t.Errorf("%v ended with %v, want %v", args, err, errInterrupted)
+		}
+	}
+}
