@@ -115,6 +115,13 @@ func TestRunFiles(t *testing.T) {
 	if len(size) != 2 || size[0] < 800 || size[1] < 600 {
 		t.Errorf("the saved PNG has %v pixels, want at least 800 by 600", size)
 	}
+	var encoded string
+	b.eval(&encoded, `(async () => new Uint8Array(await saved.find((blob) => blob.type === "image/png").arrayBuffer()).toBase64())()`)
+	picture, err := base64.StdEncoding.DecodeString(encoded)
+	if err != nil {
+		t.Fatal(err)
+	}
+	checkScreenshot(t, "saved as PNG", picture, screen{width: int64(size[0]), height: int64(size[1])}, "light")
 	open := func(name string, bytes []byte) {
 		b.click("header button", "More")
 		b.until("the file is chosen", fmt.Sprintf(`(() => {

@@ -49,6 +49,8 @@ func TestLesson(t *testing.T) {
 	b.until("nobody goes back behind the task", backAsFar+`.then((frame) => frame.goals.length === 2 && frame.groups[0].members.length === 4)`)
 	b.click("partita-lesson .row button", "A hint")
 	b.click("partita-lesson .row button", "Another hint")
+	b.until("each word of a hint's line is underlined, as its spaces are", `((words) => words.length > 0 &&
+		words.every((w) => getComputedStyle(w).textDecorationLine === "underline"))([...document.querySelectorAll(".hint [role=button] .unbroken")])`)
 	b.click("partita-lesson .hint [role=button]", "topic partitions orders 4")
 	b.until("one goal is reached", `document.querySelectorAll("partita-lesson .goals .met").length === 1`)
 	b.until("its topic is lit", `document.querySelector("partita-stage .head[data-lit]")`)

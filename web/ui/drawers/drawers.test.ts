@@ -81,3 +81,12 @@ test("a member that left while one looks at it is gone, not empty; one that came
   frame.groups = [];
   assert.match(textOf(about(t, frame).place), /c1 is not here any more/);
 });
+
+test("a topic is kept only by the brokers with one of its replicas", (t) => {
+  const frame = cluster();
+  const [holder] = frame.brokers;
+  frame.brokers = [holder!, { ...holder!, id: 109 }];
+  const { place } = about(t, frame, { selected: { kind: "topic", topic: "orders" } });
+  assert.match(textOf(place), new RegExp(`kept by.*${holder!.id}`));
+  assert.doesNotMatch(textOf(place), /109/);
+});

@@ -303,11 +303,22 @@ function aboutTopic(frame: Frame, name: string, e: InspectorEvents): TemplateRes
       [
         words.keptBy,
         relatedButtons(
-          frame.brokers.map((b) => ({ name: words.brokerOf(b.id), thing: { kind: "broker", id: b.id } })),
+          holders(frame, topic).map((id) => ({ name: words.brokerOf(id), thing: { kind: "broker", id } })),
           e,
         ),
       ],
     ])}`;
+}
+
+const logsOf = (frame: Frame, topic: Topic) => frame.logs.filter((s) => frame.topics[s.topic] === topic);
+
+/** Returns the ids of the brokers with a replica of a topic. Returns none if the frame lacks one of its partitions. */
+function holders(frame: Frame, topic: Topic): number[] {
+  const logs = logsOf(frame, topic);
+  if (logs.length < topic.partitions) return [];
+  return frame.brokers
+    .map((b) => b.id)
+    .filter((id) => logs.some((s) => s.replicas.some((r) => r.broker === id)));
 }
 
 /**
@@ -315,8 +326,7 @@ function aboutTopic(frame: Frame, name: string, e: InspectorEvents): TemplateRes
  * a running broker for the new replica.
  */
 function addReplicaAction(frame: Frame, topic: Topic): Action[] {
-  const logs = frame.logs.filter((s) => frame.topics[s.topic] === topic);
-  const lines = logs.flatMap((s) => {
+  const lines = logsOf(frame, topic).flatMap((s) => {
     const now = s.replicas.slice(0, topic.replicas).map((r) => r.broker);
     const next = frame.brokers.find((b) => b.up && !now.includes(b.id));
     return next ? [lineOf(["reassign", `${topic.name}-${s.partition}`, [...now, next.id].join(",")])] : [];

@@ -54,6 +54,7 @@ export function svgOf(stage: Element): { text: string; width: number; height: nu
     background: "var(--paper)",
     color: "var(--ink)",
   });
+  copy.style.cssText += `; flex: none; width: ${width}px; height: ${height}px`; // the page's grid gives the stage its size
   body.append(copy);
   room.append(body);
   svg.append(style, room);
