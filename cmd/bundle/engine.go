@@ -63,7 +63,9 @@ func buildEngines(root string, out *output) error {
 	for _, e := range engines {
 		var linked []byte
 		err := step("compiling "+e.name, func() (err error) {
-			linked, err = e.compile(root)
+			if linked, err = e.compile(root); err == nil {
+				linked, err = limitMemory(linked)
+			}
 			return err
 		})
 		if err != nil {

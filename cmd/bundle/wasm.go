@@ -12,6 +12,7 @@ import (
 const (
 	wasmCustom    = 0
 	wasmImport    = 2
+	wasmMemory    = 5
 	wasmCode      = 10
 	wasmData      = 11
 	wasmDataCount = 12
@@ -94,6 +95,38 @@ func sections(module []byte) ([]section, error) {
 	return all, nil
 }
 
+// maxPages is the maximum of an engine's memory, in pages of 64 KiB: 1 GiB. See also heapMost in wasm/port.
+const maxPages = 1 << 14
+
+// limitMemory returns the module with a maximum for its memory, so that no script can fill the reader's machine. Go's
+// linker has no flag for that maximum.
+func limitMemory(module []byte) ([]byte, error) {
+	all, err := sections(module)
+	if err != nil {
+		return nil, err
+	}
+	i := slices.IndexFunc(all, func(s section) bool { return s.id == wasmMemory })
+	if i < 0 {
+		return nil, errWasm
+	}
+	const withMaximum = 1
+	r := wasmReader{rest: all[i].body}
+	count, flags, pages := r.number(), r.number(), r.number()
+	if r.bad || count != 1 || flags > withMaximum || pages > maxPages {
+		return nil, errWasm
+	}
+	all[i].body = binary.AppendUvarint(binary.AppendUvarint([]byte{1, withMaximum}, uint64(pages)), maxPages)
+	out := slices.Clone(module[:8])
+	for _, s := range all {
+		out = s.appendTo(out)
+	}
+	return out, nil
+}
+
+func (s section) appendTo(module []byte) []byte {
+	return append(binary.AppendUvarint(append(module, s.id), uint64(len(s.body))), s.body...)
+}
+
 // piece is a WebAssembly data segment: bytes that are copied into linear memory before the program starts.
 type piece struct {
 	at   int
@@ -128,8 +161,7 @@ func pack(module []byte) ([]byte, error) {
 			}
 			s.body = appendPieces(nil, joinPieces(pieces))
 		}
-		out = binary.AppendUvarint(append(out, s.id), uint64(len(s.body)))
-		out = append(out, s.body...)
+		out = s.appendTo(out)
 	}
 	return out, nil
 }

@@ -45,6 +45,21 @@ func testModule(pieces ...piece) []byte {
 	return append(m, body...)
 }
 
+// TestLimitMemory lets Node grow the memory of a module up to its maximum, and beyond.
+func TestLimitMemory(t *testing.T) {
+	const oneExportedMemory = "\x00asm\x01\x00\x00\x00\x05\x03\x01\x00\x02\x07\x05\x01\x01m\x02\x00"
+	module, err := limitMemory([]byte(oneExportedMemory))
+	if err != nil {
+		t.Fatal(err)
+	}
+	cmd := exec.Command("node", "-e", `const { m } = new WebAssembly.Instance(new WebAssembly.Module(require("fs").readFileSync(0))).exports;
+		try { for (;;) m.grow(1022); } catch { console.log(m.buffer.byteLength >> 26); }`)
+	cmd.Stdin = bytes.NewReader(module)
+	if got, err := cmd.CombinedOutput(); string(got) != "15\n" {
+		t.Errorf("the memory grew to %s times 64 MiB (error: %v), want just below 1 GiB", got, err)
+	}
+}
+
 func TestPack(t *testing.T) {
 	long := bytes.Repeat([]byte{7}, 300)
 	m := testModule(

@@ -14,7 +14,8 @@ import "runtime"
 // Small heaps are collected earlier, which takes 1 or 2 ms. This makes the browser optimize the collector's code.
 // Otherwise the first collection of a large heap would take three times as long.
 //
-// Collect reports whether the heap is full. The address space is 4 GiB, and the program crashes when it runs out.
+// Collect reports whether the heap is full. The module allows 1 GiB of memory (see cmd/bundle), and the program
+// ends when it needs more.
 func Collect() (full bool) {
 	runtime.ReadMemStats(&memory)
 	if memory.HeapAlloc >= min(heap+growth(heap)+heapSpare, max(heap, heapMost)+fullSpare) {
@@ -48,7 +49,7 @@ func reserveMemory() {
 const (
 	smallHeap  = 64 << 20
 	growthMost = 128 << 20
-	heapMost   = 3 << 30
+	heapMost   = 640 << 20
 	heapSpare  = 1 << 20 // extra growth allowed, so that a tiny heap is not collected often
 	// A full heap is collected again after it has grown by this much, to find out whether space is free again.
 	fullSpare = 1 << 16

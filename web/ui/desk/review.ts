@@ -3,7 +3,7 @@
 import { findParts } from "../figure/parts.ts";
 import { translate } from "../lang/sentences.ts";
 import { words } from "../lang/source.ts";
-import { startWorker } from "../source/engine-source.ts";
+import { type EngineWorker, startWorker } from "../source/engine-source.ts";
 import { builtUrl } from "../source/source.ts";
 
 /** A button that the author can add. `button` is the text after "# button:". */
@@ -78,7 +78,7 @@ export function addRows(review: Review, rows: string): Review {
 
 /** Reviews one draft at a time. Each draft gets its own worker, so that a slow review can be ended. */
 export class Reviewer {
-  private worker: Worker | undefined;
+  private worker: EngineWorker | undefined;
   private turn = 0; // counts the calls of stop, so that an outdated review reports nothing
 
   /** The callback is called twice for each draft: with the quick part of the review, and with the whole review. */

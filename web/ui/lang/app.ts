@@ -27,6 +27,7 @@ export const words = {
   pageOld: say("The server has been updated since you opened this page. Reload it."),
   close: say("Close"),
   goBack: say("Back to your run"),
+  scriptKept: say("Your script is kept."),
   mend: say("Show the script"),
   tryingAgain: say("Reconnecting. What you see is the last known state."),
 };

@@ -26,6 +26,8 @@ export class Runs {
   copied = false; // true after a link was copied to the clipboard
   // The script of the tab's previous run, from before a reload or a replacement. The page offers to restore it.
   before = "";
+  // The script that the page has played or saved last. It outlives a failure of the engine.
+  script = "";
   // The script of the user's own run, kept while a preset comparison replaces that run.
   private aside = "";
 
@@ -35,7 +37,8 @@ export class Runs {
   saveRun = async (): Promise<void> => {
     this.before = "";
     try {
-      sessionStorage.setItem(keptIn, await this.outputOf("show script"));
+      this.script = await this.outputOf("show script");
+      sessionStorage.setItem(keptIn, this.script);
     } catch {}
   };
 
@@ -143,6 +146,7 @@ export class Runs {
       };
       session.ondraw = () => {
         this.before = "";
+        this.script = script;
         this.page.follow(session);
         resolve(null);
       };

@@ -25,7 +25,7 @@ const builtParts = (): Parts => brought ?? { worker: builtWorker, wasm: builtUrl
 export class EngineSource implements Source {
   onpacket: (packet: Uint8Array) => void = () => {};
   onstate: (state: SourceState) => void = () => {};
-  private worker: Worker;
+  private worker: EngineWorker;
 
   /**
    * `config` is the room's script. `begins` is the performance.now() time at which the room's clock starts; NaN
@@ -71,25 +71,49 @@ function builtWorker(): Worker {
   return worker;
 }
 
-/** Starts the engine in a worker. Every failure of the worker reaches the callback as a fault message. */
+/** The page ends a worker that has not answered this many pings in a row. It sends one ping a second. */
+const silentPings = 20;
+
+export type EngineWorker = Pick<Worker, "postMessage" | "terminate">;
+
+/**
+ * Starts the engine in a worker. Every failure ends the worker, and reaches the callback as one fault message. A
+ * worker that stays silent has failed too. Pings are counted instead of time, because a sleeping device stops both.
+ */
 export function startWorker(
   start: Start,
   hear: (message: FromWorker) => void,
   make: () => Worker = builtWorker,
-): Worker {
+): EngineWorker {
   if (typeof WebAssembly !== "object") {
     throw new Error(words.noWasm);
   }
   const worker = make();
-  let faulted = false;
-  worker.onmessage = (event: MessageEvent<FromWorker>) => {
-    faulted ||= "fault" in event.data;
-    hear(event.data);
+  let unanswered = NaN; // not counted before the first answer, because the worker's script may still be loading
+  const ping = (): void => {
+    if (++unanswered > silentPings) fail(fill(words.silent, silentPings));
+    else worker.postMessage({ ping: true });
+  };
+  const timer = setInterval(ping, 1000);
+  const terminate = (): void => {
+    clearInterval(timer);
+    worker.onmessage = worker.onerror = null;
+    worker.terminate();
+  };
+  const fail = (fault: string): void => {
+    terminate();
+    hear({ fault });
+  };
+  worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
+    if ("ping" in data) unanswered = 0;
+    else if ("fault" in data) fail(data.fault);
+    else hear(data);
   };
   worker.onerror = (event) => {
     event.preventDefault();
-    if (!faulted) hear({ fault: fill(words.noStart, event.message || words.noScript) });
+    fail(fill(words.noStart, event.message || words.noScript));
   };
+  ping();
   worker.postMessage(start);
-  return worker;
+  return { postMessage: worker.postMessage.bind(worker), terminate };
 }

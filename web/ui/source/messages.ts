@@ -21,9 +21,11 @@ export type ToWorker =
   | { frozen: boolean }
   | { held: boolean } // true stops the room's clock while it is not visible; the room still answers queries
   | { pull: true } // the page is ready for the next frame
+  | { ping: true } // the worker sends this message back, to show that it is not stuck
   | { bye: true };
 
 export type FromWorker =
+  | { ping: true }
   | Uint8Array
   | { join: MessagePort } // a port that the page must pass on to the shared room's worker
   | { fault: string }

@@ -1,12 +1,13 @@
 // The worker that reviews one draft of the writing desk (engine/draft). It posts the quick part of the review, and
 // then the slow part. The desk ends the worker when the draft changes.
 
-import type { Start } from "./messages.ts";
+import type { ToWorker } from "./messages.ts";
 import { Program } from "./worker-program.ts";
 
 declare const self: DedicatedWorkerGlobalScope;
 
-self.onmessage = async ({ data }: MessageEvent<Start>) => {
+self.onmessage = async ({ data }: MessageEvent<ToWorker>) => {
+  if (!("start" in data)) return; // A review can take long, so this worker answers no ping and has no time limit.
   const program = new Program(
     data.words,
     () => {},

@@ -1,7 +1,7 @@
 import { words } from "../lang/source.ts";
 import { To } from "../shared/constants.ts";
 import { socketUrl } from "./address.ts";
-import { startWorker } from "./engine-source.ts";
+import { type EngineWorker, startWorker } from "./engine-source.ts";
 import type { Seat } from "./frame.ts";
 import { FrameReader } from "./reader.ts";
 import { builtUrl, type SourceState } from "./source.ts";
@@ -16,7 +16,7 @@ export class SeatSource {
   /** Called with the state of the class quiz as JSON, or with "" if the room has no quiz. */
   onasked: (json: string) => void = () => {};
   onstate: (state: SourceState) => void = () => {};
-  private worker: Worker | null = null;
+  private worker: EngineWorker | null = null;
   private reader = new FrameReader();
   private answers = new Map<number, (text: string) => void>();
   private orders = 0;

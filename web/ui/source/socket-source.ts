@@ -11,6 +11,8 @@ import { unpack } from "./unpack.ts";
 
 /** If the room does not respond within this time, in ms, the connection is replaced with a new one. */
 const deadMs = 10_000;
+/** A shared room counts as stuck after this many silences. One silence can be a device that was asleep. */
+const sharedSilences = 2;
 
 /** A Source for a live room, which runs on the server or in the worker that this browser's tabs share. */
 export class SocketSource implements Source {
@@ -24,6 +26,7 @@ export class SocketSource implements Source {
   private told = ""; // the quiz state that was last dispatched to the page
   private standing: number = Standing.owner;
   private askedAt = 0; // when the oldest unanswered packet was sent; 0 if none is waiting
+  private silences = 0; // how often in a row the shared room has not responded for deadMs
   private watch: ReturnType<typeof setInterval>;
 
   constructor(private room: string) {
@@ -49,12 +52,15 @@ export class SocketSource implements Source {
 
   /**
    * Reconnects if the room has not responded for deadMs. After a phone changes networks, its socket receives
-   * nothing, but the browser reports that only minutes later.
+   * nothing, but the browser reports that only minutes later. A room that tabs share is stuck in that case. No page
+   * can end its worker, but the browser does so when the last tab closes.
    */
   private reconnectIfDead = (): void => {
-    if (!this.url || this.askedAt === 0 || performance.now() - this.askedAt < deadMs) return;
+    if (this.askedAt === 0 || performance.now() - this.askedAt < deadMs) return;
     this.askedAt = 0;
-    this.socket.reconnect();
+    if (this.url) this.socket.reconnect();
+    else if (++this.silences < sharedSilences) this.askedAt = performance.now();
+    else this.onstate({ kind: "failed", why: words.sharedSilent });
   };
 
   send(packet: Uint8Array): void {
@@ -71,7 +77,7 @@ export class SocketSource implements Source {
    * after it has received the current frame.
    */
   private async handlePacket(bytes: Uint8Array): Promise<void> {
-    this.askedAt = 0;
+    this.askedAt = this.silences = 0;
     if (bytes[0] === From.packed) bytes = await unpack(bytes, this.frame);
     if (bytes[0] === From.frame) this.frame = bytes;
     if (bytes[0] === From.keep) return saveClassState(this.room, new TextDecoder().decode(bytes.subarray(1)));

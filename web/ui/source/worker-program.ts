@@ -71,10 +71,10 @@ export class Program {
     try {
       const go = new Go();
       // Make Go's automatic garbage collection rare. The program triggers collections itself
-      // (wasm/port/collect.go).
-      go.env = { GOGC: "200" };
+      // (wasm/port/collect.go). The limit keeps garbage from filling the 1 GiB that the module allows.
+      go.env = { GOGC: "200", GOMEMLIMIT: "900MiB" };
       // The program usually exits because it ran out of memory.
-      go.exit = (code) => this.end(fill(words.ended, code));
+      go.exit = () => this.end(words.ended);
       const compiled = () => compile(message.wasm, words);
       const instance = await WebAssembly.instantiate(
         await (ahead ?? compiled()).catch(compiled),

@@ -125,6 +125,7 @@ self.onmessage = (event: MessageEvent<ToWorker>) => {
     if (started) receive(message);
     else early.push(message);
   } else if ("start" in message) void start(message);
+  else if ("ping" in message) say(message);
   else if ("order" in message) say({ answer: message.id, text: order(message.order) });
   else if ("frozen" in message) freeze(message.frozen);
   else if ("held" in message) program?.setClockPaused(message.held);
