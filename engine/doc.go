@@ -115,6 +115,7 @@
 //     most every 10 s.
 //   - Dead letters of a share group are retried after 1, 2, 4, 8 and 16 s, without jitter.
 //   - The state of a transaction is stored even if it exceeds max.message.bytes.
+//   - A member of a classic group can offer at most 16 assignors.
 //   - Producer ids are allocated one by one, not in blocks of 1000.
 //   - The engine never compresses. It decompresses batches only with Config.Open. Without that function, the log
 //     cleaner keeps compressed batches unchanged.

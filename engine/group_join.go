@@ -11,13 +11,18 @@ import (
 // newestJoinVersion is the JoinGroup version that the engine assumes when a request has Version 0.
 const newestJoinVersion = 9
 
-// joinTooLong reports whether a JoinGroup has a string that is too long for Kafka's protocol and records.
+// maxProtocols limits the assignors of one member, because the coordinator compares each with each. Kafka has no
+// such limit. Its consumer offers two assignors by default.
+const maxProtocols = 16
+
+// joinTooLong reports whether a JoinGroup has too many assignors, or a string that is too long for Kafka's protocol
+// and records.
 func joinTooLong(c *protocol.JoinGroup) bool {
 	long := max(len(c.Instance), len(c.ClientID), len(c.Host), len(c.ProtocolType))
 	for i := range c.Protocols {
 		long = max(long, len(c.Protocols[i].Name))
 	}
-	return long > maxName-37 // a member id adds a hyphen and a UUID (37 bytes) to the client id
+	return len(c.Protocols) > maxProtocols || long > maxName-37 // a member id adds a hyphen and a UUID (37 bytes) to the client id
 }
 
 func (h *handler) JoinGroup(c *protocol.JoinGroup, req protocol.Request) {

@@ -72,11 +72,15 @@ type compiler struct {
 	code []step
 	bad  bool
 	deep int // product of the nested repeat counts in the last compiled piece
+	work int // instructions that were written so far, including those that a repeat has copied or dropped
 }
+
+// maxCompileWork limits compiler.work. Nested repeats such as ((x){1}){1} copy a program without making it longer.
+const maxCompileWork = 10 * maxPattern
 
 //go:noinline
 func (c *compiler) emit(s step) {
-	if len(c.code) >= maxPattern {
+	if c.work++; len(c.code) >= maxPattern || c.work > maxCompileWork {
 		c.bad = true
 		return
 	}
@@ -132,7 +136,7 @@ func (c *compiler) insert(at int, s step) {
 	if c.bad {
 		return
 	}
-	copy(c.code[at+1:], c.code[at:])
+	c.work += copy(c.code[at+1:], c.code[at:]) / 64 // moving an instruction is much cheaper than writing it
 	for i := at + 1; i < len(c.code); i++ {
 		c.code[i].shift(at, 1)
 	}
@@ -313,6 +317,9 @@ func (c *compiler) number() int {
 // multiply repeats the instructions in c.code[at:]. The parameters least and most are the minimum and maximum
 // count. A maximum of -1 means no limit.
 func (c *compiler) multiply(at, least, most int) {
+	if c.bad {
+		return
+	}
 	piece := append([]step(nil), c.code[at:]...)
 	c.code = c.code[:at]
 	again := func() {

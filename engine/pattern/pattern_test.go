@@ -39,16 +39,18 @@ func TestRefuses(t *testing.T) {
 // input, and other clients wait while a pattern is compiled.
 func TestEvilPatternsCostLittle(t *testing.T) {
 	for name, s := range map[string]string{
-		"repeats":            strings.Repeat("x{1000}", 3000),
-		"parentheses":        strings.Repeat("(", 1<<20),
-		"closed parentheses": strings.Repeat("(", 8000) + strings.Repeat(")", 8000),
-		"alternatives":       strings.Repeat("|", 1<<20),
-		"repeated choices":   "(" + strings.Repeat("a|", 900) + "b)*",
-		"repeated options":   "((a?){30}){30}",
-		"a long class":       "[" + strings.Repeat("a-z", 5000) + "]{1000}",
-		"letters of all":     "[" + strings.Repeat("à-ï", 3000) + "]{1000}",
-		"empty repeats":      strings.Repeat("(){1000}", 2000),
-		"a long text":        strings.Repeat("x", 1<<20),
+		"repeats":               strings.Repeat("x{1000}", 3000),
+		"parentheses":           strings.Repeat("(", 1<<20),
+		"closed parentheses":    strings.Repeat("(", 8000) + strings.Repeat(")", 8000),
+		"alternatives":          strings.Repeat("|", 1<<20),
+		"repeated choices":      "(" + strings.Repeat("a|", 900) + "b)*",
+		"repeated options":      "((a?){30}){30}",
+		"a long class":          "[" + strings.Repeat("a-z", 5000) + "]{1000}",
+		"letters of all":        "[" + strings.Repeat("à-ï", 3000) + "]{1000}",
+		"empty repeats":         strings.Repeat("(){1000}", 2000),
+		"nested single repeats": strings.Repeat("(", 3200) + "a{990}b{990}" + strings.Repeat("){1}", 3200),
+		"dropped repeats":       strings.Repeat("(a{990}b{990}){0}", 900),
+		"a long text":           strings.Repeat("x", 1<<20),
 	} {
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)

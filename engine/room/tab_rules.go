@@ -84,11 +84,9 @@ func (r *Room) checkGroup(name string, share bool) protocol.Code {
 	return protocol.None
 }
 
-// restrictProtocols subscribes a joining member to the room's topics. It returns true if the request is a valid
-// consumer request and offers at least one default assignor. Without a default assignor, the first member of a
-// group would lock out all other tabs.
+// restrictProtocols subscribes a joining member to the room's topics. It returns true if the request is valid,
+// and would not lock out other tabs.
 func (r *Room) restrictProtocols(c *protocol.JoinGroup) bool {
-	shared := false
 	for i := range c.Protocols {
 		p := &c.Protocols[i]
 		repeated := slices.ContainsFunc(c.Protocols[:i], func(o protocol.JoinProtocol) bool { return o.Name == p.Name })
@@ -101,9 +99,15 @@ func (r *Room) restrictProtocols(c *protocol.JoinGroup) bool {
 		}
 		s.Topics = r.order.topics
 		p.Metadata = s.Append(nil, assign.ProtocolVersion)
-		shared = shared || slices.Contains(client.DefaultConsumerConfig().Assignors, p.Name)
 	}
-	return shared && c.ProtocolType == "consumer"
+	return AdmitsTabs(c)
+}
+
+// AdmitsTabs reports whether tabs can still join a group after this request: it is from a consumer that offers at
+// least one default assignor.
+func AdmitsTabs(c *protocol.JoinGroup) bool {
+	usual := client.DefaultConsumerConfig().Assignors
+	return c.ProtocolType == "consumer" && slices.ContainsFunc(c.Protocols, func(p protocol.JoinProtocol) bool { return slices.Contains(usual, p.Name) })
 }
 
 // assignAsLeader computes the group's assignment on behalf of a tab that is the group leader. It returns nil if

@@ -55,7 +55,8 @@ func TestShellKeepsRights(t *testing.T) {
 		"kafka-topics --delete --topic orders": "Only presenters",
 		"topic delete orders;":                 "Only presenters",
 		"other clear;":                         "wall clock",
-		"sleep 5":                              "wall clock",
+		"kafka-get-offsets --topic " + strings.Repeat("a", 32_000) + " --partitions " + strings.Repeat(",", 32_000): "at most 2 kB",
+		"sleep 5": "wall clock",
 		"kafka-console-producer --topic orders <<EOF\n" + strings.Repeat("x\n", 101) + "EOF": "at most 100 records",
 
 		"echo a; topic delete orders":                       "one command at a time",
@@ -103,5 +104,20 @@ func TestNamesForgeNothing(t *testing.T) {
 	}
 	if got := shell.Quote("a\x15$(rm x)\x1b[201~"); got != `$'a\x15$(rm x)\x1b[201~'` {
 		t.Errorf("Quote keeps control characters: %q", got)
+	}
+}
+
+// TestToolsBoundTheirPatterns checks that a tool refuses selections whose cost is a product of their parts.
+func TestToolsBoundTheirPatterns(t *testing.T) {
+	r := NewStandalone(1)
+	runAll(t, r, "for i in {1..60}; do topic create "+strings.Repeat("a", 240)+"$i; done")
+	r.Most = 1 << 20 // as on a server
+	for _, line := range []string{
+		"kafka-get-offsets --topic " + strings.Repeat("a", 32_000) + " --partitions " + strings.Repeat(",", 32_000),
+		"kafka-topics --list --topic '((a?){30}){30}'",
+	} {
+		if _, err := r.Run(line); err == nil || !strings.Contains(err.Error(), "too much work") {
+			t.Errorf("%.60s: got the error %v, want a refusal", line, err)
+		}
 	}
 }

@@ -23,6 +23,9 @@ const (
 	maxArguments     = 10_000
 	maxArgumentBytes = 128 << 10 // all arguments together
 	maxOptions       = 64
+	// maxSingleBytes replaces maxArgumentBytes under Limits.Single. A program that multiplies two of its arguments
+	// then still has little work.
+	maxSingleBytes = 2 << 10
 )
 
 // The cost of things, in the steps of Limits.Work. Text costs more than its time, so that the limit bounds memory too.
@@ -50,7 +53,9 @@ type arguments struct {
 
 // add appends an argument within the limits, and reports whether the line can go on.
 func (a *arguments) add(arg string) bool {
-	if a.bytes += len(arg); len(a.list) == maxArguments || a.bytes > maxArgumentBytes {
+	if a.bytes += len(arg); a.x.Single && a.bytes > maxSingleBytes {
+		a.x.stop(sim.Say("The command of a participant can have at most {0} kB.", itoa(maxSingleBytes>>10)))
+	} else if len(a.list) == maxArguments || a.bytes > maxArgumentBytes {
 		a.x.stop(sim.Say("A command can have at most {0} arguments, with {1} kB in all. Pass more through a pipe.", itoa(maxArguments), itoa(maxArgumentBytes>>10)))
 	}
 	if a.x.spend(lineWork + byteWork*len(arg)) {

@@ -59,6 +59,9 @@ type runner struct {
 	err      error          // the first failure; it stops the current work
 	failures []string       // messages of the failed parts; see runPart
 	cells    []string       // the cells of the table being built
+
+	patterns    map[string]*pattern.Pattern // the compiled regular expressions of the command
+	patternWork int
 }
 
 // RunArgs runs a tool. The first argument is the tool's name. If the field Clients is nil, the error is a
@@ -212,13 +215,33 @@ func (r *runner) parseSwitch(name, text string) bool {
 	return text == "true"
 }
 
-// matchesPattern reports whether a regular expression matches all of text. An invalid expression fails the command.
+// maxPatternWork limits the work of all regular expressions in one command on a server, in the steps of
+// pattern.Pattern.Work. compileWork is the most that compiling an expression can cost.
+const maxPatternWork, compileWork = 20_000_000, 200_000
+
+// matchesPattern reports whether a regular expression matches all of text. An invalid expression fails the command,
+// and so does too much work.
 func (r *runner) matchesPattern(expression, text string) bool {
-	matches, ok := pattern.Match(expression, text)
-	if !ok {
-		r.fail(sim.Say("{0} is not a supported regular expression.", clip(expression)))
+	if r.err != nil {
+		return false
 	}
-	return matches
+	if !strings.ContainsAny(expression, `\.[]*^$+?|(){}`) {
+		return expression == text
+	}
+	p, compiled := r.patterns[expression]
+	if !compiled {
+		if r.patterns == nil {
+			r.patterns = map[string]*pattern.Pattern{}
+		}
+		p = pattern.Compile(expression)
+		r.patterns[expression], r.patternWork = p, r.patternWork+compileWork
+	}
+	if r.patternWork += p.Work(text); p == nil {
+		r.fail(sim.Say("{0} is not a supported regular expression.", clip(expression)))
+	} else if r.Most > 0 && r.patternWork > maxPatternWork {
+		r.fail(sim.Say("This line is too much work for the console. Ask for less."))
+	}
+	return r.err == nil && p.Match(text)
 }
 
 // parseBroker parses a broker id.

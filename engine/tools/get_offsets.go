@@ -2,6 +2,7 @@ package tools
 
 import (
 	"math"
+	"slices"
 	"strings"
 
 	"partita/engine/ascii"
@@ -54,14 +55,14 @@ func (r *runner) offsetTime(text string) int64 {
 // selectedPartitions returns the partitions selected by --topic and --partitions, or by --topic-partitions.
 // Without these options, it returns all partitions.
 func (o *options) selectedPartitions(r *runner, c *admin) (list []protocol.TopicPartition) {
-	rules, _ := o.get("topic-partitions")
-	if topic, ok := o.get("topic"); ok {
-		parts, _ := o.get("partitions")
-		rules = topic + ":" + strings.ReplaceAll(parts, ",", ","+topic+":")
-	}
+	rules := o.parseRules(r)
 	for _, t := range c.topics() {
-		for p := range t.Partitions {
-			if !(t.Internal && o.has("exclude-internal-topics")) && r.matches(rules, t.Name, int64(p)) {
+		if t.Internal && o.has("exclude-internal-topics") {
+			continue
+		}
+		own := slices.DeleteFunc(slices.Clone(rules), func(rule partitionRule) bool { return rule.topic != "" && !r.matchesPattern(rule.topic, t.Name) })
+		for p := range int64(len(t.Partitions)) {
+			if slices.ContainsFunc(own, func(rule partitionRule) bool { return rule.from <= p && p < rule.to }) {
 				list = append(list, protocol.TopicPartition{Topic: t.Name, Partition: protocol.Partition(p)})
 			}
 		}
@@ -70,24 +71,42 @@ func (o *options) selectedPartitions(r *runner, c *admin) (list []protocol.Topic
 	return list
 }
 
-// matches reports whether any of the comma-separated rules selects a partition. Example rules are "orders",
-// "orders:1", "orders:0-2" (2 is excluded), "orders:1-" and ":0". The topic part is a regular expression.
-func (r *runner) matches(rules, topic string, partition int64) bool {
-	for _, rule := range strings.Split(rules, ",") {
-		name, parts, _ := strings.Cut(rule, ":")
+// partitionRule selects the partitions in [from, to) of the topics that match a regular expression.
+type partitionRule struct {
+	topic    string // empty matches every topic
+	from, to int64
+}
+
+// maxRules limits the rules of one command, because each rule is compared with each topic.
+const maxRules = 1000
+
+// parseRules parses the comma-separated rules of --topic-partitions, or of --topic with --partitions. Example rules
+// are "orders", "orders:1", "orders:0-2" (2 is excluded), "orders:1-" and ":0".
+func (o *options) parseRules(r *runner) (rules []partitionRule) {
+	text, _ := o.get("topic-partitions")
+	topic, oneTopic := o.get("topic")
+	if oneTopic {
+		text, _ = o.get("partitions")
+	}
+	if strings.Count(text, ",") >= maxRules {
+		r.fail(sim.Say("This line is too much work for the console. Ask for less."))
+		return nil
+	}
+	for parts := range strings.SplitSeq(text, ",") {
+		rule := partitionRule{topic, 0, math.MaxInt32}
+		if !oneTopic {
+			rule.topic, parts, _ = strings.Cut(parts, ":")
+		}
 		first, last, isRange := strings.Cut(parts, "-")
-		from, to := int64(0), int64(math.MaxInt32)
 		if first != "" {
-			from = r.parseNumber("a partition", first, 0, math.MaxInt32)
+			rule.from = r.parseNumber("a partition", first, 0, math.MaxInt32)
 		}
 		if last != "" {
-			to = r.parseNumber("a partition", last, 0, math.MaxInt32)
+			rule.to = r.parseNumber("a partition", last, 0, math.MaxInt32)
 		} else if first != "" && !isRange {
-			to = from + 1
+			rule.to = rule.from + 1
 		}
-		if (name == "" || r.matchesPattern(name, topic)) && from <= partition && partition < to {
-			return true
-		}
+		rules = append(rules, rule)
 	}
-	return false
+	return rules
 }

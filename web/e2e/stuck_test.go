@@ -13,12 +13,12 @@ func TestEngineFailsAndScriptIsKept(t *testing.T) {
 	t.Parallel()
 	for why, line := range map[string]string{
 		"did not answer for 20 s":  "for i in {1..2000}; do advance 24h; seek 0s; done",
-		"more than 1 GB of memory": `producer add big topic=kept rate=1000/s value=$(printf '%999s' {1..60} | tr ' ' x); advance 1m`,
+		"more than 1 GB of memory": `producer add big topic=kept rate=100000/s value=$(printf x%.0s {1..1000}); advance 1m`,
 	} {
 		b := playground(t)
 		b.line("topic create kept partitions=2")
 		b.fill(".console input", "A line of script", "true; "+line+kb.Enter)
-		b.untilIn(3*time.Minute, "the page says: "+why, `document.querySelector(".banner.bad")?.textContent.includes(`+quote(why)+`)`)
+		b.untilIn(time.Minute, "the page says: "+why, `document.querySelector(".banner.bad")?.textContent.includes(`+quote(why)+`)`)
 		b.click(".banner button", "Show the script")
 		b.until("the script is shown", `document.querySelector("dialog.mend textarea")?.value.includes("topic create kept partitions=2")`)
 		b.click("dialog.mend button.primary", "")

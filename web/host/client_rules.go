@@ -18,11 +18,15 @@ import (
 const closedToClients = "The presenter has closed the door. New clients can look, but cannot send records or join groups."
 
 // onlyConsumers is the error message for a command that takesGroupFromTabs finds.
-const onlyConsumers = "The group " + TabsGroup + " is for consumers. Use another group id."
+const onlyConsumers = "The group " + TabsGroup + " is for consumers with the assignor range or cooperative-sticky, and without transactions. Use another group id."
 
 // clientTimeoutMost is the longest session timeout and rebalance timeout of a participant's Kafka client in the
 // group of the tabs, in milliseconds. Without this limit, one member could stall the class for weeks.
 const clientTimeoutMost = 60_000
+
+// maxPendingMs is how long a rebalance of the tabs waits for a client that has only asked for its member id
+// (KIP-394), in milliseconds. Such a client is no member yet, so a presenter cannot remove it.
+const maxPendingMs = 6000
 
 // clientIDMost is the number of bytes of a client id that tell clients apart.
 const clientIDMost = 128
@@ -66,6 +70,9 @@ func (h *Host) admitCommand(w *wire, cmd protocol.Command) (code protocol.Code, 
 	case *protocol.JoinGroup:
 		if restricted && c.Group == TabsGroup {
 			c.SessionTimeoutMs, c.RebalanceTimeoutMs = min(c.SessionTimeoutMs, clientTimeoutMost), min(c.RebalanceTimeoutMs, clientTimeoutMost)
+			if c.Member == "" && c.Instance == "" && (c.Version == 0 || c.Version >= 4) {
+				c.SessionTimeoutMs = min(c.SessionTimeoutMs, maxPendingMs)
+			}
 		}
 	case *protocol.ConsumerGroupHeartbeat:
 		if restricted && c.Group == TabsGroup {
@@ -75,13 +82,15 @@ func (h *Host) admitCommand(w *wire, cmd protocol.Command) (code protocol.Code, 
 	return protocol.None, ""
 }
 
-// takesGroupFromTabs reports whether a command would turn TabsGroup into a kind of group that no tab can join.
+// takesGroupFromTabs reports whether a command would keep tabs from joining TabsGroup, or from reading.
 func (h *Host) takesGroupFromTabs(cmd protocol.Command) bool {
 	var group string
 	var kind protocol.GroupKind
 	switch c := cmd.(type) {
 	case *protocol.JoinGroup:
-		return c.Group == TabsGroup && c.ProtocolType != "consumer"
+		return c.Group == TabsGroup && !room.AdmitsTabs(c)
+	case *protocol.TxnOffsetCommit: // The group would read nothing until the transaction ends.
+		return c.Group == TabsGroup
 	case *protocol.ShareGroupHeartbeat:
 		group, kind = c.Group, protocol.GroupShare
 	case *protocol.AlterShareOffsets:

@@ -1,9 +1,11 @@
 package host
 
 import (
+	"slices"
 	"strconv"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"partita/engine/protocol"
 	"partita/engine/room"
@@ -47,10 +49,11 @@ func (c *recordingClient) Reply(r *protocol.Reply) { c.code = r.Code }
 func joinRequests(group string) map[string]protocol.Command {
 	topology := protocol.Topology{Subtopologies: []protocol.Subtopology{{ID: "0", Sources: []string{TabsTopic}}}}
 	return map[string]protocol.Command{
-		"connect":  &protocol.JoinGroup{Group: group, ClientID: "eve", Host: schoolAddress, Instance: "i", ProtocolType: "connect", SessionTimeoutMs: 30_000, RebalanceTimeoutMs: 30_000, Protocols: []protocol.JoinProtocol{{Name: "default"}}},
-		"consumer": &protocol.ConsumerGroupHeartbeat{Group: group, ClientID: "eve", Host: schoolAddress, Member: "m", RebalanceTimeoutMs: 30_000, Subscribed: true, Topics: []string{TabsTopic}, Owns: true},
-		"share":    &protocol.ShareGroupHeartbeat{Group: group, ClientID: "eve", Host: schoolAddress, Member: "m", Topics: []string{TabsTopic}},
-		"streams":  &protocol.StreamsGroupHeartbeat{Group: group, ClientID: "eve", Host: schoolAddress, Member: "m", RebalanceTimeoutMs: 30_000, Process: "p", HasTopology: true, Topology: topology, Owns: true},
+		"connect":          &protocol.JoinGroup{Group: group, ClientID: "eve", Host: schoolAddress, Instance: "i", ProtocolType: "connect", SessionTimeoutMs: 30_000, RebalanceTimeoutMs: 30_000, Protocols: []protocol.JoinProtocol{{Name: "default"}}},
+		"strange assignor": &protocol.JoinGroup{Group: group, ClientID: "eve", Host: schoolAddress, Instance: "i", ProtocolType: "consumer", SessionTimeoutMs: 30_000, RebalanceTimeoutMs: 30_000, Protocols: []protocol.JoinProtocol{{Name: "evil"}}},
+		"consumer":         &protocol.ConsumerGroupHeartbeat{Group: group, ClientID: "eve", Host: schoolAddress, Member: "m", RebalanceTimeoutMs: 30_000, Subscribed: true, Topics: []string{TabsTopic}, Owns: true},
+		"share":            &protocol.ShareGroupHeartbeat{Group: group, ClientID: "eve", Host: schoolAddress, Member: "m", Topics: []string{TabsTopic}},
+		"streams":          &protocol.StreamsGroupHeartbeat{Group: group, ClientID: "eve", Host: schoolAddress, Member: "m", RebalanceTimeoutMs: 30_000, Process: "p", HasTopology: true, Topology: topology, Owns: true},
 	}
 }
 
@@ -82,4 +85,31 @@ func TestClassRulesHoldForEveryKindOfGroup(t *testing.T) {
 			})
 		})
 	}
+}
+
+// TestClientCannotStallTheTabs checks three requests of a participant's client that would hold up the whole class.
+func TestClientCannotStallTheTabs(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		rooms, _ := open(t)
+		h, client := visit(t, rooms, MainCode), &recordingClient{}
+		s, _ := h.Join(client, room.Visitor{Host: schoolAddress, Standing: room.Participant})
+		join := func(group string, assignors int) *protocol.JoinGroup {
+			return &protocol.JoinGroup{Group: group, ProtocolType: "consumer", SessionTimeoutMs: 60_000, RebalanceTimeoutMs: 60_000,
+				Protocols: slices.Repeat([]protocol.JoinProtocol{{Name: "range"}}, assignors)}
+		}
+		for want, cmd := range map[protocol.Code]protocol.Command{
+			protocol.InvalidRequest:           join("own", 60_000),
+			protocol.GroupAuthorizationFailed: &protocol.TxnOffsetCommit{Group: TabsGroup},
+			protocol.MemberIDRequired:         join(TabsGroup, 1), // The client never joins with that id.
+		} {
+			if h.At(s, func(d Desk) { d.Submit(0, 1, cmd) }); client.code != want {
+				t.Errorf("%T gave %v, want %v", cmd, client.code, want)
+			}
+		}
+		h.Script("consumer add c1 group=tabs topics=orders group.protocol=classic")
+		<-time.After(15 * time.Second)
+		if results, _ := h.Script("expect group tabs state=Stable members=1"); results[0].Error != "" {
+			t.Error(results[0].Error)
+		}
+	})
 }

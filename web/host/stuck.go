@@ -108,7 +108,8 @@ func lockHolderStacks() string {
 	var all strings.Builder
 	pprof.Lookup("goroutine").WriteTo(&all, 1)
 	stacks := slices.DeleteFunc(strings.Split(all.String(), "\n\n"), func(stack string) bool {
-		return !strings.Contains(stack, "(*Host).do+") || strings.Contains(stack, "(*roomLock).lock+")
+		// The profile has only the innermost calls of a deep stack.
+		return !strings.Contains(stack, "(*Host).do+") && !strings.Contains(stack, "partita/engine") || strings.Contains(stack, "(*roomLock).lock+")
 	})
 	return strings.Join(stacks, "\n\n")
 }
