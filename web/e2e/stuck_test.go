@@ -7,21 +7,34 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// TestEngineFailsAndScriptIsKept lets a line keep the engine busy for ever, and another line fill its memory. The
-// page must end the engine, say why, and go on from the user's script.
-func TestEngineFailsAndScriptIsKept(t *testing.T) {
+// TestSilentEngineIsEnded lets a line keep the engine busy for ever.
+func TestSilentEngineIsEnded(t *testing.T) {
 	t.Parallel()
-	for why, line := range map[string]string{
-		"did not answer for 20 s":  "for i in {1..2000}; do advance 24h; seek 0s; done",
-		"more than 1 GB of memory": `producer add big topic=kept rate=100000/s value=$(printf x%.0s {1..1000}); advance 1m`,
-	} {
-		b := playground(t)
-		b.line("topic create kept partitions=2")
-		b.fill(".console input", "A line of script", "true; "+line+kb.Enter)
-		b.untilIn(time.Minute, "the page says: "+why, `document.querySelector(".banner.bad")?.textContent.includes(`+quote(why)+`)`)
-		b.click(".banner button", "Show the script")
-		b.until("the script is shown", `document.querySelector("dialog.mend textarea")?.value.includes("topic create kept partitions=2")`)
-		b.click("dialog.mend button.primary", "")
-		b.until("the run goes on", `!document.querySelector(".banner.bad") && partitaTest.frame.topics.some((t) => t.name === "kept")`)
-	}
+	playground(t).checkEngineFails("for i in {1..2000}; do advance 24h; seek 0s; done", "did not answer for 20 s")
+}
+
+// TestEngineMemoryIsLimited lets a line fill the engine's memory.
+func TestEngineMemoryIsLimited(t *testing.T) {
+	t.Parallel()
+	b := playground(t)
+	// On a slow machine the limit on silence would come first. It does not apply to a worker that never got a ping.
+	b.addInitScript(`{
+		const post = Worker.prototype.postMessage;
+		Worker.prototype.postMessage = function (message, ...rest) { if (!message.ping) post.call(this, message, ...rest); };
+	}`)
+	b.goTo("/")
+	b.untilMoving()
+	b.checkEngineFails(`producer add big topic=kept rate=100000/s value={n}$(printf x%.0s {1..1000}); advance 1m`, "more than 1 GB of memory")
+}
+
+// checkEngineFails enters a line that stops the engine. The page must say why, and go on from the user's script.
+func (b *tab) checkEngineFails(line, why string) {
+	b.t.Helper()
+	b.line("topic create kept partitions=2")
+	b.fill(".console input", "A line of script", "true; "+line+kb.Enter)
+	b.untilIn(time.Minute, "the page says: "+why, `document.querySelector(".banner.bad")?.textContent.includes(`+quote(why)+`)`)
+	b.click(".banner button", "Show the script")
+	b.until("the script is shown", `document.querySelector("dialog.mend textarea")?.value.includes("topic create kept partitions=2")`)
+	b.click("dialog.mend button.primary", "")
+	b.until("the run goes on", `!document.querySelector(".banner.bad") && partitaTest.frame.topics.some((t) => t.name === "kept")`)
 }
