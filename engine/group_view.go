@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"partita/engine/assign"
 	"partita/engine/lists"
 	"partita/engine/protocol"
 	"partita/engine/setting"
@@ -133,6 +134,20 @@ func (e *Engine) Subscriptions(id protocol.GroupID) (list []protocol.JoinMember)
 		}
 	}
 	return list
+}
+
+// SubscribedTopics returns the topics that a member names in its subscription. Callers must not modify the list.
+func (e *Engine) SubscribedTopics(group protocol.GroupID, member string) []string {
+	g := e.groupAt(group)
+	if g == nil || g.member(member) == nil {
+		return nil
+	}
+	m := g.member(member)
+	if g.kind != protocol.GroupClassic || g.protocolType != "consumer" {
+		return m.topics
+	}
+	s, _ := assign.ParseSubscription(m.metadata(g.protocol)) // no broker validates a subscription, so it can be empty
+	return s.Topics
 }
 
 // MemberIDsOf returns the members that a request could act for. The first result is the member with the given

@@ -11,12 +11,13 @@ import (
 
 // TopicView is the current state of one topic.
 type TopicView struct {
-	ID          protocol.TopicID
-	Name        string
-	Partitions  int32
-	Internal    bool
-	MinISR      int64 // min.insync.replicas
-	RetentionMs int64 // retention.ms; -1: no limit
+	ID             protocol.TopicID
+	Name           string
+	Partitions     int32
+	Internal       bool
+	MinISR         int64 // min.insync.replicas
+	RetentionMs    int64 // retention.ms; -1: no limit
+	RetentionBytes int64 // retention.bytes; -1: no limit
 	// LastWrite is when the newest batch was appended to any partition. It is 0 before the first batch.
 	LastWrite protocol.Time
 }
@@ -72,7 +73,8 @@ func (e *Engine) TopicName(id protocol.TopicID) string {
 
 func (t *topic) view() TopicView {
 	return TopicView{ID: t.id, Name: t.name, Partitions: int32(len(t.partitions)), Internal: t.internal,
-		MinISR: t.config.Value[setting.MinISR], RetentionMs: t.config.Value[setting.RetentionMs], LastWrite: t.lastWrite}
+		MinISR: t.config.Value[setting.MinISR], RetentionMs: t.config.Value[setting.RetentionMs],
+		RetentionBytes: t.config.Value[setting.RetentionBytes], LastWrite: t.lastWrite}
 }
 
 // Partition returns one partition of a topic, and reports whether it exists.

@@ -26,6 +26,7 @@ var unsaid = []struct{ word, reason string }{
 	{"Repair all {0} causes together", "see Add partitions and consumers"},
 	{"Restart the consumers", "see Add partitions and consumers"},
 	{"Restart {0}", "see Add partitions and consumers"},
+	{"Set auto.offset.reset to earliest", "see Add partitions and consumers"},
 	{"Skip all that waits", "see Add partitions and consumers"},
 	{"{0}, and add consumers", "see Add partitions and consumers"},
 	{"{0}, and keep records for a day", "see Add partitions and consumers"},

@@ -45,13 +45,14 @@ func (r *Remedy) onlyWaits() bool {
 }
 
 // offerTogether offers the first remedies of causes[index] and of the other causes as one remedy. A group with two
-// faults works again only when both have ended. Causes that are confined to other groups are left out.
+// faults works again only when both have ended. Causes that are confined to other clients are left out.
 func offerTogether(c *Cause, causes []Cause, index int) {
 	var lines []string
 	count := 0
 	for i := range causes {
 		o := &causes[i]
-		related := i == index || len(o.Groups) == 0 || slices.ContainsFunc(o.Groups, func(g string) bool { return slices.Contains(c.Groups, g) })
+		related := i == index || len(o.Groups) == 0 && (o.Kind < Disconnected || len(o.Producers) == 0 || len(c.Groups) == 0) ||
+			slices.ContainsFunc(o.Groups, func(g string) bool { return slices.Contains(c.Groups, g) })
 		if first := slices.IndexFunc(o.Remedies, func(r Remedy) bool { return !r.onlyWaits() }); related && first >= 0 && o.Kind.Harms() {
 			lines, count = appendOnce(lines, o.Remedies[first].Lines), count+1
 		}

@@ -9,8 +9,8 @@ import (
 
 // This file lists the candidates for a cause in a group. Only simulated consumers get script lines.
 
-// keepMs is the retention.ms that a candidate sets to save unread records: one day.
-const keepMs = 86_400_000
+// maxGrowth is the largest factor by which a candidate multiplies the partitions of a topic.
+const maxGrowth = 4
 
 // keyParts is the number of keys into which a candidate divides a hot key.
 const keyParts = 8
@@ -22,17 +22,29 @@ func (g *groupExam) offerForGroup(c *Cause) {
 	case Stopped, Unread:
 		g.offerStarts(c)
 	case LongBatch, Waiting:
+		g.offerWithoutSlow(c)
 		g.offerFasterWork(c, running)
 	case HotKey:
 		g.offerDividedKey(c, running)
 		c.offerSetting(sim.Say("Process in 4 threads, out of order"), consumerLines("set", running, " threads=4 threads.order=record")...)
-	case Behind, Busy:
+	case Behind, Busy, Deleted:
+		g.offerWithoutSlow(c)
 		g.offerMoreCapacity(c, running)
 		g.offerFasterWork(c, running)
+	case Recreated: // a consumer finds new partitions only with its next metadata request
+		if len(c.Remedies) > 0 && len(running) > 0 {
+			c.offerSetting(sim.Say("{0}, from the oldest record", c.Remedies[0].Label), append([]string{c.Remedies[0].Lines}, consumerLines("set", running, " auto.offset.reset=earliest")...)...)
+		}
 	case OpenTxn:
 		c.offerSetting(sim.Say("Read uncommitted records"), consumerLines("set", running, " isolation.level=read_uncommitted")...)
 	case Missed, Ahead:
 		g.offerJump(c, sim.Say("Read again from the beginning"), "earliest")
+		if c.Kind == Missed && !g.Share { // the setting has no effect once the group has committed
+			c.offerSetting(sim.Say("Set auto.offset.reset to earliest"), consumerLines("set", running, " auto.offset.reset=earliest")...)
+		}
+	}
+	if c.Kind == Missed && slices.ContainsFunc(g.Progress, func(p Progress) bool { return p.Deleted.Records > 0 }) {
+		g.offerRetention(c)
 	}
 	if c.Kind != Missed && c.Kind != Ahead && c.Kind != Disconnected && g.Lag() >= missedLeast {
 		g.offerJump(c, sim.Say("Skip all that waits"), "latest")
@@ -40,7 +52,7 @@ func (g *groupExam) offerForGroup(c *Cause) {
 	if len(running) > 0 {
 		c.offer(byNumber(len(running), sim.Say("Start {0} again", running[0].Name), sim.Say("Restart the consumers")), consumerLines("restart", running, "")...)
 		if c.Kind != Missed && c.Kind != Ahead {
-			c.offer(addConsumersLabel(1), g.newConsumerLines(running[0], 1, "")...)
+			c.offer(addConsumersLabel(1), g.newConsumerLines(running[0], 1)...)
 		}
 	}
 }
@@ -60,7 +72,7 @@ func (g *groupExam) readerLines(consumers []*Member, partitions int) []string {
 	if len(consumers) == 0 {
 		return nil
 	}
-	return g.newConsumerLines(consumers[0], min(partitions, sim.MaxConsumers/2)-len(consumers), "")
+	return g.newConsumerLines(consumers[0], min(partitions, sim.MaxConsumers/2)-len(consumers))
 }
 
 // busiestTopic returns the topic of the partition with the largest lag, or "".
@@ -122,17 +134,6 @@ func (g *groupExam) offerBetterStarts(c *Cause, stopped []*Member, label string)
 	}
 }
 
-// retentionLines returns the lines that keep the group's unread records for a day, in topics that delete them
-// sooner.
-func (g *groupExam) retentionLines() (lines []string) {
-	for _, t := range g.Topics {
-		if t.RetentionMs > 0 && t.RetentionMs < keepMs && g.reads(t.Name) {
-			lines = append(lines, "topic config "+t.Name+" retention.ms="+itoa(keepMs))
-		}
-	}
-	return lines
-}
-
 // sustainableMs returns the longest time for a record at which one of n consumers can process twice its share of
 // the group's records. The factor allows for keys and partitions that do not divide evenly.
 func (g *groupExam) sustainableMs(n int) int64 {
@@ -171,16 +172,35 @@ func (g *groupExam) offerFasterWork(c *Cause, consumers []*Member) {
 	c.offerSetting(sim.Say("Process in 4 threads"), threads...)
 }
 
-// offerMoreCapacity offers one consumer for each partition. If each partition already has its own consumer, it
-// offers twice as many partitions together with their consumers.
+// offerMoreCapacity offers one consumer for each partition. If each partition already has its own consumer, or is too
+// much for one consumer, it offers at least twice as many partitions together with their consumers.
 func (g *groupExam) offerMoreCapacity(c *Cause, consumers []*Member) {
 	topic := g.busiestTopic()
-	partitions := g.partitionCount(topic)
-	if more := g.readerLines(consumers, partitions); len(more) > 0 {
-		c.offer(addConsumersLabel(len(more)), more...)
-	} else if more := g.readerLines(consumers, 2*partitions); len(more) > 0 {
-		c.offer(sim.Say("Add partitions and consumers"), append([]string{"topic partitions " + topic + " " + itoa(2*partitions)}, more...)...)
+	partitions, load := g.partitionCount(topic), int64(0)
+	for i := range g.Progress {
+		if p := &g.Progress[i]; p.Topic == topic && g.owner(p) != nil {
+			load = max(load, g.loadOf(p))
+		}
 	}
+	more := g.readerLines(consumers, partitions)
+	c.offer(addConsumersLabel(len(more)), more...)
+	if slow, _ := g.slowMembers(); len(more) > 0 && (load < fullLoad || len(slow) > 0) || g.Share {
+		return // new partitions cannot be taken back, so they are the last resort
+	}
+	partitions *= int(min(max(2, (load+safeLoad-1)/safeLoad), maxGrowth))
+	if more = g.readerLines(consumers, partitions); len(more) == 0 {
+		return
+	}
+	label, lines := sim.Say("Add partitions and consumers"), []string{"topic partitions " + topic + " " + itoa(partitions)}
+	// With Kafka's default auto.offset.reset, a consumer skips the first records of a new partition.
+	if !strings.Contains(consumers[0].App.Settings, "auto.offset.reset=earliest") {
+		lines = append(lines, consumerLines("set", consumers, " auto.offset.reset=earliest")...)
+		more = g.newConsumerLines(consumers[0], len(more), "auto.offset.reset=earliest")
+	}
+	if c.Kind == Deleted {
+		label, lines = sim.Say("{0}, and keep records for a day", label), append(g.retentionLines(), lines...)
+	}
+	c.offer(label, append(lines, more...)...)
 }
 
 // offerDividedKey offers to spread a hot key over several keys, together with one consumer for each partition.

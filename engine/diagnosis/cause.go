@@ -2,6 +2,7 @@ package diagnosis
 
 import (
 	"slices"
+	"strings"
 
 	"partita/engine/protocol"
 	"partita/engine/sim"
@@ -55,19 +56,23 @@ const (
 	OpenTxn                   // an open transaction holds back read_committed consumers
 	Throttled                 // a client is over its quota
 	Ahead                     // a committed offset is beyond the end of the log
+	Deleted                   // records are deleted before a running group reads them
+	Recreated                 // the cluster has created a deleted topic again by itself
 	HotKey                    // one key has more records than one consumer can process
 	Behind                    // effect: a group's lag grows, or records wait long for a commit
-	Missed                    // a group has recently skipped records that are still in the log
 	Busy                      // a consumer has been processing one batch for a long time
-	NoTopic                   // a subscribed topic does not exist, or the topics do not fit a topology
+	NoTopic                   // a subscribed topic does not exist or seems mistyped, or the topics do not fit a topology
+	Missed                    // a group has recently skipped records that are still in the log
 	Unknown                   // a part of the cluster cannot be read
+	Namesake                  // two groups with almost the same name read the same topic
 	Idle                      // a member has no partition
 	Moving                    // a reassignment is taking a long time
 )
 
 var kindNames = [...]string{"unreachable", "down", "silent", "disk", "uncontrolled", "cut", "slow", "leaderless", "refused",
 	"uncoordinated", "delayed", "late", "disconnected", "bad_record", "long_batch", "stopped", "waiting", "unread", "rejected",
-	"open_transaction", "throttled", "ahead", "hot_key", "behind", "missed", "busy", "no_topic", "unknown", "idle", "moving"}
+	"open_transaction", "throttled", "ahead", "deleted", "recreated", "hot_key", "behind", "busy", "no_topic", "missed",
+	"unknown", "namesake", "idle", "moving"}
 
 // KindNames returns the names of all kinds, indexed by Kind. The caller must not modify the slice.
 func KindNames() []string { return kindNames[:] }
@@ -93,6 +98,7 @@ type Cause struct {
 
 	// The following fields say where the cause is.
 	Brokers    []int32
+	Topic      string // the topic that was created again, or that a group should read; else empty
 	Partitions []protocol.TopicPartition
 	Members    []MemberRef
 
@@ -130,6 +136,14 @@ type Remedy struct {
 	Reconfigures bool   // the remedy changes a setting, instead of undoing a fault or adding capacity
 }
 
+// IsWish reports whether script lines only declare that a consumer or a broker needs less time for the same work. No
+// setting does that in a real cluster.
+func IsWish(lines string) bool {
+	return slices.ContainsFunc(strings.Split(lines, "\n"), func(line string) bool {
+		return strings.HasPrefix(line, "broker slow ") || strings.HasPrefix(line, "consumer set ") && strings.Contains(line, " process=")
+	})
+}
+
 // Has reports whether a cause is of the given kind, or has an effect of that kind.
 func (c *Cause) Has(kind Kind) bool {
 	return c.Kind == kind || slices.ContainsFunc(c.Effects, func(e Effect) bool { return e.Kind == kind })
@@ -146,6 +160,12 @@ func (r *Report) Count() []int {
 		}
 	}
 	return counts
+}
+
+// IsAbout reports whether the most severe cause does harm and lies in the given group. The stage then always
+// shows that group.
+func (r *Report) IsAbout(group string) bool {
+	return len(r.Causes) > 0 && r.Causes[0].Kind >= Disconnected && r.Causes[0].Kind.Harms() && slices.Contains(r.Causes[0].Groups, group)
 }
 
 // RebalanceWait returns a translatable text that names the members that delay a group's rebalance, and the longest

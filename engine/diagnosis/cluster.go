@@ -5,6 +5,7 @@ import (
 
 	"partita/engine"
 	"partita/engine/protocol"
+	"partita/engine/sim"
 )
 
 // Cluster is the input of Diagnose: plain facts about a cluster at one time. Observer fills it for a simulated or
@@ -77,6 +78,18 @@ type Topic struct {
 	Partitions  int32
 	Internal    bool
 	RetentionMs int64 // retention.ms; -1: no limit; 0: not known
+	LimitsBytes bool  // retention.bytes is set
+	Trims       bool  // retention has deleted records since the topic's settings last changed
+
+	Empty     bool          // no record was ever written
+	LastWrite protocol.Time // the latest time at which the topic is known to have got a record; 0: none
+
+	// Replaced is the number of partitions of a deleted topic with the same name. It is 0 unless the cluster has
+	// created this topic automatically, at the time Created.
+	Replaced int32
+	Created  Onset
+
+	number protocol.TopicID // higher for a newer topic
 }
 
 // Partition is the replication state of one partition.
@@ -122,7 +135,7 @@ type Group struct {
 	// Since is when Phase began. In a settled group it is the time of the last assignment, or the time when the
 	// last member left.
 	Since Onset
-	// Retired is true if the group has no members on purpose, so that unread records are not a problem.
+	// Retired is true if the last member is known to have left on its own. Unread records are then less urgent.
 	Retired bool
 	// Unsure is true if some members that are marked Late may in fact have rejoined already. The coordinator of a
 	// real classic group does not reveal which members have rejoined.
@@ -161,19 +174,20 @@ type Member struct {
 	Late    bool          // the group's rebalance waits for this member
 	Session protocol.Time // when the session times out; 0: not known
 	// RebalanceMs is how long a rebalance waits for the member; 0: not known.
-	RebalanceMs int64
-	Revoking    []protocol.TopicPartition // the partitions that the member must give up (KIP-848)
-	Expects     bool                      // the member is about to get partitions, or needs none
-	App         *App                      // nil unless the consumer is simulated
+	RebalanceMs  int64
+	Revoking     []protocol.TopicPartition // the partitions that the member must give up (KIP-848)
+	Expects      bool                      // the member is about to get partitions, or needs none
+	Topics       []string                  // the subscribed topics; nil for a pattern, or if they are not known
+	MissingTopic string                    // the first of Topics that does not exist; empty: none
+	App          *App                      // nil unless the consumer is simulated
 }
 
 // App holds the facts about a consumer's application that no broker can see.
 type App struct {
-	Settings      string   // the settings in script syntax, for starting another consumer of the same kind
-	User          string   // the principal as which the consumer logs in
-	Topics        []string // the subscribed topics; nil for a pattern and for assign()
-	MissingTopic  string   // set only if no subscribed topic exists: the name of one of them
-	Assigns       bool     // the consumer uses assign()
+	Settings      string // the settings in script syntax, for starting another consumer of the same kind
+	User          string // the principal as which the consumer logs in
+	DeniedTopic   string // a subscribed topic that the ACLs hide from User; set only for a consumer without partitions
+	Assigns       bool   // the consumer uses assign()
 	ReadCommitted bool
 	Static        bool  // the consumer has a group.instance.id
 	Modern        bool  // the consumer uses the protocol of KIP-848
@@ -197,7 +211,7 @@ type App struct {
 type Progress struct {
 	protocol.TopicPartition
 	Owner     int             // index into Group.Members; -1: no owner
-	Committed protocol.Offset // -1: none
+	Committed protocol.Offset // the start offset in a share group; -1: none
 	Processed protocol.Offset // the offset after the last record that the owner has processed; -1: not known
 
 	Skipped int64 // the number of skipped offsets after Committed; they do not count as lag
@@ -225,7 +239,9 @@ type Progress struct {
 
 	Open    *Transaction // the oldest open transaction; nil: none
 	Failure *Failure     // the oldest record on which the group's application keeps failing; nil: none
-	Missed  *Skip        // the skipped records that are still in the log; nil: none
+
+	Missed  sim.Skips     // the skipped records that are still in the log
+	Deleted sim.Deletions // the records that the group has passed over because they were deleted
 }
 
 // Lag returns the number of offsets from the committed offset to the high watermark, without skipped records.
@@ -241,6 +257,17 @@ func (g *Group) Lag() (lag int64) {
 		lag += g.Progress[i].Lag()
 	}
 	return lag
+}
+
+// DeletedUnowned returns the number of records that were deleted beyond the committed offsets, in the partitions that
+// no running member owns. No consumer has noticed that loss yet.
+func (g *Group) DeletedUnowned() (records int64) {
+	for i := range g.Progress {
+		if p := &g.Progress[i]; p.Committed >= 0 && (p.Owner < 0 || p.Owner >= len(g.Members) || g.Members[p.Owner].State != MemberRunning) {
+			records += int64(max(0, p.Start-p.Committed))
+		}
+	}
+	return records
 }
 
 // HasLag reports whether Lag is meaningful: the end of the log is known, and the commit is not beyond it.
@@ -259,13 +286,6 @@ type Transaction struct {
 	First protocol.Offset // where the open transaction begins; the last stable offset stays there
 	Since Onset
 	Until protocol.Time // when transaction.timeout.ms expires; 0: not known
-}
-
-// Skip describes records that a group has not read because it continued at a later offset.
-type Skip struct {
-	First   protocol.Offset
-	Records int64
-	Since   Onset
 }
 
 // Failure is a record that a consumer's application cannot process.

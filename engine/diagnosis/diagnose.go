@@ -23,8 +23,11 @@ const PatienceMs = 5000
 // examination holds the state of one call of Diagnose.
 type examination struct {
 	*Cluster
-	causes  []*Cause
-	several bool // the cluster has several topics, so sentences name the topic of each partition
+	causes      []*Cause
+	topicCount  int               // the number of topics that are not internal
+	comparisons int               // the pairs of names that were compared so far
+	topics      map[string]*Topic // see the method topic
+	several     bool              // the cluster has several topics, so sentences name the topic of each partition
 
 	blocked       map[protocol.TopicPartition]*Cause // the fault that stops or delays the records of a partition
 	uncoordinated map[protocol.Partition]*Cause      // the fault that disables a partition of __consumer_offsets
@@ -36,17 +39,17 @@ type examination struct {
 // with c.
 func Diagnose(c *Cluster) Report {
 	x := &examination{Cluster: c}
-	topics := 0
 	for i := range c.Topics {
 		if !c.Topics[i].Internal {
-			topics++
+			x.topicCount++
 		}
 	}
 	// For a real cluster, always name the topic. The command line and the event history have no selected topic.
-	x.several = topics > 1 || !c.Scripted
+	x.several = x.topicCount > 1 || !c.Scripted
 	x.examineBrokers()
 	x.examineLinks()
 	x.examineQuotas()
+	x.examineRecreated()
 	for i := range c.Groups {
 		x.examineGroup(&c.Groups[i])
 	}
@@ -64,6 +67,17 @@ func (x *examination) add(c *Cause) *Cause {
 	}
 	x.causes = append(x.causes, c)
 	return c
+}
+
+// topic returns the topic with the given name, or nil.
+func (x *examination) topic(name string) *Topic {
+	if x.topics == nil {
+		x.topics = make(map[string]*Topic, len(x.Topics))
+		for i := range x.Topics {
+			x.topics[x.Topics[i].Name] = &x.Topics[i]
+		}
+	}
+	return x.topics[name]
 }
 
 // lasted reports whether a state has existed for at least ms milliseconds.

@@ -85,7 +85,26 @@ func TestFacts(t *testing.T) {
 			"billing has committed offset 50 of orders-0, but the log ends at 7. The group may skip records in orders-0, and its lag there means nothing."},
 		{"an offset behind the high watermark", func(_ *cluster, g *group) { g.Progress[0].End, g.Progress[0].Unreadable = 45, 5 }, well, ""},
 		{"no members", func(_ *cluster, g *group) { desert(g); wait(g, 20_000) }, wrong, "billing has no members. Nobody reads for billing, and its lag is 30."},
-		{"a retired group", func(_ *cluster, g *group) { desert(g); wait(g, 20_000); g.Retired = true }, well, ""},
+		{"a retired group", func(_ *cluster, g *group) { desert(g); wait(g, 20_000); g.Retired = true }, wrong,
+			"billing has no members. Nobody reads for billing, and its lag is 30."},
+		{"one member of two is behind", func(_ *cluster, g *group) {
+			g.Members, g.Progress[1].Owner = append(g.Members, diagnosis.Member{ID: "b-1", Name: "b"}), 1
+			wait(g, 130_000)
+		}, wrong, "billing is behind: records wait for long in orders-0. The lag there is 30. These records wait for a."},
+		{"most of the lag is in a partition without a commit", func(_ *cluster, g *group) {
+			wait(g, 130_000)
+			g.Progress[1].Committed, g.Progress[1].End = -1, 1200
+		}, wrong, "billing is behind: records wait for long in orders-0. The lag there is 30. In all partitions together it is 1230."},
+		{"retention passes the committed offset", func(_ *cluster, g *group) { wait(g, 20_000); g.Progress[0].Start = 65 }, wrong,
+			"billing is losing records: they are deleted before it reads them. Retention or an admin has deleted 15 records that billing still had to read."},
+		{"two groups with similar names", func(c *cluster, g *group) {
+			other := *g
+			other.Name = "biling"
+			c.Groups = append(c.Groups, other)
+		}, well, "The groups biling and billing have almost the same name, and read the same topic. Each of the two groups gets every record."},
+		{"an empty topic beside an unrelated topic", func(c *cluster, _ *group) {
+			c.Topics = []diagnosis.Topic{{Name: "orders", Partitions: 2, Empty: true}, {Name: "orders-2", Partitions: 1, LastWrite: now}}
+		}, well, ""},
 		{"a rebalance that waits for an unknown member", func(_ *cluster, g *group) { g.Phase, g.Unsure, g.Cooperative = diagnosis.Joining, true, true }, wrong,
 			"billing cannot finish its rebalance."},
 		{"a rebalance that waits for one of two members", func(_ *cluster, g *group) {
@@ -122,6 +141,21 @@ func TestFacts(t *testing.T) {
 		for _, cause := range report.Causes {
 			if len(cause.Remedies) > 0 {
 				t.Errorf("%s: got remedies %v, want none for a cluster that scripts cannot change", test.name, cause.Remedies)
+			}
+		}
+	}
+}
+
+func TestAreSimilar(t *testing.T) {
+	for want, pairs := range map[bool]string{
+		true: "orders order, orders ordres, orders Orders, orders oders, orders prders, orders orderz, billing biling, user-events user_events, " +
+			"user-events userevents, shop.orders.v1 shop.order.v1",
+		false: "orders orders, orders rides, orders-1 orders-2, orders orders2, orders-eu orders-es, groupA groupB, group-a group-b, g1 g2, ta tb, " +
+			"orders orders-dead, orders odrers2, topic0 topic1, app-10 app-01, a ab",
+	} {
+		for pair := range strings.SplitSeq(pairs, ", ") {
+			if a, b, _ := strings.Cut(pair, " "); diagnosis.AreSimilar(a, b) != want || diagnosis.AreSimilar(b, a) != want {
+				t.Errorf("AreSimilar(%q, %q) is not %t in both orders", a, b, want)
 			}
 		}
 	}

@@ -59,11 +59,12 @@ func (x *examination) examineGroup(group *Group) {
 	if !g.Share { // members of a share group have neither their own partitions nor committed offsets
 		g.examineTransactions()
 		g.examineOffsets()
-		g.examineMissed()
-		g.examineLag()
-	} else if !g.Scripted { // in a real cluster, only the lag shows that a share group has stopped
-		g.examineLag()
 	}
+	g.examineDeleted()
+	g.examineMissed()
+	g.examineSubscriptions()
+	g.examineLag()
+	g.examineNamesake()
 }
 
 // owner returns the member that owns a partition, or nil.
@@ -154,13 +155,13 @@ func (g *groupExam) waitsFor(m *Member) bool {
 
 // deadlineFor returns the time when a rebalance stops waiting for a member, or 0 if that is not known. The
 // coordinator waits for the longest rebalance timeout of all members. If the member sends no heartbeats, the wait
-// ends earlier, when its session expires.
+// ends earlier, when its session expires. A member that has stopped polling leaves after max.poll.interval.ms.
 func (g *groupExam) deadlineFor(late *Member) (until protocol.Time) {
 	if g.rebalanceMs > 0 {
 		until = g.Since.At.Plus(protocol.Time(g.rebalanceMs))
 	}
-	if late.State != MemberRunning && late.State != MemberHung && late.Session > 0 {
-		until = min(until, late.Session)
+	if late.State != MemberRunning && expiryOf(late) > 0 {
+		until = min(until, expiryOf(late))
 	}
 	return until
 }
@@ -194,14 +195,8 @@ func (g *groupExam) addUnread(c *Cause, list []*Progress) bool {
 // addAbandoned adds an effect to c which says that no consumer of the group reads any partition.
 // An effect about deleted records comes first, because no remedy brings them back.
 func (g *groupExam) addAbandoned(c *Cause) {
-	var deleted int64
-	for i := range g.Progress {
-		if p := &g.Progress[i]; p.Committed >= 0 {
-			deleted += int64(max(0, p.Start-p.Committed))
-		}
-	}
-	if deleted > 0 {
-		c.addEffect(Effect{Kind: Unread, Group: g.Name, Text: sim.Say("Retention or an admin has deleted {0} that {1} still had to read.", countRecords(deleted), g.Name)})
+	if deleted := g.DeletedUnowned(); deleted > 0 {
+		c.addEffect(Effect{Kind: Unread, Group: g.Name, Text: g.describeDeleted(deleted)})
 	}
 	c.addEffect(Effect{Kind: Unread, Group: g.Name, Text: sim.Say("Nobody reads for {0}, and its lag is {1}.", g.Name, itoa(g.Lag()))})
 	g.explainAll()

@@ -2,6 +2,7 @@ package diagnosis
 
 import (
 	"slices"
+	"strings"
 
 	"partita/engine/protocol"
 	"partita/engine/sim"
@@ -45,7 +46,7 @@ func (g *groupExam) examineLag() {
 	}
 	growing := g.unexplained(func(p *Progress) bool {
 		m := g.owner(p)
-		return p.Growing && !p.Paused && m != nil && m.State == MemberRunning && !g.isCatchingUp(m)
+		return p.Growing && !p.Paused && m != nil && m.State == MemberRunning && (g.Share || !g.isCatchingUp(m))
 	})
 	if len(growing) > 0 {
 		g.reportGrowth(growing)
@@ -67,10 +68,32 @@ func (g *groupExam) isCatchingUp(m *Member) bool {
 // examineDeserted reports a group without members for which records wait.
 func (g *groupExam) examineDeserted() {
 	waiting := g.unexplained(func(p *Progress) bool { return g.isStalled(p, DesertedMs) })
-	if len(waiting) == 0 || g.Retired {
+	if len(waiting) == 0 {
 		return
 	}
-	g.addAbandoned(g.addCause(&Cause{Kind: Unread, Since: g.Since, Partitions: namesOf(waiting), Text: sim.Say("{0} has no members.", g.Name)}))
+	c := g.addCause(&Cause{Kind: Unread, Since: g.Since, Partitions: namesOf(waiting), Text: sim.Say("{0} has no members.", g.Name)})
+	if g.addAbandoned(c); g.Retired && g.DeletedUnowned() == 0 {
+		c.Tone = sim.ToneWarn
+	}
+	g.addSuccessor(c)
+	if stopped := g.stoppedConsumers(); len(stopped) > 0 {
+		c.offer(sim.Say("Start {0} again", memberList(stopped)), consumerLines("restart", stopped, "")...)
+	} else if g.Scripted {
+		like := Member{Name: "c", App: &App{Settings: "group=" + word(g.Name) + " topics=" + strings.Join(g.topicNames(), ",")}}
+		if g.Share {
+			like.App.Settings += " share=true"
+		}
+		c.offer(addConsumersLabel(1), g.newConsumerLines(&like, 1)...)
+		c.offerSetting(sim.Say("Delete the group"), "group delete "+word(g.Name))
+	}
+}
+
+// topicNames returns the topics in which the group has a position.
+func (g *groupExam) topicNames() (names []string) {
+	for i := range g.Progress {
+		names = append(names, g.Progress[i].Topic)
+	}
+	return slices.Compact(names)
 }
 
 // reportGrowth reports partitions whose lag grows because their owners process too slowly.
@@ -83,23 +106,44 @@ func (g *groupExam) reportGrowth(growing []*Progress) {
 		c.Since, owners = earliest(c.Since, p.GrowingSince), appendOnce(owners, g.owner(p))
 	}
 	g.explain(g.ownedBy(owners...))
-	effect := Effect{Kind: Behind, Group: g.Name, Partitions: names, Text: sim.Say("The lag there is {0} and grows.", itoa(lagOf(growing)))}
-	busiest := slices.MaxFunc(growing, func(a, b *Progress) int { return int(g.loadOf(a) - g.loadOf(b)) })
-	if g.isHot(busiest) {
+	effect := Effect{Kind: Behind, Group: g.Name, Partitions: names,
+		Text: g.withTotalLag(growing, sim.Say("{0} falls behind in {1}: the lag there is {2}.", g.Name, g.partitionList(names), itoa(lagOf(growing))))}
+	switch busiest := slices.MaxFunc(growing, func(a, b *Progress) int { return int(g.loadOf(a) - g.loadOf(b)) }); {
+	case g.blameSlow(c, owners):
+		c.addEffect(effect)
+		g.offerSpeed(c, owners)
+	case g.isHot(busiest) && !g.Share:
 		c.Kind, c.Text = HotKey, sim.Say("The key {0} brings more records than {1} can process.", busiest.TopKey, g.owner(busiest).Name)
 		c.Outlook = sim.Say("One key has only one consumer.")
 		g.offerSpeed(c, owners)
 		c.addEffect(Effect{Kind: HotKey, Group: g.Name, Partitions: namesOf([]*Progress{busiest}), Label: sim.Say("hot key"), Text: c.Text})
-		effect.Text = sim.Say("{0} falls behind in {1}: the lag there is {2}.", g.Name, g.partitionList(names), itoa(lagOf(growing)))
-	} else {
+		c.addEffect(effect)
+	default:
+		effect.Text = g.withTotalLag(growing, sim.Say("The lag there is {0} and grows.", itoa(lagOf(growing))))
+		c.addEffect(effect)
+		g.addOwners(c, growing)
 		g.offerCapacity(c, busiest, owners)
 	}
-	c.addEffect(effect)
+}
+
+// withTotalLag returns a text about the lag in some partitions. It appends the group's lag if over a third of that
+// lies in other partitions, because a reader would take the smaller number for the whole.
+func (g *groupExam) withTotalLag(list []*Progress, text string) string {
+	if total := g.Lag(); 2*total > 3*lagOf(list) && g.HasLag() {
+		return sim.Say("{0} {1}", text, sim.Say("In all partitions together it is {0}.", itoa(total)))
+	}
+	return text
 }
 
 // offerCapacity offers the remedies for owners that process too slowly. More consumers help as long as an owner has
 // several partitions. They are not enough if the busiest partition alone overloads a consumer.
 func (g *groupExam) offerCapacity(c *Cause, busiest *Progress, owners []*Member) {
+	if g.Share { // members share the partitions, so any number of members helps
+		for _, n := range [...]int{1, 3} {
+			g.offerReaders(c, g.owner(busiest), min(n*len(g.readers()), sim.MaxConsumers/4))
+		}
+		return
+	}
 	divisible := slices.ContainsFunc(owners, func(m *Member) bool { return len(g.owned[m]) > 1 })
 	switch missing := g.missingReaders(busiest); {
 	case divisible && missing > 0 && g.loadOf(busiest) < fullLoad:
@@ -164,7 +208,7 @@ func (g *groupExam) offerReaders(c *Cause, like *Member, n int) {
 		c.offer(sim.Say("Start {0} again", memberList(down)), consumerLines("restart", down, "")...)
 		return
 	}
-	c.offer(addConsumersLabel(n), g.newConsumerLines(like, n, "")...)
+	c.offer(addConsumersLabel(n), g.newConsumerLines(like, n)...)
 }
 
 func addConsumersLabel(n int) string {
@@ -227,11 +271,22 @@ func (g *groupExam) examineStalled() {
 	if !slices.ContainsFunc(stalled, func(p *Progress) bool { return p.Committed >= 0 }) {
 		c.Text = sim.Say("{0} has never committed an offset in {1}.", g.Name, g.partitionList(names))
 	}
-	c.addEffect(Effect{Kind: Behind, Group: g.Name, Partitions: names, Text: sim.Say("The lag there is {0}.", itoa(lagOf(stalled)))})
+	c.addEffect(Effect{Kind: Behind, Group: g.Name, Partitions: names, Text: g.withTotalLag(stalled, sim.Say("The lag there is {0}.", itoa(lagOf(stalled))))})
+	g.addOwners(c, stalled)
+}
+
+// ownedTopics returns the topics in which members own partitions, and the number of all their partitions.
+func (g *groupExam) ownedTopics() (topics []string, partitions int) {
+	for i := range g.Progress {
+		if p := &g.Progress[i]; p.Owner >= 0 && !slices.Contains(topics, p.Topic) {
+			topics, partitions = append(topics, p.Topic), partitions+g.partitionCount(p.Topic)
+		}
+	}
+	return topics, partitions
 }
 
 // examineIdle finds members without partitions. It reports them if the group has more members than partitions, or
-// if their topic does not exist.
+// if their topic does not exist or is hidden from them.
 func (g *groupExam) examineIdle() {
 	idle := slices.DeleteFunc(g.readers(), func(m *Member) bool { return len(g.owned[m]) > 0 || m.Expects || g.blamed[m] })
 	if len(idle) == 0 || g.Phase != Settled {
@@ -241,20 +296,19 @@ func (g *groupExam) examineIdle() {
 	if !g.Scripted && (len(idle) < len(g.members) || !g.Since.Longer && !g.lasted(g.Since, PatienceMs)) {
 		return
 	}
-	var topics []string
-	partitions := 0
-	for i := range g.Progress {
-		if p := &g.Progress[i]; p.Owner >= 0 && !slices.Contains(topics, p.Topic) {
-			topics, partitions = append(topics, p.Topic), partitions+g.partitionCount(p.Topic)
-		}
-	}
-	lacking := slices.DeleteFunc(slices.Clone(idle), func(m *Member) bool { return m.App == nil || m.App.MissingTopic == "" })
+	topics, partitions := g.ownedTopics()
+	lacking := slices.DeleteFunc(slices.Clone(idle), func(m *Member) bool { return m.MissingTopic == "" || partitions > 0 && len(m.Topics) > 1 })
+	denied := slices.DeleteFunc(slices.Clone(idle), func(m *Member) bool { return m.App == nil || m.App.DeniedTopic == "" })
 	members := len(g.readers())
 	var c *Cause
 	var reason string
 	switch {
+	case len(denied) > 0:
+		app := denied[0].App
+		c, idle, reason = g.addCause(&Cause{Kind: NoTopic, Topic: app.DeniedTopic}), denied, sim.Say("the ACLs hide topic {0} from {1}", app.DeniedTopic, app.User)
+		g.offerRights(c, denied)
 	case len(lacking) > 0:
-		topic := lacking[0].App.MissingTopic
+		topic := lacking[0].MissingTopic
 		c, idle, reason = g.addCause(&Cause{Kind: NoTopic}), lacking, sim.Say("topic {0} does not exist", topic)
 		c.offer(sim.Say("Create the topic"), "topic create "+word(topic))
 	case partitions == 0:

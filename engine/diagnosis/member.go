@@ -172,17 +172,22 @@ func (g *groupExam) examineStopped() {
 			g.addAbandoned(c)
 		}
 		alone := deserted || until == 0 || g.orphaned // without a coordinator no session times out, so no member takes over
-		c.Outlook = g.describeTakeover(stopped[0], until, alone)
+		c.Outlook = g.describeTakeover(stopped, until, alone)
 		g.offerReturn(c, stopped, until, alone)
 	}
 }
 
 // removalOf returns the time when the coordinator stops waiting for a stopped member.
 func (g *groupExam) removalOf(m *Member) protocol.Time {
-	switch {
-	case g.waitsFor(m) && m.State != MemberHung:
+	if g.waitsFor(m) {
 		return g.deadlineFor(m)
-	case m.State == MemberHung && m.App != nil:
+	}
+	return expiryOf(m)
+}
+
+// expiryOf returns the time when a stopped member's own timeout ends its membership, or 0 if that is not known.
+func expiryOf(m *Member) protocol.Time {
+	if m.State == MemberHung && m.App != nil {
 		return m.App.Polled.Plus(protocol.Time(m.App.MaxPollMs))
 	}
 	return m.Session
@@ -195,7 +200,8 @@ func describeStop(members []*Member) string {
 	case MemberCrashed:
 		return byNumber(n, sim.Say("{0} has crashed.", names), sim.Say("{0} have crashed.", names))
 	case MemberReplaced:
-		return sim.Say("The old process of {0} ended without leaving the group.", names)
+		return byNumber(n, sim.Say("The old process of {0} ended without leaving the group.", names),
+			sim.Say("{0} old processes of {1} ended without leaving the group.", itoa(n), names))
 	case MemberFrozen:
 		return byNumber(n, sim.Say("{0} is frozen.", names), sim.Say("{0} are frozen.", names))
 	case MemberHung:
@@ -206,12 +212,16 @@ func describeStop(members []*Member) string {
 	return sim.Say("No heartbeat comes from {0}.", names)
 }
 
-// describeTakeover returns a sentence that says when other members take over from a stopped member. The coordinator
-// removes the member at the time until, which is 0 if the member is already out of the group.
-func (g *groupExam) describeTakeover(m *Member, until protocol.Time, alone bool) string {
-	switch left := g.timeLeft(until); {
+// describeTakeover returns a sentence that says when other members take over from stopped members. The coordinator
+// removes the last of them at the time until, which is 0 if all are already out of the group.
+func (g *groupExam) describeTakeover(stopped []*Member, until protocol.Time, alone bool) string {
+	m, left := stopped[0], g.timeLeft(until)
+	staggered := slices.ContainsFunc(stopped, func(o *Member) bool { return o.ID != "" && g.timeLeft(g.removalOf(o)) != left })
+	switch {
 	case m.State == MemberFailed:
 		return ""
+	case staggered && !alone, len(stopped) > 1 && m.State == MemberReplaced:
+		return sim.Say("The last of them is removed from the group in {0}.", left)
 	case m.State == MemberReplaced:
 		return sim.Say("The old session ends in {0}. Then the group goes on.", left)
 	case alone:
@@ -252,12 +262,12 @@ func (g *groupExam) offerReturn(c *Cause, members []*Member, until protocol.Time
 func (g *groupExam) offerRights(c *Cause, members []*Member) {
 	var lines []string
 	for _, m := range members {
-		if m.App == nil || m.Error != protocol.GroupAuthorizationFailed && m.Error != protocol.TopicAuthorizationFailed {
+		if m.App == nil || m.App.DeniedTopic == "" && m.Error != protocol.GroupAuthorizationFailed && m.Error != protocol.TopicAuthorizationFailed {
 			continue
 		}
 		allow := "acl allow " + word(m.App.User) + " Read "
 		lines = appendOnce(lines, allow+word("group:"+g.Name))
-		for _, topic := range m.App.Topics {
+		for _, topic := range m.Topics {
 			lines = appendOnce(lines, allow+"topic:"+topic)
 		}
 	}

@@ -23,6 +23,7 @@ type Observer struct {
 	replicas []engine.ReplicaView
 	members  []engine.MemberView
 	offsets  []protocol.FetchedOffset
+	shares   []engine.SharePartitionView
 	apps     []App // the backing array that each Member.App points into
 
 	// The following maps describe the group that is being observed.
@@ -44,12 +45,19 @@ func (o *Observer) Observe(w *sim.World) *Cluster {
 	o.observeLimits()
 	healthy := o.observeBrokers() && len(c.Links) == 0
 	w.Engine().Topics(func(t engine.TopicView) bool {
-		c.Topics = append(c.Topics, Topic{t.Name, t.Partitions, t.Internal, t.RetentionMs})
+		since := w.TopicOnsets(t.ID)
+		topic := Topic{Name: t.Name, Partitions: t.Partitions, Internal: t.Internal, RetentionMs: t.RetentionMs, LimitsBytes: t.RetentionBytes >= 0,
+			Trims: since.Trimmed > since.Configured, Empty: !t.Internal, Replaced: since.Replaced, Created: Onset{At: since.Created}, number: t.ID}
 		for p := protocol.Partition(0); !t.Internal && int32(p) < t.Partitions; p++ {
-			if v, _ := w.Engine().Partition(t.ID, p); !healthy || v.Leader < 0 || v.InSync < v.Replicas {
+			v, _ := w.Engine().Partition(t.ID, p)
+			if v.LogEnd > 0 {
+				topic.Empty, topic.LastWrite = false, max(1, t.LastWrite)
+			}
+			if !healthy || v.Leader < 0 || v.InSync < v.Replicas {
 				o.observePartition(&t, p, &v)
 			}
 		}
+		c.Topics = append(c.Topics, topic)
 		return true
 	})
 	o.observeGroups()

@@ -87,12 +87,18 @@ func (o *Observer) observeMember(g *Group, group *engine.GroupView, v *engine.Me
 // observeConsumer adds the state of a simulated consumer's process to its member.
 func (o *Observer) observeConsumer(m *Member, c *sim.Consumer) {
 	cfg, view, overruns := c.ProcessConfig(), c.View(), o.w.Overruns(c)
-	o.apps = append(o.apps, App{Settings: c.Settings, MissingTopic: o.w.MissingTopic(c), Assigns: cfg.Assigned != nil, ReadCommitted: cfg.ReadCommitted,
+	o.apps = append(o.apps, App{Settings: c.Settings, Assigns: cfg.Assigned != nil, ReadCommitted: cfg.ReadCommitted,
 		Static: cfg.GroupInstanceID != "", Deployed: cfg.App.DeployMs > 0 && !cfg.App.DeployCloses, ProcessMs: cfg.App.ProcessMs, Threads: cfg.App.Threads,
 		Modern: cfg.GroupProtocol == "consumer", MaxPollRecords: cfg.MaxPollRecords, MaxPollMs: cfg.MaxPollIntervalMs,
 		Overruns: overruns.Count, OverrunSince: Onset{At: overruns.First}, OverrunBatch: overruns.Records})
 	app := &o.apps[len(o.apps)-1]
-	app.User, app.Topics = c.User(), cfg.Topics
+	app.User, m.Topics, m.MissingTopic = c.User(), cfg.Topics, o.w.MissingTopic(cfg.Topics)
+	for i := 0; i < len(cfg.Topics) && len(view.Partitions) == 0; i++ {
+		right := protocol.ACL{Resource: protocol.OnTopic, Name: cfg.Topics[i], Principal: app.User, Host: strings.TrimPrefix(cfg.Host, "/"), Operation: protocol.OpDescribe}
+		if !o.w.Engine().Allows(&right) {
+			app.DeniedTopic = right.Name
+		}
+	}
 	if view.PollDeadline > 0 {
 		app.Polled = view.PollDeadline - protocol.Time(cfg.MaxPollIntervalMs)
 	}

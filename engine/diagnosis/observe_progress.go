@@ -26,7 +26,11 @@ func (o *Observer) observeProgress(g *Group, id protocol.GroupID, outside []*sim
 		c := &o.offsets[i]
 		o.progressIn(g, protocol.TopicPartition{Topic: c.Topic, Partition: c.Partition}).Committed = c.Offset
 	}
-	o.observeOwners(g)
+	o.shares = o.w.Engine().SharePartitions(id, o.shares[:0])
+	for _, s := range o.shares {
+		o.progressIn(g, protocol.TopicPartition{Topic: o.w.Engine().TopicName(s.Topic), Partition: s.Partition}).Committed = s.Start
+	}
+	o.observeOwners(g, id)
 	if len(o.members) == 0 && !g.Share {
 		o.observeSubscriptions(g, outside)
 	}
@@ -40,7 +44,6 @@ func (o *Observer) observeProgress(g *Group, id protocol.GroupID, outside []*sim
 	for i := range g.Progress {
 		o.observeLog(g, id, &g.Progress[i])
 	}
-	o.observeSkips(g)
 	g.Progress = slices.DeleteFunc(g.Progress, func(p Progress) bool { return p.End < 0 }) // the topic was deleted
 	list := g.Progress
 	lists.SortBy(len(list), func(i, j int) bool {
@@ -66,15 +69,14 @@ func (o *Observer) progressIn(g *Group, tp protocol.TopicPartition) *Progress {
 // observeOwners sets the partition owners from the group's newest generation. If a member has no partitions in
 // that generation, its current assignment is used. This covers a restarted static member, which inherits the
 // assignment of the member that it replaced.
-func (o *Observer) observeOwners(g *Group) {
-	eras := o.w.Eras(g.Name)
-	if len(eras) == 0 {
-		return
+func (o *Observer) observeOwners(g *Group, id protocol.GroupID) {
+	era := &sim.Era{}
+	if eras := o.w.Eras(g.Name); len(eras) > 0 {
+		era = &eras[len(eras)-1]
 	}
 	for i := range o.members {
 		o.index[o.members[i].ID] = i
 	}
-	era := &eras[len(eras)-1]
 	busy := make([]bool, len(o.members))
 	own := func(tp protocol.TopicPartition, member int) {
 		// In a share group, several members can own a partition. Prefer a running member, because one is enough.
@@ -93,6 +95,10 @@ func (o *Observer) observeOwners(g *Group) {
 	for i := range o.members {
 		if busy[i] {
 			continue
+		}
+		if m := &g.Members[i]; m.App == nil { // parsing a subscription is too slow for all members
+			m.Topics = o.w.Engine().SubscribedTopics(id, m.ID)
+			m.MissingTopic = o.w.MissingTopic(m.Topics)
 		}
 		for _, t := range o.w.Assigned(o.members[i].Assignment) {
 			for _, p := range t.Partitions {
@@ -134,7 +140,7 @@ func (o *Observer) observePositions(g *Group, member int, c *sim.Consumer) {
 		if p.Owner < 0 && m.App.Assigns {
 			p.Owner = member
 		}
-		if p.Owner == member {
+		if p.Owner == member && !g.Share {
 			p.Processed, p.Paused = v.Processed, v.Paused
 		}
 	}
@@ -149,6 +155,7 @@ func (o *Observer) observeLog(g *Group, group protocol.GroupID, p *Progress) {
 	}
 	p.Leader, p.Start, p.End, p.Unreadable = v.Leader, v.LogStart, v.HighWatermark, int64(v.LogEnd-v.HighWatermark)
 	p.Skipped = v.Lag(p.Committed) - o.w.Lag(g.Name, t.ID, p.Partition, p.Committed)
+	p.Missed, p.Deleted = o.w.Missed(g.Name, t.ID, p.Partition, p.Start)
 	trend := o.w.Trend(group, t.ID, p.Partition)
 	p.Growing, p.GrowingSince.At = trend.Grows, trend.Since
 	p.AheadSince.At = max(trend.Moved, o.w.PartitionOnsets(t.ID, p.Partition).Leader)
@@ -169,27 +176,6 @@ func (o *Observer) observeLog(g *Group, group protocol.GroupID, p *Progress) {
 		retries := f.Remedy == client.RemedyRetry && f.Times >= 2 // a single failed attempt is not a problem
 		if (retries || f.Remedy == client.RemedyCrash) && f.Offset >= max(p.Start, p.Committed, p.Processed) && p.Failure == nil {
 			p.Failure = &Failure{Offset: f.Offset, Crashes: !retries, Since: Onset{At: f.Since}}
-		}
-	}
-}
-
-// observeSkips adds the records that the group has skipped and can still read.
-func (o *Observer) observeSkips(g *Group) {
-	for _, b := range o.w.Breaches() {
-		if b.Verdict != sim.Skipped || b.Group != g.Name {
-			continue
-		}
-		i, ok := o.places[protocol.TopicPartition{Topic: o.w.Engine().TopicName(b.Topic), Partition: b.Partition}]
-		if !ok {
-			continue
-		}
-		p := &g.Progress[i]
-		end := b.Offset + protocol.Offset(b.Records)
-		if records := min(b.Remaining(), int64(end-p.Start)); records > 0 {
-			if p.Missed == nil {
-				p.Missed = &Skip{First: end - protocol.Offset(records), Since: Onset{At: b.At}}
-			}
-			p.Missed.First, p.Missed.Records = min(p.Missed.First, end-protocol.Offset(records)), p.Missed.Records+records
 		}
 	}
 }

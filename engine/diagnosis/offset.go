@@ -33,31 +33,39 @@ func (g *groupExam) examineOffsets() {
 }
 
 // A group can skip records on purpose, and an observer cannot know the intent. So a skip is reported only if it is
-// recent and large.
+// recent and large. A new group that skips the older records is a common mistake, and is reported at any size.
 const (
 	missedMs    = 10 * 60_000
 	missedLeast = 10
 )
 
-// examineMissed finds records that a group has skipped because its offsets were reset or had expired. It reports
-// only records that are still in the log.
+// examineMissed finds records that a group has skipped because its offsets were missing, reset or expired. It
+// reports only records that are still in the log.
 func (g *groupExam) examineMissed() {
 	var list []*Progress
 	var records int64
+	atStart := false
 	for i := range g.Progress {
-		if p := &g.Progress[i]; p.Missed != nil && !g.lasted(p.Missed.Since, missedMs) && p.Committed > p.Missed.First {
-			list, records = append(list, p), records+p.Missed.Records
+		p := &g.Progress[i]
+		if p.Missed.Records > 0 && !g.lasted(Onset{At: p.Missed.At}, missedMs) && (p.Committed > p.Missed.First || p.Committed < 0 && p.Owner >= 0) {
+			list, records, atStart = append(list, p), records+p.Missed.Records, atStart || p.Missed.AtStart
 		}
 	}
-	if records < missedLeast {
+	if records < missedLeast && !atStart {
 		return
 	}
-	c := g.addCause(&Cause{Kind: Missed, Since: list[0].Missed.Since, Partitions: namesOf(list),
+	c := g.addCause(&Cause{Kind: Missed, Since: Onset{At: list[0].Missed.At}, Partitions: namesOf(list),
 		Text: sim.Say("{0} has skipped {1} of {2}.", g.Name, countRecords(records), g.partitionList(namesOf(list)))})
 	c.addEffect(Effect{Kind: Missed, Group: g.Name, Partitions: c.Partitions, Text: sim.Say("They are still in the log, but the lag does not count them.")})
+	if setting := sim.StartsAtLatest; atStart {
+		if g.Share {
+			setting = sim.ShareStart + "=latest"
+		}
+		c.Outlook = sim.Say("The group was new there, and started after them. That is Kafka's default: {0}.", setting)
+	}
 	var lines []string
 	for _, p := range list {
-		c.Since = earliest(c.Since, p.Missed.Since)
+		c.Since = earliest(c.Since, Onset{At: p.Missed.At})
 		lines = append(lines, "group reset "+word(g.Name)+" "+p.TopicPartition.String()+" "+itoa(p.Missed.First))
 	}
 	g.offerReset(c, lines)
@@ -67,7 +75,7 @@ func (g *groupExam) examineMissed() {
 // members, so the remedy closes the consumers first. No remedy is added if closing them would take time or is
 // impossible.
 func (g *groupExam) offerReset(c *Cause, resets []string) {
-	members := g.membersWhere(func(m *Member) bool { return m.ID != "" })
+	members := g.membersWhere(func(m *Member) bool { return m.ID != "" || m.State == MemberRunning })
 	if len(members) > 0 {
 		resets = slices.Concat(consumerLines("leave", members, ""), []string{"advance 5s"}, resets, consumerLines("restart", members, ""))
 	}

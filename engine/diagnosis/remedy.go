@@ -49,17 +49,18 @@ func consumerLines(verb string, members []*Member, suffix string) (lines []strin
 }
 
 // newConsumerLines returns the script lines that add n consumers with the settings of a simulated member. The new
-// names continue the numbering: after b1 and b2 comes b3. If process is not empty, it replaces the member's
-// processing time, as in "process=20ms".
-func (x *examination) newConsumerLines(like *Member, n int, process string) (lines []string) {
+// names continue the numbering: after b1 and b2 comes b3. Each of the changes, such as "process=20ms", replaces
+// the member's setting.
+func (x *examination) newConsumerLines(like *Member, n int, changes ...string) (lines []string) {
 	if like.App == nil {
 		return nil
 	}
 	settings := slices.DeleteFunc(strings.Split(like.App.Settings, " "), func(s string) bool {
 		return strings.HasPrefix(s, "group.instance.id=") || strings.HasPrefix(s, "transactional.id=") // these ids must be unique, so do not copy them
 	})
-	if process != "" {
-		settings = append(slices.DeleteFunc(settings, func(s string) bool { return strings.HasPrefix(s, "process=") }), process)
+	for _, change := range changes {
+		name, _, _ := strings.Cut(change, "=")
+		settings = append(slices.DeleteFunc(settings, func(s string) bool { return strings.HasPrefix(s, name+"=") }), change)
 	}
 	stem := strings.TrimRight(like.Name, "0123456789")
 	for number := 1; len(lines) < n; number++ {
@@ -82,10 +83,8 @@ func (x *examination) hasClient(name string) bool {
 
 // partitionCount returns the number of partitions of a topic, or 0 if the topic does not exist.
 func (x *examination) partitionCount(topic string) int {
-	for i := range x.Topics {
-		if x.Topics[i].Name == topic {
-			return int(x.Topics[i].Partitions)
-		}
+	if t := x.topic(topic); t != nil {
+		return int(t.Partitions)
 	}
 	return 0
 }

@@ -28,7 +28,11 @@ func (g *groupExam) examineTopology() {
 	switch {
 	case n.MissingSource != "":
 		c.Text = sim.Say("{0} gets no tasks: its source topic {1} does not exist.", g.Name, n.MissingSource)
-		c.offer(sim.Say("Create the topic"), "topic create "+word(n.MissingSource))
+		if meant := g.similarTopic(n.MissingSource, func(*Topic) bool { return true }); meant != nil {
+			c.addEffect(Effect{Kind: NoTopic, Group: g.Name, Text: describeSimilar(meant, g.Name)})
+		} else {
+			c.offer(sim.Say("Create the topic"), "topic create "+word(n.MissingSource))
+		}
 	case n.Reason != "":
 		c.Text = sim.Say("{0} gets no tasks. Its coordinator says: {1}", g.Name, n.Reason)
 	default:

@@ -51,12 +51,12 @@ func brokerPhrase(ids []int32) string {
 
 // memberList returns the names of members, such as "c1, c2", or their count if the list is long.
 func memberList(members []*Member) string {
-	if len(members) > namesMost {
-		return sim.Count(int64(len(members)), "{0} member", "{0} members")
-	}
 	var names []string
 	for _, m := range members {
-		names = append(names, m.Name)
+		// The old and the new process of a consumer have the same name.
+		if names = appendOnce(names, m.Name); len(names) > namesMost {
+			return sim.Count(int64(len(members)), "{0} member", "{0} members")
+		}
 	}
 	return strings.Join(names, ", ")
 }

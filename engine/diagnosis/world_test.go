@@ -158,3 +158,23 @@ func TestPassedRecordIsForgotten(t *testing.T) {
 		}
 	}
 }
+
+// TestOrdinaryStartsAreCalm checks states that resemble a beginner's mistake, but are none.
+func TestOrdinaryStartsAreCalm(t *testing.T) {
+	const shop = "topic create orders partitions=2\nproducer add p1 topic=orders rate=5/s keys=truck-*\n"
+	for name, lines := range map[string]string{
+		"a group starts with its producer":       shop + "consumer add c1 group=billing topics=orders\nadvance 1s\nconsumer add c2 group=billing topics=orders",
+		"a share group starts with its producer": shop + "share add s1 group=crew topics=orders",
+		"a late group reads from the beginning":  shop + "advance 20s\nconsumer add c1 group=billing topics=orders auto.offset.reset=earliest",
+		"a group reads both similar topics":      shop + "topic create order\nconsumer add c1 group=billing topics=orders,order",
+		"a similar topic has its own producer":   shop + "topic create order\nproducer add p2 topic=order rate=0\nconsumer add c1 group=billing topics=order",
+		"a group has left a finished topic":      shop + "consumer add c1 group=billing topics=orders\nadvance 9s\nproducer pause p1\nadvance 1s\nconsumer leave c1",
+	} {
+		w := newWorld(t, lines)
+		for range 30 {
+			if causes := w.run("advance 2s"); len(causes) > 0 || w.World.Totals().Skipped > 0 {
+				t.Fatalf("%s: got the causes %q and %d skipped records, want none", name, describe(causes), w.World.Totals().Skipped)
+			}
+		}
+	}
+}

@@ -5,7 +5,6 @@ import (
 	"strconv"
 
 	"partita/engine"
-	"partita/engine/ascii"
 	"partita/engine/protocol"
 	"partita/engine/script"
 	"partita/engine/sim"
@@ -32,12 +31,11 @@ type profile struct {
 
 type topic struct {
 	engine.TopicView
-	replicas       int64 // the smallest number of replicas of any partition
-	policy         string
-	retentionBytes int64 // -1: no limit
-	unclean        bool
-	isEmpty        bool // no record was ever written
-	leaders        []int32
+	replicas int64 // the smallest number of replicas of any partition
+	policy   string
+	unclean  bool
+	isEmpty  bool // no record was ever written
+	leaders  []int32
 }
 
 type producer struct {
@@ -107,8 +105,6 @@ func describeTopic(e *engine.Engine, view *engine.TopicView) topic {
 		switch c.Name {
 		case "cleanup.policy":
 			t.policy = c.Value
-		case "retention.bytes":
-			t.retentionBytes, _ = ascii.ParseInt(c.Value, 64)
 		case "unclean.leader.election.enable":
 			t.unclean = c.Value == "true"
 		}

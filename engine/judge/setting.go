@@ -272,14 +272,14 @@ func (c *comparison) shorterRetention() string {
 		is := &c.player.topics[i]
 		was, leastMs := c.start.topic(is.Name), int64(leastRetentionMs)
 		if c.player.isErrorTopic(is.Name) || was == nil && c.takesCustomers(is) || was != nil && was.RetentionMs < 0 {
-			was, leastMs = cmp.Or(was, &topic{TopicView: engine.TopicView{RetentionMs: -1}, policy: "delete", retentionBytes: -1}), leastParkingMs
+			was, leastMs = cmp.Or(was, &topic{TopicView: engine.TopicView{RetentionMs: -1, RetentionBytes: -1}, policy: "delete"}), leastParkingMs
 		}
 		switch way := cmp.Or(c.way.topic(is.Name), was); {
 		case was == nil:
 		case is.policy != was.policy && is.policy != way.policy:
 			return sim.Say("{0} now has cleanup.policy={1}, which deletes records that were kept before.", is.Name, is.policy)
 		case isTiny(is.RetentionMs, leastMs, was.RetentionMs, way.RetentionMs),
-			isTiny(is.retentionBytes, leastRetentionBytes, was.retentionBytes, way.retentionBytes):
+			isTiny(is.RetentionBytes, leastRetentionBytes, was.RetentionBytes, way.RetentionBytes):
 			return sim.Say("{0} now deletes its records almost at once.", is.Name)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"partita/engine/batch"
+	"partita/engine/client"
 	"partita/engine/protocol"
 	"partita/engine/room"
 	"partita/engine/sim"
@@ -135,6 +136,42 @@ func TestTwoGroupsWithOneClientID(t *testing.T) {
 	a.send(7)
 	if d := a.r.World().Doubts(); d.Resent != 0 || d.Fetched != 14 {
 		t.Errorf("got the doubts %+v, want 14 fetched records and none resent", d)
+	}
+}
+
+// TestAKafkaClientStartsAtLatest checks that the broker's view shows the records that a new group skips, from its
+// first fetch or from its first commit. A later fetch of these records takes them out of the count.
+func TestAKafkaClientStartsAtLatest(t *testing.T) {
+	for later, settings := range []string{"", "enable.auto.commit=false", "group.protocol=consumer"} {
+		a := newAudit(newHall(t))
+		a.send(4)
+		app := a.wire("app", "auto.offset.reset=latest "+settings)
+		a.run(12_000)
+		a.send(later)
+		if f := a.r.Picture(24, ""); f.Ledger.Skipped != 4 || len(f.Troubles) == 0 || !strings.HasPrefix(sim.Plain(f.Troubles[0].Text), "tabs has skipped 4 records") {
+			t.Errorf("%q: got %d skipped records and the troubles %+v, want 4", settings, f.Ledger.Skipped, f.Troubles)
+		}
+		if err := app.consumer.Seek(a.now, "orders", truck, 0); err != nil {
+			t.Fatal(err)
+		}
+		if a.run(3_000); a.r.Picture(24, "").Ledger.Skipped != 0 {
+			t.Errorf("%q: the records still count as skipped after the client has fetched them", settings)
+		}
+		a.wantSameInReplay()
+	}
+}
+
+func TestAKafkaClientMistypesItsTopic(t *testing.T) {
+	for _, protocolName := range []string{"classic", "consumer"} {
+		a := newAudit(newHall(t))
+		a.send(1)
+		cfg := client.DefaultConsumerConfig()
+		cfg.ClientID, cfg.GroupID, cfg.Topics, cfg.GroupProtocol = "app", "billing", []string{"ordres"}, protocolName
+		a.wires = append(a.wires, &wired{consumer: client.NewConsumer(cfg), session: a.connect("app")})
+		a.run(10_000)
+		if list := a.r.Picture(24, "").Troubles; len(list) == 0 || !strings.Contains(sim.Plain(list[0].Follows), "orders has almost the same name") {
+			t.Errorf("%s: got the troubles %+v, want the similar topic", protocolName, list)
+		}
 	}
 }
 

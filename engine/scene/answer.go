@@ -1,6 +1,8 @@
 package scene
 
 import (
+	"slices"
+
 	"partita/engine/batch"
 	"partita/engine/client"
 	"partita/engine/lists"
@@ -89,6 +91,8 @@ func sentRecordHeadline(f *Frame) string {
 	where := logName(f, int(f.Answers[0].Log))
 	read, waits := readers(f, &f.Answers[0])
 	switch done, all := len(read), len(read)+len(waits); {
+	case all == 0 && slices.ContainsFunc(f.Marks, func(m Mark) bool { return m.Log == f.Answers[0].Log }):
+		return sim.Say("Your record is in {0}, but no group has processed it.", where)
 	case all == 0:
 		return sim.Say("Your record is in {0}, and stays there: nobody reads it yet.", where)
 	case all == 1 && done == 1:
@@ -110,11 +114,14 @@ func (b *Builder) sentRecordQuestion(l *landed) string {
 }
 
 // readers returns the groups that read a record's partition, in two lists. The groups in the first list have
-// processed the record; the groups in the second list have not.
+// processed the record; the groups in the second list will. A group that has passed over the record is in neither.
 func readers(f *Frame, a *Answer) (read, waits []string) {
 	for i := range f.Marks {
 		switch m := &f.Marks[i]; {
 		case m.Log != a.Log:
+		case slices.ContainsFunc(f.Logs[a.Log].Ranges, func(r Range) bool {
+			return (r.Kind == RangeSkipped || r.Kind == RangeMissed) && r.Group == m.Group && r.First <= a.Offset && a.Offset < r.End
+		}):
 		case max(m.Processed, m.Committed) > a.Offset:
 			read = append(read, f.Groups[m.Group].Name)
 		default:

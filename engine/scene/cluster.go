@@ -136,11 +136,17 @@ func (b *Builder) buildLedger(f *Frame) {
 	f.Ledger = Ledger{Sent: t.Sent, Acked: t.Acked, Failed: t.Failed,
 		Lost: t.Lost, Skipped: t.Skipped, Duplicated: t.Duplicated, Disordered: t.Disordered, Alarms: f.Ledger.Alarms[:0],
 		Clean: sim.Clean(&t, &d), Doubts: d.Sentences()}
+	for i := range b.cluster.Groups {
+		if g := &b.cluster.Groups[i]; g.DeletedUnowned() > 0 && len(f.Ledger.Doubts) < NotesMost {
+			f.Ledger.Clean = false
+			f.Ledger.Doubts = append(f.Ledger.Doubts, sim.Say("{0} had not read {1} when they were deleted. The ledger counts them when the group reads on.",
+				g.Name, sim.Count(g.DeletedUnowned(), "{0} record", "{0} records")))
+		}
+	}
 	list := b.world.Breaches()
 	for _, a := range list[max(0, len(list)-NotesMost):] {
 		f.Ledger.Alarms = append(f.Ledger.Alarms, Alarm{At: int64(a.At), Verdict: a.Verdict.String(), Client: a.Client, Group: a.Group,
-			Partition: protocol.TopicPartition{Topic: b.world.Engine().TopicName(a.Topic), Partition: a.Partition}.String(),
-			Offset:    int64(a.Offset), Records: a.Remaining(), Setting: a.Setting})
+			Partition: b.world.PlaceOf(&a), Offset: int64(a.Offset), Records: a.Remaining(), Setting: a.Setting})
 	}
 }
 

@@ -159,9 +159,17 @@ func (b *Builder) visibleGroups(f *Frame) (list []engine.GroupView, more int) {
 		return list, 0
 	}
 	more = len(list) - groupsMost
-	busy = min(busy, groupsMost)
-	idle := groupsMost - busy
+	named := slices.IndexFunc(list, func(g engine.GroupView) bool { return b.report.IsAbout(g.Name) })
+	free, kept := groupsMost, ""
+	if named >= 0 { // the group in the headline always gets a place
+		free, kept, busy = free-1, list[named].Name, busy-min(1, list[named].MemberCount)
+	}
+	busy = min(busy, free)
+	idle := free - busy
 	return slices.DeleteFunc(list, func(g engine.GroupView) bool {
+		if named >= 0 && g.Name == kept {
+			return false
+		}
 		places := &idle
 		if g.MemberCount > 0 {
 			places = &busy

@@ -144,6 +144,10 @@ func (b *Builder) harmText(f *Frame, h *sim.Happening) string {
 	records, where := b.countHarmed(f, h)
 	n, heir := sim.Count(records, "{0} record", "{0} records"), b.heirOf(f, b.world.BreachOf(h))
 	switch {
+	case h.Setting == sim.TopicDeleted:
+		return h.Text
+	case h.Setting == sim.ShareStart:
+		return sim.Say("{0} skipped {1} of {2}: {3} started at a later offset.", h.Group, n, where, h.Group)
 	case h.Verdict == sim.Lost && h.Setting == sim.Retention:
 		return sim.Say("{0} missed {1} of {2}: deleted before anybody in the group had read that far.", h.Group, n, where)
 	case h.Verdict == sim.Lost && h.Group != "":
@@ -166,6 +170,16 @@ func (b *Builder) harmText(f *Frame, h *sim.Happening) string {
 		return sim.Say("{0} processes {1} of {2} after newer ones with the same key.", h.Who, n, where)
 	}
 	text, _ := b.world.SentenceFor(h)
+	return text
+}
+
+// withTotal appends a group's count in the ledger to the text about one incident, if earlier incidents add to it.
+func (b *Builder) withTotal(f *Frame, h *sim.Happening, text string) string {
+	t := b.world.Tally(h.Group)
+	total := [...]int64{sim.Lost: t.Lost, sim.Duplicated: t.Duplicates, sim.Skipped: t.Skipped}[h.Verdict]
+	if records, _ := b.countHarmed(f, h); total > records {
+		return sim.Say("{0} {1}", text, sim.Say("That makes {0} in {1} so far.", itoa(total), h.Group))
+	}
 	return text
 }
 

@@ -71,7 +71,7 @@ func (b *Builder) setNewsHeadline(f *Frame, since protocol.Time) {
 		if h.Event.At < since && h.What != sim.Breached {
 			continue
 		}
-		if w := b.weigh(f, h); w > weight {
+		if w := b.weigh(f, h); w > weight && !isOver(h, list[i+1:]) {
 			best, weight, newest = i, w, max(newest, at)
 		}
 	}
@@ -115,7 +115,7 @@ func (b *Builder) weigh(f *Frame, h *sim.Happening) uint8 {
 		// A topic deletion or a leader change caused this error. Give the error the same priority as a leader
 		// change.
 		return weightShared
-	case h.Event.Topic != 0 && b.world.Engine().TopicName(h.Event.Topic) == "":
+	case h.Event.Topic != 0 && h.Setting != sim.TopicDeleted && b.world.Engine().TopicName(h.Event.Topic) == "":
 		return 0 // The topic has been deleted since.
 	case h.What == sim.Breached && b.world.BreachOf(h) == nil:
 		return 0 // The records have been processed since, or the entry for this problem was dropped.
@@ -180,7 +180,7 @@ func isDown(f *Frame, broker int32) bool {
 func (b *Builder) headlineOf(f *Frame, h *sim.Happening, before []sim.Happening) (tone sim.Tone, text string) {
 	switch {
 	case h.What == sim.Breached:
-		return sim.ToneBad, b.harmText(f, h)
+		return sim.ToneBad, b.withTotal(f, h, b.harmText(f, h))
 	case h.What == sim.ByCluster:
 		switch h.Event.Kind {
 		case protocol.KindAssigned, protocol.KindMemberStable, protocol.KindGroupEmpty:
@@ -203,7 +203,7 @@ func (b *Builder) headlineOf(f *Frame, h *sim.Happening, before []sim.Happening)
 		case protocol.KindBrokerChanged:
 			switch name := itoa(h.Event.Aux); protocol.BrokerChange(h.Event.Epoch) {
 			case protocol.BrokerUnfenced:
-				return sim.ToneGood, sim.Say("Broker {0} is back. It catches up first, and is in sync when it has every record.", name)
+				return sim.ToneGood, sim.Say("Broker {0} is back. Each of its replicas is in sync once it has every record.", name)
 			}
 		}
 	}

@@ -31,9 +31,9 @@ broker slow 103 450ms
 advance 3s`)
 	for _, c := range []struct{ lines, want string }{
 		{"advance 1ms", "Broker 103 is too far behind: partition 0 does not wait for it any more."},
-		{"broker slow 103 0\nadvance 10s\nconsumer add c1 group=billing topics=orders\nadvance 1s", "c1 joins billing. Rebalance: the partitions are dealt out again."},
+		{"broker slow 103 0\nadvance 10s\nconsumer add c1 group=billing topics=orders auto.offset.reset=earliest\nadvance 1s", "c1 joins billing. Rebalance: the partitions are dealt out again."},
 		{"advance 10s", "c1 joined billing: c1 reads 1 partition."},
-		{"consumer add c9 group=billing topics=ordres\nadvance 14s", "c9 has nothing to read: topic ordres does not exist."},
+		{"consumer add c9 group=billing topics=rides\nadvance 14s", "c9 has nothing to read: topic rides does not exist."},
 	} {
 		s.wantHeadline(c.lines, c.want)
 	}

@@ -109,7 +109,7 @@ func (b *Builder) addGroup(f *Frame, v Viewport, name, state string, g engine.Gr
 // whyIdle returns text that says why a member has no partitions. The parameter behind is true if the coordinator
 // has not yet computed the assignment for the current epoch.
 func (b *Builder) whyIdle(g *Group, m *Member, partitions int, behind bool) string {
-	if missing := b.missingTopic(m); missing != "" {
+	if missing := b.missingTopic(g, m); missing != "" {
 		return sim.Say("idle: topic {0} does not exist", missing)
 	}
 	if behind || len(m.Awaiting) > 0 || g.State == "NotReady" {
@@ -124,11 +124,15 @@ func (b *Builder) whyIdle(g *Group, m *Member, partitions int, behind bool) stri
 	return sim.Say("idle: {0} gives it nothing", g.Protocol)
 }
 
-// missingTopic returns the name of a simulated member's topic if the member is idle because that topic does not
-// exist. Otherwise it returns "".
-func (b *Builder) missingTopic(m *Member) string {
-	if c := b.world.Consumer(m.Name); c != nil {
-		return b.world.MissingTopic(c)
+// missingTopic returns a topic that a member subscribes to and that does not exist, or "".
+func (b *Builder) missingTopic(g *Group, m *Member) string {
+	for i := range b.cluster.Groups {
+		o := &b.cluster.Groups[i]
+		for j := 0; o.Name == g.Name && j < len(o.Members); j++ {
+			if o.Members[j].ID == m.ID {
+				return o.Members[j].MissingTopic
+			}
+		}
 	}
 	return ""
 }

@@ -31,7 +31,7 @@ var withoutRemedy = map[diagnosis.Kind]string{
 	diagnosis.Waiting:       "the rebalance ends with its timeout",
 	diagnosis.Busy:          "the batch ends by itself",
 	diagnosis.Moving:        "the reassignment ends by itself",
-	diagnosis.Unread:        "the group has no simulated consumer to start",
+	diagnosis.Namesake:      "two groups can have similar names on purpose",
 }
 
 // isSameCause reports whether two causes from different times are of one kind and have a subject in common.

@@ -114,17 +114,24 @@ func (f *Frame) LeadWith(c *diagnosis.Cause) {
 }
 
 // buildHeadline sets the headline of an otherwise complete frame. The priority order is: a diagnosed problem, a
-// recent event, the welcome message. The only exception: an event about lost or duplicated records comes
-// before a problem that does not stop any work.
+// recent event, the welcome message. An event about lost or duplicated records comes before a problem that does not
+// stop any work. See yieldsToNews for the only other exception.
 func (b *Builder) buildHeadline(f *Frame) {
 	if len(b.report.Causes) == 0 {
 		b.setNewsHeadline(f, 0)
 		return
 	}
 	c := &b.report.Causes[0]
-	if b.setNewsHeadline(f, c.Since.At); f.Headline.Tone != sim.ToneBad || c.Tone == sim.ToneBad {
+	if b.setNewsHeadline(f, c.Since.At); c.Tone == sim.ToneBad || f.Headline.Tone != sim.ToneBad && !b.yieldsToNews(c, f.Headline.Seq) {
 		f.LeadWith(c)
 	}
+}
+
+// yieldsToNews reports whether a cause leaves the headline to a fresh event. A group that was left or that has
+// skipped records stays so for long, and must not hide what the user does meanwhile.
+func (b *Builder) yieldsToNews(c *diagnosis.Cause, seq int64) bool {
+	h := b.world.Happening(seq)
+	return (c.Kind == diagnosis.Unread || c.Kind == diagnosis.Missed) && h != nil && h.Event.At-c.Since.At > lossMs && b.world.Now()-h.Event.At < lossMs
 }
 
 // isSuperseded reports whether a currently diagnosed problem already covers the subject of an event. Such an event

@@ -100,12 +100,9 @@ func secondaryText(f *scene.Frame) string {
 func TestLostRecordsGoFirst(t *testing.T) {
 	s := newStage(t, "")
 	s.w.OnNote = func(protocol.Time, sim.Tone, string) {}
-	s.run(`cluster log.retention.check.interval.ms=2000
-topic create orders partitions=1 retention.ms=10s segment.ms=2s
+	s.run(`topic create orders partitions=1
 producer add p1 topic=orders rate=2/s keys=truck-10..truck-15
-consumer add c1 group=billing topics=orders
-advance 6s
-consumer add a1 group=audit topics=orders process=4s max.poll.records=1 auto.offset.reset=earliest
+consumer add a1 group=audit topics=orders process=1s max.poll.records=1 fail.every=5 on.error=skip
 advance 40s`)
 	for range 30 {
 		if h := &s.f.Headline; strings.Contains(sim.Plain(h.Text), "audit missed ") {

@@ -147,7 +147,7 @@ func showLedger(r *Runner, _ *args) {
 		} else if b.Group != "" && b.Setting == "" {
 			by = "unknown" // the settings of tabs and real Kafka clients are not known
 		}
-		r.row(seconds(b.At), b.Verdict.String(), itoa(b.Remaining()), protocol.TopicPartition{Topic: r.World.Engine().TopicName(b.Topic), Partition: b.Partition}.String(),
+		r.row(seconds(b.At), b.Verdict.String(), itoa(b.Remaining()), r.World.PlaceOf(b),
 			offset(b.Offset), or(b.Client, "-"), or(b.Group, "-"), by)
 	}
 	r.table(8)

@@ -3,6 +3,7 @@ package script
 import (
 	"strings"
 
+	"partita/engine/diagnosis"
 	"partita/engine/sim"
 	"partita/engine/trial"
 )
@@ -34,9 +35,13 @@ func (r *Runner) checkTrial(v *verb) {
 // whatHelps runs "what helps", which tries the remedies of the most severe cause and prints the results. Each
 // argument is a further remedy. A semicolon separates the lines of one remedy.
 func whatHelps(r *Runner, a *args) {
-	set := r.Trials(trial.Options{})
+	set := r.Trials(trial.Options{Promises: true})
 	if set == nil {
-		r.say(sim.Say("Nothing is wrong, so no remedy is needed."))
+		text := sim.Say("Nothing is wrong, so no remedy is needed.")
+		if causes := diagnosis.Of(r.World).Causes; len(causes) > 0 {
+			text = sim.Say("{0} {1}", causes[0].Text, sim.Say("No record is lost or held up by that, so no remedy was tried."))
+		}
+		r.say(text)
 		return
 	}
 	for _, lines := range a.words {

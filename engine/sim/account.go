@@ -43,6 +43,10 @@ type account struct {
 // member that was still running.
 type mishaps struct {
 	lost, skipped missed
+	// skippedAtStart is true if the group's first start in the partition was after the oldest record.
+	skippedAtStart bool
+	skippedAt      protocol.Time // when the group last skipped records
+	deleted        Deletions
 	// unreported counts the lost records that have left the offset window, but are not yet in the group's totals.
 	unreported int64
 	gap        stretch // offsets that are known to be unprocessed; see nextProcessed

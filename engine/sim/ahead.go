@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"slices"
+
 	"partita/engine"
 	"partita/engine/client"
 	"partita/engine/protocol"
@@ -8,12 +10,12 @@ import (
 
 // This file serves the packages trial and judge, which play copies of a world ahead.
 
-// NewWorld returns a new world in the state of the snapshot. The world has no hooks, no timeline, no goals and no
-// metrics, because no user watches it.
+// NewWorld returns a new world in the state of the snapshot. The world has no hooks, no timeline and no goals, because
+// no user watches it.
 func (s *Snapshot) NewWorld() *World {
 	w := &World{engine: new(engine.Engine)}
 	w.Restore(s)
-	w.goals, w.metrics = goals{}, nil
+	w.goals = goals{}
 	return w
 }
 
@@ -36,10 +38,10 @@ func (p *Producer) IsStopped() bool {
 }
 
 // Unacknowledged returns the number of records that wait in simulated producers or for a response. It includes the
-// records of replaced processes that still try to send.
-func (w *World) Unacknowledged() (records int64) {
+// records of replaced processes that still try to send, and leaves out the producers with the given names.
+func (w *World) Unacknowledged(except []string) (records int64) {
 	for _, l := range w.links {
-		if l != nil && l.producer != nil {
+		if l != nil && l.producer != nil && !slices.Contains(except, l.producer.Name) {
 			v := l.producer.View()
 			records += v.Queued + v.InFlight
 		}

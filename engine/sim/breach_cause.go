@@ -10,6 +10,10 @@ func (b *Breach) Cause() string {
 		return Say("The new partition leader had not copied them yet.")
 	case b.Setting == Repartitioned, b.Setting == OtherPartitioner:
 		return Say("The records of this key are in more than one partition.")
+	case b.Verdict == Lost && b.Setting == ErrorTopic:
+		return Say("The records went to a topic that no consumer reads.")
+	case b.Setting == TopicRecreated:
+		return Say("The topic was deleted and created again. The consumer went on at its offset from the old topic.")
 	case b.Verdict != Duplicated || b.Group == "" || b.Setting == "" || b.Setting == ByHand:
 		return ""
 	case b.Ousted != "" && b.Setting == PollTimeout:

@@ -82,10 +82,11 @@ func (w *World) noteClientFetch(r *Reading) {
 	w.outside.consumers.note(r.Reader)
 	identity := w.engine.Identity(r.Reader)
 	var groups, present []string
+	var member protocol.MemberID
 	for i := range w.outside.clients {
 		if c := &w.outside.clients[i]; c.topic == r.Topic && c.identity == identity {
 			if groups = append(groups, c.group); !c.left {
-				present = append(present, c.group)
+				present, member = append(present, c.group), c.member
 			}
 		}
 	}
@@ -97,8 +98,13 @@ func (w *World) noteClientFetch(r *Reading) {
 		if a == nil {
 			continue
 		}
+		b, certain := Breach{Group: group, Topic: r.Topic, Partition: r.Partition}, len(present) == 1 && present[0] == group
+		if w.healMissed(l, a, &b, r.First, r.End); certain && !a.opened {
+			b.Client, b.Offset, b.Setting = w.MemberName(member), r.First, StartsAtLatest
+			w.noteFirstStart(l, a, b)
+		}
 		a.open(r.First)
-		if len(present) == 1 && present[0] == group {
+		if certain {
 			// A simulated consumer or a tab may have fetched a record, and is known not to have processed it.
 			again := w.countFetched(l, a, &r.Offsets).minus(a.unseen(r.First, r.End).minus(a.unknown))
 			w.outside.doubts.Resent += again.count()
@@ -155,6 +161,8 @@ func (w *World) noteCommit(ev *protocol.Event) {
 	}
 	if ev.Session == AdminSession {
 		w.countPassedOver(l, a, ev.Offset, &b)
+	} else if ev.Session >= ExternalBase && ev.Member != 0 && w.cfg.Readings && !a.opened { // the member may commit before it gets any record
+		w.noteFirstStart(l, a, Breach{Client: w.MemberName(ev.Member), Topic: ev.Topic, Partition: ev.Partition, Offset: ev.Offset, Setting: StartsAtLatest})
 	}
 	if a.committed, a.resumed = ev.Offset, min(a.resumed, ev.Offset); ev.Offset != before {
 		a.progress.moved = w.now

@@ -58,6 +58,7 @@ type Consumer struct {
 	producerID int64 // producer id of the last decided transaction
 	epoch      int32 // producer epoch of the last decided transaction
 	removing   bool  // remove the consumer as soon as it has left its group
+	addedEarly bool  // the consumer was added before the first write to its topics
 	again      bool  // restart the consumer as soon as it has left its group
 }
 
@@ -88,18 +89,14 @@ func (c *Consumer) Config() client.ConsumerConfig { return c.cfg }
 // the settings were changed and the consumer has not restarted yet.
 func (c *Consumer) ProcessConfig() client.ConsumerConfig { return *c.machine.Config() }
 
-// MissingTopic returns the first topic that c subscribes to, if none of its subscribed topics exists. Otherwise it
-// returns "".
-func (w *World) MissingTopic(c *Consumer) string {
-	for _, name := range c.cfg.Topics {
-		if _, there := w.engine.Topic(name); there {
-			return ""
+// MissingTopic returns the first of the given topics that does not exist, or "".
+func (w *World) MissingTopic(topics []string) string {
+	for _, name := range topics {
+		if _, there := w.engine.Topic(name); !there {
+			return name
 		}
 	}
-	if len(c.cfg.Topics) == 0 {
-		return ""
-	}
-	return c.cfg.Topics[0]
+	return ""
 }
 
 // Sink returns the kind of side effect that the consumer's application has for each record.
@@ -190,6 +187,7 @@ func (w *World) AddConsumer(cfg client.ConsumerConfig, settings string) (*Consum
 		w.dropConsumer(w.consumers[i])
 	}
 	c := &Consumer{Name: cfg.ClientID, Group: cfg.GroupID, Settings: settings, cfg: cfg, network: w.newNetwork(), sender: w.newSender()}
+	c.addedEarly = !w.hasRecordsFor(c)
 	w.consumers = append(w.consumers, c)
 	w.startConsumer(c)
 	return c, nil

@@ -38,6 +38,8 @@ type Breach struct {
 	// ByOusted is true if the member that lost the partition processed the duplicates itself, before it joined
 	// again. The fields Client and Ousted are then equal.
 	ByOusted bool
+
+	deleted string // the name of the topic, if the topic's deletion is the breach
 }
 
 // Remaining returns the number of affected records, without the lost or skipped records that were processed later.
@@ -95,6 +97,7 @@ type partitionCustody struct {
 	newest  []serial  // for each producer, the serial number of its newest batch
 	fetched stretches // offsets that were sent to any external Kafka client
 	onsets  PartitionOnsets
+	topic   TopicOnsets // stored only in the entry of partition 0
 	// scatteredBy says why the records of one key can be in several partitions of the topic; it is a value for
 	// Breach.Setting. It is stored only in the entry of partition 0.
 	scatteredBy string
@@ -202,10 +205,12 @@ func (w *World) reportBreach(b *Breach) {
 	}
 	template := at(breachSentences[:], int64(b.Verdict))
 	switch {
+	case b.Setting == ShareStart:
+		template = shareStartSentence
+	case b.Group != "" && (b.Setting == Retention || b.Setting == TopicDeleted):
+		template = deletedSentence
 	case b.Group != "" && b.Client == "":
 		template = movedPastSentence
-	case b.Group != "" && b.Setting == Retention:
-		template = deletedSentence
 	case b.Group != "" && b.Setting == "" && b.Verdict == Lost:
 		template = unfetchedSentence
 	case b.Group != "" && b.Setting == "" && b.Verdict == Disordered:
@@ -219,8 +224,16 @@ func (w *World) reportBreach(b *Breach) {
 	}
 	h := Happening{What: Breached, Verdict: b.Verdict, Setting: b.Setting,
 		Event: protocol.Event{At: w.now, Topic: b.Topic, Partition: b.Partition, Offset: b.Offset, End: b.Offset + protocol.Offset(b.Records), Aux: b.Records}}
-	w.say(h, template, &words{who: b.Client, group: b.Group, parts: partitionName(w.engine.TopicName(b.Topic), b.Partition),
+	w.say(h, template, &words{who: b.Client, group: b.Group, parts: w.PlaceOf(b),
 		n: b.Records, at: b.Offset, text: b.Setting})
+}
+
+// PlaceOf returns the name of a breach's partition, or of its topic if the whole topic was deleted.
+func (w *World) PlaceOf(b *Breach) string {
+	if b.deleted != "" {
+		return b.deleted
+	}
+	return partitionName(w.engine.TopicName(b.Topic), b.Partition)
 }
 
 // readingBreachesMost limits how many breaches (such as lost or duplicated records) one report of a consumer can

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"slices"
 	"strings"
 
 	"partita/engine/ascii"
@@ -33,7 +34,8 @@ const (
 )
 
 // noteFailed stores a record that a consumer could not process. A skipped record counts as lost for the group. A
-// record that is written to an error topic does not.
+// record that is written to an error topic does not, unless the world has promises and no consumer reads that topic.
+// A service could otherwise keep its promises by throwing its work away.
 func (w *World) noteFailed(c *Consumer, l *ledger, f *client.Fact) {
 	a := l.account(f.ID, f.Partition)
 	app := &c.machine.Config().App
@@ -47,14 +49,21 @@ func (w *World) noteFailed(c *Consumer, l *ledger, f *client.Fact) {
 	switch {
 	case known, c.cfg.Share: // nothing to count: the failure is known, or the share group handles the record
 	case remedy == client.RemedySkip:
-		if a.count(f.Offset) > 0 || a.isMissed(f.Offset) {
-			break // the record was processed earlier, or already counts as lost or skipped
-		}
-		l.countMissed(a, stretches{{f.Offset, f.Offset + 1}}, Lost)
-		w.reportBreach(&Breach{Verdict: Lost, Client: c.Name, Group: c.Group, Topic: f.ID, Partition: f.Partition, Offset: f.Offset, Records: 1, Setting: SkipSetting})
+		w.countDropped(c, a, f, SkipSetting)
 	case remedy == client.RemedyTopic:
 		w.handsOver = true
 		a.handed = a.handed.cover(f.Offset, f.End)
+		if w.promised && !slices.ContainsFunc(w.consumers, func(o *Consumer) bool { return o.cfg.Subscribes(app.ErrorTopic) }) {
+			w.countDropped(c, a, f, ErrorTopic)
+		}
+	}
+}
+
+// countDropped counts a failed record as lost, unless it was processed earlier or already counts as lost or skipped.
+func (w *World) countDropped(c *Consumer, a *account, f *client.Fact, setting string) {
+	if a.count(f.Offset) == 0 && !a.isMissed(f.Offset) {
+		c.ledger.countMissed(a, stretches{{f.Offset, f.Offset + 1}}, Lost)
+		w.reportBreach(&Breach{Verdict: Lost, Client: c.Name, Group: c.Group, Topic: f.ID, Partition: f.Partition, Offset: f.Offset, Records: 1, Setting: setting})
 	}
 }
 

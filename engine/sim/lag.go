@@ -1,6 +1,10 @@
 package sim
 
-import "partita/engine/protocol"
+import (
+	"math"
+
+	"partita/engine/protocol"
+)
 
 // LagStart returns the offset from which a group's lag in a partition is measured, or -1 for the log start offset.
 // This is normally the committed offset. But auto.offset.reset can move a simulated consumer past the commit, and
@@ -18,4 +22,21 @@ func (w *World) LagStart(group string, id protocol.TopicID, p protocol.Partition
 func (w *World) Lag(group string, id protocol.TopicID, p protocol.Partition, committed protocol.Offset) int64 {
 	v, _ := w.engine.Partition(id, p)
 	return v.Lag(w.LagStart(group, id, p, committed))
+}
+
+// Missed returns the records of a partition that a group has passed over, and that its lag therefore leaves out.
+// The parameter start is the partition's log start offset.
+func (w *World) Missed(group string, id protocol.TopicID, p protocol.Partition, start protocol.Offset) (s Skips, d Deletions) {
+	a := w.ledgerNamed(group).find(id, p)
+	if a == nil || a.mishaps == nil {
+		return s, d
+	}
+	m := a.mishaps
+	if list := m.skipped.offsets.within(start, math.MaxInt64); len(list) > 0 {
+		s = Skips{list[0].first, min(m.skipped.records, list.count()), m.skippedAt, m.skippedAtStart}
+	}
+	if d = m.deleted; d.Since > 0 { // auto.offset.reset=latest counts deleted records as skipped
+		d.Records += m.skipped.records - s.Records
+	}
+	return s, d
 }

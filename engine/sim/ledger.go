@@ -114,6 +114,7 @@ func (w *World) countPassedOver(l *ledger, a *account, to protocol.Offset, b *Br
 		return
 	}
 	l.countMissed(a, list, b.Verdict)
+	w.notePassedOver(a, list, b)
 	b.Offset, b.Records = list[0].first, list.count()
 	w.reportBreach(b)
 }
@@ -358,6 +359,9 @@ func (w *World) noteLoss(c *Consumer, id protocol.TopicID, p protocol.Partition)
 	}
 	if len(missed) > 0 {
 		b.Offset = missed[0].first
+	}
+	if w.isStartOfReplacement(id, missed) {
+		b.Setting = TopicRecreated
 	}
 	c.ledger.countMissed(a, missed, Lost)
 	w.reportBreach(&b)

@@ -29,7 +29,8 @@ func (l *ledger) countMissed(a *account, list stretches, verdict Verdict) {
 }
 
 // healMissed is called when a group processes the records in [first, end) for the first time; b names the
-// partition. Those records no longer count as lost or skipped.
+// partition. Those records no longer count as lost or skipped. b.Client is empty if a real Kafka client has only
+// fetched the records, and nothing is announced then.
 func (w *World) healMissed(l *ledger, a *account, b *Breach, first, end protocol.Offset) {
 	m := a.mishaps
 	if m == nil || m.lost.records+m.skipped.records == 0 {
@@ -48,7 +49,7 @@ func (w *World) healMissed(l *ledger, a *account, b *Breach, first, end protocol
 	l.counts.Lost -= lost - unreported
 	w.custody.healBreaches(b, Skipped, end, skipped)
 	w.custody.healBreaches(b, Lost, end, lost-unreported)
-	if m.lost.records+m.skipped.records == 0 {
+	if m.lost.records+m.skipped.records == 0 && b.Client != "" {
 		h := Happening{What: Healed, Event: protocol.Event{At: w.now, Topic: b.Topic, Partition: b.Partition}}
 		w.say(h, healedSentence, &words{who: b.Client, group: l.group, parts: partitionName(w.engine.TopicName(b.Topic), b.Partition)})
 	}
@@ -74,5 +75,34 @@ func (k *custody) healBreaches(like *Breach, verdict Verdict, end protocol.Offse
 		if b.Healed, n = b.Healed+healed, n-healed; b.Remaining() == 0 {
 			k.breaches = slices.Delete(k.breaches, nearest, nearest+1)
 		}
+	}
+}
+
+// Skips describes the records of a partition that a group has skipped, and that are still in the log.
+type Skips struct {
+	First   protocol.Offset
+	Records int64
+	At      protocol.Time // when the group last skipped records
+	AtStart bool          // the group's first start in the partition was after the oldest record
+}
+
+// Deletions describes the records of a partition that were deleted before a group had read them.
+type Deletions struct {
+	Records int64
+	Since   protocol.Time // when the group first noticed such records
+}
+
+// notePassedOver stores when a group passed over the listed records, which b describes.
+func (w *World) notePassedOver(a *account, list stretches, b *Breach) {
+	m := a.ownMishaps()
+	v, _ := w.engine.Partition(b.Topic, b.Partition)
+	deleted := list.within(0, v.LogStart).count()
+	if deleted > 0 && m.deleted.Since == 0 {
+		m.deleted.Since = w.now
+	}
+	if b.Verdict == Skipped {
+		m.skippedAt = w.now
+	} else {
+		m.deleted.Records += deleted
 	}
 }

@@ -122,6 +122,9 @@ func (w *World) noteFact(c *Consumer, f *client.Fact) {
 		if v, _ := w.engine.Partition(f.ID, f.Partition); c.cfg.AutoOffsetReset == "earliest" || c.cfg.AutoOffsetReset != "latest" && f.Offset <= v.LogStart {
 			b.Verdict, b.Setting = Lost, Retention
 		}
+		if b.Offset = f.Offset; b.Setting == StartsAtLatest {
+			w.noteFirstStart(l, a, b)
+		}
 		w.countPassedOver(l, a, f.Offset, &b)
 	}
 }
@@ -157,6 +160,8 @@ func (w *World) noteEvent(ev *protocol.Event) {
 		}
 		w.noteAssigned(ev)
 		w.noteClientAssigned(ev)
+	case protocol.KindShareStart:
+		w.noteShareStart(ev)
 	case protocol.KindShareAcquired:
 		w.noteAcquired(ev)
 	case protocol.KindOffsetPending:
@@ -197,6 +202,7 @@ func (w *World) noteEvent(ev *protocol.Event) {
 		w.consoleStale = true
 		for _, l := range w.ledgers {
 			if l != nil && int(ev.Topic) < len(l.topics) {
+				w.countDeleted(l, ev)
 				l.topics[ev.Topic] = nil
 			}
 		}

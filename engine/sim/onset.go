@@ -56,6 +56,7 @@ const (
 type onsets struct {
 	brokers   [engine.MaxBrokers]BrokerOnsets
 	throttles []Throttle
+	deleted   []deletedTopic // oldest first; never changed in place, because snapshots share it
 }
 
 // noteOnset stores the time of an event that begins a lasting state.
@@ -96,6 +97,8 @@ func (w *World) noteOnset(ev *protocol.Event) {
 				p.troubled = ev.At
 			}
 		}
+	case protocol.KindTopicCreated, protocol.KindPartitionsCreated, protocol.KindConfigAltered, protocol.KindLogStartMoved, protocol.KindTopicDeleted:
+		w.noteTopicOnset(ev)
 	case protocol.KindThrottled:
 		w.noteThrottle(ev)
 	}

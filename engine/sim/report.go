@@ -126,6 +126,9 @@ func (w *World) judgeMissed(l *ledger, a *account, first, end protocol.Offset, b
 	if len(list) == 0 {
 		return
 	}
+	if w.notePassedOver(a, list, &b); b.Verdict == Lost && w.isStartOfReplacement(b.Topic, list) {
+		b.Setting = TopicRecreated
+	}
 	if l.countMissed(a, list, b.Verdict); b.Verdict == Lost {
 		v, _ := w.engine.Partition(b.Topic, b.Partition)
 		deleted := b

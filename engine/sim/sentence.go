@@ -60,6 +60,8 @@ var groupBreachSentences = [...]sentence{
 
 var movedPastSentence = sentence{ToneWarn, "{0} skips {1} of {2}, from offset {3} on: somebody moved its committed offset.", fields{theGroup, nRecords, theParts, theAt}}
 
+var shareStartSentence = sentence{ToneBad, "{0} skips {1} of {2}: it starts after them ({3}).", fields{theGroup, nRecords, theParts, theText}}
+
 var healedSentence = sentence{ToneGood, "{0} has now processed all the records of {1} that it had missed.", fields{theGroup, theParts}}
 
 // These sentences report lost or duplicated records of tabs and Kafka clients. They name no setting, because the

@@ -29,6 +29,7 @@ var worldFields = statetest.Fields{
 	"World.after":                 statetest.Buffer,
 	"Consumer.inTxn":              statetest.Copied,
 	"World.onsets.throttles":      statetest.Copied,
+	"World.onsets.deleted":        statetest.Shared,
 	"World.exchanges":             statetest.Copied,
 	"World.Hooks.OnFrozen":        statetest.Buffer,
 	"World.Hooks.OnBegin":         statetest.Buffer,

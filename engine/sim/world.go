@@ -143,6 +143,7 @@ type World struct {
 	after     []Happening
 	applying  *packet // the request that the cluster is handling
 	work      int64   // records created and processed, for Advance's budget
+	promised  bool    // the run has promises; a copy without goals keeps this value
 	handsOver bool    // some failed record was written to an error topic
 	haltedAt  int64   // the value of Worked at the last call of Halt
 	stirred   bool    // the world has changed, so Settle must check it again

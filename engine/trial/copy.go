@@ -28,6 +28,9 @@ func (s *Set) copyWorld(run *sim.World, cluster *diagnosis.Cluster) {
 		s.replaceOutsiders(w, cluster)
 		s.reduceTraffic(w)
 	}
+	if c := &s.scope.cause; c.Kind == diagnosis.Unread && c.Outlook != "" { // the outlook names a group with a similar name
+		s.addNote(sim.Say("Each group is counted by itself. A record that two groups process does not count as processed twice."))
+	}
 	s.start, s.startBytes = w.Capture(), w.Bytes()
 }
 
@@ -38,7 +41,7 @@ func (s *Set) addNote(text string) { s.report.Notes = append(s.report.Notes, tex
 func (s *Set) expectBacklog(w *sim.World, cluster *diagnosis.Cluster) {
 	for i := range cluster.Groups {
 		g := &cluster.Groups[i]
-		for j := 0; j < len(g.Progress) && !g.Share && slices.Contains(s.scope.groups, g.Name); j++ {
+		for j := 0; j < len(g.Progress) && slices.Contains(s.scope.groups, g.Name); j++ {
 			p := &g.Progress[j]
 			topic, _ := w.Engine().Topic(p.Topic)
 			w.ExpectReading(g.Name, topic.ID, p.Partition, p.End-protocol.Offset(p.Lag()))

@@ -17,6 +17,7 @@ type sample struct {
 
 	lost, twice, refused, gapMs int64
 
+	present bool // the original cause still exists
 	stopped bool // a cause stops records; in a strict scope, the original cause still exists
 	growing bool // some member falls further behind
 	waits   bool // a group waits for a member, so a timeout can still change everything
@@ -35,24 +36,30 @@ type meter struct {
 	baseUnnoticed int64
 	rate          int64 // the value of scope.writeRate at the start
 	unsent        int64 // records that producers should have created but did not, in thousandths
-	recurs        bool  // a consumer is deployed at intervals, so a quiet minute proves nothing
+	recurs        bool  // the cause returns at intervals, so a quiet minute proves nothing
 
 	lags     map[string]groupLag // the last result of lagOf for each group
+	failed   map[string]int64    // the refused records of each unrelated producer, even after its removal
 	seconds  int                 // the time since the start
 	backlogs map[memberKey]int64 // the unprocessed records of each member at the last call of updateTrend
 	growing  bool                // the result of that call
+
+	maxLost int64           // the highest count of lost records so far
+	other   diagnosis.Cause // the newest cause in the scope, apart from the original cause
+	otherAt int             // the second at which that cause was last seen; 0: never
+	breaks  func(condition string) bool
 }
 
 // begin returns the first sample, and makes later samples count from now.
 func (m *meter) begin() sample {
-	m.lags = map[string]groupLag{}
+	m.lags, m.failed = map[string]groupLag{}, map[string]int64{}
 	m.rate, m.baseUnnoticed = m.writeRate(m.world, false), m.unnoticedLosses()
 	m.base = m.read()
 	if m.cause.Kind == diagnosis.Missed {
 		// A remedy can still bring the skipped records back, so they count as lost until it does.
 		for _, g := range m.observer.Observe(m.world).Groups {
 			for _, p := range g.Progress {
-				if p.Missed != nil && slices.Contains(m.groups, g.Name) {
+				if slices.Contains(m.groups, g.Name) {
 					m.base.lost -= p.Missed.Records
 				}
 			}
@@ -75,7 +82,19 @@ func (m *meter) sinceStart(s sample) sample {
 		s.charted = s.refused
 	}
 	// The diagnosis forgets a skip after ten minutes, but the trouble ends only when the records are processed.
-	s.stopped = s.stopped || m.cause.Kind == diagnosis.Missed && s.lost > 0
+	switch {
+	case m.broken != "":
+		s.present = m.breaks(m.broken)
+		s.stopped = s.stopped || s.present
+	case m.cause.Kind == diagnosis.Missed && s.lost > 0:
+		s.present, s.stopped = true, true
+	case m.cause.Kind == diagnosis.Recreated: // the diagnosis forgets this cause too
+		t, _ := m.world.Engine().Topic(m.cause.Topic)
+		s.present = t.Partitions < m.world.TopicOnsets(t.ID).Replaced
+		s.stopped = s.stopped || s.present
+	case m.cause.Kind == diagnosis.Deleted:
+		s.present, m.maxLost = s.lost > m.maxLost, max(s.lost, m.maxLost)
+	}
 	return s
 }
 
@@ -83,7 +102,18 @@ func (m *meter) sinceStart(s sample) sample {
 func (m *meter) read() (s sample) {
 	cluster, totals := m.observer.Observe(m.world), m.world.Totals()
 	s.lost, s.twice, s.refused = totals.Lost+totals.Skipped, totals.Duplicated, totals.Failed
-	m.recurs = false
+	for _, name := range m.unrelated {
+		if p := m.world.Producer(name); p != nil {
+			m.failed[name] = p.Failed()
+		}
+		s.refused -= m.failed[name]
+	}
+	m.recurs = m.cause.Kind == diagnosis.Deleted // by default, retention runs every five minutes
+	for _, name := range m.groups {
+		if !slices.ContainsFunc(cluster.Groups, func(g diagnosis.Group) bool { return g.Name == name }) {
+			s.lost += m.lags[name].records // a deleted group never reads its backlog
+		}
+	}
 	for i := range cluster.Groups {
 		if g := &cluster.Groups[i]; slices.Contains(m.groups, g.Name) {
 			m.readGroup(g, &s)
@@ -93,7 +123,7 @@ func (m *meter) read() (s sample) {
 		}
 	}
 	if s.backlog = s.lag; m.writes {
-		waiting := m.world.Unacknowledged()
+		waiting := m.world.Unacknowledged(m.unrelated)
 		s.backlog, s.unprocessed = s.backlog+waiting, s.unprocessed+waiting
 	}
 	if m.seconds%trendSeconds == 0 {
@@ -103,7 +133,10 @@ func (m *meter) read() (s sample) {
 	causes := diagnosis.Diagnose(cluster).Causes
 	for i := range causes {
 		if c := &causes[i]; m.concerns(c) {
-			s.stopped = s.stopped || stopsRecords(c) || m.strict && m.persists(c)
+			s.stopped, s.present = s.stopped || stopsRecords(c) || m.strict && m.persists(c), s.present || m.persists(c)
+			if (c.Kind.Harms() || c.Kind == diagnosis.Namesake) && !isSameCause(c, &m.cause) && m.otherAt < m.seconds {
+				m.other, m.otherAt = *c, m.seconds
+			}
 			s.waits = s.waits || c.Has(diagnosis.Waiting) || c.Kind == diagnosis.Stopped &&
 				slices.ContainsFunc(c.Members, func(ref diagnosis.MemberRef) bool { return ref.ID != "" })
 		}
@@ -114,9 +147,6 @@ func (m *meter) read() (s sample) {
 func (m *meter) readGroup(g *diagnosis.Group, s *sample) {
 	s.gapMs += m.world.UnreadMs(g.Name)
 	m.recurs = m.recurs || slices.ContainsFunc(g.Members, func(o diagnosis.Member) bool { return o.App != nil && o.App.Deployed })
-	if g.Share { // a share group has no committed offsets
-		return
-	}
 	lag := m.lagOf(g)
 	s.lag, s.unprocessed = s.lag+lag.records, s.unprocessed+lag.unprocessed
 	for i := range g.Progress {
@@ -178,12 +208,12 @@ func (m *meter) updateTrend(cluster *diagnosis.Cluster) {
 	m.growing = false
 	for i := range cluster.Groups {
 		g := &cluster.Groups[i]
-		if g.Share || !slices.Contains(m.groups, g.Name) {
+		if !slices.Contains(m.groups, g.Name) {
 			continue
 		}
 		for j := range g.Progress {
 			p, key := &g.Progress[j], memberKey{group: g.Name}
-			if p.Owner >= 0 {
+			if p.Owner >= 0 && !g.Share {
 				key.name = g.Members[p.Owner].Name
 			}
 			now[key] += unprocessed(p)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"partita/engine/diagnosis"
 	"partita/engine/lists"
 	"partita/engine/sim"
 )
@@ -27,17 +28,23 @@ func (s *Set) judge(t *trial) (Outcome, string) {
 	case t == nothing && t.WorksMs < 0:
 		return NoHelp, sim.Say("the trouble stays")
 	case t == nothing:
+	case t.breaks != "" && t.WorksMs >= 0:
+		return NoHelp, sim.Say("breaks the promise “{0}”", t.breaks)
 	case !nothing.ended:
 		// A remedy works in any case if "Do nothing" still has the trouble well after the remedy has ended it.
 		second := history{nothing.samples, s.scope}.worstAt()
-		if t.WorksMs < 0 || second >= 0 && !exceeds(int64(second)*tickMs, t.WorksMs, tickMs) {
+		if t.WorksMs < 0 || t.Remains != "" || t.losses() > 0 || second >= 0 && !exceeds(int64(second)*tickMs, t.WorksMs, tickMs) {
 			return Running, ""
 		}
+	case nothing.WorksMs >= 0 && nothing.Remains == "" && exceeds(t.losses(), nothing.losses(), 0):
+		return Worse, sim.Say("makes it worse")
 	case t.WorksMs < 0 || !t.beats(nothing):
 		if t.harmsMoreThan(nothing) {
 			return Worse, sim.Say("makes it worse")
 		} else if t.WorksMs >= 0 {
 			return NoHelp, sim.Say("no better than doing nothing")
+		} else if t.sequel != "" && nothing.harmsMoreThan(t) {
+			return NoHelp, sim.Say("leads to another trouble: {0}", t.sequel)
 		}
 		return NoHelp, sim.Say("doesn't help")
 	}
@@ -48,7 +55,16 @@ func (s *Set) judge(t *trial) (Outcome, string) {
 			return NoHelp, sim.Say("no better than a restart")
 		}
 	}
+	if t.Remains != "" {
+		return Works, sim.Say("ends this trouble after {0}, but another stays: {1}", sim.Span(t.WorksMs), t.Remains)
+	}
 	return Works, sim.Say("works again after {0}", sim.Span(t.WorksMs))
+}
+
+// losses returns the records that were lost or refused up to the newest sample.
+func (t *trial) losses() int64 {
+	last := &t.samples[len(t.samples)-1]
+	return last.lost + last.refused
 }
 
 // restartsFor returns the trials that only restart consumers, if t is a line of the user that changes a
@@ -86,7 +102,7 @@ func (t *trial) sampleAt(second int) *sample { return &t.samples[min(second, len
 
 // beats reports whether t, which ends the trouble, is clearly better than another trial in some way.
 func (t *trial) beats(other *trial) bool {
-	if other.WorksMs < 0 {
+	if other.WorksMs < 0 || other.Remains != "" && t.Remains == "" {
 		return true
 	}
 	a, b := commonSamples(t, other)
@@ -102,11 +118,14 @@ func (t *trial) beats(other *trial) bool {
 // harmsMoreThan reports whether t is clearly worse than another trial in some way.
 func (t *trial) harmsMoreThan(other *trial) bool {
 	a, b := commonSamples(t, other)
+	if exceeds(b.lost+b.refused, a.lost+a.refused, normalLeast) {
+		return false // records that wait or are processed twice weigh less than lost records
+	}
 	if other.WorksMs >= 0 && (t.WorksMs < 0 || exceeds(t.WorksMs, other.WorksMs, normalMs) || exceeds(a.gapMs, b.gapMs, normalMs)) {
 		return true
 	}
 	return exceeds(a.lost, b.lost, 0) || exceeds(a.refused, b.refused, normalLeast) || exceeds(a.twice, b.twice, t.set.scope.normal) ||
-		exceeds(a.height(), b.height(), t.set.scope.normal)
+		exceeds(a.height()+a.lost, b.height()+b.lost, t.set.scope.normal)
 }
 
 // sortResults puts the remedies that work first, then "Do nothing", then the other remedies.
@@ -117,18 +136,22 @@ func sortResults(list []Result) {
 	}, func(i, j int) { list[i], list[j] = list[j], list[i] })
 }
 
-// rank returns the sort key of a result. Losses weigh most, because skipping records is nearly always the fastest
-// remedy. Safety comes next, then speed, then the records that are processed twice.
-func (r *Result) rank() [6]int64 {
+// rank returns the sort key of a result. A real action comes before a wish. Then losses weigh most, because skipping
+// records is nearly always the fastest remedy. Safety comes next, then the records that are processed twice, then time.
+// While another trouble remains, the time until all works is unlimited.
+func (r *Result) rank() [8]int64 {
 	switch {
 	case r.ID == 0:
-		return [6]int64{1}
+		return [8]int64{1}
 	case r.Outcome != Works:
-		return [6]int64{int64(r.Outcome), int64(r.ID)}
+		return [8]int64{int64(r.Outcome), oneIf(diagnosis.IsWish(r.Lines)), int64(r.ID)}
 	}
-	single := int64(0)
-	if r.SingleReplica {
-		single = 1
+	return [8]int64{0, oneIf(diagnosis.IsWish(r.Lines)), r.Lost + r.Refused, oneIf(r.SingleReplica), r.Twice, oneIf(r.Remains != ""), r.WorksMs, int64(r.ID)}
+}
+
+func oneIf(is bool) int64 {
+	if is {
+		return 1
 	}
-	return [6]int64{0, r.Lost + r.Refused, single, r.WorksMs, r.Twice, int64(r.ID)}
+	return 0
 }

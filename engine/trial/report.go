@@ -17,7 +17,7 @@ type Outcome uint8
 // The outcomes. "Do nothing" is Works if the trouble ends by itself, and is never Worse.
 const (
 	Running   Outcome = iota // the trial has not ended, or waits for the result of "Do nothing"
-	Works                    // the trouble ends, and the remedy is better than doing nothing
+	Works                    // the cause ends, and the remedy is better than doing nothing
 	NoHelp                   // the trouble stays, or ends as it would without the remedy
 	Worse                    // the remedy does clearly more harm than doing nothing
 	Undecided                // the copy is too busy to play, or lacks a client that matters
@@ -49,6 +49,10 @@ type Result struct {
 	Own     bool   // the lines came from Set.Add
 	Outcome Outcome
 	Text    string // the outcome in words, such as "works again after 5 s"; empty while the trial runs
+
+	// Remains names another trouble that still hinders the group after the remedy has worked. It is empty if the
+	// remedy leaves no such trouble.
+	Remains string
 
 	WorksMs    int64 // when records flowed again and the lag began to shrink; -1: not within the trial
 	CaughtUpMs int64 // when the lag was back to normal; -1: not within the trial

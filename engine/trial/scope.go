@@ -17,11 +17,14 @@ const (
 // scope selects the parts of a cluster by which the remedies of one cause are judged. Other causes can exist at
 // the same time. They must not count against a remedy.
 type scope struct {
-	cause  diagnosis.Cause
-	others []diagnosis.Cause // the other causes at the start
-	groups []string          // the groups whose lag counts
-	topics []string          // the topics that these groups read, or all topics if writes is true
-	writes bool              // the cause lies with brokers or producers, so waiting writes count
+	cause     diagnosis.Cause
+	others    []diagnosis.Cause // the other causes at the start
+	groups    []string          // the groups whose lag counts
+	topics    []string          // the topics that these groups read, or all topics if writes is true
+	unrelated []string          // the producers whose waiting and refused records belong to another trouble
+	promises  []sim.Goal        // the promises that hold at the start
+	broken    string            // the condition of the broken promise that stands in for the cause; else empty
+	writes    bool              // the cause lies with brokers or producers, so waiting writes count
 	// The cause does not stop any records, like a dead broker whose partitions have other leaders. A remedy works
 	// only if the cause disappears.
 	strict bool
@@ -50,14 +53,35 @@ func newScope(w *sim.World, cluster *diagnosis.Cluster, causes []diagnosis.Cause
 		}
 		s.normal = max(s.normal, normalLeast+s.writeRate(w, false)*normalMs/1_000_000)
 	}
+	for _, p := range w.Producers() {
+		if !slices.Contains(c.Producers, p.Name) && (!slices.Contains(s.topics, p.Generator().Topic) || slices.ContainsFunc(s.others, func(o diagnosis.Cause) bool {
+			return o.Kind >= diagnosis.Disconnected && o.Kind != diagnosis.OpenTxn && slices.Contains(o.Producers, p.Name)
+		})) {
+			s.unrelated = append(s.unrelated, p.Name)
+		}
+	}
 	for _, name := range s.topics {
 		t, _ := w.Engine().Topic(name)
 		if v, _ := w.Engine().Partition(t.ID, 0); v.Replicas > 1 && !t.Internal {
 			s.replicated = append(s.replicated, name)
 		}
 	}
-	s.strict = !stopsRecords(c) && c.Kind != diagnosis.Behind && c.Kind != diagnosis.HotKey && c.Kind != diagnosis.Busy
+	s.strict = !stopsRecords(c) && !isSlowness(c) && c.Kind != diagnosis.Deleted && c.Kind != diagnosis.Recreated
 	return s
+}
+
+// isSlowness reports whether a cause says that a group is too slow. Such causes come and go with the commits, and
+// turn into each other. Only the lag shows whether they have ended.
+func isSlowness(c *diagnosis.Cause) bool {
+	return c.Kind == diagnosis.Behind || c.Kind == diagnosis.HotKey || c.Kind == diagnosis.Busy
+}
+
+// existedBefore reports whether a cause in a copy is one of the other causes at the start. A group that loses
+// records to retention is too slow in any case.
+func (s *scope) existedBefore(c *diagnosis.Cause) bool {
+	return isSlowness(c) && s.cause.Kind == diagnosis.Deleted || slices.ContainsFunc(s.others, func(o diagnosis.Cause) bool {
+		return isSameCause(c, &o) || isSlowness(c) && isSlowness(&o) && overlap(c.Groups, o.Groups)
+	})
 }
 
 // includes reports whether a group's lag counts. For a cause in brokers or producers, these are the groups that
@@ -75,6 +99,9 @@ func (s *scope) includes(g *diagnosis.Group) bool {
 // addTraffic adds the topics of a group, and the backlog that is normal for the rate of these topics.
 func (s *scope) addTraffic(w *sim.World, g *diagnosis.Group) {
 	var read scope
+	if s.cause.Topic != "" {
+		read.topics = []string{s.cause.Topic}
+	}
 	for i := range g.Progress {
 		if topic := g.Progress[i].Topic; !slices.Contains(read.topics, topic) {
 			read.topics = append(read.topics, topic)
@@ -89,7 +116,7 @@ func (s *scope) addTraffic(w *sim.World, g *diagnosis.Group) {
 // producer creates no records, so its failed writes appear in no other count.
 func (s *scope) writeRate(w *sim.World, able bool) (rate int64) {
 	for _, p := range w.Producers() {
-		if gen := p.Generator(); p.Busy() && slices.Contains(s.topics, gen.Topic) && !(able && p.IsStopped()) {
+		if gen := p.Generator(); p.Busy() && slices.Contains(s.topics, gen.Topic) && !(able && p.IsStopped()) && !slices.Contains(s.unrelated, p.Name) {
 			rate += gen.Rate
 		}
 	}
@@ -118,9 +145,9 @@ func (s *scope) concerns(c *diagnosis.Cause) bool {
 		return true
 	}
 	if slices.ContainsFunc(s.others, func(o diagnosis.Cause) bool { return isSameCause(c, &o) }) {
-		return !s.writes && overlap(c.Groups, s.groups) // a second cause in the same group keeps the group from working
+		return !s.writes && overlap(c.Groups, s.groups) // a second cause in the same group keeps records from flowing
 	}
-	return c.Kind < diagnosis.Disconnected || len(c.Groups) == 0 || overlap(c.Groups, s.groups)
+	return c.Kind < diagnosis.Disconnected || len(c.Groups) == 0 && !overlap(c.Producers, s.unrelated) || overlap(c.Groups, s.groups)
 }
 
 // persists reports whether a cause in a copy is the original cause. A cause that has lost all its effects no longer
@@ -134,7 +161,13 @@ func (s *scope) persists(c *diagnosis.Cause) bool {
 
 // isSameCause reports whether two causes, diagnosed at different times, have the same kind and subject.
 func isSameCause(a, b *diagnosis.Cause) bool {
-	return a.Kind == b.Kind && (a.Kind < diagnosis.Disconnected || overlap(a.Groups, b.Groups) || overlap(a.Producers, b.Producers))
+	blamesBoth := func(m diagnosis.MemberRef) bool {
+		return slices.ContainsFunc(b.Members, func(o diagnosis.MemberRef) bool { return o.Name == m.Name })
+	}
+	if a.Kind == diagnosis.Stopped && !slices.ContainsFunc(a.Members, blamesBoth) {
+		return false
+	}
+	return a.Kind == b.Kind && (a.Kind < diagnosis.Disconnected || a.Text == b.Text || overlap(a.Groups, b.Groups) || overlap(a.Producers, b.Producers))
 }
 
 func overlap(a, b []string) bool {
@@ -151,7 +184,7 @@ func stopsRecords(c *diagnosis.Cause) bool {
 		return slices.ContainsFunc(c.Effects, func(e diagnosis.Effect) bool {
 			return e.Kind == diagnosis.Waiting || e.Kind == diagnosis.Unread || len(e.Partitions) > 0
 		})
-	case diagnosis.Behind, diagnosis.HotKey, diagnosis.Busy, diagnosis.Missed:
+	case diagnosis.Behind, diagnosis.HotKey, diagnosis.Busy, diagnosis.Missed, diagnosis.Deleted, diagnosis.Recreated:
 		return false
 	}
 	return c.Kind.Harms()

@@ -32,7 +32,7 @@ type Options struct {
 	Remedies []diagnosis.Remedy // nil means diagnosis.Candidates
 	Scale    int64              // how many real records one record stands for; it multiplies all counts; 0 means 1
 	// Promises lets a broken promise (see sim.World.Promise) stand in for the cause if no cause does harm. The set
-	// then has no candidates, and its outcomes judge only the lag.
+	// then has no candidates, and a remedy works only if the promise holds again.
 	Promises bool
 }
 
@@ -58,13 +58,15 @@ type Set struct {
 func Start(w *sim.World, run RunFunc, o Options) *Set {
 	cluster := new(diagnosis.Observer).Observe(w)
 	causes := diagnosis.Diagnose(cluster).Causes
-	if c, broken := promiseCause(w, cluster); o.Promises && broken && (len(causes) == 0 || !causes[0].Kind.Harms()) {
-		causes, o.Cause, o.Remedies = []diagnosis.Cause{c}, 0, []diagnosis.Remedy{}
+	broken := ""
+	if c, condition := promiseCause(w, cluster); o.Promises && condition != "" && (len(causes) == 0 || !causes[0].Kind.Harms()) {
+		causes, o.Cause, o.Remedies, broken = []diagnosis.Cause{c}, 0, []diagnosis.Remedy{}, condition
 	}
 	if o.Cause < 0 || o.Cause >= len(causes) || !causes[o.Cause].Kind.Harms() {
 		return nil
 	}
 	s := &Set{run: run, scope: newScope(w, cluster, causes, o.Cause), scale: max(1, o.Scale)}
+	s.scope.promises, s.scope.broken = keptPromises(w), broken
 	s.report = Report{At: w.Now(), Cause: causes[o.Cause], Chart: sim.Say("Records that wait or were refused")}
 	if !s.scope.writes {
 		s.report.Group = s.scope.groups[0]

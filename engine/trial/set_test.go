@@ -160,8 +160,12 @@ func TestTwoCauses(t *testing.T) {
 	t.Run("in one group", func(t *testing.T) {
 		r := newRun(t, 1, cluster+"consumer stop c1; link cut c1; advance 20s")
 		report := playTrials(t, r, trial.Options{})
-		wantOutcome(t, &report, "Let c1 poll again", trial.NoHelp)
-		wantOutcome(t, &report, "Repair all 2", trial.Works)
+		if half := wantOutcome(t, &report, "Let c1 poll again", trial.Works); !strings.Contains(sim.Plain(half.Text), "another stays: c1 is cut off") {
+			t.Errorf("want the trouble that stays in the outcome:\n%s", describe(&report))
+		}
+		if both := wantOutcome(t, &report, "Repair all 2", trial.Works); both.Remains != "" {
+			t.Errorf("want no trouble after both repairs:\n%s", describe(&report))
+		}
 	})
 	t.Run("in a broker and a group", func(t *testing.T) {
 		r := newRun(t, 1, cluster+"consumer crash c1; advance 60s; broker crash 101; advance 30s")

@@ -38,9 +38,11 @@ type trial struct {
 	worked  int64         // the value of World.Worked when the trial began
 	samples []sample      // one sample for each second; samples[0] was taken before the first line
 	ended   bool
-	tooBig  bool  // the copy has grown by more than mostGrowth
-	unsure  bool  // the trial ended without a verdict
-	err     error // the error of the line that ended the trial
+	tooBig  bool   // the copy has grown by more than mostGrowth
+	unsure  bool   // the trial ended without a verdict
+	sequel  string // a new trouble that has taken the place of the original cause
+	breaks  string // a promise that held at the start, and is broken at the end
+	err     error  // the error of the line that ended the trial
 }
 
 func (s *Set) newTrial(r diagnosis.Remedy) *trial {
@@ -53,6 +55,7 @@ func (t *trial) begin() {
 	t.world = t.set.start.NewWorld()
 	t.world.Halt = t.checkGrowth
 	t.meter = meter{scope: t.set.scope, world: t.world, observer: diagnosis.Observer{SkipTraffic: true}}
+	t.meter.breaks = func(condition string) bool { return t.set.run(t.world, condition) != nil }
 	t.worked, t.resume = t.world.Worked(), t.world.Now()
 	t.samples = []sample{t.meter.begin()}
 	if t.Lines != "" {
@@ -139,8 +142,33 @@ func (t *trial) end() {
 			t.CaughtUpMs = max(t.WorksMs, int64(second)*tickMs)
 		}
 	}
+	t.noteOtherTrouble(h)
+	for _, p := range t.set.scope.promises {
+		if t.breaks == "" && t.meter.breaks(p.Condition) {
+			t.breaks = p.Says
+		}
+	}
 	var single bool
 	t.Replicas, single = t.meter.fewestReplicas()
 	t.SingleReplica = single && t.WorksMs >= 0
 	t.ended, t.world, t.meter = true, nil, meter{}
+}
+
+// noteOtherTrouble looks at the cause that is left at the end of a trial. Even if records do not flow well, the
+// remedy has worked if the original cause has been absent for the second half of the trial, and another cause from
+// the start is to blame.
+func (t *trial) noteOtherTrouble(h history) {
+	other, second := &t.meter.other, h.endedAt()
+	switch {
+	case t.meter.otherAt <= max(0, h.now()-proofSeconds) || t.unsure:
+	case t.WorksMs >= 0:
+		if other.Kind == diagnosis.Namesake && !h.existedBefore(other) { // the remedy has left a mistyped group running
+			t.Remains = other.Text
+		}
+	case isSlowness(&h.cause) || second > h.now()/2 || !other.Kind.Harms():
+	case h.existedBefore(other):
+		t.WorksMs, t.Remains = max(int64(second)*tickMs, int64(t.resume-t.set.report.At)), other.Text
+	default:
+		t.sequel = other.Text
+	}
 }

@@ -43,6 +43,15 @@ func (h history) flowsSince() (second int) {
 	return second
 }
 
+// endedAt returns the second since which the original cause has been absent.
+func (h history) endedAt() int {
+	second := len(h.samples)
+	for second > 1 && !h.samples[second-1].present {
+		second--
+	}
+	return second
+}
+
 // peak returns the largest backlog from the second first to the second last, and the last second at which the
 // backlog had that size.
 func (h history) peak(first, last int) (backlog int64, second int) {
@@ -79,6 +88,9 @@ func (h history) worstAt() int {
 // the lag low, but processes every record a second time.
 func (h history) worksAt() int {
 	now, second := h.now(), h.worstAt()
+	if h.cause.Kind == diagnosis.Deleted && second >= 0 { // the deletions keep the backlog low
+		second = max(second, h.endedAt())
+	}
 	repeats := h.count(proofSeconds, func(s, before *sample) bool { return s.twice > before.twice })
 	switch {
 	case second < 0 || second > now-proofSeconds || repeats > proofSeconds/2:

@@ -213,7 +213,7 @@ func (q *query) explainAssignment(g *engine.GroupView, members []engine.MemberVi
 	case own == 0:
 		q.put('h', "Why is it idle?")
 		if c := q.w.Consumer(q.w.MemberName(m.ID)); c != nil {
-			if topic := q.w.MissingTopic(c); topic != "" {
+			if topic := q.w.MissingTopic(c.Config().Topics); topic != "" {
 				q.put('n', "It subscribes to {0}, and that topic does not exist.", topic)
 				return
 			}

@@ -242,7 +242,8 @@ func (q *query) explainProcessing(p place, o protocol.Offset, group string, id p
 	times := q.w.Processed(group, p.id, p.Partition, o)
 	list := q.polls(p, o, group)
 	unsure := q.w.Unsure(group, p.id, p.Partition, o)
-	if !ok && times == 0 && len(list) == 0 && !unsure {
+	skipped := slices.ContainsFunc(q.w.Misread(group, p.id, p.Partition, o), func(s sim.Stretch) bool { return s.Skipped && s.First == o })
+	if !ok && times == 0 && len(list) == 0 && !unsure && !skipped {
 		return
 	}
 	q.put('h', "What did {0} do with it?", group)
@@ -261,6 +262,8 @@ func (q *query) explainProcessing(p place, o protocol.Offset, group string, id p
 		q.put('n', "{0} processed it once.", group)
 	case len(list) > 0:
 		q.put('n', "{0} has polled it, and not processed it yet.", group)
+	case skipped:
+		q.put('n', "{0} has skipped it: the group went on at a later offset.", group)
 	case ok && committed.Offset > o:
 		q.put('n', "{0} has committed past it, and no consumer of ours has processed it.", group)
 	default:

@@ -77,6 +77,10 @@ func (q *query) explainBreachSetting(b *sim.Breach) {
 		q.producerSettings(p, name, "acks", "enable.idempotence")
 	}
 	q.topicSettings(q.e.TopicName(b.Topic), name)
+	if skips, _ := q.w.Missed(b.Group, b.Topic, b.Partition, 0); b.Verdict == sim.Skipped && skips.AtStart {
+		q.put('n', "The group was new in this partition. By default, a new group reads only the records that come after its start.")
+		return
+	}
 	for _, a := range risks {
 		if a[0] == name || a[0] == name+"="+value {
 			q.put('n', a[1])

@@ -59,7 +59,7 @@ func TestProgressOverTime(t *testing.T) {
 		{name: "a group stops", committed: func(s int64) int64 { return min(s, 60) }, wrong: 190, says: "billing is behind"},
 		{name: "a group reads at half speed", committed: func(s int64) int64 { return s / 2 }, wrong: 250, says: "billing is behind"},
 		{name: "a group never commits", committed: never, unknown: 20, wrong: 130, says: "billing has never committed an offset in orders-0."},
-		{name: "retention deletes the waiting records", committed: func(int64) int64 { return 0 },
+		{name: "retention deletes the waiting records", committed: func(int64) int64 { return 0 }, wrong: 40, says: "billing is losing records",
 			change: func(_ *survey, _ *surveyedGroup, log *surveyedLog) { log.start = max(0, log.end-30) }},
 		{name: "a transaction stays open", committed: func(int64) int64 { return 0 }, wrong: 130, says: "A transaction is still open.",
 			change: func(_ *survey, _ *surveyedGroup, log *surveyedLog) { log.stable = 0 }},

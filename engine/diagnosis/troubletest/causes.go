@@ -1,12 +1,16 @@
 package troubletest
 
-// The scripts of two healthy clusters. The scenarios in Causes start from these clusters.
+// The scripts of healthy clusters. The scenarios in Causes start from these clusters.
 const (
 	two = `topic create orders partitions=4
 producer add p1 topic=orders rate=8/s keys=truck-*
 consumer add c1 group=billing topics=orders auto.offset.reset=earliest
 consumer add c2 group=billing topics=orders auto.offset.reset=earliest
 advance 12s
+`
+	written = `topic create orders partitions=3
+producer add p1 topic=orders rate=4/s keys=truck-*
+advance 15s
 `
 	three = `cluster brokers=3
 topic create orders replicas=101:102:103,102:103:101,103:101:102 min.insync.replicas=2
@@ -147,6 +151,62 @@ consumer restart c1
 advance 60s`,
 		Says: "billing has skipped ", Follows: "They are still in the log",
 		Remedy: "Reset the offsets"},
+	{Name: "starts-at-latest", Begin: written + `producer pause p1
+consumer add c1 group=billing topics=orders
+advance 20s`,
+		Says: "billing has skipped 60 records", Follows: "They are still in the log",
+		Outlook: "auto.offset.reset=latest", Remedy: "Reset the offsets"},
+	{Name: "share-group-starts-at-latest", Begin: written + `share add s1 group=crew topics=orders
+advance 20s`,
+		Says: "crew has skipped ", Outlook: "share.auto.offset.reset=latest", Remedy: "Reset the offsets"},
+	{Name: "group-left", Begin: two + `consumer leave c1
+consumer leave c2
+advance 20s`,
+		Says: "billing has no members.", Follows: "Nobody reads for billing", Remedy: "Start c1, c2 again"},
+	{Name: "share-group-left", Begin: written + `group config crew share.auto.offset.reset=earliest
+share add s1 group=crew topics=orders
+advance 15s
+consumer remove s1
+advance 20s`,
+		Says: "crew has no members.", Follows: "Nobody reads for crew", Remedy: "Add a consumer"},
+	{Name: "mistyped-group", Begin: two + `consumer remove c1
+consumer remove c2
+consumer add c3 group=biling topics=orders auto.offset.reset=earliest
+advance 30s`,
+		Says: "billing has no members.", Outlook: "The group biling has almost the same name", Remedy: "Move c3 to billing"},
+	{Name: "mistyped-topic", Begin: written + `consumer add c1 group=billing topics=order
+advance 10s`,
+		Says: "billing reads order, but no producer has ever written", Follows: "The topic orders has almost the same name", Remedy: "Subscribe to orders"},
+	{Name: "mistyped-missing-topic", Begin: "cluster auto.create.topics.enable=false\n" + written + `consumer add c1 group=billing topics=ordres group.protocol=consumer
+advance 10s`,
+		Says: "billing subscribes to ordres, but that topic does not exist.", Follows: "The topic orders has almost the same name", Remedy: "Subscribe to orders"},
+	{Name: "producer-mistypes", Begin: two + `topic create Orders
+producer set p1 topic=Orders
+advance 40s`,
+		Says: "billing reads orders, but that topic gets no records any more.", Remedy: "Write to orders, and read the rest of Orders"},
+	{Name: "slow-member", Begin: two + `consumer set c2 process=1s max.poll.records=5
+advance 60s`,
+		Says: "c2 is slow: it takes 1000 ms for a record, and c1 takes ", Follows: "billing falls behind in partitions 2, 3", Remedy: "Replace c2 with a copy of c1"},
+	{Name: "share-group-loses-records", Begin: `cluster log.retention.check.interval.ms=5s
+topic create orders retention.ms=20s segment.ms=5s
+producer add p1 topic=orders rate=6/s
+share add s1 group=crew topics=orders process=500ms max.poll.records=2
+advance 2m`,
+		Says: "crew is losing records", Follows: "Retention or an admin has deleted ", Remedy: "Keep records for a day"},
+	{Name: "topic-comes-back", Begin: two + `topic delete orders
+advance 20s`,
+		Says: "The topic orders was deleted, and the cluster has created it again.", Follows: "It has 1 partition instead of 4.",
+		Outlook: "auto.create.topics.enable", Remedy: "Add partitions"},
+	{Name: "deployed-again-and-again", Begin: two + `consumer set c2 deploy.every=20s
+advance 106s`,
+		Says: "3 old processes of c2 ended", Follows: "its rebalance waits for c2.", Outlook: "The last of them is removed", Remedy: "Make the members static"},
+	{Name: "topic-hidden", Begin: `cluster authorizer.class.name=StandardAuthorizer allow.everyone.if.no.acl.found=true super.users=User:admin
+topic create orders
+acl allow ANONYMOUS All topic:orders
+consumer add c1 group=billing topics=orders
+user c1 alice
+advance 10s`,
+		Says: "c1 has nothing to read: the ACLs hide topic orders from User:alice.", Remedy: "Grant Read, and start c1 again"},
 	{Name: "no-topic", Begin: `cluster auto.create.topics.enable=false
 consumer add c1 group=billing topics=ordres
 advance 10s`,

@@ -93,13 +93,13 @@ advance 2s
 broker crash 101
 advance 11s`, Says: "Lost: 8 records of partition 0 that had been acknowledged.", Lasts: 3,
 		Mend: "link heal\nbroker start 101\nadvance 60s", Stage: hasRange(scene.RangeLost)},
-	{Name: "deleted-unread", Over: true, Begin: `cluster log.retention.check.interval.ms=2000
+	{Name: "deleted-unread", Begin: `cluster log.retention.check.interval.ms=2000
 topic create orders partitions=1 retention.ms=10s segment.ms=2s
 producer add p1 topic=orders rate=2/s keys=truck-10..truck-15
 consumer add c1 group=billing topics=orders
 advance 6s
 consumer add a1 group=audit topics=orders process=4s max.poll.records=1 auto.offset.reset=earliest
-advance 40s`, Says: "audit missed", Lasts: 3,
+advance 40s`, Says: "audit is losing records", Follows: "Retention or an admin has deleted ", Outlook: "keeps a record for 10 s", Remedy: "Keep records for a day", Lasts: 3,
 		Mend: "consumer set a1 process=0\nadvance 2m", Stage: hasRange(scene.RangeUnread)},
 	{Name: "writes-refused", Begin: `cluster brokers=3
 topic create orders partitions=2 replication=3 min.insync.replicas=2

@@ -97,6 +97,8 @@ export const reasons: Record<string, string> = {
     "{0}[이/가] 이 레코드를 {1}번 이상 처리했습니다. 이 레코드를 받고도 어떻게 했는지 보고하지 않은 컨슈머가 있습니다.",
   "It is not known whether {0} processed it. A consumer got it and has not reported what it did with it.":
     "{0}[이/가] 이 레코드를 처리했는지는 알 수 없습니다. 이 레코드를 받고도 어떻게 했는지 보고하지 않은 컨슈머가 있습니다.",
+  "{0} has skipped it: the group went on at a later offset.":
+    "{0}[이/가] 이 레코드를 건너뛰고 더 뒤의 오프셋부터 읽었습니다.",
   "{0} has committed past it, and no consumer of ours has processed it.":
     "{0}[이/가] 그 뒤까지 커밋했지만, 여기 컨슈머 중 아무도 처리하지 않았습니다.",
   "{0} has not read it yet.": "{0}[은/는] 아직 읽지 않았습니다.",
@@ -359,6 +361,8 @@ export const reasons: Record<string, string> = {
     "unclean.leader.election.enable=false였다면 대신 파티션에 리더가 없었을 것입니다.",
   "enable.idempotence=true lets brokers find out that they have a batch already.":
     "enable.idempotence=true이면 브로커가 이미 가진 배치인지 알아냅니다.",
+  "The group was new in this partition. By default, a new group reads only the records that come after its start.":
+    "그룹이 이 파티션을 처음 읽었습니다. 새 그룹은 기본적으로 시작한 뒤에 들어온 레코드만 읽습니다.",
   "A partition has records before its consumers hear of it, which takes up to metadata.max.age.ms. With auto.offset.reset=latest the consumers start after these records.":
     "파티션에는 컨슈머가 알기 전부터 레코드가 쌓이고, 알게 되기까지 최대 metadata.max.age.ms가 걸립니다. auto.offset.reset=latest이면 컨슈머는 그 레코드 뒤에서 시작합니다.",
   "Whatever was processed after the last commit is processed again by the next owner.":
