@@ -24,7 +24,7 @@ func modernGroup(in *kadm.DescribedConsumerGroup) *table.Group {
 	g.Epoch, g.Target = in.Epoch, in.AssignmentEpoch
 	for _, m := range in.Members {
 		g.Members = append(g.Members, table.Member{ID: m.MemberID, Instance: stringOrEmpty(m.InstanceID), Host: m.ClientHost, Client: m.ClientID,
-			Epoch: m.MemberEpoch, Now: sortedPartitions(m.Assignment), Next: sortedPartitions(m.TargetAssignment)})
+			Epoch: m.MemberEpoch, Topics: m.SubscribedTopics, Now: sortedPartitions(m.Assignment), Next: sortedPartitions(m.TargetAssignment)})
 	}
 	return g
 }
@@ -38,7 +38,11 @@ func classicGroup(in *kadm.DescribedGroup) *table.Group {
 				topics.Add(t.Topic, t.Partitions...)
 			}
 		}
-		g.Members = append(g.Members, table.Member{ID: m.MemberID, Instance: stringOrEmpty(m.InstanceID), Host: m.ClientHost, Client: m.ClientID, Epoch: -1, Now: sortedPartitions(topics)})
+		member := table.Member{ID: m.MemberID, Instance: stringOrEmpty(m.InstanceID), Host: m.ClientHost, Client: m.ClientID, Epoch: -1, Now: sortedPartitions(topics)}
+		if join, ok := m.Join.AsConsumer(); ok {
+			member.Topics = join.Topics
+		}
+		g.Members = append(g.Members, member)
 	}
 	return g
 }
@@ -69,7 +73,8 @@ func shareGroup(in *kadm.DescribedShareGroup) *table.Group {
 	g := newGroup(in.GroupID, in.GroupState, in.Assignor, in.Coordinator)
 	g.Epoch, g.Target = in.GroupEpoch, in.AssignmentEpoch
 	for _, m := range in.Members {
-		g.Members = append(g.Members, table.Member{ID: m.MemberID, Host: m.ClientHost, Client: m.ClientID, Epoch: m.MemberEpoch, Now: sortedPartitions(m.Assignment)})
+		g.Members = append(g.Members, table.Member{ID: m.MemberID, Host: m.ClientHost, Client: m.ClientID, Epoch: m.MemberEpoch,
+			Topics: m.SubscribedTopicNames, Now: sortedPartitions(m.Assignment)})
 	}
 	return g
 }

@@ -1,6 +1,7 @@
 package watch
 
 import (
+	"cmp"
 	"iter"
 	"maps"
 	"slices"
@@ -59,7 +60,13 @@ func (p *snapshot) diagnose(was *snapshot) {
 	}
 	for i := range p.topics {
 		t := &p.topics[i]
-		p.facts.Topics = append(p.facts.Topics, diagnosis.Topic{Name: t.Name, Partitions: int32(len(t.Partitions)), Internal: t.Internal})
+		topic := diagnosis.Topic{Name: t.Name, Partitions: int32(len(t.Partitions)), Internal: t.Internal}
+		if traffic := p.surveyed[t.Name]; traffic.complete {
+			if topic.Empty = traffic.Offsets == 0; !topic.Empty {
+				topic.LastWrite = protocol.Time(cmp.Or(traffic.grew, traffic.first).UnixMilli())
+			}
+		}
+		p.facts.Topics = append(p.facts.Topics, topic)
 	}
 	for at, part := range p.allPartitions() {
 		if _, moves := p.moving[at]; moves || !p.isHealthy(part) {
@@ -193,6 +200,12 @@ func (c collector) collectGroup(in *groupProgress) diagnosis.Group {
 	c.now.Longer = c.now.Longer || !known // c is a copy
 	c.since(read)
 	g.Since = c.since(state{name: in.State, group: in.Name})
+	for i := range g.Members {
+		m := &g.Members[i]
+		if j := slices.IndexFunc(m.Topics, func(name string) bool { return c.topic(name) == nil }); j >= 0 && !c.hidden.Topics {
+			m.MissingTopic = sim.Name(m.Topics[j])
+		}
+	}
 	for i := range g.Progress {
 		if one := &g.Progress[i]; one.End >= 0 && one.Committed > one.End {
 			one.AheadSince = c.since(state{name: "ahead", group: in.Name, partition: one.TopicPartition})

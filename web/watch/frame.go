@@ -159,16 +159,21 @@ func (p *snapshot) replica(id int32, part *remote.Partition, to *logState, leo i
 	return r
 }
 
-// readers returns the groups that read any topic in view. Groups with members come first.
+// readers returns the groups that read any topic in view. The groups in the headline come first, then the groups
+// with members.
 func (p *snapshot) readers(view []string) (list []*group) {
 	for _, g := range p.groups {
 		if overlap(p.reads[g.Name], view) {
 			list = append(list, g)
 		}
 	}
-	slices.SortFunc(list, func(a, b *group) int {
-		return cmp.Or(cmp.Compare(min(1, len(b.Members)), min(1, len(a.Members))), cmp.Compare(a.Name, b.Name))
-	})
+	rank := func(g *group) int {
+		if p.report.IsAbout(sim.Name(g.Name)) {
+			return 2
+		}
+		return min(1, len(g.Members))
+	}
+	slices.SortFunc(list, func(a, b *group) int { return cmp.Or(cmp.Compare(rank(b), rank(a)), cmp.Compare(a.Name, b.Name)) })
 	return list
 }
 

@@ -87,11 +87,16 @@ func (p *poller) settled(now *snapshot) bool {
 	return p.surveyor.covered && !p.surveyor.doubted && p.surveyor.job.answer == nil && p.whole.answer == nil && !now.awaitsPatience()
 }
 
-// awaitsPatience reports whether a rebalance or a missing controller is too recent to count as a problem.
+// awaitsPatience reports whether a rebalance, a missing first commit or a missing controller is too recent to count as a problem.
 func (p *snapshot) awaitsPatience() bool {
 	recent := func(since diagnosis.Onset) bool { return p.facts.Now-since.At < diagnosis.PatienceMs }
 	for i := range p.progress {
 		if g := &p.progress[i]; g.read && isRebalancing(g.State) && recent(p.facts.Groups[i].Since) {
+			return true
+		}
+		if slices.ContainsFunc(p.progress[i].partitions, func(one diagnosis.Progress) bool {
+			return one.Committed < 0 && one.Waiting && int64(p.facts.Now-one.WaitingSince.At) < (commitsWithin+surveyEvery+lookEvery).Milliseconds()
+		}) {
 			return true
 		}
 	}

@@ -51,6 +51,8 @@ type snapshot struct {
 	progress  []groupProgress         // all groups that are not ignored, sorted by name
 	paces     map[string]*twin.Pace   // the commits of each member, by member id
 	traffic   map[string]topicTraffic // by topic name; see measureTraffic
+	surveyed  map[string]topicTraffic // like traffic, but from the same survey as the field progress
+	troubled  []string                // the topics of the previous poll's most severe cause; see troubledTopics
 	apps      *apps.Report
 	appTopics scene.Apps        // the applications when the poll chose the topics in view
 	gaps      []gap             // the parts of the cluster that could not be read
@@ -139,7 +141,7 @@ const brokerWish = "broker "
 //   - a topic name selects that topic
 //   - "group billing" selects the topics that the group reads
 //   - "broker 3" selects the topics with replicas on the broker
-//   - anything else selects the topics with the most traffic
+//   - anything else selects the topics of the most severe trouble, or else the topics with the most traffic
 func (p *snapshot) selectedTopics(wish string) (topics []string) {
 	if name, ok := strings.CutPrefix(wish, groupWish); ok {
 		return p.topicsThatFit(p.byTraffic(p.reads[name]))
@@ -151,7 +153,31 @@ func (p *snapshot) selectedTopics(wish string) (topics []string) {
 	if p.topic(wish) != nil {
 		return p.topicsThatFit([]string{wish})
 	}
+	if topics = p.topicsThatFit(p.troubled); topics != nil {
+		return topics
+	}
 	return p.busiestTopics()
+}
+
+// troubledTopics returns the topics that show the most severe cause, if that cause harms and lies in a group.
+func (p *snapshot) troubledTopics() (names []string) {
+	if len(p.report.Causes) == 0 {
+		return nil
+	}
+	c := &p.report.Causes[0]
+	if !c.Kind.Harms() || c.Kind < diagnosis.Disconnected || len(c.Groups) == 0 {
+		return nil
+	}
+	for _, at := range c.Partitions {
+		names = append(names, at.Topic)
+	}
+	if names = slices.Compact(names); names == nil {
+		names = slices.Clone(p.reads[c.Groups[0]])
+	}
+	if c.Topic != "" {
+		names = append(names, c.Topic)
+	}
+	return names
 }
 
 // topicsOnBroker returns the topics that have a replica on the broker, internal topics last.

@@ -72,6 +72,7 @@ func (p *poller) poll(ctx context.Context, wishes []string) *snapshot {
 		next.brokers, next.topics, next.known, next.reads = p.last.brokers, p.last.topics, p.last.known, p.last.reads
 		next.controller, next.moving, next.least = p.last.controller, p.last.moving, p.last.least
 		next.listed, next.lived = p.last.listed, p.last.lived
+		next.troubled = p.last.troubledTopics()
 	}
 	// The traffic decides which topics this poll reads, so it must not change during the poll.
 	if s := p.surveyor.last; s != nil {

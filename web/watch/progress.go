@@ -1,6 +1,7 @@
 package watch
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -79,6 +80,7 @@ type uncommitted struct {
 	topic [16]byte  // the topic id
 	end   int64     // the high watermark when this state was first seen
 	since time.Time // when this state was first seen
+	grew  time.Time // when a higher watermark was first seen; zero: never
 	old   bool      // the state may be much older than the field since says
 }
 
@@ -110,7 +112,10 @@ func (t *progressTracker) record(s *survey, followsGap bool) {
 			}
 			state, known := t.uncommitted[key]
 			if !known || state.topic != log.topic {
-				state = uncommitted{log.topic, log.end, s.at, followsGap}
+				state = uncommitted{topic: log.topic, end: log.end, since: s.at, old: followsGap}
+			}
+			if log.end > state.end {
+				state.grew = cmp.Or(state.grew, s.at)
 			}
 			next.uncommitted[key] = state
 		}
@@ -177,6 +182,9 @@ func (p *poller) addSurvey(next *snapshot) {
 	if p.surveyor.last != nil {
 		next.hidden, next.paces = p.surveyor.last.hidden, p.surveyor.paces
 	}
+	if s != nil {
+		next.surveyed = s.traffic
+	}
 	next.gaps = p.findGaps(next, s)
 }
 
@@ -192,7 +200,7 @@ func (g *groupProgress) addMembers(now *remote.Group, rest *group) {
 	g.cooperative = now.Kind != remote.Classic || rest != nil && strings.HasPrefix(rest.Assignor, "cooperative")
 	for i := range now.Members {
 		m := &now.Members[i]
-		member := diagnosis.Member{ID: m.ID, Name: nameOf(now, i), Expects: len(m.Now) > 0 || isRebalancing(now.State)}
+		member := diagnosis.Member{ID: m.ID, Name: nameOf(now, i), Topics: m.Topics, Expects: len(m.Now) > 0 || isRebalancing(now.State)}
 		switch {
 		case now.State == "PreparingRebalance":
 			member.Late = rest == nil || rest.hasMember(m.ID)
@@ -224,8 +232,12 @@ func (t *progressTracker) progressOf(g *surveyedGroup, s *survey) (list []diagno
 		if log.err == nil {
 			one.Start, one.End = protocol.Offset(max(0, log.start)), protocol.Offset(log.end)
 			// A consumer without a commit may have started at the end of the log. So count only records that
-			// arrived later.
-			next := max(committed, log.start, t.uncommitted[groupPartition{g.Name, at}].end)
+			// arrived later, until one of them has waited for longer than a first commit takes. A short look and a
+			// long watch then come to the same verdict.
+			next := max(committed, log.start)
+			if state := t.uncommitted[groupPartition{g.Name, at}]; state.grew.IsZero() || s.at.Sub(state.grew) < commitsWithin {
+				next = max(next, state.end)
+			}
 			one.WaitingSince, one.Waiting = t.samples[at].firstSeen(next)
 			if since, open := t.samples[at].firstSeen(log.stable); open && log.stable >= 0 {
 				one.Open = &diagnosis.Transaction{First: protocol.Offset(log.stable), Since: since}

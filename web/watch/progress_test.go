@@ -201,3 +201,22 @@ func TestFrozenController(t *testing.T) {
 		p.last = next
 	}
 }
+
+// TestShortLookSeesAMissingCommit checks that an observer who has just begun agrees with a page that has watched for
+// long. The group has never committed, its records are old, and new records come.
+func TestShortLookSeesAMissingCommit(t *testing.T) {
+	t.Parallel()
+	f := surveyFixture{change: func(s *survey, _ *surveyedGroup, log *surveyedLog) {
+		if log.end == 1000 {
+			log.history = []offsetSample{{s.at.Add(-time.Hour), 500}}
+		}
+	}}
+	for second := int64(0); second <= 20; second += 5 {
+		now := f.observe(time.Duration(second)*time.Second, -1, 1000+second)
+		if text := watchtest.Sentences(&now.report); second >= 15 && !strings.Contains(text, "billing has never committed an offset in orders-0. The lag there is 10") {
+			t.Errorf("after %d s: got %q, want the missing commit with the whole lag", second, text)
+		} else if second > 0 && second < 15 && !now.awaitsPatience() {
+			t.Errorf("after %d s: the health check would not wait for the verdict", second)
+		}
+	}
+}

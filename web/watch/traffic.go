@@ -1,10 +1,12 @@
 package watch
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
 
+	"partita/engine/diagnosis"
 	"partita/engine/protocol"
 	"partita/engine/scene"
 	"partita/web/remote"
@@ -13,15 +15,20 @@ import (
 // unreadMost limits the partitions without a group whose offsets a survey reads to find traffic.
 const unreadMost = 1000
 
+// maxNamePairs limits the pairs of topic names that a survey compares.
+const maxNamePairs = 1_000_000
+
 // topicTraffic is what surveys have found out about the use of one topic.
 type topicTraffic struct {
 	scene.Traffic
-	grew time.Time // when a survey last found a higher offset; zero: never
+	complete bool      // the offsets of all partitions were read
+	first    time.Time // when a survey first read the topic's offsets
+	grew     time.Time // when a survey last found a higher offset; zero: never
 }
 
 // measureTraffic returns the traffic of the topics that the survey's groups read. If no group has members, it also
-// reads the offsets of other topics, because only their producers can then have traffic. A topic whose offsets
-// cannot be read keeps its earlier traffic.
+// reads the offsets of other topics, because only their producers can then have traffic. The same holds for a topic
+// with almost the name of a group's topic. A topic whose offsets cannot be read keeps its earlier traffic.
 func (plan *surveyPlan) measureTraffic(ctx context.Context, s *survey) map[string]topicTraffic {
 	read := map[string]bool{}
 	for _, g := range s.groups {
@@ -31,10 +38,11 @@ func (plan *surveyPlan) measureTraffic(ctx context.Context, s *survey) map[strin
 	}
 	unread := plan.unreadLogs(read)
 	plan.readOffsets(ctx, remote.HighWatermark, unread, func(log *surveyedLog, offset int64) { log.end = offset })
-	offsets, failed := map[string]int64{}, map[string]bool{}
+	offsets, failed, parts := map[string]int64{}, map[string]bool{}, map[string]int{}
 	for _, logs := range []map[protocol.TopicPartition]*surveyedLog{s.logs, unread} {
 		for at, log := range logs {
 			offsets[at.Topic] += max(0, log.end)
+			parts[at.Topic]++
 			failed[at.Topic] = failed[at.Topic] || log.err != nil
 		}
 	}
@@ -46,23 +54,29 @@ func (plan *surveyPlan) measureTraffic(ctx context.Context, s *survey) map[strin
 		} else if known && sum > t.Offsets {
 			t.grew = s.at
 		}
+		t.first, t.complete = cmp.Or(t.first, s.at), !failed[name] && parts[name] == len(plan.metadata.topic(name).Partitions)
 		t.Traffic = scene.Traffic{Written: s.at.Sub(t.grew) < scene.RecentMs*time.Millisecond, Read: read[name], Offsets: sum}
 		all[name] = t
 	}
 	return all
 }
 
-// unreadLogs returns the partitions of the topics that no group reads, or nothing if a group with members reads a
-// topic. The map read has an entry for each topic of a group, which is true if that group has members.
+// unreadLogs returns the partitions of the topics that no group reads. If a group with members reads a topic, it
+// returns only topics with a similar name. The map read has an entry for each topic of a group, which is true if that group has members.
 func (plan *surveyPlan) unreadLogs(read map[string]bool) map[protocol.TopicPartition]*surveyedLog {
 	logs := map[protocol.TopicPartition]*surveyedLog{}
-	for _, hasMembers := range read {
+	var busy []string
+	for name, hasMembers := range read {
 		if hasMembers {
-			return nil
+			busy = append(busy, name)
 		}
 	}
+	if len(busy)*len(plan.metadata.topics) > maxNamePairs {
+		return nil
+	}
 	for _, t := range plan.metadata.topics {
-		if _, isRead := read[t.Name]; isRead || t.Internal || len(logs)+len(t.Partitions) > unreadMost {
+		if _, isRead := read[t.Name]; isRead || t.Internal || len(logs)+len(t.Partitions) > unreadMost ||
+			busy != nil && !slices.ContainsFunc(busy, func(name string) bool { return diagnosis.AreSimilar(name, t.Name) }) {
 			continue
 		}
 		for p := range t.Partitions {

@@ -235,3 +235,27 @@ func TestFirstLookAfterAFailover(t *testing.T) {
 		}
 	}
 }
+
+// TestBeginnersMistakesOutside checks that an observer finds mistyped names, and that a page without a selection
+// shows the group in the headline, although another topic is busier.
+func TestBeginnersMistakesOutside(t *testing.T) {
+	t.Parallel()
+	const busy = "topic create clicks\nproducer add web topic=clicks rate=20/s\nconsumer add s1 group=stats topics=clicks\ntopic create rides\nsend rides one\n"
+	for want, lines := range map[string]string{
+		"billing reads ride, but no producer has ever written to that topic.": "topic create ride\nconsumer add c1 group=billing topics=ride",
+		"billing subscribes to ride, but that topic does not exist.":          "consumer add c1 group=billing topics=ride,orders allow.auto.create.topics=false",
+	} {
+		t.Run(want, func(t *testing.T) {
+			t.Parallel()
+			w := newPair(t, Config{}, busy+lines)
+			v := watchtest.Enter(t, w.outside, room.RoleViewer, room.Owner, "")
+			watchtest.Until(t, "the page shows billing below the headline", func() bool {
+				v.Pull("")
+				w.outside.mu.Lock()
+				defer w.outside.mu.Unlock()
+				f := w.outside.draw(view{"", 8})
+				return sim.Plain(f.Headline.Text) == want && len(f.Groups) > 0 && f.Groups[0].Name == "billing"
+			})
+		})
+	}
+}
