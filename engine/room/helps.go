@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"partita/engine/protocol"
+	"partita/engine/script"
 	"partita/engine/sim"
 	"partita/engine/trial"
 )
@@ -42,6 +43,8 @@ type helps struct {
 func (r *Room) askHelps(who *Visitor, question string) (answer string, err error) {
 	verb, lines, _ := strings.Cut(question, " ")
 	switch h := &r.helps; {
+	case r.runner.OnCall() && verb != "end":
+		return "", sim.Refusal(script.NoAnswersOnCall)
 	case verb == "begin":
 		return "", r.beginTrials(who)
 	case verb == "end":

@@ -134,7 +134,7 @@ const maxGroup = 255 // maximum length of a group name, in bytes
 // consumer, and host= appears in group descriptions. The other settings go to the Kafka consumer.
 func addConsumer(r *Runner, a *args) {
 	cfg, sink := r.consumerConfig(a.words[0], a.Settings)
-	if r.check(cfg.Check()) {
+	if r.checkFailures(&cfg, nil); r.check(cfg.Check()) {
 		c, err := r.World.AddConsumer(cfg, settingsText(a.Settings))
 		if r.check(err) {
 			r.World.SetSink(c, sink)
@@ -270,7 +270,7 @@ func setConsumer(r *Runner, a *args) {
 	}
 	l, _ := Parse(all)
 	cfg, sink := r.consumerConfig(c.Name, l.Settings)
-	if r.check(cfg.Check()) {
+	if r.checkFailures(&cfg, c); r.check(cfg.Check()) {
 		r.World.Reconfigure(c, cfg, all)
 		r.World.SetSink(c, sink)
 	}

@@ -220,7 +220,8 @@
 //	clear
 //	    The run starts again with an empty cluster.
 //	oncall on
-//	    Turns the rules of a night on call on or off. They refuse clear, undo, seek and every other way back.
+//	    Turns the rules of a night on call on or off. They refuse every way back, such as clear and undo, and also
+//	    why, what helps and changes to fail.*.
 //	fork list
 //	    Lists the forks of the run. A change in the past creates a fork.
 //	fork go 2

@@ -107,7 +107,7 @@ var commandMeanings = [...]commandSection{
 		{"next back", "", "", "Time moves back to the previous notable event."},
 		{"undo", "", "", "The run continues without the last line that changed something."},
 		{"clear", "", "", "The run starts again with an empty cluster."},
-		{"oncall", "on", "", "Turns the rules of a night on call on or off. They refuse clear, undo, seek and every other way back."},
+		{"oncall", "on", "", "Turns the rules of a night on call on or off. They refuse every way back, such as clear and undo, and also why, what helps and changes to fail.*."},
 		{"fork list", "", "", "Lists the forks of the run. A change in the past creates a fork."},
 		{"fork go", "2", "", "The run continues in fork {0}."},
 		{"fork forget", "", "", "The past is discarded: the timeline starts now."},

@@ -1,8 +1,10 @@
 package script
 
 import (
+	"slices"
 	"strings"
 
+	"partita/engine/client"
 	"partita/engine/protocol"
 	"partita/engine/sim"
 )
@@ -37,10 +39,42 @@ func setOnCall(r *Runner, a *args) {
 	r.onCall = a.words[0] == "on"
 }
 
-// checkOnCall fails a line that would discard the incident of a night, or take back an action of the player.
+// OnCall reports whether the rules of a night are on.
+func (r *Runner) OnCall() bool { return r.onCall }
+
+// NoAnswersOnCall is the error text for a player of a night who asks for the diagnosis or for its remedies.
+var NoAnswersOnCall = sim.Say("On call, you find the cause and the remedy yourself. Use the metrics, show log and Kafka's tools, or open a hint.")
+
+// checkOnCall fails a line that would discard the incident of a night, take back an action of the player, or give
+// the answer away.
 func (r *Runner) checkOnCall(v *verb) {
-	if r.onCall && strings.Contains(notOnCall, ","+v.words+",") {
+	switch {
+	case !r.onCall:
+	case strings.Contains(notOnCall, ","+v.words+","):
 		r.fail(sim.Say("On call, time only moves forward and the cluster cannot be replaced. {0} does not work here.", v.words))
+	case v.words == "what helps" || v.words == "why":
+		r.fail(NoAnswersOnCall)
+	}
+}
+
+// checkFailures fails a line of a night that changes which records a consumer fails on. A new consumer can only
+// fail as another consumer of its group does. The parameter like is nil for a new consumer.
+func (r *Runner) checkFailures(cfg *client.ConsumerConfig, like *sim.Consumer) {
+	failures := func(cfg client.ConsumerConfig) (list string) {
+		for _, s := range cfg.Settings() {
+			if strings.HasPrefix(s.Name, "fail.") {
+				list += s.Name + "=" + s.Value + " "
+			}
+		}
+		return list
+	}
+	if !r.onCall || like == nil && failures(*cfg) == failures(client.DefaultConsumerConfig()) {
+		return
+	}
+	if !slices.ContainsFunc(r.World.Consumers(), func(c *sim.Consumer) bool {
+		return (c == like || like == nil && c.Group == cfg.GroupID) && failures(c.Config()) == failures(*cfg)
+	}) {
+		r.fail(sim.Say("The settings fail.key, fail.every and fail.times describe the incident. On call, you cannot change them."))
 	}
 }
 
