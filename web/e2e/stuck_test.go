@@ -13,18 +13,11 @@ func TestSilentEngineIsEnded(t *testing.T) {
 	playground(t).checkEngineFails("for i in {1..2000}; do advance 24h; seek 0s; done", "did not answer for 20 s")
 }
 
-// TestEngineMemoryIsLimited lets a line fill the engine's memory.
-func TestEngineMemoryIsLimited(t *testing.T) {
+// TestGreedyEngineIsEnded lets a line fill the engine's memory. Near the limit the garbage collector can make the engine
+// silent, so either limit may end it. TestLimitMemory in cmd/bundle checks the limit itself.
+func TestGreedyEngineIsEnded(t *testing.T) {
 	t.Parallel()
-	b := playground(t)
-	// On a slow machine the limit on silence would come first. It does not apply to a worker that never got a ping.
-	b.addInitScript(`{
-		const post = Worker.prototype.postMessage;
-		Worker.prototype.postMessage = function (message, ...rest) { if (!message.ping) post.call(this, message, ...rest); };
-	}`)
-	b.goTo("/")
-	b.untilMoving()
-	b.checkEngineFails(`producer add big topic=kept rate=100000/s value={n}$(printf x%.0s {1..1000}); advance 1m`, "more than 1 GB of memory")
+	playground(t).checkEngineFails(`producer add big topic=kept rate=100000/s value={n}$(printf x%.0s {1..1000}); advance 1m`, "Your script is kept")
 }
 
 // checkEngineFails enters a line that stops the engine. The page must say why, and go on from the user's script.
