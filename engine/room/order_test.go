@@ -94,7 +94,7 @@ func TestPresentersKeepOrder(t *testing.T) {
 	if wrong := h.runAs(teacher, "seat mute Tom"); wrong != "" {
 		t.Fatal(wrong)
 	}
-	for _, line := range []string{"send orders rude", "echo rude | kafka-console-producer --bootstrap-server localhost:9092 --topic orders"} {
+	for _, line := range []string{"send orders rude", "kafka-console-producer --bootstrap-server localhost:9092 --topic orders <<< rude"} {
 		if wrong := h.runAs(student, line); wrong != "Frau Weber (presenter) does not let you send records now. Any presenter can allow it again" {
 			t.Errorf("%s by a muted participant: got %q, want a refusal that names the presenter", line, wrong)
 		}

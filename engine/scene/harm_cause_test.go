@@ -49,6 +49,9 @@ func TestLossesHeal(t *testing.T) {
 			if l := s.f.Ledger; l.Lost != 0 || l.Skipped != 0 || s.f.Groups[0].Lost != 0 || s.f.Goals[0].Reached < 0 {
 				t.Errorf("after the repair: got ledger %+v and promise %+v, want no loss and a kept promise", l, s.f.Goals[0])
 			}
+			if why := s.w.WhyUnknown(sim.CountOfProcessing, "billing"); (why != "") != (c.name == "beyond the window") {
+				t.Errorf("after the repair: got the doubt %q about repeats, want one only beyond the window", why)
+			}
 			if n := countMarked(&s.f, scene.RangeMissed) + countMarked(&s.f, scene.RangeSkipped); n > 0 {
 				t.Errorf("after the repair: %d records are still marked as missed or skipped", n)
 			}

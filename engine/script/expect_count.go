@@ -13,8 +13,8 @@ func countExpectations() []verb {
 	return []verb{
 		tallyExpectation("duplicates", sim.CountOfProcessing, func(t *sim.Tally) int64 { return t.Duplicates }),
 		tallyExpectation("refetched", sim.CountOfFetches, func(t *sim.Tally) int64 { return t.Refetched }),
-		tallyExpectation("lost", sim.CountOfProcessing, func(t *sim.Tally) int64 { return t.Lost }),
-		tallyExpectation("skipped", sim.CountOfProcessing, func(t *sim.Tally) int64 { return t.Skipped }),
+		tallyExpectation("lost", sim.CountOfLosses, func(t *sim.Tally) int64 { return t.Lost }),
+		tallyExpectation("skipped", sim.CountOfLosses, func(t *sim.Tally) int64 { return t.Skipped }),
 		tallyExpectation("disorder", sim.CountOfProcessing, func(t *sim.Tally) int64 { return t.KeyDisorder }),
 		tallyExpectation("revoked", sim.CountInConsumers, func(t *sim.Tally) int64 { return t.Revoked }),
 		tallyExpectation("dropped", sim.CountInConsumers, func(t *sim.Tally) int64 { return t.Dropped }),
@@ -65,9 +65,9 @@ func (r *Runner) ledgerCount(name string) (n int64, unknown string) {
 	case "appended":
 		return t.Appended, ""
 	case "lost":
-		return t.Lost, w.WhyUnknown(sim.CountOfProcessing, "")
+		return t.Lost, w.WhyUnknown(sim.CountOfLosses, "")
 	case "skipped":
-		return t.Skipped, w.WhyUnknown(sim.CountOfProcessing, "")
+		return t.Skipped, w.WhyUnknown(sim.CountOfLosses, "")
 	case "duplicated":
 		return t.Duplicated, w.WhyUnknown(sim.CountOfCopies, "")
 	case "disordered":

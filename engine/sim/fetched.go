@@ -45,6 +45,18 @@ func (w *World) noteConsumerFetch(c *Consumer, reply *protocol.Reply) {
 	}
 }
 
+// accountOf returns a group's record counts (its ledger) and their entry for one partition. It returns nil if the
+// group has no ledger.
+func (w *World) accountOf(group string, s *Offsets) (*ledger, *account) {
+	l := w.ledgerNamed(group)
+	if l == nil {
+		return nil, nil
+	}
+	a := l.account(s.Topic, s.Partition)
+	w.weighLedger(l)
+	return l, a
+}
+
 // countFetched records that a broker has sent a range of offsets to a group. It returns the records that the group
 // has fetched before. Share groups use the broker's delivery count instead; see noteAcquired.
 func (w *World) countFetched(l *ledger, a *account, s *Offsets) (again stretches) {

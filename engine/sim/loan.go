@@ -68,18 +68,6 @@ func (w *World) writeOffLoans(id protocol.Session) {
 	})
 }
 
-// accountOf returns a group's record counts (its ledger) and their entry for one partition. It returns nil if the
-// group has no ledger.
-func (w *World) accountOf(group string, s *Offsets) (*ledger, *account) {
-	l := w.ledgerNamed(group)
-	if l == nil {
-		return nil, nil
-	}
-	a := l.account(s.Topic, s.Partition)
-	w.weighLedger(l)
-	return l, a
-}
-
 // addLoan records that a range of offsets was sent to a tab (a loan). If the world then has too many loans, it
 // drops all loans of the tab with the most loans. Those records count as unreported.
 func (w *World) addLoan(r *Reading) bool {

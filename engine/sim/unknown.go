@@ -11,7 +11,8 @@ type CountKind uint8
 
 // The kinds of counts.
 const (
-	CountOfProcessing CountKind = iota // what became of fetched records: lost, skipped or processed again
+	CountOfLosses     CountKind = iota // the records that a group has lost or skipped
+	CountOfProcessing                  // how often, and in which order, a group has processed its records
 	CountOfCopies                      // CountOfProcessing, and also a producer's retries in a log
 	CountInConsumers                   // what happens inside a consumer: its sink, its polls, its revoked partitions
 	CountInProducers                   // what a producer has sent, got acknowledged or given up
@@ -62,7 +63,9 @@ func (w *World) WhyUnknown(kind CountKind, group string) string {
 		if seen.tabs {
 			return Say("A tab has not reported what it did with some records.")
 		}
-		return forgottenSentence
+		if kind != CountOfLosses { // the ledger keeps missed offsets of any age
+			return forgottenSentence
+		}
 	}
 	return ""
 }
