@@ -20,7 +20,7 @@ func (p *program) trace() *cobra.Command {
 		Long: "Run the random cluster, settings, clients, load and faults of a seed. Every invariant is\n" +
 			"checked throughout. At the end all faults are repaired, and the cluster must settle. trace\n" +
 			"prints the notable events and a digest of all events, and fails if an invariant was broken.\n" +
-			"With --seeds it runs many seeds quietly, and stops at the first seed that fails.",
+			"With --seeds it runs many seeds quietly, and names each seed that fails.",
 		Args: cobra.NoArgs,
 		RunE: func(*cobra.Command, []string) error {
 			if seeds > 0 {
@@ -46,21 +46,23 @@ func (p *program) trace() *cobra.Command {
 	return cmd
 }
 
-// swarm runs random simulations with consecutive seeds until a simulation violates an invariant, and prints a
+// swarm runs random simulations with consecutive seeds. It prints each seed that violates an invariant, and then a
 // summary.
 func (p *program) swarm(from, seeds uint64) error {
 	debug.SetGCPercent(1000) // collect garbage less often: each seed discards a whole simulation
-	var steps, events, records, ran int64
+	var steps, events, records, broken int64
 	excused := map[string]int64{}
 	var err error
-	for seed := from; seed < from+seeds && err == nil; seed++ {
+	for seed := from; seed-from < seeds; seed++ {
 		r := swarm.Run(seed, swarm.Options{})
-		ran, steps, events, records = ran+1, steps+r.Steps, events+r.Events, records+r.Records
+		steps, events, records = steps+r.Steps, events+r.Events, records+r.Records
 		for setting, n := range r.Excused {
 			excused[setting] += n
 		}
 		if r.Err != nil {
-			err = fmt.Errorf("seed %d: %w\nTo see the run, use: go run ./cmd/partita trace --seed %d", seed, r.Err, seed)
+			broken++
+			fmt.Fprintf(p.out, "seed %d: %v\n", seed, r.Err)
+			err = fmt.Errorf("to see the last run that failed, use: partita trace --seed %d", seed)
 		}
 	}
 	var settings []string
@@ -77,8 +79,8 @@ func (p *program) swarm(from, seeds uint64) error {
 	}
 	found := "nothing broken"
 	if err != nil {
-		found = "one broken"
+		found = fmt.Sprint(broken, " broken")
 	}
-	fmt.Fprintf(p.out, "%d seeds from %d: %d steps, %d events, %d records: %s\n", ran, from, steps, events, records, found)
+	fmt.Fprintf(p.out, "%d seeds from %d: %d steps, %d events, %d records: %s\n", seeds, from, steps, events, records, found)
 	return err
 }
