@@ -13,6 +13,7 @@ import (
 	"partita/engine/protocol"
 	"partita/engine/script"
 	"partita/engine/sim"
+	"partita/engine/swarm"
 )
 
 func (p *program) script() *cobra.Command {
@@ -40,7 +41,7 @@ func (p *program) script() *cobra.Command {
 					return err
 				}
 			}
-			return p.play(cmd.Context(), args[0], script.Entries(text), seed, check, save)
+			return p.play(cmd.Context(), args[0], text, seed, check, save)
 		},
 	}
 	cmd.Flags().Uint64Var(&seed, "seed", 1, "seed of all random choices")
@@ -51,8 +52,15 @@ func (p *program) script() *cobra.Command {
 
 // play runs the lines of a script. If check is true, it compares their output with the recorded output instead of
 // printing it.
-func (p *program) play(ctx context.Context, file string, lines []script.Entry, seed uint64, check bool, save string) (err error) {
+func (p *program) play(ctx context.Context, file, text string, seed uint64, check bool, save string) (err error) {
 	runner, foot := script.NewStandalone(seed), progress{screen: p.screen}
+	lines, run := script.Entries(text), runner.Run
+	if replay := swarm.NewReplay(text); replay != nil {
+		if save != "" || seed != 1 {
+			return errors.New("a script of the swarm has its own seed. Omit --seed and --save")
+		}
+		runner, run = replay.Runner(), replay.Run
+	}
 	if save != "" {
 		defer func() { err = errors.Join(err, saveRun(runner, save)) }()
 	}
@@ -74,7 +82,7 @@ func (p *program) play(ctx context.Context, file string, lines []script.Entry, s
 		if end, leaps := runner.ParseAdvance(at.Line); leaps {
 			to = end
 		}
-		printed, err := runner.Run(at.Line)
+		printed, err := run(at.Line)
 		foot.clear()
 		if ctx.Err() != nil {
 			return fmt.Errorf("%s:%d: stopped at %s of virtual time", file, at.Number, formatVirtualTime(runner.World.Now()))

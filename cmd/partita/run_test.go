@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"context"
+	"errors"
 	"io"
 	"os"
 	"path/filepath"
@@ -73,6 +74,27 @@ func TestRunStops(t *testing.T) {
 		if err := p.run(ctx, "run", "-"); err == nil || !strings.Contains(err.Error(), "stopped at ") {
 			t.Errorf("%s: got the error %v, want \"stopped at …\"", line, err)
 		}
+	}
+}
+
+// TestRunChecksSwarmScripts checks that the script of a seed runs with the swarm's checks. No line of the second
+// script fails by itself, but a replica is missing at the end.
+func TestRunChecksSwarmScripts(t *testing.T) {
+	run := func(text string) error {
+		p := program{in: strings.NewReader(text), out: io.Discard, errors: io.Discard}
+		return p.run(t.Context(), "run", "-")
+	}
+	text, err := output(t, "trace", "--seed", "3", "--script")
+	if err = errors.Join(err, run(text)); err != nil {
+		t.Errorf("the script of a seed that passes: %v", err)
+	}
+	first, _, _ := strings.Cut(text, "\n")
+	const lines = "\ncluster brokers=3\ntopic create t replication=3\nbroker crash 103\nadvance 20s\nsettle\n"
+	if err := run(lines); err != nil {
+		t.Errorf("without the first line of a seed's script: %v", err)
+	}
+	if err := run(first + lines); err == nil || !strings.Contains(err.Error(), "replica 103 is behind") {
+		t.Errorf("with the first line of a seed's script: got %v, want an error about replica 103", err)
 	}
 }
 

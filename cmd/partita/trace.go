@@ -42,7 +42,7 @@ func (p *program) trace() *cobra.Command {
 	}
 	cmd.Flags().Uint64Var(&seed, "seed", 1, "the seed, or the first of --seeds")
 	cmd.Flags().Uint64Var(&seeds, "seeds", 0, "run `n` seeds and print their totals")
-	cmd.Flags().BoolVar(&script, "script", false, "print the run as a script instead")
+	cmd.Flags().BoolVar(&script, "script", false, "print the run as a script instead; \"partita run\" runs it with the same checks")
 	return cmd
 }
 

@@ -1,6 +1,6 @@
 // Package swarm searches for a run in which the cluster violates a guarantee. A seed determines a random cluster
 // with its settings, clients, load and faults. Everything is done with script lines, so a failing run can be
-// replayed and watched.
+// replayed and shortened: see Replay.
 //
 // A run has two phases. The safety phase injects faults and continuously checks every invariant of engine.Check
 // and sim.Monitor. The liveness phase ends all faults and stops the producers. It then checks that every group

@@ -87,7 +87,6 @@ func (r *run) memberSettings(g group) (line string) {
 		}
 	}
 	if r.chanceOf(150) {
-		r.static = true
 		line += " group.instance.id=i" + itoa(r.randomBelow(4))
 	}
 	if r.chanceOf(200) {

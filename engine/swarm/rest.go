@@ -21,32 +21,37 @@ const (
 // time out and replicas catch up.
 const restMs = 200_000
 
-// liveness ends all faults, waits until the world settles, and checks the final state.
+// liveness ends all faults, and checks that the cluster recovers.
 func (r *run) liveness() error {
-	for _, line := range r.faultEndingLines() {
-		if err := r.runLine(line); err != nil && !refusable(line) && !strings.HasPrefix(line, "skew ") {
-			return err
-		}
+	// A client may have ended by now, so the lines that name a client can fail.
+	mayFail := func(line string) bool {
+		return refusable(line) || strings.HasPrefix(line, "skew ") || strings.HasPrefix(line, "consumer ")
 	}
-	if err := r.advance(20_000); err != nil {
+	if err := r.runLines(r.faultEndingLines(), mayFail); err != nil {
 		return err
 	}
-	for _, line := range r.healingLines() {
-		if err := r.runLine(line); err != nil && !refusable(line) && !strings.HasPrefix(line, "consumer ") {
-			// Errors of "consumer" commands are ignored, because the consumer may have ended by now.
-			return err
-		}
+	if err := r.wait(20_000); err != nil {
+		return err
+	}
+	if err := r.runLines(r.healingLines(), mayFail); err != nil {
+		return err
 	}
 	if r.plan.renew { // recreate deleted topics, now that a controller is available
-		if err := r.advance(20_000); err != nil {
+		if err := r.wait(20_000); err != nil {
 			return err
 		}
 		for _, t := range r.deletedTopics() {
-			if err := r.runLine(createLine(t)); err != nil {
+			if err := r.runLines([]string{createLine(t)}, nil); err != nil {
 				return err
 			}
 		}
 	}
+	r.keep("settle")
+	return r.rest()
+}
+
+// rest waits until the world settles, and checks the final state.
+func (r *run) rest() error {
 	for left := restMs; ; left -= 5_000 {
 		done, why := r.settle()
 		if !done && (strings.HasSuffix(why, unnoticed) || strings.HasSuffix(why, undeleted)) && r.static {

@@ -31,7 +31,7 @@ type Result struct {
 	Events  int64    // number of cluster events
 	Records int64    // number of records produced
 	Steps   int64    // number of steps that the world ran
-	Script  []string // the whole run as script lines, if Options.Keep is set
+	Script  []string // the whole run as script lines for Replay, if Options.Keep is set
 	Excused map[string]int64
 	Err     error // the first failure, or nil
 }
@@ -51,13 +51,23 @@ type run struct {
 	workers   group
 	every     int   // units of work between two invariant checks
 	processed int64 // number of records that consumers have processed
-	at        protocol.Time
 	owed      map[abandonedRecord]bool // records that need a dead letter; nil if not tracked
 	shares    *shareWatch              // nil if the seed has no share groups
 }
 
 // Run runs one seed.
 func Run(seed uint64, o Options) Result {
+	r := newRun(seed, o)
+	r.result.Err = r.runPhases()
+	for _, p := range r.world.Producers() {
+		r.result.Records += p.Sent()
+	}
+	r.result.Digest, r.result.Excused, r.result.Steps = r.world.Engine().Digest(), r.monitor.Excused, r.world.Steps()
+	return r.result
+}
+
+// newRun draws the plan of a seed, and returns a run with an empty world that its checks observe.
+func newRun(seed uint64, o Options) *run {
 	r := &run{Options: o, chance: rand.New(rand.NewPCG(seed, 0x5eed))}
 	r.result.Seed = seed
 	r.draw(seed)
@@ -85,49 +95,69 @@ func Run(seed uint64, o Options) Result {
 	}
 	r.monitor = sim.NewMonitor(r.world)
 	r.monitor.Promised = !r.plan.unsynced && !r.plan.renew && !r.plan.clean && !r.plan.meddle
-	err := r.runPhases()
-	for _, p := range r.world.Producers() {
-		r.result.Records += p.Sent()
-	}
-	r.result.Err, r.result.Digest, r.result.Excused = err, r.world.Engine().Digest(), r.monitor.Excused
-	r.result.Steps = r.world.Steps()
-	return r.result
+	return r
 }
 
-// runPhases runs the safety phase and then the liveness phase. It returns a panic as an error, so that the failure
-// is reported with its seed.
+// runPhases runs the safety phase and then the liveness phase.
 func (r *run) runPhases() (err error) {
-	defer func() {
-		if p := recover(); p != nil {
-			err = fmt.Errorf("panic: %v\n%s", p, debug.Stack())
-		}
-	}()
+	defer catchPanic(&err)
+	r.keep(header + strconv.FormatUint(r.result.Seed, 10))
 	if err = r.safety(); err == nil {
 		err = r.liveness()
-	}
-	if err == nil {
-		err = r.monitor.Check()
 	}
 	return err
 }
 
-// runLine runs one script line, and stores it if Options.Keep is set.
-func (r *run) runLine(line string) error {
-	now := r.world.Now()
-	if r.Note != nil {
-		r.Note(now, "> "+line)
+// catchPanic turns a panic into an error, so that the failure is reported with its seed. It must be deferred.
+func catchPanic(err *error) {
+	if p := recover(); p != nil {
+		*err = fmt.Errorf("panic: %v\n%s", p, debug.Stack())
 	}
-	if _, err := r.runner.Run(line); err != nil {
-		return errors.New(line + ": " + err.Error())
-	}
+}
+
+// keep adds a line to the script, if Options.Keep is set. Callers do this before they run the line, because the
+// line can panic.
+func (r *run) keep(line string) {
 	if r.Keep {
-		if now > r.at {
-			r.result.Script = append(r.result.Script, "advance "+itoa(int64(now-r.at))+"ms")
-			r.at = now
-		}
 		r.result.Script = append(r.result.Script, line)
 	}
+}
+
+// runLine runs one script line, and returns its output. If mayFail is true, the line's error is ignored.
+func (r *run) runLine(line string, mayFail bool) (string, error) {
+	if r.Note != nil {
+		r.Note(r.world.Now(), "> "+line)
+	}
+	r.keep(line)
+	r.static = r.static || strings.Contains(line, " group.instance.id=")
+	printed, err := r.runner.Run(line)
+	if err != nil && !mayFail {
+		return printed, errors.New(line + ": " + err.Error())
+	}
+	if err != nil && r.Keep {
+		r.result.Script[len(r.result.Script)-1] = "fails " + line
+	}
+	return printed, nil
+}
+
+// runLines runs script lines, and checks the invariants after each. mayFail selects the lines that can be refused.
+func (r *run) runLines(lines []string, mayFail func(line string) bool) error {
+	for _, line := range lines {
+		_, err := r.runLine(line, mayFail != nil && mayFail(line))
+		if err == nil {
+			err = r.check()
+		}
+		if err != nil {
+			return err
+		}
+	}
 	return nil
+}
+
+// wait is like advance, and adds the line "advance" to the script.
+func (r *run) wait(ms int64) error {
+	r.keep("advance " + itoa(ms) + "ms")
+	return r.advance(ms)
 }
 
 // stepsMost is the maximum number of simulation steps between two faults. A run that needs more steps counts as a
@@ -164,21 +194,14 @@ func (r *run) check() error {
 
 // safety runs the setup, then injects random faults and checks the invariants.
 func (r *run) safety() error {
-	for _, line := range r.plan.setup {
-		if err := r.runLine(line); err != nil {
-			return err
-		}
+	if err := r.runLines(r.plan.setup, nil); err != nil {
+		return err
 	}
 	for range r.plan.actions {
-		if err := r.advance(1 + r.chance.Int64N(r.plan.pauseMs)); err != nil {
+		if err := r.wait(1 + r.chance.Int64N(r.plan.pauseMs)); err != nil {
 			return err
 		}
-		for _, line := range append(r.trouble(), r.shareTrouble()...) {
-			if err := r.runLine(line); err != nil && !refusable(line) {
-				return err
-			}
-		}
-		if err := r.check(); err != nil {
+		if err := r.runLines(append(r.trouble(), r.shareTrouble()...), refusable); err != nil {
 			return err
 		}
 	}

@@ -93,6 +93,27 @@ func TestSameSeedSameRun(t *testing.T) {
 	}
 }
 
+// replay runs the script of a seed up to the first error, and returns the digest of its events.
+func replay(lines []string) (digest uint64, err error) {
+	p := NewReplay(lines[0])
+	for _, line := range lines {
+		if _, err = p.Run(line); err != nil {
+			break
+		}
+	}
+	return p.Runner().World.Engine().Digest(), err
+}
+
+// TestScriptRepeatsItsSeed checks that the script of a seed gives the events of that seed.
+func TestScriptRepeatsItsSeed(t *testing.T) {
+	for seed := uint64(1); seed <= statetest.Runs(20); seed++ {
+		want := Run(seed, Options{Keep: true})
+		if digest, err := replay(want.Script); digest != want.Digest || err != nil {
+			t.Errorf("seed %d: the script has the digest %x and the error %v, want %x and no error", seed, digest, err, want.Digest)
+		}
+	}
+}
+
 // TestEveryDateIsAlike checks that a seed gives the same numbers of steps, events and records in 1970 and in 2026.
 // The start date may affect only timestamps.
 func TestEveryDateIsAlike(t *testing.T) {
