@@ -172,7 +172,9 @@ func (p *partition) makeMain(r *replica) {
 		if r.start > cut { // r has already deleted all records that it shared with the partition's log
 			p.Log = commitlog.Log{Start: r.start, End: r.start, Cleaned: r.start}
 		}
-		p.Log.AppendRange(r.tail, cut, r.leo)
+		if r.leo > r.start { // otherwise the tail can end before r.leo; see Log.Truncate
+			p.Log.AppendRange(r.tail, cut, r.leo)
+		}
 		r.tail = nil
 	}
 	if was := p.rep.main; was != r && was.lead != nil {

@@ -169,7 +169,8 @@ func (p *Producer) dispatch(t *producerTopic, part *producerPart, r *round, now 
 // unknown.
 func (p *Producer) completeBatch(b *producerBatch, now protocol.Time, base protocol.Offset) {
 	p.view.Acked += b.records
-	p.facts = append(p.facts, Fact{At: now, Kind: FactSent, Topic: b.topic.name, ID: b.topic.id,
+	// Use the topic id of the request: the topic may have been deleted and created again since.
+	p.facts = append(p.facts, Fact{At: now, Kind: FactSent, Topic: b.topic.name, ID: b.cmd.Topic,
 		Partition: b.part, Offset: base, End: base + protocol.Offset(b.records)})
 	p.release(b)
 }

@@ -14,6 +14,9 @@ func (l *Log) CopyTo(c *Log) {
 
 // Truncate removes all records at or after the given offset. It replaces segments instead of modifying them,
 // because snapshots may share them.
+//
+// If the offset lies inside a batch, the whole batch is removed. That happens when the log start offset lies inside
+// a batch that a power failure takes. The log is then empty and continues at its start offset (Kafka's LogLoader).
 func (l *Log) Truncate(to Offset) {
 	if to >= l.End {
 		return
@@ -27,6 +30,10 @@ func (l *Log) Truncate(to Offset) {
 	if n > 0 {
 		s := l.segments[n-1]
 		l.Bytes -= int64(len(s.data))
+		if i := s.find(to); to <= l.Start && i < len(s.batches) && s.offset(i) < to {
+			*l = Log{Start: to, End: to, Cleaned: min(l.Cleaned, to)}
+			return
+		}
 		s = s.part(0, s.find(to))
 		l.Bytes += int64(len(s.data))
 		if l.segments[n-1] = s; len(s.batches) == 0 { // the truncation point was inside the piece's first batch

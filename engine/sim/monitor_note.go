@@ -116,17 +116,17 @@ func (m *Monitor) forgetGroups() {
 // checkAppend checks the producer epoch of an appended batch, and tracks open and aborted transactions.
 func (m *Monitor) checkAppend(ev *protocol.Event) {
 	s, at := m.stateOf(ev.Topic, ev.Partition), m.topicPartition(ev.Topic, ev.Partition)
-	h, err := batch.Parse(ev.Bytes)
-	if err != nil || h.ProducerID < 0 {
-		return
-	}
-	if ev.Epoch > s.leading {
+	if ev.Epoch > s.leading { // any batch shows where the new leader's log ended, with or without a producer id
 		s.leading = ev.Epoch
 		clear(s.epochs)
 		s.cut(ev.Offset)
 	}
 	if ev.Epoch < s.leading {
 		return // ignore writes of a leader that has already been replaced
+	}
+	h, err := batch.Parse(ev.Bytes)
+	if err != nil || h.ProducerID < 0 {
+		return
 	}
 	if was, ok := s.epochs[h.ProducerID]; ok && h.ProducerEpoch < was {
 		m.recordViolation(ZombiesFenced, at.String(), "epoch "+itoa(int64(h.ProducerEpoch))+" of producer "+itoa(h.ProducerID)+" after "+itoa(int64(was)))

@@ -274,6 +274,69 @@ var found = []struct{ name, lines string }{
 		consumer add c group=g topics=t auto.offset.reset=earliest isolation.level=read_committed
 		advance 10s
 		expect processed g t-0 0 times=1`},
+	{"a power failure takes the batch in which the log starts", `
+		topic create t
+		producer add p topic=t rate=100/s linger.ms=100
+		advance 1s
+		records delete t-0 15
+		broker crash 101 unsynced
+		broker start 101
+		advance 10s`},
+	{"a partition waits for an operator if its eligible leader replicas are cleared while it has no leader", `
+		cluster brokers=3 controllers=1
+		topic create t replicas=102:103 min.insync.replicas=2
+		advance 1s
+		broker stop 102
+		advance 1s
+		broker stop 103
+		advance 1s
+		topic config t min.insync.replicas=1
+		broker start 102
+		broker start 103
+		advance 10m
+		expect leader t-0 none
+		elect unclean t-0
+		advance 5s
+		expect isr t-0 102,103`},
+	{"a late acknowledgement belongs to the topic that was deleted, not to the new topic of that name", `
+		cluster brokers=3
+		topic create t replicas=102,102
+		producer add p topic=t rate=0 metadata.max.age.ms=100 linger.ms=0
+		producer send p a partition=0
+		advance 1s
+		link delay p Produce by=2s direction=in
+		producer send p b partition=0
+		advance 100ms
+		topic delete t
+		topic create t partitions=2
+		advance 200ms
+		producer send p c partition=1
+		advance 5s`},
+	{"an abort marker is lost, and the new leader first gets batches without a producer id", `
+		cluster brokers=3 controllers=1 replica.lag.time.max.ms=1000 broker.session.timeout.ms=3000
+		topic create t replicas=103:102 unclean.leader.election.enable=true
+		producer add x topic=t rate=0 transactional.id=x
+		producer add p topic=t rate=0 enable.idempotence=false
+		advance 2s
+		producer begin x
+		producer send x a
+		advance 1s
+		broker stop 102
+		advance 1s
+		producer abort x
+		advance 1s
+		broker stop 103
+		advance 1s
+		broker start 102
+		advance 5s
+		producer send p b
+		advance 2s
+		producer begin x
+		producer send x c
+		producer commit x
+		consumer add c group=g topics=t auto.offset.reset=earliest isolation.level=read_committed
+		advance 20s
+		expect processed g t-0 0 times=1`},
 }
 
 // TestFound runs each regression script, and checks all invariants after every line.

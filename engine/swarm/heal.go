@@ -3,6 +3,7 @@ package swarm
 import (
 	"slices"
 
+	"partita/engine"
 	"partita/engine/protocol"
 	"partita/engine/sim"
 )
@@ -55,6 +56,9 @@ func (r *run) healingLines() (lines []string) {
 	for id := range r.plan.brokers {
 		lines = append(lines, "broker start "+itoa(int64(protocol.FirstBroker)+id))
 	}
+	if r.clearedELR {
+		lines = append(lines, r.electionLines()...)
+	}
 	if r.plan.tune {
 		lines = append(lines, "broker config all message.max.bytes=")
 		for _, t := range r.plan.topics {
@@ -89,6 +93,19 @@ func (r *run) healingLines() (lines []string) {
 		}
 		lines = append(lines, line)
 	}
+	return lines
+}
+
+// electionLines returns an unclean election for each partition that has no leader. A change of
+// min.insync.replicas clears the eligible leader replicas and the last known leader (Kafka's ClearElrRecord). If the
+// ISR is empty at that moment, the partition waits for an operator, as in Kafka.
+func (r *run) electionLines() (lines []string) {
+	r.checkEachPartition(func(t engine.TopicView, p protocol.Partition) error {
+		if v, _ := r.world.Engine().Partition(t.ID, p); v.Leader < 0 {
+			lines = append(lines, "elect unclean "+protocol.TopicPartition{Topic: t.Name, Partition: p}.String())
+		}
+		return nil
+	})
 	return lines
 }
 

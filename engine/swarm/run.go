@@ -46,11 +46,13 @@ type run struct {
 	monitor *sim.Monitor
 	plan    plan
 	static  bool // some consumer has a group.instance.id
+	// Whether min.insync.replicas was changed while a partition had no leader; see electionLines.
+	clearedELR bool
 	// The common settings of all consumers that write to an output topic.
 	works     string
 	workers   group
-	every     int   // units of work between two invariant checks
-	processed int64 // number of records that consumers have processed
+	every     int                      // units of work between two invariant checks
+	processed int64                    // number of records that consumers have processed
 	owed      map[abandonedRecord]bool // records that need a dead letter; nil if not tracked
 	shares    *shareWatch              // nil if the seed has no share groups
 }
@@ -130,6 +132,7 @@ func (r *run) runLine(line string, mayFail bool) (string, error) {
 	}
 	r.keep(line)
 	r.static = r.static || strings.Contains(line, " group.instance.id=")
+	r.clearedELR = r.clearedELR || strings.Contains(line, " config ") && strings.Contains(line, " min.insync.replicas=") && r.electionLines() != nil
 	printed, err := r.runner.Run(line)
 	if err != nil && !mayFail {
 		return printed, errors.New(line + ": " + err.Error())

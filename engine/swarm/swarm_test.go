@@ -51,6 +51,7 @@ func TestSeedsThatFoundFaults(t *testing.T) {
 	}{
 		{346, "a power cut took a segment that the log cleaner had written"},
 		{838, "the ledger applied a late report of a commit to the next transaction"},
+		{7000639, "the swarm held no election for a partition whose eligible leader replicas were cleared"},
 	} {
 		if err := Run(c.seed, Options{}).Err; err != nil {
 			t.Errorf("seed %d: %v; the bug that this seed found earlier: %s", c.seed, err, c.fault)
