@@ -111,8 +111,6 @@
 //     is limited (see package streams).
 //   - A failed write of a share group is not rolled back in memory. The client gets CoordinatorNotAvailable, and
 //     the state is written when the partition has a leader again.
-//   - The coordinator matches a regular expression during the heartbeat. Kafka does it in the background, and at
-//     most every 10 s.
 //   - Dead letters of a share group are retried after 1, 2, 4, 8 and 16 s, without jitter.
 //   - The state of a transaction is stored even if it exceeds max.message.bytes.
 //   - A member of a classic group can offer at most 16 assignors.

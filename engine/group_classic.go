@@ -17,7 +17,7 @@ func (e *Engine) joinConsumer(g *group, c *protocol.JoinGroup, req protocol.Requ
 	m, code := g.findJoinSender(c)
 	s, err := assign.Subscription{}, error(nil)
 	switch {
-	case g.kind != protocol.GroupConsumer || !g.supports(c.ProtocolType, c.Protocols):
+	case g.kind != protocol.GroupConsumer || e.settings.Value[setting.Migration] == 0 || !g.supports(c.ProtocolType, c.Protocols):
 		code = protocol.InconsistentGroupProtocol
 	case g.member(c.Member) == nil && int64(len(g.members)) >= e.settings.Value[setting.ModernMaxSize]:
 		code = protocol.GroupMaxSizeReached
@@ -55,6 +55,7 @@ func (e *Engine) joinConsumer(g *group, c *protocol.JoinGroup, req protocol.Requ
 			e.rebalance(g, req.From, protocol.CauseMetadata, m.id)
 		}
 	} else {
+		e.refreshPatterns(g, m, req.From)
 		e.flushAndUpdateState(g, req.From)
 		e.keepAlive(g, m, m.sessionTimeoutMs)
 		e.setDue(g, m, c.RebalanceTimeoutMs)

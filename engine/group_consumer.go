@@ -83,6 +83,12 @@ func (e *Engine) heartbeatOf(kind protocol.GroupKind, c *protocol.ConsumerGroupH
 	default:
 		code = e.heartbeatModern(kind, c, req.From, body)
 	}
+	if code == protocol.GroupIDNotFound && kind == protocol.GroupConsumer && c.Epoch == joinEpoch {
+		if g := e.groupNamed(c.Group); g.kind == protocol.GroupClassic {
+			e.refuse(req, code, e.upgradeRefusal(g))
+			return
+		}
+	}
 	e.reply(req, code, body)
 }
 
@@ -132,8 +138,10 @@ func (e *Engine) heartbeatModern(kind protocol.GroupKind, c *protocol.ConsumerGr
 	if c.Epoch == joinEpoch {
 		cause = protocol.CauseMemberJoined
 	}
+	topics := m.topics
 	changed := e.updateModern(g, m, c, from)
-	bump := changed
+	// A regular expression that is not matched yet adds no topics. It bumps the epoch in refreshPatterns.
+	bump := changed && (m.regex == "" || g.pattern(m.regex) != nil || !slices.Equal(topics, m.topics) || e.compareTopics(g))
 	if !bump && most != "" && g.serverAssignor() != most { // a new majority assignor bumps the epoch since Kafka 4.4 (KAFKA-20434)
 		bump, cause = true, protocol.CauseAssignor
 	}
@@ -144,6 +152,7 @@ func (e *Engine) heartbeatModern(kind protocol.GroupKind, c *protocol.ConsumerGr
 		added = e.initializeShares(g, from)
 	}
 	e.reconcile(g, m, from, changed, c.Owns, placesOf(c.Owned))
+	e.refreshPatterns(g, m, from)
 	e.flushAndUpdateState(g, from)
 	e.startAtZero(g, added)
 	heartbeat, session := g.timingSettings()

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"partita/engine/assign"
 	"partita/engine/protocol"
 )
 
@@ -295,10 +296,18 @@ func TestSubscriptionByExpression(t *testing.T) {
 	l.do(&protocol.CreateTopic{Name: "orders-eu", Partitions: 1})
 	a := l.modern("a")
 	join := &protocol.ConsumerGroupHeartbeat{Group: "g", Member: "a", RebalanceTimeoutMs: 1000, Matching: true, Regex: "orders-.*"}
-	if code := a.send(join); code != protocol.None || a.has() != "orders-eu-0" {
-		t.Fatal(code, a.has())
+	if code := a.send(join); code != protocol.None || a.has() != "" || a.epoch != 1 {
+		t.Fatal("the first reply comes before the regex is matched, got", code, a.has(), a.epoch)
+	}
+	if l.settle(a); a.has() != "orders-eu-0" {
+		t.Fatal(a.has())
 	}
 	l.do(&protocol.CreateTopic{Name: "orders-us", Partitions: 2})
+	if l.settle(a); a.has() != "orders-eu-0" {
+		t.Error("the regex was matched again within 10 s, got", a.has())
+	}
+	l.wait(patternPauseMs + 1)
+	l.settle(a)
 	l.settle(a)
 	if a.has() != "orders-eu-0 orders-us-0 orders-us-1" || a.epoch != 3 {
 		t.Error(a.has(), a.epoch)
@@ -310,6 +319,56 @@ func TestSubscriptionByExpression(t *testing.T) {
 	a.send(&protocol.ConsumerGroupHeartbeat{Group: "g", Member: "a", Epoch: a.epoch, RebalanceTimeoutMs: -1, Matching: true})
 	if l.settle(a); a.has() != "" {
 		t.Error("an empty regex must end the subscription, but the member still has", a.has())
+	}
+}
+
+// joinAlone joins a new classic group with the given subscription bytes.
+func (l *lab) joinAlone(protocolType string, metadata []byte) *protocol.JoinGroupReply {
+	c := joining("", "")
+	c.ProtocolType, c.Protocols[0].Metadata = protocolType, metadata
+	l.do(c)
+	return l.wait(3000)[0].Body.(*protocol.JoinGroupReply)
+}
+
+// TestUpgradeIsRefusedWithItsReason checks Kafka's messages for a classic group that cannot become a consumer group.
+func TestUpgradeIsRefusedWithItsReason(t *testing.T) {
+	subscription := (&assign.Subscription{Topics: []string{"orders"}}).Append(nil, 0)
+	for _, c := range []struct {
+		policy, protocolType string
+		metadata, userData   []byte
+		because              string // "" if the group is upgraded
+	}{
+		{"bidirectional", "consumer", subscription, nil, ""},
+		{"upgrade", "consumer", subscription, []byte{}, ""},
+		{"upgrade", "consumer", subscription, []byte{1}, "an unsupported custom assignor is in use."},
+		{"upgrade", "consumer", []byte{0}, nil, "the embedded consumer protocol is malformed."},
+		{"upgrade", "connect", subscription, nil, "the group does not use the consumer embedded protocol."},
+		{"downgrade", "consumer", subscription, nil, "online upgrade is disabled."},
+		{"disabled", "consumer", subscription, nil, "online upgrade is disabled."},
+	} {
+		l := newLab(t, protocol.ConfigEntry{Name: "group.consumer.migration.policy", Value: c.policy})
+		joined := l.joinAlone(c.protocolType, c.metadata)
+		l.do(&protocol.SyncGroup{Group: "g", Member: joined.Member, Generation: joined.Generation,
+			Assignments: []protocol.MemberAssignment{{Member: joined.Member, Bytes: (&assign.Assignment{UserData: c.userData}).Append(nil, 0)}}})
+		r := l.do(&protocol.ConsumerGroupHeartbeat{Group: "g", Member: "new", RebalanceTimeoutMs: 1000, Subscribed: true, Topics: []string{"orders"}})
+		refused := r.Code == protocol.GroupIDNotFound && strings.HasPrefix(r.Reason, "Cannot upgrade classic group g to consumer group because "+c.because)
+		if c.because == "" && r.Code != protocol.None || c.because != "" && !refused {
+			t.Errorf("%s, %s: got %v %q, want the reason %q", c.policy, c.protocolType, r.Code, r.Reason, c.because)
+		}
+	}
+}
+
+// TestOffsetDeleteReadsOnlyVersionZero checks a member whose subscription says version 1 but has the fields of
+// version 0. Kafka still reads its topics, so the offsets of other topics can be deleted.
+func TestOffsetDeleteReadsOnlyVersionZero(t *testing.T) {
+	l := newLab(t)
+	l.do(&protocol.CreateTopic{Name: "other", Partitions: 1})
+	metadata := (&assign.Subscription{Topics: []string{"orders"}}).Append(nil, 0)
+	metadata[1] = 1
+	l.joinAlone("consumer", metadata)
+	r := l.do(&protocol.OffsetDelete{Group: "g", Partitions: []protocol.TopicPartition{{Topic: "orders"}, {Topic: "other"}}})
+	if codes := r.Body.(*protocol.CodesReply).Codes; codes[0] != protocol.GroupSubscribedToTopic || codes[1] != protocol.None {
+		t.Errorf("got %v, want GROUP_SUBSCRIBED_TO_TOPIC for orders and no error for the other topic", codes)
 	}
 }
 

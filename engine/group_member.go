@@ -22,9 +22,9 @@ func (e *Engine) canServe(g *group, kind protocol.GroupKind, joining bool) proto
 	switch {
 	case g == nil && joining, g != nil && g.kind == kind:
 		return protocol.None
-	case joining && kind == protocol.GroupConsumer && g.kind == protocol.GroupClassic && (len(g.members) == 0 || e.mayUpgrade(g)):
+	case joining && kind != protocol.GroupShare && g.kind == protocol.GroupClassic && len(g.members) == 0:
 		return protocol.None
-	case joining && kind == protocol.GroupStreams && g.kind == protocol.GroupClassic && len(g.members) == 0:
+	case joining && kind == protocol.GroupConsumer && g.kind == protocol.GroupClassic && e.upgradeRefusal(g) == "":
 		return protocol.None
 	case e.live && !joining:
 		return protocol.UnknownMemberID

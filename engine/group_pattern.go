@@ -10,8 +10,12 @@ import (
 )
 
 // Members of a consumer group can subscribe with a regular expression (KIP-848). The coordinator matches the
-// topics during a heartbeat, with the permissions of that heartbeat's client. It omits topics that the client is
+// topics after a heartbeat, with the permissions of that heartbeat's client. It omits topics that the client is
 // not allowed to describe (Kafka: TopicRegexResolver).
+
+// patternPauseMs is the time that must pass between two matches of a group's regular expressions
+// (GroupMetadataManager.REGEX_BATCH_REFRESH_MIN_INTERVAL_MS).
+const patternPauseMs = 10_000
 
 // patternRefreshMs is how long the matches of a regular expression stay valid. They expire because permissions can
 // change (Kafka's internal group.consumer.regex.refresh.interval.ms, KAFKA-18961).
@@ -26,7 +30,7 @@ type resolvedPattern struct {
 }
 
 // pattern returns the group's cached matches for a regular expression, or nil.
-func (g *group) pattern(regex string) *resolvedPattern {
+func (g *groupTarget) pattern(regex string) *resolvedPattern {
 	for i := range g.patterns {
 		if g.patterns[i].regex == regex {
 			return &g.patterns[i]
@@ -35,15 +39,29 @@ func (g *group) pattern(regex string) *resolvedPattern {
 	return nil
 }
 
-// resolvePatterns matches all regular expressions of the group again if m has a new expression, a topic was
-// created, or the last result has expired. It reports whether it matched them again.
-func (e *Engine) resolvePatterns(g *group, m *member, from protocol.Session) bool {
+// matches returns the topics that matched a regular expression the last time.
+func (g *groupTarget) matches(regex string) []string {
+	if p := g.pattern(regex); p != nil {
+		return p.topics
+	}
+	return nil
+}
+
+// refreshPatterns matches all regular expressions of the group again if m has a new expression, a topic was
+// created, or the last result has expired. Kafka matches in the background. So the caller has already reconciled
+// m, and only the next heartbeat computes an assignment for new topics.
+func (e *Engine) refreshPatterns(g *group, m *member, from protocol.Session) {
 	created := int64(len(e.topics.byID))
-	old := len(g.patterns) > 0 && (g.patterns[0].created != created || e.wall()-g.patterns[0].at > patternRefreshMs)
-	if !old && (m.regex == "" || g.pattern(m.regex) != nil) {
-		return false
+	due := m.regex != "" && g.pattern(m.regex) == nil
+	if len(g.patterns) > 0 {
+		age := e.wall() - g.patterns[0].at
+		due = age > patternPauseMs && (due || g.patterns[0].created != created || age > patternRefreshMs)
+	}
+	if !due {
+		return
 	}
 	e.dropUnusedPatterns(g)
+	was, changed := groupTarget{patterns: g.patterns}, false
 	g.patterns = nil
 	for _, one := range g.members {
 		if one.regex == "" || g.pattern(one.regex) != nil {
@@ -51,13 +69,16 @@ func (e *Engine) resolvePatterns(g *group, m *member, from protocol.Session) boo
 		}
 		p := resolvedPattern{one.regex, e.matchingTopics(one.regex, from), created, e.wall()}
 		g.patterns = append(g.patterns, p)
+		changed = changed || !slices.Equal(p.topics, was.matches(p.regex))
 		v := appendCount(e.writer.version0(), len(p.topics))
 		for _, name := range p.topics {
 			v = appendCompact(v, name)
 		}
 		e.put(g, recordPattern, p.regex, appendInt64(appendInt64(v, p.created), int64(p.at)))
 	}
-	return true
+	if e.compareTopics(g) || changed {
+		e.bumpEpoch(g, from, protocol.CauseTopics, m.id)
+	}
 }
 
 // matchingTopics returns the topics whose whole name matches regex and that the session is allowed to describe.

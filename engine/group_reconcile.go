@@ -10,7 +10,7 @@ import (
 // advanceGroup increases the group epoch if the subscriptions or the subscribed topics have changed. It then
 // computes a target assignment for the epoch, unless the assignment interval has not passed yet.
 func (e *Engine) advanceGroup(g *group, m *member, from protocol.Session, bump bool, cause protocol.Cause) {
-	if resolved := e.resolvePatterns(g, m, from); bump || resolved || g.topicsSeen != e.topics.serial {
+	if bump || g.topicsSeen != e.topics.serial {
 		if e.compareTopics(g) && !bump {
 			bump, cause = true, protocol.CauseTopics
 		}
@@ -93,11 +93,9 @@ func (e *Engine) topicsOf(g *group, m *member) (names []string) {
 			names = append(names, name)
 		}
 	}
-	if p := g.pattern(m.regex); p != nil {
-		for _, name := range p.topics {
-			if e.topicNamed(name) != nil && !slices.Contains(m.topics, name) {
-				names = append(names, name)
-			}
+	for _, name := range g.matches(m.regex) {
+		if e.topicNamed(name) != nil && !slices.Contains(m.topics, name) {
+			names = append(names, name)
 		}
 	}
 	return names

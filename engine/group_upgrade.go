@@ -10,21 +10,32 @@ import (
 // This file converts groups between the classic protocol and the consumer protocol (KIP-848, "online migration").
 // A classic group becomes a consumer group when the first member of the new protocol joins. It becomes classic
 // again when the last such member leaves. group.consumer.migration.policy can forbid either direction.
+// With the policy "disabled", a consumer group also refuses members of the classic protocol (KAFKA-20640).
 
-// mayUpgrade reports whether a classic group can become a consumer group. All members must be consumers whose
-// subscriptions and assignments the coordinator can parse.
-func (e *Engine) mayUpgrade(g *group) bool {
-	if e.settings.Value[setting.Migration]&setting.Upgrade == 0 || g.protocolType != consumerProtocol || g.state == protocol.GroupDead ||
-		int64(len(g.members)) > e.settings.Value[setting.ModernMaxSize] {
-		return false
+// upgradeRefusal returns Kafka's message if a classic group with members cannot become a consumer group, and
+// otherwise "" (GroupMetadataManager.validateOnlineUpgrade and convertToConsumerGroup).
+func (e *Engine) upgradeRefusal(g *group) string {
+	because := ""
+	switch {
+	case e.settings.Value[setting.Migration]&setting.Upgrade == 0:
+		because = "online upgrade is disabled."
+	case g.protocolType != consumerProtocol || g.state == protocol.GroupDead:
+		because = "the group does not use the consumer embedded protocol."
+	case int64(len(g.members)) > e.settings.Value[setting.ModernMaxSize]:
+		because = "the group size exceeds the consumer group maximum size."
 	}
-	for _, m := range g.members {
-		_, err := m.subscription()
-		if _, err2 := assign.ParseAssignment(m.assignment); err != nil || err2 != nil {
-			return false
+	for i := 0; i < len(g.members) && because == ""; i++ {
+		a, err := assign.ParseAssignment(g.members[i].assignment)
+		if len(a.UserData) > 0 { // the coordinator's own assignments cannot carry this data
+			because = "an unsupported custom assignor is in use. Please refer to the documentation or switch to a default assignor before re-attempting the upgrade."
+		} else if _, wrong := g.members[i].subscription(); err != nil || wrong != nil {
+			because = "the embedded consumer protocol is malformed."
 		}
 	}
-	return true
+	if because == "" {
+		return ""
+	}
+	return "Cannot upgrade classic group " + g.name + " to consumer group because " + because
 }
 
 // subscription parses the subscription of a member that uses the classic protocol.
@@ -99,8 +110,11 @@ func (e *Engine) downgrade(g *group, from protocol.Session) {
 func (g *group) resetToKind(kind protocol.GroupKind) {
 	g.setKind(kind)
 	g.generation = 1
-	if kind == protocol.GroupClassic {
+	switch kind {
+	case protocol.GroupClassic:
 		g.generation = 0
+	case protocol.GroupConsumer: // the first epoch has an empty assignment, which need not be computed
+		g.assignmentEpoch = 1
 	}
 }
 

@@ -59,8 +59,8 @@ func (e *Engine) subscribes(g *group, topic string) bool {
 		return false
 	}
 	for _, m := range g.members {
-		s, err := assign.ParseSubscription(m.metadata(g.protocol))
-		if err != nil || slices.Contains(s.Topics, topic) {
+		topics, err := assign.SubscribedTopics(m.metadata(g.protocol))
+		if err != nil || slices.Contains(topics, topic) {
 			return true
 		}
 	}

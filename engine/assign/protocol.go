@@ -54,10 +54,20 @@ func (s *Subscription) Append(dst []byte, version int16) []byte {
 
 // ParseSubscription decodes a subscription of any version, and ignores the unknown fields of newer versions. The
 // only error is message.ErrMalformed.
-func ParseSubscription(b []byte) (Subscription, error) {
+func ParseSubscription(b []byte) (Subscription, error) { return parseSubscription(b, ProtocolVersion) }
+
+// SubscribedTopics returns the topics of a subscription. It reads only the fields of version 0, as Kafka's
+// ClassicGroup.computeSubscribedTopics does, because some clients omit the later fields of the version that they
+// name. The only error is message.ErrMalformed.
+func SubscribedTopics(b []byte) ([]string, error) {
+	s, err := parseSubscription(b, 0)
+	return s.Topics, err
+}
+
+func parseSubscription(b []byte, maxVersion int16) (Subscription, error) {
 	r := message.Reader{Rest: b}
 	s := Subscription{Generation: -1}
-	version := r.Int16()
+	version := min(r.Int16(), maxVersion)
 	for n := r.Count(2); n > 0 && !r.Bad; n-- {
 		s.Topics = append(s.Topics, r.Text())
 	}

@@ -50,6 +50,10 @@ type ConsumerConfig struct {
 	ClientRack string // client.rack: allows fetching from a follower in this rack (KIP-392)
 	Seed       uint64 // seed for random values, such as backoff jitter
 
+	// Process is a number that differs for each start of a consumer. The member id of a KIP-848 or share consumer
+	// is derived from it. With 0, a KIP-848 consumer lets the coordinator choose its member id.
+	Process uint64
+
 	// Runs allows the consumer to report several consecutive records of one batch (a "run") in a single
 	// FactProcessed event. The consumer does so only if processing takes no time and has no effect per record.
 	Runs bool

@@ -1,6 +1,8 @@
 package client
 
 import (
+	"math/rand/v2"
+
 	"partita/engine/protocol"
 )
 
@@ -20,17 +22,18 @@ func (c *Consumer) isModern() bool {
 	return c.cfg.GroupProtocol == "consumer" && c.cfg.Assigned == nil || c.cfg.Share
 }
 
-// newMemberID returns a random member id in the format of Kafka's Uuid: 16 bytes in base64. It returns "" if the
-// consumer has no random seed and is not a share consumer. The coordinator then creates the id, as in the first
-// version of the protocol.
+// newMemberID returns a random member id in the format of Kafka's Uuid: 16 bytes in base64. The id lasts as long
+// as the process (KIP-1082). It returns "" if the consumer has no process number and is not a share consumer. The
+// coordinator then creates the id, as in the first version of the protocol.
 func (c *Consumer) newMemberID() string {
-	if c.cfg.Seed == 0 && !c.cfg.Share {
+	if c.cfg.Process == 0 && !c.cfg.Share {
 		return ""
 	}
+	chance := rand.NewPCG(c.cfg.Process, uint64(placeFNV1a([]byte(c.cfg.ClientID), maxInt32)))
 	const digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
 	var id [22]byte
 	for i := range id {
-		id[i] = digits[randomBelow(&c.chance, 64)]
+		id[i] = digits[randomBelow(chance, 64)]
 	}
 	return string(id[:])
 }
@@ -205,9 +208,10 @@ func (c *Consumer) nameOf(id protocol.TopicID) string {
 }
 
 // leaveModern sends the heartbeat that leaves the group, and reports whether it did. A static member sends epoch
-// -2, which means that it leaves only temporarily.
+// -2, which means that it leaves only temporarily. A member also leaves if its first heartbeat has no reply yet,
+// because the coordinator may have added it (KAFKA-17116).
 func (c *Consumer) leaveModern() bool {
-	if c.memberID == "" || c.generation <= 0 || c.coordinator < 0 {
+	if c.memberID == "" || c.state == unjoined || c.coordinator < 0 {
 		return false
 	}
 	epoch := int32(-1)

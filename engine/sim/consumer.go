@@ -195,7 +195,7 @@ func (w *World) AddConsumer(cfg client.ConsumerConfig, settings string) (*Consum
 
 func (w *World) startConsumer(c *Consumer) {
 	cfg := c.cfg
-	cfg.Runs = true
+	cfg.Runs, cfg.Process = true, uint64(len(w.links))+1
 	c.machine = client.NewConsumer(cfg)
 	c.link = w.newLink(c.machine, c.network)
 	c.link.consumer = c

@@ -33,7 +33,9 @@ func consumerGroupHeartbeat(c *call, q *kmsg.ConsumerGroupHeartbeatRequest, a *k
 		cmd.Owned = append(cmd.Owned, protocol.OwnedTopic{Topic: topicOf(c.cluster, t.TopicID), Partitions: partitions(t.Partitions)})
 	}
 	r := c.apply(cmd)
-	a.ErrorCode, a.ErrorMessage = int16(r.Code), orNull(c.heartbeatErrorMessage(q, r.Code))
+	if a.ErrorCode, a.ErrorMessage = int16(r.Code), orNull(r.Reason); r.Reason == "" {
+		a.ErrorMessage = orNull(c.heartbeatErrorMessage(q, r.Code))
+	}
 	body, ok := r.Body.(*protocol.ConsumerGroupHeartbeatReply)
 	if !ok || r.Code != protocol.None {
 		return
