@@ -66,7 +66,7 @@ func (h *handler) AlterGroupConfig(c *protocol.AlterGroupConfig, req protocol.Re
 	if s := e.settingsOf(c.Group); s != nil {
 		own = *s
 	}
-	own, wrong := own.With(c.Entries)
+	own, wrong := own.With(c.Entries, &e.settings)
 	if wrong != "" {
 		e.refuse(req, protocol.InvalidConfig, wrong)
 		return

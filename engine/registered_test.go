@@ -133,7 +133,7 @@ func TestSettingsAreObeyed(t *testing.T) {
 // obeyedByTheirRules lists the settings that the engine reads only indirectly, through package setting. The
 // methods Group.Get, Group.DeadLetterTopic, Group.RackTags and Topic.MaxSegmentMs read them.
 const obeyedByTheirRules = " InternalSegmentBytes ModernAssignMs ShareAssignMs GroupLetterTopic ShareHeartbeat ShareSession ShareLocks ShareLockMs ShareDeliveries ModernHeartbeat ModernSession MaxCompactionLagMs" +
-	" StreamsAssignMs StreamsAssignor StreamsHeartbeat StreamsInitialDelayMs StreamsRackTags StreamsSession StreamsStandbys GroupStreamsRackTags "
+	" StreamsAssignMs StreamsAssignor StreamsHeartbeat StreamsInitialDelayMs StreamsRackTags StreamsSession StreamsStandbys StreamsMaxStandbys GroupStreamsRackTags "
 
 // TestEventsHappen checks that each event kind is emitted somewhere.
 func TestEventsHappen(t *testing.T) {

@@ -30,7 +30,7 @@ func TestNoSettingHoldsTimeStill(t *testing.T) {
 	for seed, s := range New(Config{}).BrokerConfigs(0) {
 		for _, value := range []string{"-1", "0", "1", "2147483647", "9223372036854775807"} {
 			entry := protocol.ConfigEntry{Name: s.Name, Value: value}
-			if setting.CheckDefaults([]protocol.ConfigEntry{entry}) != "" {
+			if _, _, wrong := new(setting.Brokers).Parse(&entry); wrong != "" {
 				continue
 			}
 			t.Run(s.Name+"="+value, func(t *testing.T) { checkTimeAdvances(t, uint64(seed), entry) })

@@ -55,7 +55,7 @@ func (p *program) serve() *cobra.Command {
 			if os.Getenv("GOMEMLIMIT") == "" { // a limit set by the operator takes precedence
 				debug.SetMemoryLimit(config.Limits.Memory())
 			}
-			if config.Settings, err = rooms.settings(); err != nil {
+			if config.Settings, err = rooms.settings(test.on); err != nil {
 				return err
 			}
 			config.Settings = append(config.Settings, clients.settings()...)

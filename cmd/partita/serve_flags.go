@@ -12,6 +12,7 @@ import (
 
 	"partita/engine"
 	"partita/engine/protocol"
+	"partita/engine/room"
 	"partita/engine/setting"
 	"partita/web"
 	"partita/web/host"
@@ -144,7 +145,7 @@ func (f *roomFlags) scripts() (scripts, files map[string]string, err error) {
 	return scripts, files, nil
 }
 
-func (f *roomFlags) settings() (list []protocol.ConfigEntry, err error) {
+func (f *roomFlags) settings(bare bool) (list []protocol.ConfigEntry, err error) {
 	if f.brokers < 1 || f.brokers > engine.MaxBrokers {
 		return nil, fmt.Errorf("--brokers must be from 1 to %d, not %d", engine.MaxBrokers, f.brokers)
 	}
@@ -155,7 +156,7 @@ func (f *roomFlags) settings() (list []protocol.ConfigEntry, err error) {
 		}
 		list = append(list, protocol.ConfigEntry{Name: strings.TrimSpace(name), Value: strings.TrimSpace(value)})
 	}
-	if wrong := setting.CheckDefaults(list); wrong != "" {
+	if wrong := setting.CheckDefaults(room.LiveSettings(bare, list)); wrong != "" {
 		return nil, fmt.Errorf("--config: %s", wrong)
 	}
 	return list, nil

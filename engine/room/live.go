@@ -41,11 +41,26 @@ var liveBroker = []protocol.ConfigEntry{
 	{Name: "group.consumer.heartbeat.interval.ms", Value: "500"},
 	{Name: "group.share.session.timeout.ms", Value: "10000"},
 	{Name: "group.share.heartbeat.interval.ms", Value: "500"},
+	// Kafka's minimums would refuse these values.
+	{Name: "group.consumer.min.session.timeout.ms", Value: "1000"},
+	{Name: "group.consumer.min.heartbeat.interval.ms", Value: "100"},
+	{Name: "group.share.min.session.timeout.ms", Value: "1000"},
+	{Name: "group.share.min.heartbeat.interval.ms", Value: "100"},
 }
 
 // bareBroker replaces liveBroker in a room with Config.Bare. The server.properties that comes with Kafka has the same
 // setting, so that the first consumer of a test does not wait 3 s.
 var bareBroker = []protocol.ConfigEntry{{Name: "group.initial.rebalance.delay.ms", Value: "0"}}
+
+// LiveSettings returns all startup settings of the brokers in a live room with the given Config.Bare and
+// Config.Broker.
+func LiveSettings(bare bool, own []protocol.ConfigEntry) []protocol.ConfigEntry {
+	defaults := liveBroker
+	if bare {
+		defaults = bareBroker
+	}
+	return append(defaults[:len(defaults):len(defaults)], own...)
+}
 
 // liveID returns the sim.Config.LiveID of a room with a seed and a start time. It is never 0.
 func liveID(seed uint64, start protocol.Time) uint32 {
@@ -69,11 +84,7 @@ func newLive(config Config, prepare func(r *Room, now protocol.Time) error) (*Ro
 	now := config.Start
 	config.Live, config.Start = true, now-warmUp
 	config.latencyMs, config.Cluster.LatencyMs = liveLatencyMs, brokerLatencyMs
-	defaults := liveBroker
-	if config.Bare {
-		defaults = bareBroker
-	}
-	config.Broker = append(defaults[:len(defaults):len(defaults)], config.Broker...)
+	config.Broker = LiveSettings(config.Bare, config.Broker)
 	if prepare == nil && !config.Bare {
 		config.Script = tabsTopic(&config) + config.Script
 	}

@@ -5,7 +5,6 @@ import (
 
 	"partita/engine"
 	"partita/engine/protocol"
-	"partita/engine/setting"
 	"partita/engine/shell"
 	"partita/engine/sim"
 )
@@ -64,7 +63,7 @@ func cluster(r *Runner, a *args) {
 			cfg.Settings = append(cfg.Settings, entry(s))
 		}
 	}
-	if wrong := setting.CheckDefaults(cfg.Settings); wrong != "" {
+	if wrong := r.World.CheckCluster(&cfg); wrong != "" {
 		r.fail(wrong)
 	}
 	switch {

@@ -921,6 +921,23 @@
 //	    How long an empty classic group waits for more members before its first rebalance.
 //	group.min.session.timeout.ms group.max.session.timeout.ms
 //	    A bound for the session.timeout.ms of members.
+//	group.consumer.min.session.timeout.ms group.consumer.max.session.timeout.ms
+//	group.share.min.session.timeout.ms group.share.max.session.timeout.ms group.streams.min.session.timeout.ms
+//	group.streams.max.session.timeout.ms
+//	    A bound for the brokers' setting of this name, and for the value of each group.
+//	group.consumer.min.heartbeat.interval.ms group.consumer.max.heartbeat.interval.ms
+//	group.share.min.heartbeat.interval.ms group.share.max.heartbeat.interval.ms
+//	group.streams.min.heartbeat.interval.ms group.streams.max.heartbeat.interval.ms
+//	    A bound for the brokers' setting of this name, and for the value of each group.
+//	group.consumer.min.assignment.interval.ms group.consumer.max.assignment.interval.ms
+//	group.share.min.assignment.interval.ms group.share.max.assignment.interval.ms
+//	group.streams.min.assignment.interval.ms group.streams.max.assignment.interval.ms
+//	    A bound for the brokers' setting of this name, and for the value of each group.
+//	group.share.min.delivery.count.limit group.share.max.delivery.count.limit
+//	group.share.min.partition.max.record.locks group.share.max.partition.max.record.locks
+//	group.share.min.record.lock.duration.ms group.share.max.record.lock.duration.ms
+//	group.streams.max.standby.replicas
+//	    A bound for the brokers' setting of this name, and for the value of each group.
 //	group.max.size group.consumer.max.size group.share.max.size group.streams.max.size
 //	    The maximum number of members of a group.
 //	group.consumer.migration.policy

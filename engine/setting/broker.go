@@ -57,6 +57,7 @@ const (
 	StreamsHeartbeat
 	StreamsInitialDelayMs
 	StreamsMaxSize
+	StreamsMaxStandbys
 	StreamsRackTags
 	StreamsSession
 	StreamsStandbys
@@ -84,7 +85,9 @@ const (
 	TxnSegmentBytes
 	TxnVerification
 
-	ofBrokers
+	firstBound // the minimum and the maximum of each setting in bounds follow
+
+	ofBrokers    = firstBound + 2*OfBroker(len(bounds))
 	AllOfBrokers = ofBrokers + OfBroker(ofTopics)
 
 	LeastISR = ofBrokers + OfBroker(MinISR) // the broker-level min.insync.replicas
@@ -126,7 +129,7 @@ var brokerRules = [ofBrokers]rule{
 	ShareHeartbeat:    {name: "group.share.heartbeat.interval.ms", value: 5_000, min: 1, max: math.MaxInt32},
 	ShareMaxSize:      {name: "group.share.max.size", value: 200, min: 1, max: 1000},
 	ShareSession:      {name: "group.share.session.timeout.ms", value: 45_000, min: 1, max: math.MaxInt32},
-	Migration:         {name: "group.consumer.migration.policy", value: Upgrade | Downgrade, words: migrationPolicies},
+	Migration:         {name: "group.consumer.migration.policy", value: Upgrade | Downgrade, words: migrationPolicies, flags: ruleAnyCase},
 	ShareLocks:        {name: "group.share.partition.max.record.locks", value: 2000, min: 100, max: 10_000},
 	ShareDeliveries:   {name: "group.share.delivery.count.limit", value: 5, min: 2, max: 10},
 	ShareLockMs:       {name: "group.share.record.lock.duration.ms", value: 30_000, min: 1_000, max: 3_600_000},
@@ -145,7 +148,8 @@ var brokerRules = [ofBrokers]rule{
 	StreamsMaxSize:        {name: "group.streams.max.size", value: math.MaxInt32, min: 1, max: math.MaxInt32},
 	StreamsRackTags:       {name: "group.streams.rack.aware.assignment.tags", flags: ruleText | ruleList},
 	StreamsSession:        {name: "group.streams.session.timeout.ms", value: 45_000, min: 1, max: math.MaxInt32},
-	StreamsStandbys:       {name: "group.streams.num.standby.replicas", max: mostStandbys},
+	StreamsStandbys:       {name: "group.streams.num.standby.replicas", max: math.MaxInt32},
+	StreamsMaxStandbys:    {name: "group.streams.max.standby.replicas", value: 2, max: math.MaxInt32},
 
 	// Replication.
 	DefaultReplication: {name: "default.replication.factor", value: 1, min: 1, max: math.MaxInt32},

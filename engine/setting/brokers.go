@@ -38,7 +38,8 @@ func NewBrokers(entries []Entry) Brokers {
 		if wrong != "" {
 			panic("setting: " + wrong)
 		}
-		c.Value[s], c.static[s], c.source[s] = v, v, StaticBroker
+		c.SetStatic(s, v, entries[i].Unset)
+		c.Value[s] = c.static[s]
 	}
 	// A new cluster copies min.insync.replicas from the static config of its first controller into a dynamic
 	// setting (KIP-966).
@@ -52,7 +53,7 @@ func (c *Brokers) Unshare() {
 }
 
 // CheckDefaults validates broker settings for engine.Config.Defaults. It returns the first error text, or "" if
-// all entries are valid.
+// all entries are valid and fit together. So pass all settings of the brokers in one call.
 func CheckDefaults(entries []Entry) string {
 	var c Brokers
 	for i := range entries {
@@ -60,7 +61,8 @@ func CheckDefaults(entries []Entry) string {
 			return wrong
 		}
 	}
-	return ""
+	c = NewBrokers(entries)
+	return c.conflict()
 }
 
 // longerUnitNames lists the settings in hours or minutes that are aliases of a setting in milliseconds. In Kafka

@@ -46,14 +46,8 @@ const (
 )
 
 const (
-	noBrokerSetting     = AllOfBrokers
-	assignHigh          = 15_000
-	heartbeatLow        = 5_000
-	heartbeatHigh       = 15_000
-	sessionLow          = 45_000
-	sessionHigh, lockUp = 60_000, 60_000
-	mostStandbys        = 2    // the default of group.streams.max.standby.replicas
-	mostTagBytes        = 1000 // Partita's own limit for streams.rack.aware.assignment.tags, which each heartbeat reads
+	noBrokerSetting = AllOfBrokers
+	mostTagBytes    = 1000 // Partita's own limit for streams.rack.aware.assignment.tags, which each heartbeat reads
 )
 
 // String returns Kafka's name for the setting.
@@ -64,29 +58,30 @@ type groupRule struct {
 	broker OfBroker
 }
 
+// groupRules defines the group settings. The brokers' bounds narrow the ranges; see bound.go.
 var groupRules = [ofGroups]groupRule{
-	GroupAssignMs:        {rule{name: "consumer.assignment.interval.ms", max: assignHigh}, ModernAssignMs},
-	GroupHeartbeat:       {rule{name: "consumer.heartbeat.interval.ms", min: heartbeatLow, max: heartbeatHigh}, ModernHeartbeat},
-	GroupSession:         {rule{name: "consumer.session.timeout.ms", min: sessionLow, max: sessionHigh}, ModernSession},
+	GroupAssignMs:        {rule{name: "consumer.assignment.interval.ms", max: math.MaxInt32}, ModernAssignMs},
+	GroupHeartbeat:       {rule{name: "consumer.heartbeat.interval.ms", min: 1, max: math.MaxInt32}, ModernHeartbeat},
+	GroupSession:         {rule{name: "consumer.session.timeout.ms", min: 1, max: math.MaxInt32}, ModernSession},
 	GroupLetterCopy:      {rule{name: "errors.deadletterqueue.copy.record.enable", words: boolWords}, noBrokerSetting},
 	GroupLetterTopic:     {rule{name: "errors.deadletterqueue.topic.name", flags: ruleText}, noBrokerSetting},
-	GroupShareAssignMs:   {rule{name: "share.assignment.interval.ms", max: assignHigh}, ShareAssignMs},
+	GroupShareAssignMs:   {rule{name: "share.assignment.interval.ms", max: math.MaxInt32}, ShareAssignMs},
 	GroupShareReset:      {rule{name: "share.auto.offset.reset", words: []string{"latest", "earliest"}, flags: ruleDuration}, noBrokerSetting},
-	GroupShareDeliveries: {rule{name: "share.delivery.count.limit", min: 2, max: 10}, ShareDeliveries}, // since Kafka 4.3 (KIP-1240)
-	GroupShareHeartbeat:  {rule{name: "share.heartbeat.interval.ms", min: heartbeatLow, max: heartbeatHigh}, ShareHeartbeat},
+	GroupShareDeliveries: {rule{name: "share.delivery.count.limit", min: 2, max: math.MaxInt32}, ShareDeliveries}, // since Kafka 4.3 (KIP-1240)
+	GroupShareHeartbeat:  {rule{name: "share.heartbeat.interval.ms", min: 1, max: math.MaxInt32}, ShareHeartbeat},
 	GroupShareIsolation:  {rule{name: "share.isolation.level", words: []string{"read_uncommitted", "read_committed"}}, noBrokerSetting},
-	GroupShareLocks:      {rule{name: "share.partition.max.record.locks", min: 100, max: 4000}, ShareLocks},
-	GroupShareLockMs:     {rule{name: "share.record.lock.duration.ms", min: 15_000, max: lockUp}, ShareLockMs},
+	GroupShareLocks:      {rule{name: "share.partition.max.record.locks", min: 100, max: math.MaxInt32}, ShareLocks},
+	GroupShareLockMs:     {rule{name: "share.record.lock.duration.ms", min: 1000, max: math.MaxInt32}, ShareLockMs},
 	GroupShareRenew:      {rule{name: "share.renew.acknowledge.enable", value: 1, words: boolWords}, noBrokerSetting}, // KIP-1222
-	GroupShareSession:    {rule{name: "share.session.timeout.ms", min: sessionLow, max: sessionHigh}, ShareSession},
+	GroupShareSession:    {rule{name: "share.session.timeout.ms", min: 1, max: math.MaxInt32}, ShareSession},
 
-	GroupStreamsAssignMs:       {rule{name: "streams.assignment.interval.ms", max: assignHigh}, StreamsAssignMs},
+	GroupStreamsAssignMs:       {rule{name: "streams.assignment.interval.ms", max: math.MaxInt32}, StreamsAssignMs},
 	GroupStreamsAssignor:       {rule{name: "streams.assignor.name", words: StreamsAssignors}, StreamsAssignor},
-	GroupStreamsHeartbeat:      {rule{name: "streams.heartbeat.interval.ms", min: heartbeatLow, max: heartbeatHigh}, StreamsHeartbeat},
+	GroupStreamsHeartbeat:      {rule{name: "streams.heartbeat.interval.ms", min: 1, max: math.MaxInt32}, StreamsHeartbeat},
 	GroupStreamsInitialDelayMs: {rule{name: "streams.initial.rebalance.delay.ms", max: math.MaxInt32}, StreamsInitialDelayMs},
-	GroupStreamsStandbys:       {rule{name: "streams.num.standby.replicas", max: mostStandbys}, StreamsStandbys},
+	GroupStreamsStandbys:       {rule{name: "streams.num.standby.replicas", max: math.MaxInt32}, StreamsStandbys},
 	GroupStreamsRackTags:       {rule{name: "streams.rack.aware.assignment.tags", flags: ruleText | ruleList}, StreamsRackTags},
-	GroupStreamsSession:        {rule{name: "streams.session.timeout.ms", min: sessionLow, max: sessionHigh}, StreamsSession},
+	GroupStreamsSession:        {rule{name: "streams.session.timeout.ms", min: 1, max: math.MaxInt32}, StreamsSession},
 }
 
 // Group holds the settings that were set for one group.
@@ -135,7 +130,7 @@ func (g *Group) Empty() bool { return g.set == [ofGroups]bool{} }
 
 // With returns a copy of g with the entries applied. If an entry is invalid, the second result is Kafka's error
 // message.
-func (g Group) With(entries []Entry) (Group, string) {
+func (g Group) With(entries []Entry, b *Brokers) (Group, string) {
 	for i := range entries {
 		entry := &entries[i]
 		s := lists.Index(len(groupRules), func(i int) bool { return groupRules[i].name == entry.Name })
@@ -146,12 +141,17 @@ func (g Group) With(entries []Entry) (Group, string) {
 		if groupRules[s].flags&ruleText != 0 {
 			wrong = g.setText(OfGroup(s), entry)
 		} else if !entry.Unset {
-			v, wrong = OfGroup(s).parse(entry)
+			v, wrong = OfGroup(s).parse(entry, b)
 		}
 		if wrong != "" {
 			return g, wrong
 		}
 		g.set[s], g.value[s] = !entry.Unset, v
+	}
+	for _, pair := range [...][2]OfGroup{{GroupSession, GroupHeartbeat}, {GroupShareSession, GroupShareHeartbeat}, {GroupStreamsSession, GroupStreamsHeartbeat}} {
+		if session, heartbeat := pair[0], pair[1]; (g.set[session] || g.set[heartbeat]) && g.Get(b, session) <= g.Get(b, heartbeat) {
+			return g, session.String() + " must be greater than " + heartbeat.String()
+		}
 	}
 	return g, ""
 }
@@ -171,39 +171,35 @@ func (g *Group) setText(s OfGroup, entry *Entry) (wrong string) {
 	if len(text) > mostTagBytes {
 		return entry.Name + " can have at most " + strconv.Itoa(mostTagBytes) + " bytes in Partita."
 	}
-	tags := splitList(text)
-	switch g.rackTags = strings.Join(tags, ","); {
+	g.rackTags = strings.Join(splitList(text), ",")
+	return checkTags(entry.Name, text)
+}
+
+// checkTags returns Kafka's error message if a list of rack tags has an empty or a repeated tag, and otherwise "".
+func checkTags(name, text string) string {
+	switch tags := splitList(text); {
 	case len(lists.Unique(tags)) < len(tags):
-		return entry.Name + " must not contain duplicate tag keys."
-	case text != "" && slices.Contains(tags, ""):
-		return "Configuration '" + entry.Name + "' values must not be empty."
+		return name + " must not contain duplicate tag keys."
+	case len(tags) > 1 && slices.Contains(tags, ""):
+		return "Configuration '" + name + "' values must not be empty."
 	}
 	return ""
 }
 
-// parse parses the value of a setting that is not free text. If the value is invalid, wrong is Kafka's error
-// message.
-func (s OfGroup) parse(entry *Entry) (v int64, wrong string) {
-	// Parse with a wider range first. Kafka checks the brokers' limits separately, with a different error message.
-	r, wide := &groupRules[s].rule, groupRules[s].rule
-	if wide.words == nil {
-		switch wide.max = math.MaxInt32; s {
-		case GroupShareLocks, GroupShareDeliveries:
-		case GroupShareLockMs:
-			wide.min = 1000
-		default:
-			wide.min = min(1, wide.min)
-		}
-	}
-	switch v, wrong = wide.parse(entry.Value); {
+// parse parses the value of a setting that is not free text, and compares it with the brokers' bounds. If the value
+// is invalid, wrong is Kafka's error message.
+func (s OfGroup) parse(entry *Entry, b *Brokers) (v int64, wrong string) {
+	r := &groupRules[s]
+	low, high, bounded := boundsOf(r.broker)
+	switch v, wrong = r.parse(entry.Value); {
 	case wrong != "" && s == GroupStreamsAssignor:
 		return 0, r.name + " '" + entry.Value + "' is not a registered task assignor. Registered assignors are: [" + strings.Join(r.words, ", ") + "]."
 	case wrong != "":
 		return 0, invalidValue(entry, wrong)
-	case s == GroupStreamsStandbys && v > r.max:
-		return 0, r.name + " must be less than or equal to " + r.text(r.max)
-	case r.words == nil && (v < r.min || v > r.max):
-		return 0, r.name + " must be in the range " + r.text(r.min) + " to " + r.text(r.max) + " inclusive."
+	case s == GroupStreamsStandbys && v > b.Value[StreamsMaxStandbys]:
+		return 0, r.name + " must be less than or equal to " + r.text(b.Value[StreamsMaxStandbys])
+	case bounded && (v < b.Value[low] || v > b.Value[high]):
+		return 0, r.name + " must be in the range " + r.text(b.Value[low]) + " to " + r.text(b.Value[high]) + " inclusive."
 	}
 	return v, ""
 }
@@ -244,6 +240,11 @@ func (g *Group) Describe(b *Brokers) (list []Described) {
 		}
 		d := r.describe(r.name, text, source)
 		d.Broker, d.Kafka = of, kafka
+		if low, high, ok := boundsOf(r.broker); ok {
+			d.Min, d.Max = b.Value[low], b.Value[high]
+		} else if r.broker == StreamsStandbys {
+			d.Max = b.Value[StreamsMaxStandbys]
+		}
 		list = append(list, d)
 	}
 	return list

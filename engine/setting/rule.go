@@ -31,6 +31,7 @@ const (
 	ruleText                           // the value is free text
 	ruleDynamic                        // the broker setting can change at run time
 	ruleDuration                       // also accepts by_duration:PT20S, stored as -1 minus the milliseconds
+	ruleAnyCase                        // a word can be in upper case
 	ruleInternal                       // the setting is listed only if it has been set (ConfigDef.defineInternal)
 )
 
@@ -78,6 +79,9 @@ func (r *rule) parse(text string) (v int64, wrong string) {
 	case r.flags&ruleList != 0 && strings.TrimSpace(text) == "":
 		return 0, "" // since Kafka 4.2, cleanup.policy may be empty, which keeps all records
 	case r.words != nil:
+		if r.flags&ruleAnyCase != 0 {
+			text = ascii.Lower(text)
+		}
 		for rest, more := text, true; more; {
 			word := rest
 			if more = false; r.flags&ruleList != 0 {

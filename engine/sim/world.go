@@ -4,6 +4,7 @@ import (
 	"partita/engine"
 	"partita/engine/client"
 	"partita/engine/protocol"
+	"partita/engine/setting"
 )
 
 // The session ids of a world. AdminSession is for the user's own requests. Simulated clients start at
@@ -173,7 +174,7 @@ func New(cfg Config) *World {
 }
 
 func (w *World) reset(now protocol.Time, c Cluster) {
-	w.engine = engine.New(engine.Config{Seed: w.cfg.Seed ^ uint64(w.cfg.LiveID), Defaults: append(w.cfg.Broker[:len(w.cfg.Broker):len(w.cfg.Broker)], c.Settings...),
+	w.engine = engine.New(engine.Config{Seed: w.cfg.Seed ^ uint64(w.cfg.LiveID), Defaults: w.brokerSettings(&c),
 		Brokers: c.Brokers, Controllers: c.Controllers, Racks: c.Racks, LatencyMs: c.LatencyMs, Date: c.Date, Topics: w.cfg.Topics, Partitions: w.cfg.Partitions, Open: w.cfg.Open, Memory: w.cfg.Memory,
 		Live: w.cfg.LiveID != 0, FirstProducerID: int64(w.cfg.LiveID%100_000) * 1000})
 	w.now, w.latency, w.date = now, protocol.Time(w.cfg.LatencyMs), c.Date
@@ -224,6 +225,14 @@ func (w *World) SetCluster(c Cluster) bool {
 		}
 	}
 	return empty
+}
+
+// CheckCluster returns an error text if the settings of c are invalid, alone or together with Config.Broker.
+func (w *World) CheckCluster(c *Cluster) string { return setting.CheckDefaults(w.brokerSettings(c)) }
+
+// brokerSettings returns the startup settings of the brokers of cluster c.
+func (w *World) brokerSettings(c *Cluster) []protocol.ConfigEntry {
+	return append(w.cfg.Broker[:len(w.cfg.Broker):len(w.cfg.Broker)], c.Settings...)
 }
 
 // Engine returns the cluster, for reading only. Make all changes through the world.

@@ -153,7 +153,7 @@ var found = []struct{ name, lines string }{
 		consumer remove s
 		settle`},
 	{"locks end though the group has no coordinator", `
-		cluster brokers=3 offsets.topic.num.partitions=1 offsets.topic.replication.factor=1 share.coordinator.state.topic.replication.factor=3 group.share.record.lock.duration.ms=2000
+		cluster brokers=3 offsets.topic.num.partitions=1 offsets.topic.replication.factor=1 share.coordinator.state.topic.replication.factor=3 group.share.record.lock.duration.ms=2000 group.share.min.record.lock.duration.ms=2000
 		topic create t replicas=103
 		share add s group=g topics=t max.poll.records=1 process=1s
 		settle

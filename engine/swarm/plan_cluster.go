@@ -30,7 +30,7 @@ func (r *run) cluster() string {
 
 // groupSettings returns random coordinator settings for consumer groups and share groups.
 func (r *run) groupSettings() string {
-	text := " group.consumer.session.timeout.ms=" + r.pick("6000", "10000", "45000") +
+	text := " group.consumer.min.session.timeout.ms=6000 group.consumer.min.heartbeat.interval.ms=500 group.consumer.session.timeout.ms=" + r.pick("6000", "10000", "45000") +
 		" group.consumer.heartbeat.interval.ms=" + r.pick("500", "2000", "5000")
 	if r.chanceOf(100) {
 		text += " group.consumer.max.size=" + r.pick("2", "4")
@@ -41,6 +41,7 @@ func (r *run) groupSettings() string {
 	if !r.plan.share {
 		return text
 	}
+	text += " group.share.min.session.timeout.ms=6000 group.share.min.heartbeat.interval.ms=500 group.share.min.record.lock.duration.ms=1000"
 	text += " group.share.session.timeout.ms=" + r.pick("6000", "45000") + " group.share.heartbeat.interval.ms=" + r.pick("500", "5000") +
 		" group.share.record.lock.duration.ms=" + r.pick("1000", "5000", "30000") +
 		" group.share.delivery.count.limit=" + r.pick("2", "5") + " group.share.partition.max.record.locks=" + r.pick("100", "2000") +

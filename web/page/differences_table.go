@@ -55,9 +55,6 @@ var differences = []Reason{
 		{"send: first offset 9 Topics[send.a].Partitions[0].ErrorMessage", "null", `"The base offset of a batch that a client sends must be 0."`},
 		{"send: transactional without an id Topics[send.a].Partitions[0].ErrorMessage", "null", `"transactional records without a transactional id"`},
 	}},
-	{lang.English.Text("How short a session may be that a group sets for itself is fixed (group.consumer.min.session.timeout.ms)."), []Difference{
-		{"settings2: group, too short Resources[settings2.g].ErrorMessage", `"consumer.session.timeout.ms must be in the range 6000 to 60000 inclusive."`, `"consumer.session.timeout.ms must be in the range 45000 to 60000 inclusive."`},
-	}},
 	{lang.English.Text("Partita also answers old versions of some requests that Kafka 4 has removed (KIP-896). Produce and Fetch begin with the same versions as in Kafka."), []Difference{
 		{"formats: oldest version of ListOffsets", "1", "0"},
 		{"formats: oldest version of OffsetCommit", "2", "0"},

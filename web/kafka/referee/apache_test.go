@@ -39,6 +39,10 @@ var settings = []protocol.ConfigEntry{
 	{Name: "share.coordinator.state.topic.min.isr", Value: "1"},
 	{Name: "group.consumer.heartbeat.interval.ms", Value: "500"},
 	{Name: "group.consumer.session.timeout.ms", Value: "6000"},
+	{Name: "group.consumer.min.heartbeat.interval.ms", Value: "500"},
+	{Name: "group.consumer.min.session.timeout.ms", Value: "6000"},
+	{Name: "group.share.min.heartbeat.interval.ms", Value: "5000"},
+	{Name: "group.share.min.session.timeout.ms", Value: "45000"},
 	{Name: "group.share.heartbeat.interval.ms", Value: "5000"}, // Kafka's default; live rooms use a shorter interval
 	{Name: "group.share.session.timeout.ms", Value: "45000"},
 	{Name: "group.consumer.assignment.interval.ms", Value: "0"}, // the scenario "interval" sets its own value
@@ -115,7 +119,7 @@ func properties(id, port, away, control int, voters, data string) []byte {
 	fmt.Fprintf(&b, "process.roles=broker,controller\nnode.id=%d\ncontroller.quorum.voters=%s\n", id, voters)
 	fmt.Fprintf(&b, "listeners=PLAINTEXT://127.0.0.1:%d,AWAY://127.0.0.1:%d,CONTROLLER://127.0.0.1:%d\ncontroller.listener.names=CONTROLLER\n", port, away, control)
 	fmt.Fprintf(&b, "advertised.listeners=PLAINTEXT://127.0.0.1:%d,AWAY://%s\nlistener.security.protocol.map=PLAINTEXT:PLAINTEXT,AWAY:PLAINTEXT,CONTROLLER:PLAINTEXT\n", port, farAway)
-	fmt.Fprintf(&b, "log.dirs=%s\ngroup.consumer.min.heartbeat.interval.ms=500\ngroup.consumer.min.session.timeout.ms=6000\n", data)
+	fmt.Fprintf(&b, "log.dirs=%s\n", data)
 	fmt.Fprintf(&b, "log.cleaner.dedupe.buffer.size=4194304\nlog.initial.task.delay.ms=500\ntransaction.abort.timed.out.transaction.cleanup.interval.ms=500\nnum.network.threads=1\nnum.io.threads=2\n")
 	for _, s := range settings {
 		fmt.Fprintf(&b, "%s=%s\n", s.Name, s.Value)
