@@ -177,6 +177,7 @@ func (p *partition) makeMain(r *replica) {
 		}
 		r.tail = nil
 	}
+	p.Log.FillEnd(r.epochs.Latest())
 	if was := p.rep.main; was != r && was.lead != nil {
 		known := p.producers.Copy()
 		was.producers = &known

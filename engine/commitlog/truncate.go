@@ -1,5 +1,7 @@
 package commitlog
 
+import "partita/engine/batch"
+
 // CopyTo makes c a copy of the log. The two logs share all segment pieces except the last, which is the only piece
 // that is written to. Code that changes another piece, such as Truncate, must first replace it with a copy.
 func (l *Log) CopyTo(c *Log) {
@@ -43,6 +45,27 @@ func (l *Log) Truncate(to Offset) {
 	l.holds = l.countMemoryBytes()
 	l.End, l.Cleaned = to, min(l.Cleaned, to)
 	l.Start = min(l.Start, to)
+}
+
+// FillEnd appends an empty batch if compaction has removed the last offsets of the log. That can be so after a
+// truncation. Without the batch, no consumer could reach the log end. Kafka's log cleaner keeps an empty batch for
+// the same reason.
+func (l *Log) FillEnd(epoch int32) {
+	next := l.Start
+	if n := len(l.segments); n > 0 {
+		s := l.segments[n-1]
+		next = max(next, s.batches[len(s.batches)-1].last+1)
+	}
+	if next >= l.End {
+		return
+	}
+	var b batch.Builder
+	b.Reset(nil)
+	b.Header.BaseOffset, b.Header.LastOffsetDelta, b.Header.LeaderEpoch = int64(l.End-1), 0, epoch
+	s := &segment{base: l.End - 1, data: b.Finish(), batches: []batchEntry{{last: l.End - 1, maxTime: -1}}, maxTime: -1, first: -1}
+	l.segments = append(l.segments, s)
+	l.Bytes += int64(len(s.data))
+	l.holds += s.memoryBytes()
 }
 
 // AppendRange appends the batches at offsets [from, to) of another log, without copying their bytes.

@@ -274,6 +274,20 @@ var found = []struct{ name, lines string }{
 		consumer add c group=g topics=t auto.offset.reset=earliest isolation.level=read_committed
 		advance 10s
 		expect processed g t-0 0 times=1`},
+	{"an unclean leader's log ends at an offset that the log cleaner has removed", `
+		cluster brokers=3 controllers=1 log.cleaner.backoff.ms=500
+		topic create t replicas=103:102 cleanup.policy=compact internal.segment.bytes=200 min.cleanable.dirty.ratio=0 unclean.leader.election.enable=true
+		producer add p topic=t rate=10/s keys=k1..k1
+		advance 2s
+		broker stop 102
+		advance 3s
+		producer pause p
+		advance 1s
+		broker stop 103
+		broker start 102
+		consumer add c group=g topics=t auto.offset.reset=earliest
+		advance 10s
+		settle`},
 	{"a power failure takes the batch in which the log starts", `
 		topic create t
 		producer add p topic=t rate=100/s linger.ms=100
