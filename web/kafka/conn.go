@@ -331,7 +331,7 @@ func (c *conn) flush() error {
 	}
 	err := c.out.writeTo(c.net)
 	c.updateAnswerMemory()
-	if err != nil {
+	if err != nil && !c.hungUp.Load() {
 		return errGone
 	}
 	return nil

@@ -7,9 +7,13 @@ import (
 	"fmt"
 	"io"
 	"runtime/debug"
+	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
 // turns coordinates the two roles on a connection: reading requests and answering them. At most one goroutine has
@@ -28,6 +32,7 @@ type turns struct {
 	stalled   bool  // the reader has given up waiting; see waitForResponder
 	err       error // why the connection ended
 
+	hungUp       atomic.Bool // the client has closed the connection, but its queued requests are still served
 	awaitsEngine atomic.Bool // the answering goroutine waits for a reply, for example to a JoinGroup
 
 	buffer  *bufio.Reader // used only by the goroutine that reads
@@ -93,6 +98,7 @@ func (c *conn) readAndAnswer() error {
 		if err != nil {
 			c.flushIfIdle()
 			c.discardIfStalled()
+			c.finishQueued(err)
 			return err
 		}
 		mine, err := c.queueOrAnswer(q)
@@ -173,6 +179,39 @@ func (c *conn) discardIfStalled() {
 	}
 }
 
+// finishQueued runs after a read has failed with err. If the client has closed the connection, it waits until the
+// queued requests are served. Kafka reads a request only after it has answered the previous one, so it also serves a
+// LeaveGroup that a closing client wrote behind a waiting JoinGroup. The wait ends after the idle timeout, and is
+// skipped if no queued request can change the cluster.
+func (c *conn) finishQueued(err error) {
+	select {
+	case <-c.gone: // the server has closed the connection
+		return
+	default:
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if !errors.Is(err, errGone) || c.stalled || !slices.ContainsFunc(c.ahead, (*request).canChangeCluster) {
+		return
+	}
+	c.hungUp.Store(true)
+	timeout := time.AfterFunc(c.server.limits.idle, c.end)
+	defer timeout.Stop()
+	for c.answering && !c.over {
+		c.free.Wait()
+	}
+}
+
+// canChangeCluster reports whether a request matters even if nobody reads its response.
+func (q *request) canChangeCluster() bool {
+	switch kmsg.Key(q.key) {
+	case kmsg.Fetch, kmsg.Metadata, kmsg.OffsetFetch, kmsg.FindCoordinator, kmsg.Heartbeat, kmsg.ApiVersions, kmsg.OffsetForLeaderEpoch:
+		return false
+	}
+	name := kmsg.NameForKey(q.key)
+	return !strings.Contains(name, "Describe") && !strings.HasPrefix(name, "List")
+}
+
 // reserveLarge waits until a large request of size bytes fits within heldMost, and adds the size to c.held. It
 // returns false if the connection has ended or is stalled.
 func (c *conn) reserveLarge(size int) bool {
@@ -204,6 +243,7 @@ func (c *conn) nextQueued() *request {
 	defer c.mu.Unlock()
 	if len(c.ahead) == 0 {
 		c.answering = false
+		c.free.Broadcast()
 		return nil
 	}
 	q := c.ahead[0]

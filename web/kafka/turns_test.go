@@ -9,6 +9,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"partita/engine/protocol"
 	"partita/web/host"
 )
 
@@ -35,6 +36,57 @@ func TestGoneWhileItWaits(t *testing.T) {
 		r.Close()
 		waitForEnd(t, "a client that went", ended)
 	}
+}
+
+// TestRequestsOfAClosedConnectionAreServed closes a connection on which requests are queued behind a waiting one.
+// The server must serve them in order when the wait ends, but must not wait longer than the idle timeout.
+func TestRequestsOfAClosedConnectionAreServed(t *testing.T) {
+	for wait, want := range map[time.Duration]bool{time.Minute: true, time.Hour: false} {
+		synctest.Test(t, func(t *testing.T) {
+			s, rooms := pipes(t)
+			r, ended := pipe(t, s)
+			poll := longPoll()
+			poll.MaxWaitMillis = int32(wait / time.Millisecond)
+			r.send(poll)
+			for _, name := range []string{"first", "second"} {
+				r.send(&kmsg.CreateTopicsRequest{Version: 5, TimeoutMillis: 1000, Topics: []kmsg.CreateTopicsRequestTopic{{Topic: name, NumPartitions: 1, ReplicationFactor: 1}}})
+			}
+			r.Close()
+			<-ended
+			h, _ := rooms.Visit(host.MainCode)
+			results, err := h.Script("expect topic second partitions=1")
+			if served := err == nil && results[0].Error == ""; served != want {
+				t.Errorf("behind a wait of %v: the last request was served: %t, want %t", wait, served, want)
+			}
+		})
+	}
+}
+
+// TestLeaveBehindAWaitingJoin checks a member that is closed during a rebalance. As in Kafka, the rebalance ends with
+// that member, and its LeaveGroup then starts the next one.
+func TestLeaveBehindAWaitingJoin(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s, _ := pipes(t)
+		join := func(member string) *kmsg.JoinGroupRequest {
+			return &kmsg.JoinGroupRequest{Version: 4, Group: "g", MemberID: member, ProtocolType: "demo", SessionTimeoutMillis: 45_000,
+				RebalanceTimeoutMillis: 60_000, Protocols: []kmsg.JoinGroupRequestProtocol{{Name: "p"}}}
+		}
+		stays, _ := pipe(t, s)
+		goes, ended := pipe(t, s)
+		first := roundTrip(stays, join(""), kmsg.NewPtrJoinGroupResponse()).MemberID
+		roundTrip(stays, join(first), kmsg.NewPtrJoinGroupResponse())
+		second := roundTrip(goes, join(""), kmsg.NewPtrJoinGroupResponse()).MemberID
+		goes.send(join(second))
+		goes.send(&kmsg.LeaveGroupRequest{Group: "g", MemberID: second})
+		goes.Close()
+		synctest.Wait()
+		joined := roundTrip(stays, join(first), kmsg.NewPtrJoinGroupResponse())
+		<-ended
+		beat := roundTrip(stays, &kmsg.HeartbeatRequest{Group: "g", MemberID: first, Generation: joined.Generation}, kmsg.NewPtrHeartbeatResponse())
+		if code := protocol.Code(beat.ErrorCode); len(joined.Members) != 2 || code != protocol.RebalanceInProgress {
+			t.Errorf("got %d members and then %v, want 2 and REBALANCE_IN_PROGRESS", len(joined.Members), code)
+		}
+	})
 }
 
 // TestFullPipelineBehindAJoin sends more requests behind a waiting JoinGroup than the server reads ahead. The server
