@@ -40,7 +40,9 @@ type Config struct {
 	FirstProducerID int64
 
 	// Live is for a cluster that runs in real time, has little memory, and replaces an earlier cluster
-	// whose clients still run. It changes three rules:
+	// whose clients still run. It changes four rules:
+	//   - A log.segment.bytes of 1 MiB does not limit the size of a batch. A live room has such small segments only
+	//     to free memory early, and Kafka's default would accept the batch.
 	//   - Each broker also deletes by size every 10 s.
 	//   - A broker's first check of retention comes at most 30 s after its start, as in Kafka
 	//     (log.initial.task.delay.ms). Without Live it comes after log.retention.check.interval.ms.

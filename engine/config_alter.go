@@ -1,6 +1,9 @@
 package engine
 
 import (
+	"strconv"
+
+	"partita/engine/lists"
 	"partita/engine/protocol"
 	"partita/engine/setting"
 )
@@ -99,7 +102,16 @@ func (h *handler) DescribeBrokerConfigs(c *protocol.DescribeBrokerConfigs, req p
 		e.reply(req, protocol.InvalidRequest, nil)
 		return
 	}
-	e.reply(req, protocol.None, &protocol.DescribeConfigsReply{Entries: e.BrokerConfigs(c.Broker)})
+	list := e.BrokerConfigs(c.Broker)
+	if c.Broker != 0 {
+		id := strconv.Itoa(int(c.Broker))
+		list = append(list, setting.Fixed("broker.id", id, setting.Int), setting.Fixed("node.id", id, setting.Int), setting.Fixed("log.dirs", protocol.DefaultLogDir, setting.List))
+		if rack := e.brokerAt(c.Broker).rack; rack != "" {
+			list = append(list, setting.Fixed("broker.rack", rack, setting.String))
+		}
+		lists.SortBy(len(list), func(i, j int) bool { return list[i].Name < list[j].Name }, func(i, j int) { list[i], list[j] = list[j], list[i] })
+	}
+	e.reply(req, protocol.None, &protocol.DescribeConfigsReply{Entries: list})
 }
 
 // BrokerConfigs returns the settings of a broker, sorted by name. Id 0 returns the cluster-wide settings.

@@ -100,7 +100,8 @@
 //     topics, leaders, ISRs, reassignments and broker liveness are sent through the metadata log.
 //   - Retention and the log cleaner work on the leader's log, and the followers share the result, because the
 //     bytes exist only once. So a broker's own settings apply to the partitions that it leads, and
-//     server.properties is the same for all brokers (see localize).
+//     server.properties is the same for all brokers (see localize). After an unclean election, the new leader
+//     can lack records that the old leader's cleaner removed (see Log.FillEnd).
 //   - A request from a coordinator to a partition leader needs a working link. The link's latency applies only to
 //     transaction markers.
 //   - Clients see only the replicated state of groups (see finishWhenReplicated). But the removal of a group, a
@@ -111,6 +112,8 @@
 //     is limited (see package streams).
 //   - A failed write of a share group is not rolled back in memory. The client gets CoordinatorNotAvailable, and
 //     the state is written when the partition has a leader again.
+//   - The engine has no connections, so a request never waits behind an earlier request of its client. For real
+//     clients, package web/kafka keeps that order.
 //   - Dead letters of a share group are retried after 1, 2, 4, 8 and 16 s, without jitter.
 //   - The state of a transaction is stored even if it exceeds max.message.bytes.
 //   - A member of a classic group can offer at most 16 assignors.

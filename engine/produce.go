@@ -36,7 +36,7 @@ func (e *Engine) produce(req protocol.Request, c *protocol.Produce) (protocol.Of
 	case p.topic.internal:
 		return -1, -1, protocol.InvalidTopic
 	}
-	if why := commitlog.CheckSize(p.config(), len(c.Batch)); why != 0 {
+	if why := commitlog.CheckSize(p.config(), len(c.Batch)); why != 0 && !(why == commitlog.LargerThanSegment && e.live && p.config().InheritsLeastSegment()) {
 		return -1, -1, protocol.Code(why)
 	}
 	// Read the header in place, because copying a large struct is slow in WebAssembly.

@@ -68,16 +68,16 @@ func (h *handler) AlterQuotas(c *protocol.AlterQuotas, req protocol.Request) {
 	body := &protocol.CodesReply{Codes: make([]protocol.Code, len(c.Entries))}
 	for i := range c.Entries {
 		q := c.Entries[i]
-		if q.Key != produceRate && q.Key != consumeRate && q.Key != requestShare || q.User == "" && q.ClientID == "" || !q.Remove && q.Value <= 0 {
+		if q.Key != produceRate && q.Key != consumeRate && q.Key != requestShare || q.User == "" && q.ClientID == "" || !q.Remove && !isValidLimit(&q) {
 			body.Codes[i] = protocol.InvalidRequest
 			continue
 		}
 		at, ok := e.quotaAt(&q)
-		value := q.Value
+		value, millionths := q.Value, q.Millionths
 		switch {
 		case ok && q.Remove:
 			e.access.quotas = lists.RemoveAt(e.access.quotas, at)
-			value = -1
+			value, millionths = -1, 0
 		case ok:
 			e.access.quotas[at] = &q
 		case q.Remove:
@@ -85,10 +85,18 @@ func (h *handler) AlterQuotas(c *protocol.AlterQuotas, req protocol.Request) {
 		default:
 			e.access.quotas = lists.InsertAt(e.access.quotas, at, &q)
 		}
-		e.emit(protocol.Event{Kind: protocol.KindQuotaAltered, Session: req.From, Aux: value, Bytes: quotaLabel(&q), Offset: protocol.Offset(len(q.User)), End: protocol.Offset(len(q.ClientID))})
+		e.emit(protocol.Event{Kind: protocol.KindQuotaAltered, Session: req.From, Aux: value, Epoch: millionths, Bytes: quotaLabel(&q), Offset: protocol.Offset(len(q.User)), End: protocol.Offset(len(q.ClientID))})
 	}
 	e.updateAccessFlags()
 	e.reply(req, protocol.None, body)
+}
+
+// isValidLimit reports whether the limit of a quota is above 0, and is a whole number if it counts bytes.
+func isValidLimit(q *protocol.Quota) bool {
+	if q.Millionths == 0 {
+		return q.Value > 0
+	}
+	return q.Key == requestShare && q.Value >= 0 && q.Millionths > 0 && q.Millionths < 1_000_000
 }
 
 // quotaAt returns the index of the quota with the same user, client id and key as q. If no such quota exists, it

@@ -87,7 +87,8 @@ func (e *Engine) usageOf(req protocol.Request, key string) usage {
 	}
 	u := usage{rate: e.rateOf(req.Broker, of), bound: q.Value}
 	if key == requestShare {
-		u.bound = int64(protocol.Time(setting.Million / 100).Times(q.Value))
+		const microsPerPercent = 10_000
+		u.bound = max(1, int64(protocol.Time(microsPerPercent).Times(q.Value))+int64(q.Millionths)/100)
 	}
 	u.sum, u.span = u.rate.measure(&e.settings, e.now)
 	return u

@@ -24,7 +24,8 @@
 //
 // These features are not modelled: compression, interceptors, max.request.size for a request with several batches,
 // and partitioner.adaptive.partitioning.enable. Records in compressed batches from other clients have offsets
-// here, but no keys or values.
+// here, but no keys or values. A Consumer leaves a deleted topic out of its commits. The classic Java consumer
+// repeats such a commit until max.poll.interval.ms is over (KAFKA-20959).
 package client
 
 import "partita/engine/protocol"

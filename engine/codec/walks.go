@@ -7,7 +7,7 @@ import "partita/engine/protocol"
 // The versions follow from the keys of the messages and from the names, types and order of their fields.
 const (
 	TabVersion uint32 = 0x8ee46a51 // the commands and replies of tabs
-	RunVersion        = "2e38f61a" // the commands in saved runs
+	RunVersion        = "49d5ac61" // the commands in saved runs
 )
 
 func newTabCommand(key byte) protocol.Command {
@@ -573,7 +573,7 @@ func (w *wire) alterGroupConfig(m *protocol.AlterGroupConfig) {
 }
 
 func (w *wire) alterQuotas(m *protocol.AlterQuotas) {
-	for i := range list(w, &m.Entries, 5) {
+	for i := range list(w, &m.Entries, 6) {
 		w.quota(&m.Entries[i])
 	}
 }
@@ -896,6 +896,7 @@ func (w *wire) quota(m *protocol.Quota) {
 	w.text(&m.Key)
 	num(w, &m.Value)
 	w.flag(&m.Remove)
+	num(w, &m.Millionths)
 }
 
 func (w *wire) reassignment(m *protocol.Reassignment) {

@@ -55,7 +55,8 @@ func (l *Log) Cleanable(stable Offset, c *setting.Topic, now int64) Cleanable {
 // Worthwhile reports whether the range should be compacted: its dirty part is large enough
 // (min.cleanable.dirty.ratio) or has waited too long (max.compaction.lag.ms).
 func (r *Cleanable) Worthwhile(c *setting.Topic, now int64) bool {
-	if r.dirty*setting.Million > c.Value[setting.MinDirtyRatio]*(r.clean+r.dirty) {
+	const million = 1_000_000 // compare in millionths, so that the products fit
+	if r.dirty*million > c.Value[setting.MinDirtyRatio]/(setting.One/million)*(r.clean+r.dirty) {
 		return true
 	}
 	return r.dirty > 0 && r.oldest > 0 && now-r.oldest > c.Value[setting.MaxCompactionLagMs]

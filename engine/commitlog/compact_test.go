@@ -90,7 +90,7 @@ func (c *compactionCase) configure(config *setting.Topic) {
 		config.Value[setting.MaxCompactionLagMs] = *ms
 	}
 	if c.Config.MinCleanableDirtyRatio != nil {
-		config.Value[setting.MinDirtyRatio] = int64(*c.Config.MinCleanableDirtyRatio * setting.Million)
+		config.Value[setting.MinDirtyRatio] = int64(*c.Config.MinCleanableDirtyRatio * setting.One)
 	}
 	config.Value[setting.MinCompactionLagMs] = c.Config.MinCompactionLagMs
 }

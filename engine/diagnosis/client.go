@@ -72,7 +72,7 @@ func (x *examination) examineQuotas() {
 			continue
 		}
 		c := x.add(&Cause{Kind: Throttled, Since: q.Since, Label: sim.Say("over its quota"),
-			Text: sim.Say("{0} is over its quota: {1} is {2}.", q.Client, q.Rule.Key, itoa(q.Rule.Value))})
+			Text: sim.Say("{0} is over its quota: {1} is {2}.", q.Client, q.Rule.Key, protocol.QuotaText(q.Rule.Value, q.Rule.Millionths))})
 		c.addEffect(Effect{Kind: Throttled, Text: sim.Say("The brokers delay its requests.")})
 		line := "quota"
 		if q.Rule.ClientID != "" {

@@ -1,5 +1,10 @@
 package protocol
 
+import (
+	"strconv"
+	"strings"
+)
+
 // Commands about ACLs, quotas, and deleting records and offsets.
 type (
 	// DeleteRecords advances the log start offset (protocol key 21). Reply.Offset is the new log start offset.
@@ -66,10 +71,21 @@ type (
 		User     string
 		ClientID string
 		Key      string
-		Value    int64
+		Value    int64 // the whole part of the limit
 		Remove   bool
+		// Millionths is the fractional part of the limit, 0 to 999,999. Only request_percentage can have one.
+		Millionths int32
 	}
 )
+
+// QuotaText returns the limit of a quota as a decimal number, such as 1000 or 0.5.
+func QuotaText(value int64, millionths int32) string {
+	text := strconv.FormatInt(value, 10)
+	if millionths > 0 {
+		text += "." + strings.TrimRight(strconv.Itoa(1_000_000 + int(millionths))[1:], "0")
+	}
+	return text
+}
 
 type (
 	// DeleteACLsReply lists the removed rules.

@@ -179,8 +179,8 @@ const (
 	// An ACL was removed. Fields: Session, Bytes=the rule as text, Offset=length of the principal, End=length of
 	// the resource name, Aux=1 for a prefixed rule.
 	KindACLRemoved
-	// A quota changed. Fields: Session, Aux=value (-1 if removed), Bytes="user alice client-id app key",
-	// Offset=length of the user name, End=length of the client id.
+	// A quota changed. Fields: Session, Aux=value (-1 if removed), Epoch=its millionths,
+	// Bytes="user alice client-id app key", Offset=length of the user name, End=length of the client id.
 	KindQuotaAltered
 	// A session exceeded a quota, so the broker throttles the session and delays its replies. Fields: Session,
 	// Aux=throttle time in ms, Bytes=the quota's key.

@@ -139,7 +139,12 @@ func quota(r *Runner, a *args) {
 			continue
 		}
 		q := protocol.Quota{User: user, ClientID: a.word(0), Key: s.Name, Remove: s.Value == ""}
-		if !q.Remove {
+		// Kafka's quotas are doubles. Only the percentage can have a fraction.
+		if n, err := ascii.ParseDouble(s.Value, 6); err == nil && n > 0 && n <= 1_000_000<<40 && (n%1_000_000 == 0 || s.Name == "request_percentage") {
+			q.Value, q.Millionths = n/1_000_000, int32(n%1_000_000)
+		} else if !q.Remove && s.Name == "request_percentage" {
+			r.fail(sim.Say("{0} must be a number above 0, not {1}.", s.Name, clip(s.Value)))
+		} else if !q.Remove {
 			q.Value = r.number(s.Name, s.Value, 1, 1<<40)
 		}
 		cmd.Entries = append(cmd.Entries, q)

@@ -266,7 +266,7 @@ func showQuotas(r *Runner, _ *args) {
 	r.World.Call(&protocol.DescribeQuotas{}, func(reply *protocol.Reply) {
 		if body, ok := reply.Body.(*protocol.DescribeQuotasReply); ok {
 			for _, q := range body.Entries {
-				r.row(or(q.User, "-"), or(q.ClientID, "-"), q.Key, itoa(q.Value))
+				r.row(or(q.User, "-"), or(q.ClientID, "-"), q.Key, protocol.QuotaText(q.Value, q.Millionths))
 			}
 		}
 	})

@@ -20,8 +20,9 @@ type Described struct {
 	Source    Source
 	ReadOnly  bool // true for a broker setting that cannot change at run time
 	Sensitive bool // always false: the engine stores no secrets
+	Fixed     bool // true for a setting without a default; see the function Fixed
 	Type      Type
-	Min, Max  int64    // the valid range of a number; in millionths for a fraction
+	Min, Max  int64    // the valid range of a number; see One for a fraction
 	Words     []string // the valid values or list elements; nil for numbers and free text
 }
 
@@ -29,6 +30,12 @@ type Described struct {
 func (r *rule) describe(name, value string, from Source) Described {
 	return Described{Name: name, Value: value, Kafka: r.defaultText(), Default: from == DynamicDefaultBroker || from == DefaultConfig, Source: from,
 		Type: r.kind(), Min: r.min, Max: r.max, Words: r.words}
+}
+
+// Fixed returns the description of a broker setting that says which broker it is, such as node.id. Such a setting
+// has no default, and cannot be set.
+func Fixed(name, value string, kind Type) Described {
+	return Described{Name: name, Value: value, Source: StaticBroker, ReadOnly: true, Type: kind, Fixed: true}
 }
 
 // Type is the data type of a setting. The numbers are those of the Kafka protocol.
@@ -97,7 +104,7 @@ func (s *Described) Synonyms(brokers []Described) (list []Synonym) {
 		if b.Source != DefaultConfig && (s.Broker != "" || !s.IsSetOnResource()) {
 			list = append(list, Synonym{name, b.Value, b.Source})
 		}
-		if !slices.Contains(inLongerUnits, name) {
+		if !b.Fixed && !slices.Contains(inLongerUnits, name) {
 			list = append(list, Synonym{name, b.Kafka, DefaultConfig})
 		}
 	} else if s.Broker == s.Name { // a group setting that has no broker-level default

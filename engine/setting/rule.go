@@ -13,7 +13,7 @@ import (
 
 // rule defines one setting: its Kafka name, its default and its valid values. Every value is stored as an integer.
 // An enum value is its index in the field words, and a list of enum values is a bit set (see listReversed). A
-// fraction is stored in millionths, and free text as an index into Brokers.texts.
+// fraction is stored as a multiple of 1/One, and free text as an index into Brokers.texts.
 type rule struct {
 	name     string
 	broker   string // for a topic setting, the broker setting that supplies its default; may be empty
@@ -39,8 +39,10 @@ const (
 // reports a list in the order in which it was given. No list setting has more than two valid words.
 const listReversed = 1 << 2
 
-// Million is the scale of fractional settings: 1.0 is stored as Million.
-const Million = 1_000_000
+// One is the stored value of the fraction 1.0. It has enough decimals to show a double as the client wrote it.
+const One = 1_000_000_000_000_000_000
+
+const fractionDecimals = 18
 
 var (
 	policyWords = []string{"delete", "compact"}
@@ -124,7 +126,7 @@ func (r *rule) invalidWordMessage(word string) string {
 func (r *rule) parseNumber(text string) (v int64, wrong string) {
 	err := error(nil)
 	if text = strings.TrimSpace(text); r.flags&ruleFraction != 0 {
-		if v, err = parseMillionths(text); err != nil {
+		if v, err = ascii.ParseDouble(text, fractionDecimals); err != nil {
 			return 0, "Not a number of type DOUBLE"
 		}
 	} else if v, err = ascii.ParseInt(text, 64); err != nil || r.max <= math.MaxInt32 && int64(int32(v)) != v {
@@ -140,23 +142,6 @@ func (r *rule) parseNumber(text string) (v int64, wrong string) {
 		return 0, "Value must be no more than " + strings.TrimSuffix(r.text(r.max), ".0")
 	}
 	return v, ""
-}
-
-// parseMillionths parses a decimal number and returns it in millionths. It ignores decimals after the sixth.
-func parseMillionths(text string) (int64, error) {
-	whole, part, _ := strings.Cut(text, ".")
-	if whole == "" && part != "" {
-		whole = "0"
-	}
-	digits := part
-	if len(digits) > 6 {
-		digits = digits[:6]
-	}
-	n, err := ascii.ParseInt(whole+digits+"000000"[len(digits):], 64)
-	if err == nil && part != "" {
-		_, err = ascii.ParseInt(part, 64)
-	}
-	return n, err
 }
 
 // text formats a value so that parse can read it back. It does not work for free-text settings, whose values are
@@ -183,11 +168,7 @@ func (r *rule) text(v int64) string {
 	case r.words != nil:
 		return r.words[v]
 	case r.flags&ruleFraction != 0:
-		digits := strconv.FormatInt(Million+v%Million, 10)[1:]
-		if digits = strings.TrimRight(digits, "0"); digits == "" {
-			digits = "0"
-		}
-		return strconv.FormatInt(v/Million, 10) + "." + digits
+		return ascii.FormatDouble(v, fractionDecimals)
 	}
 	return strconv.FormatInt(v, 10)
 }

@@ -91,7 +91,7 @@ var topicRules = [ofTopics]rule{
 	TimestampAfterMaxMs:  {name: "message.timestamp.after.max.ms", broker: "log.message.timestamp.after.max.ms", value: 3_600_000, max: math.MaxInt64},
 	TimestampBeforeMaxMs: {name: "message.timestamp.before.max.ms", broker: "log.message.timestamp.before.max.ms", value: math.MaxInt64, max: math.MaxInt64},
 	TimestampType:        {name: "message.timestamp.type", broker: "log.message.timestamp.type", words: timeTypeWords},
-	MinDirtyRatio:        {name: "min.cleanable.dirty.ratio", broker: "log.cleaner.min.cleanable.ratio", value: Million / 2, max: Million, flags: ruleFraction},
+	MinDirtyRatio:        {name: "min.cleanable.dirty.ratio", broker: "log.cleaner.min.cleanable.ratio", value: One / 2, max: One, flags: ruleFraction},
 	MinCompactionLagMs:   {name: "min.compaction.lag.ms", broker: "log.cleaner.min.compaction.lag.ms", max: math.MaxInt64},
 	MinISR:               {name: "min.insync.replicas", broker: "min.insync.replicas", value: 1, min: 1, max: math.MaxInt32},
 	Preallocate:          {name: "preallocate", broker: "log.preallocate", words: boolWords},
@@ -133,6 +133,12 @@ func (c *Topic) MaxSegmentBytes() int64 {
 		return bytes
 	}
 	return c.Value[SegmentBytes]
+}
+
+// InheritsLeastSegment reports whether the segments have 1 MiB, the least that Kafka allows, only because the brokers
+// have that default.
+func (c *Topic) InheritsLeastSegment() bool {
+	return !c.set[SegmentBytes] && !c.set[InternalSegmentBytes] && c.Value[SegmentBytes] == topicRules[SegmentBytes].min
 }
 
 // MaxSegmentMs returns segment.ms. For a compacted topic it returns max.compaction.lag.ms if that is shorter

@@ -42,6 +42,7 @@ const (
 	theAt                        // words.at
 	theEpoch                     // words.epoch
 	theNumber                    // words.n
+	theQuota                     // words.n, with words.epoch as its millionths
 	theBroker                    // words.n as "Broker 101", or "Every broker" for 0
 	nMembers                     // words.n as "3 members"
 	nPartitions                  // words.n as "3 partitions"
@@ -107,6 +108,8 @@ func (f *words) format(field field) string {
 			return Say("Every broker")
 		}
 		return Say("Broker {0}", itoa(f.n))
+	case theQuota:
+		return protocol.QuotaText(f.n, f.epoch)
 	case theNumber:
 		return itoa(f.n)
 	}

@@ -40,7 +40,7 @@ var eventSentences = [...]sentence{
 	protocol.KindDenied:              {ToneBad, "{0} is refused ({1}): {2} is not allowed.", fields{theClient, theCode, theText}},
 	protocol.KindACLAdded:            {TonePlain, "A new access rule: {0}.", fields{theText}},
 	protocol.KindACLRemoved:          {TonePlain, "An access rule is removed: {0}.", fields{theText}},
-	protocol.KindQuotaAltered:        {TonePlain, "The quota of {0} is {1} now.", fields{theText, theNumber}},
+	protocol.KindQuotaAltered:        {TonePlain, "The quota of {0} is {1} now.", fields{theText, theQuota}},
 	protocol.KindThrottled:           {ToneWarn, "{0} is over its quota ({1}): the broker throttles it for {2} ms.", fields{theClient, theText, theNumber}},
 	protocol.KindControllerMoved:     {ToneWarn, "Broker {0} is now the controller.", fields{theNumber}},
 	protocol.KindLinkChanged:         {ToneGood, "The network from {0} to {1} works again.", fields{theFrom, theAt}},

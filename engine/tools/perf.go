@@ -5,6 +5,7 @@ import (
 	"math"
 	"strings"
 
+	"partita/engine/ascii"
 	"partita/engine/lists"
 	"partita/engine/reset"
 	"partita/engine/shell"
@@ -57,8 +58,12 @@ func toolProducerPerformance(r *runner, o *options) {
 	for _, name := range [...]string{"topic", "num-records", "throughput", "record-size"} {
 		o.require(r, name)
 	}
+	rate, _ := o.get("throughput")
+	if n, err := ascii.ParseDouble(rate, 3); err == nil && n%1000 == 0 { // Kafka's tool reads a double, such as 100.0
+		rate = itoa(n / 1000)
+	}
 	l := &Load{Production: Production{Topic: o.require(r, "topic"), Partition: -1, Acks: "all", Compression: "none"}, Records: o.number(r, "num-records", 1, loadMost, 1),
-		Size: o.number(r, "record-size", 1, 1<<24, 1), Rate: cmp.Or(o.number(r, "throughput", -1, math.MaxInt32, -1), -1)}
+		Size: o.number(r, "record-size", 1, 1<<24, 1), Rate: cmp.Or(r.parseNumber("--throughput", rate, -1, math.MaxInt32), -1)}
 	if o.has("producer-props") {
 		r.say("Option --producer-props has been deprecated and will be removed in a future version. Use --command-property instead.")
 	}

@@ -1,7 +1,9 @@
 package kafka
 
 import (
+	"crypto/tls"
 	"fmt"
+	"net"
 	"slices"
 	"strconv"
 
@@ -9,6 +11,7 @@ import (
 
 	"partita/engine"
 	"partita/engine/protocol"
+	"partita/engine/setting"
 )
 
 // DescribeConfigs is served in versions 0 to 4. v0 reports only whether a value is the default. v1 adds the
@@ -24,6 +27,9 @@ func describeConfigs(c *call, q *kmsg.DescribeConfigsRequest, a *kmsg.DescribeCo
 		out := kmsg.NewDescribeConfigsResponseResource()
 		out.ResourceType, out.ResourceName = res.ResourceType, res.ResourceName
 		entries, code := c.settings(res.ResourceType, res.ResourceName)
+		if id, _ := brokerOf(res.ResourceName); res.ResourceType == kmsg.ConfigResourceTypeBroker && id != 0 && code == protocol.None {
+			entries = append(entries, c.listenerSettings(id)...)
+		}
 		why := c.describeConfigsMessage(res, code)
 		out.ErrorCode, out.ErrorMessage = int16(code), &why
 		above := brokers
@@ -40,7 +46,7 @@ func describeConfigs(c *call, q *kmsg.DescribeConfigsRequest, a *kmsg.DescribeCo
 		}
 		for j := range entries {
 			s := &entries[j]
-			if res.ConfigNames != nil && !slices.Contains(res.ConfigNames, s.Name) {
+			if len(res.ConfigNames) > 0 && !slices.Contains(res.ConfigNames, s.Name) {
 				continue
 			}
 			described := describedConfig(s)
@@ -54,6 +60,21 @@ func describeConfigs(c *call, q *kmsg.DescribeConfigsRequest, a *kmsg.DescribeCo
 		}
 		a.Resources = append(a.Resources, out)
 	}
+}
+
+// listenerSettings returns the settings that say where clients reach a broker. The engine has no addresses.
+func (c *call) listenerSettings(broker int32) []protocol.DescribedConfig {
+	name := "PLAINTEXT"
+	if _, ok := c.net.(*tls.Conn); ok {
+		name = "SSL"
+	}
+	if c.server.users != nil {
+		name = "SASL_" + name
+	}
+	host, port := c.advertised(broker)
+	address := name + "://" + net.JoinHostPort(host, strconv.Itoa(int(port)))
+	// A client is not told the server's own address, which can be private. So both settings have the same value.
+	return []protocol.DescribedConfig{setting.Fixed("advertised.listeners", address, setting.List), setting.Fixed("listeners", address, setting.List)}
 }
 
 func describedConfig(s *protocol.DescribedConfig) kmsg.DescribeConfigsResponseResourceConfig {

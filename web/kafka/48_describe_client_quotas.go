@@ -1,6 +1,8 @@
 package kafka
 
 import (
+	"strconv"
+
 	"fmt"
 	"strings"
 
@@ -38,7 +40,8 @@ func describeClientQuotas(c *call, q *kmsg.DescribeClientQuotasRequest, a *kmsg.
 		}
 		last = quota
 		at := &a.Entries[len(a.Entries)-1]
-		at.Values = append(at.Values, kmsg.DescribeClientQuotasResponseEntryValue{Key: quota.Key, Value: float64(quota.Value)})
+		value, _ := strconv.ParseFloat(protocol.QuotaText(quota.Value, quota.Millionths), 64)
+		at.Values = append(at.Values, kmsg.DescribeClientQuotasResponseEntryValue{Key: quota.Key, Value: value})
 	}
 }
 

@@ -8,8 +8,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// AlterClientQuotas is served in versions 0 and 1 (KIP-546). v1 uses the flexible encoding. Partita accepts only
-// whole numbers as quota values.
+// AlterClientQuotas is served in versions 0 and 1 (KIP-546). v1 uses the flexible encoding. Partita keeps six
+// decimals of request_percentage.
 func init() { on(49, 0, 1, alterClientQuotas) }
 
 func alterClientQuotas(c *call, q *kmsg.AlterClientQuotasRequest, a *kmsg.AlterClientQuotasResponse) {
@@ -56,13 +56,14 @@ func (c *call) alterQuota(entry *kmsg.AlterClientQuotasRequestEntry, validateOnl
 			return protocol.InvalidRequest, "Quota " + op.Key + " must be greater than 0"
 		case op.Value >= math.MaxInt64:
 			return protocol.InvalidRequest, "Proposed value for " + op.Key + " is too large"
-		case op.Value != math.Trunc(op.Value):
+		case op.Value != math.Trunc(op.Value) && op.Key != "request_percentage":
 			return protocol.InvalidRequest, op.Key + " cannot be a fractional value."
 		}
 		quota := of
 		quota.Key, quota.Remove = op.Key, op.Remove
 		if !op.Remove {
-			quota.Value = int64(op.Value)
+			whole, part := math.Modf(max(op.Value, 1e-6))
+			quota.Value, quota.Millionths = int64(whole), min(int32(math.Round(part*1e6)), 999_999)
 		}
 		cmd.Entries = append(cmd.Entries, quota)
 	}

@@ -51,7 +51,7 @@ func fetchFrom(topic string, offset int64, partitions ...int32) *kmsg.FetchReque
 // TestThrottledFetchSkipsNothing checks that a fetch under a quota skips no records when the log spans several
 // memory blocks. A response must begin at the requested offset or have no records.
 func TestThrottledFetchSkipsNothing(t *testing.T) {
-	for _, quota := range []string{"consumer_byte_rate=1000", "consumer_byte_rate=7000", "request_percentage=1"} {
+	for _, quota := range []string{"consumer_byte_rate=1000", "consumer_byte_rate=7000", "request_percentage=1", "request_percentage=0.5"} {
 		t.Run(quota, func(t *testing.T) {
 			p := start(t)
 			p.backlog("slow", 1, 400)

@@ -82,14 +82,13 @@ var differences = []Reason{
 	{lang.English.Text("A fetch quota never stops a consumer for good. Apache Kafka never sends a batch that is larger than the quota's window. Partita sends it and throttles the next fetch."), []Difference{
 		{"throttle: a batch larger than the window", "no records, throttled", "offsets 0 to 0"},
 	}},
-	{lang.English.Text("Quotas are for the bytes and the request time of users and client ids, in whole numbers. Those of addresses, those of changes to topics, and fractions are refused, not ignored."), []Difference{
+	{lang.English.Text("Quotas are for the bytes and the request time of users and client ids. Quotas for addresses and for changes to topics are refused, not ignored."), []Difference{
 		{"quotas: address", "NONE ip \"10.9.9.9\": connection_creation_rate 7", "NONE "},
 		{"quotas: ip", "NONE", "INVALID_REQUEST"},
 		{"quotas: mutations", "NONE", "INVALID_REQUEST"},
-		{"quotas: percentage not whole", "NONE", "INVALID_REQUEST"},
 		{"quotas: remove the address's", "NONE", "INVALID_REQUEST"},
 		{"quotas: remove the mutations", "NONE", "INVALID_REQUEST"},
-		{"quotas: strictly the user", "NONE user \"quotas.u\": controller_mutation_rate 2.5, producer_byte_rate 1e+06, request_percentage 12.5", "NONE user \"quotas.u\": producer_byte_rate 1e+06"},
-		{"quotas: the user", "NONE client-id \"quotas.c\" user \"quotas.u\": producer_byte_rate 1e+06, request_percentage 50; user \"quotas.u\": controller_mutation_rate 2.5, producer_byte_rate 1e+06, request_percentage 12.5", "NONE client-id \"quotas.c\" user \"quotas.u\": producer_byte_rate 1e+06, request_percentage 50; user \"quotas.u\": producer_byte_rate 1e+06"},
+		{"quotas: strictly the user", "NONE user \"quotas.u\": controller_mutation_rate 2.5, producer_byte_rate 1e+06, request_percentage 12.5", "NONE user \"quotas.u\": producer_byte_rate 1e+06, request_percentage 12.5"},
+		{"quotas: the user", "NONE client-id \"quotas.c\" user \"quotas.u\": producer_byte_rate 1e+06, request_percentage 50; user \"quotas.u\": controller_mutation_rate 2.5, producer_byte_rate 1e+06, request_percentage 12.5", "NONE client-id \"quotas.c\" user \"quotas.u\": producer_byte_rate 1e+06, request_percentage 50; user \"quotas.u\": producer_byte_rate 1e+06, request_percentage 12.5"},
 	}},
 }

@@ -126,7 +126,7 @@ func createTopics(p *play) {
 	}
 	for _, config := range []string{"retention.ms=abc", "retention.ms=-2", "retention.ms=", "retention.ms", "cleanup.policy=delete", "cleanup.policy=compact,delete", "cleanup.policy=",
 		"cleanup.policy=neither", "min.insync.replicas=0", "min.insync.replicas=7", "segment.bytes=10", "segment.bytes=1048575", "segment.bytes=1048576", "internal.segment.bytes=1000", "retention.bytes=-2", "retention.ms=-2", "max.message.bytes=-1", "max.decompressed.message.bytes=1000", "no.such.thing=1", "compression.type=gzip",
-		"compression.type=bzip", "min.cleanable.dirty.ratio=1.5", "min.cleanable.dirty.ratio=0.5", "message.timestamp.type=LogAppendTime", "message.timestamp.type=Now",
+		"compression.type=bzip", "min.cleanable.dirty.ratio=1.5", "min.cleanable.dirty.ratio=0.5", "min.cleanable.dirty.ratio=1.0E-4", "min.cleanable.dirty.ratio=5e-1d", "min.cleanable.dirty.ratio=1e1", "message.timestamp.type=LogAppendTime", "message.timestamp.type=Now",
 		"unclean.leader.election.enable=maybe", "unclean.leader.election.enable=TRUE", "segment.ms=0", "flush.messages=0", "retention.bytes=1", "remote.storage.enable=false",
 		"leader.replication.throttled.replicas=*", "min.compaction.lag.ms=5", "max.compaction.lag.ms=0", "delete.retention.ms=-1", "segment.jitter.ms=-1", "preallocate=true"} {
 		p.create("config "+config, true, newTopic("create.config", 1, 1, config))
@@ -366,6 +366,7 @@ func settingsOfOthers(p *play) {
 	p.alter("another kind", 3, "x", set, "a=b")
 	p.alter("group", kmsg.ConfigResourceTypeGroupConfig, "settings2.g", set, "consumer.session.timeout.ms=50000")
 	p.alter("group, too short", kmsg.ConfigResourceTypeGroupConfig, "settings2.g", set, "consumer.session.timeout.ms=1")
+	p.alter("group, session within its heartbeat", kmsg.ConfigResourceTypeGroupConfig, "settings2.g", set, "consumer.session.timeout.ms=6000", "consumer.heartbeat.interval.ms=6000")
 	p.alter("group, unknown", kmsg.ConfigResourceTypeGroupConfig, "settings2.g", set, "no.such.thing=1")
 	p.alter("group without a name", kmsg.ConfigResourceTypeGroupConfig, "", set, "consumer.session.timeout.ms=50000")
 	p.waitForConfig(kmsg.ConfigResourceTypeGroupConfig, "settings2.g", "consumer.session.timeout.ms", "50000")
@@ -373,7 +374,8 @@ func settingsOfOthers(p *play) {
 	p.resources("groups with settings", "settings2.", kmsg.ConfigResourceTypeGroupConfig)
 	p.describe("another group", kmsg.ConfigResourceTypeGroupConfig, "settings2.none", "share.auto.offset.reset", "consumer.heartbeat.interval.ms")
 	a, err := p.request(anyVersion, &kmsg.DescribeConfigsRequest{Resources: []kmsg.DescribeConfigsRequestResource{{ResourceType: kmsg.ConfigResourceTypeBroker, ResourceName: broker,
-		ConfigNames: []string{"log.retention.ms", "log.retention.bytes", "num.partitions", "group.min.session.timeout.ms", "default.replication.factor", "compression.type"}}}})
+		ConfigNames: []string{"log.retention.ms", "log.retention.bytes", "num.partitions", "group.min.session.timeout.ms", "default.replication.factor", "compression.type",
+			"group.consumer.min.session.timeout.ms", "group.share.max.delivery.count.limit", "group.streams.max.standby.replicas"}}}})
 	if err != nil {
 		p.observe("broker", errorText(err))
 		return
