@@ -91,7 +91,9 @@ func (c *Consumer) offsetsToCommit(why commitReason) (list []protocol.CommitOffs
 		if why == commitAsked || why == commitClose || c.usesPool() && !c.cfg.EnableAutoCommit {
 			o = p.processed
 		}
-		if p.state == positioned && !p.gone {
+		// A transaction with the output of a poll needs the offsets of that poll, even if the topic is hidden now.
+		needed := why == commitApp && c.cfg.App.ExactlyOnce && p.position != p.began
+		if p.state == positioned && (!p.gone || needed) {
 			list = append(list, protocol.CommitOffset{Topic: p.topic, Partition: p.index, Offset: o, LeaderEpoch: p.epoch})
 		}
 	}

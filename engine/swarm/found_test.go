@@ -288,6 +288,18 @@ var found = []struct{ name, lines string }{
 		consumer add c group=g topics=t auto.offset.reset=earliest
 		advance 10s
 		settle`},
+	{"a transaction has the offsets of its input, even if the topic is hidden meanwhile", `
+		cluster authorizer.class.name=StandardAuthorizer super.users=User:admin allow.everyone.if.no.acl.found=true
+		topic create t
+		topic create out
+		send t a
+		consumer add w group=g topics=t auto.offset.reset=earliest processing.guarantee=exactly_once output=out process=5s metadata.max.age.ms=500
+		advance 5s
+		acl deny ANONYMOUS Read topic:t
+		advance 10s
+		consumer add r group=readers topics=out auto.offset.reset=earliest isolation.level=read_committed
+		advance 20s
+		expect processed readers out-0 0 times=0`},
 	{"a power failure takes the batch in which the log starts", `
 		topic create t
 		producer add p topic=t rate=100/s linger.ms=100

@@ -2,6 +2,7 @@ package swarm
 
 import (
 	"slices"
+	"strings"
 
 	"partita/engine"
 	"partita/engine/protocol"
@@ -56,9 +57,6 @@ func (r *run) healingLines() (lines []string) {
 	for id := range r.plan.brokers {
 		lines = append(lines, "broker start "+itoa(int64(protocol.FirstBroker)+id))
 	}
-	if r.clearedELR {
-		lines = append(lines, r.electionLines()...)
-	}
 	if r.plan.tune {
 		lines = append(lines, "broker config all message.max.bytes=")
 		for _, t := range r.plan.topics {
@@ -96,17 +94,19 @@ func (r *run) healingLines() (lines []string) {
 	return lines
 }
 
-// electionLines returns an unclean election for each partition that has no leader. A change of
-// min.insync.replicas clears the eligible leader replicas and the last known leader (Kafka's ClearElrRecord). If the
-// ISR is empty at that moment, the partition waits for an operator, as in Kafka.
-func (r *run) electionLines() (lines []string) {
+// noteClearedELR prepares the elections that a script line makes necessary. A change of min.insync.replicas clears
+// the topic's eligible leader replicas and last known leaders (Kafka's ClearElrRecord). A partition without a leader
+// then waits for an operator's unclean election, as in Kafka.
+func (r *run) noteClearedELR(line string) {
+	if !strings.Contains(line, " min.insync.replicas=") {
+		return
+	}
 	r.checkEachPartition(func(t engine.TopicView, p protocol.Partition) error {
-		if v, _ := r.world.Engine().Partition(t.ID, p); v.Leader < 0 {
-			lines = append(lines, "elect unclean "+protocol.TopicPartition{Topic: t.Name, Partition: p}.String())
+		if v, _ := r.world.Engine().Partition(t.ID, p); v.Leader < 0 && strings.HasPrefix(line, "topic config "+t.Name+" ") {
+			r.elections = append(r.elections, "elect unclean "+protocol.TopicPartition{Topic: t.Name, Partition: p}.String())
 		}
 		return nil
 	})
-	return lines
 }
 
 // resumeLines returns the script lines that resume a consumer's paused partitions.

@@ -36,8 +36,11 @@ func (r *run) liveness() error {
 	if err := r.runLines(r.healingLines(), mayFail); err != nil {
 		return err
 	}
-	if r.plan.renew { // recreate deleted topics, now that a controller is available
+	if r.plan.renew || r.elections != nil { // these steps need a controller and running brokers
 		if err := r.wait(20_000); err != nil {
+			return err
+		}
+		if err := r.runLines(r.elections, refusable); err != nil {
 			return err
 		}
 		for _, t := range r.deletedTopics() {
@@ -59,7 +62,7 @@ func (r *run) rest() error {
 			return r.check()
 		}
 		if !done && r.hasHangingTxn() {
-			r.monitor.Excused["log.flush.interval.messages"]++
+			r.monitor.Excused[r.markerLoss()]++
 			return r.check()
 		}
 		if !done && r.hasStuckConsumerGroup() {
@@ -112,15 +115,26 @@ func (r *run) settle() (done bool, why string) {
 	return done, why
 }
 
-// hasHangingTxn reports whether a transaction stays open forever, because its coordinator lost its log in a power
-// failure.
+// markerLoss returns the setting that allows a transaction to stay open forever in this run, or "". A power failure
+// can take a coordinator's log, and an unclean election can take a marker that the coordinator never sends again.
+func (r *run) markerLoss() string {
+	switch {
+	case r.plan.unsynced:
+		return "log.flush.interval.messages"
+	case r.monitor.Unclean():
+		return "unclean.leader.election.enable"
+	}
+	return ""
+}
+
+// hasHangingTxn reports whether a partition has an open transaction that no coordinator knows; see markerLoss.
 func (r *run) hasHangingTxn() bool {
 	known := map[int64]bool{}
 	r.world.Engine().Transactions(func(v engine.TransactionView) bool {
 		known[v.ProducerID] = known[v.ProducerID] || v.State == engine.TxnOngoing || v.State == engine.TxnPrepareCommit || v.State == engine.TxnPrepareAbort
 		return true
 	})
-	return r.plan.unsynced && r.checkEachPartition(func(t engine.TopicView, p protocol.Partition) error {
+	return r.markerLoss() != "" && r.checkEachPartition(func(t engine.TopicView, p protocol.Partition) error {
 		for _, open := range r.world.Engine().OpenTransactions(t.ID, p) {
 			if !known[open.ProducerID] {
 				return errors.New("nobody ends a transaction")
@@ -178,8 +192,7 @@ func (r *run) checkTransactions() (err error) {
 		return err
 	}
 	return r.checkEachPartition(func(t engine.TopicView, p protocol.Partition) error {
-		// After a power failure, a coordinator may have lost its log and cannot end its transactions.
-		if v, _ := r.world.Engine().Partition(t.ID, p); !r.plan.unsynced && v.LastStable < v.HighWatermark {
+		if v, _ := r.world.Engine().Partition(t.ID, p); r.markerLoss() == "" && v.LastStable < v.HighWatermark {
 			return errors.New("liveness: the last stable offset is " + itoa(int64(v.LastStable)) + ", the high watermark " + itoa(int64(v.HighWatermark)))
 		}
 		return nil

@@ -39,15 +39,14 @@ type Result struct {
 // run holds the state of one seed while it runs.
 type run struct {
 	Options
-	result  Result
-	chance  *rand.Rand
-	world   *sim.World
-	runner  script.Runner
-	monitor *sim.Monitor
-	plan    plan
-	static  bool // some consumer has a group.instance.id
-	// Whether min.insync.replicas was changed while a partition had no leader; see electionLines.
-	clearedELR bool
+	result    Result
+	chance    *rand.Rand
+	world     *sim.World
+	runner    script.Runner
+	monitor   *sim.Monitor
+	plan      plan
+	static    bool     // some consumer has a group.instance.id
+	elections []string // the lines that give a leader to partitions that wait for an operator
 	// The common settings of all consumers that write to an output topic.
 	works     string
 	workers   group
@@ -132,7 +131,7 @@ func (r *run) runLine(line string, mayFail bool) (string, error) {
 	}
 	r.keep(line)
 	r.static = r.static || strings.Contains(line, " group.instance.id=")
-	r.clearedELR = r.clearedELR || strings.Contains(line, " config ") && strings.Contains(line, " min.insync.replicas=") && r.electionLines() != nil
+	r.noteClearedELR(line)
 	printed, err := r.runner.Run(line)
 	if err != nil && !mayFail {
 		return printed, errors.New(line + ": " + err.Error())
