@@ -47,10 +47,9 @@ func (g *groupTarget) matches(regex string) []string {
 	return nil
 }
 
-// refreshPatterns matches all regular expressions of the group again if m has a new expression, a topic was
-// created, or the last result has expired. Kafka matches in the background. So the caller has already reconciled
-// m, and only the next heartbeat computes an assignment for new topics.
-func (e *Engine) refreshPatterns(g *group, m *member, from protocol.Session) {
+// resolvePatterns matches all regular expressions of the group again if m has a new expression, a topic was
+// created, or the last result has expired. It reports whether it matched them again, and whether a result changed.
+func (e *Engine) resolvePatterns(g *group, m *member, from protocol.Session) (resolved, changed bool) {
 	created := int64(len(e.topics.byID))
 	due := m.regex != "" && g.pattern(m.regex) == nil
 	if len(g.patterns) > 0 {
@@ -58,10 +57,10 @@ func (e *Engine) refreshPatterns(g *group, m *member, from protocol.Session) {
 		due = age > patternPauseMs && (due || g.patterns[0].created != created || age > patternRefreshMs)
 	}
 	if !due {
-		return
+		return false, false
 	}
 	e.dropUnusedPatterns(g)
-	was, changed := groupTarget{patterns: g.patterns}, false
+	was := groupTarget{patterns: g.patterns}
 	g.patterns = nil
 	for _, one := range g.members {
 		if one.regex == "" || g.pattern(one.regex) != nil {
@@ -76,9 +75,7 @@ func (e *Engine) refreshPatterns(g *group, m *member, from protocol.Session) {
 		}
 		e.put(g, recordPattern, p.regex, appendInt64(appendInt64(v, p.created), int64(p.at)))
 	}
-	if e.compareTopics(g) || changed {
-		e.bumpEpoch(g, from, protocol.CauseTopics, m.id)
-	}
+	return true, changed
 }
 
 // matchingTopics returns the topics whose whole name matches regex and that the session is allowed to describe.

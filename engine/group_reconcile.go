@@ -30,6 +30,14 @@ func (e *Engine) advanceGroup(g *group, m *member, from protocol.Session, bump b
 	}
 }
 
+// refreshPatterns increases the group epoch if the group's regular expressions match other topics now. Kafka matches
+// them in the background. So the caller has already reconciled m, and the next heartbeat computes the assignment.
+func (e *Engine) refreshPatterns(g *group, m *member, from protocol.Session) {
+	if resolved, changed := e.resolvePatterns(g, m, from); resolved && (e.compareTopics(g) || changed) {
+		e.bumpEpoch(g, from, protocol.CauseTopics, m.id)
+	}
+}
+
 // assignmentDelay returns how long the next target assignment must wait, and the name of the setting that causes
 // the wait. Kafka has this minimum interval between assignments since 4.3. With it, many members that join at once
 // cause two assignments, not one per member.

@@ -21,7 +21,7 @@ var translators = []struct {
 	{"web/kafka", "*.go", map[string]string{
 		"the parts of the reply stand in the order of the request": "FetchedPart.Topic FetchedPart.Partition",
 		"Kafka's message has no such field": `DescribedGroup.Generation DescribedGroup.Leader PartitionMetadata.UnknownELR
-			DescribedConfig.Broker DescribedConfig.Kafka DescribedConfig.Min DescribedConfig.Max DescribedConfig.Words`,
+			DescribedConfig.Broker DescribedConfig.Kafka DescribedConfig.Min DescribedConfig.Max DescribedConfig.Words DescribedConfig.Fixed`,
 		"no Kafka client is allowed to ask for it":      "AlterBrokerConfig.Static Authenticate.Super",
 		"each partition of a request becomes a command": "ListOffsets.Parts OffsetForLeaderEpoch.Parts",
 	}, ""},
