@@ -39,7 +39,7 @@ func TestValuesAsWritten(t *testing.T) {
 	e, _ := newTopic(t, 1)
 	for _, c := range []struct{ name, value, want string }{
 		{"cleanup.policy", "compact, delete", "compact,delete"}, {"cleanup.policy", "delete,compact", "delete,compact"}, {"cleanup.policy", "compact", "compact"}, {"cleanup.policy", "delete", "delete"},
-		{"min.cleanable.dirty.ratio", "0.25", "0.25"}, {"min.cleanable.dirty.ratio", ".1234567", "0.123456"},
+		{"min.cleanable.dirty.ratio", "0.25", "0.25"}, {"min.cleanable.dirty.ratio", ".1234567", "0.1234567"},
 		{"min.cleanable.dirty.ratio", "1", "1.0"}, {"min.cleanable.dirty.ratio", "0.05", "0.05"},
 		{"preallocate", "TRUE", "true"}, {"retention.ms", " 5 ", "5"},
 	} {
