@@ -41,11 +41,6 @@ var liveBroker = []protocol.ConfigEntry{
 	{Name: "group.consumer.heartbeat.interval.ms", Value: "500"},
 	{Name: "group.share.session.timeout.ms", Value: "10000"},
 	{Name: "group.share.heartbeat.interval.ms", Value: "500"},
-	// Kafka's minimums would refuse these values.
-	{Name: "group.consumer.min.session.timeout.ms", Value: "1000"},
-	{Name: "group.consumer.min.heartbeat.interval.ms", Value: "100"},
-	{Name: "group.share.min.session.timeout.ms", Value: "1000"},
-	{Name: "group.share.min.heartbeat.interval.ms", Value: "100"},
 }
 
 // bareBroker replaces liveBroker in a room with Config.Bare. The server.properties that comes with Kafka has the same

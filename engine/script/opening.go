@@ -7,7 +7,7 @@ package script
 // them. The six keys spread evenly over three partitions, and also over six. A poll returns at most ten records,
 // so that a consumer with a backlog still polls within max.poll.interval.ms. The last line advances the clock past
 // the first rebalances.
-const Opening = `cluster group.consumer.session.timeout.ms=8s group.consumer.min.session.timeout.ms=8s group.consumer.heartbeat.interval.ms=2s group.consumer.min.heartbeat.interval.ms=2s
+const Opening = `cluster group.consumer.session.timeout.ms=8s group.consumer.heartbeat.interval.ms=2s
 link latency=400ms
 topic create orders partitions=3
 producer add p1 topic=orders rate=3/s keys=truck-10..truck-15 value="position {n}" acks=all metadata.max.age.ms=5s

@@ -51,6 +51,20 @@ func boundsOf(s OfBroker) (low, high OfBroker, ok bool) {
 	return low, low + 1, i >= 0
 }
 
+// widenBounds moves each bound that has its default so far that it includes the brokers' value. Kafka refuses to
+// start instead. But short timeouts are what makes a rebalance watchable, and scripts in links and courses set them.
+func (c *Brokers) widenBounds() {
+	for _, b := range bounds {
+		low, high, _ := boundsOf(b.of)
+		for _, s := range [...]OfBroker{low, high} {
+			if v := c.Value[b.of]; c.source[s] == DefaultConfig && (s == low && v < c.Value[s] || s == high && v > c.Value[s]) {
+				c.SetStatic(s, v, false)
+				c.Value[s] = v
+			}
+		}
+	}
+}
+
 // isSessionTimeout reports whether s is the session timeout of a kind of group.
 func isSessionTimeout(s OfBroker) bool {
 	return s == ModernSession || s == ShareSession || s == StreamsSession

@@ -41,6 +41,7 @@ func NewBrokers(entries []Entry) Brokers {
 		c.SetStatic(s, v, entries[i].Unset)
 		c.Value[s] = c.static[s]
 	}
+	c.widenBounds()
 	// A new cluster copies min.insync.replicas from the static config of its first controller into a dynamic
 	// setting (KIP-966).
 	c.Set(0, LeastISR, c.static[LeastISR], false)

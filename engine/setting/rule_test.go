@@ -51,20 +51,22 @@ func entries(text string) (list []Entry) {
 // for each kind of group.
 func TestSettingsOfBrokersMustFit(t *testing.T) {
 	for settings, want := range map[string]string{
-		"group.K.session.timeout.ms=10000":                                          "group.K.session.timeout.ms must be greater than or equal to group.K.min.session.timeout.ms",
-		"group.K.session.timeout.ms=10000 group.K.min.session.timeout.ms=10000":     "",
-		"group.K.session.timeout.ms=60001":                                          "group.K.session.timeout.ms must be less than or equal to group.K.max.session.timeout.ms",
-		"group.K.session.timeout.ms=5000 group.K.min.session.timeout.ms=1":          "group.K.heartbeat.interval.ms must be less than group.K.session.timeout.ms",
-		"group.K.heartbeat.interval.ms=500":                                         "group.K.heartbeat.interval.ms must be greater than or equal to group.K.min.heartbeat.interval.ms",
-		"group.K.max.heartbeat.interval.ms=4999":                                    "group.K.max.heartbeat.interval.ms must be greater than or equal to group.K.min.heartbeat.interval.ms",
-		"group.K.assignment.interval.ms=15001":                                      "group.K.assignment.interval.ms must be less than or equal to group.K.max.assignment.interval.ms",
-		"group.share.record.lock.duration.ms=2000":                                  "group.share.record.lock.duration.ms must be greater than or equal to group.share.min.record.lock.duration.ms",
-		"group.share.partition.max.record.locks=4001":                               "group.share.max.partition.max.record.locks must be greater than or equal to group.share.partition.max.record.locks",
-		"group.share.delivery.count.limit=2 group.share.min.delivery.count.limit=3": "group.share.delivery.count.limit must be greater than or equal to group.share.min.delivery.count.limit",
-		"group.streams.num.standby.replicas=3":                                      "group.streams.num.standby.replicas must be less than or equal to group.streams.max.standby.replicas",
-		"group.streams.num.standby.replicas=3 group.streams.max.standby.replicas=3": "",
-		"group.streams.rack.aware.assignment.tags=a,a":                              "group.streams.rack.aware.assignment.tags must not contain duplicate tag keys.",
-		"group.consumer.migration.policy=DISABLED":                                  "",
+		"group.K.session.timeout.ms=10000":                                                            "", // a bound that is not set follows the value
+		"group.K.session.timeout.ms=60001":                                                            "",
+		"group.K.session.timeout.ms=10000 group.K.min.session.timeout.ms=10001":                       "group.K.session.timeout.ms must be greater than or equal to group.K.min.session.timeout.ms",
+		"group.K.session.timeout.ms=10000 group.K.min.session.timeout.ms=10000":                       "",
+		"group.K.session.timeout.ms=60001 group.K.max.session.timeout.ms=60000":                       "group.K.session.timeout.ms must be less than or equal to group.K.max.session.timeout.ms",
+		"group.K.session.timeout.ms=5000":                                                             "group.K.heartbeat.interval.ms must be less than group.K.session.timeout.ms",
+		"group.K.heartbeat.interval.ms=500 group.K.min.heartbeat.interval.ms=5000":                    "group.K.heartbeat.interval.ms must be greater than or equal to group.K.min.heartbeat.interval.ms",
+		"group.K.max.heartbeat.interval.ms=4999":                                                      "group.K.max.heartbeat.interval.ms must be greater than or equal to group.K.min.heartbeat.interval.ms",
+		"group.K.max.assignment.interval.ms=10":                                                       "group.K.assignment.interval.ms must be less than or equal to group.K.max.assignment.interval.ms",
+		"group.share.min.record.lock.duration.ms=30000 group.share.record.lock.duration.ms=2000":      "group.share.record.lock.duration.ms must be greater than or equal to group.share.min.record.lock.duration.ms",
+		"group.share.max.partition.max.record.locks=2000 group.share.partition.max.record.locks=2001": "group.share.max.partition.max.record.locks must be greater than or equal to group.share.partition.max.record.locks",
+		"group.share.delivery.count.limit=2 group.share.min.delivery.count.limit=3":                   "group.share.delivery.count.limit must be greater than or equal to group.share.min.delivery.count.limit",
+		"group.streams.num.standby.replicas=3":                                                        "group.streams.num.standby.replicas must be less than or equal to group.streams.max.standby.replicas",
+		"group.streams.num.standby.replicas=3 group.streams.max.standby.replicas=3":                   "",
+		"group.streams.rack.aware.assignment.tags=a,a":                                                "group.streams.rack.aware.assignment.tags must not contain duplicate tag keys.",
+		"group.consumer.migration.policy=DISABLED":                                                    "",
 	} {
 		for _, kind := range []string{"consumer", "share", "streams"} {
 			settings, want := strings.ReplaceAll(settings, "K", kind), strings.ReplaceAll(want, "K", kind)

@@ -20,7 +20,7 @@ const WholeCookie = "partita-whole"
 // Each key has its own colour, and no key is blue, because blue marks the consumer. Every
 // second key moves to partition 1 when the tour adds that partition.
 func TourScript(l lang.Lang) string {
-	return `cluster group.consumer.session.timeout.ms=8s group.consumer.min.session.timeout.ms=8s group.consumer.heartbeat.interval.ms=1s group.consumer.min.heartbeat.interval.ms=1s
+	return `cluster group.consumer.session.timeout.ms=8s group.consumer.heartbeat.interval.ms=1s
 topic create orders partitions=1
 producer add shop topic=orders rate=0.625/s keys=` + l.Text("tea,egg,pie,rice") + ` metadata.max.age.ms=500ms
 advance 5400ms

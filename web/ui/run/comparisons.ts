@@ -24,7 +24,7 @@ export const pairs: Pair[] = [
     title: words.protocol,
     why: words.protocolWhy,
     script: `clear
-cluster group.consumer.heartbeat.interval.ms=1s group.consumer.min.heartbeat.interval.ms=1s
+cluster group.consumer.heartbeat.interval.ms=1s
 link latency=200ms
 compare set group.protocol=consumer
 topic create orders partitions=4
@@ -75,7 +75,7 @@ play`,
     title: words.commit,
     why: words.commitWhy,
     script: `clear
-cluster group.consumer.session.timeout.ms=6s group.consumer.min.session.timeout.ms=6s group.consumer.heartbeat.interval.ms=2s group.consumer.min.heartbeat.interval.ms=2s
+cluster group.consumer.session.timeout.ms=6s group.consumer.heartbeat.interval.ms=2s
 link latency=200ms
 compare set commit=after
 topic create orders partitions=2

@@ -36,7 +36,7 @@ export interface RunDesk {
 }
 
 /** A script that sets up three brokers and a replicated topic. */
-const threeBrokers = `cluster brokers=3 racks=a,b,c latency=150ms group.consumer.session.timeout.ms=8s group.consumer.min.session.timeout.ms=8s group.consumer.heartbeat.interval.ms=2s group.consumer.min.heartbeat.interval.ms=2s
+const threeBrokers = `cluster brokers=3 racks=a,b,c latency=150ms group.consumer.session.timeout.ms=8s group.consumer.heartbeat.interval.ms=2s
 link latency=400ms
 topic create orders partitions=3 replication=3 min.insync.replicas=2
 producer add p1 topic=orders rate=3/s keys=truck-10..truck-15 value="position {n}" acks=all
