@@ -30,7 +30,7 @@ func TestReasons(t *testing.T) {
 		kind                   kmsg.ConfigResourceType
 		of, name, value, wrong string
 	}{
-		{group, "g", "consumer.session.timeout.ms", "500", "consumer.session.timeout.ms must be in the range 10000 to 60000 inclusive."},
+		{group, "g", "consumer.session.timeout.ms", "500", "consumer.session.timeout.ms must be in the range 4000 to 60000 inclusive."},
 		{group, "g", "consumer.session.timeout.ms", "x", "Invalid value x for configuration consumer.session.timeout.ms: Not a number of type INT"},
 		{group, "g", "colour", "red", "Unknown group config name: colour"},
 		{group, "", "consumer.session.timeout.ms", "50000", "Default group resources are not allowed."},
