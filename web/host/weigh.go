@@ -53,6 +53,9 @@ func (h *Host) checkMemory(r *room.Room) {
 // keepsMost and keepsLeast are the upper and lower bounds of the default log.retention.bytes.
 const keepsMost, keepsLeast = 8 << 20, 1 << 20
 
+// IsBare reports whether the rooms serve tests, and so keep Kafka's defaults.
+func (rs *Rooms) IsBare() bool { return rs.bare }
+
 // retention returns the default log.retention.bytes setting for rooms. The value scales with the room's memory
 // limit, so that old records are deleted before the room is full. A bare room has Kafka's default.
 func (rs *Rooms) retention() []protocol.ConfigEntry {

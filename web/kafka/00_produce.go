@@ -88,6 +88,43 @@ func checkRecords(records []byte, version int16) produced {
 	return produced{batch: records}
 }
 
+// The limits on a participant's compressed records, in bytes after decompression. Clients fill a batch with about 1 MB.
+const (
+	maxOpenedBatch   = 2 << 20
+	maxOpenedRequest = 64 << 20
+)
+
+// checkCompressed decompresses the batches of a participant's request and validates their records. The room and its
+// tabs must read these records later, so a batch that lies about them would stop a class.
+func checkCompressed(all []produced) {
+	left := maxOpenedRequest
+	for i := range all {
+		p := &all[i]
+		h, err := batch.Parse(p.batch)
+		if err != nil || h.Codec() == batch.None {
+			continue
+		}
+		var opened []byte
+		if left > 0 {
+			opened, err = decompress(slices.Clone(p.batch[:batch.HeaderSize]), h.Codec(), p.batch[batch.HeaderSize:])
+		}
+		switch {
+		case left <= 0 || errors.Is(err, errOpened) || err == nil && len(opened) > maxOpenedBatch:
+			*p = produced{code: protocol.MessageTooLarge, why: "A participant's records can have 2 MiB in a batch and 64 MiB in a request when they are decompressed."}
+			left -= openedMost
+		case err != nil:
+			*p = produced{code: protocol.InvalidRecord, why: "The records cannot be decompressed: " + err.Error()}
+			left -= openedMost // the decoder may have done that much work
+		default:
+			left -= len(opened)
+			batch.SealOpened(opened)
+			if _, err := batch.Check(opened); err != nil {
+				*p = produced{code: protocol.InvalidRecord, why: err.Error()}
+			}
+		}
+	}
+}
+
 // invalidBatch maps a batch validation error to Kafka's error code.
 func invalidBatch(err error) produced {
 	code := protocol.InvalidRecord
@@ -99,6 +136,9 @@ func invalidBatch(err error) produced {
 
 func produce(c *call, q *kmsg.ProduceRequest, a *kmsg.ProduceResponse) {
 	checked := c.request.checked
+	if c.restricted {
+		checkCompressed(checked)
+	}
 	w := &c.producing
 	w.topics, w.leaders, w.commands = resizeKeeping(w.topics, len(q.Topics)), resizeKeeping(w.leaders, len(checked)), resizeKeeping(w.commands, len(checked))
 	topics, leaders := w.topics, w.leaders

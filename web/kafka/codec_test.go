@@ -85,6 +85,40 @@ func TestBombs(t *testing.T) {
 	}
 }
 
+func TestCompressedBatchesOfParticipants(t *testing.T) {
+	gzipped := func(count int32, records []byte) []byte {
+		h := batch.Header{Attributes: batch.Attributes(batch.Gzip), Count: count, LastOffsetDelta: count - 1}
+		packed, err := compress(h.Append(nil), batch.Gzip, records)
+		if err != nil {
+			t.Fatal(err)
+		}
+		batch.Seal(packed)
+		return packed
+	}
+	record := func(size int) []byte { return batch.AppendRecord(nil, 0, 0, nil, make([]byte, size), nil) }
+	broken := append(gzipped(1, nil)[:batch.HeaderSize], "not gzip at all"...)
+	batch.Seal(broken)
+	for name, c := range map[string]struct {
+		batch  []byte
+		copies int
+		want   protocol.Code // for the last copy
+	}{
+		"honest":          {gzipped(1, record(1<<20)), 6, protocol.None},
+		"not gzip":        {broken, 1, protocol.InvalidRecord},
+		"a wrong count":   {gzipped(1<<31-1, record(1)), 1, protocol.InvalidRecord},
+		"a large batch":   {gzipped(1, record(maxOpenedBatch)), 1, protocol.MessageTooLarge},
+		"a large request": {gzipped(1, record(1<<20)), 65, protocol.MessageTooLarge},
+	} {
+		all := slices.Repeat([]produced{checkRecords(c.batch, apis[0].max)}, c.copies)
+		if all[0].code != protocol.None {
+			t.Fatalf("%s: the header is refused: %s", name, all[0].why)
+		}
+		if checkCompressed(all); all[c.copies-1].code != c.want {
+			t.Errorf("%s: got %v, want %v", name, all[c.copies-1].code, c.want)
+		}
+	}
+}
+
 // vectorBatches is one test vector: encoded record batches and the records that Kafka reads from them.
 type vectorBatches struct {
 	Hex     string

@@ -42,6 +42,7 @@ type conn struct {
 	bare            atomic.Bool    // SASL tokens arrive without a Kafka request header
 	sasl            exchange       // the SASL authentication in progress, or nil
 	user            string         // the authenticated user; empty before authentication
+	restricted      bool           // the client is a participant of a class; see checkCompressed
 	super           bool           // the user is a super user, with the rights of a room's presenter
 	sentIdentity    clientIdentity // the user and client id last sent to the engine
 
@@ -138,6 +139,7 @@ func (c *conn) enterRoom(code string) error {
 	if who.Host = c.from; c.server.users == nil && !c.server.open {
 		who.Standing = room.Owner // only this machine can connect
 	}
+	c.restricted = who.Standing == room.Participant && !c.server.rooms.IsBare()
 	session, err := h.Join(c, who)
 	if err != nil {
 		return err
