@@ -408,6 +408,9 @@ func (r *Room) Tab(id Session) (name string, ok bool) {
 	return "", false
 }
 
+// MutesAll reports whether a presenter has muted all participants.
+func (r *Room) MutesAll() bool { return r.order.muted != "" }
+
 // Muted implements scene.Tabs. It reports whether a presenter has muted the user of a tab.
 func (r *Room) Muted(id Session) bool {
 	s := r.tabSession(id)

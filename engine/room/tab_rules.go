@@ -24,9 +24,17 @@ const (
 // members of its crashed consumers also count, until their sessions time out.
 const ownMembersMost = 3
 
-// subscriptionMost is the maximum size of one subscription in a participant's JoinGroup request, in bytes. The
-// sticky assignors list each owned partition twice. The limit allows that for the largest possible room.
-const subscriptionMost = 128 << 10
+// MaxSubscription returns the maximum size of one subscription in a participant's JoinGroup request, in bytes. The
+// group leader gets all subscriptions in one packet, so they must be small. The sticky assignors list each owned
+// partition twice, and the limit allows that for all topics of the tabs.
+func (r *Room) MaxSubscription() int {
+	size := 2 << 10
+	for _, name := range r.order.topics {
+		topic, _ := r.world.Engine().Topic(name)
+		size += 3*(len(name)+6) + 2*4*int(topic.Partitions)
+	}
+	return size
+}
 
 // restrict replaces the timeouts, topics and assignments in a participant's command with the room's values. It
 // returns an error code if the command would do something that only presenters are allowed to do.
@@ -94,7 +102,7 @@ func (r *Room) restrictProtocols(c *protocol.JoinGroup) bool {
 			return false
 		}
 		s, err := assign.ParseSubscription(p.Metadata)
-		if err != nil || len(p.Metadata) > subscriptionMost {
+		if err != nil || len(p.Metadata) > r.MaxSubscription() {
 			s = assign.Subscription{Generation: -1} // A malformed subscription would stop the group leader's consumer.
 		}
 		s.Topics = r.order.topics

@@ -36,6 +36,11 @@ func (h *hall) generation() int32 {
 	return g.Generation
 }
 
+func (h *hall) groupID() protocol.GroupID {
+	g, _ := h.r.World().Engine().Group("tabs")
+	return g.ID
+}
+
 // TestATabCannotStallTheGroup lets a participant's tab ask for endless timeouts and then misbehave. An honest seat
 // must get all partitions within the room's timeouts.
 func TestATabCannotStallTheGroup(t *testing.T) {
@@ -45,6 +50,21 @@ func TestATabCannotStallTheGroup(t *testing.T) {
 			generation := eve.h.generation()
 			eve.request(&protocol.SyncGroup{Group: "tabs", Member: member, Generation: generation})
 			return func() { eve.request(&protocol.Heartbeat{Group: "tabs", Member: member, Generation: generation}) }
+		},
+		"joins with large subscriptions": func(eve *guest) func() {
+			subscription := assign.Subscription{UserData: make([]byte, 130_000), Generation: -1}
+			for _, name := range []string{"a", "b", "c", "d", "e", "f", "g", "h", "i"} {
+				cmd := joinRequest()
+				cmd.Instance, cmd.Protocols[0].Metadata = name, subscription.Append(nil, assign.ProtocolVersion)
+				eve.h.guest(name, "").request(cmd)
+			}
+			eve.h.run(4000)
+			for _, m := range eve.h.r.World().Engine().Subscriptions(eve.h.groupID()) {
+				if len(m.Metadata) > 1000 {
+					t.Errorf("the group keeps a subscription of %d bytes", len(m.Metadata))
+				}
+			}
+			return func() {}
 		},
 		"falls silent as a static member": func(eve *guest) func() {
 			cmd := joinRequest("orders")

@@ -18,7 +18,7 @@ import (
 const closedToClients = "The presenter has closed the door. New clients can look, but cannot send records or join groups."
 
 // onlyConsumers is the error message for a command that takesGroupFromTabs finds.
-const onlyConsumers = "The group " + TabsGroup + " is for consumers with the assignor range or cooperative-sticky, and without transactions. Use another group id."
+const onlyConsumers = "The group " + TabsGroup + " is for consumers with the assignor range or cooperative-sticky, a small subscription and no transactions. Use another group id."
 
 // clientTimeoutMost is the longest session timeout and rebalance timeout of a participant's Kafka client in the
 // group of the tabs, in milliseconds. Without this limit, one member could stall the class for weeks.
@@ -64,6 +64,9 @@ func (h *Host) admitCommand(w *wire, cmd protocol.Command) (code protocol.Code, 
 		w.person = h.clients.connect(clientKey(c), door.GuestOf(&w.who).Address, true, time.Now())
 		w.person.sitDown(time.Now())
 	case *protocol.Produce:
+		if restricted && h.room.MutesAll() {
+			return refusalAtClosedDoor(c), "A presenter does not let participants send records now."
+		}
 		if w.person != nil {
 			h.masks.noteBatch(c.Batch, w.person.cameAt)
 		}
@@ -88,7 +91,8 @@ func (h *Host) takesGroupFromTabs(cmd protocol.Command) bool {
 	var kind protocol.GroupKind
 	switch c := cmd.(type) {
 	case *protocol.JoinGroup:
-		return c.Group == TabsGroup && !room.AdmitsTabs(c)
+		isLarge := func(p protocol.JoinProtocol) bool { return len(p.Metadata) > h.room.MaxSubscription() }
+		return c.Group == TabsGroup && (!room.AdmitsTabs(c) || slices.ContainsFunc(c.Protocols, isLarge))
 	case *protocol.TxnOffsetCommit: // The group would read nothing until the transaction ends.
 		return c.Group == TabsGroup
 	case *protocol.ShareGroupHeartbeat:

@@ -113,3 +113,19 @@ func TestClientCannotStallTheTabs(t *testing.T) {
 		}
 	})
 }
+
+func TestClientObeysTheRulesOfTabs(t *testing.T) {
+	rooms, _ := open(t)
+	h, client := visit(t, rooms, MainCode), &recordingClient{}
+	s, _ := h.Join(client, room.Visitor{Host: schoolAddress, Standing: room.Participant})
+	h.Script("seat mute all")
+	for want, cmd := range map[protocol.Code]protocol.Command{
+		protocol.TopicAuthorizationFailed: &protocol.Produce{Topic: 1, Acks: 1},
+		protocol.GroupAuthorizationFailed: &protocol.JoinGroup{Group: TabsGroup, ProtocolType: "consumer", SessionTimeoutMs: 60_000,
+			Protocols: []protocol.JoinProtocol{{Name: "range", Metadata: make([]byte, 100_000)}}},
+	} {
+		if h.At(s, func(d Desk) { d.Submit(0, 1, cmd) }); client.code != want {
+			t.Errorf("%T gave %v, want %v", cmd, client.code, want)
+		}
+	}
+}
