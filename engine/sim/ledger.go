@@ -92,6 +92,12 @@ func (w *World) closeLedger(id protocol.GroupID) {
 // ledgerNamed returns the record counts (ledger) of a group, or nil. A deleted group keeps its ledger, because the
 // group may be created again.
 func (w *World) ledgerNamed(group string) *ledger {
+	const few = 32 // a search among so many is quicker than the engine's view of a group
+	if len(w.ledgers) > few && len(w.early) == 0 {
+		if g, ok := w.engine.Group(group); ok && w.ledgerAt(g.ID) != nil {
+			return w.ledgerAt(g.ID)
+		}
+	}
 	for _, list := range [...][]*ledger{w.early, w.ledgers} {
 		for i := len(list) - 1; i >= 0; i-- {
 			if l := list[i]; l != nil && l.group == group {
