@@ -57,7 +57,9 @@ func TestShellKeepsRights(t *testing.T) {
 		"other clear;":                         "wall clock",
 		"kafka-get-offsets --topic " + strings.Repeat("a", 32_000) + " --partitions " + strings.Repeat(",", 32_000): "at most 2 kB",
 		"sleep 5": "wall clock",
-		"kafka-console-producer --topic orders <<EOF\n" + strings.Repeat("x\n", 101) + "EOF": "at most 100 records",
+		"kafka-console-producer --topic orders --timeout 100000 --command-property delivery.timeout.ms=900000 <<< x": "cannot make a producer wait",
+		"kafka-console-producer --topic orders --retry-backoff-ms 0 <<< x":                                           "cannot make a producer wait",
+		"kafka-console-producer --topic orders <<EOF\n" + strings.Repeat("x\n", 101) + "EOF":                         "at most 100 records",
 
 		"echo a; topic delete orders":                       "one command at a time",
 		"A=topic; $A delete orders":                         "one command at a time",
@@ -119,5 +121,15 @@ func TestToolsBoundTheirPatterns(t *testing.T) {
 		if _, err := r.Run(line); err == nil || !strings.Contains(err.Error(), "too much work") {
 			t.Errorf("%.60s: got the error %v, want a refusal", line, err)
 		}
+	}
+}
+
+// TestResetHasLimitedRows names many groups that do not exist, for a topic with many partitions.
+func TestResetHasLimitedRows(t *testing.T) {
+	r := NewStandalone(1)
+	runAll(t, r, "topic create wide partitions=3000")
+	_, err := r.Run(`kafka-consumer-groups --reset-offsets --topic wide --to-earliest --dry-run $(printf ' --group g%s' {1..20})`)
+	if err == nil || !strings.Contains(err.Error(), "more than 50000 rows") {
+		t.Errorf("got the error %v, want a refusal of so many rows", err)
 	}
 }

@@ -3,6 +3,7 @@ package script
 import (
 	"partita/engine"
 	"partita/engine/batch"
+	"partita/engine/client"
 	"partita/engine/protocol"
 	"partita/engine/shell"
 	"partita/engine/sim"
@@ -93,6 +94,14 @@ func (w toolWorld) TopicUUID(id protocol.TopicID) [16]byte {
 // participantRecordsMost limits the records of a participant's command, because rate limits count only lines.
 const participantRecordsMost = 100
 
+// endsSoon reports whether a producer is as modest as kafka-console-producer with its defaults. Such processes outlive
+// their line, and all users of a room share a limited number of them.
+func endsSoon(cfg *client.ProducerConfig) bool {
+	usual := sim.ConsoleConfig()
+	return cfg.LingerMs <= 1000 && cfg.RequestTimeoutMs >= 1500 && cfg.DeliveryTimeoutMs <= usual.DeliveryTimeoutMs &&
+		cfg.RetryBackoffMs >= usual.RetryBackoffMs && cfg.MetadataMaxAgeMs >= usual.MetadataMaxAgeMs
+}
+
 func (w toolWorld) Produce(p *tools.Production, records []tools.Record) error {
 	r := w.r
 	cfg, process := sim.ConsoleConfig(), p.Process
@@ -104,6 +113,9 @@ func (w toolWorld) Produce(p *tools.Production, records []tools.Record) error {
 	}
 	if r.check(cfg.Check()); cfg.TransactionalID != "" {
 		r.fail("Cannot perform a 'send' before completing a call to initTransactions when transactions are enabled.")
+	}
+	if r.Participant && !endsSoon(&cfg) {
+		r.fail(sim.Say("Participants cannot make a producer wait longer, or retry sooner, than it does by default."))
 	}
 	t := r.writableTopic(p.Topic)
 	if t != nil && p.Partition >= 0 {

@@ -6,6 +6,7 @@ import (
 
 	"partita/engine/protocol"
 	"partita/engine/reset"
+	"partita/engine/sim"
 	"partita/engine/table"
 )
 
@@ -67,6 +68,10 @@ func (r *runner) resetRequest(o *options, share bool) *reset.Request {
 	return q
 }
 
+// maxResetRows limits a reset in a simulated cluster. Its groups need not exist, so no other limit covers their product
+// with the partitions.
+const maxResetRows = 50_000
+
 // resetOffsets resets the committed offsets of groups without members. It creates a group that does not exist.
 // Each group is reset completely or not at all. An error in one group does not stop the other groups.
 func (r *runner) resetOffsets(c *admin, o *options) {
@@ -78,10 +83,17 @@ func (r *runner) resetOffsets(c *admin, o *options) {
 		r.warn("WARN: No action will be performed as the --execute option is missing.")
 	}
 	var plans []reset.Plan
+	rows := 0
 	for _, name := range o.groups(c) {
+		if r.Model != nil && rows > maxResetRows {
+			r.fail(sim.Say("The result has more than {0} rows, so the command stops before the group {1}. Name fewer groups.", itoa(maxResetRows), name))
+			return
+		}
 		r.runPart(func() {
 			if g := c.findGroup(name); g != nil && !r.refuseReset(o, q.CheckState(name, g.State)) {
-				plans = append(plans, c.resetGroup(o, q, name, c.committed(name))...)
+				for _, plan := range c.resetGroup(o, q, name, c.committed(name)) {
+					plans, rows = append(plans, plan), rows+len(plan.Offsets)
+				}
 			}
 		})
 	}
