@@ -63,7 +63,7 @@
 // The files form layers, and a file calls only lower layers. So the package can be read from the bottom up:
 // kernel, timers, broker, partition, replica, topic, then produce and fetch, then coordinator, groups and
 // transactions, and finally clock, request and engine. A few calls go upward, to notify code that waits for a
-// change in a lower layer. TestFloors in cmd/check lists these calls with their reasons.
+// change in a lower layer.
 //
 // # Two ways to a coordinator's state
 //

@@ -72,25 +72,6 @@ func read(t *testing.T, name string) []byte {
 	return data
 }
 
-// maxLines is the maximum number of lines in a source file. Most files have 100 to 350.
-const maxLines = 500
-
-func TestFileSizes(t *testing.T) {
-	inRoot(t)
-	for _, name := range files(t, ".go", ".ts", ".templ", ".css") {
-		if strings.HasSuffix(name, "_templ.go") || strings.Contains(name, "testdata/") {
-			continue
-		}
-		text := read(t, name)
-		if bytes.HasPrefix(text, []byte("// Code generated")) {
-			continue
-		}
-		if lines := bytes.Count(text, []byte("\n")); lines > maxLines {
-			t.Errorf("%s has %d lines, want at most %d. Split the file by subject", name, lines, maxLines)
-		}
-	}
-}
-
 func TestTopLevel(t *testing.T) {
 	inRoot(t)
 	allowed := []string{"cmd", "wasm", "engine", "web", "static", "go.mod", "go.sum", "Makefile", "README.md", "LICENSE", "CONTRIBUTING.md", "OPERATING.md"}

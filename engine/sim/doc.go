@@ -39,9 +39,8 @@
 // # Layers
 //
 // As in the engine, the files form layers. From the bottom up: network, names, chronicle, account, custody,
-// ledger, consumer and producer, note, link, and finally world and settle. TestFloors in cmd/check lists a reason
-// for each call to a higher layer. All facts of clients and all events of the cluster enter through note.go, which
-// dispatches them.
+// ledger, consumer and producer, note, link, and finally world and settle. All facts of clients and all events of the
+// cluster enter through note.go, which dispatches them.
 //
 // The world calls the callbacks OnEvent, OnReply, OnFact, OnSent and OnNote synchronously, in the order in which
 // things happen. A callback must not call methods that change the world, and must copy any data that it keeps.
