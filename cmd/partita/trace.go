@@ -15,8 +15,9 @@ func (p *program) trace() *cobra.Command {
 	var seed, seeds uint64
 	var script bool
 	cmd := &cobra.Command{
-		Use:   "trace",
-		Short: "Run one seed of the swarm and print what happens",
+		Use:    "trace",
+		Hidden: true, // the swarm is for maintainers; see CONTRIBUTING.md
+		Short:  "Run one seed of the swarm and print what happens",
 		Long: "Run the random cluster, settings, clients, load and faults of a seed. Every invariant is\n" +
 			"checked throughout. At the end all faults are repaired, and the cluster must settle. trace\n" +
 			"prints the notable events and a digest of all events, and fails if an invariant was broken.\n" +
