@@ -59,8 +59,8 @@ var allowedImports = map[string][]string{
 	"web/shape":    {},
 	"web/kafka":    {"web/host", "web/shape"},
 	"web/remote":   {"engine/table", "engine/script", "engine/setting", "web/door", "web/shape"},
-	"web/twin":     {"web/remote", "engine/room"},
-	"web/watch":    {"web/host", "web/twin"},
+	"web/twin":     {"web/remote"},
+	"web/watch":    {"web/host", "web/remote"},
 	"web/lang":     {},
 	"web/markdown": {"engine/script"},
 	"web/page":     {"web/host", "web/lang", "web/markdown", "static"},
@@ -74,7 +74,7 @@ var allowedImports = map[string][]string{
 	"cmd/check":       {},
 	"cmd/dev":         {"static"},
 	"cmd/generate":    {},
-	"cmd/partita":     {"engine/swarm", "wasm", "web", "web/host", "web/store", "web/kafka", "web/remote", "web/watch"},
+	"cmd/partita":     {"engine/swarm", "wasm", "web", "web/host", "web/store", "web/kafka", "web/remote", "web/twin", "web/watch"},
 }
 
 // testSupport lists the packages that only tests may import. They may import any package of the project.

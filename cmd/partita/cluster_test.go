@@ -231,7 +231,6 @@ func testCommandErrors(t *testing.T, c target) {
 		{"groups reset-offsets g --topic orders --shift-by 1 --shift-by 2", "given twice"},
 		{"topics list --user u --sasl-mechanism MD5", "no SASL mechanism is called"},
 		{"topics list --tls-ca /no/such/file", "--tls-ca: open"},
-		{"bench --records 0", "must be at least 1"},
 		{"topics create", "topics create needs the name of a topic. Example: partita topics create orders"},
 		{"topics alter orders more", `topics alter takes one topic, and does not expect "more"`},
 		{"topics remove orders", "no command is called topics remove. Choose from: alter, create, delete, describe, list"},
@@ -265,21 +264,6 @@ func testCommandErrors(t *testing.T, c target) {
 	}
 	if _, err := command(t, "127.0.0.1:1", "", "topics", "list", "--timeout", "2s"); err == nil || !strings.Contains(err.Error(), "Start one with `partita serve`") {
 		t.Errorf("unreachable broker: got the error %v, want a hint to run partita serve", err)
-	}
-}
-
-func TestBenchCommand(t *testing.T) { forEachTarget(t, testBenchCommand) }
-
-func testBenchCommand(t *testing.T, c target) {
-	s := c.server
-	out := mustRun(t, s, "", "bench", "--records", "5000", "--partitions", "2", "--latency", "200ms")
-	for _, want := range []string{"RECORDS/S", "produced", "consumed", "p50 ", "p99 "} {
-		if !strings.Contains(out, want) {
-			t.Errorf("want %q in the output of bench:\n%s", want, out)
-		}
-	}
-	if out := mustRun(t, s, "", "topics", "list"); out != "orders\n" {
-		t.Errorf("the bench left a topic behind: %q", out)
 	}
 }
 

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -19,7 +18,6 @@ func (p *program) health() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "health", Short: "Say what is wrong with a cluster, by a line and by the exit code", Args: cobra.NoArgs,
 		Long: "Prints one line for each cause of trouble, the most severe first: the cause and its consequences.\n" +
-			"With --what-helps, remedies are tried on a simulated copy of the cluster, and printed with Kafka's commands.\n" +
 			"Only requests that change nothing are sent. The exit code is the verdict:\n\n" +
 			"  0  well: every broker, topic and group was read, and nothing is wrong. A reassignment is not trouble.\n" +
 			"  1  wrong: for example, a broker is down, writes are refused, or a group does not read.\n" +
@@ -30,17 +28,10 @@ func (p *program) health() *cobra.Command {
 	o := remoteFlags(cmd)
 	var ignored watch.GroupPatterns
 	registerIgnoreGroup(cmd.Flags(), &ignored)
-	whatHelps := cmd.Flags().Bool("what-helps", false, "try remedies on a simulated copy of the cluster, and print the results")
-	measure := cmd.Flags().Duration("watch", 30*time.Second, "how long --what-helps measures the speed of a group that is behind")
-	requireOneOf(cmd.Flags(), "watch", "only the copy needs the speed of a group", "what-helps")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-		// No record is fetched. Showing everything only reveals the sizes of logs, which a reassignment must copy.
-		o.Only, o.Shown = remote.Looking, remote.Shown{Keys: true, Values: true}
-		if !*whatHelps {
-			*measure = 0
-		}
+		o.Only = remote.Looking
 		return withCluster(cmd.Context(), o, func(c *remote.Cluster) error {
-			status, err := watch.HealthWithPaces(cmd.Context(), c, ignored, *measure)
+			status, err := watch.Health(cmd.Context(), c, ignored)
 			if err != nil {
 				return err
 			}
@@ -48,11 +39,6 @@ func (p *program) health() *cobra.Command {
 				c := &status.Causes[i]
 				sentences := slices.DeleteFunc([]string{sim.Plain(c.Text), sim.Plain(c.Follows), sim.Plain(c.Outlook)}, func(s string) bool { return s == "" })
 				fmt.Fprintln(p.out, strings.Join(sentences, " "))
-			}
-			if *whatHelps {
-				printWhatHelps(cmd.Context(), p.out, c, &status)
-			} else if status.Verdict == diagnosis.Wrong {
-				fmt.Fprintln(p.errors, "To try remedies on a copy of the cluster, add --what-helps.")
 			}
 			if status.Verdict != diagnosis.Well {
 				return exitError{logged{fmt.Errorf("the verdict is %s", status.Verdict)}, int(status.Verdict)}

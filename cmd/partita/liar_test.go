@@ -30,7 +30,7 @@ func TestCommandsSurviveLies(t *testing.T) {
 		"groups list --state", "groups describe", "groups describe --members --verbose", "groups describe --format json", "groups delete nobody", "groups delete-offsets h --topic orders",
 		"groups reset-offsets g --all-topics --shift-by -1", "groups reset-offsets h --topic orders --by-duration PT1H --execute",
 		"consume orders --from-beginning --max-messages 20 --format json", "consume orders --last 2", "consume orders --partition 0 --offset 1 --max-messages 2 --read-committed",
-		"consume orders --group reader-# --from-beginning --max-messages 5", "produce orders", "produce orders --partition 1", "health --what-helps", "import --watch 0", "bench --records 10 --latency 10ms",
+		"consume orders --group reader-# --from-beginning --max-messages 5", "produce orders", "produce orders --partition 1", "health", "import --watch 0",
 	} {
 		all.Go(func() {
 			for n := range *liarSeeds {

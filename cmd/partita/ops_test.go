@@ -32,7 +32,6 @@ func TestHealth(t *testing.T) {
 		says                string
 	}{
 		{"a broker is down", down, "", 1, "Broker 103 is down. Nobody can write to or read trips-0: "},
-		{"remedies are tried", down, "--what-helps", 1, "\n+ Restart broker 103: works once the start has finished\n"},
 		{"a commit is beyond the end", ahead, "", 1, "old has committed offset 50 of trips-0"},
 		{"that group is left out", ahead, "--ignore-group o*", 0, "Nothing is wrong.\n"},
 		{"no broker answers", "127.0.0.1:1", "--timeout 1s", 2, "cannot tell: no broker answers"},

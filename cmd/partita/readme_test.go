@@ -138,7 +138,7 @@ func TestPrintedCommands(t *testing.T) {
 		input += fmt.Sprintf("truck-%d:hello\n", i)
 	}
 	// Extra flags that limit the commands that would otherwise run forever or for minutes.
-	bounds := map[string][]string{"consume": {"--max-messages", "60"}, "bench": {"--records", "100", "--latency", "0s"}}
+	bounds := map[string][]string{"consume": {"--max-messages", "60"}}
 	ran := 0
 	for _, page := range pages {
 		blocks, sentences := documentedCommands(t, page)

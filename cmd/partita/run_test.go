@@ -98,20 +98,6 @@ func TestRunChecksSwarmScripts(t *testing.T) {
 	}
 }
 
-// TestBenchTells checks that "partita bench" shows its progress on the terminal.
-func TestBenchTells(t *testing.T) {
-	var screen bytes.Buffer
-	p := program{out: io.Discard, errors: io.Discard, screen: &screen}
-	if err := p.run(t.Context(), "bench", "--records", "100", "--latency", "0s", "--bootstrap-server", startKafkaServer(t)); err != nil {
-		t.Fatal(err)
-	}
-	for _, stage := range []string{"producing: 0 of 100 records", "consuming: 0 of 100 records"} {
-		if !strings.Contains(screen.String(), stage) {
-			t.Errorf("the progress output %q does not contain %q", screen.String(), stage)
-		}
-	}
-}
-
 // TestRunSaved saves a failing script with --save. It checks that the playground replays the saved file up to the
 // failure.
 func TestRunSaved(t *testing.T) {

@@ -65,7 +65,7 @@ func (r *Room) askHelps(who *Visitor, question string) (answer string, err error
 			return "", nil
 		}
 		report := h.set.Report()
-		return HelpsAnswer(&report, nil), nil
+		return encodeReport(&report), nil
 	}
 	return "", errUnknownQuestion
 }

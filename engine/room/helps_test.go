@@ -121,10 +121,3 @@ func TestHealthyRoomHasNoTrials(t *testing.T) {
 		}
 	}
 }
-
-// TestNamesCannotForgeResults puts the answer's separators into a group's name.
-func TestNamesCannotForgeResults(t *testing.T) {
-	if got := room.HelpsAnswer(&trial.Report{Group: "a\x1er\x1f7"}, nil); strings.Contains(got, "\x1e") {
-		t.Errorf("got the answer %q, want a single record", got)
-	}
-}

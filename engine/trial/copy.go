@@ -78,7 +78,7 @@ func (s *Set) reduceTraffic(w *sim.World) {
 	}
 	w.SetBursts(burstMs)
 	s.addNote(sim.Say("This cluster is busy, so the copies are coarser: producers send their {0} records together, once a second. Times and counts are approximate.",
-		strconv.FormatInt(rate/1000*s.scale, 10)))
+		strconv.FormatInt(rate/1000, 10)))
 }
 
 // replaceOutsiders replaces each running tab and real Kafka client of a group with a simulated consumer. Nothing

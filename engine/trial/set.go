@@ -30,7 +30,6 @@ type RunFunc func(w *sim.World, line string) error
 type Options struct {
 	Cause    int                // index into the causes that diagnosis.Of returns; 0 is the headline
 	Remedies []diagnosis.Remedy // nil means diagnosis.Candidates
-	Scale    int64              // how many real records one record stands for; it multiplies all counts; 0 means 1
 	// Promises lets a broken promise (see sim.World.Promise) stand in for the cause if no cause does harm. The set
 	// then has no candidates, and a remedy works only if the promise holds again.
 	Promises bool
@@ -45,7 +44,6 @@ type Set struct {
 	start  *sim.Snapshot // the state in which every trial begins
 	run    RunFunc
 	scope  *scope
-	scale  int64
 	report Report   // the fields that never change
 	trials []*trial // trials[0] is "Do nothing"
 	own    int      // the number of trials that Add has accepted
@@ -65,7 +63,7 @@ func Start(w *sim.World, run RunFunc, o Options) *Set {
 	if o.Cause < 0 || o.Cause >= len(causes) || !causes[o.Cause].Kind.Harms() {
 		return nil
 	}
-	s := &Set{run: run, scope: newScope(w, cluster, causes, o.Cause), scale: max(1, o.Scale)}
+	s := &Set{run: run, scope: newScope(w, cluster, causes, o.Cause)}
 	s.scope.promises, s.scope.broken = keptPromises(w), broken
 	s.report = Report{At: w.Now(), Cause: causes[o.Cause], Chart: sim.Say("Records that wait or were refused")}
 	if !s.scope.writes {
@@ -162,16 +160,16 @@ func (s *Set) Report() Report {
 	return r
 }
 
-// resultOf returns the result of a trial, with its counts multiplied by Options.Scale.
+// resultOf returns the result of a trial.
 func (s *Set) resultOf(t *trial) Result {
 	r := t.Result
 	r.Outcome, r.Text = s.judge(t)
 	for i := 0; i < len(t.samples); i += SampleMs / tickMs {
-		r.Line = append(r.Line, t.samples[i].height()*s.scale)
+		r.Line = append(r.Line, t.samples[i].height())
 	}
 	if n := len(t.samples); n > 0 {
 		last := &t.samples[n-1]
-		r.Lost, r.Twice, r.Refused, r.Lag = last.lost*s.scale, last.twice*s.scale, last.refused*s.scale, last.lag*s.scale
+		r.Lost, r.Twice, r.Refused, r.Lag = last.lost, last.twice, last.refused, last.lag
 		r.GapMs, r.PlayedMs = last.gapMs, int64(n-1)*tickMs
 	}
 	return r

@@ -101,15 +101,6 @@ func TestOwnLines(t *testing.T) {
 	}
 }
 
-func TestScaleMultipliesCounts(t *testing.T) {
-	r, o := newRun(t, 1, slowBatch), only()
-	one := playTrials(t, r, o).Results[0]
-	o.Scale = 10
-	if ten := playTrials(t, r, o).Results[0]; one.Twice == 0 || ten.Twice != 10*one.Twice || ten.Lag != 10*one.Lag || ten.Line[5] != 10*one.Line[5] || ten.GapMs != one.GapMs {
-		t.Errorf("got %+v, want ten times the counts of %+v", ten, one)
-	}
-}
-
 func TestManyStoppedConsumersStartAgain(t *testing.T) {
 	adds, crashes := "", ""
 	for i := range 16 {

@@ -274,12 +274,5 @@ func explainCode(err error) error {
 	return err
 }
 
-// withMessage prefixes err with the name of its subject, such as "topic orders". It appends the broker's error
-// message, if any.
-func withMessage(what string, err error, message string) error {
-	err = explainCode(err)
-	if message != "" && !strings.Contains(err.Error(), message) {
-		return fmt.Errorf("%s: %w (%s)", what, err, message)
-	}
-	return fmt.Errorf("%s: %w", what, err)
-}
+// Server returns the address of the first bootstrap server.
+func (c *Cluster) Server() string { return c.opts.Servers[0] }

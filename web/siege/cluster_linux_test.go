@@ -37,7 +37,6 @@ var clusterRaidKinds = []raidKind{
 		{"joins with 100 kB of metadata", 5, sendsFromSeat(command(1, &protocol.JoinGroup{Group: "demo", ProtocolType: "consumer", SessionTimeoutMs: 1_800_000,
 			RebalanceTimeoutMs: math.MaxInt32, Protocols: []protocol.JoinProtocol{{Name: "range", Metadata: make([]byte, 100_000)}}}))},
 		{"fetches that name a partition 2,000 times", 5, sendsFromSeat(command(1, &protocol.Fetch{Parts: slices.Repeat([]protocol.FetchPart{{Topic: 1, MaxBytes: 1 << 20}}, 2000)}))},
-		{"twins of the cluster", 40, peeks(askPacket("helps begin"), room.FromAnswer)},
 	}},
 	{name: "masked fields", room: clusterRoom, check: checkSeesMaskedRecords, raids: []raid{
 		{"a seat's fetches", 5, sendsFromSeat(fetchAll)},

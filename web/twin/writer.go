@@ -21,11 +21,10 @@ const twinReplicas = 64
 // is written as a comment, with the reason.
 type writer struct {
 	*picture
-	text    strings.Builder
-	run     *script.Runner
-	ids     map[int32]int32 // real broker id to simulated broker id
-	names   map[string]bool // client names already used in the script
-	refusal error           // the error of the first line that failed
+	text  strings.Builder
+	run   *script.Runner
+	ids   map[int32]int32 // real broker id to simulated broker id
+	names map[string]bool // client names already used in the script
 }
 
 func newWriter(p *picture) *writer {
@@ -41,9 +40,6 @@ func (t *writer) writeLine(words ...string) bool {
 	text := strings.Join(words, " ")
 	if _, err := t.run.Run(text); err != nil {
 		t.note("left out: %s: %v", text, err)
-		if t.refusal == nil {
-			t.refusal = err
-		}
 		return false
 	}
 	fmt.Fprintln(&t.text, text)
@@ -168,9 +164,8 @@ func (t *writer) highWatermark(topic string, partition int32) int64 {
 	return int64(p.HighWatermark)
 }
 
-// writeMember adds a consumer for a group member, and returns the consumer's name. The parameter more holds further
-// settings.
-func (t *writer) writeMember(g *seenGroup, m *seenMember, more ...string) string {
+// writeMember adds a consumer for a group member.
+func (t *writer) writeMember(g *seenGroup, m *seenMember) {
 	name, verb := t.uniqueName(m.client), "consumer add"
 	topics := strings.Join(m.topics, ",")
 	if m.regex != "" {
@@ -192,8 +187,7 @@ func (t *writer) writeMember(g *seenGroup, m *seenMember, more ...string) string
 	if m.rack != "" {
 		words = append(words, formatSetting("client.rack", m.rack))
 	}
-	t.writeLine(append(words, more...)...)
-	return name
+	t.writeLine(words...)
 }
 
 // uniqueName returns an unused client name that is derived from its argument.

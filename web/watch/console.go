@@ -131,8 +131,6 @@ func (r *Room) explain(s *session, packet []byte) {
 	if packet[0] == room.ToAsk {
 		if at, offset, ok := parseRecordQuestion(text); ok {
 			r.answerSlowly(s, number, func(ctx context.Context) (string, error) { return r.record(ctx, at, offset) })
-		} else if question, ok := strings.CutPrefix(text, "helps "); ok {
-			r.answerSlowly(s, number, func(ctx context.Context) (string, error) { return r.answerHelps(ctx, s, question) })
 		} else {
 			answerSender(s, number)(r.guardText(func() (string, error) { return r.answer(text) }))
 		}

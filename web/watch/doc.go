@@ -18,10 +18,6 @@
 //
 // Package apps infers Kafka Streams, Kafka Connect and retry topics from each survey (apps.go).
 //
-// # Remedies
-//
-// "What helps?" passes the same facts to package twin, which tries remedies on a simulated copy (helps.go).
-//
 // # Failures
 //
 // Package remote rejects invalid responses. A panic ends only the current task, not the server (guard.go).

@@ -18,13 +18,11 @@ type Status struct {
 	At time.Time // when the cluster was last polled
 	// Lags has the total lag of each group, by name. It omits a group whose lag is not known in every partition.
 	Lags map[string]int64
-
-	snapshot *snapshot
 }
 
 // status returns the diagnosis of a snapshot. After a failed poll, no lag is known.
 func (p *snapshot) status() Status {
-	s := Status{Report: p.report, At: p.time(), Lags: map[string]int64{}, snapshot: p}
+	s := Status{Report: p.report, At: p.time(), Lags: map[string]int64{}}
 	for i := range p.progress {
 		if g := &p.facts.Groups[i]; p.trouble == "" && p.progress[i].read && !p.hidden.Topics && g.HasLag() {
 			s.Lags[p.progress[i].Name] = g.Lag()
@@ -40,13 +38,6 @@ const settleMost = commitsWithin + 2*time.Second
 // Health returns the diagnosis of a cluster, without the ignored groups. It usually polls once, but keeps polling
 // for up to settleMost while the verdict is not final. It returns an error if the cluster cannot be read at all.
 func Health(ctx context.Context, cluster *remote.Cluster, ignored GroupPatterns) (Status, error) {
-	return HealthWithPaces(ctx, cluster, ignored, 0)
-}
-
-// HealthWithPaces is like Health. If a group is behind, it polls for at least the given time, so that a twin can
-// derive the speed of the group's members from their commits. If that time is not 0, it also waits until it is known
-// whether a controller answers, because most remedies need a controller.
-func HealthWithPaces(ctx context.Context, cluster *remote.Cluster, ignored GroupPatterns, watch time.Duration) (Status, error) {
 	p := &poller{cluster: cluster, config: &Config{Ignored: ignored}, alone: true}
 	for {
 		var now *snapshot
@@ -58,8 +49,6 @@ func HealthWithPaces(ctx context.Context, cluster *remote.Cluster, ignored Group
 			return Status{}, now.unread
 		case now.trouble != "":
 			return Status{}, errors.New(now.trouble)
-		case watch > 0 && now.hasGap(gapController):
-		case now.at.Sub(p.first) < watch && slices.ContainsFunc(now.report.Causes, func(c diagnosis.Cause) bool { return c.Kind == diagnosis.Behind }):
 		case p.settled(now) || p.surveyor.covered && !now.awaitsPatience() && now.at.Sub(p.first) > settleMost,
 			now.at.Sub(p.first) > 2*settleMost:
 			return now.status(), nil

@@ -13,7 +13,6 @@ import (
 	"partita/engine/sim"
 	"partita/web/apps"
 	"partita/web/remote"
-	"partita/web/twin"
 )
 
 // Limits on the data that one viewer sees. The stage does not draw more, and more would be unreadable.
@@ -49,7 +48,6 @@ type snapshot struct {
 
 	hidden    remote.Filtered         // the lists that Kafka may shorten for this user
 	progress  []groupProgress         // all groups that are not ignored, sorted by name
-	paces     map[string]*twin.Pace   // the commits of each member, by member id
 	traffic   map[string]topicTraffic // by topic name; see measureTraffic
 	surveyed  map[string]topicTraffic // like traffic, but from the same survey as the field progress
 	troubled  []string                // the topics of the previous poll's most severe cause; see troubledTopics

@@ -10,7 +10,6 @@ import (
 	"partita/engine/diagnosis"
 	"partita/engine/protocol"
 	"partita/web/remote"
-	"partita/web/twin"
 )
 
 // Kafka does not report how long a record has waited for a group. This file derives that time from samples of the
@@ -123,28 +122,6 @@ func (t *progressTracker) record(s *survey, followsGap bool) {
 	*t = next
 }
 
-// nextPaces returns the commit history of each member after the survey s. The parameter before is the previous
-// survey, or nil. Snapshots share the maps, so the old map stays unchanged.
-func nextPaces(old map[string]*twin.Pace, before, s *survey) map[string]*twin.Pace {
-	paces := map[string]*twin.Pace{}
-	for name, g := range s.groups {
-		if g.described == nil {
-			continue
-		}
-		was := before.group(name)
-		for i := range g.described.Members {
-			m, records := &g.described.Members[i], int64(0)
-			for j := 0; was != nil && j < len(m.Now); j++ {
-				if from, ok := was.commits.Offsets[m.Now[j]]; ok {
-					records += max(0, g.commits.Offsets[m.Now[j]]-from)
-				}
-			}
-			paces[m.ID] = old[m.ID].With(s.at, records)
-		}
-	}
-	return paces
-}
-
 // groupProgress holds the facts about one group that the diagnosis needs.
 type groupProgress struct {
 	remote.Listed
@@ -180,7 +157,7 @@ func (p *poller) addSurvey(next *snapshot) {
 		next.progress = append(next.progress, progress)
 	}
 	if p.surveyor.last != nil {
-		next.hidden, next.paces = p.surveyor.last.hidden, p.surveyor.paces
+		next.hidden = p.surveyor.last.hidden
 	}
 	if s != nil {
 		next.surveyed = s.traffic

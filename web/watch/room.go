@@ -63,8 +63,6 @@ type Room struct {
 	groupIsFree  remote.Cached[struct{}]
 	consoleLimit *door.Limiter // shared by the consoles of all sessions
 
-	workshop workshop
-
 	panics sync.Map // code locations whose panic has been logged
 
 	looked time.Time // when the last snapshot was published
@@ -113,7 +111,7 @@ type Config struct {
 // respond yet is not an error: the room shows it as soon as it responds. Call Stop to end the room.
 func New(ctx context.Context, cluster *remote.Cluster, config Config) (*Room, error) {
 	r := &Room{cluster: cluster, config: config, log: config.Log.With("room", Code), wake: make(chan struct{}, 1), wish: make(chan struct{}, 1), done: make(chan struct{}),
-		sessions: map[room.Session]*session{}, next: 1, published: make(chan struct{}), workshop: workshop{turn: make(chan struct{}, 1)}}
+		sessions: map[room.Session]*session{}, next: 1, published: make(chan struct{})}
 	r.scope, r.consoleLimit = cluster.SeatScope(config.Seats.Group, config.Seats.Topics), door.NewLimiter(allConsolesRate, consoleBurst*allConsolesRate, nil)
 	p := r.round(ctx, &poller{cluster: cluster, config: &r.config, hour: hour{every: config.Every}}, []string{""})
 	first := r.newest()

@@ -13,7 +13,6 @@ import (
 	"partita/engine/protocol"
 	"partita/engine/table"
 	"partita/web/remote"
-	"partita/web/twin"
 )
 
 // A survey reads the members and commits of all groups and the offsets of their partitions, whatever the viewers
@@ -71,7 +70,6 @@ type surveyor struct {
 	doubted bool
 	covered bool // a survey has included the groups of all brokers
 	tracker progressTracker
-	paces   map[string]*twin.Pace // the commits of each member, by member id
 }
 
 // pollSurvey starts a survey if one is due, and stores the result of a finished survey.
@@ -103,7 +101,7 @@ func (p *poller) pollSurvey(ctx context.Context, next *snapshot) {
 		s.job.due = time.Now().Add(max(surveyEvery, cooldown(s.job.took)))
 		s.doubted = result.hasFailure() && (s.last == nil || !s.last.hasFailure())
 		s.tracker.record(result, !s.covered || s.last.hasFailure())
-		s.paces, s.last = nextPaces(s.paces, s.last, result), result
+		s.last = result
 	}
 }
 

@@ -86,17 +86,13 @@ func (w *watchedTrio) check(t *testing.T, want *watchtest.Verdict) {
 	for round := range 2 {
 		cluster := w.dial(t)
 		status, err := watch.Health(t.Context(), cluster, want.Ignore)
-		helps := ""
-		if want.Helps != nil && len(status.Causes) > 0 {
-			helps = watchtest.WhatHelps(status.TwinOf(t.Context(), cluster, &status.Causes[0]))
-		}
 		cluster.Close()
-		t.Logf("round %d: verdict %s, lags %v, error %v\n%s%s", round+1, status.Verdict, status.Lags, err, watchtest.Sentences(&status.Report), helps)
-		if err == nil && want.Matches(&status.Report, status.Lags) && want.MatchesHelps(helps) {
+		t.Logf("round %d: verdict %s, lags %v, error %v\n%s", round+1, status.Verdict, status.Lags, err, watchtest.Sentences(&status.Report))
+		if err == nil && want.Matches(&status.Report, status.Lags) {
 			return
 		}
 	}
-	t.Errorf("after two rounds, want the verdict %s, the lag %d, the sentences %q and the remedies %q", want.Want, want.Lag, want.Says, want.Helps)
+	t.Errorf("after two rounds, want the verdict %s, the lag %d and the sentences %q", want.Want, want.Lag, want.Says)
 }
 
 // look opens a room with one viewer. The returned function waits for the room's next poll and returns the diagnosis.
@@ -145,7 +141,6 @@ func TestHealth(t *testing.T) {
 	run(false)
 	t.Run("a broker is slow", w.testSlowBroker)
 	t.Run("the controller is frozen", w.testFrozenController)
-	t.Run("what helps when a broker is frozen", w.testWhatHelps)
 	run(true)
 }
 

@@ -18,7 +18,7 @@ import (
 )
 
 // SourcePackages lists the packages whose Go code contains user-visible sentences.
-var SourcePackages = []string{"engine", "engine/sim", "engine/diagnosis", "engine/scene", "engine/judge", "engine/playtest", "engine/room", "engine/script", "engine/shell", "engine/tools", "engine/trial", "engine/why", "web/apps", "web/class", "web/host", "web/twin", "web/watch"}
+var SourcePackages = []string{"engine", "engine/sim", "engine/diagnosis", "engine/scene", "engine/judge", "engine/playtest", "engine/room", "engine/script", "engine/shell", "engine/tools", "engine/trial", "engine/why", "web/apps", "web/class", "web/host", "web/watch"}
 
 // tables lists the variables and constants whose strings are passed to sim.Say or sim.Fill as templates.
 var tables = []string{"brokerStates", "stateNames", "NoMemory"}

@@ -294,7 +294,7 @@ export class PartitaApp extends LitElement {
     const toggle = async (): Promise<void> => (await this.loadHelps()).toggle();
     return {
       ...(frame && this.helps?.headline(frame)),
-      toggle: this.taught && !this.helps?.isOpen ? null : toggle,
+      toggle: this.watching || (this.taught && !this.helps?.isOpen) ? null : toggle,
     };
   }
 

@@ -14,7 +14,7 @@ const encode = (...records: (string | number)[][]): string =>
 const report = (): Report =>
   parseReport(
     encode(
-      ["h", 1, 60_000, 2000, "c1 is slow.", "", "Lag of billing", "billing"],
+      ["h", 1, 60_000, 2000, "c1 is slow.", "Lag of billing", "billing"],
       [
         "r",
         2,
@@ -22,8 +22,6 @@ const report = (): Report =>
         "Skip",
         "a\nb",
         "\x01works again after \x025 s\x03",
-        "",
-        "",
         "",
         1,
         5000,
@@ -45,8 +43,6 @@ const report = (): Report =>
         "the trouble stays",
         "",
         "",
-        "",
-        "",
         -1,
         -1,
         0,
@@ -57,37 +53,14 @@ const report = (): Report =>
         170,
         180,
       ],
-      [
-        "r",
-        1,
-        "no_help",
-        "Restart",
-        "c",
-        "doesn't help",
-        "",
-        "",
-        1,
-        "",
-        -1,
-        -1,
-        0,
-        35,
-        0,
-        700,
-        160,
-        170,
-        190,
-      ],
+      ["r", 1, "no_help", "Restart", "c", "doesn't help", 1, "", -1, -1, 0, 35, 0, 700, 160, 170, 190],
     ),
   );
 
 const cellsOf = (row: Element): string[] => Array.from(row.querySelectorAll("td.count"), textOf);
 
 test("the table marks losses and a single replica, and claims no total for a trial that ended early", (t) => {
-  const place = show(
-    t,
-    table(report().rows, { pointed: 2, uncounted: false, point: () => {}, buttonOf: () => null }),
-  );
+  const place = show(t, table(report().rows, { pointed: 2, point: () => {}, buttonOf: () => null }));
   const rows = [...place.querySelectorAll("tbody tr")];
   assert.deepEqual(rows.map(cellsOf), [
     ["94", "0", "0"],
@@ -97,15 +70,6 @@ test("the table marks losses and a single replica, and claims no total for a tri
   assert.equal(textOf(rows[0]!.querySelector(".outcome b")!), "5 s");
   assert.equal(textOf(rows[0]!.querySelector(".count strong")!), "94");
   assert.equal(textOf(rows[0]!.querySelector(".warning")!), "leaves a single replica");
-});
-
-test("a twin that had to assume its rates shows no numbers", (t) => {
-  const place = show(
-    t,
-    table(report().rows, { pointed: 2, uncounted: true, point: () => {}, buttonOf: () => null }),
-  );
-  assert.deepEqual(cellsOf(place.querySelector("tr.idle")!), ["0", "some", "some"]);
-  assert.doesNotMatch(textOf(place), /94|424|961/);
 });
 
 test("the verdict of an exercise wins, and a candidate with the same course is shown once", () => {

@@ -21,7 +21,6 @@ addStyles(css);
 export interface HelpsPage extends HTMLElement {
   readonly live: boolean;
   readonly guest: boolean;
-  readonly watching: boolean;
   readonly session: Session | null;
   readonly desk: Commands;
   readonly stage: PartitaStage;
@@ -71,7 +70,6 @@ export class Helps {
   private ways = new Map<number, Way>(); // the repairs and traps of an exercise, by row id
   private past: [number, number][] = []; // the group's recent lag, as pairs of time and lag
   private pointed = -1; // the id of the row under the pointer or the focus
-  private copied = -1; // the id of the row whose command is in the clipboard
   private trouble = "";
   private pausedAt = -1; // the time at which the view holds a private run; -1 if it holds none
   private resumes = false; // true if the clock ran before the view opened
@@ -111,7 +109,7 @@ export class Helps {
     const turn = ++this.turn;
     this.mode = mode;
     this.opener = document.activeElement;
-    this.pointed = this.copied = -1;
+    this.pointed = -1;
     this.page.requestUpdate();
     if (mode === "review") void this.focus(null);
     await this.attempt(async () => {
@@ -229,16 +227,6 @@ export class Helps {
     await this.focus(null);
   };
 
-  private copy = (row: Row): Promise<void> =>
-    this.attempt(async () => {
-      try {
-        await navigator.clipboard.writeText(row.command);
-      } catch {
-        throw new Error(words.noCopy);
-      }
-      this.copied = row.id;
-    });
-
   /** Forgets the applied remedy when the user runs other lines, because "undo" would then take back those lines. */
   noteLines(): void {
     const newest = this.page.desk.entries.at(-1);
@@ -273,7 +261,6 @@ export class Helps {
   /** Renders the sentence that says what the remedies were tried on. */
   private origin(): TemplateResult {
     const { report, page } = this;
-    if (page.watching) return report ? html`${report.follows} <b class="line">${words.onTwin}</b>` : html``;
     if (this.mode === "review") return html`${words.onStart}`;
     if (!page.live) return html`${words.onRun}`;
     return html`${report ? words.onRoom(formatTime(report.at, true)) : nothing} ${page.guest ? words.presenterOnly : nothing}`;
@@ -281,12 +268,8 @@ export class Helps {
 
   /** Returns the label and the action of a row's button, or null if the row has no button. */
   private buttonOf = (row: Row): { label: string; press: () => unknown } | null => {
-    const { guest, live, watching } = this.page;
+    const { guest, live } = this.page;
     if (row.outcome !== "works" || this.mode === "review") return null;
-    if (watching)
-      return row.command
-        ? { label: row.id === this.copied ? words.copied : words.copy, press: () => this.copy(row) }
-        : null;
     if (guest || (!row.lines && live)) return null;
     return { label: row.lines ? words.doIt : words.skipWait, press: () => this.apply(row) };
   };
@@ -318,31 +301,23 @@ export class Helps {
     return html`<section class="helps" aria-label=${words.title}>
       <p role="status" class=${report?.done && working.length === 0 ? "none" : "unseen"}>${this.trouble && !report ? nothing : status}</p>
       <div class="tried" tabindex="0" role="group" aria-label=${words.results}>
-        ${rows ? table(rows, { pointed, uncounted: Boolean(report?.twin?.uncounted), point: this.point, buttonOf: this.buttonOf }) : this.trouble ? nothing : progress(report?.rows ?? [])}
+        ${rows ? table(rows, { pointed, point: this.point, buttonOf: this.buttonOf }) : this.trouble ? nothing : progress(report?.rows ?? [])}
         ${report ? nothing : refusal}
         ${report?.rows.length ? html`<div class="aside"><partita-helps-chart .report=${report} .past=${this.past} .pointed=${pointed}></partita-helps-chart>${limits(report)}</div>` : nothing}
       </div>
       ${report ? refusal : nothing}
-      ${page.guest && !page.watching ? nothing : this.ownLine()}</section>`;
+      ${page.guest ? nothing : this.ownLine()}</section>`;
   }
 
   private ownLine(): TemplateResult {
-    const hint = matchMedia("(max-width: 43.74rem)").matches
-      ? words.own
-      : this.page.watching
-        ? words.ownTool
-        : words.ownScript;
+    const hint = matchMedia("(max-width: 43.74rem)").matches ? words.own : words.ownScript;
     return html`<form @submit=${this.tryOwn}><input aria-label=${words.own} placeholder=${hint} required autocomplete="off" autocapitalize="off" spellcheck="false">
       <button ?disabled=${!this.report?.rows.length}>${words.tryIt}</button></form>`;
   }
 }
 
-/** Renders what the copy has from the original, how it differs, and what it cannot know. */
-function limits({ twin, notes }: Report): TemplateResult {
-  const list = (title: string, items: string[]): TemplateResult | typeof nothing =>
-    items.length > 0
-      ? html`<div class="limits"><b>${title}</b><ul>${items.map((item) => html`<li>${item}</li>`)}</ul></div>`
-      : nothing;
-  return html`${twin?.has ? html`<p class="limits"><b>${words.twinHas}</b>${twin.has}</p>` : nothing}
-    ${list(words.cannotKnow, twin?.unknown ?? [])}${list(words.differs, notes)}`;
+/** Renders how the copy differs from the original. */
+function limits({ notes }: Report): TemplateResult | typeof nothing {
+  if (notes.length === 0) return nothing;
+  return html`<div class="limits"><b>${words.differs}</b><ul>${notes.map((note) => html`<li>${note}</li>`)}</ul></div>`;
 }

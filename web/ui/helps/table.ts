@@ -7,7 +7,6 @@ import type { Row } from "./trials.ts";
 
 export interface TableEvents {
   pointed: number; // the id of the highlighted row
-  uncounted: boolean; // the counts rest on assumptions, so the table says only whether they are zero
   point(id: number): void;
   buttonOf(row: Row): { label: string; press: () => unknown } | null;
 }
@@ -44,7 +43,6 @@ export function progress(rows: Row[]): TemplateResult {
 /** Renders the finished trials. A column is left out if all its counts are zero, except for the lost records. */
 export function table(rows: Row[], events: TableEvents): TemplateResult {
   const shown = columns.filter(({ field }) => field === "lost" || rows.some((row) => row[field] > 0));
-  const { uncounted } = events;
   const first = rows.find((row) => events.buttonOf(row));
   const idle = rows.find((row) => row.id === 0);
   return html`<table @pointerleave=${() => events.point(-1)}><thead><tr><th scope="col">${words.remedy}</th>
@@ -54,11 +52,10 @@ export function table(rows: Row[], events: TableEvents): TemplateResult {
       const point = (): void => events.point(row.id);
       const isGrave = ({ field, grave }: Column): boolean =>
         row[field] > (grave ? 0 : row.outcome === "worse" ? (idle?.[field] ?? 0) : Infinity);
-      const warning = row.warning || (row.singleReplica ? words.singleReplica : "");
       return html`<tr class="${row.outcome} ${row.id === 0 ? "idle" : ""} ${row.id === events.pointed ? "pointed" : ""}" @pointerenter=${point} @focusin=${point}>
         <th scope="row">${nameOf(row)}</th>
-        <td class="outcome">${outcomeOf(row)}${shown.map((column) => shortCount(row, column, isGrave(column), uncounted))}${warning ? html`<strong class="warning">${warning}</strong>` : nothing}</td>
-        ${shown.map((column) => html`<td class="count">${isGrave(column) ? html`<strong>${countOf(row, column, uncounted)}</strong>` : countOf(row, column, uncounted)}</td>`)}
+        <td class="outcome">${outcomeOf(row)}${shown.map((column) => shortCount(row, column, isGrave(column)))}${row.singleReplica ? html`<strong class="warning">${words.singleReplica}</strong>` : nothing}</td>
+        ${shown.map((column) => html`<td class="count">${isGrave(column) ? html`<strong>${countOf(row, column)}</strong>` : countOf(row, column)}</td>`)}
         <td class="act">${button ? html`<button type="button" class=${row === first ? "primary" : ""} aria-label="${button.label}: ${row.label}" @click=${button.press}>${button.label}</button>` : nothing}</td></tr>`;
     })}</tbody></table>`;
 }
@@ -67,35 +64,28 @@ export function table(rows: Row[], events: TableEvents): TemplateResult {
 const beforeSettings = /^(?:(?:consumer|producer) set|topic config) \S+ /;
 
 /** Renders a remedy's name and the start of its lines. A click shows all lines. */
-function nameOf({ label, lines, command }: Row): TemplateResult {
-  const code = command || lines;
+function nameOf({ label, lines: code }: Row): TemplateResult {
   if (!code) return html`${label}`;
   const start = beforeSettings.exec(code)?.[0] ?? "";
   return html`<details><summary><span>${label}</span><code><i>${start}</i>${code.slice(start.length, 200).replaceAll("\n", "; ")}</code></summary><pre>${code}</pre></details>`;
 }
 
 /** Formats a count. A trial that ended early knows only a lower bound of its totals, and no lag at the end. */
-function countOf(row: Row, { field }: Column, uncounted: boolean): string {
+function countOf(row: Row, { field }: Column): string {
   if (row.outcome === "running") return "";
-  if (uncounted && row[field] > 0) return words.some;
   if (!row.partial) return count(row[field]);
   return field !== "lag" && row[field] > 0 ? `${count(row[field])}+` : "–";
 }
 
 /** Renders a count in words. It leaves out a zero, and the small lag that remains after a group has caught up. */
-function shortCount(
-  row: Row,
-  column: Column,
-  grave: boolean,
-  uncounted: boolean,
-): TemplateResult | typeof nothing {
-  const { field, title, short } = column;
+function shortCount(row: Row, column: Column, grave: boolean): TemplateResult | typeof nothing {
+  const { field, short } = column;
   if (
     row.outcome === "running" ||
     row[field] === 0 ||
     (field === "lag" && (row.partial || row.caughtUpMs >= 0))
   )
     return nothing;
-  const text = uncounted ? `${title}: ${words.some}` : short(countOf(row, column, false));
+  const text = short(countOf(row, column));
   return html`<span class="short">, ${grave ? html`<strong>${text}</strong>` : text}</span>`;
 }

@@ -12,8 +12,6 @@ export interface Row {
   lines: string; // the script that applies the remedy
   text: string; // the outcome in words, such as "works again after 5 s"
   stress: string; // the part of the text that stands out, such as "5 s"; may be empty
-  command: string; // the command for a real cluster; empty for a simulated cluster
-  warning: string;
   partial: boolean; // the trial ended early, so its counts are not for ten minutes
   singleReplica: boolean;
   worksMs: number; // the time until the cluster works again; -1 if the trial did not reach it
@@ -31,19 +29,16 @@ export interface Report {
   at: number; // when the copy was made, in the room's time
   sampleMs: number;
   cause: string;
-  follows: string;
   chart: string; // the title of the chart
   group: string; // the group in the chart; empty if the chart also counts writes or all groups
   notes: string[]; // how the copy differs from the original
-  twin: { uncounted: boolean; has: string; unknown: string[] } | null; // set for a real cluster; see room.Twin
   rows: Row[];
 }
 
 function parseRow(fields: string[]): Row {
-  const [id, outcome, label = "", lines = "", text = "", command = "", warning = "", partial, single] =
-    fields;
+  const [id, outcome, label = "", lines = "", text = "", partial, single] = fields;
   const [worksMs = -1, caughtUpMs = -1, lost = 0, twice = 0, refused = 0, lag = 0, ...samples] = fields
-    .slice(9)
+    .slice(7)
     .map(Number);
   return {
     id: Number(id),
@@ -52,8 +47,6 @@ function parseRow(fields: string[]): Row {
     lines,
     text: translate(text),
     stress: translate(/\x02(.*)\x03/.exec(text)?.[1] ?? ""), // the argument of the phrase
-    command: translate(command),
-    warning: translate(warning),
     partial: Boolean(partial),
     singleReplica: Boolean(single),
     worksMs,
@@ -70,19 +63,15 @@ export function parseReport(answer: string): Report {
   const records = answer.split("\x1e").map((record) => record.split("\x1f").slice(0, -1));
   const recordsOf = (kind: string): string[][] =>
     records.filter(([first]) => first === kind).map((fields) => fields.slice(1));
-  const [done, at, sampleMs, cause = "", follows = "", chart = "", group = ""] =
-    recordsOf("h")[0]!.map(translate);
-  const [uncounted, has, ...unknown] = recordsOf("t")[0]?.map(translate) ?? [];
+  const [done, at, sampleMs, cause = "", chart = "", group = ""] = recordsOf("h")[0]!.map(translate);
   return {
     done: Boolean(done),
     at: Number(at),
     sampleMs: Number(sampleMs),
     cause,
-    follows,
     chart,
     group,
     notes: recordsOf("n").flat().map(translate),
-    twin: has === undefined ? null : { uncounted: Boolean(uncounted), has, unknown },
     rows: recordsOf("r").map(parseRow),
   };
 }

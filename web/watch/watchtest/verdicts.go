@@ -9,7 +9,6 @@ import (
 
 	"partita/engine/diagnosis"
 	"partita/engine/sim"
-	"partita/web/twin"
 )
 
 // Verdict is a state of a real cluster, together with the diagnosis that a watching user must get. The same cases
@@ -21,11 +20,10 @@ type Verdict struct {
 	Ignore []string // patterns of the groups to leave out
 	Final  bool     // the cluster does not recover
 
-	Want  diagnosis.Verdict
-	Kind  diagnosis.Kind // the kind of the first cause; ignored if Want is Well
-	Says  []string       // parts of the causes' sentences
-	Helps []string       // parts of the answer to "What helps?" for the first cause; nil: not asked
-	Lag   int64          // the lag of the group billing; -1: the lag must not be reported
+	Want diagnosis.Verdict
+	Kind diagnosis.Kind // the kind of the first cause; ignored if Want is Well
+	Says []string       // parts of the causes' sentences
+	Lag  int64          // the lag of the group billing; -1: the lag must not be reported
 }
 
 // longAgo is the age of records that have waited too long for any group.
@@ -40,8 +38,7 @@ var Verdicts = []Verdict{
 		c.Produce(3, -30*time.Minute) // records from the future stay new, however long the test takes
 	}},
 	{Name: "the topic was created again", Want: diagnosis.Wrong, Kind: diagnosis.Ahead, Lag: -1,
-		Helps: []string{"No remedy was tried"},
-		Says:  []string{"billing has committed offset 50 of orders-0, but the log ends at 2."}, Cause: func(c *Cluster) {
+		Says: []string{"billing has committed offset 50 of orders-0, but the log ends at 2."}, Cause: func(c *Cluster) {
 			c.Produce(50, 0)
 			c.RecreateTopic()
 			c.Produce(2, 0)
@@ -53,21 +50,18 @@ var Verdicts = []Verdict{
 			c.Join()
 		}},
 	{Name: "a consumer is stuck after a commit", Want: diagnosis.Wrong, Kind: diagnosis.Behind, Lag: 4,
-		Helps: []string{"+ Restart the consumers of billing: works if the consumer only hangs", "why worker has not committed"},
-		Says:  []string{"billing is behind"}, Cause: func(c *Cluster) {
+		Says: []string{"billing is behind"}, Cause: func(c *Cluster) {
 			c.Produce(5, longAgo)
 			c.Commit(1)
 			c.Join()
 		}},
 	{Name: "a group has no members", Want: diagnosis.Wrong, Kind: diagnosis.Unread, Lag: 4,
-		Helps: []string{"+ Start the consumers of billing", "- Do nothing", "the settings of orders, which this user is not allowed to read"},
-		Says:  []string{"billing has no members.", "its lag is 4"}, Cause: abandon},
+		Says: []string{"billing has no members.", "its lag is 4"}, Cause: abandon},
 	{Name: "a group without members is left out", Ignore: []string{"bill*"}, Want: diagnosis.Well, Lag: -1, Cause: abandon},
 	{Name: "a consumer subscribes to a missing topic", Want: diagnosis.Wrong, Kind: diagnosis.NoTopic,
 		Says: []string{"worker has nothing to read"}, Cause: func(c *Cluster) { c.JoinMissingTopic() }},
 	{Name: "a transaction stays open", Want: diagnosis.Wrong, Kind: diagnosis.OpenTxn, Lag: 4,
-		Helps: []string{"+ Abort the transaction", "forceTerminateTransaction --transactionalId sink"},
-		Says:  []string{"A transaction is still open."}, Cause: func(c *Cluster) {
+		Says: []string{"A transaction is still open."}, Cause: func(c *Cluster) {
 			c.Produce(2, longAgo)
 			c.Commit(2)
 			c.Grant(literal().TransactionalIDs("sink").Allow(c.Watcher).AllowHosts("*"))
@@ -137,18 +131,4 @@ func Sentences(r *diagnosis.Report) string {
 		text.WriteString(sim.Plain(c.Outlook) + "\n")
 	}
 	return text.String()
-}
-
-// WhatHelps plays all trials of a twin and returns the results as text. If err is not nil, it returns the error's text.
-func WhatHelps(t *twin.Twin, err error) string {
-	if err != nil {
-		return err.Error()
-	}
-	t.Step(0)
-	return t.String()
-}
-
-// MatchesHelps reports whether the answer to "What helps?" is the expected one.
-func (v *Verdict) MatchesHelps(text string) bool {
-	return !slices.ContainsFunc(v.Helps, func(part string) bool { return !strings.Contains(text, part) })
 }
