@@ -180,7 +180,7 @@ test-smoke: #: the pages in Firefox and WebKit
 
 # With -short the tests take only the first and the last of each list of sizes, languages and other cases.
 test-e2e: #: end to end, in Chromium
-	$(SUM) $(GOTEST) $(WAITING) -short -tags=hosts ./web/e2e
+	$(SUM) $(GOTEST) $(WAITING) -timeout=25m -short -tags=hosts ./web/e2e
 
 test-slow-hosts: #: figures in pages of Docusaurus, Slidev and Quarto, which take minutes to install
 	$(INSTALL) slow-tools

@@ -49,7 +49,8 @@ func TestTour(t *testing.T) {
 	}
 	b.audit("the first view")
 	b.fill(".actions input", "Your order", "pizza") // the cell has the same first letter and colour as pie
-	b.untilLabel("your pizza")
+	// In a wide font such as DejaVu Sans, only the short label fits below the cell.
+	b.until("the free cell has its label", `document.querySelector("partita-stage").texts().some((box) => ["your pizza", "yours"].includes(box.text))`)
 	// Collect the announcements, because each one replaces the previous one.
 	b.eval(nil, `globalThis.heard = ""; new MutationObserver(() => (heard += document.querySelector("[role=log]").textContent))
 		.observe(document.querySelector("[role=log]"), { subtree: true, childList: true, characterData: true })`)
