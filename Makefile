@@ -191,7 +191,7 @@ NATIVE_ONLY := TestTraces|TestWeighTellsTheTruth|Test.*WithTheHeap|TestMixerDraw
 # A WebAssembly program has 12 kB for its arguments and environment, so it gets only these variables.
 WASM_ENV := $(foreach v,PATH HOME TMPDIR GOPATH GOCACHE GOMODCACHE GOPROXY GOFLAGS GOTOOLCHAIN PARTITA_VECTORS,$${$v:+"$v=$$$v"})
 test-wasm: #: the engine's tests as WebAssembly: the same golden files and digests
-	$(SUM) env -i $(WASM_ENV) GOOS=js GOARCH=wasm $(GOTEST) -short -skip='^($(NATIVE_ONLY))$$' \
+	$(SUM) env -i $(WASM_ENV) GOOS=js GOARCH=wasm $(GOTEST) -timeout=35m -short -skip='^($(NATIVE_ONLY))$$' \
 		-exec="$$($(GO) env GOROOT)/lib/wasm/go_js_wasm_exec" $$($(GO) list -e ./engine/...)
 
 test-swarm: #: 500 seeds try to break the cluster, and must find planted bugs

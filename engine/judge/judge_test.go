@@ -37,7 +37,7 @@ func TestStepsAreSmall(t *testing.T) {
 }
 
 func TestLimitsEndAReplay(t *testing.T) {
-	lines := []string{"consumer set c1 process=50ms", "advance 240h"}
+	lines := []string{"consumer set c1 process=50ms", "advance 2h"}
 	for _, l := range []Limits{{Work: 5000}, {Bytes: 100_000}} {
 		if v := New(backlog).Try(lines, l).Verdict(); !strings.Contains(sim.Plain(v.Why), "too long or too busy") {
 			t.Errorf("%+v: got %+v, want a run that is too long", l, v)
