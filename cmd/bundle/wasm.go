@@ -95,7 +95,7 @@ func sections(module []byte) ([]section, error) {
 	return all, nil
 }
 
-// maxPages is the maximum of an engine's memory, in pages of 64 KiB: 1 GiB. See also heapMost in wasm/port.
+// maxPages is the maximum of an engine's memory, in pages of 64 KiB: 1 GiB. See also maxHeap in wasm/port.
 const maxPages = 1 << 14
 
 // limitMemory returns the module with a maximum for its memory, so that no script can fill the reader's machine. Go's

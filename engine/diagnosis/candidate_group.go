@@ -46,7 +46,7 @@ func (g *groupExam) offerForGroup(c *Cause) {
 	if c.Kind == Missed && slices.ContainsFunc(g.Progress, func(p Progress) bool { return p.Deleted.Records > 0 }) {
 		g.offerRetention(c)
 	}
-	if c.Kind != Missed && c.Kind != Ahead && c.Kind != Disconnected && g.Lag() >= missedLeast {
+	if c.Kind != Missed && c.Kind != Ahead && c.Kind != Disconnected && g.Lag() >= minMissed {
 		g.offerJump(c, sim.Say("Skip all that waits"), "latest")
 	}
 	if len(running) > 0 {

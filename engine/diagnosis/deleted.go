@@ -24,11 +24,11 @@ func (g *groupExam) deletedAhead(p *Progress) int64 {
 
 // isLosing reports whether a running member has lost records of a partition to retention, and is about to lose more.
 func (g *groupExam) isLosing(p *Progress) bool {
-	if m := g.owner(p); m == nil || m.State != MemberRunning || p.Lag() < missedLeast {
+	if m := g.owner(p); m == nil || m.State != MemberRunning || p.Lag() < minMissed {
 		return false
 	}
 	unread := min(p.Lag(), int64(p.End-p.Processed))
-	return g.deletedAhead(p) >= missedLeast || p.Deleted.Records > 0 && g.topic(p.Topic).Trims && (p.Growing || 2*unread >= int64(p.End-p.Start))
+	return g.deletedAhead(p) >= minMissed || p.Deleted.Records > 0 && g.topic(p.Topic).Trims && (p.Growing || 2*unread >= int64(p.End-p.Start))
 }
 
 // examineDeleted reports a group that loses records to retention. The reason for the group's lag stays a cause of its

@@ -35,8 +35,8 @@ func (g *groupExam) examineOffsets() {
 // A group can skip records on purpose, and an observer cannot know the intent. So a skip is reported only if it is
 // recent and large. A new group that skips the older records is a common mistake, and is reported at any size.
 const (
-	missedMs    = 10 * 60_000
-	missedLeast = 10
+	missedMs  = 10 * 60_000
+	minMissed = 10
 )
 
 // examineMissed finds records that a group has skipped because its offsets were missing, reset or expired. It
@@ -51,7 +51,7 @@ func (g *groupExam) examineMissed() {
 			list, records, atStart = append(list, p), records+p.Missed.Records, atStart || p.Missed.AtStart
 		}
 	}
-	if records < missedLeast && !atStart {
+	if records < minMissed && !atStart {
 		return
 	}
 	c := g.addCause(&Cause{Kind: Missed, Since: Onset{At: list[0].Missed.At}, Partitions: namesOf(list),

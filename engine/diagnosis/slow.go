@@ -58,12 +58,12 @@ func (g *groupExam) addOwners(c *Cause, list []*Progress) {
 	var owners []*Member
 	for _, p := range list {
 		m := g.owner(p)
-		if m == nil || g.Share || len(owners) > namesMost {
+		if m == nil || g.Share || len(owners) > maxNames {
 			return
 		}
 		owners = appendOnce(owners, m)
 	}
-	if len(owners) <= namesMost && len(owners) < len(g.owned) {
+	if len(owners) <= maxNames && len(owners) < len(g.owned) {
 		c.addEffect(Effect{Kind: Behind, Group: g.Name, Text: sim.Say("These records wait for {0}.", memberList(owners))})
 	}
 }

@@ -8,13 +8,13 @@ import (
 	"partita/engine/sim"
 )
 
-// namesMost is the maximum number of partitions or members that a sentence lists. A longer list becomes a count.
-const namesMost = 3
+// maxNames is the maximum number of partitions or members that a sentence lists. A longer list becomes a count.
+const maxNames = 3
 
 // PartitionList returns a phrase such as "partitions 0, 2". If withTopic is true, or a partition belongs to an
 // internal topic, it includes the topics: "orders-0, places-1".
 func PartitionList(list []protocol.TopicPartition, withTopic bool) string {
-	if len(list) > namesMost {
+	if len(list) > maxNames {
 		return sim.Count(int64(len(list)), "{0} partition", "{0} partitions")
 	}
 	var names, numbers []string
@@ -54,7 +54,7 @@ func memberList(members []*Member) string {
 	var names []string
 	for _, m := range members {
 		// The old and the new process of a consumer have the same name.
-		if names = appendOnce(names, m.Name); len(names) > namesMost {
+		if names = appendOnce(names, m.Name); len(names) > maxNames {
 			return sim.Count(int64(len(members)), "{0} member", "{0} members")
 		}
 	}

@@ -9,15 +9,15 @@ import (
 	"partita/engine/protocol"
 )
 
-// openedMost is the maximum size of all records that AddOpened adds, in bytes. Hexadecimal digits double that size,
+// maxOpened is the maximum size of all records that AddOpened adds, in bytes. Hexadecimal digits double that size,
 // and the playground opens files of at most 32 MB.
-const openedMost = 7 << 20
+const maxOpened = 7 << 20
 
 // AddOpened returns the chunks of a recording's file with the decompressed records of each compressed batch added.
 // The playground has no codecs, so it could not show those records otherwise. The function open decompresses one
-// batch. Batches beyond openedMost stay compressed.
+// batch. Batches beyond maxOpened stay compressed.
 func AddOpened(pieces [][]byte, open func(batch []byte) []byte) (file [][]byte) {
-	left := openedMost
+	left := maxOpened
 	for _, piece := range pieces {
 		copied, end := 0, 0
 		for line := range bytes.Lines(piece) {

@@ -13,9 +13,9 @@ import (
 const FrameMost = 1 << 20
 
 const (
-	// groupsMost is the maximum number of groups in a frame. Groups with members have priority. See
+	// maxGroups is the maximum number of groups in a frame. Groups with members have priority. See
 	// Builder.visibleGroups.
-	groupsMost = 32
+	maxGroups = 32
 	// membersMost is the maximum number of members in all groups together. Members that own a visible partition
 	// are kept first.
 	membersMost = 500
@@ -155,12 +155,12 @@ func (b *Builder) visibleGroups(f *Frame) (list []engine.GroupView, more int) {
 	if len(list) > 1 && (f.Live || int(f.Partitions) > len(f.Logs)) {
 		b.orderGroups(f, list)
 	}
-	if len(list) <= groupsMost {
+	if len(list) <= maxGroups {
 		return list, 0
 	}
-	more = len(list) - groupsMost
+	more = len(list) - maxGroups
 	named := slices.IndexFunc(list, func(g engine.GroupView) bool { return b.report.IsAbout(g.Name) })
-	free, kept := groupsMost, ""
+	free, kept := maxGroups, ""
 	if named >= 0 { // the group in the headline always gets a place
 		free, kept, busy = free-1, list[named].Name, busy-min(1, list[named].MemberCount)
 	}

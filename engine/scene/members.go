@@ -61,7 +61,7 @@ func (b *Builder) addGoneGroup(f *Frame, v Viewport, name string) int {
 	switch {
 	case b.groupIndex(f, name) >= 0:
 		return 0
-	case len(f.Groups) >= groupsMost:
+	case len(f.Groups) >= maxGroups:
 		return 1
 	}
 	b.addGroup(f, v, name, "Dead", engine.GroupView{Generation: -1})

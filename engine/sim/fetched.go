@@ -67,7 +67,7 @@ func (w *World) countFetched(l *ledger, a *account, s *Offsets) (again stretches
 	again = w.withoutHidden(a.sent.within(s.First, s.End), s.Topic, s.Partition)
 	l.counts.Refetched += again.count()
 	a.sent = a.sent.with(s.First, s.End)
-	a.sent = a.sent[max(0, len(a.sent)-stretchesMost):]
+	a.sent = a.sent[max(0, len(a.sent)-maxStretches):]
 	return again
 }
 

@@ -374,11 +374,11 @@ type names struct {
 	n    int
 }
 
-const namesMost = 6
+const maxNames = 6
 
 func (l *names) add(topic string, p protocol.Partition) {
 	l.n++
-	if l.n > namesMost {
+	if l.n > maxNames {
 		return
 	}
 	if l.n > 1 {
@@ -388,8 +388,8 @@ func (l *names) add(topic string, p protocol.Partition) {
 }
 
 func (l *names) text() string {
-	if l.n > namesMost {
-		return Say("{0} and {1} more", l.list, strconv.Itoa(l.n-namesMost))
+	if l.n > maxNames {
+		return Say("{0} and {1} more", l.list, strconv.Itoa(l.n-maxNames))
 	}
 	return l.list
 }

@@ -10,8 +10,8 @@ type stretches []stretch
 
 type stretch struct{ first, end protocol.Offset }
 
-// stretchesMost is the maximum number of ranges that the method cover keeps in a list.
-const stretchesMost = 32
+// maxStretches is the maximum number of ranges that the method cover keeps in a list.
+const maxStretches = 32
 
 // add appends a range that comes after all others. It may modify s, so use it only while building a list.
 func (s stretches) add(first, end protocol.Offset) stretches {
@@ -63,7 +63,7 @@ func (s stretches) cover(first, end protocol.Offset) stretches {
 		s[n].end = max(s[n].end, end)
 		return s
 	}
-	if s = s.with(first, end); len(s) > stretchesMost {
+	if s = s.with(first, end); len(s) > maxStretches {
 		return s.with(s[0].first, s[1].end)
 	}
 	return s
@@ -143,7 +143,7 @@ func (m *missed) remove(first, end protocol.Offset) int64 {
 	}
 	// Keep the old list if the removal would make it too long. The offsets then stay in the list, but the
 	// partition's counters show that they were processed.
-	if rest := m.offsets.without(first, end); len(rest) <= 2*stretchesMost {
+	if rest := m.offsets.without(first, end); len(rest) <= 2*maxStretches {
 		m.offsets = rest
 	}
 	if m.records -= n; m.records == 0 {

@@ -110,7 +110,7 @@ func (t *trial) beats(other *trial) bool {
 	if later < 0 && !other.Partial {
 		later = AheadMs
 	}
-	return exceeds(b.lost+b.refused, a.lost+a.refused, 0) || exceeds(b.twice, a.twice, normalLeast) || t.Replicas > other.Replicas ||
+	return exceeds(b.lost+b.refused, a.lost+a.refused, 0) || exceeds(b.twice, a.twice, minNormal) || t.Replicas > other.Replicas ||
 		exceeds(other.WorksMs, t.WorksMs, tickMs) || t.CaughtUpMs >= 0 && exceeds(later, t.CaughtUpMs, normalMs) ||
 		exceeds(b.height(), a.height(), t.set.scope.normal)
 }
@@ -118,13 +118,13 @@ func (t *trial) beats(other *trial) bool {
 // harmsMoreThan reports whether t is clearly worse than another trial in some way.
 func (t *trial) harmsMoreThan(other *trial) bool {
 	a, b := commonSamples(t, other)
-	if exceeds(b.lost+b.refused, a.lost+a.refused, normalLeast) {
+	if exceeds(b.lost+b.refused, a.lost+a.refused, minNormal) {
 		return false // records that wait or are processed twice weigh less than lost records
 	}
 	if other.WorksMs >= 0 && (t.WorksMs < 0 || exceeds(t.WorksMs, other.WorksMs, normalMs) || exceeds(a.gapMs, b.gapMs, normalMs)) {
 		return true
 	}
-	return exceeds(a.lost, b.lost, 0) || exceeds(a.refused, b.refused, normalLeast) || exceeds(a.twice, b.twice, t.set.scope.normal) ||
+	return exceeds(a.lost, b.lost, 0) || exceeds(a.refused, b.refused, minNormal) || exceeds(a.twice, b.twice, t.set.scope.normal) ||
 		exceeds(a.height()+a.lost, b.height()+b.lost, t.set.scope.normal)
 }
 

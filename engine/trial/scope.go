@@ -7,11 +7,11 @@ import (
 	"partita/engine/sim"
 )
 
-// A backlog is normal if it is at most normalLeast records, plus the records that arrive in normalMs. A healthy
+// A backlog is normal if it is at most minNormal records, plus the records that arrive in normalMs. A healthy
 // group that commits every five seconds stays well below that limit.
 const (
-	normalMs    = 10_000
-	normalLeast = 10
+	normalMs  = 10_000
+	minNormal = 10
 )
 
 // scope selects the parts of a cluster by which the remedies of one cause are judged. Other causes can exist at
@@ -37,7 +37,7 @@ type scope struct {
 
 func newScope(w *sim.World, cluster *diagnosis.Cluster, causes []diagnosis.Cause, index int) *scope {
 	c := &causes[index]
-	s := &scope{cause: *c, others: slices.Delete(slices.Clone(causes), index, index+1), normal: normalLeast, sizes: slices.Clone(cluster.Topics),
+	s := &scope{cause: *c, others: slices.Delete(slices.Clone(causes), index, index+1), normal: minNormal, sizes: slices.Clone(cluster.Topics),
 		writes: c.Kind < diagnosis.Disconnected || len(c.Groups) == 0}
 	for i := range cluster.Groups {
 		if g := &cluster.Groups[i]; s.includes(g) {
@@ -51,7 +51,7 @@ func newScope(w *sim.World, cluster *diagnosis.Cluster, causes []diagnosis.Cause
 		for _, t := range cluster.Topics {
 			s.topics = append(s.topics, t.Name)
 		}
-		s.normal = max(s.normal, normalLeast+s.writeRate(w, false)*normalMs/1_000_000)
+		s.normal = max(s.normal, minNormal+s.writeRate(w, false)*normalMs/1_000_000)
 	}
 	for _, p := range w.Producers() {
 		if !slices.Contains(c.Producers, p.Name) && (!slices.Contains(s.topics, p.Generator().Topic) || slices.ContainsFunc(s.others, func(o diagnosis.Cause) bool {

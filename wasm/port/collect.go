@@ -18,13 +18,13 @@ import "runtime"
 // ends when it needs more.
 func Collect() (full bool) {
 	runtime.ReadMemStats(&memory)
-	if memory.HeapAlloc >= min(heap+growth(heap)+heapSpare, max(heap, heapMost)+fullSpare) {
+	if memory.HeapAlloc >= min(heap+growth(heap)+heapSpare, max(heap, maxHeap)+fullSpare) {
 		reserveMemory()
 		runtime.GC()
 		runtime.ReadMemStats(&memory)
 		heap = memory.HeapAlloc
 	}
-	return heap > heapMost
+	return heap > maxHeap
 }
 
 // growth returns the number of bytes by which a heap can grow before it is collected.
@@ -49,7 +49,7 @@ func reserveMemory() {
 const (
 	smallHeap  = 64 << 20
 	growthMost = 128 << 20
-	heapMost   = 640 << 20
+	maxHeap    = 640 << 20
 	heapSpare  = 1 << 20 // extra growth allowed, so that a tiny heap is not collected often
 	// A full heap is collected again after it has grown by this much, to find out whether space is free again.
 	fullSpare = 1 << 16

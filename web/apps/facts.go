@@ -10,7 +10,7 @@ import (
 
 // Limits on one observation. An observer leaves out the groups beyond a limit.
 const (
-	groupsMost  = 128
+	maxGroups   = 128
 	membersMost = 512       // members of all groups together
 	commitsMost = 8192      // committed offsets, and assigned partitions, of all groups together
 	bytesMost   = 2 << 20   // subscriptions and assignments of all members together
@@ -125,7 +125,7 @@ func (t *Tracker) Select(groups []Group, topics map[string][]Log) (list []Group)
 			isRetrier = isRetrier || slices.ContainsFunc(m.Partitions, func(at protocol.TopicPartition) bool { return retried[at.Topic] })
 			size += len(m.Subscription) + len(m.Assignment)
 		}
-		fits := len(list) < groupsMost && members+len(g.Members) <= membersMost && commits+len(g.Commits) <= commitsMost && bytes+size <= bytesMost
+		fits := len(list) < maxGroups && members+len(g.Members) <= membersMost && commits+len(g.Commits) <= commitsMost && bytes+size <= bytesMost
 		if fits && (isRetrier || t.mayBelong(&g)) {
 			list, members, commits, bytes = append(list, g), members+len(g.Members), commits+len(g.Commits), bytes+size
 		}

@@ -108,7 +108,7 @@ func (o *roomObserver) addGroups(c *Cluster, wanted func(g *Group) bool) {
 			g.Commits = append(g.Commits, Commit{protocol.TopicPartition{Topic: f.Topic, Partition: f.Partition}, int64(f.Offset)})
 		}
 		c.Groups, o.commits = append(c.Groups, g), o.commits+len(g.Commits)
-		return len(c.Groups) < groupsMost && o.commits < commitsMost
+		return len(c.Groups) < maxGroups && o.commits < commitsMost
 	})
 }
 

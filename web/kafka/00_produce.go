@@ -111,10 +111,10 @@ func checkCompressed(all []produced) {
 		switch {
 		case left <= 0 || errors.Is(err, errOpened) || err == nil && len(opened) > maxOpenedBatch:
 			*p = produced{code: protocol.MessageTooLarge, why: "A participant's records can have 2 MiB in a batch and 64 MiB in a request when they are decompressed."}
-			left -= openedMost
+			left -= maxOpened
 		case err != nil:
 			*p = produced{code: protocol.InvalidRecord, why: "The records cannot be decompressed: " + err.Error()}
-			left -= openedMost // the decoder may have done that much work
+			left -= maxOpened // the decoder may have done that much work
 		default:
 			left -= len(opened)
 			batch.SealOpened(opened)

@@ -15,9 +15,9 @@ import (
 	"partita/engine/batch"
 )
 
-// openedMost is the maximum decompressed size of one batch's records, in bytes. The limit is needed because a
+// maxOpened is the maximum decompressed size of one batch's records, in bytes. The limit is needed because a
 // small batch can expand to a huge size.
-const openedMost = 16 << 20
+const maxOpened = 16 << 20
 
 var (
 	errOpened = errors.New("the records take more than 16 MiB when they are decompressed")
@@ -32,7 +32,7 @@ const xerialMagic = 8 // length of the magic word at the start of xerial
 
 // zstdReader returns the shared zstd decoder, which starts no goroutines.
 var zstdReader = sync.OnceValue(func() *zstd.Decoder {
-	d, err := zstd.NewReader(nil, zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxMemory(openedMost))
+	d, err := zstd.NewReader(nil, zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxMemory(maxOpened))
 	if err != nil {
 		panic(err)
 	}
@@ -59,7 +59,7 @@ func decompress(dst []byte, codec batch.Codec, data []byte) ([]byte, error) {
 		if err := header.Decode(data); err != nil {
 			return nil, err
 		}
-		if header.HasFCS && header.FrameContentSize > openedMost {
+		if header.HasFCS && header.FrameContentSize > maxOpened {
 			return nil, errOpened
 		}
 		return zstdReader().DecodeAll(data, dst)
@@ -70,8 +70,8 @@ func decompress(dst []byte, codec batch.Codec, data []byte) ([]byte, error) {
 func appendLimited(dst []byte, r io.Reader) ([]byte, error) {
 	start := len(dst)
 	b := bytes.NewBuffer(dst)
-	_, err := io.Copy(b, io.LimitReader(r, openedMost+1))
-	if err == nil && b.Len()-start > openedMost {
+	_, err := io.Copy(b, io.LimitReader(r, maxOpened+1))
+	if err == nil && b.Len()-start > maxOpened {
 		err = errOpened
 	}
 	return b.Bytes(), err
@@ -92,13 +92,13 @@ func decodeSnappy(dst, data []byte) ([]byte, error) {
 		if uint64(size) > uint64(len(data)) {
 			return nil, errSnappy
 		}
-		if len(dst) > openedMost {
+		if len(dst) > maxOpened {
 			break
 		}
 		dst, err = decodeSnappyBlock(dst, data[:size])
 		data = data[size:]
 	}
-	if len(dst) > openedMost {
+	if len(dst) > maxOpened {
 		return nil, errOpened
 	}
 	return dst, err
@@ -109,7 +109,7 @@ func decodeSnappyBlock(dst, block []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	if size > openedMost {
+	if size > maxOpened {
 		return nil, errOpened
 	}
 	opened, err := snappy.Decode(nil, block)

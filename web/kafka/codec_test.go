@@ -71,9 +71,9 @@ func TestCodecs(t *testing.T) {
 	}
 }
 
-// TestBombs checks that decompress rejects small inputs that expand beyond openedMost.
+// TestBombs checks that decompress rejects small inputs that expand beyond maxOpened.
 func TestBombs(t *testing.T) {
-	large := make([]byte, openedMost+1)
+	large := make([]byte, maxOpened+1)
 	for codec := batch.Gzip; codec <= batch.Zstd; codec++ {
 		packed, err := compress(nil, codec, large)
 		if err != nil {

@@ -234,11 +234,11 @@ func resizeKeeping[T any](s []T, n int) []T {
 	return s[:n]
 }
 
-// namesMost is the maximum number of names that a connection caches. nameMost is the maximum length of a cached
+// maxNames is the maximum number of names that a connection caches. nameMost is the maximum length of a cached
 // name in bytes, which is also the maximum length of a topic name.
 const (
-	namesMost = 256
-	nameMost  = 249
+	maxNames = 256
+	nameMost = 249
 )
 
 // names caches the topic names, client ids and racks from earlier requests, to avoid allocating the strings again.
@@ -252,7 +252,7 @@ func (n *names) intern(b []byte) string {
 	if len(s) > nameMost {
 		return s
 	}
-	if n.known == nil || len(n.known) >= namesMost {
+	if n.known == nil || len(n.known) >= maxNames {
 		n.known = map[string]string{}
 	}
 	n.known[s] = s

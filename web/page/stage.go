@@ -51,10 +51,10 @@ const CellsMost = 23
 // longer logs, only every fifth cell is labelled.
 const rulerAll = 10
 
-// groupsMost and partitionsMost limit the server-rendered picture. The animated stage shows all groups and
+// maxGroups and partitionsMost limit the server-rendered picture. The animated stage shows all groups and
 // partitions.
 const (
-	groupsMost     = 2
+	maxGroups      = 2
 	partitionsMost = 4
 	rulerHeight    = 20
 	lineHeight     = 22
@@ -64,7 +64,7 @@ const (
 func NewStages(l lang.Lang, f *scene.Frame) []Stage {
 	stages := make([]Stage, len(measures))
 	for i, m := range measures {
-		d := drawing{lang: l, frame: f, measure: m, groups: min(len(f.Groups), groupsMost), rows: min(len(f.Logs), partitionsMost)}
+		d := drawing{lang: l, frame: f, measure: m, groups: min(len(f.Groups), maxGroups), rows: min(len(f.Logs), partitionsMost)}
 		d.right = m.width - d.groups*(m.owner+m.gap)
 		d.draw()
 		stages[i] = Stage{Look: m.look, Width: m.width, Height: m.head + d.rows*m.pitch, Title: describe(l, f), Shapes: d.shapes}

@@ -28,7 +28,7 @@ func (p *snapshot) frame(wish string, cells int) *scene.Frame {
 	}
 	f.Partitions = int32(max(p.countPartitions(), len(f.Logs)))
 	readers := p.readers(view)
-	for _, g := range readers[:min(len(readers), groupsMost)] {
+	for _, g := range readers[:min(len(readers), maxGroups)] {
 		p.addGroup(f, g)
 	}
 	f.AddHues()

@@ -19,7 +19,7 @@ import (
 const (
 	partitionsMost = scene.LogsMost
 	cellsMost      = 256
-	groupsMost     = 8
+	maxGroups      = 8
 	membersMost    = 100 // per group; further members are only counted
 )
 

@@ -12,8 +12,8 @@ import (
 	"partita/web/remote"
 )
 
-// unreadMost limits the partitions without a group whose offsets a survey reads to find traffic.
-const unreadMost = 1000
+// maxUnread limits the partitions without a group whose offsets a survey reads to find traffic.
+const maxUnread = 1000
 
 // maxNamePairs limits the pairs of topic names that a survey compares.
 const maxNamePairs = 1_000_000
@@ -75,7 +75,7 @@ func (plan *surveyPlan) unreadLogs(read map[string]bool) map[protocol.TopicParti
 		return nil
 	}
 	for _, t := range plan.metadata.topics {
-		if _, isRead := read[t.Name]; isRead || t.Internal || len(logs)+len(t.Partitions) > unreadMost ||
+		if _, isRead := read[t.Name]; isRead || t.Internal || len(logs)+len(t.Partitions) > maxUnread ||
 			busy != nil && !slices.ContainsFunc(busy, func(name string) bool { return diagnosis.AreSimilar(name, t.Name) }) {
 			continue
 		}
