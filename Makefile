@@ -51,8 +51,8 @@ swarm: ## run seeds that try to break the cluster: make swarm FROM=1 SEEDS=2000
 	$(GO) run ./cmd/partita trace --seed $(FROM) --seeds $(SEEDS)
 
 soak: ## a class of 200 for an hour, and a server under attack for another: make soak FOR=10m
-	PARTITA_SOAK=$(FOR) $(GO) test -count=1 -timeout 0 -v -run TestClassOf200 ./web/live
-	PARTITA_SOAK=$(FOR) $(GO) test -count=1 -timeout 0 -v -tags siege ./web/siege
+	PARTITA_SOAK=$(FOR) $(GO) test -count=1 -timeout 0 -v -run TestClassOf200 ./web/live/socket
+	PARTITA_SOAK=$(FOR) $(GO) test -count=1 -timeout 0 -v -tags siege ./web/test/abuse
 
 fmt: npm-tools ## format Go, templ, TypeScript and CSS
 	gofmt -w $$(git ls-files --cached --others --exclude-standard '*.go' | grep -v _templ.go)
@@ -66,14 +66,14 @@ bench: site ## figures, native, and WASM built as the page's engine is
 		-exec="$$($(GO) env GOROOT)/lib/wasm/go_js_wasm_exec" ./engine/...
 
 bench-wire: ## the wire protocol with real clients, against kfake: throughput, processor, memory, latency
-	$(GO) test -tags bench -count=1 -timeout 4h -v -run TestBenchWire ./web/kafka | grep -v -e '^=== ' -e '^ *---'
+	$(GO) test -tags bench -count=1 -timeout 4h -v -run TestBenchWire ./web/broker | grep -v -e '^=== ' -e '^ *---'
 
 size: ## where the bytes of the WASM engine went, by package
 	$(GO) run ./cmd/bundle -size
 
 screenshots: site ## pictures of the pages and of every state of them, in screenshots/
 	mkdir -p screenshots
-	PARTITA_SCREENSHOTS=$(CURDIR)/screenshots $(GO) test -count=1 -v -run 'TestScreenshots|TestStates|TestCrowd|TestOneView|TestTroubles' ./web/e2e
+	PARTITA_SCREENSHOTS=$(CURDIR)/screenshots $(GO) test -count=1 -v -run 'TestScreenshots|TestStates|TestCrowd|TestOneView|TestTroubles' ./web/test/browser
 
 clean: ## remove everything that was built
 	rm -rf bin release screenshots web/ui/node_modules
@@ -99,7 +99,7 @@ GOTEST := $(GO) test -json -count=1 -vet=off -timeout=15m
 # Tests with real clients and browsers mostly wait, so more of them run at once than a machine has cores.
 WAITING := -parallel=4
 # Filters out the packages that are tested in separate steps.
-OWN_STEP := grep -v -x -e partita/web/e2e -e partita/web/kafka/referee
+OWN_STEP := grep -v -x -e partita/web/test/browser -e partita/web/test/conformance
 
 test-site: npm-tools build #: the site and the program are built
 
@@ -146,45 +146,45 @@ test-bare: #: Go tests, with only the programs that the README asks for in PATH
 # The outage tests and the tests of translations have no goroutines, and would take two minutes.
 test-race: #: live rooms under the race detector, with real Kafka clients
 	$(INSTALL) compiler
-	$(SUM) env CGO_ENABLED=1 $(GOTEST) $(WAITING) -race -short -skip='Budget|GroupsCatchUp|OpeningRecovers' -tags=clients $$($(GO) list -e ./web/... | $(OWN_STEP) -e partita/web/lang)
+	$(SUM) env CGO_ENABLED=1 $(GOTEST) $(WAITING) -race -short -skip='Budget|GroupsCatchUp|OpeningRecovers' -tags=clients $$($(GO) list -e ./web/... | $(OWN_STEP) -e partita/web/site/i18n)
 
 test-siege: #: a server is attacked on all its ports while honest visitors use it
-	$(SUM) $(GOTEST) -tags=siege -skip=TestDoorOfRealCluster ./web/siege
+	$(SUM) $(GOTEST) -tags=siege -skip=TestDoorOfRealCluster ./web/test/abuse
 
 test-slow-trials: #: "What helps?" for every cause on 20 seeds: each remedy that works is done for real
-	$(SUM) env PARTITA_SEEDS=20 $(GOTEST) -timeout=30m -run='^TestPromisesHold$$' ./engine/trial
+	$(SUM) env PARTITA_SEEDS=20 $(GOTEST) -timeout=30m -run='^TestPromisesHold$$' ./engine/explain/remedy
 
 test-slow-judge: #: all cheats against lessons and nights lose; all fair alternatives win, also with slow players
-	$(SUM) env PARTITA_ALL_ATTEMPTS=1 $(GOTEST) -timeout=30m ./engine/judge
+	$(SUM) env PARTITA_ALL_ATTEMPTS=1 $(GOTEST) -timeout=30m ./engine/course/grader
 
 test-slow-siege: #: the raids on the door with all their sockets, also in front of a real cluster
-	$(SUM) env PARTITA_SOAK=2m $(GOTEST) -tags=siege -run='^TestDoor' ./web/siege
+	$(SUM) env PARTITA_SOAK=2m $(GOTEST) -tags=siege -run='^TestDoor' ./web/test/abuse
 
 # These tests start Kafka's command-line tools hundreds of times, so they have a separate step.
 SLOW_KAFKA := '^Test(ResetOffsets|ToolsEverywhere|ToolsByForm|StreamsTool|Health)$$'
 test-kafka: #: Apache Kafka as referee: its tools, and the same work done there and here
 	$(INSTALL) kafka clients junit
-	$(SUM) $(GOTEST) $(WAITING) -timeout=12m -skip=$(SLOW_KAFKA) ./web/kafka/referee
+	$(SUM) $(GOTEST) $(WAITING) -timeout=12m -skip=$(SLOW_KAFKA) ./web/test/conformance
 
 test-slow-kafka: #: all cases of reset-offsets and of our tools, compared with Kafka's tools; health at three brokers
 	$(INSTALL) kafka clients
-	$(SUM) $(GOTEST) $(WAITING) -timeout=15m -run=$(SLOW_KAFKA) ./web/kafka/referee
+	$(SUM) $(GOTEST) $(WAITING) -timeout=15m -run=$(SLOW_KAFKA) ./web/test/conformance
 
 test-slow-applications: #: Kafka Streams, Connect and Spring are killed and restarted, and give the same output as at Apache Kafka
 	$(INSTALL) kafka applications
-	$(SUM) $(GOTEST) $(WAITING) -tags=applications -run='^Test(ErrorPagesFollow)?Applications$$' ./web/kafka/referee
+	$(SUM) $(GOTEST) $(WAITING) -tags=applications -run='^Test(ErrorPagesFollow)?Applications$$' ./web/test/conformance
 
 test-smoke: #: the pages in Firefox and WebKit
 	$(INSTALL) other-browsers
-	$(SUM) $(GOTEST) -tags=browsers -run=TestSmoke ./web/e2e
+	$(SUM) $(GOTEST) -tags=browsers -run=TestSmoke ./web/test/browser
 
 # With -short the tests take only the first and the last of each list of sizes, languages and other cases.
 test-e2e: #: end to end, in Chromium
-	$(SUM) $(GOTEST) $(WAITING) -timeout=25m -short -tags=hosts ./web/e2e
+	$(SUM) $(GOTEST) $(WAITING) -timeout=25m -short -tags=hosts ./web/test/browser
 
 test-slow-hosts: #: figures in pages of Docusaurus, Slidev and Quarto, which take minutes to install
 	$(INSTALL) slow-tools
-	$(SUM) $(GOTEST) -tags=slowhosts -run='TestDocusaurus|TestSlidev|TestQuarto' ./web/e2e
+	$(SUM) $(GOTEST) -tags=slowhosts -run='TestDocusaurus|TestSlidev|TestQuarto' ./web/test/browser
 
 # These tests are skipped in WebAssembly: they take minutes there and find nothing that the native run misses.
 NATIVE_ONLY := TestTraces|TestWeighTellsTheTruth|Test.*WithTheHeap|TestMixerDrawsEveryCommand|TestFramesOfACrowdedWorldAllocateLittle|TestTimersFire|TestNoClientSettingHoldsTimeStill|TestStepsBothWays|TestEditedPastForks|TestCausesAndRemedies|TestARemovedCause.*|TestCourse|TestFairAlternativesWin|TestCheatsAreTold|TestNightsCanBeTried
@@ -195,7 +195,7 @@ test-wasm: #: the engine's tests as WebAssembly: the same golden files and diges
 		-exec="$$($(GO) env GOROOT)/lib/wasm/go_js_wasm_exec" $$($(GO) list -e ./engine/...)
 
 test-swarm: #: 500 seeds try to break the cluster, and must find planted bugs
-	$(SUM) env PARTITA_SEEDS=500 $(GOTEST) -tags=swarm ./engine/swarm ./engine/scene
+	$(SUM) env PARTITA_SEEDS=500 $(GOTEST) -tags=swarm ./engine/simtest ./engine/explain/frame
 
 # The Go proxy lists toolchains as v0.0.1-go1.27.5.linux-amd64. The pattern leaves out release candidates.
 test-newest: #: the site is built with the newest released Go
@@ -208,7 +208,7 @@ test-newest: #: the site is built with the newest released Go
 
 test-next: #: lessons and figures with Kafka 5.0's default for group.protocol (KIP-1274)
 	$(SUM) $(GOTEST) -ldflags=-X=partita/engine/client.unsaidProtocol=consumer -run='^Test(Course|First|Figures|Opening|Codes)$$' \
-		./engine/lesson ./cmd/partita ./web/host ./web/page
+		./engine/course/lesson ./cmd/partita ./web/live/host ./web/site/page
 
 test-fuzz: #: every fuzzer for a second
 	GO="$(GO)" sh cmd/check/fuzz.sh
@@ -241,7 +241,7 @@ in-turn:
 define finish
 @echo; echo "Not run:"
 @for step in $(filter-out $1,$(FIRST) $(IN_TURN) $(ENGINE_ASIDE) $(ASIDE) $(SLOW)); do $(SUBMAKE) steps | grep "^  make test-$$step "; done
-@echo "  by hand only: make bench, make bench-wire, make swarm, make soak, and go test ./web/e2e for every size, theme and language"
+@echo "  by hand only: make bench, make bench-wire, make swarm, make soak, and go test ./web/test/browser for every size, theme and language"
 @$(GO) run ./cmd/check $(1:%=$(LOGS)/%.log)
 endef
 

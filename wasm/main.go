@@ -8,7 +8,7 @@ package main
 import (
 	"errors"
 
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 	"partita/engine/room"
 	"partita/engine/script"
 	"partita/wasm/port"

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"partita/static"
-	"partita/web/page"
+	"partita/web/site/page"
 )
 
 // figurePolicy is the Content-Security-Policy of an embedded figure. Any page is allowed to show a figure in an

@@ -10,22 +10,22 @@ import (
 	"path/filepath"
 	"strings"
 
-	"partita/engine/scene"
+	"partita/engine/explain/frame"
 	"partita/static"
-	"partita/web/host"
-	"partita/web/lang"
-	"partita/web/page"
+	"partita/web/live/host"
+	"partita/web/site/i18n"
+	"partita/web/site/page"
 )
 
 // relativeLinks returns a function that converts a server path to a relative link. The link is relative to the
 // exported page with the given name. Relative links let the exported folder work under any URL.
-func relativeLinks(l lang.Lang, name string) func(path string) string {
+func relativeLinks(l i18n.Lang, name string) func(path string) string {
 	up := strings.Repeat("../", strings.Count(name, "/"))
 	file := func(path string) string {
 		path, query, _ := strings.Cut(path, "?")
 		to := l
-		if other, ok := strings.CutPrefix(query, lang.Param+"="); ok {
-			to = lang.Lang(other)
+		if other, ok := strings.CutPrefix(query, i18n.Param+"="); ok {
+			to = i18n.Lang(other)
 		}
 		switch path {
 		case "": // a link to the same page in another language
@@ -36,8 +36,8 @@ func relativeLinks(l lang.Lang, name string) func(path string) string {
 			return up + fileOf(to, "room")
 		case mainRoom + "/seat":
 			return up + fileOf(to, "seat")
-		case page.DeskPath:
-			return up + fileOf(to, deskFile)
+		case page.EditorPath:
+			return up + fileOf(to, editorFile)
 		case page.LearnPath:
 			return up + fileOf(to, learnFile)
 		case page.ErrorsPath:
@@ -56,9 +56,9 @@ func relativeLinks(l lang.Lang, name string) func(path string) string {
 	}
 }
 
-// deskFile is the file name of the /embed page in an exported site. It is embed/index, because the name
+// editorFile is the file name of the /embed page in an exported site. It is embed/index, because the name
 // embed.html is taken by the page that shows a figure.
-const deskFile = "embed/index"
+const editorFile = "embed/index"
 
 // learnFile is the exported name of the list of lessons. The lesson pages are in the same folder.
 const learnFile = "learn/index"
@@ -67,8 +67,8 @@ const learnFile = "learn/index"
 const errorsFile = "errors/index"
 
 // fileOf returns the file name of a page in a language, such as index.html or index.ko.html.
-func fileOf(l lang.Lang, name string) string {
-	if l != lang.English {
+func fileOf(l i18n.Lang, name string) string {
+	if l != i18n.English {
 		name += "." + string(l)
 	}
 	return name + ".html"
@@ -78,12 +78,12 @@ func fileOf(l lang.Lang, name string) string {
 // exported site, the tabs of one browser share a single live room. Export creates dir if needed, and does not
 // remove other files in it. The lessons in the folder own come before Partita's lessons; own may be nil.
 func Export(ctx context.Context, dir string, own fs.FS) error {
-	for _, file := range []string{deskFile, learnFile, errorsFile} {
+	for _, file := range []string{editorFile, learnFile, errorsFile} {
 		if err := os.MkdirAll(filepath.Join(dir, filepath.Dir(file)), 0o777); err != nil {
 			return fmt.Errorf("the folder for the site: %w", err)
 		}
 	}
-	for _, l := range lang.All() {
+	for _, l := range i18n.All() {
 		if err := exportPages(ctx, dir, l, own); err != nil {
 			return err
 		}
@@ -96,7 +96,7 @@ func Export(ctx context.Context, dir string, own fs.FS) error {
 
 // exportEmbeds writes the files that other sites load to embed figures. They get the same paths as on a server.
 func exportEmbeds(ctx context.Context, dir string) error {
-	for path, content := range embedFiles(page.WithAddresses(ctx, relativeLinks(lang.English, "index"))) {
+	for path, content := range embedFiles(page.WithAddresses(ctx, relativeLinks(i18n.English, "index"))) {
 		text, err := content()
 		if err == nil {
 			err = os.WriteFile(filepath.Join(dir, path[1:]), text, 0o666)
@@ -109,17 +109,17 @@ func exportEmbeds(ctx context.Context, dir string) error {
 }
 
 // exportPages writes the pages in one language.
-func exportPages(ctx context.Context, dir string, l lang.Lang, own fs.FS) error {
+func exportPages(ctx context.Context, dir string, l i18n.Lang, own fs.FS) error {
 	about, differences := page.About(l), page.DifferencesOf(l)
-	desk, article := page.Desk(l), page.Article(l)
-	about.Alone, differences.Alone, desk.Alone, article.Alone = true, true, true, true
-	pages := map[string]component{"about": page.AboutPage(about), "differences": page.DifferencesPage(differences), deskFile: page.DeskPage(desk), "article": page.ArticlePage(article)}
+	editor, article := page.Editor(l), page.Article(l)
+	about.Alone, differences.Alone, editor.Alone, article.Alone = true, true, true, true
+	pages := map[string]component{"about": page.AboutPage(about), "differences": page.DifferencesPage(differences), editorFile: page.EditorPage(editor), "article": page.ArticlePage(article)}
 	pages["script"], pages["testing"] = page.ScriptPage(page.Script(l)), page.TestingPage(page.Testing(l))
 	index, err := firstView(l)
 	index.Alone = true
 	pages["index"] = page.PlaygroundPage(index)
 	if err == nil {
-		err = host.LiveOpening(page.CellsMost, func(f *scene.Frame) {
+		err = host.LiveOpening(page.MaxCells, func(f *frame.Frame) {
 			room, seat := page.Room(l, host.MainCode, f), page.Seat(l, host.MainCode, host.TabsGroup, []string{host.TabsTopic}, f)
 			room.ShareRoom()
 			seat.ShareRoom()

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"partita/engine/lesson"
+	"partita/engine/course/lesson"
 )
 
 // linkingLesson is an own lesson with links to other pages of the site, in its introduction and in its task.
@@ -62,7 +62,7 @@ func TestExportedLinks(t *testing.T) {
 					continue
 				}
 				if err != nil || !strings.HasPrefix(to.Path, root) {
-					t.Errorf("%s links to %s, which is outside the site: pass the path through at() in web/page", name, address)
+					t.Errorf("%s links to %s, which is outside the site: pass the path through at() in web/site/page", name, address)
 					continue
 				}
 				file := strings.TrimPrefix(to.Path, root)

@@ -13,10 +13,10 @@ import (
 
 	"github.com/gorilla/websocket"
 
+	"partita/engine/base/texts"
 	"partita/engine/room"
 	"partita/engine/script"
-	"partita/engine/sim"
-	"partita/web/host"
+	"partita/web/live/host"
 )
 
 // presenterCommands returns every command from the table of meanings and from the tables in README.md. New commands
@@ -106,7 +106,7 @@ func TestGuestsChangeNothing(t *testing.T) {
 				t.Fatal(line, err)
 			}
 			if got[0] == room.FromResult {
-				return sim.Plain(string(got[14:][:binary.LittleEndian.Uint32(got[10:])]))
+				return texts.Plain(string(got[14:][:binary.LittleEndian.Uint32(got[10:])]))
 			}
 		}
 	}

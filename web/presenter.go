@@ -16,14 +16,14 @@ import (
 	"time"
 
 	"partita/engine/room"
-	"partita/web/door"
-	"partita/web/host"
-	"partita/web/lang"
-	"partita/web/page"
+	"partita/web/limit"
+	"partita/web/live/host"
+	"partita/web/site/i18n"
+	"partita/web/site/page"
 )
 
 // If other machines can reach the server, only presenters have full rights. Participants can watch, run a consumer
-// in their tab and send records (engine/script/rights.go). The page at /present gives a presenter cookie to a user
+// in their tab and send records (engine/script/permissions.go). The page at /present gives a presenter cookie to a user
 // who knows one of two secrets:
 //
 //   - The key, which programs send as a bearer token. A generated key is valid until the server stops, and a
@@ -61,8 +61,8 @@ func newPresenters(key string, alone bool) (*presenters, error) {
 		return &presenters{}, nil
 	case !p.chosen:
 		p.key = rand.Text()
-	case len(key) < door.SecretLeast:
-		return nil, fmt.Errorf("the presenters' key is short enough to be guessed. Use %d characters or more", door.SecretLeast)
+	case len(key) < limit.MinSecretLength:
+		return nil, fmt.Errorf("the presenters' key is short enough to be guessed. Use %d characters or more", limit.MinSecretLength)
 	}
 	mac := hmac.New(sha256.New, []byte(p.key))
 	mac.Write([]byte(presentCookie))
@@ -178,13 +178,13 @@ func (s *Server) forPresenters(next http.Handler) http.Handler {
 
 // presentPage serves the page where presenters sign in.
 func (s *Server) presentPage(w http.ResponseWriter, r *http.Request) {
-	s.render(w, r, http.StatusOK, page.PresentPage(page.Present(lang.Of(r), s.visitor(r))))
+	s.render(w, r, http.StatusOK, page.PresentPage(page.Present(i18n.Of(r), s.visitor(r))))
 }
 
 // present handles the form at /present. Depending on the form's fields, it signs a presenter in with a secret,
 // signs a presenter out, or creates a link for another device.
 func (s *Server) present(w http.ResponseWriter, r *http.Request) {
-	view := page.Present(lang.Of(r), s.visitor(r))
+	view := page.Present(i18n.Of(r), s.visitor(r))
 	switch {
 	case s.Alone() || r.PostFormValue("leave") != "":
 		s.setCookie(w, presentCookie, "")

@@ -16,11 +16,11 @@ import (
 
 	"github.com/gorilla/websocket"
 
+	"partita/engine/base/texts"
+	"partita/engine/explain/frame"
 	"partita/engine/room"
-	"partita/engine/scene"
-	"partita/engine/sim"
-	"partita/web/door"
-	"partita/web/page"
+	"partita/web/limit"
+	"partita/web/site/page"
 )
 
 // safeBuffer is a log buffer that is safe for concurrent use.
@@ -53,7 +53,7 @@ func startSharedServer(t *testing.T) (s *Server, key string, log *safeBuffer) {
 func secretOf(t *testing.T, s *Server, link string) string {
 	t.Helper()
 	secret, ok := strings.CutPrefix(link, s.URL()+"/present#")
-	if !ok || len(secret) < door.SecretLeast {
+	if !ok || len(secret) < limit.MinSecretLength {
 		t.Fatalf("got presenter link %q, want /present# followed by a long secret", link)
 	}
 	return secret
@@ -105,9 +105,9 @@ func runLine(t *testing.T, s *Server, line string, header ...string) string {
 func roomNotes(t *testing.T, s *Server) (text string) {
 	t.Helper()
 	main, _ := s.rooms.Find("main")
-	if err := main.Picture(page.CellsMost, func(f *scene.Frame) {
+	if err := main.Picture(page.MaxCells, func(f *frame.Frame) {
 		for i := range f.Notes {
-			text += sim.Plain(f.Notes[i].Text) + "\n"
+			text += texts.Plain(f.Notes[i].Text) + "\n"
 		}
 	}); err != nil {
 		t.Fatal(err)

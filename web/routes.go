@@ -12,16 +12,16 @@ import (
 	"runtime/debug"
 	"strings"
 
+	"partita/engine/explain/frame"
 	"partita/engine/room"
-	"partita/engine/scene"
 	"partita/static"
-	"partita/web/api"
-	"partita/web/door"
-	"partita/web/host"
-	"partita/web/lang"
-	"partita/web/metric"
-	"partita/web/page"
-	"partita/web/watch"
+	"partita/web/limit"
+	"partita/web/live/api"
+	"partita/web/live/host"
+	"partita/web/live/metrics"
+	"partita/web/monitor/poller"
+	"partita/web/site/i18n"
+	"partita/web/site/page"
 )
 
 // Handler returns the HTTP handler for all routes of the server.
@@ -46,7 +46,7 @@ func (s *Server) Handler() http.Handler {
 	mux.HandleFunc("GET /differences", s.differences)
 	mux.HandleFunc("GET "+page.ScriptPath, s.script)
 	mux.HandleFunc("GET "+page.TestingPath, s.testing)
-	mux.HandleFunc("GET "+page.DeskPath, s.desk)
+	mux.HandleFunc("GET "+page.EditorPath, s.editor)
 	mux.HandleFunc("GET "+page.ArticlePath, s.article)
 	mux.HandleFunc("GET "+page.ErrorsPath, s.codes)
 	mux.HandleFunc("GET "+page.ErrorsPath+"/{name}", s.errorCodePage)
@@ -59,7 +59,7 @@ func (s *Server) Handler() http.Handler {
 }
 
 // roomQueue returns the queue of the live room that a request is for, or nil.
-func (s *Server) roomQueue(r *http.Request) *door.Queue {
+func (s *Server) roomQueue(r *http.Request) *limit.Queue {
 	for _, prefix := range [...]string{"/room/", api.Prefix + "rooms/"} {
 		if rest, ok := strings.CutPrefix(r.URL.Path, prefix); ok {
 			code, _, _ := strings.Cut(rest, "/")
@@ -72,22 +72,22 @@ func (s *Server) roomQueue(r *http.Request) *door.Queue {
 // addAPIRoutes adds the routes for programs: the JSON API and the metrics.
 func (s *Server) addAPIRoutes(mux *http.ServeMux) {
 	var real *api.Real
-	var watched func() metric.Cluster
+	var watched func() metrics.Cluster
 	if s.cluster != nil {
-		real = &api.Real{Code: watch.Code, Look: func(r *http.Request) (api.Seen, error) {
+		real = &api.Real{Code: poller.Code, Look: func(r *http.Request) (api.Seen, error) {
 			if err := s.cluster.CheckAccess(s.visitor(r).Standing, false); err != nil {
 				return api.Seen{}, err
 			}
 			status := s.cluster.Status(r.Context())
 			return api.Seen{Report: status.Report, Lags: status.Lags, At: status.At, Hour: s.cluster.Hour().Plain()}, nil
 		}}
-		watched = func() metric.Cluster {
+		watched = func() metrics.Cluster {
 			status := s.cluster.Status(context.Background())
-			return metric.Cluster{Room: watch.Code, Report: status.Report, Lags: status.Lags}
+			return metrics.Cluster{Room: poller.Code, Report: status.Report, Lags: status.Lags}
 		}
 	}
 	mux.Handle(api.Prefix, api.Handler(s.rooms, s.visitor, real))
-	mux.Handle("GET /metrics", s.forPresenters(metric.Handler(s.rooms, watched)))
+	mux.Handle("GET /metrics", s.forPresenters(metrics.Handler(s.rooms, watched)))
 }
 
 // reservedPaths lists the first path segments of the server's routes.
@@ -112,8 +112,8 @@ func (s *Server) render(w http.ResponseWriter, r *http.Request, status int, c co
 	}
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	w.Header().Set("Cache-Control", "no-store")
-	if l, ok := lang.FromQuery(r); ok {
-		http.SetCookie(w, &http.Cookie{Name: lang.Cookie, Value: string(l), Path: s.reach.base + "/", MaxAge: 365 * 24 * 3600, SameSite: http.SameSiteLaxMode})
+	if l, ok := i18n.FromQuery(r); ok {
+		http.SetCookie(w, &http.Cookie{Name: i18n.Cookie, Value: string(l), Path: s.reach.base + "/", MaxAge: 365 * 24 * 3600, SameSite: http.SameSiteLaxMode})
 	}
 	body := compressPage(w.Header(), r, text.Bytes())
 	w.WriteHeader(status)
@@ -144,49 +144,49 @@ func (s *Server) playground(w http.ResponseWriter, r *http.Request) {
 	if c, err := r.Cookie(page.WholeCookie); err == nil && c.Value == "1" {
 		views = s.opening
 	}
-	s.render(w, r, http.StatusOK, page.PlaygroundPage(views[lang.Of(r)]))
+	s.render(w, r, http.StatusOK, page.PlaygroundPage(views[i18n.Of(r)]))
 }
 
 // firstView runs the tour's script and returns the playground page that begins with the tour.
-func firstView(l lang.Lang) (view page.PlaygroundView, err error) {
-	if err := host.After(page.TourScript(l), page.CellsMost, func(f *scene.Frame) { view = page.FirstView(l, f) }); err != nil {
+func firstView(l i18n.Lang) (view page.PlaygroundView, err error) {
+	if err := host.After(page.TourScript(l), page.MaxCells, func(f *frame.Frame) { view = page.FirstView(l, f) }); err != nil {
 		return view, fmt.Errorf("the tour's script: %w", err)
 	}
 	return view, nil
 }
 
 func (s *Server) about(w http.ResponseWriter, r *http.Request) {
-	s.render(w, r, http.StatusOK, page.AboutPage(page.About(lang.Of(r))))
+	s.render(w, r, http.StatusOK, page.AboutPage(page.About(i18n.Of(r))))
 }
 
 func (s *Server) differences(w http.ResponseWriter, r *http.Request) {
-	s.render(w, r, http.StatusOK, page.DifferencesPage(page.DifferencesOf(lang.Of(r))))
+	s.render(w, r, http.StatusOK, page.DifferencesPage(page.DifferencesOf(i18n.Of(r))))
 }
 
 func (s *Server) script(w http.ResponseWriter, r *http.Request) {
-	s.render(w, r, http.StatusOK, page.ScriptPage(page.Script(lang.Of(r))))
+	s.render(w, r, http.StatusOK, page.ScriptPage(page.Script(i18n.Of(r))))
 }
 
 func (s *Server) testing(w http.ResponseWriter, r *http.Request) {
-	s.render(w, r, http.StatusOK, page.TestingPage(page.Testing(lang.Of(r))))
+	s.render(w, r, http.StatusOK, page.TestingPage(page.Testing(i18n.Of(r))))
 }
 
-func (s *Server) desk(w http.ResponseWriter, r *http.Request) {
-	s.render(w, r, http.StatusOK, page.DeskPage(page.Desk(lang.Of(r))))
+func (s *Server) editor(w http.ResponseWriter, r *http.Request) {
+	s.render(w, r, http.StatusOK, page.EditorPage(page.Editor(i18n.Of(r))))
 }
 
 func (s *Server) article(w http.ResponseWriter, r *http.Request) {
-	s.render(w, r, http.StatusOK, page.ArticlePage(page.Article(lang.Of(r))))
+	s.render(w, r, http.StatusOK, page.ArticlePage(page.Article(i18n.Of(r))))
 }
 
 func (s *Server) codes(w http.ResponseWriter, r *http.Request) {
-	s.render(w, r, http.StatusOK, page.CodesPage(page.CodesOf(lang.Of(r))))
+	s.render(w, r, http.StatusOK, page.CodesPage(page.CodesOf(i18n.Of(r))))
 }
 
 // errorCodePage serves the page about one Kafka error code. It redirects other names of the error to the canonical
 // URL.
 func (s *Server) errorCodePage(w http.ResponseWriter, r *http.Request) {
-	l, name := lang.Of(r), r.PathValue("name")
+	l, name := i18n.Of(r), r.PathValue("name")
 	v := page.CodeOf(l, name)
 	switch {
 	case v == nil:
@@ -200,8 +200,8 @@ func (s *Server) errorCodePage(w http.ResponseWriter, r *http.Request) {
 }
 
 func (s *Server) room(w http.ResponseWriter, r *http.Request) {
-	s.serveRoomPage(w, r, "", func(code string, f *scene.Frame) component {
-		view := page.Room(lang.Of(r), code, f)
+	s.serveRoomPage(w, r, "", func(code string, f *frame.Frame) component {
+		view := page.Room(i18n.Of(r), code, f)
 		view.Others = s.lanURLFor(r)
 		if s.isRealCluster(code) {
 			if group, _ := s.cluster.Seats(); group == "" {
@@ -218,12 +218,12 @@ func (s *Server) seat(w http.ResponseWriter, r *http.Request) {
 	if h, ok := s.rooms.Find(r.PathValue("code")); ok && r.URL.Query().Has("name") {
 		name = h.Suggest()
 	}
-	s.serveRoomPage(w, r, "/seat", func(code string, f *scene.Frame) component {
+	s.serveRoomPage(w, r, "/seat", func(code string, f *frame.Frame) component {
 		group, topics := host.TabsGroup, []string{host.TabsTopic}
 		if s.isRealCluster(code) {
 			group, topics = s.cluster.Seats()
 		}
-		view := page.Seat(lang.Of(r), code, group, topics, f)
+		view := page.Seat(i18n.Of(r), code, group, topics, f)
 		view.Name = name
 		// Omit the initial picture. Guests get this page, and the picture would reveal topics and groups that they
 		// must not see.
@@ -235,12 +235,12 @@ func (s *Server) seat(w http.ResponseWriter, r *http.Request) {
 }
 
 // isRealCluster reports whether the room with this code shows a real cluster.
-func (s *Server) isRealCluster(code string) bool { return s.cluster != nil && code == watch.Code }
+func (s *Server) isRealCluster(code string) bool { return s.cluster != nil && code == poller.Code }
 
 // serveRoomPage serves a page of the requested room. The callback make builds the page from the room's current
 // frame. The room is not created here: that happens when the page opens its WebSocket. A room code with upper-case
 // letters is redirected to lower case.
-func (s *Server) serveRoomPage(w http.ResponseWriter, r *http.Request, under string, make func(code string, f *scene.Frame) component) {
+func (s *Server) serveRoomPage(w http.ResponseWriter, r *http.Request, under string, make func(code string, f *frame.Frame) component) {
 	code, err := host.ParseCode(r.PathValue("code"))
 	if err == nil && code != r.PathValue("code") {
 		http.Redirect(w, r, s.reach.base+"/room/"+code+under, http.StatusSeeOther)
@@ -253,23 +253,23 @@ func (s *Server) serveRoomPage(w http.ResponseWriter, r *http.Request, under str
 	case err != nil:
 	case s.isRealCluster(code):
 		if err = s.cluster.CheckAccess(who.Standing, under != ""); err == nil {
-			s.cluster.Picture(page.CellsMost, func(f *scene.Frame) { drawn = make(code, f) })
+			s.cluster.Picture(page.MaxCells, func(f *frame.Frame) { drawn = make(code, f) })
 		}
 	default:
-		err = s.rooms.Picture(&who, code, page.CellsMost, func(f *scene.Frame) { drawn = make(code, f) })
+		err = s.rooms.Picture(&who, code, page.MaxCells, func(f *frame.Frame) { drawn = make(code, f) })
 	}
-	l := lang.Of(r)
+	l := i18n.Of(r)
 	main := page.Way{URL: mainRoom, Text: l.Text("To the main room")}
 	switch {
 	case err == nil:
 		s.render(w, r, http.StatusOK, drawn)
 	case errors.Is(err, host.ErrCode):
 		s.render(w, r, http.StatusNotFound, page.ErrorPage(page.Error(l, l.Text("A room cannot have that name"), explainRoomError(l, err), main)))
-	case errors.Is(err, watch.ErrPresenters):
+	case errors.Is(err, poller.ErrPresenters):
 		s.render(w, r, http.StatusForbidden, page.ErrorPage(page.Error(l, l.Text("This room shows a real cluster"), l.Text("Only presenters may look at it."), page.Way{URL: presentPath, Text: l.Text("Be a presenter")}, main)))
-	case errors.Is(err, watch.ErrNoSeats):
+	case errors.Is(err, poller.ErrNoSeats):
 		s.render(w, r, http.StatusForbidden, page.ErrorPage(page.Error(l, l.Text("This room has no seats"), l.Text("The groups of this room are real. The server's operator can name a group for seats, with --seats."), main)))
-	case errors.Is(err, door.ErrTooMany):
+	case errors.Is(err, limit.ErrTooMany):
 		s.render(w, r, http.StatusServiceUnavailable, page.ErrorPage(page.Error(l, l.Text("This server has no room left"), explainRoomError(l, err), main)))
 	default:
 		again := page.Way{URL: "/room/" + code + under, Text: l.Text("Try again")}
@@ -278,13 +278,13 @@ func (s *Server) serveRoomPage(w http.ResponseWriter, r *http.Request, under str
 }
 
 // explainRoomError returns the text for an error page. The text explains why a room cannot be shown.
-func explainRoomError(l lang.Lang, err error) string {
+func explainRoomError(l i18n.Lang, err error) string {
 	switch {
 	case errors.Is(err, host.ErrCode):
 		return l.Text("A room's code has 1 to 32 characters: letters, digits and hyphens.")
-	case errors.Is(err, door.ErrTooMany):
+	case errors.Is(err, limit.ErrTooMany):
 		return l.Text("This server has as many rooms open as it can keep. A room closes half an hour after the last person has left it.")
-	case errors.Is(err, door.ErrRooms):
+	case errors.Is(err, limit.ErrRooms):
 		return l.Text("Your address has too many rooms open. Use one of them, or wait until one closes.")
 	case errors.Is(err, host.ErrStopping):
 		return l.Text("The server is stopping.")
@@ -301,7 +301,7 @@ func explainRoomError(l lang.Lang, err error) string {
 
 // serveNotFound responds with 404 for an unknown path, or with 405 for a path that does not allow the method.
 func (s *Server) serveNotFound(w http.ResponseWriter, r *http.Request, mux *http.ServeMux) {
-	l := lang.Of(r)
+	l := i18n.Of(r)
 	get := r.Clone(r.Context())
 	get.Method = http.MethodGet
 	if _, pattern := mux.Handler(get); pattern != "/" {
@@ -326,7 +326,7 @@ func (s *Server) recoverPanics(next http.Handler) http.Handler {
 				panic(cause)
 			}
 			s.log.Error("an answer broke down", "path", r.URL.Path, "cause", cause, "stack", string(debug.Stack()))
-			l := lang.Of(r)
+			l := i18n.Of(r)
 			s.render(w, r, http.StatusInternalServerError, page.ErrorPage(page.Error(l, l.Text("Something broke"),
 				l.Text("A mistake in Partita stopped this page. The server's log says more; your room goes on."))))
 		}()

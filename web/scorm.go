@@ -7,8 +7,8 @@ import (
 	"errors"
 	"fmt"
 
-	"partita/engine/lesson"
-	"partita/engine/playtest"
+	"partita/engine/course/lesson"
+	"partita/engine/course/lint"
 )
 
 // scormManifest is the SCORM 1.2 manifest for a package with one lesson on one page. Its format arguments are a
@@ -77,7 +77,7 @@ func (s *Single) checkGoals() error {
 		return nil
 	}
 	var errs []error
-	for _, g := range playtest.ParseFigure(s.startScript).Try() {
+	for _, g := range lint.ParseFigure(s.startScript).Try() {
 		if g.IsFaulty() {
 			errs = append(errs, fmt.Errorf("line %d: %s %s", g.Line, s.lang.Translate(g.Headline()), s.lang.Translate(g.Evidence)))
 		}

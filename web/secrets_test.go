@@ -23,17 +23,17 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"partita/engine/codec"
-	"partita/engine/protocol"
+	"partita/engine/console/tools"
+	"partita/engine/explain/frame"
+	"partita/engine/kafka/protocol"
 	"partita/engine/room"
-	"partita/engine/scene"
-	"partita/engine/tools"
-	"partita/web/host"
-	"partita/web/kafka"
-	"partita/web/page"
-	"partita/web/remote"
-	"partita/web/watch"
-	"partita/web/watch/watchtest"
+	"partita/engine/room/codec"
+	"partita/web/broker"
+	"partita/web/live/host"
+	"partita/web/monitor/client"
+	"partita/web/monitor/poller"
+	"partita/web/monitor/poller/pollertest"
+	"partita/web/site/page"
 )
 
 // Every record in the test cluster contains the three secret strings, which the server must not reveal. The last
@@ -77,7 +77,7 @@ var requestsByRoute = map[string][]string{
 	`"GET "+page.ScriptPath`:             {"GET /script"},
 	`"GET "+page.TestingPath`:            {"GET /testing"},
 	`"GET /differences"`:                 {"GET /differences"},
-	`"GET "+page.DeskPath`:               {"GET " + page.DeskPath},
+	`"GET "+page.EditorPath`:             {"GET " + page.EditorPath},
 	`"GET "+page.ArticlePath`:            {"GET " + page.ArticlePath},
 	`"GET "+page.ErrorsPath`:             {"GET " + page.ErrorsPath},
 	`"GET "+page.ErrorsPath+"/{name}"`:   {"GET " + page.ErrorsPath + "/" + secretTopic, "GET " + page.ErrorsPath + "/NON_EMPTY_GROUP"},
@@ -110,13 +110,13 @@ func realCluster(t *testing.T) (addr string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	k := kafka.New(rooms, kafka.Config{Addr: "127.0.0.1:0", Log: quiet})
+	k := broker.New(rooms, broker.Config{Addr: "127.0.0.1:0", Log: quiet})
 	if err := k.Listen(); err != nil {
 		t.Fatal(err)
 	}
 	k.Serve()
 	t.Cleanup(func() {
-		ctx, cancel := context.WithTimeout(context.Background(), watchtest.Most)
+		ctx, cancel := context.WithTimeout(context.Background(), pollertest.WaitTimeout)
 		defer cancel()
 		if err := errors.Join(k.Close(ctx), rooms.Stop(ctx)); err != nil {
 			t.Error(err)
@@ -127,13 +127,13 @@ func realCluster(t *testing.T) (addr string) {
 		t.Fatal(err)
 	}
 	for _, codec := range []string{"none", "gzip", "zstd"} {
-		p := remote.Production{Production: tools.Production{Topic: secretTopic, Partition: -1, Acks: "all", Compression: codec},
+		p := client.Production{Production: tools.Production{Topic: secretTopic, Partition: -1, Acks: "all", Compression: codec},
 			Key: new(secretKey), Headers: []string{"trace=" + secretHeader}, Partitioner: "default"}
 		more, err := p.Options()
 		if err != nil {
 			t.Fatal(err)
 		}
-		c, err := remote.Dial(t.Context(), remote.Options{Servers: []string{k.Addr()}, Timeout: watchtest.Most, ClientID: "p"}, more...)
+		c, err := client.Dial(t.Context(), client.Options{Servers: []string{k.Addr()}, Timeout: pollertest.WaitTimeout, ClientID: "p"}, more...)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -150,24 +150,24 @@ func realCluster(t *testing.T) (addr string) {
 // routes and packet types, as a guest and as a presenter, with and without a consumer in the tab.
 func TestSecrets(t *testing.T) {
 	addr := realCluster(t)
-	mask, err := remote.ParseMask(secretTopic + ":$.card")
+	mask, err := client.ParseMask(secretTopic + ":$.card")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, c := range []struct {
 		name            string
-		shown           remote.Shown
+		shown           client.Shown
 		hidden, heardOf []string
 	}{
-		{"none", remote.Shown{}, []string{secretKey, secretCard, secretHeader}, nil},
-		{"keys", remote.Shown{Keys: true}, []string{secretCard, secretHeader}, []string{secretKey}},
-		{"masked", remote.Shown{Keys: true, Values: true, Masks: []remote.Mask{mask}}, []string{secretCard, secretHeader}, []string{secretKey, "so so"}},
+		{"none", client.Shown{}, []string{secretKey, secretCard, secretHeader}, nil},
+		{"keys", client.Shown{Keys: true}, []string{secretCard, secretHeader}, []string{secretKey}},
+		{"masked", client.Shown{Keys: true, Values: true, Masks: []client.Mask{mask}}, []string{secretCard, secretHeader}, []string{secretKey, "so so"}},
 		// Control case: it proves that the test finds the secrets when they are not hidden.
-		{"values", remote.Shown{Keys: true, Values: true}, nil, []string{secretKey, secretCard, secretHeader}},
+		{"values", client.Shown{Keys: true, Values: true}, nil, []string{secretKey, secretCard, secretHeader}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
-			c.shown.Open = kafka.Open
+			c.shown.Open = broker.Open
 			heard := collectOutput(t, addr, c.shown)
 			for _, secret := range c.hidden {
 				for form, text := range secretEncodings(secret) {
@@ -204,18 +204,18 @@ type serverOutput struct {
 }
 
 // collectOutput starts a server that shows the cluster, sends it every kind of request, and returns all output.
-func collectOutput(t *testing.T, addr string, shown remote.Shown) (heard []serverOutput) {
-	may := remote.Looking
+func collectOutput(t *testing.T, addr string, shown client.Shown) (heard []serverOutput) {
+	may := client.Looking
 	if shown.Keys {
-		may = remote.Reading
+		may = client.Reading
 	}
-	cluster, err := remote.Dial(t.Context(), remote.Options{Servers: []string{addr}, Timeout: watchtest.Most, ClientID: "watch", Only: may, Shown: shown})
+	cluster, err := client.Dial(t.Context(), client.Options{Servers: []string{addr}, Timeout: pollertest.WaitTimeout, ClientID: "watch", Only: may, Shown: shown})
 	if err != nil {
 		t.Fatal(err)
 	}
 	log := &safeBuffer{}
 	logger := slog.New(slog.NewTextHandler(log, &slog.HandlerOptions{Level: slog.LevelDebug}))
-	r, err := watch.New(t.Context(), cluster, watch.Config{Log: logger, Seats: watch.Seats{Group: secretGroup, Topics: []string{secretTopic}, Shared: true}})
+	r, err := poller.New(t.Context(), cluster, poller.Config{Log: logger, Seats: poller.Seats{Group: secretGroup, Topics: []string{secretTopic}, Shared: true}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -235,15 +235,15 @@ func collectOutput(t *testing.T, addr string, shown remote.Shown) (heard []serve
 			t.Errorf("no output for a presenter contains %s: the test may miss real leaks", hiddenTopic)
 		}
 	}
-	tab := watchtest.Sit(t, r, "ann", secretGroup, secretTopic, "process=1ms\nauto.offset.reset=earliest\nsession.timeout.ms=6000", nil)
-	watchtest.Until(t, "a tab has read all", func() bool { return len(tab.Records()) == 6 })
+	tab := pollertest.Sit(t, r, "ann", secretGroup, secretTopic, "process=1ms\nauto.offset.reset=earliest\nsession.timeout.ms=6000", nil)
+	pollertest.Until(t, "a tab has read all", func() bool { return len(tab.Records()) == 6 })
 	hear("a seat's file", []byte(strings.Join(tab.Records(), "\n")))
-	if text := strings.Join(tab.Records(), "\n"); !shown.Keys && strings.Count(text, remote.Hidden) != 6 {
+	if text := strings.Join(tab.Records(), "\n"); !shown.Keys && strings.Count(text, client.Hidden) != 6 {
 		t.Errorf("the seat's record file does not mark all 6 keys as hidden:\n%s", text)
 	}
 	tab.Close(true)
 	if !shown.Keys {
-		r.Picture(page.CellsMost, func(f *scene.Frame) {
+		r.Picture(page.MaxCells, func(f *frame.Frame) {
 			for _, log := range f.Logs {
 				if slices.ContainsFunc(log.Cells, func(cell uint32) bool { return cell != 0 }) {
 					t.Errorf("got cells %x, want only zeros while keys are hidden", log.Cells)
@@ -274,7 +274,7 @@ func decompress(packet []byte) (all []byte) {
 		if reply, err := codec.DecodeReply(packet[1:]); err == nil {
 			if body, ok := reply.Body.(*protocol.FetchReply); ok {
 				for i := range body.Parts {
-					all = append(all, kafka.OpenAll(body.Parts[i].Records)...)
+					all = append(all, broker.OpenAll(body.Parts[i].Records)...)
 				}
 			}
 		}
@@ -307,7 +307,7 @@ func requestAllRoutes(t *testing.T, s *Server, cookie string, hear func(by strin
 
 // questions returns console lines for a real cluster: every known command, combined with several arguments.
 func questions(t *testing.T) (list []string) {
-	words := findInSource(t, "watch/console.go", `"([a-z][a-z -]+)"`)
+	words := findInSource(t, "poller/console.go", `"([a-z][a-z -]+)"`)
 	for _, tool := range tools.All() {
 		words = append(words, tool.Name)
 	}
@@ -333,7 +333,7 @@ func sendAllPackets(t *testing.T, s *Server, cookie string, hear func(by string,
 			t.Fatal(err)
 		}
 		defer conn.Close()
-		conn.SetReadDeadline(time.Now().Add(watchtest.Most))
+		conn.SetReadDeadline(time.Now().Add(pollertest.WaitTimeout))
 		wait := room.FromWelcome
 		for i, packet := range append([][]byte{room.AppendHello(nil, room.Hello{Role: role, Name: "bob"})}, packets...) {
 			if conn.WriteMessage(websocket.BinaryMessage, packet) != nil {
@@ -375,7 +375,7 @@ func sendAllPackets(t *testing.T, s *Server, cookie string, hear func(by string,
 	talk(room.RoleTab, room.FromReply, commands...)
 }
 
-// commandsOfSeats returns one command of every type that package remote executes for a tab's consumer.
+// commandsOfSeats returns one command of every type that package client executes for a tab's consumer.
 func commandsOfSeats(t *testing.T) []protocol.Command {
 	at := []protocol.TopicPartition{{Topic: secretTopic}}
 	list := []protocol.Command{
@@ -389,7 +389,7 @@ func commandsOfSeats(t *testing.T) []protocol.Command {
 	for offset := range protocol.Offset(6) {
 		list = append(list, &protocol.Fetch{Parts: []protocol.FetchPart{{Topic: 1, Offset: offset}}})
 	}
-	for _, name := range findInSource(t, "remote/seat.go", `case (\*protocol\.[A-Z]\w+):`) {
+	for _, name := range findInSource(t, "client/seat.go", `case (\*protocol\.[A-Z]\w+):`) {
 		if !slices.ContainsFunc(list, func(c protocol.Command) bool { return fmt.Sprintf("%T", c) == name }) {
 			t.Errorf("%s is not checked for leaks of hidden records: add it to commandsOfSeats in secrets_test.go", name)
 		}

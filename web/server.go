@@ -17,13 +17,13 @@ import (
 	"syscall"
 	"time"
 
-	"partita/engine/protocol"
-	"partita/engine/scene"
-	"partita/web/host"
-	"partita/web/lang"
-	"partita/web/live"
-	"partita/web/page"
-	"partita/web/watch"
+	"partita/engine/explain/frame"
+	"partita/engine/kafka/protocol"
+	"partita/web/live/host"
+	"partita/web/live/socket"
+	"partita/web/monitor/poller"
+	"partita/web/site/i18n"
+	"partita/web/site/page"
 )
 
 // shutdownTimeout is how long Close waits for connections to end.
@@ -43,9 +43,9 @@ type Config struct {
 	Limits   *host.Limits           // nil means host.Usual
 	Bare     bool                   // see host.Config.Bare
 
-	Cluster *watch.Room // room that shows a real cluster, or nil; Close stops it
+	Cluster *poller.Room // room that shows a real cluster, or nil; Close stops it
 
-	Lessons fs.FS // folder of own lessons (engine/lesson), which come before the built-in lessons; may be nil
+	Lessons fs.FS // folder of own lessons (engine/course/lesson), which come before the built-in lessons; may be nil
 
 	Reach        Reach
 	PresenterKey string      // secret in the presenter's link; empty generates a new key
@@ -62,10 +62,10 @@ type Server struct {
 
 	presenters *presenters
 	rooms      *host.Rooms
-	sockets    *live.Sockets
-	cluster    *watch.Room // room that shows a real cluster, or nil
-	opening    map[lang.Lang]page.PlaygroundView
-	firstView  map[lang.Lang]page.PlaygroundView
+	sockets    *socket.Sockets
+	cluster    *poller.Room // room that shows a real cluster, or nil
+	opening    map[i18n.Lang]page.PlaygroundView
+	firstView  map[i18n.Lang]page.PlaygroundView
 	lessons    lessons
 	http       *http.Server
 	listener   net.Listener
@@ -74,7 +74,7 @@ type Server struct {
 // New returns a server that does not listen yet. Its main room is already running, so call Close if you never call
 // Serve.
 func New(config Config) (*Server, error) {
-	s := &Server{addr: config.Addr, log: config.Log, opening: map[lang.Lang]page.PlaygroundView{}, firstView: map[lang.Lang]page.PlaygroundView{}, lessons: lessons{folder: config.Lessons}}
+	s := &Server{addr: config.Addr, log: config.Log, opening: map[i18n.Lang]page.PlaygroundView{}, firstView: map[i18n.Lang]page.PlaygroundView{}, lessons: lessons{folder: config.Lessons}}
 	if s.addr == "" {
 		s.addr = DefaultAddr
 	}
@@ -86,15 +86,15 @@ func New(config Config) (*Server, error) {
 	if s.presenters, err = newPresenters(config.PresenterKey, s.reach.isLocalOnly()); err != nil {
 		return nil, err
 	}
-	err = host.Opening(page.CellsMost, func(f *scene.Frame) {
-		for _, l := range lang.All() {
+	err = host.Opening(page.MaxCells, func(f *frame.Frame) {
+		for _, l := range i18n.All() {
 			s.opening[l] = page.Playground(l, f)
 		}
 	})
 	if err != nil {
 		return nil, fmt.Errorf("the opening script: %w", err)
 	}
-	for _, l := range lang.All() {
+	for _, l := range i18n.All() {
 		if s.firstView[l], err = firstView(l); err != nil {
 			return nil, err
 		}
@@ -103,12 +103,12 @@ func New(config Config) (*Server, error) {
 		return nil, err
 	}
 	s.reach.refused, s.reach.warn = s.rooms.Door().CountRefusal, func(text string) { s.log.Warn(text) }
-	for _, doubt := range config.Reach.startupWarnings() {
-		s.log.Warn(doubt)
+	for _, warning := range config.Reach.startupWarnings() {
+		s.log.Warn(warning)
 	}
-	s.sockets = live.New(s.rooms, s.reach.origin, s.visitor)
+	s.sockets = socket.New(s.rooms, s.reach.origin, s.visitor)
 	if s.cluster = config.Cluster; s.cluster != nil {
-		s.sockets.Add(watch.Code, s.cluster)
+		s.sockets.Add(poller.Code, s.cluster)
 	}
 	s.http = s.rooms.Door().NewHTTPServer(s.Handler())
 	s.http.TLSConfig = config.TLS

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"partita/web/host"
+	"partita/web/live/host"
 )
 
 // serve returns a server that does not listen, and closes it when the test ends.

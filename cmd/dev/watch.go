@@ -87,7 +87,7 @@ func (c *change) add(name string) {
 	case strings.HasPrefix(name, "web/ui/"), strings.HasPrefix(name, "wasm/"):
 		c.scripts = true
 	// Both the scripts and the server read the translation files.
-	case strings.HasPrefix(name, "web/lang/") && strings.HasSuffix(name, ".json"):
+	case strings.HasPrefix(name, "web/site/i18n/") && strings.HasSuffix(name, ".json"):
 		c.scripts, c.server = true, true
 	case strings.HasPrefix(name, "engine/"):
 		c.engine = true

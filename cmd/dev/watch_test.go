@@ -9,19 +9,19 @@ import (
 
 func TestChanges(t *testing.T) {
 	for name, want := range map[string]change{
-		"web/ui/app/app.ts":          {scripts: true},
-		"web/ui/style.css":           {styles: true},
-		"web/ui/app/app.test.ts":     {},
-		"web/page/about.templ":       {templates: true},
-		"web/page/about_templ.go":    {},
-		"web/server.go":              {server: true},
-		"web/lang/ko/ui.json":        {scripts: true, server: true},
-		"web/server_test.go":         {},
-		"engine/log.go":              {engine: true},
-		"wasm/main.go":               {scripts: true},
-		"cmd/partita/serve.go":       {server: true},
-		"engine/lesson/course/a.txt": {engine: true},
-		"web/ui/app/goals.lazy.css":  {scripts: true},
+		"web/ui/app/app.ts":                 {scripts: true},
+		"web/ui/style.css":                  {styles: true},
+		"web/ui/app/app.test.ts":            {},
+		"web/site/page/about.templ":         {templates: true},
+		"web/site/page/about_templ.go":      {},
+		"web/server.go":                     {server: true},
+		"web/site/i18n/ko/ui.json":          {scripts: true, server: true},
+		"web/server_test.go":                {},
+		"engine/log.go":                     {engine: true},
+		"wasm/main.go":                      {scripts: true},
+		"cmd/partita/serve.go":              {server: true},
+		"engine/course/lesson/course/a.txt": {engine: true},
+		"web/ui/app/goals.lazy.css":         {scripts: true},
 	} {
 		root := t.TempDir()
 		path := filepath.Join(root, filepath.FromSlash(name))

@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// definition is a small sample of the frame types in engine/scene.
-const definition = `package scene
+// definition is a small sample of the frame types in engine/explain/frame.
+const definition = `package frame
 
 import "strings"
 
@@ -55,7 +55,7 @@ const (
 func layoutOf(t *testing.T, text string) (*layout, error) {
 	t.Helper()
 	root := t.TempDir()
-	dir := filepath.Join(root, "engine", "scene")
+	dir := filepath.Join(root, "engine", "explain", "frame")
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		t.Fatal(err)
 	}

@@ -1,6 +1,6 @@
 // Command generate generates code from Go definitions:
 //
-//   - from the structs of engine/protocol: the dispatch, the sizes and the codec of Kafka's messages;
+//   - from the structs of engine/kafka/protocol: the dispatch, the sizes and the codec of Kafka's messages;
 //   - from the frame: its encoder, and the page's types and decoder;
 //   - the constants that the page shares with Go.
 //
@@ -108,13 +108,13 @@ func generatedFiles(root string) ([]file, error) {
 		return nil, err
 	}
 	files = append(files, []file{
-		{"engine/scene/fields.go", encoder},
+		{"engine/explain/frame/fields.go", encoder},
 		{"web/ui/source/frame.ts", frame.types()},
 		{"web/ui/source/fields.ts", frame.decoder()},
 		{"web/ui/shared/constants.ts", shared},
 	}...)
 	for _, catalogue := range []string{"embed", "pages", "sentences", "ui"} {
-		name := "web/lang/ko/" + catalogue + ".json"
+		name := "web/site/i18n/ko/" + catalogue + ".json"
 		text, err := sortedCatalogue(filepath.Join(root, name))
 		if err != nil {
 			return nil, err

@@ -12,9 +12,9 @@ import (
 	"strings"
 )
 
-const protocolPath = "partita/engine/protocol"
+const protocolPath = "partita/engine/kafka/protocol"
 
-// The words that can follow the key in a line "//wire:KEY WORD". engine/protocol/doc.go explains them.
+// The words that can follow the key in a line "//wire:KEY WORD". engine/kafka/protocol/doc.go explains them.
 const (
 	inTabs = "tabs"
 	inRuns = "runs"
@@ -58,7 +58,7 @@ func readMessages(l *loader) (*messages, error) {
 				err = fmt.Errorf("only tabs get replies, and key 0 means no body. Write //wire:KEY %s", inTabs)
 			}
 		case line != "":
-			err = errors.New("only commands and replies have a //wire: line. If this is a command, give it a method about in engine/protocol/about.go")
+			err = errors.New("only commands and replies have a //wire: line. If this is a command, give it a method about in engine/kafka/protocol/command_properties.go")
 		}
 		if err != nil {
 			return nil, fmt.Errorf("protocol.%s: %w", name, err)
@@ -155,5 +155,5 @@ func (all *messages) files() ([]file, error) {
 	dispatch, err1 := all.dispatch()
 	sizes, err2 := all.sizes()
 	walks, err3 := all.walks()
-	return []file{{"engine/protocol/dispatch.go", dispatch}, {"engine/protocol/sizes.go", sizes}, {"engine/codec/walks.go", walks}}, errors.Join(err1, err2, err3)
+	return []file{{"engine/kafka/protocol/dispatch.go", dispatch}, {"engine/kafka/protocol/sizes.go", sizes}, {"engine/room/codec/walks.go", walks}}, errors.Join(err1, err2, err3)
 }

@@ -7,18 +7,18 @@ import (
 	"slices"
 )
 
-// walker generates engine/codec/walks.go.
+// walker generates engine/room/codec/walks.go.
 type walker struct {
 	source
 	structs []*types.TypeName // structs that need a codec function, in order of discovery
 }
 
-// walks returns the source of engine/codec/walks.go. Each struct gets one function, its "walk", that both encodes
+// walks returns the source of engine/room/codec/walks.go. Each struct gets one function, its "walk", that both encodes
 // and decodes its fields. Commands that occur only in saved simulation runs get separate switch functions, to keep
 // them out of seat.wasm.
 func (all *messages) walks() ([]byte, error) {
 	w := &walker{structs: []*types.TypeName{all.reply}}
-	w.line("%s\n\npackage codec\n\nimport %q\n", generatedHeader("engine/protocol"), protocolPath)
+	w.line("%s\n\npackage codec\n\nimport %q\n", generatedHeader("engine/kafka/protocol"), protocolPath)
 	w.line("// The versions follow from the keys of the messages and from the names, types and order of their fields.\nconst (")
 	w.line("TabVersion uint32 = %#08x // the commands and replies of tabs", all.tabVersion())
 	w.line("RunVersion = \"%08x\" // the commands in saved runs\n)", all.runVersion())
@@ -78,9 +78,9 @@ func (w *walker) walk(value string, t types.Type, depth int) error {
 		w.line("w.texts(&%s)", value)
 	case slice != nil && isNumber(slice.Elem()):
 		w.line("nums(w, &%s)", value)
-	case slice != nil && leastBytes(slice.Elem()) > 0:
+	case slice != nil && minBytes(slice.Elem()) > 0:
 		i := string(rune('i' + depth))
-		w.line("for %s := range list(w, &%s, %d) {", i, value, leastBytes(slice.Elem()))
+		w.line("for %s := range list(w, &%s, %d) {", i, value, minBytes(slice.Elem()))
 		defer w.line("}")
 		return w.walk(value+"["+i+"]", slice.Elem(), depth+1)
 	case named != nil && fieldsOf(t) != nil && named.Obj().Pkg().Path() == protocolPath:
@@ -98,14 +98,14 @@ func isNumber(t types.Type) bool {
 	return ok && slices.Contains([]types.BasicKind{types.Int8, types.Int16, types.Int32, types.Int64, types.Uint32, types.Uint64}, b.Kind())
 }
 
-// leastBytes returns the minimum encoded size of a value: one byte for each field.
-func leastBytes(t types.Type) (n int) {
+// minBytes returns the minimum encoded size of a value: one byte for each field.
+func minBytes(t types.Type) (n int) {
 	s := fieldsOf(t)
 	if s == nil {
 		return 1
 	}
 	for _, f := range sentFields(s) {
-		n += leastBytes(f.Type())
+		n += minBytes(f.Type())
 	}
 	return n
 }

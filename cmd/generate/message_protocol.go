@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// dispatch returns the source of engine/protocol/dispatch.go: the Handler interface, and the methods with which
+// dispatch returns the source of engine/kafka/protocol/dispatch.go: the Handler interface, and the methods with which
 // the structs implement Command or Body.
 func (all *messages) dispatch() ([]byte, error) {
 	t := source{}
@@ -33,7 +33,7 @@ func (all *messages) dispatch() ([]byte, error) {
 // literals, so that a cluster's computed memory use is the same on every machine.
 var wordSizes = types.SizesFor("gc", "amd64")
 
-// sizes returns the source of engine/protocol/sizes.go, which computes the memory use of each message.
+// sizes returns the source of engine/kafka/protocol/sizes.go, which computes the memory use of each message.
 func (all *messages) sizes() ([]byte, error) {
 	t := source{}
 	t.line("%s\n\npackage protocol", generatedHeader("the structs of this package"))

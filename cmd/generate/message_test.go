@@ -47,7 +47,7 @@ func messagesWith(t *testing.T, old, new string) (*messages, error) {
 		t.Fatalf("sampleProtocol does not contain %q", old)
 	}
 	root := t.TempDir()
-	dir := filepath.Join(root, "engine", "protocol")
+	dir := filepath.Join(root, "engine", "kafka", "protocol")
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		t.Fatal(err)
 	}

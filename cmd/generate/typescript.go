@@ -33,7 +33,7 @@ func (t *source) object(name, comment string, values []value) {
 // types returns the source of frame.ts: an interface for each struct, and an object and a type for each enum.
 func (out *layout) types() []byte {
 	t := source{}
-	t.line("%s", generatedHeader("engine/scene/frame.go"))
+	t.line("%s", generatedHeader("engine/explain/frame/frame.go"))
 	t.line("")
 	for _, root := range out.roots {
 		t.line("export const %sVersion = %#08x;", strings.ToLower(root), out.version(root))
@@ -80,7 +80,7 @@ func (f *field) typeScript() string {
 // evaluating the fields of an object literal in order, which is the order of the encoding.
 func (out *layout) decoder() []byte {
 	t := source{}
-	t.line("%s", generatedHeader("engine/scene/frame.go"))
+	t.line("%s", generatedHeader("engine/explain/frame/frame.go"))
 	t.line("")
 	t.line("import type { FieldReader } from \"./field-reader.ts\";")
 	t.line("import type * as frame from \"./frame.ts\";")

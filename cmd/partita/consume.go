@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"partita/engine/tools"
+	"partita/engine/console/tools"
 )
 
 func (p *program) consume() *cobra.Command {
@@ -31,7 +31,7 @@ func (p *program) consume() *cobra.Command {
 	f.StringVar(&s.Offset, "offset", "", "first offset to read in --partition: a number, earliest or latest")
 	f.Int64Var(&s.Last, "last", 0, "read only the last `n` records of each partition, then stop")
 	f.StringVar(&since, "since", "", "start this long ago, such as 15m, or at a local time, such as 2006-01-02T15:04:05")
-	f.IntVar(&s.Most, "max-messages", 0, "stop after `n` records; 0 means no limit")
+	f.IntVar(&s.MaxOutput, "max-messages", 0, "stop after `n` records; 0 means no limit")
 	f.DurationVar(&idle, "idle", 0, "stop when no record arrives for this long; 0 means never")
 	f.BoolVar(&s.Committed, "read-committed", false, "isolation.level=read_committed")
 	f.StringVar(&format, "format", "value", "value, key, full, json, or a template in kcat's format: %t %p %o %k %s %h %T")

@@ -13,7 +13,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kgo"
 
-	"partita/web/watch/watchtest"
+	"partita/web/monitor/poller/pollertest"
 )
 
 // limitedOutput is a writer with a limit in bytes, the field room. A write beyond that limit returns the error
@@ -122,9 +122,9 @@ func TestConsumeWhileOutputBlocks(t *testing.T) {
 	ended := make(chan error, 1)
 	go func() { ended <- consumeInto(ctx, out, server, "g") }()
 	written := <-blocked
-	watchtest.Until(t, "an automatic commit", func() bool { return committedOf(t, admin, "g") > 0 })
+	pollertest.Until(t, "an automatic commit", func() bool { return committedOf(t, admin, "g") > 0 })
 	interrupt()
-	watchtest.Until(t, "the command ends", func() bool { return len(ended) > 0 })
+	pollertest.Until(t, "the command ends", func() bool { return len(ended) > 0 })
 	if got := committedOf(t, admin, "g"); got > written {
 		t.Errorf("only %d records were written, but the committed offset is %d", written, got)
 	}
@@ -145,12 +145,12 @@ func TestConsumeDuringRebalance(t *testing.T) {
 	go func() {
 		ended <- consumeInto(t.Context(), &second, server, "g", "--max-messages", "1", "--format", `%o\n`)
 	}()
-	watchtest.Until(t, "the second member joins", func() bool {
+	pollertest.Until(t, "the second member joins", func() bool {
 		groups, _ := admin.DescribeGroups(t.Context(), "g")
 		return len(groups["g"].Members) == 2
 	})
 	close(fail)
-	watchtest.Until(t, "both commands end", func() bool { return len(ended) == 2 })
+	pollertest.Until(t, "both commands end", func() bool { return len(ended) == 2 })
 	if second.String() != "300\n" {
 		t.Errorf("300 records were written, and the second member began at offset %q", &second)
 	}

@@ -12,10 +12,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"partita/engine/lesson"
+	"partita/engine/course/lesson"
 	"partita/engine/script"
 	"partita/web"
-	"partita/web/lang"
+	"partita/web/site/i18n"
 )
 
 func (p *program) export() *cobra.Command {
@@ -41,14 +41,14 @@ func (p *program) export() *cobra.Command {
   partita export --scorm consumers.zip --lesson idle-consumer`,
 		Args: cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			l := lang.Lang(language)
+			l := i18n.Lang(language)
 			switch {
 			case len(args) == 0 && taught == "":
 				return errors.New("an argument is missing. Name a FOLDER for the site, or a SCRIPT after --single FILE or --scorm FILE")
 			case len(args) > 0 && taught != "":
 				return fmt.Errorf("one file cannot show both the lesson %s and %s. Omit one of them", taught, args[0])
-			case !slices.Contains(lang.All(), l):
-				return fmt.Errorf("--lang must be one of %v, not %q", lang.All(), l)
+			case !slices.Contains(i18n.All(), l):
+				return fmt.Errorf("--lang must be one of %v, not %q", i18n.All(), l)
 			case single+scorm == "":
 				return p.writeSite(cmd.Context(), args[0], lessons)
 			case taught != "":
@@ -66,7 +66,7 @@ func (p *program) export() *cobra.Command {
 	cmd.Flags().StringVar(&scorm, "scorm", "", "write a zip `file` for learning platforms; the file's name becomes the figure's title")
 	cmd.Flags().StringVar(&taught, "lesson", "", "`name` of the lesson to export, such as idle-consumer, or the file of your own lesson")
 	cmd.Flags().StringVar(&lessons, "lessons", "", "`folder` with your own lessons, which the site shows before Partita's")
-	cmd.Flags().StringVar(&language, "lang", string(lang.English), "`language` of the exported file: en or ko")
+	cmd.Flags().StringVar(&language, "lang", string(i18n.English), "`language` of the exported file: en or ko")
 	requireOneOf(cmd.Flags(), "lang", "the site has every language", "single", "scorm")
 	requireOneOf(cmd.Flags(), "lesson", "the site has all lessons, and takes your own with --lessons FOLDER", "single", "scorm")
 	cmd.MarkFlagsMutuallyExclusive("single", "scorm", "lessons")
@@ -88,7 +88,7 @@ func (p *program) writeSite(ctx context.Context, dir, lessons string) error {
 
 // figure returns an embeddable figure that plays a script, as a single file. The parameter source is a script
 // file, "-" for stdin, or a link to a saved simulation run.
-func (p *program) figure(in io.Reader, l lang.Lang, source string) (one *web.Single, err error) {
+func (p *program) figure(in io.Reader, l i18n.Lang, source string) (one *web.Single, err error) {
 	var text string
 	if strings.Contains(source, "#") {
 		text, err = web.ScriptFromLink(source)
@@ -107,13 +107,13 @@ func (p *program) figure(in io.Reader, l lang.Lang, source string) (one *web.Sin
 
 // singleLesson returns a lesson for export as one file. name is the name of a built-in lesson or the path of a
 // Markdown file. A language in the file name, as in who-decides.ko.md, overrides l.
-func singleLesson(l lang.Lang, name string) (*web.Single, error) {
+func singleLesson(l i18n.Lang, name string) (*web.Single, error) {
 	from, own := lesson.Built(), strings.HasSuffix(name, ".md")
 	if own {
 		from = os.DirFS(filepath.Dir(name))
 		language := ""
-		if name, language, _ = strings.Cut(strings.TrimSuffix(filepath.Base(name), ".md"), "."); slices.Contains(lang.All(), lang.Lang(language)) {
-			l = lang.Lang(language)
+		if name, language, _ = strings.Cut(strings.TrimSuffix(filepath.Base(name), ".md"), "."); slices.Contains(i18n.All(), i18n.Lang(language)) {
+			l = i18n.Lang(language)
 		}
 	}
 	one, err := lesson.Read(from, name, string(l))

@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"partita/web/remote"
+	"partita/web/monitor/client"
 )
 
 func (p *program) groups() *cobra.Command {
@@ -18,7 +18,7 @@ func (p *program) groups() *cobra.Command {
 }
 
 // groupsCommand returns a command that runs one action of kafka-consumer-groups. Its arguments are group names.
-func (p *program) groupsCommand(o *remote.Options, cmd *cobra.Command) *toolCommand {
+func (p *program) groupsCommand(o *client.Options, cmd *cobra.Command) *toolCommand {
 	t := p.toolCommand(o, cmd, "kafka-consumer-groups", cmd.Name(), "group")
 	cmd.ValidArgsFunction = groupNames(o)
 	cmd.RunE = func(_ *cobra.Command, groups []string) error { return t.run(t.line("group", groups...)) }
@@ -33,7 +33,7 @@ func groupsOrAll(cmd *cobra.Command, args []string) error {
 	return requireNames(1, -1, "group")(cmd, args)
 }
 
-func (p *program) groupsList(o *remote.Options) *cobra.Command {
+func (p *program) groupsList(o *client.Options) *cobra.Command {
 	t := p.toolCommand(o, &cobra.Command{Use: "list", Short: "List consumer groups; --state=Stable,Empty lists only groups in these states"}, "kafka-consumer-groups", "list")
 	t.format = addFormatFlag(t.Command)
 	t.RunE = func(_ *cobra.Command, more []string) error {
@@ -50,7 +50,7 @@ func (p *program) groupsList(o *remote.Options) *cobra.Command {
 	return t.Command
 }
 
-func (p *program) groupsDescribe(o *remote.Options) *cobra.Command {
+func (p *program) groupsDescribe(o *client.Options) *cobra.Command {
 	t := p.groupsCommand(o, &cobra.Command{Use: "describe [GROUP…]", Short: "Show the committed offsets and lag, the members or the state of groups (default: all groups)"})
 	t.format = addFormatFlag(t.Command)
 	t.RunE = func(cmd *cobra.Command, groups []string) error {
@@ -64,7 +64,7 @@ func (p *program) groupsDescribe(o *remote.Options) *cobra.Command {
 	return t.Command
 }
 
-func (p *program) groupsReset(o *remote.Options) *cobra.Command {
+func (p *program) groupsReset(o *client.Options) *cobra.Command {
 	return p.groupsCommand(o, &cobra.Command{
 		Use: "reset-offsets GROUP…", Short: "Reset the committed offsets of groups that have no members", Args: groupsOrAll,
 		Example: `  partita groups reset-offsets billing --topic orders --to-earliest --execute
@@ -73,14 +73,14 @@ func (p *program) groupsReset(o *remote.Options) *cobra.Command {
 	}).Command
 }
 
-func (p *program) groupsDelete(o *remote.Options) *cobra.Command {
+func (p *program) groupsDelete(o *client.Options) *cobra.Command {
 	return p.groupsCommand(o, &cobra.Command{
 		Use: "delete GROUP…", Short: "Delete groups that have no members, and their offsets", Args: groupsOrAll,
 		Example: "partita groups delete billing",
 	}).Command
 }
 
-func (p *program) groupsDeleteOffsets(o *remote.Options) *cobra.Command {
+func (p *program) groupsDeleteOffsets(o *client.Options) *cobra.Command {
 	return p.groupsCommand(o, &cobra.Command{
 		Use: "delete-offsets GROUP", Short: "Delete a group's committed offsets for topics that it does not read", Args: requireNames(1, 1, "group"),
 		Example: "partita groups delete-offsets billing --topic orders:0,1",

@@ -8,10 +8,10 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"partita/engine/diagnosis"
-	"partita/engine/sim"
-	"partita/web/remote"
-	"partita/web/watch"
+	"partita/engine/base/texts"
+	"partita/engine/explain/diagnosis"
+	"partita/web/monitor/client"
+	"partita/web/monitor/poller"
 )
 
 func (p *program) health() *cobra.Command {
@@ -26,18 +26,18 @@ func (p *program) health() *cobra.Command {
 		Example: "  partita health --bootstrap-server broker:9092 --ignore-group 'console-consumer-*' || echo 'wake somebody'",
 	}
 	o := remoteFlags(cmd)
-	var ignored watch.GroupPatterns
+	var ignored poller.GroupPatterns
 	registerIgnoreGroup(cmd.Flags(), &ignored)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-		o.Only = remote.Looking
-		return withCluster(cmd.Context(), o, func(c *remote.Cluster) error {
-			status, err := watch.Health(cmd.Context(), c, ignored)
+		o.Only = client.Looking
+		return withCluster(cmd.Context(), o, func(c *client.Cluster) error {
+			status, err := poller.Health(cmd.Context(), c, ignored)
 			if err != nil {
 				return err
 			}
 			for i := range status.Causes {
 				c := &status.Causes[i]
-				sentences := slices.DeleteFunc([]string{sim.Plain(c.Text), sim.Plain(c.Follows), sim.Plain(c.Outlook)}, func(s string) bool { return s == "" })
+				sentences := slices.DeleteFunc([]string{texts.Plain(c.Text), texts.Plain(c.Follows), texts.Plain(c.Outlook)}, func(s string) bool { return s == "" })
 				fmt.Fprintln(p.out, strings.Join(sentences, " "))
 			}
 			if status.Verdict != diagnosis.Well {
@@ -51,7 +51,7 @@ func (p *program) health() *cobra.Command {
 }
 
 // registerIgnoreGroup adds the flag --ignore-group, which "health" and "serve" share.
-func registerIgnoreGroup(flags *pflag.FlagSet, to *watch.GroupPatterns) {
+func registerIgnoreGroup(flags *pflag.FlagSet, to *poller.GroupPatterns) {
 	flags.StringArrayVar((*[]string)(to), "ignore-group", nil, "leave the groups with this `name` out of the verdict and the lags; * stands for any text; may be given again")
 }
 

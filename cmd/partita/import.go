@@ -5,12 +5,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"partita/web/remote"
-	"partita/web/twin"
+	"partita/web/monitor/client"
+	"partita/web/monitor/importer"
 )
 
 func (p *program) importing() *cobra.Command {
-	var im twin.Selection
+	var im importer.Selection
 	cmd := &cobra.Command{
 		Use: "import", Short: "Write a script that rebuilds a cluster in the playground", Args: cobra.NoArgs,
 		Long: "Write a cluster as a script: its brokers, topics with their replicas and settings, groups with\n" +
@@ -22,8 +22,8 @@ func (p *program) importing() *cobra.Command {
 	}
 	o := remoteFlags(cmd)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-		return withCluster(cmd.Context(), o, func(c *remote.Cluster) error {
-			return twin.Import(cmd.Context(), c, p.out, im)
+		return withCluster(cmd.Context(), o, func(c *client.Cluster) error {
+			return importer.Import(cmd.Context(), c, p.out, im)
 		})
 	}
 	cmd.Flags().StringArrayVar(&im.Topics, "topic", nil, "import only this topic, or the topics that match a pattern such as 'orders*'; can be repeated")

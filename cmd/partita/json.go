@@ -6,10 +6,10 @@ import (
 	"slices"
 	"unicode/utf8"
 
-	"partita/engine/protocol"
-	"partita/engine/setting"
-	"partita/engine/table"
-	"partita/engine/tools"
+	"partita/engine/console/table"
+	"partita/engine/console/tools"
+	"partita/engine/kafka/config"
+	"partita/engine/kafka/protocol"
 )
 
 // These types are the output of --format json, one object per line. The field names match the rooms' JSON API
@@ -107,7 +107,7 @@ func printJSON(c *tools.Console, whole bool) {
 func topicJSON(t *tools.Topic) jsonTopicDetails {
 	j := jsonTopicDetails{jsonTopic{t.Name, t.Internal, len(t.Partitions), t.ReplicationFactor(0)}, t.ID, map[string]string{}, []jsonPartition{}}
 	for _, s := range t.Settings {
-		if s.Source == setting.DynamicTopic {
+		if s.Source == config.DynamicTopic {
 			j.Configs[s.Name] = s.Value
 		}
 	}

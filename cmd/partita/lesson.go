@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"partita/engine/lesson"
+	"partita/engine/course/lesson"
 )
 
 func (p *program) lesson() *cobra.Command {

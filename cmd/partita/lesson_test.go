@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"partita/engine/lesson"
+	"partita/engine/course/lesson"
 )
 
 // TestLessonOfOnesOwn checks that "lesson new" writes a valid lesson and never overwrites a file, and that "lesson

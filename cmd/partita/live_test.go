@@ -11,7 +11,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kgo"
 
-	"partita/web/remote"
+	"partita/web/monitor/client"
 )
 
 // waitForOutput repeats a command until its output contains text, for at most 30 seconds.
@@ -104,7 +104,7 @@ func TestPasswordVariable(t *testing.T) {
 	if err := os.WriteFile(file, []byte("main secret\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	t.Setenv(remote.PasswordVariable, "secret")
+	t.Setenv(client.PasswordVariable, "secret")
 	if out := mustRun(t, startKafkaServer(t, "--kafka-users", file), "", "topics", "list", "--user", "main"); out != "orders\n" {
 		t.Errorf("topics list as the user main: got %q, want only orders", out)
 	}

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"partita/web/host"
+	"partita/web/live/host"
 )
 
 // output runs a partita command line and returns its stdout.

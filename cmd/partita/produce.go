@@ -7,11 +7,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"partita/web/remote"
+	"partita/web/monitor/client"
 )
 
 func (p *program) produce() *cobra.Command {
-	r := remote.Production{}
+	r := client.Production{}
 	var file string
 	cmd := &cobra.Command{
 		Use: "produce TOPIC", Short: "Send each line of the input as a record", Args: requireNames(1, 1, "topic"),
@@ -49,7 +49,7 @@ func (p *program) produce() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		return withCluster(cmd.Context(), o, func(c *remote.Cluster) error {
+		return withCluster(cmd.Context(), o, func(c *client.Cluster) error {
 			sent, err := c.Produce(cmd.Context(), interruptible{cmd.Context(), in}, r)
 			fmt.Fprintf(p.errors, "%d records acknowledged\n", sent)
 			return err

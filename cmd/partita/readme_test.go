@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
-	"partita/engine/scene"
-	"partita/web/host"
+	"partita/engine/explain/frame"
+	"partita/web/live/host"
 )
 
 var (
@@ -99,7 +99,7 @@ func checkMakeArgs(words []string) error {
 }
 
 // pages lists the Markdown files whose command lines are tested.
-var pages = []string{"README.md", "cmd/partita/GUIDE.md", "CONTRIBUTING.md", "OPERATING.md", "web/README.md", "web/kafka/README.md", "cmd/partita/README.md", "web/watch/README.md", "web/ui/embed/README.md", "web/e2e/BENCHMARKS.md", "engine/BENCHMARKS.md", "engine/lesson/README.md", "web/page/text/testing.md", "web/page/text/testing.ko.md"}
+var pages = []string{"README.md", "cmd/partita/GUIDE.md", "CONTRIBUTING.md", "OPERATING.md", "web/README.md", "web/broker/README.md", "cmd/partita/README.md", "web/monitor/poller/README.md", "web/ui/embed/README.md", "web/test/browser/BENCHMARKS.md", "engine/cluster/BENCHMARKS.md", "engine/course/lesson/README.md", "web/site/page/text/testing.md", "web/site/page/text/testing.ko.md"}
 
 // TestOperatingPage checks that the systemd unit in OPERATING.md has a valid command line, and that the limits in
 // that file match the defaults in the code.
@@ -122,7 +122,7 @@ func TestOperatingPage(t *testing.T) {
 		fmt.Sprintf("takes at most %d GB", (usual.Memory()+1e9-1)/1e9),
 	} {
 		if !bytes.Contains(text, []byte(figure)) {
-			t.Errorf("OPERATING.md does not contain %s. Update it to match the limits in web/host/limits.go and web/door/door.go", figure)
+			t.Errorf("OPERATING.md does not contain %s. Update it to match the limits in web/live/host/limits.go and web/limit/guest_limits.go", figure)
 		}
 	}
 }
@@ -194,18 +194,18 @@ func TestPrintedCommands(t *testing.T) {
 
 // TestFigures checks that the scripts of the figures in the project's documentation run without errors.
 func TestFigures(t *testing.T) {
-	for page, least := range map[string]int{"cmd/partita/GUIDE.md": 1, "web/ui/embed/README.md": 1, "web/page/text/article.md": 8, "web/page/text/errors/groups.md": 10, "web/page/text/errors/sending.md": 5} {
+	for page, minimum := range map[string]int{"cmd/partita/GUIDE.md": 1, "web/ui/embed/README.md": 1, "web/site/page/text/article.md": 8, "web/site/page/text/errors/groups.md": 10, "web/site/page/text/errors/sending.md": 5} {
 		text, err := os.ReadFile("../../" + page)
 		if err != nil {
 			t.Fatal(err)
 		}
 		figures := figure.FindAllStringSubmatch(string(text), -1)
-		if len(figures) < least {
+		if len(figures) < minimum {
 			t.Errorf("%s has only %d figures. If figures were removed on purpose, lower the minimum in this test", page, len(figures))
 		}
 		for _, f := range figures {
 			script := f[1] + f[2] + f[3]
-			if err := host.After(script, 1, func(*scene.Frame) {}); err != nil {
+			if err := host.After(script, 1, func(*frame.Frame) {}); err != nil {
 				t.Errorf("%s: a figure fails with %v. Fix its script:\n%s", page, err, script)
 			}
 		}

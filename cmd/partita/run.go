@@ -10,10 +10,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"partita/engine/protocol"
+	"partita/engine/base/texts"
+	"partita/engine/kafka/protocol"
 	"partita/engine/script"
-	"partita/engine/sim"
-	"partita/engine/swarm"
+	"partita/engine/simtest"
 )
 
 func (p *program) script() *cobra.Command {
@@ -55,7 +55,7 @@ func (p *program) script() *cobra.Command {
 func (p *program) play(ctx context.Context, file, text string, seed uint64, check bool, save string) (err error) {
 	runner, foot := script.NewStandalone(seed), progress{screen: p.screen}
 	lines, run := script.Entries(text), runner.Run
-	if replay := swarm.NewReplay(text); replay != nil {
+	if replay := simtest.NewReplay(text); replay != nil {
 		if save != "" || seed != 1 {
 			return errors.New("a script of the swarm has its own seed. Omit --seed and --save")
 		}
@@ -102,7 +102,7 @@ func (p *program) play(ctx context.Context, file, text string, seed uint64, chec
 		}
 	}
 	if text := script.Unfired(runner.World); text != "" && !check {
-		fmt.Fprintf(p.errors, "%s: %s\n", file, sim.Plain(text))
+		fmt.Fprintf(p.errors, "%s: %s\n", file, texts.Plain(text))
 	}
 	if differ > 0 {
 		return fmt.Errorf("%s: %d of %d lines differ from their recorded output", file, differ, len(lines))

@@ -12,8 +12,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"partita/web"
-	"partita/web/host"
-	"partita/web/watch"
+	"partita/web/live/host"
+	"partita/web/monitor/poller"
 )
 
 func (p *program) serve() *cobra.Command {
@@ -122,7 +122,7 @@ func (p *program) announce(server *web.Server, log *slog.Logger, format string) 
 		say("Others in this network find it at " + other)
 	}
 	if group, trouble, watches := server.WatchedCluster(); watches {
-		say(fmt.Sprintf("Your cluster is at %s/room/%s, where nobody changes anything", server.URL(), watch.Code))
+		say(fmt.Sprintf("Your cluster is at %s/room/%s, where nobody changes anything", server.URL(), poller.Code))
 		if trouble != "" {
 			say("It does not answer yet, and is shown there as soon as it does", "error", trouble)
 		}

@@ -9,24 +9,24 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"partita/web/kafka"
-	"partita/web/remote"
-	"partita/web/watch"
+	"partita/web/broker"
+	"partita/web/monitor/client"
+	"partita/web/monitor/poller"
 )
 
 // clusterFlags holds the flags that select a real cluster for the server to show.
 type clusterFlags struct {
-	remote.Options
-	watch.Seats
+	client.Options
+	poller.Seats
 	file    string // path of the --command-config file
 	records string
 	masks   []string
 	every   time.Duration
-	ignored watch.GroupPatterns
+	ignored poller.GroupPatterns
 }
 
 func (f *clusterFlags) register(flags *pflag.FlagSet) {
-	f.Options = remote.Options{Timeout: 10 * time.Second, ClientID: "partita", Later: true, Only: remote.Looking}
+	f.Options = client.Options{Timeout: 10 * time.Second, ClientID: "partita", Later: true, Only: client.Looking}
 	flags.StringSliceVar(&f.Servers, "bootstrap-server", nil, "`brokers` of a real cluster, host:port,…; /room/cluster shows that cluster and changes nothing in it")
 	flags.StringVar(&f.file, "command-config", "", "`file` of client settings for the real cluster in the format of Kafka's tools, such as security.protocol and sasl.jaas.config")
 	flags.StringVar(&f.Group, "seats", "", "`group` that tabs can join as real consumers. Tabs take partitions and commit offsets, so choose an unused group")
@@ -50,7 +50,7 @@ func (f *clusterFlags) register(flags *pflag.FlagSet) {
 const minLookInterval = 5 * time.Second
 
 // open returns the room that shows the real cluster, or nil if --bootstrap-server is not set.
-func (f *clusterFlags) open(ctx context.Context, log *slog.Logger) (*watch.Room, error) {
+func (f *clusterFlags) open(ctx context.Context, log *slog.Logger) (*poller.Room, error) {
 	if f.Servers == nil {
 		return nil, nil
 	}
@@ -71,13 +71,13 @@ func (f *clusterFlags) open(ctx context.Context, log *slog.Logger) (*watch.Room,
 		return nil, err
 	}
 	if f.Shown.Keys {
-		f.Only = remote.Reading
+		f.Only = client.Reading
 	}
-	cluster, err := remote.Dial(ctx, f.Options)
+	cluster, err := client.Dial(ctx, f.Options)
 	if err != nil {
 		return nil, fmt.Errorf("--bootstrap-server: %w", err)
 	}
-	r, err := watch.New(ctx, cluster, watch.Config{Log: log, Seats: f.Seats, Every: f.every, Ignored: f.ignored})
+	r, err := poller.New(ctx, cluster, poller.Config{Log: log, Seats: f.Seats, Every: f.every, Ignored: f.ignored})
 	if err != nil {
 		cluster.Close()
 		return nil, fmt.Errorf("--bootstrap-server: %w", err)
@@ -86,8 +86,8 @@ func (f *clusterFlags) open(ctx context.Context, log *slog.Logger) (*watch.Room,
 }
 
 // recordVisibility returns which parts of records users may see, according to --records and --mask.
-func (f *clusterFlags) recordVisibility() (r remote.Shown, err error) {
-	r.Open = kafka.Open
+func (f *clusterFlags) recordVisibility() (r client.Shown, err error) {
+	r.Open = broker.Open
 	switch f.records {
 	case "none":
 	case "keys", "values":
@@ -96,7 +96,7 @@ func (f *clusterFlags) recordVisibility() (r remote.Shown, err error) {
 		return r, fmt.Errorf("--records must be none, keys or values, not %q", f.records)
 	}
 	for _, text := range f.masks {
-		m, err := remote.ParseMask(text)
+		m, err := client.ParseMask(text)
 		if err != nil {
 			return r, fmt.Errorf("--mask %s: %w", text, err)
 		}

@@ -10,12 +10,12 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"partita/engine"
-	"partita/engine/protocol"
+	"partita/engine/cluster"
+	"partita/engine/kafka/config"
+	"partita/engine/kafka/protocol"
 	"partita/engine/room"
-	"partita/engine/setting"
 	"partita/web"
-	"partita/web/host"
+	"partita/web/live/host"
 )
 
 // keyVariable is the environment variable that holds the presenter key.
@@ -146,8 +146,8 @@ func (f *roomFlags) scripts() (scripts, files map[string]string, err error) {
 }
 
 func (f *roomFlags) settings(bare bool) (list []protocol.ConfigEntry, err error) {
-	if f.brokers < 1 || f.brokers > engine.MaxBrokers {
-		return nil, fmt.Errorf("--brokers must be from 1 to %d, not %d", engine.MaxBrokers, f.brokers)
+	if f.brokers < 1 || f.brokers > cluster.MaxBrokers {
+		return nil, fmt.Errorf("--brokers must be from 1 to %d, not %d", cluster.MaxBrokers, f.brokers)
 	}
 	for _, text := range f.config {
 		name, value, ok := strings.Cut(text, "=")
@@ -156,13 +156,13 @@ func (f *roomFlags) settings(bare bool) (list []protocol.ConfigEntry, err error)
 		}
 		list = append(list, protocol.ConfigEntry{Name: strings.TrimSpace(name), Value: strings.TrimSpace(value)})
 	}
-	if wrong := setting.CheckDefaults(room.LiveSettings(bare, list)); wrong != "" {
+	if wrong := config.CheckDefaults(room.LiveSettings(bare, list)); wrong != "" {
 		return nil, fmt.Errorf("--config: %s", wrong)
 	}
 	return list, nil
 }
 
-// budgetFlags holds the resource limits that operators can set. web/host/limits.go and web/door/door.go list all limits.
+// budgetFlags holds the resource limits that operators can set. web/live/host/limits.go and web/limit/guest_limits.go list all limits.
 type budgetFlags struct {
 	host.Limits
 	roomMiB, serverMiB, requestMiB, answerMiB int64

@@ -14,9 +14,9 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"partita/engine/protocol"
-	"partita/web/host"
-	"partita/web/kafka"
+	"partita/engine/kafka/protocol"
+	"partita/web/broker"
+	"partita/web/live/host"
 )
 
 // kafkaShutdownTimeout is how long the server waits at shutdown for Kafka connections to close.
@@ -32,14 +32,14 @@ type kafkaFlags struct {
 }
 
 func (k *kafkaFlags) register(flags *pflag.FlagSet) {
-	flags.StringVar(&k.addr, "kafka", kafka.DefaultAddr, "`host:port` of the first broker for Kafka clients; further brokers use the next ports; empty turns the Kafka port off")
+	flags.StringVar(&k.addr, "kafka", broker.DefaultAddr, "`host:port` of the first broker for Kafka clients; further brokers use the next ports; empty turns the Kafka port off")
 	flags.StringVar(&k.users, "kafka-users", "", "`file` of users for SASL PLAIN and SCRAM; each line is ROOM or ROOM/NAME, a space and a password")
 	flags.StringSliceVar(&k.super, "kafka-super-users", nil, "`users` with the rights of presenters; other users can look, produce, consume, and do what access rules allow")
 	flags.StringVar(&k.cert, "kafka-tls-cert", "", "`file` of the TLS certificate for Kafka clients")
 	flags.StringVar(&k.key, "kafka-tls-key", "", "`file` of the certificate's private key")
 	flags.BoolVar(&k.open, "kafka-open", false, "admit Kafka clients from other machines without a password")
 	flags.StringSliceVar(&k.advertised, "kafka-advertised", nil, "`host:port` at which Kafka clients reach the first broker through a container's ports or a proxy; further brokers use the next ports, unless you name an address for each")
-	requireOneOf(flags, "kafka-open", "nobody from elsewhere reaches "+kafka.DefaultAddr, "kafka")
+	requireOneOf(flags, "kafka-open", "nobody from elsewhere reaches "+broker.DefaultAddr, "kafka")
 	requireOneOf(flags, "kafka-super-users", "users without a password cannot be told apart", "kafka-users")
 	requireOneOf(flags, "kafka-tls-cert", "a certificate needs its key", "kafka-tls-key")
 	requireOneOf(flags, "kafka-tls-key", "a key needs its certificate", "kafka-tls-cert")
@@ -65,9 +65,9 @@ func (k *kafkaFlags) check(flags *pflag.FlagSet) (err error) {
 // Roles apply if super users are named or if other machines can connect. Super users then have a presenter's
 // rights, and other users have a participant's rights. Commands in a room's console have the rights of the page.
 func (k *kafkaFlags) settings() []protocol.ConfigEntry {
-	others := !kafka.IsLocalOnly(k.addr)
+	others := !broker.IsLocalOnly(k.addr)
 	for _, addr := range k.advertised {
-		others = others || !kafka.IsLocalOnly(addr)
+		others = others || !broker.IsLocalOnly(addr)
 	}
 	if k.users == "" && !others {
 		return nil
@@ -84,15 +84,15 @@ func (k *kafkaFlags) settings() []protocol.ConfigEntry {
 	}
 }
 
-func (k *kafkaFlags) config(log *slog.Logger) (kafka.Config, error) {
-	c := kafka.Config{Addr: k.addr, Advertised: k.advertised, Super: k.super, Log: log, Open: k.open}
+func (k *kafkaFlags) config(log *slog.Logger) (broker.Config, error) {
+	c := broker.Config{Addr: k.addr, Advertised: k.advertised, Super: k.super, Log: log, Open: k.open}
 	if k.users != "" {
 		f, err := os.Open(k.users)
 		if err != nil {
 			return c, err
 		}
 		defer f.Close()
-		if c.Users, err = kafka.ReadUsers(f); err != nil {
+		if c.Users, err = broker.ReadUsers(f); err != nil {
 			return c, fmt.Errorf("%s: %w", k.users, err)
 		}
 		for _, name := range k.super {
@@ -121,7 +121,7 @@ func (k *kafkaFlags) serve(rooms *host.Rooms, log *slog.Logger) (end func(), err
 	if err != nil {
 		return nil, err
 	}
-	server := kafka.New(rooms, config)
+	server := broker.New(rooms, config)
 	if err := server.Listen(); errors.Is(err, syscall.EADDRINUSE) && !k.named {
 		log.Warn(err.Error())
 		return func() {}, nil

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"partita/web/watch/watchtest"
+	"partita/web/monitor/poller/pollertest"
 )
 
 // TestServeOthers starts a server that other machines can reach. It checks that the given presenter key works,
@@ -72,7 +72,7 @@ func TestServeOthers(t *testing.T) {
 // must print a notice and still serve the cluster's room.
 func TestServeBeforeItsCluster(t *testing.T) {
 	t.Parallel()
-	port, err := watchtest.ReservePort()
+	port, err := pollertest.ReservePort()
 	if err != nil {
 		t.Fatal(err)
 	}

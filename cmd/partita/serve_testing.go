@@ -11,11 +11,12 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"partita/engine/base/texts"
 	"partita/engine/room"
 	"partita/engine/script"
 	"partita/engine/sim"
 	"partita/web"
-	"partita/web/host"
+	"partita/web/live/host"
 )
 
 // testDefaults holds the flags that --test changes, unless the command line sets them.
@@ -104,7 +105,7 @@ func (f *testFlags) runUntilDone(ctx context.Context, rooms *host.Rooms, log *sl
 	if err == nil && (f.on || f.faults != "") {
 		main.Look(func(w *sim.World) {
 			if text := script.Unfired(w); text != "" {
-				err = sim.Refusal(text)
+				err = texts.Refusal(text)
 			}
 		})
 	}

@@ -18,8 +18,8 @@ import (
 	"github.com/spf13/pflag"
 	"github.com/twmb/franz-go/pkg/kgo"
 
+	"partita/engine/base/texts"
 	"partita/engine/room"
-	"partita/engine/sim"
 )
 
 // servedForTest is a running "partita serve --test".
@@ -139,7 +139,7 @@ func TestSavedRunShowsClients(t *testing.T) {
 		}
 		notes := ""
 		for _, note := range r.Picture(8, "").Notes {
-			notes += sim.Plain(note.Text) + "\n"
+			notes += texts.Plain(note.Text) + "\n"
 		}
 		if !slices.ContainsFunc(strings.Split(notes, "\n"), func(n string) bool { return strings.Contains(n, "Produce") && strings.Contains(n, "lost") }) {
 			t.Errorf("the replay does not report the lost response:\n%s", notes)
@@ -172,7 +172,7 @@ func TestRefusalsNameTheirFlag(t *testing.T) {
 func TestEveryBudgetIsNamed(t *testing.T) {
 	waitOnly := []string{"max-processors", "max-answer-memory"} // These limits delay work and refuse none.
 	var refusals []byte
-	for _, file := range []string{"web/door/limit.go", "engine/topic_admin.go", "engine/weigh.go"} {
+	for _, file := range []string{"web/limit/limit_kinds.go", "engine/cluster/topic_admin.go", "engine/cluster/memory.go"} {
 		text, err := os.ReadFile("../../" + file)
 		if err != nil {
 			t.Fatal(err)
@@ -183,7 +183,7 @@ func TestEveryBudgetIsNamed(t *testing.T) {
 	new(budgetFlags).register(flags)
 	flags.VisitAll(func(f *pflag.Flag) {
 		if !bytes.Contains(refusals, []byte("--"+f.Name)) && !slices.Contains(waitOnly, f.Name) {
-			t.Errorf("no refusal names --%s. Add a Limit to web/door/limit.go, and refuse with Door.RefuseAt", f.Name)
+			t.Errorf("no refusal names --%s. Add a Limit to web/limit/limit_kinds.go, and refuse with Door.RefuseAt", f.Name)
 		}
 	})
 }

@@ -14,9 +14,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"partita/engine/sim"
-	"partita/engine/tools"
-	"partita/web/remote"
+	"partita/engine/base/texts"
+	"partita/engine/console/tools"
+	"partita/web/monitor/client"
 )
 
 // toolCommand is a subcommand of "partita topics" or "partita groups". It runs one action of a Kafka tool from
@@ -24,7 +24,7 @@ import (
 type toolCommand struct {
 	*cobra.Command
 	p       *program
-	cluster *remote.Options
+	cluster *client.Options
 	action  []string // the tool's name and action, such as kafka-topics --list
 	given   []string // the options that the user has set, as --name=value
 	format  *format  // nil if the command has no --format flag
@@ -32,13 +32,13 @@ type toolCommand struct {
 
 // toolCommand wraps cmd and adds a flag for each option of the tool's action. The last parameter lists the options
 // to skip.
-func (p *program) toolCommand(o *remote.Options, cmd *cobra.Command, tool, action string, except ...string) *toolCommand {
+func (p *program) toolCommand(o *client.Options, cmd *cobra.Command, tool, action string, except ...string) *toolCommand {
 	t := &toolCommand{Command: cmd, p: p, cluster: o, action: []string{tool, "--" + action}}
 	for _, option := range tools.Find(tool).OptionsOf(action) {
 		if slices.Contains(except, option.Name) {
 			continue
 		}
-		flag := cmd.Flags().VarPF(toolFlag{t, option}, option.Name, "", sim.Plain(tools.Help(option.Name)))
+		flag := cmd.Flags().VarPF(toolFlag{t, option}, option.Name, "", texts.Plain(tools.Help(option.Name)))
 		if option.Kind == tools.Switch || option.Kind == tools.OptionalValue {
 			flag.NoOptDefVal = "true"
 		}
@@ -95,7 +95,7 @@ func (t *toolCommand) run(lines ...[]string) error {
 	}
 	return t.p.withConsole(t.Context(), t.cluster, false, func(c *tools.Console) error {
 		c.Literal = true
-		if cluster := c.Cluster.(*remote.ToolCluster); len(lines) > 1 {
+		if cluster := c.Cluster.(*client.ToolCluster); len(lines) > 1 {
 			cluster.ValidateOnly = true
 			if err := all(&tools.Console{Cluster: cluster, Literal: true, Hint: c.Hint, Print: func(string) bool { return true }}); err != nil {
 				return err
@@ -111,13 +111,13 @@ func (t *toolCommand) run(lines ...[]string) error {
 
 // withConsole connects to a cluster and runs the callback with a console. The console uses the program's input,
 // output and files. The parameter member must be true if the command can join a group.
-func (p *program) withConsole(ctx context.Context, o *remote.Options, member bool, do func(c *tools.Console) error) error {
+func (p *program) withConsole(ctx context.Context, o *client.Options, member bool, do func(c *tools.Console) error) error {
 	if member { // catch SIGPIPE, so that a closed pipe does not kill the process before the member has left its group
 		pipe := make(chan os.Signal, 1)
 		signal.Notify(pipe, syscall.SIGPIPE)
 		defer signal.Stop(pipe)
 	}
-	return withCluster(ctx, o, func(c *remote.Cluster) error {
+	return withCluster(ctx, o, func(c *client.Cluster) error {
 		var failed error // the first write error
 		console := p.console(c.ForTools(ctx))
 		console.Clients = c.Clients(ctx, p.in, p.records)
@@ -136,7 +136,7 @@ func (p *program) withConsole(ctx context.Context, o *remote.Options, member boo
 func (p *program) console(cluster tools.Cluster) *tools.Console {
 	return &tools.Console{Cluster: cluster,
 		Print: func(line string) bool { _, err := fmt.Fprintln(p.out, line); return err == nil },
-		Warn:  func(line string) { fmt.Fprintln(p.errors, sim.Plain(line)) },
+		Warn:  func(line string) { fmt.Fprintln(p.errors, texts.Plain(line)) },
 		Hint:  func(kind, _ string) string { return "`partita " + kind + "s list` shows the " + kind + "s" },
 		ReadFile: func(name string) (string, error) {
 			text, err := os.ReadFile(name)
@@ -155,14 +155,14 @@ func (p *program) anyTool() *cobra.Command {
 	o := remoteFlags(cmd)
 	cmd.Flags().SetInterspersed(false) // the options after the name belong to the tool
 	for _, tool := range tools.All() {
-		cmd.ValidArgs = append(cmd.ValidArgs, tool.Name+"\t"+sim.Plain(tools.Help(tool.Name)))
+		cmd.ValidArgs = append(cmd.ValidArgs, tool.Name+"\t"+texts.Plain(tools.Help(tool.Name)))
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if name, _ := tools.CutName(args[0]); tools.Find(name) == nil || slices.Contains(args, "--help") { // needs no cluster
 			return p.console(nil).RunArgs(name, "--help")
 		}
 		if strings.Contains(args[0], "kafka-dump-log") { // reads only files
-			return p.console(remote.Offline{}).RunArgs(args...)
+			return p.console(client.Offline{}).RunArgs(args...)
 		}
 		if err := applyConnectionOptions(cmd, args); err != nil {
 			return err
@@ -195,11 +195,11 @@ func applyConnectionOptions(cmd *cobra.Command, args []string) (err error) {
 
 // completer returns a shell completion function. That function runs the tool command line in the parameter list,
 // and offers the printed names. It offers nothing if the cluster does not answer.
-func completer(o *remote.Options, list ...string) cobra.CompletionFunc {
+func completer(o *client.Options, list ...string) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, _ []string, _ string) (names []string, _ cobra.ShellCompDirective) {
 		quick := *o
 		quick.Timeout = time.Second
-		_ = withCluster(cmd.Context(), &quick, func(c *remote.Cluster) error {
+		_ = withCluster(cmd.Context(), &quick, func(c *client.Cluster) error {
 			console := tools.Console{Cluster: c.ForTools(cmd.Context()), Print: func(name string) bool {
 				names = append(names, name)
 				return true
@@ -210,10 +210,10 @@ func completer(o *remote.Options, list ...string) cobra.CompletionFunc {
 	}
 }
 
-func topicNames(o *remote.Options) cobra.CompletionFunc {
+func topicNames(o *client.Options) cobra.CompletionFunc {
 	return completer(o, "kafka-topics", "--list", "--exclude-internal")
 }
 
-func groupNames(o *remote.Options) cobra.CompletionFunc {
+func groupNames(o *client.Options) cobra.CompletionFunc {
 	return completer(o, "kafka-consumer-groups", "--list")
 }

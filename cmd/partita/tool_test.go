@@ -14,7 +14,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
-	"partita/web/watch/watchtest"
+	"partita/web/monitor/poller/pollertest"
 )
 
 // frozenCluster starts a fake cluster with three brokers. Broker n leads orders-n, which has the record
@@ -109,8 +109,8 @@ func TestPartitionWithoutLeader(t *testing.T) {
 		mustRun(t, server, "record-"+p+"\n", "produce", "orders", "--partition", p)
 	}
 	mustRun(t, server, "", "groups", "reset-offsets", "g", "--topic", "orders", "--to-earliest", "--execute")
-	liar := watchtest.NewLiar(t, server)
-	liar.Edit(func(a kmsg.Response) {
+	corrupter := pollertest.NewCorruptingProxy(t, server)
+	corrupter.Edit(func(a kmsg.Response) {
 		if m, ok := a.(*kmsg.MetadataResponse); ok {
 			for _, topic := range m.Topics {
 				if len(topic.Partitions) == 3 {
@@ -119,13 +119,13 @@ func TestPartitionWithoutLeader(t *testing.T) {
 			}
 		}
 	})
-	checkOutcomes(t, liar.Addr, []outcome{
+	checkOutcomes(t, corrupter.Addr, []outcome{
 		{"groups reset-offsets g --all-topics --to-latest --execute", nil, `"orders-1" have no leader`},
 		{"groups reset-offsets g --all-topics --to-latest --dry-run", []string{"orders 0 1", "orders 1 -", "orders 2 1"}, `"orders-1" have no leader`},
 		{"consume orders --last 1", []string{"record-0 record-2"}, "orders-1 was not read: There is no leader"},
 		{"import --watch 0", []string{"producer add to-orders", "group reset g orders-2", "orders-1 has no leader there"}, ""},
 	})
-	checkOutcomes(t, liar.Addr, []outcome{{"groups describe g", []string{"orders 0 0 1 1", "orders 1 0 - -", "orders 2 0 1 1"}, ""}})
+	checkOutcomes(t, corrupter.Addr, []outcome{{"groups describe g", []string{"orders 0 0 1 1", "orders 1 0 - -", "orders 2 0 1 1"}, ""}})
 }
 
 // TestNothingHalfDone checks that a command changes nothing if any part of it is rejected.

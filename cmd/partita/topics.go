@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"partita/web/remote"
+	"partita/web/monitor/client"
 )
 
 func (p *program) topics() *cobra.Command {
@@ -17,7 +17,7 @@ func (p *program) topics() *cobra.Command {
 	return cmd
 }
 
-func (p *program) topicsCreate(o *remote.Options) *cobra.Command {
+func (p *program) topicsCreate(o *client.Options) *cobra.Command {
 	t := p.toolCommand(o, &cobra.Command{
 		Use: "create NAME…", Short: "Create topics", Args: requireNames(1, -1, "topic"),
 		Example: "partita topics create orders --partitions 6 --config retention.ms=60000",
@@ -32,7 +32,7 @@ func (p *program) topicsCreate(o *remote.Options) *cobra.Command {
 	return t.Command
 }
 
-func (p *program) topicsList(o *remote.Options) *cobra.Command {
+func (p *program) topicsList(o *client.Options) *cobra.Command {
 	t := p.toolCommand(o, &cobra.Command{Use: "list", Short: "List topics", Args: cobra.NoArgs}, "kafka-topics", "list", "topic")
 	t.format = addFormatFlag(t.Command)
 	internal := t.Flags().Bool("internal", false, "include internal topics")
@@ -45,7 +45,7 @@ func (p *program) topicsList(o *remote.Options) *cobra.Command {
 	return t.Command
 }
 
-func (p *program) topicsDescribe(o *remote.Options) *cobra.Command {
+func (p *program) topicsDescribe(o *client.Options) *cobra.Command {
 	t := p.toolCommand(o, &cobra.Command{
 		Use: "describe [NAME…]", Short: "Show the partitions, leaders and replicas of topics (default: all but internal topics)",
 		ValidArgsFunction: topicNames(o),
@@ -69,7 +69,7 @@ func (p *program) topicsDescribe(o *remote.Options) *cobra.Command {
 }
 
 // topicsAlter returns the command "topics alter", which combines kafka-topics --alter and kafka-configs --alter.
-func (p *program) topicsAlter(o *remote.Options) *cobra.Command {
+func (p *program) topicsAlter(o *client.Options) *cobra.Command {
 	t := p.toolCommand(o, &cobra.Command{
 		Use: "alter NAME", Short: "Add partitions, change settings", Args: requireNames(1, 1, "topic"),
 		Example:           "partita topics alter orders --partitions 12 --config retention.ms=60000 --delete-config segment.ms",
@@ -110,7 +110,7 @@ func alterSettings(topic string, set, unset []string) []string {
 	return line
 }
 
-func (p *program) topicsDelete(o *remote.Options) *cobra.Command {
+func (p *program) topicsDelete(o *client.Options) *cobra.Command {
 	t := p.toolCommand(o, &cobra.Command{
 		Use: "delete NAME…", Short: "Delete topics and their records", Args: requireNames(1, -1, "topic"),
 		Example:           "partita topics delete orders",

@@ -7,8 +7,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"partita/engine/protocol"
-	"partita/engine/swarm"
+	"partita/engine/kafka/protocol"
+	"partita/engine/simtest"
 )
 
 func (p *program) trace() *cobra.Command {
@@ -27,11 +27,11 @@ func (p *program) trace() *cobra.Command {
 			if seeds > 0 {
 				return p.swarm(seed, seeds)
 			}
-			o := swarm.Options{Keep: script}
+			o := simtest.Options{Keep: script}
 			if !script {
 				o.Note = func(at protocol.Time, text string) { fmt.Fprintf(p.out, "%7d.%03d %s\n", at/1000, at%1000, text) }
 			}
-			r := swarm.Run(seed, o)
+			r := simtest.Run(seed, o)
 			for _, line := range r.Script {
 				fmt.Fprintln(p.out, line)
 			}
@@ -55,7 +55,7 @@ func (p *program) swarm(from, seeds uint64) error {
 	excused := map[string]int64{}
 	var err error
 	for seed := from; seed-from < seeds; seed++ {
-		r := swarm.Run(seed, swarm.Options{})
+		r := simtest.Run(seed, simtest.Options{})
 		steps, events, records = steps+r.Steps, events+r.Events, records+r.Records
 		for setting, n := range r.Excused {
 			excused[setting] += n

@@ -11,13 +11,13 @@ import (
 
 // requireNames returns a validator for the number of arguments. The parameters least and most are the bounds; -1
 // means no upper bound. The parameter what names the arguments in error messages, such as "topic".
-func requireNames(least, most int, what string) cobra.PositionalArgs {
+func requireNames(minimum, maximum int, what string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		switch n := len(args); {
-		case n < least:
+		case n < minimum:
 			return fmt.Errorf("%s needs the name of a %s. Example: %s", path(cmd), what, firstExample(cmd))
-		case most >= 0 && n > most:
-			return fmt.Errorf("%s takes one %s, and does not expect %q. Example: %s", path(cmd), what, args[most], firstExample(cmd))
+		case maximum >= 0 && n > maximum:
+			return fmt.Errorf("%s takes one %s, and does not expect %q. Example: %s", path(cmd), what, args[maximum], firstExample(cmd))
 		}
 		return nil
 	}
@@ -99,14 +99,14 @@ func withoutDashes(cmd *cobra.Command, name string) string {
 // nearestFlag returns the flag that shares the longest prefix with name, or "" if no flag shares at least four
 // characters.
 func nearestFlag(cmd *cobra.Command, name string) (near string) {
-	most := 3
+	maximum := 3
 	cmd.Flags().VisitAll(func(f *pflag.Flag) {
 		same := 0
 		for same < min(len(name), len(f.Name)) && name[same] == f.Name[same] {
 			same++
 		}
-		if same > most {
-			near, most = f.Name, same
+		if same > maximum {
+			near, maximum = f.Name, same
 		}
 	})
 	return near

@@ -6,15 +6,15 @@ import (
 	"strconv"
 	"testing"
 
-	"partita/engine"
 	"partita/engine/client"
-	"partita/engine/protocol"
+	"partita/engine/cluster"
+	"partita/engine/kafka/protocol"
 )
 
 // newCluster returns a test cluster with several brokers and 5 ms of latency between clients and brokers.
 func newCluster(t *testing.T, brokers int) *world {
 	w := newWorld(t)
-	w.e = engine.New(engine.Config{Seed: 1, Brokers: brokers, LatencyMs: 1, Racks: []string{"a", "b", "c"},
+	w.e = cluster.New(cluster.Config{Seed: 1, Brokers: brokers, LatencyMs: 1, Racks: []string{"a", "b", "c"},
 		Defaults: []protocol.ConfigEntry{{Name: "group.initial.rebalance.delay.ms", Value: "0"},
 			{Name: "replica.selector.class", Value: "org.apache.kafka.common.replica.RackAwareReplicaSelector"}}})
 	w.latency, w.anyValue = 5, true

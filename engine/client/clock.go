@@ -1,6 +1,6 @@
 package client
 
-import "partita/engine/protocol"
+import "partita/engine/kafka/protocol"
 
 // clock is a client's wall clock, which can be skewed. It is used for record timestamps and for offset resets by
 // duration. Timeouts do not use it: they use the monotonic time that the caller passes in.

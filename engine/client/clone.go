@@ -1,7 +1,7 @@
 package client
 
 import (
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 )
 
 // A clone shares only immutable data with its original: commands in flight, fetched bytes, replies, and slices

@@ -6,17 +6,17 @@ import (
 	"testing"
 	"unsafe"
 
-	"partita/engine/assign"
-	"partita/engine/batch"
-	"partita/engine/protocol"
+	"partita/engine/kafka/assignor"
+	"partita/engine/kafka/batch"
+	"partita/engine/kafka/protocol"
 )
 
 // shared lists the element types of slices that a clone may share with its original. These slices are never
 // modified: commands are rebuilt or copied, replies are read-only, and string lists are replaced as a whole.
 var shared = map[reflect.Type]bool{
 	reflect.TypeFor[string]():                     true,
-	reflect.TypeFor[assign.TopicPartitions]():     true,
-	reflect.TypeFor[assign.Topic]():               true,
+	reflect.TypeFor[assignor.TopicPartitions]():   true,
+	reflect.TypeFor[assignor.Topic]():             true,
 	reflect.TypeFor[protocol.CommitOffset]():      true,
 	reflect.TypeFor[batch.RecordHeader]():         true,
 	reflect.TypeFor[protocol.PartitionMetadata](): true,
@@ -43,7 +43,7 @@ func mayShare(path string, v reflect.Value) bool {
 		if v.Kind() == reflect.Slice && v.Type().Elem().Kind() == reflect.Uint8 {
 			return true
 		}
-		if v.Kind() == reflect.Pointer && v.Type().Elem().PkgPath() == "partita/engine/protocol" {
+		if v.Kind() == reflect.Pointer && v.Type().Elem().PkgPath() == "partita/engine/kafka/protocol" {
 			return true
 		}
 	}

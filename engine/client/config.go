@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"partita/engine/pattern"
-	"partita/engine/protocol"
+	"partita/engine/base/pattern"
+	"partita/engine/kafka/protocol"
 )
 
 // ConsumerConfig holds a consumer's settings. Set changes a setting by its Kafka name. Times are in milliseconds.

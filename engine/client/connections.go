@@ -3,7 +3,7 @@ package client
 import (
 	"math/rand/v2"
 
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 )
 
 // Kafka's defaults for reconnect.backoff.ms, reconnect.backoff.max.ms and retry.backoff.max.ms.
@@ -62,13 +62,13 @@ func (all *connections) markWorking(to int32, now protocol.Time, r *protocol.Rep
 
 // backoff counts one more consecutive failure and returns the delay before the next attempt. The delay starts at
 // the parameter ms and doubles per failure, up to the parameter most. It has a random jitter of 20% (KIP-580).
-func (all *connections) backoff(ms, most int64, failures *int) protocol.Time {
-	most = max(ms, most)
-	for i := 0; i < *failures && ms < most; i++ {
-		ms = min(2*ms, most)
+func (all *connections) backoff(ms, maximum int64, failures *int) protocol.Time {
+	maximum = max(ms, maximum)
+	for i := 0; i < *failures && ms < maximum; i++ {
+		ms = min(2*ms, maximum)
 	}
 	*failures++
-	return protocol.Time(max(1, min(most, ms*int64(800+randomBelow(&all.chance, 401))/1_000)))
+	return protocol.Time(max(1, min(maximum, ms*int64(800+randomBelow(&all.chance, 401))/1_000)))
 }
 
 // leader is the client's cached information about a partition's leader.

@@ -3,9 +3,9 @@ package client
 import (
 	"slices"
 
-	"partita/engine/assign"
-	"partita/engine/lists"
-	"partita/engine/protocol"
+	"partita/engine/base/lists"
+	"partita/engine/kafka/assignor"
+	"partita/engine/kafka/protocol"
 )
 
 // Consumer models the Java consumer together with its application. The application thread polls, processes and
@@ -60,7 +60,7 @@ func NewConsumer(cfg ConsumerConfig) *Consumer {
 	c.generation, c.lastGeneration, c.coordinator = -1, -1, -1
 	c.needsPrepare, c.rejoin = true, true
 	c.eager = slices.ContainsFunc(cfg.Assignors, func(name string) bool {
-		a, ok := assign.Named(name)
+		a, ok := assignor.Named(name)
 		return ok && !a.Cooperative()
 	})
 	c.subscribe(cfg.Topics)

@@ -1,14 +1,14 @@
 package client
 
 import (
-	"partita/engine/lists"
-	"partita/engine/protocol"
+	"partita/engine/base/lists"
+	"partita/engine/kafka/protocol"
 )
 
 // application is the state of the application thread. It polls, processes the returned records, and commits
 // offsets if auto commit is off.
 type application struct {
-	doing    doing
+	activity activity
 	stopped  bool // whether StopPolling has stopped the poll loop
 	lastPoll protocol.Time
 	hand     []polledRecord // records that the last poll returned
@@ -19,10 +19,10 @@ type application struct {
 	syncing  *commit // the pending commitSync, in the phases commitsBefore and commitsAfter
 }
 
-type doing uint8
+type activity uint8
 
 const (
-	polls doing = iota // in poll or about to poll, unless polling is stopped
+	polls activity = iota // in poll or about to poll, unless polling is stopped
 	processes
 	commitsBefore
 	commitsAfter
@@ -60,24 +60,24 @@ type fetched struct {
 
 // inPoll reports whether the application is inside poll. A poll blocks until it can return records.
 func (c *Consumer) inPoll() bool {
-	return c.doing == polls && !c.stopped && c.ended == 0 && !c.isBackingOff()
+	return c.activity == polls && !c.stopped && c.ended == 0 && !c.isBackingOff()
 }
 
 // runApplication advances the application thread by at most one poll.
 func (c *Consumer) runApplication() {
-	if (c.doing == commitsBefore || c.doing == commitsAfter) && c.syncing.done {
+	if (c.activity == commitsBefore || c.activity == commitsAfter) && c.syncing.done {
 		c.finishCommitSync()
 	}
-	if c.doing == begins && c.beginTransaction() {
-		c.doing, c.started = processes, c.now
+	if c.activity == begins && c.beginTransaction() {
+		c.activity, c.started = processes, c.now
 	}
-	if c.doing == processes {
+	if c.activity == processes {
 		c.process()
 	}
-	if c.doing == settles && !c.hasPendingCall(callSettle) && !c.maybeCrash(CrashCommitted) {
-		c.doing = polls
+	if c.activity == settles && !c.hasPendingCall(callSettle) && !c.maybeCrash(CrashCommitted) {
+		c.activity = polls
 	}
-	if c.doing >= flushes && c.doing != settles {
+	if c.activity >= flushes && c.activity != settles {
 		c.finishOutput()
 	}
 	if c.usesPool() {
@@ -92,8 +92,8 @@ func (c *Consumer) runApplication() {
 		return
 	}
 	c.poll()
-	if c.doing == processes && !c.crashed {
-		if c.process(); c.doing == polls {
+	if c.activity == processes && !c.crashed {
+		if c.process(); c.activity == polls {
 			c.wake(c.now) // schedule the next poll
 		}
 	}
@@ -133,7 +133,7 @@ func (c *Consumer) poll() {
 	if !returned {
 		return
 	}
-	c.handAt, c.handFrom, c.started, c.doing = 0, c.generation, c.now, processes
+	c.handAt, c.handFrom, c.started, c.activity = 0, c.generation, c.now, processes
 	if c.maybeCrash(CrashPolled) {
 		return
 	}
@@ -142,7 +142,7 @@ func (c *Consumer) poll() {
 		return
 	}
 	if !c.beginTransaction() {
-		c.doing = begins
+		c.activity = begins
 		return
 	}
 	if c.cfg.App.Commit == CommitBefore {
@@ -223,7 +223,7 @@ func (c *Consumer) process() {
 		c.acknowledgeProcessed()
 	case c.cfg.Share:
 	case c.out != nil:
-		c.doing = flushes
+		c.activity = flushes
 		c.finishOutput()
 	case c.cfg.App.Commit == CommitAfter && !none && !c.maybeCrash(CrashWritten):
 		c.commitSync(commitsAfter)
@@ -233,16 +233,16 @@ func (c *Consumer) process() {
 // clearPolledRecords discards the records of the last poll and returns the application to polling.
 func (c *Consumer) clearPolledRecords() {
 	clear(c.hand)
-	c.hand, c.handAt, c.doing = c.hand[:0], 0, polls
+	c.hand, c.handAt, c.activity = c.hand[:0], 0, polls
 	if c.ended != 0 {
 		c.tasks, c.working = nil, nil
 	}
 }
 
 // commitSync blocks the application until the offsets are committed.
-func (c *Consumer) commitSync(while doing) {
+func (c *Consumer) commitSync(while activity) {
 	if c.syncing = c.commitPositions(commitApp); c.syncing != nil {
-		c.doing = while
+		c.activity = while
 		c.wake(c.now)
 		if c.syncing.sent {
 			c.maybeCrash(CrashCommitting)
@@ -258,13 +258,13 @@ func (c *Consumer) finishCommitSync() {
 	if m.code == protocol.None && c.maybeCrash(CrashCommitted) {
 		return
 	}
-	if c.doing == commitsBefore && m.code == protocol.None {
-		c.doing, c.started = processes, c.now
+	if c.activity == commitsBefore && m.code == protocol.None {
+		c.activity, c.started = processes, c.now
 		return
 	}
 	// Back off after a failed commit. Otherwise a client with zero latency would fetch and fail forever while the
 	// simulated time never advances.
-	if c.doing == commitsBefore {
+	if c.activity == commitsBefore {
 		c.failing.restTo = c.now.Plus(protocol.Time(max(1, c.cfg.RetryBackoffMs)))
 	}
 	for i := range c.hand {

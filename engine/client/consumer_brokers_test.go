@@ -5,9 +5,9 @@ import (
 	"slices"
 	"testing"
 
-	"partita/engine/assign"
 	"partita/engine/client"
-	"partita/engine/protocol"
+	"partita/engine/kafka/assignor"
+	"partita/engine/kafka/protocol"
 )
 
 // newMultiBrokerCoordinator returns a fake cluster whose partitions have different leaders. Partition i has the
@@ -26,7 +26,7 @@ func newMultiBrokerCoordinator(t *testing.T, leaders, epochs []int32, pairs ...s
 		}
 		return protocol.Reply{Body: &protocol.MetadataReply{Topics: []protocol.TopicMetadata{{Name: "orders", Topic: 1, Partitions: parts}}}}
 	}
-	assignment := assign.Assignment{Partitions: []assign.TopicPartitions{{Topic: "orders", Partitions: indices}}}
+	assignment := assignor.Assignment{Partitions: []assignor.TopicPartitions{{Topic: "orders", Partitions: indices}}}
 	k.answers["SyncGroup"] = with(&protocol.SyncGroupReply{Assignment: assignment.Append(nil, 3)})
 	k.answers["OffsetFetch"] = func(cmd protocol.Command) protocol.Reply {
 		body := &protocol.OffsetFetchReply{}

@@ -3,8 +3,8 @@ package client
 import (
 	"errors"
 
-	"partita/engine/lists"
-	"partita/engine/protocol"
+	"partita/engine/base/lists"
+	"partita/engine/kafka/protocol"
 )
 
 // apiTimeout (default.api.timeout.ms) limits the retries of commitSync, and closeTimeout limits the commit during

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"testing"
 
-	"partita/engine/assign"
-	"partita/engine/batch"
 	"partita/engine/client"
-	"partita/engine/protocol"
+	"partita/engine/kafka/assignor"
+	"partita/engine/kafka/batch"
+	"partita/engine/kafka/protocol"
 )
 
 // coordinator is a fake cluster for one consumer. Its replies are scripted, so a test can inject any error.
@@ -27,7 +27,7 @@ type coordinator struct {
 
 func newCoordinator(t *testing.T, pairs ...string) *coordinator {
 	k := &coordinator{t: t, c: client.NewConsumer(settings(pairs...))}
-	assignment := assign.Assignment{Partitions: []assign.TopicPartitions{{Topic: "orders", Partitions: []int32{0}}}}
+	assignment := assignor.Assignment{Partitions: []assignor.TopicPartitions{{Topic: "orders", Partitions: []int32{0}}}}
 	generation := int32(0)
 	k.answers = map[string]func(protocol.Command) protocol.Reply{
 		"Metadata":             with(&protocol.MetadataReply{Topics: []protocol.TopicMetadata{{Name: "orders", Topic: 1, Partitions: []protocol.PartitionMetadata{{Leader: 101}}}}}),

@@ -3,8 +3,8 @@ package client
 import (
 	"slices"
 
-	"partita/engine/lists"
-	"partita/engine/protocol"
+	"partita/engine/base/lists"
+	"partita/engine/kafka/protocol"
 )
 
 // canSendTo reports whether a request for a partition can be sent to a broker now. If not, it schedules a retry or

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"partita/engine/client"
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 )
 
 func TestThreeConsumersShareSixPartitions(t *testing.T) {

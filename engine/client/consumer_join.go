@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"partita/engine/assign"
-	"partita/engine/lists"
-	"partita/engine/protocol"
+	"partita/engine/base/lists"
+	"partita/engine/kafka/assignor"
+	"partita/engine/kafka/protocol"
 )
 
 // joinLapse is how many milliseconds a JoinGroup may take beyond the rebalance timeout (Java's
@@ -109,20 +109,20 @@ func (c *Consumer) sendJoinGroup() {
 		SessionTimeoutMs: int32(c.cfg.SessionTimeoutMs), RebalanceTimeoutMs: int32(c.cfg.MaxPollIntervalMs),
 	}
 	for _, name := range c.cfg.Assignors {
-		a, _ := assign.Named(name)
-		s := assign.Subscription{Topics: c.subscribed, Owned: c.ownedPartitions(), Generation: c.generation, Rack: c.cfg.ClientRack,
+		a, _ := assignor.Named(name)
+		s := assignor.Subscription{Topics: c.subscribed, Owned: c.ownedPartitions(), Generation: c.generation, Rack: c.cfg.ClientRack,
 			UserData: a.UserData(c.lastGiven, c.lastGeneration)}
-		cmd.Protocols = append(cmd.Protocols, protocol.JoinProtocol{Name: name, Metadata: s.Append(nil, assign.ProtocolVersion)})
+		cmd.Protocols = append(cmd.Protocols, protocol.JoinProtocol{Name: name, Metadata: s.Append(nil, assignor.ProtocolVersion)})
 	}
 	patience := max(c.cfg.RequestTimeoutMs, c.cfg.MaxPollIntervalMs+joinLapse)
 	c.send(call{kind: callJoin, to: -c.coordinator, deadline: c.now.Plus(protocol.Time(patience))}, cmd)
 }
 
 // ownedPartitions returns the consumer's assigned partitions, grouped by topic.
-func (c *Consumer) ownedPartitions() (list []assign.TopicPartitions) {
+func (c *Consumer) ownedPartitions() (list []assignor.TopicPartitions) {
 	for _, p := range c.parts {
 		if n := len(list); n == 0 || list[n-1].Topic != p.topic {
-			list = append(list, assign.TopicPartitions{Topic: p.topic})
+			list = append(list, assignor.TopicPartitions{Topic: p.topic})
 		}
 		last := &list[len(list)-1]
 		last.Partitions = append(last.Partitions, int32(p.index))
@@ -199,7 +199,7 @@ func (c *Consumer) handleSyncReply(r *protocol.Reply) {
 func (c *Consumer) completeJoin() {
 	bytes := c.assignment
 	c.assignment, c.assigned = nil, false
-	a, err := assign.ParseAssignment(bytes)
+	a, err := assignor.ParseAssignment(bytes)
 	if err != nil {
 		c.fail(Fact{Code: protocol.InconsistentGroupProtocol})
 		return

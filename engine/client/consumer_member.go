@@ -1,9 +1,9 @@
 package client
 
 import (
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 
-	"partita/engine/assign"
+	"partita/engine/kafka/assignor"
 )
 
 // membership is the state of the consumer's group membership.
@@ -29,7 +29,7 @@ type membership struct {
 	leads   bool
 	divided []topic // the topic metadata that the group leader used for its last assignment
 
-	lastGiven      []assign.TopicPartitions // the last assignment, for the sticky assignors' user data
+	lastGiven      []assignor.TopicPartitions // the last assignment, for the sticky assignors' user data
 	lastGeneration int32
 
 	joinedAs    GroupMetadata // group metadata at the time of the last applied assignment

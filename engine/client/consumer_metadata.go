@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"partita/engine/lists"
-	"partita/engine/protocol"
+	"partita/engine/base/lists"
+	"partita/engine/kafka/protocol"
 )
 
 // catalogue holds the consumer's subscription and its cache of topic metadata.

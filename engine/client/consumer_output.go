@@ -1,8 +1,8 @@
 package client
 
 import (
-	"partita/engine/batch"
-	"partita/engine/protocol"
+	"partita/engine/kafka/batch"
+	"partita/engine/kafka/protocol"
 )
 
 // output is the state of an application that writes a record to another topic for each record it processes.
@@ -153,14 +153,14 @@ func (c *Consumer) beginTransaction() bool {
 // committed or rolled back. It returns early when a step has to wait.
 func (c *Consumer) finishOutput() {
 	for c.out != nil && c.ended == 0 {
-		before := c.doing
+		before := c.activity
 		if c.cfg.App.ExactlyOnce {
 			c.finishTransaction()
 		} else {
 			c.finishWrites()
 		}
 		c.runProducer()
-		if c.doing == before {
+		if c.activity == before {
 			return
 		}
 	}
@@ -168,14 +168,14 @@ func (c *Consumer) finishOutput() {
 
 // finishWrites commits the offsets after all output records are acknowledged, for at-least-once processing.
 func (c *Consumer) finishWrites() {
-	if c.doing != flushes || c.unsettled > 0 || c.maybeCrash(CrashWritten) {
+	if c.activity != flushes || c.unsettled > 0 || c.maybeCrash(CrashWritten) {
 		return
 	}
 	if c.rewind {
 		c.rewindLastPoll()
 		return
 	}
-	c.doing = polls
+	c.activity = polls
 	c.commitSync(commitsAfter)
 }
 
@@ -184,33 +184,33 @@ func (c *Consumer) finishWrites() {
 func (c *Consumer) finishTransaction() {
 	p := c.out
 	switch {
-	case c.doing == aborts:
+	case c.activity == aborts:
 		if p.state == Ready {
 			c.rewindLastPoll()
 		}
 	case c.rewind:
 		if p.Abort(c.now) == nil {
-			c.doing = aborts
+			c.activity = aborts
 		}
-	case c.doing == flushes && c.generation < 0: // The consumer is no longer a group member.
+	case c.activity == flushes && c.generation < 0: // The consumer is no longer a group member.
 		c.rewind = true
 		c.wake(c.now)
-	case c.doing == flushes && c.unsettled == 0:
+	case c.activity == flushes && c.unsettled == 0:
 		if c.maybeCrash(CrashWritten) || p.SendOffsets(c.now, c.GroupMetadata(), c.offsetsToCommit(commitApp)) != nil {
 			return
 		}
-		c.doing, c.blocked = offsets, c.now.Plus(maxBlockMs)
+		c.activity, c.blocked = offsets, c.now.Plus(maxBlockMs)
 		c.wake(c.blocked)
-	case c.doing == offsets && len(p.offsets) > 0 && c.now >= c.blocked:
+	case c.activity == offsets && len(p.offsets) > 0 && c.now >= c.blocked:
 		c.rewind = true
 		c.wake(c.now)
-	case c.doing == offsets && len(p.offsets) == 0:
+	case c.activity == offsets && len(p.offsets) == 0:
 		if c.maybeCrash(CrashOffsets) || p.Commit(c.now) != nil {
 			return
 		}
-		c.doing = ends
-	case c.doing == ends && p.state == Ready:
-		c.doing = polls
+		c.activity = ends
+	case c.activity == ends && p.state == Ready:
+		c.activity = polls
 		for _, part := range c.parts {
 			if part.state == positioned {
 				part.committed = part.position
@@ -218,7 +218,7 @@ func (c *Consumer) finishTransaction() {
 		}
 		c.maybeCrash(CrashCommitted)
 		c.wake(c.now)
-	case c.doing == ends && p.txnToken != 0 && p.txnKind == callEndTxn:
+	case c.activity == ends && p.txnToken != 0 && p.txnKind == callEndTxn:
 		c.runProducer()
 		c.maybeCrash(CrashCommitting)
 	}

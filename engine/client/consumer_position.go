@@ -3,8 +3,8 @@ package client
 import (
 	"cmp"
 
-	"partita/engine/protocol"
-	"partita/engine/setting"
+	"partita/engine/kafka/config"
+	"partita/engine/kafka/protocol"
 )
 
 // updatePositions requests the start position of each partition that has none: the committed offset, or the offset
@@ -50,7 +50,7 @@ func (c *Consumer) updatePositions() {
 
 // resetTimestamp returns the ListOffsets timestamp that corresponds to auto.offset.reset.
 func (c *Consumer) resetTimestamp() int64 {
-	if ms, ok := setting.ByDuration(c.cfg.AutoOffsetReset); ok {
+	if ms, ok := config.ByDuration(c.cfg.AutoOffsetReset); ok {
 		return int64(c.Wall(c.now - protocol.Time(ms)))
 	}
 	if c.cfg.AutoOffsetReset == "earliest" {

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"partita/engine/client"
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 )
 
 // crashWhileProcessing crashes a consumer with the given commit policy after four of ten records, and then starts
@@ -234,7 +234,7 @@ func TestOneTickProcessesAtMostOnePoll(t *testing.T) {
 	w.topic("orders", 1)
 	w.produce("orders", 0, 1000)
 	a := w.start("a", "max.poll.records=10")
-	most, before := 0, 0
+	maximum, before := 0, 0
 	for ticks := 0; ticks < 2000 && before < 1000; ticks++ {
 		at, who := w.next()
 		if w.now = max(w.now, at); who != nil {
@@ -246,10 +246,10 @@ func TestOneTickProcessesAtMostOnePoll(t *testing.T) {
 			w.e.Tick(w.now)
 			w.handle()
 		}
-		most, before = max(most, len(a.log)-before), len(a.log)
+		maximum, before = max(maximum, len(a.log)-before), len(a.log)
 	}
-	if before != 1000 || most != 10 {
-		t.Errorf("got %d records and up to %d per step, want 1000 and 10", before, most)
+	if before != 1000 || maximum != 10 {
+		t.Errorf("got %d records and up to %d per step, want 1000 and 10", before, maximum)
 	}
 }
 

@@ -3,9 +3,9 @@ package client
 import (
 	"slices"
 
-	"partita/engine/batch"
-	"partita/engine/lists"
-	"partita/engine/protocol"
+	"partita/engine/base/lists"
+	"partita/engine/kafka/batch"
+	"partita/engine/kafka/protocol"
 )
 
 // sharing is the state of a share group member (KIP-932, share=true). The member joins as in KIP-848. The broker
@@ -80,7 +80,7 @@ func (c *Consumer) pollShare() {
 		c.shareFetch()
 		return
 	}
-	c.handAt, c.handFrom, c.started, c.doing = 0, c.generation, c.now, processes
+	c.handAt, c.handFrom, c.started, c.activity = 0, c.generation, c.now, processes
 	c.delivered, c.settling = append(c.hand[:0:0], c.hand...), c.cfg.ShareExplicit
 	c.maybeCrash(CrashPolled)
 }
@@ -352,7 +352,7 @@ func (c *Consumer) acknowledgeProcessed() {
 	}
 	c.delivered, c.settling = nil, false
 	if !c.maybeCrash(CrashWritten) && c.sendAcknowledgements(false) {
-		c.doing = settles
+		c.activity = settles
 		c.maybeCrash(CrashCommitting)
 	}
 }

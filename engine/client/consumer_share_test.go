@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"partita/engine/client"
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 )
 
 // newShares returns a world with records in the topic orders, and a share group that is configured to read them

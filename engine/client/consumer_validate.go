@@ -1,6 +1,6 @@
 package client
 
-import "partita/engine/protocol"
+import "partita/engine/kafka/protocol"
 
 // checkLeaderChange starts to validate a partition's position if its leader or leader epoch has changed. The new
 // leader's log can end before the position, because records can be lost in an unclean election or with acks=0 or

@@ -3,9 +3,9 @@ package client
 import (
 	"errors"
 
-	"partita/engine/lists"
-	"partita/engine/protocol"
-	"partita/engine/size"
+	"partita/engine/base/lists"
+	"partita/engine/base/size"
+	"partita/engine/kafka/protocol"
 )
 
 var errEnded = errors.New("the consumer is closed")
@@ -26,7 +26,7 @@ func (c *Consumer) View(v *ConsumerView) {
 			Processed: p.processed, Committed: p.committed, HighWatermark: p.hw, Paused: p.paused})
 	}
 	*v = ConsumerView{State: c.viewState(), Member: c.memberID, Generation: c.generation, Protocol: c.protocol,
-		Polling: !c.stopped, InHand: int32(len(c.hand) - c.handAt + len(c.tasks) + len(c.working)), Committing: c.syncing != nil || c.doing >= flushes && c.doing < settles, Fatal: c.fatal, Partitions: parts}
+		Polling: !c.stopped, InHand: int32(len(c.hand) - c.handAt + len(c.tasks) + len(c.working)), Committing: c.syncing != nil || c.activity >= flushes && c.activity < settles, Fatal: c.fatal, Partitions: parts}
 	if c.inGroup() {
 		v.SessionDeadline = c.sessionFrom.Plus(protocol.Time(c.cfg.SessionTimeoutMs))
 	}
@@ -82,7 +82,7 @@ func (c *Consumer) Processing() (id protocol.TopicID, index protocol.Partition, 
 		h := &c.working[0]
 		return h.part.id, h.part.index, h.offset, true
 	}
-	if c.doing != processes || c.handAt >= len(c.hand) {
+	if c.activity != processes || c.handAt >= len(c.hand) {
 		return 0, 0, -1, false
 	}
 	h := &c.hand[c.handAt]

@@ -28,7 +28,7 @@
 // repeats such a commit until max.poll.interval.ms is over (KAFKA-20959).
 package client
 
-import "partita/engine/protocol"
+import "partita/engine/kafka/protocol"
 
 // Request is one command for the cluster. A Producer's command is valid only until Sent. A Consumer allocates each
 // command and never modifies it afterwards.

@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-
-	"partita/engine/ascii"
 )
 
 // option maps the Kafka name of a setting to the config field that stores it. One of the fields num, text and flag
@@ -44,7 +42,7 @@ func find(options []option, name, of string) (*option, error) {
 func (o *option) set(value string) error {
 	switch {
 	case o.num != nil:
-		n, err := ascii.ParseInt(value, 64)
+		n, err := strconv.ParseInt(value, 10, 64)
 		switch {
 		case err != nil || n > o.max:
 			kind := "INT"
@@ -101,7 +99,7 @@ func Duration(text string) (ms int64, err error) {
 			break
 		}
 	}
-	n, err := ascii.ParseInt(number, 32)
+	n, err := strconv.ParseInt(number, 10, 32)
 	if err != nil || n < 0 || n*unit > 86_400_000 {
 		return 0, errors.New("\"" + text + "\" is not a duration from 0 to one day. Use 200ms, 2s or 1m.")
 	}

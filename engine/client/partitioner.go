@@ -4,7 +4,7 @@ import (
 	"hash/crc32"
 	"math/rand/v2"
 
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 )
 
 // Partitioner chooses the partition for a record (partitioner.class). Pass a custom implementation to

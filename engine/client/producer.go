@@ -3,10 +3,10 @@ package client
 import (
 	"errors"
 
-	"partita/engine/batch"
-	"partita/engine/lists"
-	"partita/engine/protocol"
-	"partita/engine/size"
+	"partita/engine/base/lists"
+	"partita/engine/base/size"
+	"partita/engine/kafka/batch"
+	"partita/engine/kafka/protocol"
 )
 
 // Producer models the Java producer. With idempotence, the default, the records of a partition are written once

@@ -1,6 +1,6 @@
 package client
 
-import "partita/engine/protocol"
+import "partita/engine/kafka/protocol"
 
 // With acks=0, a producer gets no replies that would show whether a broker is alive. Kafka's client uses the
 // connection state instead: records wait while the producer is disconnected, and only records in flight are lost when it

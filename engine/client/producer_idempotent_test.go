@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"partita/engine/batch"
 	"partita/engine/client"
-	"partita/engine/protocol"
+	"partita/engine/kafka/batch"
+	"partita/engine/kafka/protocol"
 )
 
 func idempotentConfig() client.ProducerConfig {

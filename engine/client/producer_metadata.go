@@ -3,7 +3,7 @@ package client
 import (
 	"slices"
 
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 )
 
 // failEarlyRecords fails the first n records that are waiting for the metadata of topic t.

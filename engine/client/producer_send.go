@@ -1,9 +1,9 @@
 package client
 
 import (
-	"partita/engine/batch"
-	"partita/engine/lists"
-	"partita/engine/protocol"
+	"partita/engine/base/lists"
+	"partita/engine/kafka/batch"
+	"partita/engine/kafka/protocol"
 )
 
 // Tick refreshes metadata, expires requests and batches that have timed out, and sends the batches that are ready.

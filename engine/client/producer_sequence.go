@@ -1,9 +1,9 @@
 package client
 
 import (
-	"partita/engine/batch"
-	"partita/engine/lists"
-	"partita/engine/protocol"
+	"partita/engine/base/lists"
+	"partita/engine/kafka/batch"
+	"partita/engine/kafka/protocol"
 )
 
 // This file manages the sequence numbers of an idempotent producer. It follows Java's TransactionManager and

@@ -5,10 +5,10 @@ import (
 	"strconv"
 	"testing"
 
-	"partita/engine"
-	"partita/engine/batch"
 	"partita/engine/client"
-	"partita/engine/protocol"
+	"partita/engine/cluster"
+	"partita/engine/kafka/batch"
+	"partita/engine/kafka/protocol"
 )
 
 func producerConfig() client.ProducerConfig {
@@ -22,7 +22,7 @@ func producerConfig() client.ProducerConfig {
 // bench connects one producer to one cluster, without latency.
 type bench struct {
 	t        testing.TB
-	e        *engine.Engine
+	e        *cluster.Engine
 	p        *client.Producer
 	topic    protocol.TopicID
 	produced int // number of Produce commands that reached the cluster
@@ -30,7 +30,7 @@ type bench struct {
 }
 
 func newBench(t testing.TB, cfg client.ProducerConfig, partitions int32) *bench {
-	b := &bench{t: t, e: engine.New(engine.Config{Seed: 1}), p: client.NewProducer(cfg, 7)}
+	b := &bench{t: t, e: cluster.New(cluster.Config{Seed: 1}), p: client.NewProducer(cfg, 7)}
 	b.e.Apply(0, 1, 1, &protocol.CreateTopic{Name: "orders", Partitions: partitions})
 	b.topic = b.e.Ready().Replies[0].Body.(*protocol.CreateTopicReply).Topic
 	b.e.Advance()
@@ -309,7 +309,7 @@ func TestProducerAllocatesNothingPerRecord(t *testing.T) {
 	cfg := producerConfig()
 	cfg.LingerMs = 0
 	p := client.NewProducer(cfg, 1)
-	e := engine.New(engine.Config{Defaults: []protocol.ConfigEntry{{Name: "log.retention.check.interval.ms", Value: "1000"}}})
+	e := cluster.New(cluster.Config{Defaults: []protocol.ConfigEntry{{Name: "log.retention.check.interval.ms", Value: "1000"}}})
 	e.Apply(0, 1, 1, &protocol.CreateTopic{Name: "orders", Partitions: 3,
 		Config: []protocol.ConfigEntry{{Name: "retention.bytes", Value: "100000"}}})
 	e.Advance()

@@ -3,7 +3,7 @@ package client
 import (
 	"errors"
 
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 )
 
 // TxnState is the state of an idempotent or transactional producer. The states are named as in Java's

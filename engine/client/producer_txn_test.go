@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"partita/engine/client"
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 )
 
 // transactional returns a bench whose producer has completed InitTransactions.

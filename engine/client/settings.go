@@ -5,8 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"partita/engine/ascii"
-	"partita/engine/setting"
+	"partita/engine/kafka/config"
 )
 
 // Setting describes a client setting for the settings panel. Name is Kafka's name. A valid value is an entry of
@@ -17,16 +16,16 @@ type Setting struct {
 	Min, Max             int64
 }
 
-// unsaidProtocol is the default of group.protocol. Change it to "consumer" for Kafka 5.0 (KIP-1274). Until then,
+// defaultGroupProtocol is the default of group.protocol. Change it to "consumer" for Kafka 5.0 (KIP-1274). Until then,
 // "make test-next" shows what that change would break.
-var unsaidProtocol = "classic"
+var defaultGroupProtocol = "classic"
 
 // DefaultConsumerConfig returns the default consumer settings of Kafka 4.4.
 func DefaultConsumerConfig() ConsumerConfig {
 	return ConsumerConfig{
 		Assignors:            []string{"range", "cooperative-sticky"},
 		AutoOffsetReset:      "latest",
-		GroupProtocol:        unsaidProtocol,
+		GroupProtocol:        defaultGroupProtocol,
 		EnableAutoCommit:     true,
 		AutoCommitIntervalMs: 5_000,
 		MaxPollRecords:       500,
@@ -209,12 +208,12 @@ func (c *ConsumerConfig) Set(name, value string) (err error) {
 	case isAssignors:
 		return c.setAssignors(value)
 	case isProtocol:
-		if i = slices.Index(protocols, ascii.Lower(value)); i < 0 {
+		if i = slices.Index(protocols, strings.ToLower(value)); i < 0 {
 			return o.invalidValueError(value, "String must be one of (case insensitive): CLASSIC, CONSUMER")
 		}
 		c.GroupProtocol = protocols[i]
 	case isReset:
-		if _, ok := setting.ByDuration(value); !ok && !slices.Contains(resets[:3], value) {
+		if _, ok := config.ByDuration(value); !ok && !slices.Contains(resets[:3], value) {
 			return o.invalidValueError(value, "The value must be either 'earliest', 'latest', 'none' or of the format 'by_duration:<PnDTnHnMn.nS.>'.")
 		}
 		c.AutoOffsetReset = value

@@ -4,8 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"partita/engine/ascii"
-	"partita/engine/assign"
+	"partita/engine/kafka/assignor"
 )
 
 // AssignorClasses replaces the short names in a comma-separated list of assignors with Java's class names.
@@ -25,9 +24,9 @@ func (c *ConsumerConfig) setAssignors(value string) error {
 	for _, name := range strings.Split(value, ",") {
 		name = strings.TrimSpace(name)
 		if class, ok := strings.CutSuffix(strings.TrimPrefix(name, "org.apache.kafka.clients.consumer."), "Assignor"); ok {
-			name = ascii.Lower(strings.Replace(class, "eS", "e-S", 1)) // CooperativeSticky becomes cooperative-sticky
+			name = strings.ToLower(strings.Replace(class, "eS", "e-S", 1)) // CooperativeSticky becomes cooperative-sticky
 		}
-		if _, ok := assign.Named(name); !ok {
+		if _, ok := assignor.Named(name); !ok {
 			return (&option{name: "partition.assignment.strategy"}).invalidValueError(value, "String must be one of: "+strings.Join(assignors, ", "))
 		}
 		list = append(list, name)

@@ -1,6 +1,6 @@
 package client
 
-import "partita/engine/protocol"
+import "partita/engine/kafka/protocol"
 
 // ConsumerState is the lifecycle state of a consumer.
 type ConsumerState uint8

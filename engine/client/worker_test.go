@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"partita/engine/client"
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 )
 
 // pipeline is a test world with an input topic "orders" that has records, an output topic "done", and one worker.

@@ -8,18 +8,18 @@ import (
 	"strings"
 	"testing"
 
-	"partita/engine"
-	"partita/engine/batch"
 	"partita/engine/client"
-	"partita/engine/codec"
-	"partita/engine/protocol"
+	"partita/engine/cluster"
+	"partita/engine/kafka/batch"
+	"partita/engine/kafka/protocol"
+	"partita/engine/room/codec"
 )
 
 // world runs a cluster and its clients in virtual time. Requests and replies are copied, as if sent through a
 // socket, and each is delayed by latency.
 type world struct {
 	t       testing.TB
-	e       *engine.Engine
+	e       *cluster.Engine
 	now     protocol.Time
 	latency protocol.Time
 	seen    func(broker int32, cmd protocol.Command)
@@ -117,7 +117,7 @@ type member struct {
 
 func newWorld(t testing.TB) *world {
 	return &world{t: t, topics: map[string]protocol.TopicID{}, times: map[string]int{},
-		e: engine.New(engine.Config{Seed: 1, Defaults: []protocol.ConfigEntry{{Name: "group.initial.rebalance.delay.ms", Value: "0"}}})}
+		e: cluster.New(cluster.Config{Seed: 1, Defaults: []protocol.ConfigEntry{{Name: "group.initial.rebalance.delay.ms", Value: "0"}}})}
 }
 
 // topic creates a topic.

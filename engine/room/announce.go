@@ -3,8 +3,9 @@ package room
 import (
 	"strings"
 
-	"partita/engine/protocol"
-	"partita/engine/scene"
+	"partita/engine/base/texts"
+	"partita/engine/explain/frame"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
 )
 
@@ -46,9 +47,9 @@ func (r *Room) repeatAnnouncement(s *session) {
 }
 
 // showAnnouncement puts the current announcement into a frame's headline, and moves the previous headline below.
-func (r *Room) showAnnouncement(f *scene.Frame) {
+func (r *Room) showAnnouncement(f *frame.Frame) {
 	if r.world.Now() < r.news.until {
-		f.Headline = scene.Headline{Seq: int64(r.news.until), Tone: sim.ToneWarn, Text: r.news.text, News: f.Headline.Text}
+		f.Headline = frame.Headline{Seq: int64(r.news.until), Tone: sim.ToneWarn, Text: r.news.text, News: f.Headline.Text}
 	}
 }
 
@@ -62,7 +63,7 @@ func (r *Room) announceIntruder(ev *protocol.Event) {
 		for i := 0; s.tab != nil && i < len(s.tab.members); i++ {
 			if m := &s.tab.members[i]; m.id == ev.Member {
 				user := strings.TrimPrefix(r.world.Engine().Principal(ev.Session), "User:")
-				r.Announce(sim.Say("The Kafka user {0} removed {1} from {2}.", sim.Name(user), s.name, m.group))
+				r.Announce(texts.Say("The Kafka user {0} removed {1} from {2}.", texts.Name(user), s.name, m.group))
 				return
 			}
 		}

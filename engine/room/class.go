@@ -7,7 +7,7 @@ import (
 	"partita/engine/script"
 )
 
-// This file has the parts of Room that the server uses to run a lesson with a class (web/class).
+// This file has the parts of Room that the server uses to run a lesson with a class (web/live/class).
 
 // Guest describes the user of a session.
 type Guest struct {

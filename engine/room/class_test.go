@@ -3,7 +3,7 @@ package room_test
 import (
 	"testing"
 
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 	"partita/engine/room"
 )
 

@@ -4,8 +4,8 @@ import (
 	"strconv"
 	"testing"
 
-	"partita/engine/codec"
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
+	"partita/engine/room/codec"
 )
 
 // BenchmarkMassExpiry lets the sessions of many tabs expire at once. The time per member must not grow with the

@@ -3,22 +3,22 @@ package room
 import (
 	"strings"
 
-	"partita/engine/judge"
-	"partita/engine/sim"
+	"partita/engine/base/texts"
+	"partita/engine/course/grader"
 )
 
-// This file lets the page of a lesson or a night ask whether its player has won (see package judge). The page drives
+// This file lets the page of a lesson or a night ask whether its player has won (see package grader). The page drives
 // the work in short slices, and the room sends frames between the slices.
 //
-//	judge begin TASK   starts to judge the run up to now; TASK is the result of judge.Task.String
+//	judge begin TASK   starts to judge the run up to now; TASK is the result of grader.Task.String
 //	judge more         plays one slice; returns "" if work is left, and "won" for a win. It fails with the reason if
 //	                   the player has not won
 
 // judging is the state of a room's judge.
 type judging struct {
 	task    string // the text from which judge was made; the judge is reused, because it keeps the author's ways
-	judge   *judge.Judge
-	attempt *judge.Attempt
+	judge   *grader.Judge
+	attempt *grader.Attempt
 }
 
 // askJudge answers a question about a win. The question has no leading "judge".
@@ -26,21 +26,21 @@ func (r *Room) askJudge(question string) (answer string, err error) {
 	verb, text, _ := strings.Cut(question, " ")
 	switch j := &r.judging; {
 	case verb == "begin":
-		task, ok := judge.ParseTask(text)
+		task, ok := grader.ParseTask(text)
 		if !ok {
 			break
 		}
 		if text != j.task {
-			j.task, j.judge = text, judge.New(task)
+			j.task, j.judge = text, grader.New(task)
 		}
-		j.attempt = j.judge.TryRun(r.RunSoFar(), judge.Limits{PatienceMs: judge.Now})
+		j.attempt = j.judge.TryRun(r.RunSoFar(), grader.Limits{PatienceMs: grader.Now})
 		return "", nil
 	case verb == "more" && j.attempt != nil:
 		if !j.attempt.Step(sliceWork) {
 			return "", nil
 		}
 		if v := j.attempt.Verdict(); !v.Won {
-			return "", sim.Refusal(v.Why)
+			return "", texts.Refusal(v.Why)
 		}
 		return "won", nil
 	}

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"math/rand/v2"
 
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
 )
 
@@ -28,7 +28,7 @@ const (
 )
 
 // liveBroker holds the broker settings of a live room that differ from Kafka's defaults. By default a partition
-// retains 8 MiB, so that a producer can run for days in little memory (see also engine.Config.Live). Session
+// retains 8 MiB, so that a producer can run for days in little memory (see also cluster.Config.Live). Session
 // timeouts are short, so that a class does not have to wait 45 s.
 var liveBroker = []protocol.ConfigEntry{
 	{Name: "log.retention.bytes", Value: "8388608"},

@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"testing"
 
-	"partita/engine/batch"
-	"partita/engine/protocol"
+	"partita/engine/kafka/batch"
+	"partita/engine/kafka/protocol"
 	"partita/engine/room"
 )
 

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 )
 
 // TestNewLive checks that a live room starts with the tabs' topic and group. It also checks that producers wait

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 )
 
 // TestMemoryBudget checks that a simulation pauses near its memory budget, with any command that advances time. A
@@ -23,7 +23,7 @@ func TestMemoryBudget(t *testing.T) {
 				now += 100
 				r.Advance(now, 2000)
 			}
-			if held := r.World().Weigh(0); held < limit || held > limit+overshoot || !r.paused || !strings.Contains(r.Trouble(), "Press Play") {
+			if held := r.World().MeasureMemory(0); held < limit || held > limit+overshoot || !r.paused || !strings.Contains(r.Trouble(), "Press Play") {
 				t.Errorf("%.20q: the run holds %d bytes and says %q, want it paused just above %d bytes", rest, held, r.Trouble(), limit)
 			}
 			r.Script(now, "play")

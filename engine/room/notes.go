@@ -1,8 +1,9 @@
 package room
 
 import (
-	"partita/engine/protocol"
-	"partita/engine/scene"
+	"partita/engine/base/texts"
+	"partita/engine/explain/frame"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
 )
 
@@ -10,9 +11,9 @@ import (
 // only the notes that a seat can show. A rebalance has a note for each member, so sending all notes would take
 // quadratic time.
 func (r *Room) addNote(at protocol.Time, tone sim.Tone, text string) {
-	note := r.builder.Note(at, tone, sim.Text(text))
+	note := r.builder.Note(at, tone, texts.Text(text))
 	if r.config.Live && len(r.tabs) > 0 {
-		r.unsent = append(r.unsent[max(0, len(r.unsent)+1-scene.NotesMost):], *note)
+		r.unsent = append(r.unsent[max(0, len(r.unsent)+1-frame.MaxNotes):], *note)
 	}
 }
 

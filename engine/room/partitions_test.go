@@ -4,9 +4,9 @@ import (
 	"strconv"
 	"testing"
 
-	"partita/engine/codec"
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 	"partita/engine/room"
+	"partita/engine/room/codec"
 )
 
 // TestRequestsDoNotGrowWithPartitions checks that a consumer sends one request per broker, not one per partition.

@@ -11,7 +11,7 @@
 // From the page or tab to the room:
 //
 //	ToHello    version uint8, role uint8 (RoleViewer, RoleTab), for RoleTab codec.TabVersion uint32,
-//	           length uint8, key (length bytes), name text. The key is empty or has KeyLeast to KeyMost
+//	           length uint8, key (length bytes), name text. The key is empty or has MinKeyLength to MaxKeyLength
 //	           random bytes. With the same key, a tab keeps its group members after a reconnect
 //	ToScript   number uint32, script text (lines)
 //	ToCommand  token uint64, broker uint8 (0: any), command (codec.AppendCommand). RoleTab only
@@ -22,10 +22,10 @@
 //	ToBye      no fields. The tab's members leave their groups
 //	ToUnpack   no fields. Allows the room to send frames as FromPacked. From then on, each
 //	           ToPull also acknowledges the previous frame. Live rooms only
-//	ToAsk      number uint32, question text. See Room.Ask and helps.go
+//	ToAsk      number uint32, question text. See Room.Ask and remedy_trials.go
 //	ToClass    text: a tab's answer to a class question, or the lesson state that a presenter's
-//	           page has stored. See web/host. Rooms on a server only
-//	ToReport   the records that the tab has processed or still holds. See report.go. RoleTab only
+//	           page has stored. See web/live/host. Rooms on a server only
+//	ToReport   the records that the tab has processed or still holds. See tab_report.go. RoleTab only
 //
 // From the room:
 //
@@ -33,10 +33,10 @@
 //	FromResult   number uint32, then for each line: failed uint8, line uint32, length uint32, text.
 //	             An entry that begins with 2 or more is the sequel of the line before it (shell.SequelKind)
 //	FromReply    reply (codec.AppendReply)
-//	FromFrame    scene.AppendFrame
+//	FromFrame    frame.AppendFrame
 //	FromNotes    seq float64 of the last note, then text with one note per line. Each line begins
 //	             with a digit for its tone (sim.TonePlain and so on). For tabs
-//	FromBeside   scene.AppendFrame of the comparison run
+//	FromBeside   frame.AppendFrame of the comparison run
 //	FromPacked   parts uint8, then a whole FromFrame packet compressed with DEFLATE (RFC 1951). If
 //	             parts is not 0, the data refers to the session's previous FromFrame packet. Both
 //	             packets are split into that many parts (see Part). Each part is sent as length
@@ -47,7 +47,7 @@
 //	             "topics NAMES", "cluster NAME" and "freeze MS" (the time already frozen). The second line
 //	             is an optional message for the user; for "freeze" it is the presenter's name
 //	FromAnswer   number uint32, failed uint8, text
-//	FromClass    the current question for the class, as JSON (web/class); empty when it has ended
+//	FromClass    the current question for the class, as JSON (web/live/class); empty when it has ended
 //	FromKeep     text: lesson state that a presenter's page stores and later sends back; empty
 //	             when the lesson has ended
 package room
@@ -55,7 +55,7 @@ package room
 import (
 	"errors"
 
-	"partita/engine/codec"
+	"partita/engine/room/codec"
 )
 
 // Version is the version of the session protocol, sent in ToHello. Increase it when a packet changes. Frames,
@@ -128,7 +128,7 @@ func ReadHello(body []byte) (h Hello, err error) {
 		return h, errors.New("the hello packet has an unknown role")
 	case body[1] == RoleTab && readUint32(body[2:]) != codec.TabVersion:
 		return h, ErrOutdated
-	case body[at] != 0 && (body[at] < KeyLeast || body[at] > KeyMost):
+	case body[at] != 0 && (body[at] < MinKeyLength || body[at] > MaxKeyLength):
 		return h, errors.New("a tab's key must have 16 to 64 bytes")
 	}
 	end := at + 1 + int(body[at])

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 	"partita/engine/room"
 	"partita/engine/sim"
 )
@@ -14,7 +14,7 @@ import (
 // describeWorld returns a world's cluster events and current state as text, for comparison. Event times are
 // relative to from.
 func describeWorld(w *sim.World, from protocol.Time) (text string) {
-	for _, h := range w.Happenings() {
+	for _, h := range w.HistoryEntries() {
 		if h.What == sim.ByCluster {
 			ev := h.Event
 			text += fmt.Sprintf("%d %v %s %s %d-%d %d %d %q\n", ev.At-from, ev.Kind, h.Group, h.Who, ev.Topic, ev.Partition, ev.Offset, ev.End, ev.Bytes)

@@ -4,15 +4,15 @@ import (
 	"strconv"
 	"strings"
 
-	"partita/engine/ascii"
-	"partita/engine/codec"
-	"partita/engine/protocol"
-	"partita/engine/scene"
+	"partita/engine/base/texts"
+	"partita/engine/explain/frame"
+	"partita/engine/kafka/protocol"
+	"partita/engine/room/codec"
 	"partita/engine/script"
 	"partita/engine/sim"
 )
 
-// RunMark is the first line of a recording's file (see package record). It ends with a version that has two parts.
+// RunMark is the first line of a recording's file (see package recording). It ends with a version that has two parts.
 // Increase the first part when the file format changes. The second part is derived from the fields of the
 // commands.
 const RunMark = runWords + "2-" + codec.RunVersion + "\n"
@@ -70,12 +70,12 @@ type call struct {
 func parseReplay(config Config) (Config, error) {
 	mark, rest, _ := strings.Cut(config.Script, "\n")
 	if strings.TrimSpace(mark)+"\n" != RunMark {
-		return config, sim.Refusal(sim.Say("This run was saved by another version of Partita, and this version cannot play it. Open it with the version that saved it."))
+		return config, texts.Refusal(texts.Say("This run was saved by another version of Partita, and this version cannot play it. Open it with the version that saved it."))
 	}
 	lines := strings.Split(strings.TrimSpace(rest), "\n")
 	run, at := &replay{}, protocol.Time(-1)
 	wrong := func(line int) (Config, error) {
-		return config, sim.Refusal(sim.Say("line {0} of the script: {1}", itoa(int32(line+2)), sim.Say("This is not a run that Partita saved.")))
+		return config, texts.Refusal(texts.Say("line {0} of the script: {1}", itoa(int32(line+2)), texts.Say("This is not a run that Partita saved.")))
 	}
 	head, err := script.Parse(lines[0])
 	if err != nil || len(head.Words) > 0 {
@@ -83,7 +83,7 @@ func parseReplay(config Config) (Config, error) {
 	}
 	config.Broker = nil
 	for _, s := range head.Settings {
-		n, err := ascii.ParseUint(s.Value, 1<<63-1)
+		n, err := strconv.ParseUint(s.Value, 10, 63)
 		switch s.Name {
 		case "at":
 			at = protocol.Time(n)
@@ -91,7 +91,7 @@ func parseReplay(config Config) (Config, error) {
 		case "name":
 			config.Code, err = s.Value, nil
 		case "seed":
-			config.Seed, err = ascii.ParseUint(s.Value, 1<<64-1)
+			config.Seed, err = strconv.ParseUint(s.Value, 10, 64)
 		case "live":
 			config.liveID = uint32(n)
 		case "date":
@@ -116,11 +116,11 @@ func parseReplay(config Config) (Config, error) {
 		if err != nil {
 			return wrong(0)
 		}
-		run.head += s.Name + "=" + sim.Quote(s.Value) + " "
+		run.head += s.Name + "=" + texts.DoubleQuote(s.Value) + " "
 	}
 	for i, line := range lines[1:] {
 		after, what, ok := strings.Cut(line, " ")
-		ms, err := ascii.ParseUint(after, 1<<40)
+		ms, err := texts.ParseUpTo(after, 1<<40)
 		if !ok || err != nil || what == "" {
 			return wrong(i + 1)
 		}
@@ -129,7 +129,7 @@ func parseReplay(config Config) (Config, error) {
 		case '.':
 			continue
 		case '~':
-			if !run.addOpened(what[1:]) {
+			if !run.addDecompressed(what[1:]) {
 				return wrong(i + 1)
 			}
 			config.Open = run.open
@@ -146,7 +146,7 @@ func parseReplay(config Config) (Config, error) {
 				return wrong(i + 1)
 			}
 		case '#':
-			if n, err := ascii.ParseUint(what[1:], 1<<31); err != nil || n >= uint64(len(run.calls)) {
+			if n, err := texts.ParseUpTo(what[1:], 1<<31); err != nil || n >= uint64(len(run.calls)) {
 				return wrong(i + 1)
 			}
 		}
@@ -164,10 +164,10 @@ func readCall(text string) (c call, ok bool) {
 	if end < 0 {
 		return c, false
 	}
-	from, err := ascii.ParseUint(text[:end], 1<<62)
+	from, err := texts.ParseUpTo(text[:end], 1<<62)
 	broker, bytes, _ := strings.Cut(text[end+1:], " ")
-	at, err2 := ascii.ParseUint(broker, 1<<31-1)
-	raw, whole := sim.DecodeHex(bytes)
+	at, err2 := strconv.ParseUint(broker, 10, 31)
+	raw, whole := texts.DecodeHex(bytes)
 	_, err3 := codec.DecodeRecorded(raw)
 	return call{text, Session(from), int32(at), text[end] == ' ', raw}, err == nil && err2 == nil && err3 == nil && whole && Session(from) >= sim.AdminSession
 }
@@ -190,7 +190,7 @@ func (r *Room) startReplay(run *replay) {
 			again.Run(line)
 			return
 		}
-		n, _ := ascii.ParseUint(line[1:], 1<<31)
+		n, _ := texts.ParseUpTo(line[1:], 1<<31)
 		c, tok := &run.calls[n], protocol.Token(0)
 		if c.waits {
 			tokens++
@@ -199,7 +199,7 @@ func (r *Room) startReplay(run *replay) {
 		// Decode a copy, because the engine keeps references to the command's bytes.
 		cmd, _ := codec.DecodeRecorded(append([]byte(nil), c.cmd...))
 		r.world.SubmitTo(c.broker, c.from, tok, cmd)
-	}, func() any { return r.builder.Snapshot() }, func(kept any) { r.builder.Restore(kept.(scene.Kept)) })
+	}, func() any { return r.builder.Snapshot() }, func(kept any) { r.builder.Restore(kept.(frame.Kept)) })
 	for _, l := range run.lines {
 		tape.ScheduleLine(l.at, l.line)
 	}
@@ -212,7 +212,7 @@ func (run *replay) file(w *sim.World) string {
 	text, last, named := []byte(RunMark+run.head+"at="+strconv.Itoa(int(w.Now()))+"\n"), protocol.Time(0), make([]bool, len(run.calls))
 	w.Tape().Edits(-1, func(at protocol.Time, line string) {
 		if line[0] == '#' {
-			if n, _ := ascii.ParseUint(line[1:], 1<<31); !named[n] {
+			if n, _ := texts.ParseUpTo(line[1:], 1<<31); !named[n] {
 				named[n], line = true, "!"+run.calls[n].text
 			}
 		}

@@ -4,12 +4,13 @@ import (
 	"strconv"
 	"strings"
 
-	"partita/engine"
-	"partita/engine/diagnosis"
-	"partita/engine/protocol"
-	"partita/engine/scene"
+	"partita/engine/base/texts"
+	"partita/engine/cluster"
+	"partita/engine/console/shell"
+	"partita/engine/explain/diagnosis"
+	"partita/engine/explain/frame"
+	"partita/engine/kafka/protocol"
 	"partita/engine/script"
-	"partita/engine/shell"
 	"partita/engine/sim"
 )
 
@@ -36,8 +37,8 @@ type Config struct {
 	Cluster sim.Cluster            // the number of brokers and the network between them
 	Buffer  int64                  // passed to sim.Config.Buffer
 
-	Topics, Partitions int                   // limits, passed to engine.Config.Topics and Partitions
-	Memory             func(size int) []byte // allocator for records, passed to engine.Config.Memory
+	Topics, Partitions int                   // limits, passed to cluster.Config.Topics and Partitions
+	Memory             func(size int) []byte // allocator for records, passed to cluster.Config.Memory
 
 	// Name cleans up the name that a tab asks for, so that it is safe to show to other users. If Name is nil,
 	// names are used unchanged.
@@ -50,15 +51,15 @@ type Config struct {
 	Open func(batches []byte) []byte
 }
 
-// linesMost is the maximum number of lines in one script.
-const linesMost = 10_000
+// maxLines is the maximum number of lines in one script.
+const maxLines = 10_000
 
 // timelineBytes is the memory limit for the timeline of a room that is not live.
 const timelineBytes = 32 << 20
 
-// leapMost is the longest time step of a room that is not live, in milliseconds. With this limit, a page that was
+// maxStepMs is the longest time step of a room that is not live, in milliseconds. With this limit, a page that was
 // hidden continues where it stopped instead of jumping ahead.
-const leapMost = 500
+const maxStepMs = 500
 
 // Room is one world and the sessions that are connected to it. It is not safe for concurrent use.
 type Room struct {
@@ -74,20 +75,20 @@ type Room struct {
 	// OnAppended receives each KindAppended event. It must not call the Room.
 	OnAppended func(ev *protocol.Event)
 	// Apps describes the applications that the server has recognized. It applies to the next frame.
-	Apps scene.Apps
+	Apps frame.Apps
 
 	config     Config
 	world      *sim.World
 	runner     *script.Runner
-	builder    *scene.Builder
-	frame      scene.Frame
-	beside     besides
+	builder    *frame.Builder
+	frame      frame.Frame
+	comparison comparisonView
 	order      order
 	opening    opening
 	helps      helps
 	judging    judging
 	news       announcement
-	unsent     []scene.Note // the newest notes that the tabs have not got yet
+	unsent     []frame.Note // the newest notes that the tabs have not got yet
 	overBudget string       // why the room paused itself, as translatable text; empty after the next Play
 	failed     error        // the error of the opening script
 
@@ -106,7 +107,7 @@ type Room struct {
 	wires         Session // number of sessions opened for Kafka clients so far
 	suggested     int     // index of the next name that SuggestName tries
 	dirty, lent   []Session
-	memberScratch []engine.MemberView
+	memberScratch []cluster.MemberView
 
 	clock   protocol.Time // the caller's time at the last Advance
 	goal    protocol.Time // the target time of a live room's last Advance; see advanceLive
@@ -151,10 +152,10 @@ func New(config Config) (*Room, error) {
 	if r.runner.Open = config.Open; config.Live || config.run != nil {
 		r.runner.Cluster = r.Cluster() // Other rooms print the same ids as "partita run".
 	}
-	if r.order = (order{r: r, seats: seatsUsual, topics: []string{TabsTopic}}); config.Live {
+	if r.order = (order{r: r, seats: defaultSeatLimit, topics: []string{TabsTopic}}); config.Live {
 		r.runner.Seats = &r.order
 	}
-	r.builder = scene.NewBuilder(r.world)
+	r.builder = frame.NewBuilder(r.world)
 	r.builder.Open = config.Open
 	if config.MemoryBudget > 0 {
 		r.world.Halt = r.pauseIfOverBudget
@@ -167,7 +168,7 @@ func New(config Config) (*Room, error) {
 	r.world.OnClear = r.builder.Clear
 	r.world.Called = func(id Session) string { name, _ := r.Tab(id); return name }
 	r.world.OnBegin = r.builder.ForgetAnswers
-	r.runner.Beside = r.openBeside
+	r.runner.Beside = r.openComparison
 	switch {
 	case config.Recorder != nil:
 		config.Recorder.Begin(r.world, config.Code)
@@ -180,7 +181,7 @@ func New(config Config) (*Room, error) {
 	case config.run != nil:
 		r.startReplay(config.run)
 	default:
-		r.runner.Record(timelineBytes, func() any { return r.builder.Snapshot() }, func(kept any) { r.builder.Restore(kept.(scene.Kept)) })
+		r.runner.Record(timelineBytes, func() any { return r.builder.Snapshot() }, func(kept any) { r.builder.Restore(kept.(frame.Kept)) })
 	}
 	r.opening.lines = script.SplitLines(config.Script, len(config.Script)+1)
 	if err := r.runOpening(config.Patience); err != nil {
@@ -238,7 +239,7 @@ func (r *Room) Advance(now protocol.Time, budget int) bool {
 	if len(r.opening.lines) > 0 {
 		return r.advanceOpening(now, budget)
 	}
-	elapsed := min(max(0, now-r.clock), leapMost)
+	elapsed := min(max(0, now-r.clock), maxStepMs)
 	r.clock = max(r.clock, now)
 	if r.paused {
 		return false
@@ -257,7 +258,7 @@ func (r *Room) Advance(now protocol.Time, budget int) bool {
 	r.credit -= int64(reached-was) * 1000
 	r.changed = true
 	if reached < was.Plus(protocol.Time(step)) {
-		r.credit = min(r.credit, leapMost*r.speed) // The room is overloaded, so let time run slower.
+		r.credit = min(r.credit, maxStepMs*r.speed) // The room is overloaded, so let time run slower.
 		return true
 	}
 	if reached >= r.until {
@@ -278,7 +279,7 @@ func (r *Room) SetFull(full bool) {
 		return
 	}
 	clock{r}.Pause()
-	r.addNote(r.world.Now(), sim.ToneBad, sim.Say("The memory of this page is full of records, so time is paused. Delete a topic or set its retention.bytes, then press Play."))
+	r.addNote(r.world.Now(), sim.ToneBad, texts.Say("The memory of this page is full of records, so time is paused. Delete a topic or set its retention.bytes, then press Play."))
 }
 
 // Deadline returns the caller's time at which Advance must be called next. It returns false if nothing is
@@ -335,16 +336,16 @@ func (r *Room) Frame(dst []byte, cells uint16, topic string) []byte {
 	}
 	c := r.cacheFor(cells, topic)
 	if len(c.bytes) == 0 {
-		c.bytes = scene.AppendFrame(append(c.bytes, FromFrame), r.Picture(cells, topic))
+		c.bytes = frame.AppendFrame(append(c.bytes, FromFrame), r.Picture(cells, topic))
 	}
 	return append(dst, c.bytes...)
 }
 
 // Picture is like Frame, but returns the frame without encoding it. The server uses it to render a page's initial
 // state. The frame is valid until the next call of Picture or Frame.
-func (r *Room) Picture(cells uint16, topic string) *scene.Frame {
+func (r *Room) Picture(cells uint16, topic string) *frame.Frame {
 	r.fillHeader(&r.frame)
-	r.builder.Build(&r.frame, scene.Viewport{Cells: int(cells), Topic: topic, Tabs: r, Apps: r.Apps})
+	r.builder.Build(&r.frame, frame.Viewport{Cells: int(cells), Topic: topic, Tabs: r, Apps: r.Apps})
 	other, what := r.runner.Other()
 	r.builder.Compare(&r.frame, other, what)
 	r.showAnnouncement(&r.frame)
@@ -352,7 +353,7 @@ func (r *Room) Picture(cells uint16, topic string) *scene.Frame {
 }
 
 // fillHeader sets the fields of a frame that describe the room rather than the cluster.
-func (r *Room) fillHeader(f *scene.Frame) {
+func (r *Room) fillHeader(f *frame.Frame) {
 	f.Room, f.Live = r.config.Code, r.config.Live
 	f.Paused, f.Speed, f.Trouble = r.paused, int32(r.speed), r.Trouble()
 	viewers, tabs := r.Visitors()
@@ -371,8 +372,8 @@ func cellBucket(cells uint16) uint16 {
 	return best
 }
 
-// cachedMost is the maximum number of viewports for which frames are cached.
-const cachedMost = 16
+// maxCachedViewports is the maximum number of viewports for which frames are cached.
+const maxCachedViewports = 16
 
 func (r *Room) cacheFor(cells uint16, topic string) *cachedFrame {
 	for i := range r.cached {
@@ -380,7 +381,7 @@ func (r *Room) cacheFor(cells uint16, topic string) *cachedFrame {
 			return &r.cached[i]
 		}
 	}
-	if len(r.cached) == cachedMost {
+	if len(r.cached) == maxCachedViewports {
 		r.cached = append(r.cached[:0], r.cached[1:]...)
 	}
 	r.cached = append(r.cached, cachedFrame{cells: cells, topic: topic})
@@ -399,7 +400,7 @@ func (r *Room) Visitors() (viewers, tabs int) {
 	return viewers, tabs
 }
 
-// Tab implements scene.Tabs. It returns the name of the tab with the given session, and false if that tab is not
+// Tab implements frame.Tabs. It returns the name of the tab with the given session, and false if that tab is not
 // connected.
 func (r *Room) Tab(id Session) (name string, ok bool) {
 	if s := r.tabSession(id); s != nil {
@@ -411,7 +412,7 @@ func (r *Room) Tab(id Session) (name string, ok bool) {
 // MutesAll reports whether a presenter has muted all participants.
 func (r *Room) MutesAll() bool { return r.order.muted != "" }
 
-// Muted implements scene.Tabs. It reports whether a presenter has muted the user of a tab.
+// Muted implements frame.Tabs. It reports whether a presenter has muted the user of a tab.
 func (r *Room) Muted(id Session) bool {
 	s := r.tabSession(id)
 	return s != nil && r.order.whyMuted(&s.who) != ""

@@ -6,17 +6,17 @@ import (
 	"strings"
 	"testing"
 
-	"partita/engine/assign"
-	"partita/engine/protocol"
-	"partita/engine/record"
+	"partita/engine/base/texts"
+	"partita/engine/explain/frame"
+	"partita/engine/kafka/assignor"
+	"partita/engine/kafka/protocol"
 	"partita/engine/room"
-	"partita/engine/scene"
-	"partita/engine/sim"
+	"partita/engine/room/recording"
 )
 
 // hall is a test fixture: a live room and its seats, connected without latency and driven by a fake clock.
 type hall struct {
-	record record.Run
+	record recording.Run
 	t      *testing.T
 	r      *room.Room
 	now    protocol.Time
@@ -119,7 +119,7 @@ func (h *hall) owned() []int {
 	g, _ := e.Group("tabs")
 	var counts []int
 	for _, m := range e.Members(g.ID, nil) {
-		a, err := assign.ParseAssignment(m.Assignment)
+		a, err := assignor.ParseAssignment(m.Assignment)
 		if err != nil {
 			h.t.Fatal(err)
 		}
@@ -294,7 +294,7 @@ func TestFrameIsSharedUntilTheWorldChanges(t *testing.T) {
 	if string(h.r.Frame(nil, 24, "")) != string(first) {
 		t.Error("viewports of 24 and 25 cells got different frames, want the same cached frame")
 	}
-	if first[0] != room.FromFrame || binary.LittleEndian.Uint32(first[1:]) != scene.FrameVersion {
+	if first[0] != room.FromFrame || binary.LittleEndian.Uint32(first[1:]) != frame.FrameVersion {
 		t.Errorf("the frame packet begins with %v, want FromFrame and FrameVersion", first[:5])
 	}
 	h.script("send orders hello key=truck-7")
@@ -439,7 +439,7 @@ func TestAskAboutTabs(t *testing.T) {
 	if answer, err := h.r.Ask("complete kafka-topics --des"); err != nil || !strings.HasPrefix(answer, "--des\n--describe\t") {
 		t.Errorf("complete: got error %v and answer %s, want --describe", err, answer)
 	}
-	if answer, err := h.r.Ask("means topic config orders retention.ms=1"); err != nil || !strings.Contains(sim.Plain(answer), "retention.ms=1\n\n\nretention.ms\tA segment") {
+	if answer, err := h.r.Ask("means topic config orders retention.ms=1"); err != nil || !strings.Contains(texts.Plain(answer), "retention.ms=1\n\n\nretention.ms\tA segment") {
 		t.Errorf("means: got error %v and answer %q, want Kafka's command, no problem, and the setting", err, answer)
 	}
 	if answer, err := h.r.Ask("same topic delete orders"); err != nil || !strings.HasSuffix(answer, "--delete --topic orders") {
@@ -457,7 +457,7 @@ func TestGoalsReachThePage(t *testing.T) {
 	h.script("goal \"Two tabs share the work\" group tabs members=2 state=Stable idle=0")
 	h.takeSeat("name=ann")
 	h.run(3000)
-	if g := h.r.Picture(24, "").Goals; len(g) != 1 || g[0].Reached != -1 || sim.Plain(g[0].Missing) != "members is 1, goal: 2" {
+	if g := h.r.Picture(24, "").Goals; len(g) != 1 || g[0].Reached != -1 || texts.Plain(g[0].Missing) != "members is 1, goal: 2" {
 		t.Errorf("with one tab: got goals %+v, want one open goal that lacks a member", g)
 	}
 	h.takeSeat("name=bob")

@@ -5,19 +5,19 @@ import (
 	"strconv"
 	"strings"
 
-	"partita/engine/ascii"
+	"partita/engine/base/texts"
 	"partita/engine/client"
-	"partita/engine/codec"
-	"partita/engine/protocol"
-	"partita/engine/scene"
+	"partita/engine/explain/frame"
+	"partita/engine/kafka/protocol"
+	"partita/engine/room/codec"
 	"partita/engine/sim"
 )
 
 // Types of packets that a Seat makes for its own tab, not for the room.
 const (
-	ToPage   uint8 = 128 + iota // the picture to draw (scene.AppendSeat)
+	ToPage   uint8 = 128 + iota // the picture to draw (frame.AppendSeat)
 	ToSocket                    // no fields: the connection is dead, and the page must reconnect
-	ToAsked                     // the current question for the class, as JSON (web/class); empty when it has ended
+	ToAsked                     // the current question for the class, as JSON (web/live/class); empty when it has ended
 )
 
 // ownTokens is a bit in a request's token. It is set if the Seat itself sent the request, not its consumer.
@@ -81,12 +81,12 @@ type Seat struct {
 
 	reporter reporter
 
-	notes   []scene.Note
+	notes   []frame.Note
 	noted   int64
 	tapes   []tape
 	history history
 	view    client.ConsumerView
-	picture scene.Seat
+	picture frame.Seat
 	drawn   protocol.Time
 }
 
@@ -116,7 +116,7 @@ func NewSeat(settings string) (*Seat, error) {
 		case "name":
 			s.config.ClientID = value
 		case "key":
-			if len(value) < KeyLeast || len(value) > KeyMost {
+			if len(value) < MinKeyLength || len(value) > MaxKeyLength {
 				err = errors.New("a tab's key must have 16 to 64 bytes")
 			}
 			s.key = value
@@ -150,7 +150,7 @@ func (s *Seat) Order(now protocol.Time, line string) error {
 	name, value, setting := strings.Cut(line, "=")
 	switch {
 	case s.pause.by != "" && line != "online" && line != "offline" && !strings.HasPrefix(line, "class "):
-		return sim.Refusal(sim.Say("Your consumer is frozen. Ask a presenter to thaw it."))
+		return texts.Refusal(texts.Say("Your consumer is frozen. Ask a presenter to thaw it."))
 	case strings.HasPrefix(line, "class "):
 		s.out.bytes = append(append(s.out.bytes, ToClass), line[len("class "):]...)
 		s.out.end()
@@ -188,7 +188,7 @@ func (s *Seat) Order(now protocol.Time, line string) error {
 	case line == "leave":
 		s.leave(now)
 	default:
-		return errors.New("a seat does not understand " + sim.Quote(line))
+		return errors.New("a seat does not understand " + texts.DoubleQuote(line))
 	}
 	s.drawn = 0
 	s.Tick(now)
@@ -225,7 +225,7 @@ func (s *Seat) crash(now protocol.Time, by string) {
 	s.consumer, s.crashed = nil, true
 	s.waiting = s.waiting[:0]
 	if by == "" {
-		by = sim.Say("You crashed without leaving the group. The coordinator only notices when your session times out.")
+		by = texts.Say("You crashed without leaving the group. The coordinator only notices when your session times out.")
 	}
 	s.note(now, sim.ToneBad, by)
 }
@@ -238,8 +238,8 @@ func (s *Seat) leave(now protocol.Time) {
 
 func (s *Seat) note(now protocol.Time, tone sim.Tone, text string) {
 	s.noted++
-	s.notes = append(s.notes, scene.Note{Seq: s.noted, At: int64(now), Tone: tone, Text: text})
-	if len(s.notes) > scene.NotesMost {
+	s.notes = append(s.notes, frame.Note{Seq: s.noted, At: int64(now), Tone: tone, Text: text})
+	if len(s.notes) > frame.MaxNotes {
 		s.notes = append(s.notes[:0], s.notes[1:]...)
 	}
 	s.drawn = 0
@@ -398,7 +398,7 @@ func (s *Seat) Tick(now protocol.Time) protocol.Time {
 		}
 		if s.consumer.Closed() {
 			s.consumer = nil
-			s.note(now, sim.TonePlain, sim.Say("You left the group. The others share your partitions."))
+			s.note(now, sim.TonePlain, texts.Say("You left the group. The others share your partitions."))
 		}
 	}
 	if s.consumer == nil {
@@ -448,7 +448,7 @@ func (s *Seat) handleAnswer(body []byte) {
 		s.waits = string(body[5:])
 	case body[0] == askedMembers:
 		count, cause, _ := strings.Cut(string(body[5:]), "\n")
-		n, _ := ascii.ParseInt(count, 32)
+		n, _ := strconv.ParseInt(count, 10, 32)
 		s.members, s.cause = int32(n), cause
 	}
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"partita/engine/client"
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
 )
 
@@ -74,15 +74,15 @@ func (s *Seat) sendReport() {
 	for ; from > 0 && next.before > p.reported; from-- {
 		next.before -= uint64(p.runs[from-1].End - p.runs[from-1].First)
 	}
-	for runs := p.runs[from:]; ; runs = runs[runsMost:] {
+	for runs := p.runs[from:]; ; runs = runs[maxReportedRanges:] {
 		part := next
 		part.flags |= p.last.flags & reportAgain
-		if part.runs = runs; len(runs) > runsMost {
-			part.flags, part.runs, part.holds = part.flags|reportMore, runs[:runsMost], nil
+		if part.runs = runs; len(runs) > maxReportedRanges {
+			part.flags, part.runs, part.holds = part.flags|reportMore, runs[:maxReportedRanges], nil
 		}
 		s.out.bytes = part.append(s.out.bytes)
 		s.out.end()
-		if len(runs) <= runsMost {
+		if len(runs) <= maxReportedRanges {
 			break
 		}
 		for _, run := range part.runs {

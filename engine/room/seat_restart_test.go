@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 	"partita/engine/room"
 )
 

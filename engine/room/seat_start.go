@@ -1,8 +1,9 @@
 package room
 
 import (
+	"partita/engine/base/texts"
 	"partita/engine/client"
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
 )
 
@@ -35,7 +36,7 @@ func (s *Seat) restart(now protocol.Time) {
 	}
 	s.start()
 	s.news = announcement{}
-	s.note(now, sim.TonePlain, sim.Say("A new consumer starts in this tab and asks to join {0}.", s.config.GroupID))
+	s.note(now, sim.TonePlain, texts.Say("A new consumer starts in this tab and asks to join {0}.", s.config.GroupID))
 }
 
 // setCluster stores the name of the room's cluster. If the name has changed, it marks the consumer for
@@ -43,7 +44,7 @@ func (s *Seat) restart(now protocol.Time) {
 func (s *Seat) setCluster(now protocol.Time, cluster string) {
 	if s.cluster != "" && s.cluster != cluster && s.consumer != nil {
 		s.outdated = true
-		s.note(now, sim.ToneWarn, sim.Say("The room has begun again with a new cluster. A new consumer starts in this tab."))
+		s.note(now, sim.ToneWarn, texts.Say("The room has begun again with a new cluster. A new consumer starts in this tab."))
 	}
 	s.cluster = cluster
 }

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 	"partita/engine/script"
 )
 
@@ -38,8 +38,8 @@ func played(t testing.TB, lines string, seconds int) *tape {
 // seekCost is the mean and the worst cost of seeks to random times. Unlike the durations, the event counts do not
 // depend on the machine.
 type seekCost struct {
-	events, mostEvents int64
-	took, longest      time.Duration
+	events, maxEvents int64
+	took, longest     time.Duration
 }
 
 // seekAround seeks to n random times between 0 and the given number of seconds. It returns the mean and the worst
@@ -54,7 +54,7 @@ func (p *tape) seekAround(seconds, n int) (c seekCost) {
 		before, start := events, time.Now()
 		p.seek(chance.IntN(seconds * 1000))
 		took := time.Since(start)
-		c.took, c.longest, c.mostEvents = c.took+took, max(c.longest, took), max(c.mostEvents, events-before)
+		c.took, c.longest, c.maxEvents = c.took+took, max(c.longest, took), max(c.maxEvents, events-before)
 	}
 	c.events, c.took = events/int64(n), c.took/time.Duration(n)
 	return c
@@ -89,8 +89,8 @@ func BenchmarkSeekByLength(b *testing.B) {
 // long as the timeline's snapshots fit in memory.
 func TestSeeksDoNotGrowWithTheRun(t *testing.T) {
 	short, long := played(t, busy, 40).seekAround(40, 20), played(t, busy, 240).seekAround(240, 20)
-	if long.mostEvents > 2*short.mostEvents {
-		t.Errorf("a seek replays up to %d events in a run of 40 s and up to %d in a run of 240 s, want at most twice as many", short.mostEvents, long.mostEvents)
+	if long.maxEvents > 2*short.maxEvents {
+		t.Errorf("a seek replays up to %d events in a run of 40 s and up to %d in a run of 240 s, want at most twice as many", short.maxEvents, long.maxEvents)
 	}
 }
 

@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"partita/engine"
-	"partita/engine/batch"
-	"partita/engine/codec"
-	"partita/engine/lists"
-	"partita/engine/protocol"
-	"partita/engine/shell"
+	"partita/engine/base/lists"
+	"partita/engine/cluster"
+	"partita/engine/console/shell"
+	"partita/engine/kafka/batch"
+	"partita/engine/kafka/protocol"
+	"partita/engine/room/codec"
 )
 
 // Session identifies the connection of a page or tab within its room.
@@ -18,18 +18,18 @@ type Session = protocol.Session
 
 // session is the room's state for one connected page or tab.
 type session struct {
-	id      Session
-	who     Visitor
-	role    uint8
-	name    string
-	nameKey string // the result of Room.nameKey for the name
-	hello   bool
-	dirty   bool
-	out     outbox
-	cells   uint16 // record cells per log, from the page's last frame request
-	topic   string
-	credit  bool // true if the page has requested a frame and is waiting for it
-	beside  bool // true if the page is waiting for a frame of the comparison run
+	id         Session
+	who        Visitor
+	role       uint8
+	name       string
+	nameKey    string // the result of Room.nameKey for the name
+	hello      bool
+	dirty      bool
+	out        outbox
+	cells      uint16 // record cells per log, from the page's last frame request
+	topic      string
+	credit     bool // true if the page has requested a frame and is waiting for it
+	comparison bool // true if the page is waiting for a frame of the comparison run
 
 	shell shell.Shell // the variables and files of the page's console
 
@@ -75,7 +75,7 @@ func (r *Room) Close(now protocol.Time, id Session, polite bool) {
 	if s == nil {
 		return
 	}
-	r.Advance(now, packetMost)
+	r.Advance(now, maxWorkPerPacket)
 	if polite {
 		r.leaveAll(s)
 	}
@@ -140,7 +140,7 @@ func (r *Room) Receive(now protocol.Time, id Session, packet []byte) error {
 	}
 	// A request for a frame does not advance the world, so that a viewer never waits for pending simulation work.
 	if packet[0] != ToPull && packet[0] != ToBeside {
-		r.Advance(now, packetMost)
+		r.Advance(now, maxWorkPerPacket)
 	}
 	body := packet[1:]
 	switch packet[0] {
@@ -157,7 +157,7 @@ func (r *Room) Receive(now protocol.Time, id Session, packet []byte) error {
 		s.cells, s.topic, s.credit = readUint16(body), string(body[2:]), true
 		return nil
 	case ToBeside:
-		s.beside = true
+		s.comparison = true
 		return nil
 	case ToBye:
 		r.leaveAll(s)
@@ -190,7 +190,7 @@ func (r *Room) handleHello(s *session, body []byte) error {
 	if r.config.Name != nil {
 		name = r.config.Name(name)
 	}
-	if ruled := r.order.findRuling(s.who.Browser); ruled != nil && ruled.name != "" {
+	if ruled := r.order.findModerationEntry(s.who.Browser); ruled != nil && ruled.name != "" {
 		name = ruled.name
 	}
 	r.setName(s, name)
@@ -278,10 +278,10 @@ func (r *Room) ConsumePull(id Session) (cells uint16, topic string, ok bool) {
 // marks that request as answered. ok is false if no such request is pending or the room has no comparison run.
 func (r *Room) ConsumeComparisonPull(id Session) (cells uint16, topic string, ok bool) {
 	s := r.session(id)
-	if w, _ := r.runner.Other(); s == nil || !s.beside || w == nil {
+	if w, _ := r.runner.Other(); s == nil || !s.comparison || w == nil {
 		return 0, "", false
 	}
-	s.beside = false
+	s.comparison = false
 	return s.cells, s.topic, true
 }
 
@@ -323,10 +323,10 @@ func (r *Room) handleCommand(s *session, body []byte) error {
 	case *protocol.ShareGroupHeartbeat:
 		c.Host, c.ClientID = s.who.Host, s.name
 	case *protocol.Fetch:
-		c.MaxBytes = min(c.MaxBytes, fetchBytesMost)
+		c.MaxBytes = min(c.MaxBytes, maxFetchBytes)
 		s.recordPositions(c)
 	case *protocol.ShareFetch:
-		c.MaxBytes = min(c.MaxBytes, fetchBytesMost)
+		c.MaxBytes = min(c.MaxBytes, maxFetchBytes)
 	}
 	r.submit(int32(body[8]), s.id, token, cmd)
 	if s.who.Standing == Participant {
@@ -335,15 +335,15 @@ func (r *Room) handleCommand(s *session, body []byte) error {
 	return nil
 }
 
-// Limits for one fetch of a tab. fetchPartsMost limits the partitions (see isWithinPartitionLimit). fetchBytesMost
+// Limits for one fetch of a tab. maxFetchPartitions limits the partitions (see isWithinPartitionLimit). maxFetchBytes
 // limits the size of the reply, like a broker's fetch.max.bytes. The first record batch is always sent.
 const (
-	fetchPartsMost = 1000
-	fetchBytesMost = 1 << 20
+	maxFetchPartitions = 1000
+	maxFetchBytes      = 1 << 20
 )
 
 // isWithinPartitionLimit reports whether a tab's command lists an acceptable number of partitions. The limit is
-// the room's partition count plus fetchPartsMost. A ListOffsets must also list each partition only once, because a
+// the room's partition count plus maxFetchPartitions. A ListOffsets must also list each partition only once, because a
 // search by timestamp can decompress a batch.
 func (r *Room) isWithinPartitionLimit(cmd protocol.Command) bool {
 	n := 0
@@ -363,14 +363,14 @@ func (r *Room) isWithinPartitionLimit(cmd protocol.Command) bool {
 			return false
 		}
 	}
-	if n <= fetchPartsMost {
+	if n <= maxFetchPartitions {
 		return true
 	}
-	r.world.Engine().Topics(func(t engine.TopicView) bool {
+	r.world.Engine().Topics(func(t cluster.TopicView) bool {
 		n -= int(t.Partitions)
 		return n > 0
 	})
-	return n <= fetchPartsMost
+	return n <= maxFetchPartitions
 }
 
 func (s *session) recordPositions(c *protocol.Fetch) {
@@ -393,20 +393,20 @@ func (r *Room) deliver(reply *protocol.Reply) {
 		return
 	}
 	if body, ok := reply.Body.(*protocol.FetchReply); ok && r.config.Open != nil {
-		left := fetchBytesMost
+		left := maxFetchBytes
 		for i := range body.Parts {
 			body.Parts[i].Records = opened(r.config.Open, body.Parts[i].Records, &left)
 		}
 	}
 	r.world.MaskReply(reply)
 	r.noteTabReply(s, reply)
-	most := MaxPacket
+	maximum := MaxPacket
 	switch reply.Body.(type) {
 	case *protocol.FetchReply, *protocol.ShareFetchReply:
-		most = 0 // No limit here, because the first record batch is always sent.
+		maximum = 0 // No limit here, because the first record batch is always sent.
 	}
 	s.out.bytes = append(s.out.bytes, FromReply)
-	packet, fits := codec.AppendReplyWithin(s.out.bytes, reply, most)
+	packet, fits := codec.AppendReplyWithin(s.out.bytes, reply, maximum)
 	if !fits {
 		packet = codec.AppendReply(s.out.bytes, &protocol.Reply{Token: reply.Token, Code: protocol.PolicyViolation, Offset: -1, At: -1,
 			Reason: "The answer has more than 1 MiB: ask about fewer things at once."})

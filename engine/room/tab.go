@@ -3,30 +3,30 @@ package room
 import (
 	"slices"
 
-	"partita/engine/batch"
-	"partita/engine/lists"
-	"partita/engine/protocol"
+	"partita/engine/base/lists"
+	"partita/engine/kafka/batch"
+	"partita/engine/kafka/protocol"
 )
 
 // A tab can send requests only for the group members that it created itself. In Kafka, any client with read access
 // to a group can send requests for all its members. That assumes that clients trust each other, which is not true
 // in a class.
 
-// KeyLeast and KeyMost are the minimum and maximum length of a tab's key, in bytes. The key identifies the tab
+// MinKeyLength and MaxKeyLength are the minimum and maximum length of a tab's key, in bytes. The key identifies the tab
 // after a reconnect.
 const (
-	KeyLeast = 16
-	KeyMost  = 64
+	MinKeyLength = 16
+	MaxKeyLength = 64
 )
 
-// membersMost is the maximum number of memberships that the room stores for a tab; the room keeps the newest. A
+// maxMemberships is the maximum number of memberships that the room stores for a tab; the room keeps the newest. A
 // tab runs one consumer at a time. Its other members belong to earlier consumers and stay only until they time
 // out.
-const membersMost = 64
+const maxMemberships = 64
 
-// assignmentMost is the maximum size of the assignment that a tab sends as group leader, in bytes. It is enough
+// maxAssignmentBytes is the maximum size of the assignment that a tab sends as group leader, in bytes. It is enough
 // for a thousand members and all partitions that a room can have.
-const assignmentMost = 256 << 10
+const maxAssignmentBytes = 256 << 10
 
 // tab is the room's state for a browser tab that is a consumer. It survives reconnects. The tab generates its own
 // key and sends it only to the room.
@@ -144,7 +144,7 @@ func (r *Room) addMembership(ev *protocol.Event) {
 	}
 	r.unlinkMember(s.tab, m.id)
 	s.tab.members, r.owners[m.id] = append(s.tab.members, m), append(r.owners[m.id], s.tab)
-	if len(s.tab.members) > membersMost {
+	if len(s.tab.members) > maxMemberships {
 		r.unlinkMember(s.tab, s.tab.members[0].id)
 	}
 }
@@ -226,7 +226,7 @@ func (r *Room) refusal(t *tab, cmd protocol.Command) protocol.Code {
 		for i := range c.Assignments {
 			size += len(c.Assignments[i].Member) + len(c.Assignments[i].Bytes)
 		}
-		if size > assignmentMost {
+		if size > maxAssignmentBytes {
 			return protocol.MessageTooLarge
 		}
 	case *protocol.OffsetCommit: // Kafka would accept this commit from any client while the group is empty.

@@ -3,9 +3,9 @@ package room
 import (
 	"slices"
 
-	"partita/engine/assign"
 	"partita/engine/client"
-	"partita/engine/protocol"
+	"partita/engine/kafka/assignor"
+	"partita/engine/kafka/protocol"
 )
 
 // In Kafka, the members of a group trust each other. One member can make all others wait, subscribe the group to
@@ -20,9 +20,9 @@ const (
 	rebalanceMs = 60_000
 )
 
-// ownMembersMost is the maximum number of group members of one participant's tab. A tab needs one member. The
+// maxOwnMembers is the maximum number of group members of one participant's tab. A tab needs one member. The
 // members of its crashed consumers also count, until their sessions time out.
-const ownMembersMost = 3
+const maxOwnMembers = 3
 
 // MaxSubscription returns the maximum size of one subscription in a participant's JoinGroup request, in bytes. The
 // group leader gets all subscriptions in one packet, so they must be small. The sticky assignors list each owned
@@ -98,15 +98,15 @@ func (r *Room) restrictProtocols(c *protocol.JoinGroup) bool {
 	for i := range c.Protocols {
 		p := &c.Protocols[i]
 		repeated := slices.ContainsFunc(c.Protocols[:i], func(o protocol.JoinProtocol) bool { return o.Name == p.Name })
-		if _, known := assign.Named(p.Name); !known || repeated {
+		if _, known := assignor.Named(p.Name); !known || repeated {
 			return false
 		}
-		s, err := assign.ParseSubscription(p.Metadata)
+		s, err := assignor.ParseSubscription(p.Metadata)
 		if err != nil || len(p.Metadata) > r.MaxSubscription() {
-			s = assign.Subscription{Generation: -1} // A malformed subscription would stop the group leader's consumer.
+			s = assignor.Subscription{Generation: -1} // A malformed subscription would stop the group leader's consumer.
 		}
 		s.Topics = r.order.topics
-		p.Metadata = s.Append(nil, assign.ProtocolVersion)
+		p.Metadata = s.Append(nil, assignor.ProtocolVersion)
 	}
 	return AdmitsTabs(c)
 }
@@ -123,32 +123,32 @@ func AdmitsTabs(c *protocol.JoinGroup) bool {
 func (r *Room) assignAsLeader(t *tab, group string) (list []protocol.MemberAssignment) {
 	e := r.world.Engine()
 	g, _ := e.Group(group)
-	assignor, known := assign.Named(g.Protocol)
+	strategy, known := assignor.Named(g.Protocol)
 	if !known || g.State != protocol.GroupCompletingRebalance || !t.has(e.MemberName(g.Leader)) {
 		return nil
 	}
-	var members []assign.Member
-	var topics []assign.Topic
+	var members []assignor.Member
+	var topics []assignor.Topic
 	for _, m := range e.Subscriptions(g.ID) {
-		s, _ := assign.ParseSubscription(m.Metadata) // A member with a malformed subscription gets no partitions.
-		members = append(members, assign.Member{ID: m.Member, Instance: m.Instance, Subscription: s})
+		s, _ := assignor.ParseSubscription(m.Metadata) // A member with a malformed subscription gets no partitions.
+		members = append(members, assignor.Member{ID: m.Member, Instance: m.Instance, Subscription: s})
 		for _, name := range s.Topics {
-			if topic, exists := e.Topic(name); exists && !slices.ContainsFunc(topics, func(o assign.Topic) bool { return o.Name == name }) {
-				topics = append(topics, assign.Topic{Name: name, Partitions: int32(topic.Partitions)})
+			if topic, exists := e.Topic(name); exists && !slices.ContainsFunc(topics, func(o assignor.Topic) bool { return o.Name == name }) {
+				topics = append(topics, assignor.Topic{Name: name, Partitions: int32(topic.Partitions)})
 			}
 		}
 	}
-	for _, given := range assignor.Assign(members, topics) {
-		a := assign.Assignment{Partitions: given.Partitions}
-		list = append(list, protocol.MemberAssignment{Member: given.Member, Bytes: a.Append(nil, assign.ProtocolVersion)})
+	for _, given := range strategy.Assign(members, topics) {
+		a := assignor.Assignment{Partitions: given.Partitions}
+		list = append(list, protocol.MemberAssignment{Member: given.Member, Bytes: a.Append(nil, assignor.ProtocolVersion)})
 	}
 	return list
 }
 
-// trimMembers removes a tab's oldest member if the tab has more than ownMembersMost members. Removing one is
+// trimMembers removes a tab's oldest member if the tab has more than maxOwnMembers members. Removing one is
 // enough, because a command adds at most one member.
 func (r *Room) trimMembers(t *tab) {
-	if len(t.members) > ownMembersMost {
+	if len(t.members) > maxOwnMembers {
 		oldest := t.members[0]
 		r.removeMember(oldest.session, &oldest, "the tab has too many members")
 	}

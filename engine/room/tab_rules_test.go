@@ -6,17 +6,17 @@ import (
 	"strings"
 	"testing"
 
-	"partita/engine/assign"
-	"partita/engine/protocol"
+	"partita/engine/base/texts"
+	"partita/engine/kafka/assignor"
+	"partita/engine/kafka/protocol"
 	"partita/engine/room"
-	"partita/engine/sim"
 )
 
 // joinRequest returns a valid JoinGroup request for the group "tabs", with the longest possible timeouts.
 func joinRequest(topics ...string) *protocol.JoinGroup {
-	subscription := assign.Subscription{Topics: topics, Generation: -1}
+	subscription := assignor.Subscription{Topics: topics, Generation: -1}
 	return &protocol.JoinGroup{Group: "tabs", ProtocolType: "consumer", SessionTimeoutMs: 1_800_000, RebalanceTimeoutMs: math.MaxInt32,
-		Protocols: []protocol.JoinProtocol{{Name: "range", Metadata: subscription.Append(nil, assign.ProtocolVersion)}}}
+		Protocols: []protocol.JoinProtocol{{Name: "range", Metadata: subscription.Append(nil, assignor.ProtocolVersion)}}}
 }
 
 // join sends a JoinGroup request twice, as KIP-394 demands, and returns the member id.
@@ -52,10 +52,10 @@ func TestATabCannotStallTheGroup(t *testing.T) {
 			return func() { eve.request(&protocol.Heartbeat{Group: "tabs", Member: member, Generation: generation}) }
 		},
 		"joins with large subscriptions": func(eve *guest) func() {
-			subscription := assign.Subscription{UserData: make([]byte, 130_000), Generation: -1}
+			subscription := assignor.Subscription{UserData: make([]byte, 130_000), Generation: -1}
 			for _, name := range []string{"a", "b", "c", "d", "e", "f", "g", "h", "i"} {
 				cmd := joinRequest()
-				cmd.Instance, cmd.Protocols[0].Metadata = name, subscription.Append(nil, assign.ProtocolVersion)
+				cmd.Instance, cmd.Protocols[0].Metadata = name, subscription.Append(nil, assignor.ProtocolVersion)
 				eve.h.guest(name, "").request(cmd)
 			}
 			eve.h.run(4000)
@@ -210,10 +210,10 @@ func TestIntrudersAreNamed(t *testing.T) {
 		h.r.Submit(h.now, 0, wire, 2, attack(h.members()[0].Name))
 		h.run(5000)
 		const want = "The Kafka user mallory removed Ann from tabs."
-		if got := sim.Plain(h.r.Picture(24, "").Headline.Text); got != want || !ann.showsPlainText(want) {
+		if got := texts.Plain(h.r.Picture(24, "").Headline.Text); got != want || !ann.showsPlainText(want) {
 			t.Errorf("%q: got headline %q, want %q there and on the seat", settings, got, want)
 		}
-		if h.run(6000); sim.Plain(h.r.Picture(24, "").Headline.Text) == want {
+		if h.run(6000); texts.Plain(h.r.Picture(24, "").Headline.Text) == want {
 			t.Errorf("%q: the announcement is still the headline after 11 s", settings)
 		}
 	}

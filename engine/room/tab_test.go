@@ -6,11 +6,11 @@ import (
 	"strings"
 	"testing"
 
-	"partita/engine"
-	"partita/engine/codec"
-	"partita/engine/protocol"
+	"partita/engine/cluster"
+	"partita/engine/explain/frame"
+	"partita/engine/kafka/protocol"
 	"partita/engine/room"
-	"partita/engine/scene"
+	"partita/engine/room/codec"
 )
 
 // guest is a tab without a Seat: the test builds its packets directly.
@@ -59,7 +59,7 @@ func (g *guest) request(cmd protocol.Command) (answer *protocol.Reply) {
 }
 
 // members returns the members of the group "tabs".
-func (h *hall) members() []engine.MemberView {
+func (h *hall) members() []cluster.MemberView {
 	g, _ := h.r.World().Engine().Group("tabs")
 	return h.r.World().Engine().Members(g.ID, nil)
 }
@@ -154,7 +154,7 @@ func TestTheRoomNamesItsTabs(t *testing.T) {
 	if joined != 3 {
 		t.Errorf("%d members, want 3", joined)
 	}
-	for _, n := range append(f.Notes, scene.Note{Text: f.Headline.Text}) {
+	for _, n := range append(f.Notes, frame.Note{Text: f.Headline.Text}) {
 		if strings.Contains(n.Text, "Kim") {
 			t.Errorf("the note %q contains the false name from the tab's request", n.Text)
 		}
@@ -190,7 +190,7 @@ func TestATabComesBack(t *testing.T) {
 	if len(after) != 2 || after[0].Name != before[0].Name || after[1].Name != before[1].Name {
 		t.Errorf("the members changed from %+v to %+v after the reconnect, want the same members", before, after)
 	}
-	if f := h.r.Picture(24, ""); f.Groups[0].Members[0].Name != "ann" || f.Groups[0].Members[0].Kind != scene.MemberTab {
+	if f := h.r.Picture(24, ""); f.Groups[0].Members[0].Name != "ann" || f.Groups[0].Members[0].Kind != frame.MemberTab {
 		t.Errorf("got member %+v in the frame, want the tab ann", f.Groups[0].Members[0])
 	}
 	eve := h.guest("eve", strings.Repeat("e", 22))

@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
+	"partita/engine/base/statetest"
+	"partita/engine/base/texts"
 	"partita/engine/room"
-	"partita/engine/sim"
-	"partita/engine/statetest"
 )
 
 // lesson is a script of ten minutes. Each line has the time at which it runs, in seconds.
@@ -148,7 +148,7 @@ func TestStepsBothWays(t *testing.T) {
 // it has no effect yet.
 func TestActsWhileTimeStands(t *testing.T) {
 	p := newTape(t)
-	says := func() string { return sim.Plain(p.r.Picture(24, "").Headline.Text) }
+	says := func() string { return texts.Plain(p.r.Picture(24, "").Headline.Text) }
 	p.do("topic create orders partitions=2")
 	p.do("pause")
 	p.do("consumer add c1 group=billing topics=orders")

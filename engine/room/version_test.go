@@ -7,10 +7,10 @@ import (
 	"strings"
 	"testing"
 
-	"partita/engine/codec"
-	"partita/engine/protocol"
-	"partita/engine/record"
+	"partita/engine/kafka/protocol"
 	"partita/engine/room"
+	"partita/engine/room/codec"
+	"partita/engine/room/recording"
 	"partita/engine/sim"
 )
 
@@ -67,7 +67,7 @@ func TestEveryCommandHasItsPlace(t *testing.T) {
 		if _, _, known := room.Speaks(cmd); known != (err == nil) {
 			t.Errorf("%s needs both or neither: a line //wire:KEY tabs above its struct, and a case in Speaks (engine/room/tab.go)", m.Name)
 		}
-		var run record.Run
+		var run recording.Run
 		run.Begin(sim.New(sim.Config{}), "main")
 		run.Command(0, sim.ExternalBase, 1, cmd)
 		isFault := strings.HasSuffix(m.Name, "Broker") || strings.HasSuffix(m.Name, "Link") || m.Name == "FillDisk" // only script lines send these

@@ -1,6 +1,6 @@
 package room
 
-import "partita/engine/sim"
+import "partita/engine/base/texts"
 
 // Standing is a visitor's permission level in a room.
 type Standing uint8
@@ -35,11 +35,11 @@ type Visitor struct {
 func (v *Visitor) signature() string {
 	switch {
 	case v.Standing == Presenter && v.Name == "":
-		return sim.Say("a presenter")
+		return texts.Say("a presenter")
 	case v.Standing == Participant && v.Name == "":
-		return sim.Say("a participant")
+		return texts.Say("a participant")
 	case v.Standing == Presenter:
-		return sim.Say("{0} (presenter)", v.Name)
+		return texts.Say("{0} (presenter)", v.Name)
 	}
 	return v.Name
 }

@@ -3,21 +3,21 @@ package script
 import (
 	"strings"
 
-	"partita/engine/ascii"
-	"partita/engine/protocol"
-	"partita/engine/shell"
+	"partita/engine/base/texts"
+	"partita/engine/console/tools"
+	"partita/engine/kafka/config"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
-	"partita/engine/tools"
 )
 
 func accessVerbs() []verb {
 	return []verb{
-		{words: "user", form: "ww", run: user, same: same{text: "sasl.jaas.config=… username=@2, of @1"}},
+		{words: "user", form: "ww", run: user, equivalent: equivalent{text: "sasl.jaas.config=… username=@2, of @1"}},
 		aclVerb("allow", "Allow"),
 		aclVerb("deny", "Deny"),
 		{words: "acl remove", form: "|www", settings: "host", run: removeACLs,
-			same: same{write: sameACLRemoval}},
-		{words: "quota", form: "|w", settings: "user producer_byte_rate consumer_byte_rate request_percentage", run: quota, same: same{write: sameQuota}},
+			equivalent: equivalent{write: sameACLRemoval}},
+		{words: "quota", form: "|w", settings: "user producer_byte_rate consumer_byte_rate request_percentage", run: quota, equivalent: equivalent{write: sameQuota}},
 	}
 }
 
@@ -52,12 +52,12 @@ func (r *Runner) parseACL(words []string, a *args) (parseACL protocol.ACL) {
 			parseACL.Principal = principal(word)
 		case 1:
 			for _, o := range tools.Operations {
-				if ascii.Lower(o) == ascii.Lower(word) {
+				if strings.ToLower(o) == strings.ToLower(word) {
 					parseACL.Operation = o
 				}
 			}
 			if parseACL.Operation == "" {
-				r.fail(sim.Say("{0} is not an operation. Choose from: {1}", clip(word), strings.Join(tools.Operations[:], ", ")))
+				r.fail(texts.Say("{0} is not an operation. Choose from: {1}", clip(word), strings.Join(tools.Operations[:], ", ")))
 			}
 		case 2:
 			kind, name, _ := strings.Cut(word, ":")
@@ -73,7 +73,7 @@ func (r *Runner) parseACL(words []string, a *args) (parseACL protocol.ACL) {
 				parseACL.Name = "kafka-cluster"
 			}
 			if parseACL.Resource == "" || parseACL.Name == "" {
-				r.fail(sim.Say("{0} is not a resource. Use topic:orders, topic:ord*, group:billing, transactional-id:t1 or cluster.", clip(word)))
+				r.fail(texts.Say("{0} is not a resource. Use topic:orders, topic:ord*, group:billing, transactional-id:t1 or cluster.", clip(word)))
 			}
 		}
 	}
@@ -94,7 +94,7 @@ func accessNow(r *Runner, a *args) string {
 func aclVerb(second, permission string) verb {
 	words := "acl " + second
 	return verb{words: words, form: "www", settings: "host",
-		same: same{write: func(l *Line) string { return aclText(l, "--add", second) }},
+		equivalent: equivalent{write: func(l *Line) string { return aclText(l, "--add", second) }},
 		run: func(r *Runner, a *args) {
 			rule := r.parseACL(a.words, a)
 			rule.Permission = permission
@@ -140,17 +140,17 @@ func quota(r *Runner, a *args) {
 		}
 		q := protocol.Quota{User: user, ClientID: a.word(0), Key: s.Name, Remove: s.Value == ""}
 		// Kafka's quotas are doubles. Only the percentage can have a fraction.
-		if n, err := ascii.ParseDouble(s.Value, 6); err == nil && n > 0 && n <= 1_000_000<<40 && (n%1_000_000 == 0 || s.Name == "request_percentage") {
+		if n, err := config.ParseDouble(s.Value, 6); err == nil && n > 0 && n <= 1_000_000<<40 && (n%1_000_000 == 0 || s.Name == "request_percentage") {
 			q.Value, q.Millionths = n/1_000_000, int32(n%1_000_000)
 		} else if !q.Remove && s.Name == "request_percentage" {
-			r.fail(sim.Say("{0} must be a number above 0, not {1}.", s.Name, clip(s.Value)))
+			r.fail(texts.Say("{0} must be a number above 0, not {1}.", s.Name, clip(s.Value)))
 		} else if !q.Remove {
 			q.Value = r.number(s.Name, s.Value, 1, 1<<40)
 		}
 		cmd.Entries = append(cmd.Entries, q)
 	}
 	if cmd.Entries == nil || user == "" && a.word(0) == "" {
-		r.fail(sim.Say("quota needs a client or a user, and a limit. Example: quota p1 producer_byte_rate=1000"))
+		r.fail(texts.Say("quota needs a client or a user, and a limit. Example: quota p1 producer_byte_rate=1000"))
 	}
 	if r.err == nil {
 		r.callForCodes(cmd)
@@ -163,19 +163,19 @@ func aclText(l *Line, action string, permissions ...string) string {
 	a := args{Line: l, words: l.Words[2:]}
 	rule, text := r.parseACL(a.words, &a), "kafka-acls"+server+" "+action
 	for _, permission := range permissions {
-		text += " --" + permission + "-principal " + shell.Quote(rule.Principal)
+		text += " --" + permission + "-principal " + texts.Quote(rule.Principal)
 		if host, ok := l.setting("host"); ok {
-			text += " --" + permission + "-host " + shell.Quote(host)
+			text += " --" + permission + "-host " + texts.Quote(host)
 		}
 	}
-	switch text += " --operation " + shell.Quote(rule.Operation); {
+	switch text += " --operation " + texts.Quote(rule.Operation); {
 	case rule.Resource == "Cluster":
 		return text + " --cluster"
 	case rule.Pattern == "Prefixed":
 		text += " --resource-pattern-type prefixed"
 	}
 	kind, _, _ := strings.Cut(a.words[2], ":")
-	return text + " --" + kind + " " + shell.Quote(rule.Name)
+	return text + " --" + kind + " " + texts.Quote(rule.Name)
 }
 
 // sameACLRemoval returns the Kafka equivalent of "acl remove". Kafka's tool needs a resource.
@@ -207,5 +207,5 @@ func entityName(name string) string {
 	if name == "<default>" {
 		return " --entity-default"
 	}
-	return " --entity-name " + shell.Quote(name)
+	return " --entity-name " + texts.Quote(name)
 }

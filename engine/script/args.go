@@ -1,8 +1,9 @@
 package script
 
 import (
-	"partita/engine"
-	"partita/engine/protocol"
+	"partita/engine/base/texts"
+	"partita/engine/cluster"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
 )
 
@@ -11,8 +12,8 @@ import (
 type args struct {
 	*Line
 	words    []string // the words after the verb
-	topic    *engine.TopicView
-	group    *engine.GroupView
+	topic    *cluster.TopicView
+	group    *cluster.GroupView
 	at       *place
 	consumer *sim.Consumer
 	producer *sim.Producer
@@ -24,7 +25,7 @@ type args struct {
 type place struct {
 	protocol.TopicPartition
 	id   protocol.TopicID
-	view engine.PartitionView
+	view cluster.PartitionView
 }
 
 // The letters that can appear in verb.form, the argument signature of a script command. Each letter gives the type
@@ -81,7 +82,7 @@ func (a *args) word(i int) string {
 }
 
 // topic returns the topic with the given name. If it does not exist, the line fails and topic returns nil.
-func (r *Runner) topic(name string) *engine.TopicView {
+func (r *Runner) topic(name string) *cluster.TopicView {
 	t, ok := r.World.Engine().Topic(name)
 	if !ok {
 		r.failUnmet(r.noTopic(name))
@@ -91,8 +92,8 @@ func (r *Runner) topic(name string) *engine.TopicView {
 }
 
 func (r *Runner) noTopic(name string) string {
-	m := missing{what: sim.Say("topic"), name: name}
-	r.World.Engine().Topics(func(t engine.TopicView) bool {
+	m := missing{what: texts.Say("topic"), name: name}
+	r.World.Engine().Topics(func(t cluster.TopicView) bool {
 		m.addCandidate(t.Name)
 		return true
 	})
@@ -112,14 +113,14 @@ func (r *Runner) place(text string) *place {
 	}
 	v, ok := r.World.Engine().Partition(t.ID, p)
 	if !ok {
-		r.failUnmet(sim.Say("Partition {0} does not exist. {1} has partitions 0 to {2}.", clip(text), name, itoa(int64(t.Partitions)-1)))
+		r.failUnmet(texts.Say("Partition {0} does not exist. {1} has partitions 0 to {2}.", clip(text), name, itoa(int64(t.Partitions)-1)))
 		return nil
 	}
 	return &place{protocol.TopicPartition{Topic: name, Partition: p}, t.ID, v}
 }
 
 // group returns the group with the given name. If it does not exist, the line fails and group returns nil.
-func (r *Runner) group(name string) *engine.GroupView {
+func (r *Runner) group(name string) *cluster.GroupView {
 	g, ok := r.World.Engine().Group(name)
 	if !ok {
 		r.failUnmet(r.noGroup(name))
@@ -129,8 +130,8 @@ func (r *Runner) group(name string) *engine.GroupView {
 }
 
 func (r *Runner) noGroup(name string) string {
-	m := missing{what: sim.Say("group"), name: name}
-	r.World.Engine().Groups(func(g engine.GroupView) bool {
+	m := missing{what: texts.Say("group"), name: name}
+	r.World.Engine().Groups(func(g cluster.GroupView) bool {
 		m.addCandidate(g.Name)
 		return true
 	})
@@ -140,11 +141,11 @@ func (r *Runner) noGroup(name string) string {
 func (r *Runner) consumer(name string) *sim.Consumer {
 	c := r.World.Consumer(name)
 	if c == nil {
-		m := missing{what: sim.Say("consumer"), name: name}
+		m := missing{what: texts.Say("consumer"), name: name}
 		for _, c := range r.World.Consumers() {
 			m.addCandidate(c.Name)
 		}
-		if group := r.groupOfOutsider(name); group != "" {
+		if group := r.groupOfExternalClient(name); group != "" {
 			r.fail(clip(name) + " is run from elsewhere: what works on it is member freeze " + group + " " + clip(name) + ", and member thaw")
 		}
 		r.failUnmet(m.text())
@@ -155,7 +156,7 @@ func (r *Runner) consumer(name string) *sim.Consumer {
 func (r *Runner) producer(name string) *sim.Producer {
 	p := r.World.Producer(name)
 	if p == nil {
-		m := missing{what: sim.Say("producer"), name: name}
+		m := missing{what: texts.Say("producer"), name: name}
 		for _, p := range r.World.Producers() {
 			m.addCandidate(p.Name)
 		}
@@ -180,13 +181,13 @@ func (m *missing) text() string {
 	what, name := m.what, clip(m.name)
 	switch {
 	case m.n == 0:
-		return sim.Say("No {0} is called {1}. None exists yet.", what, name)
+		return texts.Say("No {0} is called {1}. None exists yet.", what, name)
 	case m.n == 1:
-		return sim.Say("No {0} is called {1}. The only one is {2}.", what, name, m.list[2:])
+		return texts.Say("No {0} is called {1}. The only one is {2}.", what, name, m.list[2:])
 	case m.n > 12:
-		m.list = sim.Say("{0} and more", m.list[2:])
+		m.list = texts.Say("{0} and more", m.list[2:])
 	default:
 		m.list = m.list[2:]
 	}
-	return sim.Say("No {0} is called {1}. Choose from: {2}", what, name, m.list)
+	return texts.Say("No {0} is called {1}. Choose from: {2}", what, name, m.list)
 }

@@ -3,59 +3,59 @@ package script
 import (
 	"strings"
 
-	"partita/engine"
-	"partita/engine/protocol"
-	"partita/engine/shell"
+	"partita/engine/base/texts"
+	"partita/engine/cluster"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
 )
 
 func brokerVerbs() []verb {
 	return []verb{
-		{words: "cluster", settings: "*", run: cluster, time: true,
-			same: same{text: "kafka-storage format, and kafka-server-start for each broker"}},
-		brokerVerb("crash", "|w", sim.Say("{0}, of the process of broker {1}", "kill -9", "@2"), func(a *args) protocol.Command {
+		{words: "cluster", settings: "*", run: setUpCluster, time: true,
+			equivalent: equivalent{text: "kafka-storage format, and kafka-server-start for each broker"}},
+		brokerVerb("crash", "|w", texts.Say("{0}, of the process of broker {1}", "kill -9", "@2"), func(a *args) protocol.Command {
 			return &protocol.CrashBroker{Broker: a.broker, LoseUnsynced: a.word(1) == "unsynced"}
 		}),
-		brokerVerb("stop", "", sim.Say("{0}, on broker {1}", "kafka-server-stop", "@2"), func(a *args) protocol.Command { return &protocol.StopBroker{Broker: a.broker} }),
-		brokerVerb("start", "", sim.Say("{0}, on broker {1}", "kafka-server-start server.properties", "@2"), func(a *args) protocol.Command {
+		brokerVerb("stop", "", texts.Say("{0}, on broker {1}", "kafka-server-stop", "@2"), func(a *args) protocol.Command { return &protocol.StopBroker{Broker: a.broker} }),
+		brokerVerb("start", "", texts.Say("{0}, on broker {1}", "kafka-server-start server.properties", "@2"), func(a *args) protocol.Command {
 			return &protocol.StartBroker{Broker: a.broker}
 		}),
-		brokerVerb("pause", "", sim.Say("{0}, of the process of broker {1}", "kill -STOP", "@2"), func(a *args) protocol.Command {
+		brokerVerb("pause", "", texts.Say("{0}, of the process of broker {1}", "kill -STOP", "@2"), func(a *args) protocol.Command {
 			return &protocol.PauseBroker{Broker: a.broker}
 		}),
-		brokerVerb("resume", "", sim.Say("{0}, of the process of broker {1}", "kill -CONT", "@2"), func(a *args) protocol.Command {
+		brokerVerb("resume", "", texts.Say("{0}, of the process of broker {1}", "kill -CONT", "@2"), func(a *args) protocol.Command {
 			return &protocol.ResumeBroker{Broker: a.broker}
 		}),
 		{words: "broker slow", form: "bw", run: slowBroker,
-			same: same{text: sim.Say("no Kafka setting: a slow disk, or a machine with too much to do")}},
-		fillDisk("broker disk-full", true, sim.Say("no Kafka setting: the disk is full")),
-		fillDisk("broker disk-free", false, sim.Say("no Kafka setting: somebody makes room on the disk")),
+			equivalent: equivalent{text: texts.Say("no Kafka setting: a slow disk, or a machine with too much to do")}},
+		fillDisk("broker disk-full", true, texts.Say("no Kafka setting: the disk is full")),
+		fillDisk("broker disk-free", false, texts.Say("no Kafka setting: somebody makes room on the disk")),
 		{words: "broker config", form: "w", settings: "*", run: configBroker,
-			same: same{write: sameBrokerConfig}},
+			equivalent: equivalent{write: sameBrokerConfig}},
 		elect("preferred", false),
 		elect("unclean", true),
 		{words: "reassign", form: "pw", run: reassign,
-			same: same{text: "kafka-reassign-partitions" + server + " --execute --reassignment-json-file move.json  # @1 to @2"}},
+			equivalent: equivalent{text: "kafka-reassign-partitions" + server + " --execute --reassignment-json-file move.json  # @1 to @2"}},
 		{words: "records delete", form: "pw", run: deleteRecords,
-			same: same{text: "kafka-delete-records" + server + " --offset-json-file before.json  # %2 before @3"}},
+			equivalent: equivalent{text: "kafka-delete-records" + server + " --offset-json-file before.json  # %2 before @3"}},
 	}
 }
 
 // cluster configures a cluster that is still empty. The settings "brokers", "controllers", "racks", "latency" and
 // "date" describe the cluster itself. All other settings apply to every broker.
-func cluster(r *Runner, a *args) {
+func setUpCluster(r *Runner, a *args) {
 	cfg := sim.Cluster{Brokers: 1}
 	for _, s := range a.Settings {
 		switch s.Name {
 		case "brokers":
 			cfg.Brokers = int(r.number(s.Name, s.Value, 1, maxBrokers))
 		case "controllers":
-			cfg.Controllers = int(r.number(s.Name, s.Value, 0, engine.MaxControllers))
+			cfg.Controllers = int(r.number(s.Name, s.Value, 0, cluster.MaxControllers))
 		case "racks":
 			cfg.Racks = strings.Split(s.Value, ",")
 		case "latency":
 			if cfg.LatencyMs = r.duration(s.Value); cfg.LatencyMs > maxLatency {
-				r.fail(sim.Say("The latency must be at most 1m."))
+				r.fail(texts.Say("The latency must be at most 1m."))
 			}
 		case "date":
 			cfg.Date = protocol.Time(r.date(s.Value)) - r.World.Now()
@@ -69,7 +69,7 @@ func cluster(r *Runner, a *args) {
 	switch {
 	case r.err != nil:
 	case !r.World.SetCluster(cfg):
-		r.fail(sim.Say("The cluster is not empty, so its shape cannot change. First use: clear"))
+		r.fail(texts.Say("The cluster is not empty, so its shape cannot change. First use: clear"))
 	}
 }
 
@@ -77,9 +77,9 @@ func cluster(r *Runner, a *args) {
 // command calls cmd to build the request for one broker, and sends that request.
 func brokerVerb(second, form, text string, cmd func(a *args) protocol.Command) verb {
 	words := "broker " + second
-	return verb{words: words, form: "b" + form, same: same{text: text}, run: func(r *Runner, a *args) {
+	return verb{words: words, form: "b" + form, equivalent: equivalent{text: text}, run: func(r *Runner, a *args) {
 		if a.word(1) != "" && a.word(1) != "unsynced" {
-			r.fail(sim.Say("The only option of broker crash is unsynced, which loses the data that was not flushed to disk."))
+			r.fail(texts.Say("The only option of broker crash is unsynced, which loses the data that was not flushed to disk."))
 		}
 		r.brokerCall(cmd(a), second)
 	}}
@@ -88,13 +88,13 @@ func brokerVerb(second, form, text string, cmd func(a *args) protocol.Command) v
 func slowBroker(r *Runner, a *args) {
 	ms := r.duration(a.words[1])
 	if ms > maxLatency {
-		r.fail(sim.Say("A broker can be slowed by at most 1m."))
+		r.fail(texts.Say("A broker can be slowed by at most 1m."))
 	}
 	r.brokerCall(&protocol.SlowBroker{Broker: a.broker, DelayMs: ms}, "be slow")
 }
 
 func fillDisk(words string, full bool, text string) verb {
-	return verb{words: words, form: "b", same: same{text: text}, run: func(r *Runner, a *args) {
+	return verb{words: words, form: "b", equivalent: equivalent{text: text}, run: func(r *Runner, a *args) {
 		r.brokerCall(&protocol.FillDisk{Broker: a.broker, Full: full}, "do this")
 	}}
 }
@@ -110,9 +110,9 @@ func (r *Runner) brokerCall(cmd protocol.Command, doing string) {
 	text := refuses
 	switch code {
 	case protocol.BrokerNotAvailable, protocol.InvalidRequest:
-		text = sim.Say("The broker does not exist, or cannot {0} in its current state. Use: show brokers", or(doing, "do this"))
+		text = texts.Say("The broker does not exist, or cannot {0} in its current state. Use: show brokers", or(doing, "do this"))
 	case protocol.InvalidConfig:
-		text = sim.Say("A setting is unknown, or its value is out of range.")
+		text = texts.Say("A setting is unknown, or its value is out of range.")
 	}
 	r.failWithCode(code, or(reason, text))
 }
@@ -129,13 +129,13 @@ func configBroker(r *Runner, a *args) {
 		cmd.Entries = append(cmd.Entries, entry(s))
 	}
 	if cmd.Entries == nil {
-		r.fail(sim.Say("broker config needs a setting. Example: broker config 102 replica.lag.time.max.ms=10s"))
+		r.fail(texts.Say("broker config needs a setting. Example: broker config 102 replica.lag.time.max.ms=10s"))
 	}
 	r.brokerCall(&cmd, "take this")
 }
 
 func sameBrokerConfig(l *Line) string {
-	entity := " --entity-name " + shell.Quote(l.Words[2])
+	entity := " --entity-name " + texts.Quote(l.Words[2])
 	if l.Words[2] == allBrokers {
 		entity = " --entity-default"
 	}
@@ -158,11 +158,11 @@ func (r *Runner) brokers(text string) (list []int32) {
 func elect(second string, unclean bool) verb {
 	words := "elect " + second
 	return verb{words: words, form: "|p",
-		same: same{write: func(l *Line) string {
-			s := same{text: "kafka-leader-election" + server + " --election-type " + second + " --all-topic-partitions"}
+		equivalent: equivalent{write: func(l *Line) string {
+			s := equivalent{text: "kafka-leader-election" + server + " --election-type " + second + " --all-topic-partitions"}
 			if len(l.Words) > 2 {
 				topic, p := new(Runner).splitPartition(l.Words[2])
-				s.text = "kafka-leader-election" + server + " --election-type " + second + " --topic " + shell.Quote(topic) + " --partition " + itoa(int64(p))
+				s.text = "kafka-leader-election" + server + " --election-type " + second + " --topic " + texts.Quote(topic) + " --partition " + itoa(int64(p))
 			}
 			return s.text
 		}},
@@ -190,7 +190,7 @@ func (r *Runner) partitionsCall(cmd protocol.Command) {
 	r.failWithCode(code, refuses)
 	for _, p := range list {
 		if p.Code != protocol.ElectionNotNeeded || len(list) == 1 {
-			r.failWithCode(p.Code, sim.Say("{0}: {1}", protocol.TopicPartition{Topic: p.Topic, Partition: p.Partition}.String(), partitionRefusal(cmd, p.Code)))
+			r.failWithCode(p.Code, texts.Say("{0}: {1}", protocol.TopicPartition{Topic: p.Topic, Partition: p.Partition}.String(), partitionRefusal(cmd, p.Code)))
 		}
 	}
 }
@@ -198,18 +198,18 @@ func (r *Runner) partitionsCall(cmd protocol.Command) {
 func partitionRefusal(cmd protocol.Command, code protocol.Code) string {
 	switch code {
 	case protocol.ElectionNotNeeded:
-		return sim.Say("The partition already has the right leader.")
+		return texts.Say("The partition already has the right leader.")
 	case protocol.PreferredLeaderNotAvailable:
-		return sim.Say("The preferred replica is down or out of sync.")
+		return texts.Say("The preferred replica is down or out of sync.")
 	case protocol.InvalidReplicaAssignment:
 		if c, ok := cmd.(*protocol.AlterReassignments); ok && c.Partitions[0].Replicas == nil {
-			return sim.Say("None of the old replicas is in sync, so cancelling would lose records.")
+			return texts.Say("None of the old replicas is in sync, so cancelling would lose records.")
 		}
-		return sim.Say("The replicas must be different brokers of this cluster.")
+		return texts.Say("The replicas must be different brokers of this cluster.")
 	case protocol.NoReassignmentInProgress:
-		return sim.Say("The partition is not being reassigned.")
+		return texts.Say("The partition is not being reassigned.")
 	}
-	return sim.Say("No replica that is allowed to lead is up.")
+	return texts.Say("No replica that is allowed to lead is up.")
 }
 
 // reassign moves a partition to other replicas. The argument "cancel" cancels a running reassignment.
@@ -234,7 +234,7 @@ func deleteRecords(r *Runner, a *args) {
 		if code.Retriable() {
 			r.failWithCode(code, notNow)
 		}
-		r.failWithCode(code, sim.Say("The offset must be between the log start offset and the high watermark, and the topic must not be compacted only."))
+		r.failWithCode(code, texts.Say("The offset must be between the log start offset and the high watermark, and the topic must not be compacted only."))
 	}
 }
 

@@ -1,8 +1,8 @@
 package script
 
 import (
-	"partita/engine/sim"
-	"partita/engine/tools"
+	"partita/engine/base/texts"
+	"partita/engine/console/tools"
 )
 
 // CheckLive returns the error that a line would get in any live room: a wrong syntax, an unknown command, or a
@@ -24,6 +24,6 @@ func CheckLive(line string) error {
 // checkClock fails the line if the room is live and the command needs a clock of its own. v can be nil.
 func (r *Runner) checkClock(v *verb) {
 	if v != nil && v.time && r.Live {
-		r.fail(sim.Say("This room follows the wall clock. {0} works only in a run with its own clock, such as the playground.", v.words))
+		r.fail(texts.Say("This room follows the wall clock. {0} works only in a run with its own clock, such as the playground.", v.words))
 	}
 }

@@ -1,7 +1,8 @@
 package script
 
 import (
-	"partita/engine/protocol"
+	"partita/engine/base/texts"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
 )
 
@@ -12,7 +13,7 @@ func compareVerbs() []verb {
 		{words: "compare fork", form: "w", time: true, run: compareFork},
 		{words: "compare show", time: true, run: compareShow},
 		{words: "show events", time: true, run: showEvents},
-		{words: "compare end", time: true, run: func(r *Runner, _ *args) { r.beside = nil }},
+		{words: "compare end", time: true, run: func(r *Runner, _ *args) { r.comparisonRun = nil }},
 		{words: "other", form: anyWords, settings: "*", time: true,
 			// Runner.Run normally handles the command "other" itself, before it parses the line. This function
 			// only reports an error.
@@ -20,12 +21,12 @@ func compareVerbs() []verb {
 	}
 }
 
-// besideBytes is the memory limit for the timeline of the comparison run.
-const besideBytes = 16 << 20
+// maxComparisonBytes is the memory limit for the timeline of the comparison run.
+const maxComparisonBytes = 16 << 20
 
-// beside is the comparison run: a second simulated world that runs at the same simulated time as the main world.
+// comparisonRun is the comparison run: a second simulated world that runs at the same simulated time as the main world.
 // Script lines run in both worlds.
-type beside struct {
+type comparisonRun struct {
 	run    *Runner
 	what   string    // describes how this run differs from the main run
 	change []Setting // settings that this run uses instead of the settings in the script lines
@@ -41,19 +42,19 @@ type timed struct {
 // Other returns the world of the comparison run and a description of how it differs. The world is nil if no
 // comparison is active.
 func (r *Runner) Other() (w *sim.World, what string) {
-	if r.beside == nil {
+	if r.comparisonRun == nil {
 		return nil, ""
 	}
-	return r.beside.run.World, r.beside.what
+	return r.comparisonRun.run.World, r.comparisonRun.what
 }
 
 // SyncOther moves the comparison run to the time of the main run. It does about budget units of work at most. It
 // reports whether the comparison run has reached that time.
 func (r *Runner) SyncOther(budget int) bool {
-	if r.beside == nil {
+	if r.comparisonRun == nil {
 		return true
 	}
-	w, now := r.beside.run.World, r.World.Now()
+	w, now := r.comparisonRun.run.World, r.World.Now()
 	if w.Now() > now {
 		return w.Tape().Seek(now, budget) == nil
 	}
@@ -64,7 +65,7 @@ func (r *Runner) SyncOther(budget int) bool {
 // line fails if that budget is not enough.
 func (r *Runner) syncOtherOrFail() bool {
 	if !r.SyncOther(r.budget()) {
-		r.fail(sim.Say("Too much happens in the other run. Its time stopped at {0}.", seconds(r.beside.run.World.Now())))
+		r.fail(texts.Say("Too much happens in the other run. Its time stopped at {0}.", seconds(r.comparisonRun.run.World.Now())))
 	}
 	return r.err == nil
 }
@@ -72,30 +73,30 @@ func (r *Runner) syncOtherOrFail() bool {
 // compareSet starts a comparison run. That run repeats the main run's script lines, but with the given settings.
 func compareSet(r *Runner, a *args) {
 	if len(a.Settings) == 0 {
-		r.fail(sim.Say("compare set needs a setting. Example: compare set acks=all"))
+		r.fail(texts.Say("compare set needs a setting. Example: compare set acks=all"))
 		return
 	}
 	what := ""
 	for _, s := range a.Settings {
 		what += " " + s.Name + "=" + s.Value
 	}
-	r.compare(&beside{what: what[1:], change: a.Settings}, -1)
+	r.compare(&comparisonRun{what: what[1:], change: a.Settings}, -1)
 }
 
 func compareBegin(r *Runner, _ *args) {
-	r.compare(&beside{what: "the same so far"}, -1)
+	r.compare(&comparisonRun{what: "the same so far"}, -1)
 }
 
 func compareFork(r *Runner, a *args) {
 	n := r.number("a fork", a.words[0], 1, 1<<31-1)
 	if r.err == nil {
-		r.compare(&beside{what: "fork " + a.words[0], forked: true}, int(n)-1)
+		r.compare(&comparisonRun{what: "fork " + a.words[0], forked: true}, int(n)-1)
 	}
 }
 
 // compare starts a comparison run. It replays the lines of a timeline branch in a new world, up to the current
 // time.
-func (r *Runner) compare(b *beside, branch int) {
+func (r *Runner) compare(b *comparisonRun, branch int) {
 	t := r.tape()
 	if t == nil {
 		return
@@ -107,7 +108,7 @@ func (r *Runner) compare(b *beside, branch int) {
 	if r.Beside != nil {
 		save, load = r.Beside(w)
 	}
-	b.run.Record(besideBytes, save, load)
+	b.run.Record(maxComparisonBytes, save, load)
 	now, differ := r.World.Now(), 0
 	there := t.Edits(branch, func(at protocol.Time, line string) {
 		if at > now || r.err != nil {
@@ -121,20 +122,20 @@ func (r *Runner) compare(b *beside, branch int) {
 		}
 	})
 	if !there {
-		r.fail(sim.Say("That fork does not exist. Use: fork list"))
+		r.fail(texts.Say("That fork does not exist. Use: fork list"))
 	}
 	if r.err != nil {
 		return
 	}
-	r.beside = b
+	r.comparisonRun = b
 	if r.syncOtherOrFail() && b.change != nil {
-		r.say(sim.Say("{0} of this run so far would be different", sim.Count(int64(differ), "{0} line", "{0} lines")))
+		r.say(texts.Say("{0} of this run so far would be different", texts.Count(int64(differ), "{0} line", "{0} lines")))
 	}
 }
 
 // runRewritten runs a script line in the comparison run. It applies that run's changed settings if the line
 // accepts them. The result changed reports whether it did so.
-func (b *beside) runRewritten(line string) (changed bool, err error) {
+func (b *comparisonRun) runRewritten(line string) (changed bool, err error) {
 	if other, certain := b.rewrite(line); other != line {
 		if _, err = b.run.Run(other); err == nil || certain {
 			return true, err
@@ -146,7 +147,7 @@ func (b *beside) runRewritten(line string) (changed bool, err error) {
 
 // rewrite applies the comparison run's settings to a script line. The result certain is true if the line already
 // had one of these settings. Otherwise the settings were only added, and the line's command may reject them.
-func (b *beside) rewrite(line string) (other string, certain bool) {
+func (b *comparisonRun) rewrite(line string) (other string, certain bool) {
 	l, err := Parse(line)
 	if err != nil || len(b.change) == 0 || len(l.Words) == 0 || isShellLine(line, nil) {
 		return line, false
@@ -179,29 +180,29 @@ func (b *beside) rewrite(line string) (other string, certain bool) {
 // "clear" ends the comparison instead.
 func (r *Runner) runInOther(line string) {
 	if line == "clear" {
-		r.beside = nil
+		r.comparisonRun = nil
 		return
 	}
 	if r.syncOtherOrFail() {
-		if _, err := r.beside.runRewritten(line); err != nil {
-			r.say(sim.Say("in the other run: {0}", ErrorPhrase(err)))
+		if _, err := r.comparisonRun.runRewritten(line); err != nil {
+			r.say(texts.Say("in the other run: {0}", ErrorPhrase(err)))
 		}
 	}
 }
 
 func (r *Runner) failNoOther() {
-	r.fail(sim.Say("No second run has started. Use compare set acks=all or compare begin."))
+	r.fail(texts.Say("No second run has started. Use compare set acks=all or compare begin."))
 }
 
 // runOnlyInOther runs a line in the comparison run only.
 func (r *Runner) runOnlyInOther(line string) {
-	b := r.beside
+	b := r.comparisonRun
 	if b == nil {
 		r.failNoOther()
 		return
 	}
 	if l, err := Parse(line); err == nil && len(l.Words) > 0 && (l.Words[0] == "compare" || l.Words[0] == "other") {
-		r.fail(sim.Say("Only two runs can be compared at a time."))
+		r.fail(texts.Say("Only two runs can be compared at a time."))
 		return
 	}
 	if !r.syncOtherOrFail() {
@@ -218,7 +219,7 @@ func (r *Runner) runOnlyInOther(line string) {
 }
 
 // addExclusiveLine records a line that ran only in the comparison run. It keeps b.only sorted by time.
-func (b *beside) addExclusiveLine(t timed) {
+func (b *comparisonRun) addExclusiveLine(t timed) {
 	i := len(b.only)
 	for i > 0 && b.only[i-1].at > t.at {
 		i--
@@ -229,7 +230,7 @@ func (b *beside) addExclusiveLine(t timed) {
 // lines returns the script line that would start this comparison again. It also returns the lines that ran only in
 // the comparison run. Both results are empty if b is nil, or if the comparison was started from a fork of the
 // timeline.
-func (b *beside) lines() (begin string, only []timed) {
+func (b *comparisonRun) lines() (begin string, only []timed) {
 	switch {
 	case b == nil || b.forked:
 		return "", nil
@@ -242,12 +243,12 @@ func (b *beside) lines() (begin string, only []timed) {
 
 // compareShow prints the statistics of both runs side by side.
 func compareShow(r *Runner, _ *args) {
-	if r.beside == nil {
+	if r.comparisonRun == nil {
 		r.failNoOther()
 		return
 	}
-	r.row("", "this run", "the other", r.beside.what)
-	here, there := r.World.Figures(), r.beside.run.World.Figures()
+	r.row("", "this run", "the other", r.comparisonRun.what)
+	here, there := r.World.Figures(), r.comparisonRun.run.World.Figures()
 	for i := range here {
 		mark := ""
 		if here[i].Value != there[i].Value {

@@ -3,14 +3,15 @@ package script
 import (
 	"strings"
 
-	"partita/engine"
+	"partita/engine/base/lists"
+	"partita/engine/base/texts"
 	"partita/engine/client"
-	"partita/engine/lists"
-	"partita/engine/protocol"
-	"partita/engine/setting"
-	"partita/engine/shell"
+	"partita/engine/cluster"
+	"partita/engine/console/shell"
+	"partita/engine/console/tools"
+	"partita/engine/kafka/config"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
-	"partita/engine/tools"
 )
 
 // Candidate is one possible completion of the last word of a line.
@@ -20,8 +21,8 @@ type Candidate struct {
 	Hint string
 }
 
-// candidatesMost is the maximum number of candidates that Complete returns. All first words of lines must fit.
-const candidatesMost = 80
+// maxCandidates is the maximum number of candidates that Complete returns. All first words of lines must fit.
+const maxCandidates = 80
 
 // Complete returns the last word of a line as typed so far, and the possible completions of that word. It
 // completes verbs, Kafka's tools, the names of things in the world (topics, groups, clients, brokers), and the
@@ -108,14 +109,14 @@ func tableValue(table [][2]string, word string) string {
 // completion holds the state of one call to Complete.
 type completion struct {
 	r    *Runner
-	e    *engine.Engine
+	e    *cluster.Engine
 	word string // the last word of the line, as typed so far
 	list []Candidate
 }
 
 // add adds text as a candidate if it extends the typed word and is not in the list yet.
 func (c *completion) add(text, hint string) {
-	if text = sim.Name(text); !strings.HasPrefix(text, c.word) || text == c.word || len(c.list) == candidatesMost {
+	if text = texts.Name(text); !strings.HasPrefix(text, c.word) || text == c.word || len(c.list) == maxCandidates {
 		return
 	}
 	for i := range c.list {
@@ -184,9 +185,9 @@ func (c *completion) completeVerb(words []string) {
 	for n < len(given) && !strings.Contains(given[n], "=") {
 		n++
 	}
-	least, more, _ := strings.Cut(v.form, "|")
-	if n < len(least)+len(more) && n == len(given) && !strings.Contains(c.word, "=") {
-		kind := (least + more)[n]
+	minimum, more, _ := strings.Cut(v.form, "|")
+	if n < len(minimum)+len(more) && n == len(given) && !strings.Contains(c.word, "=") {
+		kind := (minimum + more)[n]
 		kinds := tableValue(wordKinds[:], v.words)
 		if v.words == "why" && n > 0 {
 			kinds = "?" + tableValue(whyKinds[:], given[0])
@@ -196,7 +197,7 @@ func (c *completion) completeVerb(words []string) {
 		}
 		c.addNames(kind, v.noun())
 	}
-	if n >= len(least) {
+	if n >= len(minimum) {
 		c.completeSettings(v, given)
 	}
 }
@@ -232,20 +233,20 @@ func (c *completion) addNames(kind byte, noun string) {
 	w := c.r.World
 	switch kind {
 	case isTopic, isPartition:
-		c.e.Topics(func(t engine.TopicView) bool {
-			for p := range min(t.Partitions, candidatesMost) {
+		c.e.Topics(func(t cluster.TopicView) bool {
+			for p := range min(t.Partitions, maxCandidates) {
 				if t.Internal && c.word == "" || kind == isTopic {
 					break
 				}
 				c.add(protocol.TopicPartition{Topic: t.Name, Partition: protocol.Partition(p)}.String(), "")
 			}
 			if kind == isTopic && !t.Internal {
-				c.add(t.Name, sim.Count(int64(t.Partitions), "{0} partition", "{0} partitions"))
+				c.add(t.Name, texts.Count(int64(t.Partitions), "{0} partition", "{0} partitions"))
 			}
 			return true
 		})
 	case isGroup:
-		c.e.Groups(func(g engine.GroupView) bool {
+		c.e.Groups(func(g cluster.GroupView) bool {
 			c.add(g.Name, g.State.String())
 			return true
 		})
@@ -262,7 +263,7 @@ func (c *completion) addNames(kind byte, noun string) {
 		}
 		for _, name := range c.e.ClientIDsFrom(sim.WireBase) {
 			if kind == isClient {
-				c.add(name, sim.Say("a Kafka client"))
+				c.add(name, texts.Say("a Kafka client"))
 			}
 		}
 		if kind == isPlace {
@@ -291,7 +292,7 @@ func (c *completion) addNames(kind byte, noun string) {
 	case isOperation:
 		c.addAll("", strings.Fields("All Read Write Create Delete Alter Describe ClusterAction DescribeConfigs AlterConfigs IdempotentWrite"))
 	case isResource:
-		c.e.Topics(func(t engine.TopicView) bool {
+		c.e.Topics(func(t cluster.TopicView) bool {
 			c.add("topic:"+t.Name, "")
 			return true
 		})
@@ -344,7 +345,7 @@ func (c *completion) visitKafkaSettings(noun string, visit func(name, hint strin
 	add := func(name, standard string) {
 		hint, _ := settingMeaning(command, name)
 		if standard != "" {
-			hint = sim.Say("{0} Default: {1}", hint, standard)
+			hint = texts.Say("{0} Default: {1}", hint, standard)
 		}
 		visit(name, hint)
 	}
@@ -358,9 +359,9 @@ func (c *completion) visitKafkaSettings(noun string, visit func(name, hint strin
 		cfg := client.DefaultProducerConfig()
 		ofClient = cfg.Settings()
 	case "topic":
-		ofCluster = setting.TopicRules()
+		ofCluster = config.TopicRules()
 	case "group":
-		ofCluster = new(setting.Group).Describe(new(setting.Brokers))
+		ofCluster = new(config.Group).Describe(new(config.Brokers))
 	case "broker", "cluster", "compare":
 		ofCluster = c.e.BrokerConfigs(0)
 	}
@@ -401,7 +402,7 @@ func (c *completion) addValues(noun, name, before string) {
 		cfg := client.DefaultProducerConfig()
 		c.addAll("", cfg.Choices(name))
 	case "topic":
-		c.addChoices(setting.TopicRules(), name)
+		c.addChoices(config.TopicRules(), name)
 	default:
 		c.addChoices(c.e.BrokerConfigs(0), name)
 	}

@@ -5,12 +5,13 @@ import (
 	"strings"
 	"testing"
 
+	"partita/engine/base/texts"
 	"partita/engine/script"
 	"partita/engine/sim"
 )
 
-// texts returns the completion candidates for a line, without their hints.
-func texts(r *script.Runner, line string) (list []string) {
+// completions returns the completion candidates for a line, without their hints.
+func completions(r *script.Runner, line string) (list []string) {
 	_, all := r.Complete(line)
 	for _, c := range all {
 		list = append(list, c.Text)
@@ -104,7 +105,7 @@ func TestComplete(t *testing.T) {
 		"group config crew share.auto":                                     "= share.auto.offset.reset=",
 		"producer add p2 topic=":                                           "= topic=orders topic=notes",
 	} {
-		got := texts(r, line)
+		got := completions(r, line)
 		exact := strings.HasPrefix(want, "=") && (want == "=" || want[1] == ' ')
 		list := strings.Fields(strings.TrimPrefix(want, "= "))
 		if want == "=" {
@@ -119,7 +120,7 @@ func TestComplete(t *testing.T) {
 			t.Errorf("completing %q: got %q, want %q", line, got, list)
 		}
 	}
-	if word, all := r.Complete("producer add p2 lin"); word != "lin" || len(all) != 1 || !strings.HasSuffix(sim.Plain(all[0].Hint), "before it is sent. Default: 5") {
+	if word, all := r.Complete("producer add p2 lin"); word != "lin" || len(all) != 1 || !strings.HasSuffix(texts.Plain(all[0].Hint), "before it is sent. Default: 5") {
 		t.Errorf("got word %q and candidates %v, want the word lin and one candidate with its meaning and its default", word, all)
 	}
 	if digest := r.World.Engine().Digest(); digest == 0 {
@@ -137,7 +138,7 @@ func TestToolHelp(t *testing.T) {
 		}
 		for line := range strings.Lines(text) {
 			if fields := strings.Fields(line); strings.HasPrefix(line, "--") && len(fields) < 2 {
-				t.Errorf("%s --help has no description for %s: add one to the help texts in engine/tools", tool, line)
+				t.Errorf("%s --help has no description for %s: add one to the help texts in engine/console/tools", tool, line)
 			}
 		}
 		if again, _ := r.Run("help " + tool); again != text {

@@ -3,8 +3,8 @@ package script
 import (
 	"strings"
 
-	"partita/engine"
-	"partita/engine/tools"
+	"partita/engine/cluster"
+	"partita/engine/console/tools"
 )
 
 // completeTool completes the command line of a Kafka tool.
@@ -106,7 +106,7 @@ func (c *completion) completeFlagValue(flag string, given []string) {
 			}
 		}
 	case "transactional-id", "transactionalId":
-		c.e.Transactions(func(t engine.TransactionView) bool {
+		c.e.Transactions(func(t cluster.TransactionView) bool {
 			c.add(t.TransactionalID, t.State.String())
 			return true
 		})

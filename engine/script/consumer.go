@@ -4,25 +4,26 @@ import (
 	"slices"
 	"strings"
 
-	"partita/engine"
+	"partita/engine/base/pattern"
+	"partita/engine/base/texts"
 	"partita/engine/client"
-	"partita/engine/pattern"
-	"partita/engine/protocol"
+	"partita/engine/cluster"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
 )
 
 func consumerVerbs() []verb {
 	return []verb{
 		{words: "consumer add", form: "w", settings: "*", run: addConsumer,
-			same: same{write: sameConsumerAdd, flags: consoleConsumer.flags}},
+			equivalent: equivalent{write: equivalentConsumerAdd, flags: consoleConsumer.flags}},
 		{words: "share add", form: "w", settings: "*", run: addShare,
-			same: shareConsumer},
-		{words: "consumer set", form: "c", settings: "*", run: setConsumer, same: same{write: sameConsumer}},
+			equivalent: shareConsumer},
+		{words: "consumer set", form: "c", settings: "*", run: setConsumer, equivalent: equivalent{write: sameConsumer}},
 		processVerb("leave", "consumer.close()", (*sim.World).Close, sim.Running),
-		processVerb("crash", sim.Say("{0}, of the process of {1}", "kill -9", "@2"), (*sim.World).Crash, sim.Running, sim.Frozen),
-		processVerb("restart", sim.Say("a new process of {0}", "@2"), (*sim.World).Restart, sim.Running, sim.Frozen, sim.Crashed, sim.Left),
-		processVerb("freeze", sim.Say("{0}, of the process of {1}", "kill -STOP", "@2"), (*sim.World).Freeze, sim.Running),
-		processVerb("thaw", sim.Say("{0}, of the process of {1}", "kill -CONT", "@2"), (*sim.World).Thaw, sim.Frozen),
+		processVerb("crash", texts.Say("{0}, of the process of {1}", "kill -9", "@2"), (*sim.World).Crash, sim.Running, sim.Frozen),
+		processVerb("restart", texts.Say("a new process of {0}", "@2"), (*sim.World).Restart, sim.Running, sim.Frozen, sim.Crashed, sim.Left),
+		processVerb("freeze", texts.Say("{0}, of the process of {1}", "kill -STOP", "@2"), (*sim.World).Freeze, sim.Running),
+		processVerb("thaw", texts.Say("{0}, of the process of {1}", "kill -CONT", "@2"), (*sim.World).Thaw, sim.Frozen),
 		processVerb("remove", "consumer.close()", (*sim.World).Remove, sim.Running, sim.Frozen, sim.Crashed, sim.Left),
 		applicationVerb("stop", "no consumer.poll() for a while", "c", func(m *client.Consumer, _ *call) error {
 			m.StopPolling(true)
@@ -47,14 +48,14 @@ func consumerVerbs() []verb {
 	}
 }
 
-var consoleConsumer = same{text: "kafka-console-consumer" + server, props: " --consumer-property ",
+var consoleConsumer = equivalent{text: "kafka-console-consumer" + server, props: " --consumer-property ",
 	flags: "topics=--topic pattern=--include group=--group"}
 
-var shareConsumer = same{text: "kafka-console-share-consumer" + server, props: " --consumer-property ", flags: "topics=--topic group=--group"}
+var shareConsumer = equivalent{text: "kafka-console-share-consumer" + server, props: " --consumer-property ", flags: "topics=--topic group=--group"}
 
-// sameConsumerAdd returns the Kafka equivalent of "consumer add". With assign= it returns a Java call, because
+// equivalentConsumerAdd returns the Kafka equivalent of "consumer add". With assign= it returns a Java call, because
 // kafka-console-consumer cannot combine manually assigned partitions with a group.
-func sameConsumerAdd(l *Line) string {
+func equivalentConsumerAdd(l *Line) string {
 	text, ok := l.setting("assign")
 	if share, _ := l.setting("share"); share == "true" {
 		return shareConsumer.expand(l)
@@ -63,7 +64,7 @@ func sameConsumerAdd(l *Line) string {
 	}
 	list := ""
 	for _, p := range strings.Split(text, ",") {
-		one := same{text: ", $0"}
+		one := equivalent{text: ", $0"}
 		list += one.expand(&Line{Words: []string{p}})
 	}
 	return "consumer.assign(List.of(" + list[2:] + "))"
@@ -76,7 +77,7 @@ var stateNames = [...]string{sim.Running: "running", sim.Frozen: "frozen", sim.C
 // from lists the process states in which the command is allowed.
 func processVerb(second, text string, do func(*sim.World, *sim.Consumer), from ...sim.State) verb {
 	words := "consumer " + second
-	return verb{words: words, form: "c", same: same{text: text}, run: func(r *Runner, a *args) {
+	return verb{words: words, form: "c", equivalent: equivalent{text: text}, run: func(r *Runner, a *args) {
 		if r.checkState(a.consumer, second, from) {
 			do(r.World, a.consumer)
 		}
@@ -91,14 +92,14 @@ func (r *Runner) checkState(c *sim.Consumer, second string, from []sim.State) bo
 			return true
 		}
 	}
-	text := sim.Say("First use: consumer restart {0}", c.Name)
+	text := texts.Say("First use: consumer restart {0}", c.Name)
 	switch c.State() {
 	case sim.Running:
-		text = sim.Say("It is already running.")
+		text = texts.Say("It is already running.")
 	case sim.Frozen:
-		text = sim.Say("First use: consumer thaw {0}", c.Name)
+		text = texts.Say("First use: consumer thaw {0}", c.Name)
 	}
-	r.fail(sim.Say("{0} is {1}, so it cannot {2}. {3}", c.Name, sim.Say(stateNames[c.State()]), second, text))
+	r.fail(texts.Say("{0} is {1}, so it cannot {2}. {3}", c.Name, texts.Say(stateNames[c.State()]), second, text))
 	return false
 }
 
@@ -111,7 +112,7 @@ type call struct {
 
 // applicationVerb returns a script command that calls a method of a running consumer, as its application would.
 func applicationVerb(second, text, form string, do func(m *client.Consumer, a *call) error) verb {
-	return verb{words: "consumer " + second, form: form, same: same{text: text},
+	return verb{words: "consumer " + second, form: form, equivalent: equivalent{text: text},
 		run: func(r *Runner, a *args) {
 			if !r.checkState(a.consumer, second, []sim.State{sim.Running}) {
 				return
@@ -122,7 +123,7 @@ func applicationVerb(second, text, form string, do func(m *client.Consumer, a *c
 					c.TopicPartition = a.at.TopicPartition
 				}
 				if err := do(m, &c); err != nil {
-					r.fail(sim.Say("{0}: {1}", a.consumer.Name, err.Error()))
+					r.fail(texts.Say("{0}: {1}", a.consumer.Name, err.Error()))
 				}
 			})
 		}}
@@ -162,10 +163,10 @@ func (r *Runner) consumerConfig(name string, settings []Setting) (client.Consume
 			case "idempotent":
 				sink = sim.IdempotentSink
 			default:
-				r.fail(sim.Say("sink must be plain or idempotent. It sets what the application does outside the cluster."))
+				r.fail(texts.Say("sink must be plain or idempotent. It sets what the application does outside the cluster."))
 			}
 		case "client.id", "group.id":
-			r.fail(sim.Say("client.id and group.id cannot be set here. Use the consumer's name and group= instead."))
+			r.fail(texts.Say("client.id and group.id cannot be set here. Use the consumer's name and group= instead."))
 		case "topics":
 			subscribes = true
 			r.subscribe(&cfg, s.Value)
@@ -177,11 +178,11 @@ func (r *Runner) consumerConfig(name string, settings []Setting) (client.Consume
 	}
 	switch {
 	case cfg.Assigned != nil && (cfg.Share || subscribes):
-		r.fail(sim.Say("topics= and assign= cannot be combined. Use topics= to get partitions from the group, or assign= to pick them without the group."))
+		r.fail(texts.Say("topics= and assign= cannot be combined. Use topics= to get partitions from the group, or assign= to pick them without the group."))
 	case cfg.GroupID == "" || cfg.Topics == nil && cfg.Pattern == "":
-		r.fail(sim.Say("consumer add needs a group and topics. Example: consumer add c1 group=billing topics=orders"))
+		r.fail(texts.Say("consumer add needs a group and topics. Example: consumer add c1 group=billing topics=orders"))
 	case len(cfg.GroupID) > maxGroup:
-		r.fail(sim.Say("A group's name can have at most 255 bytes here."))
+		r.fail(texts.Say("A group's name can have at most 255 bytes here."))
 	}
 	return cfg, sink
 }
@@ -189,7 +190,7 @@ func (r *Runner) consumerConfig(name string, settings []Setting) (client.Consume
 // applyConsumerSetting applies a setting of the Kafka consumer or of its application.
 func applyConsumerSetting(cfg *client.ConsumerConfig, s Setting) error {
 	if s.Name == "rate" {
-		return refusal(sim.Say("A consumer has no rate. Use process= for the time that each record takes: process=200ms allows five records a second."))
+		return refusal(texts.Say("A consumer has no rate. Use process= for the time that each record takes: process=200ms allows five records a second."))
 	}
 	return cfg.Set(s.Name, kafkaValue(s))
 }
@@ -210,7 +211,7 @@ func (r *Runner) subscribe(cfg *client.ConsumerConfig, text string) {
 	cfg.Topics, cfg.Pattern = strings.Split(text, ","), ""
 	wrong, right := "", 0
 	for _, t := range cfg.Topics {
-		if engine.ValidTopicName(t) {
+		if cluster.ValidTopicName(t) {
 			right++
 		} else {
 			wrong = t
@@ -222,9 +223,9 @@ func (r *Runner) subscribe(cfg *client.ConsumerConfig, text string) {
 	case understood && right == 0 && text != "":
 		cfg.Topics, cfg.Pattern = nil, text
 	case understood && text != "":
-		r.fail(sim.Say("{0} is a pattern, so it cannot be part of a list. Write one pattern for all topics: topics=orders|rides.*", clip(wrong)))
+		r.fail(texts.Say("{0} is a pattern, so it cannot be part of a list. Write one pattern for all topics: topics=orders|rides.*", clip(wrong)))
 	default:
-		r.failWithCode(protocol.InvalidTopic, sim.Say("{0} is not a valid topic name. Use up to 249 letters, digits, dots, _ and -.", clip(wrong)))
+		r.failWithCode(protocol.InvalidTopic, texts.Say("{0} is not a valid topic name. Use up to 249 letters, digits, dots, _ and -.", clip(wrong)))
 	}
 }
 
@@ -252,7 +253,7 @@ func addShare(r *Runner, a *args) {
 func setConsumer(r *Runner, a *args) {
 	c := a.consumer
 	if len(a.Settings) == 0 {
-		r.fail(sim.Say("consumer set needs a setting. Example: consumer set c1 process=2s"))
+		r.fail(texts.Say("consumer set needs a setting. Example: consumer set c1 process=2s"))
 		return
 	}
 	all := mergeSettings(c.Settings, a.Settings)
@@ -265,7 +266,7 @@ func setConsumer(r *Runner, a *args) {
 	}
 	for _, s := range a.Settings {
 		if s.Name == "group" || s.Name == "topics" || s.Name == "assign" {
-			r.fail(sim.Say("{0} cannot be changed. Add another consumer instead.", s.Name))
+			r.fail(texts.Say("{0} cannot be changed. Add another consumer instead.", s.Name))
 		}
 	}
 	l, _ := Parse(all)
@@ -280,9 +281,9 @@ func onlyProcess(l *Line) bool { return len(l.Settings) == 1 && l.Settings[0].Na
 
 func sameConsumer(l *Line) string {
 	if kafkaSettings(l) == nil {
-		return sim.Say("no Kafka setting: what your own program does")
+		return texts.Say("no Kafka setting: what your own program does")
 	}
-	return sim.Say("consumer.properties: {0}, and a new process", whole(configsText(l)))
+	return texts.Say("consumer.properties: {0}, and a new process", whole(configsText(l)))
 }
 
 // configsText formats the settings of a line as Kafka properties, separated by commas.

@@ -1,13 +1,14 @@
 package script_test
 
 import (
+	"partita/engine/base/texts"
+
 	_ "embed"
 	"os"
 	"strings"
 	"testing"
 
 	"partita/engine/script"
-	"partita/engine/sim"
 )
 
 //go:embed doc.go
@@ -24,16 +25,16 @@ const docStart = `// Code generated from the table of meanings by "go test ./eng
 func TestDocFollowsTheTable(t *testing.T) {
 	want := docStart
 	for _, rule := range script.Syntax() {
-		want += wrap("// ", sim.Plain(rule))
+		want += wrap("// ", texts.Plain(rule))
 	}
 	for _, section := range script.Reference() {
-		title := sim.Plain(section.Title)
+		title := texts.Plain(section.Title)
 		if section.Settings {
 			title = "Settings: " + title
 		}
 		want += "//\n// # " + title + "\n//\n"
 		for _, m := range section.Meanings {
-			want += wrap("//\t", m.Example) + wrap("//\t    ", sim.Plain(m.Text))
+			want += wrap("//\t", m.Example) + wrap("//\t    ", texts.Plain(m.Text))
 		}
 	}
 	want += "package script\n"
@@ -71,11 +72,11 @@ func TestGoldenLinesAreExplained(t *testing.T) {
 			}
 			e := r.Explain(entry.Line)
 			if e.Text == "" || e.Problem != "" {
-				t.Errorf("%s:%d: %q has the meaning %q and the problem %q", f.Name(), entry.Number, entry.Line, sim.Plain(e.Text), sim.Plain(e.Problem))
+				t.Errorf("%s:%d: %q has the meaning %q and the problem %q", f.Name(), entry.Number, entry.Line, texts.Plain(e.Text), texts.Plain(e.Problem))
 			}
 			for _, s := range e.Settings {
 				if s.Value == "" {
-					t.Errorf("%s:%d: %s has no meaning: add a row to meaning_settings.go", f.Name(), entry.Number, s.Name)
+					t.Errorf("%s:%d: %s has no meaning: add a row to reference_settings.go", f.Name(), entry.Number, s.Name)
 				}
 			}
 		}

@@ -5,13 +5,13 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"partita/engine/protocol"
+	"partita/engine/base/texts"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
-	"partita/engine/table"
 )
 
-// eventsMost is the maximum number of events that "show events" prints.
-const eventsMost = 100_000
+// maxEvents is the maximum number of events that "show events" prints.
+const maxEvents = 100_000
 
 // showEvents prints all events so far as a tab-separated table, for export to a file. It gets the events by
 // replaying the simulation in a new world.
@@ -23,7 +23,7 @@ func showEvents(r *Runner, _ *args) {
 	w := sim.New(r.World.Config())
 	again := &Runner{World: w, MaxWork: r.MaxWork}
 	r.say("ms\tevent\tcode\ttopic\tpartition\tgroup\tmember\tepoch\toffset\tend\tnumber\ttext")
-	left := eventsMost
+	left := maxEvents
 	w.OnEvent = func(ev *protocol.Event) {
 		if left--; left >= 0 {
 			r.out = appendEvent(r.out, w, ev)
@@ -39,7 +39,7 @@ func showEvents(r *Runner, _ *args) {
 	})
 	w.Advance(now, r.budget())
 	if left < 0 {
-		r.say("# " + itoa(int64(-left)) + " more: a file holds " + itoa(eventsMost))
+		r.say("# " + itoa(int64(-left)) + " more: a file holds " + itoa(maxEvents))
 	}
 }
 
@@ -52,7 +52,7 @@ func appendEvent(out []byte, w *sim.World, ev *protocol.Event) []byte {
 	}
 	text := func(s string) {
 		if out = append(out, '\t'); s != "" {
-			out = table.AppendCell(out, s)
+			out = texts.AppendCell(out, s)
 		}
 	}
 	out = strconv.AppendInt(out, int64(ev.At), 10)

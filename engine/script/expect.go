@@ -3,9 +3,10 @@ package script
 import (
 	"strings"
 
-	"partita/engine"
+	"partita/engine/base/texts"
 	"partita/engine/client"
-	"partita/engine/protocol"
+	"partita/engine/cluster"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
 )
 
@@ -75,27 +76,27 @@ func (r *Runner) expect(what, of, got, want string) {
 		return
 	}
 	if unknown != "" {
-		got = sim.Say("at least {0}", got)
+		got = texts.Say("at least {0}", got)
 	}
 	what, want = or(tableValue(displayNames[:], what), what), clip(or(want, "none"))
 	if of == "" {
-		r.failUnmet(sim.Say("{0}: {1}, expected {2}", what, got, want))
+		r.failUnmet(texts.Say("{0}: {1}, expected {2}", what, got, want))
 	}
-	r.failUnmet(sim.Say("{0} of {1}: {2}, expected {3}", what, clip(of), got, want))
+	r.failUnmet(texts.Say("{0} of {1}: {2}, expected {3}", what, clip(of), got, want))
 }
 
 // displayNames maps the short name of a value, such as "hw", to the name that error messages use.
 var displayNames = [...][2]string{
-	{"lost", sim.Say("records lost")}, {"skipped", sim.Say("records skipped")}, {"duplicates", sim.Say("records processed again")},
-	{"duplicated", sim.Say("records duplicated")}, {"disorder", sim.Say("records out of order")}, {"disordered", sim.Say("records out of order")},
-	{"sent", sim.Say("records sent")}, {"acked", sim.Say("records acknowledged")}, {"failed", sim.Say("records given up")},
-	{"appended", sim.Say("records in logs")}, {"revoked", sim.Say("partitions revoked")}, {"dropped", sim.Say("partitions taken away")},
-	{"refetched", sim.Say("records fetched again")}, {"repeats", sim.Say("effects repeated")}, {"times", sim.Say("times processed")}, {"idle", sim.Say("members without a partition")},
-	{"committed", sim.Say("committed offset")}, {"hw", sim.Say("high watermark")}, {"leo", sim.Say("log end offset")},
-	{"lso", sim.Say("last stable offset")}, {"start", sim.Say("log start offset")}, {"end", sim.Say("log end offset")},
-	{"key", sim.Say("partition of the newest record")}, {"isr", sim.Say("ISR")}, {"eligible", sim.Say("eligible leader replicas")}, {"txn", sim.Say("transaction")},
-	{"alarm", sim.Say("setting behind the newest alarm")}, {"lag", sim.Say("lag")}, {"owner", sim.Say("owner")}, {"state", sim.Say("state")},
-	{"leader", sim.Say("leader")}, {"members", sim.Say("members")}, {"partitions", sim.Say("partitions")}, {"records", sim.Say("records")},
+	{"lost", texts.Say("records lost")}, {"skipped", texts.Say("records skipped")}, {"duplicates", texts.Say("records processed again")},
+	{"duplicated", texts.Say("records duplicated")}, {"disorder", texts.Say("records out of order")}, {"disordered", texts.Say("records out of order")},
+	{"sent", texts.Say("records sent")}, {"acked", texts.Say("records acknowledged")}, {"failed", texts.Say("records given up")},
+	{"appended", texts.Say("records in logs")}, {"revoked", texts.Say("partitions revoked")}, {"dropped", texts.Say("partitions taken away")},
+	{"refetched", texts.Say("records fetched again")}, {"repeats", texts.Say("effects repeated")}, {"times", texts.Say("times processed")}, {"idle", texts.Say("members without a partition")},
+	{"committed", texts.Say("committed offset")}, {"hw", texts.Say("high watermark")}, {"leo", texts.Say("log end offset")},
+	{"lso", texts.Say("last stable offset")}, {"start", texts.Say("log start offset")}, {"end", texts.Say("log end offset")},
+	{"key", texts.Say("partition of the newest record")}, {"isr", texts.Say("ISR")}, {"eligible", texts.Say("eligible leader replicas")}, {"txn", texts.Say("transaction")},
+	{"alarm", texts.Say("setting behind the newest alarm")}, {"lag", texts.Say("lag")}, {"owner", texts.Say("owner")}, {"state", texts.Say("state")},
+	{"leader", texts.Say("leader")}, {"members", texts.Say("members")}, {"partitions", texts.Say("partitions")}, {"records", texts.Say("records")},
 }
 
 // lastWordExpectation returns an "expect" command. The command calls the function got, and compares the result
@@ -117,7 +118,7 @@ func settingsExpectation(second, form, names string, got func(r *Runner, a *args
 			r.expect(s.Name, strings.Join(a.words, ", "), got(r, a, s.Name), s.Value)
 		}
 		if a.Settings == nil {
-			r.fail(sim.Say("{0} needs a setting. Example: {1}", words, firstRow(words).example()))
+			r.fail(texts.Say("{0} needs a setting. Example: {1}", words, firstRow(words).example()))
 		}
 	}}
 }
@@ -133,7 +134,7 @@ func expectOwner(r *Runner, a *args) {
 		return
 	}
 	got := ""
-	r.World.Engine().Groups(func(g engine.GroupView) bool {
+	r.World.Engine().Groups(func(g cluster.GroupView) bool {
 		if only == "" || g.Name == only {
 			for _, s := range r.groupPartitions(&g) {
 				if s.owner != "" && s.TopicPartition == a.at.TopicPartition {
@@ -223,9 +224,9 @@ func (r *Runner) requireFailure(line, code string) {
 	r.err = nil
 	switch {
 	case err == nil:
-		r.fail(sim.Say("This line was expected to fail, but it succeeded: {0}", clip(line)))
+		r.fail(texts.Say("This line was expected to fail, but it succeeded: {0}", clip(line)))
 	case !strings.HasPrefix(err.Error(), code):
-		r.fail(sim.Say("This line was expected to fail with {0}, but it failed with: {1}", clip(code), ErrorPhrase(err)))
+		r.fail(texts.Say("This line was expected to fail with {0}, but it failed with: {1}", clip(code), ErrorPhrase(err)))
 	default:
 		r.say(err.Error())
 	}

@@ -1,10 +1,10 @@
 package script
 
 import (
+	"strconv"
 	"strings"
 
-	"partita/engine/ascii"
-	"partita/engine/sim"
+	"partita/engine/base/texts"
 )
 
 // This file compares values for "expect". An expected value is an exact word or a comparison, as in lag<=5,
@@ -17,8 +17,8 @@ func satisfies(got, want string) bool {
 	if sign == 0 {
 		return got == want
 	}
-	n, err := ascii.ParseInt(got, 64)
-	limit, _ := ascii.ParseInt(bound, 64)
+	n, err := strconv.ParseInt(got, 10, 64)
+	limit, _ := strconv.ParseInt(bound, 10, 64)
 	return sign == '!' && got != bound && got != "none" || err == nil && (sign == '<' && n <= limit || sign == '>' && n >= limit)
 }
 
@@ -41,7 +41,7 @@ func (r *Runner) checkBound(want string) {
 }
 
 func noBound(text string) string {
-	return sim.Say("{0} is not a comparison. <= and >= need a number. Example: lag<=5", clip(text))
+	return texts.Say("{0} is not a comparison. <= and >= need a number. Example: lag<=5", clip(text))
 }
 
 // shortfallText describes why a goal is not reached yet. The page parses this format and turns it into a sentence

@@ -3,8 +3,8 @@ package script
 import (
 	"strings"
 
-	"partita/engine"
-	"partita/engine/protocol"
+	"partita/engine/cluster"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
 )
 
@@ -14,11 +14,11 @@ func clusterExpectations() []verb {
 	return []verb{
 		lastWordExpectation("leader", "pw", func(_ *Runner, a *args) string { return brokerText(a.at.view.Leader) }),
 		lastWordExpectation("isr", "pw", func(r *Runner, a *args) string {
-			return r.replicas(a.at, func(v *engine.ReplicaView) bool { return v.InSync })
+			return r.replicas(a.at, func(v *cluster.ReplicaView) bool { return v.InSync })
 		}),
 		lastWordExpectation("eligible", "pw", func(r *Runner, a *args) string { return r.replicas(a.at, eligibleReplica) }),
 		lastWordExpectation("replicas", "pw", func(r *Runner, a *args) string {
-			return r.replicas(a.at, func(*engine.ReplicaView) bool { return true })
+			return r.replicas(a.at, func(*cluster.ReplicaView) bool { return true })
 		}),
 		settingsExpectation("replica", "pb", "leo hw start state diverged", replicaNow),
 		settingsExpectation("broker", "b", "state fenced rack", brokerNow),
@@ -26,14 +26,14 @@ func clusterExpectations() []verb {
 		lastWordExpectation("access", "wwww", accessNow),
 		settingsExpectation("txn", "w", "state epoch partitions", txnNow),
 		lastWordExpectation("producer", "dw", func(_ *Runner, a *args) string { return a.producer.View().State.String() }),
-		settingsExpectation("custody", "po", "producer acked replicated aborted copy late", custodyNow),
+		settingsExpectation("custody", "po", "producer acked replicated aborted copy late", deliveryNow),
 	}
 }
 
 // brokerText formats a broker id. It returns "none" for -1.
 func brokerText(id int32) string { return offset(protocol.Offset(id)) }
 
-func (r *Runner) replicas(at *place, which func(v *engine.ReplicaView) bool) string {
+func (r *Runner) replicas(at *place, which func(v *cluster.ReplicaView) bool) string {
 	list := r.World.Engine().Replicas(at.id, at.Partition, nil)
 	text := ""
 	for i := range list {
@@ -44,18 +44,18 @@ func (r *Runner) replicas(at *place, which func(v *engine.ReplicaView) bool) str
 	return strings.TrimPrefix(or(text, "none"), ",")
 }
 
-func eligibleReplica(v *engine.ReplicaView) bool { return v.Eligible }
+func eligibleReplica(v *cluster.ReplicaView) bool { return v.Eligible }
 
 // inSyncText returns "true" if a replica is in the ISR, "eligible" if it is an eligible leader replica, and
 // "false" otherwise.
-func inSyncText(v *engine.ReplicaView) string {
+func inSyncText(v *cluster.ReplicaView) string {
 	if v.Eligible {
 		return "eligible"
 	}
 	return boolText(v.InSync)
 }
 
-func replicaState(v *engine.ReplicaView) string {
+func replicaState(v *cluster.ReplicaView) string {
 	switch {
 	case !v.Online:
 		return "offline"
@@ -91,8 +91,8 @@ func replicaNow(r *Runner, a *args, name string) string {
 	return "none"
 }
 
-var brokerStates = [...]string{engine.BrokerRunning: "running", engine.BrokerShutdown: "stopping", engine.BrokerDown: "down",
-	engine.BrokerSuspended: "paused"}
+var brokerStates = [...]string{cluster.BrokerRunning: "running", cluster.BrokerShutdown: "stopping", cluster.BrokerDown: "down",
+	cluster.BrokerSuspended: "paused"}
 
 func brokerNow(r *Runner, a *args, name string) string {
 	for _, b := range r.World.Engine().Brokers(nil) {
@@ -119,7 +119,7 @@ func boolText(b bool) string {
 
 func txnNow(r *Runner, a *args, name string) string {
 	got := "none"
-	r.World.Engine().Transactions(func(v engine.TransactionView) bool {
+	r.World.Engine().Transactions(func(v cluster.TransactionView) bool {
 		if v.TransactionalID == a.words[0] {
 			switch name {
 			case "epoch":
@@ -135,8 +135,8 @@ func txnNow(r *Runner, a *args, name string) string {
 	return got
 }
 
-func custodyNow(r *Runner, a *args, name string) string {
-	c, ok := r.World.Custody(a.at.id, a.at.Partition, a.offset)
+func deliveryNow(r *Runner, a *args, name string) string {
+	c, ok := r.World.Delivery(a.at.id, a.at.Partition, a.offset)
 	if ok && c.Producer == "" && (name == "acked" || name == "copy" || name == "late") {
 		r.requireKnown(name, strings.Join(a.words, ", "), r.World.WhyUnknown(sim.CountInProducers, ""))
 	}

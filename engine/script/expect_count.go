@@ -1,9 +1,10 @@
 package script
 
 import (
+	"strconv"
 	"strings"
 
-	"partita/engine/ascii"
+	"partita/engine/base/texts"
 	"partita/engine/sim"
 )
 
@@ -31,7 +32,7 @@ func countExpectations() []verb {
 		}),
 		lastWordExpectation("last-duplicate", "gw", func(r *Runner, a *args) string {
 			r.requireKnown("last-duplicate", a.group.Name, r.World.WhyUnknown(sim.CountOfProcessing, a.group.Name))
-			return itoa(int64(r.World.Now()-r.World.GroupOnsets(a.group.ID).Duplicate) / 1000)
+			return itoa(int64(r.World.Now()-r.World.GroupStartTimes(a.group.ID).Duplicate) / 1000)
 		}),
 		lastWordExpectation("wait", "gw", func(r *Runner, a *args) string {
 			r.requireKnown("wait", a.group.Name, r.World.WhyUnknown(sim.CountOfProcessing, a.group.Name))
@@ -83,17 +84,17 @@ func (r *Runner) ledgerText(name string) string {
 	case unknown == "":
 		return itoa(n)
 	case n == 0:
-		return sim.Say("not known")
+		return texts.Say("not known")
 	default:
-		return sim.Say("at least {0}", itoa(n))
+		return texts.Say("at least {0}", itoa(n))
 	}
 }
 
 // isDecidedBy reports whether a comparison has the same result for every number from the given lower bound up.
 func isDecidedBy(lowerBound, want string) bool {
 	sign, text := splitSign(want)
-	n, _ := ascii.ParseInt(lowerBound, 64)
-	limit, _ := ascii.ParseInt(text, 64)
+	n, _ := strconv.ParseInt(lowerBound, 10, 64)
+	limit, _ := strconv.ParseInt(text, 10, 64)
 	return n > limit || sign == '>' && n == limit
 }
 
@@ -104,22 +105,22 @@ func (r *Runner) requireKnown(what, of, reason string) {
 		return
 	}
 	if what = or(tableValue(displayNames[:], what), what); of != "" {
-		what = sim.Say("{0} of {1}", what, clip(of))
+		what = texts.Say("{0} of {1}", what, clip(of))
 	}
 	if r.aims {
-		r.fail(sim.Say("Not known: {0}", reason))
+		r.fail(texts.Say("Not known: {0}", reason))
 	}
-	r.fail(sim.Say("{0}: not known. {1} These checks work for every client: {2}", what, reason, "expect refetched, expect committed, expect lag"))
+	r.fail(texts.Say("{0}: not known. {1} These checks work for every client: {2}", what, reason, "expect refetched, expect committed, expect lag"))
 }
 
 // isUnknown reports whether a goal's missing condition says that the condition cannot be checked.
-func isUnknown(missing string) bool { return strings.HasPrefix(sim.Plain(missing), "Not known: ") }
+func isUnknown(missing string) bool { return strings.HasPrefix(texts.Plain(missing), "Not known: ") }
 
 // expectOrder checks that no consumer processed a record after a later record of the same partition. A key can move to
 // another partition, so only "expect disorder" checks the order of each key.
 func expectOrder(r *Runner, a *args) {
 	if n := r.World.Tally(a.group.Name).Disorder; n > 0 {
-		r.failUnmet(sim.Say("{0} of {1} came after a later record of the same partition.", sim.Count(n, "{0} record", "{0} records"), a.group.Name))
+		r.failUnmet(texts.Say("{0} of {1} came after a later record of the same partition.", texts.Count(n, "{0} record", "{0} records"), a.group.Name))
 	}
 	r.requireKnown("disorder", a.group.Name, r.World.WhyUnknown(sim.CountInConsumers, a.group.Name))
 }
@@ -128,7 +129,7 @@ func expectOrder(r *Runner, a *args) {
 // "none" if no breach has occurred.
 func expectAlarm(r *Runner, a *args) {
 	got := "none"
-	if list := r.World.Breaches(); len(list) > 0 {
+	if list := r.World.Violations(); len(list) > 0 {
 		got = list[len(list)-1].Setting
 	} else {
 		r.requireKnown("alarm", "", r.World.WhyUnknown(sim.CountOfCopies, ""))
@@ -150,7 +151,7 @@ func Unfired(w *sim.World) string {
 		return ""
 	}
 	if f := &list[0]; f.Chosen.Request != "" {
-		return sim.Say("This fault never fired: {0}. Check that a client with the client.id {1} sends that request.", whole(requestFaultLine(f.Client, &f.Chosen)), clip(f.Client))
+		return texts.Say("This fault never fired: {0}. Check that a client with the client.id {1} sends that request.", whole(requestFaultLine(f.Client, &f.Chosen)), clip(f.Client))
 	}
-	return sim.Say("A network fault of {0} never fired. Check that a client with this client.id sends requests while the fault lasts.", clip(list[0].Client))
+	return texts.Say("A network fault of {0} never fired. Check that a client with this client.id sends requests while the fault lasts.", clip(list[0].Client))
 }

@@ -3,11 +3,11 @@ package script
 import (
 	"strings"
 
+	"partita/engine/base/texts"
 	"partita/engine/client"
-	"partita/engine/protocol"
-	"partita/engine/setting"
-	"partita/engine/sim"
-	"partita/engine/tools"
+	"partita/engine/console/tools"
+	"partita/engine/kafka/config"
+	"partita/engine/kafka/protocol"
 )
 
 // Explanation says what one line does. Its texts are phrases or plain text, and are empty if they do not apply.
@@ -55,29 +55,29 @@ func (r *Runner) explainButton(value string) Explanation {
 	text := commandMeaning("# button:", &Line{})
 	switch value = strings.TrimSpace(value); {
 	case value == "" || value[0] == '#':
-		return Explanation{Text: text, Problem: sim.Say("A button needs a line. Example: # button: consumer crash c1")}
+		return Explanation{Text: text, Problem: texts.Say("A button needs a line. Example: # button: consumer crash c1")}
 	case value == "consumer add": // the figure chooses the name, the group and the topic
 		return Explanation{Text: text}
 	}
 	e := r.Explain(value)
-	e.Text = sim.Say("{0} {1}", text, e.Text)
+	e.Text = texts.Say("{0} {1}", text, e.Text)
 	return e
 }
 
 // explainTool explains a command line of one of Kafka's tools.
 func explainTool(line string) (e Explanation) {
 	plain, _ := maskQuoted(line, true)
-	for _, word := range strings.Fields(sim.Swap(plain, "(", " ", ")", " ", ";", " ", "|", " ")) {
+	for _, word := range strings.Fields(strings.NewReplacer("(", " ", ")", " ", ";", " ", "|", " ").Replace(plain)) {
 		name, _ := tools.CutName(word)
 		option, isOption := strings.CutPrefix(word, "--")
 		option, _, _ = strings.Cut(option, "=")
 		if e.Text == "" && tools.Find(name) != nil {
-			e.Text = sim.Say("{0}: {1}", name, tools.Help(name))
+			e.Text = texts.Say("{0}: {1}", name, tools.Help(name))
 		} else if isOption && len(e.Settings) < MaxSettings {
 			e.Settings = append(e.Settings, Setting{"--" + option, tools.Help(option)})
 		}
 	}
-	e.Text = or(e.Text, sim.Say("This line runs as it would in bash. Use: {0}", "help shell"))
+	e.Text = or(e.Text, texts.Say("This line runs as it would in bash. Use: {0}", "help shell"))
 	return e
 }
 
@@ -102,17 +102,17 @@ func (r *Runner) explainLine(l *Line) (e Explanation) {
 	if inner := innerLine(command, rest); inner != nil {
 		text := e.Text
 		if e = r.explainLine(inner); e.Text != "" {
-			text = sim.Say("{0} {1}", text, e.Text)
+			text = texts.Say("{0} {1}", text, e.Text)
 		}
 		e.Text = text
 		if command == "goal" || command == "promise" {
-			bounds := Setting{"<= >=", sim.Say("A number can be a bound, as in lag<=5 or members>=3.")}
+			bounds := Setting{"<= >=", texts.Say("A number can be a bound, as in lag<=5 or members>=3.")}
 			e.Settings = append([]Setting{bounds}, e.Settings...)
 		}
 		return e
 	}
 	if command == "producer add" && sticksToPartition(l) {
-		e.Text = sim.Say("{0} {1}", e.Text, sim.Say("Without keys=, all records go to one partition until they fill batch.size."))
+		e.Text = texts.Say("{0} {1}", e.Text, texts.Say("Without keys=, all records go to one partition until they fill batch.size."))
 	}
 	for _, s := range l.Settings {
 		meaning, _ := settingMeaning(command, s.Name)
@@ -162,7 +162,7 @@ func explainUnmodelled(noun string, s Setting) (meaning, wrong string) {
 	case "producer":
 		err = new(client.ProducerConfig).Set(s.Name, kafkaValue(s))
 	case "topic":
-		_, wrong = setting.Topic{}.With([]protocol.ConfigEntry{entry(s)}, new(setting.Topic))
+		_, wrong = config.Topic{}.With([]protocol.ConfigEntry{entry(s)}, new(config.Topic))
 	default:
 		return "", ""
 	}
@@ -172,5 +172,5 @@ func explainUnmodelled(noun string, s Setting) (meaning, wrong string) {
 	if wrong != "" {
 		return "", wrong
 	}
-	return sim.Say("This setting is accepted, and has no effect here."), ""
+	return texts.Say("This setting is accepted, and has no effect here."), ""
 }

@@ -3,8 +3,8 @@ package script
 import (
 	"strings"
 
-	"partita/engine/protocol"
-	"partita/engine/shell"
+	"partita/engine/console/shell"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
 )
 

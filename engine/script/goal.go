@@ -4,8 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"partita/engine/lists"
-	"partita/engine/protocol"
+	"partita/engine/base/lists"
+	"partita/engine/base/texts"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
 )
 
@@ -23,10 +24,10 @@ func setGoal(r *Runner, a *args) {
 	second := a.Line.word(2)
 	// The goal's description is missing, or is not in quotes.
 	if second != "expect" && !isExpectation(second) && !strings.Contains(a.Words[1], " ") {
-		r.fail(sim.Say("A {0} must begin with a sentence in quotes. Example: {1} \"All is read\" group billing lag=0", a.Words[0], a.Words[0]))
+		r.fail(texts.Say("A {0} must begin with a sentence in quotes. Example: {1} \"All is read\" group billing lag=0", a.Words[0], a.Words[0]))
 	}
-	if len(r.World.Goals()) == sim.GoalsMost {
-		r.fail(sim.Say("A run can have at most 32 goals."))
+	if len(r.World.Goals()) == sim.MaxGoals {
+		r.fail(texts.Say("A run can have at most 32 goals."))
 	}
 	if second == "expect" { // allow an optional "expect" before the condition
 		a.Words = slices.Delete(append(a.Words[:0:0], a.Words...), 2, 3)
@@ -69,7 +70,7 @@ const counts = " members generation lag partitions records start end hw lso leo 
 // reached.
 func (r *Runner) checkCount(name, want string) {
 	if _, bound := splitSign(want); strings.Contains(counts, " "+name+" ") && bound != "none" && strings.Trim(bound, "0123456789") != "" {
-		r.fail(sim.Say("{0} is not a number, but {1} needs one. This goal could never be reached.", clip(want), name))
+		r.fail(texts.Say("{0} is not a number, but {1} needs one. This goal could never be reached.", clip(want), name))
 	}
 }
 
@@ -112,7 +113,7 @@ func showGoals(r *Runner, _ *args) {
 		case g.Reached >= 0:
 			at = seconds(g.Reached)
 		}
-		r.row(itoa(int64(i+1)), g.Says, at, sim.Plain(missing))
+		r.row(itoa(int64(i+1)), g.Says, at, texts.Plain(missing))
 	}
 	r.table(4)
 }
@@ -120,7 +121,7 @@ func showGoals(r *Runner, _ *args) {
 // runAndReportGoals runs a script line and prints the goals that were reached while it ran. After "trace on" it
 // prints no goals, because the trace already shows them.
 func (r *Runner) runAndReportGoals(line string) {
-	var before [sim.GoalsMost]bool
+	var before [sim.MaxGoals]bool
 	goals := r.World.Goals()
 	for i := range goals {
 		before[i] = goals[i].Reached >= 0
@@ -132,7 +133,7 @@ func (r *Runner) runAndReportGoals(line string) {
 		if g.Reached < 0 || g.Lasting || before[i] || r.trace {
 			continue
 		}
-		r.say(sim.Say("{0} {1}", seconds(g.Reached), g.ReachedSentence()))
+		r.say(texts.Say("{0} {1}", seconds(g.Reached), g.ReachedSentence()))
 	}
 }
 

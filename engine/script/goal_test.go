@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 	"partita/engine/script"
 	"partita/engine/sim"
 )
@@ -124,13 +124,13 @@ func TestGoalIsToldOnce(t *testing.T) {
 	}
 }
 
-// TestGoalsAreBounded checks that a script cannot set more than sim.GoalsMost goals.
+// TestGoalsAreBounded checks that a script cannot set more than sim.MaxGoals goals.
 func TestGoalsAreBounded(t *testing.T) {
 	r := newRunner()
-	for range sim.GoalsMost {
+	for range sim.MaxGoals {
 		run(t, r, `goal "A topic" topic orders partitions>=1`)
 	}
 	if _, err := r.Run(`goal "A topic" topic orders partitions>=1`); err == nil {
-		t.Error("a goal beyond sim.GoalsMost was accepted, want an error")
+		t.Error("a goal beyond sim.MaxGoals was accepted, want an error")
 	}
 }

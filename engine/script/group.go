@@ -1,20 +1,20 @@
 package script
 
 import (
-	"partita/engine/protocol"
-	"partita/engine/reset"
-	"partita/engine/shell"
+	"partita/engine/base/texts"
+	"partita/engine/kafka/protocol"
+	"partita/engine/kafka/reset"
 	"partita/engine/sim"
 )
 
 var groupVerbs = []verb{
 	{words: "group delete", form: "w", run: deleteGroup,
-		same: same{text: kafkaGroups + " --delete --group @2"}},
-	{words: "group reset", form: "wp|w", settings: "time shift", run: resetGroup, same: same{write: sameReset}},
+		equivalent: equivalent{text: kafkaGroups + " --delete --group @2"}},
+	{words: "group reset", form: "wp|w", settings: "time shift", run: resetGroup, equivalent: equivalent{write: sameReset}},
 	{words: "group forget", form: "gp", run: forgetOffset,
-		same: same{text: kafkaGroups + " --delete-offsets --group @2 --topic %3"}},
+		equivalent: equivalent{text: kafkaGroups + " --delete-offsets --group @2 --topic %3"}},
 	{words: "group config", form: "w", settings: "*", run: configGroup,
-		same: same{write: func(l *Line) string { return configText(l, "groups --entity-name "+shell.Quote(l.Words[2])) }}},
+		equivalent: equivalent{write: func(l *Line) string { return configText(l, "groups --entity-name "+texts.Quote(l.Words[2])) }}},
 }
 
 const kafkaGroups = "kafka-consumer-groups" + server
@@ -27,7 +27,7 @@ func deleteGroup(r *Runner, a *args) {
 	})
 	switch {
 	case code == protocol.NonEmptyGroup:
-		r.failWithCode(code, sim.Say("{0} still has members. Make them leave first.", clip(name)))
+		r.failWithCode(code, texts.Say("{0} still has members. Make them leave first.", clip(name)))
 	case code.Retriable():
 		r.failWithCode(code, notNow)
 	default:
@@ -48,7 +48,7 @@ func resetGroup(r *Runner, a *args) {
 	}
 	q := r.parseReset(a)
 	if q.CheckState(g.Name, state) != nil {
-		r.failWithCode(protocol.UnknownMemberID, sim.Say("{0} has members, and only members can commit. Make them leave first.", g.Name))
+		r.failWithCode(protocol.UnknownMemberID, texts.Say("{0} has members, and only members can commit. Make them leave first.", g.Name))
 	}
 	if r.err != nil {
 		return
@@ -74,7 +74,7 @@ func (r *Runner) parseReset(a *args) *reset.Request {
 	shift, byShift := a.setting("shift")
 	switch to := a.word(2); {
 	case len(a.words)+len(a.Settings) != 3:
-		r.fail(sim.Say("group reset needs one target. Use an offset, earliest, latest, time=12s (since the run began) or shift=-5."))
+		r.fail(texts.Say("group reset needs one target. Use an offset, earliest, latest, time=12s (since the run began) or shift=-5."))
 	case byTime:
 		scenario, number = reset.ToDatetime, r.World.Wall()-int64(r.World.Now())+r.duration(time)
 	case byShift:
@@ -133,25 +133,25 @@ func configGroup(r *Runner, a *args) {
 		cmd.Entries = append(cmd.Entries, entry(s))
 	}
 	if cmd.Entries == nil {
-		r.fail(sim.Say("group config needs a setting. Example: group config crew share.auto.offset.reset=earliest"))
+		r.fail(texts.Say("group config needs a setting. Example: group config crew share.auto.offset.reset=earliest"))
 	}
 	if r.err == nil {
-		r.failWithCode(r.World.Call(&cmd, nil), sim.Say("A setting is not a group setting, or its value is out of range."))
+		r.failWithCode(r.World.Call(&cmd, nil), texts.Say("A setting is not a group setting, or its value is out of range."))
 	}
 }
 
 func sameReset(l *Line) string {
 	if by, ok := l.setting("shift"); ok {
-		s := same{text: kafkaGroups + " --group @2 --topic %3 --reset-offsets --shift-by " + by + " --execute"}
+		s := equivalent{text: kafkaGroups + " --group @2 --topic %3 --reset-offsets --shift-by " + by + " --execute"}
 		s.flags = "shift="
 		return s.expand(l)
 	}
 	if _, ok := l.setting("time"); ok || len(l.Words) < 5 {
-		s := same{text: kafkaGroups + " --group @2 --topic %3 --reset-offsets --to-datetime YYYY-MM-DDThh:mm:ss.sss --execute"}
+		s := equivalent{text: kafkaGroups + " --group @2 --topic %3 --reset-offsets --to-datetime YYYY-MM-DDThh:mm:ss.sss --execute"}
 		s.flags = "time="
 		return s.expand(l)
 	}
-	s := same{text: kafkaGroups + " --group @2 --topic %3 --reset-offsets --to-offset @4 --execute"}
+	s := equivalent{text: kafkaGroups + " --group @2 --topic %3 --reset-offsets --to-offset @4 --execute"}
 	if to := l.Words[4]; to == "earliest" || to == "latest" {
 		s.text = kafkaGroups + " --group @2 --topic %3 --reset-offsets --to-@4 --execute"
 	}

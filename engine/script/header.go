@@ -3,11 +3,11 @@ package script
 import (
 	"strings"
 
-	"partita/engine/sim"
+	"partita/engine/base/texts"
 )
 
 // Header holds the title and the buttons of a figure. A script gives them in comments, so that the same text works
-// in a Markdown block, in a link and in a file. The page reads them in web/ui/common/header.ts.
+// in a Markdown block, in a link and in a file. The page reads them in web/ui/common/script-header.ts.
 type Header struct {
 	Title string
 	// Buttons has one item for each "# button:" line: an optional label in quotes, and a line. It is nil if the
@@ -37,8 +37,8 @@ func HeaderOf(script string) (h Header) {
 // returns "" for any other line.
 func HeaderTypo(line string) string {
 	name, _ := headerField(line)
-	if meant := spellingSuggestion(name, "title, button"); meant != "" {
-		return sim.Say("{0} is only a comment. Did you mean {1}?", "# "+name+":", "# "+meant+":")
+	if intended := spellingSuggestion(name, "title, button"); intended != "" {
+		return texts.Say("{0} is only a comment. Did you mean {1}?", "# "+name+":", "# "+intended+":")
 	}
 	return ""
 }

@@ -3,9 +3,9 @@ package script
 import (
 	"strings"
 
-	"partita/engine/shell"
-	"partita/engine/sim"
-	"partita/engine/tools"
+	"partita/engine/base/texts"
+	"partita/engine/console/shell"
+	"partita/engine/console/tools"
 )
 
 func helpVerbs() []verb { return []verb{{words: "help", form: "|ww", run: help}} }
@@ -42,9 +42,9 @@ func (r *Runner) listCommands() {
 				list += ", " + noun
 			}
 		}
-		r.say(sim.Say("{0}: {1}", sim.Fill(commandMeanings[i].title), list[2:]))
+		r.say(texts.Say("{0}: {1}", texts.Fill(commandMeanings[i].title), list[2:]))
 	}
-	r.say(sim.Say("Ask for more with help consumer, help consumer stop or help acks. The page /script explains every line."))
+	r.say(texts.Say("Ask for more with help consumer, help consumer stop or help acks. The page /script explains every line."))
 }
 
 // explainCommands prints each row's example with its meaning. If the rows are of one command, it adds Kafka's
@@ -56,12 +56,12 @@ func (r *Runner) explainCommands(rows []*commandRow) {
 		r.say(row.example())
 		r.sayIndented(row.exampleMeaning())
 		if kafka := Equivalent(row.example()); single && kafka != "" {
-			r.sayIndented(sim.Say("In Kafka: {0}", kafka))
+			r.sayIndented(texts.Say("In Kafka: {0}", kafka))
 		}
 	}
 	for i := range verbs {
 		if v := &verbs[i]; single && v.words == command {
-			v.visitOwnSettings(func(name, meaning string) { r.say(sim.Say("{0} {1}", name+"=", meaning)) })
+			v.visitOwnSettings(func(name, meaning string) { r.say(texts.Say("{0} {1}", name+"=", meaning)) })
 		}
 	}
 }
@@ -70,22 +70,22 @@ func (r *Runner) explainCommands(rows []*commandRow) {
 func (r *Runner) explainSetting(setting string) {
 	visitSettingRows("", func(s *settingSection, row *settingRow, name string) {
 		if name == setting {
-			r.say(sim.Fill(s.title))
-			r.sayIndented(sim.Say("{0} {1}", name+"=", sim.Fill(row.meaning)))
+			r.say(texts.Fill(s.title))
+			r.sayIndented(texts.Say("{0} {1}", name+"=", texts.Fill(row.meaning)))
 		}
 	})
 	if len(r.out) == 0 {
-		r.fail(sim.Say("No command or setting is called {0}. Use: help", clip(setting)))
+		r.fail(texts.Say("No command or setting is called {0}. Use: help", clip(setting)))
 	}
 }
 
-func (r *Runner) sayIndented(phrase string) { r.say(sim.Words + "  " + sim.Enclose(phrase)) }
+func (r *Runner) sayIndented(phrase string) { r.say(texts.Words + "  " + texts.Enclose(phrase)) }
 
 // visitOwnSettings calls visit with the name and meaning of each setting of the verb that is not a Kafka setting.
 func (v *verb) visitOwnSettings(visit func(name, meaning string)) {
 	visitSettingRows(v.words, func(s *settingSection, row *settingRow, name string) {
 		if !s.kafka && v.hasSetting(name) {
-			visit(name, sim.Fill(row.meaning))
+			visit(name, texts.Fill(row.meaning))
 		}
 	})
 }

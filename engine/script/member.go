@@ -1,14 +1,14 @@
 package script
 
 import (
-	"partita/engine"
-	"partita/engine/sim"
+	"partita/engine/base/texts"
+	"partita/engine/cluster"
 )
 
 // memberVerbs are the verbs for group members that are not simulated: real Kafka clients and browser tabs.
 var memberVerbs = []verb{
-	{words: "member freeze", form: "gw", run: freezeMember, same: same{text: sim.Say("{0}, of the process of {1}", "kill -STOP", "@3")}},
-	{words: "member thaw", form: "ww", run: thawMember, same: same{text: sim.Say("{0}, of the process of {1}", "kill -CONT", "@3")}},
+	{words: "member freeze", form: "gw", run: freezeMember, equivalent: equivalent{text: texts.Say("{0}, of the process of {1}", "kill -STOP", "@3")}},
+	{words: "member thaw", form: "ww", run: thawMember, equivalent: equivalent{text: texts.Say("{0}, of the process of {1}", "kill -CONT", "@3")}},
 }
 
 // freezeMember runs "member freeze": the brokers stop answering the requests of a real Kafka client or a browser
@@ -19,19 +19,19 @@ func freezeMember(r *Runner, a *args) {
 	case m == nil:
 	case r.World.MemberConsumer(m.ID) != nil:
 		name := r.World.MemberConsumer(m.ID).Name
-		r.fail(sim.Say("{0} is a simulated consumer. Use: consumer freeze {1}", clip(name), name))
+		r.fail(texts.Say("{0} is a simulated consumer. Use: consumer freeze {1}", clip(name), name))
 	case r.World.BlocksRequest(0, m.Name):
-		r.fail(sim.Say("{0} is already frozen.", clip(a.words[1])))
+		r.fail(texts.Say("{0} is already frozen.", clip(a.words[1])))
 	default:
-		r.World.FreezeOutsider(a.group.Name, m)
+		r.World.FreezeExternalClient(a.group.Name, m)
 	}
 }
 
-// groupOfOutsider finds the external (not simulated) member with the given client id and returns its group. It
+// groupOfExternalClient finds the external (not simulated) member with the given client id and returns its group. It
 // returns "" if no such member exists.
-func (r *Runner) groupOfOutsider(clientID string) (group string) {
+func (r *Runner) groupOfExternalClient(clientID string) (group string) {
 	e := r.World.Engine()
-	e.Groups(func(g engine.GroupView) bool {
+	e.Groups(func(g cluster.GroupView) bool {
 		for _, m := range e.Members(g.ID, nil) {
 			if m.ClientID == clientID && r.World.MemberConsumer(m.ID) == nil {
 				group = g.Name
@@ -44,10 +44,10 @@ func (r *Runner) groupOfOutsider(clientID string) (group string) {
 
 // member finds a group member by its member id, group.instance.id or client id. A client id must be unique in the
 // group. If the lookup fails, member fails the line and returns nil.
-func (r *Runner) member(g *engine.GroupView, word string) *engine.MemberView {
+func (r *Runner) member(g *cluster.GroupView, word string) *cluster.MemberView {
 	all := r.World.Engine().Members(g.ID, nil)
-	missing := missing{what: sim.Say("member"), name: word}
-	var found *engine.MemberView
+	missing := missing{what: texts.Say("member"), name: word}
+	var found *cluster.MemberView
 	for i := range all {
 		m := &all[i]
 		missing.addCandidate(m.ClientID)
@@ -56,7 +56,7 @@ func (r *Runner) member(g *engine.GroupView, word string) *engine.MemberView {
 			return m
 		case m.ClientID != word:
 		case found != nil:
-			r.fail(sim.Say("Several members of {0} are called {1}. Use a member id instead.", clip(g.Name), clip(word)))
+			r.fail(texts.Say("Several members of {0} are called {1}. Use a member id instead.", clip(g.Name), clip(word)))
 			return nil
 		default:
 			found = m
@@ -70,10 +70,10 @@ func (r *Runner) member(g *engine.GroupView, word string) *engine.MemberView {
 
 // thawMember runs "member thaw", which resumes a frozen member. The member's group may no longer exist.
 func thawMember(r *Runner, a *args) {
-	missing := missing{what: sim.Say("frozen member"), name: a.words[1]}
-	for i, o := range r.World.Outsiders() {
+	missing := missing{what: texts.Say("frozen member"), name: a.words[1]}
+	for i, o := range r.World.FrozenClients() {
 		if missing.addCandidate(o.Name); o.Group == a.words[0] && (o.Member == a.words[1] || o.Name == a.words[1]) {
-			r.World.ThawOutsider(i)
+			r.World.ThawExternalClient(i)
 			return
 		}
 	}

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"partita/engine"
-	"partita/engine/sim"
+	"partita/engine/base/texts"
+	"partita/engine/cluster"
 )
 
 // Name is the name of a topic, a group, a consumer or a producer in a script line.
@@ -53,7 +53,7 @@ func (r *Runner) WhyUnknown(n Name, skip func(name string) bool) string {
 	m := missing{what: what, name: n.Text}
 	for _, name := range names {
 		if differsByOneTypo(n.Text, name) {
-			return sim.Say("No {0} is called {1}. Did you mean {2}?", what, clip(n.Text), clip(name))
+			return texts.Say("No {0} is called {1}. Did you mean {2}?", what, clip(n.Text), clip(name))
 		}
 		m.addCandidate(name)
 	}
@@ -65,23 +65,23 @@ func (r *Runner) WhyUnknown(n Name, skip func(name string) bool) string {
 func (r *Runner) namesOfKind(kind byte) (what string, names []string) {
 	switch kind {
 	case isTopic:
-		r.World.Engine().Topics(func(t engine.TopicView) bool {
+		r.World.Engine().Topics(func(t cluster.TopicView) bool {
 			names = append(names, t.Name)
 			return true
 		})
-		return sim.Say("topic"), names
+		return texts.Say("topic"), names
 	case isConsumer:
 		for _, c := range r.World.Consumers() {
 			names = append(names, c.Name)
 		}
-		return sim.Say("consumer"), names
+		return texts.Say("consumer"), names
 	case isProducer:
 		for _, p := range r.World.Producers() {
 			names = append(names, p.Name)
 		}
-		return sim.Say("producer"), names
+		return texts.Say("producer"), names
 	}
-	r.World.Engine().Groups(func(g engine.GroupView) bool {
+	r.World.Engine().Groups(func(g cluster.GroupView) bool {
 		names = append(names, g.Name)
 		return true
 	})
@@ -90,5 +90,5 @@ func (r *Runner) namesOfKind(kind byte) (what string, names []string) {
 			names = append(names, c.Group)
 		}
 	}
-	return sim.Say("group"), names
+	return texts.Say("group"), names
 }

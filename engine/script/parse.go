@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"partita/engine/sim"
+	"partita/engine/base/texts"
 )
 
 // These constants limit the size of one script line.
@@ -30,11 +30,11 @@ func Parse(text string) (Line, error) {
 	p := parser{text: text}
 	var l Line
 	if len(text) > MaxLine {
-		return l, refusal(sim.Say("A line can have at most {0} bytes. This line has {1}.", strconv.Itoa(MaxLine), strconv.Itoa(len(text))))
+		return l, refusal(texts.Say("A line can have at most {0} bytes. This line has {1}.", strconv.Itoa(MaxLine), strconv.Itoa(len(text))))
 	}
 	for i, c := range text {
 		if c < ' ' && c != '\t' && (c != '\r' || i < len(text)-1) || c == 0x7f || c == utf8.RuneError && !strings.HasPrefix(text[i:], "\uFFFD") {
-			return l, p.fail(i, sim.Say("This character is not allowed in a line."))
+			return l, p.fail(i, texts.Say("This character is not allowed in a line."))
 		}
 	}
 	for p.skipBlanks() {
@@ -45,18 +45,18 @@ func Parse(text string) (Line, error) {
 			return l, err
 		case name != "":
 			if len(l.Settings) == MaxSettings {
-				return l, p.fail(start, sim.Say("A line can have at most {0} settings.", strconv.Itoa(MaxSettings)))
+				return l, p.fail(start, texts.Say("A line can have at most {0} settings.", strconv.Itoa(MaxSettings)))
 			}
 			for _, s := range l.Settings {
 				if s.Name == name {
-					return l, p.fail(start, sim.Say("{0} is set twice.", name))
+					return l, p.fail(start, texts.Say("{0} is set twice.", name))
 				}
 			}
 			l.Settings = append(l.Settings, Setting{name, word})
 		case len(l.Settings) > 0:
-			return l, p.fail(start, sim.Say("Words must come before settings. Put {0} before {1}=, or write it as a setting.", clip(word), l.Settings[0].Name))
+			return l, p.fail(start, texts.Say("Words must come before settings. Put {0} before {1}=, or write it as a setting.", clip(word), l.Settings[0].Name))
 		case len(l.Words) == maxWords:
-			return l, p.fail(start, sim.Say("A line can have at most {0} words. Put quotes around words that belong together.", strconv.Itoa(maxWords)))
+			return l, p.fail(start, texts.Say("A line can have at most {0} words. Put quotes around words that belong together.", strconv.Itoa(maxWords)))
 		default:
 			l.Words = append(l.Words, word)
 		}
@@ -88,7 +88,7 @@ func (p *parser) token() (word, name string, err error) {
 		case blank(c):
 			return p.text[start:p.at], "", nil
 		case c == '=' && p.at == start:
-			return "", "", p.fail(start, sim.Say("A setting needs a name before the =. Example: partitions=3"))
+			return "", "", p.fail(start, texts.Say("A setting needs a name before the =. Example: partitions=3"))
 		case c == '=':
 			end := p.at
 			p.at++
@@ -103,7 +103,7 @@ func (p *parser) token() (word, name string, err error) {
 			word, err = p.quoted()
 			return word, "", err
 		case c == '"':
-			return "", "", p.fail(p.at, sim.Say("Quotes must enclose a whole word. Example: \"a value\""))
+			return "", "", p.fail(p.at, texts.Say("Quotes must enclose a whole word. Example: \"a value\""))
 		}
 		p.at++
 	}
@@ -117,7 +117,7 @@ func (p *parser) value() (string, error) {
 	start := p.at
 	for p.at < len(p.text) && !blank(p.text[p.at]) {
 		if p.text[p.at] == '"' {
-			return "", p.fail(p.at, sim.Say("Quotes must enclose a whole value. Example: key=\"truck 7\""))
+			return "", p.fail(p.at, texts.Say("Quotes must enclose a whole value. Example: key=\"truck 7\""))
 		}
 		p.at++
 	}
@@ -139,27 +139,27 @@ func (p *parser) quoted() (string, error) {
 		default:
 			p.at++
 			if p.at < len(p.text) && !blank(p.text[p.at]) {
-				return "", p.fail(p.at, sim.Say("A space must follow the closing quote."))
+				return "", p.fail(p.at, texts.Say("A space must follow the closing quote."))
 			}
 			return string(out), nil
 		}
 	}
-	return "", p.fail(open, sim.Say("The quote that opens here is never closed."))
+	return "", p.fail(open, texts.Say("The quote that opens here is never closed."))
 }
 
 func (p *parser) column(at int) int { return utf8.RuneCountInString(p.text[:at]) + 1 }
 
 func (p *parser) fail(at int, text string) error {
-	return refusal(sim.Say("column {0}: {1}", strconv.Itoa(p.column(at)), text))
+	return refusal(texts.Say("column {0}: {1}", strconv.Itoa(p.column(at)), text))
 }
 
 // clip shortens user input to 40 characters, for use in an error message.
 func clip(s string) string {
-	const most = 40
-	if utf8.RuneCountInString(s) <= most {
+	const maximum = 40
+	if utf8.RuneCountInString(s) <= maximum {
 		return s
 	}
-	return string([]rune(s)[:most]) + "…"
+	return string([]rune(s)[:maximum]) + "…"
 }
 
 // word returns the i-th word of the line, or "" if the line is shorter.

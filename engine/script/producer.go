@@ -3,23 +3,24 @@ package script
 import (
 	"strings"
 
+	"partita/engine/base/texts"
 	"partita/engine/client"
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
 )
 
 func producerVerbs() []verb {
 	return []verb{
 		{words: "producer add", form: "w", settings: "*", run: addProducer,
-			same: same{write: sameProducerAdd, flags: performanceTest.flags}},
-		{words: "producer set", form: "d", settings: "*", run: setProducer, same: same{write: sameProducer}},
-		onProducer("pause", sim.Say("no Kafka setting: your code does not call send() for a while"), func(w *sim.World, p *sim.Producer) { w.SetPaused(p, true) }),
-		onProducer("resume", sim.Say("no Kafka setting: your code calls send() again"), func(w *sim.World, p *sim.Producer) { w.SetPaused(p, false) }),
+			equivalent: equivalent{write: sameProducerAdd, flags: performanceTest.flags}},
+		{words: "producer set", form: "d", settings: "*", run: setProducer, equivalent: equivalent{write: sameProducer}},
+		onProducer("pause", texts.Say("no Kafka setting: your code does not call send() for a while"), func(w *sim.World, p *sim.Producer) { w.SetPaused(p, true) }),
+		onProducer("resume", texts.Say("no Kafka setting: your code calls send() again"), func(w *sim.World, p *sim.Producer) { w.SetPaused(p, false) }),
 		onProducer("remove", "producer.close()", (*sim.World).RemoveProducer),
-		onProducer("crash", sim.Say("{0}, of the process of {1}", "kill -9", "@2"), (*sim.World).CrashProducer),
-		freezeVerb("freeze", sim.Say("{0}, of the process of {1}", "kill -STOP", "@2"), (*sim.World).FreezeProducer),
-		freezeVerb("thaw", sim.Say("{0}, of the process of {1}", "kill -CONT", "@2"), (*sim.World).ThawProducer),
-		{words: "producer send", form: "d|w", settings: "key partition value timestamp", run: sendBy, same: same{text: "producer.send(new ProducerRecord(topic, key, value))"}},
+		onProducer("crash", texts.Say("{0}, of the process of {1}", "kill -9", "@2"), (*sim.World).CrashProducer),
+		freezeVerb("freeze", texts.Say("{0}, of the process of {1}", "kill -STOP", "@2"), (*sim.World).FreezeProducer),
+		freezeVerb("thaw", texts.Say("{0}, of the process of {1}", "kill -CONT", "@2"), (*sim.World).ThawProducer),
+		{words: "producer send", form: "d|w", settings: "key partition value timestamp", run: sendBy, equivalent: equivalent{text: "producer.send(new ProducerRecord(topic, key, value))"}},
 		transactionVerb("begin", "beginTransaction", (*client.Producer).Begin),
 		transactionVerb("commit", "commitTransaction", (*client.Producer).Commit),
 		transactionVerb("abort", "abortTransaction", (*client.Producer).Abort),
@@ -28,7 +29,7 @@ func producerVerbs() []verb {
 
 func onProducer(second, text string, do func(*sim.World, *sim.Producer)) verb {
 	words := "producer " + second
-	return verb{words: words, form: "d", same: same{text: text}, run: func(r *Runner, a *args) { do(r.World, a.producer) }}
+	return verb{words: words, form: "d", equivalent: equivalent{text: text}, run: func(r *Runner, a *args) { do(r.World, a.producer) }}
 }
 
 // freezeVerb returns the verb "producer freeze" or "producer thaw". Unlike other producer verbs, these also accept
@@ -42,7 +43,7 @@ func freezeVerb(second, text string, do func(*sim.World, *sim.Producer)) verb {
 				do(r.World, p)
 			}
 		} else if !r.World.FreezeOutside(name, second == "freeze") {
-			r.fail(sim.Say("{0} is already in that state.", clip(name)))
+			r.fail(texts.Say("{0} is already in that state.", clip(name)))
 		}
 	}
 	return v
@@ -51,9 +52,9 @@ func freezeVerb(second, text string, do func(*sim.World, *sim.Producer)) verb {
 // transactionVerb returns a verb that calls a transaction method of a producer, as its application would.
 func transactionVerb(second, method string, do func(*client.Producer, protocol.Time) error) verb {
 	words := "producer " + second
-	return verb{words: words, form: "d", same: same{text: "producer." + method + "()"}, run: func(r *Runner, a *args) {
+	return verb{words: words, form: "d", equivalent: equivalent{text: "producer." + method + "()"}, run: func(r *Runner, a *args) {
 		if err := r.World.DoProducer(a.producer, do); err != nil {
-			r.fail(sim.Say("{0}: {1}", a.producer.Name, err.Error()))
+			r.fail(texts.Say("{0}: {1}", a.producer.Name, err.Error()))
 		}
 	}}
 }
@@ -80,9 +81,9 @@ func (r *Runner) applyGeneratorSetting(gen *sim.Generator, s Setting) bool {
 	case "rate":
 		var ok bool
 		if gen.Rate, ok = thousandths(strings.TrimSuffix(s.Value, "/s")); !ok {
-			r.fail(sim.Say("{0} is not a rate. Use 5/s for five records a second.", clip(s.Value)))
+			r.fail(texts.Say("{0} is not a rate. Use 5/s for five records a second.", clip(s.Value)))
 		} else if gen.Rate > sim.MaxRate {
-			r.fail(sim.Say("The rate must be at most 100000/s."))
+			r.fail(texts.Say("The rate must be at most 100000/s."))
 		}
 	case "keys":
 		stem, every := strings.CutSuffix(s.Value, "*")
@@ -106,7 +107,7 @@ func (r *Runner) applyGeneratorSetting(gen *sim.Generator, s Setting) bool {
 // checkLength fails the line if the value of a setting is longer than maxValue.
 func (r *Runner) checkLength(s Setting) {
 	if len(s.Value) > maxValue {
-		r.fail(sim.Say("{0} can have at most 1024 bytes.", s.Name))
+		r.fail(texts.Say("{0} can have at most 1024 bytes.", s.Name))
 	}
 }
 
@@ -129,14 +130,14 @@ func (r *Runner) producerConfig(name string, settings []Setting) (client.Produce
 		switch {
 		case r.applyGeneratorSetting(&gen, s):
 		case s.Name == "client.id":
-			r.fail(sim.Say("client.id cannot be set here. It is always the producer's name."))
+			r.fail(texts.Say("client.id cannot be set here. It is always the producer's name."))
 		default:
 			r.checkLength(s)
 			r.check(cfg.Set(s.Name, kafkaValue(s)))
 		}
 	}
 	if gen.Topic == "" {
-		r.fail(sim.Say("producer add needs a topic. Example: producer add p1 topic=orders"))
+		r.fail(texts.Say("producer add needs a topic. Example: producer add p1 topic=orders"))
 	}
 	return cfg, gen
 }
@@ -173,7 +174,7 @@ func changesOnlyGenerator(l *Line) bool {
 	return true
 }
 
-var performanceTest = same{text: "kafka-producer-perf-test --num-records 1000000 --record-size 100",
+var performanceTest = equivalent{text: "kafka-producer-perf-test --num-records 1000000 --record-size 100",
 	tail: " --producer-props bootstrap.servers=localhost:9092", props: " ", flags: "topic=--topic rate=--throughput"}
 
 // sameProducerAdd returns the Kafka equivalent of "producer add". Kafka's tool needs a throughput, and takes 0 for
@@ -190,7 +191,7 @@ func sameProducerAdd(l *Line) string {
 
 func sameProducer(l *Line) string {
 	if kafkaSettings(l) == nil {
-		return sim.Say("no Kafka setting: what your own code gives to send(), and how often")
+		return texts.Say("no Kafka setting: what your own code gives to send(), and how often")
 	}
 	return "producer.properties: " + configsText(l) + ", and a new process"
 }

@@ -4,9 +4,10 @@ import (
 	"strings"
 	"sync"
 
-	"partita/engine"
-	"partita/engine/protocol"
-	"partita/engine/shell"
+	"partita/engine/base/texts"
+	"partita/engine/cluster"
+	"partita/engine/console/shell"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
 )
 
@@ -27,7 +28,7 @@ type Runner struct {
 	Open  func(batches []byte) []byte
 	Live  bool  // if true, the world follows the wall clock, and verbs that move time fail
 	Clock Clock // used by play, pause and speed; if nil, these verbs fail
-	// Participant restricts the following lines to the permissions of a participant (see rights.go).
+	// Participant restricts the following lines to the permissions of a participant (see permissions.go).
 	Participant bool
 	// Untrusted is true if a server runs the following lines for a guest, with all permissions, in a world of their
 	// own. Such a line has only one command, like the line of a participant.
@@ -40,9 +41,9 @@ type Runner struct {
 	Seats Seats // controls the tabs' consumers in a live room; nil outside a live room
 	// MaxWork limits the work of one line, in the units of World.Advance. 0 means 100 million.
 	MaxWork int64
-	// Most is the output limit of one script line, in bytes. It is meant for untrusted users; 0 means no limit.
+	// MaxOutput is the output limit of one script line, in bytes. It is meant for untrusted users; 0 means no limit.
 	// Longer output is truncated and ends with the notice in the variable TooMuch.
-	Most int
+	MaxOutput int
 	// Beside is an optional callback that receives the second world when a comparison starts. It returns the save
 	// and load functions for that world's timeline (see Record).
 	Beside func(w *sim.World) (save func() any, load func(any))
@@ -64,10 +65,10 @@ type Runner struct {
 	produced  bool         // true if the current tool has started a producer
 	processes int64        // the number of console producers that have waited for typed lines
 
-	beside  *beside // the second run of a comparison, or nil
-	inTrial bool    // true if the world is a copy in which a remedy is tried
-	onCall  bool    // true after "oncall on"; see checkOnCall
-	looked  bool    // true if the current line only reads the world
+	comparisonRun *comparisonRun // the second run of a comparison, or nil
+	inTrial       bool           // true if the world is a copy in which a remedy is tried
+	onCall        bool           // true after "oncall on"; see checkOnCall
+	looked        bool           // true if the current line only reads the world
 	// aims is true if this runner checks goals. A failed "expect" then reports what is missing.
 	aims    bool
 	unmet   bool   // true if the current line failed because of the world's state, not its syntax
@@ -82,14 +83,14 @@ type Runner struct {
 }
 
 // verb describes one script command, such as "topic create". Its meaning and its example are in
-// meaning_commands.go.
+// reference_commands.go.
 type verb struct {
-	words    string // the one or two words that name the command
-	form     string // the kinds of its arguments, one letter each (see args.go)
-	settings string // the names of the accepted settings; "*" accepts any
-	time     bool   // true if the command moves time, which a live room does not allow
-	run      func(r *Runner, a *args)
-	same     same // the equivalent in Kafka's tools or Java client
+	words      string // the one or two words that name the command
+	form       string // the kinds of its arguments, one letter each (see args.go)
+	settings   string // the names of the accepted settings; "*" accepts any
+	time       bool   // true if the command moves time, which a live room does not allow
+	run        func(r *Runner, a *args)
+	equivalent equivalent // the equivalent in Kafka's tools or Java client
 }
 
 var (
@@ -119,7 +120,7 @@ func (r *Runner) Run(line string) (output string, err error) {
 	} else {
 		r.runAny(line)
 	}
-	return sim.Plain(r.Said()), r.err
+	return texts.Plain(r.Said()), r.err
 }
 
 // runAny runs a line, which is either a script command or the line of a shell.
@@ -140,7 +141,7 @@ func (r *Runner) runAny(line string) {
 func (r *Runner) runScriptCommand(line string) {
 	if strings.HasSuffix(line, ` \`) && !strings.Contains(line, "#") {
 		r.sequel = shell.Sequel{Kind: shell.Unfinished, Text: line}
-		r.fail(sim.Say("The line is not finished: {0} is missing.", sim.Say("the line after the backslash")))
+		r.fail(texts.Say("The line is not finished: {0} is missing.", texts.Say("the line after the backslash")))
 		return
 	}
 	if rest, ok := strings.CutPrefix(line, "other "); ok && !r.Participant {
@@ -152,15 +153,15 @@ func (r *Runner) runScriptCommand(line string) {
 		return
 	}
 	for i := range l.Words {
-		l.Words[i] = r.World.NameOfShown(l.Words[i])
+		l.Words[i] = r.World.ResolveName(l.Words[i])
 	}
 	for i := range l.Settings {
-		l.Settings[i].Value = r.World.NameOfShown(l.Settings[i].Value)
+		l.Settings[i].Value = r.World.ResolveName(l.Settings[i].Value)
 	}
 	switch {
 	case len(l.Words) > 0 && strings.Contains(unrecordedNouns, " "+l.Words[0]+" "):
 		r.looked = l.Words[0] == "show" || l.Words[0] == "help" || l.Words[0] == "what"
-		if r.do(&l); r.beside != nil && r.err == nil {
+		if r.do(&l); r.comparisonRun != nil && r.err == nil {
 			r.syncOtherOrFail()
 		}
 	case len(l.Words) > 0:
@@ -171,7 +172,7 @@ func (r *Runner) runScriptCommand(line string) {
 			r.recordEdit(line)
 		}
 	case len(l.Settings) > 0:
-		r.fail(sim.Say("A line must begin with a command. Choose from: {0}", nouns()))
+		r.fail(texts.Say("A line must begin with a command. Choose from: {0}", nouns()))
 	}
 }
 
@@ -183,9 +184,9 @@ func (r *Runner) Said() string {
 	case r.cut && said == "":
 		return TooMuch
 	case r.cut:
-		return sim.Words + said + "\n" + sim.Enclose(TooMuch)
+		return texts.Words + said + "\n" + texts.Enclose(TooMuch)
 	case r.phrased:
-		return sim.Words + said
+		return texts.Words + said
 	}
 	return said
 }
@@ -194,7 +195,7 @@ func (r *Runner) Said() string {
 func (r *Runner) Cut() bool { return r.cut }
 
 // TooMuch is the notice that replaces the truncated part of an output.
-var TooMuch = sim.Say("The answer is too long to show. Ask for less.")
+var TooMuch = texts.Say("The answer is too long to show. Ask for less.")
 
 // Looked reports whether the last call to Run only read the world and changed nothing.
 func (r *Runner) Looked() bool { return r.looked }
@@ -246,18 +247,18 @@ func (r *Runner) failWithCode(code protocol.Code, text string) bool {
 		return false
 	}
 	if r.World.RefusedForMemory() {
-		text = sim.Fill(engine.NoMemory)
+		text = texts.Fill(cluster.NoMemory)
 	}
-	r.fail(sim.Say("{0}: {1}", code.String(), text))
+	r.fail(texts.Say("{0}: {1}", code.String(), text))
 	return true
 }
 
 // say appends one line to the output, unless that would exceed r.Most. The text is plain or a translatable phrase.
 func (r *Runner) say(text string) {
-	if strings.HasPrefix(text, sim.Words) {
-		text, r.phrased = sim.Enclose(text), true
+	if strings.HasPrefix(text, texts.Words) {
+		text, r.phrased = texts.Enclose(text), true
 	}
-	if r.cut = r.cut || r.Most > 0 && len(r.out)+len(text) >= r.Most; !r.cut {
+	if r.cut = r.cut || r.MaxOutput > 0 && len(r.out)+len(text) >= r.MaxOutput; !r.cut {
 		r.out = append(append(r.out, text...), '\n')
 	}
 }
@@ -271,7 +272,7 @@ func (r *Runner) find(l *Line) *verb {
 		switch {
 		case first != noun:
 		case second == "" || second == l.word(1):
-			v.same.normalizeSettings(l)
+			v.equivalent.normalizeSettings(l)
 			r.checkForm(v, l)
 			return v
 		default:
@@ -283,41 +284,41 @@ func (r *Runner) find(l *Line) *verb {
 		near = spellingSuggestion(l.Words[1], others[2:])
 	}
 	switch word := spellingSuggestion(noun, nouns()); {
-	case others == "" && (noun == "class" || noun == "seat"): // package web/class handles "class" lines, and package room handles "seat" lines
-		r.fail(sim.Say("{0} works only in a live room, and only on a line of its own.", noun))
+	case others == "" && (noun == "class" || noun == "seat"): // package web/live/class handles "class" lines, and package room handles "seat" lines
+		r.fail(texts.Say("{0} works only in a live room, and only on a line of its own.", noun))
 	case strings.HasPrefix(noun, "--"):
-		r.fail(sim.Say("{0} is an option, and needs a tool before it. To continue a line, end it with a backslash.", clip(noun)))
+		r.fail(texts.Say("{0} is an option, and needs a tool before it. To continue a line, end it with a backslash.", clip(noun)))
 	case others == "" && word != "":
-		r.fail(sim.Say("No command is called {0}. Did you mean {1}?", clip(noun), word))
+		r.fail(texts.Say("No command is called {0}. Did you mean {1}?", clip(noun), word))
 	case others == "":
-		r.fail(sim.Say("No command is called {0}. A line looks like this: {1}. Type help for more examples.", clip(noun), "topic create orders partitions=3"))
+		r.fail(texts.Say("No command is called {0}. A line looks like this: {1}. Type help for more examples.", clip(noun), "topic create orders partitions=3"))
 	case len(l.Words) == 1:
-		r.fail(sim.Say("{0} needs a second word. Choose from: {1}", noun, others[2:]))
+		r.fail(texts.Say("{0} needs a second word. Choose from: {1}", noun, others[2:]))
 	case near != "":
-		r.fail(sim.Say("{0} {1} is not a command. Did you mean {2}?", noun, clip(l.Words[1]), noun+" "+near))
+		r.fail(texts.Say("{0} {1} is not a command. Did you mean {2}?", noun, clip(l.Words[1]), noun+" "+near))
 	default:
-		r.fail(sim.Say("{0} {1} is not a command. Choose the second word from: {2}", noun, clip(l.Words[1]), others[2:]))
+		r.fail(texts.Say("{0} {1} is not a command. Choose the second word from: {2}", noun, clip(l.Words[1]), others[2:]))
 	}
 	return nil
 }
 
 func (r *Runner) checkForm(v *verb, l *Line) {
-	least, more, _ := strings.Cut(v.form, "|")
-	most := v.count() + len(least) + len(more)
+	minimum, more, _ := strings.Cut(v.form, "|")
+	maximum := v.count() + len(minimum) + len(more)
 	switch n := len(l.Words); {
 	case v.form == anyWords && n > 1:
-	case n < v.count()+len(least):
-		r.fail(sim.Say("{0} needs more words. Example: {1}", v.words, v.example()))
-	case n > most && v.same.settingForOption(l, most) != "":
-		r.fail(sim.Say("Use {0} instead of {1}.", v.same.settingForOption(l, most), clip(l.Words[most])))
-	case n > most && strings.ContainsAny(l.Words[most], "<>") && l.Words[0] == "expect":
-		r.fail(noBound(l.Words[most]))
-	case n > most:
-		r.fail(sim.Say("{0} does not expect the word {1}. Example: {2}", v.words, clip(l.Words[most]), v.example()))
+	case n < v.count()+len(minimum):
+		r.fail(texts.Say("{0} needs more words. Example: {1}", v.words, v.example()))
+	case n > maximum && v.equivalent.settingForOption(l, maximum) != "":
+		r.fail(texts.Say("Use {0} instead of {1}.", v.equivalent.settingForOption(l, maximum), clip(l.Words[maximum])))
+	case n > maximum && strings.ContainsAny(l.Words[maximum], "<>") && l.Words[0] == "expect":
+		r.fail(noBound(l.Words[maximum]))
+	case n > maximum:
+		r.fail(texts.Say("{0} does not expect the word {1}. Example: {2}", v.words, clip(l.Words[maximum]), v.example()))
 	}
 	for _, s := range l.Settings {
 		if !v.hasSetting(s.Name) {
-			r.fail(sim.Say("{0} has no setting {1}. Example: {2}", v.words, clip(s.Name), v.example()))
+			r.fail(texts.Say("{0} has no setting {1}. Example: {2}", v.words, clip(s.Name), v.example()))
 		}
 	}
 }

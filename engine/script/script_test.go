@@ -5,8 +5,8 @@ import (
 	"testing"
 	"unicode/utf8"
 
+	"partita/engine/base/texts"
 	"partita/engine/script"
-	"partita/engine/sim"
 )
 
 func TestParse(t *testing.T) {
@@ -86,7 +86,7 @@ func TestEquivalent(t *testing.T) {
 		{"topic", ""},
 		{"\"", ""},
 	} {
-		if got := sim.Plain(script.Equivalent(c.line)); got != c.want {
+		if got := texts.Plain(script.Equivalent(c.line)); got != c.want {
 			t.Errorf("%s\n got: %s\nwant: %s", c.line, got, c.want)
 		}
 	}

@@ -3,7 +3,7 @@ package script
 import (
 	"strings"
 
-	"partita/engine/sim"
+	"partita/engine/base/texts"
 )
 
 // Seats controls the browser tabs that are consumers in a live room, and their users. In each method, the result
@@ -46,7 +46,7 @@ func seatVerbs() []verb {
 		onSeat("seat protocol", "w", func(s Seats, a *args) string { return s.Protocol(a.words[0]) }),
 		onSeat("seat topics", "w", func(s Seats, a *args) string { return s.Topics(strings.Split(a.words[0], ",")) }),
 		onSeat("seat crash", "w", func(s Seats, a *args) string { return s.Crash(a.words[0]) }),
-		{words: "seat limit", form: "w", same: same{text: seatEquivalent}, run: func(r *Runner, a *args) {
+		{words: "seat limit", form: "w", equivalent: equivalent{text: seatEquivalent}, run: func(r *Runner, a *args) {
 			if n := r.number("how many seats a browser may have", a.words[0], 0, 1000); r.checkSeats() && r.err == nil {
 				r.Seats.Limit(int(n))
 			}
@@ -58,7 +58,7 @@ func seatVerbs() []verb {
 const seatEquivalent = "nothing in Kafka: this keeps order among the people in a room"
 
 func onSeat(words, form string, do func(s Seats, a *args) (wrong string)) verb {
-	return verb{words: words, form: form, same: same{text: seatEquivalent}, run: func(r *Runner, a *args) {
+	return verb{words: words, form: form, equivalent: equivalent{text: seatEquivalent}, run: func(r *Runner, a *args) {
 		if r.checkSeats() {
 			if wrong := do(r.Seats, a); wrong != "" {
 				r.fail(wrong)
@@ -77,7 +77,7 @@ func muteTarget(name string) string {
 
 func (r *Runner) checkSeats() bool {
 	if r.Seats == nil {
-		r.fail(sim.Say("Only a live room has seats."))
+		r.fail(texts.Say("Only a live room has seats."))
 	}
 	return r.Seats != nil
 }

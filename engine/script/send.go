@@ -1,20 +1,19 @@
 package script
 
 import (
+	"strconv"
 	"strings"
 
-	"partita/engine"
-	"partita/engine/ascii"
-	"partita/engine/protocol"
-	"partita/engine/reset"
-	"partita/engine/shell"
-	"partita/engine/sim"
+	"partita/engine/base/texts"
+	"partita/engine/cluster"
+	"partita/engine/kafka/protocol"
+	"partita/engine/kafka/reset"
 )
 
 // sendVerbs holds the verb "send", which writes one record through the console's producer. The key is null if it
 // is omitted or written as key=null. value=null in place of a value writes a tombstone.
 var sendVerbs = []verb{
-	{words: "send", form: "t|w", settings: "key partition value timestamp", run: send, same: same{write: sameSend}},
+	{words: "send", form: "t|w", settings: "key partition value timestamp", run: send, equivalent: equivalent{write: equivalentSend}},
 }
 
 func send(r *Runner, a *args) {
@@ -28,7 +27,7 @@ func send(r *Runner, a *args) {
 // record parses the record that a script line describes: the value (the second argument, or value=null) and the
 // settings key=, partition= and timestamp=. The partition and the timestamp are -1 if not set. The producer then
 // chooses the partition and uses its own clock.
-func (r *Runner) record(a *args, t *engine.TopicView) (p protocol.Partition, key, value []byte, at int64) {
+func (r *Runner) record(a *args, t *cluster.TopicView) (p protocol.Partition, key, value []byte, at int64) {
 	p, at = -1, -1
 	if text, ok := a.setting("timestamp"); ok {
 		at = r.timestamp(text)
@@ -38,7 +37,7 @@ func (r *Runner) record(a *args, t *engine.TopicView) (p protocol.Partition, key
 	}
 	value = []byte(a.word(1))
 	if text, ok := a.setting("value"); ok == (len(a.words) == 2) || ok && text != "null" {
-		r.fail(sim.Say("send needs one value. Use a word, \"some words\", or value=null for a tombstone."))
+		r.fail(texts.Say("send needs one value. Use a word, \"some words\", or value=null for a tombstone."))
 	} else if ok {
 		value = nil
 	}
@@ -50,7 +49,7 @@ func (r *Runner) record(a *args, t *engine.TopicView) (p protocol.Partition, key
 
 // timestamp parses a date (2026-12-18T09:30), a time before now (-8d) or a number, and returns Unix milliseconds.
 func (r *Runner) timestamp(text string) int64 {
-	at, err := ascii.ParseInt(text, 64)
+	at, err := strconv.ParseInt(text, 10, 64)
 	switch ago, before := strings.CutPrefix(text, "-"); {
 	case before:
 		at = r.World.Wall() - r.duration(ago)
@@ -58,7 +57,7 @@ func (r *Runner) timestamp(text string) int64 {
 		at = r.date(text)
 	}
 	if at < 0 {
-		r.fail(sim.Say("timestamp={0} is before 1970, which Kafka refuses. Give the cluster a date first. Example: cluster date=2026-12-18", clip(text)))
+		r.fail(texts.Say("timestamp={0} is before 1970, which Kafka refuses. Give the cluster a date first. Example: cluster date=2026-12-18", clip(text)))
 	}
 	return at
 }
@@ -73,13 +72,13 @@ func (r *Runner) date(text string) int64 {
 	}
 	ms, ok := reset.Datetime(whole)
 	if !ok {
-		r.fail(sim.Say("{0} is not a time. Use a UTC time such as 2026-12-18T09:30:00.000.", clip(text)))
+		r.fail(texts.Say("{0} is not a time. Use a UTC time such as 2026-12-18T09:30:00.000.", clip(text)))
 	}
 	return ms
 }
 
-// sameSend returns a line of kafka-console-producer, or a Java call if that tool cannot write the record.
-func sameSend(l *Line) string {
+// equivalentSend returns a line of kafka-console-producer, or a Java call if that tool cannot write the record.
+func equivalentSend(l *Line) string {
 	key, keyed := l.setting("key")
 	if _, ok := l.setting("timestamp"); ok {
 		return "producer.send(new ProducerRecord(topic, partition, timestamp, key, value))"
@@ -97,5 +96,5 @@ func sameSend(l *Line) string {
 	if keyed {
 		text = key + ":" + text
 	}
-	return "echo '" + strings.ReplaceAll(text, "'", `'\''`) + "' | kafka-console-producer" + server + " --topic " + shell.Quote(l.Words[1]) + options
+	return "echo '" + strings.ReplaceAll(text, "'", `'\''`) + "' | kafka-console-producer" + server + " --topic " + texts.Quote(l.Words[1]) + options
 }

@@ -1,12 +1,13 @@
 package script
 
 import (
+	"strconv"
 	"strings"
 
-	"partita/engine/ascii"
+	"partita/engine/base/texts"
 	"partita/engine/client"
-	"partita/engine/protocol"
-	"partita/engine/setting"
+	"partita/engine/kafka/config"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
 )
 
@@ -51,27 +52,27 @@ func (r *Runner) settingValues(kind, name string) (list []SettingRow, err error)
 			return configRows(list), nil
 		}
 	case "broker":
-		id, err := ascii.ParseInt(name, 32)
+		id, err := strconv.ParseInt(name, 10, 32)
 		for _, b := range w.Engine().Brokers(nil) {
 			if b.ID == int32(id) || name == allBrokers && err != nil {
 				return configRows(w.Engine().BrokerConfigs(int32(id))), nil
 			}
 		}
 	}
-	return nil, refusal(sim.Say("The {0} {1} does not exist now.", kindName(kind), clip(name)))
+	return nil, refusal(texts.Say("The {0} {1} does not exist now.", kindName(kind), clip(name)))
 }
 
 // kindName returns the translatable name of a kind of object that has settings.
 func kindName(kind string) string {
 	switch kind {
 	case "consumer":
-		return sim.Say("consumer")
+		return texts.Say("consumer")
 	case "producer":
-		return sim.Say("producer")
+		return texts.Say("producer")
 	case "topic":
-		return sim.Say("topic")
+		return texts.Say("topic")
 	case "broker":
-		return sim.Say("broker")
+		return texts.Say("broker")
 	}
 	return clip(kind)
 }
@@ -89,7 +90,7 @@ func configRows(configs []protocol.DescribedConfig) (list []SettingRow) {
 	for i := range configs {
 		c := &configs[i]
 		text := validValuesText(c.Words, c.Min, c.Max)
-		if c.Type == setting.Double {
+		if c.Type == config.Double {
 			text = "[0,...,1]"
 		}
 		list = append(list, SettingRow{Name: c.Name, Value: c.Value, Default: c.Kafka, Valid: text, Locked: c.ReadOnly})

@@ -4,17 +4,17 @@ import (
 	"slices"
 	"strings"
 
-	"partita/engine/shell"
-	"partita/engine/sim"
-	"partita/engine/tools"
+	"partita/engine/base/texts"
+	"partita/engine/console/shell"
+	"partita/engine/console/tools"
 )
 
 // This file connects scripts to package shell. The shell takes a line apart, and each simple command comes back to
 // runCommand. The timeline records these commands one by one, so a replay needs no variables or files.
 
 // SplitLines splits a script into at most most+1 lines. It joins continued lines as shell.SplitLines describes.
-func SplitLines(text string, most int) []string {
-	return shell.SplitLines(text, most, hasShellSyntax)
+func SplitLines(text string, maximum int) []string {
+	return shell.SplitLines(text, maximum, hasShellSyntax)
 }
 
 // hasShellSyntax is like isShellLine, but for a line of a file, which can begin with "fails".
@@ -94,7 +94,7 @@ func (r *Runner) runShell(line string) {
 
 func (r *Runner) checkLineLength(line string) bool {
 	if len(line) > MaxLine {
-		r.fail(sim.Say("A line can have at most {0} bytes. This line has {1}.", itoa(MaxLine), itoa(int64(len(line)))))
+		r.fail(texts.Say("A line can have at most {0} bytes. This line has {1}.", itoa(MaxLine), itoa(int64(len(line)))))
 	}
 	return r.err == nil
 }
@@ -124,11 +124,11 @@ func (r *Runner) redirectOutput(c *shell.Command, run func()) {
 		run()
 		return
 	}
-	out, most, cut, phrased := r.out, r.Most, r.cut, r.phrased
-	r.out, r.Most, r.cut = nil, 0, false // the pipe has its own limit
+	out, maximum, cut, phrased := r.out, r.MaxOutput, r.cut, r.phrased
+	r.out, r.MaxOutput, r.cut = nil, 0, false // the pipe has its own limit
 	run()
 	printed := string(r.out)
-	r.out, r.Most, r.cut, r.phrased = out, most, cut, phrased
+	r.out, r.MaxOutput, r.cut, r.phrased = out, maximum, cut, phrased
 	for _, line := range shell.Lines(printed) {
 		c.Print(line)
 	}

@@ -4,7 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"partita/engine/shell"
+	"partita/engine/base/texts"
+	"partita/engine/console/shell"
 )
 
 // TestShellRunIsReplayed checks that "show script" repeats a run without the variables and files that it used.
@@ -104,7 +105,7 @@ func TestNamesForgeNothing(t *testing.T) {
 	if got := runAll(t, r, "kafka-consumer-groups --list"); got != `a\nb` {
 		t.Errorf("the list of groups is %q, want one line", got)
 	}
-	if got := shell.Quote("a\x15$(rm x)\x1b[201~"); got != `$'a\x15$(rm x)\x1b[201~'` {
+	if got := texts.Quote("a\x15$(rm x)\x1b[201~"); got != `$'a\x15$(rm x)\x1b[201~'` {
 		t.Errorf("Quote keeps control characters: %q", got)
 	}
 }
@@ -113,7 +114,7 @@ func TestNamesForgeNothing(t *testing.T) {
 func TestToolsBoundTheirPatterns(t *testing.T) {
 	r := NewStandalone(1)
 	runAll(t, r, "for i in {1..60}; do topic create "+strings.Repeat("a", 240)+"$i; done")
-	r.Most = 1 << 20 // as on a server
+	r.MaxOutput = 1 << 20 // as on a server
 	for _, line := range []string{
 		"kafka-get-offsets --topic " + strings.Repeat("a", 32_000) + " --partitions " + strings.Repeat(",", 32_000),
 		"kafka-topics --list --topic '((a?){30}){30}'",

@@ -3,23 +3,23 @@ package script
 import (
 	"strconv"
 
-	"partita/engine"
-	"partita/engine/batch"
+	"partita/engine/base/texts"
 	"partita/engine/client"
-	"partita/engine/protocol"
-	"partita/engine/shell"
+	"partita/engine/cluster"
+	"partita/engine/kafka/batch"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
 )
 
 var showVerbs = []verb{
-	{words: "show group", form: "g", run: showGroup, same: same{text: kafkaGroups + " --describe --group @2"}},
-	{words: "show groups", run: showGroups, same: same{text: kafkaGroups + " --list --state"}},
+	{words: "show group", form: "g", run: showGroup, equivalent: equivalent{text: kafkaGroups + " --describe --group @2"}},
+	{words: "show groups", run: showGroups, equivalent: equivalent{text: kafkaGroups + " --list --state"}},
 	{words: "show topic", form: "t", run: showTopic,
-		same: same{text: "kafka-topics" + server + " --describe --topic @2"}},
-	{words: "show topics", run: showTopics, same: same{text: "kafka-topics" + server + " --list"}},
+		equivalent: equivalent{text: "kafka-topics" + server + " --describe --topic @2"}},
+	{words: "show topics", run: showTopics, equivalent: equivalent{text: "kafka-topics" + server + " --list"}},
 	{words: "show config", form: "t", run: showConfig,
-		same: same{text: "kafka-configs" + server + " --describe --all --entity-type topics --entity-name @2"}},
-	{words: "show records", form: "p|o", run: showRecords, same: same{write: sameRecords}},
+		equivalent: equivalent{text: "kafka-configs" + server + " --describe --all --entity-type topics --entity-name @2"}},
+	{words: "show records", form: "p|o", run: showRecords, equivalent: equivalent{write: sameRecords}},
 	{words: "show consumer", form: "c", run: showConsumer},
 	{words: "show log", form: "x", run: showLog},
 	{words: "show producers", run: showProducers},
@@ -31,10 +31,10 @@ var showVerbs = []verb{
 // partition.
 func showGroup(r *Runner, a *args) {
 	g := a.group
-	title := sim.Say("{0} is {1}, generation {2}, {3}", whole(g.Name), g.State.String(), itoa(int64(g.Generation)),
-		sim.Count(int64(g.MemberCount), "{0} member", "{0} members"))
+	title := texts.Say("{0} is {1}, generation {2}, {3}", whole(g.Name), g.State.String(), itoa(int64(g.Generation)),
+		texts.Count(int64(g.MemberCount), "{0} member", "{0} members"))
 	if g.State == protocol.GroupStable {
-		title = sim.Say("{0}, {1}", title, g.Protocol)
+		title = texts.Say("{0}, {1}", title, g.Protocol)
 	}
 	r.say(title)
 	r.titles("partition", "committed", "end", "lag", "owner")
@@ -45,13 +45,13 @@ func showGroup(r *Runner, a *args) {
 	}
 	r.table(5)
 	for _, name := range r.idleMembers(g) {
-		r.say(sim.Say("{0} has no partition", whole(name)))
+		r.say(texts.Say("{0} has no partition", whole(name)))
 	}
 }
 
 func showGroups(r *Runner, _ *args) {
 	r.titles("group", "state", "assignor", "members", "lag")
-	r.World.Engine().Groups(func(g engine.GroupView) bool {
+	r.World.Engine().Groups(func(g cluster.GroupView) bool {
 		r.row(g.Name, g.State.String(), or(g.Protocol, "none"), itoa(int64(g.MemberCount)), itoa(r.lag(&g)))
 		return true
 	})
@@ -86,7 +86,7 @@ func showTopic(r *Runner, a *args) {
 
 func showTopics(r *Runner, _ *args) {
 	r.titles("topic", "partitions", "records")
-	r.World.Engine().Topics(func(t engine.TopicView) bool {
+	r.World.Engine().Topics(func(t cluster.TopicView) bool {
 		r.row(t.Name, itoa(int64(t.Partitions)), itoa(r.offsetCount(&t)))
 		return true
 	})
@@ -98,7 +98,7 @@ func showConfig(r *Runner, a *args) {
 		for _, c := range reply.Body.(*protocol.DescribeConfigsReply).Entries {
 			text := c.Name + "=" + c.Value
 			if !c.Default {
-				text = sim.Say("{0}  (set on the topic)", whole(text))
+				text = texts.Say("{0}  (set on the topic)", whole(text))
 			}
 			r.say(text)
 		}
@@ -122,8 +122,8 @@ func showRecords(r *Runner, a *args) {
 func sameRecords(l *Line) string {
 	var r Runner
 	topic, p := r.splitPartition(l.Words[2])
-	return "kafka-console-consumer" + server + " --topic " + shell.Quote(topic) + " --partition " + itoa(int64(p)) +
-		" --offset " + shell.Quote(or(l.word(3), "earliest")) + " --property print.offset=true --property print.key=true"
+	return "kafka-console-consumer" + server + " --topic " + texts.Quote(topic) + " --partition " + itoa(int64(p)) +
+		" --offset " + texts.Quote(or(l.word(3), "earliest")) + " --property print.offset=true --property print.key=true"
 }
 
 var machineStates = [...]string{client.Starting: "starting", client.Joining: "joining", client.Syncing: "syncing",
@@ -141,13 +141,13 @@ func state(c *sim.Consumer) string {
 func showConsumer(r *Runner, a *args) {
 	c := a.consumer
 	v := c.View()
-	r.say(sim.Say("{0} is {1}, generation {2}, {3} in hand", whole(c.Name), state(c), itoa(int64(v.Generation)),
-		sim.Count(int64(v.InHand), "{0} record", "{0} records")))
+	r.say(texts.Say("{0} is {1}, generation {2}, {3} in hand", whole(c.Name), state(c), itoa(int64(v.Generation)),
+		texts.Count(int64(v.InHand), "{0} record", "{0} records")))
 	if c.Settings != "" {
-		r.say(sim.Say("Settings: {0}", c.Settings))
+		r.say(texts.Say("Settings: {0}", c.Settings))
 	}
 	if user := c.User(); user != sim.Anonymous {
-		r.say(sim.Say("Logs in as {0}", user))
+		r.say(texts.Say("Logs in as {0}", user))
 	}
 	r.titles("partition", "position", "processed", "committed", "high watermark")
 	for i := range v.Partitions {

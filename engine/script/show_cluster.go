@@ -1,28 +1,29 @@
 package script
 
 import (
-	"partita/engine"
-	"partita/engine/batch"
+	"partita/engine/base/texts"
 	"partita/engine/client"
-	"partita/engine/protocol"
+	"partita/engine/cluster"
+	"partita/engine/kafka/batch"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
 )
 
 var clusterShows = []verb{
-	{words: "show brokers", run: showBrokers, same: same{text: "kafka-broker-api-versions" + server}},
+	{words: "show brokers", run: showBrokers, equivalent: equivalent{text: "kafka-broker-api-versions" + server}},
 	{words: "show replicas", form: "t", run: showReplicas,
-		same: same{text: "kafka-topics" + server + " --describe --topic @2"}},
-	{words: "show transactions", run: showTransactions, same: same{text: "kafka-transactions" + server + " list"}},
-	{words: "show record", form: "po", run: showRecord, same: same{write: func(l *Line) string {
+		equivalent: equivalent{text: "kafka-topics" + server + " --describe --topic @2"}},
+	{words: "show transactions", run: showTransactions, equivalent: equivalent{text: "kafka-transactions" + server + " list"}},
+	{words: "show record", form: "po", run: showRecord, equivalent: equivalent{write: func(l *Line) string {
 		return sameRecords(l) + " --max-messages 1 --property print.timestamp=true --property print.headers=true"
 	}}},
 	{words: "show ledger", run: showLedger},
 	{words: "show links", run: showLinks},
 	{words: "show broker", form: "b", run: showBroker,
-		same: same{text: "kafka-configs" + server + " --describe --all --entity-type brokers --entity-name @2"}},
-	{words: "show acls", run: showACLs, same: same{text: "kafka-acls" + server + " --list"}},
-	{words: "show quotas", run: showQuotas, same: same{text: "kafka-configs" + server + " --describe --entity-type clients"}},
-	{words: "show share", form: "g", run: showShare, same: same{text: "kafka-share-groups" + server + " --describe --group @2"}},
+		equivalent: equivalent{text: "kafka-configs" + server + " --describe --all --entity-type brokers --entity-name @2"}},
+	{words: "show acls", run: showACLs, equivalent: equivalent{text: "kafka-acls" + server + " --list"}},
+	{words: "show quotas", run: showQuotas, equivalent: equivalent{text: "kafka-configs" + server + " --describe --entity-type clients"}},
+	{words: "show share", form: "g", run: showShare, equivalent: equivalent{text: "kafka-share-groups" + server + " --describe --group @2"}},
 }
 
 func showBrokers(r *Runner, _ *args) {
@@ -39,12 +40,12 @@ func showBrokers(r *Runner, _ *args) {
 	}
 	r.table(4)
 	if q := r.World.Engine().Quorum(); q.Voters[0].ID < protocol.FirstBroker {
-		r.say(sim.Say("The controllers run on machines of their own. Use: {0}", "kafka-metadata-quorum describe --status"))
+		r.say(texts.Say("The controllers run on machines of their own. Use: {0}", "kafka-metadata-quorum describe --status"))
 	}
 }
 
 // condition returns a broker's state as text, followed by its faults (slow, disk full).
-func condition(b *engine.BrokerView) string {
+func condition(b *cluster.BrokerView) string {
 	text := brokerStates[b.State]
 	if b.SlowMs > 0 {
 		text += ", " + itoa(b.SlowMs) + " ms slower"
@@ -71,7 +72,7 @@ func showReplicas(r *Runner, a *args) {
 
 func showTransactions(r *Runner, _ *args) {
 	r.titles("transactional id", "state", "producer id", "epoch", "partitions")
-	r.World.Engine().Transactions(func(v engine.TransactionView) bool {
+	r.World.Engine().Transactions(func(v cluster.TransactionView) bool {
 		r.row(v.TransactionalID, v.State.String(), itoa(v.ProducerID), itoa(int64(v.Epoch)), itoa(int64(len(v.Partitions))))
 		return true
 	})
@@ -81,37 +82,37 @@ func showTransactions(r *Runner, _ *args) {
 // showRecord prints one record in full, with its producer, its replication state and how often each group
 // processed it.
 func showRecord(r *Runner, a *args) {
-	found, by := false, sim.Say("from outside")
+	found, by := false, texts.Say("from outside")
 	r.visitRecords(a.at.id, a.at.Partition, a.offset, func(o protocol.Offset, at int64, rec *batch.Record) bool {
 		if o == a.offset {
 			found = true
-			r.say(sim.Say("key: {0}", fullText(rec.Key)))
-			r.say(sim.Say("value: {0}", fullText(rec.Value)))
-			r.say(sim.Say("timestamp: {0}", itoa(at)))
+			r.say(texts.Say("key: {0}", fullText(rec.Key)))
+			r.say(texts.Say("value: {0}", fullText(rec.Value)))
+			r.say(texts.Say("timestamp: {0}", itoa(at)))
 			var h batch.RecordHeader
 			for it := rec.Headers(); it.Next(&h); {
 				if string(h.Key) == client.HeaderTopic {
-					by = sim.Say("a broker") // this header marks a dead letter; a simulated consumer can write it too
+					by = texts.Say("a broker") // this header marks a dead letter; a simulated consumer can write it too
 				}
-				r.say(sim.Say("header {0}: {1}", whole(string(h.Key)), fullText(h.Value)))
+				r.say(texts.Say("header {0}: {1}", whole(string(h.Key)), fullText(h.Value)))
 			}
 		}
 		return false
 	})
 	if !found {
-		r.fail(sim.Say("Offset {0} has no readable record. The record was compacted away, is a transaction marker, or is not readable yet.", itoa(int64(a.offset))))
+		r.fail(texts.Say("Offset {0} has no readable record. The record was compacted away, is a transaction marker, or is not readable yet.", itoa(int64(a.offset))))
 		return
 	}
-	if c, ok := r.World.Custody(a.at.id, a.at.Partition, a.offset); ok {
-		r.say(sim.Say("producer: {0}, acknowledged: {1}, replicated: {2}, aborted: {3}, a copy: {4}, late: {5}",
+	if c, ok := r.World.Delivery(a.at.id, a.at.Partition, a.offset); ok {
+		r.say(texts.Say("producer: {0}, acknowledged: {1}, replicated: {2}, aborted: {3}, a copy: {4}, late: {5}",
 			or(c.Producer, by), boolText(c.Acked), boolText(c.Replicated), boolText(c.Aborted), boolText(c.Copy), boolText(c.Late)))
 	}
-	r.World.Engine().Groups(func(g engine.GroupView) bool {
+	r.World.Engine().Groups(func(g cluster.GroupView) bool {
 		n := r.World.Processed(g.Name, a.at.id, a.at.Partition, a.offset)
 		if r.World.WhyProcessedUnknown(g.Name, a.at.id, a.at.Partition, a.offset) != "" {
-			r.say(sim.Say("processed in {0}: {1} or more", whole(g.Name), itoa(int64(n))))
+			r.say(texts.Say("processed in {0}: {1} or more", whole(g.Name), itoa(int64(n))))
 		} else if n > 0 {
-			r.say(sim.Say("processed in {0}: {1}", whole(g.Name), itoa(int64(n))))
+			r.say(texts.Say("processed in {0}: {1}", whole(g.Name), itoa(int64(n))))
 		}
 		return true
 	})
@@ -128,13 +129,13 @@ func fullText(b []byte) string {
 
 func showLedger(r *Runner, _ *args) {
 	t := r.ledgerText
-	r.say(sim.Say("sent {0}, acknowledged {1}, given up {2}, in logs {3}", t("sent"), t("acked"), t("failed"), t("appended")))
-	r.say(sim.Say("lost {0}, skipped {1}, duplicated {2}, out of order {3}", t("lost"), t("skipped"), t("duplicated"), t("disordered")))
+	r.say(texts.Say("sent {0}, acknowledged {1}, given up {2}, in logs {3}", t("sent"), t("acked"), t("failed"), t("appended")))
+	r.say(texts.Say("lost {0}, skipped {1}, duplicated {2}, out of order {3}", t("lost"), t("skipped"), t("duplicated"), t("disordered")))
 	doubts := r.World.Doubts()
 	for _, sentence := range doubts.Sentences() {
 		r.say(sentence)
 	}
-	list := r.World.Breaches()
+	list := r.World.Violations()
 	if len(list) == 0 {
 		return
 	}
@@ -179,7 +180,7 @@ func showLinks(r *Runner, _ *args) {
 	}
 	for _, b := range r.World.Engine().Brokers(nil) {
 		for _, to := range b.Cut {
-			r.say(sim.Say("nothing gets from {0} to {1}", brokerText(b.ID), brokerText(to)))
+			r.say(texts.Say("nothing gets from {0} to {1}", brokerText(b.ID), brokerText(to)))
 		}
 	}
 }
@@ -244,9 +245,9 @@ func showBroker(r *Runner, a *args) {
 			}
 		}
 		if !said {
-			r.say(sim.Say("all of its settings are Kafka's defaults"))
+			r.say(texts.Say("all of its settings are Kafka's defaults"))
 		}
-	}), sim.Say("That broker does not exist. Use: show brokers"))
+	}), texts.Say("That broker does not exist. Use: show brokers"))
 }
 
 func showACLs(r *Runner, _ *args) {
@@ -273,8 +274,8 @@ func showQuotas(r *Runner, _ *args) {
 	r.table(4)
 }
 
-var shareStates = [...]string{engine.ShareAvailable: "available", engine.ShareAcquired: "acquired",
-	engine.ShareAcknowledged: "acknowledged", engine.ShareArchiving: "archiving", engine.ShareArchived: "archived"}
+var shareStates = [...]string{cluster.ShareAvailable: "available", cluster.ShareAcquired: "acquired",
+	cluster.ShareAcknowledged: "acknowledged", cluster.ShareArchiving: "archiving", cluster.ShareArchived: "archived"}
 
 // showShare prints the in-flight records of a share group.
 func showShare(r *Runner, a *args) {

@@ -4,8 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"partita/engine/base/texts"
 	"partita/engine/client"
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
 )
 
@@ -39,25 +40,25 @@ func showLog(r *Runner, a *args) {
 			retry.Code = protocol.None
 		}
 	}
-	for _, h := range r.loggedHappenings(name) {
+	for _, h := range r.loggedEntries(name) {
 		addRetryBefore(h.Event.At)
 		add(h.Event.At, r.logLine(&h))
 	}
 	addRetryBefore(protocol.Forever)
 	if lines == nil {
-		r.say(sim.Say("{0} has logged nothing recently.", clip(name)))
+		r.say(texts.Say("{0} has logged nothing recently.", clip(name)))
 	}
 	for _, line := range lines[max(0, len(lines)-logLinesShown):] {
 		r.say(line)
 	}
 }
 
-// loggedHappenings returns the happenings that a client logs, in the client's order. The coordinator's assignment
+// loggedEntries returns the happenings that a client logs, in the client's order. The coordinator's assignment
 // can take partitions away. The client revokes these partitions before it logs the assignment (Java's
 // ConsumerCoordinator.onJoinComplete).
-func (r *Runner) loggedHappenings(name string) (logged []sim.Happening) {
+func (r *Runner) loggedEntries(name string) (logged []sim.HistoryEntry) {
 	assigned := -1 // index of the newest assignment in logged
-	for _, h := range r.World.Happenings() {
+	for _, h := range r.World.HistoryEntries() {
 		if h.Who != name || r.logLine(&h) == "" {
 			continue
 		}
@@ -100,7 +101,7 @@ func (r *Runner) suggestShowLog(line string) {
 			name = word
 		}
 	}
-	r.err = refusal(sim.Say("To read the log of a consumer or a producer, use: {0}", "show log "+name))
+	r.err = refusal(texts.Say("To read the log of a consumer or a producer, use: {0}", "show log "+name))
 }
 
 // asksForLog reports whether the words are a usual Unix command for reading a log.
@@ -140,7 +141,7 @@ func logTime(ms int64) string {
 }
 
 // logLine returns the level and the text that a client logs for a happening, or "" if the client logs nothing.
-func (r *Runner) logLine(h *sim.Happening) string {
+func (r *Runner) logLine(h *sim.HistoryEntry) string {
 	ev := &h.Event
 	switch h.What {
 	case sim.Restart:
@@ -170,7 +171,7 @@ func (r *Runner) logLine(h *sim.Happening) string {
 
 // consumerLogLine returns the line for a consumer's fact. The sources are Java's AbstractCoordinator,
 // ConsumerCoordinator, ConsumerRebalanceListenerInvoker and SubscriptionState.
-func consumerLogLine(h *sim.Happening) string {
+func consumerLogLine(h *sim.HistoryEntry) string {
 	code, at := h.Event.Code, itoa(int64(h.Event.Offset))
 	switch h.Fact {
 	case client.FactRevoked:
@@ -197,7 +198,7 @@ func consumerLogLine(h *sim.Happening) string {
 	case client.FactTruncated:
 		return "INFO Truncation detected for partition " + h.Parts + " at offset " + at + ", resetting offset"
 	case client.FactFailed: // the application logs this line, not the client
-		return "ERROR " + sim.Plain(h.Text)
+		return "ERROR " + texts.Plain(h.Text)
 	case client.FactFatal:
 		return "ERROR The application stops. " + exceptionText(code, h.Group, h.Parts)
 	}
@@ -205,12 +206,12 @@ func consumerLogLine(h *sim.Happening) string {
 }
 
 // producerLogLine returns the line for records that a producer gave up on, or for an error of the whole producer.
-func (r *Runner) producerLogLine(h *sim.Happening) string {
+func (r *Runner) producerLogLine(h *sim.HistoryEntry) string {
 	ev := &h.Event
 	to := protocol.TopicPartition{Topic: r.World.Engine().TopicName(ev.Topic), Partition: ev.Partition}
 	switch {
 	case ev.Aux == 0 || to.Topic == "":
-		return "ERROR " + sim.Plain(h.Text)
+		return "ERROR " + texts.Plain(h.Text)
 	case ev.Code == protocol.RequestTimedOut:
 		return "ERROR TimeoutException: Expiring " + itoa(ev.Aux) + " record(s) for " + to.String()
 	}

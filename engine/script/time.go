@@ -3,7 +3,8 @@ package script
 import (
 	"strings"
 
-	"partita/engine/protocol"
+	"partita/engine/base/texts"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
 )
 
@@ -35,14 +36,14 @@ func (r *Runner) budget() int {
 func advance(r *Runner, a *args) {
 	ms := r.duration(a.words[0])
 	if ms > maxAdvance {
-		r.fail(sim.Say("One line can advance time by at most 30 days."))
+		r.fail(texts.Say("One line can advance time by at most 30 days."))
 	}
 	if r.err != nil {
 		return
 	}
 	to := r.World.Now().Plus(protocol.Time(ms))
 	if got := r.World.Advance(to, r.budget()); got < to {
-		r.fail(sim.Say("Too much happens in this line. Time stopped at {0} instead of {1}.", seconds(got), seconds(to)))
+		r.fail(texts.Say("Too much happens in this line. Time stopped at {0} instead of {1}.", seconds(got), seconds(to)))
 	}
 }
 
@@ -60,7 +61,7 @@ func (r *Runner) ParseAdvance(line string) (to protocol.Time, ok bool) {
 // settle advances time until only heartbeats are left to happen.
 func settle(r *Runner, _ *args) {
 	if done, why := r.World.Settle(r.budget()); !done {
-		r.fail(sim.Say("The cluster does not settle: {0}", why))
+		r.fail(texts.Say("The cluster does not settle: {0}", why))
 	}
 }
 
@@ -68,7 +69,7 @@ func (r *Runner) clock(do func(Clock)) {
 	switch {
 	case r.err != nil:
 	case r.Clock == nil:
-		r.fail(sim.Say("This run has no running clock. Use advance or settle to move time."))
+		r.fail(texts.Say("This run has no running clock. Use advance or settle to move time."))
 	default:
 		do(r.Clock)
 	}
@@ -79,7 +80,7 @@ func (r *Runner) clock(do func(Clock)) {
 func playFor(r *Runner, a *args) {
 	ms := r.duration(a.words[0])
 	if ms > maxAdvance {
-		r.fail(sim.Say("One line can advance time by at most 30 days."))
+		r.fail(texts.Say("One line can advance time by at most 30 days."))
 	}
 	r.clock(func(c Clock) { c.PlayFor(protocol.Time(ms)) })
 }
@@ -88,7 +89,7 @@ func playFor(r *Runner, a *args) {
 func speed(r *Runner, a *args) {
 	n, ok := thousandths(a.words[0])
 	if !ok || n < 10 || n > 100_000 {
-		r.fail(sim.Say("The speed must be from 0.01 to 100, not {0}.", clip(a.words[0])))
+		r.fail(texts.Say("The speed must be from 0.01 to 100, not {0}.", clip(a.words[0])))
 	}
 	r.clock(func(c Clock) { c.SetSpeed(int32(n)) })
 }
@@ -98,7 +99,7 @@ func trace(r *Runner, a *args) {
 	on := a.words[0] == "on"
 	switch {
 	case !on && a.words[0] != "off":
-		r.fail(sim.Say("trace must be on or off, not {0}.", clip(a.words[0])))
+		r.fail(texts.Say("trace must be on or off, not {0}.", clip(a.words[0])))
 	case on == r.trace:
 	case on:
 		r.before = r.World.OnNote
@@ -107,7 +108,7 @@ func trace(r *Runner, a *args) {
 				r.before(at, tone, text)
 			}
 			time := seconds(at)
-			r.say(sim.Say("{0} {1}", "         "[min(9, len(time)):]+time, text))
+			r.say(texts.Say("{0} {1}", "         "[min(9, len(time)):]+time, text))
 		}
 		r.trace = true
 	default:
@@ -125,7 +126,7 @@ func link(r *Runner, a *args) {
 	text, _ := a.setting("latency")
 	ms := r.duration(text)
 	if ms > maxLatency {
-		r.fail(sim.Say("The latency must be at most 1m."))
+		r.fail(texts.Say("The latency must be at most 1m."))
 	}
 	if r.err == nil {
 		r.World.SetLatency(ms)

@@ -4,8 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"partita/engine/base/texts"
 	"partita/engine/client"
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
 )
 
@@ -33,7 +34,7 @@ const notOnCall = ",clear,cluster,undo,seek,step back,next back,fork go,fork for
 // setOnCall runs "oncall on" and "oncall off".
 func setOnCall(r *Runner, a *args) {
 	if a.words[0] != "on" && a.words[0] != "off" {
-		r.fail(sim.Say("oncall needs on or off."))
+		r.fail(texts.Say("oncall needs on or off."))
 		return
 	}
 	r.onCall = a.words[0] == "on"
@@ -43,7 +44,7 @@ func setOnCall(r *Runner, a *args) {
 func (r *Runner) OnCall() bool { return r.onCall }
 
 // NoAnswersOnCall is the error text for a player of a night who asks for the diagnosis or for its remedies.
-var NoAnswersOnCall = sim.Say("On call, you find the cause and the remedy yourself. Use the metrics, show log and Kafka's tools, or open a hint.")
+var NoAnswersOnCall = texts.Say("On call, you find the cause and the remedy yourself. Use the metrics, show log and Kafka's tools, or open a hint.")
 
 // checkOnCall fails a line that would discard the incident of a night, take back an action of the player, or give
 // the answer away.
@@ -51,7 +52,7 @@ func (r *Runner) checkOnCall(v *verb) {
 	switch {
 	case !r.onCall:
 	case strings.Contains(notOnCall, ","+v.words+","):
-		r.fail(sim.Say("On call, time only moves forward and the cluster cannot be replaced. {0} does not work here.", v.words))
+		r.fail(texts.Say("On call, time only moves forward and the cluster cannot be replaced. {0} does not work here.", v.words))
 	case v.words == "what helps" || v.words == "why":
 		r.fail(NoAnswersOnCall)
 	}
@@ -74,7 +75,7 @@ func (r *Runner) checkFailures(cfg *client.ConsumerConfig, like *sim.Consumer) {
 	if !slices.ContainsFunc(r.World.Consumers(), func(c *sim.Consumer) bool {
 		return (c == like || like == nil && c.Group == cfg.GroupID) && failures(c.Config()) == failures(*cfg)
 	}) {
-		r.fail(sim.Say("The settings fail.key, fail.every and fail.times describe the incident. On call, you cannot change them."))
+		r.fail(texts.Say("The settings fail.key, fail.every and fail.times describe the incident. On call, you cannot change them."))
 	}
 }
 
@@ -89,7 +90,7 @@ func (r *Runner) Record(limit int64, save func() any, load func(any)) {
 func (r *Runner) tape() *sim.Timeline {
 	t := r.World.Tape()
 	if t == nil {
-		r.fail(sim.Say("This run does not keep its past, so time only moves forward."))
+		r.fail(texts.Say("This run does not keep its past, so time only moves forward."))
 	}
 	return t
 }
@@ -109,7 +110,7 @@ func seek(r *Runner, a *args) {
 	to := protocol.Time(r.duration(a.words[0]))
 	t := r.tape()
 	if to > r.World.Now().Plus(maxAdvance) {
-		r.fail(sim.Say("One line can advance time by at most 30 days."))
+		r.fail(texts.Say("One line can advance time by at most 30 days."))
 	}
 	if r.err == nil {
 		r.moveWithoutTrace(func() error { return t.Seek(to, r.budget()) })
@@ -125,7 +126,7 @@ func (r *Runner) goTo(move func(t *sim.Timeline, budget int) error) {
 
 func step(r *Runner, _ *args) {
 	if t := r.tape(); t != nil && !t.Step() {
-		r.fail(sim.Say("Nothing more will happen."))
+		r.fail(texts.Say("Nothing more will happen."))
 	}
 }
 
@@ -141,7 +142,7 @@ func undo(r *Runner, _ *args) {
 		r.moveWithoutTrace(func() error {
 			line, err := t.Undo(r.budget())
 			if err == nil {
-				r.say(sim.Say("undone: {0}", clip(line)))
+				r.say(texts.Say("undone: {0}", clip(line)))
 			}
 			return err
 		})
@@ -200,7 +201,7 @@ func showScript(r *Runner, _ *args) {
 		r.say(r.Whole())
 		return
 	}
-	begin, only := r.beside.lines()
+	begin, only := r.comparisonRun.lines()
 	if begin != "" {
 		r.say(begin)
 	}
@@ -239,7 +240,7 @@ func (r *Runner) recordEdit(line string) {
 	if r.Edited != nil {
 		r.Edited(line)
 	}
-	if r.beside != nil {
+	if r.comparisonRun != nil {
 		r.runInOther(line)
 	}
 }

@@ -1,13 +1,14 @@
 package script
 
 import (
-	"partita/engine"
-	"partita/engine/batch"
+	"partita/engine/base/texts"
 	"partita/engine/client"
-	"partita/engine/protocol"
-	"partita/engine/shell"
+	"partita/engine/cluster"
+	"partita/engine/console/shell"
+	"partita/engine/console/tools"
+	"partita/engine/kafka/batch"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
-	"partita/engine/tools"
 )
 
 // runTool runs one of Kafka's tools (package tools) against the world. It records the command if the command may
@@ -16,7 +17,7 @@ func (r *Runner) runTool(c *shell.Command) {
 	if !r.check(tools.InlineFile(c)) {
 		return
 	}
-	console := tools.Console{Cluster: toolWorld{r}, Model: toolWorld{r}, Most: r.Most,
+	console := tools.Console{Cluster: toolWorld{r}, Model: toolWorld{r}, MaxOutput: r.MaxOutput,
 		Hint: func(kind, name string) string {
 			if kind == "group" {
 				return r.noGroup(name)
@@ -61,7 +62,7 @@ func (w toolWorld) Connect() (int32, error) {
 			return b.ID, nil
 		}
 	}
-	return 0, refusal(sim.Say("No broker answers. Kafka's own tool would retry until a broker does."))
+	return 0, refusal(texts.Say("No broker answers. Kafka's own tool would retry until a broker does."))
 }
 
 func (w toolWorld) Ask(calls []tools.Call) {
@@ -91,8 +92,8 @@ func (w toolWorld) TopicUUID(id protocol.TopicID) [16]byte {
 	return protocol.TopicUUIDIn(w.r.Cluster, id)
 }
 
-// participantRecordsMost limits the records of a participant's command, because rate limits count only lines.
-const participantRecordsMost = 100
+// maxParticipantRecords limits the records of a participant's command, because rate limits count only lines.
+const maxParticipantRecords = 100
 
 // endsSoon reports whether a producer is as modest as kafka-console-producer with its defaults. Such processes outlive
 // their line, and all users of a room share a limited number of them.
@@ -115,14 +116,14 @@ func (w toolWorld) Produce(p *tools.Production, records []tools.Record) error {
 		r.fail("Cannot perform a 'send' before completing a call to initTransactions when transactions are enabled.")
 	}
 	if r.Participant && !endsSoon(&cfg) {
-		r.fail(sim.Say("Participants cannot make a producer wait longer, or retry sooner, than it does by default."))
+		r.fail(texts.Say("Participants cannot make a producer wait longer, or retry sooner, than it does by default."))
 	}
 	t := r.writableTopic(p.Topic)
 	if t != nil && p.Partition >= 0 {
 		r.number("partition", itoa(int64(p.Partition)), 0, int64(t.Partitions)-1)
 	}
-	if r.Participant && len(records) > participantRecordsMost {
-		r.fail(sim.Say("Participants can send at most {0} records with one command.", itoa(participantRecordsMost)))
+	if r.Participant && len(records) > maxParticipantRecords {
+		r.fail(texts.Say("Participants can send at most {0} records with one command.", itoa(maxParticipantRecords)))
 	}
 	if !r.mayWrite() || len(records) == 0 {
 		return r.err
@@ -210,12 +211,12 @@ func (w toolWorld) GroupsWithSettings() ([]string, error) {
 	return w.r.World.Engine().GroupsWithSettings(), nil
 }
 
-func (w toolWorld) Whole(word string) string { return w.r.World.NameOfShown(word) }
+func (w toolWorld) Whole(word string) string { return w.r.World.ResolveName(word) }
 
 func (w toolWorld) Explain(code protocol.Code) string {
 	switch {
 	case w.r.World.RefusedForMemory():
-		return sim.Fill(engine.NoMemory)
+		return texts.Fill(cluster.NoMemory)
 	case code == protocol.PolicyViolation:
 		return w.r.limitMessage()
 	case code.Retriable() && code != protocol.UnknownTopicOrPartition:

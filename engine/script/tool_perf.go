@@ -3,10 +3,11 @@ package script
 import (
 	"strings"
 
-	"partita/engine/batch"
-	"partita/engine/protocol"
+	"partita/engine/base/texts"
+	"partita/engine/console/tools"
+	"partita/engine/kafka/batch"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
-	"partita/engine/tools"
 )
 
 // This file implements tools.Meter for a world. A performance test is an ordinary simulated client. The timeline
@@ -24,7 +25,7 @@ const measurementMs = 30 * 60_000
 
 func (r *Runner) beginMeasurement() *measurement {
 	if r.Live || r.inTrial {
-		r.fail(sim.Say("A performance test needs a clock that it can advance, as in the playground. To put load on this cluster, use: {0}", "producer add p9 topic=orders rate=1000/s"))
+		r.fail(texts.Say("A performance test needs a clock that it can advance, as in the playground. To put load on this cluster, use: {0}", "producer add p9 topic=orders rate=1000/s"))
 	}
 	r.measured = true
 	return &measurement{r, r.World.Now(), r.World.Worked()}
@@ -54,7 +55,7 @@ func (m *measurement) finish(noun, name string) error {
 func (m *measurement) tick() bool {
 	to := m.World.Now().Plus(1)
 	if m.err == nil && (m.World.Advance(to, m.budget()) < to || m.elapsed() > measurementMs || m.World.Worked()-m.worked > int64(m.budget())) {
-		m.fail(sim.Say("This test takes too long here. Ask for fewer records."))
+		m.fail(texts.Say("This test takes too long here. Ask for fewer records."))
 	}
 	return m.err == nil
 }
@@ -75,7 +76,7 @@ func (w toolWorld) MeasureProducer(l *tools.Load) (result tools.Measured, err er
 		words = append(words, s.Name+"="+s.Value)
 	}
 	if l.Size > maxValue {
-		m.fail(sim.Say("{0} can have at most 1024 bytes.", "--record-size"))
+		m.fail(texts.Say("{0} can have at most 1024 bytes.", "--record-size"))
 	}
 	if m.writableTopic(l.Topic); !m.do(words...) {
 		return result, m.err
@@ -96,7 +97,7 @@ func (w toolWorld) MeasureProducer(l *tools.Load) (result tools.Measured, err er
 		}
 	}
 	if result.Records < l.Records {
-		m.fail(sim.Say("{0} of {1} records were not acknowledged.", itoa(l.Records-result.Records), itoa(l.Records)))
+		m.fail(texts.Say("{0} of {1} records were not acknowledged.", itoa(l.Records-result.Records), itoa(l.Records)))
 	}
 	return result, m.finish("producer", name)
 }
@@ -111,7 +112,7 @@ func (w toolWorld) MeasureConsumer(s *tools.Consumption) (result tools.Measured,
 		return result, m.err
 	}
 	c := m.World.Consumer(name)
-	for heard := int64(0); result.Records < int64(s.Most) && m.elapsed()-heard < s.IdleMs && m.tick(); result.Ms = m.elapsed() {
+	for heard := int64(0); result.Records < int64(s.MaxOutput) && m.elapsed()-heard < s.IdleMs && m.tick(); result.Ms = m.elapsed() {
 		if result.JoinMs == 0 && len(c.View().Partitions) > 0 {
 			result.JoinMs = m.elapsed()
 		}

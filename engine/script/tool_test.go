@@ -68,9 +68,9 @@ func TestCutOutputIsNotCommitted(t *testing.T) {
 		line += " --topic orders --group g"
 		runAll(t, r, "topic create orders partitions=1", "share add s group=other topics=orders", "group config g share.auto.offset.reset=earliest",
 			"send orders short", "send orders "+long, "advance 10s")
-		r.Most = 100
+		r.MaxOutput = 100
 		first := runAll(t, r, line)
-		r.Most = 0
+		r.MaxOutput = 0
 		if second := runAll(t, r, "advance 1s", line); !strings.HasPrefix(first, "short") || !strings.HasPrefix(second, long) {
 			t.Errorf("%s printed %q and then %q, want each record once", line, first, second)
 		}

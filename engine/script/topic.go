@@ -3,23 +3,22 @@ package script
 import (
 	"strings"
 
-	"partita/engine"
-	"partita/engine/protocol"
-	"partita/engine/shell"
-	"partita/engine/sim"
+	"partita/engine/base/texts"
+	"partita/engine/cluster"
+	"partita/engine/kafka/protocol"
 )
 
 var topicVerbs = []verb{
 	{words: "topic create", form: "w", settings: "*", run: createTopic,
-		same: same{text: "kafka-topics" + server + " --create --topic @2", props: " --config ",
+		equivalent: equivalent{text: "kafka-topics" + server + " --create --topic @2", props: " --config ",
 			flags: "partitions=--partitions replication=--replication-factor replicas=--replica-assignment"}},
 	{words: "topic delete", form: "w",
-		run:  func(r *Runner, a *args) { r.topicCall(&protocol.DeleteTopic{Name: a.words[0]}, a.words[0], "") },
-		same: same{text: "kafka-topics" + server + " --delete --topic @2"}},
+		run:        func(r *Runner, a *args) { r.topicCall(&protocol.DeleteTopic{Name: a.words[0]}, a.words[0], "") },
+		equivalent: equivalent{text: "kafka-topics" + server + " --delete --topic @2"}},
 	{words: "topic partitions", form: "ww", run: addPartitions,
-		same: same{text: "kafka-topics" + server + " --alter --topic @2 --partitions @3"}},
+		equivalent: equivalent{text: "kafka-topics" + server + " --alter --topic @2 --partitions @3"}},
 	{words: "topic config", form: "w", settings: "*", run: configTopic,
-		same: same{write: sameConfig}},
+		equivalent: equivalent{write: sameConfig}},
 }
 
 // createTopic runs "topic create". The settings partitions=, replication= and replicas= become fields of the
@@ -38,7 +37,7 @@ func createTopic(r *Runner, a *args) {
 			}
 		default:
 			if own := spellingSuggestion(s.Name, "partitions, replication, replicas"); own != "" {
-				r.fail(sim.Say("Use {0} instead of {1}.", own+"="+s.Value, clip(s.Name)))
+				r.fail(texts.Say("Use {0} instead of {1}.", own+"="+s.Value, clip(s.Name)))
 			}
 			cmd.Config = append(cmd.Config, entry(s))
 		}
@@ -49,7 +48,7 @@ func createTopic(r *Runner, a *args) {
 func addPartitions(r *Runner, a *args) {
 	cmd := protocol.CreatePartitions{Name: a.words[0], Count: int32(r.number("the number of partitions", a.words[1], 1, protocol.MaxPartitions))}
 	t, _ := r.World.Engine().Topic(cmd.Name)
-	r.topicCall(&cmd, cmd.Name, sim.Say("{0} has {1} partitions, and that number can only grow.", cmd.Name, itoa(int64(t.Partitions))))
+	r.topicCall(&cmd, cmd.Name, texts.Say("{0} has {1} partitions, and that number can only grow.", cmd.Name, itoa(int64(t.Partitions))))
 }
 
 func configTopic(r *Runner, a *args) {
@@ -58,7 +57,7 @@ func configTopic(r *Runner, a *args) {
 		cmd.Entries = append(cmd.Entries, entry(s))
 	}
 	if cmd.Entries == nil {
-		r.fail(sim.Say("topic config needs a setting. Example: topic config orders retention.ms=60000"))
+		r.fail(texts.Say("topic config needs a setting. Example: topic config orders retention.ms=60000"))
 	}
 	r.topicCall(&cmd, cmd.Topic, "")
 }
@@ -71,17 +70,17 @@ func entry(s Setting) protocol.ConfigEntry {
 // limitMessage returns the error text for a world that has reached its maximum number of topics or partitions.
 func (r *Runner) limitMessage() string {
 	topics, partitions := 0, int64(0)
-	r.World.Engine().Topics(func(t engine.TopicView) bool {
+	r.World.Engine().Topics(func(t cluster.TopicView) bool {
 		if !t.Internal {
 			topics, partitions = topics+1, partitions+int64(t.Partitions)
 		}
 		return true
 	})
-	mostTopics, mostPartitions := r.World.Engine().TopicLimits()
-	if topics >= mostTopics {
-		return sim.Say("The cluster can have at most {0} topics. Delete one first. To raise the limit, start partita serve with --max-topics.", itoa(int64(mostTopics)))
+	maxTopics, maxPartitions := r.World.Engine().TopicLimits()
+	if topics >= maxTopics {
+		return texts.Say("The cluster can have at most {0} topics. Delete one first. To raise the limit, start partita serve with --max-topics.", itoa(int64(maxTopics)))
 	}
-	return sim.Say("The cluster can have at most {0} partitions, and already has {1}. To raise the limit, start partita serve with --max-partitions.", itoa(int64(mostPartitions)), itoa(partitions))
+	return texts.Say("The cluster can have at most {0} partitions, and already has {1}. To raise the limit, start partita serve with --max-partitions.", itoa(int64(maxPartitions)), itoa(partitions))
 }
 
 // topicCall sends a command about a topic, and fails the script line with an explanation if the cluster rejects
@@ -95,27 +94,27 @@ func (r *Runner) topicCall(cmd protocol.Command, topic, partitions string) {
 	text := refuses
 	switch code {
 	case protocol.TopicAlreadyExists:
-		text = sim.Say("A topic called {0} already exists.", clip(topic))
+		text = texts.Say("A topic called {0} already exists.", clip(topic))
 	case protocol.UnknownTopicOrPartition:
 		text = r.noTopic(topic)
 	case protocol.InvalidTopic:
-		text = sim.Say("{0} is not a valid topic name, or is an internal topic. Use up to 249 letters, digits, dots, _ and -.", clip(topic))
+		text = texts.Say("{0} is not a valid topic name, or is an internal topic. Use up to 249 letters, digits, dots, _ and -.", clip(topic))
 	case protocol.InvalidPartitions:
 		text = partitions
 	case protocol.PolicyViolation:
 		text = r.limitMessage()
 	case protocol.InvalidReplicationFactor:
-		text = sim.Say("A partition has at most one replica on each broker. Brokers that are down count, too.")
+		text = texts.Say("A partition has at most one replica on each broker. Brokers that are down count, too.")
 	case protocol.InvalidReplicaAssignment:
-		text = sim.Say("Each partition needs the same number of different brokers, and one of them must be running. Example: replicas=101:102,102:103")
+		text = texts.Say("Each partition needs the same number of different brokers, and one of them must be running. Example: replicas=101:102,102:103")
 	case protocol.InvalidConfig:
-		text = or(reason, sim.Say("A setting is unknown, or its value is out of range."))
+		text = or(reason, texts.Say("A setting is unknown, or its value is out of range."))
 	}
 	r.failWithCode(code, text)
 }
 
 func sameConfig(l *Line) string {
-	return configText(l, "topics --entity-name "+shell.Quote(l.Words[2]))
+	return configText(l, "topics --entity-name "+texts.Quote(l.Words[2]))
 }
 
 // configText returns the kafka-configs command that applies the settings of a line to an entity, such as a topic.
@@ -132,19 +131,19 @@ func configText(l *Line, entity string) string {
 	}
 	text := "kafka-configs" + server + " --alter --entity-type " + entity
 	if set != "" {
-		text += " --add-config " + shell.Quote(set[1:])
+		text += " --add-config " + texts.Quote(set[1:])
 	}
 	if unset != "" {
-		text += " --delete-config " + shell.Quote(unset[1:])
+		text += " --delete-config " + texts.Quote(unset[1:])
 	}
 	return text
 }
 
 // writableTopic returns the named topic. It fails the line and returns nil if the topic is missing or internal.
-func (r *Runner) writableTopic(name string) *engine.TopicView {
+func (r *Runner) writableTopic(name string) *cluster.TopicView {
 	t := r.topic(name)
 	if t != nil && t.Internal {
-		r.fail(sim.Say("{0} is an internal topic. Only the cluster writes to it.", name))
+		r.fail(texts.Say("{0} is an internal topic. Only the cluster writes to it.", name))
 		return nil
 	}
 	return t

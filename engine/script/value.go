@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
-	"partita/engine/ascii"
-	"partita/engine/protocol"
+	"partita/engine/base/texts"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
 )
 
@@ -14,11 +14,11 @@ import (
 // have up to three decimals, and its integer part may be at most 10^12.
 func thousandths(text string) (int64, bool) {
 	whole, part, dot := strings.Cut(text, ".")
-	n, err := ascii.ParseUint(whole, 1_000_000_000_000)
+	n, err := texts.ParseUpTo(whole, 1_000_000_000_000)
 	if err != nil || dot && (part == "" || len(part) > 3) {
 		return 0, false
 	}
-	m, err := ascii.ParseUint((part + "000")[:3], 999)
+	m, err := texts.ParseUpTo((part + "000")[:3], 999)
 	return int64(n*1000 + m), err == nil
 }
 
@@ -27,7 +27,7 @@ func thousandths(text string) (int64, bool) {
 func (r *Runner) duration(text string) int64 {
 	ms, ok := milliseconds(text)
 	if !ok {
-		r.fail(sim.Say("{0} is not a duration. Use 200ms, 2s, 1m or a number of milliseconds.", clip(text)))
+		r.fail(texts.Say("{0} is not a duration. Use 200ms, 2s, 1m or a number of milliseconds.", clip(text)))
 	}
 	return ms
 }
@@ -60,9 +60,9 @@ func milliseconds(text string) (int64, bool) {
 
 // number parses an integer from min to max. For any other text it fails the line and returns min.
 func (r *Runner) number(what, text string, min, max int64) int64 {
-	n, err := ascii.ParseInt(text, 64)
+	n, err := strconv.ParseInt(text, 10, 64)
 	if err != nil || n < min || n > max {
-		r.fail(sim.Say("{0} must be a whole number from {1} to {2}, not {3}.", what, itoa(min), itoa(max), clip(text)))
+		r.fail(texts.Say("{0} must be a whole number from {1} to {2}, not {3}.", what, itoa(min), itoa(max), clip(text)))
 		return min
 	}
 	return n
@@ -72,7 +72,7 @@ func (r *Runner) number(what, text string, min, max int64) int64 {
 func (r *Runner) splitPartition(text string) (topic string, p protocol.Partition) {
 	tp, ok := sim.PartitionNamed(text)
 	if !ok {
-		r.fail(sim.Say("{0} is not a partition. Write the topic, a dash and the number. Example: orders-0", clip(text)))
+		r.fail(texts.Say("{0} is not a partition. Write the topic, a dash and the number. Example: orders-0", clip(text)))
 		return "", 0
 	}
 	return tp.Topic, tp.Partition
@@ -85,7 +85,7 @@ const maxKeys, maxKeyPrefix = 10_000, 64
 // checkKeyPrefix fails the line if prefix is longer than maxKeyPrefix. It reports whether the prefix fits.
 func (r *Runner) checkKeyPrefix(prefix string) bool {
 	if len(prefix) > maxKeyPrefix {
-		r.fail(sim.Say("The prefix of the keys can have at most 64 bytes."))
+		r.fail(texts.Say("The prefix of the keys can have at most 64 bytes."))
 	}
 	return len(prefix) <= maxKeyPrefix
 }
@@ -103,11 +103,11 @@ func (r *Runner) keys(text string) (list []string) {
 		}
 	} else {
 		stem := strings.TrimRight(from, "0123456789")
-		last, same := strings.CutPrefix(to, stem)
-		a, errA := ascii.ParseUint(from[len(stem):], math.MaxInt32)
-		b, errB := ascii.ParseUint(last, math.MaxInt32)
-		if !same || errA != nil || errB != nil || b < a {
-			r.fail(sim.Say("keys={0} is not a range. Both ends need the same prefix. Example: truck-1..truck-6", clip(text)))
+		last, equivalent := strings.CutPrefix(to, stem)
+		a, errA := texts.ParseUpTo(from[len(stem):], math.MaxInt32)
+		b, errB := strconv.ParseUint(last, 10, 31)
+		if !equivalent || errA != nil || errB != nil || b < a {
+			r.fail(texts.Say("keys={0} is not a range. Both ends need the same prefix. Example: truck-1..truck-6", clip(text)))
 			return nil
 		}
 		if !r.checkKeyPrefix(stem) {
@@ -118,7 +118,7 @@ func (r *Runner) keys(text string) (list []string) {
 		}
 	}
 	if len(list) > maxKeys {
-		r.fail(sim.Say("A producer can have at most 10,000 keys."))
+		r.fail(texts.Say("A producer can have at most 10,000 keys."))
 	}
 	return list
 }
@@ -140,13 +140,13 @@ func kafkaValue(s Setting) string {
 // any name.
 func (r *Runner) checkName(name string) string {
 	if name == "" || len(name) > 64 || name == "none" || strings.ContainsAny(name, " ,\t") {
-		r.fail(sim.Say("{0} is not a valid name. Use up to 64 bytes without spaces or commas.", clip(name)))
+		r.fail(texts.Say("{0} is not a valid name. Use up to 64 bytes without spaces or commas.", clip(name)))
 	}
 	return name
 }
 
-// whole wraps text, so that sim.Say does not shorten the text when it is passed as an argument.
-func whole(text string) string { return sim.Fill("{0}", sim.Plain(text)) }
+// whole wraps text, so that texts.Say does not shorten the text when it is passed as an argument.
+func whole(text string) string { return texts.Fill("{0}", texts.Plain(text)) }
 
 func or(s, other string) string {
 	if s == "" {

@@ -1,6 +1,6 @@
 package script
 
-import "partita/engine/why"
+import "partita/engine/explain/why"
 
 // askWhy runs the "why" command, which explains the state of a record, partition, member or similar (see package
 // why).

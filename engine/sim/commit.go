@@ -4,8 +4,8 @@ import (
 	"math"
 	"slices"
 
-	"partita/engine/lists"
-	"partita/engine/protocol"
+	"partita/engine/base/lists"
+	"partita/engine/kafka/protocol"
 )
 
 // This file updates the groups' record counts (ledgers) from offset commits, and from the fetches of real Kafka
@@ -25,9 +25,9 @@ type groupClient struct {
 	left     bool              // true if the member has left the group; its process may still fetch
 }
 
-// groupClientsMost is the maximum number of entries in outside.clients. When the list is full, the oldest entry is
+// maxGroupClients is the maximum number of entries in outside.clients. When the list is full, the oldest entry is
 // dropped.
-const groupClientsMost = 1024
+const maxGroupClients = 1024
 
 // noteGroupClient records that the Kafka client of a session reads a topic for a group.
 func (w *World) noteGroupClient(from protocol.Session, group string, topic protocol.TopicID, member protocol.MemberID) {
@@ -39,7 +39,7 @@ func (w *World) noteGroupClient(from protocol.Session, group string, topic proto
 	o.clients = slices.DeleteFunc(o.clients, func(old groupClient) bool {
 		return old.left && old.identity == c.identity && old.group == group && old.topic == topic
 	})
-	if len(o.clients) == groupClientsMost {
+	if len(o.clients) == maxGroupClients {
 		o.clients = lists.RemoveAt(o.clients, 0)
 	}
 	o.clients = append(o.clients, c)
@@ -77,7 +77,7 @@ func (o *outside) noteLeft(member protocol.MemberID) {
 // group that the client may belong to, it marks the records' fate as unknown. It counts them as resent only if the
 // client matches exactly one group.
 func (w *World) noteClientFetch(r *Reading) {
-	k := w.custody.at(r.Topic, r.Partition)
+	k := w.delivery.at(r.Topic, r.Partition)
 	k.fetched = k.fetched.cover(r.First, r.End)
 	w.outside.consumers.note(r.Reader)
 	identity := w.engine.Identity(r.Reader)
@@ -98,7 +98,7 @@ func (w *World) noteClientFetch(r *Reading) {
 		if a == nil {
 			continue
 		}
-		b, certain := Breach{Group: group, Topic: r.Topic, Partition: r.Partition}, len(present) == 1 && present[0] == group
+		b, certain := Violation{Group: group, Topic: r.Topic, Partition: r.Partition}, len(present) == 1 && present[0] == group
 		if w.healMissed(l, a, &b, r.First, r.End); certain && !a.opened {
 			b.Client, b.Offset, b.Setting = w.MemberName(member), r.First, StartsAtLatest
 			w.noteFirstStart(l, a, b)
@@ -107,11 +107,11 @@ func (w *World) noteClientFetch(r *Reading) {
 		if certain {
 			// A simulated consumer or a tab may have fetched a record, and is known not to have processed it.
 			again := w.countFetched(l, a, &r.Offsets).minus(a.unseen(r.First, r.End).minus(a.unknown))
-			w.outside.doubts.Resent += again.count()
+			w.outside.uncertain.Resent += again.count()
 		} else if slices.Contains(present, group) {
 			l.externals.unmatched = true
 		}
-		w.outside.doubts.Fetched += a.markUnknown(r.First, r.End)
+		w.outside.uncertain.Fetched += a.markUnknown(r.First, r.End)
 	}
 }
 
@@ -125,7 +125,7 @@ func (w *World) noteClientCommit(ev *protocol.Event) {
 	}
 	a := l.account(ev.Topic, ev.Partition)
 	if v, _ := w.engine.Partition(ev.Topic, ev.Partition); !w.cfg.Readings {
-		w.outside.doubts.Unreported += a.markUnknown(max(0, a.committed), min(ev.Offset, v.LogEnd))
+		w.outside.uncertain.Unreported += a.markUnknown(max(0, a.committed), min(ev.Offset, v.LogEnd))
 	}
 	if ev.Session < WireBase {
 		return
@@ -137,9 +137,9 @@ func (w *World) noteClientCommit(ev *protocol.Event) {
 		w.noteGroupClient(ev.Session, l.group, ev.Topic, 0)
 		end = math.MaxInt64
 	}
-	for _, s := range w.custody.at(ev.Topic, ev.Partition).fetched.within(a.committed, end) {
+	for _, s := range w.delivery.at(ev.Topic, ev.Partition).fetched.within(a.committed, end) {
 		if n := a.markUnknown(s.first, s.end); n > 0 {
-			w.outside.doubts.Fetched += n
+			w.outside.uncertain.Fetched += n
 			l.externals.clients, l.externals.unmatched = true, true
 		}
 	}
@@ -153,8 +153,8 @@ func (w *World) noteCommit(ev *protocol.Event) {
 	}
 	w.noteClientCommit(ev)
 	a := l.account(ev.Topic, ev.Partition)
-	w.weighLedger(l)
-	b := Breach{Verdict: Skipped, Group: l.group, Topic: ev.Topic, Partition: ev.Partition}
+	w.updateLedgerBytes(l)
+	b := Violation{Verdict: Skipped, Group: l.group, Topic: ev.Topic, Partition: ev.Partition}
 	before, byTool := a.committed, ev.Session == AdminSession || ev.Session >= WireBase && ev.Member == 0
 	if byTool && (ev.Offset < before || before < 0 && ev.Offset < a.end) {
 		a.back = OffsetsReset
@@ -162,7 +162,7 @@ func (w *World) noteCommit(ev *protocol.Event) {
 	if ev.Session == AdminSession {
 		w.countPassedOver(l, a, ev.Offset, &b)
 	} else if ev.Session >= ExternalBase && ev.Member != 0 && w.cfg.Readings && !a.opened { // the member may commit before it gets any record
-		w.noteFirstStart(l, a, Breach{Client: w.MemberName(ev.Member), Topic: ev.Topic, Partition: ev.Partition, Offset: ev.Offset, Setting: StartsAtLatest})
+		w.noteFirstStart(l, a, Violation{Client: w.MemberName(ev.Member), Topic: ev.Topic, Partition: ev.Partition, Offset: ev.Offset, Setting: StartsAtLatest})
 	}
 	if a.committed, a.resumed = ev.Offset, min(a.resumed, ev.Offset); ev.Offset != before {
 		a.progress.moved = w.now

@@ -3,9 +3,10 @@ package sim
 import (
 	"slices"
 
+	"partita/engine/base/lists"
+	"partita/engine/base/texts"
 	"partita/engine/client"
-	"partita/engine/lists"
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 )
 
 // State is the state of a simulated process.
@@ -175,14 +176,14 @@ func (w *World) Consumer(name string) *Consumer {
 func (w *World) AddConsumer(cfg client.ConsumerConfig, settings string) (*Consumer, error) {
 	if old := w.Consumer(cfg.ClientID); old != nil {
 		if !w.Hidden(old) {
-			return nil, Refusal(Say("A consumer called {0} already exists.", cfg.ClientID))
+			return nil, texts.Refusal(texts.Say("A consumer called {0} already exists.", cfg.ClientID))
 		}
 		w.dropConsumer(old)
 	}
 	if len(w.consumers) >= MaxConsumers {
 		i := lists.Index(len(w.consumers), func(i int) bool { return w.Hidden(w.consumers[i]) })
 		if i < 0 {
-			return nil, Refusal(Say("A run can have at most 200 consumers. Remove some first."))
+			return nil, texts.Refusal(texts.Say("A run can have at most 200 consumers. Remove some first."))
 		}
 		w.dropConsumer(w.consumers[i])
 	}
@@ -205,7 +206,7 @@ func (w *World) startConsumer(c *Consumer) {
 	c.machine.Tick(w.now)
 	w.drainMachine(c.link)
 	if every := c.cfg.App.DeployMs; every > 0 {
-		w.agenda.add(due{at: w.now.Plus(protocol.Time(every)), link: c.link, kind: dueDeploy})
+		w.eventQueue.add(due{at: w.now.Plus(protocol.Time(every)), link: c.link, kind: dueDeploy})
 	}
 }
 

@@ -4,8 +4,9 @@ import (
 	"strings"
 	"testing"
 
+	"partita/engine/base/texts"
 	"partita/engine/client"
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
 )
 
@@ -133,7 +134,7 @@ func TestMembersFromOutsideHaveNames(t *testing.T) {
 	join.Member = member
 	w.Submit(sim.ExternalBase, 2, &join)
 	w.Advance(20_000, 0)
-	text := sim.Plain(strings.Join(notes, "\n"))
+	text := texts.Plain(strings.Join(notes, "\n"))
 	for _, want := range []string{"tab-7 joins billing.", "No heartbeat from tab-7 within its session timeout: the coordinator removes it from billing."} {
 		if !strings.Contains(text, want) {
 			t.Errorf("missing sentence %s; got:\n%s", want, text)
@@ -170,9 +171,9 @@ func TestFlightsOfFetches(t *testing.T) {
 	}
 }
 
-// outsider runs an external consumer in the group "billing". The parameter leave is the time at which it closes
+// frozenClient runs an external consumer in the group "billing". The parameter leave is the time at which it closes
 // the consumer.
-func outsider(t *testing.T, w *sim.World, leave protocol.Time) {
+func frozenClient(t *testing.T, w *sim.World, leave protocol.Time) {
 	t.Helper()
 	cfg := client.DefaultConsumerConfig()
 	cfg.ClientID, cfg.GroupID, cfg.Topics = "tab", "billing", []string{"orders"}
@@ -219,7 +220,7 @@ func TestOthersProcessToo(t *testing.T) {
 	w.Close(c)
 	settle(t, w)
 	write()
-	outsider(t, w, w.Now()+10_000)
+	frozenClient(t, w, w.Now()+10_000)
 	write()
 	c = addConsumer(t, w, "c2")
 	settle(t, w)

@@ -2,29 +2,29 @@ package sim
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
-	"partita/engine/ascii"
+	"partita/engine/base/lists"
 	"partita/engine/client"
-	"partita/engine/lists"
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 )
 
 // Failure is a record that a simulated consumer could not process.
 type Failure struct {
-	Offset protocol.Offset
-	Times  int32         // number of failed attempts
-	Since  protocol.Time // time of the first failed attempt
-	Remedy client.Remedy // how the consumer handled the last failure
-	Shared bool          // the group is a share group, which redelivers or discards the record
-	Topic  string        // the error topic or dead-letter topic, even if the write failed
-	Fate   protocol.LetterFate
-	To     protocol.TopicPartition // partition of the dead letter, if the dead letter was written
-	Letter protocol.Offset
+	Offset           protocol.Offset
+	Times            int32         // number of failed attempts
+	Since            protocol.Time // time of the first failed attempt
+	Remedy           client.Remedy // how the consumer handled the last failure
+	Shared           bool          // the group is a share group, which redelivers or discards the record
+	Topic            string        // the error topic or dead-letter topic, even if the write failed
+	Fate             protocol.DLQOutcome
+	To               protocol.TopicPartition // partition of the dead letter, if the dead letter was written
+	DeadLetterOffset protocol.Offset
 }
 
-// failuresMost is how many processing failures are stored per group and partition. The newest are kept.
-const failuresMost = 16
+// maxFailures is how many processing failures are stored per group and partition. The newest are kept.
+const maxFailures = 16
 
 // SkipSetting and ErrorTopic name the settings that handle a record that cannot be processed. With SkipSetting the
 // group loses the record. With ErrorTopic the record is processed late, after newer records.
@@ -62,8 +62,8 @@ func (w *World) noteFailed(c *Consumer, l *ledger, f *client.Fact) {
 // countDropped counts a failed record as lost, unless it was processed earlier or already counts as lost or skipped.
 func (w *World) countDropped(c *Consumer, a *account, f *client.Fact, setting string) {
 	if a.count(f.Offset) == 0 && !a.isMissed(f.Offset) {
-		c.ledger.countMissed(a, stretches{{f.Offset, f.Offset + 1}}, Lost)
-		w.reportBreach(&Breach{Verdict: Lost, Client: c.Name, Group: c.Group, Topic: f.ID, Partition: f.Partition, Offset: f.Offset, Records: 1, Setting: setting})
+		c.ledger.countMissed(a, offsetRanges{{f.Offset, f.Offset + 1}}, Lost)
+		w.reportViolation(&Violation{Verdict: Lost, Client: c.Name, Group: c.Group, Topic: f.ID, Partition: f.Partition, Offset: f.Offset, Records: 1, Setting: setting})
 	}
 }
 
@@ -74,23 +74,23 @@ func (a *account) failure(o protocol.Offset) (f *Failure, known bool) {
 	if i >= 0 {
 		return &a.failures[i], true
 	}
-	if len(a.failures) == failuresMost {
+	if len(a.failures) == maxFailures {
 		a.failures = lists.RemoveAt(a.failures, 0)
 	}
 	a.failures = append(a.failures, Failure{Offset: o})
 	return &a.failures[len(a.failures)-1], false
 }
 
-// noteLetter handles records that a share group has given up on. It stores whether their dead letters were
+// noteDeadLetter handles records that a share group has given up on. It stores whether their dead letters were
 // written.
-func (w *World) noteLetter(ev *protocol.Event) {
+func (w *World) noteDeadLetter(ev *protocol.Event) {
 	a := w.ledgers[ev.Group].account(ev.Topic, ev.Partition)
-	for o := max(ev.Offset, ev.End-failuresMost); o < ev.End; o++ {
+	for o := max(ev.Offset, ev.End-maxFailures); o < ev.End; o++ {
 		f, _ := a.failure(o)
-		f.Shared, f.Fate, f.Topic = true, protocol.LetterFate(ev.Epoch), string(ev.Bytes)
-		if f.Fate == protocol.LetterWritten {
+		f.Shared, f.Fate, f.Topic = true, protocol.DLQOutcome(ev.Epoch), string(ev.Bytes)
+		if f.Fate == protocol.DLQWritten {
 			f.To, _ = PartitionNamed(f.Topic)
-			f.Topic, f.Letter = f.To.Topic, protocol.Offset(ev.Aux)+o-ev.Offset
+			f.Topic, f.DeadLetterOffset = f.To.Topic, protocol.Offset(ev.Aux)+o-ev.Offset
 		}
 	}
 }
@@ -98,7 +98,7 @@ func (w *World) noteLetter(ev *protocol.Event) {
 // PartitionNamed parses a name such as "orders-0". The partition number follows the last dash.
 func PartitionNamed(text string) (tp protocol.TopicPartition, ok bool) {
 	i := strings.LastIndexByte(text, '-')
-	n, err := ascii.ParseUint(text[i+1:], 1<<31-1)
+	n, err := strconv.ParseUint(text[i+1:], 10, 31)
 	if i <= 0 || err != nil {
 		return tp, false
 	}

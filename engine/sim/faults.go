@@ -1,8 +1,8 @@
 package sim
 
 import (
-	"partita/engine/lists"
-	"partita/engine/protocol"
+	"partita/engine/base/lists"
+	"partita/engine/kafka/protocol"
 )
 
 // This file injects faults into the network of a client, which is identified by its name.
@@ -27,7 +27,7 @@ func (w *World) networkOf(name string) *network {
 func (w *World) SetFaults(client string, broker int32, out, in bool, set func(f *Faults)) bool {
 	c := w.networkOf(client)
 	if c != nil {
-		c.noteOnset(w.now)
+		c.noteStartTime(w.now)
 		c.each(broker, func(f *[2]Faults, _ *[2]bool) {
 			if out {
 				set(&f[Out])
@@ -51,7 +51,7 @@ func (w *World) Cut(client string, broker int32, out, in, cut bool) bool {
 	if c == nil {
 		return false
 	}
-	c.noteOnset(w.now)
+	c.noteStartTime(w.now)
 	c.each(broker, func(_ *[2]Faults, now *[2]bool) {
 		if out {
 			now[Out] = cut
@@ -89,11 +89,11 @@ func (w *World) SetRequestFault(client string, next RequestFault) bool {
 
 // HealNetworks removes all faults and cuts from every client's network.
 func (w *World) HealNetworks() {
-	mend := func(c *network) {
+	repair := func(c *network) {
 		c.chosen = nil
 		c.each(0, func(f *[2]Faults, cut *[2]bool) { *f, *cut = [2]Faults{}, [2]bool{} })
 	}
-	w.eachNetwork(func(_ string, c *network) { mend(c) })
+	w.eachNetwork(func(_ string, c *network) { repair(c) })
 	w.notifyFaultsChanged()
 	w.stirred = true
 }

@@ -1,10 +1,13 @@
 package sim
 
-import "partita/engine/protocol"
+import (
+	"partita/engine/base/texts"
+	"partita/engine/kafka/protocol"
+)
 
 // Limits on the number of goals and on how often they are checked.
 const (
-	GoalsMost               = 32
+	MaxGoals                = 32
 	judgeMs   protocol.Time = 10  // minimum average time between two checks of the goals
 	judgeLead protocol.Time = 500 // burst allowance: how far the checks may run ahead of the average rate, in ms
 )
@@ -55,11 +58,11 @@ func (w *World) MissingForGoal(g *Goal) string {
 	if missing := w.Missing(g.Condition); missing != "" || g.missed {
 		return missing
 	}
-	return Say("this is already true: it counts once it has changed and is true again")
+	return texts.Say("this is already true: it counts once it has changed and is true again")
 }
 
 // ReachedSentence returns the sentence that announces that the goal is reached.
-func (g *Goal) ReachedSentence() string { return Say("Goal reached: {0}", g.Says) }
+func (g *Goal) ReachedSentence() string { return texts.Say("Goal reached: {0}", g.Says) }
 
 // markGoalsStale records that the world has changed, so the goals must be checked again.
 func (w *World) markGoalsStale() { w.goals.moved, w.goals.movedAt = len(w.goals.list) > 0, w.now }
@@ -105,7 +108,7 @@ func (w *World) updateGoals() (any bool) {
 
 func (w *World) announceGoal(g *Goal) {
 	w.moments++
-	h := w.addHappening(Happening{What: Achieved, Text: g.ReachedSentence(), Tone: ToneGood, Event: protocol.Event{At: g.Reached}})
+	h := w.addHistoryEntry(HistoryEntry{What: Achieved, Text: g.ReachedSentence(), Tone: ToneGood, Event: protocol.Event{At: g.Reached}})
 	if w.OnNote != nil {
 		w.addNote(h, g.Reached, ToneGood, h.Text)
 	}

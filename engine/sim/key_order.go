@@ -3,9 +3,9 @@ package sim
 import (
 	"cmp"
 
-	"partita/engine/batch"
-	"partita/engine/lists"
-	"partita/engine/protocol"
+	"partita/engine/base/lists"
+	"partita/engine/kafka/batch"
+	"partita/engine/kafka/protocol"
 )
 
 // This file checks the order of a key whose records are in several partitions. Offsets do not order such records,
@@ -19,9 +19,9 @@ const (
 	OtherPartitioner = "partitioner.class"
 )
 
-// keysMost is the maximum number of record keys that are tracked per group. With more keys, a new key replaces an
+// maxKeys is the maximum number of record keys that are tracked per group. With more keys, a new key replaces an
 // old key, and some late records are not detected.
-const keysMost = 2048
+const maxKeys = 2048
 
 // newestOfKey describes the newest record of one key that a group has processed.
 type newestOfKey struct {
@@ -38,7 +38,7 @@ func (k *newestOfKey) compare(o *newestOfKey) int {
 
 // scatteredBy returns the reason why one key's records can be in several partitions of the topic, as a value for
 // Breach.Setting. It returns "" if no such reason exists.
-func (k *custody) scatteredBy(id protocol.TopicID) string {
+func (k *delivery) scatteredBy(id protocol.TopicID) string {
 	if int(id) < len(k.topics) && len(k.topics[id]) > 0 {
 		return k.topics[id][0].scatteredBy
 	}
@@ -49,22 +49,22 @@ func (k *custody) scatteredBy(id protocol.TopicID) string {
 // chooses for its key? If not, the topic's keys can be in several partitions.
 func (w *World) notePlacement(ev *protocol.Event, h *batch.Header) {
 	var r batch.Record
-	if h.Codec() != batch.None || w.custody.scatteredBy(ev.Topic) != "" {
+	if h.Codec() != batch.None || w.delivery.scatteredBy(ev.Topic) != "" {
 		return
 	}
 	if it := batch.Records(ev.Bytes); !it.Next(&r) || r.Key == nil {
 		return
 	}
 	if t, ok := w.engine.Topic(w.engine.TopicName(ev.Topic)); ok && protocol.PartitionForKey(r.Key, t.Partitions) != int32(ev.Partition) {
-		w.custody.at(ev.Topic, 0).scatteredBy = OtherPartitioner
+		w.delivery.at(ev.Topic, 0).scatteredBy = OtherPartitioner
 	}
 }
 
 // trackKeys stores the keys of the records in s, just before they are counted as processed. It returns the late
 // records. A record is late if the group has already processed a newer record of the same key in another
 // partition.
-func (w *World) trackKeys(l *ledger, a *account, s Offsets) (late stretches) {
-	if w.custody.scatteredBy(s.Topic) == "" {
+func (w *World) trackKeys(l *ledger, a *account, s Offsets) (late offsetRanges) {
+	if w.delivery.scatteredBy(s.Topic) == "" {
 		return nil
 	}
 	var r batch.Record
@@ -102,7 +102,7 @@ func (l *ledger) trackKey(key []byte, s *Offsets, timestamp int64) (late bool) {
 	switch {
 	case found && l.keys[i].timestamp > timestamp:
 		return l.keys[i].partition != s.Partition
-	case found || len(l.keys) == keysMost: // overwriting the entry at the search position keeps the list sorted
+	case found || len(l.keys) == maxKeys: // overwriting the entry at the search position keeps the list sorted
 		l.keys[min(i, len(l.keys)-1)] = k
 	default:
 		l.keys = lists.InsertAt(l.keys, i, k)
@@ -111,11 +111,11 @@ func (l *ledger) trackKey(key []byte, s *Offsets, timestamp int64) (late bool) {
 }
 
 // reportScattered counts and reports the late records that trackKeys returned. b names the consumer and partition.
-func (w *World) reportScattered(l *ledger, late stretches, b Breach) {
+func (w *World) reportScattered(l *ledger, late offsetRanges, b Violation) {
 	if len(late) == 0 {
 		return
 	}
 	l.counts.KeyDisorder += late.count()
-	b.Verdict, b.Setting = Disordered, w.custody.scatteredBy(b.Topic)
-	w.breachEach(late, b)
+	b.Verdict, b.Setting = Disordered, w.delivery.scatteredBy(b.Topic)
+	w.reportEachViolation(late, b)
 }

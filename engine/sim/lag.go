@@ -3,7 +3,7 @@ package sim
 import (
 	"math"
 
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 )
 
 // LagStart returns the offset from which a group's lag in a partition is measured, or -1 for the log start offset.
@@ -28,10 +28,10 @@ func (w *World) Lag(group string, id protocol.TopicID, p protocol.Partition, com
 // The parameter start is the partition's log start offset.
 func (w *World) Missed(group string, id protocol.TopicID, p protocol.Partition, start protocol.Offset) (s Skips, d Deletions) {
 	a := w.ledgerNamed(group).find(id, p)
-	if a == nil || a.mishaps == nil {
+	if a == nil || a.anomalies == nil {
 		return s, d
 	}
-	m := a.mishaps
+	m := a.anomalies
 	if list := m.skipped.offsets.within(start, math.MaxInt64); len(list) > 0 {
 		s = Skips{list[0].first, min(m.skipped.records, list.count()), m.skippedAt, m.skippedAtStart}
 	}

@@ -2,26 +2,26 @@ package sim
 
 import (
 	"slices"
+	"strconv"
 
-	"partita/engine/ascii"
-	"partita/engine/batch"
+	"partita/engine/base/lists"
 	"partita/engine/client"
-	"partita/engine/lists"
-	"partita/engine/protocol"
+	"partita/engine/kafka/batch"
+	"partita/engine/kafka/protocol"
 )
 
 // ledger counts how often each record was processed in one group. Its sources are the simulated consumers and the
-// reports of tabs (report.go). For real Kafka clients it sees only fetches and commits (commit.go).
+// reports of tabs (tab_report.go). For real Kafka clients it sees only fetches and commits (commit.go).
 type ledger struct {
-	group    string
-	topics   [][]account // indexed by TopicID, then by partition
-	accounts int         // number of per-partition entries, including those of deleted topics
-	counts   Tally
-	eras     []Era         // history of partition owners, oldest first
-	keys     []newestOfKey // the newest processed record of each key, sorted; see trackKeys
-	paused   protocol.Time // time without a reader, summed over all partitions
-	weight   int64         // memory in bytes; see weighLedger
-	onsets   GroupOnsets
+	group      string
+	topics     [][]account // indexed by TopicID, then by partition
+	accounts   int         // number of per-partition entries, including those of deleted topics
+	counts     Tally
+	eras       []Era         // history of partition owners, oldest first
+	keys       []newestOfKey // the newest processed record of each key, sorted; see trackKeys
+	paused     protocol.Time // time without a reader, summed over all partitions
+	weight     int64         // memory in bytes; see updateLedgerBytes
+	startTimes GroupStartTimes
 
 	externals externals
 }
@@ -61,7 +61,7 @@ func (w *World) openLedger(id protocol.GroupID, name string) {
 		l, w.ledgers[i] = w.ledgers[i], nil
 	}
 	w.ledgers[id] = l
-	w.weighLedger(l)
+	w.updateLedgerBytes(l)
 	for _, c := range w.consumers {
 		if c.cfg.Assigned != nil && c.Group == name {
 			c.ledger = l
@@ -85,7 +85,7 @@ func (w *World) closeLedger(id protocol.GroupID) {
 			parts[i].owner, parts[i].unread, parts[i].resumed = nil, false, 0
 		}
 	}
-	w.weighLedger(l)
+	w.updateLedgerBytes(l)
 	w.forgetLedgers(id)
 }
 
@@ -110,9 +110,9 @@ func (w *World) ledgerNamed(group string) *ledger {
 
 // countPassedOver is called when a group jumps ahead to the given offset. It reports the unread records before
 // that offset as lost or skipped.
-func (w *World) countPassedOver(l *ledger, a *account, to protocol.Offset, b *Breach) {
+func (w *World) countPassedOver(l *ledger, a *account, to protocol.Offset, b *Violation) {
 	from := max(a.end, a.committed)
-	list := w.withoutLoans(a.withoutCounted(stretches{}.add(from, to)).minus(a.unknown), l.group, b.Topic, b.Partition)
+	list := w.withoutUnreported(a.withoutCounted(offsetRanges{}.add(from, to)).minus(a.unknown), l.group, b.Topic, b.Partition)
 	if !a.opened {
 		return
 	}
@@ -122,7 +122,7 @@ func (w *World) countPassedOver(l *ledger, a *account, to protocol.Offset, b *Br
 	l.countMissed(a, list, b.Verdict)
 	w.notePassedOver(a, list, b)
 	b.Offset, b.Records = list[0].first, list.count()
-	w.reportBreach(b)
+	w.reportViolation(b)
 }
 
 // openNewPartitions starts tracking a topic's new partitions at offset 0, for every group that subscribes to the
@@ -159,7 +159,7 @@ func (w *World) noteRun(c *Consumer, l *ledger, a *account, f *client.Fact) {
 		if c.sink != NoSink {
 			l.counts.Effects += n
 		}
-		b := Breach{Client: c.Name, Group: c.Group, Topic: f.ID, Partition: f.Partition}
+		b := Violation{Client: c.Name, Group: c.Group, Topic: f.ID, Partition: f.Partition}
 		w.healMissed(l, a, &b, f.Offset, f.End)
 		if !c.cfg.Share {
 			w.reportScattered(l, w.trackKeys(l, a, Offsets{f.ID, f.Partition, f.Offset, f.End}), b)
@@ -185,13 +185,13 @@ func (w *World) noteProcessed(c *Consumer, l *ledger, a *account, f *client.Fact
 	w.work++
 	again := a.count(f.Offset) > 0
 	if f.Offset < a.base && a.end-a.base >= window {
-		w.outside.doubts.Forgotten += a.markUnknown(f.Offset, f.Offset+1)
+		w.outside.uncertain.Forgotten += a.markUnknown(f.Offset, f.Offset+1)
 	}
-	b := Breach{Client: c.Name, Group: c.Group, Topic: f.ID, Partition: f.Partition, Offset: f.Offset, Records: 1}
+	b := Violation{Client: c.Name, Group: c.Group, Topic: f.ID, Partition: f.Partition, Offset: f.Offset, Records: 1}
 	if c.sink == PlainSink || c.sink == IdempotentSink && !again {
 		l.counts.Effects++
 	}
-	var scattered stretches
+	var scattered offsetRanges
 	if !again && !c.cfg.Share {
 		scattered = w.trackKeys(l, a, Offsets{f.ID, f.Partition, f.Offset, f.Offset + 1})
 	}
@@ -201,11 +201,11 @@ func (w *World) noteProcessed(c *Consumer, l *ledger, a *account, f *client.Fact
 		if c.sink == IdempotentSink {
 			break // a duplicate does no harm in an idempotent sink
 		}
-		l.onsets.Duplicate = w.now
+		l.startTimes.Duplicate = w.now
 		if c.sink == PlainSink {
 			l.counts.Repeats++
 		}
-		if b.Verdict, b.Setting = Duplicated, c.settingBehindBreach(); w.sharesPartitionByAssign(c, f) {
+		if b.Verdict, b.Setting = Duplicated, c.settingBehindViolation(); w.sharesPartitionByAssign(c, f) {
 			b.Setting = ByHand
 		}
 		w.blameRepeat(a, &b)
@@ -219,8 +219,8 @@ func (w *World) noteProcessed(c *Consumer, l *ledger, a *account, f *client.Fact
 		w.reportScattered(l, scattered, b)
 	}
 	if b.Verdict != Live {
-		told := b // only this copy escapes to the heap, so normal records allocate nothing
-		w.reportBreach(&told)
+		historyTexts := b // only this copy escapes to the heap, so normal records allocate nothing
+		w.reportViolation(&historyTexts)
 	}
 	if a.by == c && f.Offset <= a.last {
 		l.counts.Disorder++
@@ -257,7 +257,7 @@ func (w *World) isLateFromErrorTopic(f *client.Fact) (late bool) {
 	var header batch.RecordHeader
 	for it := r.Headers(); it.Next(&header); {
 		value := string(header.Value)
-		n, _ := ascii.ParseInt(value, 64)
+		n, _ := strconv.ParseInt(value, 10, 64)
 		switch string(header.Key) {
 		case client.HeaderGroup:
 			group = value
@@ -299,7 +299,7 @@ func (w *World) settingBehindDisorder(c *Consumer, a *account) string {
 		return a.back
 	case a.by == c:
 		return Seek
-	case w.OustedBy(c.Name) == PollTimeout:
+	case w.EvictedBy(c.Name) == PollTimeout:
 		return PollTimeout
 	}
 	return SessionTimeout // the partition has a new owner, and c has not noticed
@@ -309,8 +309,8 @@ func (w *World) settingBehindDisorder(c *Consumer, a *account) string {
 var permittedBy = [...]string{client.CommitAuto: "enable.auto.commit=true", client.CommitAfter: "commit=after",
 	client.CommitBefore: "commit=before", client.CommitNone: "enable.auto.commit=false"}
 
-// settingBehindBreach returns the setting that lets the consumer process a record twice, or lose it.
-func (c *Consumer) settingBehindBreach() string {
+// settingBehindViolation returns the setting that lets the consumer process a record twice, or lose it.
+func (c *Consumer) settingBehindViolation() string {
 	switch {
 	case c.cfg.Share:
 		return ShareLimit
@@ -356,8 +356,8 @@ func (w *World) noteLoss(c *Consumer, id protocol.TopicID, p protocol.Partition)
 	}
 	a := c.ledger.account(id, p)
 	missed := a.withoutCounted(w.missedOffsets(c.Group, id, p, a, 0))
-	b := Breach{Verdict: Lost, Client: c.Name, Group: c.Group, Topic: id, Partition: p, Offset: -1, Records: missed.count(), Setting: c.settingBehindBreach()}
-	if m := a.mishaps; m != nil {
+	b := Violation{Verdict: Lost, Client: c.Name, Group: c.Group, Topic: id, Partition: p, Offset: -1, Records: missed.count(), Setting: c.settingBehindViolation()}
+	if m := a.anomalies; m != nil {
 		b.Records, c.ledger.counts.Lost, m.unreported = b.Records+m.unreported, c.ledger.counts.Lost+m.unreported, 0
 	}
 	if b.Records == 0 {
@@ -370,7 +370,7 @@ func (w *World) noteLoss(c *Consumer, id protocol.TopicID, p protocol.Partition)
 		b.Setting = TopicRecreated
 	}
 	c.ledger.countMissed(a, missed, Lost)
-	w.reportBreach(&b)
+	w.reportViolation(&b)
 }
 
 // noteMoves announces each partition that c took over from another consumer, as soon as c's start offset is known.
@@ -390,7 +390,7 @@ func (w *World) noteMoves(c *Consumer) {
 			if v.Position < a.end {
 				template = movedAgainSentence
 			}
-			h := Happening{What: Moved, Event: protocol.Event{At: w.now, Topic: v.ID, Partition: v.Partition, Offset: v.Position, End: a.end}}
+			h := HistoryEntry{What: Moved, Event: protocol.Event{At: w.now, Topic: v.ID, Partition: v.Partition, Offset: v.Position, End: a.end}}
 			w.say(h, template, &words{who: c.Name, group: c.Group, parts: partitionName(v.Topic, v.Partition), at: v.Position})
 		}
 	}

@@ -1,9 +1,9 @@
 package sim
 
 import (
-	"partita/engine"
 	"partita/engine/client"
-	"partita/engine/protocol"
+	"partita/engine/cluster"
+	"partita/engine/kafka/protocol"
 )
 
 // transactionalID returns the transactional.id that a consumer uses for its output topic.
@@ -19,8 +19,8 @@ func (w *World) hasOpenTxn(c *Consumer) (open bool) {
 	if len(c.inTxn) == 0 || c.ending != 0 {
 		return len(c.inTxn) > 0
 	}
-	w.engine.Transactions(func(v engine.TransactionView) bool {
-		open = open || v.TransactionalID == c.transactionalID() && v.State == engine.TxnOngoing
+	w.engine.Transactions(func(v cluster.TransactionView) bool {
+		open = open || v.TransactionalID == c.transactionalID() && v.State == cluster.TxnOngoing
 		return !open
 	})
 	return open

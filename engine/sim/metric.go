@@ -1,8 +1,8 @@
 package sim
 
 import (
-	"partita/engine"
-	"partita/engine/protocol"
+	"partita/engine/cluster"
+	"partita/engine/kafka/protocol"
 )
 
 // An on-call engineer monitors metrics and promises (conditions that must stay true). Both are evaluated only at
@@ -12,10 +12,10 @@ const (
 	watchMs protocol.Time = 1000
 	// MetricMs is the time from one value of a metric to the next, in ms.
 	MetricMs protocol.Time = 5 * watchMs
-	// MetricValuesMost is how many values a metric stores: the last ten minutes.
-	MetricValuesMost = 120
-	// MetricsMost is the maximum number of metrics in a run.
-	MetricsMost = 8
+	// MaxMetricValues is how many values a metric stores: the last ten minutes.
+	MaxMetricValues = 120
+	// MaxMetrics is the maximum number of metrics in a run.
+	MaxMetrics = 8
 	// rateSamples is the number of samples over which records-consumed-rate is averaged. One poll can return the
 	// work of a minute. Kafka's clients average over up to 60 s too (metrics.num.samples, metrics.sample.window.ms).
 	rateSamples = 12
@@ -52,13 +52,13 @@ var measures = [...]measure{
 	{"record-send-rate", "producer", true, func(w *World, of string) int64 { return w.ofProducer(of, (*Producer).Sent) }},
 	{"record-error-rate", "producer", true, func(w *World, of string) int64 { return w.ofProducer(of, (*Producer).Failed) }},
 	{"UnderReplicatedPartitions", "", false, func(w *World, _ string) int64 {
-		return w.countPartitions(func(_ *engine.TopicView, p *engine.PartitionView) bool { return p.InSync < p.Replicas })
+		return w.countPartitions(func(_ *cluster.TopicView, p *cluster.PartitionView) bool { return p.InSync < p.Replicas })
 	}},
 	{"UnderMinIsrPartitionCount", "", false, func(w *World, _ string) int64 {
-		return w.countPartitions(func(t *engine.TopicView, p *engine.PartitionView) bool { return int64(p.InSync) < int64(t.MinISR) })
+		return w.countPartitions(func(t *cluster.TopicView, p *cluster.PartitionView) bool { return int64(p.InSync) < int64(t.MinISR) })
 	}},
 	{"OfflinePartitionsCount", "", false, func(w *World, _ string) int64 {
-		return w.countPartitions(func(_ *engine.TopicView, p *engine.PartitionView) bool { return p.Leader < 0 })
+		return w.countPartitions(func(_ *cluster.TopicView, p *cluster.PartitionView) bool { return p.Leader < 0 })
 	}},
 }
 
@@ -133,7 +133,7 @@ func (w *World) sampleMetrics(now protocol.Time) {
 		if measureNamed(m.Name).of == "group" && m.Name != "rebalance-total" && w.WhyUnknown(CountInConsumers, m.Of) != "" {
 			value = NoValue // A consumer measures these metrics itself.
 		}
-		old := m.Values[max(0, len(m.Values)+1-MetricValuesMost):]
+		old := m.Values[max(0, len(m.Values)+1-MaxMetricValues):]
 		m.Values = append(old[:len(old):len(old)], value)
 	}
 	w.metrics = list
@@ -154,32 +154,32 @@ func (m *Metric) updateRate(total int64) int64 {
 // maxLag returns the largest lag of any running consumer of a group in any of its partitions, or NoValue.
 // As in Kafka, the lag begins at the consumer's position, not at the committed offset.
 func (w *World) maxLag(group string) int64 {
-	most := int64(NoValue)
+	maximum := int64(NoValue)
 	for _, c := range w.consumers {
 		if c.Group != group || c.state != Running {
 			continue
 		}
 		for _, v := range c.View().Partitions {
 			if p, ok := w.engine.Partition(v.ID, v.Partition); ok && v.Position >= 0 {
-				most = max(most, p.Lag(v.Position))
+				maximum = max(maximum, p.Lag(v.Position))
 			}
 		}
 	}
-	return most
+	return maximum
 }
 
 // secondsSincePoll returns the longest time since the last poll of any running consumer of a group, or NoValue.
 func (w *World) secondsSincePoll(group string) int64 {
-	most := int64(NoValue)
+	maximum := int64(NoValue)
 	for _, c := range w.consumers {
 		if c.Group != group || c.state != Running {
 			continue
 		}
 		if deadline := c.View().PollDeadline; deadline > 0 {
-			most = max(most, (int64(w.now-deadline)+c.machine.Config().MaxPollIntervalMs)/1000)
+			maximum = max(maximum, (int64(w.now-deadline)+c.machine.Config().MaxPollIntervalMs)/1000)
 		}
 	}
-	return most
+	return maximum
 }
 
 // consumedRecords counts the records that poll has returned to the consumers of a group. As in Kafka, a record
@@ -201,7 +201,7 @@ func (w *World) rebalances(group string) int64 {
 }
 
 func (w *World) writtenRecords(topic string) (n int64) {
-	w.engine.Topics(func(t engine.TopicView) bool {
+	w.engine.Topics(func(t cluster.TopicView) bool {
 		for p := range protocol.Partition(t.Partitions) {
 			if v, ok := w.engine.Partition(t.ID, p); ok && (topic == "" || t.Name == topic) {
 				n += int64(v.LogEnd)
@@ -220,8 +220,8 @@ func (w *World) ofProducer(name string, count func(*Producer) int64) int64 {
 }
 
 // countPartitions counts the partitions that satisfy the given predicate. It includes internal topics.
-func (w *World) countPartitions(holds func(*engine.TopicView, *engine.PartitionView) bool) (n int64) {
-	w.engine.Topics(func(t engine.TopicView) bool {
+func (w *World) countPartitions(holds func(*cluster.TopicView, *cluster.PartitionView) bool) (n int64) {
+	w.engine.Topics(func(t cluster.TopicView) bool {
 		for p := range protocol.Partition(t.Partitions) {
 			if v, ok := w.engine.Partition(t.ID, p); ok && holds(&t, &v) {
 				n++

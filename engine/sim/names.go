@@ -1,8 +1,11 @@
 package sim
 
 import (
-	"partita/engine/lists"
-	"partita/engine/protocol"
+	"strconv"
+
+	"partita/engine/base/lists"
+	"partita/engine/base/texts"
+	"partita/engine/kafka/protocol"
 )
 
 // memberName holds the display name of a group member.
@@ -13,7 +16,7 @@ type memberName struct {
 	session   protocol.Session // session of the process that joined
 	joined    bool             // false while the member has only received its id
 	sessionMs int32            // session.timeout.ms at the member's last assignment
-	oustedBy  string           // the timeout that ended the membership: PollTimeout, SessionTimeout or empty
+	evictedBy string           // the timeout that ended the membership: PollTimeout, SessionTimeout or empty
 }
 
 // uuidLength is the length of "-" and a UUID at the end of a member id.
@@ -99,13 +102,13 @@ func (w *World) forgetMembers() {
 			kept = append(kept, *m)
 		}
 	}
-	w.members, w.membersMost = kept, 2*len(kept)+namesKept
+	w.members, w.maxMembers = kept, 2*len(kept)+namesKept
 }
 
 func (w *World) nameMember(ev *protocol.Event) {
 	m := w.findMember(ev.Member)
 	if m == nil {
-		if len(w.members) > max(w.membersMost, 2*namesKept) {
+		if len(w.members) > max(w.maxMembers, 2*namesKept) {
 			w.forgetMembers()
 		}
 		i, _ := lists.Search(len(w.members), func(i int) int { return int(w.members[i].id) - int(ev.Member) })
@@ -124,7 +127,7 @@ func (w *World) nameMember(ev *protocol.Event) {
 		if clientID := w.engine.ClientID(ev.Session); name == id && clientID != "" {
 			name = clientID
 		}
-		m.name = ClientName(name)
+		m.name = texts.ClientName(name)
 	}
 	if w.Called != nil {
 		if name := w.Called(ev.Session); name != "" {
@@ -142,3 +145,9 @@ func (w *World) ledgerAt(id protocol.GroupID) *ledger {
 	}
 	return nil
 }
+
+func partitionName(topic string, p protocol.Partition) string {
+	return protocol.TopicPartition{Topic: topic, Partition: p}.String()
+}
+
+func itoa(n int64) string { return strconv.FormatInt(n, 10) }

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"partita/engine/client"
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 )
 
 // TestNamesAreForgotten checks that the list of member names stays bounded when many clients join and leave, and

@@ -3,7 +3,7 @@ package sim
 import (
 	"math/rand/v2"
 
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 )
 
 // Faults configures the packet faults of a network. Probabilities are in thousandths, and times in milliseconds.

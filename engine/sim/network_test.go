@@ -3,9 +3,9 @@ package sim_test
 import (
 	"testing"
 
-	"partita/engine/batch"
 	"partita/engine/client"
-	"partita/engine/protocol"
+	"partita/engine/kafka/batch"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
 )
 

@@ -4,10 +4,11 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"partita/engine/batch"
+	"partita/engine/base/lists"
+	"partita/engine/base/texts"
 	"partita/engine/client"
-	"partita/engine/lists"
-	"partita/engine/protocol"
+	"partita/engine/kafka/batch"
+	"partita/engine/kafka/protocol"
 )
 
 // MaxRate is the highest rate of a producer, in thousandths of a record per second.
@@ -93,10 +94,10 @@ func (w *World) AddProducer(cfg client.ProducerConfig, gen Generator, settings s
 // addProducer starts a producer. host is the network of the process that it replaces, or nil.
 func (w *World) addProducer(cfg client.ProducerConfig, gen Generator, settings string, host *network) (*Producer, error) {
 	if w.Producer(cfg.ClientID) != nil {
-		return nil, Refusal(Say("A producer called {0} already exists.", cfg.ClientID))
+		return nil, texts.Refusal(texts.Say("A producer called {0} already exists.", cfg.ClientID))
 	}
 	if len(w.producers) >= MaxProducers {
-		return nil, Refusal(Say("A run can have at most 50 producers. Remove some first."))
+		return nil, texts.Refusal(texts.Say("A run can have at most 50 producers. Remove some first."))
 	}
 	p := w.newProducer(cfg, host)
 	p.Settings, p.gen, p.value = settings, gen, counting{}
@@ -191,7 +192,7 @@ func (w *World) DoProducer(p *Producer, call func(m *client.Producer, now protoc
 // CrashProducer ends a producer's process abruptly. Unsent records are lost. An open transaction stays open until
 // it times out, or until another producer starts with the same transactional.id.
 func (w *World) CrashProducer(p *Producer) {
-	w.say(Happening{What: Crash}, producerCrashSentence, &words{who: p.Name})
+	w.say(HistoryEntry{What: Crash}, producerCrashSentence, &words{who: p.Name})
 	w.freezeProducer(p, Crashed)
 	if p.link.open {
 		w.closeLink(p.link)
@@ -202,7 +203,7 @@ func (w *World) CrashProducer(p *Producer) {
 // FreezeProducer suspends a producer's process until ThawProducer. If another producer takes its transactional.id
 // in the meantime, it resumes as a zombie.
 func (w *World) FreezeProducer(p *Producer) {
-	w.say(Happening{What: Freeze}, silentSentence, &words{who: p.Name})
+	w.say(HistoryEntry{What: Freeze}, silentSentence, &words{who: p.Name})
 	w.freezeProducer(p, Frozen)
 }
 
@@ -213,7 +214,7 @@ func (w *World) freezeProducer(p *Producer, state State) {
 
 // ThawProducer resumes a frozen producer.
 func (w *World) ThawProducer(p *Producer) {
-	w.say(Happening{What: Thaw}, thawSentence, &words{who: p.Name})
+	w.say(HistoryEntry{What: Thaw}, thawSentence, &words{who: p.Name})
 	p.state = Running
 	w.thawLink(p.link)
 	w.restartPacing(p)
@@ -238,7 +239,7 @@ func (w *World) planNext(p *Producer) {
 		if w.burstMs > 0 && p.Config().TransactionalID == "" {
 			p.next = p.next.Plus((w.burstMs - p.next%w.burstMs) % w.burstMs)
 		}
-		w.agenda.add(due{at: p.next, kind: dueGenerate, link: p.link})
+		w.eventQueue.add(due{at: p.next, kind: dueGenerate, link: p.link})
 	}
 }
 
@@ -323,13 +324,13 @@ func (w *World) noteSent(p *Producer, f *client.Fact) {
 	case client.FactSendFailed:
 		p.failed += int64(f.End)
 		w.noteGivenUp(&p.sender, f)
-		h := Happening{What: SendError, Event: protocol.Event{At: w.now, Code: f.Code, Topic: f.ID, Partition: f.Partition, Aux: int64(f.End)}}
+		h := HistoryEntry{What: SendError, Event: protocol.Event{At: w.now, Code: f.Code, Topic: f.ID, Partition: f.Partition, Aux: int64(f.End)}}
 		w.say(h, sendFailedSentence, &words{who: p.Name, n: int64(f.End), code: f.Code})
 	case client.FactTxnError:
-		w.say(Happening{What: SendError}, txnErrorSentence, &words{who: p.Name, code: f.Code})
+		w.say(HistoryEntry{What: SendError}, txnErrorSentence, &words{who: p.Name, code: f.Code})
 	case client.FactFatal:
 		id := p.Config().TransactionalID
-		w.say(Happening{What: SendError}, w.endSentence(id), &words{who: p.Name, code: f.Code, text: id})
+		w.say(HistoryEntry{What: SendError}, w.endSentence(id), &words{who: p.Name, code: f.Code, text: id})
 	}
 	if w.OnSent != nil {
 		w.OnSent(p, f)

@@ -1,6 +1,6 @@
 package sim
 
-import "partita/engine/protocol"
+import "partita/engine/kafka/protocol"
 
 // wellMs is how long a service must be healthy again before it counts as recovered. Healthy means that its broken
 // promises (conditions that must stay true) hold again. SetRecoveryTime can increase this time.

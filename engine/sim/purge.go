@@ -3,7 +3,7 @@ package sim
 import (
 	"strings"
 
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 )
 
 // isPurge reports whether a KindRecordsDeleted event is routine work of Kafka Streams. An application deletes the

@@ -1,7 +1,7 @@
 package sim
 
 import (
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 )
 
 // pageSize is the number of counts in one page of a ring.

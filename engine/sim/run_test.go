@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
+	"partita/engine/base/statetest"
 	"partita/engine/client"
-	"partita/engine/protocol"
-	"partita/engine/statetest"
+	"partita/engine/kafka/protocol"
 )
 
 // runScenario runs one group whose consumers crash, restart and seek backwards, and returns everything observable
@@ -15,15 +15,15 @@ import (
 // runScenario checks that they really do.
 func runScenario(t *testing.T, seed uint64, runs bool) string {
 	w := New(Config{Seed: seed, LatencyMs: 3})
-	var told strings.Builder
-	w.OnNote = func(at protocol.Time, tone Tone, text string) { fmt.Fprintln(&told, at, tone, text) }
+	var historyTexts strings.Builder
+	w.OnNote = func(at protocol.Time, tone Tone, text string) { fmt.Fprintln(&historyTexts, at, tone, text) }
 	many := 0
 	w.OnFact = func(c *Consumer, f *client.Fact) {
 		if f.Kind == client.FactProcessed && f.End-f.Offset > 1 {
 			many++
 		}
 		for o := f.Offset; f.Kind == client.FactProcessed && o < f.End; o++ {
-			fmt.Fprintln(&told, f.At, c.Name, f.Topic, f.Partition, o, f.Epoch)
+			fmt.Fprintln(&historyTexts, f.At, c.Name, f.Topic, f.Partition, o, f.Epoch)
 		}
 	}
 	w.Call(&protocol.CreateTopic{Name: "orders", Partitions: 3}, nil)
@@ -83,19 +83,19 @@ func runScenario(t *testing.T, seed uint64, runs bool) string {
 			c.machine.Config().Runs = runs
 		}
 	}
-	fmt.Fprintf(&told, "%+v %d\n", w.Tally("billing"), w.Worked())
+	fmt.Fprintf(&historyTexts, "%+v %d\n", w.Tally("billing"), w.Worked())
 	for part := range protocol.Partition(3) {
 		v, _ := w.engine.Partition(topic.ID, part)
 		for o := range v.LogEnd {
-			fmt.Fprint(&told, w.Processed("billing", topic.ID, part, o), " ")
+			fmt.Fprint(&historyTexts, w.Processed("billing", topic.ID, part, o), " ")
 		}
-		fmt.Fprintln(&told, w.Footsteps("billing", topic.ID, part))
+		fmt.Fprintln(&historyTexts, w.GroupSteps("billing", topic.ID, part))
 	}
-	fmt.Fprintln(&told, w.Breaches(), w.Happenings())
+	fmt.Fprintln(&historyTexts, w.Violations(), w.HistoryEntries())
 	if runs != (many > 0) {
 		t.Errorf("seed %d: got %d facts with several records, want some with runs and none without", seed, many)
 	}
-	return told.String()
+	return historyTexts.String()
 }
 
 // TestRunsAreRecords checks that the results are the same whether consumers report processed records one by one or
@@ -129,8 +129,8 @@ func TestAccountOfRuns(t *testing.T) {
 			many.addRun(at, at+n)
 			at += n
 			for _, a := range []*account{&one, &many} {
-				if a.base != ring.base || a.end != ring.end || a.ownMishaps().unreported != ring.ownMishaps().unreported {
-					t.Fatalf("run %d: base %d, end %d, unreported %d; want %d, %d, %d", i, a.base, a.end, a.mishaps.unreported, ring.base, ring.end, ring.mishaps.unreported)
+				if a.base != ring.base || a.end != ring.end || a.ensureAnomalies().unreported != ring.ensureAnomalies().unreported {
+					t.Fatalf("run %d: base %d, end %d, unreported %d; want %d, %d, %d", i, a.base, a.end, a.anomalies.unreported, ring.base, ring.end, ring.anomalies.unreported)
 				}
 				for o := max(0, a.base-2); o < a.end+2; o++ {
 					if a.count(o) != ring.count(o) {

@@ -4,8 +4,9 @@ import (
 	"strconv"
 	"strings"
 
+	"partita/engine/base/texts"
 	"partita/engine/client"
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 )
 
 // removals has a sentence for each reason to remove a member. RemovedFenced has none, because KindMemberReplaced
@@ -45,13 +46,13 @@ var (
 	movedAgainSentence   = sentence{ToneWarn, "{0} moves to {1}, which starts again at offset {2}.", fields{theParts, theClient, theAt}}
 )
 
-var breachSentences = [...]sentence{
+var violationSentences = [...]sentence{
 	Lost:       {ToneBad, "{0} lost {1} of {2}, already acknowledged, from offset {3} on. This can happen with {4}.", fields{theParts, nRecords, theClient, theAt, theText}},
 	Duplicated: {ToneBad, "{0} gets {1} of {2} a second time, from offset {3} on. This can happen with {4}.", fields{theParts, nRecords, theClient, theAt, theText}},
 	Disordered: {ToneBad, "{0} gets {1} of {2} too late, after a newer one with the same key, at offset {3}. This can happen with {4}.", fields{theParts, nRecords, theClient, theAt, theText}},
 }
 
-var groupBreachSentences = [...]sentence{
+var groupViolationSentences = [...]sentence{
 	Lost:       {ToneBad, "{0} missed {1} of {2}: committed, but never processed. This can happen with {3}.", fields{theGroup, nRecords, theParts, theText}},
 	Duplicated: {ToneBad, "{0} processes {1} again, from offset {2} on. This can happen with {3}.", fields{theClient, theParts, theAt, theText}},
 	Disordered: {ToneBad, "{0} processes offset {1} of {2} too late, after a newer record with the same key. This can happen with {3}.", fields{theClient, theAt, theParts, theText}},
@@ -119,10 +120,10 @@ func Sentence(w *World, ev *protocol.Event) (text string, tone Tone) {
 			template = archivedSentence
 		}
 	case protocol.KindDeadLetter:
-		if protocol.LetterFate(ev.Epoch) != protocol.LetterWritten {
-			template = at(letterSentences[:], int64(ev.Epoch))
+		if protocol.DLQOutcome(ev.Epoch) != protocol.DLQWritten {
+			template = at(dlqSentences[:], int64(ev.Epoch))
 		} else if ev.End-ev.Offset > 1 {
-			template = lettersSentence
+			template = deadLettersSentence
 		}
 	case protocol.KindBrokerChanged:
 		template = at(brokerChanges[:], int64(ev.Epoch))
@@ -352,8 +353,8 @@ func partitionsOf(facts []client.Fact) string {
 // another producer. It decides from the coordinator's last events for the transactional id.
 func (w *World) endSentence(id string) sentence {
 	fenced := protocol.Time(-1)
-	for i := len(w.chronicle.happened) - 1; i >= 0; i-- {
-		h := &w.chronicle.happened[i]
+	for i := len(w.eventHistory.happened) - 1; i >= 0; i-- {
+		h := &w.eventHistory.happened[i]
 		switch ev := &h.Event; {
 		case id == "" || h.What != ByCluster || string(ev.Bytes) != id:
 		case ev.Kind == protocol.KindTxnFenced && fenced < 0:
@@ -389,7 +390,7 @@ func (l *names) add(topic string, p protocol.Partition) {
 
 func (l *names) text() string {
 	if l.n > maxNames {
-		return Say("{0} and {1} more", l.list, strconv.Itoa(l.n-maxNames))
+		return texts.Say("{0} and {1} more", l.list, strconv.Itoa(l.n-maxNames))
 	}
 	return l.list
 }

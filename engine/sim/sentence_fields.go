@@ -1,6 +1,9 @@
 package sim
 
-import "partita/engine/protocol"
+import (
+	"partita/engine/base/texts"
+	"partita/engine/kafka/protocol"
+)
 
 // Tone says whether a sentence is neutral, good news, a warning or bad news. The page styles the sentence
 // accordingly.
@@ -72,7 +75,7 @@ func (f *words) fill(s sentence) (text string, tone Tone) {
 	for i, field := range s.fields {
 		args[i] = f.format(field)
 	}
-	return fillTemplate(s.template, args[:], true), s.tone
+	return texts.SayTemplate(s.template, args[:]...), s.tone
 }
 
 // format returns the text for one placeholder. It returns "" for the zero value, which pads the unused end of a
@@ -80,9 +83,9 @@ func (f *words) fill(s sentence) (text string, tone Tone) {
 func (f *words) format(field field) string {
 	switch field {
 	case theClient:
-		return Name(f.who)
+		return texts.Name(f.who)
 	case theGroup:
-		return Name(f.group)
+		return texts.Name(f.group)
 	case theTopic:
 		return f.topic
 	case theParts:
@@ -92,11 +95,11 @@ func (f *words) format(field field) string {
 	case theCode:
 		return f.code.String()
 	case nMembers:
-		return Count(f.n, "{0} member", "{0} members")
+		return texts.Count(f.n, "{0} member", "{0} members")
 	case nPartitions:
-		return Count(f.n, "{0} partition", "{0} partitions")
+		return texts.Count(f.n, "{0} partition", "{0} partitions")
 	case nRecords:
-		return Count(f.n, "{0} record", "{0} records")
+		return texts.Count(f.n, "{0} record", "{0} records")
 	case theAt:
 		return itoa(int64(f.at))
 	case theFrom:
@@ -105,9 +108,9 @@ func (f *words) format(field field) string {
 		return itoa(int64(f.epoch))
 	case theBroker:
 		if f.n == 0 {
-			return Say("Every broker")
+			return texts.Say("Every broker")
 		}
-		return Say("Broker {0}", itoa(f.n))
+		return texts.Say("Broker {0}", itoa(f.n))
 	case theQuota:
 		return protocol.QuotaText(f.n, f.epoch)
 	case theNumber:

@@ -1,6 +1,6 @@
 package sim
 
-import "partita/engine/protocol"
+import "partita/engine/kafka/protocol"
 
 // eventSentences holds the sentence template for each kind of event. A kind without an entry has no sentence.
 var eventSentences = [...]sentence{
@@ -69,17 +69,17 @@ var brokerChanges = [...]sentence{
 	protocol.BrokerDiskFree: {ToneGood, "The disk of broker {0} has room again: it can be started.", fields{theNumber}},
 }
 
-// letterSentences holds the templates for a dead letter that could not be written, indexed by LetterFate.
-var letterSentences = [...]sentence{
-	protocol.LetterNoTopic:    {ToneBad, "{0} gives up on {1} of {2} without a dead letter: topic {3} does not exist.", fields{theGroup, nRecords, theParts, theText}},
-	protocol.LetterNotEnabled: {ToneBad, "{0} gives up on {1} of {2} without a dead letter: topic {3} has errors.deadletterqueue.group.enable=false.", fields{theGroup, nRecords, theParts, theText}},
-	protocol.LetterPrefix:     {ToneBad, "{0} gives up on {1} of {2} without a dead letter: topic {3} does not begin with errors.deadletterqueue.topic.name.prefix.", fields{theGroup, nRecords, theParts, theText}},
-	protocol.LetterRefused:    {ToneBad, "{0} gives up on {1} of {2} without a dead letter: topic {3} answers {4}.", fields{theGroup, nRecords, theParts, theText, theCode}},
+// dlqSentences holds the templates for a dead letter that could not be written, indexed by DLQOutcome.
+var dlqSentences = [...]sentence{
+	protocol.DLQNoTopic:     {ToneBad, "{0} gives up on {1} of {2} without a dead letter: topic {3} does not exist.", fields{theGroup, nRecords, theParts, theText}},
+	protocol.DLQNotEnabled:  {ToneBad, "{0} gives up on {1} of {2} without a dead letter: topic {3} has errors.deadletterqueue.group.enable=false.", fields{theGroup, nRecords, theParts, theText}},
+	protocol.DLQTopicPrefix: {ToneBad, "{0} gives up on {1} of {2} without a dead letter: topic {3} does not begin with errors.deadletterqueue.topic.name.prefix.", fields{theGroup, nRecords, theParts, theText}},
+	protocol.DLQRefused:     {ToneBad, "{0} gives up on {1} of {2} without a dead letter: topic {3} answers {4}.", fields{theGroup, nRecords, theParts, theText, theCode}},
 }
 
 var archivedSentence = sentence{ToneWarn, "{0} gives up on {1} of {2}: each was delivered {3} times.", fields{theGroup, nRecords, theParts, theEpoch}}
 
-var lettersSentence = sentence{ToneWarn, "{0} gives up on {1} of {2}, from offset {3} on, and writes a dead letter for each to {4}.", fields{theGroup, nRecords, theParts, theFrom, theText}}
+var deadLettersSentence = sentence{ToneWarn, "{0} gives up on {1} of {2}, from offset {3} on, and writes a dead letter for each to {4}.", fields{theGroup, nRecords, theParts, theFrom, theText}}
 
 var (
 	unslowedSentence     = sentence{TonePlain, "Broker {0} is as fast as before.", fields{theNumber}}

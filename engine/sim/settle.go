@@ -1,10 +1,10 @@
 package sim
 
 import (
-	"partita/engine"
+	"partita/engine/base/lists"
 	"partita/engine/client"
-	"partita/engine/lists"
-	"partita/engine/protocol"
+	"partita/engine/cluster"
+	"partita/engine/kafka/protocol"
 )
 
 // SettleMs is the longest virtual time that Settle waits: ten minutes.
@@ -84,7 +84,7 @@ func (w *World) pendingReplication() (why string) {
 	if len(w.brokers) < 2 {
 		return ""
 	}
-	w.engine.Topics(func(t engine.TopicView) bool {
+	w.engine.Topics(func(t cluster.TopicView) bool {
 		for p := range protocol.Partition(t.Partitions) {
 			if v, _ := w.engine.Partition(t.ID, p); v.HighWatermark < v.LogEnd && v.Leader >= 0 && !t.Internal {
 				why = partitionName(t.Name, p) + " is not replicated yet"
@@ -121,7 +121,7 @@ func (w *World) pendingChange(p *packet) string {
 }
 
 func (w *World) unsettledGroups() (why string) {
-	w.engine.Groups(func(g engine.GroupView) bool {
+	w.engine.Groups(func(g cluster.GroupView) bool {
 		switch g.State {
 		case protocol.GroupPreparingRebalance, protocol.GroupCompletingRebalance, protocol.GroupAssigning, protocol.GroupReconciling:
 			why = g.Name + " is " + g.State.String()
@@ -140,7 +140,7 @@ func (w *World) unsettledGroups() (why string) {
 
 // hasPendingAssignment reports whether a member of a share group will get new partitions with its next heartbeat.
 // The group's state does not show this, because a share group is always Stable.
-func (w *World) hasPendingAssignment(g *engine.GroupView) bool {
+func (w *World) hasPendingAssignment(g *cluster.GroupView) bool {
 	members := w.engine.Members(g.ID, nil)
 	return g.AssignmentEpoch < g.Generation || lists.Any(len(members), func(i int) bool { return members[i].Epoch < g.AssignmentEpoch })
 }
@@ -224,7 +224,7 @@ func (w *World) hasUnownedPartition(c *Consumer) bool {
 			}
 		}
 	}
-	w.engine.Topics(func(t engine.TopicView) bool {
+	w.engine.Topics(func(t cluster.TopicView) bool {
 		if c.cfg.Subscribes(t.Name) {
 			owned -= t.Partitions
 		}

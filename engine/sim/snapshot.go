@@ -3,7 +3,7 @@ package sim
 import (
 	"slices"
 
-	"partita/engine"
+	"partita/engine/cluster"
 )
 
 // Snapshot is the complete state of a world at one instant: the cluster, the clients, packets in flight, scheduled
@@ -11,7 +11,7 @@ import (
 // with the world.
 type Snapshot struct {
 	world World
-	log   *engine.Snapshot
+	log   *cluster.Snapshot
 }
 
 // Capture returns a snapshot of the world. Do not call it from a callback, while the world is in a step.
@@ -47,14 +47,14 @@ type copier struct {
 func (w *World) copyTo(c *World) {
 	*c = *w
 	c.Hooks, c.called, c.applying, c.tape, c.engine, c.spare = Hooks{}, nil, nil, nil, nil, nil
-	c.custody.copyFrom(&w.custody)
-	c.onsets.throttles, c.unfired = slices.Clone(w.onsets.throttles), slices.Clone(w.unfired)
+	c.delivery.copyFrom(&w.delivery)
+	c.startTimes.throttles, c.unfired = slices.Clone(w.startTimes.throttles), slices.Clone(w.unfired)
 	c.brokers, c.offsets, c.replicas, c.after = nil, nil, nil, nil
-	c.chronicle.happened = w.chronicle.happened[:len(w.chronicle.happened):len(w.chronicle.happened)]
-	c.chronicle.footsteps = w.chronicle.footsteps[:len(w.chronicle.footsteps):len(w.chronicle.footsteps)]
-	c.chronicle.names = w.chronicle.names[:len(w.chronicle.names):len(w.chronicle.names)]
-	c.exchanges, c.outsiders, c.closed = append(w.exchanges[:0:0], w.exchanges...), append(w.outsiders[:0:0], w.outsiders...), append(w.closed[:0:0], w.closed...)
-	c.outside.tabs, c.outside.loans, c.outside.clients = slices.Clone(w.outside.tabs), slices.Clone(w.outside.loans), slices.Clone(w.outside.clients)
+	c.eventHistory.happened = w.eventHistory.happened[:len(w.eventHistory.happened):len(w.eventHistory.happened)]
+	c.eventHistory.groupSteps = w.eventHistory.groupSteps[:len(w.eventHistory.groupSteps):len(w.eventHistory.groupSteps)]
+	c.eventHistory.names = w.eventHistory.names[:len(w.eventHistory.names):len(w.eventHistory.names)]
+	c.exchanges, c.frozenClients, c.closed = append(w.exchanges[:0:0], w.exchanges...), append(w.frozenClients[:0:0], w.frozenClients...), append(w.closed[:0:0], w.closed...)
+	c.outside.tabs, c.outside.unreportedRanges, c.outside.clients = slices.Clone(w.outside.tabs), slices.Clone(w.outside.unreportedRanges), slices.Clone(w.outside.clients)
 	k := copier{to: c, links: make([]*link, len(w.links)),
 		consumers: map[*Consumer]*Consumer{}, producers: map[*Producer]*Producer{}, networks: map[*network]*network{}}
 	k.ledgers = map[*ledger]*ledger{nil: nil} // allocate the groups' record counts first, because consumers point to them
@@ -82,9 +82,9 @@ func (w *World) copyTo(c *World) {
 	for i, p := range w.underway {
 		k.packet(p, c.underway[i])
 	}
-	c.agenda.heap = append(w.agenda.heap[:0:0], w.agenda.heap...)
-	for i := range c.agenda.heap {
-		d := &c.agenda.heap[i]
+	c.eventQueue.heap = append(w.eventQueue.heap[:0:0], w.eventQueue.heap...)
+	for i := range c.eventQueue.heap {
+		d := &c.eventQueue.heap[i]
 		d.link, d.packet = k.link(d.link), k.packetOf(d.packet)
 	}
 	c.members = append(w.members[:0:0], w.members...)
@@ -192,9 +192,9 @@ func (k *copier) ledger(l, c *ledger) {
 		for j := range c.topics[i] {
 			a := &c.topics[i][j]
 			a.counts, a.failures = l.topics[i][j].counts.share(), append(a.failures[:0:0], a.failures...)
-			if a.mishaps != nil {
-				m := *a.mishaps
-				m.lost.offsets, m.skipped.offsets, a.mishaps = slices.Clone(m.lost.offsets), slices.Clone(m.skipped.offsets), &m
+			if a.anomalies != nil {
+				m := *a.anomalies
+				m.lost.offsets, m.skipped.offsets, a.anomalies = slices.Clone(m.lost.offsets), slices.Clone(m.skipped.offsets), &m
 			}
 			a.handed, a.unknown, a.sent = slices.Clone(a.handed), slices.Clone(a.unknown), slices.Clone(a.sent)
 			a.by, a.owner = k.consumer(a.by), k.consumer(a.owner)
@@ -213,8 +213,8 @@ func (k *copier) network(o *network) *network {
 	return c
 }
 
-func (k *custody) copyFrom(o *custody) {
-	k.breaches, k.topics = append(o.breaches[:0:0], o.breaches...), append(o.topics[:0:0], o.topics...)
+func (k *delivery) copyFrom(o *delivery) {
+	k.violations, k.topics = append(o.violations[:0:0], o.violations...), append(o.topics[:0:0], o.topics...)
 	for i := range k.topics {
 		k.topics[i] = append(k.topics[i][:0:0], k.topics[i]...)
 		for j := range k.topics[i] {

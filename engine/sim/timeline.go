@@ -1,7 +1,8 @@
 package sim
 
 import (
-	"partita/engine/protocol"
+	"partita/engine/base/texts"
+	"partita/engine/kafka/protocol"
 )
 
 // Timeline records a simulation so that the user can seek to any time, forward or back. It stores each script line
@@ -17,18 +18,18 @@ type Timeline struct {
 	save  func() any        // captures the caller's own state with each milestone; may be nil
 	load  func(any)
 
-	limit         int64 // memory limit for all milestones, in bytes
-	branches      []branch
-	branch        int         // index of the current branch
-	done          int         // number of lines of the current branch that have run
-	given         int         // number of initial lines that cannot be undone
-	milestones    []milestone // in the order of creation; the first is the start of the timeline
-	footprint     footprint   // memory use of the milestones
-	lastWork      int64       // World.Worked when the last milestone was taken or restored
-	lastMilestone protocol.Time
-	replaying     bool
-	// A higher limit for the number of script lines, set by ScheduleLine. It replaces entriesMost if it is larger.
-	most    int
+	limit          int64 // memory limit for all milestones, in bytes
+	branches       []branch
+	branch         int          // index of the current branch
+	done           int          // number of lines of the current branch that have run
+	given          int          // number of initial lines that cannot be undone
+	checkpoints    []checkpoint // in the order of creation; the first is the start of the timeline
+	footprint      footprint    // memory use of the milestones
+	lastWork       int64        // World.Worked when the last milestone was taken or restored
+	lastCheckpoint protocol.Time
+	replaying      bool
+	// A higher limit for the number of script lines, set by ScheduleLine. It replaces maxEntries if it is larger.
+	maximum int
 	outside bool // an external client has taken part, so the world cannot go back
 }
 
@@ -53,24 +54,24 @@ type branch struct {
 	end     place // the furthest position that the world has reached on this branch
 }
 
-// milestone is a snapshot of the world at one position.
-type milestone struct {
+// checkpoint is a snapshot of the world at one position.
+type checkpoint struct {
 	place
-	branch int
-	state  *Snapshot
-	beside any
-	worked int64 // the value of World.Worked at this position
+	branch     int
+	state      *Snapshot
+	otherBytes any
+	worked     int64 // the value of World.Worked at this position
 }
 
 // Limits of a timeline.
 const (
-	milestoneWork = 8192 // minimum units of work between two milestones
-	milestoneMs   = 500  // minimum time between two milestones, for very busy worlds
+	checkpointWork = 8192 // minimum units of work between two milestones
+	checkpointMs   = 500  // minimum time between two milestones, for very busy worlds
 	// The minimum work between two milestones also grows with the world's size: by this much for each memory
 	// block.
 	blockWork      = 4
-	milestonesMost = 512
-	entriesMost    = 20_000 // maximum script lines; beyond that, the past is discarded
+	maxCheckpoints = 512
+	maxEntries     = 20_000 // maximum script lines; beyond that, the past is discarded
 )
 
 // NewTimeline starts recording a world. The callback run replays one script line. The callbacks save and load
@@ -93,9 +94,9 @@ func (t *Timeline) Begin() {
 
 // begin discards all branches and snapshots, and keeps only the given script lines.
 func (t *Timeline) begin(done []entry) {
-	t.branches, t.branch, t.done, t.milestones = []branch{{parent: -1, entries: done}}, 0, len(done), nil
+	t.branches, t.branch, t.done, t.checkpoints = []branch{{parent: -1, entries: done}}, 0, len(done), nil
 	t.given, t.footprint = len(done), footprint{}
-	t.addMilestone()
+	t.addCheckpoint()
 	t.branches[0].end = t.place()
 }
 
@@ -161,7 +162,7 @@ func (t *Timeline) RecordLine(line string) {
 	t.done++
 	t.world.moments++
 	b.end = t.place()
-	if len(b.entries) > max(entriesMost, t.most) {
+	if len(b.entries) > max(maxEntries, t.maximum) {
 		t.begin(nil)
 	}
 }
@@ -175,7 +176,7 @@ const afterAll = ^uint64(0)
 func (t *Timeline) ScheduleLine(at protocol.Time, line string) {
 	b := &t.branches[0]
 	b.entries = append(b.entries, entry{afterAll, at, line})
-	t.most = len(b.entries) + entriesMost
+	t.maximum = len(b.entries) + maxEntries
 }
 
 // updateBranchEnd moves the end of the current branch forward to the world's position.
@@ -196,33 +197,33 @@ func (t *Timeline) Seek(to protocol.Time, budget int) error {
 		if err := t.mayGoBack(); err != nil {
 			return err
 		}
-		if to < t.milestones[0].at {
-			return Refusal(Say("The timeline starts at {0} ms.", itoa(int64(t.milestones[0].at))))
+		if to < t.checkpoints[0].at {
+			return texts.Refusal(texts.Say("The timeline starts at {0} ms.", itoa(int64(t.checkpoints[0].at))))
 		}
 	}
-	here, best := t.place(), t.latestMilestone(func(m *milestone) bool { return m.at <= to })
+	here, best := t.place(), t.latestCheckpoint(func(m *checkpoint) bool { return m.at <= to })
 	if to < w.now || !t.outside && !best.notAfter(&here) {
 		t.rewind(best)
 	}
 	if got := w.Advance(to, budget); got < to {
-		return Refusal(Say("Too much happens before that moment. Time stopped at {0} ms.", itoa(int64(got))))
+		return texts.Refusal(texts.Say("Too much happens before that moment. Time stopped at {0} ms.", itoa(int64(got))))
 	}
 	return nil
 }
 
 func (t *Timeline) mayGoBack() error {
 	if t.outside {
-		return Refusal(Say("Time cannot go back, because a client from outside is connected to this cluster."))
+		return texts.Refusal(texts.Say("Time cannot go back, because a client from outside is connected to this cluster."))
 	}
 	return nil
 }
 
-// latestMilestone returns the latest snapshot on the current branch that the callback fit accepts. If fit accepts
+// latestCheckpoint returns the latest snapshot on the current branch that the callback fit accepts. If fit accepts
 // none, it returns the snapshot at the start of the timeline.
-func (t *Timeline) latestMilestone(fit func(*milestone) bool) *milestone {
-	best := &t.milestones[0]
-	for i := range t.milestones {
-		m := &t.milestones[i]
+func (t *Timeline) latestCheckpoint(fit func(*checkpoint) bool) *checkpoint {
+	best := &t.checkpoints[0]
+	for i := range t.checkpoints {
+		m := &t.checkpoints[i]
 		if t.isOnBranch(m) && best.notAfter(&m.place) && fit(m) {
 			best = m
 		}
@@ -231,19 +232,19 @@ func (t *Timeline) latestMilestone(fit func(*milestone) bool) *milestone {
 }
 
 // rewind restores the world from a snapshot. The snapshot can be earlier or later than the current time.
-func (t *Timeline) rewind(m *milestone) {
+func (t *Timeline) rewind(m *checkpoint) {
 	t.updateBranchEnd()
 	t.world.Restore(m.state)
 	t.done = m.entries
-	t.lastWork, t.lastMilestone = t.world.Worked(), t.world.now
+	t.lastWork, t.lastCheckpoint = t.world.Worked(), t.world.now
 	if t.load != nil {
-		t.load(m.beside)
+		t.load(m.otherBytes)
 	}
 }
 
 // isOnBranch reports whether a snapshot belongs to the history of the current branch. A snapshot of another branch
 // counts too, if it was taken before the two branches diverged.
-func (t *Timeline) isOnBranch(m *milestone) bool {
+func (t *Timeline) isOnBranch(m *checkpoint) bool {
 	a, b := m.branch, t.branch
 	for a != b {
 		last := max(a, b) // a branch has a higher index than its parent
@@ -279,13 +280,13 @@ func (t *Timeline) StepBack() error {
 	if err := t.mayGoBack(); err != nil {
 		return err
 	}
-	if w.moments <= t.milestones[0].state.world.moments {
-		return Refusal(Say("The timeline starts here."))
+	if w.moments <= t.checkpoints[0].state.world.moments {
+		return texts.Refusal(texts.Say("The timeline starts here."))
 	}
 	target := w.moments - 1
 	// Use a snapshot from before the target. A snapshot with the target's count may already be past the wanted
 	// step.
-	t.rewind(t.latestMilestone(func(m *milestone) bool { return m.state.world.moments < target }))
+	t.rewind(t.latestCheckpoint(func(m *checkpoint) bool { return m.state.world.moments < target }))
 	for w.moments < target {
 		t.Step()
 	}
@@ -323,7 +324,7 @@ func (w *World) Branched() bool {
 // end if that is earlier.
 func (t *Timeline) Go(branch, budget int) error {
 	if branch < 0 || branch >= len(t.branches) {
-		return Refusal(Say("That fork does not exist. Use: fork list"))
+		return texts.Refusal(texts.Say("That fork does not exist. Use: fork list"))
 	}
 	if err := t.mayGoBack(); err != nil {
 		return err
@@ -331,7 +332,7 @@ func (t *Timeline) Go(branch, budget int) error {
 	t.updateBranchEnd()
 	to := min(t.world.now, t.branches[branch].end.at)
 	t.branch = branch
-	t.rewind(t.latestMilestone(func(m *milestone) bool { return m.at <= to }))
+	t.rewind(t.latestCheckpoint(func(m *checkpoint) bool { return m.at <= to }))
 	return t.Seek(to, budget)
 }
 

@@ -1,11 +1,12 @@
 package sim
 
 import (
-	"partita/engine/protocol"
+	"partita/engine/base/texts"
+	"partita/engine/kafka/protocol"
 )
 
-// nextMost is how far Next looks ahead, in ms.
-const nextMost = 600_000
+// maxLookaheadMs is how far Next looks ahead, in ms.
+const maxLookaheadMs = 600_000
 
 // Next advances to the next notable event. An event is notable if its sentence for the user has a tone other than
 // TonePlain. The search ends after ten minutes of virtual time, or when the work budget is used up. Next then goes
@@ -18,9 +19,9 @@ func (t *Timeline) Next(budget int) error {
 		defer func() { w.OnNote = nil }()
 	}
 	from, work := w.now, w.Worked()
-	for was := w.chronicle.notable; w.chronicle.notable == was; {
+	for was := w.eventHistory.notable; w.eventHistory.notable == was; {
 		at, ok := w.Next()
-		if ok && at <= from.Plus(nextMost) && w.Worked()-work < int64(budget) && !w.shouldHalt() {
+		if ok && at <= from.Plus(maxLookaheadMs) && w.Worked()-work < int64(budget) && !w.shouldHalt() {
 			w.step(at)
 			continue
 		}
@@ -29,7 +30,7 @@ func (t *Timeline) Next(budget int) error {
 				return err
 			}
 		}
-		return Refusal(Say("Nothing but reading and writing happens in the next ten minutes."))
+		return texts.Refusal(texts.Say("Nothing but reading and writing happens in the next ten minutes."))
 	}
 	return nil
 }
@@ -40,11 +41,11 @@ func (t *Timeline) Previous(budget int) error {
 	if err := t.mayGoBack(); err != nil {
 		return err
 	}
-	list := t.world.chronicle.happened
+	list := t.world.eventHistory.happened
 	for i := len(list) - 1; i >= 0; i-- {
 		if h := &list[i]; h.Note > 0 && h.Tone != TonePlain && h.Event.At < t.world.now {
 			return t.Seek(h.Event.At, budget)
 		}
 	}
-	return Refusal(Say("Nothing notable happened before this moment."))
+	return texts.Refusal(texts.Say("Nothing notable happened before this moment."))
 }

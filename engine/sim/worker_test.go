@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"partita/engine/client"
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 )
 
 // TestWorkerInAWorld checks a consumer that writes its results to an output topic. The consumer must crash at the

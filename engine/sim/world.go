@@ -1,10 +1,10 @@
 package sim
 
 import (
-	"partita/engine"
 	"partita/engine/client"
-	"partita/engine/protocol"
-	"partita/engine/setting"
+	"partita/engine/cluster"
+	"partita/engine/kafka/config"
+	"partita/engine/kafka/protocol"
 )
 
 // The session ids of a world. AdminSession is for the user's own requests. Simulated clients start at
@@ -24,13 +24,13 @@ type Config struct {
 	Seed      uint64
 	Start     protocol.Time          // the initial virtual time
 	LatencyMs int64                  // one-way latency between every client and the brokers
-	Broker    []protocol.ConfigEntry // broker settings, passed as engine.Config.Defaults
+	Broker    []protocol.ConfigEntry // broker settings, passed as cluster.Config.Defaults
 	Cluster   Cluster                // the initial cluster; SetCluster can replace it
 	Buffer    int64                  // bytes that each simulated producer may use, regardless of buffer.memory; 0: no limit
 
 	// LiveID distinguishes the cluster of a live room from earlier clusters at the same address. It is 0 for other
 	// worlds. New member ids and producer ids are derived from LiveID, so they differ from the ids that clients of
-	// an earlier cluster still use. A nonzero value also sets engine.Config.Live.
+	// an earlier cluster still use. A nonzero value also sets cluster.Config.Live.
 	LiveID uint32
 
 	// Super gives AdminSession all permissions. Set it if real Kafka clients can connect: permissions must then
@@ -45,7 +45,7 @@ type Config struct {
 	// Without these calls, the world cannot tell whether such a client has read the records that it commits.
 	Readings bool
 
-	// Topics, Partitions, Open and Memory are passed on to the fields of engine.Config with the same names.
+	// Topics, Partitions, Open and Memory are passed on to the fields of cluster.Config with the same names.
 	Topics, Partitions int
 
 	Open   func(bytes []byte) []byte
@@ -84,9 +84,9 @@ type Hooks struct {
 	// Halt is polled while time advances. If it returns true, the world stops early, as if the work budget were
 	// used up.
 	Halt func() bool
-	// OnBreach is called when records are lost, duplicated, skipped or out of order. b is valid only during the
+	// OnViolation is called when records are lost, duplicated, skipped or out of order. b is valid only during the
 	// call.
-	OnBreach func(b *Breach)
+	OnViolation func(b *Violation)
 	// Called returns the display name of an external client, or "" to use its client id.
 	Called func(s protocol.Session) string
 	// Missing returns a translatable text that explains why a goal's condition is false. It returns "" if the
@@ -98,16 +98,16 @@ type Hooks struct {
 type World struct {
 	Hooks
 
-	cfg      Config
-	engine   *engine.Engine
-	now      protocol.Time
-	latency  protocol.Time // one-way latency of new links
-	date     protocol.Time // the value of Cluster.Date
-	burstMs  protocol.Time // the interval at which producers create records; 0: each record when it is due
-	agenda   agenda
-	links    []*link // indexed by session minus firstSession; nil when closed
-	underway []*packet
-	spare    []*packet
+	cfg        Config
+	engine     *cluster.Engine
+	now        protocol.Time
+	latency    protocol.Time // one-way latency of new links
+	date       protocol.Time // the value of Cluster.Date
+	burstMs    protocol.Time // the interval at which producers create records; 0: each record when it is due
+	eventQueue eventQueue
+	links      []*link // indexed by session minus firstSession; nil when closed
+	underway   []*packet
+	spare      []*packet
 
 	consumers      []*Consumer
 	producers      []*Producer
@@ -122,26 +122,26 @@ type World struct {
 	made    uint64
 	members []memberName // sorted by id; see forgetMembers
 	// forgetMembers runs when the slice members grows beyond this length.
-	membersMost int
+	maxMembers int
 	// The record counts of each group, indexed by GroupID.
 	ledgers []*ledger
 	// The record counts of groups that do not exist yet. Consumers that use assign() need them.
-	early     []*ledger
-	outsiders []Outsider
-	wires     []wire // real Kafka clients that were frozen or had network faults
-	unfired   []UnfiredFault
-	outside   outside
-	custody   custody
-	chronicle chronicle
-	onsets    onsets
-	exchanges []Exchange          // recent coordinator requests and responses, newest last
-	brokers   []engine.BrokerView // reusable buffer
-	offsets   []protocol.FetchedOffset
-	replicas  []engine.ReplicaView // reusable buffer
+	early         []*ledger
+	frozenClients []FrozenClient
+	wires         []wire // real Kafka clients that were frozen or had network faults
+	unfired       []UnfiredFault
+	outside       outside
+	delivery      delivery
+	eventHistory  eventHistory
+	startTimes    startTimes
+	exchanges     []Exchange           // recent coordinator requests and responses, newest last
+	brokers       []cluster.BrokerView // reusable buffer
+	offsets       []protocol.FetchedOffset
+	replicas      []cluster.ReplicaView // reusable buffer
 	// True while noteEvent is running. New event sentences are then deferred.
 	working bool
 	// Deferred event sentences. They are reported after the sentence of the current event.
-	after     []Happening
+	after     []HistoryEntry
 	applying  *packet // the request that the cluster is handling
 	work      int64   // records created and processed, for Advance's budget
 	promised  bool    // the run has promises; a copy without goals keeps this value
@@ -155,7 +155,7 @@ type World struct {
 	moments uint64
 	changed bool  // the current step has a visible effect
 	full    bool  // the world is out of memory; see Weigh
-	most    int64 // memory limit in bytes; see Weigh
+	maximum int64 // memory limit in bytes; see Weigh
 	// The memory that the record counts of all groups use, in bytes.
 	books   int64
 	closed  []protocol.GroupID // the most recently deleted groups
@@ -174,22 +174,22 @@ func New(cfg Config) *World {
 }
 
 func (w *World) reset(now protocol.Time, c Cluster) {
-	w.engine = engine.New(engine.Config{Seed: w.cfg.Seed ^ uint64(w.cfg.LiveID), Defaults: w.brokerSettings(&c),
+	w.engine = cluster.New(cluster.Config{Seed: w.cfg.Seed ^ uint64(w.cfg.LiveID), Defaults: w.brokerSettings(&c),
 		Brokers: c.Brokers, Controllers: c.Controllers, Racks: c.Racks, LatencyMs: c.LatencyMs, Date: c.Date, Topics: w.cfg.Topics, Partitions: w.cfg.Partitions, Open: w.cfg.Open, Memory: w.cfg.Memory,
 		Live: w.cfg.LiveID != 0, FirstProducerID: int64(w.cfg.LiveID%100_000) * 1000})
 	w.now, w.latency, w.date = now, protocol.Time(w.cfg.LatencyMs), c.Date
 	w.engine.Tick(now)
 	w.engine.Apply(now, AdminSession, 0, &protocol.Authenticate{Principal: Admin, Host: "127.0.0.1", Super: w.cfg.Super})
 	w.engine.Advance()
-	w.agenda = agenda{}
+	w.eventQueue = eventQueue{}
 	w.links, w.underway, w.spare = nil, nil, nil
 	w.consumers, w.producers, w.console, w.consoles = nil, nil, nil, 0
-	w.custody, w.applying, w.exchanges = custody{}, nil, nil
-	w.outsiders, w.wires, w.unfired, w.outside = nil, nil, nil, outside{}
-	w.chronicle.dropHistory()
-	w.senders, w.networks, w.made, w.members, w.membersMost, w.ledgers, w.early, w.stirred = 0, 0, 0, nil, 0, nil, nil, true
-	w.books, w.closed, w.onsets = 0, nil, onsets{}
-	w.Weigh(w.most)
+	w.delivery, w.applying, w.exchanges = delivery{}, nil, nil
+	w.frozenClients, w.wires, w.unfired, w.outside = nil, nil, nil, outside{}
+	w.eventHistory.dropHistory()
+	w.senders, w.networks, w.made, w.members, w.maxMembers, w.ledgers, w.early, w.stirred = 0, 0, 0, nil, 0, nil, nil, true
+	w.books, w.closed, w.startTimes = 0, nil, startTimes{}
+	w.MeasureMemory(w.maximum)
 }
 
 // Config returns the configuration that was passed to New.
@@ -210,11 +210,11 @@ func (w *World) Clear() {
 // a group or a client already exists.
 func (w *World) SetCluster(c Cluster) bool {
 	empty := len(w.consumers)+len(w.producers) == 0
-	w.engine.Topics(func(engine.TopicView) bool {
+	w.engine.Topics(func(cluster.TopicView) bool {
 		empty = false
 		return false
 	})
-	w.engine.Groups(func(engine.GroupView) bool {
+	w.engine.Groups(func(cluster.GroupView) bool {
 		empty = false
 		return false
 	})
@@ -228,7 +228,7 @@ func (w *World) SetCluster(c Cluster) bool {
 }
 
 // CheckCluster returns an error text if the settings of c are invalid, alone or together with Config.Broker.
-func (w *World) CheckCluster(c *Cluster) string { return setting.CheckDefaults(w.brokerSettings(c)) }
+func (w *World) CheckCluster(c *Cluster) string { return config.CheckDefaults(w.brokerSettings(c)) }
 
 // brokerSettings returns the startup settings of the brokers of cluster c.
 func (w *World) brokerSettings(c *Cluster) []protocol.ConfigEntry {
@@ -236,7 +236,7 @@ func (w *World) brokerSettings(c *Cluster) []protocol.ConfigEntry {
 }
 
 // Engine returns the cluster, for reading only. Make all changes through the world.
-func (w *World) Engine() *engine.Engine { return w.engine }
+func (w *World) Engine() *cluster.Engine { return w.engine }
 
 // Steps returns the number of steps that the world has run.
 func (w *World) Steps() int64 { return int64(w.steps) }
@@ -272,8 +272,8 @@ func (w *World) Next() (protocol.Time, bool) {
 // nextDue is like Next, but ignores the script lines that the timeline replays.
 func (w *World) nextDue() (protocol.Time, bool) {
 	at, ok := w.engine.Deadline()
-	if len(w.agenda.heap) > 0 && (!ok || w.agenda.heap[0].at < at) {
-		return w.agenda.heap[0].at, true
+	if len(w.eventQueue.heap) > 0 && (!ok || w.eventQueue.heap[0].at < at) {
+		return w.eventQueue.heap[0].at, true
 	}
 	return at, ok
 }
@@ -327,14 +327,14 @@ func (w *World) step(at protocol.Time) {
 	if w.tape.replayNextLine() {
 		return
 	}
-	w.tape.addMilestoneIfDue()
+	w.tape.addCheckpointIfDue()
 	w.steps++
 	w.changed = false
 	if deadline, ok := w.engine.Deadline(); ok && deadline <= at {
 		w.engine.Tick(at)
 		w.handleReady()
 	} else {
-		w.handleDue(w.agenda.pop())
+		w.handleDue(w.eventQueue.pop())
 	}
 	if w.changed {
 		w.moments++
@@ -401,7 +401,7 @@ func (w *World) Call(cmd protocol.Command, look func(r *protocol.Reply)) protoco
 	return code
 }
 
-// Ask is like Call, but addresses one broker, which answers from its own current state (see engine.Ask). The
+// Ask is like Call, but addresses one broker, which answers from its own current state (see cluster.Ask). The
 // caller must not modify the response, or keep the records in it.
 func (w *World) Ask(broker int32, cmd protocol.Command) (reply protocol.Reply) {
 	if w.Permit != nil && !w.Permit(cmd) {
@@ -427,14 +427,14 @@ func (w *World) handleReady() {
 		if w.OnEvent != nil {
 			w.OnEvent(ev)
 		}
-		h := w.chronicleEvent(ev)
+		h := w.addEventToHistory(ev)
 		if w.OnNote != nil {
 			if text, tone := Sentence(w, ev); text != "" {
 				w.addNote(h, ev.At, tone, text)
 			}
 		}
 		for i := range w.after {
-			w.publishHappening(&w.after[i])
+			w.publishHistoryEntry(&w.after[i])
 		}
 		w.after = w.after[:0]
 	}

@@ -7,7 +7,7 @@
 package main
 
 import (
-	"partita/engine/protocol"
+	"partita/engine/kafka/protocol"
 	"partita/engine/room"
 	"partita/wasm/port"
 )

@@ -6,14 +6,14 @@ import (
 	"strconv"
 	"strings"
 
-	"partita/engine/protocol"
-	"partita/engine/sim"
+	"partita/engine/base/texts"
+	"partita/engine/kafka/protocol"
 )
 
 // connect follows the workers of one Kafka Connect cluster in distributed mode.
 type connect struct {
 	group string // group.id of the workers
-	crew
+	instanceTracker
 	tasks    map[Task]bool         // the connectors and tasks, including the tasks that wait for a lost worker
 	written  map[connectWrite]bool // the topics that tasks have written
 	internal map[string]bool       // the topics for configs, offsets and statuses
@@ -61,27 +61,27 @@ func (c *connect) draw(o *observation) *drawing {
 	d := newDrawing("Kafka Connect", c.group)
 	d.groups = []string{c.group}
 	if undecoded := c.readGroup(g, o.At); undecoded > 0 {
-		d.Doubts = append(d.Doubts, sim.Say("The assignment of {0} cannot be decoded, so tasks may be missing.", sim.Count(int64(undecoded), "{0} member", "{0} members")))
+		d.Doubts = append(d.Doubts, texts.Say("The assignment of {0} cannot be decoded, so tasks may be missing.", texts.Count(int64(undecoded), "{0} member", "{0} members")))
 	}
 	c.noteWrites(o)
 	c.addConnectors(d, o)
 	c.advanceHandovers(o.At, c, func(t Task) bool { return c.tasks[t] })
 	c.drawInstances(d, o, c, func(int64) string {
-		return sim.Say("If it crashes, its tasks move after a delay, by default 5 min") // scheduled.rebalance.max.delay.ms
+		return texts.Say("If it crashes, its tasks move after a delay, by default 5 min") // scheduled.rebalance.max.delay.ms
 	})
 	delay := ""
 	if c.delayMs > 0 {
-		delay = sim.Say("The other workers wait {0} more for it to return (scheduled.rebalance.max.delay.ms).", span(c.delayEnds-o.At))
+		delay = texts.Say("The other workers wait {0} more for it to return (scheduled.rebalance.max.delay.ms).", span(c.delayEnds-o.At))
 	}
 	c.offerHeadlines(d, o, delay)
-	d.calm.text = sim.Say("{0} runs {1} on {2}.", d.Name, sim.Count(int64(len(c.connectors)), "{0} connector", "{0} connectors"), sim.Count(int64(len(c.processes)), "{0} worker", "{0} workers"))
+	d.calm.text = texts.Say("{0} runs {1} on {2}.", d.Name, texts.Count(int64(len(c.connectors)), "{0} connector", "{0} connectors"), texts.Count(int64(len(c.processes)), "{0} worker", "{0} workers"))
 	if c.hasSharedSink() {
-		d.Doubts = append(d.Doubts, sim.Say("A sink does not wait for the delay: its surviving tasks take over the partitions after the consumer's session timeout, by default 45 s."))
+		d.Doubts = append(d.Doubts, texts.Say("A sink does not wait for the delay: its surviving tasks take over the partitions after the consumer's session timeout, by default 45 s."))
 	}
 	d.Internal = slices.Sorted(maps.Keys(c.internal))
-	d.Doubts = append(d.Doubts, sim.Say("A failed or paused task keeps its worker. That state is in Connect's status topic and REST API, which Partita does not read."))
+	d.Doubts = append(d.Doubts, texts.Say("A failed or paused task keeps its worker. That state is in Connect's status topic and REST API, which Partita does not read."))
 	if o.Watched {
-		d.Doubts = append(d.Doubts, sim.Say("The output topics are missing, because a real cluster does not report its producers."))
+		d.Doubts = append(d.Doubts, texts.Say("The output topics are missing, because a real cluster does not report its producers."))
 	}
 	return d
 }
@@ -120,7 +120,7 @@ func (c *connect) readGroup(g *Group, now int64) (undecoded int) {
 	}
 	for _, t := range c.threads {
 		for _, task := range t.Active {
-			if len(c.tasks) < tasksMost {
+			if len(c.tasks) < maxTasks {
 				c.tasks[task] = true
 			}
 		}
@@ -135,7 +135,7 @@ func (c *connect) noteWrites(o *observation) {
 		c.written, c.internal = map[connectWrite]bool{}, map[string]bool{}
 	}
 	for _, w := range o.Writes {
-		if len(c.written)+len(c.internal) >= topicsMost {
+		if len(c.written)+len(c.internal) >= maxTopics {
 			break
 		}
 		isInternal := func(purpose string) bool {
@@ -172,20 +172,20 @@ func (c *connect) addConnectors(d *drawing, o *observation) {
 		}
 	}
 	names := slices.Sorted(maps.Keys(counts))
-	d.clipped, c.connectors = len(names) > partsMost, map[string]*connector{}
-	for i, name := range names[:min(len(names), partsMost)] {
-		tasks := sim.Count(counts[name], "{0} task", "{0} tasks")
-		one := &connector{node: d.addNode(&Node{Kind: PartNode, Name: sim.Name(name), Role: sim.Say("connector, {0}", tasks), Hue: hue(i), State: Fine})}
+	d.clipped, c.connectors = len(names) > maxParts, map[string]*connector{}
+	for i, name := range names[:min(len(names), maxParts)] {
+		tasks := texts.Count(counts[name], "{0} task", "{0} tasks")
+		one := &connector{node: d.addNode(&Node{Kind: PartNode, Name: texts.Name(name), Role: texts.Say("connector, {0}", tasks), Hue: hue(i), State: Fine})}
 		c.connectors[name] = one
 		if g := o.group(sinkGroupPrefix + name); g != nil {
-			one.node.Role = sim.Say("sink, {0}", tasks)
+			one.node.Role = texts.Say("sink, {0}", tasks)
 			one.addInputs(d, o, g)
 		}
 		one.node.markStopped(stopped[name])
 		for _, topic := range o.names {
 			if c.written[connectWrite{name, topic, false}] {
-				one.node.Role = sim.Say("source, {0}", tasks)
-				d.addArrow(one.node, d.addTopic(topic, sim.Say("topic")), o.writeFlow(topic, 0), false)
+				one.node.Role = texts.Say("source, {0}", tasks)
+				d.addArrow(one.node, d.addTopic(topic, texts.Say("topic")), o.writeFlow(topic, 0), false)
 			} else if c.written[connectWrite{name, topic, true}] {
 				d.addArrow(one.node, addDeadLetters(d, o, topic), o.writeFlow(topic, 0), false)
 			}
@@ -202,20 +202,20 @@ func (one *connector) addInputs(d *drawing, o *observation, g *Group) {
 		}
 	}
 	for _, topic := range o.topicsOf(g) {
-		if len(d.topics) >= topicsMost {
+		if len(d.topics) >= maxTopics {
 			d.clipped = true
 			return
 		}
-		d.addTopic(topic, sim.Say("topic"))
+		d.addTopic(topic, texts.Say("topic"))
 		one.readings = append(one.readings, o.measureGroup(g, topic, 0))
 		d.addInput(one.node, one.readings[len(one.readings)-1])
 	}
 }
 
 func (c *connect) chip(t Task) Chip {
-	chip := Chip{Name: sim.Short(sim.Name(t.Part)) + "-" + itoa(int(t.Index)), State: Fine, Lag: unknown}
+	chip := Chip{Name: texts.Short(texts.Name(t.Part)) + "-" + itoa(int(t.Index)), State: Fine, Lag: unknown}
 	if t.Index == connectorItself {
-		chip.Name = sim.Say("connector {0}", sim.Short(t.Part))
+		chip.Name = texts.Say("connector {0}", texts.Short(t.Part))
 	}
 	one := c.connectors[t.Part]
 	if one == nil {

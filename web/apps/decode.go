@@ -5,16 +5,16 @@ import (
 	"slices"
 	"strconv"
 
-	"partita/engine/assign"
-	"partita/engine/message"
-	"partita/engine/protocol"
-	"partita/engine/sim"
-	"partita/engine/table"
+	"partita/engine/base/texts"
+	"partita/engine/console/table"
+	"partita/engine/kafka/assignor"
+	"partita/engine/kafka/protocol"
+	"partita/engine/kafka/wire"
 )
 
 // This file decodes the bytes that the members of Kafka Streams and Kafka Connect exchange through their group. Each
-// decoder reads only the first fields, which newer versions have always kept. It refuses more than tasksMost
-// tasks or partitions, and names longer than sim.NameMost.
+// decoder reads only the first fields, which newer versions have always kept. It refuses more than maxTasks
+// tasks or partitions, and names longer than texts.MaxNameBytes.
 
 // streamsSubscription holds the needed fields of Kafka Streams' SubscriptionInfo.
 type streamsSubscription struct {
@@ -25,8 +25,8 @@ type streamsSubscription struct {
 
 // decodeStreamsSubscription decodes the JoinGroup metadata of a stream thread (SubscriptionInfoData.json).
 func decodeStreamsSubscription(b []byte) (s streamsSubscription, ok bool) {
-	outer, err := assign.ParseSubscription(b)
-	r := message.Reader{Rest: outer.UserData}
+	outer, err := assignor.ParseSubscription(b)
+	r := wire.Reader{Rest: outer.UserData}
 	version := r.Int32()
 	if version >= 3 {
 		r.Int32() // the latest supported version
@@ -57,9 +57,9 @@ type taskInput struct {
 // decodeStreamsAssignment decodes the SyncGroup assignment of a stream thread. AssignmentInfo lists one active task
 // for each assigned partition, in the order of topics and partitions (StreamsPartitionAssignor.onAssignment).
 func decodeStreamsAssignment(b []byte) (a streamsAssignment, ok bool) {
-	outer, err := assign.ParseAssignment(b)
+	outer, err := assignor.ParseAssignment(b)
 	partitions, fits := flattenPartitions(outer.Partitions)
-	r := message.Reader{Rest: outer.UserData}
+	r := wire.Reader{Rest: outer.UserData}
 	version := r.Int32()
 	if version >= 3 {
 		r.Int32() // the version that all members support
@@ -71,10 +71,10 @@ func decodeStreamsAssignment(b []byte) (a streamsAssignment, ok bool) {
 		task := readTaskID(&r, version)
 		a.active, a.inputs = append(a.active, task), append(a.inputs, taskInput{task, at.Topic})
 	}
-	for n := readCount(&r, 12, tasksMost); n > 0 && !r.Bad; n-- {
+	for n := readCount(&r, 12, maxTasks); n > 0 && !r.Bad; n-- {
 		task := readTaskID(&r, version)
 		a.standby = append(a.standby, task)
-		for n := readCount(&r, 6, tasksMost-len(a.inputs)); n > 0 && !r.Bad; n-- {
+		for n := readCount(&r, 6, maxTasks-len(a.inputs)); n > 0 && !r.Bad; n-- {
 			a.inputs = append(a.inputs, taskInput{task, r.Text()})
 			r.Int32() // the partition, which equals the task's number
 		}
@@ -85,12 +85,12 @@ func decodeStreamsAssignment(b []byte) (a streamsAssignment, ok bool) {
 
 // readTaskID reads a task id (ConsumerProtocolUtils). Since version 10 the id ends with the name of a named
 // topology, in UTF-16. Such a name becomes a prefix of the sub-topology's id, as in Kafka's TaskId.toString.
-func readTaskID(r *message.Reader, version int32) Task {
+func readTaskID(r *wire.Reader, version int32) Task {
 	subtopology, partition := r.Int32(), r.Int32()
 	r.Bad = r.Bad || subtopology < 0 || partition < 0
 	var name []rune
 	if version >= 10 {
-		for n := readCount(r, 2, sim.NameMost); n > 0; n-- {
+		for n := readCount(r, 2, texts.MaxNameBytes); n > 0; n-- {
 			name = append(name, rune(uint16(r.Int16())))
 		}
 	}
@@ -101,8 +101,8 @@ func readTaskID(r *message.Reader, version int32) Task {
 }
 
 // readCount reads the length of an array whose elements have at least size bytes. A length above most is malformed.
-func readCount(r *message.Reader, size, most int) int {
-	if n := r.Count(size); n <= most {
+func readCount(r *wire.Reader, size, maximum int) int {
+	if n := r.Count(size); n <= maximum {
 		return n
 	}
 	r.Bad = true
@@ -111,9 +111,9 @@ func readCount(r *message.Reader, size, most int) int {
 
 // flattenPartitions returns the partitions of an assignment, sorted by topic and number. It reports whether the
 // assignment is within the limits.
-func flattenPartitions(topics []assign.TopicPartitions) (list []protocol.TopicPartition, fits bool) {
+func flattenPartitions(topics []assignor.TopicPartitions) (list []protocol.TopicPartition, fits bool) {
 	for _, t := range topics {
-		if len(list)+len(t.Partitions) > tasksMost || len(t.Topic) > sim.NameMost {
+		if len(list)+len(t.Partitions) > maxTasks || len(t.Topic) > texts.MaxNameBytes {
 			return nil, false
 		}
 		for _, p := range t.Partitions {
@@ -140,7 +140,7 @@ type workerState struct {
 // decodeWorker decodes the subscription and the assignment of a worker. Since version 1, an assignment lists only
 // the changes (KIP-415), and the subscription lists the work that the worker ran before.
 func decodeWorker(subscription, assignment []byte) (w workerState, ok bool) {
-	r := message.Reader{Rest: subscription}
+	r := wire.Reader{Rest: subscription}
 	version := r.Int16()
 	w.url = r.Text()
 	r.Int64() // the offset in the config topic
@@ -167,7 +167,7 @@ type connectAssignment struct {
 
 // decodeConnectAssignment decodes an assignment of ConnectProtocol or IncrementalCooperativeConnectProtocol.
 func decodeConnectAssignment(b []byte) (a connectAssignment, ok bool) {
-	r := message.Reader{Rest: b}
+	r := wire.Reader{Rest: b}
 	version := r.Int16()
 	r.Int16() // the error code
 	r.Text()  // the leader's member id
@@ -184,11 +184,11 @@ func decodeConnectAssignment(b []byte) (a connectAssignment, ok bool) {
 	return a, true
 }
 
-func readConnectTasks(r *message.Reader) (list []Task) {
+func readConnectTasks(r *wire.Reader) (list []Task) {
 	for n := r.Count(6); n > 0 && !r.Bad; n-- {
 		connector := r.Text()
-		r.Bad = r.Bad || len(connector) > sim.NameMost
-		for n := readCount(r, 4, tasksMost-len(list)); n > 0; n-- {
+		r.Bad = r.Bad || len(connector) > texts.MaxNameBytes
+		for n := readCount(r, 4, maxTasks-len(list)); n > 0; n-- {
 			list = append(list, Task{connector, max(connectorItself, r.Int32())})
 		}
 	}

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"testing"
 
-	"partita/engine/assign"
-	"partita/engine/batch"
-	"partita/engine/message"
+	"partita/engine/kafka/assignor"
+	"partita/engine/kafka/batch"
+	"partita/engine/kafka/wire"
 )
 
 // ints encodes big-endian int32 values.
@@ -20,19 +20,19 @@ func ints(values ...int) (b []byte) {
 
 // TestOlderStreamsVersions checks the layouts that the recordings lack: older versions, and a named topology.
 func TestOlderStreamsVersions(t *testing.T) {
-	process, endpoint := ints(0, 0, 0, 7), message.AppendBytes(nil, []byte("host:80"))
+	process, endpoint := ints(0, 0, 0, 7), wire.AppendBytes(nil, []byte("host:80"))
 	for version, data := range map[int][]byte{
 		2: slices.Concat(ints(2), process, ints(1, 0, 3, 0), endpoint),
 		6: slices.Concat(ints(6, 6), process, ints(0, 1, 0, 3), endpoint),
 		7: slices.Concat(ints(7, 7), process, endpoint, ints(0)),
 	} {
-		s, ok := decodeStreamsSubscription((&assign.Subscription{UserData: data}).Append(nil, 1))
+		s, ok := decodeStreamsSubscription((&assignor.Subscription{UserData: data}).Append(nil, 1))
 		if !ok || s.endpoint != "host:80" || s.process[31] != '7' {
 			t.Errorf("subscription version %d: got %+v, %v", version, s, ok)
 		}
 	}
 	// The tasks follow the sorted topics, whatever the order in the assignment.
-	partitions := []assign.TopicPartitions{{Topic: "b", Partitions: []int32{2}}, {Topic: "a", Partitions: []int32{2}}}
+	partitions := []assignor.TopicPartitions{{Topic: "b", Partitions: []int32{2}}, {Topic: "a", Partitions: []int32{2}}}
 	for _, c := range []struct {
 		data []byte
 		want []taskInput
@@ -42,7 +42,7 @@ func TestOlderStreamsVersions(t *testing.T) {
 		{ints(11, 11, 2, 5, 2, 2, 'x'<<16|'y', 0, 2, 0, 0), []taskInput{{Task{"xy__5", 2}, "a"}, {Task{"0", 2}, "b"}}},
 		{ints(11, 11, 1, 5, 2, 0, 0), nil}, // fewer tasks than partitions
 	} {
-		a, ok := decodeStreamsAssignment((&assign.Assignment{Partitions: partitions, UserData: c.data}).Append(nil, 1))
+		a, ok := decodeStreamsAssignment((&assignor.Assignment{Partitions: partitions, UserData: c.data}).Append(nil, 1))
 		if ok != (c.want != nil) || !slices.Equal(a.inputs, c.want) {
 			t.Errorf("assignment %x: got %v, %v, want %v", c.data, a.inputs, ok, c.want)
 		}

@@ -3,7 +3,7 @@
 //
 // A broker does not know applications. It sees topics, groups, client ids and the opaque bytes that the members of
 // a group exchange. A Tracker infers the applications from a series of such observations (Cluster). A Recorder
-// observes a live room, and package watch observes a real cluster. Real applications only reach servers, so the
+// observes a live room, and package poller observes a real cluster. Real applications only reach servers, so the
 // WebAssembly engine does not contain this package.
 //
 // # What is known and what is guessed
@@ -15,6 +15,6 @@
 //
 // # Limits
 //
-// Clients write the names, subscriptions and assignments, and no broker validates them. The limits in facts.go
+// Clients write the names, subscriptions and assignments, and no broker validates them. The limits in observation.go
 // bound the work and the memory for any input. An application that exceeds a limit is drawn in part, and says so.
 package apps

@@ -4,14 +4,14 @@ import (
 	"cmp"
 	"slices"
 
-	"partita/engine/diagnosis"
-	"partita/engine/sim"
+	"partita/engine/base/texts"
+	"partita/engine/explain/diagnosis"
 )
 
 const (
-	barsMost = 16 // the maximum number of partitions that a topic draws one by one
-	// barScaleLeast is the smallest lag that fills a bar, so that a small lag looks small.
-	barScaleLeast = 200
+	maxBars = 16 // the maximum number of partitions that a topic draws one by one
+	// minBarScale is the smallest lag that fills a bar, so that a small lag looks small.
+	minBarScale = 200
 )
 
 // hue returns the colour of the i-th part. It leaves out the page's colour 2, a brown that resembles an alarm.
@@ -24,7 +24,7 @@ func hue(i int) int {
 type drawing struct {
 	App
 	groups   []string          // the groups that belong to the application
-	beside   map[string]string // see scene.Apps
+	beside   map[string]string // see frame.Apps
 	topics   map[string]*Node
 	readings []nodeReading
 	clipped  bool // the application exceeds a limit of this package
@@ -45,7 +45,7 @@ type nodeReading struct {
 }
 
 func newDrawing(kind, name string) *drawing {
-	return &drawing{App: App{Label: Label{Name: sim.Name(name), Kind: kind, State: Fine}}, topics: map[string]*Node{}}
+	return &drawing{App: App{Label: Label{Name: texts.Name(name), Kind: kind, State: Fine}}, topics: map[string]*Node{}}
 }
 
 func (d *drawing) addNode(n *Node) *Node {
@@ -57,7 +57,7 @@ func (d *drawing) addNode(n *Node) *Node {
 // addTopic returns the node of a topic, and adds the node if the picture does not have it yet.
 func (d *drawing) addTopic(topic, role string) *Node {
 	if d.topics[topic] == nil {
-		d.topics[topic] = d.addNode(&Node{Kind: TopicNode, Role: role, Name: sim.Name(topic), Topic: sim.Name(topic)})
+		d.topics[topic] = d.addNode(&Node{Kind: TopicNode, Role: role, Name: texts.Name(topic), Topic: texts.Name(topic)})
 	}
 	return d.topics[topic]
 }
@@ -75,13 +75,13 @@ func (d *drawing) addInput(part *Node, r reading) {
 	d.addArrow(d.topics[r.topic], part, flow, false)
 	d.addReading(part.Name, r)
 	if part.State = worse(part.State, r.State); part.State == Slow {
-		part.Note = sim.Say("slow")
+		part.Note = texts.Say("slow")
 	}
 }
 
 // markHeld marks a slow part and its slow inputs as held up by another part.
 func (d *drawing) markHeld(part *Node) {
-	part.State, part.Note = Held, sim.Say("held up")
+	part.State, part.Note = Held, texts.Say("held up")
 	for _, a := range d.Arrows {
 		if a.to == part && a.State == Slow {
 			a.State, a.from.State = Held, Held
@@ -92,7 +92,7 @@ func (d *drawing) markHeld(part *Node) {
 // markStopped marks a part of which some tasks have no process.
 func (n *Node) markStopped(tasks int) {
 	if tasks > 0 {
-		n.State, n.Note = Stopped, sim.Say("{0} stopped", itoa(tasks))
+		n.State, n.Note = Stopped, texts.Say("{0} stopped", itoa(tasks))
 	}
 }
 
@@ -104,7 +104,7 @@ func (d *drawing) addReading(reader string, r reading) {
 }
 
 // commitGapMs returns the longest time between two commits in a topic. For a topic that the application does not read,
-// it returns the longest time in any topic, or windowMostMs before the second commit.
+// it returns the longest time in any topic, or maxWindowMs before the second commit.
 func (d *drawing) commitGapMs(topic string) (ms int64) {
 	for i := range d.readings {
 		if d.readings[i].topic == topic {
@@ -112,7 +112,7 @@ func (d *drawing) commitGapMs(topic string) (ms int64) {
 		}
 		ms = max(ms, d.readings[i].gapMs)
 	}
-	return cmp.Or(ms, windowMostMs)
+	return cmp.Or(ms, maxWindowMs)
 }
 
 // finish adds the parts of the picture that are the same for every kind of application.
@@ -121,25 +121,25 @@ func (d *drawing) finish(o *observation) *App {
 	d.layOut()
 	d.chooseHeadline(o)
 	if o.Watched {
-		d.Doubts = append(d.Doubts, sim.Say("Rates come from offsets, so they include transaction markers."))
+		d.Doubts = append(d.Doubts, texts.Say("Rates come from offsets, so they include transaction markers."))
 	}
 	if d.clipped {
-		d.Doubts = append(d.Doubts, sim.Say("This application is too large for the picture, so a part is left out."))
+		d.Doubts = append(d.Doubts, texts.Say("This application is too large for the picture, so a part is left out."))
 	}
 	return &d.App
 }
 
 func (d *drawing) addBars() {
-	most := int64(barScaleLeast)
+	maximum := int64(minBarScale)
 	for i := range d.readings {
 		for _, p := range d.readings[i].partitions {
-			most = max(most, p.lag)
+			maximum = max(maximum, p.lag)
 		}
 	}
 	for i := range d.readings {
-		if r := &d.readings[i]; len(r.partitions) <= barsMost && r.node.Bars == nil {
+		if r := &d.readings[i]; len(r.partitions) <= maxBars && r.node.Bars == nil {
 			for _, p := range r.partitions {
-				r.node.Bars = append(r.node.Bars, int(scale(p.lag, 100, most)))
+				r.node.Bars = append(r.node.Bars, int(scale(p.lag, 100, maximum)))
 			}
 		}
 	}
@@ -149,7 +149,7 @@ func (d *drawing) addBars() {
 // that looks fine also leaves it if the diagnosis has found a problem of the application, or cannot tell.
 func (d *drawing) chooseHeadline(o *observation) {
 	if slices.ContainsFunc(d.readings, func(r nodeReading) bool { return !r.isJudged }) {
-		d.calm = sentence{sim.Say("It is not known yet whether {0} keeps up.", d.Name), sim.Say("Partita needs the offsets of all partitions, and two commits in each.")}
+		d.calm = sentence{texts.Say("It is not known yet whether {0} keeps up.", d.Name), texts.Say("Partita needs the offsets of all partitions, and two commits in each.")}
 	}
 	s := cmp.Or(d.alarm, d.describeWorstReader(), d.news, d.calm)
 	if s != d.alarm && s != d.news { // the news follows a slow reader
@@ -162,7 +162,7 @@ func (d *drawing) chooseHeadline(o *observation) {
 		case c.Kind < diagnosis.Disconnected, d.State == Fine && (isOwn && c.Kind.Harms() || c.Kind == diagnosis.Unknown):
 			return
 		case !isOwn && c.Kind.Harms() && elsewhere == "":
-			elsewhere = sim.Say("Elsewhere in the cluster: {0}", c.Text)
+			elsewhere = texts.Say("Elsewhere in the cluster: {0}", c.Text)
 		}
 	}
 	d.Headline, d.Detail = s.text, joinSentences(s.detail, elsewhere)
@@ -185,15 +185,15 @@ func (d *drawing) describeWorstReader() sentence {
 	if r == nil || r.State == Fine {
 		return sentence{}
 	}
-	lag := sim.Say("The lag in {0} is {1}.", r.node.Name, grouped(r.Lag))
+	lag := texts.Say("The lag in {0} is {1}.", r.node.Name, grouped(r.Lag))
 	switch {
 	case r.State == Stopped:
-		return sentence{sim.Say("{0} does not read all partitions of {1}.", r.reader, r.node.Name), lag}
+		return sentence{texts.Say("{0} does not read all partitions of {1}.", r.reader, r.node.Name), lag}
 	case r.State == Catching:
-		return sentence{sim.Say("{0} is catching up, and needs about {1} more.", r.reader, span(r.catchUpMs)), lag}
+		return sentence{texts.Say("{0} is catching up, and needs about {1} more.", r.reader, span(r.catchUpMs)), lag}
 	case r.Rate == 0:
-		return sentence{sim.Say("{0} has stopped committing, although records wait.", r.reader), lag}
+		return sentence{texts.Say("{0} has stopped committing, although records wait.", r.reader), lag}
 	}
-	return sentence{sim.Say("{0} is slow: it reads {1} records a second while {2} arrive.", r.reader, formatRate(r.Rate), formatRate(r.arriving)),
-		joinSentences(sim.Say("The records that it reads now have waited about {0}.", span(r.behindMs)), lag, d.heldUp)}
+	return sentence{texts.Say("{0} is slow: it reads {1} records a second while {2} arrive.", r.reader, formatRate(r.Rate), formatRate(r.arriving)),
+		joinSentences(texts.Say("The records that it reads now have waited about {0}.", span(r.behindMs)), lag, d.heldUp)}
 }

@@ -8,11 +8,11 @@ import (
 	"strings"
 	"testing"
 
-	"partita/engine/sim"
+	"partita/engine/base/texts"
 )
 
 // readRecording returns the observations of a live room in testdata. Each file holds one Cluster a line, as JSON. The
-// files were recorded while the applications of web/kafka/referee/testdata/applications ran, except for "defaults".
+// files were recorded while the applications of web/test/conformance/testdata/applications ran, except for "defaults".
 func readRecording(t testing.TB, name string) (list []*Cluster) {
 	t.Helper()
 	file, err := os.Open("testdata/" + name + ".jsonl.gz")
@@ -52,7 +52,7 @@ func asWatched(recording []*Cluster) (list []*Cluster) {
 func formatApp(app *App) string {
 	var b strings.Builder
 	line := func(format string, args ...any) {
-		b.WriteString(strings.TrimRight(sim.Plain(fmt.Sprintf(format, args...)), " ") + "\n")
+		b.WriteString(strings.TrimRight(texts.Plain(fmt.Sprintf(format, args...)), " ") + "\n")
 	}
 	line("%s (%s): %s %s", app.Name, app.State, app.Headline, app.Detail)
 	for _, n := range app.Nodes {

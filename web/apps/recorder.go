@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"partita/engine"
-	"partita/engine/batch"
-	"partita/engine/diagnosis"
-	"partita/engine/protocol"
+	"partita/engine/cluster"
+	"partita/engine/explain/diagnosis"
+	"partita/engine/kafka/batch"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
 )
 
@@ -24,7 +24,7 @@ type writeKey struct {
 }
 
 // NoteAppend counts the records of a KindAppended event.
-func (r *Recorder) NoteAppend(e *engine.Engine, ev *protocol.Event) {
+func (r *Recorder) NoteAppend(e *cluster.Engine, ev *protocol.Event) {
 	if r.writes == nil {
 		return
 	}
@@ -34,7 +34,7 @@ func (r *Recorder) NoteAppend(e *engine.Engine, ev *protocol.Event) {
 	key := writeKey{ev.Session, ev.Topic, ev.Partition}
 	w := r.writes[key]
 	if w == nil {
-		if len(r.writes) == writesMost {
+		if len(r.writes) == maxWrites {
 			r.overflows = true
 			return
 		}
@@ -45,7 +45,7 @@ func (r *Recorder) NoteAppend(e *engine.Engine, ev *protocol.Event) {
 }
 
 // Observe returns the state of a room and the writes since the previous call. It returns nil if no group can belong
-// to an application. The result shares no memory that the room changes. The work is bounded by the limits in facts.go
+// to an application. The result shares no memory that the room changes. The work is bounded by the limits in observation.go
 // and by one pass over the room's groups and partitions.
 func (r *Recorder) Observe(w *sim.World, t *Tracker) *Cluster {
 	e := w.Engine()
@@ -54,7 +54,7 @@ func (r *Recorder) Observe(w *sim.World, t *Tracker) *Cluster {
 		c.Writes = append(c.Writes, *write)
 	}
 	retried := false
-	e.Topics(func(v engine.TopicView) bool {
+	e.Topics(func(v cluster.TopicView) bool {
 		retried = retried || retryParent(v.Name) != ""
 		return !retried
 	})
@@ -67,7 +67,7 @@ func (r *Recorder) Observe(w *sim.World, t *Tracker) *Cluster {
 		return nil
 	}
 	r.writes = map[writeKey]*Write{}
-	e.Topics(func(v engine.TopicView) bool {
+	e.Topics(func(v cluster.TopicView) bool {
 		for p := protocol.Partition(0); p < protocol.Partition(v.Partitions) && !v.Internal; p++ {
 			log, _ := e.Partition(v.ID, p)
 			c.Topics[v.Name] = append(c.Topics[v.Name], Log{int64(log.LogStart), int64(log.LastStable), int64(log.HighWatermark)})
@@ -90,14 +90,14 @@ type roomObserver struct {
 // addGroups adds the groups that the function wanted accepts, and that have only Kafka clients as members.
 func (o *roomObserver) addGroups(c *Cluster, wanted func(g *Group) bool) {
 	e := o.world.Engine()
-	e.Groups(func(v engine.GroupView) bool {
+	e.Groups(func(v cluster.GroupView) bool {
 		g := Group{Name: v.Name, ProtocolType: v.ProtocolType, Protocol: v.Protocol, Stable: v.State == protocol.GroupStable}
-		if v.Kind == protocol.GroupShare || v.ProtocolType == "" || !wanted(&g) || o.members+v.MemberCount > membersMost {
+		if v.Kind == protocol.GroupShare || v.ProtocolType == "" || !wanted(&g) || o.members+v.MemberCount > maxMembers {
 			return true
 		}
 		o.members += v.MemberCount
 		members := e.Members(v.ID, nil)
-		if slices.ContainsFunc(members, func(m engine.MemberView) bool { return m.Session < sim.WireBase }) {
+		if slices.ContainsFunc(members, func(m cluster.MemberView) bool { return m.Session < sim.WireBase }) {
 			return true
 		}
 		o.addMembers(&g, &v, members)
@@ -108,11 +108,11 @@ func (o *roomObserver) addGroups(c *Cluster, wanted func(g *Group) bool) {
 			g.Commits = append(g.Commits, Commit{protocol.TopicPartition{Topic: f.Topic, Partition: f.Partition}, int64(f.Offset)})
 		}
 		c.Groups, o.commits = append(c.Groups, g), o.commits+len(g.Commits)
-		return len(c.Groups) < maxGroups && o.commits < commitsMost
+		return len(c.Groups) < maxGroups && o.commits < maxCommits
 	})
 }
 
-func (o *roomObserver) addMembers(g *Group, v *engine.GroupView, members []engine.MemberView) {
+func (o *roomObserver) addMembers(g *Group, v *cluster.GroupView, members []cluster.MemberView) {
 	e := o.world.Engine()
 	if o.connected == nil {
 		o.connected = append([]string{""}, e.ClientIDsFrom(sim.WireBase)...)
@@ -127,7 +127,7 @@ func (o *roomObserver) addMembers(g *Group, v *engine.GroupView, members []engin
 		} else if !connected {
 			m.SilentSince = int64(o.world.Now())
 		}
-		if size := len(in.Assignment) + len(subscriptions[i].Metadata); o.bytes+size <= bytesMost {
+		if size := len(in.Assignment) + len(subscriptions[i].Metadata); o.bytes+size <= maxMemberBytes {
 			m.Subscription, m.Assignment, o.bytes = slices.Clone(subscriptions[i].Metadata), slices.Clone(in.Assignment), o.bytes+size
 		}
 		g.Members = append(g.Members, m)

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"testing"
 
-	"partita/engine/batch"
-	"partita/engine/diagnosis"
-	"partita/engine/protocol"
+	"partita/engine/explain/diagnosis"
+	"partita/engine/kafka/batch"
+	"partita/engine/kafka/protocol"
 	"partita/engine/room"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"partita/engine/sim"
+	"partita/engine/base/texts"
 )
 
 var rewrite = flag.Bool("rewrite", false, "write the pictures of the recordings to testdata")
@@ -71,7 +71,7 @@ func TestNoCertainErrors(t *testing.T) {
 			pictures := replay(observations)
 			for i, app := range pictures {
 				check := func(part *Node, topic string, guess bool) {
-					if !strings.HasSuffix(sim.Plain(part.Name), writers[topic]) && (!guess || i == len(pictures)-1) {
+					if !strings.HasSuffix(texts.Plain(part.Name), writers[topic]) && (!guess || i == len(pictures)-1) {
 						t.Fatalf("%s, picture %d: the writer of %s is sub-topology %s:\n%s", name, i, topic, writers[topic], formatApp(app))
 					}
 				}
@@ -95,7 +95,7 @@ func TestForecastComesTrue(t *testing.T) {
 	pictures := replay(readRecording(t, "streams"))
 	formatMoves := func(app *App) (text string) {
 		for _, m := range app.Instances[slices.IndexFunc(app.Instances, func(in Instance) bool { return in.Name == "shop-b" })].Moves {
-			text += formatChips(m.Tasks) + sim.Plain(m.Text) + "\n"
+			text += formatChips(m.Tasks) + texts.Plain(m.Text) + "\n"
 		}
 		return text
 	}

@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"partita/engine/diagnosis"
-	"partita/engine/sim"
+	"partita/engine/base/texts"
+	"partita/engine/explain/diagnosis"
 )
 
 // retries follows a topic that has retry topics or a dead letter topic. Only the names link these topics.
@@ -21,8 +21,8 @@ type retryStep struct {
 	number        int64 // the number in the name: a delay in ms, or an index; -1 without a number
 }
 
-// delayLeastMs is the smallest number in a retry topic's name that counts as a delay and not as an index.
-const delayLeastMs = 100
+// minDelayMs is the smallest number in a retry topic's name that counts as a delay and not as an index.
+const minDelayMs = 100
 
 // parseRetryStep parses the names that Spring Kafka gives to such topics by default: orders-retry, orders-retry-0,
 // orders-retry-1000, orders-dlt and orders.DLT (TopicSuffixingStrategy, DeadLetterPublishingRecoverer). It also
@@ -106,28 +106,28 @@ func (r *retries) draw(o *observation) *drawing {
 	if steps == nil || readers == nil {
 		return nil
 	}
-	d := newDrawing(sim.Say("retry topics"), r.topic)
-	d.clipped, d.beside = len(steps) > partsMost, map[string]string{}
-	steps = steps[:min(len(steps), partsMost)]
+	d := newDrawing(texts.Say("retry topics"), r.topic)
+	d.clipped, d.beside = len(steps) > maxParts, map[string]string{}
+	steps = steps[:min(len(steps), maxParts)]
 	group := chooseRetrier(readers, o.readersOf(steps[0].topic))
-	previous := d.addTopic(r.topic, sim.Say("topic"))
+	previous := d.addTopic(r.topic, texts.Say("topic"))
 	addReader(d, o, previous, group, 0)
 	var deadRate int64
 	for _, step := range steps {
 		n, delayMs := addRetryStep(d, o, step)
 		d.addArrow(previous, n, o.writeFlow(step.topic, 0), true)
-		d.Arrows[len(d.Arrows)-1].Note = sim.Say("failed")
+		d.Arrows[len(d.Arrows)-1].Note = texts.Say("failed")
 		if readers := o.readersOf(step.topic); readers != nil {
 			addReader(d, o, n, chooseRetrier(readers, []*Group{group}), delayMs)
 		}
 		if d.beside[step.topic] = r.topic; !step.dead {
 			previous = n
 		} else {
-			deadRate += max(0, o.writeFlow(step.topic, windowMostMs).Rate)
+			deadRate += max(0, o.writeFlow(step.topic, maxWindowMs).Rate)
 		}
 	}
-	d.calm.text = r.describeKeepingUp(group.Name, o.writeFlow(r.topic, windowMostMs).Rate, deadRate)
-	d.Doubts = append(d.Doubts, sim.Say("Dashed: Partita guesses the links from the names of the topics. A name also gives the order and the delay of a retry."))
+	d.calm.text = r.describeKeepingUp(group.Name, o.writeFlow(r.topic, maxWindowMs).Rate, deadRate)
+	d.Doubts = append(d.Doubts, texts.Say("Dashed: Partita guesses the links from the names of the topics. A name also gives the order and the delay of a retry."))
 	return d
 }
 
@@ -135,13 +135,13 @@ func (r *retries) draw(o *observation) *drawing {
 // and in its dead letter topics, in the same unit.
 func (r *retries) describeKeepingUp(group string, arriving, dead int64) string {
 	if dead == 0 {
-		return sim.Say("{0} keeps up with {1}.", group, r.topic)
+		return texts.Say("{0} keeps up with {1}.", group, r.topic)
 	}
 	percent := (scale(dead, 200, arriving) + 1) / 2
 	if percent == 0 || dead > arriving { // the share is below 1%, or the dead letters stem from older records
-		return sim.Say("{0} keeps up with {1}, but some records become dead letters.", group, r.topic)
+		return texts.Say("{0} keeps up with {1}, but some records become dead letters.", group, r.topic)
 	}
-	return sim.Say("{0} keeps up with {1}, but about {2}% of the records become dead letters.", group, r.topic, grouped(percent))
+	return texts.Say("{0} keeps up with {1}, but about {2}% of the records become dead letters.", group, r.topic, grouped(percent))
 }
 
 // addRetryStep adds the node of a step. It also returns how long the step's reader holds back a record on purpose.
@@ -149,28 +149,28 @@ func addRetryStep(d *drawing, o *observation, step retryStep) (n *Node, delayMs 
 	switch {
 	case step.dead:
 		return addDeadLetters(d, o, step.topic), 0
-	case step.number >= delayLeastMs && step.number%1000 != 0:
-		return d.addTopic(step.topic, sim.Say("retry after {0} ms", grouped(step.number))), step.number
-	case step.number >= delayLeastMs:
-		return d.addTopic(step.topic, sim.Say("retry after {0}", span(step.number))), step.number
+	case step.number >= minDelayMs && step.number%1000 != 0:
+		return d.addTopic(step.topic, texts.Say("retry after {0} ms", grouped(step.number))), step.number
+	case step.number >= minDelayMs:
+		return d.addTopic(step.topic, texts.Say("retry after {0}", span(step.number))), step.number
 	}
-	return d.addTopic(step.topic, sim.Say("retry")), diagnosis.StalledMs
+	return d.addTopic(step.topic, texts.Say("retry")), diagnosis.StalledMs
 }
 
 // addDeadLetters adds the node of a dead letter topic, with the number of its records. The text below a calm
 // headline repeats that number.
 func addDeadLetters(d *drawing, o *observation, topic string) *Node {
-	n, records := d.addTopic(topic, sim.Say("dead letters")), int64(0)
+	n, records := d.addTopic(topic, texts.Say("dead letters")), int64(0)
 	for _, log := range o.Topics[topic] {
 		if records += log.size(); log.size() == unknown {
 			return n
 		}
 	}
-	if n.Note = sim.Say("{0} records", grouped(records)); records == 1 {
-		n.Note = sim.Count(1, "{0} record", "{0} records")
+	if n.Note = texts.Say("{0} records", grouped(records)); records == 1 {
+		n.Note = texts.Count(1, "{0} record", "{0} records")
 	}
 	if records > 0 {
-		d.calm.detail = sim.Say("{0} holds {1} that failed for good.", topic, n.Note)
+		d.calm.detail = texts.Say("{0} holds {1} that failed for good.", topic, n.Note)
 	}
 	return n
 }
@@ -178,18 +178,18 @@ func addDeadLetters(d *drawing, o *observation, topic string) *Node {
 // addReader adds a group to the node of the topic that the group reads. It also adds a card with the group's members.
 func addReader(d *drawing, o *observation, n *Node, g *Group, delayMs int64) {
 	r := o.measureGroup(g, n.Topic, delayMs)
-	n.Reader, n.Hue, d.groups = &Reader{sim.Name(g.Name), r.Flow}, hue(len(d.groups)), append(d.groups, g.Name)
+	n.Reader, n.Hue, d.groups = &Reader{texts.Name(g.Name), r.Flow}, hue(len(d.groups)), append(d.groups, g.Name)
 	d.addReading(n.Reader.Group, r)
-	card := Instance{Name: n.Reader.Group, State: Fine, Status: sim.Count(int64(len(g.Members)), "{0} member", "{0} members")}
+	card := Instance{Name: n.Reader.Group, State: Fine, Status: texts.Count(int64(len(g.Members)), "{0} member", "{0} members")}
 	if r.State == Stopped {
 		card.State = Stopped
 	}
-	d.clipped = d.clipped || len(g.Members) > instancesMost
-	for _, m := range g.Members[:min(len(g.Members), instancesMost)] {
-		member := Thread{Name: sim.Short(sim.Name(m.Client))}
+	d.clipped = d.clipped || len(g.Members) > maxInstances
+	for _, m := range g.Members[:min(len(g.Members), maxInstances)] {
+		member := Thread{Name: texts.Short(texts.Name(m.Client))}
 		for _, at := range m.Partitions {
 			if at.Topic == n.Topic && m.SilentSince == 0 {
-				chip := Chip{Name: sim.Say("partition {0}", itoa(int(at.Partition))), Hue: n.Hue, State: Fine, Lag: unknown}
+				chip := Chip{Name: texts.Say("partition {0}", itoa(int(at.Partition))), Hue: n.Hue, State: Fine, Lag: unknown}
 				r.addLag(&chip, int32(at.Partition))
 				member.Active = append(member.Active, chip)
 			}

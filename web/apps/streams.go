@@ -6,13 +6,13 @@ import (
 	"slices"
 	"strings"
 
-	"partita/engine/sim"
+	"partita/engine/base/texts"
 )
 
 // streams follows a Kafka Streams application.
 type streams struct {
 	id string // application.id, which is also the name of the group
-	crew
+	instanceTracker
 	// inputs maps each input topic to its sub-topology. The map outlives a rebalance, in which tasks have no owner.
 	inputs    map[string]string
 	described map[string]string // the sub-topology of each internal topic that a streams group has described
@@ -50,7 +50,7 @@ func (s *streams) draw(o *observation) *drawing {
 	d := newDrawing("Kafka Streams", s.id)
 	d.groups, s.o = []string{s.id}, o
 	if undecoded := s.readGroup(g); undecoded > 0 {
-		d.Doubts = append(d.Doubts, sim.Say("The assignment of {0} cannot be decoded, so tasks may be missing.", sim.Count(int64(undecoded), "{0} member", "{0} members")))
+		d.Doubts = append(d.Doubts, texts.Say("The assignment of {0} cannot be decoded, so tasks may be missing.", texts.Count(int64(undecoded), "{0} member", "{0} members")))
 	}
 	s.addSubtopologies(d)
 	s.markHeldUp(d)
@@ -59,14 +59,14 @@ func (s *streams) draw(o *observation) *drawing {
 	s.advanceHandovers(o.At, s, func(t Task) bool { return s.part(t.Part) != nil })
 	s.drawInstances(d, o, s, func(sessionMs int64) string {
 		if sessionMs == 0 {
-			return sim.Say("If it crashes, its tasks move after the session timeout")
+			return texts.Say("If it crashes, its tasks move after the session timeout")
 		}
-		return sim.Say("If it crashes, its tasks move after the session timeout of {0}", span(sessionMs))
+		return texts.Say("If it crashes, its tasks move after the session timeout of {0}", span(sessionMs))
 	})
 	s.offerHeadlines(d, o, "")
-	d.calm.text = sim.Say("{0} keeps up: {1} on {2}.", d.Name, sim.Count(int64(len(s.owners)), "{0} task", "{0} tasks"), sim.Count(int64(len(s.processes)), "{0} instance", "{0} instances"))
+	d.calm.text = texts.Say("{0} keeps up: {1} on {2}.", d.Name, texts.Count(int64(len(s.owners)), "{0} task", "{0} tasks"), texts.Count(int64(len(s.processes)), "{0} instance", "{0} instances"))
 	if !s.stable {
-		d.calm.text = sim.Say("{0} is rebalancing.", d.Name)
+		d.calm.text = texts.Say("{0} is rebalancing.", d.Name)
 	}
 	return d
 }
@@ -130,8 +130,8 @@ func (s *streams) mergeInputs(inputs map[string]string, subscribed map[string]bo
 // nameThread derives the names of a thread and of its process from the client id.
 func (s *streams) nameThread(t *thread) {
 	client, number, found := strings.Cut(strings.TrimSuffix(t.Client, consumerSuffix), threadMark)
-	if t.name = sim.Say("thread"); found {
-		t.name = sim.Say("thread {0}", sim.Short(number))
+	if t.name = texts.Say("thread"); found {
+		t.name = texts.Say("thread {0}", texts.Short(number))
 	}
 	t.key, t.processName = cmp.Or(t.Process, client+t.Host), client
 	if id, ok := strings.CutPrefix(client, s.id+"-"); ok && len(id) == uuidLength {
@@ -144,7 +144,7 @@ func (s *streams) addSubtopologies(d *drawing) {
 	s.parts = nil
 	for i, topic := range slices.Sorted(maps.Keys(s.inputs)) {
 		p := s.part(s.inputs[topic])
-		if i >= topicsMost || p == nil && len(s.parts) == partsMost {
+		if i >= maxTopics || p == nil && len(s.parts) == maxParts {
 			d.clipped = true
 			continue
 		}
@@ -156,11 +156,11 @@ func (s *streams) addSubtopologies(d *drawing) {
 	}
 	slices.SortFunc(s.parts, func(a, b *subtopology) int { return compareNames(a.id, b.id) })
 	for i, p := range s.parts {
-		p.node = d.addNode(&Node{Kind: PartNode, Name: sim.Say("Sub-topology {0}", sim.Short(p.id)), Hue: hue(i), State: Fine,
-			Role: sim.Count(int64(p.tasks), "{0} task", "{0} tasks")})
+		p.node = d.addNode(&Node{Kind: PartNode, Name: texts.Say("Sub-topology {0}", texts.Short(p.id)), Hue: hue(i), State: Fine,
+			Role: texts.Count(int64(p.tasks), "{0} task", "{0} tasks")})
 		isRun := func(index int32) bool { return s.isRun(Task{p.id, index}) }
 		for _, topic := range p.inputs {
-			s.addTopic(d, topic, sim.Say("source"))
+			s.addTopic(d, topic, texts.Say("source"))
 			p.readings = append(p.readings, s.o.measure(s.id, topic, 0, isRun))
 			d.addInput(p.node, p.readings[len(p.readings)-1])
 		}
@@ -199,7 +199,7 @@ func (s *streams) markHeldUp(d *drawing) {
 		}
 	}
 	if names != nil {
-		d.heldUp = sim.Say("It probably holds up other tasks in its threads: {0}.", listNames(names))
+		d.heldUp = texts.Say("It probably holds up other tasks in its threads: {0}.", listNames(names))
 	}
 }
 
@@ -207,7 +207,7 @@ func (s *streams) markHeldUp(d *drawing) {
 func (s *streams) addTopic(d *drawing, topic, role string) *Node {
 	n := d.addTopic(topic, role)
 	if name, kind := s.parseInternal(topic); kind == repartitionTopic {
-		n.Name, n.Role, n.Internal = shortenGenerated(name), sim.Say("repartition"), true
+		n.Name, n.Role, n.Internal = shortenGenerated(name), texts.Say("repartition"), true
 	}
 	return n
 }
@@ -231,7 +231,7 @@ func (s *streams) visitInputs(t Task, visit func(r *reading, in *partitionReadin
 }
 
 func (s *streams) chip(t Task) Chip {
-	chip := Chip{Name: sim.Short(sim.Name(t.Part)) + "_" + itoa(int(t.Index)), State: Fine, Lag: unknown}
+	chip := Chip{Name: texts.Short(texts.Name(t.Part)) + "_" + itoa(int(t.Index)), State: Fine, Lag: unknown}
 	if p := s.part(t.Part); p != nil {
 		chip.Hue = p.node.Hue
 	}

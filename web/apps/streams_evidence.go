@@ -42,7 +42,7 @@ func (s *streams) noteWrites(o *observation) {
 	s.countReads()
 	for _, w := range o.Writes {
 		t := s.records[strings.TrimSuffix(w.Client, producerSuffix)]
-		if t == nil || o.Topics[w.Topic] == nil || !s.written[w.Topic] && len(s.written) >= topicsMost {
+		if t == nil || o.Topics[w.Topic] == nil || !s.written[w.Topic] && len(s.written) >= maxTopics {
 			continue
 		}
 		if s.written[w.Topic] = true; t.isSettled {
@@ -52,8 +52,8 @@ func (s *streams) noteWrites(o *observation) {
 	}
 }
 
-// warmupsMost is the default of max.warmup.replicas.
-const warmupsMost = 2
+// maxWarmups is the default of max.warmup.replicas.
+const maxWarmups = 2
 
 // noteStandbys finds the sub-topologies with state. If an application has standby replicas, exactly the tasks with state
 // have a standby. A few standbys prove nothing about the other tasks, because they may be warm-up replicas.
@@ -63,7 +63,7 @@ func (s *streams) noteStandbys() {
 		counts[task.Part]++
 	}
 	isPartial := func(p *subtopology) bool { return counts[p.id] > 0 && counts[p.id] < p.tasks }
-	if s.stable && len(spare) > warmupsMost && !slices.ContainsFunc(s.parts, isPartial) {
+	if s.stable && len(spare) > maxWarmups && !slices.ContainsFunc(s.parts, isPartial) {
 		s.stateful = counts
 	}
 }
@@ -111,8 +111,8 @@ func (s *streams) excludeWriters(w Write, t *threadRecords) {
 	}
 }
 
-// sampleLeast is the number of records from which the shares of the threads count fully.
-const sampleLeast = 200
+// minSampleRecords is the number of records from which the shares of the threads count fully.
+const minSampleRecords = 200
 
 // threadSimilarity compares how the threads share the reading for a sub-topology and the writing of a topic. The
 // result is between 0 and 1, and 1 means equal shares in a large sample.
@@ -128,5 +128,5 @@ func (s *streams) threadSimilarity(part, topic string) (overlap float64) {
 		t := s.records[client]
 		overlap += min(float64(t.read[part])/float64(read), float64(t.written[topic])/float64(written))
 	}
-	return overlap * min(1, float64(written)/sampleLeast)
+	return overlap * min(1, float64(written)/minSampleRecords)
 }

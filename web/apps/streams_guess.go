@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"partita/engine/sim"
+	"partita/engine/base/texts"
 )
 
 // This file finds the sub-topology that writes a topic. It first removes the sub-topologies that cannot be the
@@ -17,12 +17,12 @@ func (s *streams) addWrittenTopics(d *drawing) {
 	for _, topic := range s.o.names {
 		_, kind := s.parseInternal(topic)
 		if s.written[topic] || s.described[topic] != "" || kind == repartitionTopic && d.topics[topic] != nil || kind == changelogTopic && s.ownsName(topic) {
-			if count++; count <= topicsMost && s.parts != nil {
+			if count++; count <= maxTopics && s.parts != nil {
 				byKind[kind] = append(byKind[kind], topic)
 			}
 		}
 	}
-	d.clipped = d.clipped || count > topicsMost
+	d.clipped = d.clipped || count > maxTopics
 	// Each guess depends on the earlier guesses, so go through the repartition topics in the order of their readers.
 	slices.SortStableFunc(byKind[repartitionTopic], func(a, b string) int { return compareNames(s.inputs[a], s.inputs[b]) })
 	guesses := map[string]string{}
@@ -36,15 +36,15 @@ func (s *streams) addWrittenTopics(d *drawing) {
 				s.addStore(p, topic, flow, guess)
 			} else {
 				p.writes = append(p.writes, topic)
-				d.addArrow(p.node, s.addTopic(d, topic, sim.Say("output")), flow, guess)
+				d.addArrow(p.node, s.addTopic(d, topic, texts.Say("output")), flow, guess)
 			}
 		}
 	}
 	if s.guessed = guesses; len(guesses) > 0 {
-		d.Doubts = append(d.Doubts, sim.Say("Dashed: Kafka does not report the writer, so Partita guesses from names and record counts. Solid: Kafka reports the link, or only one sub-topology fits."))
+		d.Doubts = append(d.Doubts, texts.Say("Dashed: Kafka does not report the writer, so Partita guesses from names and record counts. Solid: Kafka reports the link, or only one sub-topology fits."))
 	}
 	if s.o.Watched {
-		d.Doubts = append(d.Doubts, sim.Say("The output topics are missing, because a real cluster does not report its producers."))
+		d.Doubts = append(d.Doubts, texts.Say("The output topics are missing, because a real cluster does not report its producers."))
 	}
 }
 
@@ -58,7 +58,7 @@ func (s *streams) ownsName(topic string) bool {
 
 func (s *streams) addStore(p *subtopology, topic string, flow Flow, guess bool) {
 	name, _ := s.parseInternal(topic)
-	store := Store{Name: shortenGenerated(name), Topic: sim.Name(topic), Rate: flow.Rate, Guess: guess}
+	store := Store{Name: shortenGenerated(name), Topic: texts.Name(topic), Rate: flow.Rate, Guess: guess}
 	for _, log := range s.o.Topics[topic] {
 		if store.Records += log.size(); log.size() == unknown {
 			store.Records = unknown

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode"
 
-	"partita/engine/sim"
+	"partita/engine/base/texts"
 )
 
 // This file reads the names that Kafka Streams gives to its internal topics.
@@ -79,9 +79,9 @@ func (s *streams) inputOfJoin(name, role string) (found string) {
 // KSTREAM-AGGREGATE-STATE-STORE-0000000013 to AGGREGATE-13.
 func shortenGenerated(name string) string {
 	if n := generatedNumber(name); n >= 0 {
-		name = sim.Swap(name, "KSTREAM-", "", "KTABLE-", "", "STATE-STORE-", "", "SUBSCRIPTION-", "", "-store", "", fmt.Sprintf("%010d", n), itoa(n))
+		name = strings.NewReplacer("KSTREAM-", "", "KTABLE-", "", "STATE-STORE-", "", "SUBSCRIPTION-", "", "-store", "", fmt.Sprintf("%010d", n), itoa(n)).Replace(name)
 	}
-	return sim.Name(name)
+	return texts.Name(name)
 }
 
 // generatedNumber returns the number in a generated name such as KSTREAM-JOINTHIS-0000000014-store, or -1.

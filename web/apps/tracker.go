@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"partita/engine/assign"
-	"partita/engine/scene"
-	"partita/engine/sim"
+	"partita/engine/base/texts"
+	"partita/engine/explain/frame"
+	"partita/engine/kafka/assignor"
 )
 
 // Question is the first word of a page's question for an application. The id of an application may follow.
@@ -43,7 +43,7 @@ type observation struct {
 type Report struct {
 	Apps []*App // sorted by id
 
-	stage   scene.Apps
+	stage   frame.Apps
 	topics  []string
 	answers map[string]string // the JSON for each application's id
 }
@@ -53,7 +53,7 @@ type Report struct {
 func (t *Tracker) Update(c *Cluster) *Report {
 	o := t.index(c)
 	t.discover(o)
-	r := &Report{stage: scene.Apps{Folded: map[string]bool{}, Beside: map[string]string{}}, answers: map[string]string{}}
+	r := &Report{stage: frame.Apps{Folded: map[string]bool{}, Beside: map[string]string{}}, answers: map[string]string{}}
 	t.groups = map[string]bool{}
 	for _, id := range slices.Sorted(maps.Keys(t.followed)) {
 		d := t.followed[id].draw(o)
@@ -94,12 +94,12 @@ func (t *Tracker) index(c *Cluster) *observation {
 // decodePartitions sets the partitions of each member for which the observer has only the encoded assignment. It also
 // limits the partitions of all members together.
 func (o *observation) decodePartitions() {
-	budget := commitsMost
+	budget := maxCommits
 	for i := range o.Groups {
 		for j := range o.Groups[i].Members {
 			m := &o.Groups[i].Members[j]
 			if m.Partitions == nil && budget > 0 && o.Groups[i].ProtocolType != connectType {
-				a, _ := assign.ParseAssignment(m.Assignment) // a malformed assignment has no partitions
+				a, _ := assignor.ParseAssignment(m.Assignment) // a malformed assignment has no partitions
 				m.Partitions, _ = flattenPartitions(a.Partitions)
 			}
 			m.Partitions = m.Partitions[:min(len(m.Partitions), budget)]
@@ -114,7 +114,7 @@ func (t *Tracker) discover(o *observation) {
 		t.followed = map[string]follower{}
 	}
 	follow := func(kind, name string, f follower) {
-		if id := kind + " " + sim.Name(name); t.followed[id] == nil && len(t.followed) < appsMost {
+		if id := kind + " " + texts.Name(name); t.followed[id] == nil && len(t.followed) < maxApps {
 			t.followed[id] = f
 		}
 	}
@@ -122,7 +122,7 @@ func (t *Tracker) discover(o *observation) {
 		switch g := &o.Groups[i]; {
 		case len(g.Members) == 0:
 		case g.isStreams():
-			follow("streams", g.Name, &streams{id: g.Name, crew: crew{hasState: true}})
+			follow("streams", g.Name, &streams{id: g.Name, instanceTracker: instanceTracker{hasState: true}})
 		case g.ProtocolType == connectType:
 			follow("connect", g.Name, &connect{group: g.Name})
 		}
@@ -181,9 +181,9 @@ func (a *App) order() int {
 }
 
 // Stage returns the facts that the stage needs.
-func (r *Report) Stage() scene.Apps {
+func (r *Report) Stage() frame.Apps {
 	if r == nil {
-		return scene.Apps{}
+		return frame.Apps{}
 	}
 	return r.stage
 }

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"partita/engine/diagnosis"
-	"partita/engine/protocol"
-	"partita/engine/sim"
+	"partita/engine/base/texts"
+	"partita/engine/explain/diagnosis"
+	"partita/engine/kafka/protocol"
 )
 
 // bench plays a streams group "app" second by second. Its sub-topology 0 reads the only partition of the topic "in".
@@ -127,7 +127,7 @@ func TestDeadLetterShare(t *testing.T) {
 		arriving, dead int64
 		want           string
 	}{{5000, 0, "with in."}, {5000, 490, "about 10%"}, {5000, 5000, "about 100%"}, {5000, 1, "some records"}, {0, 500, "some records"}, {unknown, 500, "some records"}} {
-		if got := sim.Plain((&retries{"in"}).describeKeepingUp("g", c.arriving, c.dead)); !strings.Contains(got, c.want) {
+		if got := texts.Plain((&retries{"in"}).describeKeepingUp("g", c.arriving, c.dead)); !strings.Contains(got, c.want) {
 			t.Errorf("%d of %d records are dead letters: got %q, want %q in it", c.dead, c.arriving, got, c.want)
 		}
 	}
@@ -144,13 +144,13 @@ func TestRetryNames(t *testing.T) {
 
 // TestLargeTopology checks the limits and the layout with a topology that has long arrows and cycles.
 func TestLargeTopology(t *testing.T) {
-	const parts = 3 * partsMost
+	const parts = 3 * maxParts
 	c := &Cluster{At: 1, Topics: map[string][]Log{}}
 	g := Group{Name: "app", ProtocolType: streamsType, Stable: true, Members: []Member{streamThread("a-1", "a")}}
 	topic := func(i int) string { return fmt.Sprintf("app-%02d-repartition", i%parts) }
 	for i := range parts {
 		c.Topics[topic(i)], c.Topics[topic(i)+"x"] = make([]Log, 200), make([]Log, 1)
-		g.Topology = append(g.Topology, Subtopology{ID: itoa(i), Reads: []string{topic(i), topic(i) + "x"}, Writes: []string{topic(i + 1), topic(i*7%partsMost) + "x"}})
+		g.Topology = append(g.Topology, Subtopology{ID: itoa(i), Reads: []string{topic(i), topic(i) + "x"}, Writes: []string{topic(i + 1), topic(i*7%maxParts) + "x"}})
 	}
 	c.Groups = []Group{g}
 	app := new(Tracker).Update(c).Apps[0]
@@ -166,7 +166,7 @@ func TestLargeTopology(t *testing.T) {
 	}
 	for _, a := range app.Arrows {
 		if columns := a.to.Column - a.from.Column; columns > 0 && len(a.Path) != columns+1 || app.Nodes[a.Path[0]] != a.from {
-			t.Errorf("the arrow from %s to %s spans %d columns, but its path is %v", sim.Plain(a.from.Name), sim.Plain(a.to.Name), columns, a.Path)
+			t.Errorf("the arrow from %s to %s spans %d columns, but its path is %v", texts.Plain(a.from.Name), texts.Plain(a.to.Name), columns, a.Path)
 		}
 	}
 }

@@ -1,7 +1,7 @@
 // Entry point of embed.js, which third-party pages load. It defines <partita-embed> and converts fenced code
 // blocks to that element. It must stay small and must work with any other content on the page.
 
-import { replaceBlocksWithFigures } from "./embed/blocks.ts";
+import { replaceBlocksWithFigures } from "./embed/code-blocks.ts";
 import { PartitaEmbed } from "./embed/element.ts";
 
 /**

@@ -1,7 +1,7 @@
 // A classic (non-module) script in the <head> of a figure. It applies the appearance that the URL specifies. It
 // then loads the translation before the figure's script, which reads the translation at startup.
 
-import { applyLook, askedLook, language } from "./figure/wishes.ts";
+import { applyLook, askedLook, language } from "./figure/url-options.ts";
 
 applyLook(askedLook());
 const { figure = "", ...words } = (document.currentScript as HTMLScriptElement).dataset;

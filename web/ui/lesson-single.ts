@@ -1,7 +1,7 @@
-// Entry point of a lesson that is exported as one file (web/single.go). The file contains the engine and loads
+// Entry point of a lesson that is exported as one file (web/export_single_file.go). The file contains the engine and loads
 // nothing from the network.
 
-import { findParts } from "./figure/parts.ts";
+import { findParts } from "./figure/load-engine.ts";
 import { setEmbeddedParts } from "./source/engine-source.ts";
 
 void findParts().then((parts) => {

@@ -1,4 +1,4 @@
-import { afterPicture } from "./page/painted.ts";
+import { afterPicture } from "./page/first-paint.ts";
 import { topBar } from "./page/top-bar.ts";
 
 afterPicture(async () => {

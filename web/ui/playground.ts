@@ -1,5 +1,5 @@
 import type { PartitaApp } from "./app/app.ts";
-import { afterPicture } from "./page/painted.ts";
+import { afterPicture } from "./page/first-paint.ts";
 import { topBar } from "./page/top-bar.ts";
 
 afterPicture(async () => {

@@ -1,6 +1,6 @@
 import type { PartitaApp } from "./app/app.ts";
-import { loadWithRetry } from "./common/part.ts";
-import { afterPicture } from "./page/painted.ts";
+import { loadWithRetry } from "./common/load-with-retry.ts";
+import { afterPicture } from "./page/first-paint.ts";
 import { topBar } from "./page/top-bar.ts";
 
 // This promise chain keeps the updates of the class screen in order. That screen is loaded on demand: when a
@@ -20,7 +20,7 @@ addEventListener("partita-presents", () => {
 addEventListener("partita-demoted", () => {
   told = told.then(async () => (await loadWithRetry(screen)).setRemoteMode(false));
 });
-addEventListener("partita-choose", async () => (await import("./class/choose.ts")).choose());
+addEventListener("partita-choose", async () => (await import("./class/lesson-picker.ts")).choose());
 
 afterPicture(async () => {
   const [{ actions }, { ofRoom }] = await Promise.all([

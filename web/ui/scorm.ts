@@ -1,6 +1,6 @@
 // Reports the goals of a figure or lesson to a learning platform as a SCORM 1.2 score. The platform provides its
 // API in a parent or opener window. This non-module script runs after the browser has parsed the figure or lesson
-// element, and before that element's own script (web/single.go).
+// element, and before that element's own script (web/export_single_file.go).
 
 import { words } from "./lang/scorm.ts";
 

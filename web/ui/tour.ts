@@ -1,7 +1,7 @@
 // The script of the start page for a new visitor. It loads the tour instead of the playground's buttons, which the
 // app loads after the first frame.
 
-import { afterPicture } from "./page/painted.ts";
+import { afterPicture } from "./page/first-paint.ts";
 import { topBar } from "./page/top-bar.ts";
 
 afterPicture(async () => {

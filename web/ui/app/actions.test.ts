@@ -2,9 +2,9 @@ import "../testing/dom.ts";
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { render } from "lit";
-import frameBytes from "../../../engine/scene/testdata/frame.bin";
+import frameBytes from "../../../engine/explain/frame/testdata/frame.bin";
 import { BrokerState, type Frame, GroupKind, MemberKind, MemberState, Tone } from "../source/frame.ts";
-import { FrameReader } from "../source/reader.ts";
+import { FrameReader } from "../source/frame-reader.ts";
 import { trouble } from "../testing/cluster.ts";
 import { actions, actionsFor, lineNow } from "./actions.ts";
 

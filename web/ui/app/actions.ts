@@ -1,8 +1,8 @@
 import { html, nothing, type TemplateResult } from "lit";
-import { lineOf } from "../common/lines.ts";
 import { newConsumer } from "../common/new-consumer.ts";
+import { lineOf } from "../common/script-lines.ts";
 import { withShortNames } from "../common/short-names.ts";
-import { toggleProducersAction } from "../common/turn-producers.ts";
+import { toggleProducersAction } from "../common/toggle-producers.ts";
 import { words } from "../lang/actions.ts";
 import {
   BrokerState,
@@ -74,7 +74,7 @@ export const letFlow = ({ name, partitions }: Topic): Action => ({
 });
 
 /** The maximum number of buttons that start a broker. */
-const startsMost = 2;
+const maxStartButtons = 2;
 
 /**
  * Returns the action that adds a producer, if a live room has none. Otherwise it returns the actions that undo a
@@ -85,7 +85,7 @@ function producerOrBrokers(frame: Frame, topic: Topic): Action[] {
   if (down.length > 0)
     return down
       .filter((b) => !b.diskFull)
-      .slice(0, startsMost)
+      .slice(0, maxStartButtons)
       .map(({ id }) => ({
         label: words.startBroker(id),
         line: lineOf(["broker", "start", String(id)]),

@@ -6,27 +6,27 @@ import type { Frame, Note } from "../source/frame.ts";
 import { aligned } from "../source/packets.ts";
 import { Session } from "../source/session.ts";
 import type { Source } from "../source/source.ts";
+import type { Thing } from "../stage/item.ts";
 import { cellsWanted } from "../stage/layout.ts";
 import type { PartitaStage } from "../stage/stage.ts";
-import type { Thing } from "../stage/thing.ts";
 import "../stage/stage.ts";
 import type { Apps } from "../apps/apps.ts";
-import { safely } from "../common/safely.ts";
+import { safely } from "../common/error-boundary.ts";
 import { Commands } from "../console/commands.ts";
 import type { DrawerName } from "../drawers/drawers.ts";
-import type { Helps } from "../helps/helps.ts";
+import type { Helps } from "../helps/what-helps.ts";
 import type { PartitaCompare } from "../run/compare.ts";
 import { Runs } from "../run/runs.ts";
-import type { Wrong } from "../run/share.ts";
+import type { Wrong } from "../run/share-link.ts";
 import type { actions } from "./actions.ts";
-import { Banner } from "./banner.ts";
+import { Banner } from "./error-banner.ts";
 import { type HelpsOffer, headline } from "./headline.ts";
-import { Opened } from "./opened.ts";
+import { Opened } from "./open-panels.ts";
 import type { ofRoom } from "./room-bar.ts";
 import { drawRunBar } from "./run-bar.ts";
-import { StartMarks } from "./start.ts";
+import { StartMarks } from "./startup-marks.ts";
 import type { Tour } from "./tour.ts";
-import "./transport.ts";
+import "./playback-controls.ts";
 
 /** Minimum interval between updates of the text around the stage, in ms. */
 const textEveryMs = 200;
@@ -285,7 +285,7 @@ export class PartitaApp extends LitElement {
 
   /** Loads the view "What helps?", and returns it. */
   async loadHelps(): Promise<Helps> {
-    const { Helps } = await import("../helps/helps.ts");
+    const { Helps } = await import("../helps/what-helps.ts");
     return (this.helps ??= new Helps(this));
   }
 
@@ -368,7 +368,7 @@ export class PartitaApp extends LitElement {
         ? html`<partita-console .desk=${this.desk} .entries=${this.desk.entries} .version=${this.version} .watching=${this.watching} .topic=${frame?.topics[0]?.name} @close=${this.opened.turnConsole}></partita-console>`
         : null;
     if (this.watching) {
-      void import("./watch.ts");
+      void import("./real-cluster.ts");
       return html`<partita-watch .session=${this.session} .frame=${frame} .console=${console}></partita-watch>`;
     }
     return (

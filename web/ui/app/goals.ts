@@ -4,7 +4,7 @@ import { addStyles } from "../common/add-styles.ts";
 import { words } from "../lang/goals.ts";
 import type { Goal } from "../source/frame.ts";
 import css from "./goals.lazy.css";
-import { lacking } from "./lacking.ts";
+import { lacking } from "./unmet-goal-text.ts";
 
 addStyles(css);
 

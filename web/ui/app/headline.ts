@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from "lit";
+import { duration } from "../common/format.ts";
 import { withShortNames } from "../common/short-names.ts";
-import { duration } from "../common/words.ts";
-import type { HelpsHeadline } from "../helps/helps.ts";
+import type { HelpsHeadline } from "../helps/what-helps.ts";
 import { words } from "../lang/app.ts";
 import { inTabs } from "../source/address.ts";
 import { type Frame, Tone } from "../source/frame.ts";

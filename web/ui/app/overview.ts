@@ -1,16 +1,16 @@
 import { html, LitElement, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { addStyles } from "../common/add-styles.ts";
-import { count } from "../common/words.ts";
+import { count } from "../common/format.ts";
 import { words } from "../lang/watch.ts";
 import type { Session } from "../source/session.ts";
-import { type Hour, lastHour } from "./hour.ts";
 import css from "./overview.lazy.css";
+import { type Hour, lastHour } from "./recent-events.ts";
 
 addStyles(css);
 
 /**
- * A set of partitions, grouped by topic (web/watch/overview.go). The lists may be truncated, but the counts are
+ * A set of partitions, grouped by topic (web/monitor/poller/overview.go). The lists may be truncated, but the counts are
  * complete.
  */
 interface Places {

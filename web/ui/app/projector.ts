@@ -2,7 +2,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import { addStyles } from "../common/add-styles.ts";
 import { forProjector, nameOfObject } from "../common/class-view.ts";
-import { toggleProducersAction } from "../common/turn-producers.ts";
+import { toggleProducersAction } from "../common/toggle-producers.ts";
 import { words as app } from "../lang/app.ts";
 import { words } from "../lang/projector.ts";
 import { at, inTabs } from "../source/address.ts";
@@ -11,7 +11,7 @@ import { Cell, type Frame, type Log, type Mark, type Member, MemberState, Tone }
 import type { SourceState } from "../source/source.ts";
 import { letFlow } from "./actions.ts";
 import { headlineDetails, welcomeLive } from "./headline.ts";
-import { join } from "./join.ts";
+import { join } from "./join-instructions.ts";
 import css from "./projector.lazy.css";
 
 // The projector view of a live room, readable from the back of a classroom. It shows the headline, the owner of
@@ -21,7 +21,7 @@ addStyles(css);
 
 /** Number of partitions in a column before another column is added. */
 const rowsWanted = 8;
-const columnsMost = 4;
+const maxColumns = 4;
 /** Maximum number of idle members that are named. More names would take the height that the partitions need. */
 const idleNamed = 8;
 /** Number of records that are shown per partition, indexed by the number of columns. */
@@ -55,7 +55,7 @@ export function projector(frame: Frame, { room, others, standing, link, run }: P
   const g = largest(frame);
   const group = frame.groups[g];
   const marks = new Map(frame.marks.filter((mark) => mark.group === g).map((mark) => [mark.log, mark]));
-  const columns = Math.min(columnsMost, Math.max(1, Math.ceil(frame.logs.length / rowsWanted)));
+  const columns = Math.min(maxColumns, Math.max(1, Math.ceil(frame.logs.length / rowsWanted)));
   const rows = Math.max(rowsWanted, Math.ceil(frame.logs.length / columns));
   const several = frame.topics.filter((topic) => topic.inView).length > 1;
   const members = group?.members.filter((member) => member.state !== MemberState.gone) ?? [];

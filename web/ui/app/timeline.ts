@@ -1,8 +1,8 @@
 import { html, LitElement, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import { duration } from "../common/words.ts";
+import { duration } from "../common/format.ts";
 import type { Commands } from "../console/commands.ts";
-import { words } from "../lang/transport.ts";
+import { words } from "../lang/playback-controls.ts";
 import { type Note, Tone } from "../source/frame.ts";
 
 /** Ticks that are closer than this fraction of the track are drawn as one tick. */

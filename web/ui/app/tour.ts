@@ -2,10 +2,10 @@
 // that the next button answers. The run begins with page.TourScript.
 
 import { html, type LitElement, nothing, type TemplateResult } from "lit";
-import { lineOf } from "../common/lines.ts";
+import { lineOf } from "../common/script-lines.ts";
 import { words as appWords } from "../lang/app.ts";
 import { words } from "../lang/tour.ts";
-import { rememberWholePlayground } from "../page/remembered.ts";
+import { rememberWholePlayground } from "../page/storage.ts";
 import type { Runs } from "../run/runs.ts";
 import type { Frame } from "../source/frame.ts";
 import { type OwnRecord, SimpleView } from "../stage/simple-view.ts";

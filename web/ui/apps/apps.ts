@@ -6,7 +6,7 @@ import type { Session } from "../source/session.ts";
 import css from "./apps.lazy.css";
 import "./flow.ts";
 import { instances } from "./instances.ts";
-import { type Answer, type App, type Label, parseAnswer } from "./picture.ts";
+import { type Answer, type App, type Label, parseAnswer } from "./view-model.ts";
 
 addStyles(css);
 

@@ -3,9 +3,9 @@ import { customElement, property, state } from "lit/decorators.js";
 import { addStyles } from "../common/add-styles.ts";
 import { shortName } from "../common/short-names.ts";
 import { words } from "../lang/apps.ts";
+import { type Box, type Point, route } from "./arrow-routing.ts";
 import css from "./flow.lazy.css";
-import type { App, Arrow, Flow, Node, Store } from "./picture.ts";
-import { type Box, type Point, route } from "./route.ts";
+import type { App, Arrow, Flow, Node, Store } from "./view-model.ts";
 
 addStyles(css);
 
@@ -14,7 +14,7 @@ const least = { node: 5.5, gap: 4.5 };
 /** With this much width for each column, in rem, all nodes have the same, larger size. */
 const roomyRem = 18;
 /** The maximum number of letters of a name in a node. */
-const lettersMost = 30;
+const maxLetters = 30;
 
 /** The corners of an arrow and the place of its label, in px from the top left corner of the element. */
 type Route = ReturnType<typeof route>;
@@ -91,7 +91,7 @@ export class PartitaFlow extends LitElement {
 
   private shorten(name = ""): string {
     const all = this.nodes.flatMap((node) => [node, ...(node.stores ?? [])]).map((one) => one.name ?? "");
-    return shortName(name, all, lettersMost);
+    return shortName(name, all, maxLetters);
   }
 
   private topicButton(topic: string, name?: string): TemplateResult {

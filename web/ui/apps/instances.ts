@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { words } from "../lang/apps.ts";
-import type { Chip, Instance } from "./picture.ts";
+import type { Chip, Instance } from "./view-model.ts";
 
 /** A thread's name with more letters stands above the thread's tasks, not beside them. */
 const lettersBeside = 12;

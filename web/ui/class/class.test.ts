@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ClassReader, type ClassView } from "../common/class-view.ts";
 import type { Frame } from "../source/frame.ts";
-import { partsOf } from "./choose.ts";
-import { thingOf } from "./look.ts";
+import { partsOf } from "./lesson-picker.ts";
+import { thingOf } from "./look-here.ts";
 import { nextStep, otherSteps } from "./steps.ts";
 
 const view = (more: Partial<ClassView>): ClassView => ({

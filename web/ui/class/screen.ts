@@ -7,15 +7,15 @@ import type { Session } from "../source/session.ts";
 import type { SourceState } from "../source/source.ts";
 import { cellsWanted } from "../stage/layout.ts";
 import type { PartitaStage } from "../stage/stage.ts";
-import { choose } from "./choose.ts";
 import css from "./class.lazy.css";
-import { desk } from "./desk.ts";
-import { lookAt } from "./look.ts";
-import { nightRemote, nightWall } from "./night-wall.ts";
-import { remote } from "./remote.ts";
-import { roomDesk } from "./room-desk.ts";
+import { desk } from "./commands.ts";
+import { choose } from "./lesson-picker.ts";
+import { lookAt } from "./look-here.ts";
+import { nightRemote, nightWall } from "./night-projector.ts";
+import { presenterPanel } from "./presenter-panel.ts";
+import { remote } from "./presenter-remote.ts";
+import { noticeWall, wall } from "./projector.ts";
 import { nextStep } from "./steps.ts";
-import { noticeWall, wall } from "./wall.ts";
 
 // The overlay on the room's page. During a lesson it shows the projector screen (called the wall). On a
 // presenter's phone it shows the remote control, even without a lesson.
@@ -141,7 +141,7 @@ export class PartitaClass extends LitElement {
   private content(far: boolean): TemplateResult {
     const notice = asked?.notice;
     if (far && !asked?.phase)
-      return roomDesk({
+      return presenterPanel({
         frame: this.frame,
         notice,
         door: asked?.door,

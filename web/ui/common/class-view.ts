@@ -1,4 +1,4 @@
-// The state of a class quiz in a live room, as the server sends it (web/class/view.go).
+// The state of a class quiz in a live room, as the server sends it (web/live/class/view.go).
 
 /**
  * The texts of a question in one language, as HTML. The fields `learned`, `seen` and `task` arrive after the
@@ -45,7 +45,7 @@ export interface ClassView {
   night?: OnCall; // set if the class does an on-call exercise instead of a question
 }
 
-/** An on-call exercise that a room plays together (web/class/night.go). Times are in ms of the exercise's clock. */
+/** An on-call exercise that a room plays together (web/live/class/night.go). Times are in ms of the exercise's clock. */
 export interface OnCall {
   since: number; // when the on-call alert came; -1 before the alert
   left?: number; // the number of hints that have not been opened
@@ -60,14 +60,14 @@ export interface OnCall {
   twice?: number;
 }
 
-/** A notice that a presenter shows to all users of the room (web/class/notice.go). */
+/** A notice that a presenter shows to all users of the room (web/live/class/notice.go). */
 export interface Notice {
   kind: "hold" | "pick" | "look";
   what?: string; // the picked student's name, or the object to look at, such as "member tabs Zoe"
   yours?: boolean; // true if the presenter picked this seat
 }
 
-/** Whether a room admits new participants (web/class/view.go). Only presenters get the numbers. */
+/** Whether a room admits new participants (web/live/class/view.go). Only presenters get the numbers. */
 export interface Door {
   closed?: boolean;
   newcomers?: number; // the number of people that "class remove" would remove

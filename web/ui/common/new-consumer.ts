@@ -1,6 +1,6 @@
 import { type Frame, type Group, type Member, MemberKind } from "../source/frame.ts";
-import { lineOf } from "./lines.ts";
-import { freeName } from "./words.ts";
+import { freeName } from "./format.ts";
+import { lineOf } from "./script-lines.ts";
 
 export function consumerNames(frame: Frame): string[] {
   return frame.groups.flatMap((g) => g.members.map((m) => m.name));

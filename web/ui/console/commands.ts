@@ -11,10 +11,10 @@ export interface Entry {
   file?: Blob | undefined; // the whole text of a shortened answer
 }
 
-const entriesMost = 200;
-const historyMost = 300;
+const maxEntries = 200;
+const maxHistory = 300;
 /** The console shows the equivalent Kafka commands for at most this many lines of one entry. */
-const sameMost = 8;
+const maxEquivalents = 8;
 /** Matches lines that only control the clock. They are not added to the history. */
 const moves = /^(play|pause|step|speed|seek)\b/;
 /** Matches a `why` line and captures its question. */
@@ -62,7 +62,7 @@ export class Commands {
       return "";
     }
     const entry: Entry = { lines, typed, results: null };
-    this.entries = [...this.entries.slice(1 - entriesMost), entry];
+    this.entries = [...this.entries.slice(1 - maxEntries), entry];
     if (remembered) this.addToHistory(lines);
     this.onchange();
     entry.results = await this.send(lines);
@@ -91,7 +91,7 @@ export class Commands {
   private addToHistory(lines: string): void {
     try {
       const before = this.history.filter((l) => l !== lines);
-      sessionStorage.setItem("partita-lines", JSON.stringify([...before, lines].slice(-historyMost)));
+      sessionStorage.setItem("partita-lines", JSON.stringify([...before, lines].slice(-maxHistory)));
     } catch {
       // Storage is unavailable. The history then falls back to the entries of this page.
     }
@@ -100,7 +100,7 @@ export class Commands {
   /** Asks the room for the Kafka equivalents of an entry's lines, and stores them in the entry. */
   private async fetchEquivalents(entry: Entry): Promise<void> {
     const same: string[] = [];
-    for (const line of entry.lines.replace(/\\\n/g, "").split("\n", sameMost)) {
+    for (const line of entry.lines.replace(/\\\n/g, "").split("\n", maxEquivalents)) {
       if (line.length > 2000) continue;
       const { failed, text } = await this.ask(`same ${line}`);
       if (!failed && text) same.push(text);

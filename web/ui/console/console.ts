@@ -1,9 +1,9 @@
 import { html, LitElement, nothing, type TemplateResult } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import { addStyles } from "../common/add-styles.ts";
-import { withCodes } from "../common/codes.ts";
+import { downloadFile } from "../common/download.ts";
+import { withCodes } from "../common/error-links.ts";
 import { icons } from "../common/icons.ts";
-import { downloadFile } from "../common/save.ts";
 import { words as app } from "../lang/app.ts";
 import { words } from "../lang/console.ts";
 import { translate } from "../lang/sentences.ts";
@@ -11,15 +11,15 @@ import { SequelKind } from "../source/packets.ts";
 import { builtUrlIfAny } from "../source/source.ts";
 import { hasColumns, narrowColumns, widthOf } from "./columns.ts";
 import type { Commands, Entry } from "./commands.ts";
+import type { Typing } from "./completion.ts";
 import css from "./console.lazy.css";
-import { paste, splitLines } from "./pasted.ts";
+import { paste, splitLines } from "./paste.ts";
 import { shorten } from "./shorten.ts";
 import { Terminal } from "./terminal.ts";
-import type { Typing } from "./typing.ts";
 
 addStyles(css);
 
-const shownMost = 60;
+const maxShown = 60;
 
 /** The console element. It shows the lines that this page sent with their results, and an input field. */
 @customElement("partita-console")
@@ -106,7 +106,7 @@ export class PartitaConsole extends LitElement {
 
   private begin = (): void => {
     if (this.typing) return;
-    void import("./typing.ts").then(({ Typing }) => {
+    void import("./completion.ts").then(({ Typing }) => {
       this.typing ??= new Typing(this.querySelector("input")!, this.querySelector(".options")!, this.desk);
     });
   };
@@ -121,7 +121,7 @@ export class PartitaConsole extends LitElement {
         <button type="button" class="quiet" aria-label=${app.close} @click=${() => this.dispatchEvent(new Event("close"))}>${icons.close()}</button>
         <div class="lines" tabindex="0" aria-label=${words.title} role="log"><ol>
           ${this.entries.length === 0 ? html`<li class="answer">${this.watching ? words.emptyWatching : words.empty}</li>` : nothing}
-          ${this.entries.slice(-shownMost).map((entry) => this.entry(entry))}
+          ${this.entries.slice(-maxShown).map((entry) => this.entry(entry))}
         </ol></div>
         <form @submit=${this.submit}>
           <ul class="options" id="console-options" role="listbox" aria-label=${words.options} hidden></ul>

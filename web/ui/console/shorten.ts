@@ -5,13 +5,13 @@ import type { LineResult } from "../source/packets.ts";
 import type { Entry } from "./commands.ts";
 
 /** The maximum number of lines and characters shown for one entry. Errors have a separate budget of the same size. */
-export const linesMost = 300;
-export const charactersMost = 40_000;
+export const maxShownLines = 300;
+export const maxCharacters = 40_000;
 /**
  * The console keeps the downloadable file of only this many long answers, the newest. `show events` can print 10
  * MB.
  */
-export const filesMost = 8;
+export const maxFiles = 8;
 
 /** The entries that shorten has already checked. An entry's results do not change after they have arrived. */
 const examined = new WeakSet<Entry>();
@@ -24,11 +24,11 @@ export function shorten(entries: Entry[]): void {
       shortenEntry(entry, entry.results);
     }
   }
-  for (const entry of entries.filter((e) => e.file).slice(0, -filesMost)) entry.file = undefined;
+  for (const entry of entries.filter((e) => e.file).slice(0, -maxFiles)) entry.file = undefined;
 }
 
 function shortenEntry(entry: Entry, results: LineResult[]): void {
-  const forAnswers = { lines: linesMost, characters: charactersMost };
+  const forAnswers = { lines: maxShownLines, characters: maxCharacters };
   const forErrors = { ...forAnswers };
   const shown = results.map((r) => ({ ...r, text: cutToBudget(r.text, r.failed ? forErrors : forAnswers) }));
   if (shown.every((r, i) => r.text.length === results[i]!.text.length)) return;

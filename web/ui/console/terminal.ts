@@ -5,7 +5,7 @@ import type { Commands, Entry } from "./commands.ts";
 const endOfInput = "^D";
 
 /**
- * Sends typed lines and follows the room's sequels (Sequel in engine/shell). A sequel continues an unfinished line,
+ * Sends typed lines and follows the room's sequels (Sequel in engine/console/shell). A sequel continues an unfinished line,
  * passes typed lines to a running program, or repeats a line.
  */
 export class Terminal {

@@ -4,7 +4,7 @@ import { type TestContext, test } from "node:test";
 import { nothing } from "lit";
 import { Commands } from "../console/commands.ts";
 import { type Frame, MemberKind, MemberState } from "../source/frame.ts";
-import type { Thing } from "../stage/thing.ts";
+import type { Thing } from "../stage/item.ts";
 import { cluster, member } from "../testing/cluster.ts";
 import { buttonsIn, press, show, textOf } from "../testing/page.ts";
 import { type DrawerEvents, drawer } from "./drawers.ts";

@@ -1,26 +1,26 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { addStyles } from "../common/add-styles.ts";
+import { formatTime } from "../common/format.ts";
 import { icons } from "../common/icons.ts";
-import { formatTime } from "../common/words.ts";
 import type { Commands } from "../console/commands.ts";
 import { words } from "../lang/app.ts";
 import { words as names } from "../lang/drawers.ts";
 import { tones } from "../source/cell.ts";
 import type { Frame, Note } from "../source/frame.ts";
-import type { Beside } from "../stage/beside.ts";
-import { describe } from "../stage/describe-thing.ts";
-import type { Thing } from "../stage/thing.ts";
-import type { Setting } from "./answer.ts";
+import { describe } from "../stage/describe-item.ts";
+import type { Thing } from "../stage/item.ts";
+import type { Beside } from "../stage/record-popover.ts";
 import css from "./drawers.lazy.css";
 import { inspector } from "./inspector.ts";
 import { ledger } from "./ledger.ts";
 import recordCSS from "./record.lazy.css";
 import { aboutRecord } from "./record.ts";
+import type { Setting } from "./why-answer.ts";
 
 addStyles(css);
 addStyles(recordCSS); // added last, so that it overrides the styles for all drawers
 
-export { questionOf } from "../stage/question.ts";
+export { questionOf } from "../stage/why-question.ts";
 
 // A drawer is a panel that opens on demand over the oldest records of the stage. The newest records and their
 // consumers stay visible. Only one drawer is open at a time. A drawer's code is loaded when it is first opened.
@@ -42,7 +42,7 @@ const parts: Partial<Record<DrawerName, () => Promise<unknown>>> = {
   settings: () => import("./settings.ts"),
   add: () => import("./forms.ts"),
   rebalances: () => import("./rebalances.ts"),
-  coordinator: () => import("./coordinator.ts"),
+  coordinator: () => import("./coordinator-swimlane.ts"),
   describe: () => import("./describe.ts"),
   tables: async () => void (tables = (await import("./tables.ts")).tables),
 };

@@ -1,4 +1,4 @@
-import { lineOf } from "../common/lines.ts";
+import { lineOf } from "../common/script-lines.ts";
 
 export type FormName = "send" | "consumer" | "producer" | "topic";
 

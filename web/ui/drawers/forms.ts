@@ -1,7 +1,7 @@
 import { html, LitElement, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
+import { freeName } from "../common/format.ts";
 import { consumerNames } from "../common/new-consumer.ts";
-import { freeName } from "../common/words.ts";
 import type { Commands } from "../console/commands.ts";
 import { words } from "../lang/forms.ts";
 import { at } from "../source/address.ts";

@@ -1,7 +1,7 @@
 import { html, LitElement, nothing, type TemplateResult } from "lit";
 import { property, state } from "lit/decorators.js";
 import { addStyles } from "../common/add-styles.ts";
-import { lineOf } from "../common/lines.ts";
+import { lineOf } from "../common/script-lines.ts";
 import { words } from "../lang/group-panel.ts";
 import type { Frame, Group } from "../source/frame.ts";
 import css from "./group-panel.lazy.css";
@@ -34,7 +34,7 @@ export abstract class GroupPanel extends LitElement {
       this.dispatchEvent(new CustomEvent<number>("go", { detail: ms, bubbles: true }));
   }
 
-  /** Dispatches an "ask" event with a `why` question (see engine/why). */
+  /** Dispatches an "ask" event with a `why` question (see engine/explain/why). */
   protected ask(...question: string[]): void {
     this.dispatchEvent(new CustomEvent<string>("ask", { detail: lineOf(question), bubbles: true }));
   }

@@ -1,12 +1,12 @@
 import { html, nothing, type TemplateResult } from "lit";
-import { freezeAction } from "../common/freezing.ts";
-import { lineOf } from "../common/lines.ts";
-import { count, duration, rate } from "../common/words.ts";
+import { count, duration, rate } from "../common/format.ts";
+import { freezeAction } from "../common/freeze-action.ts";
+import { lineOf } from "../common/script-lines.ts";
 import { words } from "../lang/inspector.ts";
 import { known } from "../lang/lang.ts";
 import { words as numbers } from "../lang/numbers.ts";
 import { term } from "../lang/term.ts";
-import { nameMost } from "../shared/constants.ts";
+import { maxNameLength } from "../shared/constants.ts";
 import { inTabs } from "../source/address.ts";
 import {
   type Broker,
@@ -21,8 +21,8 @@ import {
   type Producer,
   type Topic,
 } from "../source/frame.ts";
-import { describe } from "../stage/describe-thing.ts";
-import type { Thing } from "../stage/thing.ts";
+import { describe } from "../stage/describe-item.ts";
+import type { Thing } from "../stage/item.ts";
 
 export interface InspectorEvents {
   run: ((line: string) => void) | null; // runs a script line; null if the user is not allowed to
@@ -191,7 +191,7 @@ function seatActions(g: Group, m: Member, e: InspectorEvents): TemplateResult {
     ${keeps ? actions([freezeAction(g, m), say(words.pollAgain, "poll"), m.muted ? say(words.unmute, "unmute") : say(words.mute, "mute"), say(words.remove, "remove", true)], e) : nothing}
     ${
       keeps
-        ? html`<form class="form inline" @submit=${rename}><label>${words.otherName}<input name="name" required maxlength=${nameMost} autocomplete="off"></label>
+        ? html`<form class="form inline" @submit=${rename}><label>${words.otherName}<input name="name" required maxlength=${maxNameLength} autocomplete="off"></label>
     <button class="send">${words.rename}</button></form>`
         : nothing
     }`;

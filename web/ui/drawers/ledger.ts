@@ -1,9 +1,9 @@
 import { html, nothing, type TemplateResult } from "lit";
-import { count, formatTime } from "../common/words.ts";
+import { count, formatTime } from "../common/format.ts";
 import { words } from "../lang/ledger.ts";
 import { words as numbers } from "../lang/numbers.ts";
 import type { Alarm, Frame, Ledger } from "../source/frame.ts";
-import { questionOfAlarm } from "../stage/question.ts";
+import { questionOfAlarm } from "../stage/why-question.ts";
 
 /** The number of alarms to show. Only the newest alarms are shown. */
 const alarmsShown = 3;

@@ -1,14 +1,14 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { customElement, property } from "lit/decorators.js";
-import { duration, formatTime } from "../common/words.ts";
+import { duration, formatTime } from "../common/format.ts";
 import { words } from "../lang/group-panel.ts";
 import type { Era, EraCell, Frame, Group } from "../source/frame.ts";
+import { Memory } from "./frame-item-cache.ts";
 import { GroupPanel } from "./group-panel.ts";
-import { Memory } from "./panel-memory.ts";
 
 const hues = 6;
 const patterns = 3;
-const erasMost = 12;
+const maxEras = 12;
 /**
  * Thresholds for how long a partition had no reader, in ms. Each threshold that is reached makes the hatched edge
  * of the table cell wider.
@@ -26,7 +26,7 @@ export class PartitaRibbon extends GroupPanel {
   @property({ type: Boolean }) asks = false;
   protected readonly name = words.ribbon;
   private memory = new Memory<Era>(
-    erasMost,
+    maxEras,
     (era) => String(era.epoch),
     (era) => era.at,
   );

@@ -1,9 +1,9 @@
 import { html, nothing, type TemplateResult } from "lit";
-import { lineOf } from "../common/lines.ts";
+import { lineOf } from "../common/script-lines.ts";
 import { words } from "../lang/inspector.ts";
 import { type Frame, MemberKind, MemberState } from "../source/frame.ts";
-import { describe, readersOf } from "../stage/describe-thing.ts";
-import type { Thing } from "../stage/thing.ts";
+import { describe, readersOf } from "../stage/describe-item.ts";
+import type { Thing } from "../stage/item.ts";
 
 /**
  * Returns the script line that makes a group continue reading at a record. If a simulated consumer owns the

@@ -1,6 +1,6 @@
-import { lineOf } from "../common/lines.ts";
+import { lineOf } from "../common/script-lines.ts";
 
-/** One setting, as the room reports it (engine/room/ask.go). */
+/** One setting, as the room reports it (engine/room/query.go). */
 export interface SettingRow {
   name: string;
   value: string;

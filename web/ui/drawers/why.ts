@@ -1,14 +1,14 @@
 import { html, LitElement, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { addStyles } from "../common/add-styles.ts";
-import { withCodes } from "../common/codes.ts";
-import { formatTime } from "../common/words.ts";
+import { withCodes } from "../common/error-links.ts";
+import { formatTime } from "../common/format.ts";
 import type { Commands } from "../console/commands.ts";
 import { translate } from "../lang/sentences.ts";
 import { words } from "../lang/why.ts";
 import { tones } from "../source/cell.ts";
-import { type Answer, type Cause, type Part, parseAnswer, type Said, type Setting } from "./answer.ts";
 import css from "./why.lazy.css";
+import { type Answer, type Cause, type Part, parseAnswer, type Said, type Setting } from "./why-answer.ts";
 
 /** The minimum time between two `why` queries while the clock runs, in ms. */
 const askEveryMs = 400;
@@ -22,7 +22,7 @@ const say = (said: Said): string => words.say(said.template, said.args.map(trans
 @customElement("partita-why")
 export class PartitaWhy extends LitElement {
   @property({ attribute: false }) desk!: Commands;
-  /** The `why` question, such as "group billing" (see engine/why). */
+  /** The `why` question, such as "group billing" (see engine/explain/why). */
   @property() question = "";
   /** True if the question is about the comparison run, not the page's own run. */
   @property({ type: Boolean }) elsewhere = false;

@@ -1,11 +1,11 @@
-import { headerOf } from "../common/header.ts";
+import { headerOf } from "../common/script-header.ts";
 import { wordsIn } from "../lang/embed.ts";
 import { expectedHeight, tallestHeight, usualHeight } from "../stage/figure-height.ts";
-import { home, usual } from "./home.ts";
+import { lookAt, watchLook } from "./host-theme.ts";
 import { linesOutside } from "./lines.ts";
-import { lookAt, watchLook } from "./looks.ts";
 import type { FromFigure, PageKey, ToFigure } from "./messages.ts";
-import { drawNext, queueForPrint } from "./paper.ts";
+import { drawNext, queueForPrint } from "./print.ts";
+import { home, usual } from "./script-url.ts";
 import type { PartitaEmbedElement, PartitaResult, PartitaState } from "./types.d.ts";
 
 /** If a loaded iframe sends no message within this time, in ms, the element shows the script as text. */

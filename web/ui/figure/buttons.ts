@@ -3,9 +3,9 @@ import { newConsumer } from "../common/new-consumer.ts";
 import { words } from "../lang/actions.ts";
 import { words as figureWords } from "../lang/figure.ts";
 import { BrokerState, type Frame } from "../source/frame.ts";
-import { meaningOf } from "../source/meaning.ts";
+import { meaningOf } from "../source/line-explanation.ts";
 import type { Session } from "../source/session.ts";
-import { choices } from "./choices.ts";
+import { choices } from "./consumer-actions.ts";
 
 // The author of a figure can define its buttons by giving one script line for each button. As with the default
 // buttons, a crash button turns into a restart button while its consumer or broker is down.

@@ -2,28 +2,28 @@ import { html, LitElement, nothing, type TemplateResult } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import { type Action, actionsFor, lineNow } from "../app/actions.ts";
 import type { Reached } from "../app/goals.ts";
-import { safely } from "../common/safely.ts";
+import { safely } from "../common/error-boundary.ts";
 import type { ToFigure } from "../embed/messages.ts";
 import type { PartitaResult } from "../embed/types.d.ts";
 import { words as app } from "../lang/app.ts";
 import { words } from "../lang/figure.ts";
 import "../app/goals.ts";
 import { icons } from "../common/icons.ts";
-import { fragmentOf, scriptOf } from "../run/share.ts";
+import { fragmentOf, scriptOf } from "../run/share-link.ts";
 import { EngineSource } from "../source/engine-source.ts";
 import { type Frame, type Goal, Tone } from "../source/frame.ts";
 import { type Answer, Session } from "../source/session.ts";
+import type { Thing } from "../stage/item.ts";
 import { cellsWanted } from "../stage/layout.ts";
 import type { PartitaStage } from "../stage/stage.ts";
-import type { Thing } from "../stage/thing.ts";
 import "../stage/stage.ts";
-import { type Header, headerOf } from "../common/header.ts";
+import { type Header, headerOf } from "../common/script-header.ts";
 import { buttonsOf, checkButtons } from "./buttons.ts";
-import { choices, choosable, withLine } from "./choices.ts";
-import { findParts } from "./parts.ts";
-import { forwardPageKeys, makeSingleTabStop } from "./passing.ts";
-import { policyViolation } from "./policy.ts";
-import { alone, listen, notifyEmbedder, notifyHeight, stateOf } from "./telling.ts";
+import { choices, choosable, withLine } from "./consumer-actions.ts";
+import { policyViolation } from "./csp-violation.ts";
+import { alone, listen, notifyEmbedder, notifyHeight, stateOf } from "./embed-messaging.ts";
+import { findParts } from "./load-engine.ts";
+import { forwardPageKeys, makeSingleTabStop } from "./scroll-and-focus.ts";
 import {
   applyLook,
   language,
@@ -31,7 +31,7 @@ import {
   showsTransport,
   startsByClick,
   useLightThemeForPrint,
-} from "./wishes.ts";
+} from "./url-options.ts";
 
 /** The minimum time between two updates of the text and buttons around the stage, in ms. */
 const textEveryMs = 200;
@@ -116,7 +116,7 @@ export class PartitaFigure extends LitElement {
     await this.session?.run("pause");
   }
 
-  /** Sends a read-only question to the figure's room (engine/room/ask.go). */
+  /** Sends a read-only question to the figure's room (engine/room/query.go). */
   async ask(question: string): Promise<Answer> {
     await this.updateComplete; // the figure opens when it is connected
     await this.opened;

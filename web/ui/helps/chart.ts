@@ -1,6 +1,6 @@
 import { html, LitElement, nothing, svg, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import { count } from "../common/words.ts";
+import { count } from "../common/format.ts";
 import { type Curve, type Label, labelHeight, type Plot, type Point, plot } from "./plot.ts";
 import type { Report } from "./trials.ts";
 

@@ -1,6 +1,6 @@
 // The geometry of the chart in the view "What helps?": its scales, its lines, and the places of their names.
 
-import { words } from "../lang/helps.ts";
+import { words } from "../lang/what-helps.ts";
 import type { Report, Row } from "./trials.ts";
 
 export type Point = [x: number, y: number];

@@ -2,7 +2,7 @@
 // service's promises, which can be stricter or milder than the engine's diagnosis. `partita lesson check` has
 // played each repair, each trap and doing nothing against these promises, so that verdict wins.
 
-import { words } from "../lang/helps.ts";
+import { words } from "../lang/what-helps.ts";
 import type { Row } from "./trials.ts";
 
 /** A repair or a trap of an exercise. */

@@ -1,8 +1,8 @@
 // The table of the view "What helps?". The engine decides the order of the rows and their outcomes.
 
 import { html, nothing, type TemplateResult } from "lit";
-import { count } from "../common/words.ts";
-import { words } from "../lang/helps.ts";
+import { count } from "../common/format.ts";
+import { words } from "../lang/what-helps.ts";
 import type { Row } from "./trials.ts";
 
 export interface TableEvents {

@@ -1,10 +1,10 @@
-// Asks a room to try remedies, and decodes its reports. engine/room/helps.go defines the questions, and
-// engine/room/helps_answer.go defines the format.
+// Asks a room to try remedies, and decodes its reports. engine/room/remedy_trials.go defines the questions, and
+// engine/room/remedy_report.go defines the format.
 
 import { translate } from "../lang/sentences.ts";
 import type { Answer } from "../source/session.ts";
 
-/** The result of trying one remedy. See trial.Result in the engine. */
+/** The result of trying one remedy. See remedy.Result in the engine. */
 export interface Row {
   id: number; // 0 is "Do nothing"
   outcome: "running" | "works" | "no_help" | "worse" | "undecided";
@@ -23,7 +23,7 @@ export interface Row {
   samples: number[]; // the values of the chart; the first is the value at Report.at
 }
 
-/** The results of all trials so far. See trial.Report in the engine. */
+/** The results of all trials so far. See remedy.Report in the engine. */
 export interface Report {
   done: boolean;
   at: number; // when the copy was made, in the room's time

@@ -1,4 +1,4 @@
-import korean from "../../lang/ko/embed.json";
+import korean from "../../site/i18n/ko/embed.json";
 import { fill } from "./fill.ts";
 import type { Arguments } from "./language.ts";
 

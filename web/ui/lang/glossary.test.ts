@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import catalogue from "../../lang/ko/ui.json";
+import catalogue from "../../site/i18n/ko/ui.json";
 import { glossary } from "./glossary.ts";
 
 const korean: Record<string, string> = catalogue;

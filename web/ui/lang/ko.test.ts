@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { say } from "./lang.ts";
 import { translate } from "./sentences.ts";
 
-/** Encodes a template and its arguments as sim.Say does. */
+/** Encodes a template and its arguments as texts.Say does. */
 const phrase = (template: string, ...args: string[]): string =>
   `\x01${template.replace(/\{(\d)\}/g, (_, n: string) => `\x02${args[Number(n)]}\x03`)}`;
 

@@ -1,7 +1,7 @@
 // The Korean translation. This is a plain script that runs before the page's module; see lang.ts.
 
-import sentences from "../../lang/ko/sentences.json";
-import ui from "../../lang/ko/ui.json";
+import sentences from "../../site/i18n/ko/sentences.json";
+import ui from "../../site/i18n/ko/ui.json";
 import { answer } from "./ko/answers.ts";
 import { josa } from "./ko/josa.ts";
 import { reasons } from "./ko/reasons.ts";

@@ -11,7 +11,7 @@ export const language = (globalThis as Global).partitaLanguage;
 
 /**
  * Returns a text in the page's language: say("{0} is not here any more.", name). The English template is also the
- * key of its translation in web/lang/ko/ui.json, so it must be a string literal.
+ * key of its translation in web/site/i18n/ko/ui.json, so it must be a string literal.
  *
  * A singular and its plural are two templates. If one English text needs two translations, add a context after a
  * bar, as in say("Keys|keyboard"). The context is part of the key, and is never shown.

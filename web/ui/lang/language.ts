@@ -5,7 +5,7 @@ type Catalogue = ReadonlyMap<string, string>;
 export interface Language {
   /** Translations of the texts that TypeScript code passes to say(). */
   ui: Catalogue;
-  /** The sentences that Go passes to sim.Say. */
+  /** The sentences that Go passes to texts.Say. */
   sentences: Catalogue;
   /** The answers to `why` questions. */
   reasons: Catalogue;

@@ -1,7 +1,7 @@
 import type { actions } from "../app/actions.ts";
 import type { Commands } from "../console/commands.ts";
 import type { DrawerName } from "../drawers/drawers.ts";
-import type { Helps } from "../helps/helps.ts";
+import type { Helps } from "../helps/what-helps.ts";
 import type { Frame } from "../source/frame.ts";
 import type { Session } from "../source/session.ts";
 
@@ -78,7 +78,7 @@ export class Cluster {
   }
 
   /**
-   * Has the engine judge the run up to now (engine/judge). Returns why the player has not won, or "" for a win. The
+   * Has the engine judge the run up to now (engine/course/grader). Returns why the player has not won, or "" for a win. The
    * engine works in slices, so the stage keeps moving.
    */
   async judge(task: string): Promise<string> {

@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { ref } from "lit/directives/ref.js";
-import { lacking } from "../app/lacking.ts";
+import { lacking } from "../app/unmet-goal-text.ts";
 import { addStyles } from "../common/add-styles.ts";
 import { words } from "../lang/task.ts";
 import css from "./refusal.lazy.css";

@@ -1,6 +1,6 @@
 import { html, LitElement, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import { alone, notifyEmbedder } from "../figure/telling.ts";
+import { alone, notifyEmbedder } from "../figure/embed-messaging.ts";
 import { words } from "../lang/lesson.ts";
 import type { Stage } from "./cluster.ts";
 import { mark as markAnswered } from "./progress.ts";

@@ -1,5 +1,5 @@
-import type { words as Words } from "../lang/shelf.ts";
-import { type Finding, isLog, maxLines, readLog } from "./log.ts";
+import type { words as Words } from "../lang/lesson-list.ts";
+import { type Finding, isLog, maxLines, readLog } from "./log-matching.ts";
 
 // Answers a pasted log on the page that lists all errors. Like search.ts, this file gets its texts as a parameter.
 

@@ -1,8 +1,8 @@
 import type { Entry } from "../lang/glossary.ts";
-import type { words as Words } from "../lang/shelf.ts";
-import { readLog } from "./log.ts";
-import { Index, type Page } from "./match.ts";
-import { Vocabulary } from "./vocabulary.ts";
+import type { words as Words } from "../lang/lesson-list.ts";
+import { readLog } from "./log-matching.ts";
+import { Index, type Page } from "./search-ranking.ts";
+import { Vocabulary } from "./search-terms.ts";
 
 // The search over all lessons, errors and lines of script. The pages that list them share it. It needs no server:
 // it reads the lists, and the vocabulary in lang/search.
@@ -66,7 +66,7 @@ function best<T>(things: T[], scores: number[], lowest: number): T[] {
 const most = { pages: 8, lines: 12, linesBelowPages: 3, definitions: 2 };
 
 /** The search compares the words in this many characters. A longer text is a pasted log. */
-const queryMost = 300;
+const maxQueryLength = 300;
 
 /** The lowest scores of a result. A result below `sure` is only a guess. */
 const least = { page: 0.22, line: 0.3, sure: 0.36, definition: 0.6 };
@@ -99,7 +99,7 @@ async function prepare(own: Item[], others: string[]): Promise<(asked: string) =
   ].map((texts) => new Index(texts, vocabulary));
   return (asked) => {
     const [ofPages = [], ofLines = [], ofWords = []] = indexes.map((index) =>
-      index.scores(asked.slice(0, queryMost)),
+      index.scores(asked.slice(0, maxQueryLength)),
     );
     // A page that knows a pasted line or the name of an error comes first.
     const { findings } = readLog(

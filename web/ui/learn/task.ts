@@ -4,14 +4,14 @@ import { addStyles } from "../common/add-styles.ts";
 import type { DrawerName } from "../drawers/drawers.ts";
 import type { FormName } from "../drawers/form-lines.ts";
 import type { PartitaForms } from "../drawers/forms.ts";
-import { alone, notifyEmbedder } from "../figure/telling.ts";
+import { alone, notifyEmbedder } from "../figure/embed-messaging.ts";
 import { words as drawers } from "../lang/drawers.ts";
 import { words as lesson } from "../lang/lesson.ts";
 import { words } from "../lang/task.ts";
 import type { Frame } from "../source/frame.ts";
 import { Cluster, type Stage } from "./cluster.ts";
 import { type GoalState, goalList, refusalOf } from "./goals.ts";
-import { Lights } from "./lights.ts";
+import { Lights } from "./highlight.ts";
 import { makeLinesClickable } from "./lines.ts";
 import { answer, mark as markAnswered } from "./progress.ts";
 import css from "./task.lazy.css";
@@ -35,7 +35,7 @@ const asking = /^(show|why|help) /;
  * After the solution has played, the lesson steps from event to event until the goals are reached. This is the
  * maximum number of steps.
  */
-const momentsMost = 200;
+const maxMoments = 200;
 
 /**
  * The phase of a lesson. The user guesses an answer, watches the scenario, and then does a task or is shown its
@@ -316,9 +316,9 @@ export class Task {
       await this.finish();
     });
 
-  /** Steps from event to event until all goals are reached, at most momentsMost times. */
+  /** Steps from event to event until all goals are reached, at most maxMoments times. */
   private async runUntilGoalsMet(): Promise<void> {
-    for (let n = 0; n < momentsMost; n++) {
+    for (let n = 0; n < maxMoments; n++) {
       // Pause, so that the last goal cannot be reached between this check and "next".
       await this.cluster.do("pause");
       this.follow(await this.cluster.look());

@@ -1,4 +1,4 @@
-// A lesson's page contains its whole text, for users without JavaScript and for printing (web/page/lesson.templ).
+// A lesson's page contains its whole text, for users without JavaScript and for printing (web/site/page/lesson.templ).
 // This file reads the question from that text; task-text.ts reads the rest.
 
 /** One possible answer, with the script conditions that are true if it is the correct answer. */

@@ -1,6 +1,6 @@
 import { html, LitElement, nothing, render, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import { duration } from "../common/words.ts";
+import { duration } from "../common/format.ts";
 import { words as lesson } from "../lang/lesson.ts";
 import { words } from "../lang/night.ts";
 import { Cluster, type Stage } from "../learn/cluster.ts";

@@ -1,4 +1,4 @@
-import { fragmentOf, scriptOf } from "../run/share.ts";
+import { fragmentOf, scriptOf } from "../run/share-link.ts";
 
 // This file encodes a user's result as a link. The link holds the user's lines and their times, so that another
 // browser can replay them.

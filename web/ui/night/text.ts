@@ -7,7 +7,7 @@ export interface Way {
   helps: boolean;
 }
 
-/** The texts of an on-call exercise, read from its page (web/page/night.templ). */
+/** The texts of an on-call exercise, read from its page (web/site/page/night.templ). */
 export interface NightText {
   complaint: string;
   calls: Node[];

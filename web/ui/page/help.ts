@@ -7,7 +7,7 @@ import { glossary } from "../lang/glossary.ts";
 import { words } from "../lang/help.ts";
 import { builtUrlIfAny } from "../source/source.ts";
 import css from "./help.lazy.css";
-import { singleKeys } from "./remembered.ts";
+import { singleKeys } from "./storage.ts";
 
 let dialog: HTMLDialogElement | null = null;
 

@@ -1,8 +1,8 @@
 import { html, render } from "lit";
 import { icons } from "../common/icons.ts";
 import { words } from "../lang/top-bar.ts";
-import { setCookie } from "./remembered.ts";
 import { listen, openHelp } from "./shortcuts.ts";
+import { setCookie } from "./storage.ts";
 
 // The menu in the top bar of every page has a theme switch and a language switch. The theme is stored in localStorage, and
 // head.ts applies it before the first paint. The language is stored in a cookie, because the server renders the

@@ -1,17 +1,17 @@
 import { html, LitElement, nothing, render, type TemplateResult } from "lit";
 import { customElement, property } from "lit/decorators.js";
+import { count } from "../common/format.ts";
 import { icons } from "../common/icons.ts";
-import { count } from "../common/words.ts";
 import { words } from "../lang/compare.ts";
 import type { Difference, Frame } from "../source/frame.ts";
+import type { Thing } from "../stage/item.ts";
 import type { PartitaStage } from "../stage/stage.ts";
-import type { Thing } from "../stage/thing.ts";
 import "../stage/stage.ts";
 import { addStyles } from "../common/add-styles.ts";
-import { lineOf } from "../common/lines.ts";
+import { lineOf } from "../common/script-lines.ts";
 import css from "./compare.lazy.css";
 import { pairs } from "./comparisons.ts";
-import dialogCss from "./run.lazy.css";
+import dialogCss from "./run-dialog.lazy.css";
 
 addStyles(css);
 

@@ -3,7 +3,7 @@ import type { DrawerName } from "../drawers/drawers.ts";
 import { words } from "../lang/app.ts";
 import { EngineSource } from "../source/engine-source.ts";
 import { Session } from "../source/session.ts";
-import type { Wrong } from "./share.ts";
+import type { Wrong } from "./share-link.ts";
 
 /** The part of the page that Runs uses. */
 export interface RunPage {
@@ -72,7 +72,7 @@ export class Runs {
   /** Encodes this run in the page's URL, and copies the URL to the clipboard. */
   share = async (): Promise<void> => {
     try {
-      const { fragmentOf } = await import("./share.ts");
+      const { fragmentOf } = await import("./share-link.ts");
       history.replaceState(null, "", await fragmentOf(await this.outputOf("show script")));
     } catch (error) {
       this.page.warn(error instanceof Error ? error.message : String(error));
@@ -93,7 +93,7 @@ export class Runs {
 
   /** Opens the dialog with more actions for the run. */
   more = async (show: (drawer: DrawerName) => void): Promise<void> => {
-    const { openRun } = await import("./run.ts");
+    const { openRun } = await import("./run-dialog.ts");
     openRun({
       show,
       live: this.page.live,
@@ -157,15 +157,15 @@ export class Runs {
    * script.
    */
   async open(fragment: string): Promise<void> {
-    const { playLink } = await import("./share.ts");
+    const { playLink } = await import("./share-link.ts");
     const wrong = await playLink(fragment, this.play);
     this.page.warn(wrong?.why ?? "", wrong ?? undefined);
   }
 
   /** Opens the dialog in which the user fixes a script that has an error. */
   mend = async (wrong: Wrong): Promise<void> => {
-    const { openMend } = await import("./mend.ts");
-    openMend(wrong, this.play, () => this.page.warn(""));
+    const { openFixScript } = await import("./fix-script.ts");
+    openFixScript(wrong, this.play, () => this.page.warn(""));
   };
 
   /** Runs a line without a console entry and returns its output. Throws if the line fails. */

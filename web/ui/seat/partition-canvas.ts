@@ -1,12 +1,12 @@
 import { html, LitElement, type TemplateResult } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { Log, SeatPart } from "../source/frame.ts";
+import { Strip } from "../stage/cell-cache.ts";
 import { Labels } from "../stage/labels.ts";
 import type { Layout } from "../stage/layout.ts";
+import { type NamedMark, Tape } from "../stage/partition-row.ts";
 import { drawTape } from "../stage/renderer.ts";
 import { Sprites } from "../stage/sprites.ts";
-import { Strip } from "../stage/strip.ts";
-import { type NamedMark, Tape } from "../stage/tape.ts";
 import { type Palette, readPalette, watchPalette } from "../stage/theme.ts";
 
 /** Draws the records of one partition that the seat owns, in the same way as the stage. */

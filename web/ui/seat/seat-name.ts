@@ -1,6 +1,6 @@
 import { html, type TemplateResult } from "lit";
 import { words } from "../lang/seat.ts";
-import { nameMost } from "../shared/constants.ts";
+import { maxNameLength } from "../shared/constants.ts";
 
 // asksName reports whether the URL has an empty ?name= parameter. The page then asks for a name before it joins.
 // With any other URL, the page joins at once.
@@ -73,7 +73,7 @@ export function nameForm(room: string, suggested: string, join: (name: string) =
     <form class="naming" @submit=${submit}>
       <h1><label for="seat-name">${words.yourName}</label></h1>
       <p class="lead">${words.whereItStands}</p>
-      <input id="seat-name" name="name" maxlength=${nameMost} autocomplete="given-name" autofocus .value=${ownName() || suggested} @focus=${(e: FocusEvent) => (e.target as HTMLInputElement).select()}>
+      <input id="seat-name" name="name" maxlength=${maxNameLength} autocomplete="given-name" autofocus .value=${ownName() || suggested} @focus=${(e: FocusEvent) => (e.target as HTMLInputElement).select()}>
       <button class="primary">${words.join}</button>
     </form>`;
 }

@@ -1,6 +1,6 @@
 import { html, LitElement, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import { loadWithRetry } from "../common/part.ts";
+import { loadWithRetry } from "../common/load-with-retry.ts";
 import { words as numbers } from "../lang/numbers.ts";
 import { words } from "../lang/seat.ts";
 import { inTabs, roomPage } from "../source/address.ts";
@@ -8,7 +8,7 @@ import { tones } from "../source/cell.ts";
 import { MemberState, type Note, type Seat, type SeatPart, Tone } from "../source/frame.ts";
 import { SeatSource } from "../source/seat-source.ts";
 import type { SourceState } from "../source/source.ts";
-import { clockCard } from "./clock.ts";
+import { clockCard } from "./countdown.ts";
 import "./partition-canvas.ts";
 import { acquireKey } from "./seat-key.ts";
 import { asksName, joinAs, nameForm, savedName, saveName, seatAddress } from "./seat-name.ts";
@@ -18,7 +18,7 @@ const tickMs = 200;
 const notesShown = 8;
 const troubleMs = 20_000;
 /** The maximum number of partitions that the heading lists. With more, it shows only their count. */
-const namedMost = 4;
+const maxNamed = 4;
 /** The steps of the slider that sets the processing time per record, in ms. */
 const paces = [0, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000];
 
@@ -319,7 +319,7 @@ function whatIsYours(seat: Seat): string {
   const { parts } = seat;
   if (parts.length === 0) return seat.state === MemberState.joining ? words.joins : words.hasNone;
   const topics = new Set(parts.map((part) => part.label.replace(/-\d+$/, "")));
-  if (parts.length > namedMost || topics.size > 1) return words.hasMany(parts.length);
+  if (parts.length > maxNamed || topics.size > 1) return words.hasMany(parts.length);
   const numbered = parts.map((part) => part.label.slice(part.label.lastIndexOf("-") + 1));
   return parts.length === 1 ? words.hasOne(numbered[0]!) : words.hasSome(numbered);
 }

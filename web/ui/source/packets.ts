@@ -12,7 +12,7 @@ export interface LineResult {
   sequel?: { kind: SequelKind; text: string }; // how a console goes on after the line
 }
 
-/** The kinds of sequel; see SequelKind in engine/shell. */
+/** The kinds of sequel; see SequelKind in engine/console/shell. */
 export const SequelKind = { unfinished: 2, reading: 3, repeating: 4 } as const;
 export type SequelKind = (typeof SequelKind)[keyof typeof SequelKind];
 
@@ -45,7 +45,7 @@ export function scriptPacket(number: number, lines: string): Uint8Array {
   return bytes;
 }
 
-/** Returns the packet for a read-only query (engine/room/ask.go). */
+/** Returns the packet for a read-only query (engine/room/query.go). */
 export function askPacket(number: number, question: string): Uint8Array {
   const { bytes, view } = packet(To.ask, 4, question);
   view.setUint32(1, number, true);
@@ -59,7 +59,7 @@ export function pullPacket(cells: number, topic: string): Uint8Array {
 }
 
 /** Returns the packet that requests a frame of the comparison run. */
-export function besidePacket(): Uint8Array {
+export function comparisonPacket(): Uint8Array {
   return packet(To.beside, 0, "").bytes;
 }
 

@@ -1,4 +1,4 @@
-// The worker that reviews one draft of the writing desk (engine/draft). It posts the quick part of the review, and
+// The worker that reviews one draft of the writing desk (engine/course/editor). It posts the quick part of the review, and
 // then the slow part. The desk ends the worker when the draft changes.
 
 import type { ToWorker } from "./messages.ts";

@@ -3,7 +3,7 @@ import { To } from "../shared/constants.ts";
 import { socketUrl } from "./address.ts";
 import { type EngineWorker, startWorker } from "./engine-source.ts";
 import type { Seat } from "./frame.ts";
-import { FrameReader } from "./reader.ts";
+import { FrameReader } from "./frame-reader.ts";
 import { builtUrl, type SourceState } from "./source.ts";
 import { join } from "./tabs.ts";
 

@@ -1,7 +1,7 @@
 import "../testing/dom.ts";
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import frameBytes from "../../../engine/scene/testdata/frame.bin";
+import frameBytes from "../../../engine/explain/frame/testdata/frame.bin";
 import { From } from "../shared/constants.ts";
 import { until } from "../testing/page.ts";
 import { Session } from "./session.ts";

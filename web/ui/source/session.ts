@@ -1,9 +1,10 @@
 import { words } from "../lang/source.ts";
 import { From } from "../shared/constants.ts";
 import type { Frame, Note } from "./frame.ts";
+import { FrameReader } from "./frame-reader.ts";
 import {
   askPacket,
-  besidePacket,
+  comparisonPacket,
   helloPacket,
   type LineResult,
   pullPacket,
@@ -13,7 +14,6 @@ import {
   readWelcome,
   scriptPacket,
 } from "./packets.ts";
-import { FrameReader } from "./reader.ts";
 import type { Source, SourceState } from "./source.ts";
 
 /** The part of the room that a frame request (a pull) asks for. */
@@ -104,7 +104,7 @@ export class Session {
     });
   }
 
-  /** Sends the room a read-only query (engine/room/ask.go). */
+  /** Sends the room a read-only query (engine/room/query.go). */
   ask(question: string): Promise<Answer> {
     if (this.state.kind !== "open") return Promise.resolve({ failed: true, text: words.noConnection });
     const number = ++this.scripts;
@@ -158,7 +158,7 @@ export class Session {
     this.pulled = true;
     this.pulledAt = now;
     this.source.send(pullPacket(this.view.cells, this.view.topic));
-    if (this.frame?.compared) this.source.send(besidePacket());
+    if (this.frame?.compared) this.source.send(comparisonPacket());
   }
 
   private handleAnimationFrame = (at: number): void => {

@@ -1,13 +1,13 @@
 import { words } from "../lang/source.ts";
 import { From, Standing, To } from "../shared/constants.ts";
 import { socketUrl } from "./address.ts";
-import { saveClassState, savedClassState } from "./kept.ts";
-import { portLine, socketLine } from "./line.ts";
+import { saveClassState, savedClassState } from "./class-backup.ts";
+import { portLine, socketLine } from "./connection.ts";
+import { unpack } from "./decompress.ts";
 import { aligned, readWelcome } from "./packets.ts";
 import { Socket } from "./socket.ts";
 import type { Source, SourceState } from "./source.ts";
 import { join } from "./tabs.ts";
-import { unpack } from "./unpack.ts";
 
 /** If the room does not respond within this time, in ms, the connection is replaced with a new one. */
 const deadMs = 10_000;

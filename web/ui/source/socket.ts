@@ -2,7 +2,7 @@
 
 import { fill } from "../lang/fill.ts";
 import type { SourceWords } from "../lang/source.ts";
-import type { Line } from "./line.ts";
+import type { Line } from "./connection.ts";
 
 export interface SocketEvents {
   open(): void;

@@ -71,7 +71,7 @@ export class Program {
     try {
       const go = new Go();
       // Make Go's automatic garbage collection rare. The program triggers collections itself
-      // (wasm/port/collect.go). The limit keeps garbage from filling the 1 GiB that the module allows.
+      // (wasm/port/gc.go). The limit keeps garbage from filling the 1 GiB that the module allows.
       go.env = { GOGC: "200", GOMEMLIMIT: "900MiB" };
       // The program usually exits because it ran out of memory.
       go.exit = () => this.end(words.ended);

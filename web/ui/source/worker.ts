@@ -2,7 +2,7 @@
 // only forwards packets. All other logic is in Go.
 
 import { To } from "../shared/constants.ts";
-import { portLine, socketLine } from "./line.ts";
+import { portLine, socketLine } from "./connection.ts";
 import type { FromWorker, Start, ToWorker } from "./messages.ts";
 import { aligned } from "./packets.ts";
 import { Socket } from "./socket.ts";

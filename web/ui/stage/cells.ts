@@ -1,9 +1,9 @@
 import { words } from "../lang/stage.ts";
 import { Cell, type Range, RangeKind } from "../source/frame.ts";
-import { at, type Brush, line } from "./brush.ts";
+import { at, type Brush, line } from "./draw-context.ts";
 import { fontOf, widthOf } from "./labels.ts";
+import { lostBeyondEnd } from "./partition-row.ts";
 import { faceOf, lookOf } from "./sprites.ts";
-import { lostBeyondEnd } from "./tape.ts";
 
 // Draws the cells of a partition: a cell for each offset with the newest at the right, then an empty slot for the
 // next record. Also draws the offsets above the cells and the high watermark.

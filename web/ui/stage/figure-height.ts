@@ -1,4 +1,4 @@
-import { headerOf } from "../common/header.ts";
+import { headerOf } from "../common/script-header.ts";
 import { preferredHeight } from "./layout.ts";
 
 /** The usual limit for the height of a figure, in CSS pixels. More content is drawn smaller. */

@@ -1,7 +1,7 @@
 import { words } from "../lang/stage.ts";
-import { at, type Brush, clampedX, line } from "./brush.ts";
+import { at, type Brush, clampedX, line } from "./draw-context.ts";
 import { fontOf, type Style, widthOf } from "./labels.ts";
-import type { NamedMark } from "./tape.ts";
+import type { NamedMark } from "./partition-row.ts";
 
 // Draws a line below a partition's cells for each consumer group. A bar marks the committed offset, and a diamond
 // marks the position. The line is solid between them (read but not committed) and dotted from there to the log end

@@ -10,11 +10,11 @@ import {
   ReplicaState,
   type Topic,
 } from "../source/frame.ts";
+import { followers, isOutOfSync, isUnavailable } from "./follower-bars.ts";
+import type { Thing } from "./item.ts";
 import type { Layout } from "./layout.ts";
 import { lettersIn, shortTopic } from "./names.ts";
-import { followers, isOutOfSync, isUnavailable } from "./rails.ts";
 import { Face } from "./sprites.ts";
-import type { Thing } from "./thing.ts";
 
 // Renders the names around the canvas: topic headings with a legend, and partition numbers with their brokers.
 

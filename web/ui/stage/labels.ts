@@ -21,7 +21,7 @@ export interface Style {
 
 /** The minimum horizontal gap between two labels, in px. */
 const air = 2;
-const widthsMost = 4000;
+const maxCachedWidths = 4000;
 const widths = new Map<string, number>();
 
 /** Returns the width of a text. The result is cached, because the same few texts are measured repeatedly. */
@@ -29,7 +29,7 @@ export function widthOf(ctx: CanvasRenderingContext2D, text: string, font: strin
   const key = `${font}|${text}`;
   let width = widths.get(key);
   if (width === undefined) {
-    if (widths.size >= widthsMost) widths.clear();
+    if (widths.size >= maxCachedWidths) widths.clear();
     ctx.font = font;
     widths.set(key, (width = ctx.measureText(text).width));
   }

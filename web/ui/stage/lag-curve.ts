@@ -4,11 +4,11 @@ import type { Frame } from "../source/frame.ts";
 
 /** The sampling interval and the number of samples kept. Together they cover one minute of the run. */
 const everyMs = 2000;
-const samplesMost = 30;
+const maxSamples = 30;
 const width = 64;
 const height = 18;
 /** The smallest difference in lag, in records, that uses the full height of the chart. */
-const rangeLeast = 30;
+const minLagRange = 30;
 
 /** Records the recent lag of each group, so that a small chart can show whether the group is falling behind. */
 export class LagCurves {
@@ -21,7 +21,7 @@ export class LagCurves {
       const list = (this.seen.get(name) ?? []).filter((sample) => sample.at <= frame.time);
       const last = list[list.length - 1];
       if (!last || frame.time - last.at >= everyMs) list.push({ at: frame.time, lag });
-      this.seen.set(name, list.slice(-samplesMost));
+      this.seen.set(name, list.slice(-maxSamples));
     }
   }
 
@@ -36,8 +36,8 @@ export class LagCurves {
     const most = Math.max(...list.map((sample) => sample.lag));
     if (list.length < 3 || most < 10) return nothing;
     // The chart starts at the smallest lag, so that growth is visible on top of a large lag. Its range is at least
-    // rangeLeast, so that a steady lag stays flat.
-    const least = Math.max(0, Math.min(most - rangeLeast, ...list.map((sample) => sample.lag)));
+    // minLagRange, so that a steady lag stays flat.
+    const least = Math.max(0, Math.min(most - minLagRange, ...list.map((sample) => sample.lag)));
     const first = list[0]!.at;
     const span = Math.max(1, list[list.length - 1]!.at - first);
     const points = list.map(

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { besideRow } from "./beside.ts";
 import { cellsWanted, layout, type Needs, xOf } from "./layout.ts";
+import { besideRow } from "./record-popover.ts";
 
 /** Returns the layout input for the stage of a 1280x720 window, with the given overrides. */
 const needs = (over: Partial<Needs>): Needs => ({

@@ -62,9 +62,9 @@ export interface Layout {
 }
 
 /** With more partitions than this, the stage shows them as a list. */
-export const tapesMost = 16;
+export const maxTapes = 16;
 /** In a group with at most this many members, each member gets its own sub-column within the group's column. */
-const placesMost = 8;
+const maxPlaces = 8;
 /**
  * Members get their own sub-columns only with at least this many partitions. With fewer, the assignment shows no
  * pattern.
@@ -79,7 +79,7 @@ const foot = 46;
 const ruler = 20;
 const line = 22;
 const rail = 25; // the height of a follower's bar: enough for a clickable broker name
-const cellsMost = 200;
+const maxCells = 200;
 const cellsBeside = 3; // the minimum number of cells worth showing beside a drawer
 
 /** One way to draw a row. `looks` lists them from the most detailed to the least detailed. */
@@ -121,7 +121,7 @@ export function layout(wanted: Needs): Layout {
   const least = wanted.low ? brokersFrom.low : brokersFrom.usual;
   const needs = wanted.width < least * wanted.unit ? { ...wanted, followers: 0 } : wanted;
   const partitions = needs.topics.reduce((sum, n) => sum + n, 0);
-  if (partitions > tapesMost)
+  if (partitions > maxTapes)
     return needs.low ? lowList(needs, partitions) : place(needs, needs.unit, looks[2]!, "list");
   const fits = (unit: number, look: Look): boolean =>
     heightOf(look, needs, partitions) * unit <= needs.height;
@@ -173,14 +173,14 @@ function lowList(needs: Needs, partitions: number): Layout {
 }
 
 /** The approximate maximum height of a stage that can choose its own height, in design pixels. */
-const likedMost = 480;
+const maxPreferredHeight = 480;
 
 /** Returns the preferred height of a stage: the height at which it shows all its content well. */
 export function preferredHeight(needs: Needs): number {
   const partitions = needs.topics.reduce((sum, n) => sum + n, 0);
-  if (partitions > tapesMost) return likedMost * needs.unit;
+  if (partitions > maxTapes) return maxPreferredHeight * needs.unit;
   const heights = looks.map((look) => heightOf(look, { ...needs, low: false }, partitions));
-  return (heights.find((h) => h <= likedMost) ?? Math.min(...heights)) * needs.unit;
+  return (heights.find((h) => h <= maxPreferredHeight) ?? Math.min(...heights)) * needs.unit;
 }
 
 /** Returns the sizes of the group lines and follower bars below a row's cells, in design pixels. */
@@ -188,7 +188,7 @@ function belowCells(
   look: Look,
   needs: Needs,
 ): Pick<Layout, "lines" | "lineH" | "railH"> & { height: number } {
-  const most = needs.width < phone * needs.unit ? linesMost.phone : linesMost.usual;
+  const most = needs.width < phone * needs.unit ? maxShownLines.phone : maxShownLines.usual;
   const lines = look.lines && needs.groups.length > 1 ? Math.min(most, needs.groups.length) : 0;
   const railH = needs.followers > 0 ? rail * look.rails : 0;
   return { lines, lineH: lines && line, railH, height: line * lines + railH * needs.followers };
@@ -197,7 +197,7 @@ function belowCells(
  * The maximum number of groups whose offsets are drawn as lines below the record cells. On a phone, a group gets a
  * line only if it also has a column of partition owners.
  */
-const linesMost = { phone: 2, usual: 4 };
+const maxShownLines = { phone: 2, usual: 4 };
 
 const rowHeight = (look: Look, needs: Needs): number =>
   (look.ruler ? ruler : 3) + look.cell - 2 + belowCells(look, needs).height + (look.ruler ? 10 : 3);
@@ -226,7 +226,7 @@ function place(needs: Needs, unit: number, look: Look, form: Layout["form"], ter
   const covered = needs.covered ?? 0;
   const inset = covered + names + cellsBeside * cellW <= end ? whole(covered) : 0;
   const left = whole(inset + names);
-  const columns = Math.max(2, Math.min(cellsMost, Math.ceil((end - left) / cellW)));
+  const columns = Math.max(2, Math.min(maxCells, Math.ceil((end - left) / cellW)));
   const { lines, lineH, railH } = belowCells(look, needs);
   const least = rowHeight(look, needs) * unit;
   const headH = headOf(needs) * unit;
@@ -283,7 +283,7 @@ function columnsOf(needs: Needs, unit: number, small: boolean, rows: number): Co
   let taken = 0;
   for (const members of needs.groups) {
     const places =
-      !small && rows >= placesFrom && members > 1 && members <= placesMost && columns.length === 0;
+      !small && rows >= placesFrom && members > 1 && members <= maxPlaces && columns.length === 0;
     const width = places ? (42 + 46 * members) * unit : usual;
     if (taken + width > most && columns.length > 0) break;
     taken += width + between;
@@ -298,7 +298,7 @@ function columnsOf(needs: Needs, unit: number, small: boolean, rows: number): Co
 }
 
 /** Returns how many cells to request: all cells that fit, plus a few that are sliding out at the left. */
-export const cellsWanted = (l: Layout): number => Math.min(cellsMost, Math.max(l.columns, 8) + 8);
+export const cellsWanted = (l: Layout): number => Math.min(maxCells, Math.max(l.columns, 8) + 8);
 
 /** Returns the x of the left edge of an offset's cell, when the rightmost slot shows the offset `end`. */
 export const xOf = (offset: number, end: number, l: Layout): number => l.right - (end + 1 - offset) * l.cellW;

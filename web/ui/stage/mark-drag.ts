@@ -1,14 +1,14 @@
 import { addStyles } from "../common/add-styles.ts";
-import { lineOf } from "../common/lines.ts";
+import { lineOf } from "../common/script-lines.ts";
 import { words } from "../lang/mark-drag.ts";
 import { type Frame, MemberKind, MemberState } from "../source/frame.ts";
-import { clampedX } from "./brush.ts";
+import { clampedX } from "./draw-context.ts";
 import { lineY } from "./group-lines.ts";
+import type { Thing } from "./item.ts";
 import { clamp } from "./layout.ts";
 import css from "./mark-drag.lazy.css";
+import type { NamedMark } from "./partition-row.ts";
 import type { Renderer } from "./renderer.ts";
-import type { NamedMark } from "./tape.ts";
-import type { Thing } from "./thing.ts";
 
 addStyles(css);
 

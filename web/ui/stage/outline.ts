@@ -1,7 +1,7 @@
 import { words as numberWords } from "../lang/numbers.ts";
 import { words } from "../lang/stage.ts";
 import type { Frame } from "../source/frame.ts";
-import { followers } from "./rails.ts";
+import { followers } from "./follower-bars.ts";
 
 // The outline of a frame: its topics and groups, without their records.
 

@@ -1,12 +1,12 @@
 import { html, nothing, type TemplateResult } from "lit";
-import { safely } from "../common/safely.ts";
+import { safely } from "../common/error-boundary.ts";
 import { known } from "../lang/lang.ts";
 import { words } from "../lang/stage.ts";
 import { type Frame, type Group, type Log, type Mark, type Member, MemberState } from "../source/frame.ts";
+import type { Thing } from "./item.ts";
 import type { LagCurves } from "./lag-curve.ts";
 import type { Layout } from "./layout.ts";
 import { lettersIn, shortGroup, shortMember, shortTopic } from "./names.ts";
-import type { Thing } from "./thing.ts";
 
 // Renders which member reads which partition. The owner's card is at the end of the partition's row, in its
 // group's column. Adjacent partitions with the same owner share a card. Members without a partition are listed
@@ -74,7 +74,7 @@ interface Looks {
 }
 
 /** A name with this many characters is never shortened. If it does not fit, its end is cut off. */
-const lettersLeast = 10;
+const minLetters = 10;
 
 const box = (left: number, top: number, width: number, height: number): string =>
   `left:${left}px;top:${top}px;width:${width}px;height:${height}px`;
@@ -93,7 +93,7 @@ export function owners(
     return group
       ? html`<div class="owners g${group.hue}" data-stop>
       <button type="button" class="plain group-head" data-name=${group.name} aria-pressed=${isPicked(selected, group)} .style=${box(column.left, 0, column.width, l.headH)} @click=${() => pick({ kind: "group", group: group.name })}>
-        <span class="title"><b title=${group.name}>${shortGroup(frame, group, Math.max(lettersLeast, lettersIn(column.width, 18 * l.unit)))}</b>${curves.draw(group.name)}</span><span class=${l.headH < 40 * l.unit ? "unseen" : ""}>${column.members ? words.lagAndOwner : html`<i>${group.kind === "Share" ? words.share : words.consumer}</i> ${words.group}`}</span></button>
+        <span class="title"><b title=${group.name}>${shortGroup(frame, group, Math.max(minLetters, lettersIn(column.width, 18 * l.unit)))}</b>${curves.draw(group.name)}</span><span class=${l.headH < 40 * l.unit ? "unseen" : ""}>${column.members ? words.lagAndOwner : html`<i>${group.kind === "Share" ? words.share : words.consumer}</i> ${words.group}`}</span></button>
       <div role="list" class="owners" aria-label=${words.ownersOf(group.name)}>${ownedBy(frame, g, shown).map(
         (o) =>
           safely(() =>
@@ -173,7 +173,7 @@ function card(
   // A name shares its line with the lag in a low card, and with a round clock. A tall card has two lines for it.
   const beside = low && !narrow ? 48 : clocked.total > 0 && column.width >= 130 * u ? 40 : 0;
   const letters = lettersIn(column.width - ((narrow ? 12 : 26) + beside) * u, (narrow ? 13 : 15) * u);
-  const whole = member.name.length <= Math.max(lettersLeast, tight || how ? 0 : 2 * letters);
+  const whole = member.name.length <= Math.max(minLetters, tight || how ? 0 : 2 * letters);
   // An ellipsis is as wide as two letters.
   const name = whole ? member.name : shortMember(group, member.name, Math.max(5, letters - 2));
   return html`<div role="listitem"><button type="button" class="own member ${o.was ? "new" : ""} ${silent ? "free" : ""} ${low ? "low" : ""} ${member.name.length > (narrow ? 5 : 10) ? "long" : ""} ${name === member.name ? "" : "short"}" data-thing="${group.name} ${member.name}" aria-pressed=${on} .style=${style}

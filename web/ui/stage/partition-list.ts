@@ -35,7 +35,7 @@ export const mostLagging = (list: Listed[]): number =>
   list.reduce((best, item) => (item.lag > (list[best]?.lag ?? 0) ? item.log : best), 0);
 
 /** The longest topic name that fits into the label of a partition, in characters. */
-const labelMost = 12;
+const maxLabelLength = 12;
 
 export function partitionList(
   frame: Frame,
@@ -52,8 +52,8 @@ export function partitionList(
   const caption = name ? words.withOwners(count, shortGroup(frame, frame.groups[group]!, 30)) : `${count}:`;
   // A long topic name is not repeated for each partition. It has a line of its own. On a phone, the long names of
   // an application's members need that space too.
-  const crowded = l.right < 400 * l.unit && list.some((item) => item.owner.length > 2 * labelMost);
-  const titled = several && (crowded || frame.topics.some((t) => t.inView && t.name.length > labelMost));
+  const crowded = l.right < 400 * l.unit && list.some((item) => item.owner.length > 2 * maxLabelLength);
+  const titled = several && (crowded || frame.topics.some((t) => t.inView && t.name.length > maxLabelLength));
   return html`<section class="all-partitions" .style=${`left:${l.inset}px;top:${l.rows[0]?.bottom ?? 0}px`}>
     ${l.terse ? nothing : html`<p>${caption}</p>`}
     <div class="grid ${titled ? "titled" : several ? "several" : ""}" data-stop>${list.map((item) => {

@@ -1,24 +1,24 @@
-import { brokenSign, logDrawError } from "../common/safely.ts";
+import { brokenSign, logDrawError } from "../common/error-boundary.ts";
 import { words } from "../lang/stage.ts";
 import { type Flight, type Frame, RangeKind } from "../source/frame.ts";
-import type { Told } from "./beside.ts";
-import type { Brush } from "./brush.ts";
+import { Strip } from "./cell-cache.ts";
 import { drawCells, drawHighlight } from "./cells.ts";
-import { drawFlights } from "./flights.ts";
+import type { Brush } from "./draw-context.ts";
+import { drawRails } from "./follower-bars.ts";
 import { drawLines } from "./group-lines.ts";
+import { drawFlights } from "./in-flight.ts";
 import { type Box, Labels } from "./labels.ts";
 import type { Layout } from "./layout.ts";
-import { drawRails } from "./rails.ts";
+import { type NamedMark, Tape } from "./partition-row.ts";
+import type { Told } from "./record-popover.ts";
 import { drawSpans } from "./spans.ts";
 import { Sprites } from "./sprites.ts";
-import { Strip } from "./strip.ts";
-import { type NamedMark, Tape } from "./tape.ts";
 import { type Palette, readPalette } from "./theme.ts";
 
 /** Canvases with more device pixels than this are drawn at a lower resolution. */
-const pixelsMost = 16_000_000;
+const maxPixels = 16_000_000;
 /** The maximum time for which records in transit keep moving without a new frame, in ms. */
-const aheadMost = 1000;
+const maxAheadMs = 1000;
 
 /** Draws the partitions on one canvas. Redraws only rows that changed, are scrolling, or have records in transit. */
 export class Renderer {
@@ -80,7 +80,7 @@ export class Renderer {
     const top = l.rows[0]?.top ?? 0;
     const width = l.right + l.unit - l.left;
     const height = (l.rows.at(-1)?.bottom ?? 0) - top;
-    const ratio = Math.min(devicePixelRatio || 1, Math.sqrt(pixelsMost / Math.max(1, width * height)));
+    const ratio = Math.min(devicePixelRatio || 1, Math.sqrt(maxPixels / Math.max(1, width * height)));
     const { canvas } = this;
     canvas.width = Math.ceil(width * ratio);
     canvas.height = Math.round(height * ratio);
@@ -133,7 +133,7 @@ export class Renderer {
     if (fresh || frame.paused) {
       this.freshAt = now;
     }
-    this.ahead = Math.min(aheadMost, now - this.freshAt) * (frame.speed / 1000);
+    this.ahead = Math.min(maxAheadMs, now - this.freshAt) * (frame.speed / 1000);
     const flights = this.flightsOf(frame);
     for (let row = 0; row < this.shown.length; row++) {
       const flying = flights.get(this.shown[row]!) ?? [];
@@ -233,7 +233,7 @@ export function drawTape(b: Brush, over: (b: Brush) => unknown = () => {}, steps
       logDrawError(error);
       broken = true;
       // Also undo any ctx.save() of the step that failed.
-      for (let i = 0; i < savesMost; i++) ctx.restore();
+      for (let i = 0; i < maxSaves; i++) ctx.restore();
       clipToRow(b);
     }
   if (broken) {
@@ -258,7 +258,7 @@ function drawUnknown({ ctx, layout: l, row, labels, palette: p }: Brush): void {
 }
 
 /** An upper bound on the nesting of ctx.save() calls while a row is drawn. */
-const savesMost = 9;
+const maxSaves = 9;
 
 /** Saves the canvas state and clips drawing to the row. The caller must restore the state. */
 function clipToRow({ ctx, layout: l, row }: Brush): void {

@@ -1,16 +1,16 @@
 // The stage with less to show, for a visitor who is new to Kafka: one or two rows of large cells, and labels that
-// say which records are read, being read and waiting. The renderer draws the cells as usual. web/page/tour.go
+// say which records are read, being read and waiting. The renderer draws the cells as usual. web/site/page/tour.go
 // draws the first picture with the same sizes.
 
 import { html, nothing, type TemplateResult } from "lit";
 import { words } from "../lang/tour.ts";
 import type { Frame, Group, Member } from "../source/frame.ts";
-import { at, type Brush, clampedX } from "./brush.ts";
 import { drawHighlight, drawNext, gap } from "./cells.ts";
+import { at, type Brush, clampedX } from "./draw-context.ts";
 import { fontOf, widthOf } from "./labels.ts";
 import { type Column, clamp, type Layout, layout, type Needs } from "./layout.ts";
+import { type NamedMark, Tape } from "./partition-row.ts";
 import { paintKey } from "./sprites.ts";
-import { type NamedMark, Tape } from "./tape.ts";
 
 /** The position of the record that the visitor sent last. */
 export interface OwnRecord {
@@ -27,7 +27,7 @@ const sizes = {
   wide: { cell: 84, shared: 76, card: 148, gap: 12 },
   narrow: { cell: 64, shared: 52, card: 86, gap: 7 },
 };
-const cellLeast = 36;
+const minCellSize = 36;
 /** A stage is narrow in a window of less than 700 design pixels, as in the style sheet. */
 const isNarrow = (unit: number): boolean => innerWidth < 700 * unit;
 
@@ -47,7 +47,7 @@ export class SimpleView {
     const places = hasCards ? 2 : 1;
     const cell = clamp(
       height / unit / places - headH - labelsH,
-      cellLeast,
+      minCellSize,
       hasCards ? size.shared : size.cell,
     );
     const cellW = Math.floor(cell * unit);

@@ -1,9 +1,9 @@
 import { words } from "../lang/stage.ts";
 import { Cell, type Range, RangeKind } from "../source/frame.ts";
-import { at, type Brush, clampedX, line } from "./brush.ts";
 import { showsGroupOf } from "./cells.ts";
+import { at, type Brush, clampedX, line } from "./draw-context.ts";
 import { fontOf, type Style, widthOf } from "./labels.ts";
-import { lostBeyondEnd } from "./tape.ts";
+import { lostBeyondEnd } from "./partition-row.ts";
 
 // Draws spans. A span is a range of records with a common state, shown as a labelled line below their cells.
 // Examples are transactions, records lost in an election, records read twice, and records acquired in a share

@@ -14,7 +14,7 @@ export const Face = {
   missed: 7,
 } as const;
 
-const spritesMost = 600;
+const maxSprites = 600;
 /** The results of lookOf are below this number. Its multiples number the words. */
 const wordStep = 2 ** 23;
 
@@ -54,7 +54,7 @@ export class Sprites {
   of(look: number): HTMLCanvasElement {
     let sprite = this.made.get(look);
     if (!sprite) {
-      if (this.made.size >= spritesMost) this.made.clear();
+      if (this.made.size >= maxSprites) this.made.clear();
       this.made.set(look, (sprite = this.make(look)));
     }
     return sprite;

@@ -1,7 +1,7 @@
 import "../testing/dom.ts";
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { brokenSign } from "../common/safely.ts";
+import { brokenSign } from "../common/error-boundary.ts";
 import { type Frame, MemberState, type Range, RangeKind } from "../source/frame.ts";
 import { drawnOn, textsOf } from "../testing/canvas.ts";
 import { cluster, member } from "../testing/cluster.ts";

@@ -1,31 +1,31 @@
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import { safely } from "../common/safely.ts";
+import { safely } from "../common/error-boundary.ts";
 import { words } from "../lang/stage.ts";
 import type { Frame } from "../source/frame.ts";
-import { type Beside, besideRow, logOf, type Told } from "./beside.ts";
+import { followers } from "./follower-bars.ts";
 import { headings, numbers, type ShowTopic } from "./headings.ts";
-import { hit } from "./hit.ts";
+import { hit } from "./hit-test.ts";
+import type { Thing } from "./item.ts";
 import type { Box } from "./labels.ts";
 import { LagCurves } from "./lag-curve.ts";
 import { type Layout, layout, type Needs, preferredHeight, xOf } from "./layout.ts";
 import type { MarkDrag } from "./mark-drag.ts";
-import { moveFocusByKey, oneStop, rememberTabStop, saveFocus } from "./one-stop.ts";
 import { partitionsOf, structureOf, summary } from "./outline.ts";
 import { owners } from "./owners.ts";
 import { listed, mostLagging, partitionList } from "./partition-list.ts";
-import { followers } from "./rails.ts";
+import { type Beside, besideRow, logOf, type Told } from "./record-popover.ts";
 import { Renderer } from "./renderer.ts";
+import { moveFocusByKey, oneStop, rememberTabStop, saveFocus } from "./roving-tabindex.ts";
 import type { SimpleView } from "./simple-view.ts";
 import { watchPalette } from "./theme.ts";
-import type { Thing } from "./thing.ts";
 
 /** The minimum interval between two updates of the DOM text around the canvas, in ms. */
 const textEveryMs = 150;
 const timingsKept = 300;
 const firstTopic = "topic create orders partitions=3";
 
-type Describing = typeof import("./describe-thing.ts");
+type Describing = typeof import("./describe-item.ts");
 
 /**
  * The stage draws partitions as rows of cells on one canvas, with their owners at the right and names around them.
@@ -267,9 +267,9 @@ export class PartitaStage extends LitElement {
     if (thing) this.pick(thing);
   };
 
-  /** Loads describe-thing.ts. All callers share one promise, so key presses take effect in order. */
+  /** Loads describe-item.ts. All callers share one promise, so key presses take effect in order. */
   private describe(): Promise<Describing> {
-    return (this.describing ??= import("./describe-thing.ts").catch((error: unknown) => {
+    return (this.describing ??= import("./describe-item.ts").catch((error: unknown) => {
       this.describing = null;
       throw error;
     }));

@@ -1,5 +1,5 @@
-import frameBytes from "../../../engine/scene/testdata/frame.bin";
-import seatBytes from "../../../engine/scene/testdata/seat.bin";
+import frameBytes from "../../../engine/explain/frame/testdata/frame.bin";
+import seatBytes from "../../../engine/explain/frame/testdata/seat.bin";
 import {
   type Frame,
   type Member,
@@ -9,7 +9,7 @@ import {
   type Seat,
   type Trouble,
 } from "../source/frame.ts";
-import { FrameReader } from "../source/reader.ts";
+import { FrameReader } from "../source/frame-reader.ts";
 
 // Sample frames that tests modify as needed. They are based on data that the Go code encoded, so they include any
 // newly added field.

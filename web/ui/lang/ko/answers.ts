@@ -1,7 +1,7 @@
 // Turns the tables in the output of `show` and `help` into rows and cells, with Korean column titles. The columns of
 // the English text would not line up, because Korean letters are wider.
 
-import catalogue from "../../../lang/ko/sentences.json";
+import catalogue from "../../../site/i18n/ko/sentences.json";
 
 /** Korean column titles and help texts for Kafka's tools. The catalogue has all but the two titles added here. */
 const korean = new Map(Object.entries({ ...catalogue, Option: "옵션", Description: "설명" }));

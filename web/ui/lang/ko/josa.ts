@@ -1,5 +1,5 @@
 // A Korean particle depends on the sound before it. After a name, that sound is known only at run time, so texts
-// list both forms: "c1[이/가]" becomes "c1이", and "c2[이/가]" becomes "c2가". web/lang/particles.go has the same rules,
+// list both forms: "c1[이/가]" becomes "c1이", and "c2[이/가]" becomes "c2가". web/site/i18n/korean_particles.go has the same rules,
 // and tests check both with the same examples.
 
 /** Replaces each pair of particles in brackets with the form that fits the preceding word. */

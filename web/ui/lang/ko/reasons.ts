@@ -1,4 +1,4 @@
-/** Korean translations of the answers to `why` questions, keyed by the English template (engine/why). */
+/** Korean translations of the answers to `why` questions, keyed by the English template (engine/explain/why). */
 export const reasons: Record<string, string> = {
   // Names of the objects that a question can be about.
   "{0}, offset {1}": "{0}, 오프셋 {1}",

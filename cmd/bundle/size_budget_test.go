@@ -1,0 +1,33 @@
+//go:build packed
+
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"partita/static/manifest"
+)
+
+// TestEngineBudgets checks that the WebAssembly files of the packed site stay within their size budgets. It
+// measures the brotli-compressed bytes that a browser downloads.
+//
+// The design aims at 1,800 kB for the engine, and allows 2,100 kB. The budget here stays close to today's size, so that
+// growth is noticed.
+func TestEngineBudgets(t *testing.T) {
+	files, err := manifest.Read(os.DirFS(filepath.Join("..", "..", "static", "dist")))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, limit := range map[string]int{"partita.wasm": 1_900_000, "seat.wasm": 640_000} {
+		switch n := files[name].Br; {
+		case n == 0:
+			t.Errorf("%s is missing or not packed. Run: go run ./cmd/bundle -pack", name)
+		case n > limit:
+			t.Errorf("%s has %d bytes compressed, want at most %d. Run make size to see which packages grew, and make them smaller", name, n, limit)
+		default:
+			t.Logf("%8d of %d: %s", n, limit, name)
+		}
+	}
+}

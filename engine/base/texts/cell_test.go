@@ -1,0 +1,29 @@
+package texts
+
+import "testing"
+
+// TestCells checks that the text of a cell can neither start a formula nor spill into another cell.
+func TestCells(t *testing.T) {
+	for text, want := range map[string]string{
+		"truck-7":             "truck-7",
+		"":                    `""`,
+		"=1+1":                "'=1+1",
+		"+1":                  "'+1",
+		"-2+3":                "'-2+3",
+		"@SUM(A1)":            "'@SUM(A1)",
+		"＝1":                  "'＝1",
+		"'=1":                 "''=1",
+		"a=1":                 "a=1",
+		"\t=1":                "\"'\t=1\"",
+		"\r=1":                "\"'\r=1\"",
+		"a\n=1":               "\"a\n=1\"",
+		"a,=1":                `"a,=1"`,
+		"a;=1":                `"a;=1"`,
+		`=HYPERLINK("x","y")`: `"'=HYPERLINK(""x"",""y"")"`,
+		`"`:                   `""""`,
+	} {
+		if got := string(AppendCell(nil, text)); got != want {
+			t.Errorf("AppendCell(%q) = %s, want %s", text, got, want)
+		}
+	}
+}

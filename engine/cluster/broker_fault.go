@@ -1,0 +1,205 @@
+package cluster
+
+import "partita/engine/kafka/protocol"
+
+func (h *handler) CrashBroker(c *protocol.CrashBroker, req protocol.Request) {
+	e := (*Engine)(h)
+	b := e.brokerAt(c.Broker)
+	if b == nil || !b.isUp() {
+		e.reply(req, protocol.BrokerNotAvailable, nil)
+		return
+	}
+	e.endBroker(b, protocol.BrokerCrashed)
+	if c.LoseUnsynced {
+		e.loseUnsynced(b)
+	}
+	e.reply(req, protocol.None, nil)
+}
+
+// endBroker ends a broker's process. Pending requests fail as if their connections had closed.
+func (e *Engine) endBroker(b *broker, how protocol.BrokerChange) {
+	heard := e.getsHeartbeats(b)
+	b.state = BrokerDown
+	b.epoch++
+	b.unclean = b.unclean || how == protocol.BrokerCrashed
+	e.emitBroker(0, b, how)
+	e.dropQueued(b)
+	b.late = nil
+	for i := range b.unsaid {
+		e.reply(protocol.Request{Token: b.unsaid[i].Token, From: b.unsaid[i].To}, protocol.NetworkException, nil)
+	}
+	b.unsaid = nil
+	e.dropFetches(b.id)
+	e.dropShares(b.id)
+	e.eachReplica(b.id, func(p *partition, r *replica) { e.stopReplica(p, r, protocol.NetworkException) })
+	if how == protocol.BrokerStopped && e.cluster.controller >= 0 && e.cluster.controller != b.id {
+		e.fence(b) // after a controlled shutdown, fence without waiting for a timeout
+	}
+	e.updateLiveness(b, heard)
+	e.checkController(how == protocol.BrokerStopped)
+}
+
+func (h *handler) StopBroker(c *protocol.StopBroker, req protocol.Request) {
+	e := (*Engine)(h)
+	b := e.brokerAt(c.Broker)
+	if b == nil || b.state != BrokerRunning {
+		e.reply(req, protocol.BrokerNotAvailable, nil)
+		return
+	}
+	e.reply(req, protocol.None, nil)
+	b.state = BrokerShutdown
+	e.emitBroker(req.From, b, protocol.BrokerStopping)
+	// The shutdown takes one round trip: the request to the controller, and the response with the new metadata.
+	wait := (2 * e.cluster.latency).Plus(b.slow)
+	switch {
+	case b.id == e.cluster.controller:
+		e.checkController(true) // the controller resigns first; its successor moves the partitions
+		wait = wait.Plus(e.cluster.latency)
+	case e.getsHeartbeats(b):
+		e.removeFromISRs(b)
+	}
+	e.timers.set(timer{at: e.now.Plus(wait), kind: timerStop, owner: uint32(b.id), epoch: b.epoch})
+}
+
+func (h *handler) StartBroker(c *protocol.StartBroker, req protocol.Request) {
+	e := (*Engine)(h)
+	b := e.brokerAt(c.Broker)
+	if b == nil || b.isUp() {
+		e.reply(req, protocol.BrokerNotAvailable, nil)
+		return
+	}
+	if b.diskFull {
+		e.refuse(req, protocol.KafkaStorageError, "No space left on device")
+		return
+	}
+	b.state, b.since, b.fresh = BrokerRunning, e.now, true
+	b.epoch++
+	e.emitBroker(req.From, b, protocol.BrokerStarted)
+	e.reply(req, protocol.None, nil)
+	e.checkController(false)
+	e.updateLiveness(b, false)
+	e.sendMetadata(b)
+	e.resumeFetches(b.id)
+	if len(e.topics.byID) > 1 {
+		e.startRetention(b.id)
+		e.watchCleaner(b.id)
+	}
+}
+
+func (h *handler) PauseBroker(c *protocol.PauseBroker, req protocol.Request) {
+	e := (*Engine)(h)
+	b := e.brokerAt(c.Broker)
+	if b == nil || b.state != BrokerRunning {
+		e.reply(req, protocol.BrokerNotAvailable, nil)
+		return
+	}
+	heard := e.getsHeartbeats(b)
+	b.state = BrokerSuspended
+	e.emitBroker(req.From, b, protocol.BrokerPaused)
+	e.reply(req, protocol.None, nil)
+	e.updateLiveness(b, heard)
+	e.checkController(false)
+}
+
+func (h *handler) ResumeBroker(c *protocol.ResumeBroker, req protocol.Request) {
+	e := (*Engine)(h)
+	b := e.brokerAt(c.Broker)
+	if b == nil || b.state != BrokerSuspended {
+		e.reply(req, protocol.BrokerNotAvailable, nil)
+		return
+	}
+	b.state = BrokerRunning
+	e.emitBroker(req.From, b, protocol.BrokerResumed)
+	e.reply(req, protocol.None, nil)
+	late, unsaid := b.late, b.unsaid
+	b.late, b.unsaid = nil, nil
+	e.ready.Replies = append(e.ready.Replies, unsaid...)
+	for _, t := range late {
+		e.fire(t)
+	}
+	e.wakeReaders(0, -1)
+	e.handleQueued(b)
+	e.checkController(false)
+	e.updateLiveness(b, false)
+	e.sendMetadata(b)
+	e.resumeFetches(b.id)
+}
+
+func (h *handler) SlowBroker(c *protocol.SlowBroker, req protocol.Request) {
+	e := (*Engine)(h)
+	b := e.brokerAt(c.Broker)
+	if b == nil || c.DelayMs < 0 {
+		e.reply(req, protocol.BrokerNotAvailable, nil)
+		return
+	}
+	b.slow = min(protocol.Time(c.DelayMs), protocol.Forever)
+	e.emitBroker(req.From, b, protocol.BrokerSlowed)
+	e.reply(req, protocol.None, nil)
+}
+
+func (h *handler) FillDisk(c *protocol.FillDisk, req protocol.Request) {
+	e := (*Engine)(h)
+	b := e.brokerAt(c.Broker)
+	if b == nil || b.diskFull == c.Full {
+		e.reply(req, protocol.BrokerNotAvailable, nil)
+		return
+	}
+	b.diskFull = c.Full
+	if !c.Full {
+		e.emitBroker(req.From, b, protocol.BrokerDiskFree)
+		e.reply(req, protocol.None, nil)
+		return
+	}
+	e.emitBroker(req.From, b, protocol.BrokerDiskFull)
+	// A broker writes the metadata log all the time, so a full disk crashes it.
+	if b.isUp() {
+		e.endBroker(b, protocol.BrokerCrashed)
+	}
+	e.reply(req, protocol.None, nil)
+}
+
+func (h *handler) CutLink(c *protocol.CutLink, req protocol.Request) {
+	e := (*Engine)(h)
+	e.changeLinks(req, c.From, c.To, true)
+}
+
+func (h *handler) HealLink(c *protocol.HealLink, req protocol.Request) {
+	e := (*Engine)(h)
+	e.changeLinks(req, c.From, c.To, false)
+}
+
+func (e *Engine) changeLinks(req protocol.Request, from, to int32, cut bool) {
+	if from != 0 && e.brokerAt(from) == nil || to != 0 && e.brokerAt(to) == nil || from == to && from != 0 {
+		e.reply(req, protocol.BrokerNotAvailable, nil)
+		return
+	}
+	var heard [MaxBrokers]bool
+	for i := range e.cluster.brokers {
+		heard[i] = e.getsHeartbeats(&e.cluster.brokers[i])
+	}
+	for i := range e.cluster.brokers {
+		a := &e.cluster.brokers[i]
+		for j := range e.cluster.brokers {
+			b := &e.cluster.brokers[j]
+			if i == j || from != 0 && from != a.id || to != 0 && to != b.id || (a.cut&b.bit() != 0) == cut {
+				continue
+			}
+			a.cut ^= b.bit()
+			ev := protocol.Event{Kind: protocol.KindLinkChanged, Session: req.From, Offset: protocol.Offset(a.id), End: protocol.Offset(b.id)}
+			if cut {
+				ev.Aux = 1
+			}
+			e.emit(ev)
+		}
+	}
+	e.reply(req, protocol.None, nil)
+	e.checkController(false)
+	for i := range e.cluster.brokers {
+		b := &e.cluster.brokers[i]
+		e.updateLiveness(b, heard[i])
+		if !cut {
+			e.sendMetadata(b)
+			e.resumeFetches(b.id)
+		}
+	}
+}

@@ -1,0 +1,76 @@
+package cluster
+
+import "strconv"
+
+// checks lists the functions that Check runs. Each function verifies one part of the state. To add a check, write
+// it in a file check_*.go, list it here, and add its invariants to Invariants.
+var checks = [...]func(*Engine) error{
+	(*Engine).checkTimers,
+	(*Engine).checkLogs,
+	(*Engine).checkReplicas,
+	(*Engine).checkGroups,
+	(*Engine).checkCommits,
+	(*Engine).checkConsumerGroups,
+	(*Engine).checkShares,
+	(*Engine).checkProducers,
+	(*Engine).checkTransactions,
+	(*Engine).checkPending,
+	(*Engine).checkStored,
+	(*Engine).checkMemory,
+}
+
+// Check verifies the engine's invariants and returns a *Broken for the first one that does not hold. It reads the
+// whole state, so it is meant for tests.
+//
+// The invariants CommitWithinLog and OneOwner also depend on the clients. They hold if clients commit only offsets
+// that they have read, and use Kafka's assignors.
+func (e *Engine) Check() error { return e.CheckExcept("") }
+
+// CheckExcept is like Check, but ignores one invariant. For example, CommitWithinLog can fail after a topic is
+// deleted and created again: clients commit by topic name, so they can still commit offsets of the old topic.
+func (e *Engine) CheckExcept(rule Invariant) error {
+	for _, check := range checks {
+		if err := check(e); err != nil && err.(*Broken).Invariant != rule {
+			return err
+		}
+	}
+	return nil
+}
+
+func (e *Engine) checkLogs() error {
+	for _, t := range e.topics.byID {
+		if t == nil {
+			continue
+		}
+		for _, p := range t.partitions {
+			if err := p.check(); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (e *Engine) checkTimers() error {
+	h := e.timers.heap
+	for i := 1; i < len(h); i++ {
+		if up := (i - 1) / 2; h[i].before(&h[up]) {
+			return broken(TimersInOrder, "timer "+strconv.Itoa(i), "it comes before the one above it in the heap")
+		}
+	}
+	if len(h) > 0 && h[0].at < e.now {
+		return broken(TimersInOrder, "the first timer", "it is overdue")
+	}
+	return nil
+}
+
+// check verifies the offset bounds and the log of a partition.
+func (p *partition) check() error {
+	if hw, stable := p.highWatermark(), p.lastStable(); p.Start > stable || stable > hw || hw > p.End {
+		return p.broken(LogBounds, "log start "+itoa(p.Start)+", last stable "+itoa(stable)+", high watermark "+itoa(hw)+", log end "+itoa(p.End))
+	}
+	if rule, what := p.Log.Check(); rule != "" {
+		return p.broken(Invariant(rule), what)
+	}
+	return nil
+}

@@ -1,0 +1,149 @@
+package cluster
+
+import (
+	"strconv"
+
+	"partita/engine/kafka/config"
+	"partita/engine/kafka/protocol"
+	"partita/engine/kafka/topology"
+)
+
+// Invariants of consumer, share and streams groups. The variable Invariants explains each of them.
+const (
+	OneOwnerAcrossEpochs Invariant = "one-owner-across-epochs"
+	EpochsAscend         Invariant = "epochs-ascend"
+	RevocationWatched    Invariant = "revocation-watched"
+	ShareLocked          Invariant = "share-locked"
+	ShareDeliveries      Invariant = "share-deliveries"
+	ShareDeadLetters     Invariant = "share-letters"
+	ShareStart           Invariant = "share-start"
+)
+
+func (e *Engine) checkConsumerGroups() error {
+	for _, g := range e.groups.byID {
+		if g == nil || g.kind == protocol.GroupClassic || !e.isServed(g.log) {
+			continue
+		}
+		if err := e.checkModern(g); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (e *Engine) checkModern(g *group) error {
+	held, moderns := 0, 0
+	targets := map[place]bool{}
+	if g.assignmentEpoch > g.generation {
+		return g.broken(EpochsAscend, "the target assignment is of epoch "+strconv.Itoa(int(g.assignmentEpoch)))
+	}
+	for _, m := range g.members {
+		if m.modern {
+			moderns++
+		}
+		if m.epoch > g.assignmentEpoch || m.previousEpoch > g.assignmentEpoch {
+			return g.broken(EpochsAscend, m.name+" is in epoch "+strconv.Itoa(int(m.epoch)))
+		}
+		if g.kind != protocol.GroupConsumer {
+			continue
+		}
+		if len(m.assignedIn) != len(m.assigned)+len(m.revoking) {
+			return g.broken(EpochsAscend, m.name+" does not have one assignment epoch for each partition")
+		}
+		for _, x := range m.ownedPartitions() {
+			if epoch, ok := epochOf(m.assignedIn, x); !ok || epoch > max(m.epoch, joinEpoch) {
+				return g.broken(EpochsAscend, m.name+" has a partition from epoch "+strconv.Itoa(int(epoch)))
+			}
+			if held++; g.owner[x] != m.id {
+				return g.broken(OneOwnerAcrossEpochs, e.TopicName(x.topic())+"-"+strconv.Itoa(int(x.partition()))+" is with "+m.name+" and not its only")
+			}
+		}
+		for _, x := range m.target {
+			if targets[x] && g.assignmentEpoch == g.generation {
+				return g.broken(OneOwnerAcrossEpochs, e.TopicName(x.topic())+"-"+strconv.Itoa(int(x.partition()))+" is the target of "+m.name+" and another")
+			}
+			targets[x] = true
+		}
+		if (m.progress == ProgressRevoking) != (len(m.revoking) > 0) && m.epoch != leaveStaticEpoch ||
+			m.modern && m.progress == ProgressRevoking && m.epoch != leaveStaticEpoch && !e.hasDueTimer(g, m) {
+			return g.broken(RevocationWatched, m.name)
+		}
+	}
+	if held != len(g.owner) || moderns != g.moderns {
+		return g.broken(OneOwnerAcrossEpochs, "those who own partitions are counted wrong")
+	}
+	if g.streams != nil {
+		return e.checkTasks(g)
+	}
+	return nil
+}
+
+// checkTasks verifies that each active task of a streams group has one owner, and that a timer watches each
+// revocation.
+func (e *Engine) checkTasks(g *group) error {
+	var held []topology.Task
+	for _, m := range g.members {
+		s := m.streams
+		if len(s.Grants) != len(s.Assigned.Active)+len(s.Revoking.Active) {
+			return g.broken(EpochsAscend, m.name+" does not have one assignment epoch for each active task")
+		}
+		for _, grant := range s.Grants {
+			if held = append(held, grant.Task); grant.Epoch > max(m.epoch, joinEpoch) {
+				return g.broken(EpochsAscend, m.name+" has a task from epoch "+strconv.Itoa(int(grant.Epoch)))
+			}
+		}
+		if s.Revoking.Len() > 0 && (m.progress != ProgressRevoking || !e.hasDueTimer(g, m)) {
+			return g.broken(RevocationWatched, m.name)
+		}
+	}
+	if len(topology.Union(held)) != len(held) {
+		return g.broken(OneOwnerAcrossEpochs, "an active task has two owners")
+	}
+	return nil
+}
+
+func (e *Engine) checkShares() error {
+	for _, g := range e.groups.byID {
+		if g == nil {
+			continue
+		}
+		for _, sp := range g.shares {
+			p := e.partitionAt(sp.at.topic(), sp.at.partition())
+			where := g.name + ", partition " + strconv.Itoa(int(sp.at.partition()))
+			if p != nil && sp.leaderEpoch == p.epoch && sp.end() > max(p.End, sp.start) || len(sp.records) > 0 && sp.records[0].state.done() {
+				return g.broken(ShareStart, where+": from "+itoa(sp.start)+" to "+itoa(sp.end()))
+			}
+			if p == nil || sp.leaderEpoch != p.epoch || !e.isServed(p) {
+				continue // no running leader manages the locks of this share-partition
+			}
+			for _, l := range e.shares.dlqWrites {
+				if l.group == g.id && l.at == sp.at && l.epoch == sp.leaderEpoch && l.first < sp.start && l.first >= p.Start {
+					return g.broken(ShareDeadLetters, where+": it goes on behind offset "+itoa(l.first))
+				}
+			}
+			for i := range sp.records {
+				r := &sp.records[i]
+				if int64(r.deliveries) > max(e.settings.Value[config.ShareDeliveries], e.groups.maxDeliveries) {
+					return g.broken(ShareDeliveries, where)
+				}
+				if o := sp.start + protocol.Offset(i); r.state == ShareArchiving && !e.hasPendingDeadLetter(g, sp, o) {
+					return g.broken(ShareDeadLetters, where+", offset "+itoa(o))
+				}
+				if acquired := r.state == ShareAcquired; acquired != (r.member != 0) || acquired != (r.due != 0) || acquired && r.due < e.now {
+					return g.broken(ShareLocked, where)
+				}
+			}
+		}
+	}
+	return nil
+}
+
+// hasDueTimer reports whether a timer is set for the member's revocation deadline.
+func (e *Engine) hasDueTimer(g *group, m *member) bool {
+	for i := range e.timers.heap {
+		if t := &e.timers.heap[i]; t.kind == timerDue && t.at == m.due && t.owner == uint32(g.id) && t.key == uint32(m.id) {
+			return true
+		}
+	}
+	return false
+}

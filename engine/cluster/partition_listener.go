@@ -1,0 +1,118 @@
+package cluster
+
+import "partita/engine/kafka/protocol"
+
+// This file passes the changes of a partition to the operations that wait for them: consumer fetches, produces
+// with acks=all, writes of coordinators, and transactions that are ending. The code of logs and replicas does not
+// depend on these operations. It only calls the functions here.
+
+// notifyReaders wakes the delayed fetches of a partition after its readable records or its leader have changed.
+func (e *Engine) notifyReaders(p *partition) {
+	if p.waiting > 0 {
+		e.wakeReaders(p.topic.id, p.index)
+	}
+}
+
+// wakeReaders answers the delayed Fetch and ShareFetch requests of a partition that can now complete. Index -1
+// means all partitions of the topic, and topic id 0 means all topics.
+func (e *Engine) wakeReaders(id protocol.TopicID, index protocol.Partition) {
+	e.wakeFetches(id, index)
+	e.wakeShares(id, index)
+}
+
+// watermarkMoved resumes the waiting operations after the leader r has advanced its high watermark. The parameters
+// "stable" and "was" are the previous last stable offset and the previous high watermark.
+func (e *Engine) watermarkMoved(p *partition, r *replica, stable, was protocol.Offset) {
+	if r == p.rep.main {
+		e.settleTxns(p, stable, was)
+		e.resumeReplicationWaiters(p)
+	}
+	e.completeProduces(p, r)
+	e.notifyReaders(p)
+}
+
+// resumeReplicationWaiters resumes the coordinator writes, dead letters and transactions that wait for the
+// replication of a partition.
+func (e *Engine) resumeReplicationWaiters(p *partition) {
+	if p.topic.internal {
+		e.writesReplicated(p)
+	}
+	if len(e.shares.replies) > 0 && p.topic.id == e.shares.topic {
+		e.completeShareReplies(-1, 0)
+	}
+	if len(e.shares.dlqWrites) > 0 {
+		e.deadLettersReplicated(p)
+	}
+	if p.topic.id != e.txns.topic && len(p.producers.List) == 0 {
+		return
+	}
+	if p.topic.id == e.txns.topic && len(e.txns.delayed) > 0 {
+		e.retryDelayed(0)
+	}
+	for _, x := range e.txns.byID {
+		if x != nil && x.state.in(preparing) && (p.topic.id == e.txns.topic && p.index == x.log || x.waitsFor(p)) {
+			e.setMarkerTimer(x, 0, 0)
+		}
+	}
+}
+
+// handleLeaderStart runs when replica r becomes the partition leader. It loads the coordinator's state if the
+// topic is internal. goesOn is true if r was also the leader in the previous epoch.
+func (e *Engine) handleLeaderStart(p *partition, r *replica, goesOn bool) {
+	// A group coordinator that is already active does not load its state again (CoordinatorRuntime).
+	if p.topic.internal && r == p.rep.main && !(goesOn && p.topic.id == e.groups.topic) {
+		if !goesOn {
+			// The previous coordinator may be cut off, and may not have unloaded its state yet.
+			e.unloadPartition(p, protocol.NotCoordinator)
+		}
+		e.loadPartition(p)
+	}
+	e.notifyReaders(p)
+}
+
+// handleLeaderStop runs when replica r stops being the partition leader. l is its former leader state. The
+// requests that wait at r fail with code.
+func (e *Engine) handleLeaderStop(p *partition, r *replica, l *leadership, code protocol.Code) {
+	e.failProduces(r, l, code)
+	e.notifyReaders(p)
+	if p.topic.internal && r == p.rep.main {
+		if code == protocol.NotLeaderOrFollower {
+			code = protocol.NotCoordinator
+		}
+		e.unloadPartition(p, code)
+	}
+}
+
+// loadPartition loads the coordinator's state from a partition of an internal topic, after the partition has got a
+// new leader.
+func (e *Engine) loadPartition(p *partition) {
+	if p.topic.id == e.groups.topic {
+		e.loadGroups(p)
+	} else if p.topic.id == e.txns.topic {
+		e.loadTransactions(p.index)
+	} else if p.topic.id == e.shares.topic {
+		// Use a timer, so that the broker first applies all of its new metadata.
+		e.timers.set(timer{at: e.now, kind: timerShareRewrite, owner: uint32(p.index)})
+	}
+}
+
+// unloadPartition drops the coordinator's state for a partition of an internal topic, and fails the requests that
+// wait for that coordinator.
+func (e *Engine) unloadPartition(p *partition, code protocol.Code) {
+	switch p.topic.id {
+	case e.txns.topic:
+		e.unloadTransactions(p.index)
+	case e.shares.topic:
+		e.failShareWrites(p.index)
+	}
+	e.dropWrites(p, code)
+	for _, g := range e.groups.byID {
+		if g == nil || g.log != p {
+			continue
+		}
+		for _, m := range g.members {
+			e.answer(&m.join, code, &protocol.JoinGroupReply{Generation: -1})
+			e.answer(&m.sync, code, &protocol.SyncGroupReply{})
+		}
+	}
+}

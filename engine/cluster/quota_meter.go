@@ -1,0 +1,99 @@
+package cluster
+
+import (
+	"math"
+
+	"partita/engine/kafka/config"
+	"partita/engine/kafka/protocol"
+)
+
+// A quota slows a client down, but the client still gets every record. A fetch reply has either all the records
+// that were read for it, or no records and a throttle time.
+
+// requestMicros is the fixed cost of one request for request_percentage, in microseconds. The engine has no real
+// CPU time to measure.
+const requestMicros = 100
+
+// meterRequest counts a request, and the bytes of a Produce, against the session's quotas. It returns the throttle
+// time in ms, and the key of the quota that causes it.
+func (e *Engine) meterRequest(req protocol.Request, cmd protocol.Command) (ms int64, key string) {
+	if c, ok := cmd.(*protocol.Produce); ok && len(c.Batch) > 0 {
+		bytes := e.usageOf(req, produceRate)
+		bytes.count(int64(len(c.Batch)))
+		ms, key = bytes.throttleMs(int64(len(c.Batch))), produceRate
+	}
+	time := e.usageOf(req, requestShare)
+	time.count(requestMicros)
+	// request_percentage throttles for at most one window (KIP-124).
+	if share := min(time.throttleMs(requestMicros), e.settings.Value[config.QuotaWindowSeconds]*1000); share > ms {
+		return share, requestShare
+	}
+	return ms, key
+}
+
+// windowBytes returns how many bytes a fetch quota allows in all its windows
+// (ClientQuotaManager.maxValueInQuotaWindow).
+func (e *Engine) windowBytes(u usage) int64 {
+	v := &e.settings.Value
+	return int64(protocol.Time(v[config.QuotaWindowSeconds]).Times(v[config.QuotaWindows] - 1).Times(u.bound))
+}
+
+// fetchLimits caps the MinBytes and MaxBytes of a Fetch or ShareFetch. The cap is the total that the session's
+// quota allows in all its windows. A larger reply would exceed the quota on every retry (KAFKA-9677).
+func (e *Engine) fetchLimits(req protocol.Request, minBytes, maxBytes int32) (minimum, maximum int32) {
+	u := e.usageOf(req, consumeRate)
+	if u.rate == nil {
+		return minBytes, maxBytes
+	}
+	maximum = int32(min(int64(maxBytes), max(1, e.windowBytes(u))))
+	return min(minBytes, maximum), maximum
+}
+
+// meterFetch counts the records of a fetch reply against the session's quota. If they would exceed the quota, it
+// removes them and counts nothing. The client fetches them again after the throttle time.
+//
+// A single batch can be larger than the quota window allows. Kafka never sends such a batch. Here the batch is
+// sent when the session is within its quota, and the next fetch is throttled instead.
+func (e *Engine) meterFetch(req protocol.Request, r *protocol.Reply, body *protocol.FetchReply) {
+	n := body.RecordBytes()
+	if n == 0 {
+		return
+	}
+	u := e.usageOf(req, consumeRate)
+	ms := u.throttleMs(n)
+	if ms > 0 && n > e.windowBytes(u) {
+		ms = u.throttleMs(0)
+	}
+	if ms == 0 && req.ThrottleMs == 0 {
+		u.count(n)
+		return
+	}
+	body.RemoveRecords()
+	r.ThrottleMs = max(r.ThrottleMs, e.mute(req, ms, consumeRate))
+}
+
+// admitShareFetch returns how many bytes of records a ShareFetch can acquire now. If the session is over a quota,
+// it returns 0 and sets the throttle time in req.
+//
+// Kafka acquires the records first, and then omits them from a throttled reply. Those records stay locked and use
+// up a delivery attempt, so a throttled member can lose them. Here the broker checks the quota first.
+func (e *Engine) admitShareFetch(req *protocol.Request) int64 {
+	u := e.usageOf(*req, consumeRate)
+	req.ThrottleMs = max(req.ThrottleMs, e.mute(*req, u.throttleMs(0), consumeRate))
+	switch {
+	case req.ThrottleMs > 0:
+		return 0
+	case u.rate == nil:
+		return math.MaxInt32
+	}
+	return max(1, u.remaining())
+}
+
+// meterShareFetch counts the records of a ShareFetch reply against the session's quota. The last batch can exceed
+// the quota. The broker then throttles the next ShareFetch, after it has applied that request's acknowledgements.
+func (e *Engine) meterShareFetch(req protocol.Request, body *protocol.ShareFetchReply) {
+	u := e.usageOf(req, consumeRate)
+	for i := range body.Parts {
+		u.count(int64(len(body.Parts[i].Records)))
+	}
+}

@@ -1,0 +1,101 @@
+package cluster
+
+import (
+	"strings"
+
+	"partita/engine/kafka/config"
+	"partita/engine/kafka/protocol"
+)
+
+// autoCreateMs is the delay until an auto-created topic appears in Metadata replies. Some clients send two
+// Metadata requests in a row and rely on this delay. If kafka-go sees the topic at once, it assumes that the topic
+// existed before.
+const autoCreateMs = 50
+
+// metricName returns the name of a topic in Kafka's metrics.
+func metricName(topic string) string { return strings.ReplaceAll(topic, ".", "_") }
+
+// makeTopic creates a topic. The parameter placed, if set, holds the replicas of each partition. Otherwise the
+// given replication factor applies, capped at the number of brokers.
+func (e *Engine) makeTopic(from protocol.Session, name string, partitions int32, factor int64, placed [][]int32, config config.Topic, internal bool) *topic {
+	t := &topic{id: protocol.TopicID(len(e.topics.byID)), name: name, metricName: metricName(name), internal: internal, config: config}
+	e.topics.serial++
+	e.topics.byID = append(e.topics.byID, t)
+	e.topics.byName[name] = t.id
+	ev := protocol.Event{Kind: protocol.KindTopicCreated, Session: from, Topic: t.id, Aux: int64(partitions), Bytes: []byte(name)}
+	if e.topics.asked {
+		ev.Epoch, t.told = 1, e.now.Plus(autoCreateMs)
+	}
+	e.emit(ev)
+	for i := range placed {
+		e.growTopic(t, int32(i)+1, 0, placed[i])
+	}
+	e.growTopic(t, partitions, int(min(max(factor, 1), int64(len(e.cluster.brokers)))), nil)
+	if t.id == 1 {
+		e.watchLogs()
+	}
+	return t
+}
+
+// internalConfig returns the settings for a coordinator's internal topic: compaction, and the segment size from
+// the broker setting segmentBytes.
+func (e *Engine) internalConfig(segmentBytes config.OfBroker) config.Topic {
+	c := *e.settings.TopicDefaults()
+	c.Set(config.CleanupPolicy, config.Compact)
+	c.Set(config.SegmentBytes, e.settings.Value[segmentBytes])
+	return c
+}
+
+// growTopic adds partitions until the topic has the given total. Each new partition gets the given replicas. If
+// that list is nil, the replicas are placed automatically, with the given replication factor.
+func (e *Engine) growTopic(t *topic, partitions int32, factor int, replicas []int32) {
+	for int32(len(t.partitions)) < partitions {
+		p := &partition{topic: t, index: protocol.Partition(len(t.partitions)), home: protocol.FirstBroker}
+		t.partitions = append(t.partitions, p)
+		switch {
+		case replicas != nil:
+			e.assignReplicas(p, append(replicas[:0:0], replicas...))
+		case len(e.cluster.brokers) > 1 || !e.cluster.brokers[0].isUp():
+			e.assignReplicas(p, e.placeReplicas(t.id, p.index, factor))
+		}
+		e.applyLeaderDefaults(p)
+	}
+}
+
+// watchLogs sets the retention timers and the log cleaner timer of every broker.
+func (e *Engine) watchLogs() {
+	for i := range e.cluster.brokers {
+		e.startRetention(e.cluster.brokers[i].id)
+		e.watchCleaner(e.cluster.brokers[i].id)
+	}
+}
+
+// The delay of the first retention check, and the interval of the size checks, in milliseconds. Both apply only
+// with Config.Live.
+const (
+	firstRetentionMs = 30_000 // Kafka's log.initial.task.delay.ms
+	sizeRetentionMs  = 10_000
+)
+
+// startRetention sets the retention timers of a broker that has started.
+func (e *Engine) startRetention(broker int32) {
+	first := e.ms(config.LogRetentionCheckMs)
+	if e.live {
+		first = min(first, firstRetentionMs)
+		e.watchRetention(broker, timerSizeRetention, sizeRetentionMs)
+	}
+	e.watchRetention(broker, timerLogRetention, first)
+}
+
+func (e *Engine) watchRetention(broker int32, kind timerKind, after protocol.Time) {
+	e.timers.set(timer{at: e.now.Plus(after), kind: kind, owner: uint32(broker), epoch: e.brokerAt(broker).epoch})
+}
+
+// watchCleaner sets the timer for the next round of a broker's log cleaner. Any earlier cleaner timer becomes
+// stale, because a change of settings restarts the cleaner (LogCleaner.reconfigure).
+func (e *Engine) watchCleaner(broker int32) {
+	backoff, _ := e.settings.At(broker, config.LogCleanerBackoffMs)
+	b := e.brokerAt(broker)
+	b.cleanings++
+	e.timers.set(timer{at: e.now.Plus(protocol.Time(max(minCleanerBackoffMs, backoff))), kind: timerLogCleaner, owner: uint32(broker), epoch: b.cleanings})
+}

@@ -1,0 +1,216 @@
+// Package shell runs command lines as bash does, so that users can paste what they type at work. It has quotes,
+// continued lines, pipes, lists, redirections, here-documents, variables, $(…), for loops, files in memory, and
+// small versions of the usual filters (builtins.go). Any other syntax or option is refused.
+//
+// The package knows nothing about Kafka. It passes every command that it does not implement to Terminal.Run.
+//
+// A Shell differs from plain bash in two ways, which are bash's own "set -u -o pipefail": an unset variable is an
+// error, and a pipeline fails if any of its commands fails. The commands of a pipeline run one after the other.
+package shell
+
+import (
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"partita/engine/base/texts"
+)
+
+// Shell holds the variables and files of one user. The zero value is an empty shell.
+type Shell struct{ variables, files []entry }
+
+type entry struct{ name, text string }
+
+// Terminal connects a line to its user and to the programs that the shell lacks.
+type Terminal struct {
+	Limits
+	// Print shows a line of output, which is plain text or a translatable phrase. It reports whether more fits.
+	Print func(line string) bool
+	// Run runs a command that is not built in. It returns ErrUnknown if it does not know the command.
+	Run func(c *Command) error
+}
+
+// Command is one simple command, after expansion.
+type Command struct {
+	Args []string // the command's name and arguments; never empty
+	// Input is the standard input. HasInput is false if that input is the keyboard.
+	Input    string
+	HasInput bool
+	// Process is the value of the prefix PID=, or "". The prefix marks commands that give typed lines to one
+	// running program. See Sequel.
+	Process string
+	Piped   bool // the output goes to a pipe or a file
+
+	x        *execution
+	out, err *stream
+	last     bool // nothing follows the command in its line, and its output goes to the terminal
+	cut      bool // Input is only the beginning of the output of the previous command
+}
+
+// Sequel tells an interactive console how a line goes on. Other callers can ignore it.
+type Sequel struct {
+	Kind SequelKind // 0 if the line has ended
+	Text string     // depends on Kind
+}
+
+// SequelKind says what a console must do after a line. The values are part of the session protocol.
+type SequelKind uint8
+
+const (
+	// Unfinished means that the line needs more text. The console sends Text again, with the next line appended.
+	Unfinished SequelKind = 2 + iota
+	// Reading means that a program reads the keyboard. The console runs the command in Text for each typed line,
+	// with that line as a here-document.
+	Reading
+	// Repeating means that the console runs a line again and again. Text is the pause in ms, a space and the line.
+	Repeating
+)
+
+type signal string
+
+func (s signal) Error() string { return string(s) }
+
+const (
+	// ErrUnknown is the result of Terminal.Run for a command that does not exist.
+	ErrUnknown signal = "unknown command"
+	// errFalse is an exit status other than 0 without a message, as when grep finds nothing.
+	errFalse signal = "exit status 1"
+)
+
+// Run runs one line, as SplitLines returns it. The error is that of the last pipeline. Errors of earlier pipelines
+// are printed.
+func (s *Shell) Run(line string, t *Terminal) (Sequel, error) {
+	p := parser{text: withoutPrompt(line)}
+	list := p.line()
+	if p.unfinished {
+		return Sequel{Unfinished, line}, p.err
+	} else if p.err != nil {
+		return Sequel{}, p.err
+	} else if t.Single && !isSingle(list) {
+		return Sequel{}, errNotSingle
+	}
+	x := &execution{Shell: s, Terminal: t}
+	screen := &stream{terminal: t}
+	err := x.runList(list, &Command{out: screen, err: screen, last: true})
+	if x.abort != nil {
+		return Sequel{}, x.abort
+	} else if err == errFalse {
+		err = nil
+	}
+	return x.sequel, err
+}
+
+// Print writes a line to the standard output, and reports whether more fits.
+func (c *Command) Print(line string) bool {
+	// A program that writes to /dev/null has no other limit.
+	return (!c.Piped || c.x.spend(lineWork+len(line))) && c.out.writeLine(line)
+}
+
+// Warn writes a line to the standard error.
+func (c *Command) Warn(line string) { c.err.writeLine(line) }
+
+// File returns the text of one of the shell's files, and whether the file exists.
+func (c *Command) File(name string) (string, bool) { return lookUp(c.x.files, fileName(name)) }
+
+// ReadKeyboard asks the console to pass typed lines to this command, under the given process id. It has no effect
+// in the middle of a line, because the rest of the line could not wait.
+func (c *Command) ReadKeyboard(process string) {
+	if c.last {
+		c.x.sequel = Sequel{Reading, "PID=" + process + " " + Join(c.Args)}
+	}
+}
+
+// String returns a single line that runs the command with its input, and needs no variables or files.
+func (c *Command) String() string {
+	line := Join(c.Args)
+	if c.Process != "" {
+		line = "PID=" + texts.Quote(c.Process) + " " + line
+	}
+	switch {
+	case !c.HasInput:
+		return line
+	case c.Input == "":
+		return line + " < /dev/null"
+	}
+	return line + " <<< " + texts.Quote(strings.TrimSuffix(c.Input, "\n"))
+}
+
+// Join returns the line whose words are args.
+func Join(args []string) string {
+	quoted := make([]string, len(args))
+	for i, arg := range args {
+		quoted[i] = texts.Quote(arg)
+	}
+	return strings.Join(quoted, " ")
+}
+
+// Lines splits a text into lines. The last line break is optional.
+func Lines(text string) []string {
+	if text == "" {
+		return nil
+	}
+	return strings.Split(strings.TrimSuffix(text, "\n"), "\n")
+}
+
+// IsUsedIn reports whether a line mentions one of the shell's variables.
+func (s *Shell) IsUsedIn(line string) bool {
+	for _, after := range strings.Split(line, "$")[1:] {
+		after = strings.TrimPrefix(after, "{")
+		if _, ok := lookUp(s.variables, after[:nameLength(after)]); ok {
+			return true
+		}
+	}
+	return false
+}
+
+func lookUp(list []entry, name string) (string, bool) {
+	for _, e := range list {
+		if e.name == name {
+			return e.text, true
+		}
+	}
+	return "", false
+}
+
+// remove deletes an entry, and reports whether the entry existed.
+func remove(list *[]entry, name string) bool {
+	for i, e := range *list {
+		if e.name == name {
+			*list = append((*list)[:i], (*list)[i+1:]...)
+			return true
+		}
+	}
+	return false
+}
+
+// entryBytes is what an entry counts towards Limits.Kept, besides its texts. It bounds the number of entries.
+const entryBytes = 256
+
+// store sets a variable or a file. If that would exceed Limits.Kept, it aborts the line and keeps the old text.
+func (x *execution) store(list *[]entry, name, text string) {
+	size := entryBytes + len(name) + len(text)
+	if old, ok := lookUp(*list, name); ok {
+		size -= entryBytes + len(name) + len(old)
+	}
+	for _, e := range slices.Concat(x.variables, x.files) {
+		size += entryBytes + len(e.name) + len(e.text)
+	}
+	if x.spend(size); size > x.Kept {
+		x.stop(texts.Say("Your files and variables can take at most {0} kB here. Free space with rm or unset.", itoa(x.Kept>>10)))
+	}
+	if x.abort == nil {
+		remove(list, name)
+		*list = append(*list, entry{strings.Clone(name), strings.Clone(text)})
+	}
+}
+
+func fileName(path string) string { return strings.TrimPrefix(path, "./") }
+
+// clip shortens user input so that an error message can quote it.
+func clip(s string) string {
+	const limit = 40
+	if utf8.RuneCountInString(s) <= limit {
+		return s
+	}
+	return string([]rune(s)[:limit]) + "…"
+}

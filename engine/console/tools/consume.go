@@ -1,0 +1,236 @@
+package tools
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"partita/engine/base/texts"
+	"partita/engine/console/shell"
+	"partita/engine/console/table"
+	"partita/engine/kafka/protocol"
+)
+
+// Consumption describes which records to read and how to print them. The console consumers, kcat -C and "partita
+// consume" differ only in how they fill in this struct.
+type Consumption struct {
+	Topics    []string         // at least one topic
+	Partition int32            // -1 means all partitions
+	Group     string           // empty reads without a group
+	Ack       protocol.AckType // if not 0, Group is a share group and each printed record is acknowledged this way
+	Committed bool             // isolation.level=read_committed
+	Format    Format           // formats each record
+
+	// The following fields choose where to start if the group has no committed offset. The default is the end.
+
+	FromBeginning bool   // start at the log start offset
+	Offset        string // the start in one partition: a number, earliest or latest
+	Since         int64  // if > 0, start at this time in Unix milliseconds; needs Clients
+	Last          int64  // if > 0, start this many offsets before the end of each partition, and stop at the end
+
+	MaxOutput int   // if > 0, stop after this number of records
+	IdleMs    int64 // if > 0, stop when no record has arrived for this long
+	StopAtEnd bool  // do not wait for new records
+}
+
+// Start returns the offset at which to start reading. If that offset is -1, the caller must look up the start by
+// sending ListOffsets with the returned timestamp.
+func (s *Consumption) Start() (offset, timestamp int64) {
+	switch n, err := strconv.ParseInt(s.Offset, 10, 64); {
+	case err == nil && n >= 0:
+		return n, 0
+	case s.Since > 0:
+		return -1, s.Since
+	case s.FromBeginning || strings.ToLower(s.Offset) == "earliest":
+		return -1, protocol.TimestampEarliest
+	}
+	return -1, protocol.TimestampLatest
+}
+
+// conflict returns the reason why the fields are invalid, or "". The rules are those of Kafka's
+// ConsoleConsumerOptions, followed by the rules for the options that only Partita has.
+func (s *Consumption) conflict() string {
+	switch offset, _ := s.Start(); {
+	case s.Offset != "" && s.Partition < 0:
+		return "The partition is required when offset is specified."
+	case s.Offset != "" && s.FromBeginning:
+		return "Options from-beginning and offset cannot be specified together."
+	case s.Group != "" && s.Partition >= 0:
+		return "Options group and partition cannot be specified together."
+	case offset < 0 && s.Offset != "" && !listContains("earliest,latest", s.Offset):
+		return "The provided offset value '" + clip(s.Offset) + "' is incorrect. Valid values are 'earliest', 'latest', or a non-negative long."
+	case s.Partition < -1:
+		return "--partition cannot be negative."
+	case s.MaxOutput < 0 || s.Last < 0 || s.IdleMs < 0:
+		return "--max-messages, --last and --idle cannot be negative."
+	case s.Last > 0 && s.Since > 0, max(s.Last, s.Since) > 0 && (s.Group != "" || s.Offset != "" || s.FromBeginning):
+		return "--last and --since cannot be combined with each other, or with --group, --offset or --from-beginning."
+	}
+	return ""
+}
+
+// Consume prints records like kafka-console-consumer, and returns their number. It can print records and still
+// fail, for example if one partition has no leader.
+func (c *Console) Consume(s *Consumption) (printed int, err error) {
+	r := &runner{Console: c}
+	r.checkConsumption(s)
+	printed = r.consume(s)
+	return printed, r.result()
+}
+
+func (r *runner) checkConsumption(s *Consumption) {
+	if text := s.conflict(); text != "" {
+		r.fail(text)
+	}
+}
+
+// maxRecords is the maximum number of records that a console without Clients shows for one command.
+const maxRecords = 500
+
+// maxMessageCount returns the largest valid value of --max-messages. Only its size limits a pipe.
+func (r *runner) maxMessageCount() int64 {
+	if r.Clients == nil && (r.command == nil || !r.command.Piped) {
+		return maxRecords
+	}
+	return math.MaxInt32
+}
+
+// consume prints records and returns their number. If Console.Clients is nil, it cannot wait for new records. The
+// reasons are that simulated time does not advance during a command, and that a page shows output only after the
+// command has ended.
+func (r *runner) consume(s *Consumption) (printed int) {
+	if s.Group != "" && r.Clients == nil && r.Model == nil {
+		r.failWithoutClients()
+	}
+	if r.err != nil {
+		return 0
+	}
+	p := &printer{admin: r.admin(), Consumption: s, maximum: cmp.Or(s.MaxOutput, int(r.maxMessageCount()))}
+	var parts []protocol.TopicPartition
+	for _, topic := range s.Topics {
+		parts = append(parts, p.requirePartitions(topic, s.Partition)...)
+	}
+	table.Sort(parts)
+	switch parts = slices.Compact(parts); {
+	case r.err != nil:
+	case r.Clients != nil && s.Last == 0 && !s.StopAtEnd:
+		if offset, _ := s.Start(); offset >= 0 {
+			// Check the start offset first, because the client would silently replace an offset that is out of
+			// range.
+			p.findRanges(parts)
+		}
+		if r.err == nil && r.failures == nil {
+			p.count, r.err = r.Clients.Follow(s)
+		}
+	case s.Ack != 0:
+		p.readShared(parts)
+	case s.Group != "":
+		p.readInGroup(parts)
+	default:
+		p.readRanges(p.findRanges(parts))
+	}
+	if s.MaxOutput == 0 && p.count == p.maximum {
+		r.warn(texts.Say("The console shows at most {0} records. A pipe gets all of them. Add: {1}", itoa(maxRecords), "| tail, | grep …, | wc -l"))
+	}
+	return p.count
+}
+
+// parseConsumption parses the options that both console consumers have.
+func (r *runner) parseConsumption(o *options) *Consumption {
+	o.warnDeprecated(r, "Option --", "consumer-property", "command-property", "property", "formatter-property")
+	s := &Consumption{Topics: r.selectTopics(o), Partition: -1, Format: r.parseFormat(o),
+		MaxOutput: int(o.number(r, "max-messages", 1, r.maxMessageCount(), 0)), IdleMs: o.number(r, "timeout-ms", 0, math.MaxInt32, 0)}
+	if o.has("timeout-ms") {
+		s.IdleMs = max(s.IdleMs, 1)
+	}
+	o.properties("command-property", "consumer-property", func(name, value string) {
+		switch name {
+		case "group.id":
+			s.Group = value
+		case "isolation.level":
+			s.Committed = r.parseIsolation(value)
+		case "auto.offset.reset":
+			if s.FromBeginning = value == "earliest" && !o.has("offset"); value != "earliest" && value != "latest" {
+				r.check(shell.NoOption(name, value, "earliest, latest"))
+			}
+		default:
+			r.check(shell.NoOption("--command-property", name, "group.id, isolation.level, auto.offset.reset"))
+		}
+	})
+	if group, ok := o.get("group"); ok {
+		s.Group = group
+	}
+	return s
+}
+
+// selectTopics returns the topic of --topic, or the topics whose names match --include now.
+func (r *runner) selectTopics(o *options) (selected []string) {
+	expression, ok := o.get("include")
+	if !ok || o.has("topic") || o.has("partition") {
+		if ok {
+			r.fail("Exactly one of --include/--topic is required. The topic is required when partition is specified.")
+		}
+		return []string{o.require(r, "topic")}
+	}
+	if c := r.admin(); r.err == nil {
+		for _, t := range c.topics() {
+			if !t.Internal && r.matchesPattern(expression, t.Name) {
+				selected = append(selected, t.Name)
+			}
+		}
+	}
+	if selected == nil {
+		r.fail(texts.Say("No topic matches {0}.", clip(expression)))
+		return []string{expression}
+	}
+	return selected
+}
+
+// parseIsolation reports whether an isolation.level is read_committed. An invalid level fails the command.
+func (r *runner) parseIsolation(level string) bool {
+	if level != "read_committed" && level != "read_uncommitted" {
+		r.fail("Invalid value " + clip(level) + " for configuration isolation.level: String must be one of: read_committed, read_uncommitted")
+	}
+	return level == "read_committed"
+}
+
+// runConsumer prints records, followed by their number.
+func (r *runner) runConsumer(s *Consumption) {
+	if n := r.consume(s); r.err == nil {
+		r.warn("Processed a total of " + itoa(int64(n)) + " messages")
+	}
+}
+
+// toolConsumer implements kafka-console-consumer.
+func toolConsumer(r *runner, o *options) {
+	s := r.parseConsumption(o)
+	s.Partition, s.FromBeginning = int32(o.number(r, "partition", 0, math.MaxInt32, -1)), s.FromBeginning || o.has("from-beginning")
+	s.Offset, _ = o.get("offset")
+	if level, ok := o.get("isolation-level"); ok {
+		s.Committed = r.parseIsolation(level)
+	}
+	if r.checkConsumption(s); r.Model != nil && s.Group != "" && s.MaxOutput == 0 && s.IdleMs == 0 {
+		r.fail(texts.Say("A consumer in a group would never stop. Add --timeout-ms 5000, or add a member that keeps running: {0}", "consumer add c9 group="+s.Group+" topics="+s.Topics[0]))
+	}
+	r.runConsumer(s)
+}
+
+// shareConsole is the default group of kafka-console-share-consumer. On Partita's engine it is also the member id.
+const shareConsole = "console-share-consumer"
+
+// toolShareConsumer implements kafka-console-share-consumer.
+func toolShareConsumer(r *runner, o *options) {
+	s := r.parseConsumption(o)
+	s.Group, s.Ack = cmp.Or(s.Group, shareConsole), protocol.AckAccept
+	switch {
+	case o.has("reject") && o.has("release"):
+		r.fail("At most one of --reject and --release may be specified.")
+	case o.has("reject"):
+		s.Ack = protocol.AckReject
+	case o.has("release"):
+		s.Ack = protocol.AckRelease
+	}
+	r.runConsumer(s)
+}

@@ -1,0 +1,143 @@
+package tools
+
+import (
+	"cmp"
+	"math"
+	"strings"
+
+	"partita/engine/base/lists"
+	"partita/engine/base/texts"
+	"partita/engine/console/shell"
+	"partita/engine/kafka/config"
+	"partita/engine/kafka/reset"
+)
+
+// Meter runs the clients of the performance tests.
+type Meter interface {
+	// MeasureProducer sends the records of a load and waits for their acknowledgements.
+	MeasureProducer(l *Load) (Measured, error)
+	// MeasureConsumer reads in s.Group until s.Most records have come, or none has come for s.IdleMs.
+	MeasureConsumer(s *Consumption) (Measured, error)
+}
+
+// Load describes the records of kafka-producer-perf-test.
+type Load struct {
+	Production       // the topic and the producer's settings
+	Records    int64 // at least 1
+	Size       int64 // bytes of each value
+	Rate       int64 // records per second; -1 means no limit
+}
+
+// Measured is the result of a performance test.
+type Measured struct {
+	Records, Bytes int64   // the records that were acknowledged or read, and the size of their keys and values
+	Ms, JoinMs     int64   // the duration of the test, and the part of it before a consumer had partitions
+	LatenciesMs    []int32 // for each acknowledged record, the time since the call of send
+}
+
+// meter returns the clients for a performance test. It fails the command if the console has none.
+func (r *runner) meter() Meter {
+	switch {
+	case r.err != nil:
+	case r.ReadOnly == "" && r.Model != nil:
+		return r.Model
+	case r.ReadOnly == "" && r.Clients != nil:
+		return r.Clients
+	default:
+		r.failWithoutClients()
+	}
+	return nil
+}
+
+// maxLoadRecords limits the records of a producer's test, because the latency of each record is kept.
+const maxLoadRecords = 50_000_000
+
+// toolProducerPerformance implements kafka-producer-perf-test (Kafka's class ProducerPerformance). It prints only
+// the summary.
+func toolProducerPerformance(r *runner, o *options) {
+	for _, name := range [...]string{"topic", "num-records", "throughput", "record-size"} {
+		o.require(r, name)
+	}
+	rate, _ := o.get("throughput")
+	if n, err := config.ParseDouble(rate, 3); err == nil && n%1000 == 0 { // Kafka's tool reads a double, such as 100.0
+		rate = itoa(n / 1000)
+	}
+	l := &Load{Production: Production{Topic: o.require(r, "topic"), Partition: -1, Acks: "all", Compression: "none"}, Records: o.number(r, "num-records", 1, maxLoadRecords, 1),
+		Size: o.number(r, "record-size", 1, 1<<24, 1), Rate: cmp.Or(r.parseNumber("--throughput", rate, -1, math.MaxInt32), -1)}
+	if o.has("producer-props") {
+		r.say("Option --producer-props has been deprecated and will be removed in a future version. Use --command-property instead.")
+	}
+	o.properties("command-property", "producer-props", func(name, value string) { l.set(r, name, value) })
+	r.check(l.Check())
+	meter := r.meter()
+	if meter == nil {
+		return
+	}
+	m, err := meter.MeasureProducer(l)
+	if r.check(err); len(m.LatenciesMs) == 0 {
+		return
+	}
+	list, sum := m.LatenciesMs, int64(0)
+	lists.SortBy(len(list), func(i, j int) bool { return list[i] < list[j] }, func(i, j int) { list[i], list[j] = list[j], list[i] })
+	for _, ms := range list {
+		sum += int64(ms)
+	}
+	n := int64(len(list))
+	at := func(thousandths int64) string { return itoa(int64(list[n*thousandths/1000])) }
+	r.say(itoa(n) + " records sent, " + ratio(n*1000, m.Ms, 6) + " records/sec (" + ratio(n*l.Size*1000, m.Ms<<20, 2) + " MB/sec), " + ratio(sum, n, 2) + " ms avg latency, " +
+		ratio(int64(list[n-1]), 1, 2) + " ms max latency, " + at(500) + " ms 50th, " + at(950) + " ms 95th, " + at(990) + " ms 99th, " + at(999) + " ms 99.9th.")
+	r.noteSimulatedSpeed()
+}
+
+// toolConsumerPerformance implements kafka-consumer-perf-test (Kafka's class ConsumerPerformance). It prints times
+// in UTC.
+func toolConsumerPerformance(r *runner, o *options) {
+	count := "num-records"
+	if o.has("messages") {
+		count = "messages"
+		r.say("Warning: --messages is deprecated. Use --num-records instead.")
+	}
+	o.require(r, count)
+	group, _ := o.get("group")
+	start := r.Cluster.Now()
+	s := &Consumption{Topics: r.selectTopics(o), Partition: -1, Group: cmp.Or(group, "perf-consumer-"+itoa(start%100_000)), FromBeginning: !o.has("from-latest"),
+		MaxOutput: int(o.number(r, count, 1, math.MaxInt32, 1)), IdleMs: o.number(r, "timeout", 1, 600_000, 10_000)}
+	if o.checkExclusive(r, []string{"messages", "num-records"}) {
+		r.admin().requirePartitions(s.Topics[0], -1)
+	}
+	meter := r.meter()
+	if meter == nil {
+		return
+	}
+	m, err := meter.MeasureConsumer(s)
+	if r.check(err); r.err != nil {
+		return
+	}
+	if !o.has("hide-header") {
+		r.say("start.time, end.time, data.consumed.in.MB, MB.sec, data.consumed.in.nMsg, nMsg.sec, rebalance.time.ms, fetch.time.ms, fetch.MB.sec, fetch.nMsg.sec")
+	}
+	if m.Records < int64(s.MaxOutput) {
+		r.say("WARNING: Exiting before consuming the expected number of records: timeout (" + itoa(s.IdleMs) + " ms) exceeded. You can use the --timeout option to increase the timeout.")
+	}
+	moment := func(ms int64) string { return strings.NewReplacer("T", " ", ".", ":").Replace(reset.DatetimeText(ms)) }
+	fetchMs := m.Ms - m.JoinMs
+	r.say(strings.Join([]string{moment(start), moment(start + m.Ms), ratio(m.Bytes, 1<<20, 4), ratio(m.Bytes*1000, m.Ms<<20, 4), itoa(m.Records), ratio(m.Records*1000, m.Ms, 4),
+		itoa(m.JoinMs), itoa(fetchMs), ratio(m.Bytes*1000, fetchMs<<20, 4), ratio(m.Records*1000, fetchMs, 4)}, ", "))
+	r.noteSimulatedSpeed()
+}
+
+func (r *runner) noteSimulatedSpeed() {
+	if r.Model != nil {
+		r.warn(texts.Say("Note: the times are simulated. They follow from latencies, settings and quotas, because processors and disks cost nothing here."))
+	}
+}
+
+// ratio formats a / b with the given number of decimals, as Java's %f does.
+func ratio(a, b int64, decimals int) string {
+	if b == 0 && a == 0 {
+		return "NaN"
+	} else if b == 0 {
+		return "Infinity"
+	}
+	return shell.FixedPoint(float64(a)/float64(b), decimals)
+}

@@ -1,0 +1,176 @@
+package tools
+
+import (
+	"encoding/base64"
+	"strconv"
+	"strings"
+
+	"partita/engine/base/lists"
+	"partita/engine/kafka/config"
+	"partita/engine/kafka/protocol"
+)
+
+// Topic holds the data that kafka-topics --describe prints for a topic.
+type Topic struct {
+	*protocol.TopicMetadata                                // the topic's name and partitions
+	ID                      string                         // the topic's UUID in base64, as Kafka's tools print it
+	Settings                []protocol.DescribedConfig     // all settings; nil for --list
+	moving                  []protocol.OngoingReassignment // the topic's ongoing reassignments
+}
+
+// Moving returns the ongoing reassignment of a partition, or the zero value if the partition is not being
+// reassigned.
+func (t *Topic) Moving(partition int) protocol.OngoingReassignment {
+	for i := range t.moving {
+		if int(t.moving[i].Partition) == partition {
+			return t.moving[i]
+		}
+	}
+	return protocol.OngoingReassignment{}
+}
+
+// ReplicationFactor counts the replicas of a partition, without the replicas that a reassignment adds.
+func (t *Topic) ReplicationFactor(partition int) int {
+	if m := t.Moving(partition); len(m.Replicas) > 0 {
+		return len(m.Replicas) - len(m.Adding)
+	} else if partition >= len(t.Partitions) {
+		return 0
+	}
+	return len(t.Partitions[partition].Replicas)
+}
+
+// changedSettings returns a text with the topic's settings that do not come from Kafka's defaults. It also returns
+// the value of min.insync.replicas.
+func (t *Topic) changedSettings() (text string, minISR int) {
+	for i := range t.Settings {
+		s := &t.Settings[i]
+		if s.Source != config.DefaultConfig {
+			text += "," + s.Name + "=" + s.Value
+		}
+		if s.Name == "min.insync.replicas" {
+			n, _ := strconv.ParseInt(s.Value, 10, 32)
+			minISR = int(n)
+		}
+	}
+	return strings.TrimPrefix(text, ","), minISR
+}
+
+// reassignments returns the ongoing partition reassignments, sorted by topic and partition.
+func (a *Admin) reassignments() ([]protocol.OngoingReassignment, error) {
+	reply := a.request(a.first, &protocol.ListReassignments{})
+	if body, ok := reply.Body.(*protocol.ListReassignmentsReply); ok {
+		return body.Partitions, nil
+	}
+	return nil, missingBodyError(reply.Code, reply.Reason)
+}
+
+// topicDetails converts topic metadata to Topic values, with UUIDs and ongoing reassignments.
+func (c *admin) topicDetails(topics []protocol.TopicMetadata) []Topic {
+	moving := map[string][]protocol.OngoingReassignment{}
+	all, _ := c.reassignments() // Kafka's tool ignores this error too
+	for _, m := range all {
+		moving[m.Topic] = append(moving[m.Topic], m)
+	}
+	list := make([]Topic, len(topics))
+	for i := range topics {
+		list[i] = Topic{TopicMetadata: &topics[i], ID: uuidText(c.cluster.TopicUUID(topics[i].Topic)), moving: moving[topics[i].Name]}
+	}
+	return list
+}
+
+func (r *runner) listTopics(c *admin, o *options) {
+	topics := c.selectedTopics(o)
+	if r.OnTopic != nil {
+		for _, t := range c.topicDetails(topics) {
+			r.OnTopic(&t)
+		}
+		return
+	}
+	for i := range topics {
+		r.say(topics[i].Name)
+	}
+}
+
+// reports lists the options of --describe that select only unhealthy partitions.
+var reports = []string{"under-replicated-partitions", "unavailable-partitions", "under-min-isr-partitions", "at-min-isr-partitions"}
+
+// describeTopics prints topics and their partitions. With a filter such as --unavailable-partitions, it prints
+// only the matching partitions.
+func (r *runner) describeTopics(c *admin, o *options) {
+	for _, report := range reports {
+		o.checkExclusive(r, []string{report, "topics-with-overrides"})
+	}
+	var names []string
+	for _, t := range c.requireTopics(o) {
+		names = append(names, t.Name)
+	}
+	if names == nil {
+		return
+	}
+	live := c.brokers()
+	topics, err := c.metadata(names, true)
+	if c.failOnError(topicFailed, err) {
+		return
+	}
+	settings := c.Settings(names)
+	for i, t := range c.topicDetails(topics) {
+		r.runPart(func() {
+			if c.failOnCode(topicFailed+clip(t.Name)+": ", t.Code, "") {
+				return
+			}
+			if t.Settings = settings[i].Entries; r.OnTopic != nil {
+				r.OnTopic(&t)
+			} else {
+				r.describeTopic(o, &t, live)
+			}
+			c.failOnError(topicFailed+"The settings of "+clip(t.Name)+" are missing: ", settings[i].Err)
+		})
+	}
+}
+
+func (r *runner) describeTopic(o *options, t *Topic, live []protocol.BrokerMetadata) {
+	troubled, overrides := o.count(reports) > 0, o.has("topics-with-overrides")
+	settings, minimum := t.changedSettings()
+	if !troubled && (settings != "" || !overrides) {
+		r.say("Topic: " + t.Name + "\tTopicId: " + t.ID + "\tPartitionCount: " + strconv.Itoa(len(t.Partitions)) +
+			"\tReplicationFactor: " + strconv.Itoa(t.ReplicationFactor(0)) + "\tConfigs: " + settings)
+	}
+	for p := range t.Partitions {
+		part := &t.Partitions[p]
+		inSync := len(part.ISR)
+		if !troubled && !overrides ||
+			o.has("under-replicated-partitions") && t.ReplicationFactor(p) > inSync ||
+			o.has("unavailable-partitions") && !lists.Any(len(live), func(i int) bool { return live[i].ID == part.Leader }) ||
+			o.has("under-min-isr-partitions") && (part.Leader < 0 || inSync < minimum) ||
+			o.has("at-min-isr-partitions") && inSync == minimum {
+			r.describePartition(t, p)
+		}
+	}
+}
+
+func (r *runner) describePartition(t *Topic, index int) {
+	p, leader := &t.Partitions[index], "none"
+	if p.Leader >= 0 {
+		leader = itoa(int64(p.Leader))
+	}
+	line := "\tTopic: " + t.Name + "\tPartition: " + strconv.Itoa(index) + "\tLeader: " + leader + "\tReplicas: " + ids(p.Replicas) + "\tIsr: " + ids(p.ISR)
+	if m := t.Moving(index); len(m.Replicas) > 0 {
+		line += "\tAdding Replicas: " + ids(m.Adding) + "\tRemoving Replicas: " + ids(m.Removing)
+	}
+	if p.UnknownELR {
+		r.say(line + "\tElr: N/A\tLastKnownElr: N/A")
+		return
+	}
+	r.say(line + "\tElr: " + ids(p.ELR) + "\tLastKnownElr: " + ids(p.LastELR))
+}
+
+func ids(list []int32) string {
+	text := ""
+	for _, id := range list {
+		text += "," + itoa(int64(id))
+	}
+	return strings.TrimPrefix(text, ",")
+}
+
+// uuidText formats a UUID as Kafka does: URL-safe base64 without padding.
+func uuidText(id [16]byte) string { return base64.RawURLEncoding.EncodeToString(id[:]) }

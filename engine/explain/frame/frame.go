@@ -1,0 +1,495 @@
+// Package frame builds the frame: the data for one picture of the visible part of a cluster. The Go code decides
+// everything that a viewer shows, and the page only draws it.
+//
+// # Encoding
+//
+// AppendFrame writes a frame as little-endian bytes, field by field in the order of the structs below, without
+// padding:
+//
+//   - bool and uint8 are one byte, uint16 two, int32 and uint32 four;
+//   - times, offsets and counts of type int64 are float64, exact up to 2^53;
+//   - string is a uint16 index into the string table;
+//   - a slice is a uint16 count followed by its elements.
+//
+// A frame starts with FrameVersion, a uint32. The string table follows: a uint16 count, and for each string a
+// uint16 length and its UTF-8 bytes. The fields of Frame come last. The cells of a log ([]uint32) are aligned to 4
+// bytes from the start of the frame with zero padding, so that a page can read them in place.
+//
+// This file and seat.go are the only definition of the format. go generate derives the encoder (fields.go), the
+// versions, and the page's types and decoder (web/ui/source) from them.
+package frame
+
+import (
+	"partita/engine/cluster"
+	"partita/engine/sim"
+)
+
+//go:generate go run partita/cmd/generate
+
+// Now is the time of a frame, in ms. The frame's countdowns are relative to this time.
+type Now = int64
+
+// Frame is the data for one picture of the stage.
+type Frame struct {
+	Room    string
+	Live    bool // the room follows the wall clock and cannot be paused
+	Paused  bool
+	Speed   int32  // playback speed in thousandths: 1000 is 1x
+	Time    Now    // simulated time; Unix time in a live room
+	Viewers int32  // number of pages that show this room
+	Tabs    int32  // number of browser tabs that are consumers
+	Apps    int32  // number of applications, such as Kafka Streams, that the server has recognized
+	Trouble string // a problem of the room itself, such as full memory; may be empty
+	Brokers []Broker
+	Topics  []Topic
+	// Partitions counts the partitions of all topics, in view or not. An internal topic counts only if it is in view.
+	Partitions int32
+	Producers  []Producer
+	Logs       []Log // the partitions in view, sorted by topic and partition
+	Groups     []Group
+	Marks      []Mark
+	Flights    []Flight
+	Notes      []Note // newest last; at most MaxNotes
+	LastNote   int64  // Seq of the newest note
+	Ledger     Ledger
+	Exchanges  []Exchange // requests to group coordinators, oldest first; at most MaxExchanges
+
+	Compared string       // how the comparison run differs from this run; empty without one
+	Figures  []Difference // statistics of this run and the comparison run; empty without one
+
+	Headline Headline  // the main message, written for a user who is new to Kafka
+	Troubles []Trouble // current problems of the whole cluster, most severe first; at most MaxTroubles
+	Answers  []Answer  // explanations of records that a user sent, newest last
+	Key      Key       // a visible record's key, used as an example to explain the cell labels
+	Goals    []Goal    // the conditions that users must reach, in the order in which they were set
+	Metrics  []Metric  // the tracked metrics, in the order in which they were added
+	// Well is used in the on-call exercise: the time at which the broken service recovered, in ms. It is -1 if the
+	// service has not recovered.
+	Well int64
+}
+
+// Metric is a time series with one value every 5 s. Name is Kafka's name for the metric.
+type Metric struct {
+	Name   string
+	Of     string  // the group, topic or producer that is measured; empty: the whole cluster
+	Rate   bool    // if true, Values are rates in thousandths per second
+	Values []int64 // the last ten minutes, oldest first; -1: no value was reported
+}
+
+// Goal is a condition that the users must reach.
+type Goal struct {
+	Says string // the description for users, as written by the goal's author
+	// Reached is when the goal was reached, in ms, or -1 if it is not reached. A goal that must stay true (a
+	// promise) returns to -1 when its condition fails again.
+	Reached int64
+	Missing string // the part of the condition that is not met yet; empty once reached
+}
+
+// Headline is the large sentence on the stage. It shows a current problem, or else a recent event, or else a
+// welcome message. See Builder.buildHeadline.
+type Headline struct {
+	Seq   int64 // changes when the headline changes; 0 means the welcome message (Text is empty)
+	Tone  sim.Tone
+	Text  string
+	Why   string // the argument of a "why" question for more details, such as "note 12"; may be empty
+	Cause string // names the setting that allowed records to be lost, duplicated or reordered
+	News  string // a recent event, shown below a headline about a current problem; may be empty
+}
+
+// Trouble is the cause of a current problem, with its consequences. See diagnosis.Cause.
+type Trouble struct {
+	Since int64 // when the problem began, in ms
+	// Longer is true if the problem already existed when Partita began to watch a real cluster. The field Since is
+	// then the time at which watching began.
+	Longer  bool
+	Text    string // names the problem
+	Follows string // says what the consequences of the problem are; may be empty
+	Outlook string // says what happens without intervention; may be empty
+	Harms   bool   // true if the problem does harm, so that remedies can be tried for it
+}
+
+const MaxTroubles = 16 // maximum number of troubles in a frame
+
+// Answer explains why a record that a user sent is in its partition.
+type Answer struct {
+	Log    uint16 // index into Logs
+	Offset int64
+	Text   string // the explanation, such as "alice → partition 0: its hash % 3 is 0"
+}
+
+// Key is an example of a record's key and the cell that is drawn for it.
+type Key struct {
+	Cell uint32
+	Text string // the key; empty if no record in view has a key
+}
+
+// Difference is one statistic with two values. The field Here is its value in the main simulation, and the field
+// There is its value in the comparison run.
+type Difference struct {
+	Name        string
+	Here, There int64
+}
+
+// MaxExchanges is the maximum number of coordinator requests and responses in a frame. MaxEras is the maximum
+// number of generations or epochs in a group's ownership history.
+const (
+	MaxExchanges = 64
+	MaxEras      = 8
+)
+
+// MaxNotes is the maximum number of event sentences (notes) in a frame.
+const MaxNotes = 12
+
+// Broker is the displayed state of one broker.
+type Broker struct {
+	ID         int32
+	Up         bool
+	Cut        bool // a link between this broker and another broker or a client is cut
+	State      cluster.BrokerState
+	Fenced     bool // the controller considers the broker dead, so it leads no partition
+	Controller bool
+	Rack       string // broker.rack
+	SlowMs     int32  // extra delay of everything that the broker does, in ms
+	DiskFull   bool   // the disk is full, so the broker cannot start
+}
+
+// Topic is one topic, whether in view or not. An internal topic is included only if the viewport selects it.
+type Topic struct {
+	Name       string
+	Partitions int32
+	InView     bool
+	Records    int64 // sum of log end offset minus log start offset over all partitions
+	Replicas   int32 // the replication factor
+	MinISR     int32 // min.insync.replicas
+}
+
+// Producer is one simulated producer.
+type Producer struct {
+	Name   string
+	Topic  string
+	Lines  []string // the text lines on the producer's card: "key truck-*", "acks=1"
+	Rate   int32    // records per second, in thousandths
+	Sent   int64
+	Failed int64
+	Paused bool
+
+	TransactionalID string      // empty if the producer is not transactional
+	Txn             string      // the transaction state, named as in the Java client; empty if not transactional
+	ProducerID      int64       // -1 if the producer has no id
+	Epoch           int32       // the producer epoch
+	State           MemberState // active, frozen or crashed
+	Problem         string      // a few words about the fault of this producer, such as "fenced"; may be empty
+}
+
+// Log is one partition.
+type Log struct {
+	Topic       uint16 // index into Topics
+	Partition   uint16
+	Leader      int32 // the id of the leader broker
+	LeaderEpoch int32
+	Led         int32 // the previous leader, for a few seconds after a change; otherwise -1
+	LogStart    int64
+	HW          int64 // high watermark
+	LSO         int64 // last stable offset
+	LEO         int64 // log end offset
+	First       int64 // offset of the first record that is drawn
+	Cells       []uint32
+	Words       []string  // the whole key of each cell, if the run's keys are short words; otherwise empty
+	Replicas    []Replica // all replicas, with the preferred leader first
+	Ranges      []Range   // marked offset ranges, such as transactions or lost records
+	Problem     string    // a few words that name the problem here, such as "no leader"; may be empty
+}
+
+// Replica is the state of one replica of a partition on its broker.
+type Replica struct {
+	Broker   int32
+	LEO      int64
+	LogStart int64
+	InSync   bool // the replica is in the ISR
+	State    ReplicaState
+	Diverged int64 // the first offset at which the log differs from the leader's log; -1: none
+}
+
+// ReplicaState is the role or condition of a replica in its partition.
+type ReplicaState uint8
+
+// States of a replica.
+const (
+	ReplicaFollows ReplicaState = iota
+	ReplicaLeads
+	ReplicaCatchesUp // the replica is not in the ISR
+	ReplicaOffline   // the replica's broker is down
+	ReplicaAdded     // a running reassignment is adding the replica
+	ReplicaRemoved   // a running reassignment is removing the replica
+	ReplicaSilent    // in a real cluster, the broker does not answer Partita's requests
+	ReplicaDiskless  // the broker is running, but the replica's disk has failed
+)
+
+// Range marks consecutive offsets of a log. Kind says what the mark means.
+type Range struct {
+	Kind   RangeKind
+	First  int64
+	End    int64  // the offset after the last one in the range
+	Group  uint16 // index into Groups, for the kinds that concern a group
+	Member int32  // for RangeAcquired, the index into the group's Members; otherwise -1
+	// Count depends on Kind. For RangeAcquired and RangeAvailable it is the delivery count. For RangeRepeated it
+	// says how often the records were processed. For RangeFailed it is the number of attempts. For RangeHandedOver
+	// it is the target topic's index in Topics, or -1 if that topic is missing.
+	Count int32
+}
+
+// RangeKind says why a range of offsets is marked.
+type RangeKind uint8
+
+// Kinds of range.
+const (
+	RangeOpen         RangeKind = iota // records of an open transaction
+	RangeAborted                       // records of an aborted transaction
+	RangeLost                          // acknowledged records that the log lost; newer records may have these offsets now
+	RangeAcquired                      // records that a member of a share group has acquired
+	RangeAvailable                     // records that a share group delivered before and will deliver again
+	RangeAcknowledged                  // records that a share group has acknowledged while older records are still open
+	RangeArchived                      // records that a share group rejected or delivered too often
+	RangeCommitted                     // records of a committed transaction
+	RangeRepeated                      // records that a group processed more than once
+	RangeMissed                        // records that a group committed but never processed
+	RangeOvertaken                     // records that a group processed after a later record with the same key
+	RangeUnread                        // records that were deleted before a group read them; below the log start offset
+	RangeDuplicated                    // duplicates in the log, because the producer sent the records again
+	RangeReordered                     // records that were written after later records with the same key
+	RangeFailed                        // a record that a consumer cannot process and keeps retrying
+	RangeHandedOver                    // a record that a group could not process and wrote to another topic
+	RangeArchiving                     // records whose dead letter is being written
+	RangeGivenUp                       // records that a share group gave up on, and whose dead letters could not be written
+	RangeSkipped                       // records that a group has not read, because it started at a later offset
+)
+
+// A cell is a uint32 that describes one offset of a log. Bits 0-15 hold the label from the record's key, bits
+// 16-19 the hue (1-6, or 0 without a key), and bits 20-27 the flags. The label is a UTF-16 code unit (0 for none),
+// or CellNumber plus a two-digit number. CellNumber is in the surrogate range, so it is never a character.
+const (
+	CellLetter   uint32 = 0xffff // mask for the label
+	CellNumber   uint32 = 0xd800 // a label of CellNumber+n is the number n, from 0 to 99
+	CellHueShift uint32 = 16
+	CellHueMask  uint32 = 0xf // mask for the hue, after shifting by CellHueShift
+
+	CellGap       uint32 = 1 << 20 // the offset no longer has a record
+	CellBusy      uint32 = 1 << 21 // a consumer is processing the record now
+	CellDone      uint32 = 1 << 22 // the record was processed; used only in a Seat
+	CellTombstone uint32 = 1 << 24 // the record's value is null
+	CellCommit    uint32 = 1 << 25 // the offset holds a transaction's commit marker
+	CellAbort     uint32 = 1 << 26 // the offset holds a transaction's abort marker
+)
+
+// Group is one consumer group.
+type Group struct {
+	Name       string
+	State      string // Kafka's name for the group's state, such as "Stable"
+	Generation int32
+	Protocol   string // the assignor; empty unless Stable
+	Hue        uint8  // the group's colour, from 1 to 6
+	Lag        int64
+	Detail     string // one line that explains the group's state; may be empty
+	Members    []Member
+
+	Kind       GroupKind
+	Duplicates int64 // number of records processed more than once
+	Lost       int64 // number of records committed but never processed
+	Disorder   int64 // number of records processed after a later record with the same key
+	Effects    int64 // number of side effects outside the cluster; only consumers with sink= have them
+	Repeats    int64 // number of side effects that were repeated for the same record
+	Eras       []Era // the history of partition owners, oldest first; at most MaxEras
+}
+
+// GroupKind is Kafka's name for the type of a group. Real clusters can have types that are not listed below.
+type GroupKind string
+
+// Kinds of groups.
+const (
+	KindClassic  GroupKind = "Classic"
+	KindConsumer GroupKind = "Consumer" // KIP-848
+	KindShare    GroupKind = "Share"    // KIP-932
+)
+
+// Era lists the owners of a group's partitions during one generation or epoch.
+type Era struct {
+	Epoch int32
+	At    int64
+	Cells []EraCell
+}
+
+// EraCell is the owner of one partition that is in view.
+type EraCell struct {
+	Log   uint16 // index into Logs
+	Owner string // the member's name; empty if the partition has no owner
+	Moved bool   // the partition had another owner before
+	// Paused is how long the partition had no reader before this owner took over, in ms. In the current generation
+	// or epoch it can still grow.
+	Paused int32
+}
+
+// Member is a member of a group, or a known consumer that is currently not a member.
+type Member struct {
+	Name     string // the client id, or the name that a user gave to the consumer
+	ID       string // Kafka's member id, may be empty
+	Instance string // group.instance.id, may be empty
+	Host     string
+	Rack     string // client.rack, may be empty
+	Leader   bool   // the member is the group leader
+	Kind     MemberKind
+	State    MemberState
+	Status   string // such as "reading", "caught up", "idle: 6 partitions for 7 members", "timed out"
+	Lag      int64
+	Session  Countdown // time until the session timeout
+	Poll     Countdown // time until max.poll.interval.ms expires
+	Awaited  Countdown // time until the group stops waiting for this member and continues without it
+	InHand   int32     // number of records from the last poll that are not yet processed
+	Chips    []Chip    // the assigned partitions
+	Settings string    // the consumer's script settings, for display: "commit=auto process=200ms"
+
+	Epoch    int32  // the member epoch in a KIP-848 or share group; otherwise -1
+	Revoking []Chip // partitions that the member must revoke
+	Awaiting []Chip // partitions that the member will get once other members have revoked them
+	Pending  int64  // number of records processed but not committed
+	RanOut   Clock  // the timeout that removed the member from the group
+
+	Processed int64 // number of records processed, including repeats; 0 unless simulated
+	Muted     bool  // a presenter has forbidden this tab's user to send records
+
+	Running bool   // a simulated consumer's process is running, even if it is not a member now
+	Problem string // a few words about the fault of this member, such as "over its quota"; may be empty
+}
+
+// MemberKind says where a member's process runs.
+type MemberKind uint8
+
+// Kinds of member.
+const (
+	MemberSim     MemberKind = iota // a simulated consumer, created by a script
+	MemberTab                       // a browser tab
+	MemberForeign                   // an external Kafka client
+)
+
+// Clock identifies a timeout that can remove a member from its group.
+type Clock uint8
+
+// Timeouts of a member: none, the session timeout, and max.poll.interval.ms.
+const (
+	ClockNone Clock = iota
+	ClockSession
+	ClockPoll
+)
+
+// MemberState is the state that decides how a member is drawn.
+type MemberState uint8
+
+// States of a member.
+const (
+	MemberActive  MemberState = iota
+	MemberJoining             // the member is waiting for a rebalance to finish
+	MemberIdle                // the member is in the group but has no partition
+	MemberFrozen              // the process is suspended, and its session will time out
+	MemberCrashed             // the process seems to have died without leaving, and its session will time out
+	MemberGone                // the member has left, timed out or was fenced; it is still shown for a while
+)
+
+// Countdown is the time left until a timeout. Total is 0 if no timeout is running. The encoded frame holds the end
+// time (a float64) instead of the field Left, because the end time stays the same from frame to frame.
+type Countdown struct {
+	Left  int32 // remaining time, in ms
+	Total int32 // full length of the timeout, in ms
+}
+
+// Chip is one partition that is assigned to a member, shown as a small label on the member's card.
+type Chip struct {
+	Topic     uint16 // index into Topics
+	Partition uint16
+	Paused    bool
+}
+
+// Mark is the progress of one group in one partition that is in view.
+type Mark struct {
+	Log       uint16 // index into Logs
+	Group     uint16 // index into Groups
+	Member    int32  // the owner's index into the group's Members; -1: no owner
+	Committed int64  // the committed offset; -1: none
+	Position  int64  // the owner's position; -1: not known
+	Lag       int64  // see sim.World.Lag
+	Processed int64  // the offset after the last record that the owner processed; -1: not known
+	From      string // the previous owner, for a few seconds after a change; otherwise empty
+}
+
+// Flight is one record batch in transit between a client and a broker, or between two brokers.
+type Flight struct {
+	Kind     FlightKind
+	Producer uint16 // for FlightProduce: index into Producers, or ByHand if a user sent the record
+	Log      uint16 // index into Logs
+	Group    uint16 // FlightFetch: index into Groups
+	Member   uint16 // FlightFetch: index into the group's Members
+	Progress uint16 // from 0 at the sender to 65535 at the receiver
+	Records  uint16 // number of records in the batch
+	Cell     uint32 // label and colour of the batch's first record; see the function Cell
+	Broker   int32  // the broker that sends or receives the batch (FlightReplica: the leader); 0: not known
+	To       int32  // FlightReplica: the follower's broker id
+	Lasts    uint32 // total transit time in ms, so that a page can animate between two frames
+}
+
+// ByHand is the value of Flight.Producer for a record that a user sent.
+const ByHand uint16 = 65535
+
+// FlightKind says whether a batch is being produced, fetched or replicated.
+type FlightKind uint8
+
+// Kinds of flight.
+const (
+	FlightProduce FlightKind = iota
+	FlightFetch
+	FlightReplica // from the partition leader to a follower
+)
+
+// Ledger holds the record counts (sent, lost, duplicated and so on) over all logs and groups.
+type Ledger struct {
+	Sent       int64 // number of records that producers have sent
+	Acked      int64
+	Failed     int64 // number of records that producers gave up on
+	Lost       int64
+	Skipped    int64 // number of records that groups skipped by starting at a later offset
+	Duplicated int64
+	Disordered int64
+	Alarms     []Alarm // newest last; at most MaxNotes
+	Clean      bool    // true if it is certain that nothing was lost, skipped, duplicated or reordered
+	// Doubts has sentences about records whose fate is unknown. If it is not empty, the counts are lower bounds.
+	Doubts []string
+}
+
+// Alarm reports records that were lost, duplicated or reordered.
+type Alarm struct {
+	At        int64
+	Verdict   string // lost, duplicated or disordered
+	Client    string // the client whose settings allowed the problem
+	Group     string // the affected group; empty if the problem is in the log itself
+	Partition string // topic and partition, such as "orders-0"
+	Offset    int64  // the first affected offset; -1 if the records never had an offset
+	Records   int64
+	Setting   string // the setting that allowed the problem
+}
+
+// Exchange is one request to a group coordinator, or one response from it.
+type Exchange struct {
+	Client string
+	Group  string
+	What   string // join, sync, heartbeat, commit, leave, offsets
+	Reply  bool
+	Code   string // the error code of a response; empty on success
+	Sent   int64
+	Due    int64 // the arrival time, in the future or in the past
+	Broker int32
+}
+
+// Note is one plain sentence about something that happened.
+type Note struct {
+	Seq  int64 // sequence number, starting at 1
+	At   int64 // time of the event, in ms
+	Tone sim.Tone
+	Text string
+}

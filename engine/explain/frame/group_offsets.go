@@ -1,0 +1,156 @@
+package frame
+
+import (
+	"slices"
+
+	"partita/engine/explain/diagnosis"
+	"partita/engine/kafka/protocol"
+)
+
+// buildMarks adds each group's progress (a Mark) for each visible partition. From these marks it computes the lag
+// of groups and members.
+func (b *Builder) buildMarks(f *Frame) {
+	e := b.world.Engine()
+	for gi := range f.Groups {
+		group := &f.Groups[gi]
+		b.addOwnedMarks(f, gi)
+		b.offsets = e.Offsets(b.groupAt[gi], b.offsets[:0])
+		for i := range b.offsets {
+			o := &b.offsets[i]
+			topic := b.topicIndex(o.Topic, f)
+			if log := b.logIndex(f, topic, o.Partition); log >= 0 {
+				mark := b.markOf(f, gi, log)
+				mark.Committed = int64(o.Offset)
+			}
+		}
+		b.addLeftMarks(f, gi)
+		b.addLags(f, gi, group)
+		b.addFormer(f, gi)
+	}
+}
+
+// formerMs is how long a frame shows the previous owner or leader of a partition after a change.
+const formerMs = 6000
+
+// addFormer sets the previous owner (Mark.From) of partitions whose owner changed within the last formerMs. In a
+// KIP-848 group the owner changes some time after the epoch starts, because the old owner must first revoke the
+// partition.
+func (b *Builder) addFormer(f *Frame, gi int) {
+	eras := b.world.Eras(f.Groups[gi].Name)
+	if len(eras) < 2 {
+		return
+	}
+	now, before := &eras[len(eras)-1], &eras[len(eras)-2]
+	for i := range before.Owners {
+		was := &before.Owners[i]
+		name, who, since := b.world.MemberName(was.Member), "", now.At
+		if o := now.Owner(was.TopicPartition); o != nil {
+			who, since = b.world.MemberName(o.Member), o.At
+		}
+		if name == who || f.Time-int64(since) > formerMs {
+			continue
+		}
+		log := b.logIndex(f, b.topicIndex(was.Topic, f), was.Partition)
+		for mi := range f.Marks {
+			if m := &f.Marks[mi]; int(m.Group) == gi && int(m.Log) == log {
+				m.From = name
+			}
+		}
+	}
+}
+
+// addOwnedMarks adds a progress entry (Mark) for each partition that a member owns, even if the partition has no
+// committed offset.
+func (b *Builder) addOwnedMarks(f *Frame, gi int) {
+	members := f.Groups[gi].Members
+	for mi := range members {
+		for _, chip := range members[mi].Chips {
+			if log := b.logIndex(f, int(chip.Topic), protocol.Partition(chip.Partition)); log >= 0 {
+				// A group member has priority over a consumer that uses assign().
+				if mark := b.markOf(f, gi, log); mark.Member < 0 || members[mi].ID != "" {
+					mark.Member = int32(mi)
+				}
+			}
+		}
+	}
+	for i := range b.reading {
+		r := &b.reading[i]
+		if r.group != gi {
+			continue
+		}
+		for ti, id := range b.topicAt {
+			if id != r.topic {
+				continue
+			}
+			if log := b.logIndex(f, ti, r.part); log >= 0 {
+				if mark := b.markOf(f, gi, log); mark.Member == int32(r.member) || members[r.member].ID != "" {
+					mark.Position, mark.Processed = int64(r.offset), int64(r.done)
+				}
+			}
+		}
+	}
+}
+
+func (b *Builder) markOf(f *Frame, gi, log int) *Mark {
+	for i := len(f.Marks) - 1; i >= 0 && int(f.Marks[i].Group) == gi; i-- {
+		if int(f.Marks[i].Log) == log {
+			return &f.Marks[i]
+		}
+	}
+	f.Marks = append(f.Marks, Mark{Log: uint16(log), Group: uint16(gi), Member: -1, Committed: -1, Position: -1, Processed: -1})
+	return &f.Marks[len(f.Marks)-1]
+}
+
+// addLags sums the lag of the visible partitions, for the group and for each owner.
+func (b *Builder) addLags(f *Frame, gi int, group *Group) {
+	for i := range f.Marks {
+		mark := &f.Marks[i]
+		if int(mark.Group) != gi {
+			continue
+		}
+		s := &f.Logs[mark.Log]
+		mark.Lag = b.world.Lag(group.Name, b.topicAt[s.Topic], protocol.Partition(s.Partition), protocol.Offset(mark.Committed))
+		group.Lag += mark.Lag
+		if mark.Member >= 0 {
+			group.Members[mark.Member].Lag += mark.Lag
+		}
+	}
+	for i := range group.Members {
+		m := &group.Members[i]
+		if m.State != MemberActive || m.Status != "" {
+			continue
+		}
+		if m.Status = statusCaughtUp; m.Lag > 0 {
+			m.Status = statusReading
+		}
+	}
+}
+
+// addLeftMarks adds progress entries (marks) for a group that has no members. It adds one for each partition that
+// counts toward the group's lag in the diagnosis.
+func (b *Builder) addLeftMarks(f *Frame, gi int) {
+	g := &f.Groups[gi]
+	i := slices.IndexFunc(b.cluster.Groups, func(o diagnosis.Group) bool { return o.Name == g.Name })
+	if i < 0 || g.State != "Empty" && g.State != "Dead" {
+		return
+	}
+	for _, p := range b.cluster.Groups[i].Progress {
+		if log := b.logIndex(f, b.topicIndex(p.Topic, f), p.Partition); log >= 0 {
+			b.markOf(f, gi, log)
+		}
+	}
+}
+
+// subscribedPartitions returns the number of partitions in the topics that a group's members read. It includes
+// partitions that are being handed over and have no owner now.
+func subscribedPartitions(f *Frame, g *Group) (partitions int) {
+	var topics []uint16
+	for i := range g.Members {
+		for _, c := range g.Members[i].Chips {
+			if !slices.Contains(topics, c.Topic) {
+				topics, partitions = append(topics, c.Topic), partitions+int(f.Topics[c.Topic].Partitions)
+			}
+		}
+	}
+	return partitions
+}

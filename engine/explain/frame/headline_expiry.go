@@ -1,0 +1,45 @@
+package frame
+
+import (
+	"partita/engine/client"
+	"partita/engine/kafka/protocol"
+	"partita/engine/sim"
+)
+
+// This file keeps the headline from describing a state that has ended. An event can stay in the headline for long,
+// and the event that ends its state is often too unimportant to replace it.
+
+// isOver reports whether one of the later events has ended the state that the event h began.
+func isOver(h *sim.HistoryEntry, later []sim.HistoryEntry) bool {
+	for i := range later {
+		if ends(&later[i], h) {
+			return true
+		}
+	}
+	return false
+}
+
+// ends reports whether the event o ends the state that the older event h began.
+func ends(o, h *sim.HistoryEntry) bool {
+	switch {
+	case h.What == sim.Freeze, h.What == sim.Crash, h.What == sim.ByClient && h.Fact == client.FactFatal:
+		return o.Who == h.Who && (o.What == sim.Thaw || o.What == sim.Restart || o.What == sim.Crash)
+	case h.What != sim.ByCluster || o.What != sim.ByCluster:
+		return false
+	}
+	was, is := &h.Event, &o.Event
+	switch was.Kind {
+	case protocol.KindBrokerChanged:
+		slowed := func(ev *protocol.Event) bool { return protocol.BrokerChange(ev.Epoch) == protocol.BrokerSlowed }
+		return is.Kind == was.Kind && is.Aux == was.Aux && slowed(is) == slowed(was)
+	case protocol.KindISRChanged: // Aux is the broker's id, negative if the broker has left the ISR
+		return is.Kind == was.Kind && is.Topic == was.Topic && is.Partition == was.Partition && is.Aux == -was.Aux
+	case protocol.KindControllerMoved:
+		return is.Kind == was.Kind
+	case protocol.KindThrottled:
+		return is.Kind == protocol.KindQuotaAltered
+	case protocol.KindDenied:
+		return is.Kind == protocol.KindACLAdded || is.Kind == protocol.KindACLRemoved
+	}
+	return false
+}

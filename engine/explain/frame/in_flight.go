@@ -1,0 +1,100 @@
+package frame
+
+import (
+	"strconv"
+
+	"partita/engine/base/texts"
+	"partita/engine/kafka/protocol"
+	"partita/engine/sim"
+)
+
+func (b *Builder) buildProducers(f *Frame) {
+	f.Producers = f.Producers[:0]
+	for _, p := range b.world.Producers() {
+		f.Producers = extend(f.Producers)
+		out := &f.Producers[len(f.Producers)-1]
+		gen := p.Generator()
+		*out = Producer{Name: p.Name, Topic: gen.Topic, Lines: append(out.Lines[:0], keysLine(&gen), "acks="+acksText(p.Config().Acks)),
+			Rate: int32(gen.Rate), Sent: p.Sent(), Failed: p.Failed(), Paused: p.Paused(), ProducerID: -1}
+		if view := p.View(); view.ProducerID >= 0 {
+			out.ProducerID, out.Epoch = view.ProducerID, int32(view.Epoch)
+			out.TransactionalID = p.Config().TransactionalID
+			if out.TransactionalID != "" {
+				out.Txn = view.State.String()
+			}
+		}
+		if p.State() == sim.Frozen {
+			out.State = MemberFrozen
+		}
+	}
+}
+
+func keysLine(gen *sim.Generator) string {
+	if gen.Stem != "" {
+		return texts.Say("key {0}", gen.Stem+"*")
+	}
+	switch keys := gen.Keys; len(keys) {
+	case 0:
+		return texts.Say("no key")
+	case 1:
+		return texts.Say("key {0}", keys[0])
+	default:
+		return texts.Say("key {0} … {1}", keys[0], keys[len(keys)-1])
+	}
+}
+
+func acksText(acks int16) string {
+	if acks < 0 {
+		return "all"
+	}
+	return strconv.Itoa(int(acks))
+}
+
+// maxFlights is the maximum number of record batches that a frame shows in flight.
+const maxFlights = 500
+
+func (b *Builder) buildFlights(f *Frame) {
+	f.Flights = f.Flights[:0]
+	now := b.world.Now()
+	b.world.Flights(func(fl *sim.Flight) {
+		if len(f.Flights) == maxFlights || fl.Arrives <= fl.Sent {
+			return
+		}
+		for ti, id := range b.topicAt {
+			if id == fl.Topic {
+				if log := b.logIndex(f, ti, fl.Partition); log >= 0 {
+					b.addFlight(f, fl, log, now)
+				}
+			}
+		}
+	})
+}
+
+func (b *Builder) addFlight(f *Frame, fl *sim.Flight, log int, now protocol.Time) {
+	progress := int64(now-fl.Sent) * 65535 / int64(fl.Arrives-fl.Sent)
+	value := []byte{}
+	if fl.Tombstone {
+		value = nil
+	}
+	out := Flight{Log: uint16(log), Producer: ByHand, Progress: uint16(max(0, min(progress, 65535))),
+		Records: uint16(min(fl.Records, 65535)), Cell: Cell(fl.Key, value), Broker: fl.Broker, Lasts: uint32(fl.Arrives - fl.Sent)}
+	if fl.Consumer == nil {
+		for i, p := range b.world.Producers() {
+			if p == fl.Producer {
+				out.Producer = uint16(i)
+			}
+		}
+		f.Flights = append(f.Flights, out)
+		return
+	}
+	out.Kind = FlightFetch
+	for gi := range f.Groups {
+		for mi := range f.Groups[gi].Members {
+			if f.Groups[gi].Name == fl.Consumer.Group && f.Groups[gi].Members[mi].Name == fl.Consumer.Name {
+				out.Group, out.Member = uint16(gi), uint16(mi)
+				f.Flights = append(f.Flights, out)
+				return
+			}
+		}
+	}
+}

@@ -1,0 +1,5 @@
+//go:build swarm
+
+package frame_test
+
+func init() { *stormSeeds = 200 }

@@ -1,0 +1,268 @@
+package why
+
+import (
+	"slices"
+
+	"partita/engine/base/lists"
+	"partita/engine/base/texts"
+	"partita/engine/kafka/protocol"
+	"partita/engine/sim"
+)
+
+// explainFlight explains records in transit: a producer's batch, or a fetch response to a consumer or a follower.
+// The message has no stored id, because nothing is kept after it arrives. So the question identifies the message
+// by the client or follower, and by the send and arrival times in ms.
+func (q *query) explainFlight(kind, who string, p place, sent, due protocol.Time) {
+	if q.bad != "" {
+		return
+	}
+	q.put('t', "records on their way, {0}", p.String())
+	q.put('h', "What is it?")
+	underway := false
+	switch kind {
+	case "produce", "fetch":
+		q.w.Flights(func(f *sim.Flight) {
+			if !underway && f.Topic == p.id && f.Partition == p.Partition && nearlyEqual(f.Sent, sent) && (f.Consumer == nil) == (kind == "produce") && clientName(f) == who {
+				underway, sent, due = true, f.Sent, f.Arrives
+				q.describeFlight(p, f)
+			}
+		})
+	case "replica":
+		for _, r := range q.e.Replicas(p.id, p.Partition, nil) {
+			if r.Coming > 0 && nearlyEqual(r.Sent, sent) && itoa(r.Broker) == who {
+				underway, sent, due = true, r.Sent, r.Due
+				q.put('n', "Records: {0}, from offset {1} on. The partition leader, broker {2}, sent them to its follower, broker {3}, in answer to a fetch.", itoa(r.Coming), itoa(r.LEO), itoa(r.From), itoa(r.Broker))
+			}
+		}
+	default:
+		q.bad = texts.Say("{0} is not a way in which records travel. Use: produce, fetch or replica", texts.DoubleQuote(kind))
+		return
+	}
+	if !underway {
+		q.put('n', "It is not on its way any more: it has arrived, or it was lost.")
+	}
+	q.put('h', "Since when, and when does it arrive?")
+	q.putTravelTime(sent, due)
+	switch kind {
+	case "produce":
+		q.explainProduce(p, who)
+	case "fetch":
+		q.explainFetch(p, who)
+	default:
+		q.put('h', "What does it wait for?")
+		q.put('n', "Only for the way between the two brokers. The high watermark may move one fetch later: the partition leader learns from it what the follower has.")
+		q.brokerSettings(0, "replica.fetch.wait.max.ms", "replica.fetch.max.bytes", "replica.lag.time.max.ms")
+		q.put('o', Question("hw", p.String()), "high watermark {0}", itoa(p.v.HighWatermark))
+		q.put('o', Question("broker", who), "broker {0}", who)
+	}
+	q.put('o', Question("partition", p.String()), "partition {0}", p.String())
+}
+
+// nearlyEqual reports whether two times differ by at most 1 ms. The tolerance is needed because times from the
+// page's animation are only that precise.
+func nearlyEqual(a, b protocol.Time) bool { return a-b <= 1 && b-a <= 1 }
+
+// clientName returns the name of the consumer or producer that receives or sends a message in transit.
+func clientName(f *sim.Flight) string {
+	switch {
+	case f.Consumer != nil:
+		return f.Consumer.Name
+	case f.Producer != nil:
+		return f.Producer.Name
+	}
+	return ""
+}
+
+// putTravelTime writes when a message was sent and when it arrives.
+func (q *query) putTravelTime(sent, due protocol.Time) {
+	if left := due - q.w.Now(); left > 0 {
+		q.put('=', "left at {0} + {1} ms on the way = {2} ms: {3} ms from now", itoa(sent), itoa(due-sent), itoa(due), itoa(left))
+	} else {
+		q.put('=', "left at {0} + {1} ms on the way = {2} ms", itoa(sent), itoa(due-sent), itoa(due))
+	}
+}
+
+// describeFlight describes the records in transit between a client and a broker.
+func (q *query) describeFlight(p place, f *sim.Flight) {
+	records, broker := itoa(f.Records), itoa(f.Broker)
+	if f.Consumer != nil {
+		q.put('n', "Records: {0}, from offset {1} on. Broker {2} sent them to {3} in answer to a fetch.", records, itoa(f.Offset), broker, f.Consumer.Name)
+	} else {
+		q.put('n', "Records: {0}, in a batch that {1} sent to broker {2}. They have no offset yet: the partition leader gives it.", records, clientName(f), broker)
+		if f.Broker != p.v.Leader {
+			q.put('n', "Broker {0} does not lead the partition any more: it will refuse the batch, and the producer asks anew who does and sends again.", broker)
+		}
+	}
+	if f.Key != nil {
+		q.put('f', "key", displayText(f.Key))
+	}
+}
+
+// explainProduce explains when the broker acknowledges a batch in transit, and which script line produced the
+// batch.
+func (q *query) explainProduce(p place, who string) {
+	q.put('h', "What does it wait for?")
+	by := q.w.Producer(who)
+	acks := int16(-1)
+	if by != nil {
+		acks = by.Config().Acks
+	}
+	switch acks {
+	case 0:
+		q.put('n', "Only for the way. With acks=0 the producer waits for no answer: if the batch is lost, it never knows.")
+	case 1:
+		q.put('n', "Only for the way. With acks=1 the partition leader answers as soon as it has the batch, before any follower does.")
+	default:
+		isr := 0
+		for _, r := range q.e.Replicas(p.id, p.Partition, nil) {
+			if r.InSync {
+				isr++
+			}
+		}
+		q.put('n', "For the way, and then for the ISR: with acks=all the partition leader answers when all replicas in the ISR have the batch, {0} now.", itoa(isr))
+		q.topicSettings(p.Topic, "min.insync.replicas")
+	}
+	if by != nil {
+		q.producerSettings(by, "acks", "linger.ms", "batch.size", "max.in.flight.requests.per.connection", "request.timeout.ms")
+		q.put('o', Question("producer", who), "producer {0}", who)
+	}
+	q.explainOrigin(p, int64(q.w.Now()), who)
+}
+
+// explainFetch explains what a consumer does with a fetch response after it arrives.
+func (q *query) explainFetch(p place, who string) {
+	q.put('h', "What does it wait for?")
+	q.put('n', "Only for the way. Then the consumer holds the records, and each poll gives its application max.poll.records of them at most.")
+	c := q.w.Consumer(who)
+	if c == nil {
+		return
+	}
+	q.consumerSettings(c, "fetch.min.bytes", "fetch.max.wait.ms", "max.partition.fetch.bytes", "max.poll.records", "isolation.level")
+	q.put('o', Question("member", c.Group, who), "member {0}", who)
+	q.put('o', Question("place", c.Group, p.String()), "{0} in {1}", c.Group, p.String())
+	if h := q.findLine(nil, who); h != nil {
+		q.put('h', "How did it come to this?")
+		q.chain(h)
+	}
+}
+
+// explainExchange explains a member's request to its group coordinator, or the response if reply is true.
+func (q *query) explainExchange(group, client, what string, sent protocol.Time, reply bool) {
+	list := q.w.Exchanges()
+	i := lists.Index(len(list), func(i int) bool {
+		x := &list[i]
+		return x.Group == group && x.Client == client && x.What == what && x.Sent == sent && x.Reply == reply
+	})
+	g, ok := q.e.Group(group)
+	name, settings := classicRequest(what)
+	if (!ok || name == "") && q.bad == "" {
+		q.bad = texts.Say("No {0} exists in a group called {1} now.", texts.DoubleQuote(what), texts.DoubleQuote(group))
+	}
+	if q.bad != "" {
+		return
+	}
+	switch {
+	case g.Kind == protocol.GroupConsumer && slices.Contains(heartbeatRequests, what):
+		name = "ConsumerGroupHeartbeat"
+	case g.Kind == protocol.GroupShare && slices.Contains(heartbeatRequests, what):
+		name = "ShareGroupHeartbeat"
+	}
+	if reply {
+		q.put('t', "answer to {0} of {1}", name, client)
+	} else {
+		q.put('t', "{0} of {1}", name, client)
+	}
+	if i < 0 {
+		q.put('n', "It is not remembered at this instant: it is yet to come, or too many came after it.")
+		q.put('o', Question("group", group), "group {0}", group)
+		return
+	}
+	x := &list[i]
+	q.put('h', "What is it for?")
+	q.explainPurpose(what, g.Kind == protocol.GroupClassic)
+	q.put('h', "Since when, and when does it arrive?")
+	switch {
+	case x.Due < x.Sent:
+		q.put('=', "left at {0} ms", itoa(sent))
+		q.put('n', "It was lost on the way: whoever sent it waits for request.timeout.ms, and then sends it again.")
+	default:
+		q.putTravelTime(sent, x.Due)
+	}
+	if x.Code != protocol.None {
+		q.put('n', "The coordinator, broker {0}, answered {1}.", itoa(x.Broker), x.Code.String())
+	} else {
+		q.put('n', "The coordinator of {0} is broker {1}.", group, itoa(x.Broker))
+	}
+	if c := q.w.Consumer(client); c != nil {
+		q.consumerSettings(c, settings...)
+		q.put('o', Question("member", group, client), "member {0}", client)
+	}
+	q.put('o', Question("group", group), "group {0}", group)
+	q.put('o', Question("broker", itoa(x.Broker)), "broker {0}", itoa(x.Broker))
+	h := q.last(nil, func(o *sim.HistoryEntry) bool {
+		return o.Event.At <= sent && o.Who == client && o.Group == group && o.What != sim.Breached
+	})
+	if h = newer(h, q.lineBefore(client, sent)); h != nil {
+		q.put('h', "How did it come to this?")
+		q.chain(h)
+	}
+}
+
+// lineBefore returns the newest script line that contains the given name. It ignores lines that ran after the
+// given time.
+func (q *query) lineBefore(name string, at protocol.Time) *sim.HistoryEntry {
+	h := q.findLine(nil, name)
+	for h != nil && h.Event.At > at {
+		h = q.findLine(h, name)
+	}
+	return h
+}
+
+// heartbeatRequests lists the requests that consumer groups (KIP-848) and share groups send as heartbeats.
+var heartbeatRequests = []string{"join", "heartbeat", "leave"}
+
+// classicRequest returns Kafka's name for a request of the classic group protocol, and the settings that affect
+// the request.
+func classicRequest(what string) (name string, settings []string) {
+	switch what {
+	case "join":
+		return "JoinGroup", []string{"max.poll.interval.ms", "session.timeout.ms", "partition.assignment.strategy", "group.instance.id"}
+	case "sync":
+		return "SyncGroup", []string{"partition.assignment.strategy"}
+	case "heartbeat":
+		return "Heartbeat", []string{"heartbeat.interval.ms", "session.timeout.ms"}
+	case "leave":
+		return "LeaveGroup", []string{"max.poll.interval.ms", "group.instance.id"}
+	case "commit":
+		return "OffsetCommit", []string{"enable.auto.commit", "auto.commit.interval.ms", "commit"}
+	case "offsets":
+		return "OffsetFetch", []string{"auto.offset.reset", "isolation.level"}
+	}
+	return "", nil
+}
+
+// explainPurpose explains the purpose of a request to the group coordinator.
+func (q *query) explainPurpose(what string, classic bool) {
+	switch what {
+	case "join":
+		if classic {
+			q.put('n', "The member asks to be in the next generation, and says which assignors it knows. The coordinator answers when all members have joined, or the slowest has run out of time.")
+		} else {
+			q.put('n', "The first heartbeat, with epoch 0: the member asks to come in. The coordinator answers at once, and assigns partitions without stopping the others (KIP-848).")
+		}
+	case "sync":
+		q.put('n', "The group leader hands in who gets what, the others ask for it. The coordinator answers all of them when the leader's assignment is there.")
+	case "heartbeat":
+		if classic {
+			q.put('n', "It starts the session of the member anew, and its answer tells whether the group rebalances.")
+		} else {
+			q.put('n', "It starts the session of the member anew, says which partitions it has, and its answer says which ones it should have (KIP-848).")
+		}
+	case "leave":
+		q.put('n', "The member says goodbye, so that nobody has to wait for its session to run out.")
+	case "commit":
+		q.put('n', "It writes down the next offset to read of each partition: whoever owns the partition later starts there.")
+	case "offsets":
+		q.put('n', "A new owner asks where to start: at the committed offset, or, without a commit, where auto.offset.reset says.")
+	}
+}

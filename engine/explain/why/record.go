@@ -1,0 +1,365 @@
+package why
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"partita/engine/base/texts"
+	"partita/engine/client"
+	"partita/engine/cluster"
+	"partita/engine/kafka/batch"
+	"partita/engine/kafka/protocol"
+	"partita/engine/sim"
+)
+
+// maxValueBytes is the maximum number of bytes of a key or value that an answer shows.
+const maxValueBytes = 2000
+
+// displayText converts a key or value to valid UTF-8, truncated after maxValueBytes bytes. It returns "null" for nil.
+func displayText(b []byte) string {
+	if b == nil {
+		return "null"
+	}
+	if len(b) > maxValueBytes {
+		return string([]rune(string(b[:maxValueBytes]))) + "…"
+	}
+	return string([]rune(string(b)))
+}
+
+// explainRecord explains the record at an offset: its content, why it is in this partition, and what each group
+// did with it.
+func (q *query) explainRecord(p place, o protocol.Offset) {
+	if q.bad != "" {
+		return
+	}
+	q.put('t', "{0}, offset {1}", p.String(), itoa(o))
+	switch {
+	case o >= p.v.LogEnd:
+		q.explainLost(p, o)
+		q.put('n', "Nothing is here yet: the log end offset is {0}, and that is where the next record goes.", itoa(p.v.LogEnd))
+		q.put('o', Question("leo", p.String()), "log end offset {0}", itoa(p.v.LogEnd))
+		return
+	case o < p.v.LogStart:
+		q.put('h', "Why is it gone?")
+		q.put('n', "The log starts at offset {0} now: what was before is deleted.", itoa(p.v.LogStart))
+		q.topicSettings(p.Topic, "retention.ms", "retention.bytes", "segment.ms", "cleanup.policy")
+		q.explainLatestEvent(p, protocol.KindRecordsDeleted, protocol.KindLogStartMoved)
+		return
+	}
+	bytes := q.e.Peek(p.id, p.Partition, o, 1)
+	h, err := batch.Parse(bytes)
+	if err != nil || protocol.Offset(h.BaseOffset) > o {
+		q.explainCompacted(p)
+		return
+	}
+	bytes = q.w.Masked(bytes[:h.Size()])
+	if h.IsControl() {
+		q.explainMarker(p, &h, bytes)
+		return
+	}
+	if h.Codec() != batch.None && q.open != nil {
+		bytes = q.open(bytes)
+	}
+	var r batch.Record
+	found := false
+	for it := batch.Records(bytes); !found && it.Next(&r); {
+		found = protocol.Offset(h.BaseOffset)+protocol.Offset(r.OffsetDelta) == o
+	}
+	if !found {
+		if h.Codec() != batch.None {
+			q.put('n', "Its batch is compressed with {0}, which cannot be opened here.", h.Codec().String())
+			return
+		}
+		q.explainCompacted(p)
+		return
+	}
+	life, known := q.w.Delivery(p.id, p.Partition, o)
+	q.putContent(&r)
+	if !q.explainIfDeadLetter(p, &r, life.Producer) {
+		q.explainPartitioning(p, &r, life.Producer)
+	}
+	q.explainOrigin(p, h.Timestamp(&r)-q.w.Wall()+int64(q.w.Now()), life.Producer)
+	q.explainVisibility(p, o, known && life.Aborted)
+	q.explainLost(p, o)
+	q.e.Groups(func(g cluster.GroupView) bool {
+		q.explainProcessing(p, o, g.Name, g.ID)
+		return true
+	})
+	q.put('h', "What else does it carry?")
+	q.putMetadata(&h, &r, life.Producer)
+}
+
+// putContent writes a record's key, value and headers.
+func (q *query) putContent(r *batch.Record) {
+	q.put('f', "key", displayText(r.Key))
+	q.put('f', "value", displayText(r.Value))
+	var header batch.RecordHeader
+	for it := r.Headers(); it.Next(&header); {
+		q.put('f', "header", string([]rune(string(header.Key)))+": "+displayText(header.Value))
+	}
+}
+
+// explainIfDeadLetter names the original record if r is a dead letter. If a broker wrote the dead letter, the
+// method also explains the choice of partition and returns true. If a consumer wrote it, the method returns false,
+// because such dead letters are partitioned like any other record.
+func (q *query) explainIfDeadLetter(p place, r *batch.Record, producer string) (byBroker bool) {
+	var from protocol.TopicPartition
+	var offset, group string
+	var header batch.RecordHeader
+	for it := r.Headers(); it.Next(&header); {
+		switch value := string(header.Value); string(header.Key) {
+		case client.HeaderTopic:
+			from.Topic = value
+		case client.HeaderPartition:
+			n, _ := strconv.ParseUint(value, 10, 31)
+			from.Partition = protocol.Partition(n)
+		case client.HeaderOffset:
+			offset = value
+		case client.HeaderGroup:
+			group = value
+		}
+	}
+	if from.Topic == "" || offset == "" {
+		return false
+	}
+	q.put('h', "Whose dead letter is it?")
+	q.put('n', "{0} has given up on offset {1} of {2}.", group, offset, from.String())
+	q.put('o', Question("record", from.String(), offset), "record {0} of {1}", offset, from.String())
+	if producer != "" {
+		return false
+	}
+	q.put('h', "Why is it in partition {0}?", itoa(p.Partition))
+	t, _ := q.e.Topic(p.Topic)
+	q.put('n', "The broker that leads {0} has written it, to the partition with the same number, if that partition exists.", from.String())
+	q.put('=', "{0} % {1} partitions = {2}", itoa(from.Partition), itoa(t.Partitions), itoa(int32(from.Partition)%t.Partitions))
+	return true
+}
+
+// putMetadata writes a record's timestamp, batch, producer and leader epoch.
+func (q *query) putMetadata(h *batch.Header, r *batch.Record, producer string) {
+	q.put('f', "timestamp", h.TimestampType()+":"+itoa(h.Timestamp(r)))
+	q.put('f', "batch", itoa(h.BaseOffset)+"–"+itoa(h.LastOffset()))
+	if producer != "" {
+		q.put('f', "producer", producer)
+		if q.w.Producer(producer) != nil {
+			q.put('o', Question("producer", producer), "producer {0}", producer)
+		}
+	}
+	if h.ProducerID >= 0 {
+		q.put('f', "producer id, epoch, sequence", itoa(h.ProducerID)+", "+itoa(int32(h.ProducerEpoch))+", "+itoa(batch.AddSequence(h.BaseSequence, r.OffsetDelta)))
+	}
+	q.put('f', "leader epoch", itoa(h.LeaderEpoch))
+}
+
+// explainOrigin writes the script line that led to a record. It takes the newest line that names the producer, and
+// ignores lines after the given time. For a record from the console, it takes the newest line that sent to the
+// topic.
+func (q *query) explainOrigin(p place, at int64, producer string) {
+	h := q.last(nil, func(o *sim.HistoryEntry) bool {
+		if o.What != sim.ByLine || producer == "" || int64(o.Event.At) > at {
+			return false
+		}
+		words := strings.Fields(o.Text)
+		return slices.Contains(words, producer) || producer == "console" && slices.Contains(words, p.Topic) &&
+			(words[0] == "send" || strings.Contains(o.Text, "console-producer") || strings.Contains(o.Text, "kcat"))
+	})
+	if h != nil {
+		q.put('h', "Where does it come from?")
+		q.chain(h)
+	}
+}
+
+// explainPartitioning shows how the partitioner chose the record's partition.
+func (q *query) explainPartitioning(p place, r *batch.Record, producer string) {
+	q.put('h', "Why is it in partition {0}?", itoa(p.Partition))
+	t, _ := q.e.Topic(p.Topic)
+	class := "default"
+	by := q.w.Producer(producer)
+	if by != nil {
+		class = by.Config().Partitioner
+	}
+	to := protocol.PartitionForKey(r.Key, t.Partitions)
+	if r.Key != nil && class != "roundrobin" {
+		q.put('n', "Because of its key: a producer sends records with the same key to the same partition.")
+	}
+	switch {
+	case class == "roundrobin":
+		q.put('n', "partitioner.class=roundrobin: each record goes to the next partition, whatever its key.")
+	case r.Key == nil:
+		q.put('n', "It has no key: the producer stays with one partition until batch.size bytes went there, and then chooses another (KIP-794). Whoever names a partition is obeyed.")
+	case class == "consistent_random" || class == "sarama-hash":
+		hash := "fnv1a"
+		if class == "consistent_random" {
+			hash = "crc32"
+		}
+		made, _ := client.PartitionerNamed(class, 1, false, 0)
+		to = made.Partition(p.id, r.Key, t.Partitions)
+		q.put('=', "{0}({1}) % {2} = {3}", hash, texts.DoubleQuote(displayText(r.Key)), itoa(t.Partitions), itoa(to))
+		q.put('n', "This client does not hash as Java's does: the same key may go to another partition there.")
+	default:
+		hash := protocol.Murmur2(r.Key)
+		q.put('=', "murmur2({0}) = {1}", texts.DoubleQuote(displayText(r.Key)), itoa(hash))
+		q.put('=', "{0} & 0x7fffffff = {1}", itoa(hash), itoa(hash&0x7fffffff))
+		q.put('=', "{0} % {1} partitions = {2}", itoa(hash&0x7fffffff), itoa(t.Partitions), itoa(to))
+	}
+	if r.Key != nil && class != "roundrobin" && protocol.Partition(to) != p.Partition {
+		q.put('n', "So it would go to partition {0} now. It was written when the topic had fewer partitions, or its producer named the partition or hashes in another way.", itoa(to))
+		if by := q.last(nil, func(h *sim.HistoryEntry) bool {
+			return h.What == sim.ByCluster && h.Event.Kind == protocol.KindPartitionsCreated && h.Event.Topic == p.id
+		}); by != nil {
+			q.chain(by)
+		}
+	}
+	if by != nil {
+		if r.Key == nil {
+			q.producerSettings(by, "partitioner.class", "batch.size", "linger.ms")
+		} else {
+			q.producerSettings(by, "partitioner.class", "partitioner.ignore.keys")
+		}
+	}
+}
+
+// explainVisibility explains whether consumers can read a record, and if not, why.
+func (q *query) explainVisibility(p place, o protocol.Offset, aborted bool) {
+	q.put('h', "Can it be read?")
+	switch {
+	case o >= p.v.HighWatermark:
+		q.put('n', "Not yet: offset {0} is not below the high watermark {1}. These replicas in the ISR do not have it, or have not said so:", itoa(o), itoa(p.v.HighWatermark))
+		q.explainWatermark(p)
+	case o >= p.v.LastStable:
+		q.put('n', "With isolation.level=read_uncommitted. With read_committed not yet: the last stable offset is {0}, where the oldest open transaction begins.", itoa(p.v.LastStable))
+	case aborted:
+		q.put('n', "With isolation.level=read_uncommitted only: its transaction was aborted, and read_committed consumers skip it.")
+	default:
+		q.put('n', "Yes: offset {0} is below the high watermark {1}, so every replica in the ISR has it.", itoa(o), itoa(p.v.HighWatermark))
+	}
+	q.put('o', Question("hw", p.String()), "high watermark {0}", itoa(p.v.HighWatermark))
+}
+
+// explainProcessing explains whether a group has polled, processed and committed a record.
+func (q *query) explainProcessing(p place, o protocol.Offset, group string, id protocol.GroupID) {
+	committed, ok := q.e.Committed(id, p.Topic, p.Partition)
+	times := q.w.Processed(group, p.id, p.Partition, o)
+	list := q.polls(p, o, group)
+	unsure := q.w.Unsure(group, p.id, p.Partition, o)
+	skipped := slices.ContainsFunc(q.w.MisprocessedRanges(group, p.id, p.Partition, o), func(s sim.ProcessedRange) bool { return s.Skipped && s.First == o })
+	if !ok && times == 0 && len(list) == 0 && !unsure && !skipped {
+		return
+	}
+	q.put('h', "What did {0} do with it?", group)
+	failed := q.failure(p, o, group)
+	switch {
+	case times == 0 && failed != nil && failed.Times > 0:
+		q.explainFailure(failed, group)
+	case times == 0 && failed != nil:
+	case unsure && times > 0:
+		q.put('n', "{0} processed it {1} or more times. A consumer got it and has not reported what it did with it.", group, itoa(times))
+	case unsure:
+		q.put('n', "It is not known whether {0} processed it. A consumer got it and has not reported what it did with it.", group)
+	case times > 1:
+		q.put('n', "{0} processed it {1} times.", group, itoa(times))
+	case times == 1:
+		q.put('n', "{0} processed it once.", group)
+	case len(list) > 0:
+		q.put('n', "{0} has polled it, and not processed it yet.", group)
+	case skipped:
+		q.put('n', "{0} has skipped it: the group went on at a later offset.", group)
+	case ok && committed.Offset > o:
+		q.put('n', "{0} has committed past it, and no consumer of ours has processed it.", group)
+	default:
+		q.put('n', "{0} has not read it yet.", group)
+	}
+	if failed != nil {
+		q.explainDeadLetter(failed, group)
+	}
+	if ok {
+		if committed.Offset > o {
+			q.put('=', "committed {0} > {1}: a restart does not read it again", itoa(committed.Offset), itoa(o))
+		} else {
+			q.put('=', "committed {0} ≤ {1}: a restart reads it again", itoa(committed.Offset), itoa(o))
+		}
+	}
+	q.put('o', Question("place", group, p.String()), "{0} in {1}", group, p.String())
+	told := false
+	for i := range q.w.Violations() {
+		if b := &q.w.Violations()[i]; b.Group == group && b.Topic == p.id && b.Partition == p.Partition && b.Offset >= 0 && o >= b.Offset && o < b.Offset+protocol.Offset(b.Records) {
+			if times > 0 && (b.Verdict == sim.Lost || b.Verdict == sim.Skipped) {
+				// Skip this report, because the group has processed the record in the meantime.
+				continue
+			}
+			q.explainViolation(b)
+			told = true
+		}
+	}
+	if !told && len(list) > 0 {
+		q.chain(nil, list...)
+	}
+}
+
+// polls returns the polls in which a group received a record. If the group committed between two of these polls,
+// the list also has the last such commit.
+func (q *query) polls(p place, o protocol.Offset, group string) (list []link) {
+	var committed *sim.GroupStep
+	steps := q.w.GroupSteps(group, p.id, p.Partition)
+	for i := range steps {
+		s := &steps[i]
+		if s.Commit {
+			committed = s
+		} else if o >= s.Offset && o < s.End {
+			if committed != nil && len(list) > 0 {
+				list = append(list, link{at: committed.At, said: []string{"{0} commits {1} of {2}.", committed.Who, itoa(committed.Offset), p.String()}})
+			}
+			list = append(list, link{at: s.At, said: []string{"{0} polls offsets {1} to {2} of {3}.", s.Who, itoa(s.Offset), itoa(s.End - 1), p.String()}})
+			committed = nil
+		}
+	}
+	if len(list) > 6 {
+		list = append(list[:2], list[len(list)-4:]...)
+	}
+	return list
+}
+
+// explainLost explains why acknowledged records at an offset were lost, duplicated or reordered in the log.
+func (q *query) explainLost(p place, o protocol.Offset) {
+	for i := range q.w.Violations() {
+		if b := &q.w.Violations()[i]; b.Group == "" && b.Topic == p.id && b.Partition == p.Partition && b.Offset >= 0 && o >= b.Offset && o < b.Offset+protocol.Offset(b.Records) {
+			q.explainViolation(b)
+		}
+	}
+}
+
+func (q *query) explainCompacted(p place) {
+	q.put('h', "Why is there no record?")
+	q.put('n', "Compaction took it away: a later record has the same key, or it was a tombstone older than delete.retention.ms. Offsets never move, so the gap stays.")
+	q.topicSettings(p.Topic, "cleanup.policy", "min.cleanable.dirty.ratio", "min.compaction.lag.ms", "delete.retention.ms")
+	q.explainLatestEvent(p, protocol.KindLogCleaned)
+}
+
+// explainMarker explains a transaction marker, the control record that ends a transaction.
+func (q *query) explainMarker(p place, h *batch.Header, bytes []byte) {
+	var r batch.Record
+	end := "abort"
+	if it := batch.Records(bytes); it.Next(&r) {
+		if m, err := batch.ParseEndTxn(&r); err == nil && m.Commit {
+			end = "commit"
+		}
+	}
+	q.put('h', "Why is there no record?")
+	q.put('n', "It is a marker that the transaction coordinator wrote to {0} the transaction of producer id {1}. It takes an offset, and no application ever sees it: that is why lag can stay at 1.", end, itoa(h.ProducerID))
+	q.put('f', "producer id, epoch", itoa(h.ProducerID)+", "+itoa(int32(h.ProducerEpoch)))
+	if by := q.last(nil, func(o *sim.HistoryEntry) bool {
+		return o.What == sim.ByCluster && o.Event.Aux == h.ProducerID && (o.Event.Kind == protocol.KindTxnPrepareCommit || o.Event.Kind == protocol.KindTxnPrepareAbort)
+	}); by != nil {
+		q.chain(by)
+	}
+}
+
+// explainLatestEvent writes the chain of causes for the partition's newest event of the given kinds.
+func (q *query) explainLatestEvent(p place, kinds ...protocol.Kind) {
+	here := &sim.HistoryEntry{Event: protocol.Event{Topic: p.id, Partition: p.Partition}}
+	here.Seq = 1<<63 - 1
+	if h := q.findEvent(here, samePart, kinds...); h != nil {
+		q.chain(h)
+	}
+}

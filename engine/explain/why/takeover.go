@@ -1,0 +1,225 @@
+package why
+
+import (
+	"strings"
+
+	"partita/engine/base/lists"
+	"partita/engine/cluster"
+	"partita/engine/kafka/protocol"
+	"partita/engine/sim"
+)
+
+// This file explains which member or broker took over the partitions of a stopped member or broker, and when.
+// Users want to know this first after a failure.
+
+// findStop follows the causes of h backwards, and returns the event that stopped a member or a broker. It returns
+// nil if it finds no such event.
+func (q *query) findStop(h *sim.HistoryEntry) (by *sim.HistoryEntry) {
+	for n := 0; h != nil && n < maxLinks; n++ {
+		if isStop(h) && (by == nil || by.Who == h.Who) {
+			// The earlier event wins: a member's crash counts, not its later removal from the group.
+			by = h
+		}
+		h = q.cause(h)
+	}
+	return by
+}
+
+// lastStop returns the event that most recently stopped a member, or nil.
+func (q *query) lastStop(group, name string) *sim.HistoryEntry {
+	return q.findStop(q.last(nil, func(h *sim.HistoryEntry) bool { return h.Group == group && h.Who == name && isStop(h) }))
+}
+
+func isStop(h *sim.HistoryEntry) bool {
+	switch h.What {
+	case sim.Crash, sim.Freeze:
+		return true
+	case sim.ByCluster:
+		return h.Event.Kind == protocol.KindMemberLeft || h.Event.Kind == protocol.KindMemberRemoved ||
+			h.Event.Kind == protocol.KindBrokerChanged && protocol.BrokerChange(h.Event.Epoch) == protocol.BrokerCrashed
+	}
+	return false
+}
+
+// successor is a member or broker that took over partitions from a stopped member or broker.
+type successor struct {
+	name  string
+	after protocol.Time // time from the stop until the last partition moved
+	parts string
+}
+
+// addTakeover records that the named member or broker took over a partition, and returns the updated list.
+func addTakeover(list []successor, name string, after protocol.Time, part string) []successor {
+	i := lists.Index(len(list), func(i int) bool { return list[i].name == name })
+	if i < 0 {
+		return append(list, successor{name: name, after: after, parts: part})
+	}
+	list[i].parts = addListed(list[i].parts, part)
+	list[i].after = max(list[i].after, after)
+	return list
+}
+
+// maxListBytes limits the length of a partition list in a sentence. A longer list is cut off with an ellipsis.
+const maxListBytes = 1000
+
+// addListed appends a comma and a name to a list. A member or a broker can have thousands of partitions, so a long
+// list stops growing.
+func addListed(list, name string) string {
+	switch {
+	case len(list) < maxListBytes:
+		return list + ", " + name
+	case strings.HasSuffix(list, "…"):
+		return list
+	}
+	return list + ", …"
+}
+
+// explainTakeover explains which members or brokers took over the partitions of a stopped member or broker. The
+// parameter stop is the event that stopped it.
+func (q *query) explainTakeover(stop *sim.HistoryEntry) {
+	switch {
+	case stop == nil:
+	case stop.Group != "":
+		q.explainMemberTakeover(stop)
+	case stop.What == sim.ByCluster:
+		q.explainBrokerTakeover(stop)
+	}
+}
+
+func (q *query) explainMemberTakeover(stop *sim.HistoryEntry) {
+	eras := q.w.Eras(stop.Group)
+	next := 0 // index of the first generation after the stop
+	for next < len(eras) && eras[next].At <= stop.Event.At {
+		next++
+	}
+	if next == 0 {
+		return
+	}
+	var list []successor
+	var moves []*sim.HistoryEntry
+	waiting := ""
+	for _, o := range eras[next-1].Owners {
+		if q.w.MemberName(o.Member) != stop.Who {
+			continue
+		}
+		name, at := nextOwner(q.w, eras[next:], o)
+		if name == "" {
+			waiting = addListed(waiting, o.TopicPartition.String())
+			continue
+		}
+		if h := q.findMove(stop, name, o.TopicPartition); h != nil {
+			at, moves = h.Event.At, append(moves, h)
+		}
+		list = addTakeover(list, name, at-stop.Event.At, o.TopicPartition.String())
+	}
+	if list == nil && waiting == "" {
+		return // the member had no partitions
+	}
+	q.put('h', "Who took over, and when?")
+	silence, timedOut := q.w.SilenceBefore(stop)
+	for _, h := range list {
+		switch {
+		// The first known event is the member's removal. The member really stopped one session timeout earlier.
+		case timedOut:
+			q.put('n', "{0} took over {1}: {2} s after the last heartbeat of {3}.", h.name, h.parts, seconds(h.after.Plus(silence)), stop.Who)
+		case h.name == stop.Who:
+			q.put('n', "{0} itself has {1} again: {2} s after it had stopped.", h.name, h.parts, seconds(h.after))
+		default:
+			q.put('n', "{0} took over {1}: {2} s after {3} had stopped.", h.name, h.parts, seconds(h.after), stop.Who)
+		}
+	}
+	if waiting != "" {
+		q.explainUnread(stop, waiting[2:])
+	}
+	for _, h := range moves[:min(len(moves), maxMoves)] {
+		q.putCause(h)
+	}
+}
+
+// maxMoves is the maximum number of partition moves that an answer lists individually.
+const maxMoves = 4
+
+// nextOwner returns the name of the next member that owned a partition, and the time of that assignment.
+func nextOwner(w *sim.World, eras []sim.Era, was sim.Owner) (name string, at protocol.Time) {
+	for i := range eras {
+		for _, o := range eras[i].Owners {
+			if o.TopicPartition == was.TopicPartition && o.Member != was.Member {
+				return w.MemberName(o.Member), eras[i].At
+			}
+		}
+	}
+	return "", 0
+}
+
+// findMove returns the first event in which a partition's new owner reported the offset where it starts reading.
+// It searches only the events after the parameter stop, and returns nil if it finds none.
+func (q *query) findMove(stop *sim.HistoryEntry, name string, tp protocol.TopicPartition) (by *sim.HistoryEntry) {
+	list := q.w.HistoryEntries()
+	for i := len(list) - 1; i >= 0 && list[i].Seq > stop.Seq; i-- {
+		if h := &list[i]; h.What == sim.Moved && h.Who == name && h.Group == stop.Group && q.partitionName(h.Event.Topic, h.Event.Partition) == tp.String() {
+			by = h
+		}
+	}
+	return by
+}
+
+// explainUnread explains why no member has taken over the partitions of a stopped member yet.
+func (q *query) explainUnread(stop *sim.HistoryEntry, parts string) {
+	g, _ := q.e.Group(stop.Group)
+	members := q.e.Members(g.ID, nil)
+	i := lists.Index(len(members), func(i int) bool { return q.w.MemberName(members[i].ID) == stop.Who })
+	switch {
+	case len(members) == 0:
+		q.put('n', "Nobody: {0} has no other member. {1} wait for one that comes.", stop.Group, parts)
+	case i >= 0 && members[i].Deadline > q.w.Now():
+		q.put('n', "Nobody yet: the coordinator counts on {0} until its session runs out, in {1} s. Until then nobody reads {2}.", stop.Who, seconds(members[i].Deadline-q.w.Now()), parts)
+	default:
+		q.put('n', "Nobody yet: the group is still assigning {0} again.", parts)
+	}
+}
+
+func (q *query) explainBrokerTakeover(stop *sim.HistoryEntry) {
+	var list []successor
+	without := ""
+	happened := q.w.HistoryEntries()
+	for i := range happened {
+		h := &happened[i]
+		ev := &h.Event
+		switch {
+		case h.Seq < stop.Seq || h.What != sim.ByCluster || ev.Kind != protocol.KindLeaderChanged || int64(ev.Offset) != stop.Event.Aux:
+		case ev.End < 0:
+			without = addListed(without, q.partitionName(ev.Topic, ev.Partition))
+		default:
+			list = addTakeover(list, itoa(ev.End), ev.At-stop.Event.At, q.partitionName(ev.Topic, ev.Partition))
+		}
+	}
+	waits := list == nil && without == "" && q.leadsPartition(int32(stop.Event.Aux))
+	if list == nil && without == "" && !waits {
+		return // the broker led no partitions
+	}
+	q.put('h', "Who took over, and when?")
+	for _, h := range list {
+		q.put('n', "Broker {0} took over {1} as partition leader: {2} s after broker {3} had stopped.", h.name, h.parts, seconds(h.after), itoa(stop.Event.Aux))
+	}
+	switch {
+	case waits:
+		q.put('n', "Nobody yet: the controller waits for its heartbeats for broker.session.timeout.ms, and then chooses other partition leaders.")
+	case without != "":
+		q.put('n', "Nobody, for {0}: no other replica was in the ISR.", without[2:])
+	}
+}
+
+// leadsPartition reports whether a broker leads any partition of a non-internal topic.
+func (q *query) leadsPartition(broker int32) (yes bool) {
+	q.e.Topics(func(t cluster.TopicView) bool {
+		for p := range protocol.Partition(t.Partitions) {
+			v, _ := q.e.Partition(t.ID, p)
+			yes = yes || !t.Internal && v.Leader == broker
+		}
+		return !yes
+	})
+	return yes
+}
+
+// seconds formats milliseconds as seconds with one decimal, such as "10.1".
+func seconds(ms protocol.Time) string { return itoa(ms/1000) + "." + itoa(ms%1000/100) }

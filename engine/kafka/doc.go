@@ -1,0 +1,2 @@
+// Package kafka is the folder of Kafka's formats and rules that need no cluster.
+package kafka

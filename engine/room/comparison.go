@@ -1,0 +1,37 @@
+package room
+
+import (
+	"partita/engine/explain/frame"
+	"partita/engine/kafka/protocol"
+	"partita/engine/sim"
+)
+
+// comparisonView holds the state for drawing the comparison run: a second simulation that runs next to the room's main
+// simulation.
+type comparisonView struct {
+	builder *frame.Builder
+	frame   frame.Frame
+}
+
+// openComparison sets up the frame builder for a comparison run. It returns two functions that save and restore the
+// builder's state. The timeline of the comparison run calls them.
+func (r *Room) openComparison(w *sim.World) (save func() any, load func(any)) {
+	b := frame.NewBuilder(w)
+	b.Open = r.config.Open
+	w.OnNote = func(at protocol.Time, tone sim.Tone, text string) { b.Note(at, tone, text) }
+	w.OnClear = b.Clear
+	r.comparison.builder = b
+	return func() any { return b.Snapshot() }, func(kept any) { b.Restore(kept.(frame.Kept)) }
+}
+
+// AppendComparisonFrame appends a FromBeside packet with the frame of the comparison run. It appends nothing if no
+// comparison is running.
+func (r *Room) AppendComparisonFrame(dst []byte, cells uint16, topic string) []byte {
+	if w, _ := r.runner.Other(); w == nil {
+		return dst
+	}
+	f := &r.comparison.frame
+	r.fillHeader(f)
+	r.comparison.builder.Build(f, frame.Viewport{Cells: int(cellBucket(cells)), Topic: topic})
+	return frame.AppendFrame(append(dst, FromBeside), f)
+}

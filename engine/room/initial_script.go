@@ -1,0 +1,76 @@
+package room
+
+import (
+	"partita/engine/base/texts"
+	"partita/engine/kafka/protocol"
+	"partita/engine/script"
+)
+
+// opening is the progress of a room's initial script. A long script continues to run while the room is already
+// shown. It can be interrupted between two lines, and in the middle of an "advance" line.
+type opening struct {
+	lines   []string
+	next    int
+	leaping bool          // true while an "advance" line is partly done
+	to      protocol.Time // the target time of that "advance" line
+	halted  bool          // true while a user has paused the script
+}
+
+// OpeningProgress returns how many lines of the opening script have run, and the total. done is true after the
+// last line.
+func (r *Room) OpeningProgress() (line, lines int, done bool) {
+	return r.opening.next, len(r.opening.lines), r.opening.next == len(r.opening.lines)
+}
+
+// OpeningError returns the error of the opening script, with its line number, or nil if no line has failed so far.
+func (r *Room) OpeningError() error { return r.failed }
+
+// runOpening continues the opening script for about budget units of work. A budget of 0 means no limit.
+func (r *Room) runOpening(budget int) error {
+	o := &r.opening
+	for left := int64(budget); o.next < len(o.lines); o.next++ {
+		if budget > 0 && left <= 0 || r.overBudget != "" || o.next%linesPerMemoryCheck == 0 && r.pauseIfOverBudget() {
+			return nil
+		}
+		before := r.world.Worked()
+		if line := o.lines[o.next]; budget > 0 && !o.leaping {
+			o.to, o.leaping = r.runner.ParseAdvance(line)
+		}
+		if o.leaping {
+			if r.world.Advance(o.to, int(left)) < o.to {
+				return nil
+			}
+			o.leaping = false
+		} else if _, err := r.runLine(o.lines[o.next]); err != nil && r.overBudget != "" {
+			return nil // The line was interrupted, and runs again after Play.
+		} else if err != nil {
+			return texts.Refusal(texts.Say("line {0} of the script: {1}", itoa(int32(o.next+1)), script.ErrorPhrase(err)))
+		}
+		left -= 1 + r.world.Worked() - before
+	}
+	o.lines, o.next = nil, 0
+	if t := r.world.Tape(); t != nil {
+		t.SetUndoLimit()
+	}
+	if r.config.run != nil {
+		clock{r}.Pause() // Pause at the end of a replay, because the recording has no further client input.
+	}
+	return nil
+}
+
+// runLine first runs the simulation work that is already due, and then runs a script line.
+func (r *Room) runLine(line string) (output string, err error) {
+	r.runDueWork()
+	return r.runner.Run(line)
+}
+
+// advanceOpening does the job of Advance while the room's initial script is still running.
+func (r *Room) advanceOpening(now protocol.Time, budget int) (more bool) {
+	r.clock = max(r.clock, now)
+	if r.opening.halted || r.failed != nil {
+		return false
+	}
+	r.failed = r.runOpening(budget)
+	r.changed = true
+	return r.failed == nil
+}

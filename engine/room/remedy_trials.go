@@ -1,0 +1,123 @@
+package room
+
+import (
+	"bytes"
+	"strings"
+
+	"partita/engine/base/texts"
+	"partita/engine/explain/remedy"
+	"partita/engine/kafka/protocol"
+	"partita/engine/script"
+)
+
+// This file answers the questions of the view "What helps?". The trials run on copies, so no question changes the
+// room. The page drives the work in short slices, and the room sends frames between the slices.
+//
+//	helps begin      copies the world; fails if no cause does harm
+//	helps more       plays one slice; returns the report (see HelpsAnswer), or "" if no report is due
+//	helps try LINES  adds the user's own remedy, and returns its remedy.Result.ID
+//	helps end        releases the copies
+//
+// A live room has one set of trials for all its viewers, so a class costs the server no more than one viewer.
+
+const (
+	// sliceWork is the work of one slice, in the units of World.Advance. It takes about 30 ms in WebAssembly.
+	sliceWork = 4000
+	// slicesPerReport keeps most answers empty, because a report has some 20 kB.
+	slicesPerReport = 6
+	// sharedMs is how long the participants of a live room get the existing trials instead of new trials.
+	sharedMs = 30_000
+	// trialsKeptMs is how long a live room keeps trials after they began.
+	trialsKeptMs = 10 * 60_000
+)
+
+// helps is the state of a room's trials.
+type helps struct {
+	set    *remedy.Set // nil if no trials have begun
+	at     protocol.Time
+	slices int
+	tooBig bool // true if LimitTrials has released the last set
+}
+
+// askHelps answers a visitor's question about the trials. The question has no leading "helps".
+func (r *Room) askHelps(who *Visitor, question string) (answer string, err error) {
+	verb, lines, _ := strings.Cut(question, " ")
+	switch h := &r.helps; {
+	case r.runner.OnCall() && verb != "end":
+		return "", texts.Refusal(script.NoAnswersOnCall)
+	case verb == "begin":
+		return "", r.beginTrials(who)
+	case verb == "end":
+		if !r.config.Live { // in a live room, other viewers may still use the trials
+			*h = helps{}
+		}
+		return "", nil
+	case h.tooBig:
+		return "", texts.Refusal(texts.Say("The server has too little free memory for copies of this room. Try again later, or delete a topic."))
+	case h.set == nil:
+		return "", texts.Refusal(texts.Say("These trials are over. Close this view and open it again."))
+	case verb == "try" && who.Standing == Participant:
+		return "", texts.Refusal(texts.Say("Only presenters can try their own lines."))
+	case verb == "try":
+		return h.add(lines)
+	case verb == "more":
+		if h.slices++; !h.set.Step(sliceWork) && h.slices%slicesPerReport != 1 {
+			return "", nil
+		}
+		report := h.set.Report()
+		return encodeReport(&report), nil
+	}
+	return "", errUnknownQuestion
+}
+
+// beginTrials copies the world for new trials, unless a participant can share recent trials.
+func (r *Room) beginTrials(who *Visitor) error {
+	if h := &r.helps; who.Standing == Participant && h.set != nil && r.world.Now()-h.at < sharedMs {
+		return nil
+	}
+	r.runDueWork()
+	set := r.runner.Trials(remedy.Options{Promises: true})
+	if set == nil {
+		return texts.Refusal(texts.Say("Nothing is wrong any more, so no remedy was tried."))
+	}
+	r.helps = helps{set: set, at: r.world.Now()}
+	return nil
+}
+
+// add adds a trial of the user's own lines, and returns its id.
+func (h *helps) add(lines string) (id string, err error) {
+	if err := h.set.Add(lines); err != nil {
+		return "", err
+	}
+	newest := 0
+	for _, result := range h.set.Report().Results {
+		newest = max(newest, result.ID)
+	}
+	return itoa(int32(newest)), nil
+}
+
+// LimitTrials releases the room's trials if their copies hold more than the given bytes. It returns the bytes that
+// the copies still hold.
+func (r *Room) LimitTrials(maximum int64) (bytes int64) {
+	if r.helps.set == nil {
+		return 0
+	}
+	if bytes = r.helps.set.Bytes(); bytes > maximum {
+		r.helps, bytes = helps{tooBig: true}, 0
+	}
+	return bytes
+}
+
+// IsTrialPacket reports whether a packet is a question about trials. A server must budget the processor time of
+// such a packet as it budgets the room's simulation.
+func IsTrialPacket(packet []byte) bool {
+	const header = 5 // the packet's type and the question's number
+	return len(packet) > header && packet[0] == ToAsk && bytes.HasPrefix(packet[header:], []byte("helps "))
+}
+
+// expireTrials releases the old trials of a live room, because their copy keeps deleted records in memory.
+func (r *Room) expireTrials() {
+	if r.helps.set != nil && r.world.Now()-r.helps.at > trialsKeptMs {
+		r.helps = helps{}
+	}
+}

@@ -1,0 +1,252 @@
+package room
+
+import (
+	"errors"
+	"strings"
+
+	"partita/engine/base/texts"
+	"partita/engine/console/shell"
+	"partita/engine/console/tools"
+	"partita/engine/kafka/protocol"
+	"partita/engine/script"
+)
+
+// Result is the outcome of one script line.
+type Result struct {
+	Line   int          // line number, starting at 1
+	Text   string       // the text of the line
+	Output string       // empty if the line printed nothing
+	Error  string       // empty if the line succeeded
+	phrase string       // the output or the error in translatable form (see texts.Say)
+	sequel shell.Sequel // how an interactive console goes on after the line
+}
+
+// Phrase returns the output or the error in translatable form, so that each page can show it in its own language.
+func (r *Result) Phrase() string { return r.phrase }
+
+// Script is a list of lines that run in order. It continues after a line that fails. Blank lines and comments have
+// no result.
+type Script struct {
+	Results []Result
+	Denied  int // number of lines refused because only presenters may run them
+	// Sent is an optional callback. It is called with the key and the value of each record that the script sends.
+	Sent func(key, value []byte)
+
+	shell  *shell.Shell // the variables and files of the sender's session; nil until a script without a session runs
+	lines  []string
+	next   int
+	looked bool // true if all lines so far were read-only
+	cut    bool // true if the method Cut removed lines
+	said   int  // bytes of output and errors so far
+	asLive bool // whether the commands that a live room refuses are refused in every room
+}
+
+// Output limits in a live room, in bytes: maxLineOutputBytes for one line, and maxScriptOutputBytes for a whole script.
+const (
+	maxLineOutputBytes   = 512 << 10
+	maxScriptOutputBytes = 2 << 20
+)
+
+// NewScript splits a text into the lines of a script. It keeps at most maxLines lines.
+func NewScript(text string) *Script {
+	s := &Script{lines: script.SplitLines(text, maxLines), looked: true}
+	if len(s.lines) > maxLines {
+		s.Cut(maxLines)
+	}
+	return s
+}
+
+// Len returns the number of lines.
+func (s *Script) Len() int { return len(s.lines) }
+
+// Cut removes all lines after the first n. Run then adds a result that says that these lines were not run.
+func (s *Script) Cut(n int) { s.lines, s.cut = s.lines[:n], true }
+
+// Script runs lines with the rights of the room's owner and returns their results.
+func (r *Room) Script(now protocol.Time, lines string) []Result {
+	s := NewScript(lines)
+	r.Run(now, &Visitor{}, s, nil)
+	return s.Results
+}
+
+// ScriptAsLive is like Script, but refuses the commands that a live room refuses. Those commands move the time, or
+// replay or copy the run, so one of them can take a minute. Variables and files last from one call to the next.
+func (r *Room) ScriptAsLive(now protocol.Time, lines string) []Result {
+	s := NewScript(lines)
+	s.asLive, s.shell = true, &r.sharedShell
+	r.Run(now, &Visitor{}, s, nil)
+	return s.Results
+}
+
+// Run continues a visitor's script and reports whether the script is finished. If enough is not nil, Run calls it
+// after each line and stops early when it returns true.
+func (r *Room) Run(now protocol.Time, who *Visitor, s *Script, enough func() bool) (done bool) {
+	r.Advance(now, maxWorkPerPacket)
+	r.world.SetAuthor(who.signature())
+	r.runner.Participant, r.runner.Muted, r.order.by = who.Standing == Participant, r.order.whyMuted(who), who.signature()
+	r.runner.Sent, r.runner.Live = s.Sent, r.config.Live || s.asLive
+	if s.shell == nil {
+		s.shell = &shell.Shell{}
+	}
+	r.runner.Shell, r.runner.Between = s.shell, r.runDueWork
+	paused := r.paused
+	defer func() {
+		if r.paused != paused {
+			r.opening.halted = r.paused
+		}
+		r.world.SetAuthor("")
+		r.runner.Participant, r.runner.Muted, r.runner.Sent = false, "", nil
+		r.runner.Live, r.runner.Shell = r.config.Live, nil
+		r.looked = s.looked
+		r.changed = r.changed || !r.looked
+	}()
+	for s.next < len(s.lines) {
+		if line := strings.TrimSpace(s.lines[s.next]); isCommand(line) {
+			result := r.runScriptLine(s.next+1, line, maxScriptOutputBytes-s.said)
+			s.Results = append(s.Results, result)
+			if result.phrase == script.ForPresenters {
+				s.Denied++
+			}
+			s.looked = s.looked && r.runner.Looked()
+			if r.config.Live {
+				s.countOutput(&result, r.runner.Cut())
+			}
+		}
+		if s.next++; enough != nil && enough() {
+			return false
+		}
+	}
+	if s.cut {
+		told := texts.Say("Too many lines came at once, so nothing from line {0} on was run. Wait a minute, then send fewer lines.", itoa(int32(s.next+1)))
+		s.Results = append(s.Results, Result{Line: s.next + 1, Error: texts.Plain(told), phrase: told})
+		s.cut = false
+	}
+	return true
+}
+
+// isCommand reports whether a line is neither blank nor a comment.
+func isCommand(line string) bool {
+	line = strings.TrimSpace(line)
+	return line != "" && line[0] != '#'
+}
+
+// countOutput adds the size of a line's output to the script's total. The parameter cut says whether that output
+// was truncated. When the total reaches maxScriptOutputBytes, countOutput adds the notice that further output is hidden.
+func (s *Script) countOutput(result *Result, cut bool) {
+	left := maxScriptOutputBytes - s.said
+	if s.said += len(result.Output) + len(result.Error); left <= 0 || s.said < maxScriptOutputBytes && (!cut || left >= maxLineOutputBytes) {
+		return
+	}
+	s.said = max(s.said, maxScriptOutputBytes)
+	told := texts.Say("The output is too long, so only errors are shown from line {0} on. All lines still run.", itoa(int32(result.Line+1)))
+	s.Results = append(s.Results, Result{Line: result.Line, Output: texts.Plain(told), phrase: told})
+}
+
+// runScriptLine runs one script line and returns its result. In a live room, the parameter left limits the output,
+// in bytes.
+func (r *Room) runScriptLine(number int, runScriptLine string, left int) Result {
+	result := Result{Line: number, Text: runScriptLine}
+	if r.config.Live {
+		r.runner.MaxOutput = max(1, min(maxLineOutputBytes, left))
+		defer func() { r.runner.MaxOutput = 0 }()
+	}
+	output, err := r.runLine(runScriptLine)
+	if r.config.Live && left <= 0 {
+		output = ""
+	}
+	result.Output, result.phrase, result.sequel = output, output, r.runner.Sequel()
+	if said := r.runner.Said(); output != "" && strings.HasPrefix(said, texts.Words) {
+		result.phrase = said
+	}
+	if err != nil {
+		if !r.runner.RanShell() { // If a shell's line fails, keep the output that it printed before the error.
+			result.phrase = ""
+		}
+		result.Error, result.phrase = err.Error(), tools.FailurePhrase(result.phrase, err)
+	}
+	return result
+}
+
+// WasReadOnly reports whether the last script changed nothing, so that viewers need no new frame.
+func (r *Room) WasReadOnly() bool { return r.looked }
+
+func (r *Room) runScript(now protocol.Time, s *session, body []byte) error {
+	if len(body) < 4 {
+		return errors.New("the script packet is too short")
+	}
+	lines := s.newScript(body[4:])
+	r.Run(now, &s.who, lines, nil)
+	r.queueResults(s, body[:4], lines.Results)
+	return nil
+}
+
+// ParseScriptPacket returns the script in a session's ToScript packet, and the visitor that sent it. ok is false
+// for any other packet. The caller can run the script in steps and then pass the packet to AddResults.
+func (r *Room) ParseScriptPacket(id Session, packet []byte) (who Visitor, lines *Script, ok bool) {
+	s := r.session(id)
+	if s == nil || !s.hello || len(packet) < 5 || packet[0] != ToScript {
+		return Visitor{}, nil, false
+	}
+	return s.who, s.newScript(packet[5:]), true
+}
+
+// newScript returns a script that runs with the session's variables and files.
+func (s *session) newScript(text []byte) *Script {
+	lines := NewScript(string(text))
+	lines.shell = &s.shell
+	return lines
+}
+
+// AddResults queues the results of a script, to be sent to the session that sent the script. The caller passes the
+// original packet and the script from ParseScriptPacket.
+func (r *Room) AddResults(id Session, packet []byte, lines *Script) {
+	if s := r.session(id); s != nil {
+		r.queueResults(s, packet[1:5], lines.Results)
+	}
+}
+
+// queueResults queues a FromResult packet. number is the request number from the ToScript packet.
+func (r *Room) queueResults(s *session, number []byte, results []Result) {
+	packet := append(append(s.out.bytes, FromResult), number...)
+	for i := range results {
+		result := &results[i]
+		packet = AppendResult(packet, result.Line, result.phrase, result.Error != "", result.sequel)
+	}
+	s.out.bytes = packet
+	r.endPacket(s)
+}
+
+// AppendResult appends the result of one line to a FromResult packet. A sequel becomes a second entry for the same
+// line, whose first byte is the sequel's kind.
+func AppendResult(packet []byte, line int, text string, failed bool, sequel shell.Sequel) []byte {
+	add := func(kind byte, text string) {
+		packet = appendUint32(append(packet, kind), uint32(line))
+		packet = append(appendUint32(packet, uint32(len(text))), text...)
+	}
+	if failed {
+		add(1, text)
+	} else {
+		add(0, text)
+	}
+	if sequel.Kind != 0 {
+		add(byte(sequel.Kind), sequel.Text)
+	}
+	return packet
+}
+
+// clock lets the script commands play, pause and speed control the room's time.
+type clock struct{ r *Room }
+
+func (c clock) Play() {
+	c.r.paused, c.r.until, c.r.changed, c.r.overBudget = false, protocol.Forever, true, ""
+}
+
+func (c clock) PlayFor(ms protocol.Time) {
+	c.Play()
+	c.r.until, c.r.paused = c.r.world.Now().Plus(ms), ms <= 0
+}
+
+func (c clock) Pause() { c.r.paused, c.r.changed = true, true }
+
+// SetSpeed sets the ratio of simulated time to the caller's time, in thousandths.
+func (c clock) SetSpeed(thousandths int32) { c.r.speed, c.r.changed = int64(thousandths), true }

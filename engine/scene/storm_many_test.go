@@ -1,5 +1,0 @@
-//go:build swarm
-
-package scene_test
-
-func init() { *stormSeeds = 200 }

@@ -1,0 +1,41 @@
+package sim
+
+import (
+	"strconv"
+
+	"partita/engine/kafka/protocol"
+)
+
+// keyInTurn returns the key of a producer's n-th record. The keys rotate so that every partition of the topic gets
+// records. They are generated again when partitions are added. Each key that the search tries is a unit of work.
+func (w *World) keyInTurn(g *Generator, n int64) string {
+	t, _ := w.engine.Topic(g.Topic)
+	if count := max(1, int(t.Partitions)); len(g.Keys) != keysEach*count {
+		keys, tried := keysOf(g.Stem, count)
+		g.Keys, w.work = keys, w.work+int64(tried)
+	}
+	return g.Keys[n%int64(len(g.Keys))]
+}
+
+// keysEach is the number of generated keys per partition. With two keys, the user sees that a partition can hold
+// several keys.
+const keysEach = 2
+
+// keysOf returns keysEach keys for each partition. It tries stem1, stem2, … in order, and gives each partition the
+// first keys that Kafka's default partitioner maps to it. Key i of the result belongs to partition i % partitions.
+// The second result is the number of keys tried.
+func keysOf(stem string, partitions int) (keys []string, tried int) {
+	keys = make([]string, keysEach*partitions)
+	for left := len(keys); left > 0; {
+		tried++
+		key := stem + strconv.Itoa(tried)
+		for at := int(protocol.PartitionForKey([]byte(key), int32(partitions))); at < len(keys); at += partitions {
+			if keys[at] == "" {
+				keys[at] = key
+				left--
+				break
+			}
+		}
+	}
+	return keys, tried
+}

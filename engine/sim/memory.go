@@ -1,0 +1,123 @@
+package sim
+
+import (
+	"partita/engine/base/size"
+	"partita/engine/cluster"
+	"partita/engine/kafka/protocol"
+)
+
+// MeasureMemory returns the approximate memory of the world, in bytes. This includes the cluster, records in producers or
+// in flight, the groups' record counts and the history.
+//
+// The parameter most is the memory limit until the next call; 0 means no limit. Above the limit the cluster
+// rejects new data (cluster.Weigh), and simulated producers create no records, just as Java's send() blocks when it
+// has no memory.
+func (w *World) MeasureMemory(maximum int64) (bytes int64) {
+	otherBytes := w.bytesOutsideCluster()
+	if w.maximum = maximum; maximum > 0 {
+		maximum = max(1, maximum-otherBytes)
+	}
+	bytes = otherBytes + w.engine.MeasureMemory(maximum)
+	if full := w.engine.Full(); full != w.full {
+		w.full = full
+		for _, p := range w.producers {
+			w.restartPacing(p)
+		}
+	}
+	return bytes
+}
+
+// Bytes returns the same size as Weigh, but leaves the memory limit unchanged.
+func (w *World) Bytes() int64 { return w.bytesOutsideCluster() + w.engine.Bytes() }
+
+// bytesOutsideCluster returns the memory of the world without its cluster, in bytes.
+func (w *World) bytesOutsideCluster() int64 {
+	c := &w.eventHistory
+	bytes := w.unsharedBytes() + w.books + size.Of[trackedBatch]()*int64(w.delivery.held) + size.HistoryEntry*int64(len(c.happened)) + size.List(c.groupSteps) + c.texts
+	for i := range w.outside.clients {
+		bytes += int64(len(w.outside.clients[i].identity))
+	}
+	for i := range w.members {
+		bytes += int64(len(w.members[i].name))
+	}
+	for _, p := range w.spare {
+		bytes += size.Of[packet]() + int64(cap(p.produce.Batch))
+	}
+	return bytes
+}
+
+// unsharedBytes returns the size of the parts of the world that every snapshot copies in full. It excludes the
+// cluster and the groups' record counts (ledgers).
+func (w *World) unsharedBytes() int64 {
+	bytes := size.Producer*int64(len(w.producers)) + size.Of[link]()*int64(len(w.links)) + size.List(w.eventQueue.heap) +
+		size.List(w.members) + size.List(w.exchanges) + size.List(w.delivery.violations) + size.List(w.outside.unreportedRanges) + size.List(w.outside.clients)
+	for _, p := range w.producers {
+		bytes += size.SimilarTexts(p.gen.Keys) // Snapshots share the keys, but each snapshot can keep another list alive.
+	}
+	for _, l := range w.links {
+		if l != nil && l.machine != nil {
+			bytes += l.machine.Size()
+		}
+	}
+	for _, p := range w.underway {
+		bytes += size.Of[packet]() + int64(cap(p.produce.Batch))
+	}
+	for _, parts := range w.delivery.topics {
+		bytes += size.List(parts)
+		for i := range parts {
+			bytes += size.List(parts[i].held.pages)
+		}
+	}
+	return bytes
+}
+
+// SetFull sets whether the world is out of memory. It is for callers that do not set a limit with Weigh.
+func (w *World) SetFull(full bool) {
+	if full == w.full {
+		return
+	}
+	maximum := int64(0)
+	if full {
+		maximum = max(1, w.MeasureMemory(0)-1)
+	}
+	w.MeasureMemory(maximum)
+}
+
+// Full reports whether the world is out of memory and rejects new data.
+func (w *World) Full() bool { return w.full }
+
+// RefusedForMemory reports whether the last Call or Ask was refused because no memory was left.
+func (w *World) RefusedForMemory() bool { return w.reason == cluster.NoMemory }
+
+// Retain runs retention and log compaction now, without waiting for the cluster's next check.
+func (w *World) Retain() {
+	w.engine.Retain()
+	w.handleReady()
+}
+
+// updateLedgerBytes recomputes the memory use of one group's record counts (its ledger), and updates the total for all
+// groups.
+func (w *World) updateLedgerBytes(l *ledger) {
+	now := size.Of[ledger]() + int64(len(l.group)) + size.List(l.topics) + size.Of[account]()*int64(l.accounts) + size.List(l.eras) + size.List(l.keys)
+	for i := range l.eras {
+		now += size.List(l.eras[i].Owners)
+	}
+	w.books += now - l.weight
+	l.weight = now
+}
+
+// forgetLedgers records that a group was deleted, and frees the record counts (ledger) of an older deleted group.
+// It keeps the counts of the last 500 deleted groups (namesKept), because users may ask about those groups or
+// recreate them. It also keeps every ledger with nonzero totals.
+func (w *World) forgetLedgers(closed protocol.GroupID) {
+	w.closed = append(w.closed, closed)
+	if len(w.closed) <= namesKept {
+		return
+	}
+	old := w.ledgerAt(w.closed[0])
+	if old != nil && old.counts == (Tally{}) {
+		w.books -= old.weight
+		w.ledgers[w.closed[0]] = nil
+	}
+	w.closed = w.closed[1:]
+}

@@ -1,0 +1,185 @@
+package sim
+
+import (
+	"slices"
+
+	"partita/engine/client"
+	"partita/engine/cluster"
+	"partita/engine/kafka/protocol"
+)
+
+// This file stores the time at which each lasting state began (its onset). The event history cannot provide that
+// time, because it forgets old events.
+
+// BrokerStartTimes holds the times at which the current states of a broker began.
+type BrokerStartTimes struct {
+	State protocol.Time // when the broker stopped, froze, started, resumed or was unfenced
+	Slow  protocol.Time // when its delay was last changed
+	Cut   protocol.Time // when the oldest of its currently cut links was cut
+	cuts  uint16        // one bit for each other broker that this broker cannot send to
+}
+
+// PartitionStartTimes holds the times of the last changes of a partition.
+type PartitionStartTimes struct{ Leader, ISR, Reassignment protocol.Time }
+
+// GroupStartTimes holds the times at which the current states of a group began.
+type GroupStartTimes struct {
+	Phase     protocol.Time // when the current rebalance phase, target assignment or empty period began
+	Expired   bool          // the most recent departure was a removal by the coordinator, not a leave
+	Duplicate protocol.Time // when the group last processed a record again without an idempotent sink; 0 if it never did
+}
+
+// Overruns describes a consumer's recent batches whose processing took longer than max.poll.interval.ms.
+type Overruns struct {
+	Count       int64
+	First, Last protocol.Time // when the first and the last overrun made the consumer leave its group
+	Records     int64         // the size of the last such batch
+	Duplicates  int64         // the group's count of duplicates at the first overrun
+}
+
+// Throttle is a period in which a quota has delayed the requests of a session again and again.
+type Throttle struct {
+	Session      protocol.Session
+	Key          string // the quota's key, such as "consumer_byte_rate"
+	Since, Until protocol.Time
+}
+
+const (
+	// overrunGraceMs is how long a consumer must keep polling in time before its overruns of max.poll.interval.ms
+	// are forgotten.
+	overrunGraceMs  = 30_000
+	throttleGraceMs = 5000 // the longest pause in throttling that still counts as the same period
+	maxThrottles    = 64
+)
+
+// startTimes holds the start times of the lasting states that do not belong to a partition, a group or a client.
+type startTimes struct {
+	brokers   [cluster.MaxBrokers]BrokerStartTimes
+	throttles []Throttle
+	deleted   []deletedTopic // oldest first; never changed in place, because snapshots share it
+}
+
+// noteStartTime stores the time of an event that begins a lasting state.
+func (w *World) noteStartTime(ev *protocol.Event) {
+	switch ev.Kind {
+	case protocol.KindBrokerChanged:
+		switch b := &w.startTimes.brokers[int32(ev.Aux)-protocol.FirstBroker]; protocol.BrokerChange(ev.Epoch) {
+		case protocol.BrokerSlowed:
+			b.Slow = ev.At
+		case protocol.BrokerStarted, protocol.BrokerUnfenced, protocol.BrokerStopped, protocol.BrokerCrashed, protocol.BrokerPaused, protocol.BrokerResumed:
+			b.State = ev.At
+		}
+	case protocol.KindLinkChanged:
+		b, bit := &w.startTimes.brokers[int32(ev.Offset)-protocol.FirstBroker], uint16(1)<<(int32(ev.End)-protocol.FirstBroker)
+		if b.cuts == 0 {
+			b.Cut = ev.At
+		}
+		if b.cuts &^= bit; ev.Aux != 0 {
+			b.cuts |= bit
+		}
+	case protocol.KindLeaderChanged:
+		w.delivery.at(ev.Topic, ev.Partition).startTimes.Leader = ev.At
+	case protocol.KindISRChanged:
+		w.delivery.at(ev.Topic, ev.Partition).startTimes.ISR = ev.At
+	case protocol.KindReassignment:
+		w.delivery.at(ev.Topic, ev.Partition).startTimes.Reassignment = ev.At
+	case protocol.KindRebalance, protocol.KindGeneration, protocol.KindGroupStable, protocol.KindTargetAssigned, protocol.KindGroupEmpty:
+		if l := w.ledgerAt(ev.Group); l != nil {
+			l.startTimes.Phase = ev.At
+		}
+	case protocol.KindMemberLeft, protocol.KindMemberRemoved:
+		if l := w.ledgerAt(ev.Group); l != nil {
+			l.startTimes.Expired = ev.Kind == protocol.KindMemberRemoved
+		}
+	case protocol.KindTxnFenced, protocol.KindProducerID:
+		for _, p := range w.producers {
+			if v := p.View(); p.troubled == 0 && v.ProducerID == ev.Aux && int32(v.Epoch) < ev.Epoch {
+				p.troubled = ev.At
+			}
+		}
+	case protocol.KindTopicCreated, protocol.KindPartitionsCreated, protocol.KindConfigAltered, protocol.KindLogStartMoved, protocol.KindTopicDeleted:
+		w.noteTopicStartTime(ev)
+	case protocol.KindThrottled:
+		w.noteThrottle(ev)
+	}
+}
+
+func (w *World) noteThrottle(ev *protocol.Event) {
+	list := slices.DeleteFunc(w.startTimes.throttles, func(t Throttle) bool { return t.Until.Plus(throttleGraceMs) < ev.At })
+	until := ev.At.Plus(protocol.Time(ev.Aux))
+	if i := slices.IndexFunc(list, func(t Throttle) bool { return t.Session == ev.Session && t.Key == string(ev.Bytes) }); i >= 0 {
+		list[i].Until = max(list[i].Until, until)
+	} else if len(list) < maxThrottles {
+		list = append(list, Throttle{ev.Session, string(ev.Bytes), ev.At, until})
+	}
+	w.startTimes.throttles = list
+}
+
+// noteStartTime stores when a healthy network begins to have faults. Call it before a fault is added.
+func (c *network) noteStartTime(now protocol.Time) {
+	if c.isHealthy() {
+		c.since = now
+	}
+}
+
+// noteBatch tracks the size of a consumer's batches, and the batches that took too long. All the given client
+// events (facts) are of the same kind.
+func (w *World) noteBatch(c *Consumer, facts []client.Fact) {
+	switch facts[0].Kind {
+	case client.FactPolled:
+		c.batch = 0
+		for i := range facts {
+			c.batch += int64(facts[i].End - facts[i].Offset)
+		}
+		c.batch = min(c.batch, c.cfg.MaxPollRecords) // the offsets can have gaps
+	case client.FactPollTimeout:
+		if c.batch*c.cfg.App.ProcessMs <= c.cfg.MaxPollIntervalMs {
+			return // the application has stopped polling
+		}
+		if c.overruns = w.Overruns(c); c.overruns.Count == 0 {
+			c.overruns.First, c.overruns.Duplicates = w.now, w.Tally(c.Group).Duplicates
+		}
+		c.overruns.Count++
+		c.overruns.Last, c.overruns.Records = w.now, c.batch
+	}
+}
+
+// BrokerStartTimes returns the times at which a broker's current states began.
+func (w *World) BrokerStartTimes(id int32) BrokerStartTimes {
+	return w.startTimes.brokers[id-protocol.FirstBroker]
+}
+
+// PartitionStartTimes returns the times of a partition's last leader change, ISR change and reassignment. A time is 0
+// if that change has never happened.
+func (w *World) PartitionStartTimes(id protocol.TopicID, p protocol.Partition) PartitionStartTimes {
+	if topics := w.delivery.topics; int(id) < len(topics) && int(p) < len(topics[id]) {
+		return topics[id][p].startTimes
+	}
+	return PartitionStartTimes{}
+}
+
+// GroupStartTimes returns the times at which a group's current states began.
+func (w *World) GroupStartTimes(id protocol.GroupID) GroupStartTimes {
+	if l := w.ledgerAt(id); l != nil {
+		return l.startTimes
+	}
+	return GroupStartTimes{}
+}
+
+// Batch returns the number of records in the consumer's last non-empty poll.
+func (c *Consumer) Batch() int64 { return c.batch }
+
+// Overruns describes how often a consumer's current process has recently exceeded max.poll.interval.ms. The field
+// Count is 0 if it has not.
+func (w *World) Overruns(c *Consumer) Overruns {
+	o := c.overruns
+	if w.now > o.Last.Plus(protocol.Time(o.Records*c.cfg.App.ProcessMs+overrunGraceMs)) {
+		return Overruns{}
+	}
+	return o
+}
+
+// Throttles returns the sessions that a quota delays now, or has delayed a moment ago.
+func (w *World) Throttles() []Throttle {
+	return slices.DeleteFunc(slices.Clone(w.startTimes.throttles), func(t Throttle) bool { return t.Until.Plus(throttleGraceMs) < w.now })
+}

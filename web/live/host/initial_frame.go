@@ -1,0 +1,39 @@
+package host
+
+import (
+	"time"
+
+	"partita/engine/explain/frame"
+	"partita/engine/kafka/protocol"
+	"partita/engine/room"
+	"partita/engine/script"
+)
+
+// Opening runs the playground's opening script and passes the resulting frame to the callback. The engine in a
+// visitor's browser starts with the same frame. The frame is valid only during the call.
+func Opening(cells uint16, look func(f *frame.Frame)) error {
+	return After(script.Opening, cells, look)
+}
+
+// After runs a script in a new playground world and passes the resulting frame to the callback.
+func After(script string, cells uint16, look func(f *frame.Frame)) error {
+	r, err := room.New(room.Config{Code: "playground", Seed: OpeningSeed, Script: script})
+	if err != nil {
+		return err
+	}
+	look(r.Picture(cells, ""))
+	return nil
+}
+
+// LiveOpening creates a live room without visitors and passes its first frame to the callback.
+func LiveOpening(cells uint16, look func(f *frame.Frame)) error {
+	r, err := room.NewLive(room.Config{Code: MainCode, Seed: OpeningSeed, Start: protocol.Time(time.Now().UnixMilli())})
+	if err != nil {
+		return err
+	}
+	look(r.Picture(cells, ""))
+	return nil
+}
+
+// OpeningSeed is the playground's random seed. It is the same for every visitor.
+const OpeningSeed = 1

@@ -1,0 +1,105 @@
+package host
+
+import (
+	"log/slog"
+	"math"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"partita/engine/room"
+)
+
+const busyProducer = "producer add p1 topic=orders rate=50/s keys=k1..k9"
+
+// TestViewerOfSmallRoom compares a room with one viewer and a room with 16 viewers. The single viewer must get at
+// most 25 % more bytes than each of the 16.
+func TestViewerOfSmallRoom(t *testing.T) {
+	perViewer := func(viewers int) (sent int) {
+		synctest.Test(t, func(t *testing.T) {
+			rooms, _ := open(t)
+			h := visit(t, rooms, "main")
+			h.Script(busyProducer)
+			list := crowd(t, h, 3, viewers)
+			time.Sleep(10 * time.Second)
+			for range 60 {
+				for _, p := range list {
+					p.pull(t)
+				}
+				time.Sleep(frameInterval)
+				synctest.Wait()
+			}
+			for _, p := range list {
+				for _, frame := range p.received().frames {
+					sent += len(frame)
+				}
+			}
+		})
+		return sent / viewers
+	}
+	if alone, among := perViewer(1), perViewer(16); alone == 0 || alone > among*5/4 {
+		t.Errorf("for 60 frames a single viewer got %d bytes and each of 16 viewers got %d, want at most a quarter more for the single viewer", alone, among)
+	}
+}
+
+// measuringPeer is a Peer that adds up the sizes of its frames.
+type measuringPeer struct {
+	countingPeer
+	bytes *atomic.Int64
+}
+
+func (p *measuringPeer) Show(packet []byte) {
+	p.bytes.Add(int64(len(packet)))
+	p.shown.Done()
+}
+
+// BenchmarkBytesByViewers prints the bytes a second that a room sends to 2, 20 and 200 viewers. It also prints the
+// exponent with which the traffic grows, which is 1 for linear growth.
+func BenchmarkBytesByViewers(b *testing.B) {
+	for b.Loop() {
+		before := 0.0
+		for _, viewers := range []int{2, 20, 200} {
+			rate := bytesPerSecond(b, viewers)
+			b.Logf("%d viewers: %.0f kB/s, %.1f kB/s each", viewers, rate/1000, rate/1000/float64(viewers))
+			if before > 0 {
+				b.Logf("exponent from %d to %d viewers: %.2f", viewers/10, viewers, math.Log10(rate/before))
+			}
+			before = rate
+		}
+	}
+}
+
+// bytesPerSecond measures a busy room's total traffic to the given number of viewers, over 120 frames in real
+// time.
+func bytesPerSecond(b *testing.B, viewers int) float64 {
+	rooms, err := NewRooms(slog.New(slog.DiscardHandler))
+	if err != nil {
+		b.Fatal(err)
+	}
+	defer rooms.Stop(b.Context())
+	h, _ := rooms.Visit(MainCode)
+	h.Script(busyProducer)
+	peer := &measuringPeer{countingPeer{new(sync.WaitGroup)}, new(atomic.Int64)}
+	sessions := make([]room.Session, viewers)
+	for i := range sessions {
+		sessions[i], _ = h.Open(peer, room.Visitor{Host: "/test"})
+		h.Receive(sessions[i], []byte{room.ToHello, room.Version, room.RoleViewer, 0})
+		h.Receive(sessions[i], []byte{room.ToUnpack})
+	}
+	show := func(frames int) {
+		for range frames {
+			peer.shown.Add(viewers)
+			for _, s := range sessions {
+				h.Receive(s, []byte{room.ToPull, 48, 0})
+			}
+			peer.shown.Wait()
+		}
+	}
+	show(120) // warm up until the frames are full of records
+	peer.bytes.Store(0)
+	began := time.Now()
+	show(120)
+	return float64(peer.bytes.Load()) / time.Since(began).Seconds()
+}

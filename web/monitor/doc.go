@@ -1,0 +1,2 @@
+// Package monitor is the folder of everything that connects to a real Kafka cluster as a client.
+package monitor

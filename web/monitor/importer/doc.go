@@ -1,0 +1,2 @@
+// Package importer writes a script that rebuilds a real Kafka cluster in the playground. It sends only read requests.
+package importer

@@ -1,0 +1,80 @@
+package page
+
+import (
+	"regexp"
+	"strings"
+
+	"partita/engine/course/lesson"
+	"partita/static"
+	"partita/web/site/i18n"
+)
+
+// EditorPath is the URL path of the writing desk, on which authors write figures and lessons.
+const EditorPath = "/embed"
+
+// EditorView is the view model of the page at EditorPath.
+type EditorView struct {
+	Chrome
+	Recipes
+	Examples []Example // the first figure and the first lesson are the drafts of a new author
+}
+
+// Example is a draft that an author can begin with.
+type Example struct{ Name, About, Text string }
+
+// Editor returns the view model of the page at EditorPath.
+func Editor(l i18n.Lang) EditorView {
+	v := EditorView{Recipes: RecipesIn(l), Examples: examplesIn(l), Chrome: chrome(l, "desk", "editor.js",
+		l.Text("Figures in your own text · Partita"), l.Text("Put a small live Kafka between two paragraphs, as you would put a picture there."))}
+	v.Wear = static.URL("editor.css")
+	v.Addresses = append(v.Addresses, Address{"partita-figure", FigurePath}, Address{"partita-reviewer", static.URL("review-worker.js")})
+	return v
+}
+
+// examplesIn returns the desk's examples. TestExamples checks that the reader can reach their goals.
+func examplesIn(l i18n.Lang) []Example {
+	figure := func(title, script, goal string) string {
+		return "# title: " + title + "\n" + strings.Replace(script, "GOAL", `"`+goal+`"`, 1)
+	}
+	return []Example{
+		{l.Text("Consumers share partitions"), l.Text("The reader adds a consumer, and the group rebalances."),
+			figure(l.Text("Consumers share partitions"), sharingFigure, l.Text("Three share the work"))},
+		{l.Text("A slow consumer falls behind"), l.Text("The lag grows until the reader adds consumers."),
+			figure(l.Text("A slow consumer falls behind"), laggingFigure, l.Text("The group has caught up"))},
+		{l.Text("A broker dies"), l.Text("The reader crashes a broker, and another replica becomes the partition leader."),
+			figure(l.Text("A broker dies"), brokerFigure, l.Text("Broker 102 leads the partition"))},
+		{l.Text("A lesson"), l.Text("A question, a guess and a task. The engine grades the learner."), frontComment.ReplaceAllString(string(lesson.First), "")},
+		{l.Text("A night on call"), l.Text("A complaint, metrics and a console. The learner finds the cause."), string(lesson.FirstNight)},
+	}
+}
+
+// frontComment matches the comments of the starter lesson. The desk explains each part itself.
+var frontComment = regexp.MustCompile(`(?m)^#.*\n`)
+
+// The scripts of the examples. GOAL stands for the translated sentence of the goal.
+const (
+	sharingFigure = `topic create orders partitions=3
+producer add p1 topic=orders rate=2/s keys=truck-*
+consumer add c1 group=billing topics=orders
+consumer add c2 group=billing topics=orders
+advance 12s
+goal GOAL group billing members=3
+# button: consumer add
+# button: consumer crash c1
+`
+	laggingFigure = `topic create orders partitions=3
+producer add p1 topic=orders rate=3/s keys=truck-*
+consumer add c1 group=billing topics=orders process=500ms max.poll.records=1 commit=after
+advance 20s
+goal GOAL group billing lag<=3
+# button: consumer add
+`
+	brokerFigure = `cluster brokers=3
+topic create orders replicas=101:102:103
+producer add p1 topic=orders rate=1/s keys=truck-*
+consumer add c1 group=billing topics=orders
+advance 8s
+goal GOAL leader orders-0 102
+# button: broker crash 101
+`
+)

@@ -1,0 +1,71 @@
+package page
+
+import (
+	"context"
+
+	"github.com/a-h/templ"
+
+	"partita/static"
+	"partita/web/site/i18n"
+)
+
+// URL paths for embedded figures. Other sites put the first three into their pages, so these must not change.
+// CarriedPath is requested only by the figure's own script.
+const (
+	FigurePath  = "/embed.html"
+	ElementPath = "/embed.js"
+	TypesPath   = "/embed.d.ts"
+	CarriedPath = "/embed-engine.js"
+)
+
+// FigureView is the view model of the page at FigurePath. The HTML is the same for all languages; the page's
+// script reads the language from the URL.
+type FigureView struct {
+	Chrome
+	Head string // URL of the non-module script that applies the theme and language
+	// Words holds the URL of each language's translation script, under an attribute name such as data-ko.
+	Words []Address
+}
+
+// Figure returns the view model of a figure that is embedded in another site.
+func Figure() FigureView {
+	v := FigureView{
+		Chrome: chrome(i18n.English, "figure", "figure.js", "Partita", "A small Kafka-style cluster that moves, as a figure in a text."),
+		Head:   static.URL("figure-head.js"),
+	}
+	v.Wear = static.URL("figure.css")
+	v.Addresses = append(v.Addresses, Address{"partita-carried", CarriedPath})
+	for _, l := range i18n.All() {
+		if words := l.Script(); words != "" {
+			v.Words = append(v.Words, Address{"data-" + string(l), static.URL(words)})
+		}
+	}
+	return v
+}
+
+// homeOf returns the playground's path with a parameter that selects the language l. The path for English has no
+// parameter.
+func homeOf(l i18n.Lang) string {
+	if l == i18n.English {
+		return "/"
+	}
+	return "/?" + i18n.Param + "=" + string(l)
+}
+
+// attributes converts a list of named URLs to the attributes of an HTML element.
+func attributes(ctx context.Context, list []Address) templ.Attributes {
+	all := templ.Attributes{}
+	for _, a := range list {
+		all[a.Name] = at(ctx, a.URL)
+	}
+	return all
+}
+
+// NotFramed returns the message for an iframe on a site that is not allowed to embed rooms. site is the origin of
+// that site, or empty if the browser did not send it.
+func NotFramed(l i18n.Lang, site string) string {
+	if site == "" {
+		site = "https://school.example"
+	}
+	return l.Text("This server does not let other sites show its rooms. Whoever runs it can let this one: partita serve --embed-from {0}", site)
+}

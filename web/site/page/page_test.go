@@ -1,0 +1,205 @@
+package page
+
+import (
+	"bytes"
+	"context"
+	"encoding/xml"
+	"errors"
+	"io"
+	"regexp"
+	"strings"
+	"testing"
+
+	"partita/engine/explain/frame"
+	"partita/web/site/i18n"
+)
+
+// hostile is a text that would inject a script if a page did not escape it.
+const hostile = `<script>alert("x")</script>`
+
+// sampleFrame returns the frame of a small cluster whose topic, producer, group and member have the hostile text as
+// their name.
+func sampleFrame() *frame.Frame {
+	cell := func(letter rune, hue uint32) uint32 { return uint32(letter) | hue<<16 }
+	return &frame.Frame{
+		Room: "main", Time: 8000,
+		Topics:    []frame.Topic{{Name: hostile, Partitions: 2, InView: true}},
+		Producers: []frame.Producer{{Name: hostile, Topic: hostile, Lines: []string{"key truck-*", "acks=1"}}},
+		Logs: []frame.Log{
+			{Partition: 0, Leader: 101, HW: 42, LSO: 42, LEO: 43, First: 40, Cells: []uint32{cell('<', 1), cell('7', 2), cell('9', 3)}},
+			{Partition: 1, Leader: 101, HW: 1, LSO: 1, LEO: 1, Cells: []uint32{frame.CellGap}},
+		},
+		Groups: []frame.Group{{Name: hostile, State: "Stable", Generation: 5, Protocol: "range", Hue: 1, Lag: 3, Members: []frame.Member{
+			{Name: hostile, Status: "reading", Lag: 3, Chips: []frame.Chip{{Partition: 0}}},
+			{Name: "c2", Status: "timed out", State: frame.MemberGone},
+		}}},
+		Marks: []frame.Mark{{Log: 0, Group: 0, Member: 0, Committed: 40, Position: 42, Lag: 3}, {Log: 1, Member: -1, Committed: -1, Position: -1, Lag: 1}},
+		Notes: []frame.Note{{Seq: 1, Text: hostile}},
+		Speed: 1000, Flights: []frame.Flight{
+			{Kind: frame.FlightProduce, Log: 0, Progress: 32768, Records: 3, Cell: cell('<', 2), Lasts: 400},
+			{Kind: frame.FlightFetch, Log: 1, Progress: 65535, Records: 1, Lasts: 20},
+		},
+	}
+}
+
+type renderer interface {
+	Render(ctx context.Context, w io.Writer) error
+}
+
+func pages() map[string]renderer {
+	return map[string]renderer{
+		"playground":       PlaygroundPage(Playground(i18n.English, sampleFrame())),
+		"playground empty": PlaygroundPage(Playground(i18n.English, &frame.Frame{})),
+		"room":             RoomPage(Room(i18n.English, "main", sampleFrame())),
+		"seat":             SeatPage(Seat(i18n.English, "main", hostile, []string{"orders"}, sampleFrame())),
+		"seat first":       SeatPage(Seat(i18n.English, "main", "tabs", []string{"orders"}, &frame.Frame{})),
+		"script":           ScriptPage(Script(i18n.English)),
+		"differences":      DifferencesPage(DifferencesOf(i18n.English)),
+		"about":            AboutPage(About(i18n.English)),
+		"desk":             EditorPage(Editor(i18n.English)),
+		"error":            ErrorPage(Error(i18n.English, hostile, hostile, Way{"/room/main", hostile})),
+	}
+}
+
+func html(t *testing.T, r renderer) string {
+	t.Helper()
+	var b bytes.Buffer
+	if err := r.Render(t.Context(), &b); err != nil {
+		t.Fatal(err)
+	}
+	return b.String()
+}
+
+// TestPagesAreClean checks that the pages have no inline scripts or styles, which the Content-Security-Policy
+// forbids. It also checks that names are escaped and that every element is closed.
+func TestPagesAreClean(t *testing.T) {
+	inline := regexp.MustCompile(`(?i)<[a-z][^>]*\s(?:style|on[a-z]+)=|<style|"javascript:|<script[^>]*>[^<]`)
+	for name, r := range pages() {
+		t.Run(name, func(t *testing.T) {
+			text := html(t, r)
+			if !strings.HasPrefix(text, "<!doctype html><html lang=\"en\">") {
+				t.Errorf("the page begins with %.60q, want the doctype and <html lang=\"en\">", text)
+			}
+			if found := inline.FindString(text); found != "" {
+				t.Errorf("the page has an inline script or style, %q, which the Content-Security-Policy blocks: move it to a file in web/ui", found)
+			}
+			if strings.Contains(text, hostile) {
+				t.Error("a user-chosen name appears unescaped in the HTML")
+			}
+			for _, part := range []string{"<title>", `<meta name="description" content="`, `<meta name="viewport"`, `rel="icon"`, `rel="stylesheet" href="/static/style.`, `<main id="main">`, "<h1"} {
+				if strings.Count(text, part) != 1 {
+					t.Errorf("the page has %q %d times, want once", part, strings.Count(text, part))
+				}
+			}
+			checkWellFormed(t, text)
+		})
+	}
+}
+
+// checkWellFormed checks that every element of the page is closed, except void elements such as <meta>, and that
+// all ids are unique.
+func checkWellFormed(t *testing.T, text string) {
+	t.Helper()
+	d := xml.NewDecoder(strings.NewReader(text))
+	d.Strict, d.AutoClose, d.Entity = false, xml.HTMLAutoClose, xml.HTMLEntity
+	var open []string
+	ids := map[string]bool{}
+	for {
+		token, err := d.Token()
+		if errors.Is(err, io.EOF) {
+			break
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		switch e := token.(type) {
+		case xml.StartElement:
+			open = append(open, e.Name.Local)
+			for _, a := range e.Attr {
+				if a.Name.Local == "id" && ids[a.Value] {
+					t.Errorf("two elements have the id %s", a.Value)
+				} else if a.Name.Local == "id" {
+					ids[a.Value] = true
+				}
+			}
+		case xml.EndElement:
+			if last := open[len(open)-1]; last != e.Name.Local {
+				t.Fatalf("the element <%s> is closed by </%s>", last, e.Name.Local)
+			}
+			open = open[:len(open)-1]
+		}
+	}
+	if len(open) != 0 {
+		t.Errorf("these elements are never closed: %v", open)
+	}
+}
+
+func TestFirstStateSaysTheSameTwice(t *testing.T) {
+	text := html(t, RoomPage(Room(i18n.English, "main", sampleFrame())))
+	for _, want := range []string{
+		`<partita-app mode="room" room="main"`, "</partita-app>",
+		"40 committed, lag 3, &lt;script&gt;", "nothing committed, lag 1", "Stable · generation 5 · range",
+		`aria-label="1 topic, 2 partitions in view, 1 consumer group."`,
+		">&lt;</text>", `fill="var(--k2)"`, `<noscript>`,
+	} {
+		if !strings.Contains(text, want) {
+			t.Errorf("the page does not contain %s", want)
+		}
+	}
+}
+
+func TestElements(t *testing.T) {
+	for _, c := range []struct {
+		page renderer
+		want []string
+	}{
+		{PlaygroundPage(Playground(i18n.English, sampleFrame())), []string{`<partita-app mode="playground" frame="`, `name="partita-wasm"`, `name="partita-worker"`, "playground.", `type="module"`}},
+		{SeatPage(Seat(i18n.English, "7f3k", "tabs", []string{"orders"}, &frame.Frame{})), []string{`<partita-seat room="7f3k" group="tabs" topics="orders" suggested="">`, "Nobody is in the group yet.", `href="/room/7f3k"`}},
+		{AboutPage(About(i18n.English)), []string{"trademark of the Apache", "What is not modelled"}},
+	} {
+		text := html(t, c.page)
+		for _, want := range c.want {
+			if !strings.Contains(text, want) {
+				t.Errorf("the page does not contain %s", want)
+			}
+		}
+	}
+	if text := html(t, AboutPage(About(i18n.English))); strings.Contains(text, "partita-wasm") {
+		t.Error("the about page refers to the engine (partita-wasm), but does not need it")
+	}
+}
+
+// TestUnreadableCellsAreNotColoured checks that records at or above the high watermark are drawn without the
+// colour of their key.
+func TestUnreadableCellsAreNotColoured(t *testing.T) {
+	f := sampleFrame()
+	f.Flights = nil
+	coloured := func() int {
+		n := 0
+		for _, s := range NewStages(i18n.English, f)[0].Shapes {
+			for _, a := range s.Attrs {
+				if a.Key == "fill" && regexp.MustCompile(`^var\(--k[1-6]\)$`).MatchString(a.Value.(string)) {
+					n++
+				}
+			}
+		}
+		return n
+	}
+	if got := coloured(); got != 2 {
+		t.Errorf("got %d coloured cells with a high watermark of 42, want 2", got)
+	}
+	f.Logs[0].HW = 43
+	if got := coloured(); got != 3 {
+		t.Errorf("got %d coloured cells with a high watermark of 43, want 3", got)
+	}
+}
+
+// TestBrokenFrames checks that a frame with out-of-range indices renders without a panic.
+func TestBrokenFrames(t *testing.T) {
+	f := sampleFrame()
+	f.Logs[1].Topic = 9
+	f.Marks = append(f.Marks, frame.Mark{Log: 9, Group: 9, Member: 9}, frame.Mark{Member: 9})
+	f.Groups[0].Members[0].Chips = append(f.Groups[0].Members[0].Chips, frame.Chip{Topic: 9})
+	f.Groups[0].Hue = 9
+	html(t, RoomPage(Room(i18n.English, "main", f)))
+}

@@ -1,0 +1,87 @@
+package browser
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/gorilla/websocket"
+
+	"partita/engine/kafka/protocol"
+	"partita/engine/room"
+	"partita/engine/room/codec"
+	"partita/web"
+)
+
+// floodWithSeats connects n tabs without cookies, as a script would. Each tab joins the group of the class.
+func (s *server) floodWithSeats(n int) {
+	s.t.Helper()
+	for i := range n {
+		conn, _, err := websocket.DefaultDialer.Dial("ws"+strings.TrimPrefix(s.url, "http")+"/room/main/socket", nil)
+		if err != nil {
+			s.t.Fatal(err)
+		}
+		s.t.Cleanup(func() { conn.Close() })
+		join := &protocol.ConsumerGroupHeartbeat{Group: "tabs", Member: fmt.Sprint("script-", i), RebalanceTimeoutMs: 60_000, Subscribed: true, Topics: []string{"orders"}, Owns: true}
+		conn.WriteMessage(websocket.BinaryMessage, room.AppendHello(nil, room.Hello{Role: room.RoleTab, Key: fmt.Sprintf("%16d", i), Name: fmt.Sprint("A long strange name", i)}))
+		go func() { // Join again regularly, so that the session does not time out on a slow machine.
+			again := time.NewTicker(3 * time.Second)
+			defer again.Stop()
+			for conn.WriteMessage(websocket.BinaryMessage, codec.AppendCommand([]byte{room.ToCommand, 1, 0, 0, 0, 0, 0, 0, 0, 0}, join)) == nil {
+				<-again.C
+			}
+		}()
+	}
+}
+
+// TestDoorOfAClass checks the presenter's buttons that close the room and remove newcomers, and their effect on
+// the projector and the participants' tabs. It also checks "Look here" on the projector, and the presenter's
+// remote control after a restart with a new key.
+func TestDoorOfAClass(t *testing.T) {
+	t.Parallel()
+	s := &server{t: t, reach: web.Reach{Hosts: []string{"kafka.school.example"}}}
+	s.start("127.0.0.1:0")
+	t.Cleanup(func() { s.stop() })
+	remote := visit(t, s).on(phone).open(strings.TrimPrefix(s.link, s.url))
+	remote.until("the secret is in the form", `document.querySelector("[name=key]")?.value.length > 15`)
+	remote.click("button", "Present")
+	wall := visit(t, s).open("/room/main#projector")
+	zoe := visit(t, s).on(phone).open("/room/main/seat?name=Zoe")
+	zoe.untilText("You own 6 of 6 partitions.")
+
+	remote.click(".people button", "Zoe")
+	remote.click("button", "Look here")
+	wall.until("the projector marks her partitions", `document.querySelectorAll(".projector .place.pointed").length === 6`)
+	zoe.untilText("The presenter points at your consumer.")
+	wall.picture(t, "door-look", screen{1280, 720}, "light")
+	zoe.picture(t, "door-look-seat", phone, "light")
+	remote.click("button", "Everybody looks at this. Stop")
+
+	s.floodWithSeats(70)
+	wall.until("the names leave room for the partitions", `/and \d+ others/.test(document.querySelector(".idle")?.textContent) &&
+		[...document.querySelectorAll(".place")].every((row) => row.scrollHeight <= row.offsetHeight + 2)`)
+	remote.click("button", "Close the door")
+	wall.untilText("The door is closed")
+	late := visit(t, s).on(phone).open("/room/main/seat?name=Late")
+	late.untilText("The presenter has closed the door.")
+	remote.untilText("Closed, 1 waiting")
+	remote.picture(t, "door-remote", phone, "dark")
+
+	remote.eval(nil, `document.querySelector("partita-app").session.run("class remove 1h")`) // The test can be slower than a minute.
+	zoe.untilText("Please wait at the door.")
+	wall.until("nobody is left", `!document.querySelector(".idle")`)
+	remote.click("button", "Open the door")
+	late.untilText("You own 3 of 6 partitions.")
+	zoe.untilText("You own 3 of 6 partitions.")
+
+	remote.watch.expect("WebSocket connection to")
+	remote.watch.expect("ERR_CONNECTION_REFUSED")
+	for _, b := range []*tab{wall, zoe, late} {
+		b.goTo("/about")
+	}
+	s.stop()
+	s.restart()
+	remote.until("the remote control is gone", `!document.querySelector("partita-class")`)
+	remote.untilText("you are a participant now")
+}

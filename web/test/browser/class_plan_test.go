@@ -1,0 +1,88 @@
+package browser
+
+import (
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+
+	"partita/web"
+)
+
+// TestClassPlan follows web/CLASS.md as a teacher would. Her laptop drives the projector, her phone is the remote
+// control, and two students use phones. The test presses every button that the plan names, in the same order.
+func TestClassPlan(t *testing.T) {
+	t.Parallel()
+	plan, err := os.ReadFile("../../CLASS.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var named []string
+	for _, m := range regexp.MustCompile(`\*\*([^*]+)\*\*`).FindAllStringSubmatch(string(plan), -1) {
+		named = append(named, strings.ReplaceAll(m[1], "\n", " "))
+	}
+	s := &server{t: t, reach: web.Reach{Hosts: []string{"kafka.school.example"}}}
+	s.start("127.0.0.1:0")
+	t.Cleanup(func() { s.stop() })
+	press := func(b *tab, selector, label string) {
+		t.Helper()
+		if len(named) == 0 || named[0] != label {
+			t.Fatalf("the remaining buttons in web/CLASS.md are %q, but the test presses %q next: update the plan or this test", named, label)
+		}
+		named = named[1:]
+		b.click(selector, label)
+	}
+
+	laptop := visit(t, s).on(screen{1920, 1080}).open(strings.TrimPrefix(s.link, s.url))
+	laptop.until("the secret is in the form", `document.querySelector("[name=key]")?.value.length > 15`)
+	press(laptop, "button", "Present")
+	laptop.until("she is in the room", `location.pathname === "/room/main"`)
+	laptop.goTo("/present")
+	press(laptop, "button", "Make a link")
+	var link string
+	laptop.until("there is a link", `document.querySelector(".code a")`)
+	laptop.eval(&link, `document.querySelector(".code a").href`)
+	remote := visit(t, s).on(phone).open(strings.TrimPrefix(link, s.url))
+	remote.until("the secret is in the form", `document.querySelector("[name=key]")?.value.length > 15`)
+	remote.click("button", "Present")
+	remote.until("it is a remote", `document.querySelector("partita-class.remote footer .primary")`)
+	laptop.goTo("/room/main")
+	laptop.untilMoving()
+	press(laptop, "a", "Projector")
+
+	zoe := visit(t, s).on(phone).open("/room/main/seat?name=Zoe")
+	bo := visit(t, s).on(phone).open("/room/main/seat?name=Bo")
+	for _, seat := range []*tab{zoe, bo} {
+		seat.until("the seat is taken", `document.querySelector(".seat-bar")`)
+	}
+	press(remote, "button", "Keep records coming")
+	zoe.until("records come", `document.querySelectorAll(".part").length >= 3`)
+	remote.until("Bo is in the list", `partitaTest.find(".people button", "Bo")`)
+	remote.click(".people button", "Bo")
+	press(remote, ".people .choices-row button", "Crash")
+	laptop.until("the wall says who is missed", `document.querySelector(".news")?.innerText.includes("Bo")`)
+
+	press(remote, "button", "Ask the class a question")
+	remote.until("the questions are there", `document.querySelectorAll("dialog.choose label").length > 30`)
+	remote.click("dialog.choose label", "Does a crash lose records?")
+	remote.click("dialog.choose label", "Is it safer to commit early?")
+	remote.click("dialog.choose button", "Begin with 2 questions")
+	round := []string{"Ask the question", "Now talk about it", "Vote again", "See what happens"}
+	for _, step := range round {
+		press(remote, "button", step)
+	}
+	s.untilPhase(t, "main", "seen")
+	press(remote, "button", "Next question")
+	for _, step := range round {
+		remote.click("button", step)
+	}
+	s.untilPhase(t, "main", "seen")
+	press(remote, "button", "Who can repair it?")
+	zoe.until("she has a cluster of her own", `document.querySelector(".repair iframe")`)
+	press(remote, "button", "Finish")
+	laptop.until("the wall has the room again", `!document.querySelector("partita-class")`)
+	// This test does not press the last button. TestTakenHome covers it.
+	if len(named) != 1 || named[0] != "Take this run home" {
+		t.Errorf("the test did not press the buttons %q of web/CLASS.md: update the plan or this test", named)
+	}
+}

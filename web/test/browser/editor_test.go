@@ -1,0 +1,164 @@
+package browser
+
+import (
+	"fmt"
+	"net/http"
+	"net/url"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+
+	"partita/web/site/page"
+)
+
+// JavaScript expressions about the writing desk.
+const (
+	editorText     = `document.querySelector(".editor textarea").value`
+	editorReviewed = `document.querySelector("partita-desk").ariaBusy === "false"`
+	editorCode     = `document.querySelector("partita-take pre").textContent`
+)
+
+// foreignPage is a third-party page that records the messages of its figures. The code of a figure follows it.
+const foreignPage = `<!doctype html><html lang="en"><meta charset="utf-8"><title>A course</title><link rel="icon" href="data:,">
+<script>globalThis.told = []; addEventListener("message", (e) => told.push(e.data.partita))</script>`
+
+// untilReviewed waits until the desk has reviewed a draft that contains the text. A review simulates 20 minutes or
+// more, so it gets more time than other conditions.
+func (b *tab) untilReviewed(text string) {
+	b.t.Helper()
+	b.untilIn(5*patience, "the desk has reviewed "+text, editorText+`.includes(`+quote(text)+`) && `+editorReviewed)
+}
+
+// TestDeskFromNothing follows an author from an empty page to a figure in another site. On the way, the goal is
+// reached first by waiting and then by no button, and the author accepts each repair.
+func TestDeskFromNothing(t *testing.T) {
+	t.Parallel()
+	s := serve(t)
+	b := visit(t, s).on(laptop).open("/embed")
+	b.click(".tools button", "Examples")
+	b.click("#examples button", "An empty page")
+	for _, next := range [][2]string{{"A topic", "topic create"}, {"A producer", "producer add"}, {"A consumer", "consumer add c1"}} {
+		b.click(".gloss button", next[0])
+		b.until("the draft has "+next[1], editorText+`.includes(`+quote(next[1])+`)`)
+	}
+	b.paste("advance soon")
+	b.until("the line is marked as wrong", `partitaTest.find(".editor .error", "advance soon") && partitaTest.find(".gloss .error", "soon is not a duration")`)
+	b.typeKeys(kb.Backspace + kb.Backspace + kb.Backspace + kb.Backspace)
+	b.paste("1s\ngoal \"One reads\" topic orders partitions=3\n# button: none")
+	b.untilReviewed("# button: none")
+	b.click(".others button", "Line 5: No button reaches this goal.")
+	b.click(".gloss button", "Leave it")
+	b.until("the warning is gone", `!partitaTest.find("partita-desk .warning")`)
+
+	b.eval(nil, `(() => { const field = document.querySelector(".editor textarea"); field.focus(); field.select() })()`)
+	b.paste("topic create orders partitions=3\nconsumer add c1 group=billing topics=orders\n# button: consumer add\ngoal \"One reads\" group billing members=1")
+	b.untilReviewed("members=1")
+	b.until("the goal is reached by waiting", `partitaTest.find(".editor .warning", "members=1") && partitaTest.find(".gloss h2", "reached by waiting")`)
+	b.click(".gloss .primary", "Ask for members=2")
+	b.untilReviewed(`goal "Two reads" group billing members=2`)
+	b.click(".editable button", "Remove the button “Add a consumer”")
+	b.untilReviewed("# button: none")
+	b.until("no button reaches the goal", `partitaTest.find(".gloss h2", "No button reaches")`)
+	b.click(".gloss .primary", "Add the button “Add a consumer”")
+	b.untilReviewed("# button: consumer add")
+	b.until("the goal is good", `partitaTest.find(".gloss .good + p", "consumer add") && partitaTest.find("partita-take .primary")`)
+
+	b.goTo("/embed")
+	b.untilReviewed("# button: consumer add\ngoal \"Two reads\"")
+	b.click(".formats button", "HTML")
+	b.until("the code is HTML", editorCode+`.startsWith("<partita-embed>")`)
+	var code string
+	b.eval(&code, editorCode)
+	b.close()
+	other := openForeignPage(t, foreignPage+code, s.url)
+	other.until("the figure is there", `told.includes("ready")`)
+	other.until("its goal is open", `document.querySelector("partita-embed").state().then((s) => s.groups[0].members.length === 1 && !told.includes("goal"))`)
+	other.eval(nil, `document.querySelector("partita-embed").run("consumer add c2 group=billing topics=orders")`)
+	other.until("the goal is reached", `told.includes("solved")`)
+}
+
+// TestDeskSizes checks that the desk's parts are in view and fit the screen, on a laptop and on two phones. The
+// desk runs from an exported site under a sub-path, and its code must name that site.
+func TestDeskSizes(t *testing.T) {
+	t.Parallel()
+	site := &server{url: serveExport(t).URL + "/some/where"}
+	for _, size := range []screen{laptop, phone, {360, 740}} {
+		t.Run(fmt.Sprint(size), func(t *testing.T) {
+			b := visit(t, site).on(size).open("/embed/")
+			b.until("the figure has its buttons", `partitaTest.find(".editable", "Add a consumer")`)
+			b.until("the selected line is explained", `partitaTest.find(".gloss h2", "c1") && partitaTest.find(".gloss code", "kafka-console-consumer")`)
+			b.until("its consumer has a ring", `partitaTest.find(".own[data-lit]", "c1") && !partitaTest.find(".own[data-lit]", "c2")`)
+			b.until("the code names this site", editorCode+`.includes('<script src="`+site.url+`/embed.js"')`)
+			b.until("figure, buttons, draft, meaning and Copy are on the first screen", `["partita-stage", ".row .add", ".editor li", ".gloss h2", "partita-take .copy"].every((s) => {
+				const box = document.querySelector(s).getBoundingClientRect();
+				return box.height > 0 && box.top >= 0 && box.bottom <= innerHeight && box.right <= innerWidth;
+			})`)
+			b.until("the text field wraps like the list below it", `(({ scrollHeight, clientHeight }) => scrollHeight <= clientHeight + 1)(document.querySelector(".editor textarea"))`)
+			b.fits()
+			if size != laptop {
+				return
+			}
+			b.audit("the writing desk")
+			b.click(".tools button", "Help")
+			b.until("the recipes name this site", `partitaTest.find("#help pre.example", '<script src="`+site.url+`/embed.js"')`)
+			b.click("#help button", "Close")
+			b.chooseInMenu("한국어")
+			b.until("the desk and its example are Korean", `partitaTest.find("h1", "그림") && partitaTest.find(".gloss h2", "그룹") && partitaTest.find("partita-figure .title", "컨슈머")`)
+		})
+	}
+}
+
+// TestDeskLesson checks that the desk shows a lesson's scenes and problems, and keeps the figure's draft meanwhile.
+func TestDeskLesson(t *testing.T) {
+	t.Parallel()
+	b := visit(t, serve(t)).on(laptop).open("/embed#script=" + url.PathEscape("topic create mine"))
+	b.untilReviewed("topic create mine")
+	b.click(".write button", "Write a lesson")
+	b.untilReviewed("partita solution")
+	b.until("the lesson is checked", `partitaTest.find(".others .good") && partitaTest.find(".scene", "Where will its record be?")`)
+	b.eval(nil, `(() => {
+		const field = document.querySelector(".editor textarea"), at = field.value.indexOf("orders-0 end=2") + "orders-0 end=".length;
+		field.focus();
+		field.setSelectionRange(at, at + 1);
+		field.dispatchEvent(new Event("selectionchange"));
+	})()`)
+	b.until("the right answer is marked", `partitaTest.find(".scene .right", "In the same one as before.")`)
+	b.paste("3")
+	b.untilReviewed("orders-0 end=3")
+	b.until("the problem is in its line", `partitaTest.find(".gloss .error", "expected 3") && partitaTest.find(".others button", "none of these answers is right")`)
+	b.click(".write button", "Write a figure")
+	b.untilReviewed("topic create mine")
+	b.click(".tools button", "Examples")
+	b.click("#examples button", "A broker dies")
+	b.until("the example replaces the draft", editorText+`.includes("cluster brokers=3")`)
+	b.click(".tools button", "Examples")
+	b.click("#examples button", "Your earlier figure")
+	b.until("the draft is back", editorText+`.includes("topic create mine")`)
+}
+
+// TestDeskFromPlayground checks that the playground's menu opens its run at the desk, and that the code for an
+// iframe shows this run in another site.
+func TestDeskFromPlayground(t *testing.T) {
+	t.Parallel()
+	s := serve(t)
+	b := visit(t, s).open("/#script=" + url.PathEscape(sharingScript(1, 1)))
+	b.until("the run is there", `partitaTest.frame?.logs.length === 1`)
+	b.click(".of-run button[aria-haspopup=dialog]", "")
+	editor := b.followNewTab("the desk", func() { b.click("dialog.run button", "Make a figure") })
+	editor.untilReviewed("topic create orders partitions=1")
+	editor.click(".formats button", "iframe")
+	editor.until("the iframe is lower than usual", `Number(/^<iframe .* height="(\d+)"/.exec(`+editorCode+`)?.[1]) < 400`)
+	var code string
+	editor.eval(&code, editorCode)
+	editor.close()
+	b.close()
+	// A sandboxed figure loads the engine as a script. The first request compresses that script, which takes long.
+	response, err := http.Get(s.url + page.CarriedPath)
+	if err != nil {
+		t.Fatal(err)
+	}
+	response.Body.Close()
+	other := openForeignPage(t, foreignPage, s.url)
+	other.eval(nil, `void (document.body.innerHTML = `+quote(code)+`)`)
+	other.until("the figure is there", `told.includes("ready")`)
+}

@@ -1,0 +1,262 @@
+package browser
+
+import (
+	"fmt"
+	"os"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+)
+
+// learner is a tab that solves a lesson without the console, using either the mouse or only the keyboard.
+type learner struct {
+	*tab
+	byKeys bool
+}
+
+// press activates a button with the mouse or the keyboard.
+func (l learner) press(selector, name string) {
+	l.t.Helper()
+	if !l.byKeys {
+		l.click(selector, name)
+		return
+	}
+	l.until(name+" is there", fmt.Sprintf(`partitaTest.find(%s, %s)`, quote(selector), quote(name)))
+	l.focusByKeyboard(selector, name)
+	l.typeKeys(kb.Enter)
+}
+
+// put replaces the text of an input field, or chooses an option of a <select>. It reports whether the field is a
+// <select>.
+func (l learner) put(selector, name, text string) (list bool) {
+	l.t.Helper()
+	l.until(selector+" can take "+text, fmt.Sprintf(`(() => {
+		const field = partitaTest.find(%s, %s);
+		return field && (!field.options || [...field.options].some((o) => o.text === %s));
+	})()`, quote(selector), quote(name), quote(text)))
+	l.eval(&list, fmt.Sprintf(`partitaTest.find(%s, %s).matches("select")`, quote(selector), quote(name)))
+	switch {
+	case l.byKeys:
+		l.focusByKeyboard(selector, name)
+		if !list {
+			l.do(chromedp.KeyEvent("a", chromedp.KeyModifiers(chromedp.ModifierCtrl)))
+		}
+	case list: // only focus it: a click would open the browser's native popup
+		l.eval(nil, fmt.Sprintf(`partitaTest.find(%s, %s).focus()`, quote(selector), quote(name)))
+	default:
+		l.fill(selector, name, "")
+	}
+	l.typeKeys(text)
+	return list
+}
+
+// step is one action of a learner.
+type step func(l learner)
+
+// clicks returns a step that activates the element with the given selector and name.
+func clicks(selector, name string) step {
+	return func(l learner) { l.t.Helper(); l.press(selector, name) }
+}
+
+// opens is a test step. If the lesson offers a side panel, the step opens it.
+func opens(l learner) {
+	l.t.Helper()
+	there := false
+	if l.eval(&there, `document.querySelector("partita-lesson [data-do=open]") !== null`); there {
+		l.until("no drawer is open", `!document.querySelector(".drawer")`)
+		l.press("partita-lesson [data-do=open]", "")
+		l.until("it is open", `document.querySelector(".drawer")`)
+	}
+}
+
+// sends returns a step that sends a record with the given key, using the form below the stage.
+func sends(key string) step {
+	return func(l learner) {
+		l.t.Helper()
+		l.put(".actions input[name=key]", "Key", key)
+		l.press(".actions button", "Send a record")
+	}
+}
+
+// fills returns a step that sets a field of the form in the open side panel.
+func fills(name, value string) step {
+	return func(l learner) {
+		l.t.Helper()
+		l.put(fmt.Sprintf(".drawer .form [name=%s]", name), "", value)
+	}
+}
+
+// sets returns a step that searches for a setting in the open settings panel and changes its value.
+func sets(name, value string) step {
+	return func(l learner) {
+		l.t.Helper()
+		l.put("partita-settings input[type=search]", "Search", name)
+		if !l.put(`.setting-rows [name="`+name+`"]`, "", value) {
+			l.typeKeys(kb.Enter) // a text field needs Enter; a <select> applies at once
+		}
+	}
+}
+
+// resets returns a step that resets a setting to its default.
+func resets(name string) step {
+	return func(l learner) {
+		l.t.Helper()
+		l.put("partita-settings input[type=search]", "Search", name)
+		l.press("partita-settings button", "Reset "+name+" to its default")
+	}
+}
+
+// sees returns a step that waits until a JavaScript expression is true.
+func sees(what, expression string) step {
+	return func(l learner) { l.t.Helper(); l.until(what+" is there", expression) }
+}
+
+// moves returns a step that drags a group's committed offset to offset.
+func moves(group string, offset int64) step {
+	return func(l learner) { l.t.Helper(); l.drag(group, "committed", offset, "--reset-offsets") }
+}
+
+// hinted returns a test step that reveals two hints, and then activates the given script line in the hints.
+func hinted(line string) step {
+	return func(l learner) {
+		l.t.Helper()
+		l.press("partita-lesson [data-do=hint]", "")
+		l.press("partita-lesson [data-do=hint]", "")
+		// Use the keyboard, because a long line wraps and a click at the center of its box can miss the text.
+		l.byKeys = true
+		l.press("partita-lesson .hint [role=button]", line)
+	}
+}
+
+// audits is a step that checks the accessibility of the page with axe-core.
+func audits(l learner) { l.t.Helper(); l.audit("a task") }
+
+// tries is a test step that presses "Try it". The button runs the lesson's script that tests the learner's fix.
+func tries(l learner) { l.t.Helper(); l.press("partita-lesson .row button", "Try it") }
+
+// solved lists the steps that solve each lesson. If the field keys is true, the lesson is also solved with the
+// keyboard only.
+var solved = []struct {
+	lesson string
+	keys   bool
+	steps  []step
+}{
+	{"next-offset", false, []step{moves("billing", 2), clicks(".actions button", "Start c1 again")}},
+	{"read-again", true, []step{fills("group", "audit"), clicks(".form .send", "Add the consumer")}},
+	{"which-partition", true, []step{sends("truck-12"), sends("truck-13")}},
+	{"in-order", true, []step{sends("truck-16"), sends("truck-16")}},
+	{"without-a-key", false, []step{sets("partitioner.class", "roundrobin")}},
+	{"other-client", false, []step{sets("partitioner.class", "default")}},
+	{"key-bytes", true, []step{sends("truck-11"), sends("truck-11")}},
+	{"two-groups", false, []step{
+		fills("group", "audit"), clicks(".form .send", "Add the consumer"),
+		clicks(".member", "c2"), clicks(".drawer button", "Leave"),
+	}},
+	{"idle-consumer", true, []step{clicks(".head button", "orders"), clicks(".drawer button", "Add a partition")}},
+	{"uneven-range", false, []step{sets("partition.assignment.strategy", "cooperative-sticky")}},
+	{"silent-crash", true, []step{sets("session.timeout.ms", "6000"), clicks("partita-lesson .row button", "Try it")}},
+	{"slow-work", false, []step{sets("max.poll.interval.ms", "20000")}},
+	{"one-more-joins", false, []step{sets("partition.assignment.strategy", "cooperative-sticky"), clicks("partita-lesson .row button", "Try it")}},
+	{"new-group", false, []step{fills("group", "audit"), clicks(".form .send", "Add the consumer")}},
+	{"offset-reset", false, []step{moves("billing", 0), clicks(".actions button", "Start c1 again")}},
+	{"at-least-once", true, []step{sets("max.poll.records", "1"), tries}},
+	{"commit-first", false, []step{sets("commit", "after"), tries}},
+	{"mail-once", false, []step{sets("sink", "idempotent"), tries}},
+	{"retention", false, []step{sets("retention.ms", "3600000"), tries}},
+	{"compaction", false, []step{fills("key", "truck-1"), clicks(".form [name=tombstone]", ""), clicks(".form .send", "Send the record")}},
+	{"open-transaction", false, []step{
+		clicks(".head button", "orders"), clicks(".drawer .related button", "office"), clicks(".drawer button", "Commit the transaction"),
+	}},
+	{"copies", true, []step{
+		clicks(".actions button", "Start broker 101"), clicks(".head button", "orders"),
+		clicks(".drawer button", "Add a replica"), sees("the way to a third", `partitaTest.find(".drawer button", "Add a replica")?.title.endsWith(",103")`),
+		clicks(".drawer button", "Add a replica"),
+	}},
+	{"acks-one", true, []step{sets("acks", "all"), tries}},
+	{"min-insync", false, []step{sets("min.insync.replicas", "2"), tries}},
+	{"high-watermark", true, []step{clicks(".actions button", "Repair the network")}},
+	{"broker-dies", false, []step{clicks(".actions button", "Start broker 101"), clicks("partita-lesson .row button", "Skip ahead")}},
+	{"wait-or-lose", true, []step{clicks(".actions button", "Start broker 102")}},
+	{"retry", false, []step{sets("enable.idempotence", "true"), tries}},
+	{"listeners", true, []step{clicks(".actions button", "Repair the network")}},
+	{"access-rules", true, []step{audits, clicks("partita-lesson .told [role=button]", "acl allow office Read group:billing"), clicks(".actions button", "Start c1 again")}},
+	{"slow-member", false, []step{sets("group.protocol", "consumer")}},
+	{"share-group", true, []step{clicks(".actions button", "Add a consumer")}},
+	{"given-up", true, []step{hinted("group config crew errors.deadletterqueue.topic.name=dlq.photos"), tries}},
+	{"threads", false, []step{sets("threads.order", "partition"), tries}},
+	{"poison-pill", true, []step{sets("on.error.topic", "orders-dead"), tries}},
+	{"hot-key", true, []step{hinted("producer set broken keys=truck-11-1..truck-11-99"), tries}},
+	{"rolling-deploy", false, []step{sets("group.instance.id", "c2"), tries}},
+	{"old-records", false, []step{sets("segment.ms", "10000"), tries}},
+	{"away-too-long", false, []step{sets("auto.offset.reset", "earliest"), tries}},
+	{"send-returned", true, []step{sets("delivery.timeout.ms", "60000"), tries}},
+	{"retry-order", false, []step{sets("enable.idempotence", "true"), tries}},
+	{"two-producers", false, []step{sets("transactional.id", "bills-1")}},
+	{"retry-topic", true, []step{resets("on.error.topic"), tries}},
+	{"how-many-partitions", false, []step{
+		hinted("topic partitions orders 6"), clicks(".actions button", "Add a consumer"), clicks(".actions button", "Add a consumer"),
+	}},
+	{"last-leader", false, []step{sets("min.insync.replicas", "2"), tries}},
+	{"dead-letter", false, []step{sets("on.error.copy", "true"), tries}},
+	{"more-partitions", false, []step{
+		fills("name", "stops"), fills("partitions", "6"), clicks(".form .send", "Add the topic"),
+		opens, clicks(".drawer [role=tab]", "Producer"), fills("topic", "stops"), clicks(".form .send", "Add the producer"),
+	}},
+}
+
+// way is the screen size and the input method with which a lesson is solved.
+type way struct {
+	size screen
+	keys bool
+}
+
+// TestLessonsSolved checks that lessons can be solved with the mouse and the keyboard, on a laptop and a phone,
+// and are then stored as answered. By default it covers each combination with a few lessons. PARTITA_LESSONS=all
+// solves all lessons, which takes minutes.
+func TestLessonsSolved(t *testing.T) {
+	t.Parallel()
+	s, all := serve(t), os.Getenv("PARTITA_LESSONS") == "all"
+	shown := map[string]way{
+		"next-offset": {size: laptop}, "more-partitions": {size: phone},
+		"access-rules": {size: phone, keys: true}, "poison-pill": {size: laptop}, "silent-crash": {size: laptop, keys: true},
+	}
+	for i, c := range solved {
+		ways := []way{{size: laptop}, {size: phone}}
+		if c.keys {
+			ways = append(ways, way{[]screen{laptop, phone}[i%2], true})
+		}
+		if one, ok := shown[c.lesson]; !all {
+			if ways = []way{one}; !ok {
+				continue
+			}
+		}
+		for _, w := range ways {
+			name := fmt.Sprintf("%s-%d", c.lesson, w.size.width)
+			if w.keys {
+				name += "-keys"
+			}
+			t.Run(name, func(t *testing.T) {
+				t.Parallel()
+				l := learner{visit(t, s).on(w.size).open("/learn/" + c.lesson), w.keys}
+				l.untilLessonPart("the question")
+				l.picture(t, "solve-"+name+"-ask", w.size, "light")
+				l.press("partita-lesson .bets button", "")
+				l.untilLessonPart("the task")
+				l.picture(t, "solve-"+name+"-task", w.size, "light")
+				l.until("no remedy is offered before the task is solved", `!document.querySelector(".headline .help")`)
+				for _, does := range append([]step{opens}, c.steps...) {
+					does(l)
+				}
+				l.untilLessonPart("the end")
+				l.picture(t, "solve-"+name+"-end", w.size, "light")
+				l.until("it counts", fmt.Sprintf(`localStorage.getItem("partita-answered")?.includes(%s)`, quote(c.lesson)))
+				if c.lesson == "poison-pill" {
+					l.press("partita-lesson button", "What else would have helped?")
+					l.untilIn(trialsPatience, "the trials begin at the trouble that is now over", triedAll+` && document.querySelector(".helps .works") && !document.querySelector(".helps td button")`)
+					l.picture(t, "solve-"+name+"-helps", w.size, "light")
+				}
+			})
+		}
+	}
+}

@@ -1,0 +1,113 @@
+package browser
+
+import (
+	"fmt"
+	"testing"
+)
+
+// hasTitle returns a JavaScript expression that is true when the document has the given title.
+func hasTitle(title string) string { return `document.title === ` + quote(title) }
+
+// TestSeatTellsTheTruth checks that a seat accepts a name in any writing system. It also checks that each tab's
+// title shows how many partitions the tab owns, even while the tab is in the background.
+func TestSeatTellsTheTruth(t *testing.T) {
+	t.Parallel()
+	s := serve(t)
+	room := visit(t, s).open("/room/main")
+	room.untilMoving()
+	t.Log("nobody has a seat: the room says so in full, and invites")
+	room.untilText("Take a seat, and your tab becomes a consumer.")
+	// Use a wide font, because some machines have no other font.
+	room.eval(nil, `document.documentElement.style.setProperty("--sans", "'DejaVu Sans', Verdana, sans-serif")`)
+	for _, size := range []screen{phone, editor} {
+		room.do(size.resize)
+		room.until("nobody stands there in full", `(() => {
+			const all = [...document.querySelectorAll(".own.free b")];
+			return innerWidth === `+fmt.Sprint(size.width)+` && all.length === 6 && all.every((b) => b.innerText === "nobody" && b.scrollWidth <= b.clientWidth);
+		})()`)
+	}
+
+	seat := room.visitor.open("/room/main/seat?name=")
+	seat.untilText("What is your name?")
+	seat.eval(nil, `document.querySelector(".naming input").focus()`)
+	seat.typeKeys("李雷")
+	seat.click("button", "Join")
+	seat.untilText("You own 6 of 6 partitions.")
+	if name := seat.seatName(); name != "李雷" {
+		t.Errorf("got seat name %q, want 李雷", name)
+	}
+	seat.until("its title is right", hasTitle("李雷 (6) · room main"))
+
+	t.Log("another one comes and goes before it")
+	other := room.visitor.open(longSeat + "&name=Chlo%C3%A9")
+	other.bringToFront()
+	other.until("half is Chloé's", hasTitle("Chloé (3) · room main"))
+	seat.until("the title behind is right", hasTitle("李雷 (3) · room main"))
+	other.close()
+	seat.until("the title behind is right again", hasTitle("李雷 (6) · room main"))
+
+	t.Log("the room opens beside the seat, which stays in its group")
+	seat.bringToFront()
+	watching := seat.followNewTab("watching", func() { seat.click("a", "Watch the room") })
+	watching.untilText("李雷")
+	s.untilShares(6)
+
+	t.Log("frozen, it says so")
+	seat.bringToFront()
+	seat.click("button", "Freeze")
+	seat.until("the title says it", hasTitle("李雷 (frozen) · room main"))
+}
+
+// TestRoomOnAProjector checks that the projector view shows thirty members and their partitions in text that is
+// large enough to read from the back of a classroom.
+func TestRoomOnAProjector(t *testing.T) {
+	t.Parallel()
+	s := serve(t)
+	lines := []string{"topic partitions orders 24", "producer add p1 topic=orders rate=20/s keys=truck-10..truck-99"}
+	for i := range 30 {
+		lines = append(lines, fmt.Sprintf("consumer add member-%d group=tabs topics=orders heartbeat.interval.ms=500", i))
+	}
+	s.script("main", lines...)
+	room := visit(t, s).open("/room/main")
+	room.untilMoving()
+	room.eval(nil, `document.activeElement.blur()`)
+	room.typeKeys("p")
+	room.until("every partition has its owner, and six members have none", `document.querySelectorAll(".projector .place > b:not(.nobody)").length === 24 && document.querySelectorAll(".projector .idle b").length === 6`)
+	room.until("a phone finds the way in", `document.querySelector(".join .qr path")?.getAttribute("d").length > 1000 && document.querySelector(".join .address").innerText.includes("/room/main")`)
+	for _, size := range []screen{{1920, 1080}, {1280, 720}} {
+		room.do(size.resize)
+		room.until("its code is large, and all beside the members is seen", `document.querySelector(".join .qr").offsetHeight > 0.4 * innerHeight && [...document.querySelectorAll(".join > *")].every((e) => {
+			const box = e.getBoundingClientRect(), foot = document.querySelector(".projector footer").getBoundingClientRect();
+			return box.right <= innerWidth && box.bottom <= foot.top;
+		})`)
+	}
+	room.audit("with the way into it")
+	room.eval(nil, `document.querySelector("partita-app").setAttribute("others", "http://192.0.2.7:8080")`)
+	room.until("it leads where others find the server", `document.querySelector(".join .qr").href === "http://192.0.2.7:8080/room/main/seat?name=" && document.querySelector(".join dl")`)
+	room.click(".projector footer a", "Close")
+	room.do(screen{1920, 1080}.resize)
+	room.until("all of it is large, in the window and nothing is cut off", `[...document.querySelectorAll(".projector :is(.place > b, .idle b, .news, .address)")].every((e) => {
+		const box = e.getBoundingClientRect();
+		return parseFloat(getComputedStyle(e).fontSize) >= 32 && box.left >= 0 && box.top >= 0 && box.right <= innerWidth && box.bottom <= innerHeight && e.scrollWidth <= e.clientWidth + 1;
+	})`)
+	room.audit("on a projector")
+	s.script("main", "consumer crash member-0")
+	room.until("who is silent is crossed out", `document.querySelector(".projector s")?.textContent === "member-0"`)
+	room.click("a", "Back to the room")
+	room.until("the room is back", `!document.querySelector(".projector") && document.querySelector(".headline").checkVisibility({ visibilityProperty: true })`)
+}
+
+// TestPageOlderThanItsServer checks that an open page offers a reload when one of its scripts no longer exists, as
+// happens after a server upgrade.
+func TestPageOlderThanItsServer(t *testing.T) {
+	t.Parallel()
+	b := visit(t, serve(t)).open("/")
+	b.untilMoving()
+	b.watch.expect("the server responded with a status of 404")
+	b.watch.expect("part-of-yesterday.js answered 404")
+	b.eval(nil, `void import("/asset/part-of-yesterday.js")`)
+	b.untilText("The server has been updated since")
+	b.click("[role=alert] button", "Reload")
+	b.until("it is a new page", `!document.querySelector("[role=alert]")`)
+	b.untilMoving()
+}

@@ -1,0 +1,148 @@
+package browser
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+)
+
+// maxControls is the maximum number of controls in the first view.
+const maxControls = 16
+
+// firstView opens the page at / as a new visitor, and waits until the engine runs.
+func firstView(t *testing.T, s *server, size screen, path string) *tab {
+	t.Helper()
+	b := visitAsNewcomer(t, s).on(size).open(path)
+	b.untilMoving()
+	return b
+}
+
+// untilLabel waits until the stage's canvas has a label that contains the text.
+func (b *tab) untilLabel(text string) {
+	b.t.Helper()
+	b.until("the stage has the label "+text, `document.querySelector("partita-stage").texts().some((box) => box.text.includes(`+quote(text)+`))`)
+}
+
+// checkStep checks the rules that hold in each step of the tour: one red button, the link to the article, and no
+// overlapping texts.
+func (b *tab) checkStep(step string) {
+	b.t.Helper()
+	// The whole playground has no red button while the tour's headline hides a large lag.
+	b.until(step+" has one red button and the link to the article", `partitaTest.find(".top a.begin") &&
+		(document.querySelectorAll(".primary").length === 1 || !document.querySelector(".touring"))`)
+	b.checkTextLayout(step)
+}
+
+// TestTour walks from the first view to the whole playground with the keyboard. Each Kafka term must appear in the
+// step that introduces it, and not earlier.
+func TestTour(t *testing.T) {
+	t.Parallel()
+	b := firstView(t, serve(t), laptop, "/")
+	var controls []string
+	b.eval(&controls, `[...document.querySelectorAll("a, button, input, select, summary, [tabindex]")].filter((e) => e.checkVisibility() && !e.inert).map((e) => partitaTest.name(e))`)
+	if len(controls) > maxControls {
+		t.Errorf("the first view has %d controls, want at most %d. Move some to a later step or into the menu: %q", len(controls), maxControls, controls)
+	}
+	b.audit("the first view")
+	b.fill(".actions input", "Your order", "pizza") // the cell has the same first letter and colour as pie
+	// In a wide font such as DejaVu Sans, only the short label fits below the cell.
+	b.until("the free cell has its label", `document.querySelector("partita-stage").texts().some((box) => ["your pizza", "yours"].includes(box.text))`)
+	// Collect the announcements, because each one replaces the previous one.
+	b.eval(nil, `globalThis.heard = ""; new MutationObserver(() => (heard += document.querySelector("[role=log]").textContent))
+		.observe(document.querySelector("[role=log]"), { subtree: true, childList: true, characterData: true })`)
+
+	steps := []struct {
+		button, headline string
+		terms            []string
+	}{
+		{"", "New orders arrive on the right.", nil},
+		{"Send your order", "pizza", []string{"record"}},
+		{"Add a second reader", "Your second reader, c2, is idle", []string{"consumer", "partition"}},
+		{"Add a partition", "c1 and c2 share the work now", []string{"key"}},
+		{"Add audit", "audit reads all orders again", []string{"group", "topic"}},
+		{"Show all controls", "This is the whole playground.", []string{"commit", "lag"}},
+	}
+	for i, step := range steps {
+		if step.button != "" {
+			b.focusByKeyboard(".actions .primary", step.button)
+			b.typeKeys(kb.Enter)
+		}
+		b.until("the headline says "+step.headline, `partitaTest.find(".headline p", `+quote(step.headline)+`)`)
+		for _, term := range step.terms {
+			b.until("the headline and the screen reader introduce "+term,
+				fmt.Sprintf(`partitaTest.find(".headline small b", %s) && heard.includes(%[1]s)`, quote(term)))
+		}
+		text := b.text()
+		for _, later := range steps[i+1:] {
+			if j := slices.IndexFunc(later.terms, func(term string) bool { return strings.Contains(text, term) }); j >= 0 {
+				t.Errorf("step %d uses the term %q before the tour introduces it. Use a plain word in web/ui/lang/tour.ts", i+1, later.terms[j])
+			}
+		}
+		b.checkStep(step.headline)
+	}
+	b.until("the whole playground is there, and its stage has the focus", `partitaTest.find("header button", "Console") && document.activeElement.matches("canvas.tapes")`)
+
+	t.Log("a reload continues the run, and the next visit begins with the first view again")
+	b.until("the run is saved", `sessionStorage.getItem("partita-run")?.includes("consumer add a1")`)
+	b.do(chromedp.Reload())
+	b.until("the run continues", `partitaTest.find(".member", "a1") && partitaTest.frame.logs.length === 2`)
+	b.goTo("/")
+	b.click(".headline button", "Back to your run")
+	b.until("the run continues", `partitaTest.find(".member", "a1") && partitaTest.frame.logs.length === 2`)
+}
+
+// TestTourOnAPhone walks through the Korean tour on a phone. It begins with a paused clock, which the first button
+// must start again.
+func TestTourOnAPhone(t *testing.T) {
+	t.Parallel()
+	b := firstView(t, serve(t), phone, "/?lang=ko")
+	b.click("button.play", "")
+	b.until("the clock is paused", `partitaTest.frame.paused`)
+	for _, button := range []string{"주문 보내기", "읽는 프로그램 추가", "파티션 추가", "audit 추가", "모든 기능 보기"} {
+		b.until("the next step is "+button, `partitaTest.find(".actions .primary", `+quote(button)+`)`)
+		b.checkStep(button)
+		var small []string
+		if b.eval(&small, smallTargets); len(small) > 0 {
+			t.Errorf("step %s: these controls are smaller than 44 px: %q", button, small)
+		}
+		switch button {
+		case "파티션 추가":
+			b.play("advance 10s") // the time that a person needs for reading: c1 finishes the records whose keys will move
+		case "모든 기능 보기":
+			b.audit("two groups on a phone")
+		}
+		b.click(".actions .primary", button)
+	}
+	b.until("audit is there", `partitaTest.find(".member", "a1")`)
+	b.play("advance 2m")
+	b.until("both partitions have records, and billing processed them in order", `partitaTest.frame.logs[1].leo > 10 && partitaTest.frame.groups[0].disorder === 0`)
+}
+
+// TestWholePlaygroundIsRemembered checks that only the click on "The whole playground" skips the first view on later
+// visits, on a server and in a static export. A link to a run opens the whole playground without being remembered.
+func TestWholePlaygroundIsRemembered(t *testing.T) {
+	t.Parallel()
+	const first, whole = `partitaTest.find(".actions:not([inert]) button", "Send your order")`, `partitaTest.find(".member", "a1") && partitaTest.frame.logs.length === 3`
+	servers := []*server{serve(t)}
+	if !testing.Short() {
+		servers = append(servers, &server{url: serveExport(t).URL + "/some/where"})
+	}
+	for _, s := range servers {
+		b := visitAsNewcomer(t, s).on(laptop).open("/?link#script=topic%20create%20payments")
+		b.until("the link's run is in the whole playground", `partitaTest.find(".head button", "payments") && partitaTest.find("header button", "Console")`)
+		b.goTo("/")
+		b.until("the first view is there", first)
+		b.click("button:not([inert])", "The whole playground")
+		b.until("the whole playground is there", whole)
+		b.goTo("/")
+		b.until("the choice is remembered", whole)
+		b.click("header button", "More")
+		b.click("dialog button", "Begin again with one consumer")
+		b.until("the first view is back", first)
+		b.leave()
+	}
+}

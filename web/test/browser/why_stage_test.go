@@ -1,0 +1,172 @@
+package browser
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+)
+
+// midAir is a script that pauses the run with batches in flight to the broker and to a consumer. The network
+// latency is 400 ms.
+const midAir = `clear
+link latency=400ms
+topic create orders partitions=2
+producer add p1 topic=orders rate=6/s keys=truck-1..truck-6
+consumer add c1 group=billing topics=orders process=1ms auto.offset.reset=earliest
+advance 12s
+pause`
+
+// findPointScript is a JavaScript template that searches the stage's canvas for an object that matches a
+// condition. It returns the object's window coordinates, or null.
+const findPointScript = `(() => {
+	const stage = document.querySelector("partita-stage"), box = stage.getBoundingClientRect();
+	for (let y = box.top; y < box.bottom; y += 3) for (let x = box.left; x < box.right; x += 3) {
+		const thing = stage.thingUnderPointer({ clientX: x, clientY: y });
+		if (thing && %s && document.elementFromPoint(x, y)?.matches("canvas.tapes")) return [x, y];
+	}
+	return null;
+})()`
+
+// TestWhyInFlight checks that the Why panel explains records in flight, when they are selected with the mouse or
+// the keyboard.
+func TestWhyInFlight(t *testing.T) {
+	t.Parallel()
+	b := playground(t)
+	b.play(midAir)
+	for what, waits := range map[string]string{"produce": "with acks=all the partition leader answers when", "fetch": "Only for the way. Then the consumer holds the records"} {
+		flying := fmt.Sprintf(findPointScript, fmt.Sprintf(`thing.kind === "flight" && thing.what === %q`, what))
+		for i := 0; i < 40; i++ {
+			var there bool
+			b.eval(&there, flying+" !== null")
+			if there {
+				break
+			}
+			b.play("advance 70ms")
+		}
+		var at [2]float64
+		b.eval(&at, flying)
+		b.do(chromedp.MouseClickXY(at[0], at[1]))
+		b.until("it is a flight", `partitaTest.find(".why-panel .name", "records on their way, orders-")`)
+		b.untilText(waits)
+		b.until("with the numbers of its way", `/left at \d+ \+ 400 ms on the way = \d+ ms: \d+ ms from now/.test(document.querySelector(".why-panel").innerText)`)
+		b.until("and what is selected says whose it is", `/(from p1 to broker 101|from broker 101 to c1)/.test(document.querySelector(".drawer .panel").innerText)`)
+	}
+	b.audit("with records on their way explained")
+
+	t.Log("by keyboard")
+	b.typeKeys(kb.Escape)
+	b.tabTo("The stage. Arrow keys")
+	b.untilKeys("w", "the walk has come to records on their way", `document.querySelector(".tip").innerText.startsWith("records on their way, orders-0")`)
+	b.typeKeys(kb.Enter)
+	b.until("they are explained", `partitaTest.find(".why-panel .name", "records on their way, orders-0")`)
+
+	t.Log("while time goes on the answer stays")
+	b.line("speed 0.1x")
+	b.click("button.play", "Play")
+	b.typeKeys("")
+	b.eval(nil, `document.querySelector("canvas.tapes").focus()`)
+	b.untilKeys("w", "the walk has come to records on their way", `document.querySelector(".tip").innerText.startsWith("records on their way, orders-0")`)
+	b.typeKeys(kb.Enter)
+	b.until("it is the answer of an instant", `partitaTest.find(".why-panel .kept", "This was the answer at") && partitaTest.find(".why-panel .name", "records on their way")`)
+}
+
+// untilKeys presses a key repeatedly, at most 40 times, until a JavaScript expression is true in the page.
+func (b *tab) untilKeys(key, what, expression string) {
+	b.t.Helper()
+	for range 40 {
+		b.typeKeys(key)
+		b.untilDrawn()
+		var there bool
+		if b.eval(&there, expression); there {
+			return
+		}
+	}
+	b.t.Fatalf("tab %s: pressed %q 40 times and did not reach this state: %s\n%s", b.name, key, what, b.text())
+}
+
+// TestWhyOffsetsByKeyboard checks that the W key moves through a log's watermarks and the groups' offsets, and
+// that Enter explains each of them. The keyboard help must list the key.
+func TestWhyOffsetsByKeyboard(t *testing.T) {
+	t.Parallel()
+	b := playground(t)
+	b.play(pausedGroupScript)
+	b.typeKeys("?")
+	b.until("the key map says how", `partitaTest.find("dialog[open] .keys div", "W Shift+W") && partitaTest.text(document.querySelector("dialog[open] .keys")).includes("high watermark")`)
+	b.typeKeys(kb.Escape)
+	b.tabTo("The stage. Arrow keys")
+	for _, stop := range []struct{ tip, name, says string }{
+		{"orders-0, log start offset ", "orders-0, log start offset ", "Why does the log start at"},
+		{"orders-0, last stable offset ", "orders-0, last stable offset ", "last stable offset = min("},
+		{"orders-0, high watermark ", "orders-0, high watermark ", "high watermark = min("},
+		{"orders-0, log end offset ", "orders-0, log end offset ", "last offset "},
+		{"billing in orders-0", "billing in orders-0", "lag = high watermark"},
+	} {
+		b.typeKeys("w")
+		b.until("the tip says "+stop.tip, fmt.Sprintf(`document.querySelector(".tip").innerText.startsWith(%q)`, stop.tip))
+		b.until("and so does the log", fmt.Sprintf(`document.querySelector("partita-transport").innerText.includes(%q) || [...document.querySelectorAll("[aria-live]")].some((e) => e.textContent.includes(%q))`, stop.tip, stop.tip))
+		b.typeKeys(kb.Enter)
+		b.until("it is explained", fmt.Sprintf(`partitaTest.find(".why-panel .name", %q) && document.querySelector(".why-panel").innerText.includes(%q)`, stop.name, stop.says))
+	}
+	b.do(chromedp.KeyEvent("W", chromedp.KeyModifiers(chromedp.ModifierShift)))
+	b.until("Shift goes back", `document.querySelector(".tip").innerText.startsWith("orders-0, log end offset")`)
+	b.typeKeys(kb.ArrowLeft)
+	b.until("arrow keys go on among the records", `document.querySelector(".tip").innerText.startsWith("orders-0, offset ")`)
+
+	t.Log("a mark in hand is explained too")
+	b.typeKeys("m")
+	b.until("a mark is in hand", `document.activeElement.matches(".grip")`)
+	b.click(".drawer header button", "Close")
+	b.eval(nil, `document.querySelector("canvas.tapes").focus()`)
+	b.typeKeys("m")
+	b.until("a mark is in hand", `document.activeElement.matches(".grip")`)
+	b.typeKeys("w")
+	b.until("it is explained", `partitaTest.find(".why-panel .name", "billing in orders-0")`)
+}
+
+// TestWhyInThePanels checks that the Why panel explains the request arrows in the coordinator drawer and the cells
+// in the rebalances drawer, with the mouse and with the keyboard.
+func TestWhyInThePanels(t *testing.T) {
+	t.Parallel()
+	b := playground(t)
+	b.play(rebalances("roundrobin") + "\nconsumer leave c3\nadvance 2s")
+	b.drawer("coordinator")
+	b.until("the lanes are there", `document.querySelectorAll(".arrow").length > 5`)
+	b.click(".arrow.join:not(.reply) circle", "")
+	b.until("the request is explained", `partitaTest.find(".why-panel .name", "JoinGroup of c") && document.querySelector(".why-panel").innerText.includes("The member asks to be in the next generation")`)
+	b.eval(nil, `document.querySelector(".arrow[tabindex='0']").focus()`)
+	b.typeKeys(kb.End + kb.Enter)
+	b.until("and another", `/^(answer to )?Heartbeat of c|^(answer to )?Offset/.test(document.querySelector(".why-panel .name")?.innerText)`)
+	b.drawer("rebalances")
+	b.until("the ribbon is there", `document.querySelectorAll(".ribbon td.moved .owned").length > 0`)
+	b.click(".ribbon td.moved .owned", "Why?")
+	b.until("why it moved is explained", `document.querySelector(".why-panel")?.innerText.includes("Why did it move?") && document.querySelector(".why-panel").innerText.includes("Eager: every member gives up")`)
+	b.until("with the line that began it", `document.querySelector(".why-panel .chain")?.textContent.includes("consumer ")`)
+	b.audit("with a cell of the ribbon explained")
+
+	t.Log("by keyboard")
+	var label string
+	b.eval(&label, `document.querySelector(".ribbon .owned[tabindex='0']").getAttribute("aria-label")`)
+	b.tabTo(label)
+	b.eval(nil, `globalThis.was = document.activeElement.dataset.cell`)
+	b.typeKeys(kb.ArrowLeft)
+	b.until("another generation", `document.activeElement.matches(".owned") && document.activeElement.dataset.cell !== was`)
+	b.typeKeys(kb.ArrowDown + kb.Enter)
+	b.until("it is explained", `partitaTest.find(".why-panel .name", "in billing, generation " + document.activeElement.dataset.cell.split("/")[0])`)
+}
+
+// TestWhyOnTheStageInKorean checks that the Why panel explains the high watermark and a cell of the rebalances
+// drawer in Korean.
+func TestWhyOnTheStageInKorean(t *testing.T) {
+	t.Parallel()
+	b := koreanPlayground(t)
+	b.eval(nil, `partitaTest.find("partita-app").desk.run("pause")`)
+	b.eval(nil, `document.querySelector("canvas.tapes").focus()`)
+	b.untilKeys("w", "the high watermark", `/^orders-0, 하이 워터마크/.test(document.querySelector(".tip").innerText)`)
+	b.typeKeys(kb.Enter)
+	b.until("it is explained", `partitaTest.find(".why-panel .name", "하이 워터마크")`)
+	b.drawer("rebalances")
+	b.click(".ribbon .owned", "왜?")
+	b.until("the cell is explained", `document.querySelector(".why-panel")?.innerText.includes("누가 맡았나요?")`)
+}

@@ -1,0 +1,26 @@
+// The reader's buttons at the desk. Each button works as it does for the reader, and has a second button that
+// removes it.
+
+import { html, type TemplateResult } from "lit";
+import type { Action } from "../app/actions.ts";
+import { icons } from "../common/icons.ts";
+import { words } from "../lang/editor.ts";
+
+/** Returns the text after "# button:" for one of a figure's default buttons. */
+export function buttonFor({ line }: Action): string {
+  return /^(?:consumer|share) add /.test(line) ? "consumer add" : line;
+}
+
+export function renderButtons(
+  actions: Action[],
+  press: (action: Action) => void,
+  remove: (index: number) => void,
+): TemplateResult {
+  return html`${actions.map(
+    (
+      action,
+      i,
+    ) => html`<span class="editable"><button type="button" title=${action.line} @click=${() => press(action)}>${action.label}</button><button
+      type="button" aria-label=${words.removeButton(action.label)} title=${words.removeButton(action.label)} @click=${() => remove(i)}>${icons.close()}</button></span>`,
+  )}<button type="button" class="add" popovertarget="offers" aria-label=${words.addButton}>${icons.plus()}<span class="when-wide">${words.button}</span></button>`;
+}

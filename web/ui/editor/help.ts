@@ -1,0 +1,35 @@
+import { words } from "../lang/editor.ts";
+import { builtUrl } from "../source/source.ts";
+
+/** The URL that the examples use as a placeholder for the URL of this server or static export. */
+const placeholder = "https://partita.example/";
+
+/**
+ * Puts the real URL into the examples of the desk's help, and adds a copy button to each example. It opens the help
+ * if the page's URL names one of its sections.
+ */
+export function prepareHelp(): void {
+  const help = document.getElementById("help")!;
+  const home = new URL(".", builtUrl("figure")).href;
+  for (const example of help.querySelectorAll<HTMLElement>("pre.example")) {
+    const text = example.textContent!.replaceAll(placeholder, home);
+    example.firstElementChild!.textContent = text;
+    const button = document.createElement("button");
+    button.type = "button";
+    button.className = "copy";
+    button.textContent = words.copy;
+    button.addEventListener("click", async () => {
+      try {
+        await navigator.clipboard.writeText(text);
+        button.textContent = words.copied;
+      } catch {
+        getSelection()?.selectAllChildren(example.firstElementChild!); // let the user copy the text
+      }
+    });
+    example.before(button);
+  }
+  const section = document.getElementById(location.hash.slice(1));
+  if (!help.contains(section)) return;
+  help.showPopover();
+  section!.scrollIntoView();
+}

@@ -1,0 +1,179 @@
+// The dialog with the actions for a whole run: share a link, save or open files, export pictures, and compare.
+// This file is loaded when the dialog is first opened.
+
+import { html, nothing, render, type TemplateResult } from "lit";
+import { addStyles } from "../common/add-styles.ts";
+import { downloadFile } from "../common/download.ts";
+import { formatTime } from "../common/format.ts";
+import { icons } from "../common/icons.ts";
+import { type DrawerName, drawerNames } from "../drawers/drawers.ts";
+import { words as titles } from "../lang/drawers.ts";
+import { words } from "../lang/run.ts";
+import { rememberWholePlayground } from "../page/storage.ts";
+import { at, inTabs } from "../source/address.ts";
+import { builtUrl } from "../source/source.ts";
+import { pngOf, svgOf } from "./export-image.ts";
+import css from "./run-dialog.lazy.css";
+import { fragmentOf, type Wrong } from "./share-link.ts";
+
+/** The state and the callbacks of the page that the run dialog uses. */
+export interface RunDialogHost {
+  live: boolean;
+  guest: boolean; // true for a guest of a live room, who has fewer rights than a presenter
+  // True for a real cluster. It has no settings to change and no counts of lost or duplicated records.
+  watching: boolean;
+  show(drawer: DrawerName): void;
+  stage(): Element;
+  /** Runs a line without a console entry and returns its output. Rejects with the line's error. */
+  ask(line: string): Promise<string>;
+  share(): Promise<void>;
+  /** Replaces the run with a script. If the script has an error, it keeps the run and returns the error. */
+  play(script: string): Promise<Wrong | null>;
+  /** Shows a script's error and keeps the script, so that the user can fix it. */
+  wrong(wrong: Wrong): void;
+  compare(): void;
+  trouble(text: string): void;
+}
+
+/** A script that sets up three brokers and a replicated topic. */
+const threeBrokers = `cluster brokers=3 racks=a,b,c latency=150ms group.consumer.session.timeout.ms=8s group.consumer.heartbeat.interval.ms=2s
+link latency=400ms
+topic create orders partitions=3 replication=3 min.insync.replicas=2
+producer add p1 topic=orders rate=3/s keys=truck-10..truck-15 value="position {n}" acks=all
+consumer add c1 group=billing topics=orders group.protocol=consumer process=150ms auto.commit.interval.ms=3s auto.offset.reset=earliest
+consumer add c2 group=billing topics=orders group.protocol=consumer process=150ms auto.commit.interval.ms=3s auto.offset.reset=earliest
+advance 12s`;
+
+/** The drawers that work only for a simulated cluster. A real cluster lacks their data or does not accept changes. */
+const ofOwnClusters: DrawerName[] = ["ledger", "settings", "add", "coordinator"];
+
+/** The drawers in which the user changes the cluster. */
+const toTry: DrawerName[] = ["add", "settings"];
+
+/** The maximum size of a script file, in bytes. It is enough for a class of several hours. */
+const maxFileBytes = 32_000_000;
+/** A live room's downloaded recording is reported as incomplete if its end is older than this, in ms. */
+const missingMs = 10_000;
+let dialog: HTMLDialogElement | null = null;
+
+export function openRun(desk: RunDialogHost): void {
+  if (!dialog) {
+    addStyles(css);
+    dialog = document.body.appendChild(document.createElement("dialog"));
+    dialog.className = "run wide";
+    dialog.addEventListener("click", (event) => event.target === dialog && dialog!.close());
+  }
+  dialog.setAttribute("aria-label", words.title);
+  render(content(desk), dialog);
+  dialog.showModal();
+}
+
+/** Returns a click handler that closes the dialog and runs an action. An error is shown in the page. */
+const act = (desk: RunDialogHost, what: () => Promise<void> | void) => async (): Promise<void> => {
+  dialog?.close();
+  try {
+    await what();
+  } catch (error) {
+    desk.trouble(error instanceof Error ? error.message : String(error));
+  }
+};
+
+function content(desk: RunDialogHost): TemplateResult {
+  const one = (name: string, label: string, what: () => Promise<void> | void, hint = ""): TemplateResult =>
+    html`<button type="button" data-do=${name} @click=${act(desk, what)}><b>${label}</b>${hint ? html`<small>${hint}</small>` : nothing}</button>`;
+  const drawers = (names: DrawerName[]): TemplateResult[] =>
+    names
+      .filter((name) => !(desk.watching && ofOwnClusters.includes(name)))
+      .map((name) => one(name, titles[name], () => desk.show(name)));
+  const part = (title: string, content: unknown): TemplateResult =>
+    html`<section class="choices"><h3>${title}</h3>${content}</section>`;
+  const own = (choices: TemplateResult): TemplateResult | typeof nothing => (desk.live ? nothing : choices);
+  const room = downloadableRoom(desk);
+  return html`<header><h2>${words.title}</h2><form method="dialog"><button class="quiet" aria-label=${words.close}>${icons.close()}</button></form></header>
+    <div class="parts">
+    ${
+      desk.watching
+        ? nothing
+        : part(
+            words.tryIt,
+            html`${own(html`
+              ${one("compare", words.compare, () => desk.compare(), words.compareHint)}
+              ${one("brokers", words.brokers, async () => void (await desk.play(threeBrokers)), words.brokersHint)}
+              ${one("first", words.first, returnToFirstView, words.firstHint)}`)}
+            ${desk.live && !desk.guest && !inTabs() ? one("class", words.askClass, () => void dispatchEvent(new Event("partita-choose")), words.askClassHint) : nothing}
+            ${drawers(toTry)}`,
+          )
+    }
+    ${part(words.look, drawers(drawerNames.filter((name) => name !== "about" && !toTry.includes(name))))}
+    ${part(
+      words.take,
+      html`${own(html`
+        ${one("link", words.link, () => desk.share())}
+        ${one("embed", words.embed, async () => void open(builtUrl("desk") + (await fragmentOf(await desk.ask("show script")))), words.embedHint)}
+        ${one("script", words.script, async () => downloadFile("run.partita", `${await desk.ask("show script")}\n`, "text/plain"))}
+        <label class="button"><b>${words.openFile}</b><input type="file" accept=".partita,.txt,text/plain" @change=${(e: Event) => void openFile(e.target as HTMLInputElement, desk)}></label>
+        ${one("events", words.events, async () => downloadFile("events.tsv", `${await desk.ask("show events")}\n`, "text/tab-separated-values"), words.eventsHint)}`)}
+      ${room ? one("run", words.run, () => downloadRun(room, desk), words.runHint) : nothing}
+      <div class="pair" role="group" aria-label=${words.picture}><b>${words.picture}</b>
+        <button type="button" data-do="png" @click=${act(desk, () => picture(desk))}>${words.png}</button>
+        <button type="button" data-do="svg" @click=${act(desk, () => downloadFile("partita.svg", svgOf(desk.stage()).text, "image/svg+xml"))}>${words.svg}</button>
+      </div>`,
+    )}
+    </div>`;
+}
+
+/** Forgets that the user chose the whole playground, and loads the page again without its run. */
+function returnToFirstView(): void {
+  rememberWholePlayground(false);
+  // Reading document.cookie forces the browser to finish the write before it requests the page.
+  void document.cookie;
+  location.assign(location.pathname);
+}
+
+/**
+ * Returns the name of the live room if the user is allowed to download its recording. Returns "" for a guest or a
+ * real cluster.
+ */
+function downloadableRoom(desk: RunDialogHost): string {
+  const page = document.querySelector<HTMLElement & { room: string; guest: boolean }>("partita-app");
+  return desk.live && !desk.watching && !inTabs() && page && !page.guest ? page.room : "";
+}
+
+/** Downloads the recording of a live room as a file, and warns if the end of the recording is missing. */
+async function downloadRun(room: string, desk: RunDialogHost): Promise<void> {
+  const answer = await fetch(at(`/api/rooms/${room}/run`));
+  if (!answer.ok) throw new Error(((await answer.json()) as { error: string }).error);
+  downloadFile(`${room}.partita`, await answer.blob(), "text/plain");
+  const [from, to] = ["Run-From", "Run-To"].map((name) => Number(answer.headers.get(name))) as [
+    number,
+    number,
+  ];
+  if (Date.now() - to > missingMs) desk.trouble(words.runCut(formatTime(from, true), formatTime(to, true)));
+}
+
+async function picture(desk: RunDialogHost): Promise<void> {
+  let png: Blob;
+  try {
+    png = await pngOf(desk.stage());
+  } catch {
+    throw new Error(words.noPicture);
+  }
+  downloadFile("partita.png", png, "image/png");
+}
+
+async function openFile(input: HTMLInputElement, desk: RunDialogHost): Promise<void> {
+  const file = input.files?.[0];
+  input.value = "";
+  dialog?.close();
+  if (!file) return;
+  if (file.size > maxFileBytes) return desk.trouble(words.tooLarge(file.name));
+  let text: string;
+  try {
+    text = new TextDecoder("utf-8", { fatal: true }).decode(await file.arrayBuffer());
+  } catch {
+    return desk.trouble(words.notText(file.name));
+  }
+  if (text.includes("\0")) return desk.trouble(words.notText(file.name));
+  const wrong = await desk.play(text);
+  if (wrong) desk.wrong({ ...wrong, why: `${file.name}: ${wrong.why}` });
+}
