@@ -26,7 +26,7 @@ const foreignPage = `<!doctype html><html lang="en"><meta charset="utf-8"><title
 // more, so it gets more time than other conditions.
 func (b *tab) untilReviewed(text string) {
 	b.t.Helper()
-	b.untilIn(5*patience, "the desk has reviewed "+text, editorText+`.includes(`+quote(text)+`) && `+editorReviewed)
+	b.untilComputed("the desk has reviewed "+text, editorText+`.includes(`+quote(text)+`) && `+editorReviewed)
 }
 
 // TestDeskFromNothing follows an author from an empty page to a figure in another site. On the way, the goal is

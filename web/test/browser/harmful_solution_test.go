@@ -42,7 +42,7 @@ func TestNightRefusesHarm(t *testing.T) {
 	b.picture(t, "night-refused", phone, "light")
 	b.do(laptop.resize)
 	run("producer set shop acks=all\nadvance 1m")
-	b.until("the cluster opens", wellAgain)
+	b.untilComputed("the cluster opens", wellAgain)
 }
 
 // TestGuessIsNotSpoiled checks that the headline does not name the answer while the learner guesses.

@@ -15,7 +15,10 @@ var lessonAt = map[string]string{
 	"the end":      `document.querySelector("partita-lesson .onward")`,
 }
 
-func (b *tab) untilLessonPart(part string) { b.t.Helper(); b.until(part+" is there", lessonAt[part]) }
+func (b *tab) untilLessonPart(part string) {
+	b.t.Helper()
+	b.untilComputed(part+" is there", lessonAt[part])
+}
 
 // backAsFar is JavaScript that rewinds as far as possible, with the commands "seek" and "step back". It then
 // resumes playing and returns the earliest frame.

@@ -253,7 +253,7 @@ func TestLessonsSolved(t *testing.T) {
 				l.until("it counts", fmt.Sprintf(`localStorage.getItem("partita-answered")?.includes(%s)`, quote(c.lesson)))
 				if c.lesson == "poison-pill" {
 					l.press("partita-lesson button", "What else would have helped?")
-					l.untilIn(trialsPatience, "the trials begin at the trouble that is now over", triedAll+` && document.querySelector(".helps .works") && !document.querySelector(".helps td button")`)
+					l.untilComputed("the trials begin at the trouble that is now over", triedAll+` && document.querySelector(".helps .works") && !document.querySelector(".helps td button")`)
 					l.picture(t, "solve-"+name+"-helps", w.size, "light")
 				}
 			})

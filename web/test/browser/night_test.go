@@ -29,9 +29,9 @@ func TestNight(t *testing.T) {
 	b.fill("partita-console input", "", "producer set company-15 keys=truck-1..truck-99\r")
 	for !b.hasText("Receipts are on time again") {
 		b.eval(nil, `[...document.querySelectorAll(".deck button")].find((b) => b.textContent.startsWith("Wait"))?.click()`)
-		b.untilIn(trialsPatience, "the wait and the judge are done", `(({ busy, judging }) => !busy && !judging)(document.querySelector("partita-night"))`)
+		b.untilComputed("the wait and the judge are done", `(({ busy, judging }) => !busy && !judging)(document.querySelector("partita-night"))`)
 	}
-	b.until("the cluster opens", wellAgain)
+	b.untilComputed("the cluster opens", wellAgain)
 	b.picture(t, "night-done", laptop, "light")
 	b.picture(t, "night-done", phone, "light")
 	b.do(laptop.resize)
@@ -49,7 +49,7 @@ func TestNight(t *testing.T) {
 	// The test does not wait for the results, because the trials of this busy night take many seconds.
 	b.until("the author's trap is among the trials", `document.querySelector(".helps .tried")?.textContent.includes("Two more consumers")`)
 	b.click(".deck button", "Show the repair")
-	b.until("the view closes, and the own repair happens again", `!document.querySelector(".helps") && (({ busy, frame }) => !busy && frame.well >= 0)(document.querySelector("partita-night"))`)
+	b.untilComputed("the view closes, and the own repair happens again", `!document.querySelector(".helps") && (({ busy, frame }) => !busy && frame.well >= 0)(document.querySelector("partita-night"))`)
 
 	other := visit(t, s).open(path)
 	other.untilText("A colleague repaired this")
@@ -59,11 +59,11 @@ func TestNight(t *testing.T) {
 		return button?.textContent === "Show me";
 	})()`)
 	other.click(".deck button", "Show me")
-	other.until("the cluster opens", wellAgain)
+	other.untilComputed("the cluster opens", wellAgain)
 	other.until("it does not count", `localStorage.getItem("partita-answered") === null`)
 	other.click(".deck button", "How your colleague did it")
 	other.until("it happens again", `document.querySelector(".cause").textContent.includes("colleague")`)
-	other.until("and helps", `!document.querySelector("partita-night").busy && document.querySelectorAll(".deck button").length > 1`)
+	other.untilComputed("and helps", `!document.querySelector("partita-night").busy && document.querySelectorAll(".deck button").length > 1`)
 }
 
 // TestNightSurvivesAccidents checks that clear, Escape, undo, a link and a reload leave a night as it is.
@@ -87,7 +87,7 @@ func TestNightSurvivesAccidents(t *testing.T) {
 	b.fill("partita-console input", "", "broker start 101\r")
 	b.until("the broker starts, because its disk is still free", `document.querySelector("partita-night").tried.length === 2`)
 	b.click(".deck button", "Wait 5 minutes")
-	b.until("the cluster opens", wellAgain)
+	b.untilComputed("the cluster opens", wellAgain)
 	b.untilText("The same repair at work")
 	b.until("a reload would begin a new night", `sessionStorage.getItem("partita-night nobody-can-order") === null`)
 }
@@ -113,7 +113,7 @@ func TestNightsShown(t *testing.T) {
 			for range len(night.Hints) + 1 {
 				b.eval(nil, `document.querySelector(".deck button:last-of-type").click()`)
 			}
-			b.until("the cluster opens", wellAgain)
+			b.untilComputed("the cluster opens", wellAgain)
 			b.fits()
 			b.picture(t, "night-"+night.Name+"-done", size, "light")
 		})

@@ -191,17 +191,28 @@ func (b *tab) until(what, expression string) {
 	b.untilIn(patience, what, expression)
 }
 
+// untilComputed is like until, for a condition that needs the grader, trials or a review. A busy machine slows
+// such computation down far more than the other steps of a test.
+func (b *tab) untilComputed(what, expression string) {
+	b.t.Helper()
+	b.untilIn(5*patience, what, expression)
+}
+
 func (b *tab) untilIn(limit time.Duration, what, expression string) {
 	b.t.Helper()
 	var answer struct {
 		OK    bool
 		Error string
 	}
-	script := fmt.Sprintf(pollScript, limit.Milliseconds(), expression)
-	err := b.try(&answer, script)
-	// The page navigated during the wait, so try again in the new page.
-	if err != nil && (strings.Contains(err.Error(), "ontext") || strings.Contains(err.Error(), "navigated")) {
+	var err error
+	// One call into the page must end within patience, so a longer wait takes several calls.
+	for left := limit; left > 0 && !answer.OK; left -= patience {
+		script := fmt.Sprintf(pollScript, min(left, patience).Milliseconds(), expression)
 		err = b.try(&answer, script)
+		// The page navigated during the wait, so try again in the new page.
+		if err != nil && (strings.Contains(err.Error(), "ontext") || strings.Contains(err.Error(), "navigated")) {
+			err = b.try(&answer, script)
+		}
 	}
 	if err != nil || !answer.OK {
 		b.t.Fatalf("tab %s: timed out waiting until %s\n%s\n%v %s\npage text:\n%s", b.name, what, expression, err, answer.Error, b.text())

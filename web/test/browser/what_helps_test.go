@@ -20,10 +20,6 @@ advance 38s`
 // triedAll is a JavaScript expression that is true when the view "What helps?" shows the results of all trials.
 const triedAll = `document.querySelector(".helps tr.idle") && !document.querySelector(".helps .running") && document.querySelector(".helps path.curve")`
 
-// trialsPatience is how long a test waits for all trials. They are computation, which a busy machine slows down
-// far more than the other steps of a test.
-const trialsPatience = 5 * patience
-
 // runScript is a JavaScript expression for the lines that have changed the page's run so far.
 const runScript = `document.querySelector("partita-app").session.run("show script").then(([result]) => result.text.split("\n").filter((line) => !line.startsWith("advance")).join("\n"))`
 
@@ -39,7 +35,7 @@ func TestWhatHelps(t *testing.T) {
 	b.picture(t, "helps-trouble", phone, "light")
 	b.picture(t, "helps-trouble", laptop, "light")
 	b.click(".headline button", "What helps?")
-	b.untilIn(trialsPatience, "all remedies are tried", triedAll)
+	b.untilComputed("all remedies are tried", triedAll)
 	b.until("only remedies that work have a button", `[...document.querySelectorAll(".helps tbody tr")].every((row) => row.matches(".works") === Boolean(row.querySelector("button")))`)
 	b.picture(t, "helps", phone, "dark")
 	b.picture(t, "helps", laptop, "light")
@@ -48,7 +44,7 @@ func TestWhatHelps(t *testing.T) {
 	b.fill(".helps input", "", "consumer set c9 threads=4\r")
 	b.until("a wrong line is refused", `partitaTest.find(".helps [role=alert]", "c9")`)
 	b.fill(".helps input", "", "producer set p1 rate=4/s\r")
-	b.untilIn(trialsPatience, "the own line does not help", triedAll+` && [...document.querySelectorAll(".helps tbody tr:not(.works)")].some((row) => row.textContent.includes("rate=4/s"))`)
+	b.untilComputed("the own line does not help", triedAll+` && [...document.querySelectorAll(".helps tbody tr:not(.works)")].some((row) => row.textContent.includes("rate=4/s"))`)
 	b.until("the trials have changed nothing", runScript+`.then((lines) => lines === `+quote(before)+`)`)
 
 	// Both clicks of a double click can arrive before the page renders again.
@@ -87,7 +83,7 @@ link cut p1`}}
 	t.Cleanup(func() { s.stop() })
 	participant := visit(t, s).on(phone).open("/room/main?lang=ko")
 	participant.click(".headline .help", "")
-	participant.untilIn(trialsPatience, "the results say from when they are", triedAll+` && /\d\d:\d\d:\d\d/.test(document.querySelector(".headline small").innerText)`)
+	participant.untilComputed("the results say from when they are", triedAll+` && /\d\d:\d\d:\d\d/.test(document.querySelector(".headline small").innerText)`)
 	participant.until("a participant has no button and no line", `document.querySelector(".helps .works") && !document.querySelector(".helps :is(button, input)")`)
 	participant.checkKorean("the results of the trials")
 	participant.picture(t, "helps-room", phone, "light")
@@ -98,7 +94,7 @@ link cut p1`}}
 	presenter.until("the link's secret is in the form", `document.querySelector("[name=key]")?.value`)
 	presenter.click("button", "Present")
 	presenter.click(".headline button", "What helps?")
-	presenter.untilIn(trialsPatience, "all remedies are tried", triedAll)
+	presenter.untilComputed("all remedies are tried", triedAll)
 	presenter.click(".helps .primary", "Do it")
 	presenter.until("the trouble has ended, and a live room has no Undo", `partitaTest.frame.troubles.length === 0 && !document.querySelector(".helps, .headline .help")`)
 }
