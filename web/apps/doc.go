@@ -6,12 +6,12 @@
 // observes a live room, and package poller observes a real cluster. Real applications only reach servers, so the
 // WebAssembly engine does not contain this package.
 //
-// # What is known and what is guessed
+// # What is known
 //
 // The assignment of a Kafka Streams group names the input topics and the owner of every task (decode.go). The
 // classic protocol does not name the sub-topology that writes a topic or owns a store, and no protocol names the
-// output topics. A live room sees which thread writes a topic, which excludes some sub-topologies. If several
-// sub-topologies remain, streams_guess.go chooses the most likely one, and the picture marks that choice as a guess.
+// output topics. A live room sees which topics the application writes. If several sub-topologies can be the writer of
+// a topic, the picture links the topic to none of them (streams_writers.go).
 //
 // # Limits
 //

@@ -60,7 +60,7 @@ func formatApp(app *App) string {
 			line("  %d,%d %s [%s] %s", n.Column, n.Row, n.Name, n.Role, n.Note)
 		}
 		for _, s := range n.Stores {
-			line("      store %s%s, %d offsets", s.Name, guessMark(s.Guess), s.Records)
+			line("      store %s, %d offsets", s.Name, s.Records)
 		}
 		if n.Reader != nil {
 			line("      %s: %s", n.Reader.Group, formatFlow(n.Reader.Flow))

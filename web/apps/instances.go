@@ -44,7 +44,7 @@ type work interface {
 	// progress returns the sum of a task's committed offsets, and reports whether records wait for the task.
 	progress(t Task) (committed int64, waiting bool)
 	// stateSize returns the number of offsets in a task's changelogs, or -1 if that number is not known. The second
-	// result is false for a task without a changelog.
+	// result is false for a task without a known changelog.
 	stateSize(t Task) (offsets int64, stateful bool)
 }
 
@@ -235,7 +235,7 @@ type movedTasks struct {
 
 func (l *moveList) add(chip Chip, m move) {
 	for i := range *l {
-		if same := &(*l)[i]; same.toName == m.toName && same.isDue == m.isDue && same.hadStandby == m.hadStandby && same.stateful == m.stateful {
+		if same := &(*l)[i]; same.toName == m.toName && same.isDue == m.isDue && same.hadStandby == m.hadStandby && (m.hadStandby || same.stateful == m.stateful) {
 			if same.chips = append(same.chips, chip); m.size == unknown || same.size == unknown {
 				same.size = unknown
 			} else {
@@ -254,7 +254,7 @@ func (l moveList) describe(hasState bool) (moves []Move) {
 		switch {
 		case m.toName == "":
 			one.Text = texts.Say("no instance can take them over")
-		case !hasState:
+		case !hasState, !m.hadStandby && !m.stateful && m.size == unknown:
 			one.Text, one.Costs = texts.Say("to {0}", m.toName), false
 		case m.hadStandby && m.to != nil:
 			one.Text, one.Costs = texts.Say("to {0}, which had a standby", m.toName), false

@@ -62,27 +62,27 @@ func TestRecordings(t *testing.T) {
 	}
 }
 
-// TestNoCertainErrors checks every picture of the Streams application against the application's source. An arrow or a
-// store can be wrong only if it is marked as a guess. In the last picture the guesses must be right too.
+// TestNoCertainErrors checks every picture of the Streams application against the application's source. No arrow and
+// no store may have the wrong sub-topology.
 func TestNoCertainErrors(t *testing.T) {
 	writers := map[string]string{"by-customer": "1", "regions": "0", "sales": "0", "by-region": "0", "sums": "2", "revenue": "2"}
 	for _, name := range []string{"streams", "slow", "kip1071"} {
 		for _, observations := range [][]*Cluster{readRecording(t, name), asWatched(readRecording(t, name))} {
 			pictures := replay(observations)
 			for i, app := range pictures {
-				check := func(part *Node, topic string, guess bool) {
-					if !strings.HasSuffix(texts.Plain(part.Name), writers[topic]) && (!guess || i == len(pictures)-1) {
+				check := func(part *Node, topic string) {
+					if !strings.HasSuffix(texts.Plain(part.Name), writers[topic]) {
 						t.Fatalf("%s, picture %d: the writer of %s is sub-topology %s:\n%s", name, i, topic, writers[topic], formatApp(app))
 					}
 				}
 				for _, a := range app.Arrows {
 					if a.from.Kind == PartNode {
-						check(a.from, a.to.Name, a.Guess)
+						check(a.from, a.to.Name)
 					}
 				}
 				for _, n := range app.Nodes {
 					for _, store := range n.Stores {
-						check(n, store.Name, store.Guess)
+						check(n, store.Name)
 					}
 				}
 			}
@@ -106,13 +106,22 @@ func TestForecastComesTrue(t *testing.T) {
 	}
 }
 
-// TestGeneratedNames checks the picture of this topology, whose only thread gives no evidence:
+// TestUnplacedStore checks that the picture promises no free move to a task that may have a store.
+func TestUnplacedStore(t *testing.T) {
+	pictures := replay(readRecording(t, "streams"))
+	app := pictures[slices.IndexFunc(pictures, hasHandover)-1]
+	if text := formatApp(app); !slices.Contains(app.Internal, "shop-sums-changelog") || strings.Contains(text, "store sums") || strings.Contains(text, "nothing to restore") {
+		t.Errorf("sub-topologies 1 and 2 can both own the store sums, but the picture is:\n%s", text)
+	}
+}
+
+// TestGeneratedNames checks the picture of this topology, in which only the rules for names reveal some writers:
 //
 //	joined := stream("clicks").selectKey(…).join(stream("views"), window)
 //	joined.to("joined"); joined.groupBy(…).count().toStream().to("counts")
 //	table("items").join(table("makers"), foreignKey).toStream().to("catalog")
 func TestGeneratedNames(t *testing.T) {
 	pictures := replay(readRecording(t, "defaults"))
-	wantText(t, pictures[len(pictures)-1], "clicks -> Sub-topology 0: 9.8/s", "Sub-topology 0 -> KEY-SELECT-1 (guess)", "Sub-topology 1 -> AGGREGATE-13 (guess)",
-		"Sub-topology 2 -> counts (guess)", "Sub-topology 4 -> FK-JOIN-RESPONSE-35:", "store items-21, ", "store AGGREGATE-13, ")
+	wantText(t, pictures[len(pictures)-1], "clicks -> Sub-topology 0: 9.8/s", "Kafka does not report which sub-topology writes ",
+		"counts [output]", "Sub-topology 4 -> FK-JOIN-RESPONSE-35:", "store items-21, ", "store AGGREGATE-13, ")
 }

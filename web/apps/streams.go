@@ -16,7 +16,7 @@ type streams struct {
 	// inputs maps each input topic to its sub-topology. The map outlives a rebalance, in which tasks have no owner.
 	inputs    map[string]string
 	described map[string]string // the sub-topology of each internal topic that a streams group has described
-	evidence
+	written   map[string]bool   // the topics that the application's threads have written
 
 	// The following fields are rebuilt from each observation.
 	parts []*subtopology // sorted by id
@@ -25,12 +25,14 @@ type streams struct {
 
 // subtopology is a part of an application whose tasks each read one partition of the same topics.
 type subtopology struct {
-	id             string
-	node           *Node
-	tasks          int
-	inputs         []string
-	readings       []reading
-	writes, stores []string
+	id       string
+	node     *Node
+	tasks    int
+	inputs   []string
+	readings []reading
+	stores   []string
+	// mayHaveMoreStores is true if a changelog without a known writer can belong to this sub-topology.
+	mayHaveMoreStores bool
 }
 
 // Kafka Streams derives the client ids of a thread from client.id, which is the application id and the process id by
@@ -121,9 +123,6 @@ func (s *streams) mergeInputs(inputs map[string]string, subscribed map[string]bo
 		}
 	}
 	maps.DeleteFunc(inputs, func(topic, _ string) bool { return s.o.Topics[topic] == nil })
-	if !maps.Equal(inputs, s.inputs) {
-		s.excluded = nil // the evidence is about another topology
-	}
 	s.inputs = inputs
 }
 
@@ -250,6 +249,8 @@ func (s *streams) stateSize(t Task) (offsets int64, stateful bool) {
 	p := s.part(t.Part)
 	if p == nil {
 		return 0, false
+	} else if p.mayHaveMoreStores {
+		return unknown, p.stores != nil
 	}
 	for _, topic := range p.stores {
 		if logs := s.o.Topics[topic]; t.Index >= 0 && int(t.Index) < len(logs) {

@@ -2,10 +2,8 @@ package apps
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
-	"unicode"
 
 	"partita/engine/base/texts"
 )
@@ -92,19 +90,4 @@ func generatedNumber(name string) int {
 		}
 	}
 	return -1
-}
-
-// shareWord reports whether two names have a word of at least four letters in common, apart from a plural s. The
-// upper-case words of generated names do not count.
-func shareWord(a, b string) bool {
-	words := func(name string) (list []string) {
-		for _, word := range strings.FieldsFunc(name, func(r rune) bool { return !unicode.IsLetter(r) }) {
-			if len(word) >= 4 && word != strings.ToUpper(word) && word != "store" {
-				list = append(list, strings.TrimSuffix(strings.ToLower(word), "s"))
-			}
-		}
-		return list
-	}
-	others := words(b)
-	return slices.ContainsFunc(words(a), func(word string) bool { return slices.Contains(others, word) })
 }

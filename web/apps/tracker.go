@@ -122,7 +122,7 @@ func (t *Tracker) discover(o *observation) {
 		switch g := &o.Groups[i]; {
 		case len(g.Members) == 0:
 		case g.isStreams():
-			follow("streams", g.Name, &streams{id: g.Name, instanceTracker: instanceTracker{hasState: true}})
+			follow("streams", g.Name, &streams{id: g.Name, written: map[string]bool{}, instanceTracker: instanceTracker{hasState: true}})
 		case g.ProtocolType == connectType:
 			follow("connect", g.Name, &connect{group: g.Name})
 		}

@@ -78,7 +78,6 @@ type Store struct {
 	Topic   string `json:"topic"`
 	Records int64  `json:"records"` // an upper bound; see Log.size
 	Rate    int64  `json:"rate"`    // records written per second, in thousandths
-	Guess   bool   `json:"guess"`   // the store may belong to another sub-topology
 }
 
 // Reader is a consumer group that reads a topic.
@@ -99,7 +98,7 @@ type Flow struct {
 type Arrow struct {
 	Path []int `json:"path"` // indexes into App.Nodes: the first node, the bends and the last node
 	Flow
-	Guess bool `json:"guess"` // Kafka does not report the link, and the facts do not prove it
+	Guess bool `json:"guess"` // only the names of retry topics suggest the link
 
 	from, to *Node
 }

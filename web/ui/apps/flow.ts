@@ -99,7 +99,7 @@ export class PartitaFlow extends LitElement {
   }
 
   private store = (store: Store): TemplateResult =>
-    html`<li class=${store.guess ? "guess" : ""}><small>${words.store}${store.guess ? html`<span class="unseen">, ${words.guess}</span>` : nothing}
+    html`<li><small>${words.store}
       <span>${words.writes(store.rate)}</span></small>
       ${this.topicButton(store.topic, store.name)}
       <small>${words.changelog(store.records)}</small></li>`;

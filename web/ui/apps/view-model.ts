@@ -43,7 +43,6 @@ export interface Store {
   topic: string;
   records: number;
   rate: number;
-  guess: boolean;
 }
 
 export interface Flow {
