@@ -147,8 +147,12 @@ func (d *drawing) addBars() {
 
 // chooseHeadline sets the headline. It leaves the headline to the diagnosis if brokers have a fault. An application
 // that looks fine also leaves it if the diagnosis has found a problem of the application, or cannot tell.
+// So does an application with a backlog that the diagnosis does not report yet, because it may not keep up.
 func (d *drawing) chooseHeadline(o *observation) {
-	if slices.ContainsFunc(d.readings, func(r nodeReading) bool { return !r.isJudged }) {
+	if d.State == Fine && d.news.text == "" && slices.ContainsFunc(d.readings, func(r nodeReading) bool { return r.hasBacklog }) {
+		return
+	}
+	if slices.ContainsFunc(d.readings, func(r nodeReading) bool { return !r.isMeasured }) {
 		d.calm = sentence{texts.Say("It is not known yet whether {0} keeps up.", d.Name), texts.Say("Partita needs the offsets of all partitions, and two commits in each.")}
 	}
 	s := cmp.Or(d.alarm, d.describeWorstReader(), d.news, d.calm)

@@ -12,7 +12,8 @@ import (
 type reading struct {
 	Flow
 	topic      string
-	isJudged   bool // the offsets and both rates are known, so State says whether the reader keeps up
+	isMeasured bool // the offsets and both rates are known
+	hasBacklog bool // the backlog is larger than a reader leaves that keeps up
 	partitions []partitionReading
 	backlog    int64 // the sum of the partitions' backlogs
 	arriving   int64 // records written to the topic per second, in thousandths
@@ -22,8 +23,9 @@ type reading struct {
 }
 
 type partitionReading struct {
-	committed, lag, backlog int64
-	waiting                 bool // the partition has records that the reader could process now
+	committed, lag int64
+	isSlow         bool // the diagnosis says that the group reads the partition too slowly
+	waiting        bool // the partition has records that the reader could process now
 }
 
 // measure returns the progress of a group in a topic. A reader that delays each record on purpose passes that
@@ -38,28 +40,29 @@ func (o *observation) measure(group, topic string, delayMs int64, isRead func(pa
 			return reading{topic: topic, Flow: Flow{Rate: unknown, Lag: unknown, State: Fine, Note: texts.Say("lag unknown")}}
 		}
 		r := o.sampleReader(key, log)
-		one := partitionReading{r.committed, log.lag(r.committed), r.backlog(log), log.readable(r.committed) >= diagnosis.MinWaitingLag}
+		isSlow := slices.ContainsFunc(o.Causes, func(c diagnosis.Cause) bool { return c.IsSlowReader(group, key.TopicPartition) })
+		one := partitionReading{r.committed, log.lag(r.committed), isSlow, log.readable(r.committed) >= diagnosis.MinWaitingLag}
 		g.partitions, g.Lag, g.gapMs = append(g.partitions, one), g.Lag+one.lag, max(g.gapMs, r.gapMs())
 		switch rate := r.rate(log); {
 		case !isRead(int32(p)):
 			unread++
 		case rate == unknown || read == unknown:
-			read, backlog = unknown, backlog+one.backlog
+			read, backlog = unknown, backlog+r.backlog(log)
 			hasCommitted = hasCommitted && (rate != unknown || r.commits != nil)
 		default:
-			read, backlog = read+rate, backlog+one.backlog
+			read, backlog = read+rate, backlog+r.backlog(log)
 		}
 	}
 	offsets, records := o.sampleTopic(topic).rates(rateWindow(g.gapMs))
 	// A single commit gives no rate. But a reader that left no backlog has read the records as fast as they arrived.
-	if read == unknown && hasCommitted && unread == 0 && backlog <= scale(offsets, behindMs, 1_000_000) {
+	if read == unknown && hasCommitted && unread == 0 && backlog <= scale(offsets, normalMs, 1_000_000) {
 		read = offsets
 	}
 	if g.Rate, g.arriving = read, records; read > 0 && offsets > 0 {
 		g.Rate = scale(read, records, offsets) // leaves out the transaction markers
 	}
-	g.backlog, g.isJudged = backlog, read != unknown && offsets != unknown
-	g.judgeBacklog(read, offsets, behindMs+o.meters.stepMs+delayMs)
+	g.backlog, g.isMeasured = backlog, read != unknown && offsets != unknown
+	g.describeBacklog(read, offsets, o.meters.stepMs, delayMs)
 	if unread > 0 {
 		g.State, g.Note = Stopped, texts.Say("{0} of {1} not read", itoa(unread), texts.Count(int64(len(g.partitions)), "{0} partition", "{0} partitions"))
 	}
@@ -85,20 +88,21 @@ func (o *observation) sampleReader(key readerKey, log Log) *readerMeter {
 // rateWindow returns the window for the rates of an application that commits every gapMs.
 func rateWindow(gapMs int64) int64 { return min(max(windowMs, gapMs), maxWindowMs) }
 
-// judgeBacklog sets the state of a reading. The rates are offsets per second, in thousandths. A backlog that arrives
-// or is read within normalMs is normal.
-func (g *reading) judgeBacklog(read, written, normalMs int64) {
-	if g.backlog < minBacklog || !g.isJudged {
+// describeBacklog sets the state of a reading. The state is Slow only if the diagnosis says so. The rates are offsets
+// per second, in thousandths. The time between two observations and the reader's delay add to a normal backlog.
+func (g *reading) describeBacklog(read, written, stepMs, delayMs int64) {
+	if g.backlog == 0 || !g.isMeasured {
 		return
 	}
 	ms := scale(g.backlog, 1_000_000, max(read, written))
-	switch {
-	case read == 0:
-		g.State, g.Note = Slow, texts.Say("no commits")
-	case ms <= normalMs:
-	case read > scale(written, 100+trendPercent, 100):
+	switch g.hasBacklog = g.backlog >= minBacklog && (read == 0 || ms > normalMs+stepMs+delayMs); {
+	case g.hasBacklog && read > scale(written, 100+trendPercent, 100):
 		g.State, g.behindMs, g.catchUpMs = Catching, ms, scale(g.backlog, 1_000_000, read-written)
 		g.Note = texts.Say("catching up")
+	case !slices.ContainsFunc(g.partitions, func(p partitionReading) bool { return p.isSlow }):
+	case delayMs > 0 && !g.hasBacklog: // the diagnosis does not know that the reader waits on purpose
+	case read == 0:
+		g.State, g.Note = Slow, texts.Say("no commits")
 	default:
 		g.State, g.behindMs, g.Note = Slow, ms, texts.Say("{0} wait", span(ms))
 	}
@@ -113,14 +117,13 @@ func (g *reading) topicState() State {
 	return g.State
 }
 
-// addLag adds the lag of a partition to the chip of the partition's reader. The chip is slow if the reader is behind and
-// the partition has at least half of an even share of the backlog.
+// addLag adds the lag of a partition to the chip of the partition's reader.
 func (g *reading) addLag(chip *Chip, partition int32) {
 	if partition < 0 || int(partition) >= len(g.partitions) {
 		return
 	}
 	p := &g.partitions[partition]
-	if chip.Lag = max(0, chip.Lag) + p.lag; g.State == Slow && 2*p.backlog >= g.backlog/int64(len(g.partitions)) {
+	if chip.Lag = max(0, chip.Lag) + p.lag; g.State == Slow && p.isSlow {
 		chip.State = Slow
 	}
 }

@@ -9,14 +9,14 @@ import (
 
 // This file derives rates from offsets, and measures how far a reader is behind. The lag alone cannot tell: Kafka
 // Streams commits every 30 s by default, so the lag of a healthy application rises and falls. The lag that is left
-// right after a commit is the reader's backlog.
+// right after a commit is the reader's backlog. Only package diagnosis decides whether a reader is slow.
 
 const (
 	// A rate is an average over at least windowMs. The window grows up to maxWindowMs for an application that
 	// commits rarely, because such an application also flushes its caches rarely.
 	windowMs, maxWindowMs = 10_000, 60_000
-	// A reader is behind if its backlog is at least minBacklog records and takes longer than behindMs to arrive.
-	behindMs, minBacklog = 5000, 20
+	// A backlog is normal if it has fewer than minBacklog records, or arrives within normalMs.
+	normalMs, minBacklog = 5000, 20
 	// trendPercent is the difference between the rates of reading and writing below which a backlog counts as
 	// steady.
 	trendPercent = 5

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"partita/engine/base/texts"
+	"partita/engine/explain/diagnosis"
+	"partita/engine/kafka/protocol"
 )
 
 var rewrite = flag.Bool("rewrite", false, "write the pictures of the recordings to testdata")
@@ -21,6 +23,10 @@ var rewrite = flag.Bool("rewrite", false, "write the pictures of the recordings 
 //	connect   two workers with a source and a sink; one worker is killed
 //	retry     Spring Kafka with two retry topics and dead letters
 var recordings = []string{"streams", "slow", "kip1071", "defaults", "connect", "retry"}
+
+// slowCauses is the diagnosis at the end of the recording "slow". A recording does not contain the diagnosis.
+var slowCauses = []diagnosis.Cause{{Kind: diagnosis.Behind, Groups: []string{"shop"}, Partitions: []protocol.TopicPartition{
+	{Topic: "shop-by-customer-repartition"}, {Topic: "shop-by-customer-repartition", Partition: 1}, {Topic: "shop-by-region-repartition", Partition: 5}}}}
 
 // replay returns the picture of the first application after each observation that has an application.
 func replay(observations []*Cluster) (pictures []*App) {
@@ -44,6 +50,9 @@ func TestRecordings(t *testing.T) {
 		got := ""
 		for i, observations := range [][]*Cluster{readRecording(t, name), asWatched(readRecording(t, name))} {
 			got += []string{"== live\n", "== watched\n"}[i]
+			if name == "slow" {
+				observations[len(observations)-1].Causes = slowCauses
+			}
 			pictures := replay(observations)
 			if stop := slices.IndexFunc(pictures, hasHandover); stop > 0 {
 				got += formatApp(pictures[stop-1]) + formatApp(pictures[stop])

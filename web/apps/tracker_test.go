@@ -68,10 +68,17 @@ func TestReaderStates(t *testing.T) {
 		return app
 	}
 	wantText(t, play(1, 100, 0), "It is not known yet whether app keeps up.")
-	wantText(t, play(60, 100, 50), "Sub-topology 0 is slow: it reads 50 records a second while 100 arrive. ",
+	if app := play(59, 100, 50); app.State != Fine || app.Headline != "" {
+		t.Errorf("the picture has its own verdict, although the diagnosis has none:\n%s", formatApp(app))
+	}
+	behind := []diagnosis.Cause{{Kind: diagnosis.Behind, Groups: []string{"app"}, Partitions: []protocol.TopicPartition{{Topic: "in"}}}}
+	b.causes = behind
+	wantText(t, play(1, 100, 50), "Sub-topology 0 is slow: it reads 50 records a second while 100 arrive. ",
 		"The records that it reads now have waited about 31 s. The lag in in is 3,100.", "0_0(slow)")
+	b.causes = nil
 	wantText(t, play(15, 100, 150), "Sub-topology 0 is catching up, and needs about 47 s more.")
 	wantText(t, play(60, 100, 150), "app keeps up: 1 task on 1 instance.")
+	b.causes = behind
 	wantText(t, play(20, 100, 0), "Sub-topology 0 has stopped committing, although records wait.")
 }
 
