@@ -28,7 +28,6 @@ const tickMs protocol.Time = 1000
 const (
 	lineWork  = 50      // the cost of looking at the world after a line
 	tickWork  = 10      // the cost of looking at the world after a tick
-	sliceWork = 10_000  // the most work between two checks of the limits, and the most work of one untrusted line
 	aheadWork = 600_000 // the work after which the author's first way stops looking ahead
 )
 
@@ -63,20 +62,16 @@ func (j *Judge) newPlay(lines []string, l Limits) *play {
 
 // finishPhase plays until the phase changes, but does at most about the given work. It returns the work done.
 func (p *play) finishPhase(work int64) (done int64) {
-	w := p.World
-	for phase := p.phase; p.phase == phase && done < work; {
-		before := w.Worked()
-		if at, due := w.Next(); w.Now() < p.resume || due && at <= w.Now() {
-			w.Advance(max(w.Now(), p.resume), int(min(work-done, sliceWork)))
-		} else {
-			done += p.proceed()
+	w, phase := p.World, p.phase
+	return w.PlayAhead(work, &p.resume, func(arrived bool) (cost int64, more bool) {
+		if arrived {
+			cost = p.proceed()
 		}
-		done += 1 + w.Worked() - before
 		if l := &p.limits; p.phase != ended && l.Work > 0 && (w.Worked()-p.worked > l.Work || w.MeasureMemory(l.Bytes) >= l.Bytes) {
 			p.refuse(texts.Say("This run is too long or too busy to be checked."))
 		}
-	}
-	return done
+		return cost, p.phase == phase
+	})
 }
 
 // proceed runs the next line, looks at the world, or begins the next phase. It returns the cost of its looks.
@@ -104,7 +99,7 @@ func (p *play) proceed() (work int64) {
 
 // runLine runs a line. For an "advance" line it only sets the time at which the play resumes.
 func (p *play) runLine(line string) {
-	if ms, waits := waitOf(line); waits {
+	if ms, waits := sim.WaitOf(line); waits {
 		if p.phase == acting {
 			ms = p.allowedWait(ms)
 		}
@@ -127,7 +122,7 @@ func (p *play) runPlayersLine(line string) {
 		return
 	}
 	if p.Live {
-		p.MaxWork = sliceWork
+		p.MaxWork = sim.SliceWork // an untrusted line must not delay the next check of the limits
 	}
 	cluster, before := p.World.Engine(), p.takeStock()
 	_, err := p.Run(line)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"partita/engine/kafka/protocol"
+	"partita/engine/sim"
 )
 
 // This file extracts a player's lines from a run, which is the output of "show script".
@@ -20,7 +21,7 @@ type edit struct {
 func editsOf(lines []string) (edits []edit, end protocol.Time) {
 	for _, line := range lines {
 		line = strings.TrimSpace(line)
-		if ms, waits := waitOf(line); waits {
+		if ms, waits := sim.WaitOf(line); waits {
 			end = end.Plus(ms)
 		} else if line != "" && !setsGoal(line) {
 			edits = append(edits, edit{end, line})

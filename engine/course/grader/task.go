@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"partita/engine/client"
 	"partita/engine/kafka/protocol"
 )
 
@@ -88,13 +87,6 @@ func (t *Task) hasCondition(text string) bool {
 		return setsGoal(line) && strings.Contains(line[max(0, strings.LastIndexByte(line, '"')):], text)
 	}
 	return slices.ContainsFunc(t.Goals, has) || slices.ContainsFunc(t.Start, has)
-}
-
-// waitOf returns the duration of an "advance" line. ok is false for any other line.
-func waitOf(line string) (ms protocol.Time, ok bool) {
-	text, waits := strings.CutPrefix(line, "advance ")
-	n, err := client.Duration(strings.TrimSpace(text))
-	return protocol.Time(n), waits && err == nil && n >= 0
 }
 
 // setsGoal reports whether a line changes the goals or the metrics. The judge ignores such a line of a player.

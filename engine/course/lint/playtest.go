@@ -220,11 +220,13 @@ func isOpen(g sim.Goal) bool { return g.Reached < 0 }
 // advance moves the world forward by ms, one second at a time, and subtracts the work from *work. It stops early
 // if the work is used up or the callback done returns true.
 func advance(w *sim.World, ms protocol.Time, work *int64, done func() bool) {
-	for end := w.Now().Plus(ms); w.Now() < end && *work > 0 && !done(); {
-		before := w.Worked()
-		w.Advance(min(end, w.Now().Plus(1000)), int(*work))
-		*work -= 1 + w.Worked() - before
-	}
+	end, stop := w.Now().Plus(ms), w.Now()
+	*work -= w.PlayAhead(*work, &stop, func(arrived bool) (cost int64, more bool) {
+		if arrived {
+			stop = min(end, w.Now().Plus(1000))
+		}
+		return 0, !arrived || w.Now() < end && !done()
+	})
 }
 
 // duration formats ms as a translatable phrase, such as "0.1 s" or "20 min". Tenths of a second are rounded up.

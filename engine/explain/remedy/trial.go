@@ -3,7 +3,6 @@ package remedy
 import (
 	"strings"
 
-	"partita/engine/client"
 	"partita/engine/explain/diagnosis"
 	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
@@ -75,9 +74,8 @@ func (t *trial) runLines() {
 	for len(t.pending) > 0 && t.resume <= t.world.Now() {
 		line := strings.TrimSpace(t.pending[0])
 		t.pending = t.pending[1:]
-		text, waits := strings.CutPrefix(line, "advance ")
-		if ms, err := client.Duration(strings.TrimSpace(text)); waits && err == nil {
-			t.resume = t.world.Now().Plus(protocol.Time(ms))
+		if ms, waits := sim.WaitOf(line); waits {
+			t.resume = t.world.Now().Plus(ms)
 		} else if t.err = t.set.run(t.world, line); t.err != nil {
 			t.ended, t.Partial, t.world, t.meter = true, true, nil, meter{}
 			return
@@ -94,24 +92,23 @@ func (t *trial) step(work int64) int64 {
 		return beginWork
 	}
 	tick := t.set.report.At.Plus(protocol.Time(len(t.samples) * tickMs))
-	to, before := tick, w.Worked()
+	to := tick
 	if len(t.pending) > 0 {
 		to = min(to, t.resume)
 	}
-	w.Advance(to, int(max(1, min(work, t.worked+maxWork-before))))
-	switch at, due := w.Next(); {
-	case w.Worked()-t.worked >= maxWork || t.tooBig:
-		t.end()
-	case due && at <= to: // the work has run out
-	default:
-		if to == tick {
-			t.samples = append(t.samples, t.meter.sample())
-		}
-		if t.runLines(); !t.ended && to == tick && t.isDecided() {
+	return sampleWork + w.PlayAhead(max(1, min(work, t.worked+maxWork-w.Worked())), &to, func(arrived bool) (cost int64, more bool) {
+		if w.Worked()-t.worked >= maxWork || t.tooBig {
 			t.end()
+		} else if arrived {
+			if to == tick {
+				t.samples = append(t.samples, t.meter.sample())
+			}
+			if t.runLines(); !t.ended && to == tick && t.isDecided() {
+				t.end()
+			}
 		}
-	}
-	return w.Worked() - before + sampleWork
+		return 0, !arrived && !t.ended
+	})
 }
 
 // isDecided reports whether the trial can end with its newest sample.
