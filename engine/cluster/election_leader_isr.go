@@ -63,7 +63,7 @@ func (e *Engine) elect(p *partition, next *registration, how protocol.Election) 
 // left the ISR while it was below min.insync.replicas. The high watermark does not advance in that state, so they
 // have all committed records unless their disks lose data.
 func (e *Engine) eligibleReplicas(p *partition, old, next *registration) (list []int32) {
-	if int64(len(next.isr)) >= min(p.topic.config.Value[config.MinISR], int64(p.topic.factor())) {
+	if len(next.isr) >= config.EffectiveMinISR(p.topic.config.Value[config.MinISR], int(p.topic.factor())) {
 		return nil
 	}
 	for i := range e.cluster.brokers {

@@ -122,5 +122,5 @@ func (e *Engine) isServed(p *partition) bool {
 // belowMinISR reports whether the ISR is smaller than min.insync.replicas. The setting is capped at the number of
 // replicas.
 func (p *partition) belowMinISR(l *leadership) bool {
-	return int64(len(l.isr)) < min(p.config().Value[config.MinISR], int64(len(l.followers)+1))
+	return len(l.isr) < config.EffectiveMinISR(p.config().Value[config.MinISR], len(l.followers)+1)
 }

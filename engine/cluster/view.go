@@ -36,6 +36,11 @@ type PartitionView struct {
 	Bytes         int64 // total size of the partition's record batches
 }
 
+// IsUnderMinISR reports whether the ISR is too small for acks=all. The argument is the topic's min.insync.replicas.
+func (v *PartitionView) IsUnderMinISR(setting int64) bool {
+	return int(v.InSync) < config.EffectiveMinISR(setting, int(v.Replicas))
+}
+
 // Lag returns the number of offsets from a group's committed offset to the high watermark. If committed is -1, it
 // counts from the log start offset. Consumers cannot read past the high watermark, and ListOffsets reports it to
 // them as the end (Partition.fetchOffsetForTimestamp).

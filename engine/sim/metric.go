@@ -55,7 +55,7 @@ var measures = [...]measure{
 		return w.countPartitions(func(_ *cluster.TopicView, p *cluster.PartitionView) bool { return p.InSync < p.Replicas })
 	}},
 	{"UnderMinIsrPartitionCount", "", false, func(w *World, _ string) int64 {
-		return w.countPartitions(func(t *cluster.TopicView, p *cluster.PartitionView) bool { return int64(p.InSync) < int64(t.MinISR) })
+		return w.countPartitions(func(t *cluster.TopicView, p *cluster.PartitionView) bool { return p.IsUnderMinISR(t.MinISR) })
 	}},
 	{"OfflinePartitionsCount", "", false, func(w *World, _ string) int64 {
 		return w.countPartitions(func(_ *cluster.TopicView, p *cluster.PartitionView) bool { return p.Leader < 0 })

@@ -7,6 +7,7 @@ import (
 	"partita/engine/base/lists"
 	"partita/engine/base/texts"
 	"partita/engine/cluster"
+	"partita/engine/kafka/config"
 	"partita/engine/sim"
 )
 
@@ -307,7 +308,7 @@ func (c *comparison) fewerCopies() string {
 		switch {
 		case is.replicas < replicas:
 			return texts.Say("{0} has fewer replicas than this service needs, so its records are less safe.", is.Name)
-		case is.MinISR < min(minISR, replicas):
+		case is.MinISR < int64(config.EffectiveMinISR(minISR, int(replicas))):
 			return texts.Say("{0} has a lower min.insync.replicas than this service needs, so its records are less safe.", is.Name)
 		}
 	}

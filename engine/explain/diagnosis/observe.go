@@ -114,7 +114,7 @@ func (o *Observer) observeCoordinator(g *Group) {
 	v, _ := o.w.Engine().Partition(t.ID, g.Coordinator)
 	g.Broker = v.Leader
 	led := slices.ContainsFunc(o.cluster.Brokers, func(b Broker) bool { return b.ID == v.Leader && b.State == BrokerRunning })
-	if led && int64(v.InSync) >= min(t.MinISR, int64(v.Replicas)) || len(g.Members) == 0 {
+	if led && !v.IsUnderMinISR(t.MinISR) || len(g.Members) == 0 {
 		return
 	}
 	if !slices.ContainsFunc(o.cluster.Partitions, func(p Partition) bool { return p.Topic == t.Name && p.Partition == g.Coordinator }) {

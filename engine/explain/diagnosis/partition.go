@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"partita/engine/base/texts"
+	"partita/engine/kafka/config"
 	"partita/engine/kafka/protocol"
 )
 
@@ -80,14 +81,14 @@ func (p *Partition) replicasWhere(is func(r Replica) bool) []Replica {
 	return slices.DeleteFunc(slices.Clone(p.Replicas), func(r Replica) bool { return !is(r) })
 }
 
-// required returns the ISR size that acks=all needs, as Kafka's Partition.effectiveMinIsr does, and the actual size.
+// required returns the ISR size that acks=all needs, and the actual size.
 func (p *Partition) required() (minimum, inSync int) {
 	for _, r := range p.Replicas {
 		if r.InSync {
 			inSync++
 		}
 	}
-	return min(int(p.MinISR), len(p.Replicas)), inSync
+	return config.EffectiveMinISR(int64(p.MinISR), len(p.Replicas)), inSync
 }
 
 // examinePartition attributes the symptoms of one partition to faults.

@@ -253,7 +253,7 @@ func (m *meter) fewestReplicas() (fewest int, single bool) {
 		t, _ := e.Topic(name)
 		for p := protocol.Partition(0); !t.Internal && int32(p) < t.Partitions; p++ {
 			v, _ := e.Partition(t.ID, p)
-			if v.Leader < 0 || int64(v.InSync) < min(t.MinISR, int64(v.Replicas)) {
+			if v.Leader < 0 || v.IsUnderMinISR(t.MinISR) {
 				continue
 			}
 			if fewest == 0 || int(v.InSync) < fewest {

@@ -241,3 +241,8 @@ func TopicRules() (list []Described) {
 	}
 	return list
 }
+
+// EffectiveMinISR returns the ISR size that acks=all needs in a partition with the given number of replicas. It is
+// min.insync.replicas, capped at that number (Partition.effectiveMinIsr). Brokers and the controller use this value.
+// kafka-topics does not: its reports compare the ISR with the setting itself.
+func EffectiveMinISR(setting int64, replicas int) int { return int(min(setting, int64(replicas))) }

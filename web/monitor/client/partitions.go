@@ -30,12 +30,6 @@ func (p *Partition) HasLiveLeader(live []Broker) bool {
 	return p.Leader >= 0 && slices.ContainsFunc(live, func(b Broker) bool { return b.ID == p.Leader })
 }
 
-// BelowMinISR reports whether the partition has a leader but rejects writes with acks=all because of
-// min.insync.replicas. Pass 0 if that setting is unknown.
-func (p *Partition) BelowMinISR(minInSync int) bool {
-	return p.Leader >= 0 && len(p.InSync) < minInSync
-}
-
 // Reassignments returns all reassignments in progress. It needs the Describe permission on the cluster.
 func (c *Cluster) Reassignments(ctx context.Context) (map[protocol.TopicPartition]Reassignment, error) {
 	all, _, err := askAnyBroker(ctx, c, fetchReassignments)
