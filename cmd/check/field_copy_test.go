@@ -38,7 +38,7 @@ var translators = []struct {
 		"a seat names its partitions in Parts": `ListOffsets.Topic ListOffsets.Partition ListOffsets.CheckEpoch ListOffsets.LeaderEpoch
 			OffsetForLeaderEpoch.Topic OffsetForLeaderEpoch.Partition OffsetForLeaderEpoch.Epoch OffsetForLeaderEpoch.CheckEpoch OffsetForLeaderEpoch.Current`,
 	}, ""},
-	{"web/monitor/client", "tools*.go", map[string]string{
+	{"web/monitor/client", "tools*.go describe*.go", map[string]string{
 		"the code becomes the code of the whole reply": "DescribedGroup.Code ConsumerGroupDescription.Code StreamsGroupDescription.Code DescribedTransaction.Code",
 		"tools always set it":                          "OffsetFetch.All InitProducerID.Transactional",
 	}, "engine/console/tools"},
@@ -94,9 +94,9 @@ func neededFields(t *testing.T, pkg string) map[string]bool {
 	return needed
 }
 
-// protocolNames scans the files that match pattern, and returns the protocol fields that they use. The second
+// protocolNames scans the files that match one of the patterns, and returns the protocol fields that they use. The second
 // result maps each used protocol struct to the file that uses it most.
-func (s *source) protocolNames(pattern string) (named map[*types.Var]bool, files map[*types.TypeName]string) {
+func (s *source) protocolNames(patterns string) (named map[*types.Var]bool, files map[*types.TypeName]string) {
 	named, files = map[*types.Var]bool{}, map[*types.TypeName]string{}
 	uses, maximum := map[string]map[*types.TypeName]int{}, map[*types.TypeName]int{}
 	var owners map[types.Object]*types.TypeName
@@ -107,7 +107,10 @@ func (s *source) protocolNames(pattern string) (named map[*types.Var]bool, files
 	}
 	for _, file := range s.files {
 		path := s.set.Position(file.Pos()).Filename
-		if match, _ := filepath.Match(pattern, filepath.Base(path)); !match {
+		if !slices.ContainsFunc(strings.Fields(patterns), func(pattern string) bool {
+			match, _ := filepath.Match(pattern, filepath.Base(path))
+			return match
+		}) {
 			continue
 		}
 		uses[path] = map[*types.TypeName]int{}

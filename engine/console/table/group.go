@@ -29,6 +29,8 @@ type Member struct {
 	Topics               []string // the subscribed topics
 	Regex, Rack          string   // empty in a classic group
 	Upgraded             string   // "true" if the member uses KIP-848, else "false"; only in a consumer group
+	// The bytes that a member of a classic group has exchanged with its group leader. No broker validates them.
+	Subscription, Assignment []byte
 }
 
 // Offset holds a group's committed offset and the log end offset of one partition. -1 means unknown.

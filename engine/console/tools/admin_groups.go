@@ -1,11 +1,6 @@
 package tools
 
 import (
-	"cmp"
-	"slices"
-	"strconv"
-	"strings"
-
 	"partita/engine/base/lists"
 	"partita/engine/console/table"
 	"partita/engine/kafka/assignor"
@@ -123,14 +118,12 @@ func (a *Admin) Group(name string) (*table.Group, error) {
 	} else if !isConsumerProtocol(in.ProtocolType) {
 		return nil, &Error{protocol.InvalidRequest, "GroupId " + clip(name) + " is not a consumer group (" + clip(in.ProtocolType) + ")."}
 	}
-	g = &table.Group{Name: name, Type: "Classic", State: in.State, Assignor: in.Protocol, Coordinator: at, Address: a.cluster.Address(at), Epoch: -1, Target: -1}
-	for i := range in.Members {
-		m := &in.Members[i]
-		subscription, _ := assignor.ParseSubscription(m.Metadata) // clients can send invalid metadata
-		g.Members = append(g.Members, table.Member{ID: m.Member, Instance: m.Instance, Client: m.ClientID, Host: hostOf(m.Host), Epoch: -1,
-			Topics: subscription.Topics, Now: a.classicAssignment(m.Assignment)})
-	}
-	return g, nil
+	return a.withCoordinator(table.ClassicGroup(in, a.existingPartitions), at), nil
+}
+
+func (a *Admin) withCoordinator(g *table.Group, broker int32) *table.Group {
+	g.Coordinator, g.Address = broker, a.cluster.Address(broker)
+	return g
 }
 
 // isConsumerProtocol reports whether a classic group's protocol type is "consumer" or empty. The type is empty
@@ -139,19 +132,15 @@ func isConsumerProtocol(protocolType string) bool {
 	return protocolType == "" || protocolType == "consumer"
 }
 
-// classicAssignment decodes a classic member's assignment and returns its partitions, sorted. Brokers do not
-// validate these bytes, so partitions that do not exist are left out.
-func (a *Admin) classicAssignment(bytes []byte) (list []protocol.TopicPartition) {
-	assignment, err := assignor.ParseAssignment(bytes)
-	if err != nil {
-		return nil
-	}
+// existingPartitions returns the partitions of a classic member's assignment. Brokers do not validate an assignment,
+// so partitions that do not exist are left out.
+func (a *Admin) existingPartitions(assigned []assignor.TopicPartitions) (list []protocol.TopicPartition) {
 	var names []string
-	for _, t := range assignment.Partitions {
+	for _, t := range assigned {
 		names = append(names, t.Topic)
 	}
 	_ = a.loadTopics(names...) // if this fails, the partitions are kept unchecked
-	for _, t := range assignment.Partitions {
+	for _, t := range assigned {
 		topic := a.known[t.Topic]
 		hidden := topic.Code != protocol.None && topic.Code != protocol.UnknownTopicOrPartition && topic.Code != protocol.InvalidTopic
 		for _, p := range t.Partitions {
@@ -160,8 +149,7 @@ func (a *Admin) classicAssignment(bytes []byte) (list []protocol.TopicPartition)
 			}
 		}
 	}
-	table.Sort(list)
-	return slices.Compact(list)
+	return list
 }
 
 // ShareGroup describes a share group. If the group does not exist, the error has the code GroupIDNotFound.
@@ -179,28 +167,8 @@ func (a *Admin) modernGroup(name, kind string, cmd protocol.Command) (*table.Gro
 	if in.Code != protocol.None {
 		return nil, &Error{Code: in.Code}
 	}
-	g := &table.Group{Name: name, Type: kind, State: in.State, Assignor: in.Assignor, Coordinator: at, Address: a.cluster.Address(at), Epoch: in.Epoch, Target: in.AssignmentEpoch}
-	for i := range in.Members {
-		m := &in.Members[i]
-		g.Members = append(g.Members, table.Member{ID: m.Member, Instance: m.Instance, Client: m.ClientID, Host: hostOf(m.Host), Epoch: m.Epoch,
-			Rack: m.Rack, Topics: m.Topics, Regex: m.Regex, Now: a.ownedPartitions(m.Assignment), Next: a.ownedPartitions(m.Target), Upgraded: strconv.FormatBool(!m.Classic)})
-	}
-	return g, nil
+	return a.withCoordinator(table.ModernGroup(kind, in, a.cluster.TopicName), at), nil
 }
-
-// ownedPartitions returns the partitions of an assignment, sorted.
-func (a *Admin) ownedPartitions(owned []protocol.OwnedTopic) (list []protocol.TopicPartition) {
-	for i := range owned {
-		for _, p := range owned[i].Partitions {
-			list = append(list, protocol.TopicPartition{Topic: a.cluster.TopicName(owned[i].Topic), Partition: p})
-		}
-	}
-	table.Sort(list)
-	return list
-}
-
-// hostOf formats a member's host address as Java does, with a leading slash.
-func hostOf(host string) string { return "/" + strings.TrimPrefix(cmp.Or(host, "127.0.0.1"), "/") }
 
 // Committed returns the committed offsets of a group, sorted by topic and partition. It fails if any offset cannot
 // be read. An incomplete list would be dangerous: a reset with --to-current would move the missing partition to

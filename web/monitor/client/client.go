@@ -17,7 +17,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/sasl"
@@ -55,7 +54,6 @@ type Opt = kgo.Opt
 // Cluster is a connection to a cluster.
 type Cluster struct {
 	client *kgo.Client
-	admin  *kadm.Client
 	opts   Options
 
 	abortSoon func() // starts a timer that fails all requests after Timeout
@@ -82,8 +80,7 @@ func Dial(ctx context.Context, o Options, more ...Opt) (*Cluster, error) {
 		abort()
 		return nil, fmt.Errorf("these options do not go together: %w", err)
 	}
-	c := &Cluster{client: client, admin: kadm.NewClient(client), opts: o, abortSoon: func() { time.AfterFunc(o.Timeout, abort) }}
-	c.admin.SetTimeoutMillis(int32(o.Timeout.Milliseconds()))
+	c := &Cluster{client: client, opts: o, abortSoon: func() { time.AfterFunc(o.Timeout, abort) }}
 	patience := o.Timeout
 	if o.Later {
 		patience = min(patience, laterAfter)

@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/twmb/franz-go/pkg/kerr"
@@ -20,36 +21,43 @@ type From struct {
 // nothing arrived. If Options.Only is set, the batches are complete, uncompressed, and stripped of their hidden
 // parts.
 func (c *Cluster) Read(ctx context.Context, broker int32, parts []From, maximum int32) (batches [][]byte, err error) {
+	found, err := fetch(ctx, c.client.Broker(int(broker)), parts, maximum, maximum*int32(len(parts)), false)
+	batches = make([][]byte, len(parts))
+	for i, p := range found {
+		if p != nil {
+			batches[i], err = p.RecordBatches, cmp.Or(err, kerr.ErrorForCode(p.ErrorCode))
+		}
+	}
+	return batches, libraryError(err)
+}
+
+// fetch sends one Fetch request that does not wait for new records. It returns the response for each partition, or
+// nil for a partition that the response leaves out.
+func fetch(ctx context.Context, to kmsg.Requestor, parts []From, partitionBytes, totalBytes int32, committed bool) ([]*kmsg.FetchResponseTopicPartition, error) {
 	q := kmsg.NewPtrFetchRequest()
-	q.ReplicaID, q.MaxBytes, q.SessionEpoch = Unknown, maximum*int32(len(parts)), Unknown
-	at := map[protocol.TopicPartition]int{}
+	if q.ReplicaID, q.MaxBytes, q.SessionEpoch = Unknown, totalBytes, Unknown; committed {
+		q.IsolationLevel = 1
+	}
+	index := map[protocol.TopicPartition]int{}
 	for i, part := range parts {
-		at[part.At] = i
-		p := kmsg.NewFetchRequestTopicPartition()
-		p.Partition, p.FetchOffset, p.PartitionMaxBytes = int32(part.At.Partition), part.Offset, maximum
-		if n := len(q.Topics); n == 0 || q.Topics[n-1].Topic != part.At.Topic {
+		if index[part.At] = i; i == 0 || parts[i-1].At.Topic != part.At.Topic {
 			q.Topics = append(q.Topics, kmsg.FetchRequestTopic{Topic: part.At.Topic})
 		}
-		t := &q.Topics[len(q.Topics)-1]
+		t, p := &q.Topics[len(q.Topics)-1], kmsg.NewFetchRequestTopicPartition()
+		p.Partition, p.FetchOffset, p.PartitionMaxBytes = int32(part.At.Partition), part.Offset, partitionBytes
 		t.Partitions = append(t.Partitions, p)
 	}
-	batches = make([][]byte, len(parts))
-	answer, err := c.client.Broker(int(broker)).Request(ctx, q)
+	answer, err := to.Request(ctx, cappedRequest{q, fetchVersion})
 	if err != nil {
-		return batches, err
+		return nil, err
 	}
-	a := answer.(*kmsg.FetchResponse)
+	a, found := answer.(*kmsg.FetchResponse), make([]*kmsg.FetchResponseTopicPartition, len(parts))
 	for _, t := range a.Topics {
-		for _, p := range t.Partitions {
-			if i, ok := at[protocol.TopicPartition{Topic: t.Topic, Partition: protocol.Partition(p.Partition)}]; ok {
-				if batches[i] = p.RecordBatches; p.ErrorCode != 0 {
-					err = kerr.ErrorForCode(p.ErrorCode)
-				}
+		for j, p := range t.Partitions {
+			if i, ok := index[protocol.TopicPartition{Topic: t.Topic, Partition: protocol.Partition(p.Partition)}]; ok {
+				found[i] = &t.Partitions[j]
 			}
 		}
 	}
-	if a.ErrorCode != 0 {
-		err = kerr.ErrorForCode(a.ErrorCode)
-	}
-	return batches, err
+	return found, codeError(a.ErrorCode, nil)
 }

@@ -38,13 +38,13 @@ type ToolCluster struct {
 	mu        sync.Mutex // requests to different brokers run concurrently
 	silent    map[int32]error
 	addresses map[int32]string
-	topics    []seatTopic // commands identify each topic by its index here plus 1
-	numbers   map[string]protocol.TopicID
+
+	topicNumbers
 }
 
 // ForTools returns a ToolCluster for one command line. Cancelling ctx cancels its requests.
 func (c *Cluster) ForTools(ctx context.Context) *ToolCluster {
-	return &ToolCluster{c: c, ctx: ctx, first: Unknown, silent: map[int32]error{}, addresses: map[int32]string{}, numbers: map[string]protocol.TopicID{}}
+	return &ToolCluster{c: c, ctx: ctx, first: Unknown, silent: map[int32]error{}, addresses: map[int32]string{}}
 }
 
 // Connect returns the broker that answers first.
@@ -110,34 +110,6 @@ func (t *ToolCluster) noteAddress(broker int32, host string, port int32) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.addresses[broker] = net.JoinHostPort(host, strconv.Itoa(int(port)))
-}
-
-// TopicName returns the name of a topic.
-func (t *ToolCluster) TopicName(number protocol.TopicID) string { return t.topic(number).name }
-
-// TopicUUID returns the id of a topic.
-func (t *ToolCluster) TopicUUID(number protocol.TopicID) [16]byte { return t.topic(number).id }
-
-func (t *ToolCluster) topic(number protocol.TopicID) seatTopic {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if number < 1 || int(number) > len(t.topics) {
-		return seatTopic{}
-	}
-	return t.topics[number-1]
-}
-
-// number records a topic from a response. It returns the number by which engine commands identify the topic, and
-// assigns a new number if needed.
-func (t *ToolCluster) number(name string, id [16]byte) protocol.TopicID {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if t.numbers[name] == 0 {
-		t.topics = append(t.topics, seatTopic{})
-		t.numbers[name] = protocol.TopicID(len(t.topics))
-	}
-	t.topics[t.numbers[name]-1] = seatTopic{name, id}
-	return t.numbers[name]
 }
 
 // Ask sends all calls concurrently and waits for their replies. ListOffsets and DescribeConfigs commands for the
@@ -230,9 +202,9 @@ func (t *ToolCluster) sendToCoordinator(to brokerOf, command protocol.Command) (
 	case *protocol.DescribeGroups:
 		return t.describeClassic(to, cmd)
 	case *protocol.ConsumerGroupDescribe:
-		return t.describeConsumers(to, cmd)
+		return t.describeModernGroup(to, Consumer, cmd.Groups)
 	case *protocol.ShareGroupDescribe:
-		return t.describeSharers(to, cmd)
+		return t.describeModernGroup(to, Share, cmd.Groups)
 	case *protocol.StreamsGroupDescribe:
 		return t.describeStreams(to, cmd)
 	case *protocol.DeleteGroups:

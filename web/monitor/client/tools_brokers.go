@@ -20,12 +20,7 @@ func (t *ToolCluster) describeCluster(to brokerOf) (protocol.Body, error) {
 	if err != nil {
 		return nil, err
 	}
-	body := &protocol.DescribeClusterReply{Controller: a.ControllerID}
-	for _, b := range a.Brokers {
-		body.Brokers = append(body.Brokers, protocol.BrokerMetadata{ID: b.NodeID, Rack: stringOrEmpty(b.Rack)})
-	}
-	slices.SortFunc(body.Brokers, func(a, b protocol.BrokerMetadata) int { return cmp.Compare(a.ID, b.ID) })
-	return body, nil
+	return &protocol.DescribeClusterReply{Controller: a.ControllerID, Brokers: liveBrokers(a)}, nil
 }
 
 func (t *ToolCluster) describeLogDirs(to brokerOf) (protocol.Body, error) {
@@ -50,14 +45,23 @@ func (t *ToolCluster) describeLogDirs(to brokerOf) (protocol.Body, error) {
 	return body, codeError(a.ErrorCode, nil)
 }
 
+// askVersions requests the APIs and the features of a broker. Its error is a *tools.Error.
+func (t *ToolCluster) askVersions(broker int32) (*kmsg.ApiVersionsResponse, error) {
+	answer, err := brokerOf{t, broker}.Request(t.ctx, cappedRequest{versionsRequest(), featuresVersion})
+	if err != nil {
+		reply := t.errorReply(broker, err)
+		return nil, &tools.Error{Code: reply.Code, Reason: reply.Reason}
+	}
+	return answer.(*kmsg.ApiVersionsResponse), nil
+}
+
 // Features returns the features of the bootstrap broker, sorted by name, and the epoch of their levels or -1.
 func (t *ToolCluster) Features() (list []protocol.Feature, epoch int64, err error) {
-	q := &kmsg.ApiVersionsRequest{ClientSoftwareName: "partita", ClientSoftwareVersion: "1"}
-	answer, err := brokerOf{t, t.first}.Request(t.ctx, cappedRequest{q, featuresVersion})
+	a, err := t.askVersions(t.first)
 	if err != nil {
-		return nil, Unknown, t.toolError(err)
+		return nil, Unknown, err
 	}
-	a, levels := answer.(*kmsg.ApiVersionsResponse), map[string]int16{}
+	levels := map[string]int16{}
 	for _, f := range a.FinalizedFeatures {
 		levels[f.Name] = f.MaxVersionLevel
 	}
@@ -70,13 +74,10 @@ func (t *ToolCluster) Features() (list []protocol.Feature, epoch int64, err erro
 
 // APIs returns the APIs that a broker accepts, sorted by key.
 func (t *ToolCluster) APIs(broker int32) (list []tools.API, err error) {
-	q := &kmsg.ApiVersionsRequest{ClientSoftwareName: "partita", ClientSoftwareVersion: "1"}
-	answer, err := brokerOf{t, broker}.Request(t.ctx, cappedRequest{q, featuresVersion})
+	a, err := t.askVersions(broker)
 	if err != nil {
-		reply := t.errorReply(broker, err)
-		return nil, &tools.Error{Code: reply.Code, Reason: reply.Reason}
+		return nil, err
 	}
-	a := answer.(*kmsg.ApiVersionsResponse)
 	for _, api := range a.ApiKeys {
 		list = append(list, tools.API{Key: api.ApiKey, Min: api.MinVersion, Max: api.MaxVersion})
 	}
@@ -116,14 +117,9 @@ func (t *ToolCluster) Quorum() (quorum tools.Quorum, err error) {
 	if err != nil {
 		return quorum, t.toolError(err)
 	}
-	q := &kmsg.DescribeQuorumRequest{Topics: []kmsg.DescribeQuorumRequestTopic{{Topic: "__cluster_metadata", Partitions: []kmsg.DescribeQuorumRequestTopicPartition{{}}}}}
-	answer, err := to.Request(t.ctx, forwardedRequest{q})
+	a, err := describeQuorum(t.ctx, to)
 	if err != nil {
 		return quorum, t.toolError(err)
-	}
-	a := answer.(*kmsg.DescribeQuorumResponse)
-	if len(a.Topics) != 1 || len(a.Topics[0].Partitions) != 1 {
-		return quorum, t.toolError(cmp.Or(codeError(a.ErrorCode, a.ErrorMessage), errIncomplete))
 	}
 	in := &a.Topics[0].Partitions[0]
 	return tools.Quorum{ClusterID: stringOrEmpty(cluster.ClusterID), Leader: in.LeaderID, Epoch: in.LeaderEpoch, HighWatermark: in.HighWatermark,

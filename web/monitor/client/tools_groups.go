@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"partita/engine/console/tools"
@@ -36,73 +35,40 @@ func (t *ToolCluster) findCoordinator(to brokerOf, cmd *protocol.FindCoordinator
 
 // listGroups lists a broker's groups. It filters by type on the client, because brokers before Kafka 3.8 cannot.
 func (t *ToolCluster) listGroups(to brokerOf, cmd *protocol.ListGroups) (protocol.Body, error) {
-	a, err := kmsg.NewPtrListGroupsRequest().RequestWith(t.ctx, to)
-	if err != nil {
-		return nil, err
-	}
+	all, err := listedGroups(to.Request(t.ctx, kmsg.NewPtrListGroupsRequest()))
 	body := &protocol.ListGroupsReply{}
-	for _, g := range a.Groups {
-		kind := cmp.Or(g.GroupType, Classic)
-		if kind = strings.ToUpper(kind[:1]) + kind[1:]; cmd.Types == nil || slices.Contains(cmd.Types, kind) {
-			body.Groups = append(body.Groups, protocol.ListedGroup{Group: g.Group, ProtocolType: g.ProtocolType, State: cmp.Or(g.GroupState, "Unknown"), Type: kind})
+	for _, g := range all {
+		if g.State = cmp.Or(g.State, "Unknown"); cmd.Types == nil || slices.Contains(cmd.Types, g.Type) {
+			body.Groups = append(body.Groups, g)
 		}
 	}
-	return body, codeError(a.ErrorCode, nil)
+	return body, err
+}
+
+// onlyGroup returns the answer to a request about one group.
+func onlyGroup[T any](list []groupResult[T], err error) (value T, _ error) {
+	if err != nil || len(list) != 1 {
+		return value, cmp.Or(err, errIncomplete)
+	}
+	return list[0].value, list[0].err
 }
 
 func (t *ToolCluster) describeClassic(to brokerOf, cmd *protocol.DescribeGroups) (protocol.Body, error) {
-	a, err := (&kmsg.DescribeGroupsRequest{Groups: cmd.Groups}).RequestWith(t.ctx, to)
-	if err != nil || len(a.Groups) != 1 {
-		return nil, cmp.Or(err, errIncomplete)
+	g, err := onlyGroup(describeClassic(t.ctx, to, cmd.Groups))
+	if err == nil && g.State == "Dead" { // before KIP-1043, an unknown group is reported as Dead
+		err = &tools.Error{Code: protocol.GroupIDNotFound}
 	}
-	in := &a.Groups[0]
-	if in.ErrorCode == 0 && in.State == "Dead" { // before KIP-1043, an unknown group is reported as Dead
-		in.ErrorCode = kerr.GroupIDNotFound.Code
-	}
-	g := protocol.DescribedGroup{Group: in.Group, State: in.State, ProtocolType: in.ProtocolType, Protocol: in.Protocol}
-	for _, m := range in.Members {
-		g.Members = append(g.Members, protocol.DescribedMember{Member: m.MemberID, Instance: stringOrEmpty(m.InstanceID), ClientID: m.ClientID, Host: m.ClientHost,
-			Metadata: m.ProtocolMetadata, Assignment: m.MemberAssignment})
-	}
-	return &protocol.DescribeGroupsReply{Groups: []protocol.DescribedGroup{g}}, codeError(in.ErrorCode, nil)
+	return &protocol.DescribeGroupsReply{Groups: []protocol.DescribedGroup{g}}, err
 }
 
-func (t *ToolCluster) describeConsumers(to brokerOf, cmd *protocol.ConsumerGroupDescribe) (protocol.Body, error) {
-	a, err := (&kmsg.ConsumerGroupDescribeRequest{Groups: cmd.Groups}).RequestWith(t.ctx, to)
-	if err != nil || len(a.Groups) != 1 {
-		return nil, cmp.Or(err, errIncomplete)
-	}
-	owned := func(a kmsg.Assignment) (list []protocol.OwnedTopic) {
-		for _, of := range a.TopicPartitions {
-			list = append(list, protocol.OwnedTopic{Topic: t.number(of.Topic, of.TopicID), Partitions: numbered(of.Partitions)})
-		}
-		return list
-	}
-	in := &a.Groups[0]
-	g := protocol.ConsumerGroupDescription{Group: in.Group, State: in.State, Epoch: in.Epoch, AssignmentEpoch: in.AssignmentEpoch, Assignor: in.AssignorName}
-	for _, m := range in.Members {
-		g.Members = append(g.Members, protocol.ConsumerMemberDescription{Member: m.MemberID, Instance: stringOrEmpty(m.InstanceID), Rack: stringOrEmpty(m.RackID), ClientID: m.ClientID,
-			Host: m.ClientHost, Epoch: m.MemberEpoch, Topics: m.SubscribedTopics, Regex: stringOrEmpty(m.SubscribedTopicRegex),
-			Assignment: owned(m.Assignment), Target: owned(m.TargetAssignment), Classic: m.MemberType == 0})
-	}
-	return &protocol.ConsumerGroupDescribeReply{Groups: []protocol.ConsumerGroupDescription{g}}, codeError(in.ErrorCode, in.ErrorMessage)
+func (t *ToolCluster) describeModernGroup(to brokerOf, kind string, names []string) (protocol.Body, error) {
+	g, err := onlyGroup(t.describeModern(t.ctx, to, kind, names))
+	return &protocol.ConsumerGroupDescribeReply{Groups: []protocol.ConsumerGroupDescription{g}}, err
 }
 
-func (t *ToolCluster) describeSharers(to brokerOf, cmd *protocol.ShareGroupDescribe) (protocol.Body, error) {
-	a, err := (&kmsg.ShareGroupDescribeRequest{GroupIDs: cmd.Groups}).RequestWith(t.ctx, to)
-	if err != nil || len(a.Groups) != 1 {
-		return nil, cmp.Or(err, errIncomplete)
-	}
-	in := &a.Groups[0]
-	g := protocol.ConsumerGroupDescription{Group: in.GroupID, State: in.GroupState, Epoch: in.GroupEpoch, AssignmentEpoch: in.AssignmentEpoch, Assignor: in.Assignor}
-	for _, m := range in.Members {
-		member := protocol.ConsumerMemberDescription{Member: m.MemberID, Rack: stringOrEmpty(m.RackID), ClientID: m.ClientID, Host: m.ClientHost, Epoch: m.MemberEpoch, Topics: m.SubscribedTopicNames}
-		for _, of := range m.Assignment.TopicPartitions {
-			member.Assignment = append(member.Assignment, protocol.OwnedTopic{Topic: t.number(of.Topic, of.TopicID), Partitions: numbered(of.Partitions)})
-		}
-		g.Members = append(g.Members, member)
-	}
-	return &protocol.ConsumerGroupDescribeReply{Groups: []protocol.ConsumerGroupDescription{g}}, codeError(in.ErrorCode, in.ErrorMessage)
+func (t *ToolCluster) describeStreams(to brokerOf, cmd *protocol.StreamsGroupDescribe) (protocol.Body, error) {
+	g, err := onlyGroup(describeStreams(t.ctx, to, cmd.Groups))
+	return &protocol.StreamsGroupDescribeReply{Groups: []protocol.StreamsGroupDescription{g}}, err
 }
 
 func (t *ToolCluster) deleteGroup(to brokerOf, cmd *protocol.DeleteGroups) error {
@@ -119,36 +85,11 @@ const offsetsByName = 9
 
 // fetchOffsets returns all committed offsets of a group.
 func (t *ToolCluster) fetchOffsets(to brokerOf, cmd *protocol.OffsetFetch) (protocol.Body, error) {
-	q := &kmsg.OffsetFetchRequest{Group: cmd.Group, Groups: []kmsg.OffsetFetchRequestGroup{{Group: cmd.Group, MemberEpoch: Unknown}}}
-	answer, err := to.Request(t.ctx, cappedRequest{q, offsetsByName})
-	if err != nil {
-		return nil, err
-	}
-	a, body := answer.(*kmsg.OffsetFetchResponse), &protocol.OffsetFetchReply{}
-	take := func(topic string, p kmsg.OffsetFetchResponseTopicPartition) {
-		body.Offsets = append(body.Offsets, protocol.FetchedOffset{Topic: topic, Partition: protocol.Partition(p.Partition), Code: protocol.Code(p.ErrorCode),
-			Offset: protocol.Offset(p.Offset), LeaderEpoch: p.LeaderEpoch})
-	}
-	for _, topic := range a.Topics {
-		for _, p := range topic.Partitions {
-			take(topic.Topic, p)
-		}
-	}
-	if a.Version >= 8 { // since KIP-709, offsets are listed per group
-		if len(a.Groups) != 1 {
-			return nil, errIncomplete
-		}
-		a.ErrorCode = a.Groups[0].ErrorCode
-		for _, topic := range a.Groups[0].Topics {
-			for _, p := range topic.Partitions {
-				take(topic.Topic, kmsg.OffsetFetchResponseTopicPartition(p))
-			}
-		}
-	}
-	slices.SortFunc(body.Offsets, func(a, b protocol.FetchedOffset) int {
+	list, err := onlyGroup(fetchedOffsets(to.Request(t.ctx, cappedRequest{offsetsRequest(cmd.Group), offsetsByName})))
+	slices.SortFunc(list, func(a, b protocol.FetchedOffset) int {
 		return cmp.Or(strings.Compare(a.Topic, b.Topic), cmp.Compare(a.Partition, b.Partition))
 	})
-	return body, codeError(a.ErrorCode, nil)
+	return &protocol.OffsetFetchReply{Offsets: list}, err
 }
 
 // partitionCodes maps each partition in a response to its error code.
@@ -222,25 +163,11 @@ func (t *ToolCluster) deleteOffsets(to brokerOf, cmd *protocol.OffsetDelete) (pr
 }
 
 func (t *ToolCluster) shareOffsets(to brokerOf, cmd *protocol.DescribeShareOffsets) (protocol.Body, error) {
-	q := &kmsg.DescribeShareGroupOffsetsRequest{Groups: []kmsg.DescribeShareGroupOffsetsRequestGroup{{GroupID: cmd.Group}}}
-	a, err := q.RequestWith(t.ctx, to)
-	if err != nil || len(a.Groups) != 1 {
-		return nil, cmp.Or(err, errIncomplete)
-	}
-	body := &protocol.ShareOffsetsReply{}
-	for _, topic := range a.Groups[0].Topics {
-		for _, p := range topic.Partitions {
-			if p.ErrorCode != 0 {
-				p.StartOffset, p.Lag = Unknown, Unknown
-			}
-			body.Offsets = append(body.Offsets, protocol.ShareOffset{TopicPartition: protocol.TopicPartition{Topic: topic.Topic, Partition: protocol.Partition(p.Partition)},
-				Start: protocol.Offset(p.StartOffset), LeaderEpoch: p.LeaderEpoch, Lag: p.Lag})
-		}
-	}
-	slices.SortFunc(body.Offsets, func(a, b protocol.ShareOffset) int {
+	of, err := onlyGroup(describeShareOffsets(t.ctx, to, cmd.Group))
+	slices.SortFunc(of.list, func(a, b protocol.ShareOffset) int {
 		return cmp.Or(strings.Compare(a.TopicPartition.Topic, b.TopicPartition.Topic), cmp.Compare(a.Partition, b.Partition))
 	})
-	return body, codeError(a.Groups[0].ErrorCode, a.Groups[0].ErrorMessage)
+	return &protocol.ShareOffsetsReply{Offsets: of.list}, err
 }
 
 func (t *ToolCluster) alterShareOffsets(to brokerOf, cmd *protocol.AlterShareOffsets) (protocol.Body, error) {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"maps"
 	"slices"
 	"strings"
 
@@ -45,10 +46,7 @@ func (t *ToolCluster) listReassignments(to brokerOf) (protocol.Body, error) {
 	if errors.Is(err, kerr.NotController) {
 		all, err = fetchReassignments(ctx, t.c.client)
 	}
-	body := &protocol.ListReassignmentsReply{}
-	for at, m := range all {
-		body.Partitions = append(body.Partitions, protocol.OngoingReassignment{Topic: at.Topic, Partition: at.Partition, Replicas: m.Replicas, Adding: m.Adding, Removing: m.Removing})
-	}
+	body := &protocol.ListReassignmentsReply{Partitions: slices.Collect(maps.Values(all))}
 	slices.SortFunc(body.Partitions, func(a, b protocol.OngoingReassignment) int {
 		return cmp.Or(strings.Compare(a.Topic, b.Topic), cmp.Compare(a.Partition, b.Partition))
 	})
@@ -57,22 +55,13 @@ func (t *ToolCluster) listReassignments(to brokerOf) (protocol.Body, error) {
 
 // fetch reads the one partition of a Fetch, without waiting for new records.
 func (t *ToolCluster) fetch(to brokerOf, cmd *protocol.Fetch) (protocol.Body, error) {
-	q, p, part := kmsg.NewPtrFetchRequest(), kmsg.NewFetchRequestTopicPartition(), &cmd.Parts[0]
-	p.Partition, p.FetchOffset, p.PartitionMaxBytes = int32(part.Partition), int64(part.Offset), part.MaxBytes
-	q.ReplicaID, q.MaxBytes, q.SessionEpoch = Unknown, cmd.MaxBytes, Unknown
-	q.Topics = []kmsg.FetchRequestTopic{{Topic: t.TopicName(part.Topic), Partitions: []kmsg.FetchRequestTopicPartition{p}}}
-	if cmd.Committed {
-		q.IsolationLevel = 1
+	part := &cmd.Parts[0]
+	from := From{protocol.TopicPartition{Topic: t.TopicName(part.Topic), Partition: part.Partition}, int64(part.Offset)}
+	found, err := fetch(t.ctx, to, []From{from}, part.MaxBytes, cmd.MaxBytes, cmd.Committed)
+	if err != nil || found[0] == nil {
+		return nil, cmp.Or(err, errIncomplete)
 	}
-	answer, err := to.Request(t.ctx, cappedRequest{q, fetchVersion})
-	if err != nil {
-		return nil, err
-	}
-	a := answer.(*kmsg.FetchResponse)
-	if len(a.Topics) != 1 || len(a.Topics[0].Partitions) != 1 {
-		return nil, cmp.Or(codeError(a.ErrorCode, nil), errIncomplete)
-	}
-	in := &a.Topics[0].Partitions[0]
+	in := found[0]
 	out := protocol.FetchedPart{Code: protocol.Code(in.ErrorCode), Records: in.RecordBatches}
 	for _, txn := range in.AbortedTransactions {
 		out.Aborted = append(out.Aborted, protocol.AbortedTxn{ProducerID: txn.ProducerID, First: protocol.Offset(txn.FirstOffset)})

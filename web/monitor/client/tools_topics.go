@@ -14,14 +14,11 @@ import (
 // This file sends the requests of Kafka's tools about topics.
 
 func (t *ToolCluster) askMetadata(to brokerOf, cmd *protocol.Metadata) (*kmsg.MetadataResponse, error) {
-	q := kmsg.NewPtrMetadataRequest() // by default, this request does not auto-create topics
+	var names []string
 	if !cmd.All {
-		q.Topics = []kmsg.MetadataRequestTopic{}
-		for _, name := range cmd.Names {
-			q.Topics = append(q.Topics, kmsg.MetadataRequestTopic{Topic: &name})
-		}
+		names = append([]string{}, cmd.Names...)
 	}
-	a, err := q.RequestWith(t.ctx, to)
+	a, err := askMetadata(t.ctx, to, names)
 	if err == nil {
 		for _, b := range a.Brokers {
 			t.noteAddress(b.NodeID, b.Host, b.Port)

@@ -50,17 +50,11 @@ func (t *ToolCluster) describeTransaction(to brokerOf, cmd *protocol.DescribeTra
 }
 
 func (t *ToolCluster) describeProducers(to brokerOf, cmd *protocol.DescribeProducers) (protocol.Body, error) {
-	q := &kmsg.DescribeProducersRequest{Topics: []kmsg.DescribeProducersRequestTopic{{Topic: t.TopicName(cmd.Topic), Partitions: []int32{int32(cmd.Partition)}}}}
-	a, err := q.RequestWith(t.ctx, to)
-	if err != nil || len(a.Topics) != 1 || len(a.Topics[0].Partitions) != 1 {
+	list, err := describeProducers(t.ctx, to, []protocol.TopicPartition{{Topic: t.TopicName(cmd.Topic), Partition: cmd.Partition}})
+	if err != nil || len(list) != 1 {
 		return nil, cmp.Or(err, errIncomplete)
 	}
-	in, body := &a.Topics[0].Partitions[0], &protocol.DescribeProducersReply{}
-	for _, p := range in.ActiveProducers {
-		body.Producers = append(body.Producers, protocol.DescribedProducer{ProducerID: p.ProducerID, Epoch: int16(p.ProducerEpoch), LastSequence: p.LastSequence,
-			LastTimestamp: p.LastTimestamp, CoordinatorEpoch: p.CoordinatorEpoch, TxnStart: protocol.Offset(p.CurrentTxnStartOffset)})
-	}
-	return body, codeError(in.ErrorCode, in.ErrorMessage)
+	return &protocol.DescribeProducersReply{Producers: list[0].producers}, list[0].err
 }
 
 // initProducer fences the producer that has a transactional id, which aborts the producer's open transaction.

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"time"
 
+	"partita/engine/console/table"
 	"partita/engine/console/tools"
 	"partita/engine/kafka/protocol"
 	"partita/web/monitor/client"
@@ -49,14 +50,8 @@ type seenPartition struct {
 }
 
 type seenGroup struct {
-	name, kind, state, assignor string // kind is Classic, Consumer or Share
-	members                     []seenMember
-	committed                   []protocol.FetchedOffset
-}
-
-type seenMember struct {
-	client, instance, rack, regex string
-	topics                        []string
+	*table.Group
+	committed []protocol.FetchedOffset
 }
 
 // Import writes a script that recreates the cluster's brokers, topics, groups and members, scaled down to the
@@ -223,17 +218,8 @@ func readGroup(admin *tools.Admin, listed protocol.ListedGroup) (seen seenGroup,
 	if listed.ProtocolType == "share" {
 		describe = admin.ShareGroup
 	}
-	g, err := describe(listed.Group)
-	if err != nil {
-		return seen, err
-	}
-	seen = seenGroup{name: g.Name, kind: g.Type, state: g.State}
-	for _, m := range g.Members {
-		seen.members = append(seen.members, seenMember{m.Client, m.Instance, m.Rack, m.Regex, m.Topics})
-	}
-	if g.Type != client.Share {
-		seen.assignor = g.Assignor
-		seen.committed, err = admin.Committed(g.Name)
+	if seen.Group, err = describe(listed.Group); err == nil && seen.Type != client.Share {
+		seen.committed, err = admin.Committed(seen.Name)
 	}
 	return seen, err
 }

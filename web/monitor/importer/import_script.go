@@ -110,11 +110,11 @@ func (t *writer) writeCommits() {
 			resets = append(resets, [2]string{fmt.Sprintf("%s-%d", o.Topic, o.Partition), strconv.FormatInt(at, 10)})
 		}
 		if len(resets) > 0 {
-			t.note("%s is %d records behind there", g.name, behind)
+			t.note("%s is %d records behind there", g.Name, behind)
 		}
 		for _, r := range resets {
 			if lines++; lines <= twinCommits {
-				t.writeLine("group reset", quote(g.name), r[0], r[1])
+				t.writeLine("group reset", quote(g.Name), r[0], r[1])
 			}
 		}
 	}
@@ -137,8 +137,8 @@ func (t *writer) writeMembers() {
 	count := 0
 	for i := range t.groups {
 		g := &t.groups[i]
-		t.note("%s (%s) is %s there and has %d members", g.name, strings.ToLower(g.kind), g.state, len(g.members))
-		for _, m := range g.members {
+		t.note("%s (%s) is %s there and has %d members", g.Name, strings.ToLower(g.Type), g.State, len(g.Members))
+		for _, m := range g.Members {
 			if count++; count <= twinMembers {
 				t.writeMember(g, &m)
 			}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"partita/engine/cluster"
+	"partita/engine/console/table"
 	"partita/engine/kafka/config"
 	"partita/engine/kafka/protocol"
 	"partita/engine/script"
@@ -165,27 +166,27 @@ func (t *writer) highWatermark(topic string, partition int32) int64 {
 }
 
 // writeMember adds a consumer for a group member.
-func (t *writer) writeMember(g *seenGroup, m *seenMember) {
-	name, verb := t.uniqueName(m.client), "consumer add"
-	topics := strings.Join(m.topics, ",")
-	if m.regex != "" {
-		topics = m.regex
+func (t *writer) writeMember(g *seenGroup, m *table.Member) {
+	name, verb := t.uniqueName(m.Client), "consumer add"
+	topics := strings.Join(m.Topics, ",")
+	if m.Regex != "" {
+		topics = m.Regex
 	}
-	if g.kind == "Share" {
+	if g.Type == "Share" {
 		verb = "share add"
 	}
-	words := []string{verb, name, formatSetting("group", g.name), formatSetting("topics", topics)}
-	if g.kind == "Consumer" || g.kind == "Classic" {
-		words = append(words, "group.protocol="+strings.ToLower(g.kind))
+	words := []string{verb, name, formatSetting("group", g.Name), formatSetting("topics", topics)}
+	if g.Type == "Consumer" || g.Type == "Classic" {
+		words = append(words, "group.protocol="+strings.ToLower(g.Type))
 	}
-	if g.kind == "Classic" && slices.Contains([]string{"range", "roundrobin", "sticky", "cooperative-sticky"}, g.assignor) {
-		words = append(words, "partition.assignment.strategy="+g.assignor)
+	if g.Type == "Classic" && slices.Contains([]string{"range", "roundrobin", "sticky", "cooperative-sticky"}, g.Assignor) {
+		words = append(words, "partition.assignment.strategy="+g.Assignor)
 	}
-	if m.instance != "" {
-		words = append(words, formatSetting("group.instance.id", m.instance))
+	if m.Instance != "" {
+		words = append(words, formatSetting("group.instance.id", m.Instance))
 	}
-	if m.rack != "" {
-		words = append(words, formatSetting("client.rack", m.rack))
+	if m.Rack != "" {
+		words = append(words, formatSetting("client.rack", m.Rack))
 	}
 	t.writeLine(words...)
 }

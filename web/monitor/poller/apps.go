@@ -30,10 +30,10 @@ type appsSurvey struct {
 }
 
 // workerGroups returns the groups of Kafka Connect whose coordinators respond.
-func (p *poller) workerGroups(next *snapshot) (list []client.Listed) {
+func (p *poller) workerGroups(next *snapshot) (list []protocol.ListedGroup) {
 	for id, b := range p.peers {
 		for _, g := range b.workers {
-			if !slices.Contains(next.silent, id) && !p.config.Ignored.Match(g.Name) {
+			if !slices.Contains(next.silent, id) && !p.config.Ignored.Match(g.Group) {
 				list = append(list, g)
 			}
 		}
@@ -96,7 +96,7 @@ func (s *survey) offsets(topics []client.Topic) map[string][]apps.Log {
 // appGroups returns the groups that the survey could describe.
 func (s *survey) appGroups() (list []apps.Group) {
 	for _, name := range slices.Sorted(maps.Keys(s.groups)) {
-		if g := s.groups[name]; g.described != nil && g.Kind != client.Share {
+		if g := s.groups[name]; g.described != nil && g.Type != client.Share {
 			group := appGroup(g.described, "consumer")
 			for at, offset := range g.commits.Offsets {
 				group.Commits = append(group.Commits, apps.Commit{TopicPartition: at, Offset: offset})
@@ -114,12 +114,9 @@ func (s *survey) appGroups() (list []apps.Group) {
 
 func appGroup(in *client.Group, protocolType string) apps.Group {
 	g := apps.Group{Name: in.Name, ProtocolType: protocolType, Protocol: in.Assignor, Stable: in.State == "Stable"}
-	for i, m := range in.Members {
-		member := apps.Member{ID: m.ID, Client: m.Client, Host: strings.TrimPrefix(m.Host, "/"), Partitions: m.Now}
-		if in.Exchanged != nil {
-			member.Subscription, member.Assignment = in.Exchanged[i].Subscription, in.Exchanged[i].Assignment
-		}
-		g.Members = append(g.Members, member)
+	for _, m := range in.Members {
+		g.Members = append(g.Members, apps.Member{ID: m.ID, Client: m.Client, Host: strings.TrimPrefix(m.Host, "/"), Partitions: m.Now,
+			Subscription: m.Subscription, Assignment: m.Assignment})
 	}
 	if in.Streams != nil {
 		g.AddDescription(in.Streams)

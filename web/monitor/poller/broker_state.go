@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"partita/engine/explain/diagnosis"
+	"partita/engine/kafka/protocol"
 	"partita/web/monitor/client"
 )
 
@@ -16,9 +17,9 @@ type peer struct {
 	groups  job[groupsAnswer]
 	asker   groupPoller // state of the groups job
 
-	hasListed bool            // the broker's list of groups has been requested, and the request has ended
-	listErr   error           // why the last such request failed
-	workers   []client.Listed // the groups of Kafka Connect that the broker coordinates
+	hasListed bool                   // the broker's list of groups has been requested, and the request has ended
+	listErr   error                  // why the last such request failed
+	workers   []protocol.ListedGroup // the groups of Kafka Connect that the broker coordinates
 
 	ping   job[pong]
 	pongs  []time.Duration // the latest ping response times, the newest last
@@ -49,7 +50,7 @@ const (
 
 // updatePeers sets p.peers to the live brokers and returns the map. A broker that returns after an outage starts
 // with fresh state.
-func (p *poller) updatePeers(brokers []client.Broker) map[int32]*peer {
+func (p *poller) updatePeers(brokers []protocol.BrokerMetadata) map[int32]*peer {
 	old := p.peers
 	p.peers = make(map[int32]*peer, len(brokers))
 	for _, b := range brokers {

@@ -57,7 +57,7 @@ func (p *snapshot) watchedTopics() (list []string) {
 
 func reportBrokerChanges(was, is *snapshot, tell func(tone sim.Tone, text string)) {
 	lived := func(p *snapshot, id int32) bool {
-		return slices.ContainsFunc(p.brokers, func(b client.Broker) bool { return b.ID == id })
+		return slices.ContainsFunc(p.brokers, func(b protocol.BrokerMetadata) bool { return b.ID == id })
 	}
 	for _, id := range is.silent {
 		if !slices.Contains(was.silent, id) {

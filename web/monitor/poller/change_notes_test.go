@@ -21,9 +21,9 @@ func sampleSnapshot(after time.Duration, change func(p *snapshot, g *group)) *sn
 	places := func(p protocol.Partition) []protocol.TopicPartition {
 		return []protocol.TopicPartition{{Topic: "orders", Partition: p}}
 	}
-	g := &group{Group: client.Group{Kind: client.Classic, Group: &table.Group{Name: "billing", State: "Stable", Epoch: -1, Members: []table.Member{
+	g := &group{Group: client.Group{Group: &table.Group{Type: client.Classic, Name: "billing", State: "Stable", Epoch: -1, Members: []table.Member{
 		{ID: "a-1", Client: "a", Now: places(0)}, {ID: "b-1", Client: "b", Now: places(1)}}}}}
-	p := &snapshot{at: at, lived: []int32{1, 2}, brokers: []client.Broker{{ID: 1}, {ID: 2}}, topics: []client.Topic{{Name: "orders", Partitions: []client.Partition{part(1, 1, 2), part(2, 1, 2)}}},
+	p := &snapshot{at: at, lived: []int32{1, 2}, brokers: []protocol.BrokerMetadata{{ID: 1}, {ID: 2}}, topics: []client.Topic{{Name: "orders", Partitions: []client.Partition{part(1, 1, 2), part(2, 1, 2)}}},
 		places: map[protocol.TopicPartition]*logState{places(0)[0]: {}}, groups: map[string]*group{"billing": g}}
 	if change != nil {
 		change(p, g)

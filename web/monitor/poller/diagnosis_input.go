@@ -178,10 +178,10 @@ func (c collector) collectPartition(at protocol.TopicPartition, part *client.Par
 }
 
 func (c collector) collectGroup(in *groupProgress) diagnosis.Group {
-	g := diagnosis.Group{Name: texts.Name(in.Name), Share: in.Kind == client.Share, Cooperative: in.cooperative, Unsure: in.Kind == client.Classic,
-		Streams: in.Kind == client.Streams, Members: slices.Clone(in.members), Progress: slices.Clone(in.partitions)}
+	g := diagnosis.Group{Name: texts.Name(in.Group), Share: in.Type == client.Share, Cooperative: in.cooperative, Unsure: in.Type == client.Classic,
+		Streams: in.Type == client.Streams, Members: slices.Clone(in.members), Progress: slices.Clone(in.partitions)}
 	if t := c.topic(protocol.OffsetsTopic); t != nil && len(t.Partitions) > 0 {
-		g.Coordinator = protocol.Partition(protocol.CoordinatorPartition(in.Name, int32(len(t.Partitions))))
+		g.Coordinator = protocol.Partition(protocol.CoordinatorPartition(in.Group, int32(len(t.Partitions))))
 	}
 	if !in.read {
 		return g
@@ -195,11 +195,11 @@ func (c collector) collectGroup(in *groupProgress) diagnosis.Group {
 		g.NotReady = &diagnosis.NotReady{MissingSource: c.missingSource(in.described)}
 	}
 	// If the previous poll could not read this group, the start time of the group's state is unknown.
-	read := state{name: "read", group: in.Name}
+	read := state{name: "read", group: in.Group}
 	_, known := c.before[read]
 	c.now.Longer = c.now.Longer || !known // c is a copy
 	c.since(read)
-	g.Since = c.since(state{name: in.State, group: in.Name})
+	g.Since = c.since(state{name: in.State, group: in.Group})
 	for i := range g.Members {
 		m := &g.Members[i]
 		if j := slices.IndexFunc(m.Topics, func(name string) bool { return c.topic(name) == nil }); j >= 0 && !c.hidden.Topics {
@@ -208,7 +208,7 @@ func (c collector) collectGroup(in *groupProgress) diagnosis.Group {
 	}
 	for i := range g.Progress {
 		if one := &g.Progress[i]; one.End >= 0 && one.Committed > one.End {
-			one.AheadSince = c.since(state{name: "ahead", group: in.Name, partition: one.TopicPartition})
+			one.AheadSince = c.since(state{name: "ahead", group: in.Group, partition: one.TopicPartition})
 		}
 	}
 	return g
@@ -256,7 +256,7 @@ func (p *snapshot) hasWorkingLeader(part *client.Partition) bool {
 }
 
 func (p *snapshot) isBrokerLive(id int32) bool {
-	return slices.ContainsFunc(p.brokers, func(b client.Broker) bool { return b.ID == id })
+	return slices.ContainsFunc(p.brokers, func(b protocol.BrokerMetadata) bool { return b.ID == id })
 }
 
 // isBrokerDown reports whether a broker has replicas but is not live.

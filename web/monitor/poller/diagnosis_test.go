@@ -31,7 +31,7 @@ func TestTroubleLasts(t *testing.T) {
 		},
 		"Broker 2 is too far behind in orders-0": func(p *snapshot, _ *group) { p.topics[0].Partitions[0].InSync = []int32{1} },
 		"billing cannot commit or rebalance": func(p *snapshot, _ *group) {
-			p.progress = []groupProgress{{Listed: client.Listed{Name: "billing"}}}
+			p.progress = []groupProgress{{ListedGroup: protocol.ListedGroup{Group: "billing"}}}
 			p.topics = append([]client.Topic{{Name: protocol.OffsetsTopic, Internal: true, Partitions: []client.Partition{{Leader: -1, Replicas: []int32{3}}}}}, p.topics...)
 		},
 		"Broker 2 is slow":       func(p *snapshot, _ *group) { p.slow = map[int32]time.Duration{2: time.Second} },
@@ -41,7 +41,7 @@ func TestTroubleLasts(t *testing.T) {
 		},
 		// A replica that a reassignment is adding must not be reported as out of sync.
 		"A reassignment moves orders-0: broker 2 copies the records.": func(p *snapshot, _ *group) {
-			p.moving, p.topics[0].Partitions[0].InSync = map[protocol.TopicPartition]client.Reassignment{{Topic: "orders"}: {Adding: []int32{2}}}, []int32{1}
+			p.moving, p.topics[0].Partitions[0].InSync = map[protocol.TopicPartition]protocol.OngoingReassignment{{Topic: "orders"}: {Adding: []int32{2}}}, []int32{1}
 		},
 		"Cannot tell: no reason.": func(p *snapshot, _ *group) { p.gaps = []gap{{gapTopics, "no reason.", "Ask."}} },
 	} {
@@ -71,7 +71,7 @@ func TestTroubleLasts(t *testing.T) {
 func TestGroupNameIsNoPhrase(t *testing.T) {
 	t.Parallel()
 	p := sampleSnapshot(0, func(p *snapshot, _ *group) {
-		p.progress = []groupProgress{{Listed: client.Listed{Name: texts.Words + "\x1b" + strings.Repeat("a", 10_000), State: "Empty"}, read: true,
+		p.progress = []groupProgress{{ListedGroup: protocol.ListedGroup{Group: texts.Words + "\x1b" + strings.Repeat("a", 10_000), State: "Empty"}, read: true,
 			partitions: []diagnosis.Progress{{TopicPartition: protocol.TopicPartition{Topic: "orders"}, Owner: -1, Committed: 50, Processed: -1}}}}
 	})
 	if p.diagnose(nil); len(p.report.Causes) != 1 || len(p.report.Causes[0].Text) > 1000 || strings.Contains(p.report.Causes[0].Text, "\x1b") {

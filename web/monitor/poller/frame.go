@@ -135,7 +135,7 @@ func (p *snapshot) log(at protocol.TopicPartition, part *client.Partition, cells
 	return s
 }
 
-func (p *snapshot) replica(id int32, part *client.Partition, to *logState, leo int64, moving client.Reassignment) frame.Replica {
+func (p *snapshot) replica(id int32, part *client.Partition, to *logState, leo int64, moving protocol.OngoingReassignment) frame.Replica {
 	r := frame.Replica{Broker: id, LEO: client.Unknown, LogStart: to.start, InSync: slices.Contains(part.InSync, id), Diverged: -1}
 	if end, ok := to.ends[id]; ok && leo >= 0 {
 		r.LEO = min(end, leo) // the follower may have been queried later than the leader
@@ -179,7 +179,7 @@ func (p *snapshot) readers(view []string) (list []*group) {
 
 func (p *snapshot) addGroup(f *frame.Frame, in *group) {
 	g := frame.Group{Name: in.Name, State: in.State, Generation: in.Epoch, Protocol: in.Assignor,
-		Kind: frame.GroupKind(in.Kind)}
+		Kind: frame.GroupKind(in.Type)}
 	index := len(f.Groups)
 	owned := map[protocol.TopicPartition]int32{}
 	for i := range in.Members[:min(len(in.Members), maxMembers)] {

@@ -74,7 +74,7 @@ func (p *poller) findGaps(next *snapshot, s *survey) (list []gap) {
 	// Once a survey has covered all groups, do not report a new group or broker as unread. The next survey starts
 	// at once and reads it.
 	p.surveyor.covered = s != nil && (p.surveyor.covered || answered && p.whole.hasFinishedOnce() &&
-		!slices.ContainsFunc(next.progress, func(g groupProgress) bool { return s.groups[g.Name] == nil && p.listed[g.Name].gone.IsZero() }))
+		!slices.ContainsFunc(next.progress, func(g groupProgress) bool { return s.groups[g.Group] == nil && p.listed[g.Group].gone.IsZero() }))
 	if !p.surveyor.covered {
 		add(gapNotYet, texts.Say("the cluster has not been read completely yet."), "")
 	}
@@ -91,12 +91,12 @@ func (p *poller) findSurveyGaps(next *snapshot, s *survey) (list []gap) {
 	}
 	var denied, failed []string
 	for i := range next.progress {
-		switch g := s.groups[next.progress[i].Name]; {
+		switch g := s.groups[next.progress[i].Group]; {
 		case g == nil || g.err == nil:
 		case client.IsAuthorizationError(g.err):
-			denied = append(denied, g.Name)
+			denied = append(denied, g.Group)
 		default:
-			failed = append(failed, g.Name)
+			failed = append(failed, g.Group)
 		}
 	}
 	if denied != nil {
@@ -126,14 +126,14 @@ func (t *progressTracker) findUnknownPositions(next *snapshot, s *survey) []gap 
 		g := &next.progress[i]
 		for j := range g.partitions {
 			one := &g.partitions[j]
-			state, ok := t.uncommitted[groupPartition{g.Name, one.TopicPartition}]
+			state, ok := t.uncommitted[groupPartition{g.Group, one.TopicPartition}]
 			old := state.end > int64(one.Start) && (state.old || s.at.Sub(state.since) >= commitsWithin)
 			waited := one.Waiting && s.at.UnixMilli()-int64(one.WaitingSince.At) >= commitsWithin.Milliseconds()
 			// Skip a partition whose records have waited for StalledMs, because package diagnosis already reports it
 			// as a problem.
 			stalled := one.Waiting && one.Lag() >= diagnosis.MinWaitingLag && next.at.UnixMilli()-int64(one.WaitingSince.At) >= diagnosis.StalledMs
 			if ok && one.End > one.Start && (old || waited) && !stalled {
-				groups, parts = append(groups, g.Name), append(parts, one.TopicPartition)
+				groups, parts = append(groups, g.Group), append(parts, one.TopicPartition)
 			}
 		}
 	}

@@ -25,7 +25,7 @@ func (p *snapshot) status() Status {
 	s := Status{Report: p.report, At: p.time(), Lags: map[string]int64{}}
 	for i := range p.progress {
 		if g := &p.facts.Groups[i]; p.trouble == "" && p.progress[i].read && !p.hidden.Topics && g.HasLag() {
-			s.Lags[p.progress[i].Name] = g.Lag()
+			s.Lags[p.progress[i].Group] = g.Lag()
 		}
 	}
 	return s

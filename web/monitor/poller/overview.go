@@ -126,7 +126,7 @@ func (g *groupLag) sortKey() int64 {
 
 // lag returns the group's row in the list of lags. If topics are hidden, the group may lag in these too.
 func (g *groupProgress) lag(topicsHidden bool) groupLag {
-	row := groupLag{Name: texts.Name(g.Name), Topics: []string{}, Partly: topicsHidden}
+	row := groupLag{Name: texts.Name(g.Group), Topics: []string{}, Partly: topicsHidden}
 	if g.read {
 		row.State = g.State
 	}

@@ -104,7 +104,7 @@ func TestOverviewIsBounded(t *testing.T) {
 				p.topics[i].Partitions[j] = client.Partition{Leader: client.Unknown, Replicas: []int32{7}}
 			}
 		}
-		p.moving = map[protocol.TopicPartition]client.Reassignment{{Topic: "tab", Partition: 3}: {Adding: []int32{8}}}
+		p.moving = map[protocol.TopicPartition]protocol.OngoingReassignment{{Topic: "tab", Partition: 3}: {Adding: []int32{8}}}
 	})
 	p.diagnose(nil)
 	text, err := p.overview()

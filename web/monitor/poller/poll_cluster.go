@@ -22,7 +22,7 @@ const (
 type clusterAnswer struct {
 	controller int32
 	headless   bool // no controller responds
-	moving     map[protocol.TopicPartition]client.Reassignment
+	moving     map[protocol.TopicPartition]protocol.OngoingReassignment
 	minISRs    map[string]int // min.insync.replicas of under-replicated topics
 }
 
@@ -121,7 +121,7 @@ func (p *snapshot) hasOtherLeadersThan(was *snapshot) bool {
 func (p *snapshot) underReplicatedTopics() (names []string) {
 	for i := range p.topics {
 		for j := range p.topics[i].Partitions {
-			if p.topics[i].Partitions[j].IsUnderReplicated(client.Reassignment{}) && len(names) < maxTroubled {
+			if p.topics[i].Partitions[j].IsUnderReplicated(protocol.OngoingReassignment{}) && len(names) < maxTroubled {
 				names = append(names, p.topics[i].Name)
 				break
 			}

@@ -17,17 +17,17 @@ const groupsAtOnce = 100
 
 // groupPoller caches the list of groups that one broker coordinates. Only one request uses it at a time.
 type groupPoller struct {
-	listed  []client.Listed
-	workers []client.Listed
+	listed  []protocol.ListedGroup
+	workers []protocol.ListedGroup
 	due     time.Time // when to list the groups again
 	turn    int       // round-robin position in listed: the next group to describe
 }
 
 // groupsAnswer holds one coordinator's responses about its groups.
 type groupsAnswer struct {
-	listed    []client.Listed // all groups of the coordinator
-	workers   []client.Listed // the coordinator's groups of Kafka Connect
-	refused   error           // the error from listing the groups
+	listed    []protocol.ListedGroup // all groups of the coordinator
+	workers   []protocol.ListedGroup // the coordinator's groups of Kafka Connect
+	refused   error                  // the error from listing the groups
 	described []client.Group
 	asked     time.Time // when the committed offsets were received
 	committed map[string]client.Commits
@@ -35,7 +35,7 @@ type groupsAnswer struct {
 
 // listing is a group's entry in its coordinator's group list, with state that the poller tracks across polls.
 type listing struct {
-	client.Listed
+	protocol.ListedGroup
 	broker int32
 	// When the group disappeared from all coordinators' lists; zero if it is listed.
 	gone time.Time
@@ -103,11 +103,11 @@ func (p *poller) applyGroupList(broker int32, answer *groupsAnswer) {
 		}
 	}
 	for _, g := range answer.listed {
-		if p.listed[g.Name] == nil {
-			p.listed[g.Name] = &listing{}
+		if p.listed[g.Group] == nil {
+			p.listed[g.Group] = &listing{}
 		}
-		l := p.listed[g.Name]
-		l.Listed, l.broker, l.gone = g, broker, time.Time{}
+		l := p.listed[g.Group]
+		l.ListedGroup, l.broker, l.gone = g, broker, time.Time{}
 	}
 }
 
@@ -160,13 +160,13 @@ func (a *groupPoller) poll(ctx context.Context, cluster *client.Cluster, broker 
 		a.listed, a.due = list, now.Add(lookEvery/2+time.Duration(len(list))*listEach)
 	}
 	answer.listed, answer.workers = list, a.workers
-	var some []client.Listed
+	var some []protocol.ListedGroup
 	for i := range min(groupsAtOnce, len(list)) {
 		some = append(some, list[(a.turn+i)%len(list)])
 	}
 	a.turn += len(some)
 	for _, g := range list {
-		if (inView(g.Name) || isRebalancing(g.State)) && !slices.Contains(some, g) {
+		if (inView(g.Group) || isRebalancing(g.State)) && !slices.Contains(some, g) {
 			some = append(some, g)
 		}
 	}

@@ -124,7 +124,7 @@ func (t *progressTracker) record(s *survey, followsGap bool) {
 
 // groupProgress holds the facts about one group that the diagnosis needs.
 type groupProgress struct {
-	client.Listed
+	protocol.ListedGroup
 	read       bool          // the members and commits are known
 	described  *client.Group // nil if the group was not read
 	members    []diagnosis.Member
@@ -144,11 +144,11 @@ func (p *poller) addSurvey(next *snapshot) {
 			continue
 		}
 		l := p.listed[name]
-		progress := groupProgress{Listed: l.Listed}
+		progress := groupProgress{ListedGroup: l.ListedGroup}
 		if g := s.group(name); g != nil && g.err == nil {
 			// Use the group state from the survey, so that it matches the members. A change of the state starts a
 			// new survey.
-			if progress.Listed, progress.read = g.Listed, true; g.described != nil {
+			if progress.ListedGroup, progress.read = g.ListedGroup, true; g.described != nil {
 				progress.State = g.described.State
 			}
 			progress.addMembers(g.described, l.rest)
@@ -174,14 +174,14 @@ func (g *groupProgress) addMembers(now *client.Group, rest *group) {
 		return
 	}
 	g.described = now
-	g.cooperative = now.Kind != client.Classic || rest != nil && strings.HasPrefix(rest.Assignor, "cooperative")
+	g.cooperative = now.Type != client.Classic || rest != nil && strings.HasPrefix(rest.Assignor, "cooperative")
 	for i := range now.Members {
 		m := &now.Members[i]
 		member := diagnosis.Member{ID: m.ID, Name: nameOf(now, i), Topics: m.Topics, Expects: len(m.Now) > 0 || isRebalancing(now.State)}
 		switch {
 		case now.State == "PreparingRebalance":
 			member.Late = rest == nil || rest.hasMember(m.ID)
-		case (now.Kind == client.Consumer || now.Kind == client.Streams) && isRebalancing(now.State):
+		case (now.Type == client.Consumer || now.Type == client.Streams) && isRebalancing(now.State):
 			member.Revoking = slices.DeleteFunc(slices.Clone(m.Now), func(at protocol.TopicPartition) bool { return slices.Contains(m.Next, at) })
 			member.Late = !slices.Equal(m.Now, m.Next)
 		}
@@ -212,7 +212,7 @@ func (t *progressTracker) progressOf(g *surveyedGroup, s *survey) (list []diagno
 			// arrived later, until one of them has waited for longer than a first commit takes. A short look and a
 			// long watch then come to the same verdict.
 			next := max(committed, log.start)
-			if state := t.uncommitted[groupPartition{g.Name, at}]; state.grew.IsZero() || s.at.Sub(state.grew) < commitsWithin {
+			if state := t.uncommitted[groupPartition{g.Group, at}]; state.grew.IsZero() || s.at.Sub(state.grew) < commitsWithin {
 				next = max(next, state.end)
 			}
 			one.WaitingSince, one.Waiting = t.samples[at].firstSeen(next)
@@ -227,7 +227,7 @@ func (t *progressTracker) progressOf(g *surveyedGroup, s *survey) (list []diagno
 
 // progressOf returns the progress of a group, or nil if the group is unknown or ignored.
 func (p *snapshot) progressOf(group string) *groupProgress {
-	if i, ok := slices.BinarySearchFunc(p.progress, group, func(g groupProgress, name string) int { return strings.Compare(g.Name, name) }); ok {
+	if i, ok := slices.BinarySearchFunc(p.progress, group, func(g groupProgress, name string) int { return strings.Compare(g.Group, name) }); ok {
 		return &p.progress[i]
 	}
 	return nil

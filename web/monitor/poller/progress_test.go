@@ -22,7 +22,7 @@ type surveyFixture struct {
 func (f *surveyFixture) observe(after time.Duration, committed, end int64) *snapshot {
 	at := protocol.TopicPartition{Topic: "orders"}
 	next := sampleSnapshot(after, nil)
-	g := &surveyedGroup{Listed: client.Listed{Name: "billing", State: "Stable", Kind: client.Classic}, described: &next.groups["billing"].Group,
+	g := &surveyedGroup{ListedGroup: protocol.ListedGroup{Group: "billing", State: "Stable", Type: client.Classic}, described: &next.groups["billing"].Group,
 		partitions: []protocol.TopicPartition{at}}
 	if committed >= 0 {
 		g.commits.Offsets = map[protocol.TopicPartition]int64{at: committed}
@@ -32,7 +32,7 @@ func (f *surveyFixture) observe(after time.Duration, committed, end int64) *snap
 		f.change(s, g, s.logs[at])
 	}
 	p := &f.poller
-	p.config, p.listed = &Config{}, map[string]*listing{"billing": {Listed: g.Listed}}
+	p.config, p.listed = &Config{}, map[string]*listing{"billing": {ListedGroup: g.ListedGroup}}
 	p.updatePeers(next.brokers)
 	p.surveyor.last, p.surveyor.covered = s, true
 	p.surveyor.tracker.record(s, p.last == nil)
@@ -64,9 +64,9 @@ func TestProgressOverTime(t *testing.T) {
 		{name: "a transaction stays open", committed: func(int64) int64 { return 0 }, wrong: 130, says: "A transaction is still open.",
 			change: func(_ *survey, _ *surveyedGroup, log *surveyedLog) { log.stable = 0 }},
 		{name: "a share group stops", committed: func(int64) int64 { return 0 }, wrong: 130, says: "billing is behind",
-			change: func(_ *survey, g *surveyedGroup, _ *surveyedLog) { g.Kind = client.Share }},
+			change: func(_ *survey, g *surveyedGroup, _ *surveyedLog) { g.Type = client.Share }},
 		{name: "a streams group stops", committed: func(int64) int64 { return 0 }, wrong: 130, says: "billing is behind",
-			change: func(_ *survey, g *surveyedGroup, _ *surveyedLog) { g.Kind = client.Streams }},
+			change: func(_ *survey, g *surveyedGroup, _ *surveyedLog) { g.Type = client.Streams }},
 	} {
 		f := surveyFixture{change: one.change}
 		var unknown, wrong int64

@@ -70,7 +70,7 @@ func TestLastHour(t *testing.T) {
 			p.topics[0].Partitions[1].Leader, p.topics[0].Partitions[1].InSync = 1, []int32{1}
 		}, says: "87..120: Broker 2 leads orders-1 now; it was broker 1. [topic orders]\n" +
 			"27..60 over 87..120: Broker 2 is down. [broker 2]\n27..60: Broker 1 leads orders-1 now; it was broker 2. [topic orders]"},
-		{name: "a broker without replicas comes", since: func(p *snapshot, _ *group) { p.brokers = append(p.brokers, client.Broker{ID: 3}) },
+		{name: "a broker without replicas comes", since: func(p *snapshot, _ *group) { p.brokers = append(p.brokers, protocol.BrokerMetadata{ID: 3}) },
 			says: "87..120: Broker 3 is gone. [broker 3]\n27..60: Broker 3 is there. [broker 3]"},
 		{name: "nobody leads", since: func(p *snapshot, _ *group) { p.topics[0].Partitions[1].Leader = -1 },
 			says: "27..60 over 87..120: Nobody can write to or read orders-1: the partition leader is missing. [topic orders]"},
@@ -96,7 +96,7 @@ func TestLastHour(t *testing.T) {
 			says: "87..120: Deleted and made again: topic orders. [topic orders]\n27..60: Deleted and made again: topic orders. [topic orders]"},
 		{name: "a topic gets a partition", before: cut, says: "-3..30: orders has 1 more partition. [topic orders]"},
 		{name: "a group falls behind", since: func(p *snapshot, _ *group) {
-			p.progress = []groupProgress{{Listed: client.Listed{Name: "billing", State: "Stable"}, read: true, members: []diagnosis.Member{{ID: "a-1", Name: "a"}},
+			p.progress = []groupProgress{{ListedGroup: protocol.ListedGroup{Group: "billing", State: "Stable"}, read: true, members: []diagnosis.Member{{ID: "a-1", Name: "a"}},
 				partitions: []diagnosis.Progress{{TopicPartition: protocol.TopicPartition{Topic: "orders"}, Processed: -1, End: 9, Waiting: true, WaitingSince: startTimeAt(p.at.Add(-3*time.Minute), true)}}}}
 		}, says: "?..-120 over 87..120: billing is behind: records wait for long in orders-0. [group billing]"},
 	} {

@@ -81,17 +81,17 @@ func (r *Room) checkGroupIsFree() error {
 		return r.unknownMembersError(err)
 	}
 	for _, g := range list {
-		if g.Name != r.config.Seats.Group {
+		if g.Group != r.config.Seats.Group {
 			continue
 		}
-		groups, err := r.cluster.Describe(ctx, []client.Listed{g})
+		groups, err := r.cluster.Describe(ctx, []protocol.ListedGroup{g})
 		if err != nil {
 			return r.unknownMembersError(err)
 		}
 		for i := range groups {
 			for j := range groups[i].Members {
 				if cl := groups[i].Members[j].Client; !strings.HasSuffix(cl, client.SeatMark) {
-					return fmt.Errorf("%s reads for group %s, so no tab takes partitions from it: the server's operator can allow that", texts.Name(cl), g.Name)
+					return fmt.Errorf("%s reads for group %s, so no tab takes partitions from it: the server's operator can allow that", texts.Name(cl), g.Group)
 				}
 			}
 		}

@@ -29,7 +29,7 @@ type snapshot struct {
 	listed     time.Time // when the metadata of all topics was last requested
 	lived      []int32   // the live brokers in the last metadata response for all topics
 	tried      time.Time // when a later poll last failed; zero if none has failed
-	brokers    []client.Broker
+	brokers    []protocol.BrokerMetadata
 	silent     []int32                 // brokers that are in the metadata but do not respond
 	slow       map[int32]time.Duration // the ping response time of each slow broker
 	headless   bool                    // no controller responds
@@ -43,8 +43,8 @@ type snapshot struct {
 	trouble    string            // why the poll failed; if set, the other fields are from an earlier poll
 	unread     error             // a recent error from an invalid response or a panic in Partita
 
-	moving  map[protocol.TopicPartition]client.Reassignment // reassignments in progress
-	minISRs map[string]int                                  // min.insync.replicas of under-replicated topics
+	moving  map[protocol.TopicPartition]protocol.OngoingReassignment // reassignments in progress
+	minISRs map[string]int                                           // min.insync.replicas of under-replicated topics
 
 	hidden     client.Filtered         // the lists that Kafka may shorten for this user
 	progress   []groupProgress         // all groups that are not ignored, sorted by name

@@ -42,7 +42,7 @@ type survey struct {
 
 // surveyedGroup is one group in a survey.
 type surveyedGroup struct {
-	client.Listed
+	protocol.ListedGroup
 	described  *client.Group // nil if err is set
 	commits    client.Commits
 	partitions []protocol.TopicPartition // the partitions that have an owner or a commit, sorted
@@ -79,12 +79,12 @@ func (p *poller) pollSurvey(ctx context.Context, next *snapshot) {
 		s.job.due = s.rested
 	}
 	plan := surveyPlan{cluster: p.cluster, metadata: &snapshot{brokers: next.brokers, topics: next.topics, silent: next.silent},
-		groups: map[int32][]client.Listed{}, before: s.last, sampled: s.tracker.samples, workers: p.workerGroups(next), drawn: p.apps.report.Topics()}
+		groups: map[int32][]protocol.ListedGroup{}, before: s.last, sampled: s.tracker.samples, workers: p.workerGroups(next), drawn: p.apps.report.Topics()}
 	for name, l := range p.listed {
 		switch {
 		case p.config.Ignored.Match(name):
 		case l.gone.IsZero():
-			plan.groups[l.broker] = append(plan.groups[l.broker], l.Listed)
+			plan.groups[l.broker] = append(plan.groups[l.broker], l.ListedGroup)
 		case !next.isBrokerLive(l.broker): // no coordinator can be asked
 		default:
 			plan.moving = append(plan.moving, name)
@@ -112,7 +112,7 @@ func (p *poller) isSurveyOutdated() bool {
 		return true
 	}
 	for name, l := range p.listed {
-		if g := last.groups[name]; l.gone.IsZero() && !p.config.Ignored.Match(name) && (g == nil || g.Listed != l.Listed) {
+		if g := last.groups[name]; l.gone.IsZero() && !p.config.Ignored.Match(name) && (g == nil || g.ListedGroup != l.ListedGroup) {
 			return true
 		}
 	}
@@ -140,13 +140,13 @@ var errNoBroker = errors.New("no broker answers for it")
 // surveyPlan is the input of one survey. The survey's goroutine only reads it.
 type surveyPlan struct {
 	cluster  *client.Cluster
-	metadata *snapshot                 // only the brokers and topics are set
-	groups   map[int32][]client.Listed // the groups to read, by coordinator
-	moving   []string                  // groups that were just deleted, or are moving to another coordinator
-	before   *survey                   // the previous survey; nil if this survey is the first
+	metadata *snapshot                        // only the brokers and topics are set
+	groups   map[int32][]protocol.ListedGroup // the groups to read, by coordinator
+	moving   []string                         // groups that were just deleted, or are moving to another coordinator
+	before   *survey                          // the previous survey; nil if this survey is the first
 	sampled  map[protocol.TopicPartition]*samples
-	workers  []client.Listed // the groups of Kafka Connect
-	drawn    []string        // the topics in the pictures of the applications
+	workers  []protocol.ListedGroup // the groups of Kafka Connect
+	drawn    []string               // the topics in the pictures of the applications
 }
 
 // run sends the requests of a survey. It reads the commits before the high watermarks, as kafka-consumer-groups
@@ -185,10 +185,10 @@ func (s *survey) group(name string) *surveyedGroup {
 }
 
 // readGroups reads the members and commits of one coordinator's groups.
-func (plan *surveyPlan) readGroups(ctx context.Context, broker int32, list []client.Listed) map[string]*surveyedGroup {
+func (plan *surveyPlan) readGroups(ctx context.Context, broker int32, list []protocol.ListedGroup) map[string]*surveyedGroup {
 	groups := make(map[string]*surveyedGroup, len(list))
 	for _, g := range list {
-		groups[g.Name] = &surveyedGroup{Listed: g, err: errNoBroker}
+		groups[g.Group] = &surveyedGroup{ListedGroup: g, err: errNoBroker}
 	}
 	if slices.Contains(plan.metadata.silent, broker) {
 		return groups
@@ -222,7 +222,7 @@ func (plan *surveyPlan) partitionsOf(g *surveyedGroup) []protocol.TopicPartition
 	if g.described != nil {
 		list = slices.AppendSeq(list, maps.Keys(owners(g.described)))
 		// A classic group reports no owners during a rebalance.
-		if was := plan.before.group(g.Name); was != nil && isRebalancing(g.described.State) {
+		if was := plan.before.group(g.Group); was != nil && isRebalancing(g.described.State) {
 			list = append(list, was.partitions...)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"partita/engine/console/table"
+	"partita/engine/kafka/protocol"
 	"partita/web/monitor/client"
 )
 
@@ -214,7 +215,7 @@ func (p *play) watchStreams(group string) {
 		return
 	}
 	defer c.Close()
-	groups, err := c.Describe(timeoutContext(p.T), []client.Listed{{Name: group, Kind: client.Streams}})
+	groups, err := c.Describe(timeoutContext(p.T), []protocol.ListedGroup{{Group: group, Type: client.Streams}})
 	if err != nil || len(groups) != 1 {
 		p.Errorf("describing %s at %s returned %v, %v; want one group", group, p.at.name, groups, err)
 		return

@@ -1,11 +1,8 @@
 package client
 
 import (
-	"cmp"
 	"context"
 	"errors"
-	"net"
-	"strconv"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
@@ -20,33 +17,38 @@ import (
 // describeStreams describes streams groups. It calls found for each group that a coordinator has answered for.
 // franz-go does not route this request, so describeStreams sends one request to each coordinator.
 func (c *Cluster) describeStreams(ctx context.Context, names []string, found func(g *table.Group, refused error)) (err error) {
-	coordinators, namesAt := c.admin.FindGroupCoordinators(ctx, names...), map[int32][]string{}
-	for _, at := range coordinators.Sorted() {
-		if err = errors.Join(err, at.Err); at.Err == nil {
-			namesAt[at.NodeID] = append(namesAt[at.NodeID], at.Name)
+	q := &kmsg.FindCoordinatorRequest{CoordinatorKeys: names}
+	coordinators, err := q.RequestWith(ctx, c.client)
+	if coordinators == nil {
+		return err
+	}
+	namesAt := map[int32][]string{}
+	for _, at := range coordinators.Coordinators {
+		if err = errors.Join(err, kerr.ErrorForCode(at.ErrorCode)); at.ErrorCode == 0 {
+			namesAt[at.NodeID] = append(namesAt[at.NodeID], at.Key)
 		}
 	}
 	for broker, names := range namesAt {
-		a, failed := (&kmsg.StreamsGroupDescribeRequest{Groups: names}).RequestWith(ctx, c.client.Broker(int(broker)))
-		if err = errors.Join(err, failed); failed != nil {
-			continue
+		all, failed := describeStreams(ctx, c.client.Broker(int(broker)), names)
+		for _, g := range all {
+			found(table.StreamsGroup(&g.value), g.err)
 		}
-		for i := range a.Groups {
-			g, at := table.StreamsGroup(streamsDescription(&a.Groups[i])), coordinators[a.Groups[i].Group]
-			g.Coordinator, g.Address = broker, net.JoinHostPort(at.Host, strconv.Itoa(int(at.Port)))
-			found(g, kerr.ErrorForCode(a.Groups[i].ErrorCode))
-		}
+		err = errors.Join(err, failed)
 	}
 	return err
 }
 
-func (t *ToolCluster) describeStreams(to brokerOf, cmd *protocol.StreamsGroupDescribe) (protocol.Body, error) {
-	a, err := (&kmsg.StreamsGroupDescribeRequest{Groups: cmd.Groups}).RequestWith(t.ctx, to)
-	if err != nil || len(a.Groups) != 1 {
-		return nil, cmp.Or(err, errIncomplete)
+type streamsResult = groupResult[protocol.StreamsGroupDescription]
+
+func describeStreams(ctx context.Context, to kmsg.Requestor, names []string) (list []streamsResult, err error) {
+	a, err := (&kmsg.StreamsGroupDescribeRequest{Groups: names}).RequestWith(ctx, to)
+	if err != nil {
+		return nil, err
 	}
-	in := &a.Groups[0]
-	return &protocol.StreamsGroupDescribeReply{Groups: []protocol.StreamsGroupDescription{*streamsDescription(in)}}, codeError(in.ErrorCode, in.ErrorMessage)
+	for _, in := range a.Groups {
+		list = append(list, streamsResult{in.Group, *streamsDescription(&in), codeError(in.ErrorCode, in.ErrorMessage)})
+	}
+	return list, nil
 }
 
 // streamsDescription converts a described group. It omits client tags, task offsets and the settings of internal
