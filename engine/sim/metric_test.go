@@ -1,0 +1,22 @@
+package sim
+
+import (
+	"testing"
+
+	"partita/engine/kafka/protocol"
+)
+
+// TestMinISRIsCapped checks that a partition with all its replicas in sync does not count as under min.insync.replicas,
+// even if that setting is larger than the number of replicas.
+func TestMinISRIsCapped(t *testing.T) {
+	w := New(Config{Seed: 1})
+	w.Submit(WireBase, 1, &protocol.CreateTopic{Name: "orders", Partitions: 1, ReplicationFactor: 1,
+		Config: []protocol.ConfigEntry{{Name: "min.insync.replicas", Value: "2"}}})
+	w.Settle(0)
+	if topic, _ := w.Engine().Topic("orders"); topic.MinISR != 2 {
+		t.Fatalf("got min.insync.replicas=%d, want 2", topic.MinISR)
+	}
+	if n := measureNamed("UnderMinIsrPartitionCount").read(w, ""); n != 0 {
+		t.Errorf("got UnderMinIsrPartitionCount=%d, want 0", n)
+	}
+}
