@@ -8,15 +8,15 @@ import (
 	"partita/engine/kafka/topology"
 )
 
-// Invariants of consumer, share and streams groups. The variable Invariants explains each of them.
+// Invariants of consumer, share and streams groups.
 const (
-	OneOwnerAcrossEpochs Invariant = "one-owner-across-epochs"
-	EpochsAscend         Invariant = "epochs-ascend"
-	RevocationWatched    Invariant = "revocation-watched"
-	ShareLocked          Invariant = "share-locked"
-	ShareDeliveries      Invariant = "share-deliveries"
-	ShareDeadLetters     Invariant = "share-letters"
-	ShareStart           Invariant = "share-start"
+	OneOwnerAcrossEpochs Invariant = "one-owner-across-epochs" // A partition of a consumer group is with one member, from when it is assigned until its revocation is confirmed.
+	EpochsAscend         Invariant = "epochs-ascend"           // A member's epoch is not beyond that of the target assignment, nor that beyond the group epoch.
+	RevocationWatched    Invariant = "revocation-watched"      // A member that has to give up partitions has a timer that takes it out if it does not.
+	ShareLocked          Invariant = "share-locked"            // A record that a share group has given out belongs to one member, and a timer watches its lock.
+	ShareDeliveries      Invariant = "share-deliveries"        // A record is not given out more often than group.share.delivery.count.limit or the highest share.delivery.count.limit of a group allows.
+	ShareDeadLetters     Invariant = "share-letters"           // A record that a share group has given up on is archived, or somebody writes its dead letter.
+	ShareStart           Invariant = "share-start"             // The share-partition start offset stands before the first record that is not done with, and lies within the log.
 )
 
 func (e *Engine) checkConsumerGroups() error {

@@ -6,14 +6,14 @@ import (
 	"partita/engine/kafka/protocol"
 )
 
-// Invariants of brokers and replicas. The variable Invariants explains each of them.
+// Invariants of brokers and replicas.
 const (
-	ISRWithinReplicas  Invariant = "isr-within-replicas"
-	ISRHasCommitted    Invariant = "isr-has-committed"
-	EligibleCommitted  Invariant = "eligible-has-committed"
-	LeaderEpochsAscend Invariant = "leader-epochs-ascend"
-	ReplicaBounds      Invariant = "replica-bounds"
-	OneLog             Invariant = "one-log"
+	ISRWithinReplicas  Invariant = "isr-within-replicas"    // The ISR and the eligible leader replicas are parts of the assignment with nothing in common, and the partition leader is in the ISR.
+	ISRHasCommitted    Invariant = "isr-has-committed"      // Every in-sync replica has all records below the high watermark, the same as the partition leader.
+	EligibleCommitted  Invariant = "eligible-has-committed" // Every eligible leader replica has all records below the high watermark, unless it lost power.
+	LeaderEpochsAscend Invariant = "leader-epochs-ascend"   // Leader epochs only go up, in the controller and in each replica's log.
+	ReplicaBounds      Invariant = "replica-bounds"         // A replica's log start offset, high watermark and log end offset are in this order.
+	OneLog             Invariant = "one-log"                // A replica's log is the partition leader's up to where it ends or, after a change of leader, diverges.
 )
 
 // checkReplicas verifies that the replicas of each partition are consistent with the partition's log.

@@ -9,38 +9,19 @@ import (
 // The invariants that Monitor checks. They depend on history, so Engine.Check cannot verify them from the current
 // state.
 const (
-	WatermarkRises  cluster.Invariant = "watermark-rises"
-	AckedReplicated cluster.Invariant = "acked-replicated"
-	ReadReplicated  cluster.Invariant = "read-replicated"
-	ReadCommitted   cluster.Invariant = "read-committed"
-	OneOwner        cluster.Invariant = "one-owner-at-a-time"
-	GenerationsRise cluster.Invariant = "generations-rise"
-	AckedKept       cluster.Invariant = "acked-kept"
-	WrittenOnce     cluster.Invariant = "written-once"
-	KeysInOrder     cluster.Invariant = "keys-in-order"
-	CommitOfMember  cluster.Invariant = "commit-of-member"
-	ZombiesFenced   cluster.Invariant = "zombies-fenced"
-	ExactlyOnce     cluster.Invariant = "exactly-once"
+	WatermarkRises  cluster.Invariant = "watermark-rises"     // The high watermark of a partition leader never falls, and a new leader that comes from the ISR has all that was below it.
+	AckedReplicated cluster.Invariant = "acked-replicated"    // A record that was acknowledged with acks=all lies below the high watermark.
+	ReadReplicated  cluster.Invariant = "read-replicated"     // A consumer gets only records below the high watermark.
+	ReadCommitted   cluster.Invariant = "read-committed"      // With isolation.level=read_committed a consumer gets no record of an open or aborted transaction.
+	OneOwner        cluster.Invariant = "one-owner-at-a-time" // In one generation a partition is assigned to at most one consumer.
+	GenerationsRise cluster.Invariant = "generations-rise"    // The generation of a group goes up, as long as its coordinator stays.
+	AckedKept       cluster.Invariant = "acked-kept"          // A record that was acknowledged with acks=all, with min.insync.replicas of at least 2 and without unclean elections, is never lost.
+	WrittenOnce     cluster.Invariant = "written-once"        // A producer with enable.idempotence=true writes each record once.
+	KeysInOrder     cluster.Invariant = "keys-in-order"       // A producer with enable.idempotence=true writes the records of a key in their order.
+	CommitOfMember  cluster.Invariant = "commit-of-member"    // Offsets are committed by members of the group. A member with an older epoch commits only for partitions that it still has.
+	ZombiesFenced   cluster.Invariant = "zombies-fenced"      // Once a partition has a record batch of a producer's epoch, it takes none of an earlier epoch.
+	ExactlyOnce     cluster.Invariant = "exactly-once"        // With processing.guarantee=exactly_once each record has its effect in the output topic once.
 )
-
-// Invariants describes each invariant in one sentence, for display.
-var Invariants = []struct {
-	Name cluster.Invariant
-	Says string
-}{
-	{WatermarkRises, "The high watermark of a partition leader never falls, and a new leader that comes from the ISR has all that was below it."},
-	{AckedReplicated, "A record that was acknowledged with acks=all lies below the high watermark."},
-	{ReadReplicated, "A consumer gets only records below the high watermark."},
-	{ReadCommitted, "With isolation.level=read_committed a consumer gets no record of an open or aborted transaction."},
-	{OneOwner, "In one generation a partition is assigned to at most one consumer."},
-	{GenerationsRise, "The generation of a group goes up, as long as its coordinator stays."},
-	{AckedKept, "A record that was acknowledged with acks=all, with min.insync.replicas of at least 2 and without unclean elections, is never lost."},
-	{WrittenOnce, "A producer with enable.idempotence=true writes each record once."},
-	{KeysInOrder, "A producer with enable.idempotence=true writes the records of a key in their order."},
-	{ExactlyOnce, "With processing.guarantee=exactly_once each record has its effect in the output topic once."},
-	{ZombiesFenced, "Once a partition has a record batch of a producer's epoch, it takes none of an earlier epoch."},
-	{CommitOfMember, "Offsets are committed by members of the group. A member with an older epoch commits only for partitions that it still has."},
-}
 
 // flushing is the setting that allows a broker to lose unflushed records in a power failure.
 const flushing = "log.flush.interval.messages"
