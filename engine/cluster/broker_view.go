@@ -129,25 +129,3 @@ func (e *Engine) Replicas(id protocol.TopicID, index protocol.Partition, dst []R
 	}
 	return dst
 }
-
-// LeaderEpochs calls visit with each leader epoch in a replica's log and the epoch's start offset. It stops when
-// visit returns false.
-func (e *Engine) LeaderEpochs(id protocol.TopicID, index protocol.Partition, broker int32, visit func(epoch int32, start protocol.Offset) bool) {
-	p := e.partitionAt(id, index)
-	if p == nil {
-		return
-	}
-	if p.rep == nil {
-		if broker == p.home {
-			visit(0, p.Start)
-		}
-		return
-	}
-	if r := p.rep.at(broker); r != nil {
-		for _, s := range r.epochs {
-			if !visit(s.Epoch, s.Start) {
-				return
-			}
-		}
-	}
-}

@@ -16,15 +16,12 @@ type TransactionView struct {
 	TimeoutMs       int32
 	Start           protocol.Time             // start time of the transaction, or -1 without an open transaction
 	Partitions      []protocol.TopicPartition // the transaction's partitions; shares the engine's memory
-	Unmarked        []protocol.TopicPartition // partitions that still need a marker; shares the engine's memory
-	Coordinator     protocol.Partition        // the partition of TransactionsTopic whose leader is the coordinator
 }
 
 // Transactions calls visit for every transactional id in order of creation, until visit returns false.
 func (e *Engine) Transactions(visit func(TransactionView) bool) {
 	for _, x := range e.txns.byID {
-		if x != nil && !visit(TransactionView{x.name, x.state, x.producer, x.epoch, x.timeoutMs, x.start,
-			x.partitions, x.markers, x.log}) {
+		if x != nil && !visit(TransactionView{x.name, x.state, x.producer, x.epoch, x.timeoutMs, x.start, x.partitions}) {
 			return
 		}
 	}

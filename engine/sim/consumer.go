@@ -103,12 +103,6 @@ func (w *World) MissingTopic(topics []string) string {
 // Sink returns the kind of side effect that the consumer's application has for each record.
 func (c *Consumer) Sink() Sink { return c.sink }
 
-// InHand calls visit for each record of a partition that the application has polled but not yet processed. It
-// stops when visit returns false.
-func (c *Consumer) InHand(id protocol.TopicID, p protocol.Partition, visit func(o protocol.Offset, key, value []byte) bool) {
-	c.machine.InHand(id, p, visit)
-}
-
 // Processing returns the record that the application is processing. ok is false if the application is idle or the
 // consumer is not running.
 func (c *Consumer) Processing() (id protocol.TopicID, p protocol.Partition, o protocol.Offset, ok bool) {

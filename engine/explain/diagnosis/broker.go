@@ -141,10 +141,10 @@ func (x *examination) offerLessSafety(f *fault) {
 		}
 	}
 	if len(f.has[noLeader].partitions) > 0 {
-		f.offerSetting(texts.Say("Force an unclean election"), append(lines, "elect unclean")...)
+		f.offer(texts.Say("Force an unclean election"), append(lines, "elect unclean")...)
 		return
 	}
-	f.offerSetting(texts.Say("Accept a single replica"), lines...)
+	f.offer(texts.Say("Accept a single replica"), lines...)
 }
 
 func describeFrozen(_ *examination, f *fault) {

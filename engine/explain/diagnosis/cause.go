@@ -132,9 +132,8 @@ type Effect struct {
 
 // Remedy is a way to end a cause.
 type Remedy struct {
-	Label        string // a short imperative, such as "Start broker 103"
-	Lines        string // the script commands that apply the remedy, separated by newlines
-	Reconfigures bool   // the remedy changes a setting, instead of undoing a fault or adding capacity
+	Label string // a short imperative, such as "Start broker 103"
+	Lines string // the script commands that apply the remedy, separated by newlines
 }
 
 // IsWish reports whether script lines only declare that a consumer or a broker needs less time for the same work. No

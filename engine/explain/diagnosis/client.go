@@ -82,7 +82,7 @@ func (x *examination) examineQuotas() {
 		if q.Rule.User != "" {
 			line += " user=" + word(q.Rule.User)
 		}
-		c.offerSetting(texts.Say("Remove the quota"), line+" "+q.Rule.Key+"=")
+		c.offer(texts.Say("Remove the quota"), line+" "+q.Rule.Key+"=")
 		if x.quotas == nil {
 			x.quotas = map[string]*Cause{}
 		}
@@ -120,7 +120,7 @@ func (x *examination) examineProducer(p *Producer) {
 	}
 	c.Label = texts.Say("fenced")
 	c.Text = texts.Say("Producer {0} is fenced: {1} has taken over its transactional.id, {2}.", p.Name, p.FencedBy, p.TransactionalID)
-	c.offerSetting(texts.Say("Give producer {0} its own id", p.Name), "producer set "+word(p.Name)+" transactional.id="+word(p.TransactionalID+"-"+p.Name))
+	c.offer(texts.Say("Give producer {0} its own id", p.Name), "producer set "+word(p.Name)+" transactional.id="+word(p.TransactionalID+"-"+p.Name))
 }
 
 // affects reports whether an effect on partitions stops or delays the writes of a producer.

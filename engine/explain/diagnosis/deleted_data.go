@@ -60,7 +60,7 @@ func (g *groupExam) describeDeleted(records int64) string {
 }
 
 func (g *groupExam) offerRetention(c *Cause) {
-	c.offerSetting(texts.Say("Keep records for a day"), g.retentionLines()...)
+	c.offer(texts.Say("Keep records for a day"), g.retentionLines()...)
 }
 
 // retentionLines returns the lines that keep the group's unread records for a day, in topics that can delete them

@@ -85,7 +85,7 @@ func (g *groupExam) examineDeserted() {
 			like.App.Settings += " share=true"
 		}
 		c.offer(addConsumersLabel(1), g.newConsumerLines(&like, 1)...)
-		c.offerSetting(texts.Say("Delete the group"), "group delete "+word(g.Name))
+		c.offer(texts.Say("Delete the group"), "group delete "+word(g.Name))
 	}
 }
 
@@ -224,7 +224,7 @@ func (g *groupExam) offerFasterReaders(c *Cause, busiest *Progress, n int) {
 	process := "process=" + itoa(ms) + "ms"
 	slow := slices.DeleteFunc(g.readers(), func(m *Member) bool { return m.App == nil || m.App.ProcessMs <= ms })
 	lines := append(consumerLines("set", slow, " "+process), g.newConsumerLines(like, n, process)...)
-	c.offerSetting(texts.Say("{0} and speed up", addConsumersLabel(n)), lines...)
+	c.offer(texts.Say("{0} and speed up", addConsumersLabel(n)), lines...)
 }
 
 // offerSpeed offers a remedy that shortens the processing time of lagging and overloaded members. The new time
@@ -237,7 +237,7 @@ func (g *groupExam) offerSpeed(c *Cause, lagging []*Member) {
 			lines = append(lines, "consumer set "+word(m.Name)+" process="+itoa(ms)+"ms")
 		}
 	}
-	c.offerSetting(texts.Say("Process faster"), lines...)
+	c.offer(texts.Say("Process faster"), lines...)
 }
 
 // examineBusy finds simulated consumers that have been processing one batch for long.

@@ -50,9 +50,9 @@ func (g *groupExam) reportBadRecord(p *Progress, members []*Member) {
 		lines = append(lines, consumerLines("restart", members, "")...)
 		g.explainAll()
 	}
-	c.offerSetting(texts.Say("Put the record aside"), lines...)
+	c.offer(texts.Say("Put the record aside"), lines...)
 	if !p.Failure.Crashes {
-		c.offerSetting(texts.Say("Skip the record"), consumerLines("seek", members, " "+p.TopicPartition.String()+" "+itoa(p.Failure.Offset+1))...)
+		c.offer(texts.Say("Skip the record"), consumerLines("seek", members, " "+p.TopicPartition.String()+" "+itoa(p.Failure.Offset+1))...)
 	}
 }
 
@@ -99,9 +99,9 @@ func (g *groupExam) offerShorterBatches(c *Cause, app *App) {
 		return m.App != nil && m.State == MemberRunning && m.App.MaxPollRecords*m.App.ProcessMs > m.App.MaxPollMs
 	})
 	if fit := app.MaxPollMs / 2 / app.ProcessMs; fit > 0 {
-		c.offerSetting(texts.Say("Set max.poll.records to {0}", itoa(fit)), consumerLines("set", all, " max.poll.records="+itoa(fit))...)
+		c.offer(texts.Say("Set max.poll.records to {0}", itoa(fit)), consumerLines("set", all, " max.poll.records="+itoa(fit))...)
 	}
-	c.offerSetting(texts.Say("Raise max.poll.interval.ms"), consumerLines("set", all, " max.poll.interval.ms="+itoa(min(2*app.MaxPollRecords*app.ProcessMs, 1<<31-1)))...)
+	c.offer(texts.Say("Raise max.poll.interval.ms"), consumerLines("set", all, " max.poll.interval.ms="+itoa(min(2*app.MaxPollRecords*app.ProcessMs, 1<<31-1)))...)
 }
 
 // examineNetworks adds the effects of faulty networks on the group's running members.
@@ -287,7 +287,7 @@ func (g *groupExam) offerPoliteDeploys(c *Cause) {
 		for _, m := range deployed {
 			static = appendOnce(static, "consumer set "+word(m.Name)+" group.instance.id="+word(m.Name))
 		}
-		c.offerSetting(texts.Say("Make the members static"), static...)
+		c.offer(texts.Say("Make the members static"), static...)
 	}
-	c.offerSetting(texts.Say("Close consumers before a deploy"), consumerLines("set", deployed, " deploy.close=true")...)
+	c.offer(texts.Say("Close consumers before a deploy"), consumerLines("set", deployed, " deploy.close=true")...)
 }

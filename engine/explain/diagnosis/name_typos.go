@@ -171,7 +171,7 @@ func (g *groupExam) reportSubscription(quiet string, intended *Topic, text strin
 	if moves != nil {
 		label, lines = texts.Say("Write to {0}, and read the rest of {1}", quiet, intended.Name), append(moves, g.resubscribeLines(members, quiet, quiet+","+intended.Name)...)
 	}
-	c.offerSetting(label, lines...)
+	c.offer(label, lines...)
 }
 
 func describeSimilar(t *Topic, readers string) string {
@@ -212,7 +212,7 @@ func (g *groupExam) addSuccessor(c *Cause) {
 	}
 	c.Outlook = texts.Say("The group {0} has almost the same name and reads the same topic, but with its own committed offsets.", other.Name)
 	if strays := other.runningConsumers(); len(strays) > 0 && !g.Live {
-		c.offerSetting(texts.Say("Move {0} to {1}", memberList(strays), g.Name), slices.Concat(consumerLines("remove", strays, ""),
+		c.offer(texts.Say("Move {0} to {1}", memberList(strays), g.Name), slices.Concat(consumerLines("remove", strays, ""),
 			g.newConsumerLines(strays[0], len(strays), "group="+word(g.Name)), []string{"advance 5s", "group delete " + word(other.Name)})...)
 	}
 }

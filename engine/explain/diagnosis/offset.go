@@ -85,5 +85,5 @@ func (g *groupExam) offerReset(c *Cause, resets []string) {
 	}) {
 		resets = nil
 	}
-	c.offerSetting(texts.Say("Reset the offsets"), resets...)
+	c.offer(texts.Say("Reset the offsets"), resets...)
 }

@@ -8,17 +8,10 @@ import (
 	"partita/engine/kafka/protocol"
 )
 
-// offer appends a remedy that undoes a fault or adds capacity. It appends nothing if lines is empty.
+// offer appends a remedy. It appends nothing if lines is empty.
 func (c *Cause) offer(label string, lines ...string) {
 	if len(lines) > 0 {
 		c.Remedies = append(c.Remedies, Remedy{Label: label, Lines: strings.Join(lines, "\n")})
-	}
-}
-
-// offerSetting appends a remedy that changes a setting.
-func (c *Cause) offerSetting(label string, lines ...string) {
-	if c.offer(label, lines...); len(lines) > 0 {
-		c.Remedies[len(c.Remedies)-1].Reconfigures = true
 	}
 }
 

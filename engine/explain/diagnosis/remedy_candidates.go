@@ -136,7 +136,7 @@ func (x *examination) offerReplicasElsewhere(c *Cause, sick []int32) {
 			lines = append(lines, line+replicaList(healthy[:min(len(healthy), offsetsReplicas)]))
 		}
 	}
-	c.offerSetting(texts.Say("Move the replicas to {0}", brokerPhrase(healthy)), lines...)
+	c.offer(texts.Say("Move the replicas to {0}", brokerPhrase(healthy)), lines...)
 }
 
 // offsetsReplicas is Kafka's default for offsets.topic.replication.factor.
@@ -159,9 +159,9 @@ func (x *examination) offerSingleReplica(c *Cause) {
 		}
 	}
 	if leaderless {
-		c.offerSetting(texts.Say("Force an unclean election"), append(lines, "elect unclean")...)
+		c.offer(texts.Say("Force an unclean election"), append(lines, "elect unclean")...)
 	} else {
-		c.offerSetting(texts.Say("Accept a single replica"), lines...)
+		c.offer(texts.Say("Accept a single replica"), lines...)
 	}
 }
 

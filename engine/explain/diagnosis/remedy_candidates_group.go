@@ -27,21 +27,21 @@ func (g *groupExam) offerForGroup(c *Cause) {
 		g.offerFasterWork(c, running)
 	case HotKey:
 		g.offerDividedKey(c, running)
-		c.offerSetting(texts.Say("Process in 4 threads, out of order"), consumerLines("set", running, " threads=4 threads.order=record")...)
+		c.offer(texts.Say("Process in 4 threads, out of order"), consumerLines("set", running, " threads=4 threads.order=record")...)
 	case Behind, Busy, Deleted:
 		g.offerWithoutSlow(c)
 		g.offerMoreCapacity(c, running)
 		g.offerFasterWork(c, running)
 	case Recreated: // a consumer finds new partitions only with its next metadata request
 		if len(c.Remedies) > 0 && len(running) > 0 {
-			c.offerSetting(texts.Say("{0}, from the oldest record", c.Remedies[0].Label), append([]string{c.Remedies[0].Lines}, consumerLines("set", running, " auto.offset.reset=earliest")...)...)
+			c.offer(texts.Say("{0}, from the oldest record", c.Remedies[0].Label), append([]string{c.Remedies[0].Lines}, consumerLines("set", running, " auto.offset.reset=earliest")...)...)
 		}
 	case OpenTxn:
-		c.offerSetting(texts.Say("Read uncommitted records"), consumerLines("set", running, " isolation.level=read_uncommitted")...)
+		c.offer(texts.Say("Read uncommitted records"), consumerLines("set", running, " isolation.level=read_uncommitted")...)
 	case Missed, Ahead:
 		g.offerJump(c, texts.Say("Read again from the beginning"), "earliest")
 		if c.Kind == Missed && !g.Share { // the setting has no effect once the group has committed
-			c.offerSetting(texts.Say("Set auto.offset.reset to earliest"), consumerLines("set", running, " auto.offset.reset=earliest")...)
+			c.offer(texts.Say("Set auto.offset.reset to earliest"), consumerLines("set", running, " auto.offset.reset=earliest")...)
 		}
 	}
 	if c.Kind == Missed && slices.ContainsFunc(g.Progress, func(p Progress) bool { return p.Deleted.Records > 0 }) {
@@ -117,12 +117,12 @@ func (g *groupExam) offerBetterStarts(c *Cause, stopped []*Member, label string)
 	if rewinds {
 		starts = append(consumerLines("set", stopped, " auto.offset.reset=earliest"), starts...)
 		label = texts.Say("{0}, from the oldest record", label)
-		c.offerSetting(label, starts...)
+		c.offer(label, starts...)
 	}
 	if longer := g.retentionLines(); len(longer) > 0 {
 		starts = append(longer, starts...)
 		label = texts.Say("{0}, and keep records for a day", label)
-		c.offerSetting(label, starts...)
+		c.offer(label, starts...)
 	}
 	if more := g.readerLines(stopped, g.partitionCount(g.busiestTopic())); len(more) > 0 {
 		for i := 0; i < len(more) && rewinds; i++ {
@@ -131,7 +131,7 @@ func (g *groupExam) offerBetterStarts(c *Cause, stopped []*Member, label string)
 		c.offer(texts.Say("{0}, with {1} more", label, itoa(len(more))), slices.Concat(starts, more)...)
 	}
 	if stopped[0].App.ProcessMs > 0 && stopped[0].App.Threads <= 1 && !g.Share {
-		c.offerSetting(texts.Say("{0}, with 4 threads", label), append(consumerLines("set", stopped, " threads=4"), starts...)...)
+		c.offer(texts.Say("{0}, with 4 threads", label), append(consumerLines("set", stopped, " threads=4"), starts...)...)
 	}
 }
 
@@ -168,9 +168,9 @@ func (g *groupExam) offerFasterWork(c *Cause, consumers []*Member) {
 		}
 	}
 	if !slices.ContainsFunc(c.Remedies, func(r Remedy) bool { return r.Label == texts.Say("Process faster") }) {
-		c.offerSetting(texts.Say("Process faster"), faster...)
+		c.offer(texts.Say("Process faster"), faster...)
 	}
-	c.offerSetting(texts.Say("Process in 4 threads"), threads...)
+	c.offer(texts.Say("Process in 4 threads"), threads...)
 }
 
 // offerMoreCapacity offers one consumer for each partition. If each partition already has its own consumer, or is too
@@ -227,7 +227,7 @@ func (g *groupExam) offerDividedKey(c *Cause, consumers []*Member) {
 	if len(more) > 0 {
 		label = texts.Say("{0}, and add consumers", label)
 	}
-	c.offerSetting(label, append(lines, more...)...)
+	c.offer(label, append(lines, more...)...)
 }
 
 // dividedKeys returns a value for a producer's keys= in which the hot key has keyParts suffixes. Each other key is
@@ -270,5 +270,5 @@ func (g *groupExam) offerJump(c *Cause, label, target string) {
 	if len(running) == 0 {
 		running = g.stoppedConsumers()
 	}
-	c.offerSetting(label, append(lines, consumerLines("restart", running, "")...)...)
+	c.offer(label, append(lines, consumerLines("restart", running, "")...)...)
 }

@@ -192,9 +192,6 @@ func TestVarints(t *testing.T) {
 		if got, n := Varlong(append(b, 0xff)); got != v || n != len(b) {
 			t.Errorf("Varlong does not round-trip %d: got %d from %d bytes", v, got, n)
 		}
-		if got, n := Varint(b); v == int64(int32(v)) && (int64(got) != v || n != len(b)) {
-			t.Errorf("Varint does not round-trip %d: got %d from %d bytes", v, got, n)
-		}
 		if _, n := Varlong(b[:len(b)-1]); n != 0 {
 			t.Errorf("Varlong of the truncated encoding of %d: got n = %d, want 0", v, n)
 		}

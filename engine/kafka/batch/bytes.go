@@ -74,24 +74,15 @@ func VarintSize(v int64) int {
 	return n
 }
 
-// Varint decodes a zigzag varint of at most 5 bytes. n is the number of bytes read, 0 if b is too short, or -1 if
+// Varlong decodes a zigzag varint of at most 10 bytes. n is the number of bytes read, 0 if b is too short, or -1 if
 // the varint is too long.
-func Varint(b []byte) (v int32, n int) {
-	if len(b) > 0 && b[0] < 0x80 { // fast path: most lengths and deltas fit into one byte
-		return int32(b[0]>>1) ^ -int32(b[0]&1), 1
-	}
-	u, n := uvarint(b, 5)
-	return int32(uint32(u)>>1) ^ -int32(u&1), n
-}
-
-// Varlong is like Varint, but decodes an int64 of at most 10 bytes.
 func Varlong(b []byte) (v int64, n int) {
 	u, n := uvarint(b, 10)
 	return int64(u>>1) ^ -int64(u&1), n
 }
 
 // Uvarint decodes an unsigned varint of at most 5 bytes, as used in compact lengths and tagged fields. n has the
-// same meaning as in Varint.
+// same meaning as in Varlong.
 func Uvarint(b []byte) (v uint32, n int) {
 	u, n := uvarint(b, 5)
 	return uint32(u), n
