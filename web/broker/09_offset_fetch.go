@@ -3,7 +3,6 @@ package broker
 import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
-	"partita/engine/cluster"
 	"partita/engine/kafka/protocol"
 )
 
@@ -64,11 +63,7 @@ func unknownTopicOffsets(t *kmsg.OffsetFetchRequestGroupTopic) kmsg.OffsetFetchR
 // idOf returns a topic's id. It returns the zero id before version 10, or if the topic does not exist.
 func (c *call) idOf(topic string) (id [16]byte) {
 	if c.version >= 10 {
-		c.withEngine(func(e *cluster.Engine) {
-			if view, ok := e.Topic(topic); ok {
-				id = topicUUID(c.cluster, view.ID)
-			}
-		})
+		id = c.topicUUIDNamed(topic)
 	}
 	return id
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"partita/engine/base/lists"
 	"partita/engine/cluster"
 	"partita/engine/kafka/assignor"
 	"partita/engine/kafka/protocol"
@@ -30,7 +31,7 @@ func consumerGroupHeartbeat(c *call, q *kmsg.ConsumerGroupHeartbeatRequest, a *k
 	}
 	for i := range q.Topics {
 		t := &q.Topics[i]
-		cmd.Owned = append(cmd.Owned, protocol.OwnedTopic{Topic: topicOf(c.cluster, t.TopicID), Partitions: partitions(t.Partitions)})
+		cmd.Owned = append(cmd.Owned, protocol.OwnedTopic{Topic: topicOf(c.cluster, t.TopicID), Partitions: lists.Convert[protocol.Partition](t.Partitions)})
 	}
 	r := c.apply(cmd)
 	if a.ErrorCode, a.ErrorMessage = int16(r.Code), orNull(r.Reason); r.Reason == "" {
@@ -46,7 +47,7 @@ func consumerGroupHeartbeat(c *call, q *kmsg.ConsumerGroupHeartbeatRequest, a *k
 		for i := range body.Assignment {
 			t := &body.Assignment[i]
 			a.Assignment.Topics = append(a.Assignment.Topics, kmsg.ConsumerGroupHeartbeatResponseAssignmentTopic{
-				TopicID: topicUUID(c.cluster, t.Topic), Partitions: numbers(t.Partitions)})
+				TopicID: topicUUID(c.cluster, t.Topic), Partitions: lists.Convert[int32](t.Partitions)})
 		}
 	}
 }
@@ -134,20 +135,4 @@ func (c *call) memberErrorMessage(kind, group, member, instance string, epoch in
 		})
 	}
 	return why
-}
-
-func partitions(numbers []int32) []protocol.Partition {
-	list := make([]protocol.Partition, len(numbers))
-	for i, n := range numbers {
-		list[i] = protocol.Partition(n)
-	}
-	return list
-}
-
-func numbers(partitions []protocol.Partition) []int32 {
-	list := make([]int32, len(partitions))
-	for i, p := range partitions {
-		list[i] = int32(p)
-	}
-	return list
 }

@@ -3,6 +3,7 @@ package broker
 import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"partita/engine/base/lists"
 	"partita/engine/cluster"
 	"partita/engine/kafka/protocol"
 )
@@ -55,7 +56,7 @@ func (c *call) assignment(e *cluster.Engine, owned []protocol.OwnedTopic) (a kms
 	for i := range owned {
 		t := &owned[i]
 		a.TopicPartitions = append(a.TopicPartitions, kmsg.AssignmentTopicPartition{
-			TopicID: topicUUID(c.cluster, t.Topic), Topic: e.TopicName(t.Topic), Partitions: numbers(t.Partitions)})
+			TopicID: topicUUID(c.cluster, t.Topic), Topic: e.TopicName(t.Topic), Partitions: lists.Convert[int32](t.Partitions)})
 	}
 	return a
 }

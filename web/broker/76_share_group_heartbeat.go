@@ -3,6 +3,7 @@ package broker
 import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"partita/engine/base/lists"
 	"partita/engine/kafka/protocol"
 )
 
@@ -29,7 +30,7 @@ func shareGroupHeartbeat(c *call, q *kmsg.ShareGroupHeartbeatRequest, a *kmsg.Sh
 		for i := range body.Assignment {
 			t := &body.Assignment[i]
 			a.Assignment.TopicPartitions = append(a.Assignment.TopicPartitions, kmsg.ShareGroupHeartbeatResponseAssignmentTopicPartition{
-				TopicID: topicUUID(c.cluster, t.Topic), Partitions: numbers(t.Partitions)})
+				TopicID: topicUUID(c.cluster, t.Topic), Partitions: lists.Convert[int32](t.Partitions)})
 		}
 	}
 }

@@ -3,6 +3,7 @@ package broker
 import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"partita/engine/base/lists"
 	"partita/engine/kafka/protocol"
 )
 
@@ -32,7 +33,7 @@ func shareFetch(c *call, q *kmsg.ShareFetchRequest, a *kmsg.ShareFetchResponse) 
 		MinBytes: q.MinBytes, MaxBytes: min(q.MaxBytes, maxShareFetchBytes), MaxRecords: q.MaxRecords, BatchSize: q.BatchSize, Strict: q.ShareAcquireMode == recordLimit, Parts: parts.parts}
 	for i := range q.ForgottenTopicsData {
 		t := &q.ForgottenTopicsData[i]
-		cmd.Forget = append(cmd.Forget, protocol.OwnedTopic{Topic: topicOf(c.cluster, t.TopicID), Partitions: partitions(t.Partitions)})
+		cmd.Forget = append(cmd.Forget, protocol.OwnedTopic{Topic: topicOf(c.cluster, t.TopicID), Partitions: lists.Convert[protocol.Partition](t.Partitions)})
 	}
 	r := c.apply(cmd)
 	a.ErrorCode, a.ErrorMessage = int16(r.Code), orNull(r.Reason)

@@ -3,6 +3,7 @@ package broker
 import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"partita/engine/base/lists"
 	"partita/engine/kafka/protocol"
 )
 
@@ -121,7 +122,7 @@ func internalTopics(given []kmsg.TopicInfo) (topics []protocol.InternalTopic) {
 
 func taskIDs(given []kmsg.TaskIDs) (ids []protocol.TaskIDs) {
 	for _, id := range given {
-		ids = append(ids, protocol.TaskIDs{Subtopology: id.SubtopologyID, Partitions: partitions(id.Partitions)})
+		ids = append(ids, protocol.TaskIDs{Subtopology: id.SubtopologyID, Partitions: lists.Convert[protocol.Partition](id.Partitions)})
 	}
 	return ids
 }
@@ -138,7 +139,7 @@ func wireAssignment(a *protocol.TaskAssignment) kmsg.StreamsAssignment {
 	convert := func(ids []protocol.TaskIDs) []kmsg.TaskIDs {
 		list := make([]kmsg.TaskIDs, len(ids))
 		for i, id := range ids {
-			list[i] = kmsg.TaskIDs{SubtopologyID: id.Subtopology, Partitions: numbers(id.Partitions)}
+			list[i] = kmsg.TaskIDs{SubtopologyID: id.Subtopology, Partitions: lists.Convert[int32](id.Partitions)}
 		}
 		return list
 	}
@@ -152,11 +153,11 @@ func wireEndpoints(endpoints []protocol.EndpointPartitions) []kmsg.StreamsGroupH
 		out.UserEndpoint = kmsg.Endpoint{Host: e.Endpoint.Host, Port: uint16(e.Endpoint.Port)}
 		for _, t := range e.Active {
 			out.ActivePartitions = append(out.ActivePartitions,
-				kmsg.StreamsGroupHeartbeatResponsePartitionsByUserEndpointActivePartition{Topic: t.Topic, Partitions: numbers(t.Partitions)})
+				kmsg.StreamsGroupHeartbeatResponsePartitionsByUserEndpointActivePartition{Topic: t.Topic, Partitions: lists.Convert[int32](t.Partitions)})
 		}
 		for _, t := range e.Standby {
 			out.StandbyPartitions = append(out.StandbyPartitions,
-				kmsg.StreamsGroupHeartbeatResponsePartitionsByUserEndpointStandbyPartition{Topic: t.Topic, Partitions: numbers(t.Partitions)})
+				kmsg.StreamsGroupHeartbeatResponsePartitionsByUserEndpointStandbyPartition{Topic: t.Topic, Partitions: lists.Convert[int32](t.Partitions)})
 		}
 	}
 	return list

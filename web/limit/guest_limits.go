@@ -5,6 +5,7 @@ import (
 	"log/slog"
 	"net/netip"
 	"runtime"
+	"slices"
 	"strings"
 	"time"
 
@@ -87,12 +88,8 @@ var (
 
 // IsTemporary reports whether err is a refusal after which the guest can try again later.
 func IsTemporary(err error) bool {
-	for _, refusal := range []error{ErrFull, ErrCrowd, ErrTooMany, ErrRooms, ErrSeats, ErrMemory, ErrNoise} {
-		if errors.Is(err, refusal) {
-			return true
-		}
-	}
-	return false
+	refusals := []error{ErrFull, ErrCrowd, ErrTooMany, ErrRooms, ErrSeats, ErrMemory, ErrNoise}
+	return slices.ContainsFunc(refusals, func(refusal error) bool { return errors.Is(err, refusal) })
 }
 
 // Door holds the budgets of one server. It is safe for concurrent use.

@@ -88,3 +88,12 @@ func SortUnique(list []string) []string {
 	}
 	return list[:n]
 }
+
+// Convert converts each number of a list to another type. The result is never nil.
+func Convert[To, From ~int32](list []From) []To {
+	converted := make([]To, len(list))
+	for i, n := range list {
+		converted[i] = To(n)
+	}
+	return converted
+}

@@ -118,7 +118,7 @@ func (g *Group) Offsets(committed []protocol.TopicPartition, of func(protocol.To
 	}
 	Sort(owned)
 	for _, at := range committed {
-		for len(owned) > 0 && Before(&owned[0], &at) {
+		for len(owned) > 0 && owned[0].Before(at) {
 			owned = owned[1:]
 		}
 		if len(owned) == 0 || owned[0] != at {
@@ -146,10 +146,5 @@ func (g *Group) byPartitions() []int {
 
 // Sort sorts partitions by topic and partition number.
 func Sort(list []protocol.TopicPartition) {
-	lists.SortBy(len(list), func(i, j int) bool { return Before(&list[i], &list[j]) }, func(i, j int) { list[i], list[j] = list[j], list[i] })
-}
-
-// Before reports whether a sorts before b, by topic and partition number.
-func Before(a, b *protocol.TopicPartition) bool {
-	return a.Topic < b.Topic || a.Topic == b.Topic && a.Partition < b.Partition
+	lists.SortBy(len(list), func(i, j int) bool { return list[i].Before(list[j]) }, func(i, j int) { list[i], list[j] = list[j], list[i] })
 }

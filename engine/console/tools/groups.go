@@ -132,15 +132,9 @@ func (r *runner) listGroups(c *admin, o *options) {
 // listContains reports whether a comma-separated list contains word, ignoring case. An empty list matches every
 // word.
 func listContains(list, word string) bool {
-	if list == "" {
-		return true
-	}
-	for _, one := range strings.Split(list, ",") {
-		if strings.ToLower(strings.TrimSpace(one)) == strings.ToLower(word) {
-			return true
-		}
-	}
-	return false
+	return list == "" || slices.ContainsFunc(strings.Split(list, ","), func(one string) bool {
+		return strings.ToLower(strings.TrimSpace(one)) == strings.ToLower(word)
+	})
 }
 
 // groups returns the names given with --group, or all groups of the tool with --all-groups. The names are sorted and

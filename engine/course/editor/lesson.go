@@ -77,13 +77,13 @@ func firstLine(c *lesson.Choice) int {
 }
 
 func (r *review) addScene(line int, heading, text string, blocks ...[]lesson.Line) {
-	r.add("scene", strconv.Itoa(line), heading, text, strings.Join(textsOf(slices.Concat(blocks...)), "\n"))
+	r.add("scene", strconv.Itoa(line), heading, text, strings.Join(lesson.Texts(slices.Concat(blocks...)), "\n"))
 }
 
 // addAnswers adds the answers to a question. An answer is right if its conditions hold after the given lines have
 // run. Without lines, no answer is right.
 func (r *review) addAnswers(options []lesson.Option, after []lesson.Line) {
-	run := lint.Figure{Lines: textsOf(after)}.Start()
+	run := lint.Figure{Lines: lesson.Texts(after)}.Start()
 	for _, o := range options {
 		fails := func(condition lesson.Line) bool {
 			_, err := run.Run(condition.Text)
@@ -91,11 +91,4 @@ func (r *review) addAnswers(options []lesson.Option, after []lesson.Line) {
 		}
 		r.add("answer", o.Says, flag(after != nil && run.Err == nil && !slices.ContainsFunc(o.Conditions, fails)))
 	}
-}
-
-func textsOf(lines []lesson.Line) (texts []string) {
-	for _, line := range lines {
-		texts = append(texts, line.Text)
-	}
-	return texts
 }

@@ -52,7 +52,7 @@ func (n *Night) Check(file string) []Problem {
 
 // tryWay returns the verdict for a fix or a trap. It adds a problem for each of its lines that fails.
 func (c *checker) tryWay(j *grader.Judge, n *Night, way *Way) grader.Verdict {
-	v := j.Try(textsOf(way.Lines), grader.Limits{}).Verdict()
+	v := j.Try(Texts(way.Lines), grader.Limits{}).Verdict()
 	if v.Err != nil {
 		c.run(n.Start, way.Lines)
 	}

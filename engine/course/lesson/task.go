@@ -12,20 +12,21 @@ import (
 
 // Task returns the lesson's task in the form that package grader needs.
 func (l *Lesson) Task() grader.Task {
-	return grader.Task{Start: textsOf(slices.Concat(l.Start, l.Ask.Lines)), Goals: textsOf(l.Goals), Trial: textsOf(l.Trial),
-		Ways: [][]string{textsOf(l.Solution)}, Fixed: l.Fixed}
+	return grader.Task{Start: Texts(slices.Concat(l.Start, l.Ask.Lines)), Goals: Texts(l.Goals), Trial: Texts(l.Trial),
+		Ways: [][]string{Texts(l.Solution)}, Fixed: l.Fixed}
 }
 
 // Task returns the night's task in the form that package grader needs.
 func (n *Night) Task() grader.Task {
-	t := grader.Task{Start: textsOf(n.Start), Fixed: n.Fixed}
+	t := grader.Task{Start: Texts(n.Start), Fixed: n.Fixed}
 	for i := range n.Ways {
-		t.Ways = append(t.Ways, textsOf(n.Ways[i].Lines))
+		t.Ways = append(t.Ways, Texts(n.Ways[i].Lines))
 	}
 	return t
 }
 
-func textsOf(lines []Line) (texts []string) {
+// Texts returns the text of each line.
+func Texts(lines []Line) (texts []string) {
 	for _, line := range lines {
 		texts = append(texts, line.Text)
 	}

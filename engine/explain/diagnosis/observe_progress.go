@@ -46,9 +46,7 @@ func (o *Observer) observeProgress(g *Group, id protocol.GroupID, outside []*sim
 	}
 	g.Progress = slices.DeleteFunc(g.Progress, func(p Progress) bool { return p.End < 0 }) // the topic was deleted
 	list := g.Progress
-	lists.SortBy(len(list), func(i, j int) bool {
-		return list[i].Topic < list[j].Topic || list[i].Topic == list[j].Topic && list[i].Partition < list[j].Partition
-	}, func(i, j int) { list[i], list[j] = list[j], list[i] })
+	lists.SortBy(len(list), func(i, j int) bool { return list[i].Before(list[j].TopicPartition) }, func(i, j int) { list[i], list[j] = list[j], list[i] })
 	if !o.SkipTraffic && slices.ContainsFunc(g.Progress, func(p Progress) bool { return p.Growing }) {
 		for i := range g.Progress {
 			o.observeTraffic(&g.Progress[i])

@@ -1,6 +1,7 @@
 package frame
 
 import (
+	"partita/engine/base/lists"
 	"partita/engine/client"
 	"partita/engine/cluster"
 	"partita/engine/explain/diagnosis"
@@ -196,12 +197,7 @@ func extend[T any](list []T) []T {
 }
 
 func (b *Builder) topicIndex(name string, f *Frame) int {
-	for i := range f.Topics {
-		if f.Topics[i].Name == name {
-			return i
-		}
-	}
-	return -1
+	return lists.Index(len(f.Topics), func(i int) bool { return f.Topics[i].Name == name })
 }
 
 // logIndex returns the index of a partition in f.Logs, or -1 if the partition is not in view.

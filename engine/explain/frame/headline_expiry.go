@@ -1,6 +1,7 @@
 package frame
 
 import (
+	"partita/engine/base/lists"
 	"partita/engine/client"
 	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
@@ -11,12 +12,7 @@ import (
 
 // isOver reports whether one of the later events has ended the state that the event h began.
 func isOver(h *sim.HistoryEntry, later []sim.HistoryEntry) bool {
-	for i := range later {
-		if ends(&later[i], h) {
-			return true
-		}
-	}
-	return false
+	return lists.Any(len(later), func(i int) bool { return ends(&later[i], h) })
 }
 
 // ends reports whether the event o ends the state that the older event h began.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"partita/engine/base/lists"
 	"partita/engine/base/texts"
 	"partita/engine/client"
 	"partita/engine/cluster"
@@ -70,12 +71,7 @@ func (b *Builder) addGoneGroup(f *Frame, v Viewport, name string) int {
 }
 
 func (b *Builder) groupIndex(f *Frame, name string) int {
-	for i := range f.Groups {
-		if f.Groups[i].Name == name {
-			return i
-		}
-	}
-	return -1
+	return lists.Index(len(f.Groups), func(i int) bool { return f.Groups[i].Name == name })
 }
 
 func (b *Builder) addGroup(f *Frame, v Viewport, name, state string, g cluster.GroupView) {
@@ -155,12 +151,7 @@ func (b *Builder) isMember(c *sim.Consumer) bool {
 	if !in || b.world.Outlived(id) {
 		return false
 	}
-	for i := range b.members {
-		if b.members[i].ID == id {
-			return true
-		}
-	}
-	return false
+	return lists.Any(len(b.members), func(i int) bool { return b.members[i].ID == id })
 }
 
 // addMember adds one member to a group. It combines the coordinator's view with the state of the member's own

@@ -1,6 +1,10 @@
 package protocol
 
-import "strconv"
+import (
+	"strconv"
+
+	"partita/engine/base/lists"
+)
 
 // Code is a Kafka error code. Every reply carries one; None is success.
 type Code int16
@@ -235,12 +239,7 @@ var codes = [...]struct {
 }
 
 func (c Code) row() int {
-	for i := range codes {
-		if codes[i].code == c {
-			return i
-		}
-	}
-	return -1
+	return lists.Index(len(codes), func(i int) bool { return codes[i].code == c })
 }
 
 // String returns Kafka's name for the code, for example UNKNOWN_MEMBER_ID. For an unknown code it returns "error"

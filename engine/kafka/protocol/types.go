@@ -50,3 +50,8 @@ const OffsetsTopic = "__consumer_offsets"
 
 // FirstBroker is the id of the first broker; ids count up from it.
 const FirstBroker int32 = 101
+
+// Before reports whether tp sorts before other, by topic and partition number.
+func (tp TopicPartition) Before(other TopicPartition) bool {
+	return tp.Topic < other.Topic || tp.Topic == other.Topic && tp.Partition < other.Partition
+}

@@ -80,7 +80,7 @@ func readNight(folder fs.FS, name string) (*Question, error) {
 			return nil, err
 		}
 		if q.night == nil {
-			q.night, q.start = n, lineTexts(n.Start)
+			q.night, q.start = n, lesson.Texts(n.Start)
 		}
 		text := Text{Title: markdown.Inline(n.Complaint), Told: markdown.HTML(n.Calls.Markdown), Answers: []string{}}
 		after := text
@@ -216,7 +216,7 @@ func (c *Class) nextHint() {
 	}
 	if !n.Shown {
 		n.Shown = true
-		n.shows = append(lineTexts(c.question().night.Ways[0].Lines), helpFor)
+		n.shows = append(lesson.Texts(c.question().night.Ways[0].Lines), helpFor)
 	}
 }
 

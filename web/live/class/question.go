@@ -108,9 +108,9 @@ func read(folder fs.FS, name string) (*Question, error) {
 		}
 		if q.start == nil {
 			q.lesson = one
-			q.start, q.happens = lineTexts(one.Start), lineTexts(one.Ask.Lines)
+			q.start, q.happens = lesson.Texts(one.Start), lesson.Texts(one.Ask.Lines)
 			for _, o := range one.Ask.Options {
-				q.conditions = append(q.conditions, lineTexts(o.Conditions))
+				q.conditions = append(q.conditions, lesson.Texts(o.Conditions))
 			}
 		}
 		before, asked := markdown.CutLastParagraph(one.Before.Markdown)
@@ -138,14 +138,6 @@ func withoutConsoleHints(paragraph string) string {
 	sentences := strings.SplitAfter(strings.Join(strings.Fields(paragraph), " "), ". ")
 	sentences = slices.DeleteFunc(sentences, func(s string) bool { return strings.Contains(s, "`why ") })
 	return strings.Join(sentences, "")
-}
-
-func lineTexts(lines []lesson.Line) []string {
-	all := make([]string, len(lines))
-	for i := range lines {
-		all[i] = lines[i].Text
-	}
-	return all
 }
 
 // List returns the table of contents of a folder's course in one language. Each part has a line that starts with

@@ -13,7 +13,7 @@ import (
 // would submit as the solution.
 func runAsLearner(t *testing.T, l *lesson.Lesson, lines []string) string {
 	t.Helper()
-	r, err := room.New(room.Config{Seed: seed, Script: strings.Join(lineTexts(l.Start), "\n") + "\npause\nfork forget"})
+	r, err := room.New(room.Config{Seed: seed, Script: strings.Join(lesson.Texts(l.Start), "\n") + "\npause\nfork forget"})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -27,15 +27,15 @@ func runAsLearner(t *testing.T, l *lesson.Lesson, lines []string) string {
 		}
 		return said
 	}
-	do(lineTexts(l.Ask.Lines)...)
+	do(lesson.Texts(l.Ask.Lines)...)
 	if l.Trial == nil {
-		do(lineTexts(l.Goals)...)
+		do(lesson.Texts(l.Goals)...)
 	}
 	do("fork forget", "advance 1ms", "advance 700ms")
 	do(lines...)
 	if l.Trial != nil {
 		do("fork forget", "advance 1ms")
-		do(lineTexts(l.Trial)...)
+		do(lesson.Texts(l.Trial)...)
 	}
 	return do("advance 1s", "show script")
 }
@@ -52,7 +52,7 @@ func TestProofs(t *testing.T) {
 		t.Run(q.name, func(t *testing.T) {
 			t.Parallel()
 			prove := func(run string) bool { return (&Proof{run: run, question: q}).Verify(func() {}) }
-			run := runAsLearner(t, q.lesson, lineTexts(q.lesson.Solution))
+			run := runAsLearner(t, q.lesson, lesson.Texts(q.lesson.Solution))
 			if len(run) > maxProofBytes {
 				t.Errorf("the solution's run has %d bytes, more than maxProofBytes: shorten the lesson or raise the limit in repair.go", len(run))
 			}
@@ -114,7 +114,7 @@ func TestProofsCannotReplay(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	run := runAsLearner(t, q.lesson, lineTexts(q.lesson.Solution))
+	run := runAsLearner(t, q.lesson, lesson.Texts(q.lesson.Solution))
 	for line, want := range map[string]bool{"": true, "compare begin": false, "compare set acks=1": false, "step back": false, "fork forget": false} {
 		if got := (&Proof{run: run + "\n" + line, question: q}).Verify(func() {}); got != want {
 			t.Errorf("the solution with the line %q: Verify returned %v, want %v", line, got, want)

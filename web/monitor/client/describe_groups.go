@@ -9,6 +9,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"partita/engine/base/lists"
 	"partita/engine/console/table"
 	"partita/engine/kafka/assignor"
 	"partita/engine/kafka/protocol"
@@ -171,7 +172,7 @@ func (t *topicNumbers) describeModern(ctx context.Context, to kmsg.Requestor, ki
 	}
 	owned := func(a kmsg.Assignment) (list []protocol.OwnedTopic) {
 		for _, of := range a.TopicPartitions {
-			list = append(list, protocol.OwnedTopic{Topic: t.number(of.Topic, of.TopicID), Partitions: numbered(of.Partitions)})
+			list = append(list, protocol.OwnedTopic{Topic: t.number(of.Topic, of.TopicID), Partitions: lists.Convert[protocol.Partition](of.Partitions)})
 		}
 		return list
 	}
@@ -197,7 +198,7 @@ func (t *topicNumbers) describeSharers(ctx context.Context, to kmsg.Requestor, n
 		for _, m := range in.Members {
 			member := protocol.ConsumerMemberDescription{Member: m.MemberID, Rack: stringOrEmpty(m.RackID), ClientID: m.ClientID, Host: m.ClientHost, Epoch: m.MemberEpoch, Topics: m.SubscribedTopicNames}
 			for _, of := range m.Assignment.TopicPartitions {
-				member.Assignment = append(member.Assignment, protocol.OwnedTopic{Topic: t.number(of.Topic, of.TopicID), Partitions: numbered(of.Partitions)})
+				member.Assignment = append(member.Assignment, protocol.OwnedTopic{Topic: t.number(of.Topic, of.TopicID), Partitions: lists.Convert[protocol.Partition](of.Partitions)})
 			}
 			g.Members = append(g.Members, member)
 		}

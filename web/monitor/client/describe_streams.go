@@ -7,6 +7,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"partita/engine/base/lists"
 	"partita/engine/console/table"
 	"partita/engine/kafka/protocol"
 )
@@ -85,7 +86,7 @@ func internalTopics(infos []kmsg.TopicInfo) (topics []protocol.InternalTopic) {
 func taskAssignment(a *kmsg.StreamsAssignment) protocol.TaskAssignment {
 	convert := func(tasks []kmsg.TaskIDs) (ids []protocol.TaskIDs) {
 		for _, t := range tasks {
-			ids = append(ids, protocol.TaskIDs{Subtopology: t.SubtopologyID, Partitions: numbered(t.Partitions)})
+			ids = append(ids, protocol.TaskIDs{Subtopology: t.SubtopologyID, Partitions: lists.Convert[protocol.Partition](t.Partitions)})
 		}
 		return ids
 	}

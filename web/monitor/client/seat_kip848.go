@@ -7,6 +7,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"partita/engine/base/lists"
 	"partita/engine/kafka/assignor"
 	"partita/engine/kafka/protocol"
 )
@@ -105,7 +106,7 @@ func ownedPartitions(layout Metadata, claimed []protocol.OwnedTopic) []kmsg.Cons
 		if at < 0 {
 			continue
 		}
-		numbers := slices.DeleteFunc(numbersOf(claimed[at].Partitions), func(p int32) bool { return p < 0 || int(p) >= len(topic.Partitions) })
+		numbers := slices.DeleteFunc(lists.Convert[int32](claimed[at].Partitions), func(p int32) bool { return p < 0 || int(p) >= len(topic.Partitions) })
 		if slices.Sort(numbers); len(numbers) > 0 {
 			owned = append(owned, kmsg.ConsumerGroupHeartbeatRequestTopic{TopicID: topic.ID, Partitions: slices.Compact(numbers)})
 		}
@@ -122,7 +123,7 @@ func assignedTopics(layout Metadata, topics []kmsg.ConsumerGroupHeartbeatRespons
 		if number == 0 {
 			return nil, kerr.UnknownTopicID
 		}
-		list = append(list, protocol.OwnedTopic{Topic: number, Partitions: numbered(t.Partitions)})
+		list = append(list, protocol.OwnedTopic{Topic: number, Partitions: lists.Convert[protocol.Partition](t.Partitions)})
 	}
 	return list, nil
 }

@@ -199,19 +199,3 @@ func nilIfEmpty(s string) *string {
 	}
 	return &s
 }
-
-func numbersOf(list []protocol.Partition) []int32 {
-	numbers := make([]int32, len(list))
-	for i, p := range list {
-		numbers[i] = int32(p)
-	}
-	return numbers
-}
-
-func numbered(list []int32) []protocol.Partition {
-	parts := make([]protocol.Partition, len(list))
-	for i, n := range list {
-		parts[i] = protocol.Partition(n)
-	}
-	return parts
-}

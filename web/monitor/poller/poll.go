@@ -2,6 +2,7 @@ package poller
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"time"
 
@@ -229,13 +230,5 @@ func (p *poller) trackOwners(next *snapshot) {
 
 // sameOwners reports whether every partition has the same owner in a and b.
 func sameOwners(a, b map[protocol.TopicPartition]owner) bool {
-	if len(a) != len(b) {
-		return false
-	}
-	for at := range a {
-		if b[at].id != a[at].id {
-			return false
-		}
-	}
-	return true
+	return maps.EqualFunc(a, b, func(a, b owner) bool { return a.id == b.id })
 }

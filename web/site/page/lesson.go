@@ -144,13 +144,7 @@ func Lesson(l i18n.Lang, course *lesson.Course, name string, played func(script 
 func (v *LessonView) Start() string { return joined(v.Lesson.Start) + "\npause\nfork forget" }
 
 // joined joins script lines into one text, separated by newlines.
-func joined(lines []lesson.Line) string {
-	text := make([]string, len(lines))
-	for i := range lines {
-		text[i] = lines[i].Text
-	}
-	return strings.Join(text, "\n")
-}
+func joined(lines []lesson.Line) string { return strings.Join(lesson.Texts(lines), "\n") }
 
 // says returns the quoted description in a goal line.
 func says(goal lesson.Line) string {
