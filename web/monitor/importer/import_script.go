@@ -11,10 +11,10 @@ import (
 
 // Limits for an imported cluster. They keep the twin small enough to follow on the stage.
 const (
-	twinMembers = 100
-	twinCommits = 500  // script lines that set a committed offset
-	twinRate    = 20.0 // records per second for the busiest topic
-	madeUp      = "keys=key-1..key-99"
+	maxMembers = 100
+	maxCommits = 500  // script lines that set a committed offset
+	maxRate    = 20.0 // records per second for the busiest topic
+	madeUp     = "keys=key-1..key-99"
 )
 
 func (p *picture) write(out io.Writer) error {
@@ -52,14 +52,14 @@ func (t *writer) writeOutage() {
 }
 
 // writeProducers adds a producer for each non-empty topic. The real rates are scaled down so that none exceeds
-// twinRate. It then advances the clock to fill the logs.
+// maxRate. It then advances the clock to fill the logs.
 func (t *writer) writeProducers() {
 	maximum, scale := 0.0, 1.0
 	for _, topic := range t.topics {
 		maximum = max(maximum, topic.rate)
 	}
-	if maximum > twinRate {
-		scale = twinRate / maximum
+	if maximum > maxRate {
+		scale = maxRate / maximum
 		t.note("records come %.0f times faster there", 1/scale)
 	}
 	var quiet []string
@@ -113,13 +113,13 @@ func (t *writer) writeCommits() {
 			t.note("%s is %d records behind there", g.Name, behind)
 		}
 		for _, r := range resets {
-			if lines++; lines <= twinCommits {
+			if lines++; lines <= maxCommits {
 				t.writeLine("group reset", quote(g.Name), r[0], r[1])
 			}
 		}
 	}
-	if lines > twinCommits {
-		t.note("%d more committed offsets are left out", lines-twinCommits)
+	if lines > maxCommits {
+		t.note("%d more committed offsets are left out", lines-maxCommits)
 	}
 }
 
@@ -132,19 +132,19 @@ func (t *writer) partition(topic string, partition int32) *seenPartition {
 	return &t.topics[i].partitions[partition]
 }
 
-// writeMembers adds a consumer for each group member, up to twinMembers in total.
+// writeMembers adds a consumer for each group member, up to maxMembers in total.
 func (t *writer) writeMembers() {
 	count := 0
 	for i := range t.groups {
 		g := &t.groups[i]
 		t.note("%s (%s) is %s there and has %d members", g.Name, strings.ToLower(g.Type), g.State, len(g.Members))
 		for _, m := range g.Members {
-			if count++; count <= twinMembers {
+			if count++; count <= maxMembers {
 				t.writeMember(g, &m)
 			}
 		}
 	}
-	if count > twinMembers {
-		t.note("%d more members are left out", count-twinMembers)
+	if count > maxMembers {
+		t.note("%d more members are left out", count-maxMembers)
 	}
 }

@@ -15,8 +15,8 @@ import (
 	"partita/web/monitor/client"
 )
 
-// twinReplicas is the largest partition count for which a topic keeps its replica placement.
-const twinReplicas = 64
+// maxPlacedPartitions is the largest partition count for which a topic keeps its replica placement.
+const maxPlacedPartitions = 64
 
 // writer writes a script that recreates a real cluster. It first tries each line in a simulation. A line that fails
 // is written as a comment, with the reason.
@@ -112,7 +112,7 @@ func (t *writer) writeTopics() {
 // replicaAssignment returns the topic's replica placement with simulated broker ids, such as "101:102,102:103". It
 // returns false if the topic has too many partitions, or if their replica counts differ.
 func (t *writer) replicaAssignment(topic *seenTopic) (string, bool) {
-	if len(topic.partitions) > twinReplicas {
+	if len(topic.partitions) > maxPlacedPartitions {
 		return "", false
 	}
 	var list []string
