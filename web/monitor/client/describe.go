@@ -44,6 +44,15 @@ type Metadata struct {
 	Topics  []Topic                   // sorted by name
 }
 
+// racks returns the rack of each live broker, by id.
+func (m *Metadata) racks() map[int32]string {
+	all := map[int32]string{}
+	for _, b := range m.Brokers {
+		all[b.ID] = b.Rack
+	}
+	return all
+}
+
 // Metadata fetches metadata for the named topics. If names is nil, it fetches all topics, which can be slow for
 // thousands of topics. The result took is the response time of the broker that answered.
 func (c *Cluster) Metadata(ctx context.Context, names []string) (m Metadata, took time.Duration, err error) {

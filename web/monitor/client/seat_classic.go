@@ -179,10 +179,7 @@ func (s *Seat) assignPartitions(ctx context.Context, state memberState) (list []
 
 // assignableTopics returns the existing topics of m, with the racks of their replicas (KIP-881).
 func assignableTopics(m Metadata) (topics []assignor.Topic) {
-	rackOf := map[int32]string{}
-	for _, b := range m.Brokers {
-		rackOf[b.ID] = b.Rack
-	}
+	rackOf := m.racks()
 	for _, t := range m.Topics {
 		if t.Err != nil {
 			continue
