@@ -57,8 +57,8 @@ func TestApplication(t *testing.T) {
 	s.script("main", "topic create customers partitions=3", "topic create shop-by-customer-repartition partitions=3", "topic create shop-regions-changelog partitions=3",
 		"topic create shop-by-region-repartition partitions=6", "topic create shop-sums-changelog partitions=6")
 	kill := s.joinAsStreams()
-	const drawn = `document.querySelectorAll("partita-flow .part").length === 3 && document.querySelectorAll("partita-flow svg g").length === 6 &&
-		document.querySelectorAll("partita-flow .part li").length === 2 && document.querySelector(".instances .task")`
+	const drawn = `document.querySelectorAll("partita-flow .part").length === 3 && document.querySelectorAll("partita-flow svg g").length === 4 &&
+		document.querySelectorAll("partita-flow .part li").length === 1 && document.querySelector(".instances .task")`
 	b := visit(t, s).on(laptop).open("/room/main")
 	b.until("the application is drawn", drawn)
 	b.audit("with an application")
@@ -71,10 +71,10 @@ func TestApplication(t *testing.T) {
 	kill()
 	b.bringToFront()
 	b.untilText("No instance of shop runs.")
-	b.eval(nil, `partitaTest.find("partita-flow button", "sums").focus()`)
+	b.eval(nil, `partitaTest.find("partita-flow button", "regions").focus()`)
 	b.typeKeys("\r")
 	const inView = `partitaTest.frame.topics.filter((t) => t.inView).map((t) => t.name)`
-	b.until("the stage shows the changelog", `!document.querySelector(".app-picture") && `+inView+`.join() === "shop-sums-changelog" && document.activeElement.closest(".app-tabs")`)
+	b.until("the stage shows the changelog", `!document.querySelector(".app-picture") && `+inView+`.join() === "shop-regions-changelog" && document.activeElement.closest(".app-tabs")`)
 	b.click(".app-tabs button", "Partitions")
 	b.until("the internal topics are folded", inView+`.includes("customers") && !`+inView+`.some((name) => name.startsWith("shop-"))`)
 }
