@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"partita/engine/base/lists"
+	"partita/engine/base/texts"
 	"partita/engine/client"
 	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
@@ -18,7 +19,7 @@ const maxLinks = 12
 type link struct {
 	at   protocol.Time
 	h    *sim.HistoryEntry
-	said []string // a sentence template and its arguments
+	said string // the phrase that describes the poll or the commit
 }
 
 // chain writes the chain of causes that led to the event h, oldest first. The chain goes back to a user's script
@@ -39,15 +40,15 @@ func (q *query) chain(h *sim.HistoryEntry, steps ...link) {
 		list = lists.InsertAt(list, i, s)
 	}
 	if first := q.w.HistoryEntries(); len(list) > 0 && (list[0].h == nil || list[0].h.What != sim.ByLine) && len(first) > 0 && first[0].Seq > 1 {
-		q.put('n', "What came before is not remembered any more: the chain begins here.")
+		q.Sentence(texts.Say("What came before is not remembered any more: the chain begins here."))
 	}
 	for i := range list {
 		l := &list[i]
 		switch {
 		case l.h == nil:
-			q.put('c', append([]string{itoa(l.at), "0"}, l.said...)...)
+			q.put(causeLine, l.said, itoa(l.at), "0")
 		case l.h.What == sim.ByLine:
-			q.put('l', itoa(l.at), l.h.Text)
+			q.put(scriptLine, l.h.Text, itoa(l.at))
 		default:
 			q.putCause(l.h)
 		}
@@ -57,7 +58,7 @@ func (q *query) chain(h *sim.HistoryEntry, steps ...link) {
 // putCause adds an event to the answer as a cause. It skips events that have no description.
 func (q *query) putCause(h *sim.HistoryEntry) {
 	if text, tone := q.w.SentenceFor(h); text != "" {
-		q.put('c', itoa(h.Event.At), itoa(int32(tone)), "{0}", text)
+		q.put(causeLine, text, itoa(h.Event.At), itoa(int32(tone)))
 	}
 }
 

@@ -13,23 +13,23 @@ func (q *query) explainTopic(name string) {
 		q.bad = texts.Say("The {0} {1} does not exist now.", texts.Say("topic"), name)
 		return
 	}
-	q.put('t', "topic {0}", name)
-	q.put('f', "partitions", itoa(t.Partitions))
-	q.put('f', "replicas", itoa(len(q.e.Replicas(t.ID, 0, nil))))
+	q.Title(texts.Say("topic {0}", name))
+	q.Fact(texts.Say("partitions"), itoa(t.Partitions))
+	q.Fact(texts.Say("replicas"), itoa(len(q.e.Replicas(t.ID, 0, nil))))
 	list := q.e.TopicConfigs(name)
 	for i := range list {
 		if c := &list[i]; !c.Default {
-			q.put('s', c.Name, c.Value, c.Kafka, "topic "+name)
+			q.put(settingLine, c.Name, c.Value, c.Kafka, "topic "+name)
 		}
 	}
 	for p := range min(t.Partitions, 12) {
 		at := protocol.TopicPartition{Topic: name, Partition: protocol.Partition(p)}.String()
-		q.put('o', Question("partition", at), "{0}", at)
+		q.FollowUp(at, Question("partition", at))
 	}
 	if h := q.last(nil, func(o *sim.HistoryEntry) bool {
 		return o.What == sim.ByCluster && o.Event.Topic == t.ID && (o.Event.Kind == protocol.KindTopicCreated || o.Event.Kind == protocol.KindPartitionsCreated || o.Event.Kind == protocol.KindConfigAltered)
 	}); h != nil {
-		q.put('h', "How did it come to this?")
+		q.Heading(texts.Say("How did it come to this?"))
 		q.chain(h)
 	}
 }
@@ -41,33 +41,33 @@ func (q *query) explainProducer(name string) {
 		return
 	}
 	cfg := p.Config()
-	q.put('t', "producer {0}", name)
-	q.put('f', "sent", itoa(p.Sent()))
+	q.Title(texts.Say("producer {0}", name))
+	q.Fact(texts.Say("sent"), itoa(p.Sent()))
 	if p.Failed() > 0 {
-		q.put('f', "given up", itoa(p.Failed()))
+		q.Fact(texts.Say("given up"), itoa(p.Failed()))
 	}
-	q.put('h', "When does a record count as written?")
+	q.Heading(texts.Say("When does a record count as written?"))
 	switch cfg.Acks {
 	case 0:
-		q.put('n', "acks=0: as soon as it is sent. Nobody answers, so what is lost is lost without a word.")
+		q.Sentence(texts.Say("acks=0: as soon as it is sent. Nobody answers, so what is lost is lost without a word."))
 	case 1:
-		q.put('n', "acks=1: as soon as the partition leader has it. If that broker fails before a follower has fetched it, it is lost.")
+		q.Sentence(texts.Say("acks=1: as soon as the partition leader has it. If that broker fails before a follower has fetched it, it is lost."))
 	default:
-		q.put('n', "acks=all: as soon as every replica in the ISR has it, and the ISR must have min.insync.replicas of them.")
+		q.Sentence(texts.Say("acks=all: as soon as every replica in the ISR has it, and the ISR must have min.insync.replicas of them."))
 		q.topicSettings(p.Generator().Topic, "min.insync.replicas")
 	}
 	if cfg.Idempotent() {
-		q.put('n', "It is idempotent: each batch carries a producer id, an epoch and a sequence number, so a broker writes it once and in order, however often it is sent.")
+		q.Sentence(texts.Say("It is idempotent: each batch carries a producer id, an epoch and a sequence number, so a broker writes it once and in order, however often it is sent."))
 	} else {
-		q.put('n', "It is not idempotent: a batch that is sent again may be in the log twice, or after a later one.")
+		q.Sentence(texts.Say("It is not idempotent: a batch that is sent again may be in the log twice, or after a later one."))
 	}
 	q.producerSettings(p, "acks", "enable.idempotence", "max.in.flight.requests.per.connection", "retries", "delivery.timeout.ms", "linger.ms", "batch.size", "transactional.id")
 	v := p.View()
 	if cfg.TransactionalID != "" {
-		q.put('f', "transaction", v.State.String())
+		q.Fact(texts.Say("transaction"), v.State.String())
 	}
 	if h := newer(q.last(nil, func(o *sim.HistoryEntry) bool { return o.Who == name && o.What != sim.ByLine }), q.findLine(nil, name)); h != nil {
-		q.put('h', "How did it come to this?")
+		q.Heading(texts.Say("How did it come to this?"))
 		q.chain(h)
 	}
 }
@@ -84,26 +84,26 @@ func (q *query) explainBroker(id int32) {
 		q.bad = texts.Say("The {0} {1} does not exist now.", texts.Say("broker"), itoa(id))
 		return
 	}
-	q.put('t', "broker {0}", itoa(id))
+	q.Title(texts.Say("broker {0}", itoa(id)))
 	if b.State == cluster.BrokerDown {
 		q.explainTakeover(q.last(nil, func(h *sim.HistoryEntry) bool { return isStop(h) && h.Group == "" && h.Event.Aux == int64(id) }))
 	}
-	q.put('h', "What is it now, and why?")
+	q.Heading(texts.Say("What is it now, and why?"))
 	switch {
 	case b.DiskFull:
-		q.put('n', "Its disk is full. Kafka ends when it cannot write, and does not start until the disk has free space.")
+		q.Sentence(texts.Say("Its disk is full. Kafka ends when it cannot write, and does not start until the disk has free space."))
 	case b.State == cluster.BrokerDown:
-		q.put('n', "Its process is not running.")
+		q.Sentence(texts.Say("Its process is not running."))
 	case b.Fenced:
-		q.put('n', "It runs, and the controller has not heard of it for broker.session.timeout.ms: it is fenced, leads nothing and is in no ISR.")
+		q.Sentence(texts.Say("It runs, and the controller has not heard of it for broker.session.timeout.ms: it is fenced, leads nothing and is in no ISR."))
 	case b.State == cluster.BrokerSuspended:
-		q.put('n', "Its process gets no time: what is sent to it waits.")
+		q.Sentence(texts.Say("Its process gets no time: what is sent to it waits."))
 	case b.SlowMs > 0:
-		q.put('n', "It runs, and everything takes it {0} ms longer.", itoa(b.SlowMs))
+		q.Sentence(texts.Say("It runs, and everything takes it {0} ms longer.", itoa(b.SlowMs)))
 	case b.Controller:
-		q.put('n', "It runs, and it is the active controller: it chooses partition leaders and keeps the ISRs.")
+		q.Sentence(texts.Say("It runs, and it is the active controller: it chooses partition leaders and keeps the ISRs."))
 	default:
-		q.put('n', "It runs, and the controller hears its heartbeats.")
+		q.Sentence(texts.Say("It runs, and the controller hears its heartbeats."))
 	}
 	leads, follows, out := 0, 0, 0
 	q.e.Topics(func(t cluster.TopicView) bool {
@@ -122,14 +122,14 @@ func (q *query) explainBroker(id int32) {
 		}
 		return true
 	})
-	q.put('=', "leads {0}, follows {1} in sync, {2} out of sync", itoa(leads), itoa(follows), itoa(out))
+	q.Formula(texts.Say("leads {0}, follows {1} in sync, {2} out of sync", itoa(leads), itoa(follows), itoa(out)))
 	if len(brokers) > 1 {
 		q.brokerSettings(id, "broker.session.timeout.ms", "broker.heartbeat.interval.ms", "replica.lag.time.max.ms", "auto.leader.rebalance.enable")
 	}
 	if h := q.last(nil, func(o *sim.HistoryEntry) bool {
 		return o.What == sim.ByCluster && o.Event.Kind == protocol.KindBrokerChanged && o.Event.Aux == int64(id)
 	}); h != nil {
-		q.put('h', "How did it come to this?")
+		q.Heading(texts.Say("How did it come to this?"))
 		q.chain(h)
 	}
 }
@@ -142,10 +142,10 @@ func (q *query) explainNote(n int64) {
 		q.bad = texts.Say("this happened before what is remembered")
 		return
 	}
-	q.put('t', "What led to this?")
-	before := len(q.out)
-	if q.explainTakeover(q.findStop(h)); len(q.out) > before {
-		q.put('h', "How did it come to this?")
+	q.Title(texts.Say("What led to this?"))
+	before := len(q.lines)
+	if q.explainTakeover(q.findStop(h)); len(q.lines) > before {
+		q.Heading(texts.Say("How did it come to this?"))
 	}
 	q.chain(h)
 	q.putRelated(h)
@@ -179,13 +179,13 @@ func (q *query) putRelated(h *sim.HistoryEntry) {
 	}
 	if name != "" && h.What != sim.ByCluster || ev.Kind == protocol.KindLeaderChanged || ev.Kind == protocol.KindISRChanged || ev.Kind == protocol.KindEligibleChanged {
 		at := q.partitionName(ev.Topic, ev.Partition)
-		q.put('o', Question("partition", at), "{0}", at)
+		q.FollowUp(at, Question("partition", at))
 	}
 	if h.Group != "" {
 		if _, ok := q.e.Group(h.Group); ok {
-			q.put('o', Question("group", h.Group), "group {0}", h.Group)
+			q.FollowUp(texts.Say("group {0}", h.Group), Question("group", h.Group))
 			if h.Who != "" {
-				q.put('o', Question("member", h.Group, h.Who), "member {0}", h.Who)
+				q.FollowUp(texts.Say("member {0}", h.Who), Question("member", h.Group, h.Who))
 			}
 		}
 	}

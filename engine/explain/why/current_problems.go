@@ -1,9 +1,9 @@
 package why
 
 import (
-	"bytes"
 	"slices"
 
+	"partita/engine/base/texts"
 	"partita/engine/explain/diagnosis"
 	"partita/engine/kafka/protocol"
 )
@@ -16,24 +16,24 @@ func (q *query) insertCauses(words []string) {
 	if len(causes) == 0 {
 		return
 	}
-	body := bytes.IndexByte(q.out, '\n') + 1
-	// Skip the "fact" lines directly below the title, because they belong to the title.
-	for bytes.HasPrefix(q.out[body:], []byte("f\t")) {
-		body += bytes.IndexByte(q.out[body:], '\n') + 1
+	body := min(1, len(q.lines))
+	// Skip the facts directly below the title, because they belong to the title.
+	for body < len(q.lines) && q.lines[body][0] == factLine {
+		body++
 	}
-	rest := slices.Clone(q.out[body:])
-	q.out = q.out[:body]
-	q.put('h', "What is wrong?")
+	rest := slices.Clone(q.lines[body:])
+	q.lines = q.lines[:body]
+	q.Heading(texts.Say("What is wrong?"))
 	for i := range causes {
 		c := &causes[i]
-		q.put('n', "{0}", c.Text)
+		q.Sentence(c.Text)
 		for _, e := range c.Effects {
 			if e.Text != c.Text {
-				q.put('n', "{0}", e.Text)
+				q.Sentence(e.Text)
 			}
 		}
 	}
-	q.out = append(q.out, rest...)
+	q.lines = append(q.lines, rest...)
 }
 
 // concerns reports whether a diagnosed problem involves the object that a question asks about.

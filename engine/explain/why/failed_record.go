@@ -1,6 +1,7 @@
 package why
 
 import (
+	"partita/engine/base/texts"
 	"partita/engine/client"
 	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
@@ -22,20 +23,20 @@ func (q *query) explainFailure(f *sim.Failure, group string) {
 	switch f.Remedy {
 	case client.RemedyRetry:
 		if f.Shared {
-			q.put('n', "{0} has tried it {1} times and cannot process it. Each time it is released, and somebody in the group gets it again, as often as share.delivery.count.limit allows.", group, itoa(f.Times))
+			q.Sentence(texts.Say("{0} has tried it {1} times and cannot process it. Each time it is released, and somebody in the group gets it again, as often as share.delivery.count.limit allows.", group, itoa(f.Times)))
 			break
 		}
-		q.put('n', "{0} has tried it {1} times and cannot process it. Its consumer goes back to it each time, and everything behind it in the partition waits.", group, itoa(f.Times))
+		q.Sentence(texts.Say("{0} has tried it {1} times and cannot process it. Its consumer goes back to it each time, and everything behind it in the partition waits.", group, itoa(f.Times)))
 	case client.RemedyCrash:
-		q.put('n', "{0} cannot process it: nothing catches the error, and the process ends. Whoever gets the partition next fails here, too.", group)
+		q.Sentence(texts.Say("{0} cannot process it: nothing catches the error, and the process ends. Whoever gets the partition next fails here, too.", group))
 	case client.RemedyTopic:
-		q.put('n', "{0} could not process it, wrote it to another topic, and went on.", group)
+		q.Sentence(texts.Say("{0} could not process it, wrote it to another topic, and went on.", group))
 	case client.RemedySkip:
 		if f.Shared {
-			q.put('n', "{0} could not process it, and rejected it: nobody gets it any more.", group)
+			q.Sentence(texts.Say("{0} could not process it, and rejected it: nobody gets it any more.", group))
 			break
 		}
-		q.put('n', "{0} could not process it, and went on with the next one.", group)
+		q.Sentence(texts.Say("{0} could not process it, and went on with the next one.", group))
 	}
 }
 
@@ -47,12 +48,12 @@ func (q *query) explainDeadLetter(f *sim.Failure, group string) {
 		return
 	case protocol.DLQWritten:
 		to := f.To.String()
-		q.put('n', "{0} has given up on it. Its dead letter is in {1}, at offset {2}.", group, to, itoa(f.DeadLetterOffset))
-		q.put('o', Question("record", to, itoa(f.DeadLetterOffset)), "record {0} of {1}", itoa(f.DeadLetterOffset), to)
+		q.Sentence(texts.Say("{0} has given up on it. Its dead letter is in {1}, at offset {2}.", group, to, itoa(f.DeadLetterOffset)))
+		q.FollowUp(texts.Say("record {0} of {1}", itoa(f.DeadLetterOffset), to), Question("record", to, itoa(f.DeadLetterOffset)))
 	case protocol.DLQRefused:
-		q.put('n', "{0} has given up on it, and topic {1} did not take its dead letter. Kafka tells only the log of a broker.", group, f.Topic)
+		q.Sentence(texts.Say("{0} has given up on it, and topic {1} did not take its dead letter. Kafka tells only the log of a broker.", group, f.Topic))
 	default:
-		q.put('n', "{0} has given up on it without a dead letter: topic {1} did not take the letter. Kafka reports this only in a broker's log.", group, f.Topic)
+		q.Sentence(texts.Say("{0} has given up on it without a dead letter: topic {1} did not take the letter. Kafka reports this only in a broker's log.", group, f.Topic))
 		q.topicSettings(f.Topic, "errors.deadletterqueue.group.enable")
 		q.brokerSettings(0, "errors.deadletterqueue.auto.create.topics.enable", "errors.deadletterqueue.topic.name.prefix")
 	}
@@ -69,10 +70,10 @@ func (q *query) explainBlocked(c *sim.Consumer) {
 				continue
 			}
 			at := protocol.TopicPartition{Topic: v.Topic, Partition: v.Partition}.String()
-			q.put('h', "Why does it not get past offset {0} of {1}?", itoa(f.Offset), at)
+			q.Heading(texts.Say("Why does it not get past offset {0} of {1}?", itoa(f.Offset), at))
 			q.explainFailure(&f, c.Group)
 			q.consumerSettings(c, "on.error", "on.error.topic", "on.error.backoff.ms")
-			q.put('o', Question("record", at, itoa(f.Offset)), "record {0} of {1}", itoa(f.Offset), at)
+			q.FollowUp(texts.Say("record {0} of {1}", itoa(f.Offset), at), Question("record", at, itoa(f.Offset)))
 		}
 	}
 }

@@ -16,8 +16,8 @@ func (q *query) explainFlight(kind, who string, p place, sent, due protocol.Time
 	if q.bad != "" {
 		return
 	}
-	q.put('t', "records on their way, {0}", p.String())
-	q.put('h', "What is it?")
+	q.Title(texts.Say("records on their way, {0}", p.String()))
+	q.Heading(texts.Say("What is it?"))
 	underway := false
 	switch kind {
 	case "produce", "fetch":
@@ -31,7 +31,7 @@ func (q *query) explainFlight(kind, who string, p place, sent, due protocol.Time
 		for _, r := range q.e.Replicas(p.id, p.Partition, nil) {
 			if r.Coming > 0 && nearlyEqual(r.Sent, sent) && itoa(r.Broker) == who {
 				underway, sent, due = true, r.Sent, r.Due
-				q.put('n', "Records: {0}, from offset {1} on. The partition leader, broker {2}, sent them to its follower, broker {3}, in answer to a fetch.", itoa(r.Coming), itoa(r.LEO), itoa(r.From), itoa(r.Broker))
+				q.Sentence(texts.Say("Records: {0}, from offset {1} on. The partition leader, broker {2}, sent them to its follower, broker {3}, in answer to a fetch.", itoa(r.Coming), itoa(r.LEO), itoa(r.From), itoa(r.Broker)))
 			}
 		}
 	default:
@@ -39,9 +39,9 @@ func (q *query) explainFlight(kind, who string, p place, sent, due protocol.Time
 		return
 	}
 	if !underway {
-		q.put('n', "It is not on its way any more: it has arrived, or it was lost.")
+		q.Sentence(texts.Say("It is not on its way any more: it has arrived, or it was lost."))
 	}
-	q.put('h', "Since when, and when does it arrive?")
+	q.Heading(texts.Say("Since when, and when does it arrive?"))
 	q.putTravelTime(sent, due)
 	switch kind {
 	case "produce":
@@ -49,13 +49,13 @@ func (q *query) explainFlight(kind, who string, p place, sent, due protocol.Time
 	case "fetch":
 		q.explainFetch(p, who)
 	default:
-		q.put('h', "What does it wait for?")
-		q.put('n', "Only for the way between the two brokers. The high watermark may move one fetch later: the partition leader learns from it what the follower has.")
+		q.Heading(texts.Say("What does it wait for?"))
+		q.Sentence(texts.Say("Only for the way between the two brokers. The high watermark may move one fetch later: the partition leader learns from it what the follower has."))
 		q.brokerSettings(0, "replica.fetch.wait.max.ms", "replica.fetch.max.bytes", "replica.lag.time.max.ms")
-		q.put('o', Question("hw", p.String()), "high watermark {0}", itoa(p.v.HighWatermark))
-		q.put('o', Question("broker", who), "broker {0}", who)
+		q.FollowUp(texts.Say("high watermark {0}", itoa(p.v.HighWatermark)), Question("hw", p.String()))
+		q.FollowUp(texts.Say("broker {0}", who), Question("broker", who))
 	}
-	q.put('o', Question("partition", p.String()), "partition {0}", p.String())
+	q.FollowUp(texts.Say("partition {0}", p.String()), Question("partition", p.String()))
 }
 
 // nearlyEqual reports whether two times differ by at most 1 ms. The tolerance is needed because times from the
@@ -76,9 +76,9 @@ func clientName(f *sim.Flight) string {
 // putTravelTime writes when a message was sent and when it arrives.
 func (q *query) putTravelTime(sent, due protocol.Time) {
 	if left := due - q.w.Now(); left > 0 {
-		q.put('=', "left at {0} + {1} ms on the way = {2} ms: {3} ms from now", itoa(sent), itoa(due-sent), itoa(due), itoa(left))
+		q.Formula(texts.Say("left at {0} + {1} ms on the way = {2} ms: {3} ms from now", itoa(sent), itoa(due-sent), itoa(due), itoa(left)))
 	} else {
-		q.put('=', "left at {0} + {1} ms on the way = {2} ms", itoa(sent), itoa(due-sent), itoa(due))
+		q.Formula(texts.Say("left at {0} + {1} ms on the way = {2} ms", itoa(sent), itoa(due-sent), itoa(due)))
 	}
 }
 
@@ -86,22 +86,22 @@ func (q *query) putTravelTime(sent, due protocol.Time) {
 func (q *query) describeFlight(p place, f *sim.Flight) {
 	records, broker := itoa(f.Records), itoa(f.Broker)
 	if f.Consumer != nil {
-		q.put('n', "Records: {0}, from offset {1} on. Broker {2} sent them to {3} in answer to a fetch.", records, itoa(f.Offset), broker, f.Consumer.Name)
+		q.Sentence(texts.Say("Records: {0}, from offset {1} on. Broker {2} sent them to {3} in answer to a fetch.", records, itoa(f.Offset), broker, f.Consumer.Name))
 	} else {
-		q.put('n', "Records: {0}, in a batch that {1} sent to broker {2}. They have no offset yet: the partition leader gives it.", records, clientName(f), broker)
+		q.Sentence(texts.Say("Records: {0}, in a batch that {1} sent to broker {2}. They have no offset yet: the partition leader gives it.", records, clientName(f), broker))
 		if f.Broker != p.v.Leader {
-			q.put('n', "Broker {0} does not lead the partition any more: it will refuse the batch, and the producer asks anew who does and sends again.", broker)
+			q.Sentence(texts.Say("Broker {0} does not lead the partition any more: it will refuse the batch, and the producer asks anew who does and sends again.", broker))
 		}
 	}
 	if f.Key != nil {
-		q.put('f', "key", displayText(f.Key))
+		q.Fact(texts.Say("key"), displayText(f.Key))
 	}
 }
 
 // explainProduce explains when the broker acknowledges a batch in transit, and which script line produced the
 // batch.
 func (q *query) explainProduce(p place, who string) {
-	q.put('h', "What does it wait for?")
+	q.Heading(texts.Say("What does it wait for?"))
 	by := q.w.Producer(who)
 	acks := int16(-1)
 	if by != nil {
@@ -109,9 +109,9 @@ func (q *query) explainProduce(p place, who string) {
 	}
 	switch acks {
 	case 0:
-		q.put('n', "Only for the way. With acks=0 the producer waits for no answer: if the batch is lost, it never knows.")
+		q.Sentence(texts.Say("Only for the way. With acks=0 the producer waits for no answer: if the batch is lost, it never knows."))
 	case 1:
-		q.put('n', "Only for the way. With acks=1 the partition leader answers as soon as it has the batch, before any follower does.")
+		q.Sentence(texts.Say("Only for the way. With acks=1 the partition leader answers as soon as it has the batch, before any follower does."))
 	default:
 		isr := 0
 		for _, r := range q.e.Replicas(p.id, p.Partition, nil) {
@@ -119,29 +119,29 @@ func (q *query) explainProduce(p place, who string) {
 				isr++
 			}
 		}
-		q.put('n', "For the way, and then for the ISR: with acks=all the partition leader answers when all replicas in the ISR have the batch, {0} now.", itoa(isr))
+		q.Sentence(texts.Say("For the way, and then for the ISR: with acks=all the partition leader answers when all replicas in the ISR have the batch, {0} now.", itoa(isr)))
 		q.topicSettings(p.Topic, "min.insync.replicas")
 	}
 	if by != nil {
 		q.producerSettings(by, "acks", "linger.ms", "batch.size", "max.in.flight.requests.per.connection", "request.timeout.ms")
-		q.put('o', Question("producer", who), "producer {0}", who)
+		q.FollowUp(texts.Say("producer {0}", who), Question("producer", who))
 	}
 	q.explainOrigin(p, int64(q.w.Now()), who)
 }
 
 // explainFetch explains what a consumer does with a fetch response after it arrives.
 func (q *query) explainFetch(p place, who string) {
-	q.put('h', "What does it wait for?")
-	q.put('n', "Only for the way. Then the consumer holds the records, and each poll gives its application max.poll.records of them at most.")
+	q.Heading(texts.Say("What does it wait for?"))
+	q.Sentence(texts.Say("Only for the way. Then the consumer holds the records, and each poll gives its application max.poll.records of them at most."))
 	c := q.w.Consumer(who)
 	if c == nil {
 		return
 	}
 	q.consumerSettings(c, "fetch.min.bytes", "fetch.max.wait.ms", "max.partition.fetch.bytes", "max.poll.records", "isolation.level")
-	q.put('o', Question("member", c.Group, who), "member {0}", who)
-	q.put('o', Question("place", c.Group, p.String()), "{0} in {1}", c.Group, p.String())
+	q.FollowUp(texts.Say("member {0}", who), Question("member", c.Group, who))
+	q.FollowUp(texts.Say("{0} in {1}", c.Group, p.String()), Question("place", c.Group, p.String()))
 	if h := q.findLine(nil, who); h != nil {
-		q.put('h', "How did it come to this?")
+		q.Heading(texts.Say("How did it come to this?"))
 		q.chain(h)
 	}
 }
@@ -168,42 +168,42 @@ func (q *query) explainExchange(group, client, what string, sent protocol.Time, 
 		name = "ShareGroupHeartbeat"
 	}
 	if reply {
-		q.put('t', "answer to {0} of {1}", name, client)
+		q.Title(texts.Say("answer to {0} of {1}", name, client))
 	} else {
-		q.put('t', "{0} of {1}", name, client)
+		q.Title(texts.Say("{0} of {1}", name, client))
 	}
 	if i < 0 {
-		q.put('n', "It is not remembered at this instant: it is yet to come, or too many came after it.")
-		q.put('o', Question("group", group), "group {0}", group)
+		q.Sentence(texts.Say("It is not remembered at this instant: it is yet to come, or too many came after it."))
+		q.FollowUp(texts.Say("group {0}", group), Question("group", group))
 		return
 	}
 	x := &list[i]
-	q.put('h', "What is it for?")
+	q.Heading(texts.Say("What is it for?"))
 	q.explainPurpose(what, g.Kind == protocol.GroupClassic)
-	q.put('h', "Since when, and when does it arrive?")
+	q.Heading(texts.Say("Since when, and when does it arrive?"))
 	switch {
 	case x.Due < x.Sent:
-		q.put('=', "left at {0} ms", itoa(sent))
-		q.put('n', "It was lost on the way: whoever sent it waits for request.timeout.ms, and then sends it again.")
+		q.Formula(texts.Say("left at {0} ms", itoa(sent)))
+		q.Sentence(texts.Say("It was lost on the way: whoever sent it waits for request.timeout.ms, and then sends it again."))
 	default:
 		q.putTravelTime(sent, x.Due)
 	}
 	if x.Code != protocol.None {
-		q.put('n', "The coordinator, broker {0}, answered {1}.", itoa(x.Broker), x.Code.String())
+		q.Sentence(texts.Say("The coordinator, broker {0}, answered {1}.", itoa(x.Broker), x.Code.String()))
 	} else {
-		q.put('n', "The coordinator of {0} is broker {1}.", group, itoa(x.Broker))
+		q.Sentence(texts.Say("The coordinator of {0} is broker {1}.", group, itoa(x.Broker)))
 	}
 	if c := q.w.Consumer(client); c != nil {
 		q.consumerSettings(c, settings...)
-		q.put('o', Question("member", group, client), "member {0}", client)
+		q.FollowUp(texts.Say("member {0}", client), Question("member", group, client))
 	}
-	q.put('o', Question("group", group), "group {0}", group)
-	q.put('o', Question("broker", itoa(x.Broker)), "broker {0}", itoa(x.Broker))
+	q.FollowUp(texts.Say("group {0}", group), Question("group", group))
+	q.FollowUp(texts.Say("broker {0}", itoa(x.Broker)), Question("broker", itoa(x.Broker)))
 	h := q.last(nil, func(o *sim.HistoryEntry) bool {
 		return o.Event.At <= sent && o.Who == client && o.Group == group && o.What != sim.Breached
 	})
 	if h = newer(h, q.lineBefore(client, sent)); h != nil {
-		q.put('h', "How did it come to this?")
+		q.Heading(texts.Say("How did it come to this?"))
 		q.chain(h)
 	}
 }
@@ -246,23 +246,23 @@ func (q *query) explainPurpose(what string, classic bool) {
 	switch what {
 	case "join":
 		if classic {
-			q.put('n', "The member asks to be in the next generation, and says which assignors it knows. The coordinator answers when all members have joined, or the slowest has run out of time.")
+			q.Sentence(texts.Say("The member asks to be in the next generation, and says which assignors it knows. The coordinator answers when all members have joined, or the slowest has run out of time."))
 		} else {
-			q.put('n', "The first heartbeat, with epoch 0: the member asks to come in. The coordinator answers at once, and assigns partitions without stopping the others (KIP-848).")
+			q.Sentence(texts.Say("The first heartbeat, with epoch 0: the member asks to come in. The coordinator answers at once, and assigns partitions without stopping the others (KIP-848)."))
 		}
 	case "sync":
-		q.put('n', "The group leader hands in who gets what, the others ask for it. The coordinator answers all of them when the leader's assignment is there.")
+		q.Sentence(texts.Say("The group leader hands in who gets what, the others ask for it. The coordinator answers all of them when the leader's assignment is there."))
 	case "heartbeat":
 		if classic {
-			q.put('n', "It starts the session of the member anew, and its answer tells whether the group rebalances.")
+			q.Sentence(texts.Say("It starts the session of the member anew, and its answer tells whether the group rebalances."))
 		} else {
-			q.put('n', "It starts the session of the member anew, says which partitions it has, and its answer says which ones it should have (KIP-848).")
+			q.Sentence(texts.Say("It starts the session of the member anew, says which partitions it has, and its answer says which ones it should have (KIP-848)."))
 		}
 	case "leave":
-		q.put('n', "The member says goodbye, so that nobody has to wait for its session to run out.")
+		q.Sentence(texts.Say("The member says goodbye, so that nobody has to wait for its session to run out."))
 	case "commit":
-		q.put('n', "It writes down the next offset to read of each partition: whoever owns the partition later starts there.")
+		q.Sentence(texts.Say("It writes down the next offset to read of each partition: whoever owns the partition later starts there."))
 	case "offsets":
-		q.put('n', "A new owner asks where to start: at the committed offset, or, without a commit, where auto.offset.reset says.")
+		q.Sentence(texts.Say("A new owner asks where to start: at the committed offset, or, without a commit, where auto.offset.reset says."))
 	}
 }

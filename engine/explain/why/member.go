@@ -18,25 +18,25 @@ func (q *query) explainGroup(name string) {
 		return
 	}
 	members := q.e.Members(g.ID, nil)
-	q.put('t', "group {0}", name)
-	q.put('f', "state", g.State.String())
-	q.put('f', "protocol", g.Kind.String())
-	q.put('h', "Who coordinates it?")
+	q.Title(texts.Say("group {0}", name))
+	q.Fact(texts.Say("state"), g.State.String())
+	q.Fact(texts.Say("protocol"), g.Kind.String())
+	q.Heading(texts.Say("Who coordinates it?"))
 	hash := protocol.StringHash(name)
 	if topic, ok := q.e.Topic(protocol.OffsetsTopic); ok {
 		at := protocol.CoordinatorPartition(name, topic.Partitions)
-		q.put('=', "abs({0}.hashCode() = {1}) % {2} = {3}", `"`+name+`"`, itoa(hash), itoa(topic.Partitions), itoa(at))
+		q.Formula(texts.Fill("abs({0}.hashCode() = {1}) % {2} = {3}", `"`+name+`"`, itoa(hash), itoa(topic.Partitions), itoa(at)))
 		if v, ok := q.e.Partition(topic.ID, protocol.Partition(at)); ok && v.Leader >= 0 {
-			q.put('n', "The partition leader of {0} is its coordinator: broker {1}.", q.partitionName(topic.ID, protocol.Partition(at)), itoa(v.Leader))
-			q.put('o', Question("broker", itoa(v.Leader)), "broker {0}", itoa(v.Leader))
+			q.Sentence(texts.Say("The partition leader of {0} is its coordinator: broker {1}.", q.partitionName(topic.ID, protocol.Partition(at)), itoa(v.Leader)))
+			q.FollowUp(texts.Say("broker {0}", itoa(v.Leader)), Question("broker", itoa(v.Leader)))
 		}
 	}
-	q.put('h', "Why is the generation {0}?", itoa(g.Generation))
+	q.Heading(texts.Say("Why is the generation {0}?", itoa(g.Generation)))
 	switch {
 	case g.Kind != protocol.GroupClassic:
-		q.put('n', "It is the group epoch: it goes up whenever a member or a topic changes what is to be assigned. Each member then follows at its own pace.")
+		q.Sentence(texts.Say("It is the group epoch: it goes up whenever a member or a topic changes what is to be assigned. Each member then follows at its own pace."))
 	default:
-		q.put('n', "It goes up with each rebalance: whenever a member comes, goes, or changes its subscription, all join again.")
+		q.Sentence(texts.Say("It goes up with each rebalance: whenever a member comes, goes, or changes its subscription, all join again."))
 		q.brokerSettings(0, "group.initial.rebalance.delay.ms")
 	}
 	lag, partitions := int64(0), 0
@@ -52,21 +52,21 @@ func (q *query) explainGroup(name string) {
 		}
 	}
 	if sum != "" {
-		q.put('h', "Why is the lag {0}?", itoa(lag))
+		q.Heading(texts.Say("Why is the lag {0}?", itoa(lag)))
 		if partitions > 12 {
 			sum += " + …"
 		}
-		q.put('=', "{0} = {1}", sum[3:], itoa(lag))
-		q.put('n', "It is the sum over the partitions of high watermark − committed offset.")
+		q.Formula(texts.Say("{0} = {1}", sum[3:], itoa(lag)))
+		q.Sentence(texts.Say("It is the sum over the partitions of high watermark − committed offset."))
 	}
 	for i := range members {
 		who := q.w.MemberName(members[i].ID)
-		q.put('o', Question("member", name, who), "member {0}", who)
+		q.FollowUp(texts.Say("member {0}", who), Question("member", name, who))
 	}
 	if h := q.last(nil, func(o *sim.HistoryEntry) bool {
 		return o.What == sim.ByCluster && o.Group == name && o.Event.Kind != protocol.KindDenied && o.Event.Kind != protocol.KindAssigned
 	}); h != nil {
-		q.put('h', "How did it come to this?")
+		q.Heading(texts.Say("How did it come to this?"))
 		q.chain(h)
 	}
 }
@@ -87,15 +87,15 @@ func (q *query) explainMember(group, name string) {
 		q.bad = texts.Say("No member is called {0} in {1} now.", name, group)
 		return
 	}
-	q.put('t', "member {0}", name)
+	q.Title(texts.Say("member {0}", name))
 	silent := c != nil && (c.State() == sim.Crashed || c.State() == sim.Frozen)
 	if m == nil || silent {
 		q.explainTakeover(q.lastStop(group, name))
 	}
 	if m == nil {
-		q.put('h', "Why is it not in the group?")
+		q.Heading(texts.Say("Why is it not in the group?"))
 		if cfg := c.Config(); cfg.Assigned != nil {
-			q.put('n', "It never asked to join: it chose its partitions by hand, with assign(). So it needs no heartbeats, nothing is taken from it or given to others when it ends, and it may commit only while the group has no members.")
+			q.Sentence(texts.Say("It never asked to join: it chose its partitions by hand, with assign(). So it needs no heartbeats, nothing is taken from it or given to others when it ends, and it may commit only while the group has no members."))
 		} else {
 			q.explainNonMember(c)
 		}
@@ -114,7 +114,7 @@ func (q *query) explainMember(group, name string) {
 		q.consumerSettings(c, "session.timeout.ms", "heartbeat.interval.ms", "max.poll.interval.ms", "max.poll.records",
 			"partition.assignment.strategy", "group.protocol", "group.instance.id")
 	}
-	q.put('o', Question("group", group), "group {0}", group)
+	q.FollowUp(texts.Say("group {0}", group), Question("group", group))
 	h := q.last(nil, func(o *sim.HistoryEntry) bool {
 		return o.Who == name && o.Group == group && o.What != sim.ByLine && o.What != sim.Breached && (m != nil || o.What != sim.ByCluster || o.Event.Kind != protocol.KindRebalance)
 	})
@@ -122,7 +122,7 @@ func (q *query) explainMember(group, name string) {
 		h = q.findLine(nil, name)
 	}
 	if h != nil {
-		q.put('h', "How did it come to this?")
+		q.Heading(texts.Say("How did it come to this?"))
 		q.chain(h)
 	}
 }
@@ -132,26 +132,26 @@ func (q *query) explainNonMember(c *sim.Consumer) {
 	view := c.View()
 	switch s := c.State(); {
 	case s == sim.Crashed:
-		q.put('n', "It crashed without leaving the group, and its session timed out.")
+		q.Sentence(texts.Say("It crashed without leaving the group, and its session timed out."))
 	case s == sim.Frozen:
-		q.put('n', "It is frozen: no heartbeat came for session.timeout.ms, and the coordinator took it out.")
+		q.Sentence(texts.Say("It is frozen: no heartbeat came for session.timeout.ms, and the coordinator took it out."))
 	case q.w.EvictedBy(c.Name) == sim.SessionTimeout && (view.State == client.OutOfGroup || view.State == client.Stable):
-		q.put('n', "No heartbeat arrived for session.timeout.ms, and the coordinator removed the member.")
+		q.Sentence(texts.Say("No heartbeat arrived for session.timeout.ms, and the coordinator removed the member."))
 	case view.State == client.OutOfGroup:
-		q.put('n', "It did not poll for max.poll.interval.ms, and left by itself. Its heartbeats went on all the time: they are another thread's.")
+		q.Sentence(texts.Say("It did not poll for max.poll.interval.ms, and left by itself. Its heartbeats went on all the time: they are another thread's."))
 		if cfg := c.Config(); cfg.App.ProcessMs*cfg.MaxPollRecords <= cfg.MaxPollIntervalMs {
 			// Omit the formula: processing is fast enough, so the cause is that the application stopped polling.
 			break
 		}
-		q.put('=', "time to process {0} ms × max.poll.records {1} > max.poll.interval.ms {2}", itoa(c.Config().App.ProcessMs), itoa(c.Config().MaxPollRecords), itoa(c.Config().MaxPollIntervalMs))
+		q.Formula(texts.Say("time to process {0} ms × max.poll.records {1} > max.poll.interval.ms {2}", itoa(c.Config().App.ProcessMs), itoa(c.Config().MaxPollRecords), itoa(c.Config().MaxPollIntervalMs)))
 	case view.State == client.Fenced:
-		q.put('n', "Another process uses its group.instance.id: the newer one wins.")
+		q.Sentence(texts.Say("Another process uses its group.instance.id: the newer one wins."))
 	case view.State == client.Failed:
-		q.put('n', "poll threw an error, and it ended: {0}.", view.Fatal.String())
+		q.Sentence(texts.Say("poll threw an error, and it ended: {0}.", view.Fatal.String()))
 	case view.State == client.Closed || view.State == client.Closing:
-		q.put('n', "It left.")
+		q.Sentence(texts.Say("It left."))
 	default:
-		q.put('n', "It has asked to join, and is not in the group yet.")
+		q.Sentence(texts.Say("It has asked to join, and is not in the group yet."))
 	}
 }
 
@@ -184,49 +184,49 @@ func (q *query) explainAssignment(g *cluster.GroupView, members []cluster.Member
 	}
 	switch {
 	case silent && g.State == protocol.GroupPreparingRebalance:
-		q.put('h', "Why does the group wait for it?")
-		q.put('n', "The group rebalances, and this member does not join again. The coordinator counts on it until its session runs out: so long the others wait.")
+		q.Heading(texts.Say("Why does the group wait for it?"))
+		q.Sentence(texts.Say("The group rebalances, and this member does not join again. The coordinator counts on it until its session runs out: so long the others wait."))
 		return
 	case m.AwaitingJoin || m.AwaitingSync || g.State == protocol.GroupPreparingRebalance || g.State == protocol.GroupCompletingRebalance:
-		q.put('h', "Why does it wait?")
-		q.put('n', "The group rebalances. The coordinator answers nobody until every member has joined again, or its rebalance timeout (max.poll.interval.ms) has passed: all wait for the slowest.")
+		q.Heading(texts.Say("Why does it wait?"))
+		q.Sentence(texts.Say("The group rebalances. The coordinator answers nobody until every member has joined again, or its rebalance timeout (max.poll.interval.ms) has passed: all wait for the slowest."))
 		return
 	case g.Kind == protocol.GroupStreams:
 		if own == 0 {
-			q.put('h', "Why is it idle?")
+			q.Heading(texts.Say("Why is it idle?"))
 		} else {
-			q.put('h', "Why does it have {0}?", list[2:])
+			q.Heading(texts.Say("Why does it have {0}?", list[2:]))
 		}
-		q.put('n', "The coordinator assigns tasks (KIP-1071), and a member reads the partitions of its active tasks. A task stays where its state is, unless that unbalances the group. No member gets a task while a topic of the application is missing.")
+		q.Sentence(texts.Say("The coordinator assigns tasks (KIP-1071), and a member reads the partitions of its active tasks. A task stays where its state is, unless that unbalances the group. No member gets a task while a topic of the application is missing."))
 		return
 	case total == 0 && g.Kind == protocol.GroupShare && g.AssignmentEpoch < g.Generation:
-		q.put('h', "Why is it idle?")
-		q.put('n', "The group has just begun: its coordinator first notes from where it reads each partition. Members get them with their next heartbeat.")
+		q.Heading(texts.Say("Why is it idle?"))
+		q.Sentence(texts.Say("The group has just begun: its coordinator first notes from where it reads each partition. Members get them with their next heartbeat."))
 		return
 	case own == 0 && g.Kind != protocol.GroupClassic && g.AssignmentEpoch < g.Generation:
 		name := "consumer.assignment.interval.ms"
 		if g.Kind == protocol.GroupShare {
 			name = "share.assignment.interval.ms"
 		}
-		q.put('h', "Why is it idle?")
-		q.put('n', "The group had an assignment just before it came. The next one is made with the first heartbeat after {0}, so that many who come at once do not cost one each.", name)
+		q.Heading(texts.Say("Why is it idle?"))
+		q.Sentence(texts.Say("The group had an assignment just before it came. The next one is made with the first heartbeat after {0}, so that many who come at once do not cost one each.", name))
 		return
 	case own == 0:
-		q.put('h', "Why is it idle?")
+		q.Heading(texts.Say("Why is it idle?"))
 		if c := q.w.Consumer(q.w.MemberName(m.ID)); c != nil {
 			if topic := q.w.MissingTopic(c.Config().Topics); topic != "" {
-				q.put('n', "It subscribes to {0}, and that topic does not exist.", topic)
+				q.Sentence(texts.Say("It subscribes to {0}, and that topic does not exist.", topic))
 				return
 			}
 		}
 		// With enough partitions, the assignor is the reason why the member has none. The code below explains that
 		// case.
 		if total < len(members) {
-			q.put('=', "{0} partitions < {1} members", itoa(total), itoa(len(members)))
-			q.put('n', "In one group a partition has at most one owner, so whoever comes last finds none. Add partitions, or take the place of somebody who leaves.")
+			q.Formula(texts.Say("{0} partitions < {1} members", itoa(total), itoa(len(members))))
+			q.Sentence(texts.Say("In one group a partition has at most one owner, so whoever comes last finds none. Add partitions, or take the place of somebody who leaves."))
 		}
 	default:
-		q.put('h', "Why does it have {0}?", list[2:])
+		q.Heading(texts.Say("Why does it have {0}?", list[2:]))
 	}
 	rank, n := q.rank(members, m)
 	switch assignor := g.Protocol; {
@@ -235,18 +235,19 @@ func (q *query) explainAssignment(g *cluster.GroupView, members []cluster.Member
 			t, _ := q.e.Topic(name)
 			q.explainRange(name, t.Partitions, rank, n, m)
 		}
-		q.put('n', "range divides each topic by itself: members in the order of their ids get one run each, and the first ones the remainder. With several topics the first members get more of all.")
+		q.Sentence(texts.Say("range divides each topic by itself: members in the order of their ids get one run each, and the first ones the remainder. With several topics the first members get more of all."))
 	case assignor == "roundrobin":
-		q.put('=', "it is number {0} of {1}: partitions {0}, {0} + {1}, {0} + 2 × {1} … of {2}, counted from 0", itoa(rank), itoa(n), itoa(total))
-		q.put('n', "roundrobin deals all partitions out one by one, over the members in the order of their ids.")
+		series := itoa(rank) + ", " + itoa(rank) + " + " + itoa(n) + ", " + itoa(rank) + " + 2 × " + itoa(n) + " …"
+		q.Formula(texts.Say("it is number {0} of {1}: partitions {2} of {3}, counted from 0", itoa(rank), itoa(n), series, itoa(total)))
+		q.Sentence(texts.Say("roundrobin deals all partitions out one by one, over the members in the order of their ids."))
 	default:
 		q.explainShare(total, n, g.Kind == protocol.GroupShare)
 		if g.Kind == protocol.GroupShare {
-			q.put('n', "The coordinator assigns (KIP-932). Several members may read one partition: each record goes to one of them. The group epoch is {0} and this member's epoch is {1}.", itoa(g.Generation), itoa(m.Epoch))
+			q.Sentence(texts.Say("The coordinator assigns (KIP-932). Several members may read one partition: each record goes to one of them. The group epoch is {0} and this member's epoch is {1}.", itoa(g.Generation), itoa(m.Epoch)))
 		} else if g.Kind != protocol.GroupClassic {
-			q.put('n', "The coordinator assigns (KIP-848): evenly, and everybody keeps what they had as far as that is even. Its group epoch is {0} and this member's epoch is {1}.", itoa(g.Generation), itoa(m.Epoch))
+			q.Sentence(texts.Say("The coordinator assigns (KIP-848): evenly, and everybody keeps what they had as far as that is even. Its group epoch is {0} and this member's epoch is {1}.", itoa(g.Generation), itoa(m.Epoch)))
 		} else {
-			q.put('n', "{0} divides evenly, and everybody keeps what they had as far as that is even.", g.Protocol)
+			q.Sentence(texts.Say("{0} divides evenly, and everybody keeps what they had as far as that is even.", g.Protocol))
 		}
 	}
 }
@@ -256,13 +257,13 @@ func (q *query) explainAssignment(g *cluster.GroupView, members []cluster.Member
 func (q *query) explainShare(partitions, n int, shared bool) {
 	switch {
 	case n == 1:
-		q.put('n', "It is the only member of its group, and gets all partitions.")
+		q.Sentence(texts.Say("It is the only member of its group, and gets all partitions."))
 	case shared && partitions < n:
-		q.put('=', "members {0} / partitions {1}: up to {2} for each partition", itoa(n), itoa(partitions), itoa((n+partitions-1)/max(1, partitions)))
+		q.Formula(texts.Say("members {0} / partitions {1}: up to {2} for each partition", itoa(n), itoa(partitions), itoa((n+partitions-1)/max(1, partitions))))
 	case partitions%n == 0:
-		q.put('=', "{0} partitions / {1} members: {2} each", itoa(partitions), itoa(n), itoa(partitions/n))
+		q.Formula(texts.Say("{0} partitions / {1} members: {2} each", itoa(partitions), itoa(n), itoa(partitions/n)))
 	default:
-		q.put('=', "{0} partitions / {1} members: {2} to {3} each", itoa(partitions), itoa(n), itoa(partitions/n), itoa(partitions/n+1))
+		q.Formula(texts.Say("{0} partitions / {1} members: {2} to {3} each", itoa(partitions), itoa(n), itoa(partitions/n), itoa(partitions/n+1)))
 	}
 }
 
@@ -274,7 +275,7 @@ func (q *query) explainRange(topic string, partitions int32, rank, n int, m *clu
 	if rank < extra {
 		count++
 	}
-	q.put('=', "{0}: {1} / {2} = {3} each, and the first {4} get one more", topic, itoa(partitions), itoa(n), itoa(each), itoa(extra))
+	q.Formula(texts.Say("{0}: {1} / {2} = {3} each, and the first {4} get one more", topic, itoa(partitions), itoa(n), itoa(each), itoa(extra)))
 	text := "none"
 	if count > 0 {
 		text = itoa(first) + "–" + itoa(first+count-1)
@@ -282,10 +283,10 @@ func (q *query) explainRange(topic string, partitions int32, rank, n int, m *clu
 			text = itoa(first)
 		}
 	}
-	q.put('=', "it is number {0} from 0: {0} × {1} + {2} = {3}, so it gets {4}", itoa(rank), itoa(each), itoa(min(rank, extra)), itoa(first), text)
+	q.Formula(texts.Say("it is number {0} from 0: {1} × {2} + {3} = {4}, so it gets {5}", itoa(rank), itoa(rank), itoa(each), itoa(min(rank, extra)), itoa(first), text))
 	for _, t := range q.w.Assigned(m.Assignment) {
 		if t.Topic == topic && (len(t.Partitions) != count || count > 0 && int(t.Partitions[0]) != first) {
-			q.put('n', "It has other partitions now. Members or partitions have changed since the assignment, racks were used, or some members do not subscribe to the topic.")
+			q.Sentence(texts.Say("It has other partitions now. Members or partitions have changed since the assignment, racks were used, or some members do not subscribe to the topic."))
 		}
 	}
 }
@@ -324,27 +325,26 @@ func sessionSetting(kind protocol.GroupKind, modern bool) string {
 func (q *query) explainDeadlines(kind protocol.GroupKind, m *cluster.MemberView, c *sim.Consumer) {
 	now := q.w.Now()
 	if m.Deadline > 0 && !m.AwaitingJoin {
-		q.put('h', "When would the coordinator give up on it?")
+		q.Heading(texts.Say("When would the coordinator give up on it?"))
 		last := m.Deadline - protocol.Time(m.SessionTimeoutMs)
-		q.put('=', "last heartbeat {0} + {1} {2} = {3} ms: {4} ms from now", itoa(last), sessionSetting(kind, m.Modern), itoa(m.SessionTimeoutMs), itoa(m.Deadline), itoa(max(m.Deadline-now, 0)))
+		q.Formula(texts.Say("last heartbeat {0} + {1} {2} = {3} ms: {4} ms from now", itoa(last), sessionSetting(kind, m.Modern), itoa(m.SessionTimeoutMs), itoa(m.Deadline), itoa(max(m.Deadline-now, 0))))
 	}
 	if c == nil {
-		q.put('n', "It is run from elsewhere: only what it tells the coordinator is known here.")
+		q.Sentence(texts.Say("It is run from elsewhere: only what it tells the coordinator is known here."))
 		return
 	}
 	view := c.View()
 	if view.PollDeadline > 0 && c.State() == sim.Running {
-		q.put('=', "last poll {0} + max.poll.interval.ms {1} = {2} ms: {3} ms from now", itoa(int64(view.PollDeadline)-c.Config().MaxPollIntervalMs), itoa(c.Config().MaxPollIntervalMs),
-			itoa(view.PollDeadline), itoa(max(view.PollDeadline-now, 0)))
-		q.put('=', "{0} records in hand × {1} ms each = {2} ms until the next poll", itoa(view.InHand), itoa(c.Config().App.ProcessMs), itoa(int64(view.InHand)*c.Config().App.ProcessMs))
+		q.Formula(texts.Say("last poll {0} + max.poll.interval.ms {1} = {2} ms: {3} ms from now", itoa(int64(view.PollDeadline)-c.Config().MaxPollIntervalMs), itoa(c.Config().MaxPollIntervalMs), itoa(view.PollDeadline), itoa(max(view.PollDeadline-now, 0))))
+		q.Formula(texts.Say("{0} records in hand × {1} ms each = {2} ms until the next poll", itoa(view.InHand), itoa(c.Config().App.ProcessMs), itoa(int64(view.InHand)*c.Config().App.ProcessMs)))
 	}
 	switch c.State() {
 	case sim.Frozen:
-		q.put('n', "It is frozen: no heartbeat leaves it. If the session runs out first, it is taken out of the group.")
+		q.Sentence(texts.Say("It is frozen: no heartbeat leaves it. If the session runs out first, it is taken out of the group."))
 	case sim.Crashed:
-		q.put('n', "It crashed without leaving the group: nobody reads its partitions until its session times out.")
+		q.Sentence(texts.Say("It crashed without leaving the group: nobody reads its partitions until its session times out."))
 	}
 	if !view.Polling && c.State() == sim.Running {
-		q.put('n', "Its application does not poll, and its heartbeats go on: only max.poll.interval.ms finds out.")
+		q.Sentence(texts.Say("Its application does not poll, and its heartbeats go on: only max.poll.interval.ms finds out."))
 	}
 }

@@ -21,7 +21,7 @@ func TestShareOfNoPartitions(t *testing.T) {
 	}
 	q := &query{w: w, e: w.Engine()}
 	q.explainRange("orders", 1, 1, 2, &m)
-	if text := Text(string(q.out)); !strings.Contains(text, "so it gets none") || strings.Contains(text, "It has others now") {
+	if text := Text(q.String()); !strings.Contains(text, "so it gets none") || strings.Contains(text, "It has others now") {
 		t.Errorf("want an answer that says the member gets no partition of the topic, got:\n%s", text)
 	}
 }

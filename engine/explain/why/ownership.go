@@ -20,13 +20,13 @@ func (q *query) explainOwnership(group string, p place, epoch int32) {
 		q.bad = texts.Say("The {0} {1} does not exist now.", texts.Say("group"), group)
 		return
 	}
-	q.put('t', "{0} in {1}, generation {2}", p.String(), group, itoa(epoch))
+	q.Title(texts.Say("{0} in {1}, generation {2}", p.String(), group, itoa(epoch)))
 	if i < 0 {
-		q.put('n', "It is not remembered at this instant: it is yet to come, or too many came after it.")
-		q.put('o', Question("group", group), "group {0}", group)
+		q.Sentence(texts.Say("It is not remembered at this instant: it is yet to come, or too many came after it."))
+		q.FollowUp(texts.Say("group {0}", group), Question("group", group))
 		return
 	}
-	q.put('h', "Who had it?")
+	q.Heading(texts.Say("Who had it?"))
 	var now *sim.Owner
 	for j := range eras[i].Owners {
 		if o := &eras[i].Owners[j]; o.TopicPartition == p.TopicPartition {
@@ -44,22 +44,22 @@ func (q *query) explainOwnership(group string, p place, epoch int32) {
 	cooperative := g.Protocol == "cooperative-sticky"
 	switch {
 	case now == nil && g.Kind == protocol.GroupClassic && !cooperative:
-		q.put('n', "Nobody in this group: no member subscribed to the topic, or nobody was in.")
+		q.Sentence(texts.Say("Nobody in this group: no member subscribed to the topic, or nobody was in."))
 	case now == nil:
-		q.put('n', "Nobody yet: the old owner had to give it up first. The new one gets it in the next step (KIP-429, KIP-848).")
+		q.Sentence(texts.Say("Nobody yet: the old owner had to give it up first. The new one gets it in the next step (KIP-429, KIP-848)."))
 	default:
 		q.explainOwnerChange(now, before)
 	}
 	if now != nil && now.Paused > 0 {
-		q.put('h', "Why was it paused?")
-		q.put('=', "{0} ms without a reader", itoa(now.Paused))
+		q.Heading(texts.Say("Why was it paused?"))
+		q.Formula(texts.Say("{0} ms without a reader", itoa(now.Paused)))
 		switch {
 		case g.Kind != protocol.GroupClassic:
-			q.put('n', "The old owner gives a partition up with a heartbeat, and the new one learns of it with the next one of its own. All others read on (KIP-848).")
+			q.Sentence(texts.Say("The old owner gives a partition up with a heartbeat, and the new one learns of it with the next one of its own. All others read on (KIP-848)."))
 		case cooperative:
-			q.put('n', "Cooperative: only what moves is given up, and it waits for a second rebalance. All others read on (KIP-429).")
+			q.Sentence(texts.Say("Cooperative: only what moves is given up, and it waits for a second rebalance. All others read on (KIP-429)."))
 		default:
-			q.put('n', "Eager: every member gives up all that it has before it joins again, and nobody reads until the new assignment is there, whether a partition moves or not.")
+			q.Sentence(texts.Say("Eager: every member gives up all that it has before it joins again, and nobody reads until the new assignment is there, whether a partition moves or not."))
 		}
 	}
 	if now != nil {
@@ -67,15 +67,15 @@ func (q *query) explainOwnership(group string, p place, epoch int32) {
 			q.consumerSettings(c, "partition.assignment.strategy", "group.protocol", "session.timeout.ms", "group.instance.id")
 		}
 		who := q.w.MemberName(now.Member)
-		q.put('o', Question("member", group, who), "member {0}", who)
+		q.FollowUp(texts.Say("member {0}", who), Question("member", group, who))
 	}
-	q.put('o', Question("place", group, p.String()), "{0} in {1}", group, p.String())
-	q.put('o', Question("group", group), "group {0}", group)
+	q.FollowUp(texts.Say("{0} in {1}", group, p.String()), Question("place", group, p.String()))
+	q.FollowUp(texts.Say("group {0}", group), Question("group", group))
 	if h := q.last(nil, func(o *sim.HistoryEntry) bool {
 		return o.What == sim.ByCluster && o.Group == group && o.Event.Epoch == epoch &&
 			(o.Event.Kind == protocol.KindGeneration || o.Event.Kind == protocol.KindTargetAssigned || o.Event.Kind == protocol.KindAssigned && now != nil && o.Who == q.w.MemberName(now.Member))
 	}); h != nil {
-		q.put('h', "How did it come to this?")
+		q.Heading(texts.Say("How did it come to this?"))
 		q.chain(h)
 	}
 }
@@ -83,16 +83,16 @@ func (q *query) explainOwnership(group string, p place, epoch int32) {
 // explainOwnerChange names the owner of a partition, and the previous owner if the partition moved.
 func (q *query) explainOwnerChange(now *sim.Owner, before string) {
 	who := q.w.MemberName(now.Member)
-	q.put('n', "{0} had it.", who)
+	q.Sentence(texts.Say("{0} had it.", who))
 	switch {
 	case now.Moved && before == "":
-		q.put('n', "It moved, and from whom is not remembered any more.")
+		q.Sentence(texts.Say("It moved, and from whom is not remembered any more."))
 	case now.Moved:
-		q.put('h', "Why did it move?")
-		q.put('n', "Before it was with {0}. When somebody comes or goes the assignor divides anew, and this partition fell to {1}.", before, who)
+		q.Heading(texts.Say("Why did it move?"))
+		q.Sentence(texts.Say("Before it was with {0}. When somebody comes or goes the assignor divides anew, and this partition fell to {1}.", before, who))
 	case before == "":
-		q.put('n', "It is the first owner that is remembered.")
+		q.Sentence(texts.Say("It is the first owner that is remembered."))
 	default:
-		q.put('n', "It had it before too: the partition did not move.")
+		q.Sentence(texts.Say("It had it before too: the partition did not move."))
 	}
 }

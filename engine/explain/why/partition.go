@@ -12,30 +12,28 @@ import (
 func (q *query) explainPartition(p place, of string) {
 	switch of {
 	case "hw":
-		q.put('t', "{0}, high watermark {1}", p.String(), itoa(p.v.HighWatermark))
+		q.Title(texts.Say("{0}, high watermark {1}", p.String(), itoa(p.v.HighWatermark)))
 		q.explainWatermark(p)
 	case "leo":
-		q.put('t', "{0}, log end offset {1}", p.String(), itoa(p.v.LogEnd))
+		q.Title(texts.Say("{0}, log end offset {1}", p.String(), itoa(p.v.LogEnd)))
 		q.explainLogEnd(p)
 	case "lso":
-		q.put('t', "{0}, last stable offset {1}", p.String(), itoa(p.v.LastStable))
+		q.Title(texts.Say("{0}, last stable offset {1}", p.String(), itoa(p.v.LastStable)))
 		q.explainLastStable(p)
 	case "start":
-		q.put('t', "{0}, log start offset {1}", p.String(), itoa(p.v.LogStart))
+		q.Title(texts.Say("{0}, log start offset {1}", p.String(), itoa(p.v.LogStart)))
 		q.explainLogStart(p)
 	default:
-		q.put('t', "{0}", p.String())
+		q.Title(p.String())
 		q.explainLeader(p)
 		q.explainWatermark(p)
-		for _, one := range []struct {
-			name, text string
-			at         protocol.Offset
-		}{{"leo", "log end offset {0}", p.v.LogEnd}, {"hw", "high watermark {0}", p.v.HighWatermark}, {"lso", "last stable offset {0}", p.v.LastStable}, {"start", "log start offset {0}", p.v.LogStart}} {
-			q.put('o', Question(one.name, p.String()), one.text, itoa(one.at))
-		}
+		q.FollowUp(texts.Say("log end offset {0}", itoa(p.v.LogEnd)), Question("leo", p.String()))
+		q.FollowUp(texts.Say("high watermark {0}", itoa(p.v.HighWatermark)), Question("hw", p.String()))
+		q.FollowUp(texts.Say("last stable offset {0}", itoa(p.v.LastStable)), Question("lso", p.String()))
+		q.FollowUp(texts.Say("log start offset {0}", itoa(p.v.LogStart)), Question("start", p.String()))
 		q.e.Groups(func(g cluster.GroupView) bool {
 			if _, ok := q.e.Committed(g.ID, p.Topic, p.Partition); ok {
-				q.put('o', Question("place", g.Name, p.String()), "{0} in {1}", g.Name, p.String())
+				q.FollowUp(texts.Say("{0} in {1}", g.Name, p.String()), Question("place", g.Name, p.String()))
 			}
 			return true
 		})
@@ -44,13 +42,13 @@ func (q *query) explainPartition(p place, of string) {
 
 // explainLeader explains which broker leads a partition, and why.
 func (q *query) explainLeader(p place) {
-	q.put('h', "Who leads it, and why?")
+	q.Heading(texts.Say("Who leads it, and why?"))
 	if p.v.Leader < 0 {
-		q.put('n', "Nobody: no replica that may lead is up. Nothing can be written or read.")
+		q.Sentence(texts.Say("Nobody: no replica that may lead is up. Nothing can be written or read."))
 		q.topicSettings(p.Topic, "unclean.leader.election.enable")
 	} else {
-		q.put('n', "Broker {0}, since leader epoch {1}.", itoa(p.v.Leader), itoa(p.v.LeaderEpoch))
-		q.put('o', Question("broker", itoa(p.v.Leader)), "broker {0}", itoa(p.v.Leader))
+		q.Sentence(texts.Say("Broker {0}, since leader epoch {1}.", itoa(p.v.Leader), itoa(p.v.LeaderEpoch)))
+		q.FollowUp(texts.Say("broker {0}", itoa(p.v.Leader)), Question("broker", itoa(p.v.Leader)))
 	}
 	q.explainEligible(p)
 	q.explainLatestEvent(p, protocol.KindLeaderChanged)
@@ -66,7 +64,7 @@ func (q *query) explainEligible(p place) {
 		}
 	}
 	if list != "" && p.v.Replicas > 1 {
-		q.put('n', "May lead when the ISR is empty: {0}. Nothing has been committed since, so no committed record is missing there.", list[2:])
+		q.Sentence(texts.Say("May lead when the ISR is empty: {0}. Nothing has been committed since, so no committed record is missing there.", list[2:]))
 		q.topicSettings(p.Topic, "min.insync.replicas")
 	}
 }
@@ -88,21 +86,21 @@ func (q *query) explainWatermark(p place) {
 			minimum = r.LEO
 		}
 	}
-	q.put('h', "Why is the high watermark {0}?", itoa(p.v.HighWatermark))
+	q.Heading(texts.Say("Why is the high watermark {0}?", itoa(p.v.HighWatermark)))
 	if list != "" {
-		q.put('=', "high watermark = min(log end offsets of the ISR)")
-		q.put('=', "min({0}) = {1}", list[2:], itoa(minimum))
+		q.Formula(texts.Say("high watermark = min(log end offsets of the ISR)"))
+		q.Formula(texts.Fill("min({0}) = {1}", list[2:], itoa(minimum)))
 	}
 	if out != "" {
-		q.put('n', "Not in the ISR, so they do not count: {0}.", out[2:])
+		q.Sentence(texts.Say("Not in the ISR, so they do not count: {0}.", out[2:]))
 	}
 	switch {
 	case len(replicas) == 1:
-		q.put('n', "The partition has only one replica. Its records can be read at once, and are lost with its disk.")
+		q.Sentence(texts.Say("The partition has only one replica. Its records can be read at once, and are lost with its disk."))
 	case list == "":
-		q.put('n', "The ISR is empty. The high watermark does not move until the partition has a leader again.")
+		q.Sentence(texts.Say("The ISR is empty. The high watermark does not move until the partition has a leader again."))
 	case minimum != p.v.HighWatermark:
-		q.put('n', "It still stands at {0}: the partition leader learns what a follower has from its next fetch.", itoa(p.v.HighWatermark))
+		q.Sentence(texts.Say("It still stands at {0}: the partition leader learns what a follower has from its next fetch.", itoa(p.v.HighWatermark)))
 	}
 	if len(replicas) > 1 {
 		q.topicSettings(p.Topic, "min.insync.replicas")
@@ -112,21 +110,21 @@ func (q *query) explainWatermark(p place) {
 }
 
 func (q *query) explainLogEnd(p place) {
-	q.put('h', "Why is the log end offset {0}?", itoa(p.v.LogEnd))
-	q.put('=', "last offset {0} + 1 = {1}", itoa(p.v.LogEnd-1), itoa(p.v.LogEnd))
-	q.put('n', "It is where the partition leader writes the next record. Offsets count every record that was ever written, and markers of transactions too.")
+	q.Heading(texts.Say("Why is the log end offset {0}?", itoa(p.v.LogEnd)))
+	q.Formula(texts.Say("last offset {0} + 1 = {1}", itoa(p.v.LogEnd-1), itoa(p.v.LogEnd)))
+	q.Sentence(texts.Say("It is where the partition leader writes the next record. Offsets count every record that was ever written, and markers of transactions too."))
 	replicas := q.e.Replicas(p.id, p.Partition, nil)
 	for i := range replicas {
 		if r := &replicas[i]; !r.Leader {
-			q.put('=', "broker {0} has it up to {1}: {2} behind", itoa(r.Broker), itoa(r.LEO), itoa(max(p.v.LogEnd-r.LEO, 0)))
+			q.Formula(texts.Say("broker {0} has it up to {1}: {2} behind", itoa(r.Broker), itoa(r.LEO), itoa(max(p.v.LogEnd-r.LEO, 0))))
 		}
 	}
 	q.explainLatestEvent(p, protocol.KindTruncated, protocol.KindLeaderChanged)
 }
 
 func (q *query) explainLastStable(p place) {
-	q.put('h', "Why is the last stable offset {0}?", itoa(p.v.LastStable))
-	q.put('=', "last stable offset = min(high watermark, first offset of each open transaction)")
+	q.Heading(texts.Say("Why is the last stable offset {0}?", itoa(p.v.LastStable)))
+	q.Formula(texts.Say("last stable offset = min(high watermark, first offset of each open transaction)"))
 	list, oldest := itoa(p.v.HighWatermark), int64(-1)
 	for _, t := range q.e.OpenTransactions(p.id, p.Partition) {
 		list += ", " + itoa(t.First)
@@ -134,15 +132,15 @@ func (q *query) explainLastStable(p place) {
 			oldest = t.ProducerID
 		}
 	}
-	q.put('=', "min({0}) = {1}", list, itoa(p.v.LastStable))
+	q.Formula(texts.Fill("min({0}) = {1}", list, itoa(p.v.LastStable)))
 	if oldest < 0 {
-		q.put('n', "No transaction is open here: read_committed consumers can read as far as others.")
+		q.Sentence(texts.Say("No transaction is open here: read_committed consumers can read as far as others."))
 		return
 	}
-	q.put('n', "Consumers with isolation.level=read_committed wait here until the transaction of producer id {0} commits, aborts, or is open longer than transaction.timeout.ms.", itoa(oldest))
+	q.Sentence(texts.Say("Consumers with isolation.level=read_committed wait here until the transaction of producer id {0} commits, aborts, or is open longer than transaction.timeout.ms.", itoa(oldest)))
 	q.e.Transactions(func(t cluster.TransactionView) bool {
 		if t.ProducerID == oldest {
-			q.put('s', "transaction.timeout.ms", itoa(t.TimeoutMs), "60000", "transactional.id "+t.TransactionalID)
+			q.put(settingLine, "transaction.timeout.ms", itoa(t.TimeoutMs), "60000", "transactional.id "+t.TransactionalID)
 		}
 		return true
 	})
@@ -154,11 +152,11 @@ func (q *query) explainLastStable(p place) {
 }
 
 func (q *query) explainLogStart(p place) {
-	q.put('h', "Why does the log start at {0}?", itoa(p.v.LogStart))
+	q.Heading(texts.Say("Why does the log start at {0}?", itoa(p.v.LogStart)))
 	if p.v.LogStart == 0 {
-		q.put('n', "Nothing was deleted so far: the first record ever written is still there, unless compaction took it.")
+		q.Sentence(texts.Say("Nothing was deleted so far: the first record ever written is still there, unless compaction took it."))
 	} else {
-		q.put('n', "Whole segments older than retention.ms, or beyond retention.bytes, are deleted; or somebody deleted records.")
+		q.Sentence(texts.Say("Whole segments older than retention.ms, or beyond retention.bytes, are deleted; or somebody deleted records."))
 	}
 	q.topicSettings(p.Topic, "cleanup.policy", "retention.ms", "retention.bytes", "segment.ms", "segment.bytes")
 	q.brokerSettings(0, "log.retention.check.interval.ms")
@@ -172,40 +170,40 @@ func (q *query) explainProgress(group string, p place) {
 		q.bad = texts.Say("The {0} {1} does not exist now.", texts.Say("group"), group)
 		return
 	}
-	q.put('t', "{0} in {1}", group, p.String())
+	q.Title(texts.Say("{0} in {1}", group, p.String()))
 	committed, given := q.e.Committed(g.ID, p.Topic, p.Partition)
 	lag, end := itoa(q.w.Lag(group, p.id, p.Partition, committed.Offset)), itoa(p.v.HighWatermark)
-	q.put('h', "Why is the lag {0}?", lag)
+	q.Heading(texts.Say("Why is the lag {0}?", lag))
 	if start := q.w.LagStart(group, p.id, p.Partition, committed.Offset); start != committed.Offset {
-		q.put('=', "lag = high watermark {0} − offset {1}, where auto.offset.reset started the consumer = {2}", end, itoa(start), lag)
+		q.Formula(texts.Say("lag = high watermark {0} − offset {1}, where auto.offset.reset started the consumer = {2}", end, itoa(start), lag))
 	} else if given {
-		q.put('=', "lag = high watermark {0} − committed {1} = {2}", end, itoa(committed.Offset), lag)
+		q.Formula(texts.Say("lag = high watermark {0} − committed {1} = {2}", end, itoa(committed.Offset), lag))
 	} else {
-		q.put('=', "lag = high watermark {0} − log start offset {1} = {2}, for nothing is committed", end, itoa(p.v.LogStart), lag)
+		q.Formula(texts.Say("lag = high watermark {0} − log start offset {1} = {2}, for nothing is committed", end, itoa(p.v.LogStart), lag))
 	}
-	q.put('h', "What is committed, and why?")
+	q.Heading(texts.Say("What is committed, and why?"))
 	var steps []link
 	if given {
-		q.put('n', "{0} is the next offset to read: everything before it counts as done.", itoa(committed.Offset))
+		q.Sentence(texts.Say("{0} is the next offset to read: everything before it counts as done.", itoa(committed.Offset)))
 		if s := q.lastCommit(p, group); s != nil {
-			steps = append(steps, link{at: s.At, said: []string{"{0} commits {1} of {2}.", s.Who, itoa(s.Offset), p.String()}})
+			steps = append(steps, link{at: s.At, said: texts.Say("{0} commits {1} of {2}.", s.Who, itoa(s.Offset), p.String())})
 		}
 	} else {
-		q.put('n', "Nothing yet: whoever owns the partition starts where auto.offset.reset says.")
+		q.Sentence(texts.Say("Nothing yet: whoever owns the partition starts where auto.offset.reset says."))
 	}
 	owner := q.owner(g.ID, p)
 	if owner == nil {
-		q.put('n', "Nobody in the group owns the partition now.")
+		q.Sentence(texts.Say("Nobody in the group owns the partition now."))
 	} else if c := q.w.MemberConsumer(owner.ID); c != nil {
 		q.explainPosition(c, p)
 		q.consumerSettings(c, "enable.auto.commit", "auto.commit.interval.ms", "commit", "auto.offset.reset", "max.poll.records")
-		q.put('o', Question("member", group, c.Name), "member {0}", c.Name)
+		q.FollowUp(texts.Say("member {0}", c.Name), Question("member", group, c.Name))
 	}
 	h := q.last(nil, func(o *sim.HistoryEntry) bool {
 		return o.Group == group && o.Event.Topic == p.id && o.Event.Partition == p.Partition && o.What != sim.ByCluster
 	})
 	if h != nil || len(steps) > 0 {
-		q.put('h', "How did it come to this?")
+		q.Heading(texts.Say("How did it come to this?"))
 		q.chain(h, steps...)
 	}
 }
@@ -215,7 +213,7 @@ func (q *query) explainPosition(c *sim.Consumer, p place) {
 	view := c.View()
 	for i := range view.Partitions {
 		if v := &view.Partitions[i]; v.ID == p.id && v.Partition == p.Partition && v.Position >= 0 {
-			q.put('=', "position {0} − processed up to {1} = {2} in hand", itoa(v.Position), itoa(max(v.Processed, 0)), itoa(max(v.Position-max(v.Processed, 0), 0)))
+			q.Formula(texts.Say("position {0} − processed up to {1} = {2} in hand", itoa(v.Position), itoa(max(v.Processed, 0)), itoa(max(v.Position-max(v.Processed, 0), 0))))
 		}
 	}
 }

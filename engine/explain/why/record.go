@@ -33,16 +33,16 @@ func (q *query) explainRecord(p place, o protocol.Offset) {
 	if q.bad != "" {
 		return
 	}
-	q.put('t', "{0}, offset {1}", p.String(), itoa(o))
+	q.Title(texts.Say("{0}, offset {1}", p.String(), itoa(o)))
 	switch {
 	case o >= p.v.LogEnd:
 		q.explainLost(p, o)
-		q.put('n', "Nothing is here yet: the log end offset is {0}, and that is where the next record goes.", itoa(p.v.LogEnd))
-		q.put('o', Question("leo", p.String()), "log end offset {0}", itoa(p.v.LogEnd))
+		q.Sentence(texts.Say("Nothing is here yet: the log end offset is {0}, and that is where the next record goes.", itoa(p.v.LogEnd)))
+		q.FollowUp(texts.Say("log end offset {0}", itoa(p.v.LogEnd)), Question("leo", p.String()))
 		return
 	case o < p.v.LogStart:
-		q.put('h', "Why is it gone?")
-		q.put('n', "The log starts at offset {0} now: what was before is deleted.", itoa(p.v.LogStart))
+		q.Heading(texts.Say("Why is it gone?"))
+		q.Sentence(texts.Say("The log starts at offset {0} now: what was before is deleted.", itoa(p.v.LogStart)))
 		q.topicSettings(p.Topic, "retention.ms", "retention.bytes", "segment.ms", "cleanup.policy")
 		q.explainLatestEvent(p, protocol.KindRecordsDeleted, protocol.KindLogStartMoved)
 		return
@@ -68,7 +68,7 @@ func (q *query) explainRecord(p place, o protocol.Offset) {
 	}
 	if !found {
 		if h.Codec() != batch.None {
-			q.put('n', "Its batch is compressed with {0}, which cannot be opened here.", h.Codec().String())
+			q.Sentence(texts.Say("Its batch is compressed with {0}, which cannot be opened here.", h.Codec().String()))
 			return
 		}
 		q.explainCompacted(p)
@@ -86,17 +86,17 @@ func (q *query) explainRecord(p place, o protocol.Offset) {
 		q.explainProcessing(p, o, g.Name, g.ID)
 		return true
 	})
-	q.put('h', "What else does it carry?")
+	q.Heading(texts.Say("What else does it carry?"))
 	q.putMetadata(&h, &r, life.Producer)
 }
 
 // putContent writes a record's key, value and headers.
 func (q *query) putContent(r *batch.Record) {
-	q.put('f', "key", displayText(r.Key))
-	q.put('f', "value", displayText(r.Value))
+	q.Fact(texts.Say("key"), displayText(r.Key))
+	q.Fact(texts.Say("value"), displayText(r.Value))
 	var header batch.RecordHeader
 	for it := r.Headers(); it.Next(&header); {
-		q.put('f', "header", string([]rune(string(header.Key)))+": "+displayText(header.Value))
+		q.Fact(texts.Say("header"), string([]rune(string(header.Key)))+": "+displayText(header.Value))
 	}
 }
 
@@ -123,33 +123,33 @@ func (q *query) explainIfDeadLetter(p place, r *batch.Record, producer string) (
 	if from.Topic == "" || offset == "" {
 		return false
 	}
-	q.put('h', "Whose dead letter is it?")
-	q.put('n', "{0} has given up on offset {1} of {2}.", group, offset, from.String())
-	q.put('o', Question("record", from.String(), offset), "record {0} of {1}", offset, from.String())
+	q.Heading(texts.Say("Whose dead letter is it?"))
+	q.Sentence(texts.Say("{0} has given up on offset {1} of {2}.", group, offset, from.String()))
+	q.FollowUp(texts.Say("record {0} of {1}", offset, from.String()), Question("record", from.String(), offset))
 	if producer != "" {
 		return false
 	}
-	q.put('h', "Why is it in partition {0}?", itoa(p.Partition))
+	q.Heading(texts.Say("Why is it in partition {0}?", itoa(p.Partition)))
 	t, _ := q.e.Topic(p.Topic)
-	q.put('n', "The broker that leads {0} has written it, to the partition with the same number, if that partition exists.", from.String())
-	q.put('=', "{0} % {1} partitions = {2}", itoa(from.Partition), itoa(t.Partitions), itoa(int32(from.Partition)%t.Partitions))
+	q.Sentence(texts.Say("The broker that leads {0} has written it, to the partition with the same number, if that partition exists.", from.String()))
+	q.Formula(texts.Say("{0} % {1} partitions = {2}", itoa(from.Partition), itoa(t.Partitions), itoa(int32(from.Partition)%t.Partitions)))
 	return true
 }
 
 // putMetadata writes a record's timestamp, batch, producer and leader epoch.
 func (q *query) putMetadata(h *batch.Header, r *batch.Record, producer string) {
-	q.put('f', "timestamp", h.TimestampType()+":"+itoa(h.Timestamp(r)))
-	q.put('f', "batch", itoa(h.BaseOffset)+"–"+itoa(h.LastOffset()))
+	q.Fact(texts.Say("timestamp"), h.TimestampType()+":"+itoa(h.Timestamp(r)))
+	q.Fact(texts.Say("batch"), itoa(h.BaseOffset)+"–"+itoa(h.LastOffset()))
 	if producer != "" {
-		q.put('f', "producer", producer)
+		q.Fact(texts.Say("producer"), producer)
 		if q.w.Producer(producer) != nil {
-			q.put('o', Question("producer", producer), "producer {0}", producer)
+			q.FollowUp(texts.Say("producer {0}", producer), Question("producer", producer))
 		}
 	}
 	if h.ProducerID >= 0 {
-		q.put('f', "producer id, epoch, sequence", itoa(h.ProducerID)+", "+itoa(int32(h.ProducerEpoch))+", "+itoa(batch.AddSequence(h.BaseSequence, r.OffsetDelta)))
+		q.Fact(texts.Say("producer id, epoch, sequence"), itoa(h.ProducerID)+", "+itoa(int32(h.ProducerEpoch))+", "+itoa(batch.AddSequence(h.BaseSequence, r.OffsetDelta)))
 	}
-	q.put('f', "leader epoch", itoa(h.LeaderEpoch))
+	q.Fact(texts.Say("leader epoch"), itoa(h.LeaderEpoch))
 }
 
 // explainOrigin writes the script line that led to a record. It takes the newest line that names the producer, and
@@ -165,14 +165,14 @@ func (q *query) explainOrigin(p place, at int64, producer string) {
 			(words[0] == "send" || strings.Contains(o.Text, "console-producer") || strings.Contains(o.Text, "kcat"))
 	})
 	if h != nil {
-		q.put('h', "Where does it come from?")
+		q.Heading(texts.Say("Where does it come from?"))
 		q.chain(h)
 	}
 }
 
 // explainPartitioning shows how the partitioner chose the record's partition.
 func (q *query) explainPartitioning(p place, r *batch.Record, producer string) {
-	q.put('h', "Why is it in partition {0}?", itoa(p.Partition))
+	q.Heading(texts.Say("Why is it in partition {0}?", itoa(p.Partition)))
 	t, _ := q.e.Topic(p.Topic)
 	class := "default"
 	by := q.w.Producer(producer)
@@ -181,13 +181,13 @@ func (q *query) explainPartitioning(p place, r *batch.Record, producer string) {
 	}
 	to := protocol.PartitionForKey(r.Key, t.Partitions)
 	if r.Key != nil && class != "roundrobin" {
-		q.put('n', "Because of its key: a producer sends records with the same key to the same partition.")
+		q.Sentence(texts.Say("Because of its key: a producer sends records with the same key to the same partition."))
 	}
 	switch {
 	case class == "roundrobin":
-		q.put('n', "partitioner.class=roundrobin: each record goes to the next partition, whatever its key.")
+		q.Sentence(texts.Say("partitioner.class=roundrobin: each record goes to the next partition, whatever its key."))
 	case r.Key == nil:
-		q.put('n', "It has no key: the producer stays with one partition until batch.size bytes went there, and then chooses another (KIP-794). Whoever names a partition is obeyed.")
+		q.Sentence(texts.Say("It has no key: the producer stays with one partition until batch.size bytes went there, and then chooses another (KIP-794). Whoever names a partition is obeyed."))
 	case class == "consistent_random" || class == "sarama-hash":
 		hash := "fnv1a"
 		if class == "consistent_random" {
@@ -195,16 +195,16 @@ func (q *query) explainPartitioning(p place, r *batch.Record, producer string) {
 		}
 		made, _ := client.PartitionerNamed(class, 1, false, 0)
 		to = made.Partition(p.id, r.Key, t.Partitions)
-		q.put('=', "{0}({1}) % {2} = {3}", hash, texts.DoubleQuote(displayText(r.Key)), itoa(t.Partitions), itoa(to))
-		q.put('n', "This client does not hash as Java's does: the same key may go to another partition there.")
+		q.Formula(texts.Say("{0}({1}) % {2} = {3}", hash, texts.DoubleQuote(displayText(r.Key)), itoa(t.Partitions), itoa(to)))
+		q.Sentence(texts.Say("This client does not hash as Java's does: the same key may go to another partition there."))
 	default:
 		hash := protocol.Murmur2(r.Key)
-		q.put('=', "murmur2({0}) = {1}", texts.DoubleQuote(displayText(r.Key)), itoa(hash))
-		q.put('=', "{0} & 0x7fffffff = {1}", itoa(hash), itoa(hash&0x7fffffff))
-		q.put('=', "{0} % {1} partitions = {2}", itoa(hash&0x7fffffff), itoa(t.Partitions), itoa(to))
+		q.Formula(texts.Fill("murmur2({0}) = {1}", texts.DoubleQuote(displayText(r.Key)), itoa(hash)))
+		q.Formula(texts.Fill("{0} & 0x7fffffff = {1}", itoa(hash), itoa(hash&0x7fffffff)))
+		q.Formula(texts.Say("{0} % {1} partitions = {2}", itoa(hash&0x7fffffff), itoa(t.Partitions), itoa(to)))
 	}
 	if r.Key != nil && class != "roundrobin" && protocol.Partition(to) != p.Partition {
-		q.put('n', "So it would go to partition {0} now. It was written when the topic had fewer partitions, or its producer named the partition or hashes in another way.", itoa(to))
+		q.Sentence(texts.Say("So it would go to partition {0} now. It was written when the topic had fewer partitions, or its producer named the partition or hashes in another way.", itoa(to)))
 		if by := q.last(nil, func(h *sim.HistoryEntry) bool {
 			return h.What == sim.ByCluster && h.Event.Kind == protocol.KindPartitionsCreated && h.Event.Topic == p.id
 		}); by != nil {
@@ -222,19 +222,19 @@ func (q *query) explainPartitioning(p place, r *batch.Record, producer string) {
 
 // explainVisibility explains whether consumers can read a record, and if not, why.
 func (q *query) explainVisibility(p place, o protocol.Offset, aborted bool) {
-	q.put('h', "Can it be read?")
+	q.Heading(texts.Say("Can it be read?"))
 	switch {
 	case o >= p.v.HighWatermark:
-		q.put('n', "Not yet: offset {0} is not below the high watermark {1}. These replicas in the ISR do not have it, or have not said so:", itoa(o), itoa(p.v.HighWatermark))
+		q.Sentence(texts.Say("Not yet: offset {0} is not below the high watermark {1}. These replicas in the ISR do not have it, or have not said so:", itoa(o), itoa(p.v.HighWatermark)))
 		q.explainWatermark(p)
 	case o >= p.v.LastStable:
-		q.put('n', "With isolation.level=read_uncommitted. With read_committed not yet: the last stable offset is {0}, where the oldest open transaction begins.", itoa(p.v.LastStable))
+		q.Sentence(texts.Say("With isolation.level=read_uncommitted. With read_committed not yet: the last stable offset is {0}, where the oldest open transaction begins.", itoa(p.v.LastStable)))
 	case aborted:
-		q.put('n', "With isolation.level=read_uncommitted only: its transaction was aborted, and read_committed consumers skip it.")
+		q.Sentence(texts.Say("With isolation.level=read_uncommitted only: its transaction was aborted, and read_committed consumers skip it."))
 	default:
-		q.put('n', "Yes: offset {0} is below the high watermark {1}, so every replica in the ISR has it.", itoa(o), itoa(p.v.HighWatermark))
+		q.Sentence(texts.Say("Yes: offset {0} is below the high watermark {1}, so every replica in the ISR has it.", itoa(o), itoa(p.v.HighWatermark)))
 	}
-	q.put('o', Question("hw", p.String()), "high watermark {0}", itoa(p.v.HighWatermark))
+	q.FollowUp(texts.Say("high watermark {0}", itoa(p.v.HighWatermark)), Question("hw", p.String()))
 }
 
 // explainProcessing explains whether a group has polled, processed and committed a record.
@@ -247,40 +247,40 @@ func (q *query) explainProcessing(p place, o protocol.Offset, group string, id p
 	if !ok && times == 0 && len(list) == 0 && !unsure && !skipped {
 		return
 	}
-	q.put('h', "What did {0} do with it?", group)
+	q.Heading(texts.Say("What did {0} do with it?", group))
 	failed := q.failure(p, o, group)
 	switch {
 	case times == 0 && failed != nil && failed.Times > 0:
 		q.explainFailure(failed, group)
 	case times == 0 && failed != nil:
 	case unsure && times > 0:
-		q.put('n', "{0} processed it {1} or more times. A consumer got it and has not reported what it did with it.", group, itoa(times))
+		q.Sentence(texts.Say("{0} processed it {1} or more times. A consumer got it and has not reported what it did with it.", group, itoa(times)))
 	case unsure:
-		q.put('n', "It is not known whether {0} processed it. A consumer got it and has not reported what it did with it.", group)
+		q.Sentence(texts.Say("It is not known whether {0} processed it. A consumer got it and has not reported what it did with it.", group))
 	case times > 1:
-		q.put('n', "{0} processed it {1} times.", group, itoa(times))
+		q.Sentence(texts.Say("{0} processed it {1} times.", group, itoa(times)))
 	case times == 1:
-		q.put('n', "{0} processed it once.", group)
+		q.Sentence(texts.Say("{0} processed it once.", group))
 	case len(list) > 0:
-		q.put('n', "{0} has polled it, and not processed it yet.", group)
+		q.Sentence(texts.Say("{0} has polled it, and not processed it yet.", group))
 	case skipped:
-		q.put('n', "{0} has skipped it: the group went on at a later offset.", group)
+		q.Sentence(texts.Say("{0} has skipped it: the group went on at a later offset.", group))
 	case ok && committed.Offset > o:
-		q.put('n', "{0} has committed past it, and no consumer of ours has processed it.", group)
+		q.Sentence(texts.Say("{0} has committed past it, and no consumer of ours has processed it.", group))
 	default:
-		q.put('n', "{0} has not read it yet.", group)
+		q.Sentence(texts.Say("{0} has not read it yet.", group))
 	}
 	if failed != nil {
 		q.explainDeadLetter(failed, group)
 	}
 	if ok {
 		if committed.Offset > o {
-			q.put('=', "committed {0} > {1}: a restart does not read it again", itoa(committed.Offset), itoa(o))
+			q.Formula(texts.Say("committed {0} > {1}: a restart does not read it again", itoa(committed.Offset), itoa(o)))
 		} else {
-			q.put('=', "committed {0} ≤ {1}: a restart reads it again", itoa(committed.Offset), itoa(o))
+			q.Formula(texts.Say("committed {0} ≤ {1}: a restart reads it again", itoa(committed.Offset), itoa(o)))
 		}
 	}
-	q.put('o', Question("place", group, p.String()), "{0} in {1}", group, p.String())
+	q.FollowUp(texts.Say("{0} in {1}", group, p.String()), Question("place", group, p.String()))
 	told := false
 	for i := range q.w.Violations() {
 		if b := &q.w.Violations()[i]; b.Group == group && b.Topic == p.id && b.Partition == p.Partition && b.Offset >= 0 && o >= b.Offset && o < b.Offset+protocol.Offset(b.Records) {
@@ -308,9 +308,9 @@ func (q *query) polls(p place, o protocol.Offset, group string) (list []link) {
 			committed = s
 		} else if o >= s.Offset && o < s.End {
 			if committed != nil && len(list) > 0 {
-				list = append(list, link{at: committed.At, said: []string{"{0} commits {1} of {2}.", committed.Who, itoa(committed.Offset), p.String()}})
+				list = append(list, link{at: committed.At, said: texts.Say("{0} commits {1} of {2}.", committed.Who, itoa(committed.Offset), p.String())})
 			}
-			list = append(list, link{at: s.At, said: []string{"{0} polls offsets {1} to {2} of {3}.", s.Who, itoa(s.Offset), itoa(s.End - 1), p.String()}})
+			list = append(list, link{at: s.At, said: texts.Say("{0} polls offsets {1} to {2} of {3}.", s.Who, itoa(s.Offset), itoa(s.End-1), p.String())})
 			committed = nil
 		}
 	}
@@ -330,8 +330,8 @@ func (q *query) explainLost(p place, o protocol.Offset) {
 }
 
 func (q *query) explainCompacted(p place) {
-	q.put('h', "Why is there no record?")
-	q.put('n', "Compaction took it away: a later record has the same key, or it was a tombstone older than delete.retention.ms. Offsets never move, so the gap stays.")
+	q.Heading(texts.Say("Why is there no record?"))
+	q.Sentence(texts.Say("Compaction took it away: a later record has the same key, or it was a tombstone older than delete.retention.ms. Offsets never move, so the gap stays."))
 	q.topicSettings(p.Topic, "cleanup.policy", "min.cleanable.dirty.ratio", "min.compaction.lag.ms", "delete.retention.ms")
 	q.explainLatestEvent(p, protocol.KindLogCleaned)
 }
@@ -345,9 +345,9 @@ func (q *query) explainMarker(p place, h *batch.Header, bytes []byte) {
 			end = "commit"
 		}
 	}
-	q.put('h', "Why is there no record?")
-	q.put('n', "It is a marker that the transaction coordinator wrote to {0} the transaction of producer id {1}. It takes an offset, and no application ever sees it: that is why lag can stay at 1.", end, itoa(h.ProducerID))
-	q.put('f', "producer id, epoch", itoa(h.ProducerID)+", "+itoa(int32(h.ProducerEpoch)))
+	q.Heading(texts.Say("Why is there no record?"))
+	q.Sentence(texts.Say("It is a marker that the transaction coordinator wrote to {0} the transaction of producer id {1}. It takes an offset, and no application ever sees it: that is why lag can stay at 1.", end, itoa(h.ProducerID)))
+	q.Fact(texts.Say("producer id, epoch"), itoa(h.ProducerID)+", "+itoa(int32(h.ProducerEpoch)))
 	if by := q.last(nil, func(o *sim.HistoryEntry) bool {
 		return o.What == sim.ByCluster && o.Event.Aux == h.ProducerID && (o.Event.Kind == protocol.KindTxnPrepareCommit || o.Event.Kind == protocol.KindTxnPrepareAbort)
 	}); by != nil {

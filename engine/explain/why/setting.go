@@ -11,7 +11,7 @@ import (
 func (q *query) settings(list []client.Setting, owner string, names []string) {
 	for i := range list {
 		if s := &list[i]; slices.Contains(names, s.Name) {
-			q.put('s', s.Name, s.Value, s.Default, owner)
+			q.put(settingLine, s.Name, s.Value, s.Default, owner)
 		}
 	}
 }
@@ -42,7 +42,7 @@ func (q *query) consumerSettings(c *sim.Consumer, names ...string) {
 func (q *query) configs(list []protocol.DescribedConfig, owner string, names []string) {
 	for i := range list {
 		if c := &list[i]; slices.Contains(names, c.Name) {
-			q.put('s', c.Name, c.Value, c.Kafka, owner)
+			q.put(settingLine, c.Name, c.Value, c.Kafka, owner)
 		}
 	}
 }

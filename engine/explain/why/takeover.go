@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"partita/engine/base/lists"
+	"partita/engine/base/texts"
 	"partita/engine/cluster"
 	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
@@ -115,17 +116,17 @@ func (q *query) explainMemberTakeover(stop *sim.HistoryEntry) {
 	if list == nil && waiting == "" {
 		return // the member had no partitions
 	}
-	q.put('h', "Who took over, and when?")
+	q.Heading(texts.Say("Who took over, and when?"))
 	silence, timedOut := q.w.SilenceBefore(stop)
 	for _, h := range list {
 		switch {
 		// The first known event is the member's removal. The member really stopped one session timeout earlier.
 		case timedOut:
-			q.put('n', "{0} took over {1}: {2} s after the last heartbeat of {3}.", h.name, h.parts, seconds(h.after.Plus(silence)), stop.Who)
+			q.Sentence(texts.Say("{0} took over {1}: {2} s after the last heartbeat of {3}.", h.name, h.parts, seconds(h.after.Plus(silence)), stop.Who))
 		case h.name == stop.Who:
-			q.put('n', "{0} itself has {1} again: {2} s after it had stopped.", h.name, h.parts, seconds(h.after))
+			q.Sentence(texts.Say("{0} itself has {1} again: {2} s after it had stopped.", h.name, h.parts, seconds(h.after)))
 		default:
-			q.put('n', "{0} took over {1}: {2} s after {3} had stopped.", h.name, h.parts, seconds(h.after), stop.Who)
+			q.Sentence(texts.Say("{0} took over {1}: {2} s after {3} had stopped.", h.name, h.parts, seconds(h.after), stop.Who))
 		}
 	}
 	if waiting != "" {
@@ -170,11 +171,11 @@ func (q *query) explainUnread(stop *sim.HistoryEntry, parts string) {
 	i := lists.Index(len(members), func(i int) bool { return q.w.MemberName(members[i].ID) == stop.Who })
 	switch {
 	case len(members) == 0:
-		q.put('n', "Nobody: {0} has no other member. {1} wait for one that comes.", stop.Group, parts)
+		q.Sentence(texts.Say("Nobody: {0} has no other member. {1} wait for one that comes.", stop.Group, parts))
 	case i >= 0 && members[i].Deadline > q.w.Now():
-		q.put('n', "Nobody yet: the coordinator counts on {0} until its session runs out, in {1} s. Until then nobody reads {2}.", stop.Who, seconds(members[i].Deadline-q.w.Now()), parts)
+		q.Sentence(texts.Say("Nobody yet: the coordinator counts on {0} until its session runs out, in {1} s. Until then nobody reads {2}.", stop.Who, seconds(members[i].Deadline-q.w.Now()), parts))
 	default:
-		q.put('n', "Nobody yet: the group is still assigning {0} again.", parts)
+		q.Sentence(texts.Say("Nobody yet: the group is still assigning {0} again.", parts))
 	}
 }
 
@@ -197,15 +198,15 @@ func (q *query) explainBrokerTakeover(stop *sim.HistoryEntry) {
 	if list == nil && without == "" && !waits {
 		return // the broker led no partitions
 	}
-	q.put('h', "Who took over, and when?")
+	q.Heading(texts.Say("Who took over, and when?"))
 	for _, h := range list {
-		q.put('n', "Broker {0} took over {1} as partition leader: {2} s after broker {3} had stopped.", h.name, h.parts, seconds(h.after), itoa(stop.Event.Aux))
+		q.Sentence(texts.Say("Broker {0} took over {1} as partition leader: {2} s after broker {3} had stopped.", h.name, h.parts, seconds(h.after), itoa(stop.Event.Aux)))
 	}
 	switch {
 	case waits:
-		q.put('n', "Nobody yet: the controller waits for its heartbeats for broker.session.timeout.ms, and then chooses other partition leaders.")
+		q.Sentence(texts.Say("Nobody yet: the controller waits for its heartbeats for broker.session.timeout.ms, and then chooses other partition leaders."))
 	case without != "":
-		q.put('n', "Nobody, for {0}: no other replica was in the ISR.", without[2:])
+		q.Sentence(texts.Say("Nobody, for {0}: no other replica was in the ISR.", without[2:]))
 	}
 }
 

@@ -9,17 +9,17 @@ import (
 )
 
 // explainVerdict explains a recorded violation of a delivery guarantee, such as a lost or duplicated record.
-func (q *query) explainVerdict(explainVerdict string, p place, o protocol.Offset, group string) {
+func (q *query) explainVerdict(verdict string, p place, o protocol.Offset, group string) {
 	if q.bad != "" {
 		return
 	}
 	list := q.w.Violations()
 	for i := len(list) - 1; i >= 0; i-- {
-		if b := &list[i]; b.Verdict.String() == explainVerdict && b.Topic == p.id && b.Partition == p.Partition && b.Offset == o && b.Group == group {
-			q.put('t', "{0}, offset {1}", p.String(), itoa(o))
+		if b := &list[i]; b.Verdict.String() == verdict && b.Topic == p.id && b.Partition == p.Partition && b.Offset == o && b.Group == group {
+			q.Title(texts.Say("{0}, offset {1}", p.String(), itoa(o)))
 			q.explainViolation(b)
 			if o >= 0 {
-				q.put('o', Question("record", p.String(), itoa(o)), "the record at offset {0}", itoa(o))
+				q.FollowUp(texts.Say("the record at offset {0}", itoa(o)), Question("record", p.String(), itoa(o)))
 			}
 			return
 		}
@@ -27,9 +27,9 @@ func (q *query) explainVerdict(explainVerdict string, p place, o protocol.Offset
 	q.bad = texts.Say("the ledger has no such verdict any more")
 }
 
-// questions holds the heading for each kind of violation, such as a lost record. Row 0 is for violations in the
+// violationHeadings holds the heading for each kind of violation, such as a lost record. Row 0 is for violations in the
 // log, and row 1 for violations in a consumer group.
-var questions = [2][5]string{
+var violationHeadings = [2][5]string{
 	{sim.Lost: "Why was it lost?", sim.Duplicated: "Why is it in the log twice?", sim.Disordered: "Why is it out of order?"},
 	{sim.Lost: "Why will nobody process it?", sim.Duplicated: "Why was it read twice?", sim.Disordered: "Why was it processed out of order?", sim.Skipped: "Why was it skipped?"},
 }
@@ -40,7 +40,7 @@ func (q *query) explainViolation(b *sim.Violation) {
 	if b.Group != "" {
 		group = 1
 	}
-	q.put('h', questions[group][b.Verdict])
+	q.Heading(texts.Fill(violationHeadings[group][b.Verdict]))
 	q.explainViolationSetting(b)
 	h := q.last(nil, func(o *sim.HistoryEntry) bool {
 		return o.What == sim.Breached && o.Verdict == b.Verdict && o.Group == b.Group && o.Event.Topic == b.Topic && o.Event.Partition == b.Partition && o.Event.Offset == b.Offset
@@ -51,7 +51,7 @@ func (q *query) explainViolation(b *sim.Violation) {
 		steps = q.polls(place{TopicPartition: protocol.TopicPartition{Topic: name, Partition: b.Partition}, id: b.Topic}, b.Offset, b.Group)
 	}
 	if h == nil {
-		q.put('n', "What came before is not remembered any more: the chain begins here.")
+		q.Sentence(texts.Say("What came before is not remembered any more: the chain begins here."))
 	}
 	q.chain(h, steps...)
 }
@@ -63,9 +63,9 @@ func (q *query) explainViolationSetting(b *sim.Violation) {
 		return
 	}
 	if cause := b.Cause(); cause != "" {
-		q.put('n', "{0}", cause)
+		q.Sentence(cause)
 	}
-	q.put('n', "This can happen with {0}.", b.Setting)
+	q.Sentence(texts.Say("This can happen with {0}.", b.Setting))
 	name, value, _ := strings.Cut(b.Setting, "=")
 	value, _, _ = strings.Cut(value, " ")
 	if c := q.w.Consumer(b.EvictedMember); c != nil {
@@ -79,12 +79,12 @@ func (q *query) explainViolationSetting(b *sim.Violation) {
 	}
 	q.topicSettings(q.e.TopicName(b.Topic), name)
 	if skips, _ := q.w.Missed(b.Group, b.Topic, b.Partition, 0); b.Verdict == sim.Skipped && skips.AtStart {
-		q.put('n', "The group was new in this partition. By default, a new group reads only the records that come after its start.")
+		q.Sentence(texts.Say("The group was new in this partition. By default, a new group reads only the records that come after its start."))
 		return
 	}
 	for _, a := range risks {
 		if a[0] == name || a[0] == name+"="+value {
-			q.put('n', a[1])
+			q.Sentence(texts.Fill(a[1]))
 			break
 		}
 	}

@@ -1,22 +1,5 @@
 // Package why explains the current state of a world. An answer gives the formula with the current numbers, the
-// relevant settings, and the chain of causes back to a user's action.
-//
-// # Answers
-//
-// An answer is text with one line for each part. The fields of a line are separated by tabs. The first field is
-// one character that gives the type of the part. Templates are English sentences in which {0}, {1} and so on are
-// replaced by the fields that follow. To translate an answer, look up its templates. In a field, \t, \n and \\
-// encode a tab, a newline and a backslash.
-//
-//	t template args            the title
-//	h template args            a heading: a question that the next lines answer
-//	f label value              a fact; the label is a template without arguments
-//	= template args            a formula
-//	n template args            a sentence
-//	s name value default owner a setting and its owner, such as "consumer c1"
-//	c at tone template args    a cause and its time, oldest first
-//	l at line                  the user's script line that starts a chain
-//	o thing template args      a follow-up question
+// relevant settings, and the chain of causes back to a user's action. Answer describes the format of answers.
 //
 // # Questions
 //
@@ -53,10 +36,10 @@ type Asker struct {
 
 // query holds the answer to one question while the answer is being built.
 type query struct {
+	Answer
 	w    *sim.World
 	e    *cluster.Engine
 	open func([]byte) []byte
-	out  []byte
 	bad  string // the error message if the question cannot be answered
 }
 
@@ -117,7 +100,7 @@ func (a *Asker) Why(thing string) (answer string, err error) {
 		return "", texts.Refusal(q.bad)
 	}
 	q.insertCauses(words)
-	return string(q.out), nil
+	return q.String(), nil
 }
 
 // split splits a question into words at spaces. A word in double quotes can contain spaces and the escapes \" and
@@ -184,76 +167,9 @@ func (q *query) number(text string) int64 {
 	return n
 }
 
-// put appends one line to the answer. The parameter kind is the type of the line, as listed in the package
-// comment.
-func (q *query) put(kind byte, fields ...string) {
-	q.out = append(q.out, kind)
-	for _, f := range fields {
-		q.out = append(q.out, '\t')
-		for i := range len(f) {
-			switch c := f[i]; c {
-			case '\t':
-				q.out = append(q.out, '\\', 't')
-			case '\n':
-				q.out = append(q.out, '\\', 'n')
-			case '\\':
-				q.out = append(q.out, '\\', '\\')
-			default:
-				q.out = append(q.out, c)
-			}
-		}
-	}
-	q.out = append(q.out, '\n')
-}
-
 func itoa[T ~int64 | ~int32 | ~int](n T) string { return strconv.FormatInt(int64(n), 10) }
 
 // partitionName returns the name of a partition, such as "orders-0".
 func (q *query) partitionName(id protocol.TopicID, p protocol.Partition) string {
 	return protocol.TopicPartition{Topic: q.e.TopicName(id), Partition: p}.String()
-}
-
-// Text returns an answer as English text, with a line for each part.
-func Text(answer string) (text string) {
-	for _, line := range Phrases(answer) {
-		text += texts.Plain(line) + "\n"
-	}
-	return text
-}
-
-// Phrases returns each line of an answer as a translatable text. It leaves out the follow-up questions.
-func Phrases(answer string) (lines []string) {
-	for answer != "" {
-		var line string
-		line, answer, _ = strings.Cut(answer, "\n")
-		fields := strings.Split(line, "\t")
-		for i := range fields {
-			fields[i] = unescape(fields[i])
-		}
-		kind := fields[0]
-		fields = append(fields[1:], "", "", "", "")
-		switch kind {
-		case "f":
-			line = texts.Fill("{0}: {1}", texts.Fill(fields[0]), fields[1])
-		case "s":
-			line = texts.Fill("setting {0}={1} (default {2}, {3})", fields...)
-		case "c":
-			line = texts.Fill("at {0} ms {1}", fields[0], texts.Fill(fields[2], fields[3:]...))
-		case "l":
-			line = texts.Fill("at {0} ms › {1}", fields...)
-		case "o":
-			continue
-		default:
-			line = texts.Fill(fields[0], fields[1:]...)
-		}
-		lines = append(lines, line)
-	}
-	return lines
-}
-
-func unescape(s string) string {
-	if strings.IndexByte(s, '\\') < 0 {
-		return s
-	}
-	return strings.NewReplacer(`\t`, "\t", `\n`, "\n", `\\`, `\`).Replace(s)
 }

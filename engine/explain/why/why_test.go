@@ -293,7 +293,7 @@ advance 5s`)
 		}
 	}
 	answer, err := (&why.Asker{World: w}).Why(`group "my \"own\" group"`)
-	if err != nil || !strings.Contains(answer, "o\tmember \"my \\\\\"own\\\\\" group\" c1\t") {
+	if err != nil || !strings.Contains(answer, "\tmember \"my \\\\\"own\\\\\" group\" c1\n") {
 		t.Errorf("got error %v and this answer, want a follow-up question with the escaped group name:\n%s", err, answer)
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"partita/engine/base/texts"
 	"partita/engine/explain/frame"
+	"partita/engine/explain/why"
 	"partita/engine/kafka/batch"
 	"partita/engine/kafka/protocol"
 	"partita/web/monitor/client"
@@ -107,19 +108,6 @@ func eachRecord(batches []byte, visit func(offset int64, h *batch.Header, r *bat
 	}
 }
 
-// reasons builds a response in the line format of package why.
-type reasons struct{ strings.Builder }
-
-func (r *reasons) put(kind byte, fields ...string) {
-	if r.Len() > 0 {
-		r.WriteByte('\n')
-	}
-	r.WriteByte(kind)
-	for _, f := range fields {
-		r.WriteString("\t" + strings.NewReplacer("\\", `\\`, "\t", `\t`, "\n", `\n`).Replace(f))
-	}
-}
-
 // displayText formats a record's key or value for display, truncated to maxValueBytes bytes.
 func displayText(b []byte) string {
 	switch {
@@ -131,7 +119,7 @@ func displayText(b []byte) string {
 	return texts.Plain(strings.ToValidUTF8(string(b), "\ufffd"))
 }
 
-// record fetches the record at an offset and describes it in the line format of package why.
+// record fetches the record at an offset and describes it as a why.Answer.
 func (r *Room) record(ctx context.Context, at protocol.TopicPartition, offset int64) (string, error) {
 	shown := r.cluster.Shown()
 	if !shown.Keys {
@@ -145,18 +133,18 @@ func (r *Room) record(ctx context.Context, at protocol.TopicPartition, offset in
 	if err != nil {
 		return "", r.cluster.Explain(err)
 	}
-	var answer reasons
-	answer.put('t', "{0}, offset {1}", at.String(), strconv.FormatInt(offset, 10))
+	var answer why.Answer
+	answer.Title(texts.Say("{0}, offset {1}", at.String(), strconv.FormatInt(offset, 10)))
 	eachRecord(batches[0], func(o int64, h *batch.Header, rec *batch.Record) {
 		if o != offset {
 			return
 		}
-		answer.put('f', "key", displayText(rec.Key))
-		answer.put('f', "value", displayText(rec.Value))
-		answer.put('f', "timestamp", fmt.Sprint(h.TimestampType(), ":", h.Timestamp(rec)))
-		answer.put('f', "batch", fmt.Sprint(h.BaseOffset, "–", h.LastOffset()))
+		answer.Fact(texts.Say("key"), displayText(rec.Key))
+		answer.Fact(texts.Say("value"), displayText(rec.Value))
+		answer.Fact(texts.Say("timestamp"), fmt.Sprint(h.TimestampType(), ":", h.Timestamp(rec)))
+		answer.Fact(texts.Say("batch"), fmt.Sprint(h.BaseOffset, "–", h.LastOffset()))
 		if !shown.ShowsAll(at.Topic) {
-			answer.put('n', "Who runs the server hides values of this topic, or a part of them.")
+			answer.Sentence(texts.Say("Who runs the server hides values of this topic, or a part of them."))
 		}
 	})
 	return answer.String(), nil

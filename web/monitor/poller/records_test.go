@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"partita/engine/base/texts"
 	"partita/engine/explain/frame"
 	"partita/engine/room"
 	"partita/web/monitor/client"
@@ -45,7 +46,7 @@ send places bye partition=1`
 		return len(in) == 3 && slices.Equal(in, out)
 	})
 	v.Ask(room.ToAsk, "why record places-0 0")
-	if got := string(v.Next(room.FromAnswer)[5:]); !strings.Contains(got, "f\tkey\ttruck-7") || !strings.Contains(got, "•••") || strings.Contains(got, "4111") {
+	if got := string(v.Next(room.FromAnswer)[5:]); !strings.Contains(got, "f\t"+texts.Say("key")+"\ttruck-7") || !strings.Contains(got, "•••") || strings.Contains(got, "4111") {
 		t.Errorf("got first record %q, want key truck-7 and a masked card number", got)
 	}
 	blind.Ask(room.ToAsk, "why record places-0 0")

@@ -1,13 +1,10 @@
-// Parses the engine's answer to a `why` question. Package engine/explain/why defines the format.
+// Parses and translates the engine's answer to a `why` question. engine/explain/why/answer.go defines the format.
 
-/** A sentence from the engine: a template and its arguments. */
-export interface Said {
-  template: string;
-  args: string[];
-}
+import { translate } from "../lang/sentences.ts";
 
 /** One step in a chain of causes: an event, or the script line that started the chain. */
-export interface Cause extends Said {
+export interface Cause {
+  text: string;
   at: number;
   tone: number;
   line: boolean;
@@ -22,65 +19,37 @@ export interface Setting {
 
 /** One section of an answer: a question and its explanation. The first section has no question. */
 export interface Part {
-  question: Said | null;
+  question: string;
   facts: { label: string; value: string }[];
-  says: (Said & { formula: boolean })[];
+  says: { text: string; formula: boolean }[];
   settings: Setting[];
   causes: Cause[];
 }
 
 export interface Answer {
-  title: Said;
+  title: string;
   parts: Part[];
-  further: (Said & { thing: string })[];
+  further: { text: string; thing: string }[];
 }
 
 const plain = (text: string): string =>
   text.replace(/\\[tn\\]/g, (e) => (e === "\\t" ? "\t" : e === "\\n" ? "\n" : "\\"));
 
-export function parseAnswer(text: string): Answer {
-  const part = (question: Said | null): Part => ({ question, facts: [], says: [], settings: [], causes: [] });
-  const answer: Answer = { title: { template: "", args: [] }, parts: [part(null)], further: [] };
-  for (const line of text.split("\n")) {
-    const [kind = "", ...fields] = line.split("\t").map(plain);
-    const [first = "", second = "", third = "", fourth = ""] = fields;
-    const said: Said = { template: first, args: fields.slice(1) };
-    const here = answer.parts[answer.parts.length - 1]!;
-    switch (kind) {
-      case "t":
-        answer.title = said;
-        break;
-      case "h":
-        answer.parts.push(part(said));
-        break;
-      case "f":
-        here.facts.push({ label: first, value: second });
-        break;
-      case "=":
-        here.says.push({ ...said, formula: true });
-        break;
-      case "n":
-        here.says.push({ ...said, formula: false });
-        break;
-      case "s":
-        here.settings.push({ name: first, value: second, standard: third, owner: fourth });
-        break;
-      case "c":
-        here.causes.push({
-          at: Number(first),
-          tone: Number(second),
-          template: third,
-          args: fields.slice(3),
-          line: false,
-        });
-        break;
-      case "l":
-        here.causes.push({ at: Number(first), tone: 0, template: "{0}", args: [second], line: true });
-        break;
-      case "o":
-        answer.further.push({ thing: first, template: second, args: fields.slice(2) });
-        break;
-    }
+export function parseAnswer(encoded: string): Answer {
+  const part = (question: string): Part => ({ question, facts: [], says: [], settings: [], causes: [] });
+  const answer: Answer = { title: "", parts: [part("")], further: [] };
+  for (const line of encoded.split("\n")) {
+    const [kind, first = "", second = "", third = "", owner = ""] = line.split("\t").map(plain);
+    const text = translate(first);
+    const here = answer.parts.at(-1)!;
+    if (kind === "t") answer.title = text;
+    else if (kind === "h") answer.parts.push(part(text));
+    else if (kind === "f") here.facts.push({ label: text, value: second });
+    else if (kind === "=" || kind === "n") here.says.push({ text, formula: kind === "=" });
+    else if (kind === "s") here.settings.push({ name: first, value: second, standard: third, owner });
+    else if (kind === "c") here.causes.push({ text, at: Number(second), tone: Number(third), line: false });
+    else if (kind === "l") here.causes.push({ text: first, at: Number(second), tone: 0, line: true });
+    else if (kind === "o") answer.further.push({ text, thing: second });
   }
   return answer;
 }

@@ -4,16 +4,13 @@ import { addStyles } from "../common/add-styles.ts";
 import { withCodes } from "../common/error-links.ts";
 import { formatTime } from "../common/format.ts";
 import type { Commands } from "../console/commands.ts";
-import { translate } from "../lang/sentences.ts";
 import { words } from "../lang/why.ts";
 import { tones } from "../source/cell.ts";
 import css from "./why.lazy.css";
-import { type Answer, type Cause, type Part, parseAnswer, type Said, type Setting } from "./why-answer.ts";
+import { type Answer, type Cause, type Part, parseAnswer, type Setting } from "./why-answer.ts";
 
 /** The minimum time between two `why` queries while the clock runs, in ms. */
 const askEveryMs = 400;
-
-const say = (said: Said): string => words.say(said.template, said.args.map(translate));
 
 /**
  * A panel that explains the state of an object. The answer is refreshed while the clock runs. When the user seeks
@@ -136,8 +133,8 @@ export class PartitaWhy extends LitElement {
       ${this.wrong ? html`<p class="hint" role="status">${this.wrong}</p>` : nothing}
       ${
         answer
-          ? html`<p class="name">${say(answer.title)}</p>${answer.parts.map((part) => this.section(part))}
-        ${answer.further.length > 0 ? html`<p class="further"><span>${words.further}</span>${answer.further.map((o) => html`<button type="button" @click=${() => this.further(o.thing)}>${say(o)}</button>`)}</p>` : nothing}`
+          ? html`<p class="name">${answer.title}</p>${answer.parts.map((part) => this.section(part))}
+        ${answer.further.length > 0 ? html`<p class="further"><span>${words.further}</span>${answer.further.map((o) => html`<button type="button" @click=${() => this.further(o.thing)}>${o.text}</button>`)}</p>` : nothing}`
           : this.wrong
             ? nothing
             : html`<p class="hint">${words.asking}</p>`
@@ -146,8 +143,8 @@ export class PartitaWhy extends LitElement {
   }
 
   private section(p: Part): TemplateResult {
-    return html`<div class="part">${p.question ? html`<h4>${say(p.question)}</h4>` : nothing}
-      ${p.facts.length > 0 ? html`<dl>${p.facts.map((f) => html`<dt>${words.say(f.label, [])}</dt><dd>${f.value}</dd>`)}</dl>` : nothing}
+    return html`<div class="part">${p.question ? html`<h4>${p.question}</h4>` : nothing}
+      ${p.facts.length > 0 ? html`<dl>${p.facts.map((f) => html`<dt>${f.label}</dt><dd>${f.value}</dd>`)}</dl>` : nothing}
       ${renderSentences(p.says)}
       ${p.settings.length > 0 ? html`<ul class="behind" aria-label=${words.settings}>${p.settings.map((s) => this.setting(s))}</ul>` : nothing}
       ${p.causes.length > 0 ? this.chain(p.causes) : nothing}</div>`;
@@ -165,7 +162,7 @@ export class PartitaWhy extends LitElement {
     return html`<ol class="chain" aria-label=${words.chain}>${causes.map(
       (c, i) => html`<li class=${tones[c.tone] ?? ""} aria-current=${i === here ? "step" : "false"}>
         ${this.live ? html`<time>${formatTime(c.at, true)}</time>` : html`<button type="button" class="quiet" aria-label=${words.goTo(formatTime(c.at, false))} @click=${() => void this.visit(c.at)}><time>${formatTime(c.at, false)}</time></button>`}
-        ${c.line ? html`<code><span class="unseen">${words.youWrote}: </span>${c.args[0]}</code>` : html`<span class="tone ${tones[c.tone] ?? ""}">${withCodes(say(c))}</span>`}</li>`,
+        ${c.line ? html`<code><span class="unseen">${words.youWrote}: </span>${c.text}</code>` : html`<span class="tone ${tones[c.tone] ?? ""}">${withCodes(c.text)}</span>`}</li>`,
     )}</ol>
       ${this.live ? html`<p class="hint">${words.cannotGo}</p>` : nothing}`;
   }
@@ -174,7 +171,7 @@ export class PartitaWhy extends LitElement {
 /** Renders sentences and formulas. A calculation of three or more steps is collapsed below the first sentence. */
 function renderSentences(says: Part["says"]): TemplateResult {
   const one = (s: Part["says"][number]): TemplateResult =>
-    s.formula ? html`<code class="formula">${say(s)}</code>` : html`<p>${withCodes(say(s))}</p>`;
+    s.formula ? html`<code class="formula">${s.text}</code>` : html`<p>${withCodes(s.text)}</p>`;
   const steps = says.filter((s) => s.formula);
   if (steps.length < 3 || says[0]!.formula) return html`${says.map(one)}`;
   return html`${one(says[0]!)}<details><summary>${words.steps}</summary>${steps.map(one)}</details>

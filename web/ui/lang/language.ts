@@ -7,8 +7,6 @@ export interface Language {
   ui: Catalogue;
   /** The sentences that Go passes to texts.Say. */
   sentences: Catalogue;
-  /** The answers to `why` questions. */
-  reasons: Catalogue;
   /** Chooses the word endings that depend on the arguments of a text. */
   inflect(text: string): string;
   /** Translates the output of script lines into a list of texts and tables. A table's first row is its header. */

@@ -1,4 +1,4 @@
-import { format, language, say } from "./lang.ts";
+import { say } from "./lang.ts";
 
 /** Texts for the panel that answers `why` questions. */
 export const words = {
@@ -22,6 +22,4 @@ export const words = {
   bad: say("bad"),
   warn: say("warning"),
   good: say("good"),
-  /** Formats a sentence from the engine, given its English template and its arguments. */
-  say: (template: string, args: string[]) => format(language?.reasons.get(template) ?? template, args),
 };

@@ -21,7 +21,7 @@ import (
 var SourcePackages = []string{"engine/base/texts", "engine/cluster", "engine/sim", "engine/explain/diagnosis", "engine/explain/frame", "engine/course/grader", "engine/course/lint", "engine/room", "engine/script", "engine/console/shell", "engine/console/tools", "engine/explain/remedy", "engine/explain/why", "web/apps", "web/live/class", "web/live/host", "web/monitor/poller"}
 
 // tables lists the variables and constants whose strings are passed to texts.Say or texts.Fill as templates.
-var tables = []string{"brokerStates", "stateNames", "NoMemory"}
+var tables = []string{"brokerStates", "stateNames", "NoMemory", "violationHeadings"}
 
 var (
 	argument = regexp.MustCompile(`\{\d+\}`)
@@ -90,7 +90,8 @@ func collect(n ast.Node, found map[string]bool) error {
 			}
 		}
 	case *ast.ValueSpec:
-		if n.Names[0].Name == "helps" { // the table of engine/console/tools, in which a name precedes each text
+		// In the tables of engine/console/tools and engine/explain/why, a name precedes each text.
+		if name := n.Names[0].Name; name == "helps" || name == "risks" {
 			for _, pair := range n.Values[0].(*ast.CompositeLit).Elts {
 				if err := addTemplate(pair.(*ast.CompositeLit).Elts[1], 0, found); err != nil {
 					return err
