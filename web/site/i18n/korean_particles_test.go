@@ -1,24 +1,22 @@
 package i18n
 
 import (
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 )
 
-// particlePairs lists the supported pairs of Korean particles. Both the Go function particles and the TypeScript
-// function josa handle these pairs.
-var particlePairs = []string{"[이/가]", "[은/는]", "[을/를]", "[과/와]", "[으로/로]", "[이라/라]"}
-
-var particlePair = regexp.MustCompile(`\[[가-힣]*/[가-힣]*\]`)
+// particlePairs lists the supported pairs of Korean particles.
+var particlePairs = slices.Sorted(maps.Keys(particleRule.Pairs))
 
 // TestParticlePairsAreKnown checks that the Korean texts use only supported particle pairs. An unsupported pair
 // would be shown to users with its brackets.
 func TestParticlePairsAreKnown(t *testing.T) {
 	for _, pair := range particlePairs {
 		if got := particles("c1" + pair); strings.Contains(got, "[") {
-			t.Errorf("particles does not replace the pair %s: add it to isParticle in korean_particles.go", pair)
+			t.Errorf("particles does not replace the pair %s: write it as two Korean forms in korean_particles.json", pair)
 		}
 	}
 	for _, k := range koreanTexts(t) {

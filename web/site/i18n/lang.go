@@ -66,26 +66,26 @@ func (l Lang) Script() string {
 	return string(l) + ".js"
 }
 
-//go:embed ko/pages.json ko/sentences.json
+//go:embed ko/pages.json ko/sentences.json korean_particles.json
 var files embed.FS
 
 // The translations for each language, keyed by the English text. pages has the texts of the HTML pages, and
 // sentences has the messages of the engine.
 var (
-	pages     = map[Lang]map[string]string{Korean: load("ko/pages.json")}
-	sentences = map[Lang]map[string]string{Korean: load("ko/sentences.json")}
+	pages     = map[Lang]map[string]string{Korean: load[map[string]string]("ko/pages.json")}
+	sentences = map[Lang]map[string]string{Korean: load[map[string]string]("ko/sentences.json")}
 )
 
-func load(name string) map[string]string {
+// load decodes an embedded JSON file.
+func load[T any](name string) (content T) {
 	text, err := files.ReadFile(name)
 	if err != nil {
 		panic(err)
 	}
-	words := map[string]string{}
-	if err := json.Unmarshal(text, &words); err != nil {
+	if err := json.Unmarshal(text, &content); err != nil {
 		panic(name + ": " + err.Error())
 	}
-	return words
+	return content
 }
 
 // Text translates an English template into l, and replaces {0}, {1} and so on with args.
