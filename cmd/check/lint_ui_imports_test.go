@@ -47,8 +47,14 @@ const pages = "the pages"
 // importsOf matches relative imports of .ts files: import … from, export … from and import().
 var importsOf = regexp.MustCompile(`(?:\bfrom|\bimport)\s*\(?\s*"(\.[^"]+\.ts)"`)
 
-// checkUILayers returns a message for each forbidden import and each import cycle. scripts maps paths in web/ui to
-// source text.
+// storageModule is the only script that is allowed to use the browser's storage, because every access can throw.
+const storageModule = "source/storage.ts"
+
+// usesStorage matches a line of code, but not a comment, that names the browser's storage.
+var usesStorage = regexp.MustCompile(`(?m)^[ \t]*(?:[^/*\s](?:[^/\n]|/[^/\n])*)?\b(?:local|session)Storage\b`)
+
+// checkUILayers returns a message for each forbidden import, each import cycle and each use of storage outside
+// storageModule. scripts maps paths in web/ui to source text.
 func checkUILayers(scripts map[string]string) (wrong []string) {
 	imports := map[string][]string{}
 	for _, name := range slices.Sorted(maps.Keys(scripts)) {
@@ -56,6 +62,9 @@ func checkUILayers(scripts map[string]string) (wrong []string) {
 		if _, known := uiLayers[room]; !known {
 			wrong = append(wrong, name+": unknown folder: add it to the list in cmd/check/lint_ui_imports_test.go")
 			continue
+		}
+		if name != storageModule && !strings.HasSuffix(name, ".test.ts") && usesStorage.MatchString(scripts[name]) {
+			wrong = append(wrong, name+" must not use the browser's storage directly: import "+storageModule)
 		}
 		allowed := transitiveDeps(uiLayers, room, map[string]bool{room: true, forTests: strings.HasSuffix(name, ".test.ts") || room == forTests})
 		for _, match := range importsOf.FindAllStringSubmatch(scripts[name], -1) {
@@ -107,12 +116,15 @@ func TestCheckRooms(t *testing.T) {
 		"": {
 			"stage/a.ts": "import {\n  one,\n} from \"../lang/b.ts\";\nimport css from \"./a.lazy.css\";\n", "lang/b.ts": "",
 			"room.ts": "import \"./stage/a.ts\";\nvoid import(\"./seat/c.ts\");\n", "seat/c.ts": "",
+			storageModule: "localStorage.clear();", "run/d.ts": "// localStorage\n/**\n * sessionStorage\n */\nf(); // localStorage\n",
 		},
 		"stage/a.ts must not import app/b.ts":            {"stage/a.ts": `import type { B } from "../app/b.ts";`, "app/b.ts": ""},
 		"stage/a.ts must not import drawers/b.ts":        {"stage/a.ts": `void import("../drawers/b.ts").then(show);`, "drawers/b.ts": ""},
 		"console/a.ts must not import stage/b.ts":        {"console/a.ts": `export { b } from "../stage/b.ts";`, "stage/b.ts": ""},
 		"app/a.ts must not import room.ts":               {"app/a.ts": `import "../room.ts";`, "room.ts": ""},
 		"stage/a.ts must not import testing/b.ts":        {"stage/a.ts": `import "../testing/b.ts";`, "stage/a.test.ts": `import "../testing/b.ts";`, "testing/b.ts": ""},
+		"run/a.ts must not use the browser's storage":    {"run/a.ts": "f();\n  const a = window.sessionStorage;"},
+		"run/b.ts must not use the browser's storage":    {"run/b.ts": "localStorage.clear();"},
 		"panel/a.ts: unknown folder":                     {"panel/a.ts": ""},
 		"circle of imports: lang/a.ts → lang/b.ts → lan": {"lang/a.ts": `import "./b.ts";`, "lang/b.ts": `import type { A } from "./a.ts";`},
 	} {

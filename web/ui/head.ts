@@ -2,12 +2,10 @@
 // paint. On pages that run the engine, it also starts the worker, so that the engine loads in parallel with the
 // page's scripts.
 
-try {
-  const theme = localStorage.getItem("partita-theme");
-  if (theme === "light" || theme === "dark") document.documentElement.dataset["theme"] = theme;
-} catch {
-  // If localStorage is unavailable, the system theme applies.
-}
+import { load } from "./source/storage.ts";
+
+const theme = load("browser", "partita-theme");
+if (theme === "light" || theme === "dark") document.documentElement.dataset["theme"] = theme;
 
 // The server cannot see a link to a run, and a static export cannot see the cookie. In both cases this attribute
 // hides the picture of the first view, and the page opens the whole playground.

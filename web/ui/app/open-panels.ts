@@ -3,7 +3,7 @@ import type { Commands } from "../console/commands.ts";
 import type { DrawerName } from "../drawers/drawers.ts";
 import type { Setting } from "../drawers/why-answer.ts";
 import type { Helps } from "../helps/what-helps.ts";
-import { saveDrawer, savedDrawer } from "../page/storage.ts";
+import { saveDrawer, savedDrawer } from "../page/preferences.ts";
 import type { Frame, Note } from "../source/frame.ts";
 import type { Session } from "../source/session.ts";
 import type { Thing } from "../stage/item.ts";

@@ -5,7 +5,7 @@ import { html, type LitElement, nothing, type TemplateResult } from "lit";
 import { lineOf } from "../common/script-lines.ts";
 import { words as appWords } from "../lang/app.ts";
 import { words } from "../lang/tour.ts";
-import { rememberWholePlayground } from "../page/storage.ts";
+import { rememberWholePlayground } from "../page/preferences.ts";
 import type { Runs } from "../run/runs.ts";
 import type { Frame } from "../source/frame.ts";
 import { type OwnRecord, SimpleView } from "../stage/simple-view.ts";

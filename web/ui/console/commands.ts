@@ -1,5 +1,6 @@
 import type { LineResult } from "../source/packets.ts";
 import type { Answer } from "../source/session.ts";
+import { loadJSON, save } from "../source/storage.ts";
 
 /** A console entry: one script that this page sent, and its results. */
 export interface Entry {
@@ -23,6 +24,7 @@ const asks = /^\s*why\s+([^|>;&\n]+?)\s*$/;
 /** Sends the page's script lines to the room and records them, so that the console can show each line. */
 export class Commands {
   entries: Entry[] = [];
+  private sent: string[] = []; // the history, for a browser that refuses storage
   /** The number of entries that have got their results. Each of them may have changed the cluster. */
   finished = 0;
   onchange: () => void = () => {};
@@ -81,20 +83,12 @@ export class Commands {
 
   /** The lines sent in this browser session, oldest first. It includes lines from earlier pages in this tab. */
   get history(): string[] {
-    try {
-      return JSON.parse(sessionStorage.getItem("partita-lines") ?? "[]") as string[];
-    } catch {
-      return this.entries.map((e) => e.lines);
-    }
+    return (loadJSON("tab", "partita-lines") as string[] | null) ?? this.sent;
   }
 
   private addToHistory(lines: string): void {
-    try {
-      const before = this.history.filter((l) => l !== lines);
-      sessionStorage.setItem("partita-lines", JSON.stringify([...before, lines].slice(-maxHistory)));
-    } catch {
-      // Storage is unavailable. The history then falls back to the entries of this page.
-    }
+    this.sent = [...this.history.filter((l) => l !== lines), lines].slice(-maxHistory);
+    save("tab", "partita-lines", JSON.stringify(this.sent));
   }
 
   /** Asks the room for the Kafka equivalents of an entry's lines, and stores them in the entry. */

@@ -1,6 +1,6 @@
 // The drafts are kept in localStorage, so that they survive a reload. They never leave the browser.
 
-import { remembered } from "../page/storage.ts";
+import * as storage from "../source/storage.ts";
 import { type Kind, kindOf } from "./text.ts";
 
 /**
@@ -11,12 +11,13 @@ type Slot = Kind | "open" | `earlier-${Kind}` | "left";
 
 const inMemory = new Map<Slot, string>(); // used if the browser refuses storage
 
-export const load = (slot: Slot): string | null => inMemory.get(slot) ?? remembered(`partita-desk-${slot}`);
+export const load = (slot: Slot): string | null =>
+  inMemory.get(slot) ?? storage.load("browser", `partita-desk-${slot}`);
 
 /** Stores a value, and reports whether it will survive a reload. */
 export function store(slot: Slot, value: string): boolean {
   inMemory.set(slot, value);
-  return remembered(`partita-desk-${slot}`, value) !== null;
+  return storage.save("browser", `partita-desk-${slot}`, value);
 }
 
 /** Stores a draft, and reports whether it will survive a reload. */

@@ -1,24 +1,16 @@
 // The names of the lessons that the user has completed are stored in this browser. A link can copy them to another
 // browser. Nothing is sent to a server.
 
+import { loadJSON, save } from "../source/storage.ts";
+
 const key = "partita-answered";
 
 export function answered(): string[] {
-  try {
-    const list: unknown = JSON.parse(localStorage.getItem(key) ?? "[]");
-    return Array.isArray(list) ? list.filter((name) => typeof name === "string") : [];
-  } catch {
-    return [];
-  }
+  const list = loadJSON("browser", key);
+  return Array.isArray(list) ? list.filter((name) => typeof name === "string") : [];
 }
 
-export function saveAnswered(list: string[]): void {
-  try {
-    localStorage.setItem(key, JSON.stringify(list));
-  } catch {
-    // Storage is unavailable. Lessons still work, but progress is not saved.
-  }
-}
+export const saveAnswered = (list: string[]): void => void save("browser", key, JSON.stringify(list));
 
 export const answer = (name: string): void => saveAnswered([...new Set([...answered(), name])]);
 

@@ -1,3 +1,4 @@
+import { loadJSON, save } from "../source/storage.ts";
 import type { Tried } from "./result.ts";
 
 // This file keeps an unfinished night for a reload, or for a return from another page. Each tab has its own night.
@@ -12,18 +13,8 @@ export interface Saved {
 const keyOf = (night: string): string => `partita-night ${night}`;
 
 /** Saves the state of a night, or removes the saved state if `state` is null. Without storage, it does nothing. */
-export function saveNight(night: string, state: Saved | null): void {
-  try {
-    if (state) sessionStorage.setItem(keyOf(night), JSON.stringify(state));
-    else sessionStorage.removeItem(keyOf(night));
-  } catch {}
-}
+export const saveNight = (night: string, state: Saved | null): void =>
+  void save("tab", keyOf(night), state && JSON.stringify(state));
 
 /** Returns the saved state of a night, or null. */
-export function savedNight(night: string): Saved | null {
-  try {
-    return JSON.parse(sessionStorage.getItem(keyOf(night)) ?? "null") as Saved | null;
-  } catch {
-    return null;
-  }
-}
+export const savedNight = (night: string): Saved | null => loadJSON("tab", keyOf(night)) as Saved | null;

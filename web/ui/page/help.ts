@@ -7,7 +7,7 @@ import { glossary } from "../lang/glossary.ts";
 import { words } from "../lang/help.ts";
 import { builtUrlIfAny } from "../source/source.ts";
 import css from "./help.lazy.css";
-import { singleKeys } from "./storage.ts";
+import { singleKeys } from "./preferences.ts";
 
 let dialog: HTMLDialogElement | null = null;
 

@@ -1,7 +1,7 @@
 // Page-wide keyboard shortcuts, and tooltips for glossary terms (lang/term.ts). The definitions and the help
 // dialog are loaded on first use. The key "?" opens the help dialog.
 
-import { singleKeys } from "./storage.ts";
+import { singleKeys } from "./preferences.ts";
 
 export const openHelp = async (): Promise<void> => (await import("./help.ts")).openHelp();
 

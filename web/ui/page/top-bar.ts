@@ -1,14 +1,13 @@
 import { html, render } from "lit";
 import { icons } from "../common/icons.ts";
 import { words } from "../lang/top-bar.ts";
+import { save } from "../source/storage.ts";
+import { setCookie } from "./preferences.ts";
 import { listen, openHelp } from "./shortcuts.ts";
-import { setCookie } from "./storage.ts";
 
 // The menu in the top bar of every page has a theme switch and a language switch. The theme is stored in localStorage, and
 // head.ts applies it before the first paint. The language is stored in a cookie, because the server renders the
 // page.
-
-export const themeKey = "partita-theme";
 
 function dark(): boolean {
   const chosen = document.documentElement.dataset["theme"];
@@ -19,11 +18,7 @@ function dark(): boolean {
 function toggleTheme(): void {
   const theme = dark() ? "light" : "dark";
   document.documentElement.dataset["theme"] = theme;
-  try {
-    localStorage.setItem(themeKey, theme);
-  } catch {
-    // Storage is unavailable. The theme still changes for this page.
-  }
+  save("browser", "partita-theme", theme);
   draw();
 }
 

@@ -9,7 +9,7 @@ import { icons } from "../common/icons.ts";
 import { type DrawerName, drawerNames } from "../drawers/drawers.ts";
 import { words as titles } from "../lang/drawers.ts";
 import { words } from "../lang/run.ts";
-import { rememberWholePlayground } from "../page/storage.ts";
+import { rememberWholePlayground } from "../page/preferences.ts";
 import { at, inTabs } from "../source/address.ts";
 import { builtUrl } from "../source/source.ts";
 import { pngOf, svgOf } from "./export-image.ts";

@@ -3,6 +3,7 @@ import type { DrawerName } from "../drawers/drawers.ts";
 import { words } from "../lang/app.ts";
 import { EngineSource } from "../source/engine-source.ts";
 import { Session } from "../source/session.ts";
+import { load, save } from "../source/storage.ts";
 import type { Wrong } from "./share-link.ts";
 
 /** The part of the page that Runs uses. */
@@ -38,7 +39,7 @@ export class Runs {
     this.before = "";
     try {
       this.script = await this.outputOf("show script");
-      sessionStorage.setItem(keptIn, this.script);
+      save("tab", keptIn, this.script);
     } catch {}
   };
 
@@ -49,11 +50,7 @@ export class Runs {
 
   /** The saved script of the run that the user has changed; "" if no run was changed. */
   private get kept(): string {
-    try {
-      return sessionStorage.getItem(keptIn) ?? "";
-    } catch {
-      return "";
-    }
+    return load("tab", keptIn) ?? "";
   }
 
   /** Plays the saved run if the user reloaded the page. Reports whether the run was restored. */

@@ -2,6 +2,8 @@
 // (engine/room/tab.go). Only the tab and the room know the key. The key is kept in sessionStorage, because a phone
 // may discard a tab without warning and reload it hours later.
 
+import { load, save } from "../source/storage.ts";
+
 const slotOf = (room: string): string => `partita-key-${room}`;
 
 /** How long to wait for another tab to claim a key, in ms. */
@@ -13,14 +15,10 @@ const answerMs = 800;
  */
 export async function acquireKey(room: string): Promise<string> {
   const others = "BroadcastChannel" in globalThis ? new BroadcastChannel("partita-seats") : null;
-  let key = savedKey(room);
+  let key = load("tab", slotOf(room));
   if (!key || (!reloaded() && (await isUsedByOtherTab(key, others)))) key = newKey();
   others?.addEventListener("message", ({ data }) => data.asks === key && others.postMessage({ has: key }));
-  try {
-    sessionStorage.setItem(slotOf(room), key);
-  } catch {
-    // Storage is unavailable. After a reload, the room treats this tab as a new tab.
-  }
+  save("tab", slotOf(room), key); // without storage, the room treats this tab as a new tab after a reload
   return key;
 }
 
@@ -28,14 +26,6 @@ export async function acquireKey(room: string): Promise<string> {
 const reloaded = (): boolean =>
   (performance.getEntriesByType("navigation")[0] as PerformanceNavigationTiming | undefined)?.type ===
   "reload";
-
-function savedKey(room: string): string {
-  try {
-    return sessionStorage.getItem(slotOf(room)) ?? "";
-  } catch {
-    return "";
-  }
-}
 
 function newKey(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(16));

@@ -1,6 +1,7 @@
 import { html, type TemplateResult } from "lit";
 import { words } from "../lang/seat.ts";
 import { maxNameLength } from "../shared/constants.ts";
+import { load, save } from "../source/storage.ts";
 
 // asksName reports whether the URL has an empty ?name= parameter. The page then asks for a name before it joins.
 // With any other URL, the page joins at once.
@@ -8,31 +9,13 @@ import { maxNameLength } from "../shared/constants.ts";
 export const asksName = (): boolean => new URLSearchParams(location.search).get("name") === "";
 
 const keyOf = (room: string): string => `partita-seat-${room}`;
-const ownKey = "partita-name"; // the localStorage key of the user's name, reused in other rooms
+const ownKey = "partita-name"; // the storage key of the user's name, reused in other rooms
 
 /** Returns the name that this tab had before a reload, or "". */
-export function savedName(room: string): string {
-  try {
-    return sessionStorage.getItem(keyOf(room)) ?? "";
-  } catch {
-    return "";
-  }
-}
+export const savedName = (room: string): string => load("tab", keyOf(room)) ?? "";
 
 export function saveName(room: string, name: string): void {
-  try {
-    if (name) sessionStorage.setItem(keyOf(room), name);
-  } catch {
-    // Storage is unavailable. The seat gets a new name after a reload.
-  }
-}
-
-function ownName(): string {
-  try {
-    return localStorage.getItem(ownKey) ?? "";
-  } catch {
-    return "";
-  }
+  if (name) save("tab", keyOf(room), name);
 }
 
 /**
@@ -52,12 +35,8 @@ export function seatAddress(name: string | null): string {
  */
 export function joinAs(room: string, name: string, own: boolean): void {
   history.replaceState(null, "", seatAddress(name || null));
-  try {
-    sessionStorage.removeItem(keyOf(room));
-    if (name && own) localStorage.setItem(ownKey, name);
-  } catch {
-    // Storage is unavailable. The name is not offered again in the next room.
-  }
+  save("tab", keyOf(room), null);
+  if (name && own) save("browser", ownKey, name);
 }
 
 /**
@@ -73,7 +52,7 @@ export function nameForm(room: string, suggested: string, join: (name: string) =
     <form class="naming" @submit=${submit}>
       <h1><label for="seat-name">${words.yourName}</label></h1>
       <p class="lead">${words.whereItStands}</p>
-      <input id="seat-name" name="name" maxlength=${maxNameLength} autocomplete="given-name" autofocus .value=${ownName() || suggested} @focus=${(e: FocusEvent) => (e.target as HTMLInputElement).select()}>
+      <input id="seat-name" name="name" maxlength=${maxNameLength} autocomplete="given-name" autofocus .value=${load("browser", ownKey) || suggested} @focus=${(e: FocusEvent) => (e.target as HTMLInputElement).select()}>
       <button class="primary">${words.join}</button>
     </form>`;
 }
