@@ -1,15 +1,5 @@
-import { html, LitElement, nothing, type TemplateResult } from "lit";
+import { html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import { Standing } from "../shared/constants.ts";
-import { EngineSource } from "../source/engine-source.ts";
-import type { Frame, Note } from "../source/frame.ts";
-import { aligned } from "../source/packets.ts";
-import { Session } from "../source/session.ts";
-import type { Source } from "../source/source.ts";
-import type { Thing } from "../stage/item.ts";
-import { cellsWanted } from "../stage/layout.ts";
-import type { PartitaStage } from "../stage/stage.ts";
-import "../stage/stage.ts";
 import type { Apps } from "../apps/apps.ts";
 import { safely } from "../common/error-boundary.ts";
 import { Commands } from "../console/commands.ts";
@@ -18,6 +8,14 @@ import type { Helps } from "../helps/what-helps.ts";
 import type { PartitaCompare } from "../run/compare.ts";
 import { Runs } from "../run/runs.ts";
 import type { Wrong } from "../run/share-link.ts";
+import { Standing } from "../shared/constants.ts";
+import { EngineSource } from "../source/engine-source.ts";
+import type { Frame, Note } from "../source/frame.ts";
+import { aligned } from "../source/packets.ts";
+import { Session } from "../source/session.ts";
+import type { Source } from "../source/source.ts";
+import type { Thing } from "../stage/item.ts";
+import { StageHost } from "../stage/stage-host.ts";
 import type { actions } from "./actions.ts";
 import { Banner } from "./error-banner.ts";
 import { type HelpsOffer, headline } from "./headline.ts";
@@ -28,8 +26,6 @@ import { StartMarks } from "./startup-marks.ts";
 import type { Tour } from "./tour.ts";
 import "./playback-controls.ts";
 
-/** Minimum interval between updates of the text around the stage, in ms. */
-const textEveryMs = 200;
 const notesKept = 300;
 const noNotes: Note[] = [];
 
@@ -54,7 +50,7 @@ function firstFrame(text: string | null): Uint8Array | null {
  * until the first frame is drawn.
  */
 @customElement("partita-app")
-export class PartitaApp extends LitElement {
+export class PartitaApp extends StageHost {
   @property() mode: "playground" | "room" | "lesson" = "playground";
   @property() room = "main";
   /** Renders the action row below the stage. The row is empty until the page sets this property. */
@@ -68,17 +64,14 @@ export class PartitaApp extends LitElement {
   /** A lesson sets the next two fields: the text of its task, and the function that opens its settings. */
   aim = "";
   settings = (): unknown => this.opened.show("settings");
-  session: Session | null = null;
   @state() notes: Note[] = [];
   @state() private drawn = false;
   @state() private spot = ""; // describes the keyboard focus on the stage, for screen readers
   @state() private standing: number = Standing.owner;
   // Renders the projector view; null while that view is off.
   @state() private large: typeof import("./projector.ts").projector | null = null;
-  frame: Frame | null = null; // the latest frame
   helps: Helps | null = null; // the view "What helps?"; null until the view first opens
   private apps: Apps | null = null; // the view of applications; null until the server has recognized one
-  private textAt = 0;
   private version = 0;
   private start = new StartMarks();
   private runs = new Runs(this);
@@ -111,10 +104,6 @@ export class PartitaApp extends LitElement {
   /** Whether the element is part of a lesson. */
   get taught(): boolean {
     return this.mode === "lesson";
-  }
-
-  get stage(): PartitaStage {
-    return this.querySelector<PartitaStage>("partita-stage")!;
   }
 
   protected override createRenderRoot(): HTMLElement {
@@ -208,7 +197,7 @@ export class PartitaApp extends LitElement {
   follow(session: Session, tour: Tour | null = null): void {
     this.tour = tour;
     this.session?.close();
-    this.session = session;
+    this.attach(session);
     this.helps = null;
     this.notes = [];
     this.opened.selected = null;
@@ -217,7 +206,6 @@ export class PartitaApp extends LitElement {
     session.onstanding = (standing) => (this.standing = standing);
     session.onerror = (text) => this.warn(text);
     session.onnotes = (news) => this.appendNotes(news);
-    session.ondraw = (frame, fresh) => safely(() => this.draw(frame, fresh));
     session.onbeside = (frame, fresh) =>
       this.querySelector<PartitaCompare>("partita-compare")?.draw?.(frame, fresh);
   }
@@ -233,13 +221,13 @@ export class PartitaApp extends LitElement {
     this.notes = [...old, ...news].slice(-notesKept);
   }
 
-  private draw(frame: Frame, fresh: boolean): void {
+  protected override draw(frame: Frame, fresh: boolean): void {
     const now = performance.now();
     this.frame = frame;
     this.helps?.noteFrame(frame);
     if (!this.drawn) {
       this.drawn = true;
-      this.textAt = now;
+      this.textThrottle.due(true);
       for (const old of this.first.splice(0)) old.remove();
       this.performUpdate(); // render now, so that the stage replaces the static picture without a gap
       if (!this.tour) this.opened.restore();
@@ -250,21 +238,18 @@ export class PartitaApp extends LitElement {
     if (!this.large && !this.apps?.covers) this.stage.draw(frame, fresh);
     this.start.note(frame, this.stage);
     // Render together with the stage's texts, so that the headline and the cards show the numbers of one frame.
-    const stageWrote = !this.large && this.stage.textAt >= now;
-    if (fresh && (stageWrote || now - this.textAt > textEveryMs)) {
-      this.textAt = now;
+    const stageWrote = !this.large && this.stage.textThrottle.at >= now;
+    if (fresh && this.textThrottle.due(stageWrote)) {
       this.requestUpdate();
       if (this.taught) this.dispatchEvent(new CustomEvent("frame", { detail: frame }));
     }
   }
 
-  /** Handles a new stage layout: requests as many record cells as now fit. */
   private arranged = (): void => {
-    const { layout } = this.stage;
     // Render again: the details drawer is placed next to the selected record, and on a phone the stage may need to
     // shrink.
     this.requestUpdate();
-    if (layout && this.session) this.session.view = { ...this.session.view, cells: cellsWanted(layout) };
+    this.requestCells();
   };
 
   /**

@@ -1,6 +1,7 @@
-import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from "lit";
+import { html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import { addStyles } from "../common/add-styles.ts";
+import { LightElement } from "../common/light-element.ts";
 import { words } from "../lang/goals.ts";
 import type { Goal } from "../source/frame.ts";
 import css from "./goals.lazy.css";
@@ -23,12 +24,8 @@ const met = (goal: Goal): boolean => goal.reached >= 0;
  * render cause no event.
  */
 @customElement("partita-goals")
-export class PartitaGoals extends LitElement {
+export class PartitaGoals extends LightElement {
   @property({ attribute: false }) goals: Goal[] = [];
-
-  protected override createRenderRoot(): HTMLElement {
-    return this;
-  }
 
   protected override updated(changed: PropertyValues<this>): void {
     const before = changed.get("goals");

@@ -1,7 +1,8 @@
-import { html, LitElement, nothing, type TemplateResult } from "lit";
+import { html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { addStyles } from "../common/add-styles.ts";
 import { count } from "../common/format.ts";
+import { LightElement } from "../common/light-element.ts";
 import { words } from "../lang/watch.ts";
 import type { Session } from "../source/session.ts";
 import css from "./overview.lazy.css";
@@ -39,7 +40,7 @@ const again = { overview: 1000, hour: 2000, lags: 5000 };
 
 /** An overview of a real cluster for an on-call engineer: what is down, and which groups have the most lag. */
 @customElement("partita-overview")
-export class PartitaOverview extends LitElement {
+export class PartitaOverview extends LightElement {
   @property({ attribute: false }) session!: Session;
   @property({ attribute: false }) choose!: (kind: string, name: string) => void;
   @state() private overview: Overview | null = null;
@@ -47,10 +48,6 @@ export class PartitaOverview extends LitElement {
   @state() private allHour = false; // show all events, not only the newest
   @state() private lags: Lags | null = null;
   private later: Partial<Record<keyof typeof again, ReturnType<typeof setTimeout>>> = {};
-
-  protected override createRenderRoot(): HTMLElement {
-    return this;
-  }
 
   override connectedCallback(): void {
     super.connectedCallback();

@@ -1,7 +1,8 @@
-import { html, LitElement, nothing, type TemplateResult } from "lit";
+import { html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { formatTime } from "../common/format.ts";
 import { icons } from "../common/icons.ts";
+import { LightElement } from "../common/light-element.ts";
 import type { Commands } from "../console/commands.ts";
 import { words } from "../lang/playback-controls.ts";
 import type { Note } from "../source/frame.ts";
@@ -16,7 +17,7 @@ const speeds = [0.01, 0.05, 0.1, 0.25, 0.5, 1, 2, 5, 10, 50, 100];
  * appear after the others, so that no button moves.
  */
 @customElement("partita-transport")
-export class PartitaTransport extends LitElement {
+export class PartitaTransport extends LightElement {
   @property({ attribute: false }) desk!: Commands;
   @property({ attribute: false }) notes: Note[] = [];
   @property({ type: Boolean }) live = false;
@@ -32,10 +33,6 @@ export class PartitaTransport extends LitElement {
   // The sequence number of the last event sentence that was announced.
   private spoken = 0;
   private timer: ReturnType<typeof setTimeout> | undefined;
-
-  protected override createRenderRoot(): HTMLElement {
-    return this;
-  }
 
   protected override willUpdate(changed: Map<string, unknown>): void {
     if (changed.has("spot")) {

@@ -1,6 +1,7 @@
-import { html, LitElement, nothing, type TemplateResult } from "lit";
+import { html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { addStyles } from "../common/add-styles.ts";
+import { LightElement } from "../common/light-element.ts";
 import { words } from "../lang/watch.ts";
 import type { Frame } from "../source/frame.ts";
 import type { Session } from "../source/session.ts";
@@ -24,7 +25,7 @@ const parse = (text: string): Found[] =>
 
 /** The search field for the topics and groups of a real cluster. It replaces the action row. */
 @customElement("partita-watch")
-export class PartitaWatch extends LitElement {
+export class PartitaWatch extends LightElement {
   @property({ attribute: false }) session!: Session;
   @property({ attribute: false }) frame: Frame | null = null;
   @property({ attribute: false }) console: TemplateResult | null = null; // shown above the field while the console is open
@@ -35,10 +36,6 @@ export class PartitaWatch extends LitElement {
   private came = performance.now(); // when the latest frame arrived
   private clock: ReturnType<typeof setInterval> | undefined;
   private typed = 0; // counts searches, so that stale responses are ignored
-
-  protected override createRenderRoot(): HTMLElement {
-    return this;
-  }
 
   override connectedCallback(): void {
     super.connectedCallback();

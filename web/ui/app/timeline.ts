@@ -1,6 +1,7 @@
-import { html, LitElement, type TemplateResult } from "lit";
+import { html, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { duration } from "../common/format.ts";
+import { LightElement } from "../common/light-element.ts";
 import type { Commands } from "../console/commands.ts";
 import { words } from "../lang/playback-controls.ts";
 import { type Note, Tone } from "../source/frame.ts";
@@ -13,7 +14,7 @@ const tickGap = 0.004;
  * change made in the past starts a different future.
  */
 @customElement("partita-timeline")
-export class PartitaTimeline extends LitElement {
+export class PartitaTimeline extends LightElement {
   @property({ attribute: false }) desk!: Commands;
   @property({ attribute: false }) notes: Note[] = [];
   @property({ type: Number }) time = 0;
@@ -21,10 +22,6 @@ export class PartitaTimeline extends LitElement {
   private wanted: number | null = null;
   private going = false;
   private last = 0;
-
-  protected override createRenderRoot(): HTMLElement {
-    return this;
-  }
 
   protected override willUpdate(): void {
     if (this.time < this.last && !this.going && this.notes.length === 0) this.furthest = 1; // the run was restarted

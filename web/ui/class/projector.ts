@@ -13,7 +13,7 @@ import { nextStep, otherSteps, roundOf, type Step } from "./steps.ts";
 type Say = (order: string) => Promise<void>;
 
 /** Renders the projected screen of a lesson: the question, the stage and the answers. */
-export function wall(asked: Asked, say: Say, arranged: (event: Event) => void): TemplateResult {
+export function wall(asked: Asked, say: Say, arranged: () => void): TemplateResult {
   const [news, below] = headline(asked);
   return html`<h1 class="asked" aria-live="polite">${news}</h1><div class="told">${below}</div>
     <partita-stage .legend=${true} @arranged=${arranged}></partita-stage>

@@ -1,12 +1,12 @@
-import { html, LitElement, nothing, type TemplateResult } from "lit";
+import { html, nothing, type TemplateResult } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import { addStyles } from "../common/add-styles.ts";
 import { type Asked, ClassReader, forProjector, pointedAt } from "../common/class-view.ts";
 import type { Frame } from "../source/frame.ts";
 import type { Session } from "../source/session.ts";
 import type { SourceState } from "../source/source.ts";
-import { cellsWanted } from "../stage/layout.ts";
-import type { PartitaStage } from "../stage/stage.ts";
+import { StageHost } from "../stage/stage-host.ts";
+import { Throttle } from "../stage/throttle.ts";
 import css from "./class.lazy.css";
 import { desk } from "./commands.ts";
 import { choose } from "./lesson-picker.ts";
@@ -24,8 +24,6 @@ addStyles(css);
 
 /** On screens that match this query, a presenter gets the remote control. */
 const phone = matchMedia("(max-width: 700px)");
-/** Minimum interval between updates of the text from new frames, in ms. */
-const textEveryMs = 300;
 
 const reader = new ClassReader();
 let asked: Asked | null = null;
@@ -55,14 +53,12 @@ function show(): void {
 }
 
 @customElement("partita-class")
-export class PartitaClass extends LitElement {
+export class PartitaClass extends StageHost {
   @state() private wrong = "";
   @state() private link: SourceState = { kind: "open" };
   @state() private open = ""; // the member whose buttons are shown
   @state() private sure = false;
-  private frame: Frame | null = null;
-  private textAt = 0;
-  private session: Session | null = null;
+  protected override textThrottle = new Throttle(300);
   // The page's own handlers and view. They are restored when this overlay is removed.
   private under: Pick<Session, "ondraw" | "onstate" | "view"> | null = null;
 
@@ -71,20 +67,16 @@ export class PartitaClass extends LitElement {
     return asked;
   }
 
-  protected override createRenderRoot(): HTMLElement {
-    return this;
-  }
-
   override connectedCallback(): void {
     super.connectedCallback();
-    const session = (this.session = desk());
+    const session = desk();
     const { ondraw, onstate, view } = session;
     this.under = { ondraw, onstate, view };
     session.onstate = (link) => {
       this.link = link;
       onstate(link);
     };
-    session.ondraw = (frame, fresh) => this.draw(frame, fresh);
+    this.attach(session);
     phone.addEventListener("change", this.turned);
     addEventListener("keydown", this.key);
   }
@@ -96,13 +88,10 @@ export class PartitaClass extends LitElement {
     removeEventListener("keydown", this.key);
   }
 
-  private draw(frame: Frame, fresh: boolean): void {
+  protected override draw(frame: Frame, fresh: boolean): void {
     this.frame = frame;
-    this.querySelector<PartitaStage>("partita-stage")?.draw?.(frame, fresh);
-    const now = performance.now();
-    if ((asked?.phase && asked.phase !== "call") || !fresh || now - this.textAt < textEveryMs) return;
-    this.textAt = now;
-    this.requestUpdate();
+    this.stage?.draw(frame, fresh);
+    if ((!asked?.phase || asked.phase === "call") && fresh && this.textThrottle.due()) this.requestUpdate();
   }
 
   private turned = (): void => this.requestUpdate();
@@ -121,12 +110,6 @@ export class PartitaClass extends LitElement {
     this.sure = false;
     const wrong = (await this.session!.run(lines)).find((result) => result.failed);
     this.wrong = wrong && this.link.kind === "open" ? wrong.text : "";
-  };
-
-  /** Handles a new stage layout: requests as many record cells as now fit. */
-  private arranged = (event: Event): void => {
-    const { layout } = event.target as PartitaStage;
-    if (layout) this.session!.view = { topic: "", cells: cellsWanted(layout) };
   };
 
   protected override render(): TemplateResult {
@@ -155,6 +138,6 @@ export class PartitaClass extends LitElement {
     if (notice && notice.kind !== "look") return noticeWall(asked!, this.say);
     if (asked!.phase === "call")
       return far ? nightRemote(asked!, this.frame, this.say) : nightWall(asked!, this.frame, heard, this.say);
-    return far ? remote(asked!, this.say) : wall(asked!, this.say, this.arranged);
+    return far ? remote(asked!, this.say) : wall(asked!, this.say, () => this.requestCells(""));
   }
 }

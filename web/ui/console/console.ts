@@ -1,9 +1,10 @@
-import { html, LitElement, nothing, type TemplateResult } from "lit";
+import { html, nothing, type TemplateResult } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import { addStyles } from "../common/add-styles.ts";
 import { downloadFile } from "../common/download.ts";
 import { withCodes } from "../common/error-links.ts";
 import { icons } from "../common/icons.ts";
+import { LightElement } from "../common/light-element.ts";
 import { words as app } from "../lang/app.ts";
 import { words } from "../lang/console.ts";
 import { translate } from "../lang/sentences.ts";
@@ -23,7 +24,7 @@ const maxShown = 60;
 
 /** The console element. It shows the lines that this page sent with their results, and an input field. */
 @customElement("partita-console")
-export class PartitaConsole extends LitElement {
+export class PartitaConsole extends LightElement {
   @property({ attribute: false }) desk!: Commands;
   @property({ attribute: false }) entries: Entry[] = [];
   /**
@@ -47,10 +48,6 @@ export class PartitaConsole extends LitElement {
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     void this.terminal.interrupt();
-  }
-
-  protected override createRenderRoot(): HTMLElement {
-    return this;
   }
 
   protected override willUpdate(): void {

@@ -1,6 +1,7 @@
-import { html, LitElement, type TemplateResult } from "lit";
+import { html, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { addStyles } from "../common/add-styles.ts";
+import { LightElement } from "../common/light-element.ts";
 import type { Commands } from "../console/commands.ts";
 import consoleCSS from "../console/console.lazy.css";
 import { words } from "../lang/describe.ts";
@@ -16,7 +17,7 @@ const toolOf = (kind: string): string =>
 
 /** Shows the output of a Kafka command-line tool for the cluster, and refreshes it as time passes. */
 @customElement("partita-describe")
-export class PartitaDescribe extends LitElement {
+export class PartitaDescribe extends LightElement {
   @property({ attribute: false }) desk!: Commands;
   @property({ attribute: false }) frame: Frame | null = null;
   @property({ type: Number }) time = 0;
@@ -27,10 +28,6 @@ export class PartitaDescribe extends LitElement {
   private looking = false;
   private lookedAt = 0;
   private later: ReturnType<typeof setTimeout> | undefined;
-
-  protected override createRenderRoot(): HTMLElement {
-    return this;
-  }
 
   override connectedCallback(): void {
     super.connectedCallback();

@@ -1,6 +1,7 @@
-import { html, LitElement, nothing, type TemplateResult } from "lit";
+import { html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { freeName } from "../common/format.ts";
+import { LightElement } from "../common/light-element.ts";
 import { consumerNames } from "../common/new-consumer.ts";
 import type { Commands } from "../console/commands.ts";
 import { words } from "../lang/forms.ts";
@@ -12,7 +13,7 @@ const tabs: FormName[] = ["send", "consumer", "producer", "topic"];
 
 /** Forms that each build one script line. The line is previewed below the form while the user fills it in. */
 @customElement("partita-forms")
-export class PartitaForms extends LitElement {
+export class PartitaForms extends LightElement {
   @property({ attribute: false }) frame: Frame | null = null;
   @property({ attribute: false }) desk!: Commands;
   /** True if the user is a guest, who may only send records. */
@@ -21,10 +22,6 @@ export class PartitaForms extends LitElement {
   @state() private line = "";
   @state() private wrong = "";
   @state() private classic = false; // true if the classic group protocol is selected, which has extra settings
-
-  protected override createRenderRoot(): HTMLElement {
-    return this;
-  }
 
   /** Opens a form and focuses one of its input fields. */
   async show(name: FormName): Promise<void> {

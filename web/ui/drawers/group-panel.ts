@@ -1,6 +1,7 @@
-import { html, LitElement, nothing, type TemplateResult } from "lit";
+import { html, nothing, type TemplateResult } from "lit";
 import { property, state } from "lit/decorators.js";
 import { addStyles } from "../common/add-styles.ts";
+import { LightElement } from "../common/light-element.ts";
 import { lineOf } from "../common/script-lines.ts";
 import { words } from "../lang/group-panel.ts";
 import type { Frame, Group } from "../source/frame.ts";
@@ -12,7 +13,7 @@ addStyles(css);
  * The base class of the drawers that show one consumer group. It dispatches two events: "go" (detail: the time to
  * seek to, in ms) and "ask" (detail: a `why` question).
  */
-export abstract class GroupPanel extends LitElement {
+export abstract class GroupPanel extends LightElement {
   @property({ attribute: false }) frame: Frame | null = null;
   /** The name of the group that is selected on the stage; empty if no group is selected. */
   @property() group = "";
@@ -20,10 +21,6 @@ export abstract class GroupPanel extends LitElement {
 
   protected abstract readonly name: string;
   protected abstract body(frame: Frame, group: Group): TemplateResult;
-
-  protected override createRenderRoot(): HTMLElement {
-    return this;
-  }
 
   protected override willUpdate(changed: Map<string, unknown>): void {
     if (changed.has("group") && this.group) this.chosen = this.group;

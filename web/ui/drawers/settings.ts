@@ -1,7 +1,8 @@
-import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from "lit";
+import { html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { repeat } from "lit/directives/repeat.js";
 import { addStyles } from "../common/add-styles.ts";
+import { LightElement } from "../common/light-element.ts";
 import type { Commands } from "../console/commands.ts";
 import { translate } from "../lang/sentences.ts";
 import { words } from "../lang/settings.ts";
@@ -24,7 +25,7 @@ type OwnerKind = (typeof kinds)[number];
  * invalid value.
  */
 @customElement("partita-settings")
-export class PartitaSettings extends LitElement {
+export class PartitaSettings extends LightElement {
   @property({ attribute: false }) desk!: Commands;
   @property({ attribute: false }) frame: Frame | null = null;
   /** A change counter. The settings are read again when it changes. */
@@ -43,10 +44,6 @@ export class PartitaSettings extends LitElement {
   @state() private wrong: { name: string; text: string } | null = null;
   // The kind and name of the client, topic or broker whose settings are loaded in the field `rows`.
   private read = "";
-
-  protected override createRenderRoot(): HTMLElement {
-    return this;
-  }
 
   override connectedCallback(): void {
     super.connectedCallback();

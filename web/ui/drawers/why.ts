@@ -1,8 +1,9 @@
-import { html, LitElement, nothing, type TemplateResult } from "lit";
+import { html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { addStyles } from "../common/add-styles.ts";
 import { withCodes } from "../common/error-links.ts";
 import { formatTime } from "../common/format.ts";
+import { LightElement } from "../common/light-element.ts";
 import type { Commands } from "../console/commands.ts";
 import { words } from "../lang/why.ts";
 import { tones } from "../source/cell.ts";
@@ -17,7 +18,7 @@ const askEveryMs = 400;
  * to one of the causes, the answer is frozen, so that the user can step through all causes.
  */
 @customElement("partita-why")
-export class PartitaWhy extends LitElement {
+export class PartitaWhy extends LightElement {
   @property({ attribute: false }) desk!: Commands;
   /** The `why` question, such as "group billing" (see engine/explain/why). */
   @property() question = "";
@@ -35,10 +36,6 @@ export class PartitaWhy extends LitElement {
   private askedAt = 0;
   private askedOf = ""; // the question and the time of the last query
   private raw = "";
-
-  protected override createRenderRoot(): HTMLElement {
-    return this;
-  }
 
   override connectedCallback(): void {
     super.connectedCallback();

@@ -1,6 +1,7 @@
-import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from "lit";
+import { html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { downloadFile } from "../common/download.ts";
+import { LightElement } from "../common/light-element.ts";
 import { words } from "../lang/editor.ts";
 import { builtUrl } from "../source/source.ts";
 import { codeOf, commandsFor, type Format, fileNameOf } from "./embed-code.ts";
@@ -11,17 +12,13 @@ const loopback = /^(?:localhost|127\.[\d.]+|\[::1\])$/;
 
 /** Shows the code for a draft in one of four formats, with a button that copies it. A lesson is always a file. */
 @customElement("partita-take")
-export class PartitaTake extends LitElement {
+export class PartitaTake extends LightElement {
   @property({ attribute: false }) text = "";
   @property({ type: Boolean }) ready = false; // true if the draft has no open finding, so copying is the next step
   @state() private chosen: Format = "markdown";
   @state() private code = "";
   @state() private failure = ""; // why the format has no code
   @state() private copied: "" | "done" | "refused" = "";
-
-  protected override createRenderRoot(): HTMLElement {
-    return this;
-  }
 
   private get formats(): Format[] {
     return kindOf(this.text) === "lesson" ? ["file"] : (Object.keys(words.formats) as Format[]);

@@ -1,23 +1,20 @@
-import { html, LitElement, nothing, type TemplateResult } from "lit";
+import { html, type LitElement, nothing, type TemplateResult } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import { type Action, actionsFor, lineNow } from "../app/actions.ts";
 import type { Reached } from "../app/goals.ts";
-import { safely } from "../common/error-boundary.ts";
 import type { ToFigure } from "../embed/messages.ts";
 import type { PartitaResult } from "../embed/types.d.ts";
 import { words as app } from "../lang/app.ts";
 import { words } from "../lang/figure.ts";
+import { StageHost } from "../stage/stage-host.ts";
 import "../app/goals.ts";
 import { icons } from "../common/icons.ts";
+import { type Header, headerOf } from "../common/script-header.ts";
 import { fragmentOf, scriptOf } from "../run/share-link.ts";
 import { EngineSource } from "../source/engine-source.ts";
 import { type Frame, type Goal, Tone } from "../source/frame.ts";
 import { type Answer, Session } from "../source/session.ts";
 import type { Thing } from "../stage/item.ts";
-import { cellsWanted } from "../stage/layout.ts";
-import type { PartitaStage } from "../stage/stage.ts";
-import "../stage/stage.ts";
-import { type Header, headerOf } from "../common/script-header.ts";
 import { buttonsOf, checkButtons } from "./buttons.ts";
 import { choices, choosable, withLine } from "./consumer-actions.ts";
 import { policyViolation } from "./csp-violation.ts";
@@ -33,8 +30,6 @@ import {
   useLightThemeForPrint,
 } from "./url-options.ts";
 
-/** The minimum time between two updates of the text and buttons around the stage, in ms. */
-const textEveryMs = 200;
 /** The fraction of a figure that must be visible before it starts. It then runs until it is out of view. */
 const seenFrom = 0.3;
 
@@ -43,21 +38,18 @@ const seenFrom = 0.3;
  * action buttons. The user can also click a consumer to act on it.
  */
 @customElement("partita-figure")
-export class PartitaFigure extends LitElement {
+export class PartitaFigure extends StageHost {
   @state() private trouble = "";
   @state() private playground = ""; // the URL of the playground, for the link that opens this run there
   @state() private chosen: Thing | null = null; // the consumer that the user clicked, while its actions are offered
   /** Renders the action buttons in place of the usual ones. The writing desk sets it, to make them editable. */
   @state() renderButtons: ((actions: Action[], press: (action: Action) => void) => TemplateResult) | null =
     null;
-  private frame: Frame | null = null;
   private source: EngineSource | null = null;
-  private session: Session | null = null;
   private script = "";
   private header: Header = headerOf("");
   private seen = false; // true if enough of the figure is visible to run it
   private inView = false; // true if any part of the figure is visible
-  private textAt = 0;
   private height = 0; // the height last reported to the embedding page
   private printsDark = false; // true if the embedding page prints its background colours
   private opened: Promise<void> = Promise.resolve();
@@ -134,9 +126,8 @@ export class PartitaFigure extends LitElement {
     this.source = new EngineSource(startsByClick ? `${this.script}\npause` : this.script, NaN, parts);
     this.source.setClockStopped(!this.seen);
     const session = new Session(this.source);
-    this.session = session;
+    this.attach(session);
     session.onerror = (text) => this.fail(text);
-    session.ondraw = (frame, fresh) => safely(() => this.draw(frame, fresh));
     await new Promise<void>((open) => {
       session.onstate = (state) => {
         if (state.kind === "failed") this.fail(state.why, state.line);
@@ -159,29 +150,23 @@ export class PartitaFigure extends LitElement {
     notifyEmbedder({ partita: "error", text, line });
   }
 
-  private get stage(): PartitaStage | null {
-    return this.querySelector("partita-stage");
-  }
-
-  private draw(frame: Frame, fresh: boolean): void {
+  protected override draw(frame: Frame, fresh: boolean): void {
     const first = !this.frame;
-    const now = performance.now();
     this.frame = frame;
-    if (first || (fresh && now - this.textAt > textEveryMs)) {
-      this.textAt = now;
+    if ((first || fresh) && this.textThrottle.due(first)) {
       this.requestUpdate();
       this.performUpdate();
     }
     // Do not draw a figure that is out of view. Such a figure receives a frame only when a script on the page
     // requests its state.
-    if (first || this.inView) this.stage!.draw(frame, fresh);
+    if (first || this.inView) this.stage.draw(frame, fresh);
     if (!first) return;
     void this.reportWrongButton(this.session!);
     // This observer runs after the stage's own resize observer.
     this.resized ??= new ResizeObserver(() => this.inView && this.show());
-    this.resized.observe(this.stage!);
+    this.resized.observe(this.stage);
     this.pauseIfHidden();
-    if (!this.inView) this.stage!.releaseCanvas();
+    if (!this.inView) this.stage.releaseCanvas();
   }
 
   /** Stops the figure while it is out of view, to save resources. It is redrawn as soon as any part is visible. */
@@ -199,7 +184,7 @@ export class PartitaFigure extends LitElement {
   private show = (): void => {
     // A figure that has never been visible has not drawn its first frame yet.
     if (!this.frame && this.session?.frame) this.draw(this.session.frame, true);
-    if (this.frame) this.stage!.draw(this.frame, false);
+    if (this.frame) this.stage.draw(this.frame, false);
   };
 
   /** Draws the figure for paper. The goals take their room after the first draw, so the stage is laid out again. */
@@ -215,17 +200,14 @@ export class PartitaFigure extends LitElement {
     if (this.frame) this.session!.setSuspended(!this.seen); // never stop before the first frame is drawn
   }
 
-  /** Handles a new stage layout: requests as many record cells as now fit. */
   private arranged = (): void => {
-    const { layout } = this.stage!;
-    if (!layout || !this.session) return;
-    this.session.view = { ...this.session.view, cells: cellsWanted(layout) };
+    this.requestCells();
     requestAnimationFrame(this.measure); // wait until the elements below the stage have their height
   };
 
   /** Reports the figure's preferred height to the embedding page. The first report also signals "ready". */
   private measure = (): void => {
-    const height = Math.ceil(this.stage!.liked + this.clientHeight - this.stage!.clientHeight);
+    const height = Math.ceil(this.stage.liked + this.clientHeight - this.stage.clientHeight);
     if (height === this.height) return;
     const first = this.height === 0;
     this.height = height;

@@ -1,6 +1,7 @@
-import { html, LitElement, nothing, svg, type TemplateResult } from "lit";
+import { html, nothing, svg, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { count } from "../common/format.ts";
+import { LightElement } from "../common/light-element.ts";
 import { type Curve, type Label, labelHeight, type Plot, type Point, plot } from "./plot.ts";
 import type { Report } from "./trials.ts";
 
@@ -16,7 +17,7 @@ const leaderOf = ({ anchor, x, y, width }: Label): string =>
 
 /** One chart with a line for each remedy. Screen readers skip the picture, because the table has the same results. */
 @customElement("partita-helps-chart")
-export class PartitaHelpsChart extends LitElement {
+export class PartitaHelpsChart extends LightElement {
   @property({ attribute: false }) report!: Report;
   @property({ attribute: false }) past: Point[] = [];
   @property({ attribute: false }) pointed = -1; // the id of the highlighted row
@@ -25,10 +26,6 @@ export class PartitaHelpsChart extends LitElement {
   private observer = new ResizeObserver(([entry]) => {
     this.size = [entry!.contentRect.width, entry!.contentRect.height];
   });
-
-  protected override createRenderRoot(): HTMLElement {
-    return this;
-  }
 
   protected override firstUpdated(): void {
     this.ruler.font = `600 14px ${getComputedStyle(this).fontFamily}`;

@@ -1,7 +1,8 @@
-import { html, LitElement, nothing, render, type TemplateResult } from "lit";
+import { html, nothing, render, type TemplateResult } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import { count } from "../common/format.ts";
 import { icons } from "../common/icons.ts";
+import { LightElement } from "../common/light-element.ts";
 import { words } from "../lang/compare.ts";
 import type { Difference, Frame } from "../source/frame.ts";
 import type { Thing } from "../stage/item.ts";
@@ -20,7 +21,7 @@ const otherRun = "other ";
 
 /** Shows the comparison run beside the page's own run, with the key statistics of both. */
 @customElement("partita-compare")
-export class PartitaCompare extends LitElement {
+export class PartitaCompare extends LightElement {
   @property({ attribute: false }) frame!: Frame; // the frame of the page's own run
   @property({ attribute: false }) end: () => void = () => {};
   @property({ attribute: false }) pick: (thing: Thing) => void = () => {};
@@ -33,10 +34,6 @@ export class PartitaCompare extends LitElement {
    */
   @property({ attribute: false }) act: (line: string) => Promise<string> = async () => "";
   @property({ attribute: false }) same: (line: string) => Promise<string> = async () => "";
-
-  protected override createRenderRoot(): HTMLElement {
-    return this;
-  }
 
   /** Draws a frame of the comparison run. fresh is true if the frame has not been drawn before. */
   draw(other: Frame, fresh: boolean): void {
@@ -85,12 +82,8 @@ function keyDifferences(figures: Difference[]): Difference[] {
 
 /** A table with the statistics of both runs. */
 @customElement("partita-figures")
-export class PartitaFigures extends LitElement {
+export class PartitaFigures extends LightElement {
   @property({ attribute: false }) figures: Difference[] = [];
-
-  protected override createRenderRoot(): HTMLElement {
-    return this;
-  }
 
   protected override render(): TemplateResult {
     const rows = this.figures.filter((f) => f.here !== 0 || f.there !== 0);

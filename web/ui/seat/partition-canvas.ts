@@ -1,5 +1,6 @@
-import { html, LitElement, type TemplateResult } from "lit";
+import { html, type TemplateResult } from "lit";
 import { customElement, property } from "lit/decorators.js";
+import { LightElement } from "../common/light-element.ts";
 import type { Log, SeatPart } from "../source/frame.ts";
 import { Strip } from "../stage/cell-cache.ts";
 import { Labels } from "../stage/labels.ts";
@@ -11,7 +12,7 @@ import { type Palette, readPalette, watchPalette } from "../stage/theme.ts";
 
 /** Draws the records of one partition that the seat owns, in the same way as the stage. */
 @customElement("partita-part")
-export class PartitaPart extends LitElement {
+export class PartitaPart extends LightElement {
   @property({ attribute: false }) owned!: SeatPart;
 
   private palette: Palette | null = null;
@@ -26,10 +27,6 @@ export class PartitaPart extends LitElement {
   private still = matchMedia("(prefers-reduced-motion: reduce)");
   private unwatch = (): void => {};
   private resized = new ResizeObserver(() => this.arrange());
-
-  protected override createRenderRoot(): HTMLElement {
-    return this;
-  }
 
   override connectedCallback(): void {
     super.connectedCallback();

@@ -1,6 +1,7 @@
-import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from "lit";
+import { html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { safely } from "../common/error-boundary.ts";
+import { LightElement } from "../common/light-element.ts";
 import { words } from "../lang/stage.ts";
 import type { Frame } from "../source/frame.ts";
 import { followers } from "./follower-bars.ts";
@@ -19,9 +20,8 @@ import { Renderer } from "./renderer.ts";
 import { moveFocusByKey, oneStop, rememberTabStop, saveFocus } from "./roving-tabindex.ts";
 import type { SimpleView } from "./simple-view.ts";
 import { watchPalette } from "./theme.ts";
+import { Throttle } from "./throttle.ts";
 
-/** The minimum interval between two updates of the DOM text around the canvas, in ms. */
-const textEveryMs = 150;
 const timingsKept = 300;
 const firstTopic = "topic create orders partitions=3";
 
@@ -35,7 +35,7 @@ type Describing = typeof import("./describe-item.ts");
  * changed), toggle-play.
  */
 @customElement("partita-stage")
-export class PartitaStage extends LitElement {
+export class PartitaStage extends LightElement {
   @property({ attribute: false }) selected: Thing | null = null;
   /** If set, the stage shows only this view's large cells and labels, and accepts no input. */
   @property({ attribute: false }) simple: SimpleView | null = null;
@@ -62,8 +62,8 @@ export class PartitaStage extends LitElement {
   timings: number[] = [];
   /** The preferred height for the current content, in CSS pixels. */
   liked = 0;
-  /** When the stage last wrote its texts, as a value of performance.now(). */
-  textAt = 0;
+  /** Limits how often the stage rewrites its texts. */
+  readonly textThrottle = new Throttle(150);
   // The partition that is drawn in full above the partition list, such as orders-0. If empty, the partition with
   // the largest lag is drawn.
   @state() private chosen = "";
@@ -90,10 +90,6 @@ export class PartitaStage extends LitElement {
     return (this.renderer?.ahead ?? 0) > 0 && (this.frame?.flights.some((f) => f.lasts > 0) ?? false);
   }
 
-  protected override createRenderRoot(): HTMLElement {
-    return this;
-  }
-
   override connectedCallback(): void {
     super.connectedCallback();
     this.resized.observe(this);
@@ -116,7 +112,7 @@ export class PartitaStage extends LitElement {
   draw(frame: Frame, fresh: boolean): void {
     const now = performance.now();
     this.frame = frame;
-    if (fresh || this.stale) safely(() => this.applyFrame(frame, now));
+    if (fresh || this.stale) safely(() => this.applyFrame(frame));
     if (this.renderer) {
       this.renderer.explains = this.explains;
       this.renderer.annotate = this.simple?.annotate;
@@ -135,13 +131,12 @@ export class PartitaStage extends LitElement {
   }
 
   /** Applies a new frame. Updates the layout and the DOM text only when necessary. */
-  private applyFrame(frame: Frame, now: number): void {
+  private applyFrame(frame: Frame): void {
     this.curves.addSamples(frame);
     const structure = structureOf(frame);
     const changed = this.stale || structure !== this.structure;
     if (changed) this.arrange(frame, structure);
-    if (changed || now - this.textAt >= textEveryMs) {
-      this.textAt = now;
+    if (this.textThrottle.due(changed)) {
       this.requestUpdate();
       this.performUpdate();
     }
