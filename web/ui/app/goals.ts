@@ -45,10 +45,27 @@ export class PartitaGoals extends LightElement {
   }
 
   protected override render(): TemplateResult {
-    return html`<ul aria-label=${words.title}>${this.goals.map(
-      (goal) => html`<li class=${met(goal) ? "met" : ""}>
-        <i role="img" aria-label=${met(goal) ? words.reached : words.open}>${met(goal) ? "✓" : nothing}</i>
-        <span>${goal.says}</span>${goal.missing ? html` <small>${lacking(goal.missing)}</small>` : nothing}</li>`,
-    )}</ul>`;
+    return goalList(
+      this.goals.map((goal) => ({ ...goal, met: met(goal) })),
+      { goals: words.title, reached: words.reached, open: words.open },
+    );
   }
+}
+
+/**
+ * Renders a list of goals, with the labels that a screen reader announces. With the callback `point`, a goal can get
+ * the focus. The callback gets the index of the hovered or focused goal, and -1 when the pointer or focus leaves.
+ */
+export function goalList(
+  goals: { says: string; met: boolean; missing: string }[],
+  labels: { goals: string; reached: string; open: string },
+  point?: (goal: number) => void,
+): TemplateResult {
+  const leave = (): void => point?.(-1);
+  return html`<ul class="goals" aria-label=${labels.goals}>${goals.map(
+    ({ says, met, missing }, i) => html`<li class=${met ? "met" : ""} tabindex=${point ? 0 : nothing}
+      @pointerenter=${() => point?.(i)} @pointerleave=${leave} @focus=${() => point?.(i)} @blur=${leave}>
+      <i role="img" aria-label=${met ? labels.reached : labels.open}>${met ? "✓" : nothing}</i>
+      <span><b>${says}</b>${missing ? html` <small>${lacking(missing)}</small>` : nothing}</span></li>`,
+  )}</ul>`;
 }

@@ -6,7 +6,7 @@ import { Commands, type Entry } from "../console/commands.ts";
 import "../console/console.ts";
 import { words } from "../lang/night.ts";
 import { translate } from "../lang/sentences.ts";
-import { refusalOf } from "../learn/goals.ts";
+import { refusalOf } from "../learn/refusal.ts";
 import { board, clock, promises } from "../night/board.ts";
 import type { Frame } from "../source/frame.ts";
 import { remoteHead } from "./admission-controls.ts";

@@ -1,5 +1,6 @@
 import { html, type LitElement, nothing, type TemplateResult } from "lit";
 import { actions } from "../app/actions.ts";
+import { goalList } from "../app/goals.ts";
 import { addStyles } from "../common/add-styles.ts";
 import type { DrawerName } from "../drawers/drawers.ts";
 import type { FormName } from "../drawers/form-lines.ts";
@@ -10,15 +11,23 @@ import { words as lesson } from "../lang/lesson.ts";
 import { words } from "../lang/task.ts";
 import type { Frame } from "../source/frame.ts";
 import { Cluster, type Stage } from "./cluster.ts";
-import { type GoalState, goalList, refusalOf } from "./goals.ts";
 import { Lights } from "./highlight.ts";
 import { makeLinesClickable } from "./lines.ts";
 import { answer, mark as markAnswered } from "./progress.ts";
+import { refusalOf } from "./refusal.ts";
 import css from "./task.lazy.css";
 import { readTask, type TaskText } from "./task-text.ts";
 import type { Choice, QuestionText } from "./text.ts";
 
 addStyles(css);
+
+/** The current state of one goal of a lesson. */
+interface GoalState {
+  says: string;
+  met: boolean;
+  missing: string;
+  at: number; // the cluster's time when the goal was reached, in ms; -1 if not reached
+}
 
 /**
  * Matches a script line that changes a setting. It captures the client or topic, and the setting's name without
@@ -366,7 +375,7 @@ export class Task {
 
   /** Renders the goals. Pointing at a goal highlights its objects on the stage. */
   private list(): TemplateResult {
-    return goalList(this.goals, (i) => this.lights.point(this.text.goals[i]?.expect));
+    return goalList(this.goals, words, (i) => this.lights.point(this.text.goals[i]?.expect));
   }
 
   /** Renders the question, the correct answer, and the explanation of what happened. */

@@ -1,8 +1,8 @@
 import { html, nothing, svg, type TemplateResult } from "lit";
+import { goalList } from "../app/goals.ts";
 import { addStyles } from "../common/add-styles.ts";
 import { count } from "../lang/lang.ts";
 import { words } from "../lang/night.ts";
-import { goalList } from "../learn/goals.ts";
 import type { Frame, Metric } from "../source/frame.ts";
 import css from "./board.lazy.css";
 
@@ -42,9 +42,9 @@ export const board = (metrics: Metric[]): TemplateResult =>
 /** Renders the service's promises (the goals of the exercise), each marked as kept or broken. */
 export const promises = (frame: Frame | null): TemplateResult =>
   goalList(
-    (frame?.goals ?? []).map((goal) => ({ ...goal, met: goal.reached >= 0, at: goal.reached })),
-    () => {},
+    (frame?.goals ?? []).map((goal) => ({ ...goal, met: goal.reached >= 0 })),
     { goals: words.promises, reached: words.kept, open: words.broken },
+    () => {},
   );
 
 /** Formats milliseconds as minutes and seconds, such as "4:10". */
