@@ -71,20 +71,26 @@ func TestPageReadsEverything(t *testing.T) {
 // TestDrawersEndFaults checks that the page's inspector panel has a button to end each fault of a broker or a
 // consumer.
 func TestDrawersEndFaults(t *testing.T) {
-	text, err := os.ReadFile("../../web/ui/drawers/inspector.ts")
-	if err != nil {
-		t.Fatal(err)
+	// For each noun: the file that has its buttons, the text after which they begin, and the pattern before a verb.
+	drawers := map[string]struct{ file, start, before string }{
+		"consumer": {"web/ui/common/consumer-actions.ts", "  inspector: {", `\[[^\]]*`},
+		"broker":   {"web/ui/drawers/inspector.ts", "function aboutBroker(", `say\(words\.\w+, `},
 	}
-	ofConsumers, ofBrokers, ok := strings.Cut(string(text), "function aboutBroker(")
-	if !ok {
-		t.Fatal("inspector.ts has no function aboutBroker. If it was renamed, update this test")
-	}
-	drawers := map[string]string{"consumer": ofConsumers, "broker": ofBrokers}
 	for _, f := range script.Faults {
 		for line := range strings.Lines(f.Ends) {
 			words := strings.Fields(line)
-			if drawer, has := drawers[words[0]]; has && !regexp.MustCompile(`say\(words\.\w+, "`+words[1]+`"`).MatchString(drawer) {
-				t.Errorf("fault %s: no button sends %s. Add one in web/ui/drawers/inspector.ts", f.Line, strings.TrimSpace(line))
+			drawer, has := drawers[words[0]]
+			if !has {
+				continue
+			}
+			text, err := os.ReadFile("../../" + drawer.file)
+			_, buttons, ok := strings.Cut(string(text), drawer.start)
+			if !ok {
+				t.Fatalf("%s lacks %q (error: %v). If it was renamed, update this test", drawer.file, drawer.start, err)
+			}
+			buttons, _, _ = strings.Cut(buttons, "} as const")
+			if !regexp.MustCompile(drawer.before + `"` + words[1] + `"`).MatchString(buttons) {
+				t.Errorf("fault %s: no button sends %s. Add one in %s", f.Line, strings.TrimSpace(line), drawer.file)
 			}
 		}
 	}

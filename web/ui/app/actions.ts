@@ -1,4 +1,5 @@
 import { html, nothing, type TemplateResult } from "lit";
+import { conditionOf, consumerActions } from "../common/consumer-actions.ts";
 import { newConsumer } from "../common/new-consumer.ts";
 import { lineOf } from "../common/script-lines.ts";
 import { withShortNames } from "../common/short-names.ts";
@@ -47,16 +48,15 @@ export function actionsFor(frame: Frame): Action[] {
  */
 function consumerAction(frame: Frame, group: Group | undefined): Action | null {
   const simulated = frame.groups.flatMap((g) => g.members).filter((m) => m.kind === MemberKind.sim);
-  const frozen = simulated.find((m) => m.state === MemberState.frozen);
-  if (frozen) return { label: words.thaw(frozen.name), line: lineOf(["consumer", "thaw", frozen.name]) };
-  const stopped = simulated.find((m) => !m.running && m.state >= MemberState.crashed);
-  if (stopped)
-    return { label: words.startAgain(stopped.name), line: lineOf(["consumer", "restart", stopped.name]) };
-  const running = group?.members.filter((m) => m.running) ?? [];
-  const victim = running.find((m) => m.chips.length > 0 || m.state === MemberState.gone);
-  return victim
-    ? { label: words.crash(victim.name), line: lineOf(["consumer", "crash", victim.name]) }
-    : null;
+  const member =
+    simulated.find((m) => conditionOf(m) === "frozen") ??
+    simulated.find((m) => conditionOf(m) === "stopped") ??
+    group?.members.find((m) => m.running && (m.chips.length > 0 || m.state === MemberState.gone));
+  if (!member) return null;
+  const { name } = member;
+  const labels = { thaw: words.thaw(name), restart: words.startAgain(name), crash: words.crash(name) };
+  const { label, line } = consumerActions("row", member, labels)[0]!;
+  return { label, line };
 }
 
 /**

@@ -1,12 +1,13 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { letFlow } from "../app/actions.ts";
 import type { Door, Notice } from "../common/class-view.ts";
+import { consumerActions } from "../common/consumer-actions.ts";
 import { freezeAction } from "../common/freeze-action.ts";
 import { lineOf } from "../common/script-lines.ts";
 import { toggleProducersAction } from "../common/toggle-producers.ts";
 import { words } from "../lang/class.ts";
 import { words as member } from "../lang/inspector.ts";
-import { type Frame, type Group, GroupKind, type Member, MemberKind, MemberState } from "../source/frame.ts";
+import { type Frame, type Group, GroupKind, type Member, MemberKind } from "../source/frame.ts";
 import { remoteHead } from "./admission-controls.ts";
 
 /** The state and callbacks of the presenter's phone while no lesson is running. */
@@ -69,15 +70,7 @@ function actionsOf(group: Group, m: Member): [string, string][] {
       [member.crash, lineOf(["seat", "crash", m.name])],
       [member.remove, lineOf(["seat", "remove", m.name])],
     ];
-  const say = (label: string, verb: string): [string, string] => [label, lineOf(["consumer", verb, m.name])];
-  if (m.state === MemberState.crashed || m.state === MemberState.gone)
-    return [look, say(member.restart, "restart")];
-  return [
-    look,
-    m.state === MemberState.frozen ? say(member.thaw, "thaw") : say(member.freeze, "freeze"),
-    say(member.crash, "crash"),
-    say(member.remove, "remove"),
-  ];
+  return [look, ...consumerActions("presenter", m, member).map((a): [string, string] => [a.label, a.line])];
 }
 
 /**

@@ -1,4 +1,5 @@
 import { html, nothing, type TemplateResult } from "lit";
+import { conditionOf, consumerActions } from "../common/consumer-actions.ts";
 import { count, duration, rate } from "../common/format.ts";
 import { freezeAction } from "../common/freeze-action.ts";
 import { lineOf } from "../common/script-lines.ts";
@@ -137,39 +138,18 @@ const clocks: Record<Clock, string> = {
   [Clock.poll]: "max.poll.interval.ms",
 };
 
-function memberActions(m: Member, e: InspectorEvents): TemplateResult | typeof nothing {
-  const say = (label: string, verb: string, danger = false): Action => ({
-    label,
-    line: lineOf(["consumer", verb, m.name]),
-    danger,
-  });
-  if (!m.running && (m.state === MemberState.crashed || m.state === MemberState.gone))
-    return actions([say(words.restart, "restart"), say(words.remove, "remove")], e);
-  if (m.state === MemberState.frozen)
-    return actions([say(words.thaw, "thaw"), say(words.crash, "crash", true)], e);
-  return html`${actions(
-    [
-      say(words.commit, "commit"),
-      say(words.stopPolling, "stop"),
-      say(words.pollAgain, "poll"),
-      say(words.freeze, "freeze"),
-      say(words.leave, "leave"),
-      say(words.crash, "crash", true),
-    ],
-    e,
-  )}
-  ${
-    e.run
-      ? html`<form class="form inline" @submit=${(event: SubmitEvent) => {
-          event.preventDefault();
-          const value = new FormData(event.target as HTMLFormElement).get("process");
-          e.run?.(lineOf(["consumer", "set", m.name], { process: String(value) }));
-        }}>
+function memberActions(m: Member, e: InspectorEvents): TemplateResult {
+  const labels = { ...words, stop: words.stopPolling, poll: words.pollAgain };
+  const buttons = consumerActions("inspector", m, labels).map((a) => ({ ...a, danger: a.verb === "crash" }));
+  const setTime = (event: SubmitEvent): void => {
+    event.preventDefault();
+    const value = new FormData(event.target as HTMLFormElement).get("process");
+    e.run?.(lineOf(["consumer", "set", m.name], { process: String(value) }));
+  };
+  const form = html`<form class="form inline" @submit=${setTime}>
     <label>${words.timeToProcess}<input name="process" required placeholder="200ms" autocomplete="off"></label>
-    <button class="send">${words.set}</button>
-  </form>`
-      : nothing
-  }`;
+    <button class="send">${words.set}</button></form>`;
+  return html`${actions(buttons, e)} ${e.run && conditionOf(m) === "running" ? form : nothing}`;
 }
 
 /** Renders the buttons with which a presenter moderates a seat (a consumer in a user's browser tab). */

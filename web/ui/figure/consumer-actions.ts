@@ -1,8 +1,8 @@
 import type { Action } from "../app/actions.ts";
-import { lineOf } from "../common/script-lines.ts";
+import { consumerActions } from "../common/consumer-actions.ts";
 import { words as actions } from "../lang/actions.ts";
 import { words } from "../lang/figure.ts";
-import { type Frame, type Member, MemberKind, MemberState } from "../source/frame.ts";
+import { type Frame, type Member, MemberKind } from "../source/frame.ts";
 import type { Thing } from "../stage/item.ts";
 
 // A click on a consumer offers a choice of actions and does not act at once, because the user may only have wanted
@@ -15,13 +15,10 @@ export const choosable = (frame: Frame | null, thing: Thing | null): Member | un
     : undefined;
 
 /** Returns the actions for a consumer in its current state: restart, or crash and leave. */
-export function choices({ name, state, running }: Member): Action[] {
-  if (!running && state >= MemberState.crashed)
-    return [{ label: actions.startAgain(name), line: lineOf(["consumer", "restart", name]) }];
-  return [
-    { label: actions.crash(name), line: lineOf(["consumer", "crash", name]) },
-    { label: words.leave(name), line: lineOf(["consumer", "leave", name]) },
-  ];
+export function choices(member: Member): Action[] {
+  const { name } = member;
+  const labels = { restart: actions.startAgain(name), crash: actions.crash(name), leave: words.leave(name) };
+  return consumerActions("figure", member, labels);
 }
 
 /** If an error message mentions a line number, appends that line of the script to the message. */
