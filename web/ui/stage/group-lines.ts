@@ -1,6 +1,7 @@
 import { words } from "../lang/stage.ts";
 import { at, type Brush, clampedX, line } from "./draw-context.ts";
 import { fontOf, type Style, widthOf } from "./labels.ts";
+import { shorten } from "./names.ts";
 import type { NamedMark } from "./partition-row.ts";
 
 // Draws a line below a partition's cells for each consumer group. A bar marks the committed offset, and a diamond
@@ -38,7 +39,7 @@ function drawLine(b: Brush, mark: NamedMark, y: number, i: number): void {
     ctx.fill(
       new Path2D(`M${read} ${y - 8 * u}l${6.5 * u} ${8 * u}l${-6.5 * u} ${8 * u}l${-6.5 * u} ${-8 * u}z`),
     );
-  const who = nameOf(mark);
+  const who = nameOf(b, mark);
   const style = styleOf(b, mark);
   const wide = widthOf(ctx, who, fontOf(style));
   if (from - wide - 8 * u < l.left) {
@@ -63,7 +64,15 @@ function drawUnread(b: Brush, colour: string, from: number, to: number, y: numbe
   b.ctx.drawImage(dots, 0, 0, width, dots.height, x!, top!, width / ratio, dots.height / ratio);
 }
 
-const nameOf = (mark: NamedMark): string => (mark.owner || mark.groupName).slice(0, 18);
+const maxLetters = 18;
+
+function nameOf(b: Brush, mark: NamedMark): string {
+  const name = mark.owner || mark.groupName;
+  if (name.length <= maxLetters) return name; // the usual case needs no list, and this runs in every animation frame
+  const others = b.marks.map((m) => ({ name: m.owner || m.groupName }));
+  return shorten(name, others, maxLetters);
+}
+
 const styleOf = (b: Brush, mark: NamedMark): Omit<Style, "align"> => ({
   size: 14 * b.layout.unit,
   family: b.palette.sans,
@@ -73,14 +82,14 @@ const styleOf = (b: Brush, mark: NamedMark): Omit<Style, "align"> => ({
 });
 
 function name(b: Brush, mark: NamedMark, x: number, y: number, align: "left" | "right"): void {
-  b.labels.put(b.ctx, nameOf(mark), x, y, { ...styleOf(b, mark), align });
+  b.labels.put(b.ctx, nameOf(b, mark), x, y, { ...styleOf(b, mark), align });
 }
 
 /** Labels the committed offset and the position on a group's line, to explain them to a first-time visitor. */
 function explain(b: Brush, mark: NamedMark, from: number, read: number, end: number, y: number): void {
   const u = b.layout.unit;
   const style = styleOf(b, mark);
-  const who = nameOf(mark);
+  const who = nameOf(b, mark);
   const left = words.committedHere(who, mark.lag);
   const fits = from - widthOf(b.ctx, left, fontOf(style)) - 8 * u > b.layout.left;
   b.labels.put(b.ctx, fits ? left : who, from - 8 * u, y, { ...style, align: "right" });

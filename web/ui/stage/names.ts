@@ -11,7 +11,8 @@ const namesOf = (list: { name: string }[]): string[] => list.map((one) => one.na
 /** Remembers the results, because the stage asks for the same names several times a second. */
 const results = new Map<string, string>();
 
-function shorten(name: string, list: { name: string }[], most: number): string {
+/** Shortens a name to `most` characters, so that it still differs from the other names in the list. */
+export function shorten(name: string, list: { name: string }[], most: number): string {
   if (name.length <= most) return name;
   const key = `${most} ${list.length} ${list[0]?.name} ${list.at(-1)?.name} ${name}`;
   if (results.size > 2000) results.clear();
