@@ -1,5 +1,6 @@
 import { html, nothing, render, type TemplateResult } from "lit";
 import { addStyles } from "../common/add-styles.ts";
+import dialogCSS from "../common/dialog.lazy.css";
 import { icons } from "../common/icons.ts";
 import { words } from "../lang/class.ts";
 import css from "./class.lazy.css";
@@ -8,6 +9,7 @@ import { desk } from "./commands.ts";
 // The dialog in which a presenter chooses lessons for the class: single lessons, one part of the course, or the
 // whole course.
 
+addStyles(dialogCSS);
 addStyles(css);
 
 interface Part {

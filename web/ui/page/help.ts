@@ -1,8 +1,7 @@
 // The help dialog, with all keyboard shortcuts and the glossary. This file is loaded when the user opens the help.
 
 import { html, nothing, render, type TemplateResult } from "lit";
-import { addStyles } from "../common/add-styles.ts";
-import { icons } from "../common/icons.ts";
+import { addDialog, dialogHeader } from "../common/dialog.ts";
 import { glossary } from "../lang/glossary.ts";
 import { words } from "../lang/help.ts";
 import { builtUrlIfAny } from "../source/source.ts";
@@ -12,13 +11,7 @@ import { singleKeys } from "./preferences.ts";
 let dialog: HTMLDialogElement | null = null;
 
 export function openHelp(): void {
-  if (!dialog) {
-    addStyles(css);
-    dialog = document.body.appendChild(document.createElement("dialog"));
-    dialog.className = "help";
-    dialog.addEventListener("click", (event) => event.target === dialog && dialog!.close());
-  }
-  dialog.setAttribute("aria-label", words.title);
+  dialog ??= addDialog("help", words.title, css);
   draw("");
   if (!dialog.open) dialog.showModal();
 }
@@ -26,7 +19,7 @@ export function openHelp(): void {
 function draw(wanted: string): void {
   const article = builtUrlIfAny("article");
   render(
-    html`<header><h2>${words.title}</h2><form method="dialog"><button class="quiet" aria-label=${words.close}>${icons.close()}</button></form></header>
+    html`${dialogHeader(words.title, words.close)}
     <div class="help-body" tabindex="0" role="region" aria-label=${words.title}>
       <section><h3>${words.keys}</h3>${keys()}
         <label class="single"><input type="checkbox" .checked=${singleKeys()} @change=${(e: Event) => singleKeys((e.target as HTMLInputElement).checked)}> ${words.single}</label></section>

@@ -1,5 +1,6 @@
 import { html, nothing, render, type TemplateResult } from "lit";
 import { customElement, property } from "lit/decorators.js";
+import { addDialog, dialogHeader } from "../common/dialog.ts";
 import { count } from "../common/format.ts";
 import { icons } from "../common/icons.ts";
 import { LightElement } from "../common/light-element.ts";
@@ -116,13 +117,7 @@ interface Fork {
  * its output.
  */
 export async function openCompare(run: Run, quietly: Run): Promise<void> {
-  if (!dialog) {
-    addStyles(dialogCss);
-    dialog = document.body.appendChild(document.createElement("dialog"));
-    dialog.className = "run";
-    dialog.setAttribute("aria-label", words.title);
-    dialog.addEventListener("click", (event) => event.target === dialog && dialog!.close());
-  }
+  dialog ??= addDialog("run", words.title, dialogCss);
   const forks = (await quietly("fork list")).split("\n").filter((line) => !line.endsWith("(here)"));
   ask(
     run,
@@ -145,7 +140,7 @@ function ask(run: Run, forks: Fork[], wrong: string): void {
     void go(`compare set ${text}`);
   };
   render(
-    html`<header><h2>${words.title}</h2><form method="dialog"><button class="quiet" aria-label=${words.end}>${icons.close()}</button></form></header>
+    html`${dialogHeader(words.title, words.end)}
     <p>${words.why}</p>
     <h3>${words.presets}</h3>
     <div class="choices">${pairs.map((pair) => html`<button type="button" data-pair=${pair.id} @click=${() => void go(pair.script, true)}><b>${pair.title}</b><small>${pair.why}</small></button>`)}</div>

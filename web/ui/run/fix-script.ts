@@ -2,8 +2,7 @@
 // corrected script. This file is loaded when the dialog is first opened.
 
 import { html, nothing, render, type TemplateResult } from "lit";
-import { addStyles } from "../common/add-styles.ts";
-import { icons } from "../common/icons.ts";
+import { addDialog, dialogHeader } from "../common/dialog.ts";
 import { words } from "../lang/fix-script.ts";
 import css from "./fix-script.lazy.css";
 import { BadLink, fragmentOf, type Play, scriptOf, type Wrong } from "./share-link.ts";
@@ -12,13 +11,7 @@ let dialog: HTMLDialogElement | null = null;
 
 /** Opens the dialog for a script that has an error. The callback `done` is called when the corrected script plays. */
 export function openFixScript(wrong: Wrong, play: Play, done: () => void): void {
-  if (!dialog) {
-    addStyles(css);
-    dialog = document.body.appendChild(document.createElement("dialog"));
-    dialog.className = "mend";
-    dialog.addEventListener("click", (event) => event.target === dialog && dialog!.close());
-  }
-  dialog.setAttribute("aria-labelledby", "mend-title");
+  dialog ??= addDialog("mend", words.title, css);
   const again = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     const next = await playEdited(dialog!.querySelector("textarea")!.value, play);
@@ -52,7 +45,7 @@ async function playEdited(text: string, play: Play): Promise<Wrong | null> {
 
 function content(wrong: Wrong, again: (event: SubmitEvent) => void): TemplateResult {
   const line = wrong.line ? wrong.script.split("\n")[wrong.line - 1] : undefined;
-  return html`<header><h2 id="mend-title">${words.title}</h2><form method="dialog"><button class="quiet" aria-label=${words.close}>${icons.close()}</button></form></header>
+  return html`${dialogHeader(words.title, words.close)}
     <form class="mending" @submit=${again}>
       <p class="bad" role="alert" id="mend-why">${wrong.why}</p>
       ${line === undefined ? nothing : html`<p class="mend-line"><b>${words.line(wrong.line!)}</b> <mark>${line}</mark></p>`}

@@ -2,10 +2,9 @@
 // This file is loaded when the dialog is first opened.
 
 import { html, nothing, render, type TemplateResult } from "lit";
-import { addStyles } from "../common/add-styles.ts";
+import { addDialog, dialogHeader } from "../common/dialog.ts";
 import { downloadFile } from "../common/download.ts";
 import { formatTime } from "../common/format.ts";
-import { icons } from "../common/icons.ts";
 import { type DrawerName, drawerNames } from "../drawers/drawers.ts";
 import { words as titles } from "../lang/drawers.ts";
 import { words } from "../lang/run.ts";
@@ -57,13 +56,7 @@ const missingMs = 10_000;
 let dialog: HTMLDialogElement | null = null;
 
 export function openRun(desk: RunDialogHost): void {
-  if (!dialog) {
-    addStyles(css);
-    dialog = document.body.appendChild(document.createElement("dialog"));
-    dialog.className = "run wide";
-    dialog.addEventListener("click", (event) => event.target === dialog && dialog!.close());
-  }
-  dialog.setAttribute("aria-label", words.title);
+  dialog ??= addDialog("run wide", words.title, css);
   render(content(desk), dialog);
   dialog.showModal();
 }
@@ -89,7 +82,7 @@ function content(desk: RunDialogHost): TemplateResult {
     html`<section class="choices"><h3>${title}</h3>${content}</section>`;
   const own = (choices: TemplateResult): TemplateResult | typeof nothing => (desk.live ? nothing : choices);
   const room = downloadableRoom(desk);
-  return html`<header><h2>${words.title}</h2><form method="dialog"><button class="quiet" aria-label=${words.close}>${icons.close()}</button></form></header>
+  return html`${dialogHeader(words.title, words.close)}
     <div class="parts">
     ${
       desk.watching

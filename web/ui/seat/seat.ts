@@ -1,5 +1,6 @@
 import { html, LitElement, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
+import { downloadFile } from "../common/download.ts";
 import { loadWithRetry } from "../common/load-with-retry.ts";
 import { words as numbers } from "../lang/numbers.ts";
 import { words } from "../lang/seat.ts";
@@ -190,11 +191,7 @@ export class PartitaSeat extends LitElement {
   }
 
   private download = async (): Promise<void> => {
-    const link = document.createElement("a");
-    link.href = URL.createObjectURL(new Blob([await this.history()], { type: "text/csv" }));
-    link.download = `${this.seat?.name || "seat"}-processed.csv`;
-    link.click();
-    setTimeout(() => URL.revokeObjectURL(link.href), 10_000);
+    downloadFile(`${this.seat?.name || "seat"}-processed.csv`, await this.history(), "text/csv");
   };
 
   protected override updated(): void {
