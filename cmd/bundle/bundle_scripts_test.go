@@ -38,7 +38,7 @@ func sampleUI(t *testing.T, change map[string]string) string {
 		"lesson-single.ts":        "console.log('all of a lesson');\n",
 		"figure-head.ts":          "console.log('head');\n",
 		"scorm.ts":                "console.log('score');\n",
-		"editor.ts":               "console.log('desk');\n",
+		"editor.ts":               "console.log('editor');\n",
 		"editor.css":              "u { margin: 0 }\n",
 		"tour.ts":                 "console.log('tour');\n",
 		"tour.css":                "i { margin: 0 }\n",

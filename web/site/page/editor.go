@@ -9,7 +9,7 @@ import (
 	"partita/web/site/i18n"
 )
 
-// EditorPath is the URL path of the writing desk, on which authors write figures and lessons.
+// EditorPath is the URL path of the editor, on which authors write figures and lessons.
 const EditorPath = "/embed"
 
 // EditorView is the view model of the page at EditorPath.
@@ -31,7 +31,7 @@ func Editor(l i18n.Lang) EditorView {
 	return v
 }
 
-// examplesIn returns the desk's examples. TestExamples checks that the reader can reach their goals.
+// examplesIn returns the editor's examples. TestExamples checks that the reader can reach their goals.
 func examplesIn(l i18n.Lang) []Example {
 	figure := func(title, script, goal string) string {
 		return "# title: " + title + "\n" + strings.Replace(script, "GOAL", `"`+goal+`"`, 1)
@@ -48,7 +48,7 @@ func examplesIn(l i18n.Lang) []Example {
 	}
 }
 
-// frontComment matches the comments of the starter lesson. The desk explains each part itself.
+// frontComment matches the comments of the starter lesson. The editor explains each part itself.
 var frontComment = regexp.MustCompile(`(?m)^#.*\n`)
 
 // The scripts of the examples. GOAL stands for the translated sentence of the goal.

@@ -8,7 +8,7 @@ package page
 import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
-// EditorPage renders the writing desk. The page's script reads the examples, and then replaces the content of
+// EditorPage renders the editor. The page's script reads the examples, and then replaces the content of
 // <partita-desk>. The help is a popover, so it also opens without JavaScript.
 func EditorPage(v EditorView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

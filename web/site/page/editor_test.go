@@ -11,7 +11,7 @@ import (
 	"partita/web/site/i18n"
 )
 
-// TestExamples checks that the reader must press a button to reach each goal in the desk's examples and in the
+// TestExamples checks that the reader must press a button to reach each goal in the editor's examples and in the
 // figures of our own texts.
 func TestExamples(t *testing.T) {
 	var scripts []string
@@ -37,7 +37,7 @@ func TestExamples(t *testing.T) {
 		}
 		for _, g := range goals {
 			if g.Verdict != lint.ByButton {
-				t.Errorf("line %d: %s %s Repair this figure at the desk:\n%s", g.Line, texts.Plain(g.Headline()), texts.Plain(g.Evidence), script)
+				t.Errorf("line %d: %s %s Repair this figure in the editor:\n%s", g.Line, texts.Plain(g.Headline()), texts.Plain(g.Evidence), script)
 			}
 		}
 	}

@@ -135,7 +135,7 @@ func shownClusters(t *testing.T) map[string]string {
 	all := map[string]string{"opening": script.Opening}
 	for _, e := range examplesIn(i18n.English) {
 		if !strings.HasPrefix(e.Text, "---") {
-			all["desk: "+e.Name] = e.Text
+			all["editor: "+e.Name] = e.Text
 		}
 	}
 	_, article := textOf(i18n.English, "article")

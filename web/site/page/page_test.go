@@ -56,7 +56,7 @@ func pages() map[string]renderer {
 		"script":           ScriptPage(Script(i18n.English)),
 		"differences":      DifferencesPage(DifferencesOf(i18n.English)),
 		"about":            AboutPage(About(i18n.English)),
-		"desk":             EditorPage(Editor(i18n.English)),
+		"editor":           EditorPage(Editor(i18n.English)),
 		"error":            ErrorPage(Error(i18n.English, hostile, hostile, Way{"/room/main", hostile})),
 	}
 }

@@ -10,7 +10,7 @@ import (
 // the real URL.
 const placeholder = "https://partita.example/"
 
-// Recipes holds the recipes in the help of the writing desk.
+// Recipes holds the recipes in the help of the editor.
 type Recipes struct {
 	Platforms []Recipe // recipes for learning platforms and sites that forbid scripts
 	Tools     []Recipe // recipes for Markdown tools: where to put the script tag

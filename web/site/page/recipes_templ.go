@@ -10,7 +10,7 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import "strings"
 
-// editorHelp renders the help of the writing desk: how to write and publish a figure, and a recipe for each tool.
+// editorHelp renders the help of the editor: how to write and publish a figure, and a recipe for each tool.
 func editorHelp(v EditorView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -60,7 +60,7 @@ func recipe(t *testing.T, tool string, s *server) string {
 			return strings.ReplaceAll(r.Code, "https://partita.example", s.url)
 		}
 	}
-	t.Fatalf("the help of the desk has no recipe for %s: add it to page.RecipesIn", tool)
+	t.Fatalf("the help of the editor has no recipe for %s: add it to page.RecipesIn", tool)
 	return ""
 }
 

@@ -222,7 +222,7 @@ func TestClassRepairs(t *testing.T) {
 	}
 	zoe.picture(t, "class-repair-seat", phone, "light")
 	var wrong string
-	zoe.eval(&wrong, `document.querySelector(".repair iframe").contentDocument.querySelector("partita-app").desk.run("consumer set c1 max.poll.records=1")`)
+	zoe.eval(&wrong, `document.querySelector(".repair iframe").contentDocument.querySelector("partita-app").commands.run("consumer set c1 max.poll.records=1")`)
 	if wrong != "" {
 		t.Fatal(wrong)
 	}

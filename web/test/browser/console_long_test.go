@@ -12,8 +12,8 @@ import (
 func (b *tab) askInConsole(line string) {
 	b.t.Helper()
 	b.fill(".console input", "", line+kb.Escape+kb.Enter)
-	b.until(line+" is answered", `(({ desk, isUpdatePending }) => !isUpdatePending && desk.entries.at(-1)?.lines === `+quote(line)+
-		` && desk.entries.at(-1).results)(document.querySelector("partita-console")) && `+value+` === ""`)
+	b.until(line+" is answered", `(({ commands, isUpdatePending }) => !isUpdatePending && commands.entries.at(-1)?.lines === `+quote(line)+
+		` && commands.entries.at(-1).results)(document.querySelector("partita-console")) && `+value+` === ""`)
 }
 
 // TestLongAnswer checks that the console shows only the beginning of a long output, and can save all of it as a
@@ -32,7 +32,7 @@ func TestLongAnswer(t *testing.T) {
 	b.audit("a long answer")
 	b.eval(nil, `URL.createObjectURL = (blob) => { blob.text().then((text) => { globalThis.saved = text; }); return "#"; }; HTMLAnchorElement.prototype.click = () => {}`)
 	b.click(".console .long button", "Save all as a file")
-	b.until("the file has the whole answer", `document.querySelector("partita-console").desk.look("show events").then(({ text }) => text.length > 40000 && globalThis.saved === text + "\n")`)
+	b.until("the file has the whole answer", `document.querySelector("partita-console").commands.look("show events").then(({ text }) => text.length > 40000 && globalThis.saved === text + "\n")`)
 	for _, size := range []screen{laptop, phone} {
 		b.picture(t, "console-long", size, "light")
 		b.picture(t, "console-long", size, "dark")
@@ -63,7 +63,7 @@ func BenchmarkFramesByConsoleText(b *testing.B) {
 			var ms, length, shown float64
 			tab.eval(&ms, frameTime)
 			tab.eval(&shown, `document.querySelector(".console .lines").textContent.length`)
-			tab.eval(&length, `document.querySelector("partita-console").desk.look("show events").then(({ text }) => 3 * text.length)`)
+			tab.eval(&length, `document.querySelector("partita-console").commands.look("show events").then(({ text }) => 3 * text.length)`)
 			tab.leave()
 			exponent := ""
 			if lastMs > 0 {

@@ -11,7 +11,7 @@ import (
 	"partita/web/site/page"
 )
 
-// JavaScript expressions about the writing desk.
+// JavaScript expressions about the editor.
 const (
 	editorText     = `document.querySelector(".editor textarea").value`
 	editorReviewed = `document.querySelector("partita-desk").ariaBusy === "false"`
@@ -22,16 +22,16 @@ const (
 const foreignPage = `<!doctype html><html lang="en"><meta charset="utf-8"><title>A course</title><link rel="icon" href="data:,">
 <script>globalThis.told = []; addEventListener("message", (e) => told.push(e.data.partita))</script>`
 
-// untilReviewed waits until the desk has reviewed a draft that contains the text. A review simulates 20 minutes or
+// untilReviewed waits until the editor has reviewed a draft that contains the text. A review simulates 20 minutes or
 // more, so it gets more time than other conditions.
 func (b *tab) untilReviewed(text string) {
 	b.t.Helper()
-	b.untilComputed("the desk has reviewed "+text, editorText+`.includes(`+quote(text)+`) && `+editorReviewed)
+	b.untilComputed("the editor has reviewed "+text, editorText+`.includes(`+quote(text)+`) && `+editorReviewed)
 }
 
-// TestDeskFromNothing follows an author from an empty page to a figure in another site. On the way, the goal is
+// TestEditorFromNothing follows an author from an empty page to a figure in another site. On the way, the goal is
 // reached first by waiting and then by no button, and the author accepts each repair.
-func TestDeskFromNothing(t *testing.T) {
+func TestEditorFromNothing(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
 	b := visit(t, s).on(laptop).open("/embed")
@@ -77,9 +77,9 @@ func TestDeskFromNothing(t *testing.T) {
 	other.until("the goal is reached", `told.includes("solved")`)
 }
 
-// TestDeskSizes checks that the desk's parts are in view and fit the screen, on a laptop and on two phones. The
-// desk runs from an exported site under a sub-path, and its code must name that site.
-func TestDeskSizes(t *testing.T) {
+// TestEditorSizes checks that the editor's parts are in view and fit the screen, on a laptop and on two phones. The
+// editor runs from an exported site under a sub-path, and its code must name that site.
+func TestEditorSizes(t *testing.T) {
 	t.Parallel()
 	site := &server{url: serveExport(t).URL + "/some/where"}
 	for _, size := range []screen{laptop, phone, {360, 740}} {
@@ -98,18 +98,18 @@ func TestDeskSizes(t *testing.T) {
 			if size != laptop {
 				return
 			}
-			b.audit("the writing desk")
+			b.audit("the editor")
 			b.click(".tools button", "Help")
 			b.until("the recipes name this site", `partitaTest.find("#help pre.example", '<script src="`+site.url+`/embed.js"')`)
 			b.click("#help button", "Close")
 			b.chooseInMenu("한국어")
-			b.until("the desk and its example are Korean", `partitaTest.find("h1", "그림") && partitaTest.find(".gloss h2", "그룹") && partitaTest.find("partita-figure .title", "컨슈머")`)
+			b.until("the editor and its example are Korean", `partitaTest.find("h1", "그림") && partitaTest.find(".gloss h2", "그룹") && partitaTest.find("partita-figure .title", "컨슈머")`)
 		})
 	}
 }
 
-// TestDeskLesson checks that the desk shows a lesson's scenes and problems, and keeps the figure's draft meanwhile.
-func TestDeskLesson(t *testing.T) {
+// TestEditorLesson checks that the editor shows a lesson's scenes and problems, and keeps the figure's draft meanwhile.
+func TestEditorLesson(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).on(laptop).open("/embed#script=" + url.PathEscape("topic create mine"))
 	b.untilReviewed("topic create mine")
@@ -136,15 +136,15 @@ func TestDeskLesson(t *testing.T) {
 	b.until("the draft is back", editorText+`.includes("topic create mine")`)
 }
 
-// TestDeskFromPlayground checks that the playground's menu opens its run at the desk, and that the code for an
+// TestEditorFromPlayground checks that the playground's menu opens its run in the editor, and that the code for an
 // iframe shows this run in another site.
-func TestDeskFromPlayground(t *testing.T) {
+func TestEditorFromPlayground(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
 	b := visit(t, s).open("/#script=" + url.PathEscape(sharingScript(1, 1)))
 	b.until("the run is there", `partitaTest.frame?.logs.length === 1`)
 	b.click(".of-run button[aria-haspopup=dialog]", "")
-	editor := b.followNewTab("the desk", func() { b.click("dialog.run button", "Make a figure") })
+	editor := b.followNewTab("the editor", func() { b.click("dialog.run button", "Make a figure") })
 	editor.untilReviewed("topic create orders partitions=1")
 	editor.click(".formats button", "iframe")
 	editor.until("the iframe is lower than usual", `Number(/^<iframe .* height="(\d+)"/.exec(`+editorCode+`)?.[1]) < 400`)

@@ -8,7 +8,7 @@ func TestLessonRefusesHarm(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).open("/learn/other-client")
 	run := func(lines string) {
-		b.eval(nil, `void document.querySelector("partita-app").desk.run(`+quote(lines)+`)`)
+		b.eval(nil, `void document.querySelector("partita-app").commands.run(`+quote(lines)+`)`)
 	}
 	b.untilLessonPart("the question")
 	b.click("partita-lesson .bets button", "")
@@ -33,7 +33,7 @@ func TestNightRefusesHarm(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).open("/learn/nobody-can-order")
 	run := func(lines string) {
-		b.eval(nil, `void document.querySelector("partita-app").desk.run(`+quote(lines)+`)`)
+		b.eval(nil, `void document.querySelector("partita-app").commands.run(`+quote(lines)+`)`)
 	}
 	b.until("the console", `document.querySelector("partita-console .answer")`)
 	run("broker disk-free 101\nbroker start 101\nproducer set shop acks=1\nadvance 1m")

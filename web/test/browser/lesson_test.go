@@ -23,12 +23,12 @@ func (b *tab) untilLessonPart(part string) {
 // backAsFar is JavaScript that rewinds as far as possible, with the commands "seek" and "step back". It then
 // resumes playing and returns the earliest frame.
 const backAsFar = `(async () => {
-	const { desk, session } = document.querySelector("partita-app");
-	await desk.run("pause");
-	await desk.run("seek 0s");
-	while (!await desk.run("step back"));
+	const { commands, session } = document.querySelector("partita-app");
+	await commands.run("pause");
+	await commands.run("seek 0s");
+	while (!await commands.run("step back"));
 	const frame = await session.look();
-	await desk.run("play");
+	await commands.run("play");
 	return frame;
 })()`
 

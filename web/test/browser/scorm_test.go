@@ -146,7 +146,7 @@ func lessonOnPlatform(t *testing.T, dir string) {
 	b.until("nothing is reached yet", `core().lesson_status === "incomplete" && core().score.raw === "0"`)
 	window.click("partita-lesson .bets button", "")
 	window.untilLessonPart("the task")
-	window.eval(nil, `document.querySelector("partita-app").desk.run("topic partitions orders 4")`)
+	window.eval(nil, `document.querySelector("partita-app").commands.run("topic partitions orders 4")`)
 	window.until("one goal is reached", `document.querySelectorAll("partita-lesson .goals .met").length === 1`)
 	b.until("half of the goals is half of the score", `core().score.raw === "50"`)
 	window.click("partita-lesson .row button", "Skip ahead")

@@ -58,7 +58,7 @@ func TestWhatHelps(t *testing.T) {
 	})()`)
 	b.until("the remedy is applied once", runScript+`.then((lines) => lines === `+quote(before+"\n"+best)+`)`)
 	b.until("the clock runs, and Undo has the focus", `!partitaTest.frame.paused && document.activeElement.innerText === "Undo"`)
-	b.eval(nil, `document.querySelector("partita-app").desk.run("pause")`)
+	b.eval(nil, `document.querySelector("partita-app").commands.run("pause")`)
 	b.play("seek 75s")
 	b.until("the trouble has ended", `partitaTest.frame.troubles.length === 0`)
 	b.picture(t, "helps-done", laptop, "light")

@@ -161,7 +161,7 @@ func TestWhyInThePanels(t *testing.T) {
 func TestWhyOnTheStageInKorean(t *testing.T) {
 	t.Parallel()
 	b := koreanPlayground(t)
-	b.eval(nil, `partitaTest.find("partita-app").desk.run("pause")`)
+	b.eval(nil, `partitaTest.find("partita-app").commands.run("pause")`)
 	b.eval(nil, `document.querySelector("canvas.tapes").focus()`)
 	b.untilKeys("w", "the high watermark", `/^orders-0, 하이 워터마크/.test(document.querySelector(".tip").innerText)`)
 	b.typeKeys(kb.Enter)

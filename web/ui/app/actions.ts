@@ -96,8 +96,8 @@ function producerOrBrokers(frame: Frame, topic: Topic): Action[] {
   if (frame.live && frame.producers.length === 0) return [letFlow(topic)];
   if (frame.brokers.length < 2 || !frame.brokers.some((b) => b.up)) return [];
   const leads = (id: number): number => frame.logs.filter((s) => s.leader === id).length;
-  const most = frame.brokers.filter((b) => b.up).reduce((a, b) => (leads(b.id) > leads(a.id) ? b : a));
-  return [{ label: words.crashBroker(most.id), line: lineOf(["broker", "crash", String(most.id)]) }];
+  const busiest = frame.brokers.filter((b) => b.up).reduce((a, b) => (leads(b.id) > leads(a.id) ? b : a));
+  return [{ label: words.crashBroker(busiest.id), line: lineOf(["broker", "crash", String(busiest.id)]) }];
 }
 
 /**

@@ -79,7 +79,7 @@ export class PartitaApp extends StageHost {
   private opened = new Opened(this);
   private tour: Tour | null = null; // guides a new visitor through the first minute
   private first: Element[] = []; // the server-rendered picture, removed at the first frame
-  readonly desk = new Commands(
+  readonly commands = new Commands(
     (lines) => this.session!.run(lines),
     (question) => this.session!.ask(question),
   );
@@ -124,14 +124,14 @@ export class PartitaApp extends StageHost {
     // The user can open another link in the same tab. A link must not replace the cluster of a lesson or a night.
     if (!this.taught) addEventListener("hashchange", this.live ? this.syncProjector : this.openShared);
     if (this.live) void this.syncProjector();
-    this.desk.onwhy = (question) => void this.opened.ask(question, false, false);
-    this.desk.onchange = () => {
+    this.commands.onwhy = (question) => void this.opened.ask(question, false, false);
+    this.commands.onchange = () => {
       this.version++;
       this.helps?.noteLines();
       this.requestUpdate();
     };
     const own = !this.live && !this.taught;
-    if (own) this.desk.ondone = this.noteChange;
+    if (own) this.commands.ondone = this.noteChange;
     if (own && location.hash.length > 1) void this.openShared();
     else if (own) void this.openOwn();
     else this.open();
@@ -283,10 +283,10 @@ export class PartitaApp extends StageHost {
     };
   }
 
-  private act = (line: string): Promise<string> => this.desk.run(line);
+  private act = (line: string): Promise<string> => this.commands.run(line);
 
   /** Runs a button's script line, and shows any error in the banner. */
-  run = async (line: string): Promise<void> => this.warn(await this.desk.run(line));
+  run = async (line: string): Promise<void> => this.warn(await this.commands.run(line));
 
   /** Returns the equivalent of a script line for Kafka's own tools or clients, or "" if it has none. */
   private same = async (line: string): Promise<string> => {
@@ -343,14 +343,14 @@ export class PartitaApp extends StageHost {
   };
 
   private say = (event: CustomEvent<string>): void => void (this.spot = event.detail);
-  private toggle = (): unknown => !this.live && this.desk.run(this.frame?.paused ? "play" : "pause");
+  private toggle = (): unknown => !this.live && this.commands.run(this.frame?.paused ? "play" : "pause");
 
   /** Renders the area below the stage: the console, the action row, or the search bar for a real cluster. */
   private below(frame: Frame | null): TemplateResult {
     if (this.tour?.view) return this.tour.controls();
     const console =
       this.opened.console || this.keepsConsole
-        ? html`<partita-console .desk=${this.desk} .entries=${this.desk.entries} .version=${this.version} .watching=${this.watching} .topic=${frame?.topics[0]?.name} @close=${this.opened.turnConsole}></partita-console>`
+        ? html`<partita-console .commands=${this.commands} .entries=${this.commands.entries} .version=${this.version} .watching=${this.watching} .topic=${frame?.topics[0]?.name} @close=${this.opened.turnConsole}></partita-console>`
         : null;
     if (this.watching) {
       void import("./real-cluster.ts");
@@ -383,7 +383,7 @@ export class PartitaApp extends StageHost {
       </div>
       ${safely(() => this.below(frame))}
       ${this.large && frame ? this.large(frame, { room: this.room, others: this.getAttribute("others") ?? "", standing: this.standing, link: this.banner.link, run: this.guest ? null : (line) => void this.run(line) }) : nothing}
-      <partita-transport .desk=${this.desk} .spot=${this.spot || (tour?.spoken ?? "")} .notes=${tour?.view ? noNotes : this.notes} .live=${live} .paused=${frame?.paused ?? false} .speed=${frame?.speed ?? 1000} .time=${frame?.time ?? 0}></partita-transport>
+      <partita-transport .commands=${this.commands} .spot=${this.spot || (tour?.spoken ?? "")} .notes=${tour?.view ? noNotes : this.notes} .live=${live} .paused=${frame?.paused ?? false} .speed=${frame?.speed ?? 1000} .time=${frame?.time ?? 0}></partita-transport>
       ${tour?.view ? tour.exit() : nothing}`;
   }
 }

@@ -17,7 +17,7 @@ export interface OpenedPage extends LitElement {
   readonly guest: boolean;
   readonly watching: boolean;
   readonly session: Session | null;
-  readonly desk: Commands;
+  readonly commands: Commands;
   readonly notes: Note[];
   readonly stage: PartitaStage;
   readonly helps: Helps | null;
@@ -214,8 +214,8 @@ export class Opened {
 
   /** Pauses the run and seeks to the given time. */
   private async go(ms: number, paused: boolean): Promise<void> {
-    if (!paused) await this.page.desk.run("pause");
-    await this.page.desk.quietly(`seek ${Math.round(ms)}ms`);
+    if (!paused) await this.page.commands.run("pause");
+    await this.page.commands.quietly(`seek ${Math.round(ms)}ms`);
   }
 
   /** Renders the open drawer. `frame` belongs to the main run, not the comparison run. */
@@ -224,7 +224,7 @@ export class Opened {
     const { page, selected, asked } = this;
     const other = this.elsewhere ? page.session?.beside : null;
     return this.drawers.drawer(this.drawer, other ?? frame, {
-      commands: page.desk,
+      commands: page.commands,
       guest: page.guest,
       watching: page.watching,
       selected,
@@ -235,7 +235,7 @@ export class Opened {
       go: (ms) => void this.go(ms, frame.paused),
       close: () => void this.show(""),
       why: asked
-        ? html`<partita-why .desk=${page.desk} .question=${typeof asked === "string" ? asked : this.drawers.questionOf(asked)} .elsewhere=${this.elsewhere} .live=${page.live} .paused=${frame.paused} .time=${frame.time}
+        ? html`<partita-why .commands=${page.commands} .question=${typeof asked === "string" ? asked : this.drawers.questionOf(asked)} .elsewhere=${this.elsewhere} .live=${page.live} .paused=${frame.paused} .time=${frame.time}
         @setting=${(event: CustomEvent<Setting>) => void this.settingOf(event.detail)}></partita-why>`
         : nothing,
       notes: page.notes,

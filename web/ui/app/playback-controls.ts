@@ -18,7 +18,7 @@ const speeds = [0.01, 0.05, 0.1, 0.25, 0.5, 1, 2, 5, 10, 50, 100];
  */
 @customElement("partita-transport")
 export class PartitaTransport extends LightElement {
-  @property({ attribute: false }) desk!: Commands;
+  @property({ attribute: false }) commands!: Commands;
   @property({ attribute: false }) notes: Note[] = [];
   @property({ type: Boolean }) live = false;
   @property({ type: Boolean }) paused = false;
@@ -59,20 +59,20 @@ export class PartitaTransport extends LightElement {
     this.timer = setTimeout(this.speak, sayEveryMs);
   };
 
-  private toggle = (): void => void this.desk.run(this.paused ? "play" : "pause");
+  private toggle = (): void => void this.commands.run(this.paused ? "play" : "pause");
 
   /** Pauses the run, then runs a script line that steps back or forward. */
   private async step(line: string): Promise<void> {
-    if (!this.paused) await this.desk.run("pause");
-    await this.desk.run(line);
+    if (!this.paused) await this.commands.run("pause");
+    await this.commands.run(line);
   }
 
   private setSpeed = (event: Event): void =>
-    void this.desk.run(`speed ${(event.target as HTMLSelectElement).value}`);
+    void this.commands.run(`speed ${(event.target as HTMLSelectElement).value}`);
 
   protected override render(): TemplateResult {
     return html`
-      ${this.live ? nothing : html`${this.transport()}<partita-timeline .desk=${this.desk} .notes=${this.notes} .time=${this.time}></partita-timeline>`}
+      ${this.live ? nothing : html`${this.transport()}<partita-timeline .commands=${this.commands} .notes=${this.notes} .time=${this.time}></partita-timeline>`}
       <output class="now">${formatTime(this.time, this.live)}</output>
       ${this.live ? nothing : this.speeds()}
       <p class="unseen" role="log" aria-live="polite" aria-atomic="true">${this.said}</p>`;

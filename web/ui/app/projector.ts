@@ -124,24 +124,24 @@ function place(
   log: Log,
   mark: Mark | undefined,
   owner: Member | undefined,
-  most: number,
+  maxCells: number,
   roomy: boolean,
   pointed: boolean, // whether the presenter points at the partition or its owner
 ): TemplateResult {
-  const first = Math.max(0, log.cells.length - most);
+  const first = Math.max(0, log.cells.length - maxCells);
   const besideOwner =
     owner && silent(owner)
       ? words.silent(Math.ceil(owner.session.left / 1000))
       : log.problem || owner?.problem || (mark && mark.lag > 0 ? words.lag(mark.lag) : "");
   return html`<div class="place ${pointed ? "pointed" : ""}"><span class="number">${label}</span>
-    <span class="newest" aria-hidden="true" .style=${`--cells:${most}`}>${[...log.cells.subarray(first)].map(
-      (cell, i) => {
-        const read = mark && log.first + first + i < mark.committed;
-        return cell & (Cell.gap | Cell.commit | Cell.abort)
-          ? html`<i></i>`
-          : html`<i class=${read ? "read" : "fresh"} .style=${`--k:var(--k${hueOf(cell)})`}>${letterOf(cell) || "·"}</i>`;
-      },
-    )}</span>
+    <span class="newest" aria-hidden="true" .style=${`--cells:${maxCells}`}>${[
+      ...log.cells.subarray(first),
+    ].map((cell, i) => {
+      const read = mark && log.first + first + i < mark.committed;
+      return cell & (Cell.gap | Cell.commit | Cell.abort)
+        ? html`<i></i>`
+        : html`<i class=${read ? "read" : "fresh"} .style=${`--k:var(--k${hueOf(cell)})`}>${letterOf(cell) || "·"}</i>`;
+    })}</span>
     ${owner ? html`<b class=${silent(owner) ? "gone" : mark?.from ? "new" : ""}>${nameOf(owner)}</b>` : html`<b class="nobody">${words.nobody}</b>`}
     ${roomy && besideOwner ? html`<small>${besideOwner}</small>` : nothing}</div>`;
 }

@@ -15,7 +15,7 @@ const tickGap = 0.004;
  */
 @customElement("partita-timeline")
 export class PartitaTimeline extends LightElement {
-  @property({ attribute: false }) desk!: Commands;
+  @property({ attribute: false }) commands!: Commands;
   @property({ attribute: false }) notes: Note[] = [];
   @property({ type: Number }) time = 0;
   @state() private furthest = 1;
@@ -37,7 +37,7 @@ export class PartitaTimeline extends LightElement {
     while (this.wanted !== null) {
       const to = this.wanted;
       this.wanted = null;
-      if (await this.desk.quietly(`seek ${to}ms`)) this.querySelector("input")!.value = String(this.time); // the seek failed: reset the slider
+      if (await this.commands.quietly(`seek ${to}ms`)) this.querySelector("input")!.value = String(this.time); // the seek failed: reset the slider
     }
     this.going = false;
   }

@@ -4,7 +4,7 @@ import dialogCSS from "../common/dialog.lazy.css";
 import { icons } from "../common/icons.ts";
 import { words } from "../lang/class.ts";
 import css from "./class.lazy.css";
-import { desk } from "./commands.ts";
+import { pageSession } from "./session.ts";
 
 // The dialog in which a presenter chooses lessons for the class: single lessons, one part of the course, or the
 // whole course.
@@ -38,7 +38,7 @@ let wrong = "";
 
 /** Opens the dialog. The selection is kept if the dialog is closed without starting. */
 export async function choose(): Promise<void> {
-  const [result] = await desk().run(`class list ${document.documentElement.lang}`);
+  const [result] = await pageSession().run(`class list ${document.documentElement.lang}`);
   wrong = result?.failed ? result.text : "";
   parts = partsOf(wrong ? "" : (result?.text ?? ""));
   dialog ??= document.body.appendChild(document.createElement("dialog"));
@@ -62,7 +62,7 @@ async function begin(event: SubmitEvent): Promise<void> {
   const names = parts
     .flatMap((part) => part.lessons.map(({ name }) => name))
     .filter((name) => chosen.has(name));
-  const [result] = await desk().run(`class open ${names.join(" ")}`);
+  const [result] = await pageSession().run(`class open ${names.join(" ")}`);
   wrong = result?.failed ? result.text : "";
   if (!wrong) chosen = new Set();
   if (!wrong) dialog!.close();

@@ -1,6 +1,6 @@
 import type { Frame } from "../source/frame.ts";
 import type { Thing } from "../stage/item.ts";
-import { desk } from "./commands.ts";
+import { pageSession } from "./session.ts";
 
 // The "Look here" feature: every page of the room opens the details of the object that the presenter points at. A
 // user can close them to look at something else. The projector view has no details, and marks the object instead.
@@ -32,7 +32,7 @@ export function thingOf(what: string, frame: Frame): Thing | null {
 
 /** Waits for the first frame and for the stage to render. A user who has just joined has neither yet. */
 async function firstFrame(): Promise<Frame> {
-  const frame = await desk().look();
+  const frame = await pageSession().look();
   await new Promise(requestAnimationFrame);
   return frame;
 }
@@ -41,7 +41,7 @@ async function firstFrame(): Promise<Frame> {
 export async function lookAt(what: string): Promise<void> {
   if (what === shown) return;
   shown = what;
-  const thing = what ? thingOf(what, desk().frame ?? (await firstFrame())) : null;
+  const thing = what ? thingOf(what, pageSession().frame ?? (await firstFrame())) : null;
   document
     .querySelector("partita-app partita-stage")
     ?.dispatchEvent(new CustomEvent("pick", { detail: thing, bubbles: true }));

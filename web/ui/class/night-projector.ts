@@ -10,9 +10,9 @@ import { refusalOf } from "../learn/refusal.ts";
 import { board, clock, promises } from "../night/board.ts";
 import type { Frame } from "../source/frame.ts";
 import { remoteHead } from "./admission-controls.ts";
-import { desk } from "./commands.ts";
 import css from "./night.lazy.css";
 import { buttonOf, tally } from "./projector.ts";
+import { pageSession } from "./session.ts";
 import { nextStep, otherSteps } from "./steps.ts";
 
 addStyles(css);
@@ -24,7 +24,7 @@ addStyles(css);
 const commands = new Commands(async (lines) => {
   const results = [];
   for (const line of lines.replace(/\\\n/g, "").split("\n"))
-    results.push(...(await desk().run(`class do ${line}`)));
+    results.push(...(await pageSession().run(`class do ${line}`)));
   return results;
 });
 
@@ -75,8 +75,8 @@ export function nightWall(
   return html`<section class="call"><p class="since">${words.onCall}${timeSinceAlert(night, frame)}</p>
       <h1 aria-live="polite">${unsafeHTML(text.title)}</h1><div class="calls">${unsafeHTML(text.told)}</div>
       ${text.hints?.map((hint) => html`<div class="hint">${unsafeHTML(hint)}</div>`)}${promises(frame)}${refusalOf(translate(night.refused ?? ""))}</section>
-    <section class="desk">${night.since < 0 ? html`<p>${words.soon}</p>` : board(frame?.metrics ?? [])}
-      <partita-console class=${presents ? "" : "silent"} .desk=${commands} .entries=${entriesOf(night)} .version=${heard} .topic=${frame?.topics[0]?.name} @keydown=${keepKeys}></partita-console></section>
+    <section class="workplace">${night.since < 0 ? html`<p>${words.soon}</p>` : board(frame?.metrics ?? [])}
+      <partita-console class=${presents ? "" : "silent"} .commands=${commands} .entries=${entriesOf(night)} .version=${heard} .topic=${frame?.topics[0]?.name} @keydown=${keepKeys}></partita-console></section>
     <footer>${
       presents
         ? html`${buttonOf(nextStep(asked), say, "primary")}${otherSteps(asked).map((step) => buttonOf(step, say))}${endButton(say, "quiet")}`

@@ -24,17 +24,17 @@ export interface PresenterPanel {
 }
 
 /** Renders the room on the presenter's phone: the list of members, and buttons that affect all of them. */
-export function presenterPanel(desk: PresenterPanel): TemplateResult {
-  const { frame, notice, run, turn, sure } = desk;
+export function presenterPanel(presenter: PresenterPanel): TemplateResult {
+  const { frame, notice, run, turn, sure } = presenter;
   const groups = frame?.groups.filter((group) => group.members.length > 0) ?? [];
   const button = (label: string, line: string, look = ""): TemplateResult =>
     html`<button type="button" class=${look} @click=${(e: MouseEvent) => e.detail < 2 && run(line)}>${label}</button>`;
-  return html`${remoteHead(desk.door, (order) => run(`class ${order}`))}
+  return html`${remoteHead(presenter.door, (order) => run(`class ${order}`))}
     <h1 class="news">${frame?.headline.text || words.members}</h1>
     ${groups.length === 0 ? html`<p class="count">${words.nobody}</p>` : nothing}
-    <ol class="list people">${groups.flatMap((group) => group.members.map((m) => person(frame!, group, m, desk)))}</ol>
+    <ol class="list people">${groups.flatMap((group) => group.members.map((m) => person(frame!, group, m, presenter)))}</ol>
     <footer>
-      <button type="button" class="quiet half" @click=${desk.leave}>${words.showRoom}</button>
+      <button type="button" class="quiet half" @click=${presenter.leave}>${words.showRoom}</button>
       <button type="button" class=${sure ? "danger half" : "quiet half"} @click=${() => (sure ? run("class restart") : turn({ sure: true }))}>${sure ? words.sure : words.restart}</button>
       ${button(words.random, "class pick")}${button(words.holdAll, "class hold")}
       ${protocolOf(groups, run)}
@@ -42,7 +42,7 @@ export function presenterPanel(desk: PresenterPanel): TemplateResult {
       ${
         notice
           ? button(notice.kind === "look" ? words.stopLooking : words.goOn, "class free", "primary")
-          : html`<button type="button" class="primary" @click=${desk.choose}>${words.askClass}</button>`
+          : html`<button type="button" class="primary" @click=${presenter.choose}>${words.askClass}</button>`
       }</footer>`;
 }
 

@@ -8,13 +8,13 @@ import type { SourceState } from "../source/source.ts";
 import { StageHost } from "../stage/stage-host.ts";
 import { Throttle } from "../stage/throttle.ts";
 import css from "./class.lazy.css";
-import { desk } from "./commands.ts";
 import { choose } from "./lesson-picker.ts";
 import { lookAt } from "./look-here.ts";
 import { nightRemote, nightWall } from "./night-projector.ts";
 import { presenterPanel } from "./presenter-panel.ts";
 import { remote } from "./presenter-remote.ts";
 import { noticeWall, wall } from "./projector.ts";
+import { pageSession } from "./session.ts";
 import { nextStep } from "./steps.ts";
 
 // The overlay on the room's page. During a lesson it shows the projector screen (called the wall). On a
@@ -69,7 +69,7 @@ export class PartitaClass extends StageHost {
 
   override connectedCallback(): void {
     super.connectedCallback();
-    const session = desk();
+    const session = pageSession();
     const { ondraw, onstate, view } = session;
     this.under = { ondraw, onstate, view };
     session.onstate = (link) => {

@@ -21,10 +21,11 @@ const retries = [
 
 test("short names stay different at every length", () => {
   for (const all of [topics, threads, retries, ["x".repeat(60), `${"x".repeat(59)}y`, `${"x".repeat(30)}z`]])
-    for (let most = 10; most < 70; most++) {
-      const short = all.map((name) => shortName(name, all, most));
+    for (let maxLength = 10; maxLength < 70; maxLength++) {
+      const short = all.map((name) => shortName(name, all, maxLength));
       assert.equal(new Set(short).size, all.length, short.join(" "));
-      for (const name of short) assert.ok(name.length <= most, `${name} has more than ${most} characters`);
+      for (const name of short)
+        assert.ok(name.length <= maxLength, `${name} has more than ${maxLength} characters`);
     }
 });
 

@@ -16,12 +16,12 @@ const spell = (name: string, kept: Set<number>): string =>
     .join("");
 
 /**
- * Returns a name with at most `most` characters, if the names in `all` can still be told apart then. The result
+ * Returns a name with at most `maxLength` characters, if the names in `all` can still be told apart then. The result
  * keeps, in this order: each character in which the name first differs from another name, the words around these
  * characters, the first word, and the other words from the end.
  */
-export function shortName(name: string, all: string[], most: number): string {
-  if (name.length <= most) return name;
+export function shortName(name: string, all: string[], maxLength: number): string {
+  if (name.length <= maxLength) return name;
   const others = all.filter((other) => other !== name);
   // If another name is the start of this name, the separator behind it tells nothing.
   const forkFrom = (other: string): number => commonStart(name, other) + Number(name.startsWith(other));
@@ -29,7 +29,7 @@ export function shortName(name: string, all: string[], most: number): string {
   const kept = new Set(forks);
   const keep = (from: number, to: number): boolean => {
     const added = Array.from({ length: to - from }, (_, i) => from + i).filter((i) => !kept.has(i));
-    if (spell(name, new Set([...kept, ...added])).length > most) return false;
+    if (spell(name, new Set([...kept, ...added])).length > maxLength) return false;
     for (const i of added) kept.add(i);
     return true;
   };
@@ -44,17 +44,17 @@ export function shortName(name: string, all: string[], most: number): string {
   for (const [from, to] of [...forks.sort((a, b) => b - a).map(wordAt), ...words.slice(0, 1)]) keep(from, to);
   for (const [from, to] of [...words].reverse()) if (!keep(from, to)) break;
   // If no word fits, keep the start of the name.
-  for (let i = 0; kept.size < Math.min(most, 4) && keep(i, i + 1); ) i++;
+  for (let i = 0; kept.size < Math.min(maxLength, 4) && keep(i, i + 1); ) i++;
   // A separator is as short as an ellipsis.
   for (let i = 1; i < name.length; i++) if (kept.has(i - 1) && kept.has(i + 1)) kept.add(i);
   const short = spell(name, kept);
-  return kept.has(name.length - 1) || short.length >= most - 1 ? short : `${short}…`;
+  return kept.has(name.length - 1) || short.length >= maxLength - 1 ? short : `${short}…`;
 }
 
 /** A word of a sentence that is too long to read. The names of settings have no hyphen or underscore. */
 const longWord = /(?=[\w.]*[-_])[\w.-]{39,}\w/g;
 
-/** Shortens the long names in a sentence to `most` characters. `known` lists further names from which they must differ. */
-export function withShortNames(text: string, known: () => string[], most = 36): string {
-  return text.replace(longWord, (name) => shortName(name, [...known(), ...text.match(longWord)!], most));
+/** Shortens the long names in a sentence to `maxLength` characters. `known` lists further names from which they must differ. */
+export function withShortNames(text: string, known: () => string[], maxLength = 36): string {
+  return text.replace(longWord, (name) => shortName(name, [...known(), ...text.match(longWord)!], maxLength));
 }

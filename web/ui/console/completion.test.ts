@@ -57,8 +57,8 @@ test("an option is taken at the caret, and what stands after it stays", () => {
 test("Enter takes a way once and then sends, however late the next ways come", async () => {
   const input = document.createElement("input");
   const answers = [Promise.resolve({ failed: false, text: "\nc1\t\nc2\t" })];
-  const desk = { history: [], ask: () => answers.pop() ?? new Promise(() => {}) } as unknown as Commands;
-  const typing = new Typing(input, document.createElement("ul"), desk);
+  const commands = { history: [], ask: () => answers.pop() ?? new Promise(() => {}) } as unknown as Commands;
+  const typing = new Typing(input, document.createElement("ul"), commands);
   input.value = "consumer crash ";
   input.dispatchEvent(new Event("input"));
   await new Promise((resolve) => setTimeout(resolve));

@@ -77,7 +77,7 @@ export class Typing {
   constructor(
     private input: HTMLInputElement,
     private list: HTMLElement,
-    private desk: Commands,
+    private commands: Commands,
   ) {
     addStyles(css);
     input.addEventListener("input", () => {
@@ -137,7 +137,7 @@ export class Typing {
     if (line.trim() === "" || line.length > maxCompletionLength || "raw" in this.input.dataset)
       return this.close();
     this.pending++;
-    const { failed, text } = await this.desk.ask(`complete ${line}`);
+    const { failed, text } = await this.commands.ask(`complete ${line}`);
     this.pending--;
     if (asked !== this.asked || failed) return;
     this.of = line;
@@ -166,7 +166,7 @@ export class Typing {
    * draft.
    */
   private stepHistory(step: number): void {
-    const { history } = this.desk;
+    const { history } = this.commands;
     if (this.place < 0) {
       if (step > 0) return;
       this.draft = this.input.value;
@@ -179,7 +179,7 @@ export class Typing {
 
   /** Shows the next older history line that contains the typed text (Ctrl+R). */
   private searchHistory(): void {
-    const { history } = this.desk;
+    const { history } = this.commands;
     this.search ??= { text: this.input.value, at: history.length };
     const at = searchBack(history, this.search.text, this.search.at);
     if (at >= 0) {

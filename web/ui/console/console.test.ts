@@ -12,7 +12,7 @@ async function consoleOf(
   room: { goesOn: (line: string) => string | Promise<string>; run?: (line: string) => LineResult },
 ): Promise<{ element: PartitaConsole; input: HTMLInputElement; options: () => string[] }> {
   const element = new PartitaConsole();
-  element.desk = new Commands(
+  element.commands = new Commands(
     async (lines) => (room.run ? [room.run(lines)] : []),
     async (question) => {
       const line = /^complete (.*)$/s.exec(question)?.[1];
@@ -21,8 +21,8 @@ async function consoleOf(
         : { failed: false, text: await room.goesOn(line) };
     },
   );
-  element.desk.onchange = () => {
-    element.entries = element.desk.entries;
+  element.commands.onchange = () => {
+    element.entries = element.commands.entries;
     element.version++;
   };
   show(t, element);

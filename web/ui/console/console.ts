@@ -25,7 +25,7 @@ const maxShown = 60;
 /** The console element. It shows the lines that this page sent with their results, and an input field. */
 @customElement("partita-console")
 export class PartitaConsole extends LightElement {
-  @property({ attribute: false }) desk!: Commands;
+  @property({ attribute: false }) commands!: Commands;
   @property({ attribute: false }) entries: Entry[] = [];
   /**
    * A change counter that forces a render. It is needed because an entry is modified in place when its results
@@ -42,7 +42,7 @@ export class PartitaConsole extends LightElement {
 
   override connectedCallback(): void {
     super.connectedCallback();
-    this.terminal = new Terminal(this.desk);
+    this.terminal = new Terminal(this.commands);
   }
 
   override disconnectedCallback(): void {
@@ -83,8 +83,8 @@ export class PartitaConsole extends LightElement {
     const input = event.target as HTMLInputElement;
     const key = event.ctrlKey && !event.shiftKey && !event.altKey ? event.code : "";
     if (key === "KeyL") {
-      this.desk.entries = [];
-      this.desk.onchange();
+      this.commands.entries = [];
+      this.commands.onchange();
     } else if (
       key === "KeyC" ? input.selectionStart === input.selectionEnd : key === "KeyD" && !input.value
     ) {
@@ -104,7 +104,11 @@ export class PartitaConsole extends LightElement {
   private begin = (): void => {
     if (this.typing) return;
     void import("./completion.ts").then(({ Typing }) => {
-      this.typing ??= new Typing(this.querySelector("input")!, this.querySelector(".options")!, this.desk);
+      this.typing ??= new Typing(
+        this.querySelector("input")!,
+        this.querySelector(".options")!,
+        this.commands,
+      );
     });
   };
 

@@ -13,7 +13,7 @@ export class Terminal {
   private turn: Promise<void> = Promise.resolve(); // typed lines wait, because a line's result decides about the next
   private timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(private desk: Commands) {}
+  constructor(private commands: Commands) {}
 
   /** True while typed text is the input of a program, and not a command. */
   get reading(): boolean {
@@ -38,20 +38,20 @@ export class Terminal {
   private end(): void {
     clearTimeout(this.timer);
     this.sequel = undefined;
-    this.desk.onchange();
+    this.commands.onchange();
   }
 
   private async send(text: string): Promise<void> {
-    const { sequel, desk } = this;
+    const { sequel, commands } = this;
     if (this.reading) {
-      await desk.run(`${sequel!.text} <<'${endOfInput}'\n${text}\n${endOfInput}`, text, false);
+      await commands.run(`${sequel!.text} <<'${endOfInput}'\n${text}\n${endOfInput}`, text, false);
       return;
     }
     const continues = sequel?.kind === SequelKind.unfinished;
     if (!continues && text.trim() === "") return;
     this.end();
-    const running = continues ? desk.run(`${sequel.text}\n${text}`, text) : desk.run(text.trim());
-    const entry = desk.entries.at(-1); // none if the line has emptied the console
+    const running = continues ? commands.run(`${sequel.text}\n${text}`, text) : commands.run(text.trim());
+    const entry = commands.entries.at(-1); // none if the line has emptied the console
     await running;
     const last = entry?.results?.at(-1);
     this.sequel = last?.sequel;
@@ -59,19 +59,19 @@ export class Terminal {
     if (this.sequel.kind === SequelKind.repeating) this.repeat(entry);
     // The prompt replaces the error, which is the last line and is meant for callers without a keyboard.
     else Object.assign(last, { failed: false, text: last.text.replace(/\n?.*$/, "") });
-    desk.onchange();
+    commands.onchange();
   }
 
   /** Runs the sequel's line again after its pause, and shows the result in place of the entry's. */
   private repeat(entry: Entry): void {
-    const { sequel, desk } = this;
+    const { sequel, commands } = this;
     const [, pause, line] = /^(\d+) (.*)$/s.exec(sequel!.text)!;
     this.timer = setTimeout(async () => {
-      const result = await desk.look(line!);
+      const result = await commands.look(line!);
       if (this.sequel !== sequel || !result) return;
       const next = { lines: entry.lines, results: [result] };
-      desk.entries = desk.entries.map((e) => (e === entry ? next : e));
-      desk.onchange();
+      commands.entries = commands.entries.map((e) => (e === entry ? next : e));
+      commands.onchange();
       this.repeat(next);
     }, Number(pause));
   }

@@ -18,7 +18,7 @@ const toolOf = (kind: string): string =>
 /** Shows the output of a Kafka command-line tool for the cluster, and refreshes it as time passes. */
 @customElement("partita-describe")
 export class PartitaDescribe extends LightElement {
-  @property({ attribute: false }) desk!: Commands;
+  @property({ attribute: false }) commands!: Commands;
   @property({ attribute: false }) frame: Frame | null = null;
   @property({ type: Number }) time = 0;
   @state() private line = "";
@@ -74,7 +74,7 @@ export class PartitaDescribe extends LightElement {
     }
     this.looking = true;
     const { line } = this;
-    const result = await this.desk.look(line);
+    const result = await this.commands.look(line);
     this.looking = false;
     this.lookedAt = performance.now();
     if (line !== this.line) return void this.look(true);

@@ -106,15 +106,15 @@ function body(name: DrawerName, frame: Frame, e: DrawerEvents): TemplateResult |
     case "ledger":
       return html`${frame.compared ? html`<partita-figures .figures=${frame.figures}></partita-figures>` : nothing}${frame.compared && frame.ledger.alarms.length === 0 ? nothing : ledger(frame, (question) => e.ask(question))}`;
     case "settings":
-      return html`<partita-settings .desk=${e.commands} .version=${e.commands.finished} .frame=${frame} .guest=${e.guest} .wanted=${e.wanted} .compare=${e.compare}></partita-settings>`;
+      return html`<partita-settings .commands=${e.commands} .version=${e.commands.finished} .frame=${frame} .guest=${e.guest} .wanted=${e.wanted} .compare=${e.compare}></partita-settings>`;
     case "add":
-      return html`<partita-forms class="panel" .frame=${frame} .desk=${e.commands} .guest=${e.guest}></partita-forms>`;
+      return html`<partita-forms class="panel" .frame=${frame} .commands=${e.commands} .guest=${e.guest}></partita-forms>`;
     case "rebalances":
       return html`<partita-ribbon .frame=${frame} .group=${e.group} .asks=${!e.watching}></partita-ribbon>${e.why}`;
     case "coordinator":
       return html`<partita-lane .frame=${frame} .group=${e.group}></partita-lane>${e.why}`;
     case "describe":
-      return html`<partita-describe .desk=${e.commands} .frame=${frame} .time=${frame.time}></partita-describe>`;
+      return html`<partita-describe .commands=${e.commands} .frame=${frame} .time=${frame.time}></partita-describe>`;
     case "tables":
       return tables?.(frame) ?? nothing;
     case "sentences":

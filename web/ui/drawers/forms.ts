@@ -15,7 +15,7 @@ const tabs: FormName[] = ["send", "consumer", "producer", "topic"];
 @customElement("partita-forms")
 export class PartitaForms extends LightElement {
   @property({ attribute: false }) frame: Frame | null = null;
-  @property({ attribute: false }) desk!: Commands;
+  @property({ attribute: false }) commands!: Commands;
   /** True if the user is a guest, who may only send records. */
   @property({ type: Boolean }) guest = false;
   @property() open: FormName = "send";
@@ -49,7 +49,7 @@ export class PartitaForms extends LightElement {
   private submit = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     const form = event.target as HTMLFormElement;
-    this.wrong = await this.desk.run(lineFor(this.open, new FormData(form)));
+    this.wrong = await this.commands.run(lineFor(this.open, new FormData(form)));
     if (!this.wrong && this.open !== "send") {
       form.reset();
       this.classic = false;

@@ -6,7 +6,7 @@ export class Memory<T> {
   private seen: T[] = [];
 
   constructor(
-    private most: number,
+    private maxItems: number,
     private key: (item: T) => string,
     private when: (item: T) => number,
   ) {}
@@ -25,7 +25,7 @@ export class Memory<T> {
     );
     const keys = list.map(this.key);
     const once = list.filter((_, i) => keys.indexOf(keys[i]!) === i);
-    this.seen = [...kept, ...once].sort((a, b) => this.when(a) - this.when(b)).slice(-this.most);
+    this.seen = [...kept, ...once].sort((a, b) => this.when(a) - this.when(b)).slice(-this.maxItems);
     return this.seen;
   }
 

@@ -54,7 +54,7 @@ test("a change is one line", () => {
 test("the open drawer shows a value that the console has changed", async (t) => {
   let linger = "0";
   const drawer = new PartitaSettings();
-  drawer.desk = new Commands(
+  drawer.commands = new Commands(
     async () => [],
     async () => ({ failed: false, text: `linger.ms\t${linger}\t0\t\tk\tA\n` }),
   );
@@ -63,7 +63,7 @@ test("the open drawer shows a value that the console has changed", async (t) => 
   show(t, drawer);
   await until("the first value", () => shown() === "0");
   linger = "50";
-  await drawer.desk.run("producer set p1 linger.ms=50");
-  drawer.version = drawer.desk.finished;
+  await drawer.commands.run("producer set p1 linger.ms=50");
+  drawer.version = drawer.commands.finished;
   await until("the new value", () => shown() === "50");
 });

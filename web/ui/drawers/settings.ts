@@ -26,7 +26,7 @@ type OwnerKind = (typeof kinds)[number];
  */
 @customElement("partita-settings")
 export class PartitaSettings extends LightElement {
-  @property({ attribute: false }) desk!: Commands;
+  @property({ attribute: false }) commands!: Commands;
   @property({ attribute: false }) frame: Frame | null = null;
   /** A change counter. The settings are read again when it changes. */
   @property({ type: Number }) version = 0;
@@ -103,7 +103,7 @@ export class PartitaSettings extends LightElement {
       this.rows = [];
       return;
     }
-    const { failed, text } = await this.desk.ask(`settings ${of}`);
+    const { failed, text } = await this.commands.ask(`settings ${of}`);
     if (of === this.read) this.rows = failed ? [] : parseSettings(text);
   }
 
@@ -113,7 +113,7 @@ export class PartitaSettings extends LightElement {
     const refused =
       before && before !== row && this.querySelector<HTMLInputElement>(`[name="${before.name}"]`);
     if (refused) refused.value = before.value; // reset the rejected value, so that it does not look applied
-    const text = await this.desk.run(lineOfSetting(this.kind, this.owner, row.name, value));
+    const text = await this.commands.run(lineOfSetting(this.kind, this.owner, row.name, value));
     this.wrong = text ? { name: row.name, text } : null;
     await this.reread();
     await this.updateComplete;

@@ -19,7 +19,7 @@ const askEveryMs = 400;
  */
 @customElement("partita-why")
 export class PartitaWhy extends LightElement {
-  @property({ attribute: false }) desk!: Commands;
+  @property({ attribute: false }) commands!: Commands;
   /** The `why` question, such as "group billing" (see engine/explain/why). */
   @property() question = "";
   /** True if the question is about the comparison run, not the page's own run. */
@@ -70,7 +70,7 @@ export class PartitaWhy extends LightElement {
     this.askedAt = performance.now();
     this.askedOf = of;
     const question = this.here;
-    const { failed, text } = await this.desk.ask(`${this.elsewhere ? "other " : ""}why ${question}`);
+    const { failed, text } = await this.commands.ask(`${this.elsewhere ? "other " : ""}why ${question}`);
     this.asking = false;
     if (question !== this.here) return void this.ask();
     if (this.kept >= 0) return;
@@ -98,13 +98,13 @@ export class PartitaWhy extends LightElement {
   /** Pauses, seeks to the time of a cause, and freezes the answer. */
   private async visit(at: number): Promise<void> {
     if (this.kept < 0) this.kept = this.time;
-    if (!this.paused) await this.desk.run("pause");
-    await this.desk.run(`seek ${at}ms`);
+    if (!this.paused) await this.commands.run("pause");
+    await this.commands.run(`seek ${at}ms`);
   }
 
   private async return(): Promise<void> {
     const at = this.kept;
-    await this.desk.run(`seek ${at}ms`);
+    await this.commands.run(`seek ${at}ms`);
     this.unfreezeAnswer();
   }
 

@@ -1,4 +1,4 @@
-// The reader's buttons at the desk. Each button works as it does for the reader, and has a second button that
+// The reader's buttons in the editor. Each button works as it does for the reader, and has a second button that
 // removes it.
 
 import { html, type TemplateResult } from "lit";

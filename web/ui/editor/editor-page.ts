@@ -33,7 +33,7 @@ interface Example {
 }
 
 /**
- * The writing desk. The author edits a draft on the left, and sees the reader's figure on the right. The engine
+ * The editor. The author edits a draft on the left, and sees the reader's figure on the right. The engine
  * reviews each version of the draft. The figure keeps the last version whose lines all ran.
  */
 @customElement("partita-desk")
@@ -102,7 +102,7 @@ export class PartitaEditor extends LitElement implements PanelActions {
     return this.examples.find(({ text }) => kindOf(text) === kind)!.text;
   }
 
-  /** Shows a draft. The cursor begins at the first consumer, whose line shows best what the desk can do. */
+  /** Shows a draft. The cursor begins at the first consumer, whose line shows best what the editor can do. */
   private open(text: string): void {
     const consumer =
       kindOf(text) === "figure" ? text.split("\n").findIndex((l) => l.startsWith("consumer add")) : 0;

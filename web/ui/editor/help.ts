@@ -5,7 +5,7 @@ import { builtUrl } from "../source/source.ts";
 const placeholder = "https://partita.example/";
 
 /**
- * Puts the real URL into the examples of the desk's help, and adds a copy button to each example. It opens the help
+ * Puts the real URL into the examples of the editor's help, and adds a copy button to each example. It opens the help
  * if the page's URL names one of its sections.
  */
 export function prepareHelp(): void {

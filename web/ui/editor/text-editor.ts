@@ -6,7 +6,7 @@ import { kindOf, partAt } from "./text.ts";
 export type Marks = Map<number, string>;
 
 /**
- * The text field of the desk. A transparent <textarea> lies over a list that shows the same text with line numbers
+ * The text field of the editor. A transparent <textarea> lies over a list that shows the same text with line numbers
  * and underlines. So selection, undo, input methods and screen readers work as in any text field.
  */
 export class Editor {

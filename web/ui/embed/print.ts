@@ -11,7 +11,7 @@ interface Drawable extends HTMLElement {
  * The maximum number of figures to draw in advance, because each uses 14 MB. For further figures, a placeholder
  * sentence is printed. Slides that are laid out for printing have no other purpose, so more are drawn.
  */
-const most = slidesForPrint ? 50 : 12;
+const maxFigures = slidesForPrint ? 50 : 12;
 
 const waiting: Drawable[] = [];
 let begun = 0;
@@ -31,7 +31,7 @@ export function queueForPrint(figure: Drawable): void {
  * by then, so further figures cost only memory.
  */
 export function drawNext(): void {
-  if (busy || (saveData && !slidesForPrint) || begun >= most) return;
+  if (busy || (saveData && !slidesForPrint) || begun >= maxFigures) return;
   const next = waiting.shift();
   if (!next) return;
   begun++;

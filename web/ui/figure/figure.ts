@@ -42,7 +42,7 @@ export class PartitaFigure extends StageHost {
   @state() private trouble = "";
   @state() private playground = ""; // the URL of the playground, for the link that opens this run there
   @state() private chosen: Thing | null = null; // the consumer that the user clicked, while its actions are offered
-  /** Renders the action buttons in place of the usual ones. The writing desk sets it, to make them editable. */
+  /** Renders the action buttons in place of the usual ones. The editor sets it, to make them editable. */
   @state() renderButtons: ((actions: Action[], press: (action: Action) => void) => TemplateResult) | null =
     null;
   private source: EngineSource | null = null;

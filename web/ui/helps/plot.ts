@@ -195,13 +195,13 @@ function placeLabels(
       .filter((c) => c !== curve && (works(c.row) || works(row)))
       .flatMap((c) => traces.get(c)!);
     const width = measure(row.label);
-    let [best, least]: [Label | null, number] = [null, rank(curve) < 2 ? Infinity : width / 3];
+    let [best, minCost]: [Label | null, number] = [null, rank(curve) < 2 ? Infinity : width / 3];
     for (const anchor of own.filter((_, i) => i % Math.ceil(own.length / 24) === 0)) {
       const crowd = others.filter(([x, y]) => Math.hypot(x - anchor[0], y - anchor[1]) < gap).length;
       for (const box of boxesAround(anchor, width, area)) {
         const cost =
           5 * crowd + 4 * countIn(own, box, 0) + 3 * countIn(others, box, 0) + countIn(others, box, gap);
-        if (cost < least) [best, least] = [{ ...box, text: row.label, row, anchor }, cost];
+        if (cost < minCost) [best, minCost] = [{ ...box, text: row.label, row, anchor }, cost];
       }
     }
     if (!best) continue;

@@ -22,7 +22,7 @@ export interface HelpsPage extends HTMLElement {
   readonly live: boolean;
   readonly guest: boolean;
   readonly session: Session | null;
-  readonly desk: Commands;
+  readonly commands: Commands;
   readonly stage: PartitaStage;
   readonly updateComplete: Promise<boolean>;
   warn(trouble: string): void;
@@ -78,7 +78,7 @@ export class Helps {
   private opener: Element | null = null;
 
   constructor(private page: HelpsPage) {
-    this.trials = new Trials((question) => page.desk.ask(question));
+    this.trials = new Trials((question) => page.commands.ask(question));
   }
 
   get isOpen(): boolean {
@@ -120,9 +120,9 @@ export class Helps {
 
   /** Pauses a private run, so that "Do it" starts from the very state that was tried. */
   private async holdClock(turn: number): Promise<void> {
-    const { desk, session } = this.page;
+    const { commands, session } = this.page;
     this.resumes = !session!.frame?.paused;
-    await desk.quietly("pause");
+    await commands.quietly("pause");
     const { time } = await session!.look();
     if (turn === this.turn) this.pausedAt = time;
   }
@@ -130,7 +130,7 @@ export class Helps {
   /** Closes the view, and lets the clock run again if the view had paused it. */
   close(): void {
     if (!this.isOpen) return;
-    if (this.resumes) void this.page.desk.quietly("play");
+    if (this.resumes) void this.page.commands.quietly("play");
     this.hide();
   }
 
@@ -202,17 +202,17 @@ export class Helps {
   /** Applies a remedy to the real run, and returns to the stage. The row "Do nothing" skips the wait. */
   private apply = async (row: Row): Promise<void> => {
     if (!this.isOpen) return; // a second click arrived before the page was rendered again
-    const { desk, live, session } = this.page;
+    const { commands, live, session } = this.page;
     const at = live ? session!.frame!.time : this.report!.at;
     const lines = row.lines || `advance ${row.worksMs}ms`;
     this.hide();
-    const running = desk.run(lines);
+    const running = commands.run(lines);
     const edits = lines.split("\n").filter((line) => !line.startsWith("advance ")).length;
-    this.applied = { row, at, edits, entry: desk.entries.at(-1) };
+    this.applied = { row, at, edits, entry: commands.entries.at(-1) };
     const wrong = await running;
     if (wrong) this.applied = null;
     this.page.warn(wrong);
-    if (!live) await desk.quietly("play");
+    if (!live) await commands.quietly("play");
   };
 
   private undo = async (): Promise<void> => {
@@ -220,7 +220,7 @@ export class Helps {
     const { at, edits } = this.applied;
     this.applied = null;
     this.page.warn(
-      await this.page.desk.run([...Array<string>(edits).fill("undo"), `seek ${at}ms`].join("\n")),
+      await this.page.commands.run([...Array<string>(edits).fill("undo"), `seek ${at}ms`].join("\n")),
     );
     await this.page.session!.look();
     this.page.requestUpdate();
@@ -229,7 +229,7 @@ export class Helps {
 
   /** Forgets the applied remedy when the user runs other lines, because "undo" would then take back those lines. */
   noteLines(): void {
-    const newest = this.page.desk.entries.at(-1);
+    const newest = this.page.commands.entries.at(-1);
     if (newest !== this.applied?.entry && !clockLine.test(newest?.lines ?? "")) this.applied = null;
   }
 

@@ -15,7 +15,7 @@ const parts: Record<string, string> = {
   recall: say("A question about an earlier lesson. It runs in its own cluster."),
 };
 
-/** Texts for the writing desk. */
+/** Texts for the editor. */
 export const words = {
   title: { figure: say("A figure for your text"), lesson: say("A lesson of your own") },
   lead: {
@@ -24,7 +24,7 @@ export const words = {
   },
   switchFrom: { figure: say("Write a lesson"), lesson: say("Write a figure") },
   examples: say("Examples"),
-  help: say("Help|desk"),
+  help: say("Help|editor"),
   empty: say("An empty page"),
   emptyAbout: say("Begin with nothing, line by line."),
   earlier: { figure: say("Your earlier figure"), lesson: say("Your earlier lesson") },

@@ -8,7 +8,7 @@ import type { Session } from "../source/session.ts";
 /** The methods and fields of the page's app element that a lesson uses. */
 export interface Stage extends HTMLElement {
   readonly session: Session | null;
-  readonly desk: Commands;
+  readonly commands: Commands;
   actions: typeof actions | null;
   aim: string;
   keepsConsole: boolean;
@@ -74,7 +74,7 @@ export class Cluster {
    * whether the cluster has a trouble to try them for.
    */
   async keepCopy(): Promise<boolean> {
-    return !(await this.stage.desk.ask("helps begin")).failed;
+    return !(await this.stage.commands.ask("helps begin")).failed;
   }
 
   /**
@@ -82,9 +82,9 @@ export class Cluster {
    * engine works in slices, so the stage keeps moving.
    */
   async judge(task: string): Promise<string> {
-    const { desk } = this.stage;
-    let answer = await desk.ask(`judge begin ${task}`);
-    while (!answer.failed && answer.text === "") answer = await desk.ask("judge more");
+    const { commands } = this.stage;
+    let answer = await commands.ask(`judge begin ${task}`);
+    while (!answer.failed && answer.text === "") answer = await commands.ask("judge more");
     return answer.failed ? answer.text : "";
   }
 
@@ -94,7 +94,7 @@ export class Cluster {
 
   /** Runs lines without showing them in the console. Throws the error of the first line that fails. */
   async do(...lines: string[]): Promise<void> {
-    const wrong = await this.stage.desk.quietly(lines.join("\n"));
+    const wrong = await this.stage.commands.quietly(lines.join("\n"));
     if (wrong) throw new Error(wrong);
   }
 
@@ -132,7 +132,7 @@ export class Cluster {
 
   /** Checks an `expect` line. Returns the reason why it fails, or "" if it passes. */
   async checkCondition(expect: string): Promise<string> {
-    const result = await this.stage.desk.look(expect);
+    const result = await this.stage.commands.look(expect);
     return result?.failed ? result.text : "";
   }
 

@@ -70,12 +70,12 @@ export class Vocabulary {
   }
 
   /** Returns the terms of one word. A Korean word can join several nouns, as 컨슈머그룹 does. */
-  private termsOf(word: string, least = 1): string[] {
+  private termsOf(word: string, minLength = 1): string[] {
     if (!isKorean(word)) return [this.meanings.get(stem(word)) ?? stem(word)];
-    for (let end = word.length; end >= least; end--) {
+    for (let end = word.length; end >= minLength; end--) {
       const term = this.meanings.get(word.slice(0, end));
       if (term) return [term, ...(end < word.length ? this.termsOf(word.slice(end), 2) : [])];
     }
-    return least > 1 ? [] : [stem(word)];
+    return minLength > 1 ? [] : [stem(word)];
   }
 }

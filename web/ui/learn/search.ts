@@ -63,13 +63,13 @@ function best<T>(things: T[], scores: number[], lowest: number): T[] {
 }
 
 /** The limits for the number of pages, lines of script and definitions in the results. */
-const most = { pages: 8, lines: 12, linesBelowPages: 3, definitions: 2 };
+const maxResults = { pages: 8, lines: 12, linesBelowPages: 3, definitions: 2 };
 
 /** The search compares the words in this many characters. A longer text is a pasted log. */
 const maxQueryLength = 300;
 
 /** The lowest scores of a result. A result below `sure` is only a guess. */
-const least = { page: 0.22, line: 0.3, sure: 0.36, definition: 0.6 };
+const minScore = { page: 0.22, line: 0.3, sure: 0.36, definition: 0.6 };
 
 /** An entry of the glossary, with its key. */
 type Definition = [key: string, entry: Entry];
@@ -109,11 +109,14 @@ async function prepare(own: Item[], others: string[]): Promise<(asked: string) =
     for (const [i, { page }] of findings.entries()) ofPages[page] = 1 + 0.1 / (i + 1);
     return {
       items: [
-        ...best(pages, ofPages, least.page).slice(0, most.pages),
-        ...best(lines, ofLines, least.line).slice(0, pages.length > 0 ? most.linesBelowPages : most.lines),
+        ...best(pages, ofPages, minScore.page).slice(0, maxResults.pages),
+        ...best(lines, ofLines, minScore.line).slice(
+          0,
+          pages.length > 0 ? maxResults.linesBelowPages : maxResults.lines,
+        ),
       ],
-      entries: best(entries, ofWords, least.definition).slice(0, most.definitions),
-      guessed: Math.max(...ofPages, ...ofLines) < least.sure,
+      entries: best(entries, ofWords, minScore.definition).slice(0, maxResults.definitions),
+      guessed: Math.max(...ofPages, ...ofLines) < minScore.sure,
     };
   };
 }

@@ -103,7 +103,7 @@ export class Task {
   /** Runs a script line that the learner clicked in the text, and opens the console if the line prints output. */
   private async press(line: string): Promise<void> {
     const { stage } = this.cluster;
-    this.lesson.trouble = await stage.desk.run(line);
+    this.lesson.trouble = await stage.commands.run(line);
     if (looking.test(line) && !this.lesson.trouble) await stage.hearAnswer();
   }
 
@@ -125,7 +125,7 @@ export class Task {
       this.follow((event as CustomEvent<Frame>).detail);
       this.lights.draw();
     });
-    stage.desk.ondone = (lines) => void (asking.test(lines) || this.lesson.attempt(this.goOn));
+    stage.commands.ondone = (lines) => void (asking.test(lines) || this.lesson.attempt(this.goOn));
     stage.actions = (person, run) =>
       actions(person, (line) => (this.needsForm(line) ? void this.open() : run(line)));
     if (this.lesson.drawer === "settings")

@@ -22,9 +22,9 @@ export function newest({ rate, values }: Metric): string {
 
 /** Returns the SVG path of a metric's values. The line has a gap where no value was reported. */
 export function curve(values: number[]): string {
-  const most = Math.max(1, ...values);
+  const maxValue = Math.max(1, ...values);
   const x = (i: number): string => ((i / Math.max(1, values.length - 1)) * width).toFixed(1);
-  const y = (value: number): string => (height - 2 - (value / most) * (height - 6)).toFixed(1);
+  const y = (value: number): string => (height - 2 - (value / maxValue) * (height - 6)).toFixed(1);
   return values
     .map((value, i) => (value < 0 ? "" : `${(values[i - 1] ?? -1) < 0 ? "M" : "L"}${x(i)} ${y(value)}`))
     .join("");

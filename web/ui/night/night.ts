@@ -98,14 +98,14 @@ export class PartitaNight extends LitElement {
     await this.cluster.keepCopy();
     this.first = this.frame = await this.cluster.look();
     await this.cluster.do("oncall on");
-    stage.desk.clearsConsole = true;
-    makeLinesClickable([this.text.after, ...this.text.hints].flat(), (line) => void stage.desk.run(line));
+    stage.commands.clearsConsole = true;
+    makeLinesClickable([this.text.after, ...this.text.hints].flat(), (line) => void stage.commands.run(line));
     await stage.hearAnswer();
-    if (this.text.look) await stage.desk.run(this.text.look);
+    if (this.text.look) await stage.commands.run(this.text.look);
     const saved = savedNight(this.name);
     if (saved) await this.resume(saved);
     stage.addEventListener("frame", (event) => this.follow((event as CustomEvent<Frame>).detail));
-    stage.desk.onresults = () => void this.readAttempts();
+    stage.commands.onresults = () => void this.readAttempts();
     addEventListener("pagehide", this.save);
     await this.cluster.do("play");
     this.requestUpdate();
@@ -121,11 +121,11 @@ export class PartitaNight extends LitElement {
 
   /** Replays the user's lines of an unfinished night, up to the time at which the user left the page. */
   private async resume({ tried, time, hints }: Saved): Promise<void> {
-    const { desk } = this.stage;
+    const { commands } = this.stage;
     this.hints = hints;
     this.resumed = true;
     for (const line of linesOf(this.first!.time, tried))
-      await (line.startsWith("advance ") ? desk.quietly(line) : desk.run(line));
+      await (line.startsWith("advance ") ? commands.quietly(line) : commands.run(line));
     await this.cluster.do(`advance ${Math.max(0, Math.round(time - (await this.cluster.look()).time))}ms`);
     await this.readAttempts();
   }
@@ -133,7 +133,7 @@ export class PartitaNight extends LitElement {
   /** Reads the user's changes and their exact times from the engine's timeline. */
   private readAttempts = async (): Promise<void> => {
     if (this.phase !== "call") return;
-    const script = await this.stage.desk.look("show script");
+    const script = await this.stage.commands.look("show script");
     if (this.phase !== "call" || !script || script.failed) return;
     this.tried = triedIn(script.text, this.first!.time);
     this.save();

@@ -55,45 +55,45 @@ const maxFileBytes = 32_000_000;
 const missingMs = 10_000;
 let dialog: HTMLDialogElement | null = null;
 
-export function openRun(desk: RunDialogHost): void {
+export function openRun(host: RunDialogHost): void {
   dialog ??= addDialog("run wide", words.title, css);
-  render(content(desk), dialog);
+  render(content(host), dialog);
   dialog.showModal();
 }
 
 /** Returns a click handler that closes the dialog and runs an action. An error is shown in the page. */
-const act = (desk: RunDialogHost, what: () => Promise<void> | void) => async (): Promise<void> => {
+const act = (host: RunDialogHost, what: () => Promise<void> | void) => async (): Promise<void> => {
   dialog?.close();
   try {
     await what();
   } catch (error) {
-    desk.trouble(error instanceof Error ? error.message : String(error));
+    host.trouble(error instanceof Error ? error.message : String(error));
   }
 };
 
-function content(desk: RunDialogHost): TemplateResult {
+function content(host: RunDialogHost): TemplateResult {
   const one = (name: string, label: string, what: () => Promise<void> | void, hint = ""): TemplateResult =>
-    html`<button type="button" data-do=${name} @click=${act(desk, what)}><b>${label}</b>${hint ? html`<small>${hint}</small>` : nothing}</button>`;
+    html`<button type="button" data-do=${name} @click=${act(host, what)}><b>${label}</b>${hint ? html`<small>${hint}</small>` : nothing}</button>`;
   const drawers = (names: DrawerName[]): TemplateResult[] =>
     names
-      .filter((name) => !(desk.watching && ofOwnClusters.includes(name)))
-      .map((name) => one(name, titles[name], () => desk.show(name)));
+      .filter((name) => !(host.watching && ofOwnClusters.includes(name)))
+      .map((name) => one(name, titles[name], () => host.show(name)));
   const part = (title: string, content: unknown): TemplateResult =>
     html`<section class="choices"><h3>${title}</h3>${content}</section>`;
-  const own = (choices: TemplateResult): TemplateResult | typeof nothing => (desk.live ? nothing : choices);
-  const room = downloadableRoom(desk);
+  const own = (choices: TemplateResult): TemplateResult | typeof nothing => (host.live ? nothing : choices);
+  const room = downloadableRoom(host);
   return html`${dialogHeader(words.title, words.close)}
     <div class="parts">
     ${
-      desk.watching
+      host.watching
         ? nothing
         : part(
             words.tryIt,
             html`${own(html`
-              ${one("compare", words.compare, () => desk.compare(), words.compareHint)}
-              ${one("brokers", words.brokers, async () => void (await desk.play(threeBrokers)), words.brokersHint)}
+              ${one("compare", words.compare, () => host.compare(), words.compareHint)}
+              ${one("brokers", words.brokers, async () => void (await host.play(threeBrokers)), words.brokersHint)}
               ${one("first", words.first, returnToFirstView, words.firstHint)}`)}
-            ${desk.live && !desk.guest && !inTabs() ? one("class", words.askClass, () => void dispatchEvent(new Event("partita-choose")), words.askClassHint) : nothing}
+            ${host.live && !host.guest && !inTabs() ? one("class", words.askClass, () => void dispatchEvent(new Event("partita-choose")), words.askClassHint) : nothing}
             ${drawers(toTry)}`,
           )
     }
@@ -101,15 +101,15 @@ function content(desk: RunDialogHost): TemplateResult {
     ${part(
       words.take,
       html`${own(html`
-        ${one("link", words.link, () => desk.share())}
-        ${one("embed", words.embed, async () => void open(builtUrl("desk") + (await fragmentOf(await desk.ask("show script")))), words.embedHint)}
-        ${one("script", words.script, async () => downloadFile("run.partita", `${await desk.ask("show script")}\n`, "text/plain"))}
-        <label class="button"><b>${words.openFile}</b><input type="file" accept=".partita,.txt,text/plain" @change=${(e: Event) => void openFile(e.target as HTMLInputElement, desk)}></label>
-        ${one("events", words.events, async () => downloadFile("events.tsv", `${await desk.ask("show events")}\n`, "text/tab-separated-values"), words.eventsHint)}`)}
-      ${room ? one("run", words.run, () => downloadRun(room, desk), words.runHint) : nothing}
+        ${one("link", words.link, () => host.share())}
+        ${one("embed", words.embed, async () => void open(builtUrl("host") + (await fragmentOf(await host.ask("show script")))), words.embedHint)}
+        ${one("script", words.script, async () => downloadFile("run.partita", `${await host.ask("show script")}\n`, "text/plain"))}
+        <label class="button"><b>${words.openFile}</b><input type="file" accept=".partita,.txt,text/plain" @change=${(e: Event) => void openFile(e.target as HTMLInputElement, host)}></label>
+        ${one("events", words.events, async () => downloadFile("events.tsv", `${await host.ask("show events")}\n`, "text/tab-separated-values"), words.eventsHint)}`)}
+      ${room ? one("run", words.run, () => downloadRun(room, host), words.runHint) : nothing}
       <div class="pair" role="group" aria-label=${words.picture}><b>${words.picture}</b>
-        <button type="button" data-do="png" @click=${act(desk, () => picture(desk))}>${words.png}</button>
-        <button type="button" data-do="svg" @click=${act(desk, () => downloadFile("partita.svg", svgOf(desk.stage()).text, "image/svg+xml"))}>${words.svg}</button>
+        <button type="button" data-do="png" @click=${act(host, () => picture(host))}>${words.png}</button>
+        <button type="button" data-do="svg" @click=${act(host, () => downloadFile("partita.svg", svgOf(host.stage()).text, "image/svg+xml"))}>${words.svg}</button>
       </div>`,
     )}
     </div>`;
@@ -127,13 +127,13 @@ function returnToFirstView(): void {
  * Returns the name of the live room if the user is allowed to download its recording. Returns "" for a guest or a
  * real cluster.
  */
-function downloadableRoom(desk: RunDialogHost): string {
+function downloadableRoom(host: RunDialogHost): string {
   const page = document.querySelector<HTMLElement & { room: string; guest: boolean }>("partita-app");
-  return desk.live && !desk.watching && !inTabs() && page && !page.guest ? page.room : "";
+  return host.live && !host.watching && !inTabs() && page && !page.guest ? page.room : "";
 }
 
 /** Downloads the recording of a live room as a file, and warns if the end of the recording is missing. */
-async function downloadRun(room: string, desk: RunDialogHost): Promise<void> {
+async function downloadRun(room: string, host: RunDialogHost): Promise<void> {
   const answer = await fetch(at(`/api/rooms/${room}/run`));
   if (!answer.ok) throw new Error(((await answer.json()) as { error: string }).error);
   downloadFile(`${room}.partita`, await answer.blob(), "text/plain");
@@ -141,32 +141,32 @@ async function downloadRun(room: string, desk: RunDialogHost): Promise<void> {
     number,
     number,
   ];
-  if (Date.now() - to > missingMs) desk.trouble(words.runCut(formatTime(from, true), formatTime(to, true)));
+  if (Date.now() - to > missingMs) host.trouble(words.runCut(formatTime(from, true), formatTime(to, true)));
 }
 
-async function picture(desk: RunDialogHost): Promise<void> {
+async function picture(host: RunDialogHost): Promise<void> {
   let png: Blob;
   try {
-    png = await pngOf(desk.stage());
+    png = await pngOf(host.stage());
   } catch {
     throw new Error(words.noPicture);
   }
   downloadFile("partita.png", png, "image/png");
 }
 
-async function openFile(input: HTMLInputElement, desk: RunDialogHost): Promise<void> {
+async function openFile(input: HTMLInputElement, host: RunDialogHost): Promise<void> {
   const file = input.files?.[0];
   input.value = "";
   dialog?.close();
   if (!file) return;
-  if (file.size > maxFileBytes) return desk.trouble(words.tooLarge(file.name));
+  if (file.size > maxFileBytes) return host.trouble(words.tooLarge(file.name));
   let text: string;
   try {
     text = new TextDecoder("utf-8", { fatal: true }).decode(await file.arrayBuffer());
   } catch {
-    return desk.trouble(words.notText(file.name));
+    return host.trouble(words.notText(file.name));
   }
-  if (text.includes("\0")) return desk.trouble(words.notText(file.name));
-  const wrong = await desk.play(text);
-  if (wrong) desk.wrong({ ...wrong, why: `${file.name}: ${wrong.why}` });
+  if (text.includes("\0")) return host.trouble(words.notText(file.name));
+  const wrong = await host.play(text);
+  if (wrong) host.wrong({ ...wrong, why: `${file.name}: ${wrong.why}` });
 }

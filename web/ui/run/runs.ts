@@ -13,7 +13,7 @@ export interface RunPage {
   readonly live: boolean;
   readonly session: Session | null;
   readonly stage: Element;
-  readonly desk: Commands;
+  readonly commands: Commands;
   follow(session: Session): void;
   warn(trouble: string, wrong?: Wrong): void;
   requestUpdate(): void;
@@ -110,7 +110,7 @@ export class Runs {
     const { openCompare } = await import("./compare.ts");
     await openCompare(async (lines, instead) => {
       const own = instead ? this.kept : "";
-      const wrong = await this.page.desk.run(lines);
+      const wrong = await this.page.commands.run(lines);
       if (!wrong) this.aside ||= own;
       return wrong;
     }, this.outputOf);
@@ -118,7 +118,7 @@ export class Runs {
 
   /** Ends a comparison. If a preset comparison replaced the user's run, it offers to restore that run. */
   endCompare = async (): Promise<void> => {
-    await this.page.desk.run("compare end");
+    await this.page.commands.run("compare end");
     this.before = this.aside;
     this.aside = "";
     this.page.requestUpdate();

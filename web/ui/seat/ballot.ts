@@ -78,7 +78,7 @@ interface LessonWindow extends Window {
   document: Document;
 }
 type Lesson = HTMLElement & { phase: string; choose(guess: number): Promise<void> };
-type App = HTMLElement & { desk: { look(line: string): Promise<{ text: string } | undefined> } };
+type App = HTMLElement & { commands: { look(line: string): Promise<{ text: string } | undefined> } };
 
 let heard: ((event: MessageEvent) => void) | null = null;
 
@@ -104,7 +104,9 @@ function repair(
       };
       app.addEventListener("frame", begin, { once: true });
     } else if (event.data?.partita === "solved") {
-      void app.desk.look("show script").then((run) => order(`class repaired ${step}\n${run?.text ?? ""}`));
+      void app.commands
+        .look("show script")
+        .then((run) => order(`class repaired ${step}\n${run?.text ?? ""}`));
     }
   };
   addEventListener("message", heard);

@@ -1,5 +1,5 @@
-// The worker that reviews one draft of the writing desk (engine/course/editor). It posts the quick part of the review, and
-// then the slow part. The desk ends the worker when the draft changes.
+// The worker that reviews one draft of the editor (engine/course/editor). It posts the quick part of the review, and
+// then the slow part. The editor ends the worker when the draft changes.
 
 import type { ToWorker } from "./messages.ts";
 import { Program } from "./worker-program.ts";

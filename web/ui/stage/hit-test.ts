@@ -43,13 +43,13 @@ function flightAt(
   touch: boolean,
 ): Thing | null {
   let best: Flight | null = null;
-  let least = touch ? flightNear.touch : flightNear.mouse;
+  let minDistance = touch ? flightNear.touch : flightNear.mouse;
   for (const f of frame.flights) {
     const spot = f.log === index ? spotOf(b, frame, f, progressOf(f, ahead)) : null;
     const d = spot ? Math.hypot(spot.x - x, spot.y - y) : Infinity;
-    if (d < least) {
+    if (d < minDistance) {
       best = f;
-      least = d;
+      minDistance = d;
     }
   }
   return best && flightOf(frame, best);

@@ -33,16 +33,16 @@ export class LagCurves {
   /** Renders a small chart of a group's lag. Renders nothing with too few samples or very little lag. */
   draw(group: string): TemplateResult | typeof nothing {
     const list = this.seen.get(group) ?? [];
-    const most = Math.max(...list.map((sample) => sample.lag));
-    if (list.length < 3 || most < 10) return nothing;
+    const maxLag = Math.max(...list.map((sample) => sample.lag));
+    if (list.length < 3 || maxLag < 10) return nothing;
     // The chart starts at the smallest lag, so that growth is visible on top of a large lag. Its range is at least
     // minLagRange, so that a steady lag stays flat.
-    const least = Math.max(0, Math.min(most - minLagRange, ...list.map((sample) => sample.lag)));
+    const minLag = Math.max(0, Math.min(maxLag - minLagRange, ...list.map((sample) => sample.lag)));
     const first = list[0]!.at;
     const span = Math.max(1, list[list.length - 1]!.at - first);
     const points = list.map(
       ({ at, lag }) =>
-        `${(((at - first) / span) * width).toFixed(1)},${(height - 1 - ((lag - least) / (most - least)) * (height - 2)).toFixed(1)}`,
+        `${(((at - first) / span) * width).toFixed(1)},${(height - 1 - ((lag - minLag) / (maxLag - minLag)) * (height - 2)).toFixed(1)}`,
     );
     return html`<svg class="lag-curve" viewBox="0 0 ${width} ${height}" preserveAspectRatio="none" role="img" aria-label=${words.lagCurve(list[0]!.lag, list[list.length - 1]!.lag)}>${svg`<polyline points=${points.join(" ")}></polyline>`}</svg>`;
   }

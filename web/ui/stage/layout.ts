@@ -118,8 +118,8 @@ const gap = 12;
 const brokersFrom = { usual: 320, low: 280 };
 
 export function layout(wanted: Needs): Layout {
-  const least = wanted.low ? brokersFrom.low : brokersFrom.usual;
-  const needs = wanted.width < least * wanted.unit ? { ...wanted, followers: 0 } : wanted;
+  const minWidth = wanted.low ? brokersFrom.low : brokersFrom.usual;
+  const needs = wanted.width < minWidth * wanted.unit ? { ...wanted, followers: 0 } : wanted;
   const partitions = needs.topics.reduce((sum, n) => sum + n, 0);
   if (partitions > maxTapes)
     return needs.low ? lowList(needs, partitions) : place(needs, needs.unit, looks[2]!, "list");
@@ -188,8 +188,8 @@ function belowCells(
   look: Look,
   needs: Needs,
 ): Pick<Layout, "lines" | "lineH" | "railH"> & { height: number } {
-  const most = needs.width < phone * needs.unit ? maxShownLines.phone : maxShownLines.usual;
-  const lines = look.lines && needs.groups.length > 1 ? Math.min(most, needs.groups.length) : 0;
+  const maxLines = needs.width < phone * needs.unit ? maxShownLines.phone : maxShownLines.usual;
+  const lines = look.lines && needs.groups.length > 1 ? Math.min(maxLines, needs.groups.length) : 0;
   const railH = needs.followers > 0 ? rail * look.rails : 0;
   return { lines, lineH: lines && line, railH, height: line * lines + railH * needs.followers };
 }
@@ -228,14 +228,16 @@ function place(needs: Needs, unit: number, look: Look, form: Layout["form"], ter
   const left = whole(inset + names);
   const columns = Math.max(2, Math.min(maxCells, Math.ceil((end - left) / cellW)));
   const { lines, lineH, railH } = belowCells(look, needs);
-  const least = rowHeight(look, needs) * unit;
+  const minHeight = rowHeight(look, needs) * unit;
   const headH = headOf(needs) * unit;
   const footH = owners.length > 0 ? (terse ? headH : foot * unit) : 0;
   const below = terse ? 0 : footH;
   const heads = counts.filter((n) => n > 0).length;
   const room = needs.height - heads * headH - below;
   const pitch =
-    form === "list" || rows === 0 ? least : Math.max(least, Math.min(room / rows, least + 16 * unit));
+    form === "list" || rows === 0
+      ? minHeight
+      : Math.max(minHeight, Math.min(room / rows, minHeight + 16 * unit));
 
   const result: Layout = {
     form,
@@ -278,14 +280,14 @@ function place(needs: Needs, unit: number, look: Look, form: Layout["form"], ter
 function columnsOf(needs: Needs, unit: number, small: boolean, rows: number): Column[] {
   const usual = (small ? 66 : needs.width < half * unit ? 104 : 132) * unit;
   const between = (small ? 7 : gap) * unit;
-  const most = needs.width * (small ? 0.5 : 0.55);
+  const maxWidth = needs.width * (small ? 0.5 : 0.55);
   const columns: Column[] = [];
   let taken = 0;
   for (const members of needs.groups) {
     const places =
       !small && rows >= placesFrom && members > 1 && members <= maxPlaces && columns.length === 0;
     const width = places ? (42 + 46 * members) * unit : usual;
-    if (taken + width > most && columns.length > 0) break;
+    if (taken + width > maxWidth && columns.length > 0) break;
     taken += width + between;
     columns.push({ left: 0, width, members: places });
   }

@@ -82,7 +82,7 @@ export function handleAt(
   const far = lines ? reach : reachBetween;
   // If both markers are at the same point, choose the consumer's position, not the committed offset.
   let best: Handle | null = null;
-  let least = touch ? far.touch : far.mouse;
+  let minDistance = touch ? far.touch : far.mouse;
   const row = l.rows.findIndex((box) =>
     lines ? y >= box.top && y < box.bottom : y >= box.cells && y < box.lines,
   );
@@ -90,9 +90,9 @@ export function handleAt(
     // If groups have no lines below the cells, the consumer's position is not drawn.
     if (!lines && h.what === "position") continue;
     const d = lines ? Math.hypot(x - h.x, y - h.y) : Math.abs(x - h.x);
-    if (d <= least) {
+    if (d <= minDistance) {
       best = h;
-      least = d;
+      minDistance = d;
     }
   }
   return best;

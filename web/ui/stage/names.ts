@@ -11,27 +11,27 @@ const namesOf = (list: { name: string }[]): string[] => list.map((one) => one.na
 /** Remembers the results, because the stage asks for the same names several times a second. */
 const results = new Map<string, string>();
 
-/** Shortens a name to `most` characters, so that it still differs from the other names in the list. */
-export function shorten(name: string, list: { name: string }[], most: number): string {
-  if (name.length <= most) return name;
-  const key = `${most} ${list.length} ${list[0]?.name} ${list.at(-1)?.name} ${name}`;
+/** Shortens a name to `maxLength` characters, so that it still differs from the other names in the list. */
+export function shorten(name: string, list: { name: string }[], maxLength: number): string {
+  if (name.length <= maxLength) return name;
+  const key = `${maxLength} ${list.length} ${list[0]?.name} ${list.at(-1)?.name} ${name}`;
   if (results.size > 2000) results.clear();
-  if (!results.has(key)) results.set(key, shortName(name, namesOf(list), most));
+  if (!results.has(key)) results.set(key, shortName(name, namesOf(list), maxLength));
   return results.get(key)!;
 }
 
-export const shortTopic = (frame: Frame, topic: number, most: number): string =>
+export const shortTopic = (frame: Frame, topic: number, maxLength: number): string =>
   shorten(
     frame.topics[topic]?.name ?? "",
     frame.topics.filter((t) => t.inView),
-    most,
+    maxLength,
   );
 
-export const shortGroup = (frame: Frame, group: Group, most: number): string =>
-  shorten(group.name, frame.groups, most);
+export const shortGroup = (frame: Frame, group: Group, maxLength: number): string =>
+  shorten(group.name, frame.groups, maxLength);
 
-export const shortMember = (group: Group, name: string, most: number): string =>
-  shorten(name, group.members, most);
+export const shortMember = (group: Group, name: string, maxLength: number): string =>
+  shorten(name, group.members, maxLength);
 
 /** Returns the names of all topics, groups and members of a frame. */
 export const allNames = (frame: Frame | null): string[] =>

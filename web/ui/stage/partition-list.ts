@@ -45,7 +45,7 @@ export function partitionList(
   choose: (log: number) => void,
 ): TemplateResult {
   const list = listed(frame, group);
-  const most = Math.max(10, ...list.map((item) => item.lag));
+  const maxLag = Math.max(10, ...list.map((item) => item.lag));
   const name = frame.groups[group]?.name ?? "";
   const several = frame.topics.filter((t) => t.inView).length > 1;
   const count = list.length < frame.partitions ? words.these(list.length) : words.allOf(list.length);
@@ -60,6 +60,6 @@ export function partitionList(
       const log = frame.logs[item.log]!;
       const label = (several ? `${frame.topics[log.topic]?.name ?? ""}-` : "") + log.partition;
       return html`${titled && log.partition === 0 ? html`<b class="topic">${shortTopic(frame, log.topic, lettersIn(l.right - l.inset, 16 * l.unit))}</b>` : nothing}<button type="button" aria-pressed=${item.log === here} class=${log.problem ? "bad" : ""} aria-label=${`${words.listed(label, item.owner, item.lag)} ${log.problem}`.trim()} @click=${() => choose(item.log)}>
-        <b>${titled ? log.partition : label}</b> <span>${log.problem || (item.owner && shortMember(frame.groups[group]!, item.owner, l.right < 400 * l.unit ? 6 : 10))}</span>${item.lag < 0 ? html`<em>?</em>` : nothing}<i .style=${`width:${item.lag > 0 ? Math.max(2, (100 * item.lag) / most) : 0}%`}></i></button>`;
+        <b>${titled ? log.partition : label}</b> <span>${log.problem || (item.owner && shortMember(frame.groups[group]!, item.owner, l.right < 400 * l.unit ? 6 : 10))}</span>${item.lag < 0 ? html`<em>?</em>` : nothing}<i .style=${`width:${item.lag > 0 ? Math.max(2, (100 * item.lag) / maxLag) : 0}%`}></i></button>`;
     })}</div></section>`;
 }

@@ -167,14 +167,14 @@ function drawOffscreenArrow(b: Brush, text: string, colour: string): void {
 function drawCompacted(b: Brush): void {
   const { layout: l, log, row } = b;
   let from = 0;
-  let most = 0;
+  let longestRun = 0;
   for (let i = 0, n = 0; i < log.cells.length; i++) {
     n = log.cells[i]! & Cell.gap && at(b, log.first + i) >= l.left ? n + 1 : 0;
-    if (n > most) from = log.first + i + 1 - (most = n);
+    if (n > longestRun) from = log.first + i + 1 - (longestRun = n);
   }
-  if (most === 0) return;
+  if (longestRun === 0) return;
   const style = { ...styleOf(b, b.palette.ink2), weight: 400 };
-  const room = most * l.cellW;
+  const room = longestRun * l.cellW;
   const text = [words.compactedLong, words.compacted].find((t) => widthOf(b.ctx, t, fontOf(style)) < room);
   const x = at(b, from) + (room + 3 * l.unit) / 2;
   if (text) b.labels.put(b.ctx, text, x, row.cells + l.cellH / 2, style);
@@ -212,8 +212,8 @@ function drawWarning(b: Brush, text: string, x: number, align: "left" | "right")
   const { ctx, layout: l, palette: p, row } = b;
   if (!l.rulers) return;
   const style = { align, size: 15 * l.unit, family: p.sans, weight: 600, colour: p.bad } as const;
-  const least = align === "right" ? l.left + widthOf(ctx, text, fontOf(style)) : l.left;
-  b.labels.put(ctx, text, Math.max(x, least), row.cells - 12 * l.unit, style);
+  const minX = align === "right" ? l.left + widthOf(ctx, text, fontOf(style)) : l.left;
+  b.labels.put(ctx, text, Math.max(x, minX), row.cells - 12 * l.unit, style);
 }
 
 /** Draws crossed-out boxes in place of records that no longer exist. */

@@ -157,7 +157,7 @@ export class PartitaStage extends LightElement {
       unit: parseFloat(getComputedStyle(document.documentElement).fontSize) / 16,
       topics: partitionsOf(frame),
       groups: frame.groups.map((g) => g.members.length),
-      followers: frame.logs.reduce((most, log) => Math.max(most, followers(log).length), 0),
+      followers: frame.logs.reduce((max, log) => Math.max(max, followers(log).length), 0),
       ratio: devicePixelRatio || 1,
       low: this.low,
       covered: this.covered,
