@@ -140,7 +140,8 @@ export function actions(person: Person, run: (line: string) => void): TemplateRe
   return html`<section class="actions" aria-label=${words.title}>
     ${
       topic
-        ? html`<form @submit=${send}><label>${words.key} <input name="key" value=${exampleOf(person)} @focus=${(e: FocusEvent) => (e.target as HTMLInputElement).select()} autocomplete="off" spellcheck="false" maxlength="200"></label>
+        ? html`<form @submit=${send}><label>${words.key} <input name="key" value=${exampleOf(person)}
+          @focus=${(e: FocusEvent) => (e.target as HTMLInputElement).select()} autocomplete="off" spellcheck="false" maxlength="200"></label>
       <button class=${grave || helps ? "" : "primary"}>${words.send}</button></form>`
         : html`<span></span>`
     }
@@ -148,7 +149,8 @@ export function actions(person: Person, run: (line: string) => void): TemplateRe
       frame && !guest
         ? actionsFor(frame).map(
             (a) =>
-              html`<button type="button" class=${a.undoes ? "undoes" : ""} title=${a.line} @click=${(e: MouseEvent) => e.detail < 2 && run(lineNow(person.frame, a))}>${withShortNames(a.label, () => allNames(frame), 20)}</button>`,
+              html`<button type="button" class=${a.undoes ? "undoes" : ""} title=${a.line}
+                @click=${(e: MouseEvent) => e.detail < 2 && run(lineNow(person.frame, a))}>${withShortNames(a.label, () => allNames(frame), 20)}</button>`,
           )
         : nothing
     }</section>`;

@@ -334,7 +334,8 @@ export class PartitaApp extends StageHost {
   private beside(frame: Frame | null): TemplateResult | typeof nothing {
     if (!frame?.compared) return nothing;
     void import("../run/compare.ts");
-    return html`<partita-compare .frame=${frame} .low=${this.opened.low(frame)} .end=${this.runs.endCompare} .pick=${this.opened.pickIn(true)} .selected=${this.opened.selectionIn(true)} .act=${this.act} .same=${this.same}
+    return html`<partita-compare .frame=${frame} .low=${this.opened.low(frame)} .end=${this.runs.endCompare}
+      .pick=${this.opened.pickIn(true)} .selected=${this.opened.selectionIn(true)} .act=${this.act} .same=${this.same}
       @say=${this.say} @toggle-play=${this.toggle}></partita-compare>`;
   }
 
@@ -350,7 +351,8 @@ export class PartitaApp extends StageHost {
     if (this.tour?.view) return this.tour.controls();
     const console =
       this.opened.console || this.keepsConsole
-        ? html`<partita-console .commands=${this.commands} .entries=${this.commands.entries} .version=${this.version} .watching=${this.watching} .topic=${frame?.topics[0]?.name} @close=${this.opened.turnConsole}></partita-console>`
+        ? html`<partita-console .commands=${this.commands} .entries=${this.commands.entries} .version=${this.version}
+          .watching=${this.watching} .topic=${frame?.topics[0]?.name} @close=${this.opened.turnConsole}></partita-console>`
         : null;
     if (this.watching) {
       void import("./real-cluster.ts");
@@ -367,23 +369,49 @@ export class PartitaApp extends StageHost {
     const { frame, live, opened, tour } = this;
     const banner = this.banner.content(frame);
     if (!this.drawn) return banner;
+    const topLine =
+      tour?.headline() ??
+      this.apps?.headline() ??
+      safely(() =>
+        headline(
+          frame,
+          live,
+          (question) => void opened.ask(question),
+          this.runs.before ? this.runs.goBack : null,
+          this.offerHelps(frame),
+        ),
+      );
+    const projectorView =
+      this.large && frame
+        ? this.large(frame, {
+            room: this.room,
+            others: this.getAttribute("others") ?? "",
+            standing: this.standing,
+            link: this.banner.link,
+            run: this.guest ? null : (line) => void this.run(line),
+          })
+        : nothing;
     return html`
       ${banner}
       ${this.apps?.tabs()}
-      ${tour?.headline() ?? this.apps?.headline() ?? safely(() => headline(frame, live, (question) => void opened.ask(question), this.runs.before ? this.runs.goBack : null, this.offerHelps(frame)))}
+      ${topLine}
       ${this.helps?.render()}
       ${this.taught ? nothing : goals(frame)}
       <div class="stages ${frame?.compared ? "two" : ""}">
-        <partita-stage .simple=${tour?.view ?? null} .selected=${opened.selectionIn(false)} .low=${opened.low(frame)} .act=${this.act} .same=${this.same} .watching=${this.watching} .showTopic=${this.watching ? null : this.showTopic} .explains=${!tour && (frame?.headline.seq ?? 0) === 0 && !this.watching}
+        <partita-stage .simple=${tour?.view ?? null} .selected=${opened.selectionIn(false)} .low=${opened.low(frame)} .act=${this.act}
+          .same=${this.same} .watching=${this.watching} .showTopic=${this.watching ? null : this.showTopic}
+          .explains=${!tour && (frame?.headline.seq ?? 0) === 0 && !this.watching}
           @pick=${(e: CustomEvent<Thing>) => opened.pickIn(false)(e.detail)} @say=${this.say} @toggle-play=${this.toggle}
-          @line=${(e: CustomEvent<string>) => void this.run(e.detail)} @refused=${(e: CustomEvent<string>) => this.warn(e.detail)} @arranged=${this.arranged}></partita-stage>
+          @line=${(e: CustomEvent<string>) => void this.run(e.detail)}
+          @refused=${(e: CustomEvent<string>) => this.warn(e.detail)} @arranged=${this.arranged}></partita-stage>
         ${this.beside(frame)}
         ${this.apps?.picture()}
         ${safely(() => opened.content(frame))}
       </div>
       ${safely(() => this.below(frame))}
-      ${this.large && frame ? this.large(frame, { room: this.room, others: this.getAttribute("others") ?? "", standing: this.standing, link: this.banner.link, run: this.guest ? null : (line) => void this.run(line) }) : nothing}
-      <partita-transport .commands=${this.commands} .spot=${this.spot || (tour?.spoken ?? "")} .notes=${tour?.view ? noNotes : this.notes} .live=${live} .paused=${frame?.paused ?? false} .speed=${frame?.speed ?? 1000} .time=${frame?.time ?? 0}></partita-transport>
+      ${projectorView}
+      <partita-transport .commands=${this.commands} .spot=${this.spot || (tour?.spoken ?? "")} .notes=${tour?.view ? noNotes : this.notes}
+        .live=${live} .paused=${frame?.paused ?? false} .speed=${frame?.speed ?? 1000} .time=${frame?.time ?? 0}></partita-transport>
       ${tour?.view ? tour.exit() : nothing}`;
   }
 }

@@ -56,11 +56,14 @@ export class Banner {
     const mend = (wrong: Wrong): TemplateResult =>
       html`<button type="button" @click=${() => void runs.mend(wrong)}>${words.mend}</button>`;
     if (link.kind === "failed")
-      return html`<div class="banner bad" role="alert"><span>${link.why} ${runs.script && words.scriptKept}</span>${runs.script ? mend({ ...link, script: runs.script }) : reload()}</div>`;
+      return html`<div class="banner bad"
+        role="alert"><span>${link.why} ${runs.script && words.scriptKept}</span>${runs.script ? mend({ ...link, script: runs.script }) : reload()}</div>`;
     if (link.kind === "reconnecting")
       return html`<div class="banner" role="status"><span>${link.why} ${words.tryingAgain}</span></div>`;
     if (this.trouble)
-      return html`<div class="banner bad low" role="alert"><span>${this.trouble}</span>${wrong ? mend(wrong) : nothing}${this.outdated ? reload() : nothing}<button type="button" @click=${() => this.show("")}>${words.close}</button></div>`;
+      return html`<div class="banner bad low"
+        role="alert"><span>${this.trouble}</span>${wrong ? mend(wrong) : nothing}${this.outdated ? reload() : nothing}<button type="button"
+        @click=${() => this.show("")}>${words.close}</button></div>`;
     if (frame?.trouble)
       return html`<div class="banner low" role="status"><span>${frame.trouble}</span></div>`;
     return nothing;

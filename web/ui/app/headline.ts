@@ -59,7 +59,11 @@ export type HelpsOffer = HelpsHeadline & { toggle: (() => void) | null };
 /** Renders the buttons "What helps?" and "Undo". A double click counts once, because the two swap places. */
 function helpsButtons(frame: Frame | null, { open, label, waits, undo, toggle }: HelpsOffer): TemplateResult {
   const once = (press: () => void) => (event: MouseEvent) => event.detail < 2 && press();
-  return html`${toggle && (open || (frame?.troubles[0]?.harms && !waits)) ? html`<button type="button" class="help primary" aria-expanded=${Boolean(open)} @click=${once(toggle)}>${label ?? words.helps}</button>` : nothing}
+  const helpsButton =
+    toggle && (open || (frame?.troubles[0]?.harms && !waits))
+      ? html`<button type="button" class="help primary" aria-expanded=${Boolean(open)} @click=${once(toggle)}>${label ?? words.helps}</button>`
+      : nothing;
+  return html`${helpsButton}
     ${undo ? html`<button type="button" class="help" @click=${once(undo)}>${words.undo}</button>` : nothing}`;
 }
 
@@ -82,8 +86,11 @@ export function headline(
   const below = begins || follows || outlook || more;
   const long = letters > (below ? longWrongFrom : longFrom);
   const longest = letters > (below ? longestWrongFrom : longestFrom);
+  const secondLine = below
+    ? html`<small>${begins || html`${consequences(short(follows))} ${short(helps.note || outlook)} <i>${short(more)}</i>`}</small>`
+    : nothing;
   return html`<section class="headline ${news?.tone === Tone.bad ? "grave" : ""} ${below ? "wrong" : ""}">
-    <div><p title=${text === whole ? nothing : whole} class=${longest ? "longest" : long ? "long" : ""}>${text}</p>${below ? html`<small>${begins || html`${consequences(short(follows))} ${short(helps.note || outlook)} <i>${short(more)}</i>`}</small>` : nothing}</div>
+    <div><p title=${text === whole ? nothing : whole} class=${longest ? "longest" : long ? "long" : ""}>${text}</p>${secondLine}</div>
     ${goBack ? html`<button type="button" class="plain why" @click=${goBack}>${words.goBack}</button>` : nothing}
     ${news?.why ? html`<button type="button" class="plain why" @click=${() => ask(news.why)}>${words.why}</button>` : nothing}
     ${helpsButtons(frame, helps)}</section>`;

@@ -235,7 +235,8 @@ export class Opened {
       go: (ms) => void this.go(ms, frame.paused),
       close: () => void this.show(""),
       why: asked
-        ? html`<partita-why .commands=${page.commands} .question=${typeof asked === "string" ? asked : this.drawers.questionOf(asked)} .elsewhere=${this.elsewhere} .live=${page.live} .paused=${frame.paused} .time=${frame.time}
+        ? html`<partita-why .commands=${page.commands} .question=${typeof asked === "string" ? asked : this.drawers.questionOf(asked)}
+          .elsewhere=${this.elsewhere} .live=${page.live} .paused=${frame.paused} .time=${frame.time}
         @setting=${(event: CustomEvent<Setting>) => void this.settingOf(event.detail)}></partita-why>`
         : nothing,
       notes: page.notes,

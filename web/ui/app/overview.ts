@@ -88,18 +88,30 @@ export class PartitaOverview extends LightElement {
 
   private fact(label: string, n: number, which: unknown, grave = true): TemplateResult {
     const unknown = n === 0 && this.overview?.partly;
-    return html`<li class=${unknown ? "some" : n === 0 ? "" : grave ? "bad" : "some"}>${label}<b>${unknown ? "?" : count(n)}</b>${n === 0 ? nothing : html`<small>${which}</small>`}</li>`;
+    return html`<li
+      class=${
+        unknown ? "some" : n === 0 ? "" : grave ? "bad" : "some"
+      }>${label}<b>${unknown ? "?" : count(n)}</b>${n === 0 ? nothing : html`<small>${which}</small>`}</li>`;
   }
 
   private table({ groups, count: all, partly }: Lags): TemplateResult {
     const note = partly ? html`<p>${words.groupsMissing}</p>` : nothing;
     if (all === 0) return partly ? html`${note}` : html`<p>${words.noGroups}</p>`;
     return html`<table>
-      <thead><tr><th scope="col">${words.group}</th><th scope="col" class="lag">${words.lag}</th><th scope="col">${words.state}</th><th scope="col">${words.topics}</th></tr></thead>
+      <thead><tr><th scope="col">${words.group}</th><th scope="col" class="lag">${words.lag}</th>
+      <th scope="col">${words.state}</th><th scope="col">${words.topics}</th></tr></thead>
       <tbody>${groups.map(
         (g) => html`<tr>
         <th scope="row">${this.link("group", g.name)}</th>
-        <td class="lag">${g.lag === null ? (g.state && !g.partly ? words.uncommitted : words.unknown) : g.partly ? words.atLeast(count(g.lag)) : count(g.lag)}</td>
+        <td class="lag">${
+          g.lag === null
+            ? g.state && !g.partly
+              ? words.uncommitted
+              : words.unknown
+            : g.partly
+              ? words.atLeast(count(g.lag))
+              : count(g.lag)
+        }</td>
         <td>${g.state || words.silent}</td>
         <td>${g.topics.map((name, i) => html`${i ? ", " : ""}${this.link("topic", name)}`)}</td></tr>`,
       )}</tbody></table>${all > groups.length ? html`<p>${words.moreGroups(all - groups.length)}</p>` : nothing}${note}`;

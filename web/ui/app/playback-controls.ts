@@ -95,6 +95,7 @@ export class PartitaTransport extends LightElement {
   private speeds(): TemplateResult {
     const speed = this.speed / 1000;
     const list = speeds.includes(speed) ? speeds : [...speeds, speed].sort((a, b) => a - b);
-    return html`<select aria-label=${words.speed} @change=${this.setSpeed}>${list.map((s) => html`<option value=${s} .selected=${s === speed}>${s}×</option>`)}</select>`;
+    const speedOptions = list.map((s) => html`<option value=${s} .selected=${s === speed}>${s}×</option>`);
+    return html`<select aria-label=${words.speed} @change=${this.setSpeed}>${speedOptions}</select>`;
   }
 }

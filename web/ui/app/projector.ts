@@ -70,7 +70,9 @@ export function projector(frame: Frame, { room, others, standing, link, run }: P
   const [open, closed] = projectorAddresses;
   const joins = !inTabs() && location.hash !== closed;
   return html`<section class="projector g${group?.hue ?? 1}" aria-label=${words.projector}>
-    <p class="news ${away || headline.tone === Tone.bad ? "grave" : ""}">${away || headline.text || welcomeLive()}${below && !away ? html`<small>${below}</small>` : nothing}</p>
+    <p class="news ${away || headline.tone === Tone.bad ? "grave" : ""}">${away || headline.text || welcomeLive()}${
+      below && !away ? html`<small>${below}</small>` : nothing
+    }</p>
     <div class="places" .style=${`--columns:${columns};--rows:${rows}`}>${frame.logs.map((log, i) => {
       const label = (several ? `${frame.topics[log.topic]?.name ?? ""}-` : "") + log.partition;
       return place(
@@ -96,10 +98,28 @@ export function projector(frame: Frame, { room, others, standing, link, run }: P
         : nothing
     }
     ${joins ? join(room, others, standing) : nothing}
-    <footer><a class="button" href="#">${words.back}</a>${run ? html`${inTabs() ? nothing : html`<button type="button" @click=${() => dispatchEvent(new Event("partita-choose"))}>${words.askClass}</button>`}${producers(frame, run)}` : nothing}
-      <span class="count">${pointed ? html`<mark>${words.lookAt(pointed)}</mark>` : nothing}${members.length > 0 ? words.members(members.length) : nothing}</span>
+    <footer><a class="button" href="#">${words.back}</a>${
+      run
+        ? html`${
+            inTabs()
+              ? nothing
+              : html`<button type="button"
+                @click=${() => dispatchEvent(new Event("partita-choose"))}>${words.askClass}</button>`
+          }${producers(frame, run)}`
+        : nothing
+    }
+      <span class="count">${
+        pointed ? html`<mark>${words.lookAt(pointed)}</mark>` : nothing
+      }${members.length > 0 ? words.members(members.length) : nothing}</span>
       ${joins || inTabs() ? nothing : html`<span class="address">${new URL(others || location.origin).host}${at("/room/")}<b>${room}</b></span>`}
-      ${inTabs() ? nothing : joins ? html`<a class="button" href=${closed}>${words.close}</a>` : html`<a class="button primary" href=${open}>${words.joinShort}</a>`}</footer></section>`;
+      ${
+        inTabs()
+          ? nothing
+          : joins
+            ? html`<a class="button" href=${closed}>${words.close}</a>`
+            : html`<a class="button primary"
+              href=${open}>${words.joinShort}</a>`
+      }</footer></section>`;
 }
 
 /** Renders the button that adds a producer, or pauses and resumes the producers. */

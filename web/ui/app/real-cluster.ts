@@ -116,19 +116,25 @@ export class PartitaWatch extends LightElement {
         : list.map(
             (one, i) =>
               html`<li role="option" id="found-${i}" aria-selected=${i === this.at} @pointerdown=${() => this.choose(one)}>
-        <b>${one.name}</b><small>${words.kinds[one.kind]} · ${one.kind === "group" ? words.reads(one.detail) : words.partitions(Number(one.detail))}</small></li>`,
+        <b>${one.name}</b><small>${words.kinds[one.kind]} · ${
+          one.kind === "group" ? words.reads(one.detail) : words.partitions(Number(one.detail))
+        }</small></li>`,
           )
     }</ul>`;
   }
 
   protected override render(): TemplateResult {
     const seconds = Math.floor((this.now - this.came) / 1000);
+    const overviewPanel = this.whole
+      ? html`<partita-overview .session=${this.session} .choose=${(kind: string, name: string) => this.choose({ kind, name, detail: "" })}></partita-overview>`
+      : nothing;
     return html`${this.console}<section class="actions watch" aria-label=${words.title} @keydown=${this.escape}>
-      <form @submit=${(e: Event) => e.preventDefault()}><input type="search" role="combobox" aria-label=${words.find} aria-expanded=${this.found !== null} aria-controls="found"
+      <form @submit=${(e: Event) => e.preventDefault()}><input type="search" role="combobox"
+        aria-label=${words.find} aria-expanded=${this.found !== null} aria-controls="found"
         aria-activedescendant=${this.found?.length ? `found-${this.at}` : nothing} placeholder=${words.find} autocomplete="off" spellcheck="false"
         @focus=${this.search} @input=${this.search} @keydown=${this.key} @blur=${this.close}></form>
       ${this.found ? this.options(this.found) : nothing}
-      ${this.whole ? html`<partita-overview .session=${this.session} .choose=${(kind: string, name: string) => this.choose({ kind, name, detail: "" })}></partita-overview>` : nothing}
+      ${overviewPanel}
       <button type="button" aria-expanded=${this.whole} @click=${this.toggleOverview}>${words.whole}</button>
       <output class=${seconds > 4 ? "late" : ""} title=${words.aboutSeen}>${this.frame?.brokers.length ? words.seen(seconds) : nothing}</output></section>`;
   }

@@ -20,9 +20,21 @@ export function ofRoom({ room, frame, standing, large }: BarOfRun): TemplateResu
     : nothing;
   if (standing === Standing.watcher)
     return html`<span class="room-pill" title=${words.aboutWatched}>${words.watched}</span>${seat}`;
-  return html`<span class="room-pill ${inTabs() ? "wide" : ""}">${where}${frame ? html`<span class="wide"> · ${numbers.viewers(frame.viewers)} · ${numbers.tabs(frame.tabs)}</span>` : nothing}</span>
-        ${standing === Standing.owner ? nothing : html`<a class="button wide" href=${at("/present")} title=${guest ? words.aboutParticipants : words.aboutPresenters}>${guest ? words.participant : words.presenter}</a>`}
+  const audience = frame
+    ? html`<span class="wide"> · ${numbers.viewers(frame.viewers)} · ${numbers.tabs(frame.tabs)}</span>`
+    : nothing;
+  const roleLink =
+    standing === Standing.owner
+      ? nothing
+      : html`<a class="button wide" href=${at("/present")}
+        title=${guest ? words.aboutParticipants : words.aboutPresenters}>${guest ? words.participant : words.presenter}</a>`;
+  const remoteButton =
+    standing === Standing.presenter
+      ? html`<button type="button" class="primary hand" @click=${() => dispatchEvent(new Event("partita-presents"))}>${words.remote}</button>`
+      : nothing;
+  return html`<span class="room-pill ${inTabs() ? "wide" : ""}">${where}${audience}</span>
+        ${roleLink}
         <a class="button bare wide" data-key="p" href=${large ? "#" : "#projector"} title=${words.forAClass}>${words.projector}</a>
-        ${standing === Standing.presenter ? html`<button type="button" class="primary hand" @click=${() => dispatchEvent(new Event("partita-presents"))}>${words.remote}</button>` : nothing}
+        ${remoteButton}
         ${seat}`;
 }

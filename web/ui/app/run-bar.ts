@@ -35,6 +35,17 @@ export function drawRunBar(run: BarOfRun): void {
 
 const content = (run: BarOfRun): TemplateResult =>
   html`${run.ofRoom?.(run) ?? nothing}
-      <button type="button" class="bare" aria-label=${words.console} aria-expanded=${run.console} @click=${run.turnConsole}>${icons.console()}<span>${words.console}</span></button>
-      ${run.live || run.taught ? nothing : html`<button type="button" class="bare wide" @click=${run.share}>${run.copied ? words.linkCopied : words.share}</button>`}
-      ${run.taught ? html`<button type="button" class="bare" @click=${run.settings}>${words.settings}</button>` : html`<button type="button" class="bare" aria-label=${words.more} aria-haspopup="dialog" @click=${run.more}>${icons.more()}<span>${words.more}</span></button>`}`;
+      <button type="button" class="bare" aria-label=${words.console} aria-expanded=${run.console}
+        @click=${run.turnConsole}>${icons.console()}<span>${words.console}</span></button>
+      ${
+        run.live || run.taught
+          ? nothing
+          : html`<button type="button" class="bare wide"
+            @click=${run.share}>${run.copied ? words.linkCopied : words.share}</button>`
+      }
+      ${
+        run.taught
+          ? html`<button type="button" class="bare" @click=${run.settings}>${words.settings}</button>`
+          : html`<button type="button" class="bare" aria-label=${words.more} aria-haspopup="dialog"
+            @click=${run.more}>${icons.more()}<span>${words.more}</span></button>`
+      }`;

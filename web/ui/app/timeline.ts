@@ -48,7 +48,8 @@ export class PartitaTimeline extends LightElement {
       <span class="gone" data-part=${part(this.time / end)}></span>
       ${this.ticks(end)}
       <input type="range" min="0" max=${end} step="10" .value=${String(this.time)} aria-label=${words.instant}
-        aria-valuetext=${words.instantOf(duration(this.time), duration(end))} @input=${(e: Event) => void this.seek(Number((e.target as HTMLInputElement).value))}>
+        aria-valuetext=${words.instantOf(duration(this.time), duration(end))}
+        @input=${(e: Event) => void this.seek(Number((e.target as HTMLInputElement).value))}>
     </div>`;
   }
 

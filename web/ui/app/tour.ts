@@ -164,10 +164,15 @@ export class Tour {
   /** Renders the form for an order, and the button for the next step. Only one of the two buttons is red. */
   controls(): TemplateResult {
     const { next } = this.step;
+    const nextStep = next
+      ? html`<p class="next-step"><span id="next-reason">${next.reason}</span> <button type="button"
+        class="primary" aria-describedby="next-reason" @click=${this.advance}>${next.label}</button></p>`
+      : nothing;
     return html`<section class="actions">
-      <form @submit=${this.sendOrder}><label>${words.order} <input value=${words.example} required pattern=".*\\S.*" maxlength="12" autocomplete="off" spellcheck="false" @input=${this.editDraft}></label>
+      <form @submit=${this.sendOrder}><label>${words.order} <input value=${words.example} required
+        pattern=".*\\S.*" maxlength="12" autocomplete="off" spellcheck="false" @input=${this.editDraft}></label>
         <button class=${next ? "" : "primary"}>${words.send}</button></form>
-      ${next ? html`<p class="next-step"><span id="next-reason">${next.reason}</span> <button type="button" class="primary" aria-describedby="next-reason" @click=${this.advance}>${next.label}</button></p>` : nothing}</section>`;
+      ${nextStep}</section>`;
   }
 
   /** Renders the button that leaves the tour for the whole playground. */

@@ -71,16 +71,20 @@ async function begin(event: SubmitEvent): Promise<void> {
 
 function content(): TemplateResult {
   return html`<form @submit=${begin}>
-    <header><h2>${words.choose}</h2><button type="button" class="quiet" aria-label=${words.close} @click=${() => dialog!.close()}>${icons.close()}</button></header>
+    <header><h2>${words.choose}</h2><button type="button" class="quiet" aria-label=${words.close}
+      @click=${() => dialog!.close()}>${icons.close()}</button></header>
     <p>${words.chooseHint}</p>
     ${wrong ? html`<p class="bad" role="alert">${wrong}</p>` : nothing}
     ${parts.map(({ title, lessons }) => {
       const names = lessons.map(({ name }) => name);
       const all = names.every((name) => chosen.has(name));
-      return html`<fieldset><legend>${title}<button type="button" class="quiet" aria-pressed=${all} @click=${() => turn(names, !all)}>${words.all}</button></legend>
+      return html`<fieldset><legend>${title}<button type="button" class="quiet" aria-pressed=${all}
+        @click=${() => turn(names, !all)}>${words.all}</button></legend>
         ${lessons.map(
           ({ name, minutes, question }) =>
-            html`<label><input type="checkbox" name=${name} .checked=${chosen.has(name)} @change=${(e: Event) => turn([name], (e.target as HTMLInputElement).checked)}><span>${question}</span><small>${words.minutes(minutes)}</small></label>`,
+            html`<label><input type="checkbox" name=${name} .checked=${chosen.has(name)}
+              @change=${(e: Event) => turn([name], (e.target as HTMLInputElement).checked)}><span
+                >${question}</span><small>${words.minutes(minutes)}</small></label>`,
         )}</fieldset>`;
     })}
     <footer><button class="primary" ?disabled=${chosen.size === 0}>${words.begin(chosen.size)}</button></footer></form>`;

@@ -53,7 +53,8 @@ function endButton(say: (order: string) => Promise<void>, look: string): Templat
     if (detail <= 1 && button.textContent === words.closeSure) void say("close");
     else ask(button, true);
   };
-  return html`<button type="button" class=${look} .textContent=${words.close} @click=${press} @blur=${(event: Event) => ask(event.target as HTMLElement, false)}></button>`;
+  return html`<button type="button" class=${look} .textContent=${words.close} @click=${press}
+    @blur=${(event: Event) => ask(event.target as HTMLElement, false)}></button>`;
 }
 
 /** Renders the time since the on-call alert, or nothing before the alert. */
@@ -76,7 +77,8 @@ export function nightWall(
       <h1 aria-live="polite">${unsafeHTML(text.title)}</h1><div class="calls">${unsafeHTML(text.told)}</div>
       ${text.hints?.map((hint) => html`<div class="hint">${unsafeHTML(hint)}</div>`)}${promises(frame)}${refusalOf(translate(night.refused ?? ""))}</section>
     <section class="workplace">${night.since < 0 ? html`<p>${words.soon}</p>` : board(frame?.metrics ?? [])}
-      <partita-console class=${presents ? "" : "silent"} .commands=${commands} .entries=${entriesOf(night)} .version=${heard} .topic=${frame?.topics[0]?.name} @keydown=${keepKeys}></partita-console></section>
+      <partita-console class=${presents ? "" : "silent"} .commands=${commands} .entries=${entriesOf(night)}
+        .version=${heard} .topic=${frame?.topics[0]?.name} @keydown=${keepKeys}></partita-console></section>
     <footer>${
       presents
         ? html`${buttonOf(nextStep(asked), say, "primary")}${otherSteps(asked).map((step) => buttonOf(step, say))}${endButton(say, "quiet")}`
@@ -95,9 +97,11 @@ export function nightRemote(
 ): TemplateResult {
   const { text } = asked;
   const last = asked.night!.typed?.at(-1);
+  const otherButtons = otherSteps(asked).map((step) => buttonOf(step, say, "half"));
   return html`${remoteHead(asked.door, say)}
     <h1>${unsafeHTML(text.title)}</h1>
-    <p class="count">${timeSinceAlert(asked.night!, frame)} ${last ? html`<code>${last.line}</code>` : nothing}</p>${promises(frame)}${refusalOf(translate(asked.night!.refused ?? ""))}
+    <p class="count">${timeSinceAlert(asked.night!, frame)} ${last ? html`<code>${last.line}</code>` : nothing}</p>
+    ${promises(frame)}${refusalOf(translate(asked.night!.refused ?? ""))}
     ${text.hints?.map((hint) => html`<div class="hint">${unsafeHTML(hint)}</div>`)}
-    <footer>${endButton(say, "quiet half")}${otherSteps(asked).map((step) => buttonOf(step, say, "half"))}${buttonOf(nextStep(asked), say, "primary")}</footer>`;
+    <footer>${endButton(say, "quiet half")}${otherButtons}${buttonOf(nextStep(asked), say, "primary")}</footer>`;
 }

@@ -35,7 +35,8 @@ export function presenterPanel(presenter: PresenterPanel): TemplateResult {
     <ol class="list people">${groups.flatMap((group) => group.members.map((m) => person(frame!, group, m, presenter)))}</ol>
     <footer>
       <button type="button" class="quiet half" @click=${presenter.leave}>${words.showRoom}</button>
-      <button type="button" class=${sure ? "danger half" : "quiet half"} @click=${() => (sure ? run("class restart") : turn({ sure: true }))}>${sure ? words.sure : words.restart}</button>
+      <button type="button" class=${sure ? "danger half" : "quiet half"}
+        @click=${() => (sure ? run("class restart") : turn({ sure: true }))}>${sure ? words.sure : words.restart}</button>
       ${button(words.random, "class pick")}${button(words.holdAll, "class hold")}
       ${protocolOf(groups, run)}
       ${producers(frame, run)}
@@ -51,8 +52,16 @@ function person(frame: Frame, group: Group, m: Member, { open, run, turn }: Pres
   // Identify a tab's consumer by its name, because it gets a new member id when it rejoins.
   const id = m.kind === MemberKind.tab ? m.name : m.id || m.name;
   const owned = m.chips.map((c) => `${frame.topics[c.topic]?.name}-${c.partition}`).join(", ");
-  return html`<li><button type="button" class="plain" aria-expanded=${open === id} @click=${() => turn({ open: open === id ? "" : id })}><span>${m.name}</span><small>${m.status || owned}</small></button>
-    ${open === id ? html`<div class="choices-row">${actionsOf(group, m).map(([label, line]) => html`<button type="button" @click=${() => run(line)}>${label}</button>`)}</div>` : nothing}</li>`;
+  const memberButtons =
+    open === id
+      ? html`<div class="choices-row">${actionsOf(group, m).map(
+          ([label, line]) => html`<button type="button"
+            @click=${() => run(line)}>${label}</button>`,
+        )}</div>`
+      : nothing;
+  return html`<li><button type="button" class="plain" aria-expanded=${open === id}
+    @click=${() => turn({ open: open === id ? "" : id })}><span>${m.name}</span><small>${m.status || owned}</small></button>
+    ${memberButtons}</li>`;
 }
 
 function actionsOf(group: Group, m: Member): [string, string][] {

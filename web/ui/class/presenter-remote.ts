@@ -16,9 +16,20 @@ export function remote(asked: Asked, say: (order: string) => Promise<void>): Tem
   const { text, phase, votes = [], right = 0, list = [], question } = asked;
   const voting = phase === "vote" || phase === "talk" || phase === "again";
   const secret = voting && !asked.shown;
+  const outcome = asked.night
+    ? howItWent(asked.night)
+    : phase === "seen" || phase === "repair"
+      ? voteSummary(asked)
+      : html`<b>${asSentence(tally(asked))}</b> ${secret ? words.onlyYou : nothing}`;
+  const endButton = buttonOf(
+    { label: asked.night ? night.close : words.end, order: "close" },
+    say,
+    "quiet half",
+  );
+  const pickButton = buttonOf({ label: words.random, order: "pick" }, say, "quiet half");
   return html`${remoteHead(asked.door, say)}
     <h1>${unsafeHTML(phase === "situation" || asked.night ? text.title : text.asked)}</h1>
-    <p class="count">${asked.night ? howItWent(asked.night) : phase === "seen" || phase === "repair" ? voteSummary(asked) : html`<b>${asSentence(tally(asked))}</b> ${secret ? words.onlyYou : nothing}`}</p>
+    <p class="count">${outcome}</p>
     <ol class="tally">${text.answers.map(
       (answer, i) =>
         html`<li class=${right === i + 1 ? "yes" : ""}><span>${unsafeHTML(answer)}</span><b>${votes[i] ?? 0}</b></li>`,
@@ -26,7 +37,13 @@ export function remote(asked: Asked, say: (order: string) => Promise<void>): Tem
     ${phase === "repair" ? quickest(asked) : nothing}
     <ol class="list">${list.map(
       ({ titles, asked: done, voted = 0, right: correct = 0 }, i) =>
-        html`<li aria-current=${i + 1 === question ? "step" : nothing}><span>${inLanguage(titles)}</span>${done && voted > 0 ? html`<small>${words.right(correct)}</small>` : i + 1 === question ? html`<small>${words.now}</small>` : nothing}</li>`,
+        html`<li aria-current=${i + 1 === question ? "step" : nothing}><span>${inLanguage(titles)}</span>${
+          done && voted > 0
+            ? html`<small>${words.right(correct)}</small>`
+            : i + 1 === question
+              ? html`<small>${words.now}</small>`
+              : nothing
+        }</li>`,
     )}</ol>
-    <footer>${buttonOf({ label: asked.night ? night.close : words.end, order: "close" }, say, "quiet half")}${buttonOf({ label: words.random, order: "pick" }, say, "quiet half")}${otherSteps(asked).map((step) => buttonOf(step, say))}${buttonOf(nextStep(asked), say, "primary")}</footer>`;
+    <footer>${endButton}${pickButton}${otherSteps(asked).map((step) => buttonOf(step, say))}${buttonOf(nextStep(asked), say, "primary")}</footer>`;
 }

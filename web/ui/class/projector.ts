@@ -15,10 +15,23 @@ type Say = (order: string) => Promise<void>;
 /** Renders the projected screen of a lesson: the question, the stage and the answers. */
 export function wall(asked: Asked, say: Say, arranged: () => void): TemplateResult {
   const [news, below] = headline(asked);
+  const sidePart =
+    asked.phase === "situation"
+      ? asked.door?.closed
+        ? html`<p class="soon">${words.closedForNew}</p>`
+        : join()
+      : asked.phase === "repair"
+        ? quickest(asked)
+        : asked.night
+          ? whatWasTyped(asked.night)
+          : answers(asked);
+  const footButtons = asked.presents
+    ? buttons(asked, say)
+    : html`<a class="button primary" href=${`${seatPage()}?name=`} target="_blank">${words.takeSeat}</a>`;
   return html`<h1 class="asked" aria-live="polite">${news}</h1><div class="told">${below}</div>
     <partita-stage .legend=${true} @arranged=${arranged}></partita-stage>
-    <aside>${asked.phase === "situation" ? (asked.door?.closed ? html`<p class="soon">${words.closedForNew}</p>` : join()) : asked.phase === "repair" ? quickest(asked) : asked.night ? whatWasTyped(asked.night) : answers(asked)}</aside>
-    <footer>${asked.presents ? buttons(asked, say) : html`<a class="button primary" href=${`${seatPage()}?name=`} target="_blank">${words.takeSeat}</a>`}${asked.night ? nothing : round(asked)}<strong>${tally(asked)}</strong></footer>`;
+    <aside>${sidePart}</aside>
+    <footer>${footButtons}${asked.night ? nothing : round(asked)}<strong>${tally(asked)}</strong></footer>`;
 }
 
 /** Returns the heading and the text below it for the current phase. */
@@ -70,7 +83,9 @@ function answers({ text, votes, shown, right = 0, phase }: Asked): TemplateResul
   return html`<ol class="answers">${text.answers.map((answer, i) => {
     const look = right === 0 ? "" : right === i + 1 ? "yes" : "not";
     const n = counts?.[i] ?? 0;
-    return html`<li class=${look} .style=${`--n:${(100 * n) / all}%`}><i>${look === "yes" ? "✓" : i + 1}</i><span>${unsafeHTML(answer)}</span>${counts ? html`<b>${n}</b>` : nothing}</li>`;
+    const votes = counts ? html`<b>${n}</b>` : nothing;
+    return html`<li class=${look}
+      .style=${`--n:${(100 * n) / all}%`}><i>${look === "yes" ? "✓" : i + 1}</i><span>${unsafeHTML(answer)}</span>${votes}</li>`;
   })}</ol>`;
 }
 
@@ -92,7 +107,8 @@ const buttons = (asked: Asked, say: Say): TemplateResult =>
     ${buttonOf({ label: asked.night ? night.close : words.end, order: "close" }, say, "quiet")}`;
 
 const round = (asked: Asked): TemplateResult =>
-  html`<ol class="round" aria-label=${words.round}>${words.rounds.map((name, i) => html`<li aria-current=${i === roundOf(asked) ? "step" : nothing}>${name}</li>`)}</ol>`;
+  html`<ol class="round"
+    aria-label=${words.round}>${words.rounds.map((name, i) => html`<li aria-current=${i === roundOf(asked) ? "step" : nothing}>${name}</li>`)}</ol>`;
 
 /** Returns a status text: the vote count while the class votes, and otherwise the number of the current question. */
 export function tally({ phase, voted = 0, seats = 0, question, questions }: Asked): string {

@@ -228,10 +228,10 @@ export class Typing {
     render(
       this.options.map(
         (o, i) => html`<li role="option" id="console-option-${i}" aria-selected=${i === this.chosen}
-      @pointerdown=${(e: Event) => {
-        e.preventDefault();
-        this.acceptCompletion(i);
-      }}><b>${o.text}</b> <small>${translate(o.hint)}</small></li>`,
+          @pointerdown=${(e: Event) => {
+            e.preventDefault();
+            this.acceptCompletion(i);
+          }}><b>${o.text}</b> <small>${translate(o.hint)}</small></li>`,
       ),
       this.list,
     );

@@ -118,6 +118,10 @@ export class PartitaConsole extends LightElement {
     const example = this.watching
       ? "kafka-consumer-groups --describe --all-groups"
       : `consumer add c9 group=billing topics=${this.topic ?? "orders"}`;
+    const referenceLink =
+      reference && !this.watching
+        ? html`<a href=${reference} target="_blank" rel="noopener">${words.reference}</a>`
+        : nothing;
     return html`<div class="console">
         <button type="button" class="quiet" aria-label=${app.close} @click=${() => this.dispatchEvent(new Event("close"))}>${icons.close()}</button>
         <div class="lines" tabindex="0" aria-label=${words.title} role="log"><ol>
@@ -127,11 +131,13 @@ export class PartitaConsole extends LightElement {
         <form @submit=${this.submit}>
           <ul class="options" id="console-options" role="listbox" aria-label=${words.options} hidden></ul>
           <span aria-hidden="true">${kind && kind !== SequelKind.repeating ? ">" : "›"}</span>
-          <input role="combobox" aria-label=${words.line} aria-describedby="console-keys" aria-autocomplete="list" aria-expanded="false" aria-controls="console-options" autocomplete="off" autocapitalize="off" spellcheck="false"
-            enterkeyhint="send" maxlength="60000" placeholder=${kind ? words.sequels[kind] : example} ?data-raw=${this.terminal.reading} @focus=${this.begin} @paste=${paste} @keydown=${this.control}>
+          <input role="combobox" aria-label=${words.line} aria-describedby="console-keys" aria-autocomplete="list"
+            aria-expanded="false" aria-controls="console-options" autocomplete="off" autocapitalize="off" spellcheck="false"
+            enterkeyhint="send" maxlength="60000" placeholder=${kind ? words.sequels[kind] : example}
+            ?data-raw=${this.terminal.reading} @focus=${this.begin} @paste=${paste} @keydown=${this.control}>
           ${kind ? html`<button type="button" class="quiet" @click=${this.interrupt}>${words.stop} <kbd>Ctrl+C</kbd></button>` : nothing}
         </form>
-        <p><span id="console-keys">${words.keys}</span> ${reference && !this.watching ? html`<a href=${reference} target="_blank" rel="noopener">${words.reference}</a>` : nothing}</p>
+        <p><span id="console-keys">${words.keys}</span> ${referenceLink}</p>
       </div>`;
   }
 
@@ -156,7 +162,8 @@ function answer(text: string, asked: string): TemplateResult {
     const line = first + (wide ?? "") + (rest ?? "");
     if (hasColumns.test(line)) width = Math.max(width, widthOf(line));
     if (wide === undefined) return html`<span class="text-row">${withCodes(line)}${"\n"}</span>`;
-    return html`<span class="cells"><span>${first}</span><span class="wide" .style=${`--length: ${wide.length}`}>${withCodes(wide)}</span><span>${rest}${"\n"}</span></span>`;
+    return html`<span class="cells"><span>${first}</span><span class="wide"
+      .style=${`--length: ${wide.length}`}>${withCodes(wide)}</span><span>${rest}${"\n"}</span></span>`;
   };
   const shown = parts.map((part) => (typeof part === "string" ? narrowColumns(part).map(row) : table(part)));
   return html`<li class="answer table" .style=${`--width: ${width}`}>${shown}</li>`;
@@ -164,7 +171,10 @@ function answer(text: string, asked: string): TemplateResult {
 
 /** Renders the notice above a shortened answer. */
 function shortenedNotice(lines: number, file: Blob | undefined): TemplateResult {
-  return html`<li class="long">${words.long(lines)} ${file ? html`<button type="button" class="quiet" @click=${() => downloadFile("answer.txt", file, "text/plain")}>${words.save}</button>` : nothing}</li>`;
+  const saveButton = file
+    ? html`<button type="button" class="quiet" @click=${() => downloadFile("answer.txt", file, "text/plain")}>${words.save}</button>`
+    : nothing;
+  return html`<li class="long">${words.long(lines)} ${saveButton}</li>`;
 }
 
 function table([titles, ...rows]: string[][]): TemplateResult {

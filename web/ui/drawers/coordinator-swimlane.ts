@@ -50,10 +50,15 @@ export class PartitaLane extends GroupPanel {
     const row = (client: string): number => top + rowH * (1 + clients.indexOf(client));
     if (!list.some((x) => keyOf(x) === this.at)) this.at = keyOf(list[list.length - 1]!);
     const broker = list[list.length - 1]!.broker;
+    const legendItems = Object.entries(letters).map(
+      ([what, letter]) => html`<span><b class="letter ${what}">${letter}</b> ${words.kinds[what]}</span>`,
+    );
     return html`<div class="lane">
         <ol class="lane-names" aria-hidden="true"><li>${words.coordinator(broker)}</li>${clients.map((c) => html`<li>${c}</li>`)}</ol>
-        <div class="lane-scroll"><svg width=${`${width / 16}rem`} height=${`${height / 16}rem`} viewBox="0 0 ${width} ${height}" role="group" aria-label=${words.laneLabel(group.name)} @keydown=${this.keys}>
-          <defs><marker id="lane-tip" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="6" markerHeight="6" orient="auto"><path d="M0 .8L7.2 4 0 7.2z"></path></marker></defs>
+        <div class="lane-scroll"><svg width=${`${width / 16}rem`} height=${`${height / 16}rem`}
+          viewBox="0 0 ${width} ${height}" role="group" aria-label=${words.laneLabel(group.name)} @keydown=${this.keys}>
+          <defs><marker id="lane-tip" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="6"
+            markerHeight="6" orient="auto"><path d="M0 .8L7.2 4 0 7.2z"></path></marker></defs>
           ${axis.breaks.map((x) => svg`<path class="break" d="M${x} ${top - 8}v${height - top}"></path>`)}
           ${axis.ticks.map((t) => svg`<text class="tick" x=${t.x} y="10">${formatTime(t.at, frame.live)}</text>`)}
           <path class="line coordinator" d="M0 ${top}H${width}"></path>
@@ -62,7 +67,7 @@ export class PartitaLane extends GroupPanel {
           ${list.map((x) => this.arrow(frame, x, axis, row(x.client)))}
         </svg></div>
       </div>
-      <p class="lane-key">${Object.entries(letters).map(([what, letter]) => html`<span><b class="letter ${what}">${letter}</b> ${words.kinds[what]}</span>`)} <span>${words.laneHow}</span></p>`;
+      <p class="lane-key">${legendItems} <span>${words.laneHow}</span></p>`;
   }
 
   private arrow(frame: Frame, x: Exchange, axis: Scale, y: number): SVGTemplateResult {
@@ -78,7 +83,9 @@ export class PartitaLane extends GroupPanel {
         (lost ? words.lost : ""),
       formatTime(x.sent, frame.live),
     );
-    return svg`<g class="arrow ${x.what}${x.reply ? " reply" : ""}${x.code ? " wrong" : ""}${lost ? " lost" : ""}${x.sent > frame.time ? " ahead" : ""}" role="button" tabindex=${key === this.at ? 0 : -1}
+    return svg`<g
+      class="arrow ${x.what}${x.reply ? " reply" : ""}${x.code ? " wrong" : ""}${lost ? " lost" : ""}${x.sent > frame.time ? " ahead" : ""}"
+      role="button" tabindex=${key === this.at ? 0 : -1}
         data-key=${key} aria-label=${label} @click=${() => this.choose(x)}><title>${label}</title>
       <path class="hit" d="M${x1} ${y1}L${x2} ${end}"></path>
       <path class="shaft" d="M${x1} ${y1}L${x2} ${end}" marker-end=${lost ? "" : "url(#lane-tip)"}></path>

@@ -87,8 +87,11 @@ export class PartitaDescribe extends LightElement {
   };
 
   protected override render(): TemplateResult {
+    const lineOptions = this.lines.map(
+      (line) => html`<option value=${line} .selected=${line === this.line}>${line}</option>`,
+    );
     return html`<div class="console describe ${this.wide ? "sheet" : ""}">
-        <div class="bar"><select aria-label=${words.which} @change=${this.pick}>${this.lines.map((line) => html`<option value=${line} .selected=${line === this.line}>${line}</option>`)}</select>
+        <div class="bar"><select aria-label=${words.which} @change=${this.pick}>${lineOptions}</select>
         <button class="quiet" type="button" aria-pressed=${this.wide} @click=${() => (this.wide = !this.wide)}>${words.wide}</button></div>
         <pre tabindex="0" role="region" aria-label=${this.line} class=${this.failed ? "wrong" : ""}>${this.text || words.nothing}</pre>
       </div>`;

@@ -80,10 +80,13 @@ export function drawer(name: DrawerName, frame: Frame, e: DrawerEvents): Templat
   const { place } = e;
   const record = recordOf(name, e);
   const title = record && describe(frame, record)[0];
-  return html`<aside class="drawer ${name} ${record ? "record" : ""} ${place ? "beside" : e.over}" aria-label=${names[name]} .style=${place ? besideStyle(place) : ""}
+  const aimText = e.aim && name !== "about" ? html`<p class="aim">${e.aim}</p>` : nothing;
+  return html`<aside class="drawer ${name} ${record ? "record" : ""} ${place ? "beside" : e.over}"
+    aria-label=${names[name]} .style=${place ? besideStyle(place) : ""}
       @go=${(event: CustomEvent<number>) => e.go(event.detail)} @ask=${(event: CustomEvent<string>) => e.ask(event.detail)}>
-    <header><h2>${title ?? names[name]}</h2><button type="button" class="quiet" aria-label=${words.close} @click=${() => e.close()}>${icons.close()}</button></header>
-    <div class="drawer-body" tabindex="0" role="group" aria-label=${names[name]}>${e.aim && name !== "about" ? html`<p class="aim">${e.aim}</p>` : nothing}${body(name, frame, e)}</div></aside>`;
+    <header><h2>${title ?? names[name]}</h2>
+    <button type="button" class="quiet" aria-label=${words.close} @click=${() => e.close()}>${icons.close()}</button></header>
+    <div class="drawer-body" tabindex="0" role="group" aria-label=${names[name]}>${aimText}${body(name, frame, e)}</div></aside>`;
 }
 
 /** Returns the record that the drawer describes, or null if it describes something else. */
@@ -104,9 +107,14 @@ function body(name: DrawerName, frame: Frame, e: DrawerEvents): TemplateResult |
         return html`${aboutRecord(frame, e.selected!, e.watching ? null : e.run)}${e.why}`;
       return html`${e.selected ? inspector(frame, e.selected, e) : nothing}${e.why}`;
     case "ledger":
-      return html`${frame.compared ? html`<partita-figures .figures=${frame.figures}></partita-figures>` : nothing}${frame.compared && frame.ledger.alarms.length === 0 ? nothing : ledger(frame, (question) => e.ask(question))}`;
+      return html`${frame.compared ? html`<partita-figures .figures=${frame.figures}></partita-figures>` : nothing}${
+        frame.compared && frame.ledger.alarms.length === 0
+          ? nothing
+          : ledger(frame, (question) => e.ask(question))
+      }`;
     case "settings":
-      return html`<partita-settings .commands=${e.commands} .version=${e.commands.finished} .frame=${frame} .guest=${e.guest} .wanted=${e.wanted} .compare=${e.compare}></partita-settings>`;
+      return html`<partita-settings .commands=${e.commands} .version=${e.commands.finished}
+        .frame=${frame} .guest=${e.guest} .wanted=${e.wanted} .compare=${e.compare}></partita-settings>`;
     case "add":
       return html`<partita-forms class="panel" .frame=${frame} .commands=${e.commands} .guest=${e.guest}></partita-forms>`;
     case "rebalances":

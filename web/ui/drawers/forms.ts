@@ -72,7 +72,8 @@ export class PartitaForms extends LightElement {
     }
     return html`<div class="tabs" role="tablist" aria-label=${words.title} @keydown=${this.handleTabKeys}>${tabs.map(
       (name) => html`
-        <button type="button" role="tab" id="tab-${name}" aria-controls="forms-panel" aria-selected=${name === this.open} tabindex=${name === this.open ? 0 : -1}
+        <button type="button" role="tab" id="tab-${name}" aria-controls="forms-panel"
+          aria-selected=${name === this.open} tabindex=${name === this.open ? 0 : -1}
           @click=${() => {
             this.open = name;
             this.wrong = "";
@@ -109,22 +110,29 @@ export class PartitaForms extends LightElement {
           <datalist id="groups">${frame?.groups.map((g) => html`<option value=${g.name}></option>`)}</datalist>
           <label>${words.topics}<input name="topics" required value=${topics[0] ?? "orders"} autocomplete="off"></label>
           <label>${words.timeToProcess}<input name="process" value="200ms" autocomplete="off"></label>
-          <label>${words.commit}<select name="commit"><option value="auto">${words.commitAuto}</option><option value="after">${words.commitAfter}</option><option value="before">${words.commitBefore}</option><option value="none">${words.commitNone}</option></select></label>
-          <label>${words.protocol}<select name="group.protocol" @change=${(e: Event) => (this.classic = (e.target as HTMLSelectElement).value === "classic")}><option>consumer</option><option>classic</option></select></label>
+          <label>${words.commit}<select name="commit"><option value="auto">${words.commitAuto}</option>
+          <option value="after">${words.commitAfter}</option><option value="before">${words.commitBefore}</option>
+          <option value="none">${words.commitNone}</option></select></label>
+          <label>${words.protocol}<select name="group.protocol"
+            @change=${(e: Event) => (this.classic = (e.target as HTMLSelectElement).value === "classic")}>
+            <option>consumer</option><option>classic</option></select></label>
           <details><summary>${words.more}</summary><div class="form">
             ${
               this.classic
-                ? html`<label>${words.assignor}<select name="partition.assignment.strategy"><option value="">${words.byDefault}</option><option>range</option><option>roundrobin</option><option>sticky</option><option>cooperative-sticky</option></select></label>
+                ? html`<label>${words.assignor}<select name="partition.assignment.strategy"><option value="">${words.byDefault}</option>
+                  <option>range</option><option>roundrobin</option><option>sticky</option><option>cooperative-sticky</option></select></label>
             <label>${words.session}<input name="session.timeout.ms" value="8s" autocomplete="off"></label>
             <label>${words.heartbeat}<input name="heartbeat.interval.ms" value="2s" autocomplete="off"></label>`
-                : html`<label>${words.assignor}<select name="group.remote.assignor"><option value="">${words.byDefault}</option><option>uniform</option><option>range</option></select></label>`
+                : html`<label>${words.assignor}<select name="group.remote.assignor">
+                  <option value="">${words.byDefault}</option><option>uniform</option><option>range</option></select></label>`
             }
             <label>${words.betweenPolls}<input name="max.poll.interval.ms" value="20s" autocomplete="off"></label>
             <label>${words.withoutCommit}<select name="auto.offset.reset"><option>earliest</option><option>latest</option><option>none</option></select></label>
             <label class="whole">${words.staticMember}<input name="group.instance.id" placeholder=${words.dynamicMember} autocomplete="off"></label>
           </div></details>`;
       case "producer":
-        return html`<label>${words.name}<input name="name" required value=${freeName("p", frame?.producers.map((p) => p.name) ?? [])} autocomplete="off"></label>
+        return html`<label>${words.name}<input name="name" required
+          value=${freeName("p", frame?.producers.map((p) => p.name) ?? [])} autocomplete="off"></label>
           ${topicField}
           <label>${words.rate}<input name="rate" required value="2/s" autocomplete="off"></label>
           <label>${words.keys}<input name="keys" value="truck-10..truck-15" placeholder=${words.nullNoKey} autocomplete="off"></label>

@@ -79,7 +79,10 @@ function body(frame: Frame, thing: Thing, e: InspectorEvents): TemplateResult {
 function relatedButtons(list: { name: string; thing: Thing }[], e: InspectorEvents): TemplateResult | "" {
   return list.length === 0
     ? ""
-    : html`<span class="related">${list.map(({ name, thing }) => html`<button type="button" class="plain" @click=${() => e.pick(thing)}>${name}</button>`)}</span>`;
+    : html`<span class="related">${list.map(
+        ({ name, thing }) => html`<button type="button" class="plain"
+          @click=${() => e.pick(thing)}>${name}</button>`,
+      )}</span>`;
 }
 
 const gone = (name: string): TemplateResult => html`<p>${words.gone(name)}</p>`;
@@ -91,7 +94,12 @@ function facts(rows: [string | TemplateResult, string | TemplateResult | number]
 function actions(list: Action[], e: InspectorEvents): TemplateResult | typeof nothing {
   if (e.watching) return nothing;
   if (!e.run) return list.length > 0 ? html`<p class="hint">${words.forPresenters}</p>` : nothing;
-  return html`<div class="choices-row">${list.map((a) => html`<button type="button" class=${a.danger ? "danger" : ""} title=${a.line} @click=${(event: MouseEvent) => event.detail < 2 && e.run?.(a.line)}>${a.label}</button>`)}</div>`;
+  const actionButtons = list.map(
+    (a) =>
+      html`<button type="button" class=${a.danger ? "danger" : ""} title=${a.line}
+        @click=${(event: MouseEvent) => event.detail < 2 && e.run?.(a.line)}>${a.label}</button>`,
+  );
+  return html`<div class="choices-row">${actionButtons}</div>`;
 }
 
 function aboutMember(frame: Frame, g: Group, m: Member, e: InspectorEvents): TemplateResult {
@@ -167,11 +175,23 @@ function seatActions(g: Group, m: Member, e: InspectorEvents): TemplateResult {
   };
   // Offer no moderation if the room runs in one user's browser: all tabs then belong to that user.
   const keeps = e.run && !inTabs();
+  const moderation = keeps
+    ? actions(
+        [
+          freezeAction(g, m),
+          say(words.pollAgain, "poll"),
+          m.muted ? say(words.unmute, "unmute") : say(words.mute, "mute"),
+          say(words.remove, "remove", true),
+        ],
+        e,
+      )
+    : nothing;
   return html`<p class="hint">${words.ofTab}</p>
-    ${keeps ? actions([freezeAction(g, m), say(words.pollAgain, "poll"), m.muted ? say(words.unmute, "unmute") : say(words.mute, "mute"), say(words.remove, "remove", true)], e) : nothing}
+    ${moderation}
     ${
       keeps
-        ? html`<form class="form inline" @submit=${rename}><label>${words.otherName}<input name="name" required maxlength=${maxNameLength} autocomplete="off"></label>
+        ? html`<form class="form inline" @submit=${rename}><label>${words.otherName}<input name="name"
+          required maxlength=${maxNameLength} autocomplete="off"></label>
     <button class="send">${words.rename}</button></form>`
         : nothing
     }`;

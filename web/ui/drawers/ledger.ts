@@ -21,8 +21,12 @@ export function ledger(frame: Frame, ask: (question: string) => void): TemplateR
     html`<dt>${name}</dt><dd class=${wrong && n > 0 ? "wrong" : ""}>${wrong && n === 0 && doubts.length > 0 ? words.notKnown : count(n)}</dd>`;
   return html`<section class="panel ledger ${bad ? "alarmed" : ""}" aria-label=${words.title}>
     <p>${bad ? html`<b>${verdict(frame.ledger)}</b>` : clean ? words.allWell : words.cannotTell}</p>
-    <dl class=${Math.max(sent, acked, failed, lost, skipped, duplicated, disordered) < wide ? "" : "wide"}>${sum(words.sent, sent)}${sum(words.acked, acked)}${failed > 0 ? sum(words.failed, failed) : nothing}
-      ${sum(words.lost, lost, true)}${skipped > 0 ? sum(words.skipped, skipped, true) : nothing}${sum(words.twice, duplicated, true)}${sum(words.disordered, disordered, true)}</dl>
+    <dl class=${
+      Math.max(sent, acked, failed, lost, skipped, duplicated, disordered) < wide ? "" : "wide"
+    }>${sum(words.sent, sent)}${sum(words.acked, acked)}${failed > 0 ? sum(words.failed, failed) : nothing}
+      ${sum(words.lost, lost, true)}${
+        skipped > 0 ? sum(words.skipped, skipped, true) : nothing
+      }${sum(words.twice, duplicated, true)}${sum(words.disordered, disordered, true)}</dl>
     ${doubts.length === 0 ? nothing : html`<div class="doubts">${words.knownOnly}<ul>${doubts.map((doubt) => html`<li>${doubt}</li>`)}</ul></div>`}
     ${
       alarms.length === 0
@@ -48,7 +52,14 @@ function verdict({ lost, skipped, duplicated, disordered }: Ledger): string {
 
 function alarmItem(a: Alarm, live: boolean, ask: (question: string) => void): TemplateResult {
   const who = [a.client, a.group && a.group !== a.client ? a.group : ""].filter(Boolean).join(", ");
-  return html`<li><time>${formatTime(a.at, live)}</time> ${words.told(a.records > 1 ? numbers.records(a.records) : words.aRecord, a.partition, a.offset, words.verdicts[a.verdict] ?? a.verdict, who)}
+  const sentence = words.told(
+    a.records > 1 ? numbers.records(a.records) : words.aRecord,
+    a.partition,
+    a.offset,
+    words.verdicts[a.verdict] ?? a.verdict,
+    who,
+  );
+  return html`<li><time>${formatTime(a.at, live)}</time> ${sentence}
     ${a.setting ? html`<span>${words.permittedBy} <code>${a.setting}</code></span>` : nothing}
     <button type="button" class="quiet ask" @click=${() => ask(questionOfAlarm(a))}>${words.why}</button></li>`;
 }

@@ -56,6 +56,10 @@ export class PartitaRibbon extends GroupPanel {
     if (!cells.includes(this.at)) this.at = cells.at(-logs.length) ?? "";
     const label = (i: number): string =>
       (several ? `${frame.topics[frame.logs[i]!.topic]?.name ?? ""}-` : "") + frame.logs[i]!.partition;
+    const summaryCells = eras.map(
+      (era) =>
+        html`<td><span>${words.moved(movesOf(era))}</span> <span>${pauseOf(era) > 0 ? words.pausedFor(seconds(pauseOf(era))) : words.notPaused}</span></td>`,
+    );
     return html`<p class="sum"><b>${words.sum(
       eras.reduce((n, e) => n + movesOf(e), 0),
       seconds(eras.reduce((n, e) => n + pauseOf(e), 0)),
@@ -64,7 +68,7 @@ export class PartitaRibbon extends GroupPanel {
       <table class="ribbon ${logs.length > 16 ? "dense" : ""}" @keydown=${(event: KeyboardEvent) => this.keys(event, eras, logs)}>
         <thead><tr><td></td>${eras.map((era) => html`<th scope="col" class=${era.at > frame.time ? "ahead" : ""}>${this.head(frame, era)}</th>`)}</tr></thead>
         <tbody>${logs.map((i) => html`<tr><th scope="row">${label(i)}</th>${eras.map((era) => this.cell(era, i, frame, group))}</tr>`)}</tbody>
-        <tfoot><tr><td></td>${eras.map((era) => html`<td><span>${words.moved(movesOf(era))}</span> <span>${pauseOf(era) > 0 ? words.pausedFor(seconds(pauseOf(era))) : words.notPaused}</span></td>`)}</tr></tfoot>
+        <tfoot><tr><td></td>${summaryCells}</tr></tfoot>
       </table></div>`;
   }
 
@@ -72,7 +76,8 @@ export class PartitaRibbon extends GroupPanel {
     const at = formatTime(era.at, frame.live);
     if (era.epoch < 0) return html`<time>${at}</time>`; // a real cluster does not report the generation
     if (frame.live) return html`<b>${era.epoch}</b> <time>${at}</time>`;
-    return html`<button type="button" aria-label="${era.epoch} ${at}: ${words.goTo(words.generation(era.epoch))}" title=${words.goTo(at)} @click=${() => this.go(era.at)}><b>${era.epoch}</b> <time>${at}</time></button>`;
+    return html`<button type="button" aria-label="${era.epoch} ${at}: ${words.goTo(words.generation(era.epoch))}"
+      title=${words.goTo(at)} @click=${() => this.go(era.at)}><b>${era.epoch}</b> <time>${at}</time></button>`;
   }
 
   /** Moves the focus between cells with the arrow keys. All cells together are a single tab stop. */
@@ -108,7 +113,7 @@ export class PartitaRibbon extends GroupPanel {
       !this.asks
         ? html`<span class="owned">${body}</span>`
         : html`<button type="button" class="owned" data-cell=${key} tabindex=${key === this.at ? 0 : -1}
-      aria-label=${words.why(partition, words.generation(era.epoch), text)} @focus=${() => (this.at = key)}
+          aria-label=${words.why(partition, words.generation(era.epoch), text)} @focus=${() => (this.at = key)}
       @click=${() => this.choose(era, group.name, partition, frame)}>${body}</button>`;
     if (!c) return html`<td class="none${ahead}">${button(words.nobody, html`<b></b>`)}</td>`;
     const i = this.owners.indexOf(c.owner);
@@ -116,7 +121,11 @@ export class PartitaRibbon extends GroupPanel {
     const pause = c.paused > 0 ? duration(c.paused) : "";
     const step = pauseSteps.filter((ms) => c.paused >= ms).length;
     const text = words.cell(c.owner || words.nobody, c.moved, pause);
-    return html`<td class="${look}${c.moved ? " moved" : ""}${ahead}" title=${text}>${button(text, html`${step > 0 ? html`<i class="pause p${step}"></i>` : nothing}<b>${c.owner || "–"}</b>`)}</td>`;
+    const cellButton = button(
+      text,
+      html`${step > 0 ? html`<i class="pause p${step}"></i>` : nothing}<b>${c.owner || "–"}</b>`,
+    );
+    return html`<td class="${look}${c.moved ? " moved" : ""}${ahead}" title=${text}>${cellButton}</td>`;
   }
 }
 

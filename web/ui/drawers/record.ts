@@ -43,7 +43,12 @@ export function aboutRecord(
       readers.length > 0
         ? html`<h4>${words.whoRead}</h4><ul>${readers.map(
             (r) => html`<li class="g${r.hue}"><b>${r.group}</b> ${r.done}
-          ${run && thing.kind === "cell" ? html`<button type="button" class="plain" @click=${() => run(seekLine(frame, thing, r.group))}>${words.readFrom}</button>` : nothing}</li>`,
+          ${
+            run && thing.kind === "cell"
+              ? html`<button type="button" class="plain"
+                @click=${() => run(seekLine(frame, thing, r.group))}>${words.readFrom}</button>`
+              : nothing
+          }</li>`,
           )}</ul>`
         : nothing
     }</section>`;

@@ -147,16 +147,22 @@ export class PartitaSettings extends LightElement {
     const own = found.some((r) => !r.kafka)
       ? html`<h4>${words.application}</h4>${list(found.filter((r) => !r.kafka))}`
       : nothing;
+    const ownerOptions = this.owners().map(
+      (o) => html`<option value=${o} .selected=${o === this.owner}>${o === "all" ? words.all : o}</option>`,
+    );
     return html`
       <div class="tabs" role="tablist" aria-label=${words.whose} @keydown=${this.handleTabKeys}>${kinds.map(
         (kind) => html`
-        <button type="button" role="tab" id="settings-${kind}" aria-controls="settings-list" aria-selected=${kind === this.kind} tabindex=${kind === this.kind ? 0 : -1} @click=${() => this.selectOwner(kind)}>${words.kinds[kind]}</button>`,
+        <button type="button" role="tab" id="settings-${kind}" aria-controls="settings-list" aria-selected=${kind === this.kind}
+          tabindex=${kind === this.kind ? 0 : -1} @click=${() => this.selectOwner(kind)}>${words.kinds[kind]}</button>`,
       )}</div>
       <div id="settings-list" role="tabpanel" aria-labelledby="settings-${this.kind}">
         <div class="form">
-          <label>${words.of}<select @change=${(e: Event) => this.selectOwner(this.kind, (e.target as HTMLSelectElement).value)}>${this.owners().map((o) => html`<option value=${o} .selected=${o === this.owner}>${o === "all" ? words.all : o}</option>`)}</select></label>
-          <label>${words.search}<input type="search" .value=${this.search} autocomplete="off" spellcheck="false" @input=${(e: Event) => (this.search = (e.target as HTMLInputElement).value)}></label>
-          <label class="check whole"><input type="checkbox" .checked=${this.changedOnly} @change=${(e: Event) => (this.changedOnly = (e.target as HTMLInputElement).checked)}>${words.changedOnly(changed)}</label>
+          <label>${words.of}<select @change=${(e: Event) => this.selectOwner(this.kind, (e.target as HTMLSelectElement).value)}>${ownerOptions}</select></label>
+          <label>${words.search}<input type="search" .value=${this.search} autocomplete="off" spellcheck="false"
+            @input=${(e: Event) => (this.search = (e.target as HTMLInputElement).value)}></label>
+          <label class="check whole"><input type="checkbox" .checked=${this.changedOnly}
+            @change=${(e: Event) => (this.changedOnly = (e.target as HTMLInputElement).checked)}>${words.changedOnly(changed)}</label>
         </div>
         ${this.owner ? nothing : html`<p class="hint">${words.nobody}</p>`}
         ${this.owner && found.length === 0 ? html`<p class="hint">${words.none}</p>` : nothing}
@@ -173,19 +179,31 @@ export class PartitaSettings extends LightElement {
     const wrong = this.wrong?.name === r.name ? this.wrong.text : "";
     const id = `setting-${r.name.replaceAll(".", "-")}`;
     const put = (e: Event): void => void this.set(r, (e.target as HTMLInputElement).value.trim());
+    const resetButton =
+      changed && !fixed
+        ? html`<button class="quiet" type="button" aria-label=${words.resetOf(r.name)} @click=${() => void this.set(r, "")}>${words.reset}</button>`
+        : nothing;
+    const compareButton =
+      other && !fixed && this.compare
+        ? html`<button class="quiet" type="button" @click=${() => this.compare?.(`${r.name}=${other}`)}>${words.compare(other)}</button>`
+        : nothing;
     return html`<li class=${changed ? "changed" : ""}>
       <label for=${id}><code>${r.name}</code></label>
       ${
         fixed
           ? html`<output id=${id}>${r.value || words.empty}</output>`
           : choices.length > 0 && !r.value.includes(",") && choices.includes(r.value)
-            ? html`<select id=${id} name=${r.name} .value=${r.value} @change=${put}>${choices.map((c) => html`<option value=${c} .selected=${c === r.value}>${c || words.empty}</option>`)}</select>`
-            : html`<input id=${id} name=${r.name} .value=${r.value} autocomplete="off" spellcheck="false" aria-invalid=${wrong !== ""} aria-describedby="${id}-about" @change=${put}>`
+            ? html`<select id=${id} name=${r.name} .value=${r.value}
+              @change=${put}>${choices.map((c) => html`<option value=${c} .selected=${c === r.value}>${c || words.empty}</option>`)}</select>`
+            : html`<input id=${id} name=${r.name} .value=${r.value} autocomplete="off" spellcheck="false"
+              aria-invalid=${wrong !== ""} aria-describedby="${id}-about" @change=${put}>`
       }
       <p>${translate(r.meaning)}</p>
-      <small id="${id}-about">${changed ? html`<b>${words.changed}</b> ` : nothing}${words.standard(r.standard || words.empty)}${r.valid ? ` ${r.valid}` : ""}${r.locked ? ` ${words.locked}` : ""}
-        ${changed && !fixed ? html`<button class="quiet" type="button" aria-label=${words.resetOf(r.name)} @click=${() => void this.set(r, "")}>${words.reset}</button>` : nothing}
-        ${other && !fixed && this.compare ? html`<button class="quiet" type="button" @click=${() => this.compare?.(`${r.name}=${other}`)}>${words.compare(other)}</button>` : nothing}</small>
+      <small id="${id}-about">${
+        changed ? html`<b>${words.changed}</b> ` : nothing
+      }${words.standard(r.standard || words.empty)}${r.valid ? ` ${r.valid}` : ""}${r.locked ? ` ${words.locked}` : ""}
+        ${resetButton}
+        ${compareButton}</small>
       ${wrong ? html`<p class="bad" role="alert">${wrong}</p>` : nothing}</li>`;
   }
 }

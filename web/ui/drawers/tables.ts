@@ -9,13 +9,18 @@ addStyles(css);
 /** Renders the stage's data as tables, for users who cannot see the picture. */
 export function tables(frame: Frame): TemplateResult {
   const shown = frame.groups.map((g, i) => ({ g, i }));
+  const groupTitles = shown.map(
+    ({ g }) =>
+      html`<th scope="col">${words.groupCommitted(g.name)}</th><th scope="col">${words.position}</th>
+        <th scope="col">${words.lagHead}</th><th scope="col">${words.owner}</th>`,
+  );
   return html`
     <table class="facts">
       <caption>${words.partitions}</caption>
       <thead><tr>
         <th scope="col">${words.partition}</th><th scope="col">${words.partitionLeader}</th><th scope="col">${words.logStart}</th>
         <th scope="col">${words.highWatermarkHead}</th><th scope="col">${words.logEndHead}</th>
-        ${shown.map(({ g }) => html`<th scope="col">${words.groupCommitted(g.name)}</th><th scope="col">${words.position}</th><th scope="col">${words.lagHead}</th><th scope="col">${words.owner}</th>`)}
+        ${groupTitles}
       </tr></thead>
       <tbody>${frame.logs.map(
         (s, index) => html`<tr>
@@ -33,7 +38,8 @@ export function tables(frame: Frame): TemplateResult {
     ${frame.groups.map(
       (g) => html`<table class="facts">
       <caption>${words.groupTable(g.name, g.state, g.generation, g.protocol)}</caption>
-      <thead><tr><th scope="col">${words.member}</th><th scope="col">${words.state}</th><th scope="col">${words.partitions}</th><th scope="col">${words.lagColumn}</th><th scope="col">${words.memberId}</th></tr></thead>
+      <thead><tr><th scope="col">${words.member}</th><th scope="col">${words.state}</th><th scope="col">${words.partitions}</th>
+      <th scope="col">${words.lagColumn}</th><th scope="col">${words.memberId}</th></tr></thead>
       <tbody>${g.members.map(
         (m) => html`<tr>
         <th scope="row">${m.name}</th><td>${m.status}</td>

@@ -131,7 +131,14 @@ export class PartitaWhy extends LightElement {
       ${
         answer
           ? html`<p class="name">${answer.title}</p>${answer.parts.map((part) => this.section(part))}
-        ${answer.further.length > 0 ? html`<p class="further"><span>${words.further}</span>${answer.further.map((o) => html`<button type="button" @click=${() => this.further(o.thing)}>${o.text}</button>`)}</p>` : nothing}`
+        ${
+          answer.further.length > 0
+            ? html`<p class="further"><span>${words.further}</span>${answer.further.map(
+                (o) => html`<button type="button"
+                  @click=${() => this.further(o.thing)}>${o.text}</button>`,
+              )}</p>`
+            : nothing
+        }`
           : this.wrong
             ? nothing
             : html`<p class="hint">${words.asking}</p>`
@@ -150,7 +157,8 @@ export class PartitaWhy extends LightElement {
   private setting(s: Setting): TemplateResult {
     const changed = s.value !== s.standard;
     const pick = (): boolean => this.dispatchEvent(new CustomEvent("setting", { detail: s, bubbles: true }));
-    return html`<li class=${changed ? "changed" : ""}><button type="button" class="quiet" @click=${pick}><code>${s.name}=${s.value || words.empty}</code></button>
+    return html`<li class=${changed ? "changed" : ""}><button type="button" class="quiet"
+      @click=${pick}><code>${s.name}=${s.value || words.empty}</code></button>
       <small>${changed ? words.standard(s.standard || words.empty) : words.isStandard}</small></li>`;
   }
 
@@ -158,8 +166,18 @@ export class PartitaWhy extends LightElement {
     const here = causes.reduce((n, c, i) => (c.at <= this.time ? i : n), -1);
     return html`<ol class="chain" aria-label=${words.chain}>${causes.map(
       (c, i) => html`<li class=${tones[c.tone] ?? ""} aria-current=${i === here ? "step" : "false"}>
-        ${this.live ? html`<time>${formatTime(c.at, true)}</time>` : html`<button type="button" class="quiet" aria-label=${words.goTo(formatTime(c.at, false))} @click=${() => void this.visit(c.at)}><time>${formatTime(c.at, false)}</time></button>`}
-        ${c.line ? html`<code><span class="unseen">${words.youWrote}: </span>${c.text}</code>` : html`<span class="tone ${tones[c.tone] ?? ""}">${withCodes(c.text)}</span>`}</li>`,
+        ${
+          this.live
+            ? html`<time>${formatTime(c.at, true)}</time>`
+            : html`<button type="button" class="quiet" aria-label=${words.goTo(formatTime(c.at, false))}
+              @click=${() => void this.visit(c.at)}><time>${formatTime(c.at, false)}</time></button>`
+        }
+        ${
+          c.line
+            ? html`<code><span class="unseen">${words.youWrote}: </span>${c.text}</code>`
+            : html`<span
+              class="tone ${tones[c.tone] ?? ""}">${withCodes(c.text)}</span>`
+        }</li>`,
     )}</ol>
       ${this.live ? html`<p class="hint">${words.cannotGo}</p>` : nothing}`;
   }

@@ -21,6 +21,8 @@ export function renderButtons(
       action,
       i,
     ) => html`<span class="editable"><button type="button" title=${action.line} @click=${() => press(action)}>${action.label}</button><button
-      type="button" aria-label=${words.removeButton(action.label)} title=${words.removeButton(action.label)} @click=${() => remove(i)}>${icons.close()}</button></span>`,
-  )}<button type="button" class="add" popovertarget="offers" aria-label=${words.addButton}>${icons.plus()}<span class="when-wide">${words.button}</span></button>`;
+      type="button" aria-label=${words.removeButton(action.label)} title=${words.removeButton(action.label)}
+      @click=${() => remove(i)}>${icons.close()}</button></span>`,
+  )}<button type="button" class="add" popovertarget="offers"
+    aria-label=${words.addButton}>${icons.plus()}<span class="when-wide">${words.button}</span></button>`;
 }

@@ -312,10 +312,11 @@ export class PartitaEditor extends LitElement implements PanelActions {
   private renderExamples(): TemplateResult {
     const examples = this.examples.filter(({ text }) => kindOf(text) === this.kind);
     const own = this.text.trim() !== "" && !examples.some(({ text }) => text === this.text);
-    return html`<div class="starters ${own ? "own-draft" : ""}" role="group" aria-label=${words.examples}><span aria-hidden="true">${words.examples}</span>${examples.map(
-      ({ name, about, text }) =>
-        html`<button type="button" title=${about} aria-pressed=${text === this.text} @click=${() => this.replaceDraft(text)}>${name}</button>`,
-    )}</div>`;
+    return html`<div class="starters ${own ? "own-draft" : ""}" role="group"
+      aria-label=${words.examples}><span aria-hidden="true">${words.examples}</span>${examples.map(
+        ({ name, about, text }) =>
+          html`<button type="button" title=${about} aria-pressed=${text === this.text} @click=${() => this.replaceDraft(text)}>${name}</button>`,
+      )}</div>`;
   }
 
   /** Renders the state of the review, and the findings about other lines. The open findings come first. */
@@ -333,14 +334,16 @@ export class PartitaEditor extends LitElement implements PanelActions {
     const { kind, findings, scene } = this;
     const open = findings.filter((f) => f.kind !== "good");
     const here = findings.filter((f) => f.line === this.line);
+    const outdatedNote = this.outdated ? html`<p class="outdated">${words.outdated}</p>` : nothing;
     return html`<section class="write">
         <header><h1>${words.title[kind]}</h1>
           <p><span>${words.lead[kind]}</span> <button type="button" @click=${this.switchKind}>${words.switchFrom[kind]}</button></p></header>
         ${this.renderExamples()}
         <div class="sheet">${this.editor.element}</div>
-        <div id="meaning" class="gloss" tabindex="0" role="region" aria-label=${words.meaning}><div class="elsewhere" role="status">${this.renderLinks(open)}</div>${renderPanel(this.panel, here, this)}</div>
+        <div id="meaning" class="gloss" tabindex="0" role="region" aria-label=${words.meaning}>
+        <div class="elsewhere" role="status">${this.renderLinks(open)}</div>${renderPanel(this.panel, here, this)}</div>
       </section>
-      <section class="see figure" aria-label=${words.preview}>${scene ? renderScene(scene) : nothing}${this.outdated ? html`<p class="outdated">${words.outdated}</p>` : nothing}${this.figure}</section>
+      <section class="see figure" aria-label=${words.preview}>${scene ? renderScene(scene) : nothing}${outdatedNote}${this.figure}</section>
       ${this.renderOthers(open)}
       <partita-take .text=${this.text} .ready=${open.length === 0 && this.text.trim() !== ""}></partita-take>
       ${renderMenu("examples", words.examples, this.exampleEntries())}

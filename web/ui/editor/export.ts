@@ -67,12 +67,21 @@ export class PartitaTake extends LightElement {
     const { format, text } = this;
     const file = format === "file";
     const next = this.ready ? "primary" : "";
+    const downloadButton = file
+      ? html`<button type="button" class=${next} @click=${() => downloadFile(fileNameOf(text), this.code, "text/plain")}>${words.download}</button>`
+      : nothing;
+    const copyLabel =
+      this.copied === "done"
+        ? words.copied
+        : file
+          ? words.copy
+          : html`<span class="when-wide">${words.copyCode}</span><span class="when-narrow">${words.copy}</span>`;
     return html`<div class="formats" role="group" aria-label=${words.format}>${this.formats.map(
       (one) =>
         html`<button type="button" aria-pressed=${one === format} @click=${() => (this.chosen = one)}>${words.formats[one]}</button>`,
     )}</div>
-      <div class="deeds">${file ? html`<button type="button" class=${next} @click=${() => downloadFile(fileNameOf(text), this.code, "text/plain")}>${words.download}</button>` : nothing}
-        <button type="button" class="copy ${file ? "" : next}" ?disabled=${!this.code} @click=${this.copy}>${this.copied === "done" ? words.copied : file ? words.copy : html`<span class="when-wide">${words.copyCode}</span><span class="when-narrow">${words.copy}</span>`}</button></div>
+      <div class="deeds">${downloadButton}
+        <button type="button" class="copy ${file ? "" : next}" ?disabled=${!this.code} @click=${this.copy}>${copyLabel}</button></div>
       <p class=${file || this.failure || this.copied === "refused" ? "needed" : ""} role="status">${this.failure || this.note()}</p>
       <pre tabindex="0">${file && this.copied !== "refused" ? commandsFor(text) : this.code}</pre>`;
   }

@@ -18,7 +18,10 @@ export function renderScene({ heading, text, answers }: Scene): TemplateResult {
     ${text.split(/\n\s*\n/).map((paragraph) => html`<p>${renderInline(paragraph)}</p>`)}
     ${
       answers.length > 0
-        ? html`<ol>${answers.map((a) => html`<li class=${a.right ? "right" : ""}>${a.text}${a.right ? html` <small>${words.rightAnswer}</small>` : nothing}</li>`)}</ol>`
+        ? html`<ol>${answers.map(
+            (a) => html`<li
+              class=${a.right ? "right" : ""}>${a.text}${a.right ? html` <small>${words.rightAnswer}</small>` : nothing}</li>`,
+          )}</ol>`
         : nothing
     }</div>`;
 }

@@ -35,8 +35,11 @@ export const plainMeaning = (text: string): Meaning => ({
 
 function renderWarning(finding: Finding, actions: PanelActions): TemplateResult {
   const { headline, evidence, repair } = finding;
+  const repairButton = repair
+    ? html`<button type="button" class="primary" title=${repair.button || repair.lines} @click=${() => actions.repair(finding)}>${repair.label}</button>`
+    : nothing;
   return html`<h2 class="warning">${headline}</h2><p>${evidence}</p>
-    <div class="choices">${repair ? html`<button type="button" class="primary" title=${repair.button || repair.lines} @click=${() => actions.repair(finding)}>${repair.label}</button>` : nothing}
+    <div class="choices">${repairButton}
       <button type="button" @click=${() => actions.dismiss(finding)}>${words.leaveIt}</button></div>`;
 }
 

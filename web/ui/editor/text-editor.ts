@@ -96,7 +96,8 @@ export class Editor {
     const row = (text: string, i: number): TemplateResult => {
       const prose = lesson && ["front", "text", "hint"].includes(partAt(lines, i + 1));
       const hint = !lesson && text === "" && i === lines.length - 1 ? words.nextLine : nothing;
-      return html`<li class="${i + 1 === selected ? "on" : ""} ${this.marks.get(i + 1) ?? ""}" data-hint=${hint}>${prose ? html`<u>${text}</u>` : highlight(text)}</li>`;
+      return html`<li class="${i + 1 === selected ? "on" : ""} ${this.marks.get(i + 1) ?? ""}"
+        data-hint=${hint}>${prose ? html`<u>${text}</u>` : highlight(text)}</li>`;
     };
     render(lines.map(row), this.list);
   }

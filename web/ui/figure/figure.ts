@@ -297,11 +297,19 @@ export class PartitaFigure extends StageHost {
         : withLine(this.trouble, this.script);
     const news = frame?.headline;
     const bad = this.trouble || (!chosen && news?.tone === Tone.bad);
+    const newsText =
+      trouble ||
+      news?.text ||
+      (frame?.topics.length ? (frame.groups.length > 0 ? app.welcome : words.arrive) : nothing);
+    const goalsElement = frame?.goals.length
+      ? html`<partita-goals .goals=${this.goals(frame)} @partita-goal=${this.reach}
+        @partita-solved=${() => notifyEmbedder({ partita: "solved", goals: frame.goals.length })}></partita-goals>`
+      : nothing;
     return html`${frame && this.header.title ? html`<p class="title">${this.header.title}</p>` : nothing}
       <partita-stage low .selected=${this.chosen} .legend=${this.clientHeight >= 360} @pick=${this.pick} @arranged=${this.arranged} @toggle-play=${this.toggle}
         @line=${(e: CustomEvent<string>) => void this.act(e.detail)}></partita-stage>
-      <p class="news ${bad ? "grave" : ""}" role="status">${trouble || news?.text || (frame?.topics.length ? (frame.groups.length > 0 ? app.welcome : words.arrive) : nothing)}</p>
-      ${frame?.goals.length ? html`<partita-goals .goals=${this.goals(frame)} @partita-goal=${this.reach} @partita-solved=${() => notifyEmbedder({ partita: "solved", goals: frame.goals.length })}></partita-goals>` : nothing}
+      <p class="news ${bad ? "grave" : ""}" role="status">${newsText}</p>
+      ${goalsElement}
       ${showsTransport ? this.row(frame) : nothing}`;
   }
 
@@ -321,11 +329,21 @@ export class PartitaFigure extends StageHost {
     const press = (action: Action): void => void this.act(named ? action.line : lineNow(this.frame, action));
     const actions = frame ? this.offers(frame) : [];
     const editable = !choosable(frame, this.chosen) && this.renderButtons?.(actions, press);
+    const actionButtons =
+      editable ||
+      actions.map(
+        (a) =>
+          html`<button type="button" class="act" title=${a.line} @click=${(e: MouseEvent) => e.detail < 2 && press(a)}>${a.label}</button>`,
+      );
+    const playgroundLink = this.playground
+      ? html`<a href="${this.playground}${location.hash}" target="_blank" rel="noopener" @pointerenter=${this.updatePlaygroundLink}
+        @focus=${this.updatePlaygroundLink}><span class=${named ? "unseen" : ""}>${words.open}</span> ${icons.out()}</a>`
+      : nothing;
     return html`<div class="row ${choosable(frame, this.chosen) ? "asks" : named ? "named" : ""}">
       <button type="button" aria-label=${paused ? words.play : words.pause} @click=${this.toggle}>${paused ? icons.play() : icons.pause()}</button>
       ${named ? nothing : html`<button type="button" aria-label=${words.on} @click=${this.step}>${icons.on()}</button>`}
-      ${editable || actions.map((a) => html`<button type="button" class="act" title=${a.line} @click=${(e: MouseEvent) => e.detail < 2 && press(a)}>${a.label}</button>`)}
-      ${this.playground ? html`<a href="${this.playground}${location.hash}" target="_blank" rel="noopener" @pointerenter=${this.updatePlaygroundLink} @focus=${this.updatePlaygroundLink}><span class=${named ? "unseen" : ""}>${words.open}</span> ${icons.out()}</a>` : nothing}
+      ${actionButtons}
+      ${playgroundLink}
     </div>`;
   }
 }

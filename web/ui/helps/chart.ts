@@ -52,10 +52,16 @@ export class PartitaHelpsChart extends LightElement {
     return svg`<path class="axis" d="M0 ${bottom + 0.5}H${width}"></path><path class="grid" d="M0 ${scale.y}H${width}"></path>
       <path class="now" d="M${now} 0V${bottom}"></path>
       ${front?.row.outcome === "works" ? svg`<path class="area" d="${pathOf(front.points)}V${bottom}H${now}Z"></path>` : nothing}
-      ${[...curves.filter((curve) => curve !== front).reverse(), ...(front ? [front] : [])].map((curve) => svg`<path class="curve ${classOf(curve)}" d=${pathOf(curve.points)}></path>`)}
+      ${[...curves.filter((curve) => curve !== front).reverse(), ...(front ? [front] : [])].map(
+        (curve) => svg`<path
+          class="curve ${classOf(curve)}" d=${pathOf(curve.points)}></path>`,
+      )}
       ${past.length > 0 ? svg`<path class="past" d=${pathOf(past)}></path>` : nothing}
       <text class="value" x="0" y=${scale.y - 4}>${count(scale.value)}</text>
       ${ticks.map(({ x, text }) => svg`<text x=${x} y=${bottom + 19} text-anchor=${x > width - 24 ? "end" : "middle"}>${text}</text>`)}
-      ${labels.map((label) => svg`<path class="leader" d=${leaderOf(label)}></path><text class=${classOf(label)} x=${label.x} y=${label.y + labelHeight - 4}>${label.text}</text>`)}`;
+      ${labels.map(
+        (label) => svg`<path class="leader" d=${leaderOf(label)}></path><text class=${classOf(label)}
+          x=${label.x} y=${label.y + labelHeight - 4}>${label.text}</text>`,
+      )}`;
   }
 }

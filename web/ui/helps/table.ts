@@ -45,18 +45,27 @@ export function table(rows: Row[], events: TableEvents): TemplateResult {
   const shown = columns.filter(({ field }) => field === "lost" || rows.some((row) => row[field] > 0));
   const first = rows.find((row) => events.buttonOf(row));
   const idle = rows.find((row) => row.id === 0);
+  const columnTitles = shown.map(({ title }) => html`<th scope="col" class="count">${title}</th>`);
   return html`<table @pointerleave=${() => events.point(-1)}><thead><tr><th scope="col">${words.remedy}</th>
-    <th scope="col"><span class="unseen">${words.outcome}</span></th>${shown.map(({ title }) => html`<th scope="col" class="count">${title}</th>`)}<td></td></tr></thead>
+    <th scope="col"><span class="unseen">${words.outcome}</span></th>${columnTitles}<td></td></tr></thead>
     <tbody>${rows.map((row) => {
       const button = events.buttonOf(row);
       const point = (): void => events.point(row.id);
       const isGrave = ({ field, grave }: Column): boolean =>
         row[field] > (grave ? 0 : row.outcome === "worse" ? (idle?.[field] ?? 0) : Infinity);
-      return html`<tr class="${row.outcome} ${row.id === 0 ? "idle" : ""} ${row.id === events.pointed ? "pointed" : ""}" @pointerenter=${point} @focusin=${point}>
+      return html`<tr class="${row.outcome} ${row.id === 0 ? "idle" : ""} ${row.id === events.pointed ? "pointed" : ""}"
+        @pointerenter=${point} @focusin=${point}>
         <th scope="row">${nameOf(row)}</th>
-        <td class="outcome">${outcomeOf(row)}${shown.map((column) => shortCount(row, column, isGrave(column)))}${row.singleReplica ? html`<strong class="warning">${words.singleReplica}</strong>` : nothing}</td>
+        <td class="outcome">${outcomeOf(row)}${shown.map((column) => shortCount(row, column, isGrave(column)))}${
+          row.singleReplica ? html`<strong class="warning">${words.singleReplica}</strong>` : nothing
+        }</td>
         ${shown.map((column) => html`<td class="count">${isGrave(column) ? html`<strong>${countOf(row, column)}</strong>` : countOf(row, column)}</td>`)}
-        <td class="act">${button ? html`<button type="button" class=${row === first ? "primary" : ""} aria-label="${button.label}: ${row.label}" @click=${button.press}>${button.label}</button>` : nothing}</td></tr>`;
+        <td class="act">${
+          button
+            ? html`<button type="button" class=${row === first ? "primary" : ""}
+              aria-label="${button.label}: ${row.label}" @click=${button.press}>${button.label}</button>`
+            : nothing
+        }</td></tr>`;
     })}</tbody></table>`;
 }
 
@@ -67,7 +76,8 @@ const beforeSettings = /^(?:(?:consumer|producer) set|topic config) \S+ /;
 function nameOf({ label, lines: code }: Row): TemplateResult {
   if (!code) return html`${label}`;
   const start = beforeSettings.exec(code)?.[0] ?? "";
-  return html`<details><summary><span>${label}</span><code><i>${start}</i>${code.slice(start.length, 200).replaceAll("\n", "; ")}</code></summary><pre>${code}</pre></details>`;
+  return html`<details>
+    <summary><span>${label}</span><code><i>${start}</i>${code.slice(start.length, 200).replaceAll("\n", "; ")}</code></summary><pre>${code}</pre></details>`;
 }
 
 /** Formats a count. A trial that ended early knows only a lower bound of its totals, and no lag at the end. */

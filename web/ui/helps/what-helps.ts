@@ -298,12 +298,15 @@ export class Helps {
         : words.noneWorks;
     // Without a report, the refusal explains why no remedy was tried, so it takes the place of the table.
     const refusal = this.trouble ? html`<p class="refusal" role="alert">${this.trouble}</p>` : nothing;
+    const chartPanel = report?.rows.length
+      ? html`<div class="aside"><partita-helps-chart .report=${report} .past=${this.past} .pointed=${pointed}></partita-helps-chart>${limits(report)}</div>`
+      : nothing;
     return html`<section class="helps" aria-label=${words.title}>
       <p role="status" class=${report?.done && working.length === 0 ? "none" : "unseen"}>${this.trouble && !report ? nothing : status}</p>
       <div class="tried" tabindex="0" role="group" aria-label=${words.results}>
         ${rows ? table(rows, { pointed, point: this.point, buttonOf: this.buttonOf }) : this.trouble ? nothing : progress(report?.rows ?? [])}
         ${report ? nothing : refusal}
-        ${report?.rows.length ? html`<div class="aside"><partita-helps-chart .report=${report} .past=${this.past} .pointed=${pointed}></partita-helps-chart>${limits(report)}</div>` : nothing}
+        ${chartPanel}
       </div>
       ${report ? refusal : nothing}
       ${page.guest ? nothing : this.ownLine()}</section>`;
@@ -311,7 +314,8 @@ export class Helps {
 
   private ownLine(): TemplateResult {
     const hint = matchMedia("(max-width: 43.74rem)").matches ? words.own : words.ownScript;
-    return html`<form @submit=${this.tryOwn}><input aria-label=${words.own} placeholder=${hint} required autocomplete="off" autocapitalize="off" spellcheck="false">
+    return html`<form @submit=${this.tryOwn}><input aria-label=${words.own}
+      placeholder=${hint} required autocomplete="off" autocapitalize="off" spellcheck="false">
       <button ?disabled=${!this.report?.rows.length}>${words.tryIt}</button></form>`;
   }
 }

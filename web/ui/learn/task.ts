@@ -383,18 +383,34 @@ export class Task {
     const { asked, ask, seen } = this.text;
     const right = ask.options[this.lesson.truth];
     const said = ask.options[this.lesson.guess];
+    const guessResult = right
+      ? html`<p class=${this.lesson.guess === this.lesson.truth ? "right" : ""}><b>${right.says}</b> ${
+          this.lesson.guess === this.lesson.truth
+            ? words.guessed
+            : said
+              ? words.saidOther(said.says)
+              : nothing
+        }</p>`
+      : nothing;
     return html`<div class="told"><p class="heard">${asked.map((n) => n.textContent)}</p>
-      ${right ? html`<p class=${this.lesson.guess === this.lesson.truth ? "right" : ""}><b>${right.says}</b> ${this.lesson.guess === this.lesson.truth ? words.guessed : said ? words.saidOther(said.says) : nothing}</p>` : nothing}${seen}</div>`;
+      ${guessResult}${seen}</div>`;
   }
 
   private do(): TemplateResult {
     const { task, trial, hints } = this.text;
     const quiet = html`<button type="button" data-do="show" @click=${this.showMe}>${words.show}</button>`;
+    const drawerButton = this.lesson.drawer
+      ? html`<button type="button" data-do="open" @click=${this.open}>${drawers[this.lesson.drawer as DrawerName]}</button>`
+      : nothing;
+    const hintButton =
+      this.hints < hints.length
+        ? html`<button type="button" data-do="hint" @click=${this.hint}>${this.hints ? words.anotherHint : words.hint}</button>`
+        : quiet;
     return html`${this.seen}<h2 tabindex="-1">${task}</h2>${this.list()}${refusalOf(this.refusal, this.restart)}
       ${hints.slice(0, this.hints).map((hint) => html`<div class="hint">${hint}</div>`)}
-      <div class="row">${this.lesson.drawer ? html`<button type="button" data-do="open" @click=${this.open}>${drawers[this.lesson.drawer as DrawerName]}</button>` : nothing}
+      <div class="row">${drawerButton}
       ${trial.length > 0 ? html`<button type="button" class="primary" @click=${this.tryIt}>${words.tryIt}</button>` : nothing}
-      ${this.hints < hints.length ? html`<button type="button" data-do="hint" @click=${this.hint}>${this.hints ? words.anotherHint : words.hint}</button>` : quiet}
+      ${hintButton}
       ${trial.length > 0 ? nothing : html`<button type="button" @click=${this.skip}>${words.skip}</button>`}</div>`;
   }
 
@@ -436,7 +452,8 @@ export class Task {
     const { next } = this.text;
     const all = document.querySelector<HTMLAnchorElement>(".steps a");
     return next
-      ? html`<a class="onward" href=${next.href} target=${alone ? "_self" : "_blank"}><small>${words.next} · ${next.minutes}</small><span>${next.question}</span><i aria-hidden="true">→</i></a>`
+      ? html`<a class="onward" href=${next.href}
+        target=${alone ? "_self" : "_blank"}><small>${words.next} · ${next.minutes}</small><span>${next.question}</span><i aria-hidden="true">→</i></a>`
       : all
         ? html`<a class="onward" href=${all.href}><span>${words.all}</span><i aria-hidden="true">→</i></a>`
         : nothing;

@@ -300,11 +300,15 @@ export class PartitaNight extends LitElement {
   private call(): TemplateResult {
     const { complaint, calls, hints } = this.text;
     const since = (this.frame?.time ?? 0) - (this.first?.time ?? 0);
+    const resumedNote =
+      this.resumed && !this.refusal
+        ? html`<p class="heard resumed" role="status"><span>${words.continues}</span><button type="button" @click=${this.restart}>${words.restart}</button></p>`
+        : nothing;
     return html`<p class="heard"><span>${this.heading}</span><time>${clock(since)}</time></p>
       <h1>${complaint}</h1><div class="calls">${calls}</div>
       ${this.colleague ? html`<p class="heard">${words.sent(duration(this.colleague.took))}</p>` : nothing}
       ${hints.slice(0, this.hints).map((hint) => html`<div class="hint">${hint}</div>`)}
-      ${this.resumed && !this.refusal ? html`<p class="heard resumed" role="status"><span>${words.continues}</span><button type="button" @click=${this.restart}>${words.restart}</button></p>` : nothing}
+      ${resumedNote}
       ${this.judging ? html`<p class="heard" role="status">${words.judging}</p>` : refusalOf(this.refusal, this.restart)}
       ${promises(this.frame)}`;
   }
@@ -313,13 +317,24 @@ export class PartitaNight extends LitElement {
     const { again, after, work, next } = this.text;
     const { tried } = this;
     const twice = this.end!.ledger.duplicated - this.first!.ledger.duplicated;
+    const attemptsFact = this.shown
+      ? html`<dt></dt><dd>${words.shown}</dd>`
+      : html`<dt>${tried.length}</dt><dd>${words.tried(tried.length)}${
+          tried.length > 0 ? html`<small>${unbroken(words.was(tried.at(-1)!.line))}</small>` : nothing
+        }</dd>`;
+    const onwardLink = next
+      ? html`<a class="button primary" href=${next.href}>${words.next}</a>`
+      : html`<a class="button primary" href=${document.querySelector<HTMLAnchorElement>(".steps a")!.href}>${words.all}</a>`;
+    const againOrCopy = this.shown
+      ? html`<button type="button" @click=${this.restart}>${words.again}</button>`
+      : html`<button type="button" @click=${this.copy}>${this.copied ? words.copied : words.copy}</button>`;
     return html`<p class="heard">${this.heading}</p><h1 tabindex="-1">${again}</h1>
       <dl><dt>${duration(this.took)}</dt><dd>${words.until}</dd><dt>${this.lost}</dt><dd>${words.lost(this.lost)}</dd>
       <dt>${twice}</dt><dd>${words.twice(twice)}</dd>
-      ${this.shown ? html`<dt></dt><dd>${words.shown}</dd>` : html`<dt>${tried.length}</dt><dd>${words.tried(tried.length)}${tried.length > 0 ? html`<small>${unbroken(words.was(tried.at(-1)!.line))}</small>` : nothing}</dd>`}</dl>
+      ${attemptsFact}</dl>
       ${promises(this.end)}
-      <div class="row">${next ? html`<a class="button primary" href=${next.href}>${words.next}</a>` : html`<a class="button primary" href=${document.querySelector<HTMLAnchorElement>(".steps a")!.href}>${words.all}</a>`}
-      ${this.shown ? html`<button type="button" @click=${this.restart}>${words.again}</button>` : html`<button type="button" @click=${this.copy}>${this.copied ? words.copied : words.copy}</button>`}</div>
+      <div class="row">${onwardLink}
+      ${againOrCopy}</div>
       ${work.length > 0 ? html`<p class="work">${work}</p>` : nothing}
       <div class="told">${after}</div>`;
   }
@@ -357,9 +372,12 @@ export class PartitaNight extends LitElement {
     const goTo = (ms: number): void => void this.attempt(() => this.goTo(alert + ms));
     const changes = this.changes.map(({ at }) => at - alert);
     const { colleague } = this;
+    const colleagueButton = colleague
+      ? html`<button type="button" @click=${() => this.play({ says: words.colleague, lines: colleague.lines, helps: true })}>${words.colleague}</button>`
+      : nothing;
     return html`<button type="button" @click=${this.replay}>${words.replay}</button>
       <button type="button" @click=${this.review}>${lesson.whatElse}</button>
-      ${colleague ? html`<button type="button" @click=${() => this.play({ says: words.colleague, lines: colleague.lines, helps: true })}>${words.colleague}</button>` : nothing}
+      ${colleagueButton}
       <span class="moments" ?hidden=${this.way !== null}>${moments(changes, this.took, goTo)}</span>`;
   }
 }

@@ -22,9 +22,11 @@ function draw(wanted: string): void {
     html`${dialogHeader(words.title, words.close)}
     <div class="help-body" tabindex="0" role="region" aria-label=${words.title}>
       <section><h3>${words.keys}</h3>${keys()}
-        <label class="single"><input type="checkbox" .checked=${singleKeys()} @change=${(e: Event) => singleKeys((e.target as HTMLInputElement).checked)}> ${words.single}</label></section>
+        <label class="single"><input type="checkbox" .checked=${singleKeys()}
+          @change=${(e: Event) => singleKeys((e.target as HTMLInputElement).checked)}> ${words.single}</label></section>
       <section><h3>${words.words}</h3>${article ? html`<p><a href=${article} target="_blank" rel="noopener">${words.begin}</a></p>` : nothing}
-        <input type="text" inputmode="search" aria-label=${words.find} placeholder=${words.find} @input=${(e: Event) => draw((e.target as HTMLInputElement).value)}>
+        <input type="text" inputmode="search" aria-label=${words.find} placeholder=${words.find}
+          @input=${(e: Event) => draw((e.target as HTMLInputElement).value)}>
         <div aria-live="polite">${list(wanted)}</div></section>
     </div>`,
     dialog!,

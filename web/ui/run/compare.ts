@@ -50,8 +50,10 @@ export class PartitaCompare extends LightElement {
     return html`
       <header class="versus here"><h2>${words.here}</h2>${sums("here")}</header>
       <header class="versus there"><h2>${words.there} <code>${this.frame.compared}</code></h2>
-        <button type="button" class="quiet" aria-label=${words.end} title="compare end" @click=${() => this.end()}>${icons.close()}</button>${sums("there")}</header>
-      <partita-stage .legend=${false} .low=${this.low} .selected=${this.selected} .whose=${otherRun} .act=${this.act} .same=${(line: string) => this.same(line.slice(otherRun.length))}
+        <button type="button" class="quiet" aria-label=${words.end} title="compare end"
+          @click=${() => this.end()}>${icons.close()}</button>${sums("there")}</header>
+      <partita-stage .legend=${false} .low=${this.low} .selected=${this.selected} .whose=${otherRun}
+        .act=${this.act} .same=${(line: string) => this.same(line.slice(otherRun.length))}
         @line=${(e: CustomEvent<string>) => void this.act(otherRun + e.detail)} @pick=${(e: CustomEvent<Thing>) => this.pick(e.detail)}></partita-stage>`;
   }
 }
@@ -143,10 +145,19 @@ function ask(run: Run, forks: Fork[], wrong: string): void {
     html`${dialogHeader(words.title, words.end)}
     <p>${words.why}</p>
     <h3>${words.presets}</h3>
-    <div class="choices">${pairs.map((pair) => html`<button type="button" data-pair=${pair.id} @click=${() => void go(pair.script, true)}><b>${pair.title}</b><small>${pair.why}</small></button>`)}</div>
+    <div class="choices">${pairs.map(
+      (pair) => html`<button type="button" data-pair=${pair.id}
+        @click=${() => void go(pair.script, true)}><b>${pair.title}</b><small>${pair.why}</small></button>`,
+    )}</div>
     <h3>${words.own}</h3>
     <div class="choices">
-      <form @submit=${own}><input name="setting" required aria-label=${words.setting} placeholder="acks=all" autocomplete="off" spellcheck="false"><button>${words.begin}</button>${wrong ? html`<small class="wrong" role="alert">${wrong}</small>` : html`<small>${words.ownHint}</small>`}</form>
+      <form @submit=${own}><input name="setting" required aria-label=${words.setting} placeholder="acks=all" autocomplete="off"
+        spellcheck="false"><button>${words.begin}</button>${
+          wrong
+            ? html`<small class="wrong"
+              role="alert">${wrong}</small>`
+            : html`<small>${words.ownHint}</small>`
+        }</form>
       <button type="button" @click=${() => void go(lineOf(["compare", "begin"]))}><b>${words.copy}</b><small>${words.copyHint}</small></button>
     </div>
     ${

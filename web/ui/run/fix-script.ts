@@ -49,7 +49,8 @@ function content(wrong: Wrong, again: (event: SubmitEvent) => void): TemplateRes
     <form class="mending" @submit=${again}>
       <p class="bad" role="alert" id="mend-why">${wrong.why}</p>
       ${line === undefined ? nothing : html`<p class="mend-line"><b>${words.line(wrong.line!)}</b> <mark>${line}</mark></p>`}
-      <textarea aria-label=${words.script} aria-describedby="mend-why" spellcheck="false" autocapitalize="off" wrap="off" rows="10" .value=${wrong.script}></textarea>
+      <textarea aria-label=${words.script} aria-describedby="mend-why" spellcheck="false"
+        autocapitalize="off" wrap="off" rows="10" .value=${wrong.script}></textarea>
       <div class="mend-foot"><small>${words.hint}</small><button class="primary" type="submit">${words.play}</button></div>
     </form>`;
 }

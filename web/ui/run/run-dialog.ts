@@ -93,7 +93,16 @@ function content(host: RunDialogHost): TemplateResult {
               ${one("compare", words.compare, () => host.compare(), words.compareHint)}
               ${one("brokers", words.brokers, async () => void (await host.play(threeBrokers)), words.brokersHint)}
               ${one("first", words.first, returnToFirstView, words.firstHint)}`)}
-            ${host.live && !host.guest && !inTabs() ? one("class", words.askClass, () => void dispatchEvent(new Event("partita-choose")), words.askClassHint) : nothing}
+            ${
+              host.live && !host.guest && !inTabs()
+                ? one(
+                    "class",
+                    words.askClass,
+                    () => void dispatchEvent(new Event("partita-choose")),
+                    words.askClassHint,
+                  )
+                : nothing
+            }
             ${drawers(toTry)}`,
           )
     }
@@ -104,12 +113,20 @@ function content(host: RunDialogHost): TemplateResult {
         ${one("link", words.link, () => host.share())}
         ${one("embed", words.embed, async () => void open(builtUrl("host") + (await fragmentOf(await host.ask("show script")))), words.embedHint)}
         ${one("script", words.script, async () => downloadFile("run.partita", `${await host.ask("show script")}\n`, "text/plain"))}
-        <label class="button"><b>${words.openFile}</b><input type="file" accept=".partita,.txt,text/plain" @change=${(e: Event) => void openFile(e.target as HTMLInputElement, host)}></label>
-        ${one("events", words.events, async () => downloadFile("events.tsv", `${await host.ask("show events")}\n`, "text/tab-separated-values"), words.eventsHint)}`)}
+        <label class="button"><b>${words.openFile}</b><input type="file" accept=".partita,.txt,text/plain"
+          @change=${(e: Event) => void openFile(e.target as HTMLInputElement, host)}></label>
+        ${one(
+          "events",
+          words.events,
+          async () =>
+            downloadFile("events.tsv", `${await host.ask("show events")}\n`, "text/tab-separated-values"),
+          words.eventsHint,
+        )}`)}
       ${room ? one("run", words.run, () => downloadRun(room, host), words.runHint) : nothing}
       <div class="pair" role="group" aria-label=${words.picture}><b>${words.picture}</b>
         <button type="button" data-do="png" @click=${act(host, () => picture(host))}>${words.png}</button>
-        <button type="button" data-do="svg" @click=${act(host, () => downloadFile("partita.svg", svgOf(host.stage()).text, "image/svg+xml"))}>${words.svg}</button>
+        <button type="button" data-do="svg"
+          @click=${act(host, () => downloadFile("partita.svg", svgOf(host.stage()).text, "image/svg+xml"))}>${words.svg}</button>
       </div>`,
     )}
     </div>`;

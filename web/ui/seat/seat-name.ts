@@ -52,7 +52,8 @@ export function nameForm(room: string, suggested: string, join: (name: string) =
     <form class="naming" @submit=${submit}>
       <h1><label for="seat-name">${words.yourName}</label></h1>
       <p class="lead">${words.whereItStands}</p>
-      <input id="seat-name" name="name" maxlength=${maxNameLength} autocomplete="given-name" autofocus .value=${load("browser", ownKey) || suggested} @focus=${(e: FocusEvent) => (e.target as HTMLInputElement).select()}>
+      <input id="seat-name" name="name" maxlength=${maxNameLength} autocomplete="given-name" autofocus
+        .value=${load("browser", ownKey) || suggested} @focus=${(e: FocusEvent) => (e.target as HTMLInputElement).select()}>
       <button class="primary">${words.join}</button>
     </form>`;
 }

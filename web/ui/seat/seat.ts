@@ -215,7 +215,8 @@ export class PartitaSeat extends LitElement {
   private banner(): TemplateResult | typeof nothing {
     const { link } = this;
     if (link.kind === "failed") {
-      return html`<div class="banner bad" role="alert"><span>${link.why}</span><button type="button" @click=${() => location.reload()}>${words.reload}</button></div>`;
+      return html`<div class="banner bad" role="alert"><span>${link.why}</span><button type="button"
+        @click=${() => location.reload()}>${words.reload}</button></div>`;
     }
     if (link.kind === "reconnecting" && !this.seat?.waiting) {
       return html`<div class="banner" role="status"><span>${link.why} ${words.tryingAgain}</span></div>`;
@@ -237,9 +238,17 @@ export class PartitaSeat extends LitElement {
     const since = this.stale ? performance.now() - this.heardAt : 0;
     const left = (ms: number): number => Math.max(0, ms - since);
     const another = html`<a href=${seatAddress(null)} target="_blank">${words.another}</a>`;
+    const generationText = seat.generation > 0 ? html` · ${words.generation} ${seat.generation}` : nothing;
+    const statusText = this.still
+      ? words.frozenNow
+      : !seat.online
+        ? words.cutOff
+        : out
+          ? words.isOut
+          : whatIsYours(seat);
     return html`
-      <p class="where">${words.room} <b>${seat.room}</b> <span>${words.group} <b>${seat.group}</b>${seat.generation > 0 ? html` · ${words.generation} ${seat.generation}` : nothing}</span></p>
-      <h1>${seat.name ? html`<i>${seat.name}</i>` : words.you}${this.still ? words.frozenNow : !seat.online ? words.cutOff : out ? words.isOut : whatIsYours(seat)}</h1>
+      <p class="where">${words.room} <b>${seat.room}</b> <span>${words.group} <b>${seat.group}</b>${generationText}</span></p>
+      <h1>${seat.name ? html`<i>${seat.name}</i>` : words.you}${statusText}</h1>
       <p class="lead">${this.frozen ? (left(seat.session.left) > 0 ? words.frozen : words.frozenOut) : seat.title}${inTabs() ? html` ${another}` : nothing}</p>
       ${this.trouble(seat)}
       ${this.clocks(seat, out, left)}
@@ -251,7 +260,8 @@ export class PartitaSeat extends LitElement {
         <div class="seat-side">
           ${this.notes(seat.notes)}
           ${this.pace(seat)}
-          <p class="hint">${words.processed(numbers.records(seat.processed))} <button type="button" class="quiet" @click=${this.download}>${words.download}</button></p>
+          <p class="hint">${words.processed(numbers.records(seat.processed))} <button type="button" class="quiet"
+            @click=${this.download}>${words.download}</button></p>
           <p class="ways"><a href=${roomPage()} target="_blank">${words.watch}</a>
             ${inTabs() ? nothing : another}
             <a href=${seatAddress("")}>${words.rename}</a></p>
@@ -291,7 +301,8 @@ export class PartitaSeat extends LitElement {
     const at = paces.findIndex((ms) => ms >= seat.processMs);
     return html`<label class="pace">${words.timeToProcess} <b>${paceOf(seat.processMs)}</b>
       <input type="range" min="0" max=${paces.length - 1} step="1" .value=${String(at < 0 ? paces.length - 1 : at)}
-        aria-valuetext=${paceOf(seat.processMs)} @input=${(e: Event) => void this.order(`process=${paces[Number((e.target as HTMLInputElement).value)]}ms`)}></label>`;
+        aria-valuetext=${paceOf(seat.processMs)}
+        @input=${(e: Event) => void this.order(`process=${paces[Number((e.target as HTMLInputElement).value)]}ms`)}></label>`;
   }
 
   private buttons(seat: Seat, out: boolean): TemplateResult {
@@ -322,10 +333,14 @@ function whatIsYours(seat: Seat): string {
 }
 
 function partCard(part: SeatPart): TemplateResult {
+  const committedLabel =
+    part.committed >= 0 ? html`<span>${words.committed(part.committed)}</span>` : nothing;
+  const processedLabel =
+    part.processed > part.committed ? html`<span>${words.processedTo(part.processed)}</span>` : nothing;
   return html`<section class="part" aria-label=${part.label}>
     <h2>${part.label} <span>${part.detail}</span></h2>
     <partita-part .owned=${part}></partita-part>
-    <p class="marks">${part.committed >= 0 ? html`<span>${words.committed(part.committed)}</span>` : nothing}${part.processed > part.committed ? html`<span>${words.processedTo(part.processed)}</span>` : nothing}</p>
+    <p class="marks">${committedLabel}${processedLabel}</p>
   </section>`;
 }
 

@@ -35,10 +35,14 @@ export function headings(
   // The topic whose heading is at the top. If the partitions are shown as a list, one partition is still drawn in
   // full, and this is its topic.
   const first = l.form === "list" ? (frame.logs[shown[0]!]?.topic ?? top) : top;
+  const letters = Math.max(10, lettersIn(0.7 * (l.right - l.inset), 20 * l.unit));
+  const narrow = l.right - l.inset < (l.lines > 0 ? writersFrom.lines : writersFrom.pale) * l.unit;
   return html`${frame.topics.map((topic, i) =>
     topic.inView && (i === first || l.form === "tapes")
-      ? html`<header class="head" data-stop data-name=${topic.name} .style=${`left:${l.inset}px;top:${l.heads[i === first ? top : i]}px;height:${l.headH}px;width:${l.right - l.inset}px`}>
-      <button type="button" class="plain" @click=${() => pick({ kind: "topic", topic: topic.name })}><b title=${topic.name}>${shortTopic(frame, i, Math.max(10, lettersIn(0.7 * (l.right - l.inset), 20 * l.unit)))}</b></button><span>${words.topic}${writers(frame, topic, l.right - l.inset < (l.lines > 0 ? writersFrom.lines : writersFrom.pale) * l.unit, pick)}</span>
+      ? html`<header class="head" data-stop data-name=${topic.name}
+        .style=${`left:${l.inset}px;top:${l.heads[i === first ? top : i]}px;height:${l.headH}px;width:${l.right - l.inset}px`}>
+      <button type="button" class="plain" @click=${() => pick({ kind: "topic", topic: topic.name })}><b
+        title=${topic.name}>${shortTopic(frame, i, letters)}</b></button><span>${words.topic}${writers(frame, topic, narrow, pick)}</span>
       ${i === first && partial ? leftOut(frame, showTopic) : nothing}
       ${i === first && !partial && legend && (l.inset === 0 || l.right - l.inset > keysFrom * l.unit) ? keys(frame, l, seenBy) : nothing}</header>`
       : nothing,
@@ -79,7 +83,17 @@ function writers(
 ): TemplateResult | typeof nothing {
   const list = frame.producers.filter((p) => p.topic === name);
   const faulty = list.find((p) => p.problem);
-  return html`<i class="writers" ?hidden=${hidden}>, ${words.partitionCount(partitions)}${list.length === 0 ? nothing : html`, ${words.writtenBy} ${list.slice(0, 3).map((p, i) => html`${i > 0 ? ", " : ""}<button type="button" class="plain producer" @click=${() => pick({ kind: "producer", name: p.name })}>${p.name}</button>${p.problem ? html` <span class="bad">(${p.problem})</span>` : nothing}`)}${list.length > 3 ? ` +${list.length - 3}` : ""}`}</i>${faulty ? html`<i class="faulty">, ${faulty.name} (${faulty.problem})</i>` : nothing}`;
+  const named = list.slice(0, 3).map((p, i) => {
+    const problem = p.problem ? html` <span class="bad">(${p.problem})</span>` : nothing;
+    return html`${i > 0 ? ", " : ""}<button type="button" class="plain producer"
+      @click=${() => pick({ kind: "producer", name: p.name })}>${p.name}</button>${problem}`;
+  });
+  const by =
+    list.length === 0
+      ? nothing
+      : html`, ${words.writtenBy} ${named}${list.length > 3 ? ` +${list.length - 3}` : ""}`;
+  const fault = faulty ? html`<i class="faulty">, ${faulty.name} (${faulty.problem})</i>` : nothing;
+  return html`<i class="writers" ?hidden=${hidden}>, ${words.partitionCount(partitions)}${by}</i>${fault}`;
 }
 
 /** Renders the legend: a cell shows its key, a pale cell is committed, and a bar is a follower's copy. */
@@ -117,8 +131,10 @@ export function numbers(frame: Frame, l: Layout, shown: number[], pick: Pick): T
     const log = frame.logs[index];
     const box = l.rows[row]!;
     if (!log) return nothing;
-    return html`<div class="partition" data-name="${frame.topics[log.topic]?.name}-${log.partition}" .style=${`left:${l.inset}px;top:${box.cells}px;width:${l.left - l.inset - 12 * l.unit}px`}>
-      <button type="button" class="plain number ${log.problem ? "bad" : ""}" .style=${`height:${l.cellH}px;--air:${Math.min(8, (box.bottom - box.top - l.cellH) / 2)}px`} aria-label=${words.partition(log.partition)}
+    return html`<div class="partition" data-name="${frame.topics[log.topic]?.name}-${log.partition}"
+      .style=${`left:${l.inset}px;top:${box.cells}px;width:${l.left - l.inset - 12 * l.unit}px`}>
+      <button type="button" class="plain number ${log.problem ? "bad" : ""}"
+        .style=${`height:${l.cellH}px;--air:${Math.min(8, (box.bottom - box.top - l.cellH) / 2)}px`} aria-label=${words.partition(log.partition)}
         @click=${() => pick({ kind: "log", topic: frame.topics[log.topic]?.name ?? "", partition: log.partition })}>${log.partition}</button>
       ${l.railH > 0 ? brokers(log, ill, l, pick) : nothing}</div>`;
   })}</div>`;
@@ -132,23 +148,37 @@ const nameH = { pressed: 24, read: 17 };
 
 function brokers(log: Log, ill: Map<number, string>, l: Layout, pick: Pick): TemplateResult {
   const broker = (id: number, text: string, look: string, height: number): TemplateResult =>
-    html`<li class="${look} ${height < nameH.pressed * l.unit ? "small" : ""}" data-name=${id} .style=${`height:${height}px`}>${height < nameH.pressed * l.unit ? text : html`<button type="button" class="plain broker" @click=${() => pick({ kind: "broker", id })}>${text}</button>`}</li>`;
+    html`<li class="${look} ${height < nameH.pressed * l.unit ? "small" : ""}" data-name=${id} .style=${`height:${height}px`}>${
+      height < nameH.pressed * l.unit
+        ? text
+        : html`<button type="button" class="plain broker" @click=${() => pick({ kind: "broker", id })}>${text}</button>`
+    }</li>`;
   const short = l.left - l.inset < 150 * l.unit;
+  const standing = short ? words.standingShort : words.standing;
   const news = log.led >= 0 && log.led !== log.leader;
   const down = log.replicas.find((r) => r.broker === log.leader && isUnavailable(r));
   // If `down` is set, the leader has failed, but the cluster has not noticed yet.
   const leads = down
-    ? (short ? words.standingShort : words.standing)(log.leader, shortFollowerStatus(down, short))
+    ? standing(log.leader, shortFollowerStatus(down, short))
     : ill.has(log.leader)
-      ? (short ? words.standingShort : words.standing)(log.leader, ill.get(log.leader)!)
+      ? standing(log.leader, ill.get(log.leader)!)
       : short
         ? words.leadsShort(log.leader)
         : news
           ? words.leadsFrom(log.leader, log.led)
           : words.leads(log.leader);
-  return html`<ul>${log.leader < 0 ? html`<li class="bad" .style=${`height:${l.cellH}px`}>${words.noneLeads}</li>` : broker(log.leader, leads, down ? "bad" : news ? "leads new" : "leads", l.cellH)}
+  const leader =
+    log.leader < 0
+      ? html`<li class="bad" .style=${`height:${l.cellH}px`}>${words.noneLeads}</li>`
+      : broker(log.leader, leads, down ? "bad" : news ? "leads new" : "leads", l.cellH);
+  const follower = (r: Replica): TemplateResult => {
+    const look = isOutOfSync(r) ? "late" : isUnavailable(r) ? "bad" : "";
+    const status = (!look && ill.get(r.broker)) || shortFollowerStatus(r, short);
+    return broker(r.broker, standing(r.broker, status), look, l.railH);
+  };
+  return html`<ul>${leader}
     ${l.lineH > 0 ? html`<li .style=${`height:${l.lineH * l.lines}px`}></li>` : nothing}
-    ${l.railH < nameH.read * l.unit ? nothing : followers(log).map((r) => broker(r.broker, (short ? words.standingShort : words.standing)(r.broker, (!isUnavailable(r) && !isOutOfSync(r) && ill.get(r.broker)) || shortFollowerStatus(r, short)), isOutOfSync(r) ? "late" : isUnavailable(r) ? "bad" : "", l.railH))}</ul>`;
+    ${l.railH < nameH.read * l.unit ? nothing : followers(log).map(follower)}</ul>`;
 }
 
 /** Returns a follower's status in a word or two. The follower's bar shows the details. */

@@ -44,6 +44,7 @@ export class LagCurves {
       ({ at, lag }) =>
         `${(((at - first) / span) * width).toFixed(1)},${(height - 1 - ((lag - minLag) / (maxLag - minLag)) * (height - 2)).toFixed(1)}`,
     );
-    return html`<svg class="lag-curve" viewBox="0 0 ${width} ${height}" preserveAspectRatio="none" role="img" aria-label=${words.lagCurve(list[0]!.lag, list[list.length - 1]!.lag)}>${svg`<polyline points=${points.join(" ")}></polyline>`}</svg>`;
+    return html`<svg class="lag-curve" viewBox="0 0 ${width} ${height}" preserveAspectRatio="none" role="img"
+      aria-label=${words.lagCurve(list[0]!.lag, list[list.length - 1]!.lag)}>${svg`<polyline points=${points.join(" ")}></polyline>`}</svg>`;
   }
 }

@@ -88,28 +88,23 @@ export function owners(
   curves: LagCurves,
   pick: Pick,
 ): TemplateResult {
-  return html`${l.owners.map((column, g) => {
-    const group = frame.groups[g];
-    return group
-      ? html`<div class="owners g${group.hue}" data-stop>
-      <button type="button" class="plain group-head" data-name=${group.name} aria-pressed=${isPicked(selected, group)} .style=${box(column.left, 0, column.width, l.headH)} @click=${() => pick({ kind: "group", group: group.name })}>
-        <span class="title"><b title=${group.name}>${shortGroup(frame, group, Math.max(minLetters, lettersIn(column.width, 18 * l.unit)))}</b>${curves.draw(group.name)}</span><span class=${l.headH < 40 * l.unit ? "unseen" : ""}>${column.members ? words.lagAndOwner : html`<i>${group.kind === "Share" ? words.share : words.consumer}</i> ${words.group}`}</span></button>
-      <div role="list" class="owners" aria-label=${words.ownersOf(group.name)}>${ownedBy(frame, g, shown).map(
-        (o) =>
-          safely(() =>
-            card(
-              l,
-              group,
-              g,
-              o,
-              shareReaders(group, frame.logs[shown[o.from]!]!),
-              { selected, explains: explains && g + o.from === 0 },
-              pick,
-            ),
-          ),
-      )}</div>${unread(frame, l, shown, g)}</div>`
-      : nothing;
-  })}${idleFooter(frame, l, selected, pick)}`;
+  const columns = frame.groups.slice(0, l.owners.length).map((group, g) => {
+    const column = l.owners[g]!;
+    const name = shortGroup(frame, group, Math.max(minLetters, lettersIn(column.width, 18 * l.unit)));
+    const kind = html`<i>${group.kind === "Share" ? words.share : words.consumer}</i> ${words.group}`;
+    const cardOf = (o: Owned): TemplateResult => {
+      const readers = shareReaders(group, frame.logs[shown[o.from]!]!);
+      return card(l, group, g, o, readers, { selected, explains: explains && g + o.from === 0 }, pick);
+    };
+    const cards = ownedBy(frame, g, shown).map((o) => safely(() => cardOf(o)));
+    return html`<div class="owners g${group.hue}" data-stop>
+      <button type="button" class="plain group-head" data-name=${group.name} aria-pressed=${isPicked(selected, group)}
+        .style=${box(column.left, 0, column.width, l.headH)} @click=${() => pick({ kind: "group", group: group.name })}>
+        <span class="title"><b title=${group.name}>${name}</b>${curves.draw(group.name)}</span><span
+          class=${l.headH < 40 * l.unit ? "unseen" : ""}>${column.members ? words.lagAndOwner : kind}</span></button>
+      <div role="list" class="owners" aria-label=${words.ownersOf(group.name)}>${cards}</div>${unread(frame, l, shown, g)}</div>`;
+  });
+  return html`${columns}${idleFooter(frame, l, selected, pick)}`;
 }
 
 /**
@@ -160,8 +155,11 @@ function card(
   const low = bottom - top < (narrow ? 36 : 50) * u;
   const style = box(column.left, top, column.width, bottom - top);
   if (!member) {
+    const formerOwner = o.was
+      ? html`, <span class="from">${words.from(shortMember(group, o.was, 12))}</span>`
+      : nothing;
     return html`<div role="listitem" class="own free ${low ? "low" : ""}" .style=${style}><b>${words.nobody}</b>
-      <small>${o.lag !== 0 || o.was ? words.lag(o.lag) : nothing}${o.was ? html`, <span class="from">${words.from(shortMember(group, o.was, 12))}</span>` : nothing}</small></div>`;
+      <small>${o.lag !== 0 || o.was ? words.lag(o.lag) : nothing}${formerOwner}</small></div>`;
   }
   // True if the card has space only for the name and one more line.
   const tight = bottom - top < (narrow ? 56 : 68) * u;
@@ -176,14 +174,25 @@ function card(
   const whole = member.name.length <= Math.max(minLetters, tight || how ? 0 : 2 * letters);
   // An ellipsis is as wide as two letters.
   const name = whole ? member.name : shortMember(group, member.name, Math.max(5, letters - 2));
-  return html`<div role="listitem"><button type="button" class="own member ${o.was ? "new" : ""} ${silent ? "free" : ""} ${low ? "low" : ""} ${member.name.length > (narrow ? 5 : 10) ? "long" : ""} ${name === member.name ? "" : "short"}" data-thing="${group.name} ${member.name}" aria-pressed=${on} .style=${style}
+  const length = `${member.name.length > (narrow ? 5 : 10) ? "long" : ""} ${name === member.name ? "" : "short"}`;
+  const howClass = low || (tight && !narrow) ? "unseen" : how === member.problem ? "problem" : "";
+  const hidesLag = low ? narrow : tight && (o.was || again || (narrow && how));
+  return html`<div role="listitem"><button type="button"
+      class="own member ${o.was ? "new" : ""} ${silent ? "free" : ""} ${low ? "low" : ""} ${length}"
+      data-thing="${group.name} ${member.name}" aria-pressed=${on} .style=${style}
       @click=${() => pick({ kind: "member", group: group.name, name: member.name, id: member.id })}>
     <b title=${member.name}>${silent ? html`<s>${name}</s>` : who || name}</b>
-    ${how ? html`<small class=${low || (tight && !narrow) ? "unseen" : how === member.problem ? "problem" : ""}>${how}</small>` : nothing}<small class=${low ? (narrow ? "unseen" : "") : tight && (o.was || again || (narrow && how)) ? "unseen" : ""}>${words.lag(o.lag)}</small>
+    ${how ? html`<small class=${howClass}>${how}</small>` : nothing}<small class=${hidesLag ? "unseen" : ""}>${words.lag(o.lag)}</small>
     ${explains && !tight && !narrow ? html`<small class="means">${words.lagMeans}</small>` : nothing}
-    ${o.was ? html`<small class="from">${o.moved.length > o.to - o.from ? words.from(shortMember(group, o.was, 12)) : words.someFrom(o.moved.join(", "), shortMember(group, o.was, 12))}</small>` : again ? html`<small>${words.readsToo}</small>` : nothing}
+    ${o.was ? html`<small class="from">${origin(group, o)}</small>` : again ? html`<small>${words.readsToo}</small>` : nothing}
     ${clocked.total > 0 ? clock(clocked, low || column.width < 130 * u) : nothing}
   </button></div>`;
+}
+
+/** Returns from which member a card's partitions came. It names the partitions if only some of them moved. */
+function origin(group: Group, o: Owned): string {
+  const was = shortMember(group, o.was, 12);
+  return o.moved.length > o.to - o.from ? words.from(was) : words.someFrom(o.moved.join(", "), was);
 }
 
 /**
@@ -206,8 +215,11 @@ function subColumnCard(
   const height = l.rows[o.to]!.lines - row.cells;
   const late = member.lag > lateFrom && member.lag === Math.max(...group.members.map((m) => m.lag));
   return html`<div role="listitem"><span class="lag-of ${late ? "late" : ""}" .style=${box(column.left, row.cells, 36 * u, l.cellH)}>${known(o.lag)}</span>
-    <button type="button" class="own member place ${late ? "late" : ""} ${o.was ? "new" : ""}" .style=${box(column.left + 42 * u + o.member * place, row.cells, place - 3 * u, height)}
-      data-thing="${group.name} ${member.name}" aria-label=${words.ownerIs(member.name, o.lag)} aria-pressed=${on} @click=${() => pick({ kind: "member", group: group.name, name: member.name, id: member.id })} title=${member.name}>${shortMember(group, member.name, 6)}</button></div>`;
+    <button type="button" class="own member place ${late ? "late" : ""} ${o.was ? "new" : ""}"
+      .style=${box(column.left + 42 * u + o.member * place, row.cells, place - 3 * u, height)}
+      data-thing="${group.name} ${member.name}" aria-label=${words.ownerIs(member.name, o.lag)} aria-pressed=${on}
+      @click=${() => pick({ kind: "member", group: group.name, name: member.name, id: member.id })}
+      title=${member.name}>${shortMember(group, member.name, 6)}</button></div>`;
 }
 /** A member is highlighted if its lag exceeds this value and is the largest in its group. */
 const lateFrom = 10;
@@ -256,6 +268,10 @@ function idleFooter(
   const end = last ? last.left + last.width : 0;
   const right = l.terse ? end - l.right : column ? end - column.left - column.width : 0;
   const widest = last ? `${end - right}px` : "none"; // long reasons shrink, so that no name leaves the stage
+  const moreButton =
+    next === undefined
+      ? nothing
+      : html`<button type="button" class="plain" @click=${() => pick({ kind: "group", group: next })}>${words.andMore(all.length - shown.length)}</button>`;
   return html`<div class="without" data-stop .style=${`top:${l.foot}px;height:${l.footH}px;right:${right}px;max-width:${widest}`}>${shown.map(
     ({ group, m }) => {
       const name = m?.name ?? group.name;
@@ -263,10 +279,13 @@ function idleFooter(
       const thing: Thing = m
         ? { kind: "member", group: group.name, name, id: m.id }
         : { kind: "group", group: name };
-      return html`<button type="button" class="own member idle g${group.hue}" data-thing=${m ? `${group.name} ${name}` : name} aria-pressed=${isPicked(selected, group, m)} title=${m?.status ?? nothing} @click=${() => pick(thing)}>
-      <b>${m && !m.running && m.state >= MemberState.crashed ? html`<s>${short}</s>` : short}</b> <small>${m ? idleReason(frame, m) : words.groupLag(group.lag)}</small></button>`;
+      return html`<button type="button" class="own member idle g${group.hue}" data-thing=${m ? `${group.name} ${name}` : name}
+        aria-pressed=${isPicked(selected, group, m)} title=${m?.status ?? nothing} @click=${() => pick(thing)}>
+      <b>${
+        m && !m.running && m.state >= MemberState.crashed ? html`<s>${short}</s>` : short
+      }</b> <small>${m ? idleReason(frame, m) : words.groupLag(group.lag)}</small></button>`;
     },
-  )}${next === undefined ? nothing : html`<button type="button" class="plain" @click=${() => pick({ kind: "group", group: next })}>${words.andMore(all.length - shown.length)}</button>`}</div>`;
+  )}${moreButton}</div>`;
 }
 
 function idleReason(frame: Frame, m: Member): string {

@@ -59,7 +59,15 @@ export function partitionList(
     <div class="grid ${titled ? "titled" : several ? "several" : ""}" data-stop>${list.map((item) => {
       const log = frame.logs[item.log]!;
       const label = (several ? `${frame.topics[log.topic]?.name ?? ""}-` : "") + log.partition;
-      return html`${titled && log.partition === 0 ? html`<b class="topic">${shortTopic(frame, log.topic, lettersIn(l.right - l.inset, 16 * l.unit))}</b>` : nothing}<button type="button" aria-pressed=${item.log === here} class=${log.problem ? "bad" : ""} aria-label=${`${words.listed(label, item.owner, item.lag)} ${log.problem}`.trim()} @click=${() => choose(item.log)}>
-        <b>${titled ? log.partition : label}</b> <span>${log.problem || (item.owner && shortMember(frame.groups[group]!, item.owner, l.right < 400 * l.unit ? 6 : 10))}</span>${item.lag < 0 ? html`<em>?</em>` : nothing}<i .style=${`width:${item.lag > 0 ? Math.max(2, (100 * item.lag) / maxLag) : 0}%`}></i></button>`;
+      return html`${
+        titled && log.partition === 0
+          ? html`<b class="topic">${shortTopic(frame, log.topic, lettersIn(l.right - l.inset, 16 * l.unit))}</b>`
+          : nothing
+      }<button type="button" aria-pressed=${item.log === here} class=${log.problem ? "bad" : ""}
+        aria-label=${`${words.listed(label, item.owner, item.lag)} ${log.problem}`.trim()} @click=${() => choose(item.log)}>
+        <b>${titled ? log.partition : label}</b> <span>${
+          log.problem ||
+          (item.owner && shortMember(frame.groups[group]!, item.owner, l.right < 400 * l.unit ? 6 : 10))
+        }</span>${item.lag < 0 ? html`<em>?</em>` : nothing}<i .style=${`width:${item.lag > 0 ? Math.max(2, (100 * item.lag) / maxLag) : 0}%`}></i></button>`;
     })}</div></section>`;
 }

@@ -120,7 +120,8 @@ export class SimpleView {
   render(frame: Frame, l: Layout): TemplateResult {
     const heads = l.rows.map(
       (row, i) =>
-        html`<header class="head" .style=${`top:${row.cells - headH * l.unit}px;width:${l.right}px`}>${i === 0 ? html`<b>${frame.topics[0]?.name}</b>` : nothing}
+        html`<header class="head"
+          .style=${`top:${row.cells - headH * l.unit}px;width:${l.right}px`}>${i === 0 ? html`<b>${frame.topics[0]?.name}</b>` : nothing}
           ${l.owners.length > 0 ? html`<span class="at-end">${words.partition(i)}</span>` : html`<span>${words.list}</span>`}</header>`,
     );
     return html`${heads}${l.owners.map((column, g) => (frame.groups[g] ? cards(frame.groups[g], column, l) : nothing))}`;

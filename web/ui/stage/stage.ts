@@ -309,7 +309,8 @@ export class PartitaStage extends LightElement {
     const body = this.getBoundingClientRect();
     const left = Math.min(x - body.left + 14, body.width - tip.offsetWidth - 8);
     const top = y - body.top + 18;
-    tip.style.transform = `translate(${Math.max(4, left)}px, ${top + tip.offsetHeight > body.height ? Math.max(0, y - body.top - tip.offsetHeight - 12) : top}px)`;
+    const above = Math.max(0, y - body.top - tip.offsetHeight - 12);
+    tip.style.transform = `translate(${Math.max(4, left)}px, ${top + tip.offsetHeight > body.height ? above : top}px)`;
   }
 
   /** Handles keydown. Arrow keys move between records, and W between a partition's other items. */
@@ -384,7 +385,8 @@ export class PartitaStage extends LightElement {
   protected override render(): TemplateResult {
     const { frame, layoutNow: l } = this;
     return html`<canvas class="tapes" ?inert=${this.simple !== null} tabindex="0" role="application" aria-label=${words.label} aria-describedby="stage-summary"
-        @keydown=${this.keys} @blur=${() => this.showTip([], 0, 0)} @pointerdown=${this.press} @pointermove=${this.hover} @pointerleave=${this.left} @click=${this.choosing}></canvas>
+        @keydown=${this.keys} @blur=${() => this.showTip([], 0, 0)} @pointerdown=${this.press}
+        @pointermove=${this.hover} @pointerleave=${this.left} @click=${this.choosing}></canvas>
       <p class="unseen" id="stage-summary">${frame ? (this.simple?.describe(frame) ?? summary(frame)) : words.loading}</p>
       ${
         frame && l
@@ -440,8 +442,11 @@ export class PartitaStage extends LightElement {
       const right = Math.min(l.right, x + 160 * l.unit);
       const { lines, cells } = l.rows[row]!;
       const below = lines + (8 + answerHeight) * l.unit < this.clientHeight;
+      const edge = below
+        ? `top:${lines + 8 * l.unit}px`
+        : `bottom:${this.clientHeight - cells + 8 * l.unit}px`;
       return [
-        html`<p class="answer ${below ? "" : "above"}" .style=${`${below ? `top:${lines + 8 * l.unit}px` : `bottom:${this.clientHeight - cells + 8 * l.unit}px`};right:${this.clientWidth - right}px;--stem:${right - x - 8}px`}>${answer.text}</p>`,
+        html`<p class="answer ${below ? "" : "above"}" .style=${`${edge};right:${this.clientWidth - right}px;--stem:${right - x - 8}px`}>${answer.text}</p>`,
       ];
     });
   }
