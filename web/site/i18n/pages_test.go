@@ -1,6 +1,7 @@
 package i18n
 
 import (
+	"bytes"
 	"go/ast"
 	"go/parser"
 	"go/token"
@@ -67,6 +68,9 @@ func TestTemplatesAsk(t *testing.T) {
 	quoted := regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
 	words := regexp.MustCompile(`[A-Za-z]{2,}`)
 	said := regexp.MustCompile(`(?:aria-label|title|alt|placeholder)="([^"]*[A-Za-z][^"]*)"`)
+	// longTag matches a tag that has each attribute on a line of its own, as templ fmt writes it.
+	longTag := regexp.MustCompile(`<\w+\n(?:\t+[\w-]+=.*\n)+\t*/?>`)
+	onlyNewlines := func(tag []byte) []byte { return bytes.Repeat([]byte("\n"), bytes.Count(tag, []byte("\n"))) }
 	for _, file := range files {
 		text, err := os.ReadFile(file)
 		if err != nil {
@@ -76,7 +80,7 @@ func TestTemplatesAsk(t *testing.T) {
 			t.Errorf("%s has the hard-coded attribute text %q: wrap it in Lang.Text and translate it in web/site/i18n/ko/pages.json", file, match[1])
 		}
 		inside := false // whether the current line is inside a templ block
-		for i, line := range strings.Split(string(text), "\n") {
+		for i, line := range strings.Split(string(longTag.ReplaceAllFunc(text, onlyNewlines)), "\n") {
 			inside = inside && line != "}" || strings.HasPrefix(line, "templ ")
 			line = strings.TrimSpace(line)
 			control := regexp.MustCompile(`^(templ |for |if |switch |case |\} else|@)`).MatchString(line)

@@ -2,11 +2,13 @@ import { html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { addStyles } from "../common/add-styles.ts";
 import { LightElement } from "../common/light-element.ts";
+import optionsCSS from "../console/completion.lazy.css";
 import { words } from "../lang/watch.ts";
 import type { Frame } from "../source/frame.ts";
 import type { Session } from "../source/session.ts";
 import css from "./real-cluster.lazy.css";
 
+addStyles(optionsCSS);
 addStyles(css);
 
 /** A topic or group that matches the search text (web/monitor/poller/console.go). */

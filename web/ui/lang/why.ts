@@ -3,7 +3,6 @@ import { say } from "./lang.ts";
 /** Texts for the panel that answers `why` questions. */
 export const words = {
   title: say("Why"),
-  why: say("Why?"),
   back: say("Back"),
   asking: say("Asking …"),
   steps: say("How it is calculated"),
@@ -19,7 +18,4 @@ export const words = {
   again: say("Ask again now"),
   return: (time: string) => say("Back to {0}", time),
   cannotGo: say("A live room runs in real time: it cannot go back to these moments."),
-  bad: say("bad"),
-  warn: say("warning"),
-  good: say("good"),
 };

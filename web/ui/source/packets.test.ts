@@ -1,21 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { From } from "../shared/constants.ts";
-import {
-  byePacket,
-  helloPacket,
-  pullPacket,
-  readError,
-  readResult,
-  readWelcome,
-  scriptPacket,
-} from "./packets.ts";
+import { helloPacket, pullPacket, readError, readResult, readWelcome, scriptPacket } from "./packets.ts";
 
 test("packets towards the room", () => {
   assert.deepEqual([...helloPacket()], [1, 5, 0, 0]);
   assert.deepEqual([...scriptPacket(258, "play")], [2, 2, 1, 0, 0, 112, 108, 97, 121]);
   assert.deepEqual([...pullPacket(300, "t")], [4, 44, 1, 116]);
-  assert.deepEqual([...byePacket()], [5]);
 });
 
 test("packets from the room", () => {

@@ -63,10 +63,6 @@ export function comparisonPacket(): Uint8Array {
   return packet(To.beside, 0, "").bytes;
 }
 
-export function byePacket(): Uint8Array {
-  return packet(To.bye, 0, "").bytes;
-}
-
 function viewOf(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }
