@@ -24,25 +24,9 @@ export const icons = {
   close: () => icon(stroke("M4 4l8 8M12 4l-8 8")),
   out: () => icon(stroke("M6.5 3.5h-3v9h9v-3M9 3.5h3.5V7M12.5 3.5L7.5 8.5"), 13),
   plus: () => icon(stroke("M8 3.5v9M3.5 8h9")),
-  check: () => icon(stroke("M3 8.5l3.2 3L13 4.5")),
-  ribbon: () => icon(stroke("M2.5 3.5h4v9h-4zM9.5 3.5h4v9h-4zM2.5 8h4M9.5 8h4"), 14),
-  lane: () => icon(stroke("M2 4h12M2 12h12M4 12l2.5-8M9 4l2.5 8"), 14),
-  table: () => icon(stroke("M2.5 3.5h11v9h-11zM2.5 6.8h11M6.5 6.8v5.7"), 14),
   console: () => icon(stroke("M3 4l4 4-4 4M8.5 12.5H13")),
-  up: () => icon(stroke("M4 10l4-4 4 4")),
   more: () =>
     icon(
       svg`${fill("M3.5 6.5a1.5 1.5 0 110 3 1.5 1.5 0 010-3zM8 6.5a1.5 1.5 0 110 3 1.5 1.5 0 010-3zM12.5 6.5a1.5 1.5 0 110 3 1.5 1.5 0 010-3z")}`,
     ),
-  down: () => icon(stroke("M4 6l4 4 4-4")),
 };
-
-/** Returns the project's logo: three logs with a playhead. */
-export const mark =
-  (): TemplateResult => html`<svg class="logo" width="26" height="20" viewBox="0 0 26 20" aria-hidden="true" focusable="false">
-  <path class="lines" d="M1 4h24M1 10h24M1 16h24"></path>
-  <rect class="k1" x="4" y="1.6" width="4.8" height="4.8" rx="1.2"></rect>
-  <rect class="k2" x="10" y="7.6" width="4.8" height="4.8" rx="1.2"></rect>
-  <rect class="k3" x="4" y="13.6" width="4.8" height="4.8" rx="1.2"></rect>
-  <path class="head" d="M18.5 0v20"></path>
-</svg>`;

@@ -2,8 +2,6 @@ import { say } from "./lang.ts";
 
 /** Texts for a class quiz, shown on the projector, the presenter's phone and the students' seats. */
 export const words = {
-  title: say("A question for the class"),
-
   // Labels of the presenter's button that starts the next phase.
   ask: say("Ask the question"),
   talk: say("Now talk about it"),

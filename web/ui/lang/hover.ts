@@ -55,6 +55,9 @@ export const words = {
     say("log start {0}, high watermark {1}, log end {2}", known(start), known(hw), known(end)),
   noLeader: say("no partition leader: nobody may write or read here now"),
   leader: (broker: number, epoch: number) => say("partition leader {0}, leader epoch {1}", broker, epoch),
+  ownRecords: (offset: number) => say("has its own records from {0} on", offset),
+  behind: (n: number) => say("out of sync, {0} behind", n),
+  inSyncBehind: (n: number) => say("in sync, {0} behind", n),
   follower: (broker: number, end: number, standing: string) =>
     say("follower {0}: log end {1}, {2}", broker, known(end), standing),
 };

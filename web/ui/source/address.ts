@@ -1,7 +1,6 @@
 // URLs of the server that rendered this page. Behind a proxy they may have a path prefix, which the page stores in
 // a data attribute. A static site without a server also has a live room; see tabs.ts.
 
-import { words } from "../lang/source.ts";
 import { builtUrl, builtUrlIfAny } from "./source.ts";
 
 /** Returns a server path, such as /present, with the proxy's path prefix. */
@@ -17,14 +16,3 @@ export const seatPage = (): string => builtUrl("seat");
 
 /** Reports whether tabs may join this room as consumers. For a real cluster, the operator must allow that. */
 export const hasSeats = (): boolean => builtUrlIfAny("seat") !== undefined;
-
-/** Returns the WebSocket URL of a live room, or null if the room runs in a worker that the tabs share. */
-export function socketUrl(room: string): string | null {
-  if (inTabs()) {
-    if (!("SharedWorker" in globalThis)) throw new Error(words.noTabs);
-    return null;
-  }
-  const url = new URL(at(`/room/${encodeURIComponent(room)}/socket`), location.href);
-  url.protocol = url.protocol === "https:" ? "wss:" : "ws:";
-  return url.href;
-}

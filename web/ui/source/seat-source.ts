@@ -1,9 +1,9 @@
 import { words } from "../lang/source.ts";
 import { To } from "../shared/constants.ts";
-import { socketUrl } from "./address.ts";
 import { type EngineWorker, startWorker } from "./engine-source.ts";
 import type { Seat } from "./frame.ts";
 import { FrameReader } from "./frame-reader.ts";
+import { socketUrl } from "./socket-url.ts";
 import { builtUrl, type SourceState } from "./source.ts";
 import { join } from "./tabs.ts";
 

@@ -1,11 +1,11 @@
 import { words } from "../lang/source.ts";
 import { From, Standing, To } from "../shared/constants.ts";
-import { socketUrl } from "./address.ts";
 import { saveClassState, savedClassState } from "./class-backup.ts";
 import { portLine, socketLine } from "./connection.ts";
 import { unpack } from "./decompress.ts";
 import { aligned, readWelcome } from "./packets.ts";
 import { Socket } from "./socket.ts";
+import { socketUrl } from "./socket-url.ts";
 import type { Source, SourceState } from "./source.ts";
 import { join } from "./tabs.ts";
 

@@ -2,9 +2,9 @@ import { words } from "../lang/hover.ts";
 import { words as numbers } from "../lang/numbers.ts";
 import { words as stage } from "../lang/stage.ts";
 import { letterOf } from "../source/cell.ts";
-import { Cell, type Frame, type Log, type Mark, RangeKind } from "../source/frame.ts";
+import { Cell, type Frame, type Log, type Mark, RangeKind, type Replica } from "../source/frame.ts";
 import { followers } from "./follower-bars.ts";
-import { followerStatus } from "./headings.ts";
+import { whatItIs } from "./headings.ts";
 import { flightOf } from "./hit-test.ts";
 import type { Thing } from "./item.ts";
 import { logOf } from "./record-popover.ts";
@@ -171,4 +171,15 @@ function describeFlight(frame: Frame, thing: Thing, index: number, name: string)
         : words.replicated(records, f.broker, f.to),
     words.far(Math.min(f.lasts, frame.time - thing.sent), f.lasts),
   ];
+}
+
+/** Returns a short text that describes a follower's state relative to the partition leader. */
+function followerStatus(r: Replica, log: Log): string {
+  if (r.diverged >= 0 && r.leo > r.diverged) return words.ownRecords(r.diverged);
+  const is = whatItIs[r.state];
+  if (is) return is();
+  // A negative log end offset means that it is unknown.
+  const behind = r.leo < 0 ? 0 : log.leo - r.leo;
+  if (r.inSync) return behind > 0 ? words.inSyncBehind(behind) : stage.inSync;
+  return behind > 0 ? words.behind(behind) : stage.outOfSync;
 }

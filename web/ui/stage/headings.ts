@@ -188,21 +188,11 @@ function shortFollowerStatus(r: Replica, short: boolean): string {
   return whatItIs[r.state]?.() ?? words.inSync;
 }
 
-const whatItIs: Record<number, () => string> = {
+/** The status of a follower whose state alone says what is wrong. */
+export const whatItIs: Record<number, () => string> = {
   [ReplicaState.offline]: () => words.offline,
   [ReplicaState.silent]: () => words.noAnswer,
   [ReplicaState.diskless]: () => words.diskless,
   [ReplicaState.added]: () => words.added,
   [ReplicaState.removed]: () => words.removed,
 };
-
-/** Returns a short text that describes a follower's state relative to the partition leader. */
-export function followerStatus(r: Replica, log: Log): string {
-  if (r.diverged >= 0 && r.leo > r.diverged) return words.ownRecords(r.diverged);
-  const is = whatItIs[r.state];
-  if (is) return is();
-  // A negative log end offset means that it is unknown.
-  const behind = r.leo < 0 ? 0 : log.leo - r.leo;
-  if (r.inSync) return behind > 0 ? words.inSyncBehind(behind) : words.inSync;
-  return behind > 0 ? words.behind(behind) : words.outOfSync;
-}
