@@ -48,7 +48,7 @@ generate: ## Go code of the templ pages, and what follows from the frame and fro
 	$(GO) tool templ generate
 
 swarm: ## run seeds that try to break the cluster: make swarm FROM=1 SEEDS=2000
-	$(GO) run ./cmd/partita trace --seed $(FROM) --seeds $(SEEDS)
+	$(GO) run ./cmd/swarm --seed $(FROM) --seeds $(SEEDS)
 
 soak: ## a class of 200 for an hour, and a server under attack for another: make soak FOR=10m
 	PARTITA_SOAK=$(FOR) $(GO) test -count=1 -timeout 0 -v -run TestClassOf200 ./web/live/socket
@@ -80,7 +80,7 @@ clean: ## remove everything that was built
 	find static/dist -mindepth 1 ! -name .keep -delete
 
 # Test steps. "make test-ui" runs one step, and make test STEPS="types go" runs and counts several.
-STEPS ?= site types style source generated vet ui go
+STEPS ?= site types ui go
 # The order of the steps in "make test-change". The FIRST steps install and build in parallel. Then the IN_TURN
 # steps, which mostly wait, run one after another. The CPU-bound ASIDE steps run in parallel with them, at the
 # lowest priority. The ENGINE_ASIDE steps do not need the site, so they start immediately.
@@ -134,10 +134,12 @@ test-ui: #: TypeScript tests
 	$(GO) run ./cmd/bundle -tests bin/ui
 	node --test --test-reporter=spec bin/ui/*.mjs >bin/ui/log 2>&1; status=$$?; grep -v '✔' bin/ui/log; exit $$status
 
-test-go: #: Go tests
-	$(SUM) $(GOTEST) $(WAITING) $$($(GO) list -e ./... | $(OWN_STEP))
+# These tests play every lesson, setting or seed, or check the style of the source. The step "bare" runs them.
+EXHAUSTIVE := TestCourse|TestGroupsCatchUp|TestNoClientSettingHoldsTimeStill|TestAccountOfRandomClasses|TestTraces|TestSameInWebAssembly|TestMemoryEstimateIsTrue|TestSourceIs.*|TestEngineIsDocumented|TestNoMachineInFiles
+test-go: #: Go tests of every package, without the exhaustive runs
+	$(SUM) $(GOTEST) $(WAITING) -short -skip='^($(EXHAUSTIVE))$$' $$($(GO) list -e ./... | $(OWN_STEP))
 
-test-bare: #: Go tests, with only the programs that the README asks for in PATH
+test-bare: #: all Go tests, with only the programs that the README asks for in PATH
 	rm -rf bin/bare && mkdir -p bin/bare
 	for name in go node npm git make sh env; do ln -s "$$(command -v $$name)" bin/bare/$$name || exit; done
 	$(SUM) env PATH="$(CURDIR)/bin/bare" $(GOTEST) $(WAITING) $$($(GO) list -e ./... | $(OWN_STEP))
@@ -187,7 +189,7 @@ test-slow-hosts: #: figures in pages of Docusaurus, Slidev and Quarto, which tak
 	$(SUM) $(GOTEST) -tags=slowhosts -run='TestDocusaurus|TestSlidev|TestQuarto' ./web/test/browser
 
 # These tests are skipped in WebAssembly: they take minutes there and find nothing that the native run misses.
-NATIVE_ONLY := TestTraces|TestWeighTellsTheTruth|Test.*WithTheHeap|TestMixerDrawsEveryCommand|TestFramesOfACrowdedWorldAllocateLittle|TestTimersFire|TestNoClientSettingHoldsTimeStill|TestStepsBothWays|TestEditedPastForks|TestCausesAndRemedies|TestARemovedCause.*|TestCourse|TestFairAlternativesWin|TestCheatsAreTold|TestNightsCanBeTried
+NATIVE_ONLY := TestTraces|TestMemoryEstimateIsTrue|Test.*WithTheHeap|TestMixerDrawsEveryCommand|TestFramesOfACrowdedWorldAllocateLittle|TestTimersFire|TestNoClientSettingHoldsTimeStill|TestStepsBothWays|TestEditedPastForks|TestCausesAndRemedies|TestARemovedCause.*|TestCourse|TestFairAlternativesWin|TestCheatsAreTold|TestNightsCanBeTried
 # A WebAssembly program has 12 kB for its arguments and environment, so it gets only these variables.
 WASM_ENV := $(foreach v,PATH HOME TMPDIR GOPATH GOCACHE GOMODCACHE GOPROXY GOFLAGS GOTOOLCHAIN PARTITA_VECTORS,$${$v:+"$v=$$$v"})
 test-wasm: #: the engine's tests as WebAssembly: the same golden files and digests
@@ -245,7 +247,7 @@ define finish
 @$(GO) run ./cmd/check $(1:%=$(LOGS)/%.log)
 endef
 
-test: ## the tests that need nothing else
+test: ## the quick tests of every package; they need nothing else
 	@rm -rf $(LOGS)
 	@$(SUBMAKE) $(STEPS:%=logged-%)
 	$(call finish,$(STEPS))

@@ -8,8 +8,10 @@ package main
 import (
 	"errors"
 
+	"partita/engine/base/texts"
 	"partita/engine/kafka/protocol"
 	"partita/engine/room"
+	"partita/engine/room/full"
 	"partita/engine/script"
 	"partita/wasm/port"
 )
@@ -49,7 +51,7 @@ func start(n int32, at float64) (code int32) {
 	if text == "" {
 		text, memory = script.Opening, 0
 	}
-	return begin(room.New(room.Config{Code: "playground", Seed: 1, Start: now, Script: text, Patience: patience, MemoryBudget: memory}))
+	return begin(room.New(room.Config{Features: full.Features(), Code: "playground", Seed: 1, Start: now, Script: text, Patience: patience, MemoryBudget: memory}))
 }
 
 // startLive creates a live room. The room's code is the n bytes in the input buffer, and at is the current time in
@@ -59,12 +61,12 @@ func start(n int32, at float64) (code int32) {
 func startLive(n int32, at float64) (code int32) {
 	defer port.Guard(&code, stop)
 	now = protocol.Time(at)
-	return begin(room.NewLive(room.Config{Code: string(port.In(n)), Seed: uint64(now), Start: now}))
+	return begin(room.NewLive(room.Config{Features: full.Features(), Code: string(port.In(n)), Seed: uint64(now), Start: now}))
 }
 
 func begin(made *room.Room, err error) int32 {
 	if err != nil {
-		return port.Refuse(errors.New(script.ErrorPhrase(err)))
+		return port.Refuse(errors.New(texts.ErrorPhrase(err)))
 	}
 	local = made
 	return 0
@@ -123,7 +125,7 @@ func run(at protocol.Time) (rest int32) {
 	now = max(now, at)
 	more := local.Advance(now, budget)
 	if err := local.OpeningError(); err != nil {
-		err := port.Refuse(errors.New(script.ErrorPhrase(err)))
+		err := port.Refuse(errors.New(texts.ErrorPhrase(err)))
 		stop()
 		return err
 	}

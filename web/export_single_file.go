@@ -16,6 +16,7 @@ import (
 
 	"partita/engine/course/lesson"
 	"partita/engine/room"
+	"partita/engine/room/full"
 	"partita/static"
 	"partita/web/live/host"
 	"partita/web/site/i18n"
@@ -39,7 +40,7 @@ type Single struct {
 
 // SingleFigure returns a figure that plays script. It returns an error if the script fails.
 func SingleFigure(l i18n.Lang, script string) (*Single, error) {
-	if _, err := room.New(room.Config{Code: "playground", Seed: host.OpeningSeed, Script: script}); err != nil {
+	if _, err := room.New(room.Config{Features: full.Features(), Code: "playground", Seed: host.OpeningSeed, Script: script}); err != nil {
 		return nil, errors.New(l.Translate(err.Error()))
 	}
 	return &Single{Title: l.Text("Partita: a Kafka you can watch"), lang: l, startScript: script}, nil

@@ -14,8 +14,8 @@ import (
 	"github.com/gorilla/websocket"
 
 	"partita/engine/base/texts"
+	"partita/engine/console"
 	"partita/engine/room"
-	"partita/engine/script"
 	"partita/web/live/host"
 )
 
@@ -27,7 +27,7 @@ func presenterCommands(t *testing.T) (lines []string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, section := range script.Reference() {
+	for _, section := range console.Reference() {
 		for _, m := range section.Meanings {
 			if !section.Settings && !strings.HasPrefix(m.Name, "#") {
 				lines = append(lines, m.Example)

@@ -285,7 +285,7 @@ func decompress(packet []byte) (all []byte) {
 // requestAllRoutes sends requests to every HTTP route and passes each response to the callback hear.
 func requestAllRoutes(t *testing.T, s *Server, cookie string, hear func(by string, text []byte)) {
 	asked := []string{"GET " + page.FigurePath + "?room=cluster"}
-	for _, pattern := range append(findInSource(t, "routes.go", `mux\.Handle(?:Func)?\((.*?), `), append(findInSource(t, "embed.go", `mux\.Handle\((.*?), `), findInSource(t, "api/api.go", `(?:route|mux\.HandleFunc)\(("/.*?"), `)...)...) {
+	for _, pattern := range append(findInSource(t, "routes.go", `mux\.Handle(?:Func)?\((.*?), `), append(findInSource(t, "embed.go", `mux\.Handle\((.*?), `), findInSource(t, "live/api/api.go", `(?:route|mux\.HandleFunc)\(("/.*?"), `)...)...) {
 		ways, known := requestsByRoute[pattern]
 		if !known {
 			t.Errorf("route %s is not checked for leaks of hidden records: add it to requestsByRoute in secrets_test.go", pattern)
@@ -307,7 +307,7 @@ func requestAllRoutes(t *testing.T, s *Server, cookie string, hear func(by strin
 
 // questions returns console lines for a real cluster: every known command, combined with several arguments.
 func questions(t *testing.T) (list []string) {
-	words := findInSource(t, "poller/console.go", `"([a-z][a-z -]+)"`)
+	words := findInSource(t, "monitor/poller/console.go", `"([a-z][a-z -]+)"`)
 	for _, tool := range tools.All() {
 		words = append(words, tool.Name)
 	}
@@ -389,7 +389,7 @@ func commandsOfSeats(t *testing.T) []protocol.Command {
 	for offset := range protocol.Offset(6) {
 		list = append(list, &protocol.Fetch{Parts: []protocol.FetchPart{{Topic: 1, Offset: offset}}})
 	}
-	for _, name := range findInSource(t, "client/seat.go", `case (\*protocol\.[A-Z]\w+):`) {
+	for _, name := range findInSource(t, "monitor/client/seat.go", `case (\*protocol\.[A-Z]\w+):`) {
 		if !slices.ContainsFunc(list, func(c protocol.Command) bool { return fmt.Sprintf("%T", c) == name }) {
 			t.Errorf("%s is not checked for leaks of hidden records: add it to commandsOfSeats in secrets_test.go", name)
 		}

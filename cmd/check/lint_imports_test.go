@@ -27,8 +27,14 @@ var layers = []string{
 var forbidden = map[string][]string{
 	"engine/base/texts": {"engine"},
 	"engine/client":     {"engine/cluster"},
-	"web/site/i18n":     {"engine"},
+	// A program can leave these parts out. See room.Features.
+	"engine/script": optionalParts,
+	"engine/room":   optionalParts,
+	"wasm/seat":     optionalParts,
+	"web/site/i18n": {"engine"},
 }
+
+var optionalParts = []string{"engine/console", "engine/course", "engine/explain/remedy", "engine/explain/why", "engine/base/regex"}
 
 // layerIndex returns the index in layers of the innermost folder that contains a package, or -1. The entry "web"
 // stands for that package alone.
@@ -84,7 +90,7 @@ var (
 // notInEngine lists the standard packages that the engine must not import. They make the WASM binary large, or
 // they access the clock or the outside world. engine/simtest is exempt, because it never runs in a browser.
 var notInEngine = []string{
-	"fmt", "encoding/json", "encoding/binary", "reflect", "regexp", "log", "log/slog",
+	"fmt", "encoding/json", "encoding/binary", "reflect", "log", "log/slog",
 	"time", "os", "net", "net/http", "syscall", "math/rand", "crypto/rand", "context", "text/template",
 }
 
@@ -161,6 +167,8 @@ func checkImports(p pkg) []string {
 			wrong = append(wrong, name+" must not import "+own+" outside tests")
 		case strings.HasPrefix(name, "engine") && name != "engine/simtest" && !support && slices.Contains(notInEngine, path):
 			wrong = append(wrong, name+" must not import "+path)
+		case path == "regexp" && isInside(name, "engine") && name != "engine/base/regex" && name != "engine/simtest" && !support:
+			wrong = append(wrong, name+" must not import regexp. Use engine/base/regex")
 		}
 		if module := thirdParty(path); module != "" && owners[module] != name && !slices.Contains(alsoOwners[module], name) && !(support && slices.Contains(testOwners[module], name)) {
 			wrong = append(wrong, name+" must not import "+path+", which belongs to "+owners[module])

@@ -9,12 +9,12 @@ import (
 )
 
 // TestPatternsOfOthers checks that package regexp compiles only string literals. Patterns from users must go
-// through engine/base/pattern, which has limits: regexp can allocate hundreds of megabytes for a pattern of a few
+// through engine/base/regex, which has limits: regexp can allocate hundreds of megabytes for a pattern of a few
 // kilobytes.
 func TestPatternsOfOthers(t *testing.T) {
 	inRoot(t)
 	for _, name := range files(t, ".go") {
-		if strings.HasSuffix(name, "_test.go") || strings.HasPrefix(name, "cmd/") {
+		if strings.HasSuffix(name, "_test.go") || strings.HasPrefix(name, "cmd/") || strings.HasPrefix(name, "engine/base/regex/") {
 			continue
 		}
 		set := token.NewFileSet()
@@ -34,14 +34,14 @@ func patterns(set *token.FileSet, file *ast.File) (wrong []string) {
 			return true
 		}
 		if from, ok := selector.X.(*ast.Ident); ok && from.Name == "regexp" && selector.Sel.Name != "Regexp" && selector.Sel.Name != "MustCompile" {
-			wrong = append(wrong, formatFinding(set.Position(n.Pos()), "regexp.%s: compile what others send with engine/base/pattern", selector.Sel.Name))
+			wrong = append(wrong, formatFinding(set.Position(n.Pos()), "regexp.%s: compile what others send with engine/base/regex", selector.Sel.Name))
 		}
 		return true
 	})
 	ast.Inspect(file, func(n ast.Node) bool {
 		if call, ok := n.(*ast.CallExpr); ok && qualified(call) == "regexp.MustCompile" {
 			if _, written := call.Args[0].(*ast.BasicLit); !written {
-				wrong = append(wrong, formatFinding(set.Position(n.Pos()), "regexp.MustCompile of a text that does not stand there: use engine/base/pattern"))
+				wrong = append(wrong, formatFinding(set.Position(n.Pos()), "regexp.MustCompile of a text that does not stand there: use engine/base/regex"))
 			}
 		}
 		return true

@@ -11,11 +11,11 @@ import (
 	"testing"
 
 	"partita/engine/base/texts"
+	"partita/engine/console"
 	"partita/engine/course/lesson"
 	"partita/engine/explain/diagnosis/troubletest"
 	"partita/engine/explain/frame"
 	"partita/engine/kafka/protocol"
-	"partita/engine/script"
 	"partita/engine/sim"
 	"partita/engine/simtest"
 	"partita/web/site/i18n/extract"
@@ -171,7 +171,7 @@ func (s *coverage) recordEvent(ev *protocol.Event) {
 
 // play runs script lines and records a frame after each line, and several frames while time advances.
 func (s *coverage) play(l *layout, lines []string) {
-	r := script.NewStandalone(1)
+	r := console.NewRunner(1)
 	b := frame.NewBuilder(r.World)
 	var f frame.Frame
 	look := func() {
@@ -201,7 +201,7 @@ func (s *coverage) play(l *layout, lines []string) {
 			continue
 		}
 		if _, err := r.Run(line); err != nil { // errors are allowed; record their text too
-			s.recordText(script.ErrorPhrase(err))
+			s.recordText(texts.ErrorPhrase(err))
 		}
 		look()
 	}
@@ -273,7 +273,7 @@ func TestEverythingIsSaid(t *testing.T) {
 			t.Fatal(err)
 		}
 		var lines []string
-		for _, e := range script.Entries(string(text)) {
+		for _, e := range console.Entries(string(text)) {
 			if e.Line != "digest" {
 				lines = append(lines, e.Line)
 			}

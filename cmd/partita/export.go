@@ -12,8 +12,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"partita/engine/console"
 	"partita/engine/course/lesson"
-	"partita/engine/script"
 	"partita/web"
 	"partita/web/site/i18n"
 )
@@ -169,7 +169,7 @@ func (p *program) writeSingle(single, scorm string, one *web.Single, err error) 
 // withoutRecordedOutput removes the recorded output from a script. The remaining lines keep their line numbers.
 func withoutRecordedOutput(text string) string {
 	lines := make([]string, strings.Count(text, "\n")+1)
-	for _, e := range script.Entries(text) {
+	for _, e := range console.Entries(text) {
 		if e.Number > 0 { // Number is 0 for indented text before the first line
 			lines[e.Number-1] = e.Line
 		}

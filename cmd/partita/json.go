@@ -136,7 +136,7 @@ func groupJSON(g *table.Group, offsets map[protocol.TopicPartition]table.Offset)
 		j.Members = append(j.Members, one)
 	}
 	places := slices.Collect(maps.Keys(offsets))
-	table.Sort(places)
+	protocol.SortPartitions(places)
 	for _, at := range places {
 		o := offsets[at]
 		one := jsonGroupOffset{jsonTopicPartition{at.Topic, int32(at.Partition)}, nilIfNegative(o.Committed), nilIfNegative(o.End), nil, owners[at]}

@@ -82,7 +82,7 @@ func (p *program) commands() *cobra.Command {
 	root.SetVersionTemplate("{{.Version}}")
 	root.SetOut(p.out)
 	root.SetErr(p.errors)
-	root.AddCommand(p.serve(), p.export(), p.script(), p.trace(), p.lesson(), p.version(), p.licences(), p.topics(), p.produce(), p.consume(), p.groups(), p.anyTool(), p.health(), p.importing())
+	root.AddCommand(p.serve(), p.export(), p.script(), p.lesson(), p.version(), p.licences(), p.topics(), p.produce(), p.consume(), p.groups(), p.anyTool(), p.health(), p.importing())
 	root.SetIn(p.in)
 	root.SetFlagErrorFunc(flagError)
 	return root

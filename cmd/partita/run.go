@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"partita/engine/base/texts"
+	"partita/engine/console"
 	"partita/engine/kafka/protocol"
 	"partita/engine/script"
 	"partita/engine/simtest"
@@ -53,8 +54,8 @@ func (p *program) script() *cobra.Command {
 // play runs the lines of a script. If check is true, it compares their output with the recorded output instead of
 // printing it.
 func (p *program) play(ctx context.Context, file, text string, seed uint64, check bool, save string) (err error) {
-	runner, foot := script.NewStandalone(seed), progress{screen: p.screen}
-	lines, run := script.Entries(text), runner.Run
+	runner, foot := console.NewRunner(seed), progress{screen: p.screen}
+	lines, run := console.Entries(text), runner.Run
 	if replay := simtest.NewReplay(text); replay != nil {
 		if save != "" || seed != 1 {
 			return errors.New("a script of the swarm has its own seed. Omit --seed and --save")
@@ -66,7 +67,7 @@ func (p *program) play(ctx context.Context, file, text string, seed uint64, chec
 	}
 	defer foot.clear()
 	from, to := protocol.Time(0), protocol.Time(0) // virtual time span of the current line, if it advances time
-	at := script.Entry{}
+	at := console.Entry{}
 	runner.World.Halt = func() bool {
 		now := runner.World.Now()
 		if to > from {

@@ -11,6 +11,8 @@ import (
 	"testing"
 
 	"partita/engine/room"
+	"partita/engine/room/full"
+	"partita/engine/simtest"
 )
 
 // TestRunEveryScript runs all of the engine's test scripts with "partita run --check" and expects their recorded
@@ -84,8 +86,9 @@ func TestRunChecksSwarmScripts(t *testing.T) {
 		p := program{in: strings.NewReader(text), out: io.Discard, errors: io.Discard}
 		return p.run(t.Context(), "run", "-")
 	}
-	text, err := output(t, "trace", "--seed", "3", "--script")
-	if err = errors.Join(err, run(text)); err != nil {
+	seed := simtest.Run(3, simtest.Options{Keep: true})
+	text := strings.Join(seed.Script, "\n")
+	if err := errors.Join(seed.Err, run(text)); err != nil {
 		t.Errorf("the script of a seed that passes: %v", err)
 	}
 	first, _, _ := strings.Cut(text, "\n")
@@ -116,7 +119,7 @@ func TestRunSaved(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := room.New(room.Config{Seed: 1, Script: string(text)})
+	r, err := room.New(room.Config{Features: full.Features(), Seed: 1, Script: string(text)})
 	if err != nil {
 		t.Fatal(err)
 	}

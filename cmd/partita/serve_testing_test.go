@@ -20,6 +20,7 @@ import (
 
 	"partita/engine/base/texts"
 	"partita/engine/room"
+	"partita/engine/room/full"
 )
 
 // servedForTest is a running "partita serve --test".
@@ -129,7 +130,7 @@ func TestSavedRunShowsClients(t *testing.T) {
 	}
 	text := string(saved)
 	for range 2 {
-		r, err := room.New(room.Config{Code: "playground", Script: text})
+		r, err := room.New(room.Config{Features: full.Features(), Code: "playground", Script: text})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -133,6 +133,7 @@ func (c *comparer) same(path string, a, b reflect.Value) {
 		} else if !a.IsNil() {
 			c.same(path, a.Elem(), b.Elem())
 		}
+	case reflect.Func: // functions cannot be compared
 	default:
 		if !a.Equal(b) {
 			c.t.Errorf("%s: the clone has a different value than the original. Copy the field in clone.go", path)
@@ -192,6 +193,7 @@ func (f *filler) fill(v reflect.Value) {
 		}
 		f.fill(value.Elem())
 		v.Set(value)
+	case reflect.Func: // functions are not state
 	case reflect.String:
 		v.SetString(fmt.Sprint("text ", f.n))
 	case reflect.Bool:

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"partita/engine/base/pattern"
 	"partita/engine/kafka/protocol"
 )
 
@@ -14,8 +13,9 @@ type ConsumerConfig struct {
 	Host     string   // host in group descriptions; a real broker reads it from the socket
 	Topics   []string // subscribed topics
 	// Pattern replaces Topics: it subscribes to all current and future topics whose whole name matches this
-	// regular expression.
+	// regular expression. Matches is the compiled form of Pattern.
 	Pattern string
+	Matches func(topic string) bool
 
 	// Assigned lists the partitions that the application chose with assign(). The consumer then does not join the
 	// group, and reads them even if other consumers do. It still commits offsets under the group id. Topics lists
@@ -67,8 +67,7 @@ func (c *ConsumerConfig) Subscribes(topic string) bool {
 	if c.Pattern == "" {
 		return c.Assigned == nil && slices.Contains(c.Topics, topic)
 	}
-	fits, _ := pattern.Match(c.Pattern, topic)
-	return fits && !strings.HasPrefix(topic, "__")
+	return c.Matches != nil && c.Matches(topic) && !strings.HasPrefix(topic, "__")
 }
 
 // AppConfig configures the simulated application that runs the consumer's poll loop.

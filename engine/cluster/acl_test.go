@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"partita/engine/base/regex"
 	"partita/engine/kafka/protocol"
 )
 
@@ -17,7 +18,7 @@ const (
 // three topics.
 func newAuthorizingEngine(t *testing.T, more ...protocol.ConfigEntry) *Engine {
 	t.Helper()
-	e := New(Config{Seed: 1, Defaults: append([]protocol.ConfigEntry{{Name: "authorizer.class.name", Value: "StandardAuthorizer"},
+	e := New(Config{Regex: regex.Matcher, Seed: 1, Defaults: append([]protocol.ConfigEntry{{Name: "authorizer.class.name", Value: "StandardAuthorizer"},
 		{Name: "super.users", Value: "User:admin;User:root"}}, more...)})
 	applyAs(t, e, admin, &protocol.Authenticate{Principal: "User:admin", Host: "10.0.0.1"})
 	applyAs(t, e, alice, &protocol.Authenticate{Principal: "User:alice", Host: "10.0.0.2"})

@@ -23,7 +23,7 @@ func sources(t *testing.T) map[string]string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, other := range []string{"commitlog/*.go", "protocol/*.go"} {
+	for _, other := range []string{"../kafka/commitlog/*.go", "../kafka/protocol/*.go"} {
 		more, err := filepath.Glob(other)
 		if err != nil {
 			t.Fatal(err)
@@ -39,7 +39,7 @@ func sources(t *testing.T) map[string]string {
 		if err != nil {
 			t.Fatal(err)
 		}
-		all[name] = string(text)
+		all[strings.TrimPrefix(name, "../kafka/")] = string(text)
 	}
 	return all
 }
@@ -114,17 +114,17 @@ func TestSettingsAreObeyed(t *testing.T) {
 	maps.DeleteFunc(all, func(name, _ string) bool { return strings.HasPrefix(name, "check") })
 	whole := strings.Join(slices.Collect(maps.Values(all)), "\n")
 	for _, file := range []string{"topic.go", "broker.go", "group.go"} {
-		text, err := os.ReadFile("setting/" + file)
+		text, err := os.ReadFile("../kafka/config/" + file)
 		if err != nil {
 			t.Fatal(err)
 		}
 		rules := regexp.MustCompile(`(?m)^\t(\w+): +\{`).FindAllStringSubmatch(string(text), -1)
 		if len(rules) < 5 {
-			t.Errorf("found only %d rules in setting/%s, want at least 5; fix the pattern in this test", len(rules), file)
+			t.Errorf("found only %d rules in config/%s, want at least 5; fix the pattern in this test", len(rules), file)
 		}
 		for _, r := range rules {
-			if !regexp.MustCompile(`setting\.`+r[1]+`\b`).MatchString(whole) && !strings.Contains(unseen+obeyedByTheirRules, " "+r[1]+" ") {
-				t.Errorf("the engine never reads setting.%s; implement the setting, or make package setting reject it", r[1])
+			if !regexp.MustCompile(`config\.`+r[1]+`\b`).MatchString(whole) && !strings.Contains(unseen+obeyedByTheirRules, " "+r[1]+" ") {
+				t.Errorf("the engine never reads config.%s; implement the setting, or make package config reject it", r[1])
 			}
 		}
 	}

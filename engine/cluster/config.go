@@ -54,6 +54,10 @@ type Config struct {
 	// engine never reads the records of compressed batches.
 	Open func(bytes []byte) []byte
 
+	// Regex compiles the regular expression of a subscription (KIP-848), as regex.Matcher does. It returns nil for
+	// an invalid expression. If Regex is nil, every expression is invalid.
+	Regex func(expression string) (matches func(topic string) bool)
+
 	// Memory allocates a buffer for records: it returns an empty slice with a capacity of size bytes. It does not
 	// affect the engine's behavior. If Memory is nil, the engine uses make.
 	Memory func(size int) []byte

@@ -62,7 +62,7 @@
 //
 // The files form layers, and a file calls only lower layers. So the package can be read from the bottom up:
 // kernel, timers, broker, partition, replica, topic, then produce and fetch, then coordinator, groups and
-// transactions, and finally clock, request and engine. A few calls go upward, to notify code that waits for a
+// transactions, and finally the dispatch of timers, request and engine. A few calls go upward, to notify code that waits for a
 // change in a lower layer.
 //
 // # Two ways to a coordinator's state
@@ -80,17 +80,10 @@
 // TestShareStateIsReadBack. Check compares the last record of each transactional id, and CheckAtRest compares the
 // last record of each committed offset.
 //
-// # Why groups are not a package
+// # Parts
 //
-// Groups, offsets and shares are a third of this package. They use 112 names from the rest of the package, and the
-// rest uses 104 of their names. A coordinator's state is written to partitions and read back from them. It moves
-// with the partition leaders, is copied in snapshots, counts towards the memory limit, and is compared with the
-// logs by Check. An interface between the two halves would be as long as a whole file, and a reader would need it
-// to follow even a join.
-//
-// Code that needs no cluster is in separate packages: protocol, assign, streams, setting, message, pattern, batch,
-// commitlog and size. In this package, the first word of a file name shows its part: group, offsets, share,
-// streams, txn, replica.
+// Code that needs no cluster is in the folder engine/kafka. In this package, the first word of a file name shows
+// its part: group, offsets, share, streams, txn, replica.
 //
 // # What is simpler than in Kafka
 //

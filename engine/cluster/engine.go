@@ -6,7 +6,7 @@ import (
 )
 
 // Engine is a simulated Kafka cluster. The zero value is not usable; use New. The state is plain data, and
-// Snapshot copies all of it. The state is divided into parts. Each part has a file part_*.go that documents its
+// Snapshot copies all of it. The state is divided into parts. Each part has a file state_*.go that documents its
 // data and what copies can share.
 type Engine struct {
 	kernel   // clock, random numbers, timers, and outgoing events and replies

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"partita/engine/base/regex"
 	"partita/engine/kafka/assignor"
 	"partita/engine/kafka/batch"
 	"partita/engine/kafka/protocol"
@@ -32,7 +33,7 @@ type mixer struct {
 // mixerConfig returns the cluster configuration that the first four input bytes select.
 func mixerConfig(in []byte) Config {
 	b := append(slices.Clone(in[:min(4, len(in))]), 0, 0, 0, 0)
-	cfg := Config{Seed: uint64(b[3]), Brokers: []int{1, 2, 3, 3, 4}[b[0]%5], LatencyMs: int64(b[1]%4) * 7, Racks: []string{"a", "b"}}
+	cfg := Config{Regex: regex.Matcher, Seed: uint64(b[3]), Brokers: []int{1, 2, 3, 3, 4}[b[0]%5], LatencyMs: int64(b[1]%4) * 7, Racks: []string{"a", "b"}}
 	if b[1] >= 192 {
 		cfg.Controllers = 3
 	}

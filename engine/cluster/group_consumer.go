@@ -3,7 +3,6 @@ package cluster
 import (
 	"slices"
 
-	"partita/engine/base/pattern"
 	"partita/engine/kafka/assignor"
 	"partita/engine/kafka/protocol"
 	"partita/engine/kafka/topology"
@@ -73,7 +72,7 @@ func (h *handler) ConsumerGroupHeartbeat(c *protocol.ConsumerGroupHeartbeat, req
 
 func (e *Engine) heartbeatOf(kind protocol.GroupKind, c *protocol.ConsumerGroupHeartbeat, req protocol.Request) {
 	body := &protocol.ConsumerGroupHeartbeatReply{Member: c.Member, Epoch: c.Epoch}
-	code := checkHeartbeat(c, kind)
+	code := e.checkHeartbeat(c, kind)
 	switch {
 	case code != protocol.None:
 	case req.Unserved != protocol.None:
@@ -93,7 +92,7 @@ func (e *Engine) heartbeatOf(kind protocol.GroupKind, c *protocol.ConsumerGroupH
 }
 
 // checkHeartbeat validates the fields of a heartbeat, without looking at the group's state.
-func checkHeartbeat(c *protocol.ConsumerGroupHeartbeat, kind protocol.GroupKind) protocol.Code {
+func (e *Engine) checkHeartbeat(c *protocol.ConsumerGroupHeartbeat, kind protocol.GroupKind) protocol.Code {
 	long := max(len(c.Group), len(c.Member), len(c.Instance), len(c.Rack), len(c.ClientID), len(c.Host), len(c.Regex))
 	for _, topic := range c.Topics {
 		long = max(long, len(topic))
@@ -107,7 +106,7 @@ func checkHeartbeat(c *protocol.ConsumerGroupHeartbeat, kind protocol.GroupKind)
 		return protocol.InvalidRequest
 	case c.Assignor != "" && !slices.Contains(assignor.ServerNames[:], c.Assignor):
 		return protocol.UnsupportedAssignor
-	case c.Regex != "" && pattern.Compile(c.Regex) == nil:
+	case c.Regex != "" && e.compileRegex(c.Regex) == nil:
 		return protocol.InvalidRegularExpression
 	}
 	return protocol.None

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"testing"
 
+	"partita/engine/base/regex"
 	"partita/engine/base/statetest"
 	"partita/engine/kafka/assignor"
 	"partita/engine/kafka/protocol"
@@ -252,7 +253,7 @@ func moves(code protocol.Code) bool {
 func TestReconciliationWhenBrokersCrash(t *testing.T) {
 	crashes := 0
 	for seed := range uint64(16) {
-		w := &peers{t: t, seen: map[protocol.Kind]int{}, brokers: true, r: rand.New(rand.NewPCG(seed, 849)), e: New(Config{Seed: seed, Brokers: 3})}
+		w := &peers{t: t, seen: map[protocol.Kind]int{}, brokers: true, r: rand.New(rand.NewPCG(seed, 849)), e: New(Config{Regex: regex.Matcher, Seed: seed, Brokers: 3})}
 		down := int32(0)
 		w.every = func() {
 			switch {
@@ -291,7 +292,7 @@ func TestReconciliationIsSafe(t *testing.T) {
 	t.Parallel()
 	seen := map[protocol.Kind]int{}
 	for seed := range statetest.Runs(100) {
-		w := &peers{t: t, seen: seen, r: rand.New(rand.NewPCG(seed, 848)), e: New(Config{Seed: seed})}
+		w := &peers{t: t, seen: seen, r: rand.New(rand.NewPCG(seed, 848)), e: New(Config{Regex: regex.Matcher, Seed: seed})}
 		w.run(seed)
 		if t.Failed() {
 			t.Fatalf("the run with seed %d failed", seed)

@@ -3,6 +3,7 @@ package cluster
 import (
 	"testing"
 
+	"partita/engine/base/regex"
 	"partita/engine/kafka/protocol"
 )
 
@@ -10,7 +11,7 @@ import (
 // The new coordinator must restore the members, their epochs and their partitions from the log.
 func TestCoordinatorOfConsumerGroupsMoves(t *testing.T) {
 	for _, seed := range []uint64{1, 2, 3} {
-		l := &lab{t: t, e: New(Config{Seed: seed, Brokers: 3, Defaults: []protocol.ConfigEntry{{Name: "default.replication.factor", Value: "3"}}})}
+		l := &lab{t: t, e: New(Config{Regex: regex.Matcher, Seed: seed, Brokers: 3, Defaults: []protocol.ConfigEntry{{Name: "default.replication.factor", Value: "3"}}})}
 		l.now = 1000
 		l.e.Tick(l.now)
 		l.do(&protocol.CreateTopic{Name: "orders", Partitions: 4})

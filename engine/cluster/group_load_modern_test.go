@@ -7,6 +7,7 @@ import (
 	"slices"
 	"testing"
 
+	"partita/engine/base/regex"
 	"partita/engine/kafka/assignor"
 	"partita/engine/kafka/batch"
 	"partita/engine/kafka/protocol"
@@ -115,7 +116,7 @@ func (g *group) loaded() loadedGroup {
 func TestConsumerGroupsAreReadBack(t *testing.T) {
 	reloads := 0
 	for seed := range uint64(12) {
-		w := &peers{t: t, seen: map[protocol.Kind]int{}, r: rand.New(rand.NewPCG(seed, 848)), e: New(Config{Seed: seed})}
+		w := &peers{t: t, seen: map[protocol.Kind]int{}, r: rand.New(rand.NewPCG(seed, 848)), e: New(Config{Regex: regex.Matcher, Seed: seed})}
 		w.every = func() {
 			g := w.e.groupNamed("g")
 			if g == nil || g.kind != protocol.GroupConsumer || len(g.members) == 0 || w.r.IntN(20) > 0 {

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"partita/engine/base/lists"
-	"partita/engine/base/pattern"
 	"partita/engine/kafka/protocol"
 	"partita/engine/kafka/wire"
 )
@@ -78,11 +77,19 @@ func (e *Engine) resolvePatterns(g *group, m *member, from protocol.Session) (re
 	return true, changed
 }
 
+// compileRegex returns the matcher of a regular expression, or nil if the expression is invalid.
+func (e *Engine) compileRegex(regex string) func(topic string) bool {
+	if e.topics.regex == nil {
+		return nil
+	}
+	return e.topics.regex(regex)
+}
+
 // matchingTopics returns the topics whose whole name matches regex and that the session is allowed to describe.
 func (e *Engine) matchingTopics(regex string, from protocol.Session) (names []string) {
-	p := pattern.Compile(regex)
+	matches := e.compileRegex(regex)
 	for _, t := range e.topics.byID {
-		if t != nil && p.Match(t.name) && e.isDescribable(from, protocol.OnTopic, t.name) {
+		if t != nil && matches != nil && matches(t.name) && e.isDescribable(from, protocol.OnTopic, t.name) {
 			names = append(names, t.name)
 		}
 	}

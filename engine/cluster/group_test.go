@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"partita/engine/base/regex"
 	"partita/engine/kafka/protocol"
 )
 
@@ -18,7 +19,7 @@ type lab struct {
 
 func newLab(t testing.TB, defaults ...protocol.ConfigEntry) *lab {
 	defaults = append([]protocol.ConfigEntry{{Name: "group.consumer.assignment.interval.ms", Value: "0"}, {Name: "group.share.assignment.interval.ms", Value: "0"}}, defaults...)
-	l := &lab{t: t, e: New(Config{Seed: 1, Defaults: defaults})}
+	l := &lab{t: t, e: New(Config{Regex: regex.Matcher, Seed: 1, Defaults: defaults})}
 	l.do(&protocol.CreateTopic{Name: "orders", Partitions: 4})
 	return l
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"partita/engine/base/regex"
 	"partita/engine/kafka/protocol"
 	"partita/engine/kafka/vectortest"
 )
@@ -114,7 +115,7 @@ func newVectorWorld(t *testing.T, config vectorConfig) *vectorWorld {
 	if n := config.GroupMaxSize; n != nil {
 		defaults = append(defaults, protocol.ConfigEntry{Name: "group.max.size", Value: strconv.FormatInt(*n, 10)})
 	}
-	w := &vectorWorld{t: t, e: New(Config{Seed: 1, Defaults: defaults}), now: 1_700_000_000_000,
+	w := &vectorWorld{t: t, e: New(Config{Regex: regex.Matcher, Seed: 1, Defaults: defaults}), now: 1_700_000_000_000,
 		ids: map[string]string{}, calls: map[protocol.Token]string{}}
 	w.e.Apply(w.now, 1, 0, &protocol.CreateTopic{Name: "topic", Partitions: 1})
 	w.e.Advance()

@@ -82,9 +82,9 @@ func measureMemory(e *Engine) (bytes int64, parts string) {
 	return bytes, parts
 }
 
-// TestWeighTellsTheTruth checks that the estimate of Weigh is close to the real memory usage, for every kind of
+// TestMemoryEstimateIsTrue checks that the estimate of Weigh is close to the real memory usage, for every kind of
 // state. It fails if a large part of the state or a new field is not counted.
-func TestWeighTellsTheTruth(t *testing.T) {
+func TestMemoryEstimateIsTrue(t *testing.T) {
 	long := strings.Repeat("x", 10_000)
 	for _, one := range fillings {
 		t.Run(one.what, func(t *testing.T) {
@@ -100,7 +100,7 @@ func TestWeighTellsTheTruth(t *testing.T) {
 			}
 			said := e.MeasureMemory(0)
 			if is, parts := measureMemory(e); said < is/2 || said > is*2+100_000 {
-				t.Errorf("Weigh estimates %d bytes, but the real usage is %d. Correct the estimate in memory_state.go or part_*.go. Largest fields:%s", said, is, parts)
+				t.Errorf("MeasureMemory estimates %d bytes, but the real usage is %d. Correct the estimate in memory_state.go or state_*.go. Largest fields:%s", said, is, parts)
 			}
 		})
 	}
@@ -109,7 +109,7 @@ func TestWeighTellsTheTruth(t *testing.T) {
 		f.begin()
 		f.run(rand.New(rand.NewPCG(seed, 9)).IntN(300))
 		if is, parts := measureMemory(f.e); f.e.MeasureMemory(0) < is/2 || f.e.MeasureMemory(0) > is*2+100_000 {
-			t.Errorf("seed %d: Weigh estimates %d bytes, but the real usage is %d. Correct the estimate in memory_state.go or part_*.go. Largest fields:%s", seed, f.e.MeasureMemory(0), is, parts)
+			t.Errorf("seed %d: MeasureMemory estimates %d bytes, but the real usage is %d. Correct the estimate in memory_state.go or state_*.go. Largest fields:%s", seed, f.e.MeasureMemory(0), is, parts)
 		}
 	}
 }

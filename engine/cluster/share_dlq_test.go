@@ -21,7 +21,7 @@ type dlqCase struct {
 	Acks             []string
 	Copy             bool
 	Letters, Prefix  string // name of the dead letter topic, and the required name prefix
-	DLQPartitions    int32
+	DLQPartitions    int32  `json:"letterPartitions"`
 	Enabled, Create  bool
 	Expect           []expectedDeadLetter
 	Kind             string

@@ -38,14 +38,15 @@ var snapshotFields = statetest.Fields{
 	"Engine.groups.byName":        copied,
 	"Engine.groups.names.list":    shared,
 	"Engine.fetches.delayed":      copied,
-	"Engine.shares.letters":       copied,
+	"Engine.shares.dlqWrites":     copied,
 	"Engine.settings.own":         copied,
 	"Engine.settings.texts":       shared,
 	"Engine.writer":               buffer,
-	"Engine.groups.tally":         buffer, // a cache that is rebuilt
-	"Engine.txns.tally":           buffer,
+	"Engine.groups.sizeCache":     buffer, // a cache that is rebuilt
+	"Engine.txns.sizeCache":       buffer,
 	"Engine.kernel.ready":         buffer,
 	"Engine.topics.open":          buffer, // a callback, not state
+	"Engine.topics.regex":         buffer, // a callback, not state
 	"delayedFetch.cmd.Parts":      shared, // a client does not modify a fetch while it is delayed
 	"topic.partitions":            copied,
 	"partition.topic":             copied,

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"partita/engine/script"
+	"partita/engine/base/texts"
 )
 
 // This file has the parts of Room that the server uses to run a lesson with a class (web/live/class).
@@ -74,7 +74,7 @@ func (s *Script) Answer(said string, err error) {
 	}
 	result := Result{Line: s.next + 1, Text: strings.TrimSpace(s.lines[s.next]), Output: said, phrase: said}
 	if err != nil {
-		result.Error, result.phrase = err.Error(), script.ErrorPhrase(err)
+		result.Error, result.phrase = err.Error(), texts.ErrorPhrase(err)
 	}
 	s.Results, s.next = append(s.Results, result), s.next+1
 }

@@ -6,6 +6,7 @@ import (
 
 	"partita/engine/kafka/protocol"
 	"partita/engine/room"
+	"partita/engine/room/full"
 )
 
 // TestBeside checks that a comparison run (a second simulation) advances in step with the main simulation and has
@@ -15,11 +16,11 @@ func TestBeside(t *testing.T) {
 producer add p1 topic=orders rate=5/s keys=truck-1..truck-4 acks=1
 consumer add c1 group=billing topics=orders process=20ms
 advance 3s`
-	alone, err := room.New(room.Config{Seed: 7, Script: script})
+	alone, err := room.New(room.Config{Features: full.Features(), Seed: 7, Script: script})
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := room.New(room.Config{Seed: 7, Script: script + "\ncompare set process=900ms"})
+	r, err := room.New(room.Config{Features: full.Features(), Seed: 7, Script: script + "\ncompare set process=900ms"})
 	if err != nil {
 		t.Fatal(err)
 	}

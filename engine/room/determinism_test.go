@@ -3,8 +3,9 @@ package room_test
 import (
 	"testing"
 
+	"partita/engine/console"
 	"partita/engine/room"
-	"partita/engine/script"
+	"partita/engine/room/full"
 )
 
 // TestOneScriptGivesOneRun checks that every line prints the same in a page's room and in "partita run".
@@ -26,11 +27,11 @@ topic create orders partitions=1
 producer add p1 topic=orders rate=20/s
 advance 1s
 digest`
-	page, err := room.New(room.Config{Code: "playground", Seed: 1, Start: 1234, Script: "# empty"})
+	page, err := room.New(room.Config{Features: full.Features(), Code: "playground", Seed: 1, Start: 1234, Script: "# empty"})
 	if err != nil {
 		t.Fatal(err)
 	}
-	standalone := script.NewStandalone(1)
+	standalone := console.NewRunner(1)
 	for _, got := range page.Script(1234, lines) {
 		want, err := standalone.Run(got.Text)
 		if err != nil || got.Error != "" || got.Output != want {

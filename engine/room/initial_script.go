@@ -3,7 +3,6 @@ package room
 import (
 	"partita/engine/base/texts"
 	"partita/engine/kafka/protocol"
-	"partita/engine/script"
 )
 
 // opening is the progress of a room's initial script. A long script continues to run while the room is already
@@ -44,7 +43,7 @@ func (r *Room) runOpening(budget int) error {
 		} else if _, err := r.runLine(o.lines[o.next]); err != nil && r.overBudget != "" {
 			return nil // The line was interrupted, and runs again after Play.
 		} else if err != nil {
-			return texts.Refusal(texts.Say("line {0} of the script: {1}", itoa(int32(o.next+1)), script.ErrorPhrase(err)))
+			return texts.Refusal(texts.Say("line {0} of the script: {1}", itoa(int32(o.next+1)), texts.ErrorPhrase(err)))
 		}
 		left -= 1 + r.world.Worked() - before
 	}

@@ -2,9 +2,6 @@ package room
 
 import (
 	"strings"
-
-	"partita/engine/base/texts"
-	"partita/engine/course/grader"
 )
 
 // This file lets the page of a lesson or a night ask whether its player has won (see package grader). The page drives
@@ -16,31 +13,25 @@ import (
 
 // judging is the state of a room's judge.
 type judging struct {
-	task    string // the text from which judge was made; the judge is reused, because it keeps the author's ways
-	judge   *grader.Judge
-	attempt *grader.Attempt
+	task   string // the text from which grader was made; a grader is reused for the same task
+	grader Grader
 }
 
 // askJudge answers a question about a win. The question has no leading "judge".
 func (r *Room) askJudge(question string) (answer string, err error) {
 	verb, text, _ := strings.Cut(question, " ")
 	switch j := &r.judging; {
-	case verb == "begin":
-		task, ok := grader.ParseTask(text)
-		if !ok {
-			break
-		}
+	case verb == "begin" && r.config.Features.NewGrader != nil:
 		if text != j.task {
-			j.task, j.judge = text, grader.New(task)
+			j.task, j.grader = text, r.config.Features.NewGrader(text)
 		}
-		j.attempt = j.judge.TryRun(r.RunSoFar(), grader.Limits{PatienceMs: grader.Now})
-		return "", nil
-	case verb == "more" && j.attempt != nil:
-		if !j.attempt.Step(sliceWork) {
+		if j.grader != nil {
+			j.grader.Begin(r.RunSoFar())
 			return "", nil
 		}
-		if v := j.attempt.Verdict(); !v.Won {
-			return "", texts.Refusal(v.Why)
+	case verb == "more" && j.grader != nil:
+		if done, err := j.grader.Step(sliceWork); !done || err != nil {
+			return "", err
 		}
 		return "won", nil
 	}

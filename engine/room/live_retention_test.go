@@ -7,13 +7,14 @@ import (
 	"partita/engine/kafka/batch"
 	"partita/engine/kafka/protocol"
 	"partita/engine/room"
+	"partita/engine/room/full"
 )
 
 // TestLiveRetention checks that a live room applies size-based retention within 10 s. Time-based retention follows
 // Kafka's schedule: 30 s after a broker starts, and then every 5 minutes.
 func TestLiveRetention(t *testing.T) {
 	const start, year = 1_800_000_000_000, 365 * 24 * 3_600_000
-	r, err := room.NewLive(room.Config{Code: "main", Start: start, Script: "topic create small partitions=1 retention.bytes=1048576\n"})
+	r, err := room.NewLive(room.Config{Features: full.Features(), Code: "main", Start: start, Script: "topic create small partitions=1 retention.bytes=1048576\n"})
 	if err != nil {
 		t.Fatal(err)
 	}

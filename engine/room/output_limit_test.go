@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"partita/engine/console"
 	"partita/engine/kafka/protocol"
 	"partita/engine/room/codec"
 )
@@ -11,7 +12,7 @@ import (
 // TestScriptsSaySoMuch checks that a live room limits the output of a line and of a script, and says that it did
 // so. All lines must still run, and errors must still be reported.
 func TestScriptsSaySoMuch(t *testing.T) {
-	r, err := NewLive(Config{Code: "main", Seed: 1, Start: 10_000})
+	r, err := NewLive(Config{Features: Features{Console: console.New()}, Code: "main", Seed: 1, Start: 10_000})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -45,7 +46,7 @@ func TestScriptsSaySoMuch(t *testing.T) {
 
 // TestLargeReplies checks that a reply that exceeds MaxPacket is replaced with POLICY_VIOLATION.
 func TestLargeReplies(t *testing.T) {
-	r, err := NewLive(Config{Code: "main", Seed: 1, Start: 10_000})
+	r, err := NewLive(Config{Features: Features{Console: console.New()}, Code: "main", Seed: 1, Start: 10_000})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"partita/engine/room"
+	"partita/engine/room/full"
 )
 
 // growths lists the benchmark scenarios. In their scripts, # is replaced with the number of partitions. Only the
@@ -41,7 +42,7 @@ func fiftyConsumers(settings string) (lines string) {
 // that runs the work script.
 func grow(t testing.TB, setup, work string, partitions int) (r *room.Room, run func()) {
 	sized := func(text string) string { return strings.ReplaceAll(text, "#", strconv.Itoa(partitions)) }
-	r, err := room.New(room.Config{Seed: 1, Script: sized("cluster brokers=3\ntopic create t partitions=# replication=2\nadvance 1s\n" + setup)})
+	r, err := room.New(room.Config{Features: full.Features(), Seed: 1, Script: sized("cluster brokers=3\ntopic create t partitions=# replication=2\nadvance 1s\n" + setup)})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -31,7 +31,7 @@
 //
 //	FromWelcome  session uint32, time float64 (ms), standing uint8 (Standing), name text (as given, or generated)
 //	FromResult   number uint32, then for each line: failed uint8, line uint32, length uint32, text.
-//	             An entry that begins with 2 or more is the sequel of the line before it (shell.SequelKind)
+//	             An entry that begins with 2 or more is the sequel of the line before it (cmdline.SequelKind)
 //	FromReply    reply (codec.AppendReply)
 //	FromFrame    frame.AppendFrame
 //	FromNotes    seq float64 of the last note, then text with one note per line. Each line begins

@@ -6,7 +6,6 @@ import (
 
 	"partita/engine/base/texts"
 	"partita/engine/explain/diagnosis"
-	"partita/engine/explain/why"
 	"partita/engine/script"
 	"partita/engine/sim"
 )
@@ -37,15 +36,19 @@ func (r *Room) Ask(question string) (answer string, err error) {
 		}
 		verb, rest, _ = strings.Cut(rest, " ")
 	}
-	switch verb {
+	switch f := &r.config.Features; verb {
 	case "why":
-		return (&why.Asker{World: world, Open: r.config.Open}).Why(rest)
+		if f.Why != nil {
+			return f.Why(world, r.config.Open, rest)
+		}
 	case "complete":
-		return completionAnswer(world, rest), nil
+		if f.Complete != nil {
+			return completionAnswer(f.Complete(world, rest)), nil
+		}
 	case "same":
-		return (&script.Runner{World: world}).Equivalent(rest), nil
+		return r.runner.ForWorld(world).Equivalent(rest), nil
 	case "means":
-		return meaningAnswer(world, rest), nil
+		return meaningAnswer(r.runner.ForWorld(world).Explain(rest)), nil
 	case "waits":
 		return r.recentReport().RebalanceWait(rest), nil
 	case "members":
@@ -72,16 +75,14 @@ func (r *Room) recentReport() *diagnosis.Report {
 	return r.report
 }
 
-func completionAnswer(w *sim.World, line string) string {
-	word, list := (&script.Runner{World: w}).Complete(line)
+func completionAnswer(word string, list []script.Candidate) string {
 	for _, c := range list {
 		word += "\n" + c.Text + "\t" + c.Hint
 	}
 	return word
 }
 
-func meaningAnswer(w *sim.World, line string) string {
-	e := (&script.Runner{World: w}).Explain(line)
+func meaningAnswer(e script.Explanation) string {
 	answer := e.Text + "\n" + e.Kafka + "\n" + e.Problem + "\n" + e.Missing
 	for _, s := range e.Settings {
 		answer += "\n" + s.Name + "\t" + s.Value
@@ -126,7 +127,7 @@ func (r *Room) answer(s *session, body []byte) error {
 	}
 	failed := byte(0)
 	if err != nil {
-		failed, text = 1, script.ErrorPhrase(err)
+		failed, text = 1, texts.ErrorPhrase(err)
 	}
 	s.out.bytes = append(append(append(s.out.bytes, FromAnswer), body[:4]...), failed)
 	s.out.bytes = append(s.out.bytes, text...)

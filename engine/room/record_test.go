@@ -8,6 +8,7 @@ import (
 
 	"partita/engine/kafka/protocol"
 	"partita/engine/room"
+	"partita/engine/room/full"
 	"partita/engine/sim"
 )
 
@@ -36,7 +37,7 @@ func describeWorld(w *sim.World, from protocol.Time) (text string) {
 // opened loads the file of a recorded run into a new playground.
 func opened(t *testing.T, file []byte) *room.Room {
 	t.Helper()
-	r, err := room.New(room.Config{Code: "playground", Seed: 99, Script: string(file)})
+	r, err := room.New(room.Config{Features: full.Features(), Code: "playground", Seed: 99, Script: string(file)})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -119,7 +120,7 @@ func TestBrokenRuns(t *testing.T) {
 		for _, wrong := range []string{"", "x", "5 #99999", "5 #-1", "-5 .", "5 !1", "5 !1 0 zz", "5 !0 0 00", "5 =", "5 =p 0", "5 =n 0 z 00", "5 =f 0 1 9999 0 5 0", "99999999999999999999 .", "words before=settings"} {
 			changed := append([]string{}, lines...)
 			changed[i] = wrong
-			if r, err := room.New(room.Config{Script: strings.Join(changed, "\n")}); err == nil && r.World().Engine().Check() != nil {
+			if r, err := room.New(room.Config{Features: full.Features(), Script: strings.Join(changed, "\n")}); err == nil && r.World().Engine().Check() != nil {
 				t.Errorf("with line %d replaced by %q, the file loads but the cluster fails its Check", i+1, wrong)
 			} else if err != nil && !strings.Contains(err.Error(), "of the script") {
 				t.Errorf("with line %d replaced by %q: got error %v, want one with a line number", i+1, wrong, err)

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"partita/engine/base/texts"
-	"partita/engine/explain/remedy"
 	"partita/engine/kafka/protocol"
 	"partita/engine/script"
 )
@@ -14,8 +13,8 @@ import (
 // room. The page drives the work in short slices, and the room sends frames between the slices.
 //
 //	helps begin      copies the world; fails if no cause does harm
-//	helps more       plays one slice; returns the report (see HelpsAnswer), or "" if no report is due
-//	helps try LINES  adds the user's own remedy, and returns its remedy.Result.ID
+//	helps more       plays one slice; returns the report (see Trials.Report), or "" if no report is due
+//	helps try LINES  adds the user's own remedy, and returns its id
 //	helps end        releases the copies
 //
 // A live room has one set of trials for all its viewers, so a class costs the server no more than one viewer.
@@ -33,7 +32,7 @@ const (
 
 // helps is the state of a room's trials.
 type helps struct {
-	set    *remedy.Set // nil if no trials have begun
+	set    Trials // nil if no trials have begun
 	at     protocol.Time
 	slices int
 	tooBig bool // true if LimitTrials has released the last set
@@ -45,7 +44,7 @@ func (r *Room) askHelps(who *Visitor, question string) (answer string, err error
 	switch h := &r.helps; {
 	case r.runner.OnCall() && verb != "end":
 		return "", texts.Refusal(script.NoAnswersOnCall)
-	case verb == "begin":
+	case verb == "begin" && r.config.Features.StartTrials != nil:
 		return "", r.beginTrials(who)
 	case verb == "end":
 		if !r.config.Live { // in a live room, other viewers may still use the trials
@@ -59,13 +58,13 @@ func (r *Room) askHelps(who *Visitor, question string) (answer string, err error
 	case verb == "try" && who.Standing == Participant:
 		return "", texts.Refusal(texts.Say("Only presenters can try their own lines."))
 	case verb == "try":
-		return h.add(lines)
+		id, err := h.set.Add(lines)
+		return itoa(int32(id)), err
 	case verb == "more":
 		if h.slices++; !h.set.Step(sliceWork) && h.slices%slicesPerReport != 1 {
 			return "", nil
 		}
-		report := h.set.Report()
-		return encodeReport(&report), nil
+		return h.set.Report(), nil
 	}
 	return "", errUnknownQuestion
 }
@@ -76,24 +75,12 @@ func (r *Room) beginTrials(who *Visitor) error {
 		return nil
 	}
 	r.runDueWork()
-	set := r.runner.Trials(remedy.Options{Promises: true})
+	set := r.config.Features.StartTrials(r.runner)
 	if set == nil {
 		return texts.Refusal(texts.Say("Nothing is wrong any more, so no remedy was tried."))
 	}
 	r.helps = helps{set: set, at: r.world.Now()}
 	return nil
-}
-
-// add adds a trial of the user's own lines, and returns its id.
-func (h *helps) add(lines string) (id string, err error) {
-	if err := h.set.Add(lines); err != nil {
-		return "", err
-	}
-	newest := 0
-	for _, result := range h.set.Report().Results {
-		newest = max(newest, result.ID)
-	}
-	return itoa(int32(newest)), nil
 }
 
 // LimitTrials releases the room's trials if their copies hold more than the given bytes. It returns the bytes that

@@ -175,7 +175,7 @@ func readCall(text string) (c call, ok bool) {
 // startReplay schedules the inputs of a recording on the room's timeline. The timeline applies them as time
 // advances.
 func (r *Room) startReplay(run *replay) {
-	again, tokens := &script.Runner{World: r.world}, protocol.Token(0)
+	again, tokens := r.runner.ForWorld(r.world), protocol.Token(0)
 	tape := sim.NewTimeline(r.world, timelineBytes, func(line string) {
 		if line[0] == '=' {
 			reading, _ := sim.ParseReading(line[1:])

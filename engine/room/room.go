@@ -6,7 +6,6 @@ import (
 
 	"partita/engine/base/texts"
 	"partita/engine/cluster"
-	"partita/engine/console/shell"
 	"partita/engine/explain/diagnosis"
 	"partita/engine/explain/frame"
 	"partita/engine/kafka/protocol"
@@ -22,6 +21,7 @@ type Config struct {
 	Seed      uint64        // seed for all random choices
 	Start     protocol.Time // the caller's current time
 	Script    string        // lines to run at the start
+	Features  Features      // the optional parts; the zero value has none
 	Recorder  Recorder      // records the input of a live room; nil: no recording
 	run       *replay       // the recorded run to replay, or nil; see parseReplay
 	liveID    uint32        // passed to sim.Config.LiveID
@@ -63,7 +63,7 @@ const maxStepMs = 500
 
 // Room is one world and the sessions that are connected to it. It is not safe for concurrent use.
 type Room struct {
-	sharedShell shell.Shell // the variables and files of ScriptAsLive
+	sharedConsole script.Console // the variables and files of ScriptAsLive
 
 	// OnWire receives the replies to Kafka clients, whose sessions are numbered from WireBase. The reply is valid
 	// only during the call, but the callback can keep its body.
@@ -145,10 +145,14 @@ func New(config Config) (*Room, error) {
 	}
 	r := &Room{config: config, nextSession: sim.ExternalBase, formerTabs: map[Session]*tab{}, owners: map[protocol.MemberID][]*tab{},
 		clock: config.Start, speed: 1000, until: protocol.Forever}
+	var regex func(string) func(string) bool
+	if r.sharedConsole = config.Features.newConsole(); r.sharedConsole != nil {
+		regex = r.sharedConsole.Regex
+	}
 	r.world = sim.New(sim.Config{Seed: config.Seed, LiveID: config.liveID, Start: start, LatencyMs: config.latencyMs, Broker: config.Broker, Cluster: config.Cluster,
 		Buffer: config.Buffer, Super: config.Live || config.run != nil, Readings: true, AnyClient: config.Bare,
-		Topics: config.Topics, Partitions: config.Partitions, Open: config.Open, Memory: config.Memory})
-	r.runner = &script.Runner{World: r.world, Live: config.Live, Clock: clock{r}}
+		Topics: config.Topics, Partitions: config.Partitions, Open: config.Open, Regex: regex, Memory: config.Memory})
+	r.runner = &script.Runner{World: r.world, Live: config.Live, Clock: clock{r}, Console: config.Features.newConsole()}
 	if r.runner.Open = config.Open; config.Live || config.run != nil {
 		r.runner.Cluster = r.Cluster() // Other rooms print the same ids as "partita run".
 	}
@@ -183,7 +187,7 @@ func New(config Config) (*Room, error) {
 	default:
 		r.runner.Record(timelineBytes, func() any { return r.builder.Snapshot() }, func(kept any) { r.builder.Restore(kept.(frame.Kept)) })
 	}
-	r.opening.lines = script.SplitLines(config.Script, len(config.Script)+1)
+	r.opening.lines = script.SplitLines(config.Script, len(config.Script)+1, r.runner.Console)
 	if err := r.runOpening(config.Patience); err != nil {
 		return nil, err
 	}

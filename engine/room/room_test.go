@@ -11,6 +11,7 @@ import (
 	"partita/engine/kafka/assignor"
 	"partita/engine/kafka/protocol"
 	"partita/engine/room"
+	"partita/engine/room/full"
 	"partita/engine/room/recording"
 )
 
@@ -41,7 +42,7 @@ const mainScript = "topic create orders partitions=6\n"
 func newHall(t *testing.T) *hall {
 	t.Helper()
 	h := &hall{t: t, now: 1_000_000}
-	r, err := room.New(room.Config{Code: "main", Live: true, Recorder: &h.record, Seed: 1, Start: 1_000_000, Script: mainScript,
+	r, err := room.New(room.Config{Features: full.Features(), Code: "main", Live: true, Recorder: &h.record, Seed: 1, Start: 1_000_000, Script: mainScript,
 		Broker: []protocol.ConfigEntry{{Name: "group.initial.rebalance.delay.ms", Value: "0"},
 			{Name: "group.consumer.session.timeout.ms", Value: "10000"}, {Name: "group.consumer.heartbeat.interval.ms", Value: "500"}}})
 	if err != nil {
@@ -305,7 +306,7 @@ func TestFrameIsSharedUntilTheWorldChanges(t *testing.T) {
 }
 
 func TestPlaygroundClock(t *testing.T) {
-	r, err := room.New(room.Config{Seed: 1, Script: "topic create orders partitions=1"})
+	r, err := room.New(room.Config{Features: full.Features(), Seed: 1, Script: "topic create orders partitions=1"})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -350,7 +351,7 @@ func FuzzReceive(f *testing.F) {
 	f.Add([]byte{room.ToHello, room.Version, room.RoleViewer, 0}, append([]byte{room.ToScript, 1, 0, 0, 0}, "consumer add c1 topics=orders group=g"...))
 	f.Add([]byte{}, []byte{room.ToBye})
 	f.Fuzz(func(t *testing.T, first, second []byte) {
-		r, err := room.New(room.Config{Live: true, Start: 1, Script: mainScript})
+		r, err := room.New(room.Config{Features: full.Features(), Live: true, Start: 1, Script: mainScript})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -373,7 +374,7 @@ func FuzzReceive(f *testing.F) {
 // TestAsk asks "why" about every event sentence (note) of a simulation. It checks that the frame and the world
 // give each note the same number.
 func TestAsk(t *testing.T) {
-	r, err := room.New(room.Config{Script: mainScript + "\nconsumer add c1 group=g topics=orders process=10ms\nadvance 10s\nconsumer crash c1\nadvance 60s\nseek 5s\nseek 70s"})
+	r, err := room.New(room.Config{Features: full.Features(), Script: mainScript + "\nconsumer add c1 group=g topics=orders process=10ms\nadvance 10s\nconsumer crash c1\nadvance 60s\nseek 5s\nseek 70s"})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -399,7 +400,7 @@ func TestAsk(t *testing.T) {
 	}
 	for _, n := range notes {
 		failed, answer := ask("why note " + strconv.FormatInt(n.Seq, 10))
-		if failed || !strings.Contains(answer, "\t{0}\t"+n.Text+"\n") {
+		if failed || !strings.Contains(answer, "\t"+n.Text+"\t") {
 			t.Errorf("the answer about note %q failed or does not quote the note: %s", n.Text, answer)
 		}
 	}
@@ -422,7 +423,7 @@ func TestAskAboutTabs(t *testing.T) {
 	h.run(3000)
 	for _, m := range h.r.Picture(24, "").Groups[0].Members {
 		answer, err := h.r.Ask("why member tabs " + m.Name)
-		if err != nil || !strings.Contains(answer, "3 / 2") && !strings.Contains(answer, "\t6\t2\t3\t0") || !strings.Contains(answer, m.Name+" joins tabs.") && !strings.Contains(answer, "joins") {
+		if err != nil || !strings.Contains(texts.Plain(answer), "6 / 2 = 3 each") || !strings.Contains(answer, "joins") {
 			t.Errorf("why member %s: got error %v and answer %s, want an explanation of its join and its share of partitions", m.Name, err, answer)
 		}
 	}

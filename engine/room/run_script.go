@@ -5,20 +5,19 @@ import (
 	"strings"
 
 	"partita/engine/base/texts"
-	"partita/engine/console/shell"
-	"partita/engine/console/tools"
 	"partita/engine/kafka/protocol"
 	"partita/engine/script"
+	"partita/engine/script/cmdline"
 )
 
 // Result is the outcome of one script line.
 type Result struct {
-	Line   int          // line number, starting at 1
-	Text   string       // the text of the line
-	Output string       // empty if the line printed nothing
-	Error  string       // empty if the line succeeded
-	phrase string       // the output or the error in translatable form (see texts.Say)
-	sequel shell.Sequel // how an interactive console goes on after the line
+	Line   int            // line number, starting at 1
+	Text   string         // the text of the line
+	Output string         // empty if the line printed nothing
+	Error  string         // empty if the line succeeded
+	phrase string         // the output or the error in translatable form (see texts.Say)
+	sequel cmdline.Sequel // how an interactive console goes on after the line
 }
 
 // Phrase returns the output or the error in translatable form, so that each page can show it in its own language.
@@ -32,13 +31,13 @@ type Script struct {
 	// Sent is an optional callback. It is called with the key and the value of each record that the script sends.
 	Sent func(key, value []byte)
 
-	shell  *shell.Shell // the variables and files of the sender's session; nil until a script without a session runs
-	lines  []string
-	next   int
-	looked bool // true if all lines so far were read-only
-	cut    bool // true if the method Cut removed lines
-	said   int  // bytes of output and errors so far
-	asLive bool // whether the commands that a live room refuses are refused in every room
+	console script.Console // the variables and files of the sender; can be nil
+	lines   []string
+	next    int
+	looked  bool // true if all lines so far were read-only
+	cut     bool // true if the method Cut removed lines
+	said    int  // bytes of output and errors so far
+	asLive  bool // whether the commands that a live room refuses are refused in every room
 }
 
 // Output limits in a live room, in bytes: maxLineOutputBytes for one line, and maxScriptOutputBytes for a whole script.
@@ -47,9 +46,10 @@ const (
 	maxScriptOutputBytes = 2 << 20
 )
 
-// NewScript splits a text into the lines of a script. It keeps at most maxLines lines.
-func NewScript(text string) *Script {
-	s := &Script{lines: script.SplitLines(text, maxLines), looked: true}
+// NewScript splits a text into the lines of a script. It keeps at most maxLines lines. The script runs with the
+// variables and files of the console, which can be nil.
+func NewScript(text string, console script.Console) *Script {
+	s := &Script{lines: script.SplitLines(text, maxLines, console), looked: true, console: console}
 	if len(s.lines) > maxLines {
 		s.Cut(maxLines)
 	}
@@ -64,7 +64,7 @@ func (s *Script) Cut(n int) { s.lines, s.cut = s.lines[:n], true }
 
 // Script runs lines with the rights of the room's owner and returns their results.
 func (r *Room) Script(now protocol.Time, lines string) []Result {
-	s := NewScript(lines)
+	s := NewScript(lines, r.config.Features.newConsole())
 	r.Run(now, &Visitor{}, s, nil)
 	return s.Results
 }
@@ -72,8 +72,8 @@ func (r *Room) Script(now protocol.Time, lines string) []Result {
 // ScriptAsLive is like Script, but refuses the commands that a live room refuses. Those commands move the time, or
 // replay or copy the run, so one of them can take a minute. Variables and files last from one call to the next.
 func (r *Room) ScriptAsLive(now protocol.Time, lines string) []Result {
-	s := NewScript(lines)
-	s.asLive, s.shell = true, &r.sharedShell
+	s := NewScript(lines, r.sharedConsole)
+	s.asLive = true
 	r.Run(now, &Visitor{}, s, nil)
 	return s.Results
 }
@@ -85,10 +85,8 @@ func (r *Room) Run(now protocol.Time, who *Visitor, s *Script, enough func() boo
 	r.world.SetAuthor(who.signature())
 	r.runner.Participant, r.runner.Muted, r.order.by = who.Standing == Participant, r.order.whyMuted(who), who.signature()
 	r.runner.Sent, r.runner.Live = s.Sent, r.config.Live || s.asLive
-	if s.shell == nil {
-		s.shell = &shell.Shell{}
-	}
-	r.runner.Shell, r.runner.Between = s.shell, r.runDueWork
+	console := r.runner.Console
+	r.runner.Console, r.runner.Between = s.console, r.runDueWork
 	paused := r.paused
 	defer func() {
 		if r.paused != paused {
@@ -96,7 +94,7 @@ func (r *Room) Run(now protocol.Time, who *Visitor, s *Script, enough func() boo
 		}
 		r.world.SetAuthor("")
 		r.runner.Participant, r.runner.Muted, r.runner.Sent = false, "", nil
-		r.runner.Live, r.runner.Shell = r.config.Live, nil
+		r.runner.Live, r.runner.Console = r.config.Live, console
 		r.looked = s.looked
 		r.changed = r.changed || !r.looked
 	}()
@@ -144,13 +142,13 @@ func (s *Script) countOutput(result *Result, cut bool) {
 
 // runScriptLine runs one script line and returns its result. In a live room, the parameter left limits the output,
 // in bytes.
-func (r *Room) runScriptLine(number int, runScriptLine string, left int) Result {
-	result := Result{Line: number, Text: runScriptLine}
+func (r *Room) runScriptLine(number int, line string, left int) Result {
+	result := Result{Line: number, Text: line}
 	if r.config.Live {
 		r.runner.MaxOutput = max(1, min(maxLineOutputBytes, left))
 		defer func() { r.runner.MaxOutput = 0 }()
 	}
-	output, err := r.runLine(runScriptLine)
+	output, err := r.runLine(line)
 	if r.config.Live && left <= 0 {
 		output = ""
 	}
@@ -162,7 +160,7 @@ func (r *Room) runScriptLine(number int, runScriptLine string, left int) Result 
 		if !r.runner.RanShell() { // If a shell's line fails, keep the output that it printed before the error.
 			result.phrase = ""
 		}
-		result.Error, result.phrase = err.Error(), tools.FailurePhrase(result.phrase, err)
+		result.Error, result.phrase = err.Error(), texts.FailurePhrase(result.phrase, err)
 	}
 	return result
 }
@@ -174,7 +172,7 @@ func (r *Room) runScript(now protocol.Time, s *session, body []byte) error {
 	if len(body) < 4 {
 		return errors.New("the script packet is too short")
 	}
-	lines := s.newScript(body[4:])
+	lines := r.sessionScript(s, body[4:])
 	r.Run(now, &s.who, lines, nil)
 	r.queueResults(s, body[:4], lines.Results)
 	return nil
@@ -187,14 +185,15 @@ func (r *Room) ParseScriptPacket(id Session, packet []byte) (who Visitor, lines 
 	if s == nil || !s.hello || len(packet) < 5 || packet[0] != ToScript {
 		return Visitor{}, nil, false
 	}
-	return s.who, s.newScript(packet[5:]), true
+	return s.who, r.sessionScript(s, packet[5:]), true
 }
 
-// newScript returns a script that runs with the session's variables and files.
-func (s *session) newScript(text []byte) *Script {
-	lines := NewScript(string(text))
-	lines.shell = &s.shell
-	return lines
+// sessionScript returns a script that runs with the session's variables and files.
+func (r *Room) sessionScript(s *session, text []byte) *Script {
+	if s.console == nil {
+		s.console = r.config.Features.newConsole()
+	}
+	return NewScript(string(text), s.console)
 }
 
 // AddResults queues the results of a script, to be sent to the session that sent the script. The caller passes the
@@ -218,7 +217,7 @@ func (r *Room) queueResults(s *session, number []byte, results []Result) {
 
 // AppendResult appends the result of one line to a FromResult packet. A sequel becomes a second entry for the same
 // line, whose first byte is the sequel's kind.
-func AppendResult(packet []byte, line int, text string, failed bool, sequel shell.Sequel) []byte {
+func AppendResult(packet []byte, line int, text string, failed bool, sequel cmdline.Sequel) []byte {
 	add := func(kind byte, text string) {
 		packet = appendUint32(append(packet, kind), uint32(line))
 		packet = append(appendUint32(packet, uint32(len(text))), text...)

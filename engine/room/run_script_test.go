@@ -3,11 +3,13 @@ package room
 import (
 	"strings"
 	"testing"
+
+	"partita/engine/console"
 )
 
 // TestLooking checks that a read-only line does not invalidate the cached frames.
 func TestLooking(t *testing.T) {
-	r, err := New(Config{Code: "own", Seed: 1, Script: "topic create orders\nproducer add p1 topic=orders rate=5/s\nconsumer add c1 group=billing topics=orders\nadvance 9s"})
+	r, err := New(Config{Features: Features{Console: console.New()}, Code: "own", Seed: 1, Script: "topic create orders\nproducer add p1 topic=orders rate=5/s\nconsumer add c1 group=billing topics=orders\nadvance 9s"})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -43,7 +45,7 @@ func TestLooking(t *testing.T) {
 // TestFull checks that a room pauses when its memory is full and shows one message about this. The room must
 // continue after the command "play".
 func TestFull(t *testing.T) {
-	r, err := New(Config{Code: "own", Seed: 1, Script: "topic create orders\nproducer add p1 topic=orders rate=5/s"})
+	r, err := New(Config{Features: Features{Console: console.New()}, Code: "own", Seed: 1, Script: "topic create orders\nproducer add p1 topic=orders rate=5/s"})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -73,7 +75,7 @@ func TestFull(t *testing.T) {
 func BenchmarkFrame(b *testing.B) {
 	for name, line := range map[string]string{"looked": "kafka-topics --describe --topic orders", "changed": "pause"} {
 		b.Run(name, func(b *testing.B) {
-			r, err := New(Config{Code: "own", Seed: 1, Script: "topic create orders partitions=32\nproducer add p1 topic=orders rate=500/s\nadvance 9s"})
+			r, err := New(Config{Features: Features{Console: console.New()}, Code: "own", Seed: 1, Script: "topic create orders partitions=32\nproducer add p1 topic=orders rate=500/s\nadvance 9s"})
 			if err != nil {
 				b.Fatal(err)
 			}

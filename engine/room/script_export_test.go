@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"partita/engine/room"
+	"partita/engine/room/full"
 )
 
 // TestScriptAgain runs the output of "show script" in a new room. The new room must produce the same events (the
@@ -35,7 +36,7 @@ func TestScriptAgain(t *testing.T) {
 			}
 		}
 		text := p.do("show script")
-		again, err := room.New(room.Config{Code: "own", Seed: 3, Script: text})
+		again, err := room.New(room.Config{Features: full.Features(), Code: "own", Seed: 3, Script: text})
 		if err != nil {
 			t.Fatalf("got error %v for the saved script:\n%s", err, text)
 		}
@@ -47,7 +48,7 @@ func TestScriptAgain(t *testing.T) {
 
 // TestWrongScript checks that the error for a wrong script includes the line number.
 func TestWrongScript(t *testing.T) {
-	_, err := room.New(room.Config{Script: "topic create orders partitions=3\n\nnonsense here\n"})
+	_, err := room.New(room.Config{Features: full.Features(), Script: "topic create orders partitions=3\n\nnonsense here\n"})
 	if err == nil || !strings.HasPrefix(err.Error(), "line 3 of the script: No command is called nonsense") {
 		t.Errorf("got the error %v, want one about the unknown command in line 3", err)
 	}

@@ -8,13 +8,14 @@ import (
 
 	"partita/engine/kafka/protocol"
 	"partita/engine/room"
+	"partita/engine/room/full"
 )
 
 // restart replaces the room with a new live room of three brokers, as "class restart" or a new server does.
 // Every seat loses its connection and opens another.
 func (h *hall) restart() {
 	h.t.Helper()
-	config := room.Config{Code: "main", Seed: 1, Start: h.now, Broker: []protocol.ConfigEntry{
+	config := room.Config{Features: full.Features(), Code: "main", Seed: 1, Start: h.now, Broker: []protocol.ConfigEntry{
 		{Name: "group.initial.rebalance.delay.ms", Value: "0"},
 		{Name: "offsets.topic.num.partitions", Value: "1"}, {Name: "share.coordinator.state.topic.num.partitions", Value: "1"}}}
 	config.Cluster.Brokers = 3

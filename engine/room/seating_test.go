@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"partita/engine/base/texts"
+	"partita/engine/console"
 	"partita/engine/kafka/protocol"
 	"partita/engine/room"
 	"partita/engine/room/codec"
@@ -21,7 +22,7 @@ var (
 // runAs runs one script line as a visitor and returns its error message, or "" on success.
 func (h *hall) runAs(who room.Visitor, line string) string {
 	h.t.Helper()
-	s := room.NewScript(line)
+	s := room.NewScript(line, console.New())
 	h.r.Run(h.now, &who, s, nil)
 	return s.Results[0].Error
 }

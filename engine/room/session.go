@@ -7,10 +7,10 @@ import (
 
 	"partita/engine/base/lists"
 	"partita/engine/cluster"
-	"partita/engine/console/shell"
 	"partita/engine/kafka/batch"
 	"partita/engine/kafka/protocol"
 	"partita/engine/room/codec"
+	"partita/engine/script"
 )
 
 // Session identifies the connection of a page or tab within its room.
@@ -31,7 +31,7 @@ type session struct {
 	credit     bool // true if the page has requested a frame and is waiting for it
 	comparison bool // true if the page is waiting for a frame of the comparison run
 
-	shell shell.Shell // the variables and files of the page's console
+	console script.Console // the variables and files of the page's console
 
 	tab *tab // nil for a viewer
 	// reads has the offsets of the tab's last fetch, keyed by placeKey. The room shows them as the tab's

@@ -10,6 +10,7 @@ import (
 	"partita/engine/kafka/assignor"
 	"partita/engine/kafka/protocol"
 	"partita/engine/room"
+	"partita/engine/room/full"
 )
 
 // joinRequest returns a valid JoinGroup request for the group "tabs", with the longest possible timeouts.
@@ -175,7 +176,7 @@ func TestSeatsReadTheRoomsTopics(t *testing.T) {
 	if wrong := h.runAs(teacher, "seat topics nothing"); !strings.Contains(wrong, "does not exist") {
 		t.Errorf("got error %q for an unknown topic, want \"does not exist\"", wrong)
 	}
-	r, err := room.NewPrepared(room.Config{Code: "main", Seed: 1, Start: h.now}, "# no orders\ntopic create trucks partitions=2\nproducer add p1 topic=trucks rate=5/s")
+	r, err := room.NewPrepared(room.Config{Features: full.Features(), Code: "main", Seed: 1, Start: h.now}, "# no orders\ntopic create trucks partitions=2\nproducer add p1 topic=trucks rate=5/s")
 	if err != nil {
 		t.Fatal(err)
 	}

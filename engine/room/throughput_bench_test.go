@@ -6,6 +6,7 @@ import (
 
 	"partita/engine/kafka/protocol"
 	"partita/engine/room"
+	"partita/engine/room/full"
 )
 
 // BenchmarkMillion produces, stores, fetches and processes a million records per simulated second in a playground.
@@ -17,7 +18,7 @@ func BenchmarkMillion(b *testing.B) {
 		lines += fmt.Sprintf("producer add p%d topic=orders rate=100000/s acks=1\n", i+1)
 	}
 	lines += "consumer add c1 group=billing topics=orders process=0ms max.poll.records=10000 auto.offset.reset=latest"
-	r, err := room.New(room.Config{Code: "playground", Seed: 1, Script: lines})
+	r, err := room.New(room.Config{Features: full.Features(), Code: "playground", Seed: 1, Script: lines})
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -12,6 +12,7 @@ import (
 	"partita/engine/base/statetest"
 	"partita/engine/base/texts"
 	"partita/engine/room"
+	"partita/engine/room/full"
 )
 
 // lesson is a script of ten minutes. Each line has the time at which it runs, in seconds.
@@ -52,7 +53,7 @@ type tape struct {
 
 func newTape(t testing.TB) *tape {
 	t.Helper()
-	r, err := room.New(room.Config{Code: "own", Seed: 3})
+	r, err := room.New(room.Config{Features: full.Features(), Code: "own", Seed: 3})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,6 +10,7 @@ import (
 	"partita/engine/kafka/protocol"
 	"partita/engine/room"
 	"partita/engine/room/codec"
+	"partita/engine/room/full"
 	"partita/engine/room/recording"
 	"partita/engine/sim"
 )
@@ -28,7 +29,7 @@ func TestOldRunsAreRefused(t *testing.T) {
 		strings.Replace(file, codec.RunVersion, "00000000", 1),
 		"partita run 1",
 	} {
-		if _, err := room.New(room.Config{Script: old}); err == nil || !strings.Contains(err.Error(), "saved by another version of Partita") {
+		if _, err := room.New(room.Config{Features: full.Features(), Script: old}); err == nil || !strings.Contains(err.Error(), "saved by another version of Partita") {
 			t.Errorf("file %.30q: got error %v, want a refusal because of its version", old, err)
 		}
 	}

@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"partita/engine/base/texts"
-	"partita/engine/console/tools"
 	"partita/engine/kafka/config"
 	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
@@ -24,7 +23,7 @@ func accessVerbs() []verb {
 // user sets the principal of a client, as if the client had authenticated with SASL or TLS.
 func user(r *Runner, a *args) {
 	if !r.World.SetUser(a.words[0], principal(a.words[1])) {
-		r.fail(r.noClient(a.words[0]))
+		r.Fail(r.noClient(a.words[0]))
 	}
 }
 
@@ -51,13 +50,13 @@ func (r *Runner) parseACL(words []string, a *args) (parseACL protocol.ACL) {
 		case 0:
 			parseACL.Principal = principal(word)
 		case 1:
-			for _, o := range tools.Operations {
+			for _, o := range protocol.Operations {
 				if strings.ToLower(o) == strings.ToLower(word) {
 					parseACL.Operation = o
 				}
 			}
 			if parseACL.Operation == "" {
-				r.fail(texts.Say("{0} is not an operation. Choose from: {1}", clip(word), strings.Join(tools.Operations[:], ", ")))
+				r.Fail(texts.Say("{0} is not an operation. Choose from: {1}", clip(word), strings.Join(protocol.Operations[:], ", ")))
 			}
 		case 2:
 			kind, name, _ := strings.Cut(word, ":")
@@ -73,7 +72,7 @@ func (r *Runner) parseACL(words []string, a *args) (parseACL protocol.ACL) {
 				parseACL.Name = "kafka-cluster"
 			}
 			if parseACL.Resource == "" || parseACL.Name == "" {
-				r.fail(texts.Say("{0} is not a resource. Use topic:orders, topic:ord*, group:billing, transactional-id:t1 or cluster.", clip(word)))
+				r.Fail(texts.Say("{0} is not a resource. Use topic:orders, topic:ord*, group:billing, transactional-id:t1 or cluster.", clip(word)))
 			}
 		}
 	}
@@ -143,14 +142,14 @@ func quota(r *Runner, a *args) {
 		if n, err := config.ParseDouble(s.Value, 6); err == nil && n > 0 && n <= 1_000_000<<40 && (n%1_000_000 == 0 || s.Name == "request_percentage") {
 			q.Value, q.Millionths = n/1_000_000, int32(n%1_000_000)
 		} else if !q.Remove && s.Name == "request_percentage" {
-			r.fail(texts.Say("{0} must be a number above 0, not {1}.", s.Name, clip(s.Value)))
+			r.Fail(texts.Say("{0} must be a number above 0, not {1}.", s.Name, clip(s.Value)))
 		} else if !q.Remove {
-			q.Value = r.number(s.Name, s.Value, 1, 1<<40)
+			q.Value = r.Number(s.Name, s.Value, 1, 1<<40)
 		}
 		cmd.Entries = append(cmd.Entries, q)
 	}
 	if cmd.Entries == nil || user == "" && a.word(0) == "" {
-		r.fail(texts.Say("quota needs a client or a user, and a limit. Example: quota p1 producer_byte_rate=1000"))
+		r.Fail(texts.Say("quota needs a client or a user, and a limit. Example: quota p1 producer_byte_rate=1000"))
 	}
 	if r.err == nil {
 		r.callForCodes(cmd)

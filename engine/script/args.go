@@ -65,7 +65,7 @@ func (r *Runner) resolveArgs(v *verb, l *Line) *args {
 		case isGroup:
 			a.group = r.group(word)
 		case isOffset:
-			a.offset = protocol.Offset(r.number("an offset", word, 0, 1<<53))
+			a.offset = protocol.Offset(r.Number("an offset", word, 0, 1<<53))
 		case isBroker:
 			a.broker = r.broker(word)
 		}
@@ -85,13 +85,14 @@ func (a *args) word(i int) string {
 func (r *Runner) topic(name string) *cluster.TopicView {
 	t, ok := r.World.Engine().Topic(name)
 	if !ok {
-		r.failUnmet(r.noTopic(name))
+		r.failUnmet(r.NoTopic(name))
 		return nil
 	}
 	return &t
 }
 
-func (r *Runner) noTopic(name string) string {
+// NoTopic returns the phrase for a missing topic, with a similar name if one exists.
+func (r *Runner) NoTopic(name string) string {
 	m := missing{what: texts.Say("topic"), name: name}
 	r.World.Engine().Topics(func(t cluster.TopicView) bool {
 		m.addCandidate(t.Name)
@@ -123,13 +124,14 @@ func (r *Runner) place(text string) *place {
 func (r *Runner) group(name string) *cluster.GroupView {
 	g, ok := r.World.Engine().Group(name)
 	if !ok {
-		r.failUnmet(r.noGroup(name))
+		r.failUnmet(r.NoGroup(name))
 		return nil
 	}
 	return &g
 }
 
-func (r *Runner) noGroup(name string) string {
+// NoGroup returns the phrase for a missing group, with a similar name if one exists.
+func (r *Runner) NoGroup(name string) string {
 	m := missing{what: texts.Say("group"), name: name}
 	r.World.Engine().Groups(func(g cluster.GroupView) bool {
 		m.addCandidate(g.Name)
@@ -146,7 +148,7 @@ func (r *Runner) consumer(name string) *sim.Consumer {
 			m.addCandidate(c.Name)
 		}
 		if group := r.groupOfExternalClient(name); group != "" {
-			r.fail(clip(name) + " is run from elsewhere: what works on it is member freeze " + group + " " + clip(name) + ", and member thaw")
+			r.Fail(clip(name) + " is run from elsewhere: what works on it is member freeze " + group + " " + clip(name) + ", and member thaw")
 		}
 		r.failUnmet(m.text())
 	}

@@ -48,14 +48,14 @@ func setUpCluster(r *Runner, a *args) {
 	for _, s := range a.Settings {
 		switch s.Name {
 		case "brokers":
-			cfg.Brokers = int(r.number(s.Name, s.Value, 1, maxBrokers))
+			cfg.Brokers = int(r.Number(s.Name, s.Value, 1, maxBrokers))
 		case "controllers":
-			cfg.Controllers = int(r.number(s.Name, s.Value, 0, cluster.MaxControllers))
+			cfg.Controllers = int(r.Number(s.Name, s.Value, 0, cluster.MaxControllers))
 		case "racks":
 			cfg.Racks = strings.Split(s.Value, ",")
 		case "latency":
 			if cfg.LatencyMs = r.duration(s.Value); cfg.LatencyMs > maxLatency {
-				r.fail(texts.Say("The latency must be at most 1m."))
+				r.Fail(texts.Say("The latency must be at most 1m."))
 			}
 		case "date":
 			cfg.Date = protocol.Time(r.date(s.Value)) - r.World.Now()
@@ -64,12 +64,12 @@ func setUpCluster(r *Runner, a *args) {
 		}
 	}
 	if wrong := r.World.CheckCluster(&cfg); wrong != "" {
-		r.fail(wrong)
+		r.Fail(wrong)
 	}
 	switch {
 	case r.err != nil:
 	case !r.World.SetCluster(cfg):
-		r.fail(texts.Say("The cluster is not empty, so its shape cannot change. First use: clear"))
+		r.Fail(texts.Say("The cluster is not empty, so its shape cannot change. First use: clear"))
 	}
 }
 
@@ -79,7 +79,7 @@ func brokerVerb(second, form, text string, cmd func(a *args) protocol.Command) v
 	words := "broker " + second
 	return verb{words: words, form: "b" + form, equivalent: equivalent{text: text}, run: func(r *Runner, a *args) {
 		if a.word(1) != "" && a.word(1) != "unsynced" {
-			r.fail(texts.Say("The only option of broker crash is unsynced, which loses the data that was not flushed to disk."))
+			r.Fail(texts.Say("The only option of broker crash is unsynced, which loses the data that was not flushed to disk."))
 		}
 		r.brokerCall(cmd(a), second)
 	}}
@@ -88,7 +88,7 @@ func brokerVerb(second, form, text string, cmd func(a *args) protocol.Command) v
 func slowBroker(r *Runner, a *args) {
 	ms := r.duration(a.words[1])
 	if ms > maxLatency {
-		r.fail(texts.Say("A broker can be slowed by at most 1m."))
+		r.Fail(texts.Say("A broker can be slowed by at most 1m."))
 	}
 	r.brokerCall(&protocol.SlowBroker{Broker: a.broker, DelayMs: ms}, "be slow")
 }
@@ -129,7 +129,7 @@ func configBroker(r *Runner, a *args) {
 		cmd.Entries = append(cmd.Entries, entry(s))
 	}
 	if cmd.Entries == nil {
-		r.fail(texts.Say("broker config needs a setting. Example: broker config 102 replica.lag.time.max.ms=10s"))
+		r.Fail(texts.Say("broker config needs a setting. Example: broker config 102 replica.lag.time.max.ms=10s"))
 	}
 	r.brokerCall(&cmd, "take this")
 }
@@ -144,7 +144,7 @@ func sameBrokerConfig(l *Line) string {
 
 // broker parses a broker id.
 func (r *Runner) broker(text string) int32 {
-	return int32(r.number("a broker", text, int64(protocol.FirstBroker), int64(protocol.FirstBroker)+maxBrokers-1))
+	return int32(r.Number("a broker", text, int64(protocol.FirstBroker), int64(protocol.FirstBroker)+maxBrokers-1))
 }
 
 // brokers parses a comma-separated list of broker ids, such as 101,102.
@@ -227,12 +227,12 @@ func reassign(r *Runner, a *args) {
 func deleteRecords(r *Runner, a *args) {
 	cmd := protocol.DeleteRecords{Topic: a.at.id, Partition: a.at.Partition, Before: -1}
 	if a.words[1] != "latest" {
-		cmd.Before = protocol.Offset(r.number("an offset", a.words[1], 0, 1<<53))
+		cmd.Before = protocol.Offset(r.Number("an offset", a.words[1], 0, 1<<53))
 	}
 	if r.err == nil {
 		code := r.World.Call(&cmd, nil)
 		if code.Retriable() {
-			r.failWithCode(code, notNow)
+			r.failWithCode(code, NotNow)
 		}
 		r.failWithCode(code, texts.Say("The offset must be between the log start offset and the high watermark, and the topic must not be compacted only."))
 	}

@@ -64,8 +64,8 @@ func (r *Runner) SyncOther(budget int) bool {
 // syncOtherOrFail moves the comparison run to the current time, within the work budget of one script line. The
 // line fails if that budget is not enough.
 func (r *Runner) syncOtherOrFail() bool {
-	if !r.SyncOther(r.budget()) {
-		r.fail(texts.Say("Too much happens in the other run. Its time stopped at {0}.", seconds(r.comparisonRun.run.World.Now())))
+	if !r.SyncOther(r.Budget()) {
+		r.Fail(texts.Say("Too much happens in the other run. Its time stopped at {0}.", seconds(r.comparisonRun.run.World.Now())))
 	}
 	return r.err == nil
 }
@@ -73,7 +73,7 @@ func (r *Runner) syncOtherOrFail() bool {
 // compareSet starts a comparison run. That run repeats the main run's script lines, but with the given settings.
 func compareSet(r *Runner, a *args) {
 	if len(a.Settings) == 0 {
-		r.fail(texts.Say("compare set needs a setting. Example: compare set acks=all"))
+		r.Fail(texts.Say("compare set needs a setting. Example: compare set acks=all"))
 		return
 	}
 	what := ""
@@ -88,7 +88,7 @@ func compareBegin(r *Runner, _ *args) {
 }
 
 func compareFork(r *Runner, a *args) {
-	n := r.number("a fork", a.words[0], 1, 1<<31-1)
+	n := r.Number("a fork", a.words[0], 1, 1<<31-1)
 	if r.err == nil {
 		r.compare(&comparisonRun{what: "fork " + a.words[0], forked: true}, int(n)-1)
 	}
@@ -103,7 +103,8 @@ func (r *Runner) compare(b *comparisonRun, branch int) {
 	}
 	w := sim.New(r.World.Config())
 	w.Halt = r.World.Halt
-	b.run = &Runner{World: w, MaxWork: r.MaxWork}
+	b.run = r.ForWorld(w)
+	b.run.MaxWork = r.MaxWork
 	save, load := func() any { return nil }, func(any) {}
 	if r.Beside != nil {
 		save, load = r.Beside(w)
@@ -114,22 +115,22 @@ func (r *Runner) compare(b *comparisonRun, branch int) {
 		if at > now || r.err != nil {
 			return
 		}
-		w.Advance(at, r.budget())
+		w.Advance(at, r.Budget())
 		changed, err := b.runRewritten(line)
-		r.check(err)
+		r.Check(err)
 		if changed {
 			differ++
 		}
 	})
 	if !there {
-		r.fail(texts.Say("That fork does not exist. Use: fork list"))
+		r.Fail(texts.Say("That fork does not exist. Use: fork list"))
 	}
 	if r.err != nil {
 		return
 	}
 	r.comparisonRun = b
 	if r.syncOtherOrFail() && b.change != nil {
-		r.say(texts.Say("{0} of this run so far would be different", texts.Count(int64(differ), "{0} line", "{0} lines")))
+		r.Print(texts.Say("{0} of this run so far would be different", texts.Count(int64(differ), "{0} line", "{0} lines")))
 	}
 }
 
@@ -149,7 +150,7 @@ func (b *comparisonRun) runRewritten(line string) (changed bool, err error) {
 // had one of these settings. Otherwise the settings were only added, and the line's command may reject them.
 func (b *comparisonRun) rewrite(line string) (other string, certain bool) {
 	l, err := Parse(line)
-	if err != nil || len(b.change) == 0 || len(l.Words) == 0 || isShellLine(line, nil) {
+	if err != nil || len(b.change) == 0 || len(l.Words) == 0 || b.run.isShellLine(line) {
 		return line, false
 	}
 	adds := l.Words[0] == "cluster" || l.word(1) == "add" || l.word(1) == "create"
@@ -185,13 +186,13 @@ func (r *Runner) runInOther(line string) {
 	}
 	if r.syncOtherOrFail() {
 		if _, err := r.comparisonRun.runRewritten(line); err != nil {
-			r.say(texts.Say("in the other run: {0}", ErrorPhrase(err)))
+			r.Print(texts.Say("in the other run: {0}", texts.ErrorPhrase(err)))
 		}
 	}
 }
 
 func (r *Runner) failNoOther() {
-	r.fail(texts.Say("No second run has started. Use compare set acks=all or compare begin."))
+	r.Fail(texts.Say("No second run has started. Use compare set acks=all or compare begin."))
 }
 
 // runOnlyInOther runs a line in the comparison run only.
@@ -202,7 +203,7 @@ func (r *Runner) runOnlyInOther(line string) {
 		return
 	}
 	if l, err := Parse(line); err == nil && len(l.Words) > 0 && (l.Words[0] == "compare" || l.Words[0] == "other") {
-		r.fail(texts.Say("Only two runs can be compared at a time."))
+		r.Fail(texts.Say("Only two runs can be compared at a time."))
 		return
 	}
 	if !r.syncOtherOrFail() {
@@ -210,9 +211,9 @@ func (r *Runner) runOnlyInOther(line string) {
 	}
 	output, err := b.run.Run(line)
 	if output != "" {
-		r.say(output)
+		r.Print(output)
 	}
-	if r.check(err) {
+	if r.Check(err) {
 		b.addExclusiveLine(timed{r.World.Now(), "other " + line})
 		r.syncOtherOrFail()
 	}

@@ -3,12 +3,9 @@ package script
 import (
 	"strings"
 
-	"partita/engine/base/lists"
 	"partita/engine/base/texts"
 	"partita/engine/client"
 	"partita/engine/cluster"
-	"partita/engine/console/shell"
-	"partita/engine/console/tools"
 	"partita/engine/kafka/config"
 	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
@@ -21,79 +18,8 @@ type Candidate struct {
 	Hint string
 }
 
-// maxCandidates is the maximum number of candidates that Complete returns. All first words of lines must fit.
+// maxCandidates is the maximum number of candidates in a Completion. All first words of lines must fit.
 const maxCandidates = 80
-
-// Complete returns the last word of a line as typed so far, and the possible completions of that word. It
-// completes verbs, Kafka's tools, the names of things in the world (topics, groups, clients, brokers), and the
-// names and values of settings.
-func (r *Runner) Complete(line string) (word string, list []Candidate) {
-	verbsOnce.Do(loadVerbs)
-	c := completion{r: r, e: r.World.Engine()}
-	line = strings.TrimPrefix(strings.TrimLeft(line, " \t$"), "fails ")
-	tool := isShellLine(line, nil)
-	plain, open := maskQuoted(line, tool)
-	if open {
-		return "", nil // the line ends inside quotes: nothing to complete
-	}
-	words := strings.FieldsFunc(plain, func(c rune) bool { return c < 0x80 && blank(byte(c)) })
-	if line != "" && !blank(plain[len(plain)-1]) {
-		c.word = line[len(line)-len(words[len(words)-1]):]
-		words = words[:len(words)-1]
-	}
-	before := []string(nil) // the words before the last command of the line
-	for i := len(words) - 1; i >= 0 && before == nil; i-- {
-		if isOperator(words[i]) && words[i] != "2>&1" || words[i] == "do" && words[0] == "for" || i == 0 && words[0] == "watch" {
-			before, words = words[:i+1], words[i+1:]
-		}
-	}
-	switch piped := before != nil && before[len(before)-1] == "|"; {
-	case len(words) == 0 && piped && (before[0] == "echo" || before[0] == "seq"):
-		c.addAll("", []string{"kafka-console-producer", "kcat"})
-	case len(words) == 0 && piped:
-		c.addAll("", append(strings.Split(shell.Builtins, ", "), "kafka-console-producer"))
-	case len(words) == 0:
-		c.addNouns()
-	case words[0] == "echo" && len(words) > 1:
-		c.add("|", "")
-	case isShellLine(words[0], nil):
-		c.completeTool(words)
-	default:
-		c.completeVerb(words)
-	}
-	return c.word, c.list
-}
-
-// LooksLikeCommand reports whether text begins like a script line: a known command or one of Kafka's tools,
-// followed by more text.
-func LooksLikeCommand(text string) bool {
-	verbsOnce.Do(loadVerbs)
-	first, rest, _ := strings.Cut(text, " ")
-	return rest != "" && (tools.IsLine(text) || first == "echo" || lists.Any(len(verbs), func(i int) bool { return verbs[i].noun() == first }))
-}
-
-// maskQuoted replaces each byte of quoted text in a line, including the quotes, with "_". Blanks and punctuation
-// inside quotes then have no special meaning. The result open reports whether the line ends inside quotes. The
-// line of a Kafka tool follows shell rules, so single quotes count there too.
-func maskQuoted(line string, tool bool) (plain string, open bool) {
-	bytes, quote := []byte(line), byte(0)
-	for i := 0; i < len(bytes); i++ {
-		c := bytes[i]
-		switch {
-		case quote == 0 && (c == '"' || tool && c == '\''):
-			quote = c
-		case quote == 0:
-			continue
-		case c == quote:
-			quote = 0
-		case c == '\\' && quote == '"' && i+1 < len(bytes):
-			bytes[i] = '_'
-			i++
-		}
-		bytes[i] = '_'
-	}
-	return string(bytes), quote != 0
-}
 
 // tableValue returns the value for word in a table of key-value pairs, or "" if the key is missing. The tables are
 // not maps because a map would have to be built at startup.
@@ -106,41 +32,49 @@ func tableValue(table [][2]string, word string) string {
 	return ""
 }
 
-// completion holds the state of one call to Complete.
-type completion struct {
-	r    *Runner
-	e    *cluster.Engine
-	word string // the last word of the line, as typed so far
-	list []Candidate
+// Completion collects the completions of the last word of a line. See console.Complete.
+type Completion struct {
+	World *sim.World
+	Word  string // the last word of the line, as typed so far
+	List  []Candidate
 }
 
-// add adds text as a candidate if it extends the typed word and is not in the list yet.
-func (c *completion) add(text, hint string) {
-	if text = texts.Name(text); !strings.HasPrefix(text, c.word) || text == c.word || len(c.list) == maxCandidates {
+// AddTopics adds the names of all topics that are not internal.
+func (c *Completion) AddTopics() { c.addNames(isTopic, "") }
+
+// AddGroups adds the names of all groups.
+func (c *Completion) AddGroups() { c.addNames(isGroup, "") }
+
+// AddBrokers adds the ids of all brokers.
+func (c *Completion) AddBrokers() { c.addNames(isBroker, "") }
+
+// Add adds text as a candidate if it extends the typed word and is not in the list yet.
+func (c *Completion) Add(text, hint string) {
+	if text = texts.Name(text); !strings.HasPrefix(text, c.Word) || text == c.Word || len(c.List) == maxCandidates {
 		return
 	}
-	for i := range c.list {
-		if c.list[i].Text == text {
+	for i := range c.List {
+		if c.List[i].Text == text {
 			return
 		}
 	}
-	c.list = append(c.list, Candidate{text, hint})
+	c.List = append(c.List, Candidate{text, hint})
 }
 
-func (c *completion) addAll(before string, words []string) {
+// AddAll adds each of the words, after the text before.
+func (c *Completion) AddAll(before string, words []string) {
 	for _, w := range words {
-		c.add(before+w, "")
+		c.Add(before+w, "")
 	}
 }
 
-func (c *completion) addNouns() {
+// AddNouns adds the first words of all script commands.
+func (c *Completion) AddNouns() {
+	verbsOnce.Do(loadVerbs)
 	for i := range verbs {
-		if noun := verbs[i].noun(); strings.HasPrefix(noun, c.word) && (i == 0 || noun != verbs[i-1].noun()) {
-			c.add(noun, nounHint(noun))
+		if noun := verbs[i].noun(); strings.HasPrefix(noun, c.Word) && (i == 0 || noun != verbs[i-1].noun()) {
+			c.Add(noun, nounHint(noun))
 		}
-	}
-	for _, t := range tools.All() {
-		c.add(t.Name, tools.Help(t.Name))
 	}
 }
 
@@ -158,8 +92,9 @@ func nounHint(noun string) string {
 	return strings.TrimPrefix(list, ", ")
 }
 
-// completeVerb completes a script line that is not a call of a Kafka tool.
-func (c *completion) completeVerb(words []string) {
+// CompleteVerb completes a script line that is not a call of a Kafka tool.
+func (c *Completion) CompleteVerb(words []string) {
+	verbsOnce.Do(loadVerbs)
 	if words[0] == "goal" && len(words) > 1 { // after its description, "goal" has the same syntax as "expect"
 		words = words[1:]
 		words[0] = "expect"
@@ -170,7 +105,7 @@ func (c *completion) completeVerb(words []string) {
 		switch {
 		case first != words[0]:
 		case len(words) == 1 && second != "":
-			c.add(second, firstRow(verbs[i].words).exampleMeaning())
+			c.Add(second, firstRow(verbs[i].words).exampleMeaning())
 		case second == "" && (v == nil || v.words == first) || len(words) > 1 && second == words[1]:
 			if v == nil || second != "" {
 				v = &verbs[i]
@@ -186,7 +121,7 @@ func (c *completion) completeVerb(words []string) {
 		n++
 	}
 	minimum, more, _ := strings.Cut(v.form, "|")
-	if n < len(minimum)+len(more) && n == len(given) && !strings.Contains(c.word, "=") {
+	if n < len(minimum)+len(more) && n == len(given) && !strings.Contains(c.Word, "=") {
 		kind := (minimum + more)[n]
 		kinds := tableValue(wordKinds[:], v.words)
 		if v.words == "why" && n > 0 {
@@ -229,118 +164,115 @@ var whyKinds = [...][2]string{{"record", "p"}, {"partition", "p"}, {"hw", "p"}, 
 	{"topic", "t"}, {"producer", "d"}, {"broker", "b"}}
 
 // addNames adds as candidates all names of the given kind, such as all topics or all brokers.
-func (c *completion) addNames(kind byte, noun string) {
-	w := c.r.World
+func (c *Completion) addNames(kind byte, noun string) {
+	w := c.World
 	switch kind {
 	case isTopic, isPartition:
-		c.e.Topics(func(t cluster.TopicView) bool {
+		c.World.Engine().Topics(func(t cluster.TopicView) bool {
 			for p := range min(t.Partitions, maxCandidates) {
-				if t.Internal && c.word == "" || kind == isTopic {
+				if t.Internal && c.Word == "" || kind == isTopic {
 					break
 				}
-				c.add(protocol.TopicPartition{Topic: t.Name, Partition: protocol.Partition(p)}.String(), "")
+				c.Add(protocol.TopicPartition{Topic: t.Name, Partition: protocol.Partition(p)}.String(), "")
 			}
 			if kind == isTopic && !t.Internal {
-				c.add(t.Name, texts.Count(int64(t.Partitions), "{0} partition", "{0} partitions"))
+				c.Add(t.Name, texts.Count(int64(t.Partitions), "{0} partition", "{0} partitions"))
 			}
 			return true
 		})
 	case isGroup:
-		c.e.Groups(func(g cluster.GroupView) bool {
-			c.add(g.Name, g.State.String())
+		c.World.Engine().Groups(func(g cluster.GroupView) bool {
+			c.Add(g.Name, g.State.String())
 			return true
 		})
 	case isConsumer, isProducer, isClient, isPlace:
 		for _, o := range w.Consumers() {
 			if kind != isProducer && (noun == "consumer" || !w.Hidden(o)) {
-				c.add(o.Name, o.Group+", "+state(o))
+				c.Add(o.Name, o.Group+", "+state(o))
 			}
 		}
 		for _, p := range w.Producers() {
 			if kind != isConsumer {
-				c.add(p.Name, p.Generator().Topic)
+				c.Add(p.Name, p.Generator().Topic)
 			}
 		}
-		for _, name := range c.e.ClientIDsFrom(sim.WireBase) {
+		for _, name := range c.World.Engine().ClientIDsFrom(sim.WireBase) {
 			if kind == isClient {
-				c.add(name, texts.Say("a Kafka client"))
+				c.Add(name, texts.Say("a Kafka client"))
 			}
 		}
 		if kind == isPlace {
 			c.addNames(isBroker, noun)
 		}
 	case isBroker:
-		for _, b := range c.e.Brokers(nil) {
-			c.add(brokerText(b.ID), brokerStates[b.State])
+		for _, b := range c.World.Engine().Brokers(nil) {
+			c.Add(brokerText(b.ID), brokerStates[b.State])
 		}
 	case isChosen:
 		c.addNames(isBroker, noun)
-		c.addAll("", strings.Fields(sim.Requests))
+		c.AddAll("", strings.Fields(sim.Requests))
 	case isNew:
-		c.add(c.nextFreeName(noun), "")
+		c.Add(c.nextFreeName(noun), "")
 	case isSwitch:
-		c.addAll("", []string{"on", "off"})
+		c.AddAll("", []string{"on", "off"})
 	case isNoun:
 		for i := range verbs {
-			c.add(verbs[i].noun(), "")
-		}
-		for _, t := range tools.All() {
-			c.add(t.Name, "")
+			c.Add(verbs[i].noun(), "")
 		}
 	case isWhy:
-		c.addAll("", strings.Fields("record partition hw leo lso start place topic group member producer broker note verdict"))
+		c.AddAll("", strings.Fields("record partition hw leo lso start place topic group member producer broker note verdict"))
 	case isOperation:
-		c.addAll("", strings.Fields("All Read Write Create Delete Alter Describe ClusterAction DescribeConfigs AlterConfigs IdempotentWrite"))
+		c.AddAll("", protocol.Operations[:])
 	case isResource:
-		c.e.Topics(func(t cluster.TopicView) bool {
-			c.add("topic:"+t.Name, "")
+		c.World.Engine().Topics(func(t cluster.TopicView) bool {
+			c.Add("topic:"+t.Name, "")
 			return true
 		})
-		c.addAll("", []string{"topic:", "group:", "transactional-id:", "cluster"})
+		c.AddAll("", []string{"topic:", "group:", "transactional-id:", "cluster"})
 	}
 }
 
 // nextFreeName returns the first unused client name for a noun, such as c3 for "consumer" or p2 for "producer".
-func (c *completion) nextFreeName(noun string) string {
+func (c *Completion) nextFreeName(noun string) string {
 	for n := int64(1); ; n++ {
 		name := noun[:1] + itoa(n)
-		if c.r.World.Consumer(name) == nil && c.r.World.Producer(name) == nil {
+		if c.World.Consumer(name) == nil && c.World.Producer(name) == nil {
 			return name
 		}
 	}
 }
 
 // completeSettings completes the name or the value of a name=value setting.
-func (c *completion) completeSettings(v *verb, given []string) {
-	name, value, is := strings.Cut(c.word, "=")
+func (c *Completion) completeSettings(v *verb, given []string) {
+	name, value, is := strings.Cut(c.Word, "=")
 	if is {
 		prefix, last := "", strings.LastIndexByte(value, ',')
 		if last >= 0 {
 			prefix = value[:last+1]
 		}
-		c.addValues(v.noun(), name, name+"="+prefix)
+		c.AddValues(v.noun(), name, name+"="+prefix)
 		return
 	}
 	used := " " + strings.Join(given, " ")
 	c.visitSettings(v, func(name, hint string) {
 		if !strings.Contains(used, " "+name+"=") {
-			c.add(name+"=", hint)
+			c.Add(name+"=", hint)
 		}
 	})
 }
 
 // visitSettings calls visit with the name and meaning of each setting of a verb: first the script's own settings,
 // then Kafka's.
-func (c *completion) visitSettings(v *verb, visit func(name, hint string)) {
+func (c *Completion) visitSettings(v *verb, visit func(name, hint string)) {
 	v.visitOwnSettings(visit)
 	if v.settings == "*" {
-		c.visitKafkaSettings(v.noun(), visit)
+		c.VisitKafkaSettings(v.noun(), visit)
 	}
 }
 
-// visitKafkaSettings calls visit with the name of each Kafka setting of a consumer, producer, topic, group or
+// VisitKafkaSettings calls visit with the name of each Kafka setting of a consumer, producer, topic, group or
 // broker, as selected by noun. The hint is the setting's meaning and its default.
-func (c *completion) visitKafkaSettings(noun string, visit func(name, hint string)) {
+func (c *Completion) VisitKafkaSettings(noun string, visit func(name, hint string)) {
 	command := noun + " config"
 	add := func(name, standard string) {
 		hint, _ := settingMeaning(command, name)
@@ -363,7 +295,7 @@ func (c *completion) visitKafkaSettings(noun string, visit func(name, hint strin
 	case "group":
 		ofCluster = new(config.Group).Describe(new(config.Brokers))
 	case "broker", "cluster", "compare":
-		ofCluster = c.e.BrokerConfigs(0)
+		ofCluster = c.World.Engine().BrokerConfigs(0)
 	}
 	for i := range ofClient {
 		add(ofClient[i].Name, ofClient[i].Default)
@@ -373,13 +305,13 @@ func (c *completion) visitKafkaSettings(noun string, visit func(name, hint strin
 	}
 }
 
-// addValues adds the possible values of a setting as candidates. Each candidate begins with the text in the
+// AddValues adds the possible values of a setting as candidates. Each candidate begins with the text in the
 // parameter before.
-func (c *completion) addValues(noun, name, before string) {
-	was := c.word
-	rest := strings.TrimPrefix(c.word, before)
-	c.word = rest
-	from := len(c.list)
+func (c *Completion) AddValues(noun, name, before string) {
+	was := c.Word
+	rest := strings.TrimPrefix(c.Word, before)
+	c.Word = rest
+	from := len(c.List)
 	switch name {
 	case "topics", "topic", "output":
 		c.addNames(isTopic, noun)
@@ -388,34 +320,34 @@ func (c *completion) addValues(noun, name, before string) {
 	case "group":
 		c.addNames(isGroup, noun)
 	case "sink":
-		c.addAll("", []string{"plain", "idempotent"})
+		c.AddAll("", []string{"plain", "idempotent"})
 	case "direction":
-		c.addAll("", []string{"out", "in"})
+		c.AddAll("", []string{"out", "in"})
 	case "keys", "value":
-		c.add("null", "")
+		c.Add("null", "")
 	}
 	switch noun {
 	case "consumer", "share":
 		cfg := client.DefaultConsumerConfig()
-		c.addAll("", cfg.Choices(name))
+		c.AddAll("", cfg.Choices(name))
 	case "producer":
 		cfg := client.DefaultProducerConfig()
-		c.addAll("", cfg.Choices(name))
+		c.AddAll("", cfg.Choices(name))
 	case "topic":
 		c.addChoices(config.TopicRules(), name)
 	default:
-		c.addChoices(c.e.BrokerConfigs(0), name)
+		c.addChoices(c.World.Engine().BrokerConfigs(0), name)
 	}
-	for i := from; i < len(c.list); i++ {
-		c.list[i].Text = before + c.list[i].Text
+	for i := from; i < len(c.List); i++ {
+		c.List[i].Text = before + c.List[i].Text
 	}
-	c.word = was
+	c.Word = was
 }
 
-func (c *completion) addChoices(list []protocol.DescribedConfig, name string) {
+func (c *Completion) addChoices(list []protocol.DescribedConfig, name string) {
 	for i := range list {
 		if list[i].Name == name {
-			c.addAll("", list[i].Words)
+			c.AddAll("", list[i].Words)
 		}
 	}
 }

@@ -3,6 +3,8 @@ package script_test
 import (
 	"sync"
 	"testing"
+
+	"partita/engine/console"
 )
 
 // TestRunnersSideBySide runs several runners concurrently, as rooms do. With the race detector, it checks that
@@ -12,7 +14,7 @@ func TestRunnersSideBySide(t *testing.T) {
 	for range 4 {
 		all.Go(func() {
 			r := newRunner()
-			if _, list := r.Complete("kafka-top"); len(list) != 1 {
+			if _, list := console.Complete(r.World, "kafka-top"); len(list) != 1 {
 				t.Errorf("completing kafka-top: got %v, want one candidate", list)
 			}
 			if _, err := r.Run("kafka-topics --list"); err != nil {

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"partita/engine/base/pattern"
 	"partita/engine/base/texts"
 	"partita/engine/client"
 	"partita/engine/cluster"
@@ -99,7 +98,7 @@ func (r *Runner) checkState(c *sim.Consumer, second string, from []sim.State) bo
 	case sim.Frozen:
 		text = texts.Say("First use: consumer thaw {0}", c.Name)
 	}
-	r.fail(texts.Say("{0} is {1}, so it cannot {2}. {3}", c.Name, texts.Say(stateNames[c.State()]), second, text))
+	r.Fail(texts.Say("{0} is {1}, so it cannot {2}. {3}", c.Name, texts.Say(stateNames[c.State()]), second, text))
 	return false
 }
 
@@ -123,7 +122,7 @@ func applicationVerb(second, text, form string, do func(m *client.Consumer, a *c
 					c.TopicPartition = a.at.TopicPartition
 				}
 				if err := do(m, &c); err != nil {
-					r.fail(texts.Say("{0}: {1}", a.consumer.Name, err.Error()))
+					r.Fail(texts.Say("{0}: {1}", a.consumer.Name, err.Error()))
 				}
 			})
 		}}
@@ -135,9 +134,9 @@ const maxGroup = 255 // maximum length of a group name, in bytes
 // consumer, and host= appears in group descriptions. The other settings go to the Kafka consumer.
 func addConsumer(r *Runner, a *args) {
 	cfg, sink := r.consumerConfig(a.words[0], a.Settings)
-	if r.checkFailures(&cfg, nil); r.check(cfg.Check()) {
+	if r.checkFailures(&cfg, nil); r.Check(cfg.Check()) {
 		c, err := r.World.AddConsumer(cfg, settingsText(a.Settings))
-		if r.check(err) {
+		if r.Check(err) {
 			r.World.SetSink(c, sink)
 		}
 	}
@@ -163,26 +162,26 @@ func (r *Runner) consumerConfig(name string, settings []Setting) (client.Consume
 			case "idempotent":
 				sink = sim.IdempotentSink
 			default:
-				r.fail(texts.Say("sink must be plain or idempotent. It sets what the application does outside the cluster."))
+				r.Fail(texts.Say("sink must be plain or idempotent. It sets what the application does outside the cluster."))
 			}
 		case "client.id", "group.id":
-			r.fail(texts.Say("client.id and group.id cannot be set here. Use the consumer's name and group= instead."))
+			r.Fail(texts.Say("client.id and group.id cannot be set here. Use the consumer's name and group= instead."))
 		case "topics":
 			subscribes = true
 			r.subscribe(&cfg, s.Value)
 		case "assign":
 			r.assign(&cfg, s)
 		default:
-			r.check(applyConsumerSetting(&cfg, s))
+			r.Check(applyConsumerSetting(&cfg, s))
 		}
 	}
 	switch {
 	case cfg.Assigned != nil && (cfg.Share || subscribes):
-		r.fail(texts.Say("topics= and assign= cannot be combined. Use topics= to get partitions from the group, or assign= to pick them without the group."))
+		r.Fail(texts.Say("topics= and assign= cannot be combined. Use topics= to get partitions from the group, or assign= to pick them without the group."))
 	case cfg.GroupID == "" || cfg.Topics == nil && cfg.Pattern == "":
-		r.fail(texts.Say("consumer add needs a group and topics. Example: consumer add c1 group=billing topics=orders"))
+		r.Fail(texts.Say("consumer add needs a group and topics. Example: consumer add c1 group=billing topics=orders"))
 	case len(cfg.GroupID) > maxGroup:
-		r.fail(texts.Say("A group's name can have at most 255 bytes here."))
+		r.Fail(texts.Say("A group's name can have at most 255 bytes here."))
 	}
 	return cfg, sink
 }
@@ -208,7 +207,7 @@ func (r *Runner) assign(cfg *client.ConsumerConfig, s Setting) {
 // subscribe parses the topics= setting, which is a list of topic names or a pattern. The text is a pattern if it
 // has characters that are not allowed in a topic name.
 func (r *Runner) subscribe(cfg *client.ConsumerConfig, text string) {
-	cfg.Topics, cfg.Pattern = strings.Split(text, ","), ""
+	cfg.Topics, cfg.Pattern, cfg.Matches = strings.Split(text, ","), "", nil
 	wrong, right := "", 0
 	for _, t := range cfg.Topics {
 		if cluster.ValidTopicName(t) {
@@ -217,13 +216,17 @@ func (r *Runner) subscribe(cfg *client.ConsumerConfig, text string) {
 			wrong = t
 		}
 	}
-	_, understood := pattern.Match(text, "")
+	var matches func(topic string) bool
+	if wrong != "" && r.hasConsole() {
+		matches = r.Console.Regex(text)
+	}
+	understood := matches != nil
 	switch {
 	case wrong == "" && right > 0:
 	case understood && right == 0 && text != "":
-		cfg.Topics, cfg.Pattern = nil, text
+		cfg.Topics, cfg.Pattern, cfg.Matches = nil, text, matches
 	case understood && text != "":
-		r.fail(texts.Say("{0} is a pattern, so it cannot be part of a list. Write one pattern for all topics: topics=orders|rides.*", clip(wrong)))
+		r.Fail(texts.Say("{0} is a pattern, so it cannot be part of a list. Write one pattern for all topics: topics=orders|rides.*", clip(wrong)))
 	default:
 		r.failWithCode(protocol.InvalidTopic, texts.Say("{0} is not a valid topic name. Use up to 249 letters, digits, dots, _ and -.", clip(wrong)))
 	}
@@ -253,25 +256,25 @@ func addShare(r *Runner, a *args) {
 func setConsumer(r *Runner, a *args) {
 	c := a.consumer
 	if len(a.Settings) == 0 {
-		r.fail(texts.Say("consumer set needs a setting. Example: consumer set c1 process=2s"))
+		r.Fail(texts.Say("consumer set needs a setting. Example: consumer set c1 process=2s"))
 		return
 	}
 	all := mergeSettings(c.Settings, a.Settings)
 	if onlyProcess(a.Line) && a.Settings[0].Value != "" {
 		ms, err := client.Duration(a.Settings[0].Value)
-		if r.check(err) {
+		if r.Check(err) {
 			r.World.SetProcess(c, ms, all)
 		}
 		return
 	}
 	for _, s := range a.Settings {
 		if s.Name == "group" || s.Name == "topics" || s.Name == "assign" {
-			r.fail(texts.Say("{0} cannot be changed. Add another consumer instead.", s.Name))
+			r.Fail(texts.Say("{0} cannot be changed. Add another consumer instead.", s.Name))
 		}
 	}
 	l, _ := Parse(all)
 	cfg, sink := r.consumerConfig(c.Name, l.Settings)
-	if r.checkFailures(&cfg, c); r.check(cfg.Check()) {
+	if r.checkFailures(&cfg, c); r.Check(cfg.Check()) {
 		r.World.Reconfigure(c, cfg, all)
 		r.World.SetSink(c, sink)
 	}

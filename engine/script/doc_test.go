@@ -2,6 +2,7 @@ package script_test
 
 import (
 	"partita/engine/base/texts"
+	"partita/engine/console"
 
 	_ "embed"
 	"os"
@@ -27,7 +28,7 @@ func TestDocFollowsTheTable(t *testing.T) {
 	for _, rule := range script.Syntax() {
 		want += wrap("// ", texts.Plain(rule))
 	}
-	for _, section := range script.Reference() {
+	for _, section := range console.Reference() {
 		title := texts.Plain(section.Title)
 		if section.Settings {
 			title = "Settings: " + title
@@ -66,7 +67,7 @@ func TestGoldenLinesAreExplained(t *testing.T) {
 	r := newRunner()
 	for _, f := range files {
 		text, _ := goldens.ReadFile("testdata/" + f.Name())
-		for _, entry := range script.Entries(string(text)) {
+		for _, entry := range console.Entries(string(text)) {
 			if entry.Line == "" || strings.HasPrefix(entry.Line, "fails ") || strings.Contains(entry.Line, "expect alarm") {
 				continue
 			}

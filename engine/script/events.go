@@ -21,8 +21,9 @@ func showEvents(r *Runner, _ *args) {
 		return
 	}
 	w := sim.New(r.World.Config())
-	again := &Runner{World: w, MaxWork: r.MaxWork}
-	r.say("ms\tevent\tcode\ttopic\tpartition\tgroup\tmember\tepoch\toffset\tend\tnumber\ttext")
+	again := r.ForWorld(w)
+	again.MaxWork = r.MaxWork
+	r.Print("ms\tevent\tcode\ttopic\tpartition\tgroup\tmember\tepoch\toffset\tend\tnumber\ttext")
 	left := maxEvents
 	w.OnEvent = func(ev *protocol.Event) {
 		if left--; left >= 0 {
@@ -32,14 +33,14 @@ func showEvents(r *Runner, _ *args) {
 	now := r.World.Now()
 	t.Edits(-1, func(at protocol.Time, line string) {
 		if at <= now && left >= 0 {
-			w.Advance(at, r.budget())
+			w.Advance(at, r.Budget())
 			_, err := again.Run(line)
-			r.check(err)
+			r.Check(err)
 		}
 	})
-	w.Advance(now, r.budget())
+	w.Advance(now, r.Budget())
 	if left < 0 {
-		r.say("# " + itoa(int64(-left)) + " more: a file holds " + itoa(maxEvents))
+		r.Print("# " + itoa(int64(-left)) + " more: a file holds " + itoa(maxEvents))
 	}
 }
 

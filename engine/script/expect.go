@@ -118,7 +118,7 @@ func settingsExpectation(second, form, names string, got func(r *Runner, a *args
 			r.expect(s.Name, strings.Join(a.words, ", "), got(r, a, s.Name), s.Value)
 		}
 		if a.Settings == nil {
-			r.fail(texts.Say("{0} needs a setting. Example: {1}", words, firstRow(words).example()))
+			r.Fail(texts.Say("{0} needs a setting. Example: {1}", words, firstRow(words).example()))
 		}
 	}}
 }
@@ -224,10 +224,10 @@ func (r *Runner) requireFailure(line, code string) {
 	r.err = nil
 	switch {
 	case err == nil:
-		r.fail(texts.Say("This line was expected to fail, but it succeeded: {0}", clip(line)))
+		r.Fail(texts.Say("This line was expected to fail, but it succeeded: {0}", clip(line)))
 	case !strings.HasPrefix(err.Error(), code):
-		r.fail(texts.Say("This line was expected to fail with {0}, but it failed with: {1}", clip(code), ErrorPhrase(err)))
+		r.Fail(texts.Say("This line was expected to fail with {0}, but it failed with: {1}", clip(code), texts.ErrorPhrase(err)))
 	default:
-		r.say(err.Error())
+		r.Print(err.Error())
 	}
 }

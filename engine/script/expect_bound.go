@@ -36,7 +36,7 @@ func splitSign(want string) (sign byte, bound string) {
 func (r *Runner) checkBound(want string) {
 	sign, bound := splitSign(want)
 	if sign == 0 && len(want) > 1 && strings.IndexByte("<>=!", want[0]) >= 0 || sign != 0 && sign != '!' && strings.Trim(bound, "0123456789") != "" {
-		r.fail(noBound(want))
+		r.Fail(noBound(want))
 	}
 }
 

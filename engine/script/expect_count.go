@@ -108,9 +108,9 @@ func (r *Runner) requireKnown(what, of, reason string) {
 		what = texts.Say("{0} of {1}", what, clip(of))
 	}
 	if r.aims {
-		r.fail(texts.Say("Not known: {0}", reason))
+		r.Fail(texts.Say("Not known: {0}", reason))
 	}
-	r.fail(texts.Say("{0}: not known. {1} These checks work for every client: {2}", what, reason, "expect refetched, expect committed, expect lag"))
+	r.Fail(texts.Say("{0}: not known. {1} These checks work for every client: {2}", what, reason, "expect refetched, expect committed, expect lag"))
 }
 
 // isUnknown reports whether a goal's missing condition says that the condition cannot be checked.

@@ -5,7 +5,6 @@ import (
 
 	"partita/engine/base/texts"
 	"partita/engine/client"
-	"partita/engine/console/tools"
 	"partita/engine/kafka/config"
 	"partita/engine/kafka/protocol"
 )
@@ -33,12 +32,12 @@ func (r *Runner) Explain(line string) Explanation {
 	case strings.HasPrefix(line, "#"):
 		return Explanation{Text: commandMeaning("#", &Line{}), Problem: HeaderTypo(line)}
 	}
-	if tool := strings.TrimPrefix(line, "fails "); isShellLine(tool, nil) {
-		return explainTool(tool)
+	if tool := strings.TrimPrefix(line, "fails "); r.isShellLine(tool) {
+		return r.Console.ExplainShellLine(tool)
 	}
 	l, err := Parse(line)
 	if err != nil {
-		return Explanation{Problem: ErrorPhrase(err)}
+		return Explanation{Problem: texts.ErrorPhrase(err)}
 	}
 	e := r.explainLine(&l)
 	if e.Problem == "" && e.Kafka == "" {
@@ -64,35 +63,18 @@ func (r *Runner) explainButton(value string) Explanation {
 	return e
 }
 
-// explainTool explains a command line of one of Kafka's tools.
-func explainTool(line string) (e Explanation) {
-	plain, _ := maskQuoted(line, true)
-	for _, word := range strings.Fields(strings.NewReplacer("(", " ", ")", " ", ";", " ", "|", " ").Replace(plain)) {
-		name, _ := tools.CutName(word)
-		option, isOption := strings.CutPrefix(word, "--")
-		option, _, _ = strings.Cut(option, "=")
-		if e.Text == "" && tools.Find(name) != nil {
-			e.Text = texts.Say("{0}: {1}", name, tools.Help(name))
-		} else if isOption && len(e.Settings) < MaxSettings {
-			e.Settings = append(e.Settings, Setting{"--" + option, tools.Help(option)})
-		}
-	}
-	e.Text = or(e.Text, texts.Say("This line runs as it would in bash. Use: {0}", "help shell"))
-	return e
-}
-
 func (r *Runner) explainLine(l *Line) (e Explanation) {
 	if len(l.Words) == 0 {
 		return e
 	}
-	probe := Runner{World: r.World}
+	probe := Runner{World: r.World, Console: r.Console}
 	v := probe.find(l)
 	if probe.err != nil {
-		e.Problem = ErrorPhrase(probe.err)
+		e.Problem = texts.ErrorPhrase(probe.err)
 	} else if probe.resolveArgs(v, l); probe.unmet {
-		e.Missing = ErrorPhrase(probe.err)
+		e.Missing = texts.ErrorPhrase(probe.err)
 	} else if probe.err != nil {
-		e.Problem = ErrorPhrase(probe.err)
+		e.Problem = texts.ErrorPhrase(probe.err)
 	}
 	command, rest := l.Words[0]+" "+l.word(1), &Line{Words: l.Words[min(2, len(l.Words)):], Settings: l.Settings}
 	if firstRow(command) == nil {
@@ -167,7 +149,7 @@ func explainUnmodelled(noun string, s Setting) (meaning, wrong string) {
 		return "", ""
 	}
 	if err != nil {
-		wrong = ErrorPhrase(err)
+		wrong = texts.ErrorPhrase(err)
 	}
 	if wrong != "" {
 		return "", wrong

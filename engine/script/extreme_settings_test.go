@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"partita/engine/client"
+	"partita/engine/console"
 	"partita/engine/script"
 	"partita/engine/sim"
 )
@@ -24,7 +25,7 @@ func TestNoClientSettingHoldsTimeStill(t *testing.T) {
 	} {
 		for _, s := range kind.settings {
 			for _, value := range []string{"-1", "0", "1", "2147483647", "9223372036854775807"} {
-				r := &script.Runner{World: sim.New(sim.Config{Seed: 1}), MaxWork: 200_000}
+				r := &script.Runner{Console: console.New(), World: sim.New(sim.Config{Seed: 1}), MaxWork: 200_000}
 				run := func(line string) error {
 					_, err := r.Run(line)
 					return err
@@ -52,7 +53,7 @@ func TestNoLoopHoldsTimeStill(t *testing.T) {
 		"output=copies processing.guarantee=exactly_once", "output=copies commit=after", "commit=after threads=2"} {
 		t.Run(app, func(t *testing.T) {
 			const member = " group=billing topics=orders partition.assignment.strategy=cooperative-sticky process=1ms max.poll.records=2 max.partition.fetch.bytes=1 "
-			run(t, &script.Runner{World: sim.New(sim.Config{Seed: 1}), MaxWork: 200_000}, `link latency=0
+			run(t, &script.Runner{Console: console.New(), World: sim.New(sim.Config{Seed: 1}), MaxWork: 200_000}, `link latency=0
 topic create orders partitions=4
 topic create copies
 producer add p1 topic=orders rate=10/s keys=truck-*

@@ -41,7 +41,7 @@ func TestFaultsHaveAnEnd(t *testing.T) {
 // restore the earlier state.
 func TestFaults(t *testing.T) {
 	for _, f := range Faults {
-		r := Runner{World: sim.New(sim.Config{Seed: 1})}
+		r := Runner{Console: NewTestConsole(), World: sim.New(sim.Config{Seed: 1})}
 		run := func(lines string) {
 			t.Helper()
 			for line := range strings.Lines(lines) {

@@ -24,10 +24,10 @@ func setGoal(r *Runner, a *args) {
 	second := a.Line.word(2)
 	// The goal's description is missing, or is not in quotes.
 	if second != "expect" && !isExpectation(second) && !strings.Contains(a.Words[1], " ") {
-		r.fail(texts.Say("A {0} must begin with a sentence in quotes. Example: {1} \"All is read\" group billing lag=0", a.Words[0], a.Words[0]))
+		r.Fail(texts.Say("A {0} must begin with a sentence in quotes. Example: {1} \"All is read\" group billing lag=0", a.Words[0], a.Words[0]))
 	}
 	if len(r.World.Goals()) == sim.MaxGoals {
-		r.fail(texts.Say("A run can have at most 32 goals."))
+		r.Fail(texts.Say("A run can have at most 32 goals."))
 	}
 	if second == "expect" { // allow an optional "expect" before the condition
 		a.Words = slices.Delete(append(a.Words[:0:0], a.Words...), 2, 3)
@@ -49,7 +49,7 @@ func setGoal(r *Runner, a *args) {
 	// Goals need their own runner, because they are evaluated while r runs a line.
 	judge := &Runner{World: r.World, aims: true}
 	if judge.do(&l); !judge.unmet {
-		r.check(judge.err)
+		r.Check(judge.err)
 	}
 	if r.err == nil {
 		r.World.Missing = judge.whyUnmet
@@ -70,7 +70,7 @@ const counts = " members generation lag partitions records start end hw lso leo 
 // reached.
 func (r *Runner) checkCount(name, want string) {
 	if _, bound := splitSign(want); strings.Contains(counts, " "+name+" ") && bound != "none" && strings.Trim(bound, "0123456789") != "" {
-		r.fail(texts.Say("{0} is not a number, but {1} needs one. This goal could never be reached.", clip(want), name))
+		r.Fail(texts.Say("{0} is not a number, but {1} needs one. This goal could never be reached.", clip(want), name))
 	}
 }
 
@@ -87,13 +87,13 @@ func isExpectation(word string) bool {
 func (r *Runner) whyUnmet(condition string) string {
 	r.err = nil
 	l, err := Parse(condition)
-	if r.check(err) {
+	if r.Check(err) {
 		r.do(&l)
 	}
 	if r.err == nil {
 		return ""
 	}
-	return ErrorPhrase(r.err)
+	return texts.ErrorPhrase(r.err)
 }
 
 // showGoals prints each goal, whether it is reached, and its unmet condition.
@@ -133,17 +133,6 @@ func (r *Runner) runAndReportGoals(line string) {
 		if g.Reached < 0 || g.Lasting || before[i] || r.trace {
 			continue
 		}
-		r.say(texts.Say("{0} {1}", seconds(g.Reached), g.ReachedSentence()))
+		r.Print(texts.Say("{0} {1}", seconds(g.Reached), g.ReachedSentence()))
 	}
-}
-
-// NewCopy returns a runner with a new world in the state of a snapshot, including its goals and metrics. For a nil
-// snapshot, the world is the empty world of a lesson's page. The world keeps no timeline.
-func NewCopy(s *sim.Snapshot) *Runner {
-	w := newWorld(1)
-	if s != nil {
-		w.Restore(s)
-	}
-	w.Missing = (&Runner{World: w, aims: true}).whyUnmet
-	return &Runner{World: w}
 }

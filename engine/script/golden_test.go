@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"partita/engine/console"
 	"partita/engine/script"
 )
 
@@ -50,7 +51,7 @@ func play(t *testing.T, name, text string) string {
 	runner := newRunner()
 	var out strings.Builder
 	last := ""
-	for _, e := range script.Entries(text) {
+	for _, e := range console.Entries(text) {
 		printed, err := runner.Run(e.Line)
 		if err != nil {
 			t.Errorf("%s:%d: the line %s failed:\n%s", name, e.Number, e.Line, err)
@@ -73,4 +74,6 @@ func play(t *testing.T, name, text string) string {
 	return out.String()
 }
 
-func newRunner() *script.Runner { return script.NewStandalone(1) }
+func newRunner() *script.Runner { return console.NewRunner(1) }
+
+func init() { script.NewTestConsole = console.New }

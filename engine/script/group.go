@@ -29,9 +29,9 @@ func deleteGroup(r *Runner, a *args) {
 	case code == protocol.NonEmptyGroup:
 		r.failWithCode(code, texts.Say("{0} still has members. Make them leave first.", clip(name)))
 	case code.Retriable():
-		r.failWithCode(code, notNow)
+		r.failWithCode(code, NotNow)
 	default:
-		r.failWithCode(code, r.noGroup(name))
+		r.failWithCode(code, r.NoGroup(name))
 	}
 }
 
@@ -56,14 +56,14 @@ func resetGroup(r *Runner, a *args) {
 	plan, err := q.Plan(resetWorld{r.World, a.at}, g.Name, []protocol.FetchedOffset{current})
 	switch {
 	case err != nil:
-		r.fail(err.Error())
+		r.Fail(err.Error())
 	case g.Kind == protocol.GroupShare:
 		r.callForCodes(&protocol.AlterShareOffsets{Group: g.Name, Offsets: plan.Offsets})
 	default:
 		r.failWithCode(r.World.Call(&protocol.OffsetCommit{Group: g.Name, Generation: -1, Offsets: plan.Offsets}, nil), refuses)
 	}
 	for _, warning := range plan.Warnings {
-		r.say(warning)
+		r.Print(warning)
 	}
 }
 
@@ -74,15 +74,15 @@ func (r *Runner) parseReset(a *args) *reset.Request {
 	shift, byShift := a.setting("shift")
 	switch to := a.word(2); {
 	case len(a.words)+len(a.Settings) != 3:
-		r.fail(texts.Say("group reset needs one target. Use an offset, earliest, latest, time=12s (since the run began) or shift=-5."))
+		r.Fail(texts.Say("group reset needs one target. Use an offset, earliest, latest, time=12s (since the run began) or shift=-5."))
 	case byTime:
 		scenario, number = reset.ToDatetime, r.World.Wall()-int64(r.World.Now())+r.duration(time)
 	case byShift:
-		scenario, number = reset.ShiftBy, r.number("shift", shift, -1<<53, 1<<53)
+		scenario, number = reset.ShiftBy, r.Number("shift", shift, -1<<53, 1<<53)
 	case to == "latest":
 		scenario = reset.ToLatest
 	case to != "earliest":
-		scenario, number = reset.ToOffset, r.number("an offset", to, 0, 1<<53)
+		scenario, number = reset.ToOffset, r.Number("an offset", to, 0, 1<<53)
 	}
 	return reset.OnePartition(a.at.TopicPartition, scenario, number)
 }
@@ -133,7 +133,7 @@ func configGroup(r *Runner, a *args) {
 		cmd.Entries = append(cmd.Entries, entry(s))
 	}
 	if cmd.Entries == nil {
-		r.fail(texts.Say("group config needs a setting. Example: group config crew share.auto.offset.reset=earliest"))
+		r.Fail(texts.Say("group config needs a setting. Example: group config crew share.auto.offset.reset=earliest"))
 	}
 	if r.err == nil {
 		r.failWithCode(r.World.Call(&cmd, nil), texts.Say("A setting is not a group setting, or its value is out of range."))

@@ -85,6 +85,14 @@ func (r *Runner) offsetCount(t *cluster.TopicView) (n int64) {
 	return n
 }
 
+// Decompress returns record batches without compression. If Open is nil, it returns them unchanged.
+func (r *Runner) Decompress(batches []byte) []byte {
+	if r.Open == nil {
+		return batches
+	}
+	return r.Open(batches)
+}
+
 // visitRecords calls visit for each record of a partition, starting at the given offset. It stops when visit
 // returns false.
 func (r *Runner) visitRecords(id protocol.TopicID, p protocol.Partition, from protocol.Offset, visit func(o protocol.Offset, at int64, rec *batch.Record) bool) {
@@ -95,11 +103,11 @@ func (r *Runner) visitRecords(id protocol.TopicID, p protocol.Partition, from pr
 		}
 		for len(bytes) > 0 {
 			h, err := batch.Parse(bytes)
-			if !r.check(err) {
+			if !r.Check(err) {
 				return
 			}
 			var rec batch.Record
-			opened := toolWorld{r: r}.Decompress(bytes[:h.Size()])
+			opened := r.Decompress(bytes[:h.Size()])
 			for it := batch.Records(r.World.Masked(opened)); !h.IsControl() && it.Next(&rec); {
 				o := protocol.Offset(h.BaseOffset) + protocol.Offset(rec.OffsetDelta)
 				if o >= from && !visit(o, h.Timestamp(&rec), &rec) {
@@ -205,7 +213,7 @@ func (r *Runner) table(columns int) {
 			line += cell + pad + "  "
 		}
 		if c == columns-1 {
-			r.say(strings.TrimRight(line, " "))
+			r.Print(strings.TrimRight(line, " "))
 			line = ""
 		}
 	}

@@ -4,8 +4,6 @@ import (
 	"strings"
 
 	"partita/engine/base/texts"
-	"partita/engine/console/shell"
-	"partita/engine/console/tools"
 )
 
 func helpVerbs() []verb { return []verb{{words: "help", form: "|ww", run: help}} }
@@ -15,14 +13,9 @@ func helpVerbs() []verb { return []verb{{words: "help", form: "|ww", run: help}}
 func help(r *Runner, a *args) {
 	asked := strings.Join(a.words, " ")
 	switch rows := commandRows(asked); {
+	case r.Console != nil && r.Console.Help(r, a.words):
 	case asked == "":
 		r.listCommands()
-	case tools.Find(a.words[0]) != nil:
-		r.check((&tools.Console{Print: func(line string) bool { r.say(line); return true }}).RunArgs(a.words[0], "--help"))
-	case asked == "shell" || shell.IsLine(asked):
-		for _, line := range tools.ShellHelp() {
-			r.say(line)
-		}
 	case rows != nil:
 		r.explainCommands(rows)
 	default:
@@ -30,11 +23,8 @@ func help(r *Runner, a *args) {
 	}
 }
 
-// listCommands prints Kafka's tools, and then the first words of the script's commands by section.
+// listCommands prints the first words of the script's commands by section.
 func (r *Runner) listCommands() {
-	for _, line := range tools.Overview() {
-		r.say(line)
-	}
 	for i := range commandMeanings {
 		list := ""
 		for _, row := range commandMeanings[i].rows {
@@ -42,9 +32,9 @@ func (r *Runner) listCommands() {
 				list += ", " + noun
 			}
 		}
-		r.say(texts.Say("{0}: {1}", texts.Fill(commandMeanings[i].title), list[2:]))
+		r.Print(texts.Say("{0}: {1}", texts.Fill(commandMeanings[i].title), list[2:]))
 	}
-	r.say(texts.Say("Ask for more with help consumer, help consumer stop or help acks. The page /script explains every line."))
+	r.Print(texts.Say("Ask for more with help consumer, help consumer stop or help acks. The page /script explains every line."))
 }
 
 // explainCommands prints each row's example with its meaning. If the rows are of one command, it adds Kafka's
@@ -53,15 +43,15 @@ func (r *Runner) explainCommands(rows []*commandRow) {
 	command := rows[0].command
 	single := command == rows[len(rows)-1].command
 	for _, row := range rows {
-		r.say(row.example())
-		r.sayIndented(row.exampleMeaning())
+		r.Print(row.example())
+		r.PrintIndented(row.exampleMeaning())
 		if kafka := Equivalent(row.example()); single && kafka != "" {
-			r.sayIndented(texts.Say("In Kafka: {0}", kafka))
+			r.PrintIndented(texts.Say("In Kafka: {0}", kafka))
 		}
 	}
 	for i := range verbs {
 		if v := &verbs[i]; single && v.words == command {
-			v.visitOwnSettings(func(name, meaning string) { r.say(texts.Say("{0} {1}", name+"=", meaning)) })
+			v.visitOwnSettings(func(name, meaning string) { r.Print(texts.Say("{0} {1}", name+"=", meaning)) })
 		}
 	}
 }
@@ -70,16 +60,17 @@ func (r *Runner) explainCommands(rows []*commandRow) {
 func (r *Runner) explainSetting(setting string) {
 	visitSettingRows("", func(s *settingSection, row *settingRow, name string) {
 		if name == setting {
-			r.say(texts.Fill(s.title))
-			r.sayIndented(texts.Say("{0} {1}", name+"=", texts.Fill(row.meaning)))
+			r.Print(texts.Fill(s.title))
+			r.PrintIndented(texts.Say("{0} {1}", name+"=", texts.Fill(row.meaning)))
 		}
 	})
 	if len(r.out) == 0 {
-		r.fail(texts.Say("No command or setting is called {0}. Use: help", clip(setting)))
+		r.Fail(texts.Say("No command or setting is called {0}. Use: help", clip(setting)))
 	}
 }
 
-func (r *Runner) sayIndented(phrase string) { r.say(texts.Words + "  " + texts.Enclose(phrase)) }
+// PrintIndented is like Print for a phrase that is indented by two spaces.
+func (r *Runner) PrintIndented(phrase string) { r.Print(texts.Words + "  " + texts.Enclose(phrase)) }
 
 // visitOwnSettings calls visit with the name and meaning of each setting of the verb that is not a Kafka setting.
 func (v *verb) visitOwnSettings(visit func(name, meaning string)) {

@@ -1,24 +1,14 @@
 package script
 
 import (
-	"errors"
-
 	"partita/engine/base/texts"
 )
 
 // refusal is the error of a failed line. Its text is a translatable phrase (see texts.Say).
 type refusal = texts.Refusal
 
-// ErrorPhrase returns an error from Run as a translatable phrase, for callers that show it in the user's language.
-func ErrorPhrase(err error) string {
-	if e, ok := errors.AsType[refusal](err); ok {
-		return string(e)
-	}
-	return err.Error()
-}
-
-// notNow is the error text for a request that must go to one particular broker while that broker is not available.
-var notNow = texts.Say("The broker in charge cannot answer now. Kafka's own tool would retry for a minute. Let some time pass, then try again.")
+// NotNow is the error text for a request that must go to one particular broker while that broker is not available.
+var NotNow = texts.Say("The broker in charge cannot answer now. Kafka's own tool would retry for a minute. Let some time pass, then try again.")
 
 // refuses is the error text for a request that the cluster rejects without a reason.
 var refuses = texts.Say("The cluster refused the request.")

@@ -12,7 +12,7 @@ import (
 // that deleting a topic still works.
 func TestFull(t *testing.T) {
 	w := sim.New(sim.Config{Seed: 1})
-	r := &Runner{World: w}
+	r := &Runner{Console: NewTestConsole(), World: w}
 	for _, line := range []string{"topic create orders partitions=1", "group reset billing orders-0 0"} {
 		if _, err := r.Run(line); err != nil {
 			t.Fatal(err)
@@ -39,7 +39,7 @@ func TestFull(t *testing.T) {
 // TestKeysAreBounded checks that a short line cannot create long keys, that the keys count as the world's memory,
 // and that a removed producer releases its keys.
 func TestKeysAreBounded(t *testing.T) {
-	r := NewStandalone(1)
+	r := NewStandalone(1, NewTestConsole())
 	run := func(line string) {
 		t.Helper()
 		if _, err := r.Run(line); err != nil {
@@ -69,7 +69,7 @@ func TestKeysAreBounded(t *testing.T) {
 // of a line. For 3,000 partitions, the search tries more than 20,000 keys.
 func TestGeneratedKeysAreWork(t *testing.T) {
 	worked := func(keys string) int64 {
-		r := NewStandalone(1)
+		r := NewStandalone(1, NewTestConsole())
 		for _, line := range []string{"topic create wide partitions=3000", "producer add p topic=wide rate=1/s keys=" + keys, "advance 1s"} {
 			if _, err := r.Run(line); err != nil {
 				t.Fatal(err)

@@ -20,7 +20,7 @@ func addMetric(r *Runner, a *args) {
 	name := a.words[0]
 	about, all, ok := sim.MetricOf(name)
 	if !ok {
-		r.fail(texts.Say("No metric is called {0}. Choose from: {1}", clip(name), strings.Join(sim.MetricNames(), ", ")))
+		r.Fail(texts.Say("No metric is called {0}. Choose from: {1}", clip(name), strings.Join(sim.MetricNames(), ", ")))
 		return
 	}
 	of := ""
@@ -29,11 +29,11 @@ func addMetric(r *Runner, a *args) {
 	}
 	switch {
 	case len(r.World.Metrics()) == sim.MaxMetrics:
-		r.fail(texts.Say("A run can have at most 8 metrics."))
+		r.Fail(texts.Say("A run can have at most 8 metrics."))
 	case about == "" && of != "":
-		r.fail(texts.Say("{0} measures the whole cluster, so it takes no name. Use: {1}", name, "metric "+name))
+		r.Fail(texts.Say("{0} measures the whole cluster, so it takes no name. Use: {1}", name, "metric "+name))
 	case of == "" && !all:
-		r.fail(texts.Say("{0} measures one {1}. Write its name after the metric.", name, about))
+		r.Fail(texts.Say("{0} measures one {1}. Write its name after the metric.", name, about))
 	// If the group, topic or producer does not exist, its lookup reports the error, so this case has no body.
 	case of != "" && (about == "group" && r.group(of) == nil || about == "topic" && r.topic(of) == nil || about == "producer" && r.producer(of) == nil):
 	default:
@@ -78,5 +78,5 @@ func expectMetric(r *Runner, a *args) {
 			return
 		}
 	}
-	r.fail(texts.Say("{0} is not being measured. Add an earlier line that begins with: {1}", clip(a.words[0]), "metric "+clip(a.words[0])))
+	r.Fail(texts.Say("{0} is not being measured. Add an earlier line that begins with: {1}", clip(a.words[0]), "metric "+clip(a.words[0])))
 }

@@ -25,7 +25,7 @@ func (r *Runner) NamesIn(condition string) (names []Name) {
 	if err != nil || len(l.Words) == 0 {
 		return nil
 	}
-	probe := Runner{World: r.World}
+	probe := Runner{World: r.World, Console: r.Console}
 	v := probe.find(&l)
 	if probe.err != nil || v.form == anyWords {
 		return nil

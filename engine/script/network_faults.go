@@ -45,7 +45,7 @@ func cutLink(r *Runner, a *args) {
 	first := a.words[0]
 	if first[0] < '0' || first[0] > '9' {
 		if r.err == nil && !r.World.Cut(first, second, out, in, cut) {
-			r.fail(r.noClient(first))
+			r.Fail(r.noClient(first))
 		}
 		return
 	}
@@ -71,7 +71,7 @@ func (r *Runner) directions(a *args) (out, in bool) {
 	direction, given := a.setting("direction")
 	out, in = direction != "in", direction != "out"
 	if given && out && in {
-		r.fail(texts.Say("direction must be out or in. Omit it for both directions."))
+		r.Fail(texts.Say("direction must be out or in. Omit it for both directions."))
 	}
 	return out, in
 }
@@ -125,16 +125,16 @@ func faultVerb(second string, set func(f *sim.Faults, n, by int64)) verb {
 			case second == "jitter":
 				n = min(r.duration(last), maxLatency)
 			case times:
-				r.fail(texts.Say("times= needs the name of a request. Example: {0} p1 Produce times=2", words))
+				r.Fail(texts.Say("times= needs the name of a request. Example: {0} p1 Produce times=2", words))
 			default:
 				n = r.percent(last)
 			}
 			out, in := r.directions(a)
 			if (second == "duplicate" || second == "reorder") && r.World.IsOutsideClient(a.words[0]) {
-				r.fail(texts.Say("TCP delivers the data of {0} once and in order. Use link drop, delay, jitter or cut.", clip(a.words[0])))
+				r.Fail(texts.Say("TCP delivers the data of {0} once and in order. Use link drop, delay, jitter or cut.", clip(a.words[0])))
 			}
 			if r.err == nil && !r.World.SetFaults(a.words[0], broker, out, in, func(f *sim.Faults) { set(f, n, by) }) {
-				r.fail(r.noClient(a.words[0]))
+				r.Fail(r.noClient(a.words[0]))
 			}
 		}}
 }
@@ -144,17 +144,17 @@ func faultVerb(second string, set func(f *sim.Faults, n, by int64)) verb {
 func (r *Runner) setRequestFault(a *args, next sim.RequestFault) {
 	next.Times = 1
 	if text, ok := a.setting("times"); ok {
-		next.Times = r.number("times", text, 0, 1000)
+		next.Times = r.Number("times", text, 0, 1000)
 	}
 	direction, given := a.setting("direction")
 	if next.Answer = direction == "in"; given && !next.Answer && direction != "out" {
-		r.fail(texts.Say("direction must be out (the request) or in (its answer)."))
+		r.Fail(texts.Say("direction must be out (the request) or in (its answer)."))
 	}
 	if !strings.Contains(" "+sim.Requests+" ", " "+next.Request+" ") {
-		r.fail(texts.Say("{0} is neither a percentage nor a client's request. Use a value such as 10%, or choose from: {1}", clip(next.Request), sim.Requests))
+		r.Fail(texts.Say("{0} is neither a percentage nor a client's request. Use a value such as 10%, or choose from: {1}", clip(next.Request), sim.Requests))
 	}
 	if r.err == nil && !r.World.SetRequestFault(a.words[0], next) {
-		r.fail(r.noClient(a.words[0]))
+		r.Fail(r.noClient(a.words[0]))
 	}
 }
 
@@ -163,7 +163,7 @@ func (r *Runner) percent(text string) int64 {
 	number, _ := strings.CutSuffix(text, "%")
 	n, ok := thousandths(number)
 	if !ok || n > 100_000 {
-		r.fail(texts.Say("{0} is not a percentage. Use a value such as 10% or 0%.", clip(text)))
+		r.Fail(texts.Say("{0} is not a percentage. Use a value such as 10% or 0%.", clip(text)))
 	}
 	return n / 100
 }
@@ -176,6 +176,6 @@ func skew(r *Runner, a *args) {
 		ms = -ms
 	}
 	if r.err == nil && !r.World.SetSkew(a.words[0], ms) {
-		r.fail(r.noClient(a.words[0]))
+		r.Fail(r.noClient(a.words[0]))
 	}
 }

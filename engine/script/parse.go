@@ -206,7 +206,7 @@ func appendSettings(out []byte, settings []Setting) []byte {
 }
 
 func appendQuoted(out []byte, s, special string) []byte {
-	if s != "" && !strings.ContainsAny(s, special+" \t$") && !isOperator(s) && s != `\` {
+	if s != "" && !strings.ContainsAny(s, special+" \t$") && !IsOperator(s) && s != `\` {
 		return append(out, s...)
 	}
 	out = append(out, '"')
@@ -217,4 +217,28 @@ func appendQuoted(out []byte, s, special string) []byte {
 		out = append(out, s[i])
 	}
 	return append(out, '"')
+}
+
+// IsOperator reports whether an unquoted word of a script line separates two commands.
+func IsOperator(word string) bool {
+	return word == "|" || word == "||" || word == "&&" || word == "2>&1" || strings.HasSuffix(word, ";")
+}
+
+// JoinWords returns the script line for the arguments of a shell's command. An argument such as acks=all becomes a
+// setting.
+func JoinWords(args []string) string {
+	var line []byte
+	for _, arg := range args {
+		line = append(line, ' ')
+		name, value, found := strings.Cut(arg, "=")
+		switch {
+		case !found || name == "" || strings.ContainsAny(name, " \t\"#{:"):
+			line = appendQuoted(line, arg, "=#\"")
+		case value == "":
+			line = append(line, arg...)
+		default:
+			line = appendQuoted(append(line, name+"="...), value, "\"")
+		}
+	}
+	return string(line[1:])
 }

@@ -82,17 +82,17 @@ var ForPresenters = texts.Say("Only presenters can do this. Participants can loo
 func (r *Runner) restrictCommands() (end func()) {
 	r.World.Permit = func(cmd protocol.Command) bool {
 		if !protocol.About(cmd).Participants {
-			r.fail(ForPresenters)
+			r.Fail(ForPresenters)
 		}
 		return r.err == nil
 	}
 	return func() { r.World.Permit = nil }
 }
 
-// mayWrite fails the line if its author is muted. It reports whether the line is still free of errors.
-func (r *Runner) mayWrite() bool {
+// MayWrite fails the line if its author is muted. It reports whether the line is still free of errors.
+func (r *Runner) MayWrite() bool {
 	if r.Muted != "" {
-		r.fail(r.Muted)
+		r.Fail(r.Muted)
 	}
 	return r.err == nil
 }
@@ -101,7 +101,7 @@ func (r *Runner) mayWrite() bool {
 // errors.
 func (r *Runner) permitted(l *Line) bool {
 	if r.Participant && !strings.Contains(participantsLines, " "+l.Words[0]+" ") {
-		r.fail(ForPresenters)
+		r.Fail(ForPresenters)
 	}
 	return r.err == nil
 }

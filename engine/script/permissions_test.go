@@ -56,7 +56,7 @@ const machines = " Authenticate CrashBroker StopBroker StartBroker PauseBroker R
 // Participants flag in engine/kafka/protocol/command_properties.go.
 func TestRightsOfCommands(t *testing.T) {
 	w := sim.New(sim.Config{Broker: []protocol.ConfigEntry{{Name: "authorizer.class.name", Value: "StandardAuthorizer"}, {Name: "super.users", Value: sim.Admin}}})
-	r := &Runner{World: w}
+	r := &Runner{Console: NewTestConsole(), World: w}
 	for line := range strings.SplitSeq("topic create orders partitions=1\n"+ParticipantsRules, "\n") {
 		if _, err := r.Run(line); err != nil {
 			t.Fatal(line, err)
@@ -88,7 +88,7 @@ func TestRightsOfCommands(t *testing.T) {
 // TestParticipant checks that a participant can run the permitted script lines and Kafka tools. All other lines
 // must fail and leave the cluster unchanged.
 func TestParticipant(t *testing.T) {
-	r := &Runner{World: sim.New(sim.Config{})}
+	r := &Runner{Console: NewTestConsole(), World: sim.New(sim.Config{})}
 	for _, line := range []string{"topic create orders partitions=2", "consumer add c1 group=billing topics=orders", "settle"} {
 		if _, err := r.Run(line); err != nil {
 			t.Fatal(line, err)

@@ -43,7 +43,7 @@ func freezeVerb(second, text string, do func(*sim.World, *sim.Producer)) verb {
 				do(r.World, p)
 			}
 		} else if !r.World.FreezeOutside(name, second == "freeze") {
-			r.fail(texts.Say("{0} is already in that state.", clip(name)))
+			r.Fail(texts.Say("{0} is already in that state.", clip(name)))
 		}
 	}
 	return v
@@ -54,7 +54,7 @@ func transactionVerb(second, method string, do func(*client.Producer, protocol.T
 	words := "producer " + second
 	return verb{words: words, form: "d", equivalent: equivalent{text: "producer." + method + "()"}, run: func(r *Runner, a *args) {
 		if err := r.World.DoProducer(a.producer, do); err != nil {
-			r.fail(texts.Say("{0}: {1}", a.producer.Name, err.Error()))
+			r.Fail(texts.Say("{0}: {1}", a.producer.Name, err.Error()))
 		}
 	}}
 }
@@ -62,28 +62,29 @@ func transactionVerb(second, method string, do func(*client.Producer, protocol.T
 // sendBy runs "producer send", which writes one record through the named simulated producer.
 func sendBy(r *Runner, a *args) {
 	topic := a.producer.Generator().Topic
-	if t := r.writableTopic(topic); t != nil {
+	if t := r.WritableTopic(topic); t != nil {
 		if p, key, value, at := r.record(a, t); r.err == nil {
-			r.check(r.World.SendBy(a.producer, topic, p, key, value, at))
+			r.Check(r.World.SendBy(a.producer, topic, p, key, value, at))
 		}
 	}
 }
 
-const maxValue = 1024 // maximum length in bytes of a setting's value, including a producer's value pattern
+// MaxValue is the maximum length in bytes of a setting's value, including a producer's value pattern.
+const MaxValue = 1024
 
 // applyGeneratorSetting applies a setting that controls which records a producer generates, such as rate or keys.
 // It returns false for any other setting.
 func (r *Runner) applyGeneratorSetting(gen *sim.Generator, s Setting) bool {
 	switch s.Name {
 	case "topic":
-		r.writableTopic(s.Value)
+		r.WritableTopic(s.Value)
 		gen.Topic = s.Value
 	case "rate":
 		var ok bool
 		if gen.Rate, ok = thousandths(strings.TrimSuffix(s.Value, "/s")); !ok {
-			r.fail(texts.Say("{0} is not a rate. Use 5/s for five records a second.", clip(s.Value)))
+			r.Fail(texts.Say("{0} is not a rate. Use 5/s for five records a second.", clip(s.Value)))
 		} else if gen.Rate > sim.MaxRate {
-			r.fail(texts.Say("The rate must be at most 100000/s."))
+			r.Fail(texts.Say("The rate must be at most 100000/s."))
 		}
 	case "keys":
 		stem, every := strings.CutSuffix(s.Value, "*")
@@ -94,7 +95,7 @@ func (r *Runner) applyGeneratorSetting(gen *sim.Generator, s Setting) bool {
 			gen.Keys = r.keys(s.Value)
 		}
 	case "transaction":
-		gen.PerTxn = r.number("transaction, in records,", s.Value, 0, 1<<31)
+		gen.PerTxn = r.Number("transaction, in records,", s.Value, 0, 1<<31)
 	case "value":
 		r.checkLength(s)
 		gen.Value = s.Value
@@ -104,10 +105,10 @@ func (r *Runner) applyGeneratorSetting(gen *sim.Generator, s Setting) bool {
 	return true
 }
 
-// checkLength fails the line if the value of a setting is longer than maxValue.
+// checkLength fails the line if the value of a setting is longer than MaxValue.
 func (r *Runner) checkLength(s Setting) {
-	if len(s.Value) > maxValue {
-		r.fail(texts.Say("{0} can have at most 1024 bytes.", s.Name))
+	if len(s.Value) > MaxValue {
+		r.Fail(texts.Say("{0} can have at most 1024 bytes.", s.Name))
 	}
 }
 
@@ -115,9 +116,9 @@ func (r *Runner) checkLength(s Setting) {
 // generated records. The other settings go to the Kafka producer.
 func addProducer(r *Runner, a *args) {
 	cfg, gen := r.producerConfig(a.words[0], a.Settings)
-	if r.check(cfg.Check()) {
+	if r.Check(cfg.Check()) {
 		_, err := r.World.AddProducer(cfg, gen, settingsText(a.Settings))
-		r.check(err)
+		r.Check(err)
 	}
 }
 
@@ -130,14 +131,14 @@ func (r *Runner) producerConfig(name string, settings []Setting) (client.Produce
 		switch {
 		case r.applyGeneratorSetting(&gen, s):
 		case s.Name == "client.id":
-			r.fail(texts.Say("client.id cannot be set here. It is always the producer's name."))
+			r.Fail(texts.Say("client.id cannot be set here. It is always the producer's name."))
 		default:
 			r.checkLength(s)
-			r.check(cfg.Set(s.Name, kafkaValue(s)))
+			r.Check(cfg.Set(s.Name, kafkaValue(s)))
 		}
 	}
 	if gen.Topic == "" {
-		r.fail(texts.Say("producer add needs a topic. Example: producer add p1 topic=orders"))
+		r.Fail(texts.Say("producer add needs a topic. Example: producer add p1 topic=orders"))
 	}
 	return cfg, gen
 }
@@ -159,8 +160,8 @@ func setProducer(r *Runner, a *args) {
 	}
 	l, _ := Parse(all)
 	cfg, gen := r.producerConfig(p.Name, l.Settings)
-	if r.check(cfg.Check()) {
-		r.check(r.World.ReconfigureProducer(p, cfg, gen, all))
+	if r.Check(cfg.Check()) {
+		r.Check(r.World.ReconfigureProducer(p, cfg, gen, all))
 	}
 }
 

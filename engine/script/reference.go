@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"partita/engine/base/texts"
-	"partita/engine/console/tools"
 )
 
 // This file reads the table of meanings in reference_commands.go and reference_settings.go. The table is the only
@@ -181,8 +180,8 @@ func Syntax() []string {
 	}
 }
 
-// Reference returns the meaning of every command, of Kafka's tools and of every setting.
-func Reference() (sections []Section) {
+// Reference returns the meaning of every command and of every setting, with the given sections between them.
+func Reference(tools ...Section) (sections []Section) {
 	for i := range commandMeanings {
 		section := Section{Title: texts.Fill(commandMeanings[i].title)}
 		for _, row := range commandMeanings[i].rows {
@@ -190,11 +189,7 @@ func Reference() (sections []Section) {
 		}
 		sections = append(sections, section)
 	}
-	section := Section{Title: texts.Say("Kafka's tools, with their real flags")}
-	for _, t := range tools.All() {
-		section.Meanings = append(section.Meanings, Meaning{Name: t.Name, Example: t.Name + " --help", Text: tools.Help(t.Name)})
-	}
-	sections = append(sections, section)
+	sections = append(sections, tools...)
 	for i := range settingMeanings {
 		section := Section{Title: texts.Fill(settingMeanings[i].title), Settings: true}
 		for _, row := range settingMeanings[i].rows {

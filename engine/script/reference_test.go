@@ -39,8 +39,8 @@ func acceptedSettings(v *verb) (names []string) {
 		return strings.Fields(v.settings)
 	}
 	add := func(name, _ string) { names = append(names, name) }
-	c := completion{e: sim.New(sim.Config{}).Engine()}
-	c.visitKafkaSettings(v.noun(), add)
+	c := Completion{World: sim.New(sim.Config{})}
+	c.VisitKafkaSettings(v.noun(), add)
 	return names
 }
 
@@ -65,7 +65,7 @@ func TestEverySettingHasAMeaning(t *testing.T) {
 
 // TestExamplesFitTheirRows checks that each example is well formed, and that Explain gives it its own row's meaning.
 func TestExamplesFitTheirRows(t *testing.T) {
-	r := &Runner{World: sim.New(sim.Config{})}
+	r := &Runner{Console: NewTestConsole(), World: sim.New(sim.Config{})}
 	for _, section := range commandMeanings {
 		for _, row := range section.rows {
 			e, want := r.Explain(row.example()), texts.Plain(row.exampleMeaning())
@@ -81,7 +81,7 @@ func TestExamplesFitTheirRows(t *testing.T) {
 }
 
 func TestExplain(t *testing.T) {
-	r := &Runner{World: sim.New(sim.Config{})}
+	r := &Runner{Console: NewTestConsole(), World: sim.New(sim.Config{})}
 	for _, line := range []string{"topic create rides", "consumer add old group=g topics=rides"} {
 		if _, err := r.Run(line); err != nil {
 			t.Fatal(err)
@@ -135,7 +135,7 @@ func TestExplain(t *testing.T) {
 
 // TestExplainAddsHints checks the hints about settings that a line does not have.
 func TestExplainAddsHints(t *testing.T) {
-	r := &Runner{World: sim.New(sim.Config{})}
+	r := &Runner{Console: NewTestConsole(), World: sim.New(sim.Config{})}
 	for settings, want := range map[string]bool{"": true, "keys=null": true, "keys=a,b": false, "partitioner.class=round-robin": false} {
 		text := texts.Plain(r.Explain("producer add p topic=rides " + settings).Text)
 		if strings.Contains(text, "one partition") != want {
@@ -148,7 +148,7 @@ func TestExplainAddsHints(t *testing.T) {
 }
 
 func TestHelp(t *testing.T) {
-	r := &Runner{World: sim.New(sim.Config{})}
+	r := &Runner{Console: NewTestConsole(), World: sim.New(sim.Config{})}
 	for line, want := range map[string]string{
 		"help":                  "Consumers: consumer, share\n",
 		"help consumer":         "consumer leave c1\n  c1 is shut down cleanly.",

@@ -6,8 +6,8 @@ import (
 
 	"partita/engine/base/texts"
 	"partita/engine/cluster"
-	"partita/engine/console/shell"
 	"partita/engine/kafka/protocol"
+	"partita/engine/script/cmdline"
 	"partita/engine/sim"
 )
 
@@ -48,8 +48,10 @@ type Runner struct {
 	// and load functions for that world's timeline (see Record).
 	Beside func(w *sim.World) (save func() any, load func(any))
 
-	// Shell holds the variables and files of the user who runs the following lines. If it is nil, Run creates one.
-	Shell *shell.Shell
+	// Console is the console of the user who runs the following lines. If it is nil, the lines that need one fail.
+	Console Console
+	// InTrial is true if the world is a copy in which a remedy is tried.
+	InTrial bool
 	// Between is called between two commands of one line. It may be nil.
 	Between func()
 
@@ -59,14 +61,11 @@ type Runner struct {
 	// lines alone cannot reproduce the simulation.
 	Whole func() string
 
-	sequel    shell.Sequel // how the current line goes on
-	inShell   bool         // true if the current line is the line of a shell
-	measured  bool         // true if the current tool has run a performance test
-	produced  bool         // true if the current tool has started a producer
-	processes int64        // the number of console producers that have waited for typed lines
+	sequel    cmdline.Sequel // how the current line goes on
+	inShell   bool           // true if the current line is the line of a shell
+	processes int64          // the number of console producers that have waited for typed lines
 
 	comparisonRun *comparisonRun // the second run of a comparison, or nil
-	inTrial       bool           // true if the world is a copy in which a remedy is tried
 	onCall        bool           // true after "oncall on"; see checkOnCall
 	looked        bool           // true if the current line only reads the world
 	// aims is true if this runner checks goals. A failed "expect" then reports what is missing.
@@ -75,7 +74,7 @@ type Runner struct {
 	unknown string // why the count that "expect" checks next is only a lower bound; empty if it is exact
 	err     error  // the first error of the current line
 	out     []byte
-	cut     bool     // true if the output was truncated at the limit in the field Most
+	cut     bool     // true if the output was truncated at the limit in MaxOutput
 	cells   []string // the cells of the table that is being built
 	trace   bool
 	phrased bool                                               // true if the output contains translatable phrases
@@ -111,7 +110,7 @@ func loadVerbs() {
 func (r *Runner) Run(line string) (output string, err error) {
 	verbsOnce.Do(loadVerbs)
 	r.out, r.cells, r.err, r.looked, r.cut, r.phrased = r.out[:0], r.cells[:0], nil, false, false, false
-	r.sequel, r.inShell = shell.Sequel{}, false
+	r.sequel, r.inShell = cmdline.Sequel{}, false
 	if r.Participant {
 		defer r.restrictCommands()()
 	}
@@ -127,8 +126,8 @@ func (r *Runner) Run(line string) (output string, err error) {
 func (r *Runner) runAny(line string) {
 	rest, fails := strings.CutPrefix(line, "fails ")
 	switch {
-	case strings.HasPrefix(line, "other ") || !isShellLine(rest, r.Shell):
-		r.runScriptCommand(line)
+	case strings.HasPrefix(line, "other ") || !r.isShellLine(rest):
+		r.RunCommand(line)
 	case fails:
 		r.runShell(rest)
 		r.requireFailure(rest, "")
@@ -137,11 +136,11 @@ func (r *Runner) runAny(line string) {
 	}
 }
 
-// runScriptCommand runs a line that holds one command of the script language.
-func (r *Runner) runScriptCommand(line string) {
+// RunCommand runs a line that holds one command of the script language.
+func (r *Runner) RunCommand(line string) {
 	if strings.HasSuffix(line, ` \`) && !strings.Contains(line, "#") {
-		r.sequel = shell.Sequel{Kind: shell.Unfinished, Text: line}
-		r.fail(texts.Say("The line is not finished: {0} is missing.", texts.Say("the line after the backslash")))
+		r.sequel = cmdline.Sequel{Kind: cmdline.Unfinished, Text: line}
+		r.Fail(texts.Say("The line is not finished: {0} is missing.", texts.Say("the line after the backslash")))
 		return
 	}
 	if rest, ok := strings.CutPrefix(line, "other "); ok && !r.Participant {
@@ -149,7 +148,7 @@ func (r *Runner) runScriptCommand(line string) {
 		return
 	}
 	l, err := Parse(line)
-	if !r.check(err) {
+	if !r.Check(err) {
 		return
 	}
 	for i := range l.Words {
@@ -172,7 +171,7 @@ func (r *Runner) runScriptCommand(line string) {
 			r.recordEdit(line)
 		}
 	case len(l.Settings) > 0:
-		r.fail(texts.Say("A line must begin with a command. Choose from: {0}", nouns()))
+		r.Fail(texts.Say("A line must begin with a command. Choose from: {0}", nouns()))
 	}
 }
 
@@ -191,7 +190,7 @@ func (r *Runner) Said() string {
 	return said
 }
 
-// Cut reports whether the output of the last call to Run was truncated at the limit in Runner.Most.
+// Cut reports whether the output of the last call to Run was truncated at the limit in MaxOutput.
 func (r *Runner) Cut() bool { return r.cut }
 
 // TooMuch is the notice that replaces the truncated part of an output.
@@ -217,9 +216,9 @@ func (r *Runner) do(l *Line) {
 	}
 }
 
-// fail records an error for the current line, unless the line already has one. Lookup helpers call fail and return
+// Fail records an error for the current line, unless the line already has one. Lookup helpers call fail and return
 // nil or zero, so verbs need not pass errors on.
-func (r *Runner) fail(text string) {
+func (r *Runner) Fail(text string) {
 	if r.err == nil {
 		r.err = refusal(text)
 	}
@@ -229,11 +228,11 @@ func (r *Runner) fail(text string) {
 // as "not reached yet".
 func (r *Runner) failUnmet(text string) {
 	r.unmet = r.unmet || r.err == nil
-	r.fail(text)
+	r.Fail(text)
 }
 
-// check records err unless the current line already has an error. It reports whether the line is free of errors.
-func (r *Runner) check(err error) bool {
+// Check records err unless the current line already has an error. It reports whether the line is free of errors.
+func (r *Runner) Check(err error) bool {
 	if r.err == nil {
 		r.err = err
 	}
@@ -249,12 +248,12 @@ func (r *Runner) failWithCode(code protocol.Code, text string) bool {
 	if r.World.RefusedForMemory() {
 		text = texts.Fill(cluster.NoMemory)
 	}
-	r.fail(texts.Say("{0}: {1}", code.String(), text))
+	r.Fail(texts.Say("{0}: {1}", code.String(), text))
 	return true
 }
 
-// say appends one line to the output, unless that would exceed r.Most. The text is plain or a translatable phrase.
-func (r *Runner) say(text string) {
+// Print appends one line to the output, unless that would exceed MaxOutput. The text is plain or a translatable phrase.
+func (r *Runner) Print(text string) {
 	if strings.HasPrefix(text, texts.Words) {
 		text, r.phrased = texts.Enclose(text), true
 	}
@@ -285,19 +284,21 @@ func (r *Runner) find(l *Line) *verb {
 	}
 	switch word := spellingSuggestion(noun, nouns()); {
 	case others == "" && (noun == "class" || noun == "seat"): // package web/live/class handles "class" lines, and package room handles "seat" lines
-		r.fail(texts.Say("{0} works only in a live room, and only on a line of its own.", noun))
+		r.Fail(texts.Say("{0} works only in a live room, and only on a line of its own.", noun))
+	case r.Console == nil && (strings.HasPrefix(noun, "kafka-") || noun == "kcat"):
+		r.hasConsole()
 	case strings.HasPrefix(noun, "--"):
-		r.fail(texts.Say("{0} is an option, and needs a tool before it. To continue a line, end it with a backslash.", clip(noun)))
+		r.Fail(texts.Say("{0} is an option, and needs a tool before it. To continue a line, end it with a backslash.", clip(noun)))
 	case others == "" && word != "":
-		r.fail(texts.Say("No command is called {0}. Did you mean {1}?", clip(noun), word))
+		r.Fail(texts.Say("No command is called {0}. Did you mean {1}?", clip(noun), word))
 	case others == "":
-		r.fail(texts.Say("No command is called {0}. A line looks like this: {1}. Type help for more examples.", clip(noun), "topic create orders partitions=3"))
+		r.Fail(texts.Say("No command is called {0}. A line looks like this: {1}. Type help for more examples.", clip(noun), "topic create orders partitions=3"))
 	case len(l.Words) == 1:
-		r.fail(texts.Say("{0} needs a second word. Choose from: {1}", noun, others[2:]))
+		r.Fail(texts.Say("{0} needs a second word. Choose from: {1}", noun, others[2:]))
 	case near != "":
-		r.fail(texts.Say("{0} {1} is not a command. Did you mean {2}?", noun, clip(l.Words[1]), noun+" "+near))
+		r.Fail(texts.Say("{0} {1} is not a command. Did you mean {2}?", noun, clip(l.Words[1]), noun+" "+near))
 	default:
-		r.fail(texts.Say("{0} {1} is not a command. Choose the second word from: {2}", noun, clip(l.Words[1]), others[2:]))
+		r.Fail(texts.Say("{0} {1} is not a command. Choose the second word from: {2}", noun, clip(l.Words[1]), others[2:]))
 	}
 	return nil
 }
@@ -308,17 +309,17 @@ func (r *Runner) checkForm(v *verb, l *Line) {
 	switch n := len(l.Words); {
 	case v.form == anyWords && n > 1:
 	case n < v.count()+len(minimum):
-		r.fail(texts.Say("{0} needs more words. Example: {1}", v.words, v.example()))
+		r.Fail(texts.Say("{0} needs more words. Example: {1}", v.words, v.example()))
 	case n > maximum && v.equivalent.settingForOption(l, maximum) != "":
-		r.fail(texts.Say("Use {0} instead of {1}.", v.equivalent.settingForOption(l, maximum), clip(l.Words[maximum])))
+		r.Fail(texts.Say("Use {0} instead of {1}.", v.equivalent.settingForOption(l, maximum), clip(l.Words[maximum])))
 	case n > maximum && strings.ContainsAny(l.Words[maximum], "<>") && l.Words[0] == "expect":
-		r.fail(noBound(l.Words[maximum]))
+		r.Fail(noBound(l.Words[maximum]))
 	case n > maximum:
-		r.fail(texts.Say("{0} does not expect the word {1}. Example: {2}", v.words, clip(l.Words[maximum]), v.example()))
+		r.Fail(texts.Say("{0} does not expect the word {1}. Example: {2}", v.words, clip(l.Words[maximum]), v.example()))
 	}
 	for _, s := range l.Settings {
 		if !v.hasSetting(s.Name) {
-			r.fail(texts.Say("{0} has no setting {1}. Example: {2}", v.words, clip(s.Name), v.example()))
+			r.Fail(texts.Say("{0} has no setting {1}. Example: {2}", v.words, clip(s.Name), v.example()))
 		}
 	}
 }

@@ -47,7 +47,7 @@ func seatVerbs() []verb {
 		onSeat("seat topics", "w", func(s Seats, a *args) string { return s.Topics(strings.Split(a.words[0], ",")) }),
 		onSeat("seat crash", "w", func(s Seats, a *args) string { return s.Crash(a.words[0]) }),
 		{words: "seat limit", form: "w", equivalent: equivalent{text: seatEquivalent}, run: func(r *Runner, a *args) {
-			if n := r.number("how many seats a browser may have", a.words[0], 0, 1000); r.checkSeats() && r.err == nil {
+			if n := r.Number("how many seats a browser may have", a.words[0], 0, 1000); r.checkSeats() && r.err == nil {
 				r.Seats.Limit(int(n))
 			}
 		}},
@@ -61,7 +61,7 @@ func onSeat(words, form string, do func(s Seats, a *args) (wrong string)) verb {
 	return verb{words: words, form: form, equivalent: equivalent{text: seatEquivalent}, run: func(r *Runner, a *args) {
 		if r.checkSeats() {
 			if wrong := do(r.Seats, a); wrong != "" {
-				r.fail(wrong)
+				r.Fail(wrong)
 			}
 		}
 	}}
@@ -77,7 +77,7 @@ func muteTarget(name string) string {
 
 func (r *Runner) checkSeats() bool {
 	if r.Seats == nil {
-		r.fail(texts.Say("Only a live room has seats."))
+		r.Fail(texts.Say("Only a live room has seats."))
 	}
 	return r.Seats != nil
 }

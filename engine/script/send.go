@@ -18,8 +18,8 @@ var sendVerbs = []verb{
 
 func send(r *Runner, a *args) {
 	t := a.topic
-	r.writableTopic(t.Name)
-	if p, key, value, at := r.record(a, t); r.mayWrite() && r.check(r.World.Send(t.Name, p, key, value, at)) && r.Sent != nil {
+	r.WritableTopic(t.Name)
+	if p, key, value, at := r.record(a, t); r.MayWrite() && r.Check(r.World.Send(t.Name, p, key, value, at)) && r.Sent != nil {
 		r.Sent(key, value)
 	}
 }
@@ -33,11 +33,11 @@ func (r *Runner) record(a *args, t *cluster.TopicView) (p protocol.Partition, ke
 		at = r.timestamp(text)
 	}
 	if text, ok := a.setting("partition"); ok {
-		p = protocol.Partition(r.number("partition", text, 0, int64(t.Partitions)-1))
+		p = protocol.Partition(r.Number("partition", text, 0, int64(t.Partitions)-1))
 	}
 	value = []byte(a.word(1))
 	if text, ok := a.setting("value"); ok == (len(a.words) == 2) || ok && text != "null" {
-		r.fail(texts.Say("send needs one value. Use a word, \"some words\", or value=null for a tombstone."))
+		r.Fail(texts.Say("send needs one value. Use a word, \"some words\", or value=null for a tombstone."))
 	} else if ok {
 		value = nil
 	}
@@ -57,7 +57,7 @@ func (r *Runner) timestamp(text string) int64 {
 		at = r.date(text)
 	}
 	if at < 0 {
-		r.fail(texts.Say("timestamp={0} is before 1970, which Kafka refuses. Give the cluster a date first. Example: cluster date=2026-12-18", clip(text)))
+		r.Fail(texts.Say("timestamp={0} is before 1970, which Kafka refuses. Give the cluster a date first. Example: cluster date=2026-12-18", clip(text)))
 	}
 	return at
 }
@@ -72,7 +72,7 @@ func (r *Runner) date(text string) int64 {
 	}
 	ms, ok := reset.Datetime(whole)
 	if !ok {
-		r.fail(texts.Say("{0} is not a time. Use a UTC time such as 2026-12-18T09:30:00.000.", clip(text)))
+		r.Fail(texts.Say("{0} is not a time. Use a UTC time such as 2026-12-18T09:30:00.000.", clip(text)))
 	}
 	return ms
 }

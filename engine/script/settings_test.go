@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"partita/engine/console"
 	"partita/engine/script"
 	"partita/engine/sim"
 )
@@ -12,7 +13,7 @@ import (
 // as in Kafka. Invalid values must fail with Kafka's error messages.
 func TestSetNeedsANewProcess(t *testing.T) {
 	w := sim.New(sim.Config{Seed: 1})
-	r := &script.Runner{World: w}
+	r := &script.Runner{Console: console.New(), World: w}
 	run := func(lines string) {
 		t.Helper()
 		for line := range strings.Lines(lines) {

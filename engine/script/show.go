@@ -36,7 +36,7 @@ func showGroup(r *Runner, a *args) {
 	if g.State == protocol.GroupStable {
 		title = texts.Say("{0}, {1}", title, g.Protocol)
 	}
-	r.say(title)
+	r.Print(title)
 	r.titles("partition", "committed", "end", "lag", "owner")
 	list := r.groupPartitions(g)
 	for i := range list {
@@ -45,7 +45,7 @@ func showGroup(r *Runner, a *args) {
 	}
 	r.table(5)
 	for _, name := range r.idleMembers(g) {
-		r.say(texts.Say("{0} has no partition", whole(name)))
+		r.Print(texts.Say("{0} has no partition", whole(name)))
 	}
 }
 
@@ -100,7 +100,7 @@ func showConfig(r *Runner, a *args) {
 			if !c.Default {
 				text = texts.Say("{0}  (set on the topic)", whole(text))
 			}
-			r.say(text)
+			r.Print(text)
 		}
 	})
 }
@@ -141,13 +141,13 @@ func state(c *sim.Consumer) string {
 func showConsumer(r *Runner, a *args) {
 	c := a.consumer
 	v := c.View()
-	r.say(texts.Say("{0} is {1}, generation {2}, {3} in hand", whole(c.Name), state(c), itoa(int64(v.Generation)),
+	r.Print(texts.Say("{0} is {1}, generation {2}, {3} in hand", whole(c.Name), state(c), itoa(int64(v.Generation)),
 		texts.Count(int64(v.InHand), "{0} record", "{0} records")))
 	if c.Settings != "" {
-		r.say(texts.Say("Settings: {0}", c.Settings))
+		r.Print(texts.Say("Settings: {0}", c.Settings))
 	}
 	if user := c.User(); user != sim.Anonymous {
-		r.say(texts.Say("Logs in as {0}", user))
+		r.Print(texts.Say("Logs in as {0}", user))
 	}
 	r.titles("partition", "position", "processed", "committed", "high watermark")
 	for i := range v.Partitions {
@@ -169,5 +169,5 @@ func showProducers(r *Runner, _ *args) {
 // digest prints a hash of all events so far. Two runs with the same digest had the same events.
 func digest(r *Runner, _ *args) {
 	text := strconv.FormatUint(r.World.Engine().Digest(), 16)
-	r.say("0000000000000000"[len(text):] + text)
+	r.Print("0000000000000000"[len(text):] + text)
 }

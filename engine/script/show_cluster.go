@@ -40,7 +40,7 @@ func showBrokers(r *Runner, _ *args) {
 	}
 	r.table(4)
 	if q := r.World.Engine().Quorum(); q.Voters[0].ID < protocol.FirstBroker {
-		r.say(texts.Say("The controllers run on machines of their own. Use: {0}", "kafka-metadata-quorum describe --status"))
+		r.Print(texts.Say("The controllers run on machines of their own. Use: {0}", "kafka-metadata-quorum describe --status"))
 	}
 }
 
@@ -86,33 +86,33 @@ func showRecord(r *Runner, a *args) {
 	r.visitRecords(a.at.id, a.at.Partition, a.offset, func(o protocol.Offset, at int64, rec *batch.Record) bool {
 		if o == a.offset {
 			found = true
-			r.say(texts.Say("key: {0}", fullText(rec.Key)))
-			r.say(texts.Say("value: {0}", fullText(rec.Value)))
-			r.say(texts.Say("timestamp: {0}", itoa(at)))
+			r.Print(texts.Say("key: {0}", fullText(rec.Key)))
+			r.Print(texts.Say("value: {0}", fullText(rec.Value)))
+			r.Print(texts.Say("timestamp: {0}", itoa(at)))
 			var h batch.RecordHeader
 			for it := rec.Headers(); it.Next(&h); {
 				if string(h.Key) == client.HeaderTopic {
 					by = texts.Say("a broker") // this header marks a dead letter; a simulated consumer can write it too
 				}
-				r.say(texts.Say("header {0}: {1}", whole(string(h.Key)), fullText(h.Value)))
+				r.Print(texts.Say("header {0}: {1}", whole(string(h.Key)), fullText(h.Value)))
 			}
 		}
 		return false
 	})
 	if !found {
-		r.fail(texts.Say("Offset {0} has no readable record. The record was compacted away, is a transaction marker, or is not readable yet.", itoa(int64(a.offset))))
+		r.Fail(texts.Say("Offset {0} has no readable record. The record was compacted away, is a transaction marker, or is not readable yet.", itoa(int64(a.offset))))
 		return
 	}
 	if c, ok := r.World.Delivery(a.at.id, a.at.Partition, a.offset); ok {
-		r.say(texts.Say("producer: {0}, acknowledged: {1}, replicated: {2}, aborted: {3}, a copy: {4}, late: {5}",
+		r.Print(texts.Say("producer: {0}, acknowledged: {1}, replicated: {2}, aborted: {3}, a copy: {4}, late: {5}",
 			or(c.Producer, by), boolText(c.Acked), boolText(c.Replicated), boolText(c.Aborted), boolText(c.Copy), boolText(c.Late)))
 	}
 	r.World.Engine().Groups(func(g cluster.GroupView) bool {
 		n := r.World.Processed(g.Name, a.at.id, a.at.Partition, a.offset)
 		if r.World.WhyProcessedUnknown(g.Name, a.at.id, a.at.Partition, a.offset) != "" {
-			r.say(texts.Say("processed in {0}: {1} or more", whole(g.Name), itoa(int64(n))))
+			r.Print(texts.Say("processed in {0}: {1} or more", whole(g.Name), itoa(int64(n))))
 		} else if n > 0 {
-			r.say(texts.Say("processed in {0}: {1}", whole(g.Name), itoa(int64(n))))
+			r.Print(texts.Say("processed in {0}: {1}", whole(g.Name), itoa(int64(n))))
 		}
 		return true
 	})
@@ -129,11 +129,11 @@ func fullText(b []byte) string {
 
 func showLedger(r *Runner, _ *args) {
 	t := r.ledgerText
-	r.say(texts.Say("sent {0}, acknowledged {1}, given up {2}, in logs {3}", t("sent"), t("acked"), t("failed"), t("appended")))
-	r.say(texts.Say("lost {0}, skipped {1}, duplicated {2}, out of order {3}", t("lost"), t("skipped"), t("duplicated"), t("disordered")))
+	r.Print(texts.Say("sent {0}, acknowledged {1}, given up {2}, in logs {3}", t("sent"), t("acked"), t("failed"), t("appended")))
+	r.Print(texts.Say("lost {0}, skipped {1}, duplicated {2}, out of order {3}", t("lost"), t("skipped"), t("duplicated"), t("disordered")))
 	doubts := r.World.Doubts()
 	for _, sentence := range doubts.Sentences() {
-		r.say(sentence)
+		r.Print(sentence)
 	}
 	list := r.World.Violations()
 	if len(list) == 0 {
@@ -175,12 +175,12 @@ func showLinks(r *Runner, _ *args) {
 	r.cells = r.cells[:0]
 	for _, f := range list {
 		if k := &f.Chosen; k.Times > 0 {
-			r.say(requestFaultLine(f.Client, k))
+			r.Print(requestFaultLine(f.Client, k))
 		}
 	}
 	for _, b := range r.World.Engine().Brokers(nil) {
 		for _, to := range b.Cut {
-			r.say(texts.Say("nothing gets from {0} to {1}", brokerText(b.ID), brokerText(to)))
+			r.Print(texts.Say("nothing gets from {0} to {1}", brokerText(b.ID), brokerText(to)))
 		}
 	}
 }
@@ -240,12 +240,12 @@ func showBroker(r *Runner, a *args) {
 		said := false
 		for _, c := range body.Entries {
 			if !c.Default {
-				r.say(c.Name + "=" + c.Value)
+				r.Print(c.Name + "=" + c.Value)
 				said = true
 			}
 		}
 		if !said {
-			r.say(texts.Say("all of its settings are Kafka's defaults"))
+			r.Print(texts.Say("all of its settings are Kafka's defaults"))
 		}
 	}), texts.Say("That broker does not exist. Use: show brokers"))
 }

@@ -22,7 +22,7 @@ func showLog(r *Runner, a *args) {
 	name := a.words[0]
 	producer := r.World.Producer(name)
 	if producer == nil && r.World.Consumer(name) == nil {
-		r.fail(r.noClient(name))
+		r.Fail(r.noClient(name))
 		return
 	}
 	var retry client.Retry
@@ -46,10 +46,10 @@ func showLog(r *Runner, a *args) {
 	}
 	addRetryBefore(protocol.Forever)
 	if lines == nil {
-		r.say(texts.Say("{0} has logged nothing recently.", clip(name)))
+		r.Print(texts.Say("{0} has logged nothing recently.", clip(name)))
 	}
 	for _, line := range lines[max(0, len(lines)-logLinesShown):] {
-		r.say(line)
+		r.Print(line)
 	}
 }
 

@@ -25,7 +25,8 @@ const (
 	defaultWork = 100_000_000
 )
 
-func (r *Runner) budget() int {
+// Budget returns the work that one line may do, in the units of World.Advance.
+func (r *Runner) Budget() int {
 	if r.MaxWork > 0 {
 		return int(r.MaxWork)
 	}
@@ -36,14 +37,14 @@ func (r *Runner) budget() int {
 func advance(r *Runner, a *args) {
 	ms := r.duration(a.words[0])
 	if ms > maxAdvance {
-		r.fail(texts.Say("One line can advance time by at most 30 days."))
+		r.Fail(texts.Say("One line can advance time by at most 30 days."))
 	}
 	if r.err != nil {
 		return
 	}
 	to := r.World.Now().Plus(protocol.Time(ms))
-	if got := r.World.Advance(to, r.budget()); got < to {
-		r.fail(texts.Say("Too much happens in this line. Time stopped at {0} instead of {1}.", seconds(got), seconds(to)))
+	if got := r.World.Advance(to, r.Budget()); got < to {
+		r.Fail(texts.Say("Too much happens in this line. Time stopped at {0} instead of {1}.", seconds(got), seconds(to)))
 	}
 }
 
@@ -60,8 +61,8 @@ func (r *Runner) ParseAdvance(line string) (to protocol.Time, ok bool) {
 
 // settle advances time until only heartbeats are left to happen.
 func settle(r *Runner, _ *args) {
-	if done, why := r.World.Settle(r.budget()); !done {
-		r.fail(texts.Say("The cluster does not settle: {0}", why))
+	if done, why := r.World.Settle(r.Budget()); !done {
+		r.Fail(texts.Say("The cluster does not settle: {0}", why))
 	}
 }
 
@@ -69,7 +70,7 @@ func (r *Runner) clock(do func(Clock)) {
 	switch {
 	case r.err != nil:
 	case r.Clock == nil:
-		r.fail(texts.Say("This run has no running clock. Use advance or settle to move time."))
+		r.Fail(texts.Say("This run has no running clock. Use advance or settle to move time."))
 	default:
 		do(r.Clock)
 	}
@@ -80,7 +81,7 @@ func (r *Runner) clock(do func(Clock)) {
 func playFor(r *Runner, a *args) {
 	ms := r.duration(a.words[0])
 	if ms > maxAdvance {
-		r.fail(texts.Say("One line can advance time by at most 30 days."))
+		r.Fail(texts.Say("One line can advance time by at most 30 days."))
 	}
 	r.clock(func(c Clock) { c.PlayFor(protocol.Time(ms)) })
 }
@@ -89,7 +90,7 @@ func playFor(r *Runner, a *args) {
 func speed(r *Runner, a *args) {
 	n, ok := thousandths(a.words[0])
 	if !ok || n < 10 || n > 100_000 {
-		r.fail(texts.Say("The speed must be from 0.01 to 100, not {0}.", clip(a.words[0])))
+		r.Fail(texts.Say("The speed must be from 0.01 to 100, not {0}.", clip(a.words[0])))
 	}
 	r.clock(func(c Clock) { c.SetSpeed(int32(n)) })
 }
@@ -99,7 +100,7 @@ func trace(r *Runner, a *args) {
 	on := a.words[0] == "on"
 	switch {
 	case !on && a.words[0] != "off":
-		r.fail(texts.Say("trace must be on or off, not {0}.", clip(a.words[0])))
+		r.Fail(texts.Say("trace must be on or off, not {0}.", clip(a.words[0])))
 	case on == r.trace:
 	case on:
 		r.before = r.World.OnNote
@@ -108,7 +109,7 @@ func trace(r *Runner, a *args) {
 				r.before(at, tone, text)
 			}
 			time := seconds(at)
-			r.say(texts.Say("{0} {1}", "         "[min(9, len(time)):]+time, text))
+			r.Print(texts.Say("{0} {1}", "         "[min(9, len(time)):]+time, text))
 		}
 		r.trace = true
 	default:
@@ -126,7 +127,7 @@ func link(r *Runner, a *args) {
 	text, _ := a.setting("latency")
 	ms := r.duration(text)
 	if ms > maxLatency {
-		r.fail(texts.Say("The latency must be at most 1m."))
+		r.Fail(texts.Say("The latency must be at most 1m."))
 	}
 	if r.err == nil {
 		r.World.SetLatency(ms)

@@ -34,7 +34,7 @@ const notOnCall = ",clear,cluster,undo,seek,step back,next back,fork go,fork for
 // setOnCall runs "oncall on" and "oncall off".
 func setOnCall(r *Runner, a *args) {
 	if a.words[0] != "on" && a.words[0] != "off" {
-		r.fail(texts.Say("oncall needs on or off."))
+		r.Fail(texts.Say("oncall needs on or off."))
 		return
 	}
 	r.onCall = a.words[0] == "on"
@@ -52,14 +52,14 @@ func (r *Runner) checkOnCall(v *verb) {
 	switch {
 	case !r.onCall:
 	case strings.Contains(notOnCall, ","+v.words+","):
-		r.fail(texts.Say("On call, time only moves forward and the cluster cannot be replaced. {0} does not work here.", v.words))
+		r.Fail(texts.Say("On call, time only moves forward and the cluster cannot be replaced. {0} does not work here.", v.words))
 	case v.words == "what helps" || v.words == "why":
-		r.fail(NoAnswersOnCall)
+		r.Fail(NoAnswersOnCall)
 	}
 }
 
 // checkFailures fails a line of a night that changes which records a consumer fails on. A new consumer can only
-// fail as another consumer of its group does. The parameter like is nil for a new consumer.
+// Fail as another consumer of its group does. The parameter like is nil for a new consumer.
 func (r *Runner) checkFailures(cfg *client.ConsumerConfig, like *sim.Consumer) {
 	failures := func(cfg client.ConsumerConfig) (list string) {
 		for _, s := range cfg.Settings() {
@@ -75,14 +75,14 @@ func (r *Runner) checkFailures(cfg *client.ConsumerConfig, like *sim.Consumer) {
 	if !slices.ContainsFunc(r.World.Consumers(), func(c *sim.Consumer) bool {
 		return (c == like || like == nil && c.Group == cfg.GroupID) && failures(c.Config()) == failures(*cfg)
 	}) {
-		r.fail(texts.Say("The settings fail.key, fail.every and fail.times describe the incident. On call, you cannot change them."))
+		r.Fail(texts.Say("The settings fail.key, fail.every and fail.times describe the incident. On call, you cannot change them."))
 	}
 }
 
 // Record starts recording the world's timeline. The script commands "seek", "step" and "fork" need the timeline.
 // For the arguments, see sim.NewTimeline.
 func (r *Runner) Record(limit int64, save func() any, load func(any)) {
-	again := &Runner{World: r.World}
+	again := r.ForWorld(r.World)
 	sim.NewTimeline(r.World, limit, func(line string) { again.Run(line) }, save, load)
 }
 
@@ -90,7 +90,7 @@ func (r *Runner) Record(limit int64, save func() any, load func(any)) {
 func (r *Runner) tape() *sim.Timeline {
 	t := r.World.Tape()
 	if t == nil {
-		r.fail(texts.Say("This run does not keep its past, so time only moves forward."))
+		r.Fail(texts.Say("This run does not keep its past, so time only moves forward."))
 	}
 	return t
 }
@@ -102,7 +102,7 @@ func (r *Runner) moveWithoutTrace(move func() error) {
 		r.World.OnNote = r.before
 		defer func() { r.World.OnNote = traced }()
 	}
-	r.check(move())
+	r.Check(move())
 }
 
 // seek moves the world forward or back to a time, counted from the start of the simulation.
@@ -110,23 +110,23 @@ func seek(r *Runner, a *args) {
 	to := protocol.Time(r.duration(a.words[0]))
 	t := r.tape()
 	if to > r.World.Now().Plus(maxAdvance) {
-		r.fail(texts.Say("One line can advance time by at most 30 days."))
+		r.Fail(texts.Say("One line can advance time by at most 30 days."))
 	}
 	if r.err == nil {
-		r.moveWithoutTrace(func() error { return t.Seek(to, r.budget()) })
+		r.moveWithoutTrace(func() error { return t.Seek(to, r.Budget()) })
 	}
 }
 
 // goTo runs "next" or "next back". It calls the function move, which jumps to the next or previous notable event.
 func (r *Runner) goTo(move func(t *sim.Timeline, budget int) error) {
 	if t := r.tape(); t != nil {
-		r.moveWithoutTrace(func() error { return move(t, r.budget()) })
+		r.moveWithoutTrace(func() error { return move(t, r.Budget()) })
 	}
 }
 
 func step(r *Runner, _ *args) {
 	if t := r.tape(); t != nil && !t.Step() {
-		r.fail(texts.Say("Nothing more will happen."))
+		r.Fail(texts.Say("Nothing more will happen."))
 	}
 }
 
@@ -140,9 +140,9 @@ func stepBack(r *Runner, _ *args) {
 func undo(r *Runner, _ *args) {
 	if t := r.tape(); t != nil {
 		r.moveWithoutTrace(func() error {
-			line, err := t.Undo(r.budget())
+			line, err := t.Undo(r.Budget())
 			if err == nil {
-				r.say(texts.Say("undone: {0}", clip(line)))
+				r.Print(texts.Say("undone: {0}", clip(line)))
 			}
 			return err
 		})
@@ -169,15 +169,15 @@ func forkList(r *Runner, _ *args) {
 		if b.Here {
 			text += " (here)"
 		}
-		r.say(text)
+		r.Print(text)
 	}
 }
 
 func forkGo(r *Runner, a *args) {
 	t := r.tape()
-	n := r.number("a fork", a.words[0], 1, 1<<31-1)
+	n := r.Number("a fork", a.words[0], 1, 1<<31-1)
 	if r.err == nil {
-		r.moveWithoutTrace(func() error { return t.Go(int(n)-1, r.budget()) })
+		r.moveWithoutTrace(func() error { return t.Go(int(n)-1, r.Budget()) })
 	}
 }
 
@@ -198,17 +198,17 @@ func showScript(r *Runner, _ *args) {
 		return
 	}
 	if r.Whole != nil {
-		r.say(r.Whole())
+		r.Print(r.Whole())
 		return
 	}
 	begin, only := r.comparisonRun.lines()
 	if begin != "" {
-		r.say(begin)
+		r.Print(begin)
 	}
 	at := protocol.Time(0)
 	until := func(to protocol.Time) {
 		if to > at {
-			r.say("advance " + itoa(int64(to-at)) + "ms")
+			r.Print("advance " + itoa(int64(to-at)) + "ms")
 			at = to
 		}
 	}
@@ -216,18 +216,18 @@ func showScript(r *Runner, _ *args) {
 	t.Edits(-1, func(when protocol.Time, line string) {
 		for len(only) > 0 && only[0].at < when {
 			until(only[0].at)
-			r.say(only[0].line)
+			r.Print(only[0].line)
 			only = only[1:]
 		}
 		if when <= now {
 			until(when)
-			r.say(line)
+			r.Print(line)
 		}
 	})
 	for _, e := range only {
 		if e.at <= now {
 			until(e.at)
-			r.say(e.line)
+			r.Print(e.line)
 		}
 	}
 	until(now)

@@ -28,16 +28,16 @@ func createTopic(r *Runner, a *args) {
 	for _, s := range a.Settings {
 		switch s.Name {
 		case "partitions":
-			cmd.Partitions = int32(r.number(s.Name, s.Value, 1, protocol.MaxPartitions))
+			cmd.Partitions = int32(r.Number(s.Name, s.Value, 1, protocol.MaxPartitions))
 		case "replication":
-			cmd.ReplicationFactor = int16(r.number(s.Name, s.Value, 1, maxBrokers))
+			cmd.ReplicationFactor = int16(r.Number(s.Name, s.Value, 1, maxBrokers))
 		case "replicas":
 			for _, list := range strings.Split(s.Value, ",") {
 				cmd.Replicas = append(cmd.Replicas, r.brokers(strings.ReplaceAll(list, ":", ",")))
 			}
 		default:
 			if own := spellingSuggestion(s.Name, "partitions, replication, replicas"); own != "" {
-				r.fail(texts.Say("Use {0} instead of {1}.", own+"="+s.Value, clip(s.Name)))
+				r.Fail(texts.Say("Use {0} instead of {1}.", own+"="+s.Value, clip(s.Name)))
 			}
 			cmd.Config = append(cmd.Config, entry(s))
 		}
@@ -46,7 +46,7 @@ func createTopic(r *Runner, a *args) {
 }
 
 func addPartitions(r *Runner, a *args) {
-	cmd := protocol.CreatePartitions{Name: a.words[0], Count: int32(r.number("the number of partitions", a.words[1], 1, protocol.MaxPartitions))}
+	cmd := protocol.CreatePartitions{Name: a.words[0], Count: int32(r.Number("the number of partitions", a.words[1], 1, protocol.MaxPartitions))}
 	t, _ := r.World.Engine().Topic(cmd.Name)
 	r.topicCall(&cmd, cmd.Name, texts.Say("{0} has {1} partitions, and that number can only grow.", cmd.Name, itoa(int64(t.Partitions))))
 }
@@ -57,7 +57,7 @@ func configTopic(r *Runner, a *args) {
 		cmd.Entries = append(cmd.Entries, entry(s))
 	}
 	if cmd.Entries == nil {
-		r.fail(texts.Say("topic config needs a setting. Example: topic config orders retention.ms=60000"))
+		r.Fail(texts.Say("topic config needs a setting. Example: topic config orders retention.ms=60000"))
 	}
 	r.topicCall(&cmd, cmd.Topic, "")
 }
@@ -67,8 +67,8 @@ func entry(s Setting) protocol.ConfigEntry {
 	return protocol.ConfigEntry{Name: s.Name, Value: kafkaValue(s), Unset: s.Value == ""}
 }
 
-// limitMessage returns the error text for a world that has reached its maximum number of topics or partitions.
-func (r *Runner) limitMessage() string {
+// TopicLimitPhrase returns the error text for a world that has reached its maximum number of topics or partitions.
+func (r *Runner) TopicLimitPhrase() string {
 	topics, partitions := 0, int64(0)
 	r.World.Engine().Topics(func(t cluster.TopicView) bool {
 		if !t.Internal {
@@ -96,13 +96,13 @@ func (r *Runner) topicCall(cmd protocol.Command, topic, partitions string) {
 	case protocol.TopicAlreadyExists:
 		text = texts.Say("A topic called {0} already exists.", clip(topic))
 	case protocol.UnknownTopicOrPartition:
-		text = r.noTopic(topic)
+		text = r.NoTopic(topic)
 	case protocol.InvalidTopic:
 		text = texts.Say("{0} is not a valid topic name, or is an internal topic. Use up to 249 letters, digits, dots, _ and -.", clip(topic))
 	case protocol.InvalidPartitions:
 		text = partitions
 	case protocol.PolicyViolation:
-		text = r.limitMessage()
+		text = r.TopicLimitPhrase()
 	case protocol.InvalidReplicationFactor:
 		text = texts.Say("A partition has at most one replica on each broker. Brokers that are down count, too.")
 	case protocol.InvalidReplicaAssignment:
@@ -139,11 +139,11 @@ func configText(l *Line, entity string) string {
 	return text
 }
 
-// writableTopic returns the named topic. It fails the line and returns nil if the topic is missing or internal.
-func (r *Runner) writableTopic(name string) *cluster.TopicView {
+// WritableTopic returns the named topic. It fails the line and returns nil if the topic is missing or internal.
+func (r *Runner) WritableTopic(name string) *cluster.TopicView {
 	t := r.topic(name)
 	if t != nil && t.Internal {
-		r.fail(texts.Say("{0} is an internal topic. Only the cluster writes to it.", name))
+		r.Fail(texts.Say("{0} is an internal topic. Only the cluster writes to it.", name))
 		return nil
 	}
 	return t

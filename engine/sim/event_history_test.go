@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"partita/engine/base/texts"
+	"partita/engine/console"
 	"partita/engine/script"
 	"partita/engine/sim"
 )
@@ -25,7 +26,7 @@ func historyTexts(w *sim.World) (list []string) {
 
 func TestChronicle(t *testing.T) {
 	w := sim.New(sim.Config{Seed: 1, LatencyMs: 5})
-	r := &script.Runner{World: w}
+	r := &script.Runner{Console: console.New(), World: w}
 	r.Record(1<<20, nil, nil)
 	run := func(lines string) {
 		t.Helper()

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"partita/engine/console"
 	"partita/engine/kafka/protocol"
 	"partita/engine/script"
 	"partita/engine/sim"
@@ -13,7 +14,7 @@ import (
 // are added later.
 func TestAKeyForEachPartition(t *testing.T) {
 	w := sim.New(sim.Config{Seed: 1})
-	r := script.Runner{World: w}
+	r := script.Runner{Console: console.New(), World: w}
 	run := func(line string) {
 		t.Helper()
 		if _, err := r.Run(line); err != nil {

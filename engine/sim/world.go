@@ -45,10 +45,11 @@ type Config struct {
 	// Without these calls, the world cannot tell whether such a client has read the records that it commits.
 	Readings bool
 
-	// Topics, Partitions, Open and Memory are passed on to the fields of cluster.Config with the same names.
+	// Topics, Partitions, Open, Regex and Memory are passed on to the fields of cluster.Config with the same names.
 	Topics, Partitions int
 
 	Open   func(bytes []byte) []byte
+	Regex  func(expression string) (matches func(topic string) bool)
 	Memory func(size int) []byte
 }
 
@@ -175,7 +176,7 @@ func New(cfg Config) *World {
 
 func (w *World) reset(now protocol.Time, c Cluster) {
 	w.engine = cluster.New(cluster.Config{Seed: w.cfg.Seed ^ uint64(w.cfg.LiveID), Defaults: w.brokerSettings(&c),
-		Brokers: c.Brokers, Controllers: c.Controllers, Racks: c.Racks, LatencyMs: c.LatencyMs, Date: c.Date, Topics: w.cfg.Topics, Partitions: w.cfg.Partitions, Open: w.cfg.Open, Memory: w.cfg.Memory,
+		Brokers: c.Brokers, Controllers: c.Controllers, Racks: c.Racks, LatencyMs: c.LatencyMs, Date: c.Date, Topics: w.cfg.Topics, Partitions: w.cfg.Partitions, Open: w.cfg.Open, Regex: w.cfg.Regex, Memory: w.cfg.Memory,
 		Live: w.cfg.LiveID != 0, FirstProducerID: int64(w.cfg.LiveID%100_000) * 1000})
 	w.now, w.latency, w.date = now, protocol.Time(w.cfg.LatencyMs), c.Date
 	w.engine.Tick(now)

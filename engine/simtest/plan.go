@@ -3,6 +3,8 @@ package simtest
 import (
 	"math/rand/v2"
 
+	"partita/engine/base/regex"
+	"partita/engine/console"
 	"partita/engine/script"
 	"partita/engine/sim"
 )
@@ -71,8 +73,8 @@ func (r *run) draw(seed uint64) {
 		threads: r.chanceOf(150), share: r.chanceOf(200), clean: r.chanceOf(200), renew: r.chanceOf(120), tune: r.chanceOf(200),
 		meddle: r.chanceOf(150), racks: r.chanceOf(150),
 	}
-	r.world = sim.New(sim.Config{Seed: seed, LatencyMs: r.randomBelow(60)})
-	r.runner = script.Runner{World: r.world}
+	r.world = sim.New(sim.Config{Regex: regex.Matcher, Seed: seed, LatencyMs: r.randomBelow(60)})
+	r.runner = script.Runner{Console: console.New(), World: r.world}
 	begin := r.cluster()
 	if r.Date != "" {
 		begin += " date=" + r.Date

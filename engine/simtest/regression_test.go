@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"partita/engine/base/regex"
+	"partita/engine/console"
 	"partita/engine/script"
 	"partita/engine/sim"
 )
@@ -369,8 +371,8 @@ var found = []struct{ name, lines string }{
 func TestFound(t *testing.T) {
 	for _, f := range found {
 		t.Run(f.name, func(t *testing.T) {
-			w := sim.New(sim.Config{Seed: 1, LatencyMs: 10})
-			runner, monitor := script.Runner{World: w}, sim.NewMonitor(w)
+			w := sim.New(sim.Config{Regex: regex.Matcher, Seed: 1, LatencyMs: 10})
+			runner, monitor := script.Runner{Console: console.New(), World: w}, sim.NewMonitor(w)
 			for line := range strings.Lines(f.lines) {
 				if line = strings.TrimSpace(line); line == "" {
 					continue

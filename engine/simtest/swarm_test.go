@@ -37,7 +37,7 @@ func TestSeeds(t *testing.T) {
 		got := Run(seed, Options{})
 		steps, events, records = steps+got.Steps, events+got.Events, records+got.Records
 		if got.Err != nil {
-			t.Errorf("seed %d: %v\n\tto see the run: go run ./cmd/partita trace --seed %d", seed, got.Err, seed)
+			t.Errorf("seed %d: %v\n\tto see the run: go run ./cmd/swarm --seed %d", seed, got.Err, seed)
 		}
 	}
 	t.Logf("%d seeds: %d steps, %d events, %d records", seeds, steps, events, records)

@@ -6,7 +6,6 @@ import (
 	"strconv"
 
 	"partita/engine/base/texts"
-	"partita/engine/console/table"
 	"partita/engine/kafka/assignor"
 	"partita/engine/kafka/protocol"
 	"partita/engine/kafka/wire"
@@ -120,7 +119,7 @@ func flattenPartitions(topics []assignor.TopicPartitions) (list []protocol.Topic
 			list = append(list, protocol.TopicPartition{Topic: t.Topic, Partition: protocol.Partition(p)})
 		}
 	}
-	table.Sort(list)
+	protocol.SortPartitions(list)
 	return list, true
 }
 

@@ -8,6 +8,7 @@ import (
 	"partita/engine/kafka/batch"
 	"partita/engine/kafka/protocol"
 	"partita/engine/room"
+	"partita/engine/room/full"
 )
 
 // liveRoom is a room in virtual time, with a recorder and a tracker.
@@ -21,7 +22,7 @@ type liveRoom struct {
 
 func newLiveRoom(t *testing.T, script string) *liveRoom {
 	t.Helper()
-	made, err := room.NewLive(room.Config{Code: "main", Start: 1_000_000, Script: script})
+	made, err := room.NewLive(room.Config{Features: full.Features(), Code: "main", Start: 1_000_000, Script: script})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -5,7 +5,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
-	"partita/engine/base/pattern"
+	"partita/engine/base/regex"
 	"partita/engine/kafka/protocol"
 )
 
@@ -14,7 +14,7 @@ import (
 const maxMatchSteps = 200e6
 
 // ListTransactions is served in versions 0 to 2 (KIP-664). v1 can filter by duration (KIP-994). v2 can filter
-// transactional ids by a regular expression (KIP-1152). Kafka uses RE2 for this, and Partita uses package pattern.
+// transactional ids by a regular expression (KIP-1152). Kafka uses RE2 for this, and Partita uses package regex.
 func init() { on(66, 0, 2, listTransactions) }
 
 // txnStates lists the transaction states that are valid in a filter.
@@ -25,9 +25,9 @@ func listTransactions(c *call, q *kmsg.ListTransactionsRequest, a *kmsg.ListTran
 	if c.version >= 1 {
 		cmd.OlderThanMs = q.DurationFilterMillis
 	}
-	var name *pattern.Pattern
+	var name *regex.Regex
 	if c.version >= 2 && text(q.TransactionalIDPattern) != "" {
-		if name = pattern.Compile(*q.TransactionalIDPattern); name == nil {
+		if name = regex.Compile(*q.TransactionalIDPattern); name == nil {
 			a.ErrorCode = int16(protocol.InvalidRegularExpression)
 			return
 		}

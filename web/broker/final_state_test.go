@@ -10,6 +10,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 
 	"partita/engine/cluster"
+	"partita/engine/console"
 	"partita/engine/kafka/protocol"
 	"partita/engine/script"
 	"partita/engine/sim"
@@ -44,7 +45,7 @@ func finalState(w *sim.World) string {
 func simulated(t *testing.T, lines string) string {
 	t.Helper()
 	w := sim.New(sim.Config{Seed: 1, Cluster: sim.Cluster{Settings: fastSettings}})
-	r := &script.Runner{World: w}
+	r := &script.Runner{Console: console.New(), World: w}
 	for line := range strings.SplitSeq(strings.TrimSpace(lines), "\n") {
 		if _, err := r.Run(strings.TrimSpace(line)); err != nil {
 			t.Fatalf("script line %s failed: %v", line, err)

@@ -10,6 +10,7 @@ import (
 
 	"partita/engine/kafka/protocol"
 	"partita/engine/room"
+	"partita/engine/room/full"
 	"partita/engine/sim"
 )
 
@@ -47,7 +48,7 @@ func TestRealClientsAreTakenHome(t *testing.T) {
 		t.Fatal(err)
 	}
 	p.main().Look(func(w *sim.World) { was = groupAndTopicState(w) })
-	r, err := room.New(room.Config{Script: string(bytes.Join(file, nil))})
+	r, err := room.New(room.Config{Features: full.Features(), Script: string(bytes.Join(file, nil))})
 	if err != nil {
 		t.Fatal(err)
 	}

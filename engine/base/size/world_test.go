@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"partita/engine/console"
 	"partita/engine/kafka/protocol"
 	"partita/engine/room/recording"
 	"partita/engine/script"
@@ -32,7 +33,7 @@ var worlds = []struct {
 func TestWorldsAgreeWithTheHeap(t *testing.T) {
 	for _, world := range worlds {
 		w := sim.New(sim.Config{Broker: []protocol.ConfigEntry{{Name: "offsets.topic.num.partitions", Value: "1"}, {Name: "auto.create.topics.enable", Value: "false"}}})
-		runner := &script.Runner{World: w}
+		runner := &script.Runner{Console: console.New(), World: w}
 		run := func(line string) {
 			if _, err := runner.Run(line); err != nil {
 				t.Fatalf("%s: %v", line, err)

@@ -2,7 +2,10 @@
 // show (Name), and quoted words for scripts, shells and tables. It imports no other package of the project.
 package texts
 
-import "strings"
+import (
+	"errors"
+	"strings"
+)
 
 // A phrase is an English sentence with markers that let the page translate it. It begins with the marker character
 // in the constant Words. Each argument is enclosed in the markers argMark and argEnd. An argument may itself be a
@@ -93,6 +96,23 @@ type Refusal string
 
 // Error returns the English text of the phrase.
 func (e Refusal) Error() string { return Plain(string(e)) }
+
+// ErrorPhrase returns the message of an error. For a Refusal, it returns the translatable phrase.
+func ErrorPhrase(err error) string {
+	if text, ok := errors.AsType[Refusal](err); ok {
+		return string(text)
+	}
+	return err.Error()
+}
+
+// FailurePhrase joins the output and the error of a failed command into one translatable phrase. Pages use it
+// because they show a single text for each command.
+func FailurePhrase(output string, err error) string {
+	if output == "" {
+		return ErrorPhrase(err)
+	}
+	return Words + Enclose(output) + "\n" + Enclose(ErrorPhrase(err))
+}
 
 // Count returns a phrase such as "1 member" or "3 members": Count(n, "{0} member", "{0} members"). As with Say,
 // both templates must be string literals.

@@ -11,7 +11,7 @@ type term struct {
 	op    string // an operator or a keyword, or "text", "number", "regex", "name" or "{"
 	text  string // the value of a constant, or the name of a variable
 	args  []*term
-	regex *regex
+	regex *expression
 }
 
 // awkParser parses the part of awk that one-liners use: patterns, BEGIN and END, print and printf, if, for-in, next,

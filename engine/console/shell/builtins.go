@@ -7,6 +7,7 @@ import (
 
 	"partita/engine/base/lists"
 	"partita/engine/base/texts"
+	"partita/engine/script/cmdline"
 )
 
 // Builtins lists the commands that the shell implements, for help and error messages.
@@ -346,6 +347,6 @@ func watch(f *filter) {
 	}
 	if f.ok() {
 		f.status = f.x.runList(list, &Command{out: f.out, err: f.err})
-		f.x.sequel = Sequel{Repeating, itoa(int(seconds*1000)) + " " + p.text}
+		f.x.sequel = cmdline.Sequel{Kind: cmdline.Repeating, Text: itoa(int(seconds*1000)) + " " + p.text}
 	}
 }

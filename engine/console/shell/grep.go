@@ -6,35 +6,46 @@ import (
 	"unicode/utf8"
 
 	"partita/engine/base/lists"
-	"partita/engine/base/pattern"
+	"partita/engine/base/regex"
 	"partita/engine/base/texts"
 )
 
-// regex is a POSIX regular expression, or a plain text.
-type regex struct {
+// expression is a POSIX regular expression, or a plain text.
+type expression struct {
 	x       *execution
-	pattern *pattern.Pattern // nil for a plain text, which is much cheaper to find
+	pattern *regex.Regex // nil for a plain text, which is much cheaper to find
 	plain   string
 	folds   bool // case is ignored
 }
 
 // compile compiles an expression of the syntax 'G' (basic), 'E' (extended) or 'F' (plain text).
-func (f *filter) compile(text string, syntax byte, folds bool) *regex {
-	re := &regex{x: f.x, plain: text, folds: folds}
+func (f *filter) compile(text string, syntax byte, folds bool) *expression {
+	re := &expression{x: f.x, plain: text, folds: folds}
 	if folds {
-		re.plain = strings.ToLower(text)
+		re.plain = lowerASCII(text)
 	}
 	if syntax == 'F' || !strings.ContainsAny(text, `\.[*^$+?|({`) {
 		return re
 	}
 	f.x.spend(50 * commandWork)
-	if re.pattern = pattern.Compile(extendedSyntax(text, syntax == 'G', folds)); re.pattern == nil {
+	if re.pattern = regex.Compile(extendedSyntax(text, syntax == 'G', folds)); re.pattern == nil {
 		f.fail(texts.Refusal(texts.Say("{0} is not a supported regular expression.", clip(text))))
 	}
 	return re
 }
 
-// extendedSyntax converts a POSIX expression for package pattern. In a basic expression, a backslash makes the
+// lowerASCII is like strings.ToLower for A to Z only, so that every byte keeps its index.
+func lowerASCII(text string) string {
+	b := []byte(text)
+	for i, c := range b {
+		if c >= 'A' && c <= 'Z' {
+			b[i] += 'a' - 'A'
+		}
+	}
+	return string(b)
+}
+
+// extendedSyntax converts a POSIX expression for package regex. In a basic expression, a backslash makes the
 // characters +?|(){} special instead of plain.
 func extendedSyntax(text string, basic, lower bool) string {
 	text = strings.NewReplacer("[:space:]", `\s`, "[:blank:]", " \t", "[:digit:]", "0-9", "[:alpha:]", "a-zA-Z", "[:alnum:]", "a-zA-Z0-9", "[:upper:]", "A-Z", "[:lower:]", "a-z").Replace(text)
@@ -59,12 +70,12 @@ func extendedSyntax(text string, basic, lower bool) string {
 }
 
 // find returns the leftmost longest match that begins at or after the byte index from. start is -1 without a match.
-func (re *regex) find(line string, from int) (start, end int) {
+func (re *expression) find(line string, from int) (start, end int) {
 	if !re.x.spend(lineWork + 2*len(line) + re.pattern.Work(line[from:])) {
 		return -1, -1
 	}
 	if re.folds {
-		line = strings.ToLower(line)
+		line = lowerASCII(line)
 	}
 	if re.pattern != nil {
 		return re.pattern.Find(line, from)
@@ -74,11 +85,11 @@ func (re *regex) find(line string, from int) (start, end int) {
 	return -1, -1
 }
 
-func (re *regex) matches(line string) bool { start, _ := re.find(line, 0); return start >= 0 }
+func (re *expression) matches(line string) bool { start, _ := re.find(line, 0); return start >= 0 }
 
 // visitMatches calls visit for each match in a line, until visit returns false. visit also says whether it accepts
 // the match. After a rejected match, the search continues within that match.
-func (re *regex) visitMatches(line string, visit func(start, end int) (accepted, more bool)) {
+func (re *expression) visitMatches(line string, visit func(start, end int) (accepted, more bool)) {
 	for from, more := 0, true; more && from <= len(line); {
 		start, end := re.find(line, from)
 		if start < 0 {
@@ -97,7 +108,7 @@ func (re *regex) visitMatches(line string, visit func(start, end int) (accepted,
 // search is a running grep.
 type search struct {
 	*filter
-	expressions             []*regex
+	expressions             []*expression
 	words, wholeLine, parts bool // -w, -x and -o
 }
 
@@ -179,10 +190,10 @@ func grep(f *filter) {
 
 // edit is one command of sed.
 type edit struct {
-	first, last int    // the range of line numbers; -1 is the last line
-	where       *regex // selects lines instead of the numbers; can be nil
-	command     byte   // 'p', 'd' or 's'
-	old         *regex
+	first, last int         // the range of line numbers; -1 is the last line
+	where       *expression // selects lines instead of the numbers; can be nil
+	command     byte        // 'p', 'd' or 's'
+	old         *expression
 	new, flags  string
 }
 

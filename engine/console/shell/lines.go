@@ -1,41 +1,16 @@
 package shell
 
-import "strings"
+import (
+	"strings"
 
-// SplitLines splits a text into the lines that run one by one. A line includes the text that continues it: after a
-// backslash, an open quote or a pipe, and the rest of a loop or a here-document. An empty line takes the place of
-// each continuation, so that line numbers stay valid. The last element holds all text beyond the first most lines.
-//
-// isShell reports whether a line has the syntax of this package. Other lines continue only after a space and a
-// backslash.
-func SplitLines(text string, limit int, isShell func(line string) bool) (lines []string) {
-	for len(lines) < limit {
-		line, end := CutLine(text, isShell)
-		lines = append(lines, line)
-		for range min(strings.Count(text[:end], "\n"), limit-len(lines)) {
-			lines = append(lines, "")
-		}
-		if end == len(text) {
-			return lines
-		}
-		text = text[end+1:]
-	}
-	return append(lines, text)
-}
+	"partita/engine/script/cmdline"
+)
 
 // CutLine returns the first line of a text with its continuations, and the index of the line break that ends it.
+// A line continues after a backslash, an open quote or a pipe, and to the end of a loop or a here-document. isShell
+// reports whether a line has the syntax of this package. Other lines continue as cmdline.Cut describes.
 func CutLine(text string, isShell func(line string) bool) (line string, end int) {
-	var joined strings.Builder
-	for more := true; more; end++ {
-		part, _, found := strings.Cut(text[end:], "\n")
-		end += len(part)
-		start := strings.TrimRight(part, " \t\r")
-		if more = found && strings.HasSuffix(start, ` \`) && !isComment(start); more {
-			part = start[:len(start)-1]
-		}
-		joined.WriteString(part)
-	}
-	if line, end = joined.String(), end-1; isComment(line) || !isShell(line) {
+	if line, end = cmdline.Cut(text); cmdline.IsComment(line) || !isShell(line) {
 		return line, end
 	}
 	command := withoutPrompt(text)
@@ -50,8 +25,6 @@ func CutLine(text string, isShell func(line string) bool) (line string, end int)
 	}
 	return text[:end], end
 }
-
-func isComment(line string) bool { return strings.HasPrefix(strings.TrimLeft(line, " \t"), "#") }
 
 // withoutPrompt removes what manuals print before a command: the prompt "$ ", or the folder of a Windows script.
 func withoutPrompt(line string) string {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"partita/engine/base/texts"
+	"partita/engine/script/cmdline"
 )
 
 // execution holds the state of one running line.
@@ -13,7 +14,7 @@ type execution struct {
 	*Shell
 	*Terminal
 	work, commands int
-	sequel         Sequel
+	sequel         cmdline.Sequel
 	abort          error // the error that has ended the whole line, such as an exceeded limit
 }
 

@@ -14,6 +14,7 @@ import (
 	"unicode/utf8"
 
 	"partita/engine/base/texts"
+	"partita/engine/script/cmdline"
 )
 
 // Shell holds the variables and files of one user. The zero value is an empty shell.
@@ -47,25 +48,6 @@ type Command struct {
 	cut      bool // Input is only the beginning of the output of the previous command
 }
 
-// Sequel tells an interactive console how a line goes on. Other callers can ignore it.
-type Sequel struct {
-	Kind SequelKind // 0 if the line has ended
-	Text string     // depends on Kind
-}
-
-// SequelKind says what a console must do after a line. The values are part of the session protocol.
-type SequelKind uint8
-
-const (
-	// Unfinished means that the line needs more text. The console sends Text again, with the next line appended.
-	Unfinished SequelKind = 2 + iota
-	// Reading means that a program reads the keyboard. The console runs the command in Text for each typed line,
-	// with that line as a here-document.
-	Reading
-	// Repeating means that the console runs a line again and again. Text is the pause in ms, a space and the line.
-	Repeating
-)
-
 type signal string
 
 func (s signal) Error() string { return string(s) }
@@ -77,23 +59,23 @@ const (
 	errFalse signal = "exit status 1"
 )
 
-// Run runs one line, as SplitLines returns it. The error is that of the last pipeline. Errors of earlier pipelines
+// Run runs one line, as CutLine returns it. The error is that of the last pipeline. Errors of earlier pipelines
 // are printed.
-func (s *Shell) Run(line string, t *Terminal) (Sequel, error) {
+func (s *Shell) Run(line string, t *Terminal) (cmdline.Sequel, error) {
 	p := parser{text: withoutPrompt(line)}
 	list := p.line()
 	if p.unfinished {
-		return Sequel{Unfinished, line}, p.err
+		return cmdline.Sequel{Kind: cmdline.Unfinished, Text: line}, p.err
 	} else if p.err != nil {
-		return Sequel{}, p.err
+		return cmdline.Sequel{}, p.err
 	} else if t.Single && !isSingle(list) {
-		return Sequel{}, errNotSingle
+		return cmdline.Sequel{}, errNotSingle
 	}
 	x := &execution{Shell: s, Terminal: t}
 	screen := &stream{terminal: t}
 	err := x.runList(list, &Command{out: screen, err: screen, last: true})
 	if x.abort != nil {
-		return Sequel{}, x.abort
+		return cmdline.Sequel{}, x.abort
 	} else if err == errFalse {
 		err = nil
 	}
@@ -116,7 +98,7 @@ func (c *Command) File(name string) (string, bool) { return lookUp(c.x.files, fi
 // in the middle of a line, because the rest of the line could not wait.
 func (c *Command) ReadKeyboard(process string) {
 	if c.last {
-		c.x.sequel = Sequel{Reading, "PID=" + process + " " + Join(c.Args)}
+		c.x.sequel = cmdline.Sequel{Kind: cmdline.Reading, Text: "PID=" + process + " " + Join(c.Args)}
 	}
 }
 

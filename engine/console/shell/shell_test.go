@@ -1,6 +1,8 @@
 package shell
 
 import (
+	"partita/engine/script/cmdline"
+
 	_ "embed"
 	"errors"
 	"runtime"
@@ -15,7 +17,7 @@ var transcript string
 var roomy = Limits{Kept: 1 << 16, Pipe: 1 << 16, Work: 10_000_000, Commands: 4}
 
 // run runs a line in a terminal that has one program, "tool". That program prints the line that would repeat it.
-func run(s *Shell, line string) (output string, sequel Sequel, err error) {
+func run(s *Shell, line string) (output string, sequel cmdline.Sequel, err error) {
 	sequel, err = s.Run(line, &Terminal{Limits: roomy,
 		Print: func(line string) bool { output += line + "\n"; return true },
 		Run: func(c *Command) error {
@@ -139,27 +141,27 @@ func TestRefusals(t *testing.T) {
 }
 
 func TestSequels(t *testing.T) {
-	for line, want := range map[string]Sequel{
-		`tool \`:                    {Unfinished, `tool \`},
-		"tool 'a":                   {Unfinished, "tool 'a"},
-		"tool |":                    {Unfinished, "tool |"},
-		"tool &&":                   {Unfinished, "tool &&"},
-		"cat <<EOF\na":              {Unfinished, "cat <<EOF\na"},
-		"for a in b; do":            {Unfinished, "for a in b; do"},
-		"A='a b'; tool read \"$A\"": {Reading, "PID=7 tool read 'a b'"},
-		`tool read \   --a`:         {Reading, "PID=7 tool read --a"},
+	for line, want := range map[string]cmdline.Sequel{
+		`tool \`:                    {Kind: cmdline.Unfinished, Text: `tool \`},
+		"tool 'a":                   {Kind: cmdline.Unfinished, Text: "tool 'a"},
+		"tool |":                    {Kind: cmdline.Unfinished, Text: "tool |"},
+		"tool &&":                   {Kind: cmdline.Unfinished, Text: "tool &&"},
+		"cat <<EOF\na":              {Kind: cmdline.Unfinished, Text: "cat <<EOF\na"},
+		"for a in b; do":            {Kind: cmdline.Unfinished, Text: "for a in b; do"},
+		"A='a b'; tool read \"$A\"": {Kind: cmdline.Reading, Text: "PID=7 tool read 'a b'"},
+		`tool read \   --a`:         {Kind: cmdline.Reading, Text: "PID=7 tool read --a"},
 		"tool read; tool":           {},
-		"watch -n 5 'tool | wc -l'": {Repeating, "5000 tool | wc -l"},
+		"watch -n 5 'tool | wc -l'": {Kind: cmdline.Repeating, Text: "5000 tool | wc -l"},
 		"tool flood | head -1":      {},
 	} {
-		if _, got, err := run(&Shell{}, line); got != want || (err != nil) != (want.Kind == Unfinished) {
+		if _, got, err := run(&Shell{}, line); got != want || (err != nil) != (want.Kind == cmdline.Unfinished) {
 			t.Errorf("%q has the sequel %+v and the error %v, want %+v", line, got, err, want)
 		}
 	}
 }
 
 func TestSplitLinesKeepsLineNumbers(t *testing.T) {
-	got := SplitLines("send it's \\\n  b\n# a \\\necho 'a\nb' \\ \r\n c\necho )\nsend a\\\nlast", 99, IsLine)
+	got := splitLines("send it's \\\n  b\n# a \\\necho 'a\nb' \\ \r\n c\necho )\nsend a\\\nlast", 99, IsLine)
 	want := []string{"send it's   b", "", `# a \`, "echo 'a\nb' \\ \r\n c", "", "", "echo )", `send a\`, "last"}
 	if !slices.Equal(got, want) {
 		t.Errorf("got the lines %q, want %q", got, want)
@@ -173,7 +175,7 @@ func FuzzShell(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, text string) {
 		var s Shell
-		for _, line := range SplitLines(text, 20, func(string) bool { return true }) {
+		for _, line := range splitLines(text, 20, func(string) bool { return true }) {
 			_, _, _ = run(&s, line)
 		}
 		c := Command{Args: []string{"tool", "x" + text}, Input: text + "\n", HasInput: true}
@@ -181,4 +183,8 @@ func FuzzShell(f *testing.F) {
 			t.Errorf("%q ran as %q with the error %v", c.String(), got, err)
 		}
 	})
+}
+
+func splitLines(text string, limit int, isShell func(line string) bool) []string {
+	return cmdline.Split(text, limit, func(text string) (string, int) { return CutLine(text, isShell) })
 }

@@ -50,7 +50,7 @@ func ModernGroup(kind string, d *protocol.ConsumerGroupDescription, topicName fu
 }
 
 func sortUnique(list []protocol.TopicPartition) []protocol.TopicPartition {
-	Sort(list)
+	protocol.SortPartitions(list)
 	return slices.Compact(list)
 }
 

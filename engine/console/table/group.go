@@ -116,7 +116,7 @@ func (g *Group) Offsets(committed []protocol.TopicPartition, of func(protocol.To
 		}
 		owned = append(owned, m.Now...)
 	}
-	Sort(owned)
+	protocol.SortPartitions(owned)
 	for _, at := range committed {
 		for len(owned) > 0 && owned[0].Before(at) {
 			owned = owned[1:]
@@ -142,9 +142,4 @@ func (g *Group) byPartitions() []int {
 		return a > b || a == b && order[i] < order[j]
 	}, func(i, j int) { order[i], order[j] = order[j], order[i] })
 	return order
-}
-
-// Sort sorts partitions by topic and partition number.
-func Sort(list []protocol.TopicPartition) {
-	lists.SortBy(len(list), func(i, j int) bool { return list[i].Before(list[j]) }, func(i, j int) { list[i], list[j] = list[j], list[i] })
 }

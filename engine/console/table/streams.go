@@ -33,7 +33,7 @@ func StreamsGroup(d *protocol.StreamsGroupDescription) *Group {
 				}
 			}
 		}
-		Sort(list)
+		protocol.SortPartitions(list)
 		return list
 	}
 	g := &Group{Name: d.Group, Type: "Streams", State: d.State, Assignor: d.Assignor, Epoch: d.Epoch, Target: d.AssignmentEpoch, Streams: d}

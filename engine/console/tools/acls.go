@@ -8,9 +8,6 @@ import (
 	"partita/engine/kafka/protocol"
 )
 
-// Operations lists the operations that an ACL can allow or deny.
-var Operations = [...]string{"All", "Read", "Write", "Create", "Delete", "Alter", "Describe", "ClusterAction", "DescribeConfigs", "AlterConfigs", "IdempotentWrite"}
-
 // toolACLs implements kafka-acls.
 func toolACLs(r *runner, o *options) {
 	if !o.requireOne(r, "add", "remove", "list") {
@@ -118,12 +115,12 @@ func (r *runner) aclOperations(o *options, resource string) (list []string) {
 		add("IdempotentWrite")
 	}
 	for _, text := range o.all("operation") {
-		i := lists.Index(len(Operations), func(i int) bool { return strings.ToLower(Operations[i]) == strings.ToLower(text) })
+		i := lists.Index(len(protocol.Operations), func(i int) bool { return strings.ToLower(protocol.Operations[i]) == strings.ToLower(text) })
 		if i < 0 {
-			r.fail(texts.Say("{0} is not an operation. Choose from: {1}", clip(text), strings.Join(Operations[:], ", ")))
+			r.fail(texts.Say("{0} is not an operation. Choose from: {1}", clip(text), strings.Join(protocol.Operations[:], ", ")))
 			return nil
 		}
-		add(Operations[i])
+		add(protocol.Operations[i])
 	}
 	if len(list) == 0 {
 		return []string{"All"}

@@ -1,14 +1,13 @@
 package tools
 
 import (
-	"errors"
 	"math"
 	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
 
-	"partita/engine/base/pattern"
+	"partita/engine/base/regex"
 	"partita/engine/base/texts"
 	"partita/engine/console/shell"
 	"partita/engine/console/table"
@@ -59,7 +58,7 @@ type runner struct {
 	failures []string       // messages of the failed parts; see runPart
 	cells    []string       // the cells of the table being built
 
-	patterns    map[string]*pattern.Pattern // the compiled regular expressions of the command
+	patterns    map[string]*regex.Regex // the compiled regular expressions of the command
 	patternWork int
 }
 
@@ -100,7 +99,7 @@ func (r *runner) fail(text string) {
 // check fails the command if err is not nil.
 func (r *runner) check(err error) {
 	if err != nil {
-		r.fail(phrase(err))
+		r.fail(texts.ErrorPhrase(err))
 	}
 }
 
@@ -111,7 +110,7 @@ func (r *runner) runPart(do func()) {
 		return
 	}
 	if do(); r.err != nil {
-		r.failures, r.err = append(r.failures, phrase(r.err)), nil
+		r.failures, r.err = append(r.failures, texts.ErrorPhrase(r.err)), nil
 	}
 }
 
@@ -120,7 +119,7 @@ func (r *runner) result() error {
 	if r.failures == nil {
 		return r.err
 	} else if r.err != nil {
-		r.failures = append(r.failures, phrase(r.err))
+		r.failures = append(r.failures, texts.ErrorPhrase(r.err))
 	}
 	if r.failures = slices.Compact(r.failures); len(r.failures) == 1 {
 		return texts.Refusal(r.failures[0])
@@ -129,23 +128,6 @@ func (r *runner) result() error {
 		r.failures[i] = texts.Enclose(text)
 	}
 	return texts.Refusal(texts.Words + strings.Join(r.failures, "\n"))
-}
-
-// FailurePhrase joins the output and the error of a failed command into one translatable phrase. Pages use it
-// because they show a single text for each command.
-func FailurePhrase(output string, err error) string {
-	if output == "" {
-		return phrase(err)
-	}
-	return texts.Words + texts.Enclose(output) + "\n" + texts.Enclose(phrase(err))
-}
-
-// phrase returns the message of an error. For a texts.Refusal, it returns the translatable form of the message.
-func phrase(err error) string {
-	if text, ok := errors.AsType[texts.Refusal](err); ok {
-		return string(text)
-	}
-	return err.Error()
 }
 
 // failMissing fails the command with Kafka's message about a missing topic or group, followed by the text from
@@ -215,7 +197,7 @@ func (r *runner) parseSwitch(name, text string) bool {
 }
 
 // maxPatternWork limits the work of all regular expressions in one command on a server, in the steps of
-// pattern.Pattern.Work. compileWork is the most that compiling an expression can cost.
+// regex.Regex.Work. compileWork is the most that compiling an expression can cost.
 const maxPatternWork, compileWork = 20_000_000, 200_000
 
 // matchesPattern reports whether a regular expression matches all of text. An invalid expression fails the command,
@@ -230,9 +212,9 @@ func (r *runner) matchesPattern(expression, text string) bool {
 	p, compiled := r.patterns[expression]
 	if !compiled {
 		if r.patterns == nil {
-			r.patterns = map[string]*pattern.Pattern{}
+			r.patterns = map[string]*regex.Regex{}
 		}
-		p = pattern.Compile(expression)
+		p = regex.Compile(expression)
 		r.patterns[expression], r.patternWork = p, r.patternWork+compileWork
 	}
 	if r.patternWork += p.Work(text); p == nil {

@@ -9,7 +9,6 @@ import (
 
 	"partita/engine/base/texts"
 	"partita/engine/console/shell"
-	"partita/engine/console/table"
 	"partita/engine/kafka/protocol"
 )
 
@@ -112,7 +111,7 @@ func (r *runner) consume(s *Consumption) (printed int) {
 	for _, topic := range s.Topics {
 		parts = append(parts, p.requirePartitions(topic, s.Partition)...)
 	}
-	table.Sort(parts)
+	protocol.SortPartitions(parts)
 	switch parts = slices.Compact(parts); {
 	case r.err != nil:
 	case r.Clients != nil && s.Last == 0 && !s.StopAtEnd:

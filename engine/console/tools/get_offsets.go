@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"partita/engine/base/texts"
-	"partita/engine/console/table"
 	"partita/engine/kafka/protocol"
 )
 
@@ -67,7 +66,7 @@ func (o *options) selectedPartitions(r *runner, c *admin) (list []protocol.Topic
 			}
 		}
 	}
-	table.Sort(list)
+	protocol.SortPartitions(list)
 	return list
 }
 

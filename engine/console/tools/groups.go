@@ -200,7 +200,7 @@ func (r *runner) groupOffsets(c *admin, g *table.Group) (committed []protocol.To
 	for i := range g.Members {
 		all = append(all, g.Members[i].Now...)
 	}
-	table.Sort(all)
+	protocol.SortPartitions(all)
 	all, offsets = slices.Compact(all), map[protocol.TopicPartition]table.Offset{}
 	for i, end := range c.Offsets(all, protocol.TimestampLatest) {
 		o := table.Offset{Epoch: -1, Committed: -1, End: int64(end.Offset)}

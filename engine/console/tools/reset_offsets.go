@@ -167,7 +167,7 @@ func (r *runner) deleteOffsets(c *admin, o *options) {
 
 // deleteOffsetsOf deletes a group's committed offsets in the given partitions, and prints the result of each.
 func (r *runner) deleteOffsetsOf(c *admin, name string, parts []protocol.TopicPartition) {
-	table.Sort(parts)
+	protocol.SortPartitions(parts)
 	cmd := &protocol.OffsetDelete{Group: name, Partitions: slices.Compact(parts)}
 	if r.err != nil {
 		return

@@ -5,10 +5,11 @@ import (
 
 	"partita/engine/base/texts"
 	"partita/engine/console/shell"
+	"partita/engine/script/cmdline"
 )
 
 // Run runs a line of a shell whose only programs are Kafka's tools, such as: kafka-topics --list | grep orders.
-func (c *Console) Run(user *shell.Shell, line string) (shell.Sequel, error) {
+func (c *Console) Run(user *shell.Shell, line string) (cmdline.Sequel, error) {
 	return user.Run(line, &shell.Terminal{Limits: c.Limits, Print: c.Print, Run: func(command *shell.Command) error {
 		if !IsLine(command.Args[0]) {
 			return shell.ErrUnknown

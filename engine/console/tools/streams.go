@@ -149,7 +149,7 @@ func (r *runner) printStreamsOffsets(c *admin, g *table.Group, verbose bool) {
 			}
 		}
 	}
-	table.Sort(inputs)
+	protocol.SortPartitions(inputs)
 	inputs = slices.Compact(inputs)
 	_, offsets := r.groupOffsets(c, g)
 	starts := c.Offsets(inputs, protocol.TimestampEarliest)

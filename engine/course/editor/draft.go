@@ -19,6 +19,7 @@ import (
 	"strconv"
 	"strings"
 
+	"partita/engine/base/texts"
 	"partita/engine/course/lint"
 	"partita/engine/script"
 )
@@ -99,7 +100,7 @@ func (r *review) readFigure(text string) {
 	f := lint.ParseFigure(text)
 	run := f.Start()
 	if run.Err != nil {
-		r.add("error", strconv.Itoa(run.Failed), script.ErrorPhrase(run.Err))
+		r.add("error", strconv.Itoa(run.Failed), texts.ErrorPhrase(run.Err))
 		return
 	}
 	*r = append(*r, typosOf(f, run)...)
@@ -121,7 +122,7 @@ func (r *review) readFigure(text string) {
 			continue
 		}
 		if alone := f.Start(); alone.Press(button) != nil { // an earlier button may have caused the error
-			r.add("error", strconv.Itoa(lineOfButton(f.Lines, button)), script.ErrorPhrase(errs[i]))
+			r.add("error", strconv.Itoa(lineOfButton(f.Lines, button)), texts.ErrorPhrase(errs[i]))
 		}
 	}
 }

@@ -3,6 +3,7 @@ package grader
 import (
 	"math"
 
+	"partita/engine/console"
 	"partita/engine/kafka/protocol"
 	"partita/engine/script"
 	"partita/engine/sim"
@@ -21,7 +22,7 @@ type Judge struct {
 // New returns a judge for a task. It plays nothing yet.
 func New(t Task) *Judge {
 	j := &Judge{task: t}
-	j.setup = &play{judge: j, Runner: script.NewCopy(nil), pending: t.Start, phase: starting}
+	j.setup = &play{judge: j, Runner: script.NewCopy(nil, console.New()), pending: t.Start, phase: starting}
 	if t.Trial == nil {
 		j.setup.pending = append(t.Start[:len(t.Start):len(t.Start)], t.Goals...)
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"partita/engine/base/texts"
+	"partita/engine/console"
 	"partita/engine/kafka/protocol"
 	"partita/engine/script"
 	"partita/engine/sim"
@@ -55,7 +56,7 @@ type play struct {
 func (j *Judge) newPlay(lines []string, l Limits) *play {
 	patience, _ := j.task.spans()
 	l = Limits{cmp.Or(l.PatienceMs, patience), cmp.Or(l.Work, usualWork), cmp.Or(l.Bytes, usualBytes)}
-	p := &play{Runner: script.NewCopy(j.begin), judge: j, limits: l, phase: acting, pending: lines}
+	p := &play{Runner: script.NewCopy(j.begin, console.New()), judge: j, limits: l, phase: acting, pending: lines}
 	p.worked = p.World.Worked()
 	return p
 }
@@ -109,7 +110,7 @@ func (p *play) runLine(line string) {
 	switch {
 	case p.phase != acting:
 		if _, err := p.Run(line); err != nil && p.unreached == "" {
-			p.unreached = texts.Say("A line of the task no longer works: {0}", script.ErrorPhrase(err))
+			p.unreached = texts.Say("A line of the task no longer works: {0}", texts.ErrorPhrase(err))
 		}
 	case !setsGoal(line):
 		p.runPlayersLine(line)
@@ -131,7 +132,7 @@ func (p *play) runPlayersLine(line string) {
 		p.refuse(texts.Say("The cluster of this task was replaced by an empty one."))
 	case err != nil && p.way == nil: // without its shortcuts, a run can have lines that no longer apply
 		p.err = err
-		p.refuse(texts.Say("A line of this run could not be replayed: {0}", script.ErrorPhrase(err)))
+		p.refuse(texts.Say("A line of this run could not be replayed: {0}", texts.ErrorPhrase(err)))
 	default:
 		p.noteEffects(&before)
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"partita/engine/base/texts"
+	"partita/engine/console"
 	"partita/engine/course/grader"
 	"partita/engine/course/lint"
 	"partita/engine/kafka/protocol"
@@ -62,7 +63,7 @@ func (c *checker) addProblem(line int, what string) {
 
 // run runs script lines in a new world and reports whether all of them succeeded.
 func (c *checker) run(blocks ...[]Line) (r *script.Runner, well bool) {
-	r = script.NewStandalone(1)
+	r = console.NewRunner(1)
 	return r, c.runIn(r, slices.Concat(blocks...))
 }
 
@@ -244,7 +245,7 @@ func (c *checker) checkInlineCode() {
 	l := c.lesson
 	for _, text := range l.texts() {
 		for i, part := range strings.Split(text.Markdown, "`") {
-			if i%2 == 0 || !script.LooksLikeCommand(part) {
+			if i%2 == 0 || !console.LooksLikeCommand(part) {
 				continue
 			}
 			before, _ := c.run(l.Start, l.Ask.Lines)

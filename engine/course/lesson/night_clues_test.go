@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
+	"partita/engine/console"
 	"partita/engine/course/lesson"
 	"partita/engine/kafka/protocol"
-	"partita/engine/script"
 )
 
 // clues lists, for each night, the lines that an engineer would type without hints. Each line is followed by a text
@@ -30,7 +30,7 @@ func TestNightsAreTrue(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, night := range course.Nights() {
-		r := script.NewStandalone(1)
+		r := console.NewRunner(1)
 		for _, line := range night.Start {
 			if _, err := r.Run(line.Text); err != nil {
 				t.Fatalf("%s: %v", night.Name, err)

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
+	"partita/engine/console"
 	"partita/engine/course/lesson"
 	"partita/engine/explain/remedy"
-	"partita/engine/script"
 )
 
 // TestNightsCanBeTried checks that a trial accepts each repair and each trap of every night at the time of the
@@ -17,13 +17,13 @@ func TestNightsCanBeTried(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, night := range course.Nights() {
-		r := script.NewStandalone(1)
+		r := console.NewRunner(1)
 		for _, line := range night.Start {
 			if _, err := r.Run(line.Text); err != nil {
 				t.Fatalf("%s: %v", night.Name, err)
 			}
 		}
-		set := r.Trials(remedy.Options{Promises: true})
+		set := console.Trials(r, remedy.Options{Promises: true})
 		if set == nil {
 			t.Fatalf("%s: no trial can begin. Break a promise in the start part", night.Name)
 		}

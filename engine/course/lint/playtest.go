@@ -10,6 +10,7 @@ import (
 	"strconv"
 
 	"partita/engine/base/texts"
+	"partita/engine/console"
 	"partita/engine/kafka/protocol"
 	"partita/engine/script"
 	"partita/engine/sim"
@@ -71,7 +72,7 @@ type Figure struct {
 
 // ParseFigure splits a script into lines, and reads its "# button:" lines.
 func ParseFigure(text string) Figure {
-	return Figure{Lines: script.SplitLines(text, len(text)+1), Buttons: script.HeaderOf(text).Buttons}
+	return Figure{Lines: script.SplitLines(text, len(text)+1, console.New()), Buttons: script.HeaderOf(text).Buttons}
 }
 
 // Run is a world in which a figure's script has run.
@@ -85,7 +86,7 @@ type Run struct {
 
 // Start runs the figure's script in a new world. It stops at the first line that fails, as a figure does.
 func (f Figure) Start() Run {
-	r := Run{Runner: script.NewStandalone(1)}
+	r := Run{Runner: console.NewRunner(1)}
 	r.Clock = idleClock{}
 	for i, line := range f.Lines {
 		if _, r.Err = r.Run(line); r.Err != nil {

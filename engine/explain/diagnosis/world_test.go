@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"partita/engine/base/texts"
+	"partita/engine/console"
 	"partita/engine/explain/diagnosis"
 	"partita/engine/explain/diagnosis/troubletest"
 	"partita/engine/explain/why"
@@ -22,7 +23,7 @@ type world struct {
 
 func newWorld(t *testing.T, lines string) world {
 	t.Helper()
-	w := world{t, script.NewStandalone(1)}
+	w := world{t, console.NewRunner(1)}
 	w.World.OnNote = func(protocol.Time, sim.Tone, string) {}
 	w.run(lines)
 	return w

@@ -7,6 +7,7 @@ import (
 
 	"partita/engine/base/texts"
 	"partita/engine/cluster"
+	"partita/engine/console"
 	"partita/engine/explain/frame"
 	"partita/engine/kafka/protocol"
 	"partita/engine/script"
@@ -24,7 +25,7 @@ type stage struct {
 
 func newStage(t testing.TB, lines string) *stage {
 	w := sim.New(sim.Config{Seed: 1})
-	s := &stage{t: t, w: w, r: &script.Runner{World: w}, b: frame.NewBuilder(w)}
+	s := &stage{t: t, w: w, r: &script.Runner{Console: console.New(), World: w}, b: frame.NewBuilder(w)}
 	w.OnSent = s.b.NoteSent
 	s.run(lines)
 	return s

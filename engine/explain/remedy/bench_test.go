@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"partita/engine/console"
 	"partita/engine/explain/remedy"
 )
 
@@ -29,7 +30,7 @@ func BenchmarkWhatHelps(b *testing.B) {
 			var first, longest time.Duration
 			for b.Loop() {
 				began, shown := time.Now(), false
-				set := r.Trials(remedy.Options{})
+				set := console.Trials(r, remedy.Options{})
 				for done := false; !done; {
 					before := time.Now()
 					done = set.Step(pageStep)

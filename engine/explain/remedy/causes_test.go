@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"partita/engine/console"
 	"partita/engine/script"
 	"partita/engine/sim"
 )
@@ -114,7 +115,7 @@ const busyCluster = "cluster brokers=3; topic create orders partitions=24 replic
 // newRun plays a script in a new world.
 func newRun(t testing.TB, seed uint64, lines string) *script.Runner {
 	t.Helper()
-	r := &script.Runner{World: sim.New(sim.Config{Seed: seed, LatencyMs: 10})}
+	r := &script.Runner{Console: console.New(), World: sim.New(sim.Config{Seed: seed, LatencyMs: 10})}
 	mustRun(t, r, expand(lines))
 	return r
 }

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"partita/engine/base/texts"
+	"partita/engine/console"
 	"partita/engine/explain/diagnosis"
 	"partita/engine/explain/remedy"
 	"partita/engine/kafka/batch"
@@ -186,7 +187,7 @@ func candidatesOf(r *script.Runner) []diagnosis.Remedy {
 // playTrials plays all trials to their end. Each of own is added as a line of the user.
 func playTrials(t *testing.T, r *script.Runner, o remedy.Options, own ...string) remedy.Report {
 	t.Helper()
-	set := r.Trials(o)
+	set := console.Trials(r, o)
 	if set == nil {
 		t.Fatal("the script provokes no trouble")
 	}

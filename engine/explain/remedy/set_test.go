@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"partita/engine/base/texts"
+	"partita/engine/console"
 	"partita/engine/explain/diagnosis"
 	"partita/engine/explain/remedy"
 )
@@ -42,7 +43,7 @@ func TestNoTrialsWithoutHarm(t *testing.T) {
 		t.Fatalf("got the causes %v, want one idle member", causes)
 	}
 	for _, cause := range []int{-1, 0, 1} {
-		if r.Trials(remedy.Options{Cause: cause}) != nil {
+		if console.Trials(r, remedy.Options{Cause: cause}) != nil {
 			t.Errorf("cause %d has trials, but nothing does harm", cause)
 		}
 	}
@@ -53,7 +54,7 @@ func TestNoTrialsWithoutHarm(t *testing.T) {
 func TestSmallSteps(t *testing.T) {
 	r := newRun(t, 1, slowBatch)
 	o := only("consumer set c1 max.poll.records=5", "consumer leave c1; advance 1500ms; group reset billing orders-0 latest; consumer restart c1", "consumer restart c1")
-	whole, set := playTrials(t, r, o), r.Trials(o)
+	whole, set := playTrials(t, r, o), console.Trials(r, o)
 	steps, shownEarly := 0, false
 	for ; !set.Step(97); steps++ {
 		r.World.Advance(r.World.Now()+100, 0)
@@ -74,7 +75,7 @@ func TestSmallSteps(t *testing.T) {
 }
 
 func TestOwnLines(t *testing.T) {
-	set := newRun(t, 1, slowBatch).Trials(only("consumer restart c9"))
+	set := console.Trials(newRun(t, 1, slowBatch), only("consumer restart c9"))
 	set.Step(0)
 	for lines, want := range map[string]string{"": "Type a line", "consumer restart c9": "c9", "clear": "not a remedy", "what helps": "not a remedy", "advance soon": "not a remedy"} {
 		if err := set.Add(lines); err == nil || !strings.Contains(err.Error(), want) {
@@ -194,7 +195,7 @@ func TestTooBusyToTell(t *testing.T) {
 // TestCopiesAreBounded checks that waiting trials hold no copies, and that a trial of large records ends long
 // before it has done all its work.
 func TestCopiesAreBounded(t *testing.T) {
-	set := newRun(t, 1, slowBatch).Trials(only())
+	set := console.Trials(newRun(t, 1, slowBatch), only())
 	before := set.Bytes()
 	for _, line := range []string{"producer add large topic=orders rate=5000/s value=" + strings.Repeat("x", 1000), "consumer set c1 process=1ms"} {
 		if err := set.Add(line); err != nil {

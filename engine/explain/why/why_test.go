@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"partita/engine/console"
 	"partita/engine/explain/why"
 	"partita/engine/kafka/protocol"
 	"partita/engine/script"
@@ -16,7 +17,7 @@ import (
 func world(t *testing.T, lines string) (*sim.World, func(lines string)) {
 	t.Helper()
 	w := sim.New(sim.Config{Seed: 1})
-	r := &script.Runner{World: w}
+	r := &script.Runner{Console: console.New(), World: w}
 	r.Record(1<<22, nil, nil)
 	run := func(lines string) {
 		t.Helper()
@@ -318,7 +319,7 @@ func TestFaultsOfBrokers(t *testing.T) {
 		}
 		w, run := world(t, "cluster brokers=3\ntopic create orders replicas=101:102:103\nadvance 10s")
 		told := func() (why, table string) {
-			r := script.Runner{World: w}
+			r := script.Runner{Console: console.New(), World: w}
 			table, err := r.Run("show brokers")
 			if err != nil {
 				t.Fatal(err)

@@ -85,3 +85,6 @@ func (f *ACL) Matches(a *ACL) bool {
 	}
 	return f.Name == "" || f.Name == a.Name
 }
+
+// Operations lists the operations that an ACL can allow or deny.
+var Operations = [...]string{"All", "Read", "Write", "Create", "Delete", "Alter", "Describe", "ClusterAction", "DescribeConfigs", "AlterConfigs", "IdempotentWrite"}

@@ -3,6 +3,7 @@ package protocol
 import (
 	"strconv"
 
+	"partita/engine/base/lists"
 	"partita/engine/kafka/commitlog"
 	"partita/engine/kafka/config"
 )
@@ -50,6 +51,11 @@ const OffsetsTopic = "__consumer_offsets"
 
 // FirstBroker is the id of the first broker; ids count up from it.
 const FirstBroker int32 = 101
+
+// SortPartitions sorts partitions by topic and partition number.
+func SortPartitions(list []TopicPartition) {
+	lists.SortBy(len(list), func(i, j int) bool { return list[i].Before(list[j]) }, func(i, j int) { list[i], list[j] = list[j], list[i] })
+}
 
 // Before reports whether tp sorts before other, by topic and partition number.
 func (tp TopicPartition) Before(other TopicPartition) bool {

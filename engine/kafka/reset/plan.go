@@ -4,7 +4,6 @@ import (
 	"strconv"
 	"strings"
 
-	"partita/engine/console/table"
 	"partita/engine/kafka/protocol"
 )
 
@@ -90,7 +89,7 @@ func (q *Request) partitions(c Cluster, group string, committed map[protocol.Top
 	for at := range chosen {
 		parts = append(parts, at)
 	}
-	table.Sort(parts)
+	protocol.SortPartitions(parts)
 	return parts, err
 }
 

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"partita/engine/base/texts"
+	"partita/engine/console"
 	"partita/engine/explain/frame"
 	"partita/engine/script"
 	"partita/engine/sim"
@@ -14,7 +15,7 @@ import (
 // TestTroublesAreThePages checks that the API describes a cluster problem with the same text as the page.
 func TestTroublesAreThePages(t *testing.T) {
 	w := sim.New(sim.Config{Seed: 1})
-	r := &script.Runner{World: w}
+	r := &script.Runner{Console: console.New(), World: w}
 	for line := range strings.SplitSeq(`topic create orders partitions=2
 consumer add c1 group=billing topics=orders session.timeout.ms=10s
 consumer add c2 group=billing topics=orders session.timeout.ms=10s

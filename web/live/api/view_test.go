@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"partita/engine/console"
 	"partita/engine/script"
 	"partita/engine/sim"
 )
@@ -12,7 +13,7 @@ import (
 // and members keep their previous assignment during a rebalance.
 func TestGroupInTrouble(t *testing.T) {
 	w := sim.New(sim.Config{})
-	r := &script.Runner{World: w}
+	r := &script.Runner{Console: console.New(), World: w}
 	for line := range strings.SplitSeq(`cluster brokers=3 latency=2ms
 topic create orders partitions=1 replication=3
 consumer add c1 group=billing topics=orders auto.offset.reset=earliest
@@ -44,7 +45,7 @@ expect group billing state=PreparingRebalance`, "\n") {
 // small.
 func TestTooMuchToTell(t *testing.T) {
 	w := sim.New(sim.Config{Seed: 1, Start: 0})
-	r := &script.Runner{World: w}
+	r := &script.Runner{Console: console.New(), World: w}
 	for _, line := range []string{"topic create orders partitions=8", "consumer add c1 group=billing topics=orders", "advance 20s"} {
 		if _, err := r.Run(line); err != nil {
 			t.Fatal(line, err)

@@ -115,7 +115,7 @@ func (c *Class) advanceNight(now protocol.Time, budget int) (more bool) {
 	case r.OpeningError() != nil:
 		// Show the error of the start script once. The command "lesson check" also reports this error.
 		if n.Typed == nil {
-			c.addTyped(Typed{Told: script.ErrorPhrase(r.OpeningError()), Failed: true})
+			c.addTyped(Typed{Told: texts.ErrorPhrase(r.OpeningError()), Failed: true})
 		}
 		return false
 	case n.Since < 0:

@@ -7,13 +7,14 @@ import (
 
 	"partita/engine/course/lesson"
 	"partita/engine/room"
+	"partita/engine/room/full"
 )
 
 // runAsLearner simulates a learner who runs script lines on a lesson's page. It returns the script that the page
 // would submit as the solution.
 func runAsLearner(t *testing.T, l *lesson.Lesson, lines []string) string {
 	t.Helper()
-	r, err := room.New(room.Config{Seed: seed, Script: strings.Join(lesson.Texts(l.Start), "\n") + "\npause\nfork forget"})
+	r, err := room.New(room.Config{Features: full.Features(), Seed: seed, Script: strings.Join(lesson.Texts(l.Start), "\n") + "\npause\nfork forget"})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,6 +6,7 @@ import (
 
 	"partita/engine/kafka/protocol"
 	"partita/engine/room"
+	"partita/engine/room/full"
 	"partita/engine/script"
 	"partita/engine/sim"
 )
@@ -35,7 +36,7 @@ type stage struct {
 // newStage runs the given script lines and returns a paused stage. If the parameter patience is not 0, it limits
 // the work of this call. The remaining lines then run later, when the room is advanced.
 func newStage(now protocol.Time, lines []string, patience int) (*stage, error) {
-	r, err := room.New(room.Config{Code: "class", Seed: seed, Start: now, Patience: patience, Script: strings.Join(lines, "\n") + "\npause\nfork forget"})
+	r, err := room.New(room.Config{Features: full.Features(), Code: "class", Seed: seed, Start: now, Patience: patience, Script: strings.Join(lines, "\n") + "\npause\nfork forget"})
 	if err != nil {
 		return nil, err
 	}

@@ -12,6 +12,7 @@ import (
 	"partita/engine/explain/frame"
 	"partita/engine/kafka/protocol"
 	"partita/engine/room"
+	"partita/engine/room/full"
 	"partita/engine/room/recording"
 	"partita/engine/sim"
 	"partita/web/limit"
@@ -141,7 +142,7 @@ func newHost(code string, rooms *Rooms) (*Host, error) {
 		h.lines[presenter] = limit.NewLimiter(rooms.limits.RoomLines, rooms.limits.RoomLines*limit.LineBurst, nil)
 	}
 	config := room.Config{
-		Code: code, Recorder: &h.record, Seed: rooms.seed(), Start: h.zero, Script: rooms.startScript(),
+		Features: full.Features(), Code: code, Recorder: &h.record, Seed: rooms.seed(), Start: h.zero, Script: rooms.startScript(),
 		Broker: append(rooms.retention(), rooms.config...), Cluster: sim.Cluster{Brokers: rooms.brokers}, Open: h.unpack, Name: PlainName, NameKey: NameKey,
 		Topics: rooms.limits.Topics, Partitions: rooms.limits.Partitions, Memory: Memory, Bare: rooms.bare,
 		Buffer: rooms.limits.RoomMemory / 2 / sim.MaxProducers,

@@ -6,6 +6,7 @@ import (
 	"partita/engine/explain/frame"
 	"partita/engine/kafka/protocol"
 	"partita/engine/room"
+	"partita/engine/room/full"
 	"partita/engine/script"
 )
 
@@ -17,7 +18,7 @@ func Opening(cells uint16, look func(f *frame.Frame)) error {
 
 // After runs a script in a new playground world and passes the resulting frame to the callback.
 func After(script string, cells uint16, look func(f *frame.Frame)) error {
-	r, err := room.New(room.Config{Code: "playground", Seed: OpeningSeed, Script: script})
+	r, err := room.New(room.Config{Features: full.Features(), Code: "playground", Seed: OpeningSeed, Script: script})
 	if err != nil {
 		return err
 	}
@@ -27,7 +28,7 @@ func After(script string, cells uint16, look func(f *frame.Frame)) error {
 
 // LiveOpening creates a live room without visitors and passes its first frame to the callback.
 func LiveOpening(cells uint16, look func(f *frame.Frame)) error {
-	r, err := room.NewLive(room.Config{Code: MainCode, Seed: OpeningSeed, Start: protocol.Time(time.Now().UnixMilli())})
+	r, err := room.NewLive(room.Config{Features: full.Features(), Code: MainCode, Seed: OpeningSeed, Start: protocol.Time(time.Now().UnixMilli())})
 	if err != nil {
 		return err
 	}

@@ -8,10 +8,12 @@ import (
 	"testing/synctest"
 	"time"
 
+	"partita/engine/console"
 	"partita/engine/explain/frame"
 	"partita/engine/kafka/protocol"
 	"partita/engine/room"
 	"partita/engine/room/codec"
+	"partita/engine/room/full"
 )
 
 // TestOneNameForAll checks that choosing a name for a new tab takes linear time in the number of tabs, even if all
@@ -19,7 +21,7 @@ import (
 func TestOneNameForAll(t *testing.T) {
 	const tabs = 300
 	keys := 0
-	r, err := room.NewLive(room.Config{Start: 1e6, NameKey: func(name string) string { keys++; return NameKey(name) }})
+	r, err := room.NewLive(room.Config{Features: full.Features(), Start: 1e6, NameKey: func(name string) string { keys++; return NameKey(name) }})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -39,7 +41,7 @@ func TestOneNameForAll(t *testing.T) {
 // must get only the newest of them.
 func TestNotesOfACrowd(t *testing.T) {
 	const tabs = 300
-	r, err := room.NewLive(room.Config{Start: 1e6})
+	r, err := room.NewLive(room.Config{Features: full.Features(), Start: 1e6})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -105,14 +107,14 @@ func TestOddViewports(t *testing.T) {
 // partitions. It measures allocated bytes, because quadratic string building shows up there.
 func TestLinesOverManyPartitions(t *testing.T) {
 	const maxAllocated = 24 << 20
-	r, err := room.NewLive(room.Config{Start: 1e6, Script: "topic create wide partitions=6000\nconsumer add c1 group=g topics=wide\n"})
+	r, err := room.NewLive(room.Config{Features: full.Features(), Start: 1e6, Script: "topic create wide partitions=6000\nconsumer add c1 group=g topics=wide\n"})
 	if err != nil {
 		t.Fatal(err)
 	}
 	r.Advance(1e6+6000, 0)
 	for line := range strings.Lines(wideLines) {
 		var before, after runtime.MemStats
-		s := room.NewScript(line)
+		s := room.NewScript(line, console.New())
 		runtime.ReadMemStats(&before)
 		r.Run(1e6+6000, &room.Visitor{Standing: room.Participant}, s, nil)
 		runtime.ReadMemStats(&after)

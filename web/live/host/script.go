@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"partita/engine/base/texts"
+	"partita/engine/console"
 	"partita/engine/room"
 	"partita/web/limit"
 	"partita/web/live/class"
@@ -20,7 +21,7 @@ func (h *Host) Script(lines string) (results []room.Result, err error) {
 // ScriptOf runs script lines for a visitor who has no session. Lines beyond Limits.Lines or Limits.RoomLines are
 // not run.
 func (h *Host) ScriptOf(who room.Visitor, lines string) (results []room.Result, err error) {
-	s := room.NewScript(lines)
+	s := room.NewScript(lines, console.New())
 	err = h.runScript(&who, s, func() error { return nil })
 	return s.Results, err
 }

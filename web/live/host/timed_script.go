@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"partita/engine/console"
 	"partita/engine/room"
-	"partita/engine/script"
 )
 
 // TimedLine is a script line that a live room runs at a given time.
@@ -20,8 +20,8 @@ type TimedLine struct {
 // ParseTimed parses a script in which each line "advance" delays the lines below it. The error is a *room.WrongLine
 // for the first line that no live room can run.
 func ParseTimed(text string) (lines []TimedLine, err error) {
-	clock, after := script.NewStandalone(1), time.Duration(0)
-	for _, entry := range script.Entries(text) {
+	clock, after := console.NewRunner(1), time.Duration(0)
+	for _, entry := range console.Entries(text) {
 		line := strings.TrimSpace(entry.Line)
 		ms, waits := clock.ParseAdvance(line) // The clock stays at 0, so the target time is the delay.
 		switch {
@@ -32,7 +32,7 @@ func ParseTimed(text string) (lines []TimedLine, err error) {
 		case strings.HasPrefix(line, "advance"):
 			err = errors.New("advance needs one duration. Example: advance 5s")
 		case line != "" && line[0] != '#':
-			lines, err = append(lines, TimedLine{after, entry.Number, line}), script.CheckLive(line)
+			lines, err = append(lines, TimedLine{after, entry.Number, line}), console.CheckLive(line)
 		}
 		if err != nil {
 			return nil, &room.WrongLine{Line: entry.Number, Why: err.Error()}

@@ -7,7 +7,6 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
-	"partita/engine/console/table"
 	"partita/engine/kafka/protocol"
 )
 
@@ -45,7 +44,7 @@ func (t *ToolCluster) describeTransaction(to brokerOf, cmd *protocol.DescribeTra
 			txn.Partitions = append(txn.Partitions, protocol.TopicPartition{Topic: topic.Topic, Partition: protocol.Partition(p)})
 		}
 	}
-	table.Sort(txn.Partitions)
+	protocol.SortPartitions(txn.Partitions)
 	return &protocol.DescribeTransactionsReply{Transactions: []protocol.DescribedTransaction{txn}}, codeError(s.ErrorCode, nil)
 }
 

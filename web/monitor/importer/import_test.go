@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"partita/engine/console"
 	"partita/engine/kafka/protocol"
-	"partita/engine/script"
 )
 
 // TestTwinOfAnOutage checks the script for a cluster with one broker down. That broker keeps its replicas and is
@@ -27,7 +27,7 @@ func TestTwinOfAnOutage(t *testing.T) {
 			t.Errorf("%q is missing from the script:\n%s", want, text)
 		}
 	}
-	r := script.NewStandalone(1)
+	r := console.NewRunner(1)
 	for line := range strings.Lines(text + "expect broker 102 state=down\nexpect broker 103 state=running") {
 		if _, err := r.Run(strings.TrimSpace(line)); err != nil {
 			t.Errorf("script line `%s` failed: %v", line, err)

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"partita/engine/cluster"
+	"partita/engine/console"
 	"partita/engine/console/table"
 	"partita/engine/kafka/config"
 	"partita/engine/kafka/protocol"
@@ -29,7 +30,7 @@ type writer struct {
 }
 
 func newWriter(p *picture) *writer {
-	return &writer{picture: p, run: script.NewStandalone(1), ids: map[int32]int32{}, names: map[string]bool{}}
+	return &writer{picture: p, run: console.NewRunner(1), ids: map[int32]int32{}, names: map[string]bool{}}
 }
 
 func (t *writer) note(format string, args ...any) {

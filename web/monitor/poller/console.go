@@ -14,6 +14,7 @@ import (
 	"partita/engine/console/tools"
 	"partita/engine/kafka/protocol"
 	"partita/engine/room"
+	"partita/engine/script/cmdline"
 	"partita/web/apps"
 	"partita/web/limit"
 )
@@ -71,7 +72,7 @@ var offers = []struct{ line, hint string }{
 }
 
 // runLine runs one console line. It can return both output and an error.
-func (r *Room) runLine(ctx context.Context, user *console, text string, sequel *shell.Sequel) (string, error) {
+func (r *Room) runLine(ctx context.Context, user *console, text string, sequel *cmdline.Sequel) (string, error) {
 	if len(text) > maxLineBytes {
 		return "", errLongLine(text)
 	}
@@ -139,25 +140,25 @@ func (r *Room) explain(s *session, packet []byte) {
 	select {
 	case s.console.scripts <- struct{}{}:
 	default:
-		s.peer.Send(room.AppendResult(append([]byte{room.FromResult}, number...), 1, string(errBusy), true, shell.Sequel{}))
+		s.peer.Send(room.AppendResult(append([]byte{room.FromResult}, number...), 1, string(errBusy), true, cmdline.Sequel{}))
 		return
 	}
 	go func() {
 		ctx, cancel := context.WithTimeout(s.ctx, linePeriod)
 		defer cancel()
 		results, count := append([]byte{room.FromResult}, number...), 0
-		for i, line := range shell.SplitLines(text, len(text)+1, hasShellSyntax) {
+		for i, line := range cmdline.Split(text, len(text)+1, cutLine) {
 			if line = strings.TrimSpace(line); line == "" || line[0] == '#' {
 				continue
 			} else if count++; count > maxLines {
 				told := texts.Say("Too many lines came at once, so nothing from line {0} on was run. Wait a minute, then send fewer lines.", strconv.Itoa(i+1))
-				results = room.AppendResult(results, i+1, told, true, shell.Sequel{})
+				results = room.AppendResult(results, i+1, told, true, cmdline.Sequel{})
 				break
 			}
-			var sequel shell.Sequel
+			var sequel cmdline.Sequel
 			output, err := r.guardText(func() (string, error) { return r.runLine(ctx, s.console, line, &sequel) })
 			if err != nil {
-				output = tools.FailurePhrase(output, err)
+				output = texts.FailurePhrase(output, err)
 			}
 			results = room.AppendResult(results, i+1, output, err != nil, sequel)
 		}
@@ -195,7 +196,7 @@ func answerSender(s *session, number []byte) func(text string, err error) {
 	return func(text string, err error) {
 		failed := byte(0)
 		if err != nil {
-			failed, text = 1, tools.FailurePhrase("", err)
+			failed, text = 1, texts.FailurePhrase("", err)
 		}
 		s.peer.Send(append(append(append([]byte{room.FromAnswer}, number...), failed), text...))
 	}
@@ -301,3 +302,5 @@ func (p *snapshot) complete(line string) string {
 	}
 	return answer
 }
+
+func cutLine(text string) (line string, end int) { return shell.CutLine(text, hasShellSyntax) }

@@ -13,11 +13,11 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
-	"partita/engine/console/shell"
 	"partita/engine/explain/frame"
 	"partita/engine/kafka/protocol"
 	"partita/engine/room"
 	"partita/engine/room/codec"
+	"partita/engine/script/cmdline"
 	"partita/web/broker"
 	"partita/web/monitor/client"
 	"partita/web/monitor/poller/pollertest"
@@ -174,7 +174,7 @@ func (f *corruptedRoom) askEverything(ctx context.Context) {
 	defer all.Wait()
 	for _, line := range []string{"kafka-topics --describe", "kafka-consumer-groups --describe --all-groups", "kafka-consumer-groups --describe --all-groups --members --verbose", "kafka-transactions list",
 		"kafka-share-groups --describe --all-groups", "kafka-configs --describe --all --topic places", "kafka-get-offsets", "kafka-transactions find-hanging --topic places"} {
-		all.Go(func() { _ = f.guard(func() { _, _ = f.runLine(ctx, &console{}, line, &shell.Sequel{}) }) })
+		all.Go(func() { _ = f.guard(func() { _, _ = f.runLine(ctx, &console{}, line, &cmdline.Sequel{}) }) })
 	}
 	all.Go(func() { _ = f.guard(func() { _, _ = f.record(ctx, protocol.TopicPartition{Topic: "places"}, 1) }) })
 	f.mu.Lock()

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"partita/engine/base/texts"
-	"partita/engine/console/table"
 	"partita/engine/explain/diagnosis"
 	"partita/engine/kafka/protocol"
 	"partita/web/monitor/client"
@@ -110,7 +109,7 @@ func (p *poller) findSurveyGaps(next *snapshot, s *survey) (list []gap) {
 		part := next.partition(at)
 		return s.logs[at].err == nil || part == nil || !next.hasWorkingLeader(part)
 	})
-	if table.Sort(parts); len(parts) > 0 {
+	if protocol.SortPartitions(parts); len(parts) > 0 {
 		list = append(list, gap{gapOffsets, texts.Say("the offsets of {0} could not be read.", diagnosis.PartitionList(parts, true)), p.reason(s.logs[parts[0]].err)})
 	}
 	return list
@@ -140,7 +139,7 @@ func (t *progressTracker) findUnknownPositions(next *snapshot, s *survey) []gap 
 	if groups == nil {
 		return nil
 	}
-	table.Sort(parts)
+	protocol.SortPartitions(parts)
 	return []gap{{gapPosition, texts.Say("{0} has no commit for the records in {1}.", groupList(slices.Compact(groups)), diagnosis.PartitionList(slices.Compact(parts), true)),
 		texts.Say("A consumer is stuck before its first commit, or it started after these records. Check its log.")}}
 }

@@ -9,7 +9,6 @@ import (
 	"sync"
 	"time"
 
-	"partita/engine/console/table"
 	"partita/engine/explain/diagnosis"
 	"partita/engine/kafka/protocol"
 	"partita/web/monitor/client"
@@ -227,7 +226,7 @@ func (plan *surveyPlan) partitionsOf(g *surveyedGroup) []protocol.TopicPartition
 		}
 	}
 	list = slices.DeleteFunc(list, func(at protocol.TopicPartition) bool { return plan.metadata.partition(at) == nil })
-	table.Sort(list)
+	protocol.SortPartitions(list)
 	return slices.Compact(list)
 }
 
@@ -286,7 +285,7 @@ func (plan *surveyPlan) readOffsets(ctx context.Context, place client.Place, log
 	defer cancel()
 	var all client.Goroutines
 	for broker, parts := range byLeader {
-		table.Sort(parts) // sort by topic, so that the request lists each topic once
+		protocol.SortPartitions(parts) // sort by topic, so that the request lists each topic once
 		all.Go(func() {
 			offsets, errs := plan.cluster.Offsets(ctx, broker, place, parts)
 			for i, at := range parts {

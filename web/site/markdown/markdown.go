@@ -12,7 +12,7 @@ import (
 	"github.com/yuin/goldmark/renderer"
 	"github.com/yuin/goldmark/util"
 
-	"partita/engine/script"
+	"partita/engine/console"
 )
 
 var converter = goldmark.New(goldmark.WithExtensions(extension.NewTable()),
@@ -61,7 +61,7 @@ func (code) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {
 		line := strings.ReplaceAll(string(text), "\n", " ")
 		escaped := html.EscapeString(line)
 		tag := "<code>"
-		if script.LooksLikeCommand(line) {
+		if console.LooksLikeCommand(line) {
 			tag = "<code data-line>"
 		}
 		w.WriteString(tag + escaped + "</code>")

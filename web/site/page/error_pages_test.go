@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"partita/engine/base/texts"
+	"partita/engine/console"
 	"partita/engine/kafka/protocol"
 	"partita/engine/script"
 	"partita/engine/sim"
@@ -29,7 +30,7 @@ type figureRun struct {
 func runFigure(t *testing.T, c *Code) *figureRun {
 	s := &figureRun{t: t, w: sim.New(sim.Config{})}
 	s.w.OnNote = func(_ protocol.Time, _ sim.Tone, text string) { s.messages.WriteString(texts.Plain(text) + "\n") }
-	s.r = &script.Runner{World: s.w}
+	s.r = &script.Runner{Console: console.New(), World: s.w}
 	for _, line := range strings.Split(c.Script, "\n") {
 		if _, err := s.r.Run(line); err != nil {
 			t.Fatalf("the script line %s failed: %v", line, err)
@@ -206,7 +207,7 @@ var notHere = map[string]string{
 // --bootstrap-server, which it needs in a shell, and must also run in Partita's console.
 func TestCommandsArePasted(t *testing.T) {
 	command := regexp.MustCompile("`((kafka-[a-z-]+) [^`]+)`")
-	r := script.Runner{World: sim.New(sim.Config{})}
+	r := script.Runner{Console: console.New(), World: sim.New(sim.Config{})}
 	for _, line := range []string{"topic create orders", "consumer add c1 group=billing topics=orders", "advance 5s"} {
 		if _, err := r.Run(line); err != nil {
 			t.Fatal(err)

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"partita/engine/console"
 	"partita/engine/course/lesson"
 	"partita/engine/kafka/protocol"
 	"partita/engine/script"
@@ -26,7 +27,7 @@ const keepsUpMs = 15_000
 func TestGroupsCatchUp(t *testing.T) {
 	tried := 0
 	for name, text := range shownClusters(t) {
-		r := script.NewStandalone(1)
+		r := console.NewRunner(1)
 		for _, line := range strings.Split(text, "\n") {
 			// Ignore errors. Some lines are meant to fail, and other tests check each script.
 			r.Run(line)
@@ -62,7 +63,7 @@ func TestOpeningRecovers(t *testing.T) {
 		{"broker crash 101", "broker start 101"},
 		{"producer set p1 rate=30/s", "producer set p1 rate=3/s"},
 	} {
-		r := script.NewStandalone(1)
+		r := console.NewRunner(1)
 		for _, line := range strings.Split(script.Opening+"\n"+lines[0]+"\nadvance 10m\n"+lines[1]+"\nadvance 90m\nexpect lag billing <=30", "\n") {
 			if _, err := r.Run(line); err != nil {
 				t.Errorf("after the fault %q, the line %s failed: %v", lines[0], line, err)
@@ -156,7 +157,7 @@ func shownClusters(t *testing.T) map[string]string {
 	for _, n := range course.Nights() {
 		all["night "+n.Name+" repaired"] = scriptOf(n.Start, n.Ways[0].Lines)
 	}
-	for _, file := range []string{"run.ts", "comparisons.ts"} {
+	for _, file := range []string{"run-dialog.ts", "comparisons.ts"} {
 		for i, text := range scriptsIn(t, "../../ui/run/"+file) {
 			all[fmt.Sprint(file, " ", i+1)] = text
 		}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/a-h/templ"
 
+	"partita/engine/console"
 	"partita/engine/script"
 	"partita/web/site/i18n"
 )
@@ -41,7 +42,7 @@ func Script(l i18n.Lang) ScriptView {
 		v.Syntax = append(v.Syntax, l.Translate(rule))
 	}
 	used := anchors{}
-	for _, s := range script.Reference() {
+	for _, s := range console.Reference() {
 		section := ScriptSection{ID: used.add("on " + i18n.English.Translate(s.Title)), Title: l.Translate(s.Title), Settings: s.Settings}
 		for _, m := range s.Meanings {
 			section.Entries = append(section.Entries, ScriptEntry{used.add(m.Name), m.Name, strings.TrimPrefix(m.Example, m.Name), l.Translate(m.Text), l.Translate(m.Kafka)})

@@ -10,6 +10,7 @@ import (
 	"partita/engine/explain/frame"
 	"partita/engine/kafka/protocol"
 	"partita/engine/room"
+	"partita/engine/room/full"
 	"partita/web/site/i18n"
 )
 
@@ -35,7 +36,7 @@ func TestTourKeys(t *testing.T) {
 // records, the consumer would leave the picture on a phone.
 func TestTourKeepsItsShape(t *testing.T) {
 	for _, later := range []string{"", "\nadvance 1s", "\nadvance 10m"} {
-		r, err := room.New(room.Config{Code: "playground", Seed: 1, Script: TourScript(i18n.English) + later})
+		r, err := room.New(room.Config{Features: full.Features(), Code: "playground", Seed: 1, Script: TourScript(i18n.English) + later})
 		if err != nil {
 			t.Fatal(err)
 		}

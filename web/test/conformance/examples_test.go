@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"partita/engine/room"
+	"partita/engine/room/full"
 	"partita/web/site/page"
 )
 
@@ -108,7 +109,7 @@ func TestExamples(t *testing.T) {
 			}
 			text, err := os.ReadFile(runs[0])
 			must(t, err)
-			replay, err := room.New(room.Config{Code: "playground", Script: string(text)})
+			replay, err := room.New(room.Config{Features: full.Features(), Code: "playground", Script: string(text)})
 			must(t, err)
 			if result := replay.Script(0, "expect topic orders partitions=3 records=0")[0]; result.Error != "" {
 				t.Errorf("the saved run: %s", result.Error)

@@ -15,9 +15,10 @@ import (
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kgo"
 
+	"partita/engine/console"
 	"partita/engine/console/shell"
+
 	kafkatools "partita/engine/console/tools"
-	"partita/engine/script"
 	"partita/web/live/host"
 	"partita/web/monitor/client"
 	"partita/web/monitor/poller/pollertest"
@@ -333,7 +334,7 @@ func remoteTools(t *testing.T, at *target) func(line string) string {
 	return func(line string) string {
 		var printed strings.Builder
 		console := kafkatools.Console{Cluster: c.ForTools(timeoutContext(t)), Clients: c.Clients(timeoutContext(t), nil, &printed),
-			Limits: script.LocalShellLimits,
+			Limits: console.LocalShellLimits,
 			Print:  func(line string) bool { printed.WriteString(line + "\n"); return true },
 			ReadFile: func(name string) (string, error) {
 				text, err := os.ReadFile(name)
@@ -365,7 +366,7 @@ func roomTools(t *testing.T, at *target) func(line string) string {
 // simulatedTools returns a function that runs a command line in a simulated cluster with the test clusters'
 // settings. The clock advances by one second after each line.
 func simulatedTools(t *testing.T) func(line string) string {
-	r, cluster := script.NewStandalone(1), "cluster brokers=1"
+	r, cluster := console.NewRunner(1), "cluster brokers=1"
 	for _, s := range settings {
 		cluster += " " + s.Name + "=" + s.Value
 	}

@@ -1,4 +1,4 @@
-package pattern
+package regex
 
 import (
 	"regexp"
@@ -27,8 +27,8 @@ func TestMatchesAsRegexpDoes(t *testing.T) {
 }
 
 func TestRefuses(t *testing.T) {
-	for _, s := range []string{"(", ")", "a)", "(a", "[a", "[", "*", "+a", "a**", "a{", "a{2", "a{3,2}", "a{,2}", "a{1001}", `\`, `a\`, `\b`, `\1`, `\pL`, `\Qa\E`,
-		"(?i)a", "(?=a)", "(?!a)", "(?P<n>a)", "[b-a]", "[[:alpha:]]", "((a{100}){100}){100}", "?", "{0}", "a|{2}"} {
+	for _, s := range []string{"(", ")", "a)", "(a", "[a", "[", "*", "+a", "a**", "a{3,2}", "a{1001}", `\`, `a\`, `\b`, `\1`, `\pL`, `\Qa\E`,
+		"(?i)a", "(?=a)", "(?!a)", "(?P<n>a)", "[b-a]", "((a{100}){100}){100}", "?", "{0}", "a|{2}"} {
 		if Compile(s) != nil {
 			t.Errorf("Compile(%q) succeeded, want nil", s)
 		}
@@ -60,8 +60,8 @@ func TestEvilPatternsCostLittle(t *testing.T) {
 		if took := after.TotalAlloc - before.TotalAlloc; took > 4<<20 {
 			t.Errorf("%s: compiling and matching allocated %d bytes, want at most 4 MiB", name, took)
 		}
-		if most := maxPattern * 250; p.Work(strings.Repeat("a", 249)) > most {
-			t.Errorf("%s: matching the longest topic name takes %d steps, want at most 250 * maxPattern", name, p.Work(strings.Repeat("a", 249)))
+		if most := maxSize * 250; p.Work(strings.Repeat("a", 249)) > most {
+			t.Errorf("%s: matching the longest topic name takes %d steps, want at most 250 * maxSize", name, p.Work(strings.Repeat("a", 249)))
 		}
 	}
 	if !Compile("[" + strings.Repeat("a-z", 5000) + "]+").Match("orders") {
@@ -69,7 +69,7 @@ func TestEvilPatternsCostLittle(t *testing.T) {
 	}
 }
 
-func FuzzPattern(f *testing.F) {
+func FuzzRegex(f *testing.F) {
 	f.Add("(a|b)*[^c-d]{1,2}$", "abx")
 	f.Add(`\d+\.?`, "12.")
 	f.Fuzz(func(t *testing.T, s, name string) {
@@ -83,4 +83,21 @@ func FuzzPattern(f *testing.F) {
 			t.Errorf("pattern %q on name %q: got match=%v, but package regexp says the opposite", s, name, p.Match(name))
 		}
 	})
+}
+
+func TestFind(t *testing.T) {
+	for _, c := range []struct {
+		expression, text string
+		from, start, end int
+	}{
+		{"a|ab", "xab", 0, 1, 3},
+		{"^a", "aa", 0, 0, 1},
+		{"^a", "aa", 1, -1, -1},
+		{"^a|b", "aab", 1, 2, 3},
+		{"a$", "aa", 1, 1, 2},
+	} {
+		if start, end := Compile(c.expression).Find(c.text, c.from); start != c.start || end != c.end {
+			t.Errorf("%q in %q from %d: got %d to %d, want %d to %d", c.expression, c.text, c.from, start, end, c.start, c.end)
+		}
+	}
 }

@@ -1,4 +1,4 @@
-package room
+package full
 
 import (
 	"strings"

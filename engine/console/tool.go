@@ -1,6 +1,9 @@
-package script
+package console
 
 import (
+	"cmp"
+	"strconv"
+
 	"partita/engine/base/texts"
 	"partita/engine/client"
 	"partita/engine/cluster"
@@ -8,53 +11,43 @@ import (
 	"partita/engine/console/tools"
 	"partita/engine/kafka/batch"
 	"partita/engine/kafka/protocol"
+	"partita/engine/script"
 	"partita/engine/sim"
 )
 
-// runTool runs one of Kafka's tools (package tools) against the world. It records the command if the command may
-// have changed the world.
-func (r *Runner) runTool(c *shell.Command) {
-	if !r.check(tools.InlineFile(c)) {
+// runTool runs one of Kafka's tools (package tools) against the runner's world.
+func runTool(r *script.Runner, c *shell.Command) {
+	if !r.Check(tools.InlineFile(c)) {
 		return
 	}
-	console := tools.Console{Cluster: toolWorld{r}, Model: toolWorld{r}, MaxOutput: r.MaxOutput,
+	world := toolWorld{r, &script.ToolEffect{}}
+	console := tools.Console{Cluster: world, Model: world, MaxOutput: r.MaxOutput,
 		Hint: func(kind, name string) string {
 			if kind == "group" {
-				return r.noGroup(name)
+				return r.NoGroup(name)
 			}
-			return r.noTopic(name)
+			return r.NoTopic(name)
 		},
 	}
 	if r.Participant {
-		console.ReadOnly = ForPresenters
+		console.ReadOnly = script.ForPresenters
 	}
-	line := c.String()
-	if !r.checkLineLength(line) {
-		return
-	}
-	r.World.BeginLine(line)
-	before := r.World.Engine().Digest()
-	sent, err := console.RunCommand(c)
-	r.check(err)
-	if r.measured { // the test has recorded its own lines
-		r.World.EndLine(false)
-		r.measured, r.looked = false, false
-		return
-	}
-	moved := r.World.Engine().Digest() != before // even a read can change the cluster: FindCoordinator may create a topic
-	touched, partly := sent || moved, r.err != nil && (sent && moved && !r.Participant || r.produced)
-	r.World.EndLine(touched && r.err == nil || partly)
-	r.produced, r.looked = false, !touched
-	if partly { // the tool changed some groups or topics and failed for others
-		r.recordEdit("fails " + line)
-	} else if touched && r.err == nil {
-		r.recordEdit(line)
-	}
+	r.RunTool(c.String(), func() script.ToolEffect {
+		sent, err := console.RunCommand(c)
+		world.did.Sent = sent
+		r.Check(err)
+		return *world.did
+	})
 }
+
+func itoa(n int64) string { return strconv.FormatInt(n, 10) }
 
 // toolWorld implements tools.Cluster and tools.Model for a world. Time does not advance while a tool runs. So
 // where the Java client would retry later, the tool fails with an explanation.
-type toolWorld struct{ r *Runner }
+type toolWorld struct {
+	r   *script.Runner
+	did *script.ToolEffect
+}
 
 func (w toolWorld) Connect() (int32, error) {
 	for _, b := range w.r.World.Engine().Brokers(nil) {
@@ -62,7 +55,7 @@ func (w toolWorld) Connect() (int32, error) {
 			return b.ID, nil
 		}
 	}
-	return 0, refusal(texts.Say("No broker answers. Kafka's own tool would retry until a broker does."))
+	return 0, texts.Refusal(texts.Say("No broker answers. Kafka's own tool would retry until a broker does."))
 }
 
 func (w toolWorld) Ask(calls []tools.Call) {
@@ -107,48 +100,40 @@ func (w toolWorld) Produce(p *tools.Production, records []tools.Record) error {
 	r := w.r
 	cfg, process := sim.ConsoleConfig(), p.Process
 	for _, s := range p.Settings {
-		r.check(cfg.Set(s.Name, s.Value))
+		r.Check(cfg.Set(s.Name, s.Value))
 		if process != "" {
 			process += " " + s.Name + "=" + s.Value
 		}
 	}
-	if r.check(cfg.Check()); cfg.TransactionalID != "" {
-		r.fail("Cannot perform a 'send' before completing a call to initTransactions when transactions are enabled.")
+	if r.Check(cfg.Check()); cfg.TransactionalID != "" {
+		r.Fail("Cannot perform a 'send' before completing a call to initTransactions when transactions are enabled.")
 	}
 	if r.Participant && !endsSoon(&cfg) {
-		r.fail(texts.Say("Participants cannot make a producer wait longer, or retry sooner, than it does by default."))
+		r.Fail(texts.Say("Participants cannot make a producer wait longer, or retry sooner, than it does by default."))
 	}
-	t := r.writableTopic(p.Topic)
+	t := r.WritableTopic(p.Topic)
 	if t != nil && p.Partition >= 0 {
-		r.number("partition", itoa(int64(p.Partition)), 0, int64(t.Partitions)-1)
+		r.Number("partition", itoa(int64(p.Partition)), 0, int64(t.Partitions)-1)
 	}
 	if r.Participant && len(records) > maxParticipantRecords {
-		r.fail(texts.Say("Participants can send at most {0} records with one command.", itoa(maxParticipantRecords)))
+		r.Fail(texts.Say("Participants can send at most {0} records with one command.", itoa(maxParticipantRecords)))
 	}
-	if !r.mayWrite() || len(records) == 0 {
-		return r.err
+	if !r.MayWrite() || len(records) == 0 {
+		return r.Err()
 	}
 	producer, err := r.World.StartConsole(process, cfg)
-	r.produced = r.check(err)
-	for i := 0; i < len(records) && r.err == nil; i++ {
-		if rec := &records[i]; r.check(r.World.SendBy(producer, p.Topic, protocol.Partition(p.Partition), rec.Key, rec.Value, -1)) && r.Sent != nil {
+	w.did.Produced = r.Check(err)
+	for i := 0; i < len(records) && r.Err() == nil; i++ {
+		if rec := &records[i]; r.Check(r.World.SendBy(producer, p.Topic, protocol.Partition(p.Partition), rec.Key, rec.Value, -1)) && r.Sent != nil {
 			r.Sent(rec.Key, rec.Value)
 		}
 	}
-	return r.err
+	return r.Err()
 }
 
-func (w toolWorld) NewProcess() string {
-	w.r.processes++
-	return itoa(w.r.processes)
-}
+func (w toolWorld) NewProcess() string { return itoa(w.r.NewProcess()) }
 
-func (w toolWorld) Decompress(batches []byte) []byte {
-	if w.r.Open == nil {
-		return batches
-	}
-	return w.r.Open(batches)
-}
+func (w toolWorld) Decompress(batches []byte) []byte { return w.r.Decompress(batches) }
 
 func (w toolWorld) Quorum() (tools.Quorum, error) {
 	now := w.r.World.Engine().Quorum()
@@ -171,7 +156,7 @@ func (w toolWorld) Endpoints(fenced bool) (id string, list []tools.Endpoint, err
 			list = append(list, tools.Endpoint{ID: b.ID, Rack: b.Rack, Fenced: b.Fenced})
 		}
 	}
-	return protocol.ClusterID(or(w.r.Cluster, "script")), list, nil
+	return protocol.ClusterID(cmp.Or(w.r.Cluster, "script")), list, nil
 }
 
 func (w toolWorld) APIs(broker int32) ([]tools.API, error) {
@@ -218,9 +203,9 @@ func (w toolWorld) Explain(code protocol.Code) string {
 	case w.r.World.RefusedForMemory():
 		return texts.Fill(cluster.NoMemory)
 	case code == protocol.PolicyViolation:
-		return w.r.limitMessage()
+		return w.r.TopicLimitPhrase()
 	case code.Retriable() && code != protocol.UnknownTopicOrPartition:
-		return notNow
+		return script.NotNow
 	}
 	return ""
 }

@@ -1,11 +1,39 @@
-package room
+package full
 
 import (
 	"strconv"
 	"strings"
 
+	"partita/engine/console"
 	"partita/engine/explain/remedy"
+	"partita/engine/room"
+	"partita/engine/script"
 )
+
+// trials implements room.Trials.
+type trials struct{ *remedy.Set }
+
+func startTrials(r *script.Runner) room.Trials {
+	if set := console.Trials(r, remedy.Options{Promises: true}); set != nil {
+		return trials{set}
+	}
+	return nil
+}
+
+func (t trials) Add(lines string) (id int, err error) {
+	if err := t.Set.Add(lines); err != nil {
+		return 0, err
+	}
+	for _, result := range t.Set.Report().Results {
+		id = max(id, result.ID)
+	}
+	return id, nil
+}
+
+func (t trials) Report() string {
+	report := t.Set.Report()
+	return encodeReport(&report)
+}
 
 // Separators of the answer to "helps more". They are ASCII's record and unit separators, because scripts contain
 // tabs and newlines.

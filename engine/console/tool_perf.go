@@ -1,12 +1,14 @@
-package script
+package console
 
 import (
+	"cmp"
 	"strings"
 
 	"partita/engine/base/texts"
 	"partita/engine/console/tools"
 	"partita/engine/kafka/batch"
 	"partita/engine/kafka/protocol"
+	"partita/engine/script"
 	"partita/engine/sim"
 )
 
@@ -15,7 +17,7 @@ import (
 
 // measurement is a running performance test.
 type measurement struct {
-	*Runner
+	*script.Runner
 	began  protocol.Time
 	worked int64 // the world's work at the start
 }
@@ -23,11 +25,12 @@ type measurement struct {
 // measurementMs is the longest performance test, in simulated time.
 const measurementMs = 30 * 60_000
 
-func (r *Runner) beginMeasurement() *measurement {
-	if r.Live || r.inTrial {
-		r.fail(texts.Say("A performance test needs a clock that it can advance, as in the playground. To put load on this cluster, use: {0}", "producer add p9 topic=orders rate=1000/s"))
+func (w toolWorld) beginMeasurement() *measurement {
+	r := w.r
+	if r.Live || r.InTrial {
+		r.Fail(texts.Say("A performance test needs a clock that it can advance, as in the playground. To put load on this cluster, use: {0}", "producer add p9 topic=orders rate=1000/s"))
 	}
-	r.measured = true
+	w.did.Scripted = true
 	return &measurement{r, r.World.Now(), r.World.Worked()}
 }
 
@@ -35,51 +38,48 @@ func (m *measurement) elapsed() int64 { return int64(m.World.Now() - m.began) }
 
 // do runs a script command, unless the test has failed.
 func (m *measurement) do(words ...string) bool {
-	if m.err == nil {
-		m.runScriptCommand(joinWords(words))
+	if m.Err() == nil {
+		m.RunCommand(script.JoinWords(words))
 	}
-	return m.err == nil
+	return m.Err() == nil
 }
 
 // finish removes the test's client, even after an error.
 func (m *measurement) finish(noun, name string) error {
-	err := m.err
-	m.err = nil
-	if m.do(noun, "remove", name); err != nil {
-		m.err = err
-	}
-	return m.err
+	err := m.RunPart(func() {}) // takes the test's error, so that the next command runs
+	m.do(noun, "remove", name)
+	return cmp.Or(err, m.Err())
 }
 
 // tick advances time by a millisecond, and reports whether the test can go on.
 func (m *measurement) tick() bool {
 	to := m.World.Now().Plus(1)
-	if m.err == nil && (m.World.Advance(to, m.budget()) < to || m.elapsed() > measurementMs || m.World.Worked()-m.worked > int64(m.budget())) {
-		m.fail(texts.Say("This test takes too long here. Ask for fewer records."))
+	if m.Err() == nil && (m.World.Advance(to, m.Budget()) < to || m.elapsed() > measurementMs || m.World.Worked()-m.worked > int64(m.Budget())) {
+		m.Fail(texts.Say("This test takes too long here. Ask for fewer records."))
 	}
-	return m.err == nil
+	return m.Err() == nil
 }
 
 // MeasureProducer assumes that records are acknowledged in the order of their creation. The average latency does not
 // depend on that order.
 func (w toolWorld) MeasureProducer(l *tools.Load) (result tools.Measured, err error) {
 	const name, fastest = "perf-producer-client", sim.MaxRate / 1000
-	m, rate := w.r.beginMeasurement(), min(l.Rate, fastest)
+	m, rate := w.beginMeasurement(), min(l.Rate, fastest)
 	if rate < 0 {
 		rate = fastest
 	}
 	// Each whole millisecond before lastMs creates its share of the records, and the last one creates the rest.
 	lastMs := (l.Records*1000 + rate - 1) / rate
 	rest := l.Records - (lastMs-1)*rate/1000
-	words := []string{"producer", "add", name, "topic=" + l.Topic, "rate=" + itoa(rate) + "/s", "value=" + strings.Repeat("x", int(min(l.Size, maxValue)))}
+	words := []string{"producer", "add", name, "topic=" + l.Topic, "rate=" + itoa(rate) + "/s", "value=" + strings.Repeat("x", int(min(l.Size, script.MaxValue)))}
 	for _, s := range l.Settings {
 		words = append(words, s.Name+"="+s.Value)
 	}
-	if l.Size > maxValue {
-		m.fail(texts.Say("{0} can have at most 1024 bytes.", "--record-size"))
+	if l.Size > script.MaxValue {
+		m.Fail(texts.Say("{0} can have at most 1024 bytes.", "--record-size"))
 	}
-	if m.writableTopic(l.Topic); !m.do(words...) {
-		return result, m.err
+	if m.WritableTopic(l.Topic); !m.do(words...) {
+		return result, m.Err()
 	}
 	p := m.World.Producer(name)
 	for m.elapsed() < lastMs || p.Sent()+p.Failed() < l.Records && m.elapsed() <= lastMs+p.Config().DeliveryTimeoutMs {
@@ -97,19 +97,19 @@ func (w toolWorld) MeasureProducer(l *tools.Load) (result tools.Measured, err er
 		}
 	}
 	if result.Records < l.Records {
-		m.fail(texts.Say("{0} of {1} records were not acknowledged.", itoa(l.Records-result.Records), itoa(l.Records)))
+		m.Fail(texts.Say("{0} of {1} records were not acknowledged.", itoa(l.Records-result.Records), itoa(l.Records)))
 	}
 	return result, m.finish("producer", name)
 }
 
 func (w toolWorld) MeasureConsumer(s *tools.Consumption) (result tools.Measured, err error) {
 	const name = "perf-consumer-client"
-	m, reset := w.r.beginMeasurement(), "latest"
+	m, reset := w.beginMeasurement(), "latest"
 	if s.FromBeginning {
 		reset = "earliest"
 	}
 	if !m.do("consumer", "add", name, "group="+s.Group, "topics="+strings.Join(s.Topics, ","), "process=0", "auto.offset.reset="+reset) {
-		return result, m.err
+		return result, m.Err()
 	}
 	c := m.World.Consumer(name)
 	for heard := int64(0); result.Records < int64(s.MaxOutput) && m.elapsed()-heard < s.IdleMs && m.tick(); result.Ms = m.elapsed() {
@@ -120,18 +120,18 @@ func (w toolWorld) MeasureConsumer(s *tools.Consumption) (result tools.Measured,
 			result.Records, heard = c.Processed(), m.elapsed()
 		}
 	}
-	result.Bytes = m.estimateBytes(s.Topics, result.Records)
+	result.Bytes = w.estimateBytes(s.Topics, result.Records)
 	return result, m.finish("consumer", name)
 }
 
 // estimateBytes returns the size of the keys and values of n records, from the first records of each partition.
-func (r *Runner) estimateBytes(topics []string, n int64) int64 {
-	e, bytes, records := r.World.Engine(), int64(0), int64(0)
+func (w toolWorld) estimateBytes(topics []string, n int64) int64 {
+	e, bytes, records := w.r.World.Engine(), int64(0), int64(0)
 	for _, name := range topics {
 		t, _ := e.Topic(name)
 		for p := range protocol.Partition(t.Partitions) {
 			v, _ := e.Partition(t.ID, p)
-			it := batch.Records(toolWorld{r}.Decompress(e.Peek(t.ID, p, v.LogStart, 1)))
+			it := batch.Records(w.Decompress(e.Peek(t.ID, p, v.LogStart, 1)))
 			for in := (batch.Record{}); it.Next(&in); records++ {
 				bytes += int64(len(in.Key) + len(in.Value))
 			}

@@ -1,16 +1,17 @@
-package script
+package console
 
 import (
 	"strings"
 	"testing"
 
 	"partita/engine/base/texts"
-	"partita/engine/console/shell"
+	"partita/engine/script"
+	"partita/engine/script/cmdline"
 )
 
 // TestShellRunIsReplayed checks that "show script" repeats a run without the variables and files that it used.
 func TestShellRunIsReplayed(t *testing.T) {
-	r := NewStandalone(1)
+	r := NewRunner(1)
 	runAll(t, r, "T=orders; for t in $T clicks; do topic create $t partitions=3; done",
 		"printf 'a:it'\\''s\\nb:$T\\n' > records; kafka-console-producer --topic $T --reader-property parse.key=true \\\n --reader-property key.separator=: < records",
 		"sleep 1 && send $T 'a;' key=\"k 1\" && send $T '|'; advance 1s",
@@ -19,8 +20,8 @@ func TestShellRunIsReplayed(t *testing.T) {
 	if got := runAll(t, r, "kcat -C -t $T -K = | sort"); got != "=|\na=it's\nb=$T\nk 1=a;" {
 		t.Errorf("the topic has the records %q", got)
 	}
-	again, text := NewStandalone(1), runAll(t, r, "show script")
-	runAll(t, again, SplitLines(text, 99)...)
+	again, text := NewRunner(1), runAll(t, r, "show script")
+	runAll(t, again, script.SplitLines(text, 99, New())...)
 	if got, want := runAll(t, again, "digest"), runAll(t, r, "digest"); got != want {
 		t.Errorf("this script has the digest %s, want %s:\n%s", got, want, text)
 	}
@@ -29,9 +30,9 @@ func TestShellRunIsReplayed(t *testing.T) {
 // TestEachProducerHasItsOwnPartition checks that the lines typed into one producer stay in one partition, even
 // between the lines of other producers, and that different producers choose different partitions.
 func TestEachProducerHasItsOwnPartition(t *testing.T) {
-	r := NewStandalone(1)
+	r := NewRunner(1)
 	runAll(t, r, "topic create typed partitions=8", "topic create piped partitions=8")
-	if _, err := r.Run("kafka-console-producer --topic typed"); err == nil || r.Sequel().Kind != shell.Reading {
+	if _, err := r.Run("kafka-console-producer --topic typed"); err == nil || r.Sequel().Kind != cmdline.Reading {
 		t.Fatalf("got the error %v and the sequel %+v, want a producer that waits for lines", err, r.Sequel())
 	}
 	typing := r.Sequel().Text
@@ -49,7 +50,7 @@ func TestEachProducerHasItsOwnPartition(t *testing.T) {
 
 // TestShellKeepsRights checks that the shell's syntax does not get a participant past rights and limits.
 func TestShellKeepsRights(t *testing.T) {
-	r := NewStandalone(1)
+	r := NewRunner(1)
 	runAll(t, r, "topic create orders")
 	r.Participant, r.Live = true, true
 	for line, want := range map[string]string{
@@ -74,10 +75,10 @@ func TestShellKeepsRights(t *testing.T) {
 
 // TestQuotedNamesAreData checks that a name which a Kafka client has chosen cannot add a command to a line.
 func TestQuotedNamesAreData(t *testing.T) {
-	r := NewStandalone(1)
+	r := NewRunner(1)
 	runAll(t, r, "topic create orders", "A=1")
 	for _, name := range []string{"a;", "|", "&&", "$A", "$A $(topic delete orders)", `\`} {
-		l := Line{Words: []string{"send", "orders", name}}
+		l := script.Line{Words: []string{"send", "orders", name}}
 		runAll(t, r, l.String(), "advance 1s")
 		if got := runAll(t, r, "kcat -C -t orders -o -1"); got != name {
 			t.Errorf("%s sent the value %q, want %q", l.String(), got, name)
@@ -87,7 +88,7 @@ func TestQuotedNamesAreData(t *testing.T) {
 
 // TestProducersAreLimited checks that producers which cannot finish do not pile up, and that finished ones do not count.
 func TestProducersAreLimited(t *testing.T) {
-	r := NewStandalone(1)
+	r := NewRunner(1)
 	runAll(t, r, "topic create orders")
 	const many = "for i in {1..200}; do echo $i | kafka-console-producer --topic orders; done"
 	runAll(t, r, many)
@@ -100,7 +101,7 @@ func TestProducersAreLimited(t *testing.T) {
 // TestNamesForgeNothing checks that a group's name can add neither a line to a tool's output nor a key press to a
 // command that users paste.
 func TestNamesForgeNothing(t *testing.T) {
-	r := NewStandalone(1)
+	r := NewRunner(1)
 	runAll(t, r, "topic create orders", `kafka-consumer-groups --reset-offsets --group $'a\nb' --topic orders --to-latest --execute`)
 	if got := runAll(t, r, "kafka-consumer-groups --list"); got != `a\nb` {
 		t.Errorf("the list of groups is %q, want one line", got)
@@ -112,12 +113,12 @@ func TestNamesForgeNothing(t *testing.T) {
 
 // TestToolsBoundTheirPatterns checks that a tool refuses selections whose cost is a product of their parts.
 func TestToolsBoundTheirPatterns(t *testing.T) {
-	r := NewStandalone(1)
+	r := NewRunner(1)
 	runAll(t, r, "for i in {1..60}; do topic create "+strings.Repeat("a", 240)+"$i; done")
 	r.MaxOutput = 1 << 20 // as on a server
 	for _, line := range []string{
 		"kafka-get-offsets --topic " + strings.Repeat("a", 32_000) + " --partitions " + strings.Repeat(",", 32_000),
-		"kafka-topics --list --topic '((a?){30}){30}'",
+		"kafka-topics --list --topic '(?:(?:a?){30}){30}'",
 	} {
 		if _, err := r.Run(line); err == nil || !strings.Contains(err.Error(), "too much work") {
 			t.Errorf("%.60s: got the error %v, want a refusal", line, err)
@@ -127,7 +128,7 @@ func TestToolsBoundTheirPatterns(t *testing.T) {
 
 // TestResetHasLimitedRows names many groups that do not exist, for a topic with many partitions.
 func TestResetHasLimitedRows(t *testing.T) {
-	r := NewStandalone(1)
+	r := NewRunner(1)
 	runAll(t, r, "topic create wide partitions=3000")
 	_, err := r.Run(`kafka-consumer-groups --reset-offsets --topic wide --to-earliest --dry-run $(printf ' --group g%s' {1..20})`)
 	if err == nil || !strings.Contains(err.Error(), "more than 50000 rows") {

@@ -1,11 +1,9 @@
-package script
+package console
 
 import (
 	"strings"
 
 	"partita/engine/console/shell"
-	"partita/engine/kafka/protocol"
-	"partita/engine/sim"
 )
 
 // Entry is one line of a script file together with its recorded output. In the file, the output follows the line
@@ -71,23 +69,4 @@ func (e *Entry) Differs(printed string) (now, had string, differs bool) {
 		return lines[i]
 	}
 	return at(a), at(b), true
-}
-
-// maxHistoryBytes is the memory limit for the timeline of a standalone runner.
-const maxHistoryBytes = 8 << 20
-
-// LatencyMs is the one-way latency between simulated clients and the brokers until a script sets another one. It
-// is the same in a page, in "partita run" and in the checks of lessons, so that one script gives one run.
-const LatencyMs = 10
-
-// newWorld returns the empty world in which a script begins.
-func newWorld(seed uint64) *sim.World { return sim.New(sim.Config{Seed: seed, LatencyMs: LatencyMs}) }
-
-// NewStandalone returns a runner with an empty world. The world records its timeline and generates event
-// sentences.
-func NewStandalone(seed uint64) *Runner {
-	r := &Runner{World: newWorld(seed)}
-	r.World.OnNote = func(protocol.Time, sim.Tone, string) {}
-	r.Record(maxHistoryBytes, func() any { return nil }, func(any) {})
-	return r
 }

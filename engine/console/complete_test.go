@@ -1,4 +1,4 @@
-package script_test
+package console_test
 
 import (
 	"slices"
@@ -6,13 +6,14 @@ import (
 	"testing"
 
 	"partita/engine/base/texts"
+	"partita/engine/console"
 	"partita/engine/script"
 	"partita/engine/sim"
 )
 
 // completions returns the completion candidates for a line, without their hints.
 func completions(r *script.Runner, line string) (list []string) {
-	_, all := r.Complete(line)
+	_, all := console.Complete(r.World, line)
 	for _, c := range all {
 		list = append(list, c.Text)
 	}
@@ -20,7 +21,7 @@ func completions(r *script.Runner, line string) (list []string) {
 }
 
 func TestComplete(t *testing.T) {
-	r := &script.Runner{World: sim.New(sim.Config{Seed: 1})}
+	r := &script.Runner{Console: console.New(), World: sim.New(sim.Config{Seed: 1})}
 	for _, line := range []string{"topic create orders partitions=3", "topic create notes", "producer add p1 topic=orders rate=1/s",
 		"consumer add c1 group=billing topics=orders", "consumer add c2 group=audit topics=orders", "advance 5s", "producer add t1 topic=orders transactional.id=tx rate=1/s transaction=2", "advance 5s"} {
 		if _, err := r.Run(line); err != nil {
@@ -120,7 +121,7 @@ func TestComplete(t *testing.T) {
 			t.Errorf("completing %q: got %q, want %q", line, got, list)
 		}
 	}
-	if word, all := r.Complete("producer add p2 lin"); word != "lin" || len(all) != 1 || !strings.HasSuffix(texts.Plain(all[0].Hint), "before it is sent. Default: 5") {
+	if word, all := console.Complete(r.World, "producer add p2 lin"); word != "lin" || len(all) != 1 || !strings.HasSuffix(texts.Plain(all[0].Hint), "before it is sent. Default: 5") {
 		t.Errorf("got word %q and candidates %v, want the word lin and one candidate with its meaning and its default", word, all)
 	}
 	if digest := r.World.Engine().Digest(); digest == 0 {
@@ -130,7 +131,7 @@ func TestComplete(t *testing.T) {
 
 // TestToolHelp checks that each tool prints a help text, and that the text describes every flag that it lists.
 func TestToolHelp(t *testing.T) {
-	r := &script.Runner{World: sim.New(sim.Config{Seed: 1})}
+	r := &script.Runner{Console: console.New(), World: sim.New(sim.Config{Seed: 1})}
 	for _, tool := range []string{"kafka-topics", "kafka-configs", "kafka-consumer-groups", "kafka-console-producer", "kafka-console-consumer", "kafka-leader-election", "kafka-transactions", "kcat"} {
 		text, err := r.Run(tool + " --help")
 		if err != nil || !strings.HasPrefix(text, tool+": ") {
@@ -151,12 +152,12 @@ func FuzzComplete(f *testing.F) {
 	for _, line := range []string{"consumer add c1 a=", "kafka-topics --topic", "echo a | kcat -t", "\"", "topic config orders a=b,", "kcat -P <<< 'a' -t", "send o \"a\\\" b\"x"} {
 		f.Add(line)
 	}
-	r := &script.Runner{World: sim.New(sim.Config{Seed: 1})}
+	r := &script.Runner{Console: console.New(), World: sim.New(sim.Config{Seed: 1})}
 	if _, err := r.Run("topic create orders"); err != nil {
 		f.Fatal(err)
 	}
 	f.Fuzz(func(t *testing.T, line string) {
-		word, list := r.Complete(line)
+		word, list := console.Complete(r.World, line)
 		for _, c := range list {
 			if !strings.HasPrefix(c.Text, word) || !strings.HasSuffix(line, word) {
 				t.Fatalf("completing %q: got word %q and candidate %q, want a word that ends the line and begins the candidate", line, word, c.Text)

@@ -1,15 +1,17 @@
-package script
+package console
 
 import (
 	"slices"
 	"strings"
 	"testing"
+
+	"partita/engine/script"
 )
 
 // TestPartlyDoneToolLine runs a Kafka tool that changes one group and fails for another. The timeline must record
 // that line. A line that failed without any change must not be recorded.
 func TestPartlyDoneToolLine(t *testing.T) {
-	r := NewStandalone(1)
+	r := NewRunner(1)
 	for _, line := range []string{"topic create orders", "consumer add c1 group=busy topics=orders", "advance 10s"} {
 		if _, err := r.Run(line); err != nil {
 			t.Fatal(err)
@@ -29,7 +31,7 @@ func TestPartlyDoneToolLine(t *testing.T) {
 }
 
 // runAll runs lines that must succeed, and returns the output of the last line.
-func runAll(t *testing.T, r *Runner, lines ...string) (out string) {
+func runAll(t *testing.T, r *script.Runner, lines ...string) (out string) {
 	t.Helper()
 	for _, line := range lines {
 		var err error
@@ -43,7 +45,7 @@ func runAll(t *testing.T, r *Runner, lines ...string) (out string) {
 // TestReadInsideAbortedTransaction checks that read_committed hides an aborted transaction that began before the
 // first offset of the read.
 func TestReadInsideAbortedTransaction(t *testing.T) {
-	r := NewStandalone(1)
+	r := NewRunner(1)
 	runAll(t, r, "topic create orders partitions=1", "producer add p1 topic=orders rate=0 transactional.id=t", "advance 2s",
 		"producer begin p1", "producer send p1 aborted-0", "advance 1s", "producer send p1 aborted-1", "advance 1s", "producer abort p1", "advance 1s",
 		"producer begin p1", "producer send p1 kept", "advance 1s", "producer commit p1", "advance 1s", "group reset g orders-0 1")
@@ -64,7 +66,7 @@ func TestReadInsideAbortedTransaction(t *testing.T) {
 // cut off again.
 func TestCutOutputIsNotCommitted(t *testing.T) {
 	for _, line := range []string{"kafka-console-consumer --from-beginning --timeout-ms 1", "kafka-console-share-consumer"} {
-		r, long := NewStandalone(1), strings.Repeat("x", 200)
+		r, long := NewRunner(1), strings.Repeat("x", 200)
 		line += " --topic orders --group g"
 		runAll(t, r, "topic create orders partitions=1", "share add s group=other topics=orders", "group config g share.auto.offset.reset=earliest",
 			"send orders short", "send orders "+long, "advance 10s")
@@ -80,7 +82,7 @@ func TestCutOutputIsNotCommitted(t *testing.T) {
 // TestToolsRejectAmbiguousChanges checks that the tools reject command lines that would delete or move more than
 // the user has asked for.
 func TestToolsRejectAmbiguousChanges(t *testing.T) {
-	r := NewStandalone(1)
+	r := NewRunner(1)
 	runAll(t, r, "topic create offset partitions=1", "send offset a", "send offset b", "advance 1s")
 	for line, want := range map[string]string{
 		`kafka-delete-records --offset-json-file '{"partitions":[{"topic":"offset","partition":0}]}'`:                      `and "offset"`,
@@ -99,7 +101,7 @@ func TestToolsRejectAmbiguousChanges(t *testing.T) {
 
 // TestGroupResetMatchesTool checks that "group reset" and --reset-offsets commit the same offsets.
 func TestGroupResetMatchesTool(t *testing.T) {
-	r := NewStandalone(1)
+	r := NewRunner(1)
 	runAll(t, r, "topic create orders partitions=1", "consumer add c group=other topics=orders", "send orders a", "send orders b", "send orders c", "advance 10s",
 		`kafka-delete-records --offset-json-file '{"partitions":[{"topic":"orders","partition":0,"offset":1}]}'`)
 	for _, c := range [][3]string{{"99", "--to-offset 99", "3"}, {"0", "--to-offset 0", "1"}, {"shift=1", "--shift-by 1", "2"}, {"time=1h", "--to-datetime 2100-01-01T00:00:00.000", "3"}} {
@@ -111,7 +113,7 @@ func TestGroupResetMatchesTool(t *testing.T) {
 // TestTemplateOutputIsLimited checks that kcat's output is limited when its format string (-f) repeats each
 // record's value many times.
 func TestTemplateOutputIsLimited(t *testing.T) {
-	r := NewStandalone(1)
+	r := NewRunner(1)
 	runAll(t, r, "topic create orders partitions=1")
 	for range 400 {
 		runAll(t, r, "send orders "+strings.Repeat("x", 3000))

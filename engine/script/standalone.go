@@ -1,0 +1,42 @@
+package script
+
+import (
+	"partita/engine/kafka/protocol"
+	"partita/engine/sim"
+)
+
+// maxHistoryBytes is the memory limit for the timeline of a standalone runner.
+const maxHistoryBytes = 8 << 20
+
+// LatencyMs is the one-way latency between simulated clients and the brokers until a script sets another one. It
+// is the same in a page, in "partita run" and in the checks of lessons, so that one script gives one run.
+const LatencyMs = 10
+
+// newWorld returns the empty world in which a script begins.
+func newWorld(seed uint64, c Console) *sim.World {
+	cfg := sim.Config{Seed: seed, LatencyMs: LatencyMs}
+	if c != nil {
+		cfg.Regex = c.Regex
+	}
+	return sim.New(cfg)
+}
+
+// NewStandalone returns a runner with an empty world. The world records its timeline and generates event
+// sentences. The console can be nil.
+func NewStandalone(seed uint64, c Console) *Runner {
+	r := &Runner{World: newWorld(seed, c), Console: c}
+	r.World.OnNote = func(protocol.Time, sim.Tone, string) {}
+	r.Record(maxHistoryBytes, func() any { return nil }, func(any) {})
+	return r
+}
+
+// NewCopy returns a runner with a new world in the state of a snapshot, including its goals and metrics. For a nil
+// snapshot, the world is the empty world of a lesson's page. The world keeps no timeline.
+func NewCopy(s *sim.Snapshot, c Console) *Runner {
+	w := newWorld(1, c)
+	if s != nil {
+		w.Restore(s)
+	}
+	w.Missing = (&Runner{World: w, aims: true}).whyUnmet
+	return &Runner{World: w, Console: c}
+}
