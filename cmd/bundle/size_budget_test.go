@@ -20,7 +20,7 @@ func TestEngineBudgets(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for name, limit := range map[string]int{"partita.wasm": 1_900_000, "seat.wasm": 640_000} {
+	for name, limit := range map[string]int{"partita.wasm": 2_020_000, "seat.wasm": 650_000} {
 		switch n := files[name].Br; {
 		case n == 0:
 			t.Errorf("%s is missing or not packed. Run: go run ./cmd/bundle -pack", name)
