@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -15,7 +16,7 @@ import (
 
 // planted is the source of an extra file for package cluster. The file switches deliberately inserted bugs on and
 // off.
-const planted = `package engine
+const planted = `package cluster
 
 import (
 	"partita/engine/client"
@@ -47,9 +48,9 @@ func Plant(n int) { planted = n }
 // in the patched files with go test -overlay.
 func TestPlantedBugsAreFound(t *testing.T) {
 	files, bugs := plant(t)
-	files["engine/planted.go"] = fmt.Sprintf(planted, bugs)
-	for _, name := range []string{"commitlog", "client"} {
-		files["engine/"+name+"/planted.go"] = fmt.Sprintf(plantedIn, name)
+	files["engine/cluster/planted.go"] = fmt.Sprintf(planted, bugs)
+	for _, name := range []string{"kafka/commitlog", "client"} {
+		files["engine/"+name+"/planted.go"] = fmt.Sprintf(plantedIn, path.Base(name))
 	}
 	replace := map[string]string{}
 	for name, text := range files {
