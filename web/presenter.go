@@ -76,7 +76,7 @@ func (p *presenters) standing(r *http.Request) room.Standing {
 	if p.key == "" {
 		return room.Owner
 	}
-	// Key checks need no rate limit, because the key is too long to guess (see door.Guesses).
+	// Key checks need no rate limit, because the key is too long to guess (see limit.LoginThrottle).
 	if key, ok := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer "); ok && equalSecrets(key, p.key) {
 		return room.Presenter
 	}

@@ -5,7 +5,7 @@ import (
 	"partita/engine/kafka/protocol"
 )
 
-// This file limits the memory of a cluster. The engine's caller measures the usage periodically with Weigh.
+// This file limits the memory of a cluster. The engine's caller measures the usage periodically with MeasureMemory.
 // Between two measurements, the estimated growth of each command is added before the command is applied, so a
 // flood of requests cannot bypass the limit. A full cluster refuses commands that add state, from any client and
 // over any transport.
@@ -22,7 +22,7 @@ type memory struct {
 const NoMemory = "The cluster has no memory left for this. Delete a topic or a group, or set retention.bytes, and try again. To raise the limit, start partita serve with --max-room-memory and --max-memory."
 
 // MeasureMemory returns the cluster's approximate memory usage in bytes. The parameter sets the memory limit until the
-// next call; 0 means no limit. Weigh scans the whole state, so do not call it for every command.
+// next call; 0 means no limit. MeasureMemory scans the whole state, so do not call it for every command.
 //
 // At the limit, the cluster refuses new state with the reason NoMemory. Records get KafkaStorageError, as from a
 // broker with a full disk. Members, offsets and transactions get CoordinatorNotAvailable, as from a coordinator
@@ -37,10 +37,10 @@ func (e *Engine) MeasureMemory(maximum int64) (bytes int64) {
 	return held
 }
 
-// Bytes returns the same size as Weigh, but leaves the memory limit unchanged.
+// Bytes returns the same size as MeasureMemory, but leaves the memory limit unchanged.
 func (e *Engine) Bytes() int64 { return e.memoryBytes() }
 
-// Full reports whether the cluster refuses new state. It stays full until Weigh finds an eighth of the limit free.
+// Full reports whether the cluster refuses new state. It stays full until MeasureMemory finds an eighth of the limit free.
 func (e *Engine) Full() bool { return e.memory.full }
 
 // lacksMemory reports whether adding the given bytes would exceed the memory limit. The parameter fresh is true

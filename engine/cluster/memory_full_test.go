@@ -120,7 +120,7 @@ func TestFullGoesOn(t *testing.T) {
 	}
 }
 
-// TestFullBetweenTwoCounts checks that the memory limit also holds between two calls of Weigh, for many small
+// TestFullBetweenTwoCounts checks that the memory limit also holds between two calls of MeasureMemory, for many small
 // requests and for one large request.
 func TestFullBetweenTwoCounts(t *testing.T) {
 	const maximum = 1 << 20

@@ -82,7 +82,7 @@ func measureMemory(e *Engine) (bytes int64, parts string) {
 	return bytes, parts
 }
 
-// TestMemoryEstimateIsTrue checks that the estimate of Weigh is close to the real memory usage, for every kind of
+// TestMemoryEstimateIsTrue checks that the estimate of MeasureMemory is close to the real memory usage, for every kind of
 // state. It fails if a large part of the state or a new field is not counted.
 func TestMemoryEstimateIsTrue(t *testing.T) {
 	long := strings.Repeat("x", 10_000)

@@ -32,7 +32,7 @@ func (e *Engine) copy() *Engine {
 	return &c
 }
 
-// Size returns the approximate memory use of the snapshot in bytes. It counts the same data as Weigh, except the
+// Size returns the approximate memory use of the snapshot in bytes. It counts the same data as MeasureMemory, except the
 // immutable data that snapshots share: records, ACLs, quotas, settings and assignments.
 func (s *Snapshot) Size() int64 {
 	e := *s.state

@@ -56,7 +56,7 @@ func (r *Runner) parseACL(words []string, a *args) (parseACL protocol.ACL) {
 				}
 			}
 			if parseACL.Operation == "" {
-				r.Fail(texts.Say("{0} is not an operation. Choose from: {1}", clip(word), strings.Join(protocol.Operations[:], ", ")))
+				r.Fail(texts.Say("{0} is not an operation. Choose from: {1}", texts.Excerpt(word), strings.Join(protocol.Operations[:], ", ")))
 			}
 		case 2:
 			kind, name, _ := strings.Cut(word, ":")
@@ -72,7 +72,7 @@ func (r *Runner) parseACL(words []string, a *args) (parseACL protocol.ACL) {
 				parseACL.Name = "kafka-cluster"
 			}
 			if parseACL.Resource == "" || parseACL.Name == "" {
-				r.Fail(texts.Say("{0} is not a resource. Use topic:orders, topic:ord*, group:billing, transactional-id:t1 or cluster.", clip(word)))
+				r.Fail(texts.Say("{0} is not a resource. Use topic:orders, topic:ord*, group:billing, transactional-id:t1 or cluster.", texts.Excerpt(word)))
 			}
 		}
 	}
@@ -142,7 +142,7 @@ func quota(r *Runner, a *args) {
 		if n, err := config.ParseDouble(s.Value, 6); err == nil && n > 0 && n <= 1_000_000<<40 && (n%1_000_000 == 0 || s.Name == "request_percentage") {
 			q.Value, q.Millionths = n/1_000_000, int32(n%1_000_000)
 		} else if !q.Remove && s.Name == "request_percentage" {
-			r.Fail(texts.Say("{0} must be a number above 0, not {1}.", s.Name, clip(s.Value)))
+			r.Fail(texts.Say("{0} must be a number above 0, not {1}.", s.Name, texts.Excerpt(s.Value)))
 		} else if !q.Remove {
 			q.Value = r.Number(s.Name, s.Value, 1, 1<<40)
 		}

@@ -114,7 +114,7 @@ func (r *Runner) place(text string) *place {
 	}
 	v, ok := r.World.Engine().Partition(t.ID, p)
 	if !ok {
-		r.failUnmet(texts.Say("Partition {0} does not exist. {1} has partitions 0 to {2}.", clip(text), name, itoa(int64(t.Partitions)-1)))
+		r.failUnmet(texts.Say("Partition {0} does not exist. {1} has partitions 0 to {2}.", texts.Excerpt(text), name, itoa(int64(t.Partitions)-1)))
 		return nil
 	}
 	return &place{protocol.TopicPartition{Topic: name, Partition: p}, t.ID, v}
@@ -148,7 +148,7 @@ func (r *Runner) consumer(name string) *sim.Consumer {
 			m.addCandidate(c.Name)
 		}
 		if group := r.groupOfExternalClient(name); group != "" {
-			r.Fail(clip(name) + " is run from elsewhere: what works on it is member freeze " + group + " " + clip(name) + ", and member thaw")
+			r.Fail(texts.Excerpt(name) + " is run from elsewhere: what works on it is member freeze " + group + " " + texts.Excerpt(name) + ", and member thaw")
 		}
 		r.failUnmet(m.text())
 	}
@@ -175,12 +175,12 @@ type missing struct {
 
 func (m *missing) addCandidate(name string) {
 	if m.n++; m.n <= 12 {
-		m.list += ", " + clip(name)
+		m.list += ", " + texts.Excerpt(name)
 	}
 }
 
 func (m *missing) text() string {
-	what, name := m.what, clip(m.name)
+	what, name := m.what, texts.Excerpt(m.name)
 	switch {
 	case m.n == 0:
 		return texts.Say("No {0} is called {1}. None exists yet.", what, name)

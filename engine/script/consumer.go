@@ -226,9 +226,9 @@ func (r *Runner) subscribe(cfg *client.ConsumerConfig, text string) {
 	case understood && right == 0 && text != "":
 		cfg.Topics, cfg.Pattern, cfg.Matches = nil, text, matches
 	case understood && text != "":
-		r.Fail(texts.Say("{0} is a pattern, so it cannot be part of a list. Write one pattern for all topics: topics=orders|rides.*", clip(wrong)))
+		r.Fail(texts.Say("{0} is a pattern, so it cannot be part of a list. Write one pattern for all topics: topics=orders|rides.*", texts.Excerpt(wrong)))
 	default:
-		r.failWithCode(protocol.InvalidTopic, texts.Say("{0} is not a valid topic name. Use up to 249 letters, digits, dots, _ and -.", clip(wrong)))
+		r.failWithCode(protocol.InvalidTopic, texts.Say("{0} is not a valid topic name. Use up to 249 letters, digits, dots, _ and -.", texts.Excerpt(wrong)))
 	}
 }
 

@@ -78,11 +78,11 @@ func (r *Runner) expect(what, of, got, want string) {
 	if unknown != "" {
 		got = texts.Say("at least {0}", got)
 	}
-	what, want = or(tableValue(displayNames[:], what), what), clip(or(want, "none"))
+	what, want = or(tableValue(displayNames[:], what), what), texts.Excerpt(or(want, "none"))
 	if of == "" {
 		r.failUnmet(texts.Say("{0}: {1}, expected {2}", what, got, want))
 	}
-	r.failUnmet(texts.Say("{0} of {1}: {2}, expected {3}", what, clip(of), got, want))
+	r.failUnmet(texts.Say("{0} of {1}: {2}, expected {3}", what, texts.Excerpt(of), got, want))
 }
 
 // displayNames maps the short name of a value, such as "hw", to the name that error messages use.
@@ -224,9 +224,9 @@ func (r *Runner) requireFailure(line, code string) {
 	r.err = nil
 	switch {
 	case err == nil:
-		r.Fail(texts.Say("This line was expected to fail, but it succeeded: {0}", clip(line)))
+		r.Fail(texts.Say("This line was expected to fail, but it succeeded: {0}", texts.Excerpt(line)))
 	case !strings.HasPrefix(err.Error(), code):
-		r.Fail(texts.Say("This line was expected to fail with {0}, but it failed with: {1}", clip(code), texts.ErrorPhrase(err)))
+		r.Fail(texts.Say("This line was expected to fail with {0}, but it failed with: {1}", texts.Excerpt(code), texts.ErrorPhrase(err)))
 	default:
 		r.Print(err.Error())
 	}

@@ -41,7 +41,7 @@ func (r *Runner) checkBound(want string) {
 }
 
 func noBound(text string) string {
-	return texts.Say("{0} is not a comparison. <= and >= need a number. Example: lag<=5", clip(text))
+	return texts.Say("{0} is not a comparison. <= and >= need a number. Example: lag<=5", texts.Excerpt(text))
 }
 
 // shortfallText describes why a goal is not reached yet. The page parses this format and turns it into a sentence

@@ -105,7 +105,7 @@ func (r *Runner) requireKnown(what, of, reason string) {
 		return
 	}
 	if what = or(tableValue(displayNames[:], what), what); of != "" {
-		what = texts.Say("{0} of {1}", what, clip(of))
+		what = texts.Say("{0} of {1}", what, texts.Excerpt(of))
 	}
 	if r.aims {
 		r.Fail(texts.Say("Not known: {0}", reason))
@@ -125,8 +125,8 @@ func expectOrder(r *Runner, a *args) {
 	r.requireKnown("disorder", a.group.Name, r.World.WhyUnknown(sim.CountInConsumers, a.group.Name))
 }
 
-// expectAlarm checks which setting allowed the newest breach, such as a lost or duplicated record. The value is
-// "none" if no breach has occurred.
+// expectAlarm checks which setting allowed the newest violation, such as a lost or duplicated record. The value is
+// "none" if no violation has occurred.
 func expectAlarm(r *Runner, a *args) {
 	got := "none"
 	if list := r.World.Violations(); len(list) > 0 {
@@ -151,7 +151,7 @@ func Unfired(w *sim.World) string {
 		return ""
 	}
 	if f := &list[0]; f.Chosen.Request != "" {
-		return texts.Say("This fault never fired: {0}. Check that a client with the client.id {1} sends that request.", whole(requestFaultLine(f.Client, &f.Chosen)), clip(f.Client))
+		return texts.Say("This fault never fired: {0}. Check that a client with the client.id {1} sends that request.", whole(requestFaultLine(f.Client, &f.Chosen)), texts.Excerpt(f.Client))
 	}
-	return texts.Say("A network fault of {0} never fired. Check that a client with this client.id sends requests while the fault lasts.", clip(list[0].Client))
+	return texts.Say("A network fault of {0} never fired. Check that a client with this client.id sends requests while the fault lasts.", texts.Excerpt(list[0].Client))
 }

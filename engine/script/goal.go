@@ -70,7 +70,7 @@ const counts = " members generation lag partitions records start end hw lso leo 
 // reached.
 func (r *Runner) checkCount(name, want string) {
 	if _, bound := splitSign(want); strings.Contains(counts, " "+name+" ") && bound != "none" && strings.Trim(bound, "0123456789") != "" {
-		r.Fail(texts.Say("{0} is not a number, but {1} needs one. This goal could never be reached.", clip(want), name))
+		r.Fail(texts.Say("{0} is not a number, but {1} needs one. This goal could never be reached.", texts.Excerpt(want), name))
 	}
 }
 

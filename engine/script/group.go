@@ -27,7 +27,7 @@ func deleteGroup(r *Runner, a *args) {
 	})
 	switch {
 	case code == protocol.NonEmptyGroup:
-		r.failWithCode(code, texts.Say("{0} still has members. Make them leave first.", clip(name)))
+		r.failWithCode(code, texts.Say("{0} still has members. Make them leave first.", texts.Excerpt(name)))
 	case code.Retriable():
 		r.failWithCode(code, NotNow)
 	default:

@@ -182,7 +182,7 @@ func text(b []byte) string {
 	if b == nil {
 		return "null"
 	}
-	return clip(string([]rune(string(b))))
+	return texts.Excerpt(string([]rune(string(b))))
 }
 
 // row adds cells to the table that r.table prints next.

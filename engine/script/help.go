@@ -65,7 +65,7 @@ func (r *Runner) explainSetting(setting string) {
 		}
 	})
 	if len(r.out) == 0 {
-		r.Fail(texts.Say("No command or setting is called {0}. Use: help", clip(setting)))
+		r.Fail(texts.Say("No command or setting is called {0}. Use: help", texts.Excerpt(setting)))
 	}
 }
 

@@ -19,9 +19,9 @@ func freezeMember(r *Runner, a *args) {
 	case m == nil:
 	case r.World.MemberConsumer(m.ID) != nil:
 		name := r.World.MemberConsumer(m.ID).Name
-		r.Fail(texts.Say("{0} is a simulated consumer. Use: consumer freeze {1}", clip(name), name))
+		r.Fail(texts.Say("{0} is a simulated consumer. Use: consumer freeze {1}", texts.Excerpt(name), name))
 	case r.World.BlocksRequest(0, m.Name):
-		r.Fail(texts.Say("{0} is already frozen.", clip(a.words[1])))
+		r.Fail(texts.Say("{0} is already frozen.", texts.Excerpt(a.words[1])))
 	default:
 		r.World.FreezeExternalClient(a.group.Name, m)
 	}
@@ -56,7 +56,7 @@ func (r *Runner) member(g *cluster.GroupView, word string) *cluster.MemberView {
 			return m
 		case m.ClientID != word:
 		case found != nil:
-			r.Fail(texts.Say("Several members of {0} are called {1}. Use a member id instead.", clip(g.Name), clip(word)))
+			r.Fail(texts.Say("Several members of {0} are called {1}. Use a member id instead.", texts.Excerpt(g.Name), texts.Excerpt(word)))
 			return nil
 		default:
 			found = m

@@ -20,7 +20,7 @@ func addMetric(r *Runner, a *args) {
 	name := a.words[0]
 	about, all, ok := sim.MetricOf(name)
 	if !ok {
-		r.Fail(texts.Say("No metric is called {0}. Choose from: {1}", clip(name), strings.Join(sim.MetricNames(), ", ")))
+		r.Fail(texts.Say("No metric is called {0}. Choose from: {1}", texts.Excerpt(name), strings.Join(sim.MetricNames(), ", ")))
 		return
 	}
 	of := ""
@@ -78,5 +78,5 @@ func expectMetric(r *Runner, a *args) {
 			return
 		}
 	}
-	r.Fail(texts.Say("{0} is not being measured. Add an earlier line that begins with: {1}", clip(a.words[0]), "metric "+clip(a.words[0])))
+	r.Fail(texts.Say("{0} is not being measured. Add an earlier line that begins with: {1}", texts.Excerpt(a.words[0]), "metric "+texts.Excerpt(a.words[0])))
 }

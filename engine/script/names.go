@@ -53,7 +53,7 @@ func (r *Runner) WhyUnknown(n Name, skip func(name string) bool) string {
 	m := missing{what: what, name: n.Text}
 	for _, name := range names {
 		if differsByOneTypo(n.Text, name) {
-			return texts.Say("No {0} is called {1}. Did you mean {2}?", what, clip(n.Text), clip(name))
+			return texts.Say("No {0} is called {1}. Did you mean {2}?", what, texts.Excerpt(n.Text), texts.Excerpt(name))
 		}
 		m.addCandidate(name)
 	}

@@ -131,7 +131,7 @@ func faultVerb(second string, set func(f *sim.Faults, n, by int64)) verb {
 			}
 			out, in := r.directions(a)
 			if (second == "duplicate" || second == "reorder") && r.World.IsOutsideClient(a.words[0]) {
-				r.Fail(texts.Say("TCP delivers the data of {0} once and in order. Use link drop, delay, jitter or cut.", clip(a.words[0])))
+				r.Fail(texts.Say("TCP delivers the data of {0} once and in order. Use link drop, delay, jitter or cut.", texts.Excerpt(a.words[0])))
 			}
 			if r.err == nil && !r.World.SetFaults(a.words[0], broker, out, in, func(f *sim.Faults) { set(f, n, by) }) {
 				r.Fail(r.noClient(a.words[0]))
@@ -151,7 +151,7 @@ func (r *Runner) setRequestFault(a *args, next sim.RequestFault) {
 		r.Fail(texts.Say("direction must be out (the request) or in (its answer)."))
 	}
 	if !strings.Contains(" "+sim.Requests+" ", " "+next.Request+" ") {
-		r.Fail(texts.Say("{0} is neither a percentage nor a client's request. Use a value such as 10%, or choose from: {1}", clip(next.Request), sim.Requests))
+		r.Fail(texts.Say("{0} is neither a percentage nor a client's request. Use a value such as 10%, or choose from: {1}", texts.Excerpt(next.Request), sim.Requests))
 	}
 	if r.err == nil && !r.World.SetRequestFault(a.words[0], next) {
 		r.Fail(r.noClient(a.words[0]))
@@ -163,7 +163,7 @@ func (r *Runner) percent(text string) int64 {
 	number, _ := strings.CutSuffix(text, "%")
 	n, ok := thousandths(number)
 	if !ok || n > 100_000 {
-		r.Fail(texts.Say("{0} is not a percentage. Use a value such as 10% or 0%.", clip(text)))
+		r.Fail(texts.Say("{0} is not a percentage. Use a value such as 10% or 0%.", texts.Excerpt(text)))
 	}
 	return n / 100
 }

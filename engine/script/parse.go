@@ -54,7 +54,7 @@ func Parse(text string) (Line, error) {
 			}
 			l.Settings = append(l.Settings, Setting{name, word})
 		case len(l.Settings) > 0:
-			return l, p.fail(start, texts.Say("Words must come before settings. Put {0} before {1}=, or write it as a setting.", clip(word), l.Settings[0].Name))
+			return l, p.fail(start, texts.Say("Words must come before settings. Put {0} before {1}=, or write it as a setting.", texts.Excerpt(word), l.Settings[0].Name))
 		case len(l.Words) == maxWords:
 			return l, p.fail(start, texts.Say("A line can have at most {0} words. Put quotes around words that belong together.", strconv.Itoa(maxWords)))
 		default:
@@ -151,15 +151,6 @@ func (p *parser) column(at int) int { return utf8.RuneCountInString(p.text[:at])
 
 func (p *parser) fail(at int, text string) error {
 	return refusal(texts.Say("column {0}: {1}", strconv.Itoa(p.column(at)), text))
-}
-
-// clip shortens user input to 40 characters, for use in an error message.
-func clip(s string) string {
-	const maximum = 40
-	if utf8.RuneCountInString(s) <= maximum {
-		return s
-	}
-	return string([]rune(s)[:maximum]) + "…"
 }
 
 // word returns the i-th word of the line, or "" if the line is shorter.

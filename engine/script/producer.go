@@ -43,7 +43,7 @@ func freezeVerb(second, text string, do func(*sim.World, *sim.Producer)) verb {
 				do(r.World, p)
 			}
 		} else if !r.World.FreezeOutside(name, second == "freeze") {
-			r.Fail(texts.Say("{0} is already in that state.", clip(name)))
+			r.Fail(texts.Say("{0} is already in that state.", texts.Excerpt(name)))
 		}
 	}
 	return v
@@ -82,7 +82,7 @@ func (r *Runner) applyGeneratorSetting(gen *sim.Generator, s Setting) bool {
 	case "rate":
 		var ok bool
 		if gen.Rate, ok = thousandths(strings.TrimSuffix(s.Value, "/s")); !ok {
-			r.Fail(texts.Say("{0} is not a rate. Use 5/s for five records a second.", clip(s.Value)))
+			r.Fail(texts.Say("{0} is not a rate. Use 5/s for five records a second.", texts.Excerpt(s.Value)))
 		} else if gen.Rate > sim.MaxRate {
 			r.Fail(texts.Say("The rate must be at most 100000/s."))
 		}

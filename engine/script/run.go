@@ -288,17 +288,17 @@ func (r *Runner) find(l *Line) *verb {
 	case r.Console == nil && (strings.HasPrefix(noun, "kafka-") || noun == "kcat"):
 		r.hasConsole()
 	case strings.HasPrefix(noun, "--"):
-		r.Fail(texts.Say("{0} is an option, and needs a tool before it. To continue a line, end it with a backslash.", clip(noun)))
+		r.Fail(texts.Say("{0} is an option, and needs a tool before it. To continue a line, end it with a backslash.", texts.Excerpt(noun)))
 	case others == "" && word != "":
-		r.Fail(texts.Say("No command is called {0}. Did you mean {1}?", clip(noun), word))
+		r.Fail(texts.Say("No command is called {0}. Did you mean {1}?", texts.Excerpt(noun), word))
 	case others == "":
-		r.Fail(texts.Say("No command is called {0}. A line looks like this: {1}. Type help for more examples.", clip(noun), "topic create orders partitions=3"))
+		r.Fail(texts.Say("No command is called {0}. A line looks like this: {1}. Type help for more examples.", texts.Excerpt(noun), "topic create orders partitions=3"))
 	case len(l.Words) == 1:
 		r.Fail(texts.Say("{0} needs a second word. Choose from: {1}", noun, others[2:]))
 	case near != "":
-		r.Fail(texts.Say("{0} {1} is not a command. Did you mean {2}?", noun, clip(l.Words[1]), noun+" "+near))
+		r.Fail(texts.Say("{0} {1} is not a command. Did you mean {2}?", noun, texts.Excerpt(l.Words[1]), noun+" "+near))
 	default:
-		r.Fail(texts.Say("{0} {1} is not a command. Choose the second word from: {2}", noun, clip(l.Words[1]), others[2:]))
+		r.Fail(texts.Say("{0} {1} is not a command. Choose the second word from: {2}", noun, texts.Excerpt(l.Words[1]), others[2:]))
 	}
 	return nil
 }
@@ -311,15 +311,15 @@ func (r *Runner) checkForm(v *verb, l *Line) {
 	case n < v.count()+len(minimum):
 		r.Fail(texts.Say("{0} needs more words. Example: {1}", v.words, v.example()))
 	case n > maximum && v.equivalent.settingForOption(l, maximum) != "":
-		r.Fail(texts.Say("Use {0} instead of {1}.", v.equivalent.settingForOption(l, maximum), clip(l.Words[maximum])))
+		r.Fail(texts.Say("Use {0} instead of {1}.", v.equivalent.settingForOption(l, maximum), texts.Excerpt(l.Words[maximum])))
 	case n > maximum && strings.ContainsAny(l.Words[maximum], "<>") && l.Words[0] == "expect":
 		r.Fail(noBound(l.Words[maximum]))
 	case n > maximum:
-		r.Fail(texts.Say("{0} does not expect the word {1}. Example: {2}", v.words, clip(l.Words[maximum]), v.example()))
+		r.Fail(texts.Say("{0} does not expect the word {1}. Example: {2}", v.words, texts.Excerpt(l.Words[maximum]), v.example()))
 	}
 	for _, s := range l.Settings {
 		if !v.hasSetting(s.Name) {
-			r.Fail(texts.Say("{0} has no setting {1}. Example: {2}", v.words, clip(s.Name), v.example()))
+			r.Fail(texts.Say("{0} has no setting {1}. Example: {2}", v.words, texts.Excerpt(s.Name), v.example()))
 		}
 	}
 }

@@ -57,7 +57,7 @@ func (r *Runner) timestamp(text string) int64 {
 		at = r.date(text)
 	}
 	if at < 0 {
-		r.Fail(texts.Say("timestamp={0} is before 1970, which Kafka refuses. Give the cluster a date first. Example: cluster date=2026-12-18", clip(text)))
+		r.Fail(texts.Say("timestamp={0} is before 1970, which Kafka refuses. Give the cluster a date first. Example: cluster date=2026-12-18", texts.Excerpt(text)))
 	}
 	return at
 }
@@ -72,7 +72,7 @@ func (r *Runner) date(text string) int64 {
 	}
 	ms, ok := reset.Datetime(whole)
 	if !ok {
-		r.Fail(texts.Say("{0} is not a time. Use a UTC time such as 2026-12-18T09:30:00.000.", clip(text)))
+		r.Fail(texts.Say("{0} is not a time. Use a UTC time such as 2026-12-18T09:30:00.000.", texts.Excerpt(text)))
 	}
 	return ms
 }

@@ -59,7 +59,7 @@ func (r *Runner) settingValues(kind, name string) (list []SettingRow, err error)
 			}
 		}
 	}
-	return nil, refusal(texts.Say("The {0} {1} does not exist now.", kindName(kind), clip(name)))
+	return nil, refusal(texts.Say("The {0} {1} does not exist now.", kindName(kind), texts.Excerpt(name)))
 }
 
 // kindName returns the translatable name of a kind of object that has settings.
@@ -74,7 +74,7 @@ func kindName(kind string) string {
 	case "broker":
 		return texts.Say("broker")
 	}
-	return clip(kind)
+	return texts.Excerpt(kind)
 }
 
 func clientRows(settings []client.Setting, locked string) (list []SettingRow) {

@@ -46,7 +46,7 @@ func showLog(r *Runner, a *args) {
 	}
 	addRetryBefore(protocol.Forever)
 	if lines == nil {
-		r.Print(texts.Say("{0} has logged nothing recently.", clip(name)))
+		r.Print(texts.Say("{0} has logged nothing recently.", texts.Excerpt(name)))
 	}
 	for _, line := range lines[max(0, len(lines)-logLinesShown):] {
 		r.Print(line)

@@ -90,7 +90,7 @@ func playFor(r *Runner, a *args) {
 func speed(r *Runner, a *args) {
 	n, ok := thousandths(a.words[0])
 	if !ok || n < 10 || n > 100_000 {
-		r.Fail(texts.Say("The speed must be from 0.01 to 100, not {0}.", clip(a.words[0])))
+		r.Fail(texts.Say("The speed must be from 0.01 to 100, not {0}.", texts.Excerpt(a.words[0])))
 	}
 	r.clock(func(c Clock) { c.SetSpeed(int32(n)) })
 }
@@ -100,7 +100,7 @@ func trace(r *Runner, a *args) {
 	on := a.words[0] == "on"
 	switch {
 	case !on && a.words[0] != "off":
-		r.Fail(texts.Say("trace must be on or off, not {0}.", clip(a.words[0])))
+		r.Fail(texts.Say("trace must be on or off, not {0}.", texts.Excerpt(a.words[0])))
 	case on == r.trace:
 	case on:
 		r.before = r.World.OnNote

@@ -142,7 +142,7 @@ func undo(r *Runner, _ *args) {
 		r.moveWithoutTrace(func() error {
 			line, err := t.Undo(r.Budget())
 			if err == nil {
-				r.Print(texts.Say("undone: {0}", clip(line)))
+				r.Print(texts.Say("undone: {0}", texts.Excerpt(line)))
 			}
 			return err
 		})
@@ -161,7 +161,7 @@ func forkList(r *Runner, _ *args) {
 			text = itoa(int64(i+1)) + " from " + seconds(b.Fork) + " until " + seconds(b.End)
 		}
 		if b.Line != "" {
-			text += ": " + clip(b.Line)
+			text += ": " + texts.Excerpt(b.Line)
 		}
 		if b.Lines > 1 {
 			text += " and " + itoa(int64(b.Lines-1)) + " more"

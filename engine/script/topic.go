@@ -37,7 +37,7 @@ func createTopic(r *Runner, a *args) {
 			}
 		default:
 			if own := spellingSuggestion(s.Name, "partitions, replication, replicas"); own != "" {
-				r.Fail(texts.Say("Use {0} instead of {1}.", own+"="+s.Value, clip(s.Name)))
+				r.Fail(texts.Say("Use {0} instead of {1}.", own+"="+s.Value, texts.Excerpt(s.Name)))
 			}
 			cmd.Config = append(cmd.Config, entry(s))
 		}
@@ -94,11 +94,11 @@ func (r *Runner) topicCall(cmd protocol.Command, topic, partitions string) {
 	text := refuses
 	switch code {
 	case protocol.TopicAlreadyExists:
-		text = texts.Say("A topic called {0} already exists.", clip(topic))
+		text = texts.Say("A topic called {0} already exists.", texts.Excerpt(topic))
 	case protocol.UnknownTopicOrPartition:
 		text = r.NoTopic(topic)
 	case protocol.InvalidTopic:
-		text = texts.Say("{0} is not a valid topic name, or is an internal topic. Use up to 249 letters, digits, dots, _ and -.", clip(topic))
+		text = texts.Say("{0} is not a valid topic name, or is an internal topic. Use up to 249 letters, digits, dots, _ and -.", texts.Excerpt(topic))
 	case protocol.InvalidPartitions:
 		text = partitions
 	case protocol.PolicyViolation:

@@ -27,7 +27,7 @@ func thousandths(text string) (int64, bool) {
 func (r *Runner) duration(text string) int64 {
 	ms, ok := milliseconds(text)
 	if !ok {
-		r.Fail(texts.Say("{0} is not a duration. Use 200ms, 2s, 1m or a number of milliseconds.", clip(text)))
+		r.Fail(texts.Say("{0} is not a duration. Use 200ms, 2s, 1m or a number of milliseconds.", texts.Excerpt(text)))
 	}
 	return ms
 }
@@ -62,7 +62,7 @@ func milliseconds(text string) (int64, bool) {
 func (r *Runner) Number(what, text string, min, max int64) int64 {
 	n, err := strconv.ParseInt(text, 10, 64)
 	if err != nil || n < min || n > max {
-		r.Fail(texts.Say("{0} must be a whole number from {1} to {2}, not {3}.", what, itoa(min), itoa(max), clip(text)))
+		r.Fail(texts.Say("{0} must be a whole number from {1} to {2}, not {3}.", what, itoa(min), itoa(max), texts.Excerpt(text)))
 		return min
 	}
 	return n
@@ -72,7 +72,7 @@ func (r *Runner) Number(what, text string, min, max int64) int64 {
 func (r *Runner) splitPartition(text string) (topic string, p protocol.Partition) {
 	tp, ok := sim.PartitionNamed(text)
 	if !ok {
-		r.Fail(texts.Say("{0} is not a partition. Write the topic, a dash and the number. Example: orders-0", clip(text)))
+		r.Fail(texts.Say("{0} is not a partition. Write the topic, a dash and the number. Example: orders-0", texts.Excerpt(text)))
 		return "", 0
 	}
 	return tp.Topic, tp.Partition
@@ -107,7 +107,7 @@ func (r *Runner) keys(text string) (list []string) {
 		a, errA := texts.ParseUpTo(from[len(stem):], math.MaxInt32)
 		b, errB := strconv.ParseUint(last, 10, 31)
 		if !equivalent || errA != nil || errB != nil || b < a {
-			r.Fail(texts.Say("keys={0} is not a range. Both ends need the same prefix. Example: truck-1..truck-6", clip(text)))
+			r.Fail(texts.Say("keys={0} is not a range. Both ends need the same prefix. Example: truck-1..truck-6", texts.Excerpt(text)))
 			return nil
 		}
 		if !r.checkKeyPrefix(stem) {
@@ -140,7 +140,7 @@ func kafkaValue(s Setting) string {
 // any name.
 func (r *Runner) checkName(name string) string {
 	if name == "" || len(name) > 64 || name == "none" || strings.ContainsAny(name, " ,\t") {
-		r.Fail(texts.Say("{0} is not a valid name. Use up to 64 bytes without spaces or commas.", clip(name)))
+		r.Fail(texts.Say("{0} is not a valid name. Use up to 64 bytes without spaces or commas.", texts.Excerpt(name)))
 	}
 	return name
 }

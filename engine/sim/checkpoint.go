@@ -2,7 +2,7 @@ package sim
 
 import "partita/engine/base/lists"
 
-// addCheckpointIfDue takes a snapshot (a milestone) if enough work and time have passed since the last snapshot. A
+// addCheckpointIfDue takes a snapshot (a checkpoint) if enough work and time have passed since the last snapshot. A
 // snapshot's cost grows with the number of shared memory blocks, so a large world takes snapshots less often.
 func (t *Timeline) addCheckpointIfDue() {
 	if t != nil && t.world.Worked()-t.lastWork >= max(checkpointWork, blockWork*t.footprint.newest) && t.world.now-t.lastCheckpoint >= checkpointMs {
@@ -10,7 +10,7 @@ func (t *Timeline) addCheckpointIfDue() {
 	}
 }
 
-// addCheckpoint takes a snapshot of the world (a milestone), unless the timeline already has one near this
+// addCheckpoint takes a snapshot of the world (a checkpoint), unless the timeline already has one near this
 // position. If a limit is then exceeded, it drops the least useful snapshots.
 func (t *Timeline) addCheckpoint() {
 	here := t.place()
@@ -37,14 +37,14 @@ func (t *Timeline) addCheckpoint() {
 	}
 }
 
-// Bytes returns about how much memory would be freed by dropping the timeline's snapshots (milestones). Memory
+// Bytes returns about how much memory would be freed by dropping the timeline's snapshots (checkpoints). Memory
 // that several snapshots share counts once. Memory that the world also holds does not count.
 func (t *Timeline) Bytes() int64 {
 	extra, _ := t.footprint.extraBytes(t.world, nil)
 	return extra
 }
 
-// tooLarge reports whether the timeline's snapshots (milestones) use too much memory. After a seek backwards, the
+// tooLarge reports whether the timeline's snapshots (checkpoints) use too much memory. After a seek backwards, the
 // latest snapshot does not count, because the world needs that memory again when it replays. The limit grows with
 // the size of the logs. The reason is that snapshots track every batch, which takes up to half as much memory as
 // the logs.
@@ -61,7 +61,7 @@ func (t *Timeline) tooLarge() bool {
 // extends 1/nearPart of the timeline's length in each direction.
 const nearPart = 16
 
-// leastUseful returns the index of the snapshot (milestone) to drop. It prefers a snapshot of another branch.
+// leastUseful returns the index of the snapshot (checkpoint) to drop. It prefers a snapshot of another branch.
 // Otherwise it picks the snapshot whose removal leaves the smallest gap, which keeps the longest seek short. Gaps
 // near the current position count as larger, so that stepping back is fast. It never picks the first, the last or
 // the most recently added snapshot; if only these remain, it returns -1.

@@ -8,7 +8,7 @@ import (
 	"partita/engine/kafka/protocol"
 )
 
-// widestGap returns the largest amount of work between two adjacent snapshots (milestones). A seek replays at most
+// widestGap returns the largest amount of work between two adjacent snapshots (checkpoints). A seek replays at most
 // that much.
 func (t *Timeline) widestGap() (gap int64) {
 	var worked []int64

@@ -26,27 +26,27 @@ func (v Verdict) String() string {
 type Violation struct {
 	At            protocol.Time
 	Verdict       Verdict
-	Client        string // the client whose settings allowed the breach; may be empty
-	Group         string // the affected group; empty if the breach is in the log itself
+	Client        string // the client whose settings allowed the violation; may be empty
+	Group         string // the affected group; empty if the violation is in the log itself
 	Topic         protocol.TopicID
 	Partition     protocol.Partition
 	Offset        protocol.Offset // offset of the first record; -1 if unknown or never assigned
 	Records       int64
 	Healed        int64  // how many of these lost or skipped records the group has processed later
-	Setting       string // the setting that allowed the breach, as in Kafka or a script; may be empty
+	Setting       string // the setting that allowed the violation, as in Kafka or a script; may be empty
 	EvictedMember string // for a duplicate: the member that lost the partition while running; may be empty
 	// ByEvictedMember is true if the member that lost the partition processed the duplicates itself, before it joined
-	// again. The fields Client and Ousted are then equal.
+	// again. The fields Client and EvictedMember are then equal.
 	ByEvictedMember bool
 
-	deleted string // the name of the topic, if the topic's deletion is the breach
+	deleted string // the name of the topic, if the topic's deletion is the violation
 }
 
 // Remaining returns the number of affected records, without the lost or skipped records that were processed later.
-// It is positive for every entry of World.Breaches.
+// It is positive for every entry of World.Violations.
 func (b *Violation) Remaining() int64 { return b.Records - b.Healed }
 
-// These values of Breach.Setting name causes of a breach in a consumer group. The other possible cause is the
+// These values of Violation.Setting name causes of a violation in a consumer group. The other possible cause is the
 // consumer's commit policy.
 const (
 	ByHand         = "assign()"                   // a consumer reads the partition outside the group's assignment
@@ -99,7 +99,7 @@ type partitionDelivery struct {
 	startTimes PartitionStartTimes
 	topic      TopicStartTimes // stored only in the entry of partition 0
 	// scatteredBy says why the records of one key can be in several partitions of the topic; it is a value for
-	// Breach.Setting. It is stored only in the entry of partition 0.
+	// Violation.Setting. It is stored only in the entry of partition 0.
 	scatteredBy string
 }
 
@@ -184,8 +184,8 @@ func (k *delivery) at(id protocol.TopicID, p protocol.Partition) *partitionDeliv
 	return &k.topics[id][p]
 }
 
-// reportViolation records a breach (lost, duplicated, reordered or skipped records) and tells users about it. If b
-// directly continues a recent breach of the same kind, it only extends that breach.
+// reportViolation records a violation (lost, duplicated, reordered or skipped records) and tells users about it. If b
+// directly continues a recent violation of the same kind, it only extends that violation.
 func (w *World) reportViolation(b *Violation) {
 	b.At = w.now
 	list := w.delivery.violations
@@ -228,7 +228,7 @@ func (w *World) reportViolation(b *Violation) {
 		n: b.Records, at: b.Offset, text: b.Setting})
 }
 
-// PlaceOf returns the name of a breach's partition, or of its topic if the whole topic was deleted.
+// PlaceOf returns the name of a violation's partition, or of its topic if the whole topic was deleted.
 func (w *World) PlaceOf(b *Violation) string {
 	if b.deleted != "" {
 		return b.deleted
@@ -236,11 +236,11 @@ func (w *World) PlaceOf(b *Violation) string {
 	return partitionName(w.engine.TopicName(b.Topic), b.Partition)
 }
 
-// maxViolationsPerReading limits how many breaches (such as lost or duplicated records) one report of a consumer can
-// announce, because each breach sends a sentence to every tab. Further records are only counted.
+// maxViolationsPerReading limits how many violations (such as lost or duplicated records) one report of a consumer can
+// announce, because each violation sends a sentence to every tab. Further records are only counted.
 const maxViolationsPerReading = 4
 
-// reportEachViolation reports each offset range in list as a separate breach. It reports at most maxViolationsPerReading
+// reportEachViolation reports each offset range in list as a separate violation. It reports at most maxViolationsPerReading
 // ranges.
 func (w *World) reportEachViolation(list offsetRanges, b Violation) {
 	for _, s := range list[:min(len(list), maxViolationsPerReading)] {
@@ -253,8 +253,8 @@ func (w *World) reportEachViolation(list offsetRanges, b Violation) {
 // removed once the group has processed all its missed records. The slice is valid until the world changes.
 func (w *World) Violations() []Violation { return w.delivery.violations }
 
-// ViolationOf returns the breach (such as lost records) that a history entry announced. It returns nil if the records
-// were processed later, or if the breach is too old to be stored.
+// ViolationOf returns the violation (such as lost records) that a history entry announced. It returns nil if the records
+// were processed later, or if the violation is too old to be stored.
 func (w *World) ViolationOf(h *HistoryEntry) *Violation {
 	for i := range w.delivery.violations {
 		b, ev := &w.delivery.violations[i], &h.Event

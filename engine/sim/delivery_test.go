@@ -8,7 +8,7 @@ import (
 	"partita/engine/sim"
 )
 
-// verdicts returns a list to which the world will append every breach (such as lost or duplicated records) from
+// verdicts returns a list to which the world will append every violation (such as lost or duplicated records) from
 // now on.
 func verdicts(w *sim.World) *[]sim.Violation {
 	var list []sim.Violation

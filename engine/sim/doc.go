@@ -38,7 +38,7 @@
 //
 // # Layers
 //
-// As in the engine, the files form layers. From the bottom up: network, names, chronicle, account, custody,
+// As in the engine, the files form layers. From the bottom up: network, names, event history, account, custody,
 // ledger, consumer and producer, note, link, and finally world and settle. All facts of clients and all events of the
 // cluster enter through event_dispatch.go, which dispatches them.
 //

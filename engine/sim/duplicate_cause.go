@@ -7,7 +7,7 @@ import (
 // This file finds the cause when a group processes records twice because a running member lost its partitions.
 // Such a member is ousted: it cannot commit, but it goes on with the records of its last poll.
 
-// PollTimeout and SessionTimeout are the values of Breach.Setting when a running member lost its partitions.
+// PollTimeout and SessionTimeout are the values of Violation.Setting when a running member lost its partitions.
 const (
 	PollTimeout    = "max.poll.interval.ms"
 	SessionTimeout = "session.timeout.ms"

@@ -9,7 +9,7 @@ import (
 	"partita/engine/kafka/protocol"
 )
 
-// A chronicle is the recent history of a world, from which package why builds its explanations. It holds the
+// A event history is the recent history of a world, from which package why builds its explanations. It holds the
 // script lines, the notable events of the cluster and the clients, and each group's polls and commits. Its size is
 // limited, and it is restored with the world's snapshots.
 type eventHistory struct {
@@ -25,7 +25,7 @@ type eventHistory struct {
 	signature  string         // the text "author: line" for the running script line; empty once announced
 }
 
-// These constants limit the size of a chronicle. Its lists of events (happenings) and of polls and commits
+// These constants limit the size of an event history. Its lists of events (happenings) and of polls and commits
 // (footsteps) can grow to twice their limit. They are then cut back to the limit.
 const (
 	maxHistoryEntries = 1024
@@ -34,7 +34,7 @@ const (
 	maxWalkers        = 5 * maxGroupSteps
 )
 
-// What is the kind of a Happening.
+// What is the kind of a HistoryEntry.
 type What uint8
 
 // These are the kinds of happenings.
@@ -82,14 +82,14 @@ type GroupStep struct {
 	Commit bool
 }
 
-// groupStep is the stored form of a Footstep. A busy world creates thousands per second, so it has no pointers for
+// groupStep is the stored form of a GroupStep. A busy world creates thousands per second, so it has no pointers for
 // the garbage collector to scan.
 type groupStep struct {
 	at          protocol.Time
 	offset, end protocol.Offset
 	topic       protocol.TopicID
 	part        protocol.Partition
-	who, group  int32 // indexes into chronicle.names
+	who, group  int32 // indexes into event history.names
 	commit      bool
 }
 
@@ -102,7 +102,7 @@ func appendBounded[T any](list []T, x T, maximum int) []T {
 	return append(list, x)
 }
 
-// addHistoryEntry appends h to the chronicle. The returned pointer is valid only until the next call.
+// addHistoryEntry appends h to the event history. The returned pointer is valid only until the next call.
 func (w *World) addHistoryEntry(h HistoryEntry) *HistoryEntry {
 	c := &w.eventHistory
 	c.seq++
@@ -383,7 +383,7 @@ func (w *World) GroupSteps(group string, id protocol.TopicID, part protocol.Part
 	return list
 }
 
-// HistoryEntry returns the happening with the given sequence number, or nil if the chronicle no longer has it.
+// HistoryEntry returns the happening with the given sequence number, or nil if the event history no longer has it.
 func (w *World) HistoryEntry(seq int64) *HistoryEntry {
 	list := w.eventHistory.happened
 	if len(list) > 0 {

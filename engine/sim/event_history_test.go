@@ -10,7 +10,7 @@ import (
 	"partita/engine/sim"
 )
 
-// historyTexts returns one string for each happening in the chronicle: its sentence, followed by the script line that
+// historyTexts returns one string for each happening in the event history: its sentence, followed by the script line that
 // caused it.
 func historyTexts(w *sim.World) (list []string) {
 	for i := range w.HistoryEntries() {
@@ -68,7 +68,7 @@ advance 20s`)
 		t.Errorf("got footsteps %+v, want one poll up to offset 1, then a commit of offset 1 by c1", steps)
 	}
 
-	// Seeking back also rewinds the chronicle, and seeking forward rebuilds the same chronicle.
+	// Seeking back also rewinds the event history, and seeking forward rebuilds the same event history.
 	run("seek 10s")
 	if got := texts.Plain(strings.Join(historyTexts(w), "\n")); strings.Contains(got, "within its session timeout") {
 		t.Error("after seek 10s, the chronicle still has the later session timeout:\n" + got)

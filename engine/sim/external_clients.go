@@ -65,7 +65,7 @@ func (w *World) hasTwin(m *cluster.MemberView) (found bool) {
 	return found
 }
 
-// ThawExternalClient resumes the client at index i of Outsiders. Its blocked requests are then answered.
+// ThawExternalClient resumes the client at index i of FrozenClients. Its blocked requests are then answered.
 func (w *World) ThawExternalClient(i int) {
 	o := w.frozenClients[i]
 	w.frozenClients = lists.RemoveAt(w.frozenClients, i)

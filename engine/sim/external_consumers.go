@@ -23,7 +23,7 @@ type tabReader struct {
 	group, name string
 }
 
-// A Loan is a range of records that was sent to a tab. The tab has not yet reported whether it processed them.
+// An UnreportedRange is a range of records that was sent to a tab. The tab has not yet reported whether it processed them.
 type UnreportedRange struct {
 	Offsets
 	Reader protocol.Session

@@ -10,7 +10,7 @@ import (
 // This file counts the records that a group skips when it reads a partition for the first time. The group has no
 // committed offset then, and by default Kafka starts it at the end of the log.
 
-// These values of Breach.Setting name the settings that choose where a group starts.
+// These values of Violation.Setting name the settings that choose where a group starts.
 const (
 	StartsAtLatest = "auto.offset.reset=latest"
 	ShareStart     = "share.auto.offset.reset"

@@ -12,7 +12,7 @@ import (
 // so the check compares their timestamps. It runs only for topics in which a key can have changed its partition,
 // and costs nothing for other topics.
 
-// Repartitioned and OtherPartitioner are values of Breach.Setting. They say why the records of one key are in
+// Repartitioned and OtherPartitioner are values of Violation.Setting. They say why the records of one key are in
 // several partitions: the topic got more partitions, or a producer does not use Java's default partitioner.
 const (
 	Repartitioned    = "kafka-topics --alter --partitions"
@@ -37,7 +37,7 @@ func (k *newestOfKey) compare(o *newestOfKey) int {
 }
 
 // scatteredBy returns the reason why one key's records can be in several partitions of the topic, as a value for
-// Breach.Setting. It returns "" if no such reason exists.
+// Violation.Setting. It returns "" if no such reason exists.
 func (k *delivery) scatteredBy(id protocol.TopicID) string {
 	if int(id) < len(k.topics) && len(k.topics[id]) > 0 {
 		return k.topics[id][0].scatteredBy

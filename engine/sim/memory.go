@@ -10,7 +10,7 @@ import (
 // in flight, the groups' record counts and the history.
 //
 // The parameter most is the memory limit until the next call; 0 means no limit. Above the limit the cluster
-// rejects new data (cluster.Weigh), and simulated producers create no records, just as Java's send() blocks when it
+// rejects new data (Engine.MeasureMemory), and simulated producers create no records, just as Java's send() blocks when it
 // has no memory.
 func (w *World) MeasureMemory(maximum int64) (bytes int64) {
 	otherBytes := w.bytesOutsideCluster()
@@ -27,7 +27,7 @@ func (w *World) MeasureMemory(maximum int64) (bytes int64) {
 	return bytes
 }
 
-// Bytes returns the same size as Weigh, but leaves the memory limit unchanged.
+// Bytes returns the same size as MeasureMemory, but leaves the memory limit unchanged.
 func (w *World) Bytes() int64 { return w.bytesOutsideCluster() + w.engine.Bytes() }
 
 // bytesOutsideCluster returns the memory of the world without its cluster, in bytes.
@@ -71,7 +71,7 @@ func (w *World) unsharedBytes() int64 {
 	return bytes
 }
 
-// SetFull sets whether the world is out of memory. It is for callers that do not set a limit with Weigh.
+// SetFull sets whether the world is out of memory. It is for callers that do not set a limit with MeasureMemory.
 func (w *World) SetFull(full bool) {
 	if full == w.full {
 		return

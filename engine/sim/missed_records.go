@@ -55,9 +55,9 @@ func (w *World) healMissed(l *ledger, a *account, b *Violation, first, end proto
 	}
 }
 
-// healViolations updates the reported losses (breaches) after n missed records below the offset end were processed.
-// The parameter like gives the group and the partition. healViolations starts with the breach that is nearest to
-// that offset, and removes each breach that has no missed records left.
+// healViolations updates the reported losses (violations) after n missed records below the offset end were processed.
+// The parameter like gives the group and the partition. healViolations starts with the violation that is nearest to
+// that offset, and removes each violation that has no missed records left.
 func (k *delivery) healViolations(like *Violation, verdict Verdict, end protocol.Offset, n int64) {
 	for n > 0 {
 		nearest := -1

@@ -160,7 +160,7 @@ func (w *World) SetPaused(p *Producer, paused bool) {
 
 // RemoveProducer deletes a producer from the world. Records that it has already sent still arrive.
 func (w *World) RemoveProducer(p *Producer) {
-	p.paused, p.gen.Keys = true, nil // The link can outlive the producer, and Weigh no longer counts the keys.
+	p.paused, p.gen.Keys = true, nil // The link can outlive the producer, and MeasureMemory no longer counts the keys.
 	w.restartPacing(p)
 	w.retire(p)
 	w.producers = lists.RemoveFunc(w.producers, func(o *Producer) bool { return o == p })
@@ -259,7 +259,7 @@ func (w *World) generate(p *Producer, at protocol.Time) {
 		return // stale: scheduled before the rate changed
 	}
 	if p.next = -1; w.full {
-		return // out of memory: Weigh restarts the producer later
+		return // out of memory: MeasureMemory restarts the producer later
 	}
 	due := p.dueBy(w.now)
 	if w.cfg.Buffer > 0 && p.machine.Size() > w.cfg.Buffer {

@@ -7,7 +7,7 @@ import (
 
 // Timeline records a simulation so that the user can seek to any time, forward or back. It stores each script line
 // that changed the world, with the line's position. At some positions it also stores a snapshot, called a
-// milestone. After a seek backwards, the later lines are replayed when their time comes. If the user changes the
+// checkpoint. After a seek backwards, the later lines are replayed when their time comes. If the user changes the
 // past, the old future is kept as a separate branch.
 //
 // Positions are counted in simulation steps, because a script line can run between two steps of the same
@@ -15,17 +15,17 @@ import (
 type Timeline struct {
 	world *World
 	run   func(line string) // replays a script line
-	save  func() any        // captures the caller's own state with each milestone; may be nil
+	save  func() any        // captures the caller's own state with each checkpoint; may be nil
 	load  func(any)
 
-	limit          int64 // memory limit for all milestones, in bytes
+	limit          int64 // memory limit for all checkpoints, in bytes
 	branches       []branch
 	branch         int          // index of the current branch
 	done           int          // number of lines of the current branch that have run
 	given          int          // number of initial lines that cannot be undone
 	checkpoints    []checkpoint // in the order of creation; the first is the start of the timeline
-	footprint      footprint    // memory use of the milestones
-	lastWork       int64        // World.Worked when the last milestone was taken or restored
+	footprint      footprint    // memory use of the checkpoints
+	lastWork       int64        // World.Worked when the last checkpoint was taken or restored
 	lastCheckpoint protocol.Time
 	replaying      bool
 	// A higher limit for the number of script lines, set by ScheduleLine. It replaces maxEntries if it is larger.
@@ -65,9 +65,9 @@ type checkpoint struct {
 
 // Limits of a timeline.
 const (
-	checkpointWork = 8192 // minimum units of work between two milestones
-	checkpointMs   = 500  // minimum time between two milestones, for very busy worlds
-	// The minimum work between two milestones also grows with the world's size: by this much for each memory
+	checkpointWork = 8192 // minimum units of work between two checkpoints
+	checkpointMs   = 500  // minimum time between two checkpoints, for very busy worlds
+	// The minimum work between two checkpoints also grows with the world's size: by this much for each memory
 	// block.
 	blockWork      = 4
 	maxCheckpoints = 512

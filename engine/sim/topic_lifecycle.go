@@ -9,7 +9,7 @@ import (
 
 // This file follows the creation and the deletion of topics.
 
-// These values of Breach.Setting name the deletion of a topic as the cause of a loss.
+// These values of Violation.Setting name the deletion of a topic as the cause of a loss.
 const (
 	TopicDeleted   = "kafka-topics --delete"     // the topic was deleted before the group had read the records
 	TopicRecreated = "auto.create.topics.enable" // the group went on in a new topic at its offset from the deleted topic

@@ -155,8 +155,8 @@ type World struct {
 	// The number of simulation steps and script lines that had a visible effect.
 	moments uint64
 	changed bool  // the current step has a visible effect
-	full    bool  // the world is out of memory; see Weigh
-	maximum int64 // memory limit in bytes; see Weigh
+	full    bool  // the world is out of memory; see MeasureMemory
+	maximum int64 // memory limit in bytes; see MeasureMemory
 	// The memory that the record counts of all groups use, in bytes.
 	books   int64
 	closed  []protocol.GroupID // the most recently deleted groups

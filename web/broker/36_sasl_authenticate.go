@@ -38,7 +38,7 @@ func saslAuthenticate(c *call, q *kmsg.SASLAuthenticateRequest, a *kmsg.SASLAuth
 }
 
 // authenticate verifies the client's password and connects the client to the user's room. It may first wait
-// because of earlier wrong passwords; see door.Guesses.
+// because of earlier wrong passwords; see limit.LoginThrottle.
 func (c *call) authenticate(p *proof) error {
 	address, guesses := strings.TrimPrefix(c.from, "/"), c.server.guesses
 	right, wait := guesses.Check(address, p.user, p.long, p.right)

@@ -10,7 +10,7 @@ import (
 
 const (
 	// maxPendingConns limits the number of open connections that are not admitted yet. A connection is admitted
-	// after it has sent data and, if required, a password. See door.Lobby.
+	// after it has sent data and, if required, a password. See limit.PendingConns.
 	maxPendingConns = 500
 	// minIdleTime is how long a connection must be idle before a new connection can take its slot.
 	minIdleTime = 10 * time.Second

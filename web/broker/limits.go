@@ -27,7 +27,7 @@ const (
 	maxQueuedRequests = 8
 	// maxPreallocatedBytes is a request size in bytes. Up to this size, the whole buffer is allocated before the data
 	// arrives. The size is enough for a typical Produce with batches for several partitions.
-	// door.Budgets.RequestMemory limits the total of these buffers.
+	// limit.Budgets.RequestMemory limits the total of these buffers.
 	maxPreallocatedBytes = 8 << 20
 	// firstBytes is the initial buffer size for a request above maxPreallocatedBytes. The buffer starts small because the
 	// client may never send the announced bytes.

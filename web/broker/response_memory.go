@@ -13,7 +13,7 @@ import (
 //     each item in it. A request above maxResponseBytes is rejected.
 //   - The engine's replies are counted as they arrive. Above maxResponseBytes, the API handler gets POLICY_VIOLATION for
 //     this item and all later items, and reports the error in its response.
-//   - The memory of an answer counts against door.Budgets.AnswerMemory until the answer is written. While that
+//   - The memory of an answer counts against limit.Budgets.AnswerMemory until the answer is written. While that
 //     budget is used up, no further request is submitted to the engine.
 //
 // An item that a request names twice is answered once (see dedupe), or in the way that Kafka answers it.

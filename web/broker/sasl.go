@@ -63,7 +63,7 @@ type scramSecret struct {
 	salt                 []byte
 	iterations           int
 	storedKey, serverKey []byte
-	long                 bool // the password is known to have at least door.MinSecretLength characters
+	long                 bool // the password is known to have at least limit.MinSecretLength characters
 }
 
 func (m scramMechanism) secret(salted, salt []byte, iterations int) *scramSecret {
@@ -194,7 +194,7 @@ type exchange interface {
 // proof holds the user name that a client claims, and a function that verifies the client's password.
 type proof struct {
 	user  string
-	long  bool // the password has at least door.MinSecretLength characters, too many to guess
+	long  bool // the password has at least limit.MinSecretLength characters, too many to guess
 	right func() bool
 }
 

@@ -8,7 +8,7 @@
 //     answered. All protocols share this budget. Answers counts the responses that clients have not read yet.
 //   - Processor time. Work waits in a Queue, which divides the time equally among addresses, and then among the
 //     people at one address. A Limiter bounds a rate, such as script lines or requests to a real cluster.
-//   - People. Places limits connections, rooms and seats. A Lobby limits the connections of unknown senders.
+//   - People. Places limits connections, rooms and seats. PendingConns limits the connections of unknown senders.
 //
 // When a budget is used up, the guests that use the most wait or are disconnected first. Presenters are counted
 // separately from participants at the same address. Every refusal is an error whose text is written for the guest,

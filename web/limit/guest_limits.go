@@ -35,7 +35,7 @@ type Budgets struct {
 	// these lines to send records. A burst can use the allowance of GuestBurst seconds at once.
 	GuestLines int
 	// WrongPassword is the delay after the first wrong password for a user from one address. The delay doubles
-	// with each further wrong password, up to MaxWrongPasswordDelay. See Guesses for the exceptions.
+	// with each further wrong password, up to MaxWrongPasswordDelay. See LoginThrottle for the exceptions.
 	WrongPassword, MaxWrongPasswordDelay time.Duration
 
 	// Rooms is the maximum number of open rooms, including the main room. AddressRooms is the maximum number of
@@ -45,7 +45,7 @@ type Budgets struct {
 	// AddressConnections is the maximum for one address.
 	Connections, AddressConnections int
 	// PageConnections is the maximum number of HTTP connections for pages and JSON, and AddressPageConnections is
-	// the maximum for one address. A browser keeps up to six connections open for a while. See Lobby.
+	// the maximum for one address. A browser keeps up to six connections open for a while. See PendingConns.
 	PageConnections, AddressPageConnections int
 	// AddressSeats is the maximum number of consumer tabs that one IP address can have in one room.
 	AddressSeats int

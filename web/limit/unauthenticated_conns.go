@@ -27,7 +27,7 @@ func (d *Door) NewPendingConns(limit, addressLimit int) *PendingConns {
 		full: Limit{Kind: ConnectionsLimit.Kind}, crowd: Limit{Kind: AddressConnectionsLimit.Kind}}
 }
 
-// PendingConn is a connection in a Lobby.
+// PendingConn is a connection in PendingConns.
 type PendingConn struct {
 	pendingConns *PendingConns
 	address      string

@@ -83,3 +83,12 @@ func ClientName(s string) string {
 }
 
 func itoa(n int64) string { return strconv.FormatInt(n, 10) }
+
+// Excerpt shortens user input to 40 characters, so that an error message can quote it.
+func Excerpt(s string) string {
+	const limit = 40
+	if utf8.RuneCountInString(s) <= limit {
+		return s
+	}
+	return string([]rune(s)[:limit]) + "…"
+}

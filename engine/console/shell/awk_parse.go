@@ -26,7 +26,7 @@ type awkParser struct {
 const maxTerms = 1000
 
 func (p *awkParser) failHere() {
-	p.fail(texts.Refusal(texts.Say("This awk is small, and does not understand the program at: {0} Example: {1}", clip(p.rest)+"…", `awk 'NR > 1 && $6 > 0 {print $2, $6; sum += $6} END {print sum}'`)))
+	p.fail(texts.Refusal(texts.Say("This awk is small, and does not understand the program at: {0} Example: {1}", texts.Excerpt(p.rest)+"…", `awk 'NR > 1 && $6 > 0 {print $2, $6; sum += $6} END {print sum}'`)))
 	p.rest = ""
 }
 

@@ -86,7 +86,7 @@ func failUsage(name, example string) error {
 
 // NoOption returns the error for an option that a command lacks. The parameter choices lists its options.
 func NoOption(command, option, choices string) error {
-	return texts.Refusal(texts.Say("{0} is not supported here. Choose from: {1}", command+" "+clip(option), choices))
+	return texts.Refusal(texts.Say("{0} is not supported here. Choose from: {1}", command+" "+texts.Excerpt(option), choices))
 }
 
 // parse splits the arguments into options and operands, as getopt does. switches lists the letters of the options
@@ -156,7 +156,7 @@ func (f *filter) value(letter, otherwise string) string {
 func (f *filter) number(text string) int {
 	n, err := strconv.ParseUint(text, 10, 31)
 	if err != nil {
-		f.fail(texts.Refusal(texts.Say("{0} must be a whole number from {1} to {2}, not {3}.", f.Args[0], "0", itoa(1<<31-1), clip(text))))
+		f.fail(texts.Refusal(texts.Say("{0} must be a whole number from {1} to {2}, not {3}.", f.Args[0], "0", itoa(1<<31-1), texts.Excerpt(text))))
 	}
 	return int(n)
 }

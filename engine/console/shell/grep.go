@@ -29,7 +29,7 @@ func (f *filter) compile(text string, syntax byte, folds bool) *expression {
 	}
 	f.x.spend(50 * commandWork)
 	if re.pattern = regex.Compile(extendedSyntax(text, syntax == 'G', folds)); re.pattern == nil {
-		f.fail(texts.Refusal(texts.Say("{0} is not a supported regular expression.", clip(text))))
+		f.fail(texts.Refusal(texts.Say("{0} is not a supported regular expression.", texts.Excerpt(text))))
 	}
 	return re
 }

@@ -172,7 +172,7 @@ func (p *parser) command() *node {
 }
 
 func (p *parser) failSyntax(token string) {
-	p.fail(texts.Say("The console does not understand {0} at this place. It knows: {1}", clip(token), "a | b, a && b, a || b, a; b, > file, < file, <<EOF, 2>&1, $NAME, $(a), for"))
+	p.fail(texts.Say("The console does not understand {0} at this place. It knows: {1}", texts.Excerpt(token), "a | b, a && b, a || b, a; b, > file, < file, <<EOF, 2>&1, $NAME, $(a), for"))
 }
 
 func (p *parser) loop(n *node) {
@@ -232,7 +232,7 @@ func (p *parser) readDocuments() {
 			p.at += len(line)
 		}
 		if !found {
-			p.failAtEnd(clip(delimiter))
+			p.failAtEnd(texts.Excerpt(delimiter))
 		}
 	}
 	p.documents = nil

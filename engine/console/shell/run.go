@@ -189,7 +189,7 @@ func (c *Command) read(name string) (string, error) {
 
 // NoFile returns the error for a file that the shell does not have.
 func NoFile(name string) error {
-	return texts.Refusal(texts.Say("No file is called {0}. This console has only the files that you write, as in: {1}", clip(name), "echo text > "+texts.Quote(clip(name))))
+	return texts.Refusal(texts.Say("No file is called {0}. This console has only the files that you write, as in: {1}", texts.Excerpt(name), "echo text > "+texts.Quote(texts.Excerpt(name))))
 }
 
 func (x *execution) runLoop(n *node, c Command) (status error) {
@@ -226,7 +226,7 @@ func (x *execution) runSimple(words []word, c *Command) error {
 	case len(set) == 1 && set[0].name == "PID":
 		c.Process = set[0].text
 	case len(set) > 0:
-		return texts.Refusal(texts.Say("Programs do not read the variable {0} here. Leave it out.", clip(set[0].name)))
+		return texts.Refusal(texts.Say("Programs do not read the variable {0} here. Leave it out.", texts.Excerpt(set[0].name)))
 	}
 	if c.Args = x.expand(words, c); len(c.Args) == 0 {
 		return nil
@@ -259,7 +259,7 @@ func (c *Command) run() error {
 	}
 	err := x.Terminal.Run(c)
 	if err == ErrUnknown {
-		return texts.Refusal(texts.Say("The console has no command {0}. Besides Kafka's tools, it has: {1}", clip(c.Args[0]), Builtins))
+		return texts.Refusal(texts.Say("The console has no command {0}. Besides Kafka's tools, it has: {1}", texts.Excerpt(c.Args[0]), Builtins))
 	}
 	return err
 }

@@ -11,7 +11,6 @@ package shell
 import (
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"partita/engine/base/texts"
 	"partita/engine/script/cmdline"
@@ -187,12 +186,3 @@ func (x *execution) store(list *[]entry, name, text string) {
 }
 
 func fileName(path string) string { return strings.TrimPrefix(path, "./") }
-
-// clip shortens user input so that an error message can quote it.
-func clip(s string) string {
-	const limit = 40
-	if utf8.RuneCountInString(s) <= limit {
-		return s
-	}
-	return string([]rune(s)[:limit]) + "…"
-}

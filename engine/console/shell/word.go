@@ -230,7 +230,7 @@ func (x *execution) partText(p *part, c *Command) (text string) {
 		if text, ok = lookUp(x.variables, p.text); !ok && p.text == "KAFKA_HOME" {
 			text = "/opt/kafka" // manuals begin commands with this folder
 		} else if !ok {
-			x.stop(texts.Say("The variable {0} is not set. Set it first, as in: {1}", clip(p.text), clip(p.text)+"=localhost:9092"))
+			x.stop(texts.Say("The variable {0} is not set. Set it first, as in: {1}", texts.Excerpt(p.text), texts.Excerpt(p.text)+"=localhost:9092"))
 		}
 	}
 	if !x.spend(partWork + byteWork*len(text)) {

@@ -53,7 +53,7 @@ func (r *runner) aclPatterns(o *options) (list []protocol.ACL) {
 		case "literal", "prefixed", "any", "match":
 			kind = strings.ToUpper(kind[:1]) + kind[1:]
 		default:
-			r.fail(texts.Say("--resource-pattern-type {0} is unknown. Choose from: {1}", clip(text), "literal, prefixed, match, any"))
+			r.fail(texts.Say("--resource-pattern-type {0} is unknown. Choose from: {1}", texts.Excerpt(text), "literal, prefixed, match, any"))
 		}
 	}
 	for _, one := range [...][2]string{{"topic", "Topic"}, {"group", "Group"}, {"transactional-id", "TransactionalId"}} {
@@ -117,7 +117,7 @@ func (r *runner) aclOperations(o *options, resource string) (list []string) {
 	for _, text := range o.all("operation") {
 		i := lists.Index(len(protocol.Operations), func(i int) bool { return strings.ToLower(protocol.Operations[i]) == strings.ToLower(text) })
 		if i < 0 {
-			r.fail(texts.Say("{0} is not an operation. Choose from: {1}", clip(text), strings.Join(protocol.Operations[:], ", ")))
+			r.fail(texts.Say("{0} is not an operation. Choose from: {1}", texts.Excerpt(text), strings.Join(protocol.Operations[:], ", ")))
 			return nil
 		}
 		add(protocol.Operations[i])

@@ -110,10 +110,10 @@ func (c *admin) requirePartitions(topic string, only int32) (list []protocol.Top
 	case missing && c.r.Model != nil:
 		c.r.fail(c.r.Hint("topic", topic))
 	case missing:
-		c.r.failMissing("Topic '"+clip(topic)+"' does not exist", "topic", topic)
-	case c.failOnCode(clip(topic)+": ", t.Code, ""):
+		c.r.failMissing("Topic '"+texts.Excerpt(topic)+"' does not exist", "topic", topic)
+	case c.failOnCode(texts.Excerpt(topic)+": ", t.Code, ""):
 	case int(only) >= len(t.Partitions):
-		c.r.fail(texts.Say("Partition {0} does not exist. {1} has partitions 0 to {2}.", clip(topic+"-"+itoa(int64(only))), topic, itoa(int64(len(t.Partitions))-1)))
+		c.r.fail(texts.Say("Partition {0} does not exist. {1} has partitions 0 to {2}.", texts.Excerpt(topic+"-"+itoa(int64(only))), topic, itoa(int64(len(t.Partitions))-1)))
 	}
 	for p := range protocol.Partition(len(t.Partitions)) {
 		if only < 0 || int32(p) == only {

@@ -2,6 +2,7 @@ package tools
 
 import (
 	"partita/engine/base/lists"
+	"partita/engine/base/texts"
 	"partita/engine/console/table"
 	"partita/engine/kafka/assignor"
 	"partita/engine/kafka/protocol"
@@ -116,7 +117,7 @@ func (a *Admin) Group(name string) (*table.Group, error) {
 	if in.Code != protocol.None {
 		return nil, &Error{Code: in.Code}
 	} else if !isConsumerProtocol(in.ProtocolType) {
-		return nil, &Error{protocol.InvalidRequest, "GroupId " + clip(name) + " is not a consumer group (" + clip(in.ProtocolType) + ")."}
+		return nil, &Error{protocol.InvalidRequest, "GroupId " + texts.Excerpt(name) + " is not a consumer group (" + texts.Excerpt(in.ProtocolType) + ")."}
 	}
 	return a.withCoordinator(table.ClassicGroup(in, a.existingPartitions), at), nil
 }

@@ -62,7 +62,7 @@ func (c *admin) selectedBrokers(o *options) (selected []int32) {
 		}
 	}
 	if missing != "" {
-		c.r.fail("ERROR: The given brokers do not exist from --broker-list: " + clip(missing[1:]) + ". Current existent brokers: " + ids(live))
+		c.r.fail("ERROR: The given brokers do not exist from --broker-list: " + texts.Excerpt(missing[1:]) + ". Current existent brokers: " + ids(live))
 	}
 	return selected
 }
@@ -90,7 +90,7 @@ func (r *runner) logDirJSON(dir *protocol.LogDir, topics string) string {
 // toolFeatures implements kafka-features.
 func toolFeatures(r *runner, o *options) {
 	if len(o.verbs) != 1 || o.verbs[0] != "describe" {
-		r.failUnsupported(clip("kafka-features "+strings.Join(o.verbs, " ")), texts.Say("Feature levels cannot be changed here. Use: {0}", "kafka-features describe"))
+		r.failUnsupported(texts.Excerpt("kafka-features "+strings.Join(o.verbs, " ")), texts.Say("Feature levels cannot be changed here. Use: {0}", "kafka-features describe"))
 	}
 	c := r.admin()
 	if r.err != nil {
@@ -146,7 +146,7 @@ type QuorumReplica struct {
 // toolQuorum implements kafka-metadata-quorum.
 func toolQuorum(r *runner, o *options) {
 	if len(o.verbs) != 1 || o.verbs[0] != "describe" {
-		r.failUnsupported(clip("kafka-metadata-quorum "+strings.Join(o.verbs, " ")),
+		r.failUnsupported(texts.Excerpt("kafka-metadata-quorum "+strings.Join(o.verbs, " ")),
 			texts.Say("Controllers cannot be added or removed here. Use: {0}", "kafka-metadata-quorum describe --status, --replication"))
 	}
 	o.requireOne(r, "status", "replication")

@@ -59,7 +59,7 @@ func (o *options) entity(r *runner) (kind, name string, named bool) {
 		if !given {
 			r.fail("At least one entity type must be specified")
 		}
-		r.fail(texts.Say("--entity-type {0} is not supported here. Choose from: {1}", clip(kind), "topics, brokers, groups"))
+		r.fail(texts.Say("--entity-type {0} is not supported here. Choose from: {1}", texts.Excerpt(kind), "topics, brokers, groups"))
 	}
 	name, named = o.get("entity-name")
 	return kind, name, named || o.has("entity-default")

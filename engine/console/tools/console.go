@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode/utf8"
 
 	"partita/engine/base/regex"
 	"partita/engine/base/texts"
@@ -73,7 +72,7 @@ func (c *Console) RunArgs(args ...string) error {
 func (r *runner) run(o *options, words []string) {
 	name, _ := CutName(words[0])
 	if o.tool = Find(name); o.tool == nil {
-		r.fail(texts.Say("No tool is called {0}. Choose from: {1}", clip(name), names()))
+		r.fail(texts.Say("No tool is called {0}. Choose from: {1}", texts.Excerpt(name), names()))
 		return
 	}
 	if slices.Contains(words, "--help") || slices.Contains(words, "-h") {
@@ -182,7 +181,7 @@ func (r *runner) printTable(n int, minimum ...int) {
 func (r *runner) parseNumber(what, text string, minimum, maximum int64) int64 {
 	n, err := strconv.ParseInt(text, 10, 64)
 	if err != nil || n < minimum || n > maximum {
-		r.fail(texts.Say("{0} must be a whole number from {1} to {2}, not {3}.", what, itoa(minimum), itoa(maximum), clip(text)))
+		r.fail(texts.Say("{0} must be a whole number from {1} to {2}, not {3}.", what, itoa(minimum), itoa(maximum), texts.Excerpt(text)))
 		return minimum
 	}
 	return n
@@ -218,7 +217,7 @@ func (r *runner) matchesPattern(expression, text string) bool {
 		r.patterns[expression], r.patternWork = p, r.patternWork+compileWork
 	}
 	if r.patternWork += p.Work(text); p == nil {
-		r.fail(texts.Say("{0} is not a supported regular expression.", clip(expression)))
+		r.fail(texts.Say("{0} is not a supported regular expression.", texts.Excerpt(expression)))
 	} else if r.MaxOutput > 0 && r.patternWork > maxPatternWork {
 		r.fail(texts.Say("This line is too much work for the console. Ask for less."))
 	}
@@ -231,12 +230,3 @@ func (r *runner) parseBroker(text string) int32 {
 }
 
 func itoa(n int64) string { return strconv.FormatInt(n, 10) }
-
-// clip shortens user input so that an error message can quote it.
-func clip(s string) string {
-	const maximum = 40
-	if utf8.RuneCountInString(s) <= maximum {
-		return s
-	}
-	return string([]rune(s)[:maximum]) + "…"
-}

@@ -59,7 +59,7 @@ func (s *Consumption) conflict() string {
 	case s.Group != "" && s.Partition >= 0:
 		return "Options group and partition cannot be specified together."
 	case offset < 0 && s.Offset != "" && !listContains("earliest,latest", s.Offset):
-		return "The provided offset value '" + clip(s.Offset) + "' is incorrect. Valid values are 'earliest', 'latest', or a non-negative long."
+		return "The provided offset value '" + texts.Excerpt(s.Offset) + "' is incorrect. Valid values are 'earliest', 'latest', or a non-negative long."
 	case s.Partition < -1:
 		return "--partition cannot be negative."
 	case s.MaxOutput < 0 || s.Last < 0 || s.IdleMs < 0:
@@ -181,7 +181,7 @@ func (r *runner) selectTopics(o *options) (selected []string) {
 		}
 	}
 	if selected == nil {
-		r.fail(texts.Say("No topic matches {0}.", clip(expression)))
+		r.fail(texts.Say("No topic matches {0}.", texts.Excerpt(expression)))
 		return []string{expression}
 	}
 	return selected
@@ -190,7 +190,7 @@ func (r *runner) selectTopics(o *options) (selected []string) {
 // parseIsolation reports whether an isolation.level is read_committed. An invalid level fails the command.
 func (r *runner) parseIsolation(level string) bool {
 	if level != "read_committed" && level != "read_uncommitted" {
-		r.fail("Invalid value " + clip(level) + " for configuration isolation.level: String must be one of: read_committed, read_uncommitted")
+		r.fail("Invalid value " + texts.Excerpt(level) + " for configuration isolation.level: String must be one of: read_committed, read_uncommitted")
 	}
 	return level == "read_committed"
 }

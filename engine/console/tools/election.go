@@ -12,7 +12,7 @@ func toolElection(r *runner, o *options) {
 	kind := strings.ToLower(o.require(r, "election-type"))
 	cmd := &protocol.ElectLeaders{Unclean: kind == "unclean"}
 	if !cmd.Unclean && kind != "preferred" {
-		r.fail(texts.Say("--election-type {0} is unknown. Use preferred or unclean.", clip(kind)))
+		r.fail(texts.Say("--election-type {0} is unknown. Use preferred or unclean.", texts.Excerpt(kind)))
 	}
 	c := r.admin()
 	if o.has("topic") == o.has("all-topic-partitions") {

@@ -46,7 +46,7 @@ func (r *runner) offsetTime(text string) int64 {
 	}
 	at, err := strconv.ParseInt(text, 10, 64)
 	if err != nil || at < 0 {
-		r.fail(texts.Say("--time {0} is not supported. Choose from: {1}", clip(text), "latest, earliest, max-timestamp"))
+		r.fail(texts.Say("--time {0} is not supported. Choose from: {1}", texts.Excerpt(text), "latest, earliest, max-timestamp"))
 	}
 	return at
 }

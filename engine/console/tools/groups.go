@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"partita/engine/base/lists"
+	"partita/engine/base/texts"
 	"partita/engine/console/table"
 	"partita/engine/kafka/protocol"
 )
@@ -71,9 +72,9 @@ func (o *options) checkGroupOptions(r *runner) {
 	case o.has("delete") && o.has("topic"):
 		r.fail("The consumer does not support topic-specific offset deletion from a consumer group.")
 	case o.has("list") && !listContainsAll(validStates, states):
-		r.fail("Invalid state list '" + clip(states) + "'. Valid states are: " + validStates)
+		r.fail("Invalid state list '" + texts.Excerpt(states) + "'. Valid states are: " + validStates)
 	case o.has("list") && !listContainsAll("Classic, Consumer", types):
-		r.fail("Invalid types list '" + clip(types) + "'. Valid types are: Consumer, Classic")
+		r.fail("Invalid types list '" + texts.Excerpt(types) + "'. Valid types are: Consumer, Classic")
 	}
 	o.checkExclusive(r, []string{"group", "all-groups"})
 	o.checkExclusive(r, []string{"group", "list"})
@@ -158,7 +159,7 @@ func (r *runner) describeGroups(c *admin, o *options) {
 			switch g := c.findGroup(name); {
 			case g == nil:
 			case g.State == "":
-				r.failMissing(groupsFailed+"Group "+clip(name)+" not found.", "group", name)
+				r.failMissing(groupsFailed+"Group "+texts.Excerpt(name)+" not found.", "group", name)
 			default:
 				r.describeGroup(c, o, g)
 			}
@@ -247,7 +248,7 @@ func (r *runner) deleteGroups(c *admin, kind string, names []string) {
 		if reason := c.deleteGroup(name); reason == "" {
 			deleted += ", '" + name + "'"
 		} else {
-			failed += " * Group '" + clip(name) + "' could not be deleted due to: " + reason
+			failed += " * Group '" + texts.Excerpt(name) + "' could not be deleted due to: " + reason
 		}
 	}
 	deleted = strings.TrimPrefix(deleted, ", ")

@@ -16,7 +16,7 @@ func (o *options) parseKcat(r *runner) {
 	for i := 0; i < len(o.verbs) && r.err == nil; i++ {
 		w := o.verbs[i]
 		if len(w) < 2 || w[0] != '-' {
-			r.fail(texts.Say("kcat does not expect {0}.", clip(w)))
+			r.fail(texts.Say("kcat does not expect {0}.", texts.Excerpt(w)))
 			return
 		}
 		name, value := w[:2], w[2:]

@@ -117,7 +117,7 @@ func (o *options) parse(r *runner, words []string) {
 		w := words[i]
 		if o.tool.flags == "" || !strings.HasPrefix(w, "--") {
 			if o.verbs = append(o.verbs, w); o.tool.flags != "" && (!o.tool.verbs || len(o.verbs) > 1) {
-				r.fail(texts.Say("{0} does not expect {1}. Options begin with two dashes. Use: {2}", o.tool.Name, clip(w), o.tool.Name+" --help"))
+				r.fail(texts.Say("{0} does not expect {1}. Options begin with two dashes. Use: {2}", o.tool.Name, texts.Excerpt(w), o.tool.Name+" --help"))
 			}
 			continue
 		}

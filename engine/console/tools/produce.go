@@ -41,7 +41,7 @@ func (p *Production) set(r *runner, name, value string) {
 		p.Compression = value
 	case name == "bootstrap.servers" && r.Model == nil && r.Clients != nil: // the program has read it before it connected
 	case r.Model == nil:
-		r.failUnsupported(clip(name), "")
+		r.failUnsupported(texts.Excerpt(name), "")
 	}
 }
 
@@ -57,9 +57,9 @@ func (p *Production) Check() error {
 	case p.Partition < -1:
 		return errors.New("--partition " + itoa(int64(p.Partition)) + ": partitions count from 0; -1 leaves the choice to the partitioner")
 	case !slices.Contains([]string{"all", "-1", "0", "1"}, p.Acks):
-		return errors.New("Invalid value " + clip(p.Acks) + " for configuration acks: String must be one of: all, -1, 0, 1")
+		return errors.New("Invalid value " + texts.Excerpt(p.Acks) + " for configuration acks: String must be one of: all, -1, 0, 1")
 	case !slices.Contains([]string{"none", "gzip", "snappy", "lz4", "zstd"}, p.Compression):
-		return errors.New("Invalid value " + clip(p.Compression) + " for configuration compression.type: String must be one of: none, gzip, snappy, lz4, zstd")
+		return errors.New("Invalid value " + texts.Excerpt(p.Compression) + " for configuration compression.type: String must be one of: none, gzip, snappy, lz4, zstd")
 	}
 	return nil
 }
@@ -74,7 +74,7 @@ func (p *Production) Split(line string, number int) (key, value []byte, err erro
 	if !ok && p.IgnoreError {
 		return nil, p.bytesOrNull(line), nil
 	} else if !ok {
-		return nil, nil, errors.New("No key separator found on line number " + itoa(int64(number)) + ": '" + clip(line) + "'")
+		return nil, nil, errors.New("No key separator found on line number " + itoa(int64(number)) + ": '" + texts.Excerpt(line) + "'")
 	}
 	return p.bytesOrNull(before), p.bytesOrNull(after), nil
 }

@@ -184,7 +184,7 @@ func (p *printer) printBatch(g *offsetRange, h *batch.Header, bytes []byte) (who
 func (p *printer) readInGroup(parts []protocol.TopicPartition) {
 	group := p.Group
 	if g := p.findGroup(group); g != nil && len(g.Members) > 0 {
-		p.r.fail(texts.Say("Group {0} has members, so this consumer would get only some of the partitions. To join the group, use: {1}", clip(group), "consumer add c9 group="+group+" topics="+parts[0].Topic))
+		p.r.fail(texts.Say("Group {0} has members, so this consumer would get only some of the partitions. To join the group, use: {1}", texts.Excerpt(group), "consumer add c9 group="+group+" topics="+parts[0].Topic))
 	}
 	committed := p.committed(group)
 	if p.r.err != nil {

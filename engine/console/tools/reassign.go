@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"partita/engine/base/lists"
+	"partita/engine/base/texts"
 	"partita/engine/kafka/protocol"
 )
 
@@ -35,7 +36,7 @@ func (r *runner) parseEntries(o *options, flag, required string) (list []moveEnt
 	for _, object := range strings.Split(text, "{")[1:] {
 		at := r.parseEntry(object, required)
 		if seen[at.TopicPartition] {
-			r.fail("The JSON contains duplicate topic partitions: " + clip(at.String()))
+			r.fail("The JSON contains duplicate topic partitions: " + texts.Excerpt(at.String()))
 		}
 		list, seen[at.TopicPartition] = append(list, at), true
 	}

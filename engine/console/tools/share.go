@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"partita/engine/base/lists"
+	"partita/engine/base/texts"
 	"partita/engine/console/table"
 	"partita/engine/kafka/protocol"
 )
@@ -71,7 +72,7 @@ func (r *runner) describeShareGroups(c *admin, o *options) {
 func (r *runner) describeShareGroup(c *admin, o *options, name string) {
 	switch g, err := c.ShareGroup(name); {
 	case Code(err) == protocol.GroupIDNotFound:
-		r.fail(sharesFailed + "Group " + clip(name) + " not found.")
+		r.fail(sharesFailed + "Group " + texts.Excerpt(name) + " not found.")
 	case c.failOnError(sharesFailed, err):
 	case o.has("state"):
 		r.printLines(g.StateWarning("Share"))

@@ -1,6 +1,9 @@
 package tools
 
-import "partita/engine/kafka/protocol"
+import (
+	"partita/engine/base/texts"
+	"partita/engine/kafka/protocol"
+)
 
 // resetShareOffsets resets the start offsets of a share group without members. It creates the group if the group
 // does not exist.
@@ -46,7 +49,7 @@ func (r *runner) deleteShareOffsets(c *admin, o *options) {
 	switch reply.Code {
 	case protocol.None:
 	case protocol.GroupIDNotFound:
-		all = "Group " + clip(name) + " not found."
+		all = "Group " + texts.Excerpt(name) + " not found."
 	default:
 		all = defaultErrorText(reply.Code)
 	}

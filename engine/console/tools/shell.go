@@ -47,7 +47,7 @@ func (c Console) RunCommand(command *shell.Command) (changed bool, err error) {
 func (r *runner) noteOtherServer(o *options) {
 	for _, servers := range append(o.all("bootstrap-server"), o.all("-b")...) {
 		if host, _, _ := strings.Cut(servers, ":"); host != "localhost" && host != "127.0.0.1" {
-			r.warn(texts.Say("Note: this console always talks to its own cluster. It has not looked up {0}.", clip(servers)))
+			r.warn(texts.Say("Note: this console always talks to its own cluster. It has not looked up {0}.", texts.Excerpt(servers)))
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"partita/engine/base/lists"
+	"partita/engine/base/texts"
 	"partita/engine/console/table"
 	"partita/engine/kafka/protocol"
 )
@@ -49,7 +50,7 @@ func (o *options) checkStreamsOptions(r *runner) {
 	case o.has("describe") && o.atMostOne(r, "describe", "members", "offsets", "state", "topology") && states != "":
 		r.fail("Option [describe] does not take a value for [state]")
 	case o.has("list") && !listContainsAll(validStates, states):
-		r.fail("Invalid state list '" + clip(states) + "'. Valid states are: " + validStates)
+		r.fail("Invalid state list '" + texts.Excerpt(states) + "'. Valid states are: " + validStates)
 	case o.has("delete") && byTopic:
 		r.fail("Kafka Streams does not support topic-specific offset deletion from a streams group.")
 	case o.has("delete-offsets") && (!byTopic || len(o.all("group")) != 1):
@@ -91,9 +92,9 @@ func (c *admin) findStreamsGroup(name string) *table.Group {
 	case code != protocol.GroupIDNotFound:
 		c.failOnError(streamsFailed, missingBodyError(code, reply.Reason))
 	case slices.ContainsFunc(c.groups(), func(g protocol.ListedGroup) bool { return g.Group == name }):
-		c.r.fail(streamsFailed + "Group " + clip(name) + " is not a streams group.")
+		c.r.fail(streamsFailed + "Group " + texts.Excerpt(name) + " is not a streams group.")
 	default:
-		c.r.failMissing(streamsFailed+"Group "+clip(name)+" not found.", "group", name)
+		c.r.failMissing(streamsFailed+"Group "+texts.Excerpt(name)+" not found.", "group", name)
 	}
 	return nil
 }
@@ -102,7 +103,7 @@ func (r *runner) describeStreamsGroup(c *admin, o *options, name string) {
 	switch g := c.findStreamsGroup(name); {
 	case g == nil:
 	case o.has("topology"):
-		r.fail("Error: No topology description is stored for streams group '" + clip(name) + "'.")
+		r.fail("Error: No topology description is stored for streams group '" + texts.Excerpt(name) + "'.")
 	case o.has("state"):
 		r.printStreamsState(g, o.has("verbose"))
 	case len(g.Members) == 0: // Kafka's tool prints nothing

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"partita/engine/base/lists"
+	"partita/engine/base/texts"
 	"partita/engine/console/table"
 	"partita/engine/kafka/protocol"
 	"partita/engine/kafka/reset"
@@ -24,9 +25,9 @@ func (r *runner) deleteStreamsGroups(c *admin, o *options) {
 		reason := ""
 		switch {
 		case at < 0:
-			reason = "Group '" + clip(name) + "' does not exist or is not a streams group."
+			reason = "Group '" + texts.Excerpt(name) + "' does not exist or is not a streams group."
 		case listed[at].State != "Empty":
-			reason = "Streams group '" + clip(name) + "' is not EMPTY."
+			reason = "Streams group '" + texts.Excerpt(name) + "' is not EMPTY."
 		default:
 			if o.has("delete-all-internal-topics") {
 				topics = r.internalTopics(c.findStreamsGroup(name))
@@ -37,7 +38,7 @@ func (r *runner) deleteStreamsGroups(c *admin, o *options) {
 			reason = c.deleteGroup(name)
 		}
 		if reason != "" {
-			failed += " * Group '" + clip(name) + "' could not be deleted due to: " + reason
+			failed += " * Group '" + texts.Excerpt(name) + "' could not be deleted due to: " + reason
 			continue
 		}
 		if deleted = append(deleted, name); len(topics) > 0 && r.deleteInternalTopics(c, name, topics) {
@@ -73,7 +74,7 @@ func (r *runner) internalTopics(g *table.Group) (names []string) {
 				case isGeneratedName(name, g.Name):
 					names = append(names, name)
 				default:
-					r.warn("Error: The internal topic '" + clip(name) + "' is not inferred as internal and thus will not be deleted with the group '" + clip(g.Name) + "'.")
+					r.warn("Error: The internal topic '" + texts.Excerpt(name) + "' is not inferred as internal and thus will not be deleted with the group '" + texts.Excerpt(g.Name) + "'.")
 				}
 			}
 		}
@@ -108,7 +109,7 @@ func (r *runner) deleteInternalTopics(c *admin, group string, topics []string) b
 	deleted := 0
 	for _, topic := range topics {
 		r.runPart(func() {
-			if c.sendChange("Error: Deleting internal topic "+clip(topic)+" for group '"+clip(group)+"' failed due to ", Call{Command: &protocol.DeleteTopic{Name: topic}}) {
+			if c.sendChange("Error: Deleting internal topic "+texts.Excerpt(topic)+" for group '"+texts.Excerpt(group)+"' failed due to ", Call{Command: &protocol.DeleteTopic{Name: topic}}) {
 				deleted++
 			}
 		})
@@ -152,7 +153,7 @@ func (r *runner) resetStreamsGroup(c *admin, o *options, q *reset.Request, name 
 		current = c.committed(name)
 		parts, err := reset.Partitions(resetCluster{c}, o.all("input-topic"))
 		if !r.refuseReset(o, err) && lists.Any(len(parts), func(i int) bool { return committedAt(current, &parts[i]) == nil }) {
-			r.fail("Error: One or more topics are not part of the group '" + clip(name) + "'.")
+			r.fail("Error: One or more topics are not part of the group '" + texts.Excerpt(name) + "'.")
 		}
 	}
 	plans := c.resetGroup(o, q, name, current)

@@ -97,7 +97,7 @@ func (c *admin) topicsNamed(o *options, names []string) (list []protocol.TopicMe
 		case t.Code == protocol.UnknownTopicOrPartition && (o.has("if-exists") || o.has("list")):
 		case t.Code == protocol.UnknownTopicOrPartition:
 			c.r.missingTopic(t.Name)
-		case !c.failOnCode(topicFailed+clip(t.Name)+": ", t.Code, ""):
+		case !c.failOnCode(topicFailed+texts.Excerpt(t.Name)+": ", t.Code, ""):
 			list = append(list, t)
 		}
 	}
@@ -105,7 +105,7 @@ func (c *admin) topicsNamed(o *options, names []string) (list []protocol.TopicMe
 }
 
 func (r *runner) missingTopic(name string) {
-	r.failMissing(topicFailed+"Topic '"+clip(name)+"' does not exist as expected", "topic", name)
+	r.failMissing(topicFailed+"Topic '"+texts.Excerpt(name)+"' does not exist as expected", "topic", name)
 }
 
 // requireTopics is like selectedTopics, but fails the command if no topic matches and --if-exists is not set.
@@ -118,7 +118,7 @@ func (c *admin) requireTopics(o *options) []protocol.TopicMetadata {
 	case len(list) > 0 || o.has("if-exists"):
 		return list
 	case byID:
-		c.r.fail(topicFailed + "TopicId '" + clip(id) + "' does not exist as expected")
+		c.r.fail(topicFailed + "TopicId '" + texts.Excerpt(id) + "' does not exist as expected")
 	case some:
 		c.r.missingTopic(name)
 	}
@@ -162,7 +162,7 @@ func (r *runner) createTopic(c *admin, o *options) {
 func (r *runner) configEntry(option, text string) protocol.ConfigEntry {
 	name, value, ok := strings.Cut(text, "=")
 	if !ok {
-		r.fail(texts.Say("{0} {1} is not name=value.", option, clip(text)))
+		r.fail(texts.Say("{0} {1} is not name=value.", option, texts.Excerpt(text)))
 	}
 	return protocol.ConfigEntry{Name: strings.TrimSpace(name), Value: strings.TrimSpace(value)}
 }

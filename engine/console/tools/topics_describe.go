@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"partita/engine/base/lists"
+	"partita/engine/base/texts"
 	"partita/engine/kafka/config"
 	"partita/engine/kafka/protocol"
 )
@@ -115,7 +116,7 @@ func (r *runner) describeTopics(c *admin, o *options) {
 	settings := c.Settings(names)
 	for i, t := range c.topicDetails(topics) {
 		r.runPart(func() {
-			if c.failOnCode(topicFailed+clip(t.Name)+": ", t.Code, "") {
+			if c.failOnCode(topicFailed+texts.Excerpt(t.Name)+": ", t.Code, "") {
 				return
 			}
 			if t.Settings = settings[i].Entries; r.OnTopic != nil {
@@ -123,7 +124,7 @@ func (r *runner) describeTopics(c *admin, o *options) {
 			} else {
 				r.describeTopic(o, &t, live)
 			}
-			c.failOnError(topicFailed+"The settings of "+clip(t.Name)+" are missing: ", settings[i].Err)
+			c.failOnError(topicFailed+"The settings of "+texts.Excerpt(t.Name)+" are missing: ", settings[i].Err)
 		})
 	}
 }

@@ -123,9 +123,9 @@ func (r *runner) describeTransaction(c *admin, id string) {
 	t, coordinator := c.transaction(id)
 	reason := ""
 	if t != nil && t.Code == protocol.TransactionalIDNotFound {
-		reason = "DescribeTransactions request for transactionalId `" + clip(id) + "` failed because the ID could not be found."
+		reason = "DescribeTransactions request for transactionalId `" + texts.Excerpt(id) + "` failed because the ID could not be found."
 	}
-	if t == nil || c.failOnCode("Failed to describe transaction state of transactional-id `"+clip(id)+"`: ", t.Code, reason) {
+	if t == nil || c.failOnCode("Failed to describe transaction state of transactional-id `"+texts.Excerpt(id)+"`: ", t.Code, reason) {
 		return
 	}
 	start, lasted, parts := "None", "None", []string(nil)
@@ -289,6 +289,6 @@ func (r *runner) terminate(c *admin, id string) {
 	// ConcurrentTransactions is not a failure: the abort is in progress. Java's client would wait for it to
 	// finish.
 	if reply.Code != protocol.ConcurrentTransactions {
-		c.failOnCode("Failed to force terminate transactionalId `"+clip(id)+"`: ", reply.Code, reply.Reason)
+		c.failOnCode("Failed to force terminate transactionalId `"+texts.Excerpt(id)+"`: ", reply.Code, reply.Reason)
 	}
 }

@@ -70,8 +70,8 @@ func (b *Builder) buildViolations(f *Frame) {
 // offsets below the log start offset.
 const unreadNear = 8
 
-// violationKind returns the kind of range with which a frame marks a breach (lost, duplicated or reordered records).
-// ok is false if other code marks that breach.
+// violationKind returns the kind of range with which a frame marks a violation (lost, duplicated or reordered records).
+// ok is false if other code marks that violation.
 func violationKind(a *sim.Violation) (kind RangeKind, ok bool) {
 	switch {
 	case a.Verdict == sim.Lost && a.Setting == sim.Retention:
@@ -122,9 +122,9 @@ func (b *Builder) markOutOfView(f *Frame, h *sim.HistoryEntry) {
 	}
 }
 
-// isSameIncident reports whether a breach (lost, duplicated or reordered records) belongs in the headline for
-// event h. The breach must have the same verdict, group and topic as h, and be within headlineMs of h. If the
-// headline names a client, the breach must also have that client.
+// isSameIncident reports whether a violation (lost, duplicated or reordered records) belongs in the headline for
+// event h. The violation must have the same verdict, group and topic as h, and be within headlineMs of h. If the
+// headline names a client, the violation must also have that client.
 func isSameIncident(a *sim.Violation, h *sim.HistoryEntry) bool {
 	if (h.Verdict == sim.Duplicated || h.Verdict == sim.Disordered) && a.Client != h.Who {
 		return false
@@ -132,7 +132,7 @@ func isSameIncident(a *sim.Violation, h *sim.HistoryEntry) bool {
 	return a.Verdict == h.Verdict && a.Group == h.Group && a.Topic == h.Event.Topic && max(a.At-h.Event.At, h.Event.At-a.At) <= headlineMs
 }
 
-// logOf returns the index in f.Logs of the partition in which a breach occurred, or -1 if the partition is not in
+// logOf returns the index in f.Logs of the partition in which a violation occurred, or -1 if the partition is not in
 // view.
 func (b *Builder) logOf(f *Frame, a *sim.Violation) int {
 	return lists.Index(len(f.Logs), func(i int) bool {
@@ -192,7 +192,7 @@ func (b *Builder) hasStoppedProcessing(h *sim.HistoryEntry) bool {
 }
 
 // nextOwnerOf applies to duplicates that a member processed after it had lost the partition. It returns the partition's
-// new owner. For every other breach it returns "".
+// new owner. For every other violation it returns "".
 func (b *Builder) nextOwnerOf(f *Frame, a *sim.Violation) string {
 	log, group := b.logOf(f, a), b.groupIndex(f, a.Group)
 	for _, m := range f.Marks {

@@ -2,7 +2,7 @@ package commitlog
 
 import "partita/engine/kafka/batch"
 
-// Decompressor decompresses a record batch. It returns the batch unchanged if it cannot. A nil Opener decompresses
+// Decompressor decompresses a record batch. It returns the batch unchanged if it cannot. A nil Decompressor decompresses
 // nothing.
 type Decompressor func(bytes []byte) []byte
 

@@ -41,7 +41,7 @@ type Seen struct {
 
 // Handler returns the handler for all paths under Prefix. The callback "who" identifies the sender of a request.
 // The last argument is nil if the server shows no real cluster. The handler has no request limits of its own, so
-// wrap it in door.Door.Handler.
+// wrap it in limit.Door.Handler.
 func Handler(rooms *host.Rooms, who func(r *http.Request) room.Visitor, real *Real) http.Handler {
 	h := &handler{rooms, who, real}
 	mux := http.NewServeMux()

@@ -15,7 +15,7 @@ type Limits struct {
 	limit.Budgets
 
 	// RoomMemory is the memory limit of one room, in bytes. It covers records, data in flight and all cluster
-	// state. Above the limit, the room refuses new data (see cluster.Weigh) and pauses simulated producers.
+	// state. Above the limit, the room refuses new data (see Engine.MeasureMemory) and pauses simulated producers.
 	RoomMemory int64
 	// ServerMemory is the memory limit of all rooms together, in bytes. It includes the replays that verify
 	// students' solutions, and the copies for "What helps?".

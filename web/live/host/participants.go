@@ -31,7 +31,7 @@ type person struct {
 	admitted bool
 
 	pages     int       // number of open connections, including seats
-	reserved  int       // number of connections from door.Door.Reserve
+	reserved  int       // number of connections from limit.Door.Reserve
 	openSince time.Time // when the field pages last rose from 0
 
 	seats    int           // number of connected seats

@@ -193,11 +193,11 @@ func ParseCode(text string) (string, error) {
 }
 
 // Visit returns the room with the given code, and creates it if it does not exist. The error is ErrCode,
-// door.ErrTooMany or ErrStopping.
+// limit.ErrTooMany or ErrStopping.
 func (rs *Rooms) Visit(code string) (*Host, error) { return rs.VisitBy(&room.Visitor{}, code) }
 
 // VisitBy is like Visit, but a new room also counts against Limits.AddressRooms for the visitor's address. Above
-// that limit it returns door.ErrRooms. A presenter's visit replaces a room that is stuck.
+// that limit it returns limit.ErrRooms. A presenter's visit replaces a room that is stuck.
 func (rs *Rooms) VisitBy(who *room.Visitor, code string) (*Host, error) {
 	code, err := ParseCode(code)
 	if err != nil {

@@ -142,7 +142,7 @@ func (h *Host) canReplace(who *room.Visitor) bool {
 	return h.mu.isRevoked() && who.Standing != room.Participant
 }
 
-// RequestQueue returns the queue for the HTTP requests to a room, or nil if the room is not open. See door.Door.Handler.
+// RequestQueue returns the queue for the HTTP requests to a room, or nil if the room is not open. See limit.Door.Handler.
 func (rs *Rooms) RequestQueue(code string) *limit.Queue {
 	if h := rs.lookUp(code); h != nil {
 		return h.requests

@@ -7,11 +7,11 @@ import { Tone } from "../source/frame.ts";
 /** The recent events of a real cluster (web/monitor/poller/recent_events.go). Times are Unix ms; 0 means unknown. */
 export interface Hour {
   since: number;
-  events: Happening[]; // newest first
+  events: RecentEvent[]; // newest first
   unseen: string; // why events may be missing; empty if the list is complete
 }
 
-export interface Happening {
+export interface RecentEvent {
   after: number;
   at: number;
   lasts: boolean;
@@ -34,7 +34,7 @@ function between(after: number, at: number): string {
 }
 
 /** Describes how often an event occurred, and whether it continues or when it ended. */
-function outcomeText(one: Happening): string {
+function outcomeText(one: RecentEvent): string {
   const last = one.times > 1 ? `${words.times(one.times)} ` : "";
   if (one.lasts) return last + (one.left ? words.lastsFor(one.left) : words.lasts);
   return last + (one.over ? words.over(between(one.overAfter ?? 0, one.over)) : "");
@@ -47,7 +47,7 @@ export function lastHour(
   showAll: () => void,
   link: (kind: string, name: string, text: string) => TemplateResult,
 ): TemplateResult {
-  const line = (one: Happening): TemplateResult => {
+  const line = (one: RecentEvent): TemplateResult => {
     const [kind = "", ...parts] = one.about?.split(" ") ?? [];
     const name = parts.join(" "); // a group name may contain spaces
     const text = translate(one.text);

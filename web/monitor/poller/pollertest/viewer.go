@@ -155,7 +155,7 @@ func (v *Viewer) WaitForEnd() error {
 // Leave ends the session.
 func (v *Viewer) Leave() { v.room.Close(v.id, true) }
 
-// Until calls the condition function every 20 ms until it returns true. After the timeout (the constant Most), it
+// Until calls the condition function every 20 ms until it returns true. After the timeout (WaitTimeout), it
 // fails the test with the given description.
 func Until(t testing.TB, what string, so func() bool) {
 	t.Helper()
