@@ -13,6 +13,7 @@ import (
 	"partita/engine/explain/frame"
 	"partita/static"
 	"partita/web/live/host"
+	"partita/web/site/docs"
 	"partita/web/site/i18n"
 	"partita/web/site/page"
 )
@@ -42,8 +43,11 @@ func relativeLinks(l i18n.Lang, name string) func(path string) string {
 			return up + fileOf(to, learnFile)
 		case page.ErrorsPath:
 			return up + fileOf(to, errorsFile)
+		case page.ManualPath:
+			return up + fileOf(to, manualFile)
 		}
-		if path == "/about" || path == "/differences" || path == page.ScriptPath || path == page.TestingPath || path == page.ArticlePath || strings.HasPrefix(path, page.LearnPath+"/") || strings.HasPrefix(path, page.ErrorsPath+"/") {
+		if path == "/about" || path == "/differences" || path == page.ScriptPath || path == page.ArticlePath ||
+			strings.HasPrefix(path, page.ManualPath+"/") || strings.HasPrefix(path, page.LearnPath+"/") || strings.HasPrefix(path, page.ErrorsPath+"/") {
 			return up + fileOf(to, path[1:])
 		}
 		return up + path[1:] // a static file, or a file for embedding figures
@@ -66,6 +70,9 @@ const learnFile = "learn/index"
 // errorsFile is the exported name of the list of error codes. The page for each code is in the same folder.
 const errorsFile = "errors/index"
 
+// manualFile is the exported name of the manual's index. The chapters are in the same folder.
+const manualFile = "docs/index"
+
 // fileOf returns the file name of a page in a language, such as index.html or index.ko.html.
 func fileOf(l i18n.Lang, name string) string {
 	if l != i18n.English {
@@ -78,7 +85,7 @@ func fileOf(l i18n.Lang, name string) string {
 // exported site, the tabs of one browser share a single live room. Export creates dir if needed, and does not
 // remove other files in it. The lessons in the folder own come before Partita's lessons; own may be nil.
 func Export(ctx context.Context, dir string, own fs.FS) error {
-	for _, file := range []string{editorFile, learnFile, errorsFile} {
+	for _, file := range []string{editorFile, learnFile, errorsFile, manualFile} {
 		if err := os.MkdirAll(filepath.Join(dir, filepath.Dir(file)), 0o777); err != nil {
 			return fmt.Errorf("the folder for the site: %w", err)
 		}
@@ -114,7 +121,11 @@ func exportPages(ctx context.Context, dir string, l i18n.Lang, own fs.FS) error 
 	editor, article := page.Editor(l), page.Article(l)
 	about.Alone, differences.Alone, editor.Alone, article.Alone = true, true, true, true
 	pages := map[string]component{"about": page.AboutPage(about), "differences": page.DifferencesPage(differences), editorFile: page.EditorPage(editor), "article": page.ArticlePage(article)}
-	pages["script"], pages["testing"] = page.ScriptPage(page.Script(l)), page.TestingPage(page.Testing(l))
+	pages["script"], pages[manualFile] = page.ScriptPage(page.Script(l)), page.ManualPage(page.Manual(l, docs.Index))
+	for _, name := range docs.Chapters() {
+		pages["docs/"+name] = page.ManualPage(page.Manual(l, name))
+	}
+	pages["testing"] = pages["docs/"+page.TestingChapter] // the chapter's older address
 	index, err := firstView(l)
 	index.Alone = true
 	pages["index"] = page.PlaygroundPage(index)

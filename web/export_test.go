@@ -75,10 +75,18 @@ func TestExportedLinks(t *testing.T) {
 			}
 		}
 	}
-	for _, name := range []string{"learn/mine.html", "learn/mine.ko.html", "learn/idle-consumer.html", "script.ko.html", "article.html", "embed/index.html"} {
+	for _, name := range []string{"learn/mine.html", "learn/mine.ko.html", "learn/idle-consumer.html", "script.ko.html", "article.html", "embed/index.html", "docs/index.ko.html", "docs/speed.html"} {
 		if !linked[name] {
 			t.Errorf("no page links to %s", name)
 		}
+	}
+	for name, text := range pages {
+		if strings.Contains(text, `id="site-menu"`) && !strings.Contains(text, `docs/index.`) {
+			t.Errorf("the menu of %s lacks the manual", name)
+		}
+	}
+	if !strings.Contains(pages["testing.html"], "func TestOrderIsWrittenOnce") {
+		t.Error("testing.html, the older address of the chapter on testing, lacks that chapter")
 	}
 	for _, link := range []string{"../learn/idle-consumer.ko.html", "../script.ko.html#consumer-add", "../index.ko.html#script=pause"} {
 		if !strings.Contains(pages["learn/mine.ko.html"], `href="`+link+`"`) {

@@ -19,11 +19,11 @@ import (
 	"partita/web/live/host"
 )
 
-// presenterCommands returns every command from the table of meanings and from the tables in README.md. New commands
+// presenterCommands returns every command from the table of meanings and from the tables in the manual. New commands
 // are therefore tested without a change to this file.
 func presenterCommands(t *testing.T) (lines []string) {
 	t.Helper()
-	readme, err := os.ReadFile("README.md")
+	chapter, err := os.ReadFile("site/docs/teaching.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -34,11 +34,9 @@ func presenterCommands(t *testing.T) (lines []string) {
 			}
 		}
 	}
-	for _, row := range regexp.MustCompile("(?m)^\\| (`.*?) \\| ").FindAllStringSubmatch(string(readme), -1) {
+	for _, row := range regexp.MustCompile("(?m)^\\| (`.*?) \\| ").FindAllStringSubmatch(string(chapter), -1) {
 		for _, line := range regexp.MustCompile("`([^`]+)`").FindAllStringSubmatch(row[1], -1) {
-			if !strings.HasPrefix(line[1], "GET ") && !strings.HasPrefix(line[1], "POST ") {
-				lines = append(lines, line[1])
-			}
+			lines = append(lines, line[1])
 		}
 	}
 	return lines

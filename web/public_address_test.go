@@ -172,7 +172,7 @@ func TestBehindProxy(t *testing.T) {
 			}
 			proxyHost := strings.TrimPrefix(proxy.URL, "http://")
 			links := regexp.MustCompile(`(?:href|src|data-worker|data-engine|content)="(/[^"]*)"`)
-			for _, path := range []string{"/", "/room/main", "/room/main/seat", "/about", "/differences", "/script", "/nothing"} {
+			for _, path := range []string{"/", "/room/main", "/room/main/seat", "/about", "/differences", "/script", "/docs", "/docs/clients", "/testing", "/nothing"} {
 				r, text := get(t, s.URL()+path, proxyHost)
 				if (r.StatusCode != 200) != (path == "/nothing") || !strings.Contains(text, `data-under="/lab/x"`) {
 					t.Errorf("%s: got status %d, want 200 (except for /nothing) and a page with data-under=\"/lab/x\"", path, r.StatusCode)

@@ -20,6 +20,7 @@ import (
 	"partita/web/live/host"
 	"partita/web/live/metrics"
 	"partita/web/monitor/poller"
+	"partita/web/site/docs"
 	"partita/web/site/i18n"
 	"partita/web/site/page"
 )
@@ -45,7 +46,11 @@ func (s *Server) Handler() http.Handler {
 	mux.HandleFunc("GET /about", s.about)
 	mux.HandleFunc("GET /differences", s.differences)
 	mux.HandleFunc("GET "+page.ScriptPath, s.script)
-	mux.HandleFunc("GET "+page.TestingPath, s.testing)
+	mux.HandleFunc("GET "+page.ManualPath, s.manual(docs.Index))
+	for _, name := range docs.Chapters() {
+		mux.HandleFunc("GET "+page.ManualPath+"/"+name, s.manual(name))
+	}
+	mux.HandleFunc("GET /testing", s.manual(page.TestingChapter))
 	mux.HandleFunc("GET "+page.EditorPath, s.editor)
 	mux.HandleFunc("GET "+page.ArticlePath, s.article)
 	mux.HandleFunc("GET "+page.ErrorsPath, s.codes)
@@ -91,7 +96,7 @@ func (s *Server) addAPIRoutes(mux *http.ServeMux) {
 }
 
 // reservedPaths lists the first path segments of the server's routes.
-var reservedPaths = []string{"static", "api", "healthz", "metrics", "room", "learn", "about", "differences", "script", "testing", "article", "errors", "present", "embed", "embed.html", "embed.js", "embed.d.ts", "embed-engine.js"}
+var reservedPaths = []string{"static", "api", "healthz", "metrics", "room", "learn", "about", "differences", "script", "docs", "testing", "article", "errors", "present", "embed", "embed.html", "embed.js", "embed.d.ts", "embed-engine.js"}
 
 // mainRoom is the path of the main room, which is always open.
 const mainRoom = "/room/" + host.MainCode
@@ -167,8 +172,11 @@ func (s *Server) script(w http.ResponseWriter, r *http.Request) {
 	s.render(w, r, http.StatusOK, page.ScriptPage(page.Script(i18n.Of(r))))
 }
 
-func (s *Server) testing(w http.ResponseWriter, r *http.Request) {
-	s.render(w, r, http.StatusOK, page.TestingPage(page.Testing(i18n.Of(r))))
+// manual returns the handler for a chapter of the manual, or for its index.
+func (s *Server) manual(name string) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		s.render(w, r, http.StatusOK, page.ManualPage(page.Manual(i18n.Of(r), name)))
+	}
 }
 
 func (s *Server) editor(w http.ResponseWriter, r *http.Request) {

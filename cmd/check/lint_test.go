@@ -1,6 +1,6 @@
 package main
 
-// The tests in tidy_*_test.go enforce the project's coding rules. Each rule is documented at the code that checks
+// The tests in lint_*_test.go enforce the project's coding rules. Each rule is documented at the code that checks
 // it.
 
 import (

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -17,7 +18,7 @@ import (
 
 var (
 	shellBlock = regexp.MustCompile("(?s)```sh\n(.*?)```")
-	inText     = regexp.MustCompile("`((?:make|partita|go run) [^`]+)`")
+	inText     = regexp.MustCompile("`((?:make|partita|go run|go test) [^`]+)`")
 	shellWord  = regexp.MustCompile(`(?:'[^']*'|"[^"]*"|[^\s'"])+`)
 	quote      = strings.NewReplacer("'", "", `"`, "")
 	comment    = regexp.MustCompile(`(?m)(^|\s)#.*$`)
@@ -28,10 +29,7 @@ var (
 // documentedCommands returns the command lines in a Markdown file: first those in shell blocks, then those in
 // inline code. Each line is split into words as a shell would split it.
 func documentedCommands(t *testing.T, page string) (blocks, sentences [][]string) {
-	text, err := os.ReadFile("../../" + page)
-	if err != nil {
-		t.Fatal(err)
-	}
+	text := readDocument(t, page)
 	split := func(line string) (words []string) {
 		for _, w := range shellWord.FindAllString(line, -1) {
 			words = append(words, quote.Replace(w))
@@ -44,14 +42,14 @@ func documentedCommands(t *testing.T, page string) (blocks, sentences [][]string
 		}
 		return words
 	}
-	for _, b := range shellBlock.FindAllStringSubmatch(string(text), -1) {
+	for _, b := range shellBlock.FindAllStringSubmatch(text, -1) {
 		for line := range strings.Lines(strings.ReplaceAll(comment.ReplaceAllString(b[1], ""), "\\\n", " ")) {
 			if words := split(line); len(words) > 0 {
 				blocks = append(blocks, words)
 			}
 		}
 	}
-	for _, m := range inText.FindAllStringSubmatch(string(text), -1) {
+	for _, m := range inText.FindAllStringSubmatch(text, -1) {
 		sentences = append(sentences, split(strings.ReplaceAll(m[1], "\n", " ")))
 	}
 	return blocks, sentences
@@ -98,8 +96,17 @@ func checkMakeArgs(words []string) error {
 	return nil
 }
 
-// pages lists the Markdown files whose command lines are tested.
-var pages = []string{"README.md", "cmd/partita/GUIDE.md", "CONTRIBUTING.md", "OPERATING.md", "web/README.md", "web/broker/README.md", "cmd/partita/README.md", "web/monitor/poller/README.md", "web/ui/embed/README.md", "web/test/browser/BENCHMARKS.md", "engine/cluster/BENCHMARKS.md", "engine/course/lesson/README.md", "web/site/page/text/testing.md", "web/site/page/text/testing.ko.md"}
+// manual is the folder of the manual, from the project's root.
+const manual = "web/site/docs/"
+
+// documents returns the Markdown files whose commands, links and paths are tested.
+func documents(t *testing.T) []string {
+	chapters, err := fs.Glob(os.DirFS("../.."), manual+"*.md")
+	if err != nil || len(chapters) == 0 {
+		t.Fatalf("found no chapters in %s (error: %v)", manual, err)
+	}
+	return append(chapters, "README.md", "CONTRIBUTING.md", "OPERATING.md")
+}
 
 // TestOperatingPage checks that the systemd unit in OPERATING.md has a valid command line, and that the limits in
 // that file match the defaults in the code.
@@ -130,7 +137,7 @@ func TestOperatingPage(t *testing.T) {
 // TestPrintedCommands checks the command lines in the documentation. It runs the partita commands in shell blocks,
 // against a test server where needed. For some commands it only validates flags and arguments: inline commands,
 // and commands that run forever, write into this folder or need certificates. For a make command it checks that
-// the targets exist. Other programs are not checked.
+// the targets exist, and for a go command that it selects tests. Other programs are not checked.
 func TestPrintedCommands(t *testing.T) {
 	server := startKafkaServer(t, "--brokers", "1")
 	input := ""
@@ -140,7 +147,7 @@ func TestPrintedCommands(t *testing.T) {
 	// Extra flags that limit the commands that would otherwise run forever or for minutes.
 	bounds := map[string][]string{"consume": {"--max-messages", "60"}}
 	ran := 0
-	for _, page := range pages {
+	for _, page := range documents(t) {
 		blocks, sentences := documentedCommands(t, page)
 		for i, words := range slices.Concat(blocks, sentences) {
 			line := strings.Join(words, " ")
@@ -149,9 +156,7 @@ func TestPrintedCommands(t *testing.T) {
 			case name == "make":
 				err = checkMakeArgs(words[1:])
 			case name == "go":
-				if dir := words[2]; strings.HasPrefix(dir, "./") {
-					_, err = os.Stat("../../" + dir)
-				}
+				err = checkGoCommand(words[1:])
 			case name != "partita":
 				continue
 			default:
@@ -188,18 +193,14 @@ func TestPrintedCommands(t *testing.T) {
 		}
 	}
 	if ran == 0 {
-		t.Error("found no runnable partita command in the documentation. Check the list pages and the pattern shellBlock")
+		t.Error("found no runnable partita command in the documentation. Check the pattern shellBlock")
 	}
 }
 
 // TestFigures checks that the scripts of the figures in the project's documentation run without errors.
 func TestFigures(t *testing.T) {
-	for page, minimum := range map[string]int{"cmd/partita/GUIDE.md": 1, "web/ui/embed/README.md": 1, "web/site/page/text/article.md": 8, "web/site/page/text/errors/groups.md": 10, "web/site/page/text/errors/sending.md": 5} {
-		text, err := os.ReadFile("../../" + page)
-		if err != nil {
-			t.Fatal(err)
-		}
-		figures := figure.FindAllStringSubmatch(string(text), -1)
+	for page, minimum := range map[string]int{manual + "figures.md": 2, "web/site/page/text/article.md": 8, "web/site/page/text/errors/groups.md": 10, "web/site/page/text/errors/sending.md": 5} {
+		figures := figure.FindAllStringSubmatch(readDocument(t, page), -1)
 		if len(figures) < minimum {
 			t.Errorf("%s has only %d figures. If figures were removed on purpose, lower the minimum in this test", page, len(figures))
 		}

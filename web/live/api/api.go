@@ -66,7 +66,7 @@ func Handler(rooms *host.Rooms, who func(r *http.Request) room.Visitor, real *Re
 	route("/api/rooms/{code}/script", http.MethodPost, h.script)
 	mux.HandleFunc("GET /api/rooms/{code}/run", h.run)
 	mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) {
-		fail(w, &problem{http.StatusNotFound, "this address does not exist. The project's web/README.md lists the addresses"})
+		fail(w, &problem{http.StatusNotFound, "this address does not exist. The manual's chapter /docs/api lists the addresses"})
 	})
 	return mux
 }

@@ -97,7 +97,7 @@ func run(t *testing.T, h http.Handler, lines ...string) Script {
 	return answer
 }
 
-// TestShapes checks that the JSON responses have the field names that the README documents.
+// TestShapes checks that the JSON responses have the field names that the manual documents.
 func TestShapes(t *testing.T) {
 	h := serve(t)
 	for path, want := range map[string]string{
@@ -123,7 +123,7 @@ func TestShapes(t *testing.T) {
 			}
 		}
 		if got := sorted(names); got != want {
-			t.Errorf("%s has the fields %s\nwant %s\nif the change is intended, update web/README.md and this test", path, got, want)
+			t.Errorf("%s has the fields %s\nwant %s\nif the change is intended, update web/site/docs/api.md and this test", path, got, want)
 		}
 	}
 	var answer map[string]map[string]map[string]any
@@ -131,7 +131,7 @@ func TestShapes(t *testing.T) {
 	partition := answer["topics"]["orders"]["partitions"].([]any)[0].(map[string]any)
 	if got, want := sorted(keys(partition)),
 		"bytes,endOffset,highWatermark,lastStableOffset,leader,leaderEpoch,logStartOffset,partition"; got != want {
-		t.Errorf("a partition has the fields %s, want %s; if the change is intended, update web/README.md and this test", got, want)
+		t.Errorf("a partition has the fields %s, want %s; if the change is intended, update web/site/docs/api.md and this test", got, want)
 	}
 }
 
@@ -198,9 +198,9 @@ func TestAddressesThatAreNone(t *testing.T) {
 		{"/api/rooms/a%2Fb", 400, "code"},
 		{"/api/rooms/" + strings.Repeat("x", 33), 400, "code"},
 		{"/api/rooms/a_b/topics", 400, "code"},
-		{"/api/rooms/main/nothing", 404, "README"},
-		{"/api/nothing", 404, "README"},
-		{"/api/", 404, "README"},
+		{"/api/rooms/main/nothing", 404, "/docs/api"},
+		{"/api/nothing", 404, "/docs/api"},
+		{"/api/", 404, "/docs/api"},
 	} {
 		if text := requestError(t, h, "GET", c.path, "", c.status); !strings.Contains(text, c.says) {
 			t.Errorf("%s: got error %q, want it to contain %q", c.path, text, c.says)

@@ -11,7 +11,7 @@ import (
 )
 
 // TestMissingRights checks that the room reports missing permissions, and does not show hidden groups as absent.
-// It also checks that the ACLs listed in the README are enough to see the groups.
+// It also checks that the ACLs listed in web/site/docs/your-cluster.md are enough to see the groups.
 func TestMissingRights(t *testing.T) {
 	t.Parallel()
 	w := newPairFor(t, Config{}, map[string]string{"main": "m", "main/ann": "a"}, `topic delete orders

@@ -1,4 +1,4 @@
-// Package markdown turns the text of lessons into HTML.
+// Package markdown turns the text of lessons and of the manual into HTML.
 package markdown
 
 import (
@@ -9,20 +9,31 @@ import (
 	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/extension"
+	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/renderer"
 	"github.com/yuin/goldmark/util"
 
 	"partita/engine/console"
 )
 
-var converter = goldmark.New(goldmark.WithExtensions(extension.NewTable()),
+// tables aligns cells with an attribute, because the Content-Security-Policy forbids inline styles.
+var tables = extension.NewTable(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute))
+
+var converter = goldmark.New(goldmark.WithExtensions(tables),
 	goldmark.WithRendererOptions(renderer.WithNodeRenderers(util.Prioritized(code{}, 100), util.Prioritized(figure{}, 100))))
 
 // HTML converts Markdown to HTML and omits any raw HTML. Inline code that is a script command becomes <code
 // data-line>, which the page turns into a button that runs the command.
-func HTML(text string) string {
+func HTML(text string) string { return convert(converter, text) }
+
+var documents = goldmark.New(goldmark.WithExtensions(tables), goldmark.WithParserOptions(parser.WithAutoHeadingID()))
+
+// Document converts Markdown to HTML as a repository's web view does: headings get ids, and code is only shown.
+func Document(text string) string { return convert(documents, text) }
+
+func convert(with goldmark.Markdown, text string) string {
 	var out bytes.Buffer
-	if err := converter.Convert([]byte(text), &out); err != nil { // not expected, because out is an in-memory buffer
+	if err := with.Convert([]byte(text), &out); err != nil { // not expected, because out is an in-memory buffer
 		return html.EscapeString(text)
 	}
 	return strings.TrimSpace(out.String())

@@ -22,7 +22,7 @@ func TestExamples(t *testing.T) {
 			}
 		}
 	}
-	for _, file := range []string{"../../ui/embed/README.md", "../../../cmd/partita/GUIDE.md", "text/article.md"} {
+	for _, file := range []string{"../docs/figures.md", "text/article.md"} {
 		for _, found := range regexp.MustCompile("(?s)(?:<pre>|```partita[^\n]*)\n(.*?)(?:</pre>|```)").FindAllStringSubmatch(readText(t, file), -1) {
 			if strings.Contains(found[1], "\ngoal ") {
 				scripts = append(scripts, found[1])

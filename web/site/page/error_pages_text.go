@@ -115,7 +115,12 @@ var codesIn = sync.OnceValue(func() map[i18n.Lang][]CodeGroup {
 })
 
 // codeText matches the Markdown section of one error: its heading, meaning, cause and remedies, and optionally a
-// figure, a caption and facts. \x60 is a backtick. CONTRIBUTING.md shows an example.
+// figure, a caption and facts. \x60 is a backtick.
+//
+// The facts name a grade (harmless, watch, fix or data) and the sources. The figure must make the fact "shows" true,
+// and its buttons the fact "ends". Each other fact is a wording of a log, after the class or project that writes it.
+// There "…" stands for any text and "#" for a number. A "?" marks a wording that only wraps another error, or that
+// other software writes too.
 var codeText = regexp.MustCompile(`(?s)^(?P<name>\S+)(?: “(?P<quote>[^”]+)”)?(?P<also>[^\n]*)
 
 (?P<says>.+?)

@@ -296,7 +296,7 @@ func LearnPage(v LearnView) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = unlisted(TestingPath, v.Lang.Text("Test your application"), v.Lang.Text("Start a cluster for each test, inject faults, and replay a failed test. With examples in Java, Go, Python and Node.")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = unlisted(ManualPath+"/"+TestingChapter, v.Lang.Text("Test your application"), v.Lang.Text("Start a cluster for each test, inject faults, and replay a failed test. With examples in Java, Go, Python and Node.")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

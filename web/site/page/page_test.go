@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"partita/engine/explain/frame"
+	"partita/web/site/docs"
 	"partita/web/site/i18n"
 )
 
@@ -47,7 +48,7 @@ type renderer interface {
 }
 
 func pages() map[string]renderer {
-	return map[string]renderer{
+	all := map[string]renderer{
 		"playground":       PlaygroundPage(Playground(i18n.English, sampleFrame())),
 		"playground empty": PlaygroundPage(Playground(i18n.English, &frame.Frame{})),
 		"room":             RoomPage(Room(i18n.English, "main", sampleFrame())),
@@ -59,6 +60,10 @@ func pages() map[string]renderer {
 		"editor":           EditorPage(Editor(i18n.English)),
 		"error":            ErrorPage(Error(i18n.English, hostile, hostile, Way{"/room/main", hostile})),
 	}
+	for _, name := range append(docs.Chapters(), docs.Index) {
+		all["manual "+name] = ManualPage(Manual(i18n.English, name))
+	}
+	return all
 }
 
 func html(t *testing.T, r renderer) string {

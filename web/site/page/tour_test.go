@@ -55,7 +55,7 @@ func TestTextsUseTheStagesWords(t *testing.T) {
 		"commit":   regexp.MustCompile(`(?i)\bbookmarks?\b|책갈피`),
 		"consumer": regexp.MustCompile(`(?i)\breaders?\b`),
 	}
-	for _, pattern := range []string{"text/*.md", "text/errors/*.md", "../../../engine/course/lesson/course/*.md"} {
+	for _, pattern := range []string{"text/*.md", "../docs/testing*.md", "text/errors/*.md", "../../../engine/course/lesson/course/*.md"} {
 		names, err := filepath.Glob(pattern)
 		if err != nil || len(names) == 0 {
 			t.Fatalf("the pattern %s matches no file (error: %v): update the list in this test", pattern, err)

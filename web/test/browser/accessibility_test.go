@@ -91,7 +91,9 @@ func TestAccessible(t *testing.T) {
 			{"/room/main/seat?session.timeout.ms=soon", "", `partitaTest.find("[role=alert]")`},
 			{"/room/..%2F", "", `partitaTest.find("main a")`},
 			{"/nowhere", "", `partitaTest.find("main a")`},
-			{"/testing", "", `partitaTest.find("h2")`},
+			{"/docs/testing", "", `partitaTest.find("h2")`},
+			{"/docs", "", `partitaTest.find("h2")`},
+			{"/docs/speed", "", `partitaTest.find("h2")`},
 		} {
 			if testing.Short() && (i%2 == 0) == (language == "en") { // with -short, audit each page in one language only
 				continue

@@ -9,11 +9,11 @@ import (
 	"partita/web"
 )
 
-// TestClassPlan follows web/CLASS.md as a teacher would. Her laptop drives the projector, her phone is the remote
+// TestClassPlan follows the manual's plan as a teacher would. Her laptop drives the projector, her phone is the remote
 // control, and two students use phones. The test presses every button that the plan names, in the same order.
 func TestClassPlan(t *testing.T) {
 	t.Parallel()
-	plan, err := os.ReadFile("../../CLASS.md")
+	plan, err := os.ReadFile("../../site/docs/teaching.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -27,7 +27,7 @@ func TestClassPlan(t *testing.T) {
 	press := func(b *tab, selector, label string) {
 		t.Helper()
 		if len(named) == 0 || named[0] != label {
-			t.Fatalf("the remaining buttons in web/CLASS.md are %q, but the test presses %q next: update the plan or this test", named, label)
+			t.Fatalf("the remaining buttons in web/site/docs/teaching.md are %q, but the test presses %q next: update the plan or this test", named, label)
 		}
 		named = named[1:]
 		b.click(selector, label)
@@ -83,6 +83,6 @@ func TestClassPlan(t *testing.T) {
 	laptop.until("the wall has the room again", `!document.querySelector("partita-class")`)
 	// This test does not press the last button. TestTakenHome covers it.
 	if len(named) != 1 || named[0] != "Take this run home" {
-		t.Errorf("the test did not press the buttons %q of web/CLASS.md: update the plan or this test", named)
+		t.Errorf("the test did not press the buttons %q of web/site/docs/teaching.md: update the plan or this test", named)
 	}
 }

@@ -8,7 +8,7 @@
 //     up in its classes.
 //   - A Kafka Streams, a Connect and a Spring application are killed and restarted, and give the same output at both.
 //     "make test-slow-applications" runs that test.
-//   - The examples of the page /testing pass, and save their run when they fail.
+//   - The examples of the page /docs/testing pass, and save their run when they fail.
 //   - A workload generated from a seed has the same visible results on both. The page /differences lists the
 //     exceptions and their reasons. An unlisted difference fails the test, and so does a listed difference that no
 //     longer occurs.

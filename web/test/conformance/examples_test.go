@@ -86,7 +86,7 @@ func runExample(t *testing.T, command []string, flags string) (runs []string, ou
 	return runs, output, err
 }
 
-// TestExamples runs the examples of the page /testing. Each must pass. Each must fail at a cluster that refuses its
+// TestExamples runs the examples of the page /docs/testing. Each must pass. Each must fail at a cluster that refuses its
 // record, and must then save a run in which the playground finds the example's fault. Each must fail if its
 // fault never fires.
 func TestExamples(t *testing.T) {

@@ -219,7 +219,7 @@ article: introduction; beginner; tutorial; basics; what is Kafka; Kafka architec
 about: what is not modelled; ZooKeeper; Kerberos; OAuth; delegation token; tiered storage; licence; keyboard;
   Partita
 differences: differences from Apache Kafka; tiered storage; replication throttle; not supported
-testing: test with Kafka; integration test; Testcontainers; embedded Kafka; mock Kafka; fault injection; Kafka
+docs/testing: test with Kafka; integration test; Testcontainers; embedded Kafka; mock Kafka; fault injection; Kafka
   Streams; Kafka Connect; Spring Kafka
 errors/BROKER_NOT_AVAILABLE: cannot connect to Kafka; connection refused; NoBrokersAvailable; all brokers are down;
   connection to node -1; broker transport failure; bootstrap.servers

@@ -200,7 +200,7 @@ learn/bills-twice: 당직; 온콜; 장애 대응
 learn/billing-stops: 당직; 온콜; 장애 대응
 learn/key-bytes: 키 형식; 키 직렬화; 스키마 레지스트리
 article: 입문; 기초; 카프카란; 카프카 구조; 아키텍처
-testing: 테스트 코드; 통합 테스트
+docs/testing: 테스트 코드; 통합 테스트
 differences: 계층형 스토리지; 티어드 스토리지; 복제 스로틀
 errors/UNSUPPORTED_VERSION: 버전 호환; 버전이 안 맞음
 errors/PREFERRED_LEADER_NOT_AVAILABLE: 선호 리더 선출

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- JUnit 5, which runs the Java example of the page /testing.
+<!-- JUnit 5, which runs the Java example of the page /docs/testing.
      cmd/check/install.sh copies these libraries into a folder outside the work tree, and checks them against jars.sha256. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>

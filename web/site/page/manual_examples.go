@@ -6,15 +6,9 @@ import (
 	"strings"
 
 	"github.com/a-h/templ"
-
-	"partita/web/site/i18n"
-	"partita/web/site/markdown"
 )
 
-// TestingPath is the URL path of the page that explains how to test an application with Partita.
-const TestingPath = "/testing"
-
-// exampleFiles holds the tests that the page shows. TestExamples in web/test/conformance runs the same files.
+// exampleFiles holds the tests that the chapter on testing shows. TestExamples in web/test/conformance runs the same files.
 //
 //go:embed _examples
 var exampleFiles embed.FS
@@ -54,24 +48,4 @@ var comment = regexp.MustCompile(`(//|#) .*`)
 // markedCode returns the example's code as HTML, with each comment in an <i> element.
 func (e SampleTest) markedCode() string {
 	return comment.ReplaceAllString(templ.EscapeString(e.Code), "<i>$0</i>")
-}
-
-// TestingView is the view model of the page at TestingPath.
-type TestingView struct {
-	Chrome
-	Heading  string
-	Lead     string // the first paragraph as HTML
-	Text     string // the other paragraphs as HTML
-	Examples []SampleTest
-}
-
-// Testing returns the view model of the page at TestingPath.
-func Testing(l i18n.Lang) TestingView {
-	title, text := textOf(l, "testing")
-	lead, text, _ := strings.Cut(strings.TrimSpace(text), "\n\n")
-	return TestingView{
-		Chrome: chrome(l, "testing", plainEntry, title+" · Partita",
-			l.Text("Start a cluster for each test, inject faults, and replay a failed test. With examples in Java, Go, Python and Node.")),
-		Heading: title, Lead: markdown.HTML(lead), Text: markdown.HTML(text), Examples: SampleTests(),
-	}
 }
