@@ -181,3 +181,34 @@ func TestCoordinatorGoesOnInANewLeaderEpoch(t *testing.T) {
 	c.wait(3000)
 	c.wantCode(join, protocol.None)
 }
+
+// TestOldAssignmentIsIgnored checks that an assignment which is replicated late does not complete the rebalance of a
+// newer generation (Kafka: GroupMetadataManager.classicGroupSyncToClassicGroup).
+func TestOldAssignmentIsIgnored(t *testing.T) {
+	c := startCluster(t, 3, 20, "offsets.topic.num.partitions=1", "group.initial.rebalance.delay.ms=0")
+	c.at(0, &protocol.FindCoordinator{Key: "g"})
+	c.wait(1000)
+	join := joiningGroup("g")
+	join.Version = 3
+	join.Member = c.sendWithRetries(join).Body.(*protocol.JoinGroupReply).Member
+	c.wait(1000)
+	assign := func(generation int32, assignment string) protocol.Token {
+		return c.at(0, &protocol.SyncGroup{Group: "g", Member: join.Member, Generation: generation,
+			Assignments: []protocol.MemberAssignment{{Member: join.Member, Bytes: []byte(assignment)}}})
+	}
+	old := assign(1, "old")
+	c.wantPending(old)
+	join.Protocols[0].Metadata = []byte("changed") // a changed subscription starts a rebalance
+	c.at(0, join)
+	c.wantCode(old, protocol.RebalanceInProgress)
+	c.wait(1000)
+	if g, _ := c.e.Group("g"); g.Generation != 2 || g.State != protocol.GroupCompletingRebalance {
+		t.Fatalf("got the group %+v, want generation 2 in CompletingRebalance", g)
+	}
+	sync := assign(2, "new")
+	c.wait(1000)
+	c.wantCode(sync, protocol.None)
+	if got := c.bodies[sync].Body.(*protocol.SyncGroupReply).Assignment; string(got) != "new" {
+		t.Errorf("got the assignment %q, want \"new\"", got)
+	}
+}

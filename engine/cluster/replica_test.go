@@ -286,6 +286,70 @@ func TestFollowerLearnsHighWatermark(t *testing.T) {
 	}
 }
 
+// moveLeader gives partition orders-0 the replicas, and makes the first of them the leader.
+func (c *testCluster) moveLeader(id protocol.TopicID, replicas ...int32) {
+	c.t.Helper()
+	c.must(&protocol.AlterReassignments{Partitions: []protocol.Reassignment{{Topic: "orders", Replicas: replicas}}})
+	c.wait(1000)
+	c.must(&protocol.ElectLeaders{})
+	c.wait(1000)
+	if got := c.leader(id); got != replicas[0] {
+		c.t.Fatalf("got leader %d, want %d", got, replicas[0])
+	}
+}
+
+// TestFollowerJoinsISRAtEpochStart checks that the high watermark is not enough for a follower to join the ISR. Its
+// log must also reach the start of the leader's epoch, because the previous leader may have committed records up to
+// that offset (Kafka: Partition.isFollowerInSync).
+func TestFollowerJoinsISRAtEpochStart(t *testing.T) {
+	c := startCluster(t, 3, 5)
+	id := c.topic("orders", 1, 3, protocol.ConfigEntry{Name: "min.insync.replicas", Value: "3"})
+	c.must(&protocol.StopBroker{Broker: 103})
+	c.wait(1000)
+	const epochStart = 4
+	for range epochStart { // each batch needs a fetch of its own
+		c.wantCode(c.produce(101, id, 1, strings.Repeat("x", 600_000)), protocol.None)
+	}
+	c.moveLeader(id, 102, 101, 103)
+	if v := c.view(id); v.HighWatermark != 0 || v.LogEnd != epochStart {
+		t.Fatalf("got the partition %+v, want high watermark 0 and log end %d", v, epochStart)
+	}
+	c.must(&protocol.StartBroker{Broker: 103})
+	for end := c.now + 5000; c.now < end && !slices.Contains(c.isr(id), 103); {
+		c.wait(1)
+	}
+	if isr, leo := c.isr(id), c.replica(id, 103).LEO; !slices.Contains(isr, 103) || leo != epochStart {
+		t.Errorf("got the ISR %v while broker 103 has log end offset %d, want 103 to join at offset %d", isr, leo, epochStart)
+	}
+}
+
+// TestPreferredReadReplicaIsInSync checks that the leader offers only a follower in the ISR for reading, even if
+// another follower has the requested offset (Kafka: ReplicaManager.findPreferredReadReplica).
+func TestPreferredReadReplicaIsInSync(t *testing.T) {
+	c := startCluster(t, 3, 5, "replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector")
+	c.e.brokerAt(103).rack = "c"
+	id := c.topic("orders", 1, 3)
+	c.moveLeader(id, 102, 101, 103) // broker 103 still reaches the controller, 101, when it is cut off from the leader
+	fetch := func() protocol.FetchedPart {
+		cmd := &protocol.Fetch{Parts: []protocol.FetchPart{{Topic: id, MaxBytes: 1000}}, MaxBytes: 1000, Rack: "c"}
+		return c.bodies[c.at(102, cmd)].Body.(*protocol.FetchReply).Parts[0]
+	}
+	c.produce(102, id, 1, "a")
+	c.wait(1000)
+	if p := fetch(); p.Preferred != 103 {
+		t.Fatalf("got preferred replica %d, want 103", p.Preferred)
+	}
+	c.must(&protocol.CutLink{From: 103, To: 102})
+	c.produce(102, id, 1, "b")
+	c.wait(60_000)
+	if isr := c.isr(id); slices.Contains(isr, 103) || c.e.brokerAt(103).fenced {
+		t.Fatalf("got the ISR %v, want broker 103 out of the ISR but not fenced", isr)
+	}
+	if p := fetch(); p.Preferred != 0 || len(p.Records) == 0 {
+		t.Errorf("got preferred replica %d and %d bytes, want records from the leader", p.Preferred, len(p.Records))
+	}
+}
+
 func BenchmarkProduceReplicated(b *testing.B) {
 	e := New(Config{Brokers: 3, LatencyMs: 1})
 	e.Apply(0, 1, 1, &protocol.CreateTopic{Name: "orders", Partitions: 1, ReplicationFactor: 3, Config: []protocol.ConfigEntry{{Name: "retention.bytes", Value: "1000000"}}})

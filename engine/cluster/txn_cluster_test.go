@@ -377,3 +377,32 @@ func TestTransactionIsAbortedWhenThatCanBeStored(t *testing.T) {
 		t.Fatal(got)
 	}
 }
+
+// TestLostMarkerIsWrittenAgain stops a partition leader before its commit marker is replicated. The next leader
+// at once writes another record at the marker's offset. The coordinator must send the marker again, because markers
+// are written with acks=all (Kafka: TransactionMarkerRequestCompletionHandler).
+func TestLostMarkerIsWrittenAgain(t *testing.T) {
+	c := startCluster(t, 3, 1, "transaction.state.log.num.partitions=1", "transaction.state.log.replication.factor=1", "transaction.state.log.min.isr=1")
+	id := c.topic("orders", 1, 2)
+	x := c.producer("tx")
+	c.must(&protocol.AlterReassignments{Partitions: []protocol.Reassignment{{Topic: TransactionsTopic, Replicas: []int32{101}}}})
+	c.moveLeader(id, 102, 103)
+	x.produce(id, 0, "a")
+	c.wait(1000) // the follower learns the high watermark, so its election does not move it
+	c.must(&protocol.CutLink{From: 102, To: 103})
+	if code := x.end(true); code != protocol.None {
+		t.Fatalf("EndTxn failed with %v", code)
+	}
+	c.wait(50)
+	if leader, follower := c.replica(id, 102).LEO, c.replica(id, 103).LEO; leader != 2 || follower != 1 {
+		t.Fatalf("got the log end offsets %d and %d, want the marker only at the leader", leader, follower)
+	}
+	c.must(&protocol.StopBroker{Broker: 102})
+	for end := c.now + 1000; c.now < end && c.codes[c.produce(103, id, 1, "b")] != protocol.None; {
+		c.wait(1)
+	}
+	c.wait(1000)
+	if v := c.view(id); v.LastStable != 3 || v.HighWatermark != 3 {
+		t.Errorf("got the partition %+v, want two records and a marker below the last stable offset", v)
+	}
+}

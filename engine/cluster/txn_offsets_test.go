@@ -139,3 +139,24 @@ func TestDescribeProducers(t *testing.T) {
 		}
 	}
 }
+
+// TestPendingCommitPreventsExpiry checks that an offset does not expire while an open transaction has a commit for
+// its partition (Kafka: OffsetMetadataManager.cleanupExpiredOffsets).
+func TestPendingCommitPreventsExpiry(t *testing.T) {
+	const checkMs = 600_000 // offsets.retention.check.interval.ms
+	b := newTxnCluster(t, protocol.ConfigEntry{Name: "offsets.retention.minutes", Value: "1"})
+	b.fill(5)
+	b.must(&protocol.OffsetCommit{Group: "g", Generation: -1, Offsets: []protocol.CommitOffset{{Topic: "orders", Offset: 1, LeaderEpoch: -1}}})
+	b.tick(checkMs - 1000)
+	x := b.producer("tx")
+	b.must(x.commit("g", 4))
+	b.tick(checkMs + 1000)
+	if f := b.committed("g", false); f.Offset != 1 {
+		t.Errorf("during the transaction: got the committed offset %d, want 1", f.Offset)
+	}
+	b.must(x.end(false))
+	b.tick(2*checkMs + 1000)
+	if f := b.committed("g", false); f.Offset != -1 {
+		t.Errorf("after the abort: got the committed offset %d, want it expired", f.Offset)
+	}
+}
