@@ -169,6 +169,23 @@ func TestThePreferredReplicaIsFetchedFromForAWhile(t *testing.T) {
 	}
 }
 
+// TestPreferredReplicaExpires checks that a consumer asks the leader again after metadata.max.age.ms, even if the
+// preferred read replica returns no error (KIP-392).
+func TestPreferredReplicaExpires(t *testing.T) {
+	k := newMultiBrokerCoordinator(t, []int32{101}, []int32{1}, "client.rack=b", "metadata.max.age.ms=300")
+	k.answers["Fetch"] = with(&protocol.FetchReply{Parts: []protocol.FetchedPart{{Topic: 1}}})
+	k.replyOnce("Fetch", protocol.Reply{Body: &protocol.FetchReply{Parts: []protocol.FetchedPart{{Topic: 1, Preferred: 102}}}})
+	for _, step := range []struct {
+		until protocol.Time
+		want  string
+	}{{290, "[101[0] 102[0]]"}, {400, "[101[0] 102[0] 101[0]]"}} {
+		k.run(step.until)
+		if got := fmt.Sprint(slices.Compact(k.destinations("Fetch"))); got != step.want {
+			t.Errorf("until %d ms: fetches went to %s, want %s", step.until, got, step.want)
+		}
+	}
+}
+
 func TestTheCoordinatorMoves(t *testing.T) {
 	for _, code := range []protocol.Code{protocol.NotCoordinator, protocol.CoordinatorNotAvailable, protocol.NetworkException} {
 		k := newMultiBrokerCoordinator(t, []int32{101}, []int32{1})

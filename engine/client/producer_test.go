@@ -343,3 +343,25 @@ func TestProducerAllocatesNothingPerRecord(t *testing.T) {
 		t.Errorf("got %.3f allocations per record, want at most 0.05. Remove the new allocation from the producer's send path", perRecord)
 	}
 }
+
+// TestRetriesLimitsAttempts checks that a producer sends a batch once and then at most retries more times (Kafka:
+// Sender.canRetry).
+func TestRetriesLimitsAttempts(t *testing.T) {
+	for _, retries := range []int{0, 1, 3} {
+		cfg := producerConfig()
+		cfg.RequestTimeoutMs = 1000
+		if err := cfg.Set("retries", strconv.Itoa(retries)); err != nil {
+			t.Fatal(err)
+		}
+		b := newBench(t, cfg, 1)
+		b.lose = func(cmd protocol.Command) (request, reply bool) {
+			_, isProduce := cmd.(*protocol.Produce)
+			return false, isProduce
+		}
+		b.send(0, "", "a")
+		b.runBetween(0, 10_000)
+		if failed := b.p.View().Failed; b.produced != retries+1 || failed != 1 {
+			t.Errorf("retries=%d: got %d Produce requests and %d failed records, want %d and 1", retries, b.produced, failed, retries+1)
+		}
+	}
+}

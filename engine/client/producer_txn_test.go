@@ -32,9 +32,14 @@ func (b *bench) must(err error) {
 
 func (b *bench) state() client.TxnState { return b.p.View().State }
 
+// world returns a world for consumers on the bench's cluster.
+func (b *bench) world() *world {
+	return &world{t: b.t, e: b.e, now: b.e.Now(), topics: map[string]protocol.TopicID{"orders": b.topic}, times: map[string]int{}, anyValue: true}
+}
+
 // read returns the values of orders-0 that a consumer with the given isolation level sees.
 func (b *bench) read(isolation string) (values []string) {
-	w := &world{t: b.t, e: b.e, now: b.e.Now(), topics: map[string]protocol.TopicID{"orders": b.topic}, times: map[string]int{}, anyValue: true}
+	w := b.world()
 	m := w.start("reader", "isolation.level="+isolation, "group.id="+isolation)
 	w.run(w.now + 5_000)
 	v := m.see()
@@ -260,5 +265,42 @@ func TestOffsetsAreCommittedWithTheTransaction(t *testing.T) {
 		if want := map[bool]protocol.Offset{false: -1, true: 11}[commit]; got.Offset != want || got.Code != protocol.None {
 			t.Errorf("commit=%v: OffsetFetch returned %+v, want offset 11 after a commit and -1 after an abort", commit, got)
 		}
+	}
+}
+
+// TestLatestIsLastStableOffset checks that auto.offset.reset=latest means the last stable offset for a consumer with
+// read_committed (KIP-98). That consumer therefore gets a transaction that was open when it started.
+func TestLatestIsLastStableOffset(t *testing.T) {
+	for isolation, want := range map[string]protocol.Offset{"read_committed": 0, "read_uncommitted": 1} {
+		b := transactional(t, "t")
+		b.must(b.p.Begin(300))
+		b.send(300, "", "open")
+		b.runBetween(300, 400)
+		w := b.world()
+		m := w.start("reader", "isolation.level="+isolation, "auto.offset.reset=latest")
+		w.run(w.now + 5_000)
+		if got := m.see().Partitions[0].Position; got != want || len(m.values) > 0 {
+			t.Errorf("%s: got position %d and the records %v, want position %d and no records", isolation, got, m.values, want)
+		}
+	}
+}
+
+// TestReplacedStaticMemberCannotSendOffsets checks that TxnOffsetCommit carries group.instance.id (KIP-447). The
+// coordinator needs it to answer a replaced static member with FENCED_INSTANCE_ID.
+func TestReplacedStaticMemberCannotSendOffsets(t *testing.T) {
+	b := transactional(t, "t")
+	w := b.world()
+	old := w.start("old", "group.instance.id=a")
+	w.run(5_000)
+	group := old.c.GroupMetadata()
+	w.crash(old)
+	successor := w.start("new", "group.instance.id=a")
+	w.run(6_000)
+	w.crash(successor) // the bench would take replies to the consumer for the producer's
+	b.must(b.p.Begin(6_000))
+	b.must(b.p.SendOffsets(6_000, group, []protocol.CommitOffset{{Topic: "orders", Offset: 1, LeaderEpoch: -1}}))
+	b.runBetween(6_000, 6_200)
+	if v := b.p.View(); v.Fault != protocol.FencedInstanceID {
+		t.Errorf("got the error %v, want FENCED_INSTANCE_ID", v.Fault)
 	}
 }
