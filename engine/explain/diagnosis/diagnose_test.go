@@ -35,6 +35,14 @@ func wait(g *diagnosis.Group, ms protocol.Time) {
 
 func desert(g *diagnosis.Group) { g.Members, g.Progress[0].Owner, g.Progress[1].Owner = nil, -1, -1 }
 
+// reachTransaction puts a group's simulated consumer at the first offset of a transaction that has been open for a
+// minute.
+func reachTransaction(g *diagnosis.Group, readCommitted bool) {
+	wait(g, 1000)
+	g.Members[0].App = &diagnosis.App{ReadCommitted: readCommitted}
+	g.Progress[0].Processed, g.Progress[0].Open = 50, &diagnosis.Transaction{First: 50, Since: ago(60_000)}
+}
+
 // TestFacts checks the verdict and the causes for hand-written inputs. Most of these situations occur only with
 // real clusters or external clients.
 func TestFacts(t *testing.T) {
@@ -73,14 +81,24 @@ func TestFacts(t *testing.T) {
 			c.Partitions[0].Replicas[2].InSync, c.Partitions[1].Replicas[0].InSync = false, false
 		}, wrong,
 			"Brokers 1, 3 are too far behind in orders-0, orders-1: they are out of the ISR."},
+		// Kafka caps min.insync.replicas at the number of replicas (Partition.effectiveMinIsr).
+		{"fewer replicas than min.insync.replicas", func(c *cluster, _ *group) { c.Partitions[0].Replicas = c.Partitions[0].Replicas[:1] }, well, ""},
 		{"a reassignment", func(c *cluster, _ *group) { c.Partitions[0].Moving = true }, well, "A reassignment moves orders-0."},
 		{"records wait for a moment", func(_ *cluster, g *group) { wait(g, 60_000) }, well, ""},
 		{"records wait for long", func(_ *cluster, g *group) { wait(g, 130_000) }, wrong,
 			"billing is behind: records wait for long in orders-0. The lag there is 30."},
+		// A transaction marker has an offset, but no consumer receives it. So a lag of 1 can stay forever.
+		{"a lag of 1", func(_ *cluster, g *group) { wait(g, 130_000); g.Progress[0].End = 51 }, well, ""},
+		{"a lag of 2", func(_ *cluster, g *group) { wait(g, 130_000); g.Progress[0].End = 52 }, wrong,
+			"billing is behind: records wait for long in orders-0. The lag there is 2."},
 		{"no commit yet", func(_ *cluster, g *group) { wait(g, 130_000); g.Progress[0].Committed = -1 }, wrong,
 			"billing has never committed an offset in orders-0. The lag there is 80."},
 		{"stalled at a transaction", func(_ *cluster, g *group) { wait(g, 130_000); g.Progress[0].Open = &diagnosis.Transaction{First: 50} }, wrong,
 			"A transaction is still open. billing uses read_committed, so it cannot read the last 30 records of orders-0 yet."},
+		// Only a consumer with read_committed stops at the last stable offset (KIP-98).
+		{"read_committed at a transaction", func(_ *cluster, g *group) { reachTransaction(g, true) }, wrong,
+			"A transaction is still open. billing uses read_committed, so it cannot read the last 30 records of orders-0 yet."},
+		{"read_uncommitted at a transaction", func(_ *cluster, g *group) { reachTransaction(g, false) }, well, ""},
 		{"an offset beyond the end", func(_ *cluster, g *group) { g.Progress[0].End = 7 }, wrong,
 			"billing has committed offset 50 of orders-0, but the log ends at 7. The group may skip records in orders-0, and its lag there means nothing."},
 		{"an offset behind the high watermark", func(_ *cluster, g *group) { g.Progress[0].End, g.Progress[0].Unreadable = 45, 5 }, well, ""},
@@ -142,6 +160,45 @@ func TestFacts(t *testing.T) {
 			if len(cause.Remedies) > 0 {
 				t.Errorf("%s: got remedies %v, want none for a cluster that scripts cannot change", test.name, cause.Remedies)
 			}
+		}
+	}
+}
+
+// TestAffectedProducers checks which producers a broker fault affects. min.insync.replicas and the wait for followers
+// apply only to acks=all, but every producer needs a partition leader.
+func TestAffectedProducers(t *testing.T) {
+	for _, test := range []struct {
+		name   string
+		change func(c *diagnosis.Cluster)
+		want   string
+	}{
+		{"too few replicas in sync", func(c *diagnosis.Cluster) {
+			c.Brokers[2].State = diagnosis.BrokerDown
+			for i := range c.Partitions {
+				c.Partitions[i].MinISR, c.Partitions[i].Replicas[2].InSync = 3, false
+			}
+		}, "acks-all"},
+		{"a silent follower", func(c *diagnosis.Cluster) { c.Brokers[2].State = diagnosis.BrokerSilent }, "acks-all"},
+		{"no leader", func(c *diagnosis.Cluster) { c.Partitions[0].Leader = -1 }, "acks-all acks-1"},
+	} {
+		c := healthy()
+		c.Producers = []diagnosis.Producer{{Name: "acks-all", Topic: "orders", Running: true, AcksAll: true}, {Name: "acks-1", Topic: "orders", Running: true}}
+		test.change(c)
+		if causes := diagnosis.Diagnose(c).Causes; len(causes) != 1 || strings.Join(causes[0].Producers, " ") != test.want {
+			t.Errorf("%s: got the causes %+v, want one that affects the producers %q", test.name, causes, test.want)
+		}
+	}
+}
+
+// TestElectionNeedsController checks that the outlook for a dead partition leader promises an election only if a
+// controller answers. Brokers do not elect partition leaders.
+func TestElectionNeedsController(t *testing.T) {
+	for _, hasController := range []bool{true, false} {
+		c := healthy()
+		c.Brokers[0].State, c.NoController = diagnosis.BrokerDown, !hasController
+		cause := diagnosis.Diagnose(c).Causes[0]
+		if cause.Kind != diagnosis.Down || strings.Contains(cause.Outlook, "will elect") != hasController {
+			t.Errorf("controller=%t: got the cause %s with the outlook %q", hasController, cause.Kind, cause.Outlook)
 		}
 	}
 }
