@@ -3,7 +3,7 @@ package cluster
 import "strconv"
 
 // checks lists the functions that Check runs. Each function verifies one part of the state. To add a check, write
-// it in a file check_*.go, list it here, and add its invariants to Invariants.
+// it in a file check_*.go, and list it here.
 var checks = [...]func(*Engine) error{
 	(*Engine).checkTimers,
 	(*Engine).checkLogs,

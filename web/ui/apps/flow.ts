@@ -120,7 +120,8 @@ export class PartitaFlow extends LitElement {
     const place = `grid-row:${this.flowsDown ? along : across};grid-column:${this.flowsDown ? across : along}`;
     if (node.kind === "bend") return html`<li class="node bend" aria-hidden="true" .style=${place}></li>`;
     const { reader } = node;
-    return html`<li class="node ${node.kind} g${node.hue ?? 0} ${node.state ?? ""} ${node.internal ? "internal" : ""} ${node.rows > 1 ? "spans" : ""}" .style=${place}>
+    const traits = `${node.state ?? ""} ${node.internal ? "internal" : ""} ${node.rows > 1 ? "spans" : ""}`;
+    return html`<li class="node ${node.kind} g${node.hue ?? 0} ${traits}" .style=${place}>
       ${
         node.topic
           ? html`<small>${node.role}</small> ${this.topicButton(node.topic, node.name)}`

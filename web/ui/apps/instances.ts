@@ -42,7 +42,10 @@ function instance(one: Instance): TemplateResult {
     ${
       one.title
         ? html`<div class="moves"><h3>${one.title}</h3>${one.steps ? steps(one.steps) : nothing}
-          <ul>${one.moves?.map((move) => html`<li>${move.tasks.map((task) => chip(task))}<span class=${move.costs ? "costs" : ""}>${move.text}</span></li>`)}</ul></div>`
+          <ul>${one.moves?.map(
+            (move) => html`<li>${move.tasks.map((task) => chip(task))}<span
+            class=${move.costs ? "costs" : ""}>${move.text}</span></li>`,
+          )}</ul></div>`
         : nothing
     }</li>`;
 }
