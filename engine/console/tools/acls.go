@@ -26,6 +26,10 @@ func toolACLs(r *runner, o *options) {
 		r.fail("You must specify at least one resource: --topic <topic> or --cluster or --group <group>")
 		return
 	}
+	if o.has("consumer") && !(o.has("topic") && o.has("group")) {
+		r.fail("With --consumer you must specify a --topic and a --group")
+		return
+	}
 	rules := r.aclRules(o, patterns)
 	switch {
 	case r.err != nil:

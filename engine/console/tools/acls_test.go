@@ -19,6 +19,7 @@ func TestACLs(t *testing.T) {
 			then: "expect access alice Write topic:rides allowed\nexpect access alice Read topic:rides denied\nexpect access alice Write topic:rides2 denied"},
 		{name: "all operations by default", run: add + "--topic rides" + operations, want: "operation=ALL", then: "expect access alice Delete topic:rides allowed"},
 		{name: "a producer", run: add + "--producer --topic rides" + operations, want: "operation=CREATE\noperation=DESCRIBE\noperation=WRITE"},
+		{name: "a consumer without a group", run: add + "--consumer --topic rides", err: "must specify a --topic and a --group"},
 		{name: "a consumer", run: add + "--consumer --topic rides --group g" + operations, want: "operation=DESCRIBE\noperation=READ",
 			then: "expect access alice Read group:g allowed\nexpect access alice Read topic:rides allowed"},
 		{name: "deny wins", run: "kafka-acls --add --deny-principal User:eve --operation Write --topic orders" + operations, want: "operation=WRITE",

@@ -83,8 +83,12 @@ const maxRules = 1000
 // are "orders", "orders:1", "orders:0-2" (2 is excluded), "orders:1-" and ":0".
 func (o *options) parseRules(r *runner) (rules []partitionRule) {
 	text, _ := o.get("topic-partitions")
-	topic, oneTopic := o.get("topic")
-	if oneTopic {
+	topic, _ := o.get("topic")
+	oneTopic := o.has("topic") || o.has("partitions")
+	if oneTopic && o.has("topic-partitions") {
+		r.fail("Error occurred: --topic-partitions cannot be used with --topic or --partitions")
+		return nil
+	} else if oneTopic {
 		text, _ = o.get("partitions")
 	}
 	if strings.Count(text, ",") >= maxRules {

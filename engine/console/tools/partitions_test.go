@@ -81,6 +81,8 @@ func TestGetOffsets(t *testing.T) {
 	const tool = "kafka-get-offsets --topic orders "
 	runCases(t, fiveRecords, []toolCase{
 		{name: "latest by default", run: tool, want: "orders:0:5\norders:1:0"},
+		{name: "partitions of every topic", run: "kafka-get-offsets --partitions 1 --exclude-internal-topics", want: "orders:1:0"},
+		{name: "two kinds of filters", run: tool + "--topic-partitions orders:0", err: "cannot be used with --topic"},
 		{name: "earliest", given: "records delete orders-0 2", run: tool + "--time earliest", want: "orders:0:2\norders:1:0"},
 		{name: "earliest as a number", given: "records delete orders-0 2", run: tool + "--time -2", want: "orders:0:2\norders:1:0"},
 		// A partition without a matching record is omitted.
