@@ -111,7 +111,7 @@ function content(host: RunDialogHost): TemplateResult {
       words.take,
       html`${own(html`
         ${one("link", words.link, () => host.share())}
-        ${one("embed", words.embed, async () => void open(builtUrl("host") + (await fragmentOf(await host.ask("show script")))), words.embedHint)}
+        ${one("embed", words.embed, async () => void open(builtUrl("desk") + (await fragmentOf(await host.ask("show script")))), words.embedHint)}
         ${one("script", words.script, async () => downloadFile("run.partita", `${await host.ask("show script")}\n`, "text/plain"))}
         <label class="button"><b>${words.openFile}</b><input type="file" accept=".partita,.txt,text/plain"
           @change=${(e: Event) => void openFile(e.target as HTMLInputElement, host)}></label>
