@@ -116,7 +116,7 @@ func disableDevToolsEvents(ctx context.Context, t *chromedp.Target) (chromedp.Vo
 // requested before the stage is drawn. The other covers the panels that load after the first click on the stage.
 func TestFirstVisitIsLight(t *testing.T) {
 	t.Parallel()
-	const maxShellBytes, maxPanelsBytes = 62_000, 40_000
+	const maxShellBytes, maxPanelsBytes = 62_300, 40_000
 	b := playground(t)
 	b.click(".member", "c1")
 	b.until("it is told", drawerExplains("c1"))

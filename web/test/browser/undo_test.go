@@ -23,5 +23,5 @@ func TestUndo(t *testing.T) {
 	b.click(".bets button", "")
 	b.until("the guess is kept", `history.state?.guess === 0`)
 	b.eval(nil, `location.reload()`)
-	b.until("it happens again", `document.querySelector("partita-lesson")?.phase === "do" && document.querySelector("partita-lesson").guess === 0`)
+	b.untilComputed("it happens again", `document.querySelector("partita-lesson")?.phase === "do" && document.querySelector("partita-lesson").guess === 0`)
 }

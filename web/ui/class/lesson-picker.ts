@@ -1,7 +1,7 @@
 import { html, nothing, render, type TemplateResult } from "lit";
 import { addStyles } from "../common/add-styles.ts";
 import dialogCSS from "../common/dialog.lazy.css";
-import { icons } from "../common/icons.ts";
+import { panelIcons } from "../common/panel-icons.ts";
 import { words } from "../lang/class.ts";
 import css from "./class.lazy.css";
 import { pageSession } from "./session.ts";
@@ -72,7 +72,7 @@ async function begin(event: SubmitEvent): Promise<void> {
 function content(): TemplateResult {
   return html`<form @submit=${begin}>
     <header><h2>${words.choose}</h2><button type="button" class="quiet" aria-label=${words.close}
-      @click=${() => dialog!.close()}>${icons.close()}</button></header>
+      @click=${() => dialog!.close()}>${panelIcons.close()}</button></header>
     <p>${words.chooseHint}</p>
     ${wrong ? html`<p class="bad" role="alert">${wrong}</p>` : nothing}
     ${parts.map(({ title, lessons }) => {

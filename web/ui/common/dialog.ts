@@ -1,7 +1,7 @@
 import { html, type TemplateResult } from "lit";
 import { addStyles } from "./add-styles.ts";
 import css from "./dialog.lazy.css";
-import { icons } from "./icons.ts";
+import { panelIcons } from "./panel-icons.ts";
 
 /** Adds a dialog and its styles to the page. A click beside the dialog closes it. */
 export function addDialog(className: string, label: string, ownCSS: string): HTMLDialogElement {
@@ -17,4 +17,4 @@ export function addDialog(className: string, label: string, ownCSS: string): HTM
 /** Renders a dialog's title, and the button that closes the dialog. */
 export const dialogHeader = (title: string, close: string): TemplateResult =>
   html`<header><h2>${title}</h2><form method="dialog"><button class="quiet"
-    aria-label=${close}>${icons.close()}</button></form></header>`;
+    aria-label=${close}>${panelIcons.close()}</button></form></header>`;

@@ -3,11 +3,11 @@ import { html, type SVGTemplateResult, svg, type TemplateResult } from "lit";
 // Small icons in the colour of the surrounding text. An icon never carries meaning alone: it always has a word
 // beside it or in the label of its button.
 
-const icon = (body: SVGTemplateResult, size = 16): TemplateResult =>
+export const icon = (body: SVGTemplateResult, size = 16): TemplateResult =>
   html`<svg class="icon" width=${size} height=${size} viewBox="0 0 16 16" aria-hidden="true" focusable="false">${body}</svg>`;
 
-const stroke = (d: string): SVGTemplateResult =>
-  svg`<path d=${d} fill="none" stroke="currentColor" stroke-width="1.6" stroke-linecap="round" stroke-linejoin="round"></path>`;
+export const stroke = (d: string, width = 1.6): SVGTemplateResult =>
+  svg`<path d=${d} fill="none" stroke="currentColor" stroke-width=${width} stroke-linecap="round" stroke-linejoin="round"></path>`;
 const fill = (d: string): SVGTemplateResult => svg`<path d=${d} fill="currentColor"></path>`;
 
 export const icons = {
@@ -18,15 +18,7 @@ export const icons = {
   previous: () => icon(svg`${fill("M14 3.5v9L8.5 8zM8.5 3.5v9L3 8z")}${stroke("M2 3.5v9")}`),
   next: () => icon(svg`${fill("M2 3.5v9L7.5 8zM7.5 3.5v9L13 8z")}${stroke("M14 3.5v9")}`),
   theme: () =>
-    icon(
-      svg`<circle cx="8" cy="8" r="5.5" fill="none" stroke="currentColor" stroke-width="1.6"></circle>${fill("M8 2.5a5.5 5.5 0 010 11z")}`,
-    ),
-  close: () => icon(stroke("M4 4l8 8M12 4l-8 8")),
-  out: () => icon(stroke("M6.5 3.5h-3v9h9v-3M9 3.5h3.5V7M12.5 3.5L7.5 8.5"), 13),
-  plus: () => icon(stroke("M8 3.5v9M3.5 8h9")),
+    icon(svg`${stroke("M8 2.5a5.5 5.5 0 010 11a5.5 5.5 0 010-11")}${fill("M8 2.5a5.5 5.5 0 010 11z")}`),
   console: () => icon(stroke("M3 4l4 4-4 4M8.5 12.5H13")),
-  more: () =>
-    icon(
-      svg`${fill("M3.5 6.5a1.5 1.5 0 110 3 1.5 1.5 0 010-3zM8 6.5a1.5 1.5 0 110 3 1.5 1.5 0 010-3zM12.5 6.5a1.5 1.5 0 110 3 1.5 1.5 0 010-3z")}`,
-    ),
+  more: () => icon(stroke("M3.5 8h0M8 8h0M12.5 8h0", 3)),
 };

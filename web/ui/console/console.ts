@@ -3,8 +3,8 @@ import { customElement, property } from "lit/decorators.js";
 import { addStyles } from "../common/add-styles.ts";
 import { downloadFile } from "../common/download.ts";
 import { withCodes } from "../common/error-links.ts";
-import { icons } from "../common/icons.ts";
 import { LightElement } from "../common/light-element.ts";
+import { panelIcons } from "../common/panel-icons.ts";
 import { words as app } from "../lang/app.ts";
 import { words } from "../lang/console.ts";
 import { translate } from "../lang/sentences.ts";
@@ -123,7 +123,7 @@ export class PartitaConsole extends LightElement {
         ? html`<a href=${reference} target="_blank" rel="noopener">${words.reference}</a>`
         : nothing;
     return html`<div class="console">
-        <button type="button" class="quiet" aria-label=${app.close} @click=${() => this.dispatchEvent(new Event("close"))}>${icons.close()}</button>
+        <button type="button" class="quiet" aria-label=${app.close} @click=${() => this.dispatchEvent(new Event("close"))}>${panelIcons.close()}</button>
         <div class="lines" tabindex="0" aria-label=${words.title} role="log"><ol>
           ${this.entries.length === 0 ? html`<li class="answer">${this.watching ? words.emptyWatching : words.empty}</li>` : nothing}
           ${this.entries.slice(-maxShown).map((entry) => this.entry(entry))}

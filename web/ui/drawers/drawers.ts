@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { addStyles } from "../common/add-styles.ts";
 import { formatTime } from "../common/format.ts";
-import { icons } from "../common/icons.ts";
+import { panelIcons } from "../common/panel-icons.ts";
 import type { Commands } from "../console/commands.ts";
 import { words } from "../lang/app.ts";
 import { words as names } from "../lang/drawers.ts";
@@ -85,7 +85,7 @@ export function drawer(name: DrawerName, frame: Frame, e: DrawerEvents): Templat
     aria-label=${names[name]} .style=${place ? besideStyle(place) : ""}
       @go=${(event: CustomEvent<number>) => e.go(event.detail)} @ask=${(event: CustomEvent<string>) => e.ask(event.detail)}>
     <header><h2>${title ?? names[name]}</h2>
-    <button type="button" class="quiet" aria-label=${words.close} @click=${() => e.close()}>${icons.close()}</button></header>
+    <button type="button" class="quiet" aria-label=${words.close} @click=${() => e.close()}>${panelIcons.close()}</button></header>
     <div class="drawer-body" tabindex="0" role="group" aria-label=${names[name]}>${aimText}${body(name, frame, e)}</div></aside>`;
 }
 

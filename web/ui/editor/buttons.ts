@@ -3,7 +3,7 @@
 
 import { html, type TemplateResult } from "lit";
 import type { Action } from "../app/actions.ts";
-import { icons } from "../common/icons.ts";
+import { panelIcons } from "../common/panel-icons.ts";
 import { words } from "../lang/editor.ts";
 
 /** Returns the text after "# button:" for one of a figure's default buttons. */
@@ -22,7 +22,7 @@ export function renderButtons(
       i,
     ) => html`<span class="editable"><button type="button" title=${action.line} @click=${() => press(action)}>${action.label}</button><button
       type="button" aria-label=${words.removeButton(action.label)} title=${words.removeButton(action.label)}
-      @click=${() => remove(i)}>${icons.close()}</button></span>`,
+      @click=${() => remove(i)}>${panelIcons.close()}</button></span>`,
   )}<button type="button" class="add" popovertarget="offers"
-    aria-label=${words.addButton}>${icons.plus()}<span class="when-wide">${words.button}</span></button>`;
+    aria-label=${words.addButton}>${panelIcons.plus()}<span class="when-wide">${words.button}</span></button>`;
 }

@@ -9,6 +9,7 @@ import { words } from "../lang/figure.ts";
 import { StageHost } from "../stage/stage-host.ts";
 import "../app/goals.ts";
 import { icons } from "../common/icons.ts";
+import { panelIcons } from "../common/panel-icons.ts";
 import { type Header, headerOf } from "../common/script-header.ts";
 import { fragmentOf, scriptOf } from "../run/share-link.ts";
 import { EngineSource } from "../source/engine-source.ts";
@@ -337,7 +338,7 @@ export class PartitaFigure extends StageHost {
       );
     const playgroundLink = this.playground
       ? html`<a href="${this.playground}${location.hash}" target="_blank" rel="noopener" @pointerenter=${this.updatePlaygroundLink}
-        @focus=${this.updatePlaygroundLink}><span class=${named ? "unseen" : ""}>${words.open}</span> ${icons.out()}</a>`
+        @focus=${this.updatePlaygroundLink}><span class=${named ? "unseen" : ""}>${words.open}</span> ${panelIcons.out()}</a>`
       : nothing;
     return html`<div class="row ${choosable(frame, this.chosen) ? "asks" : named ? "named" : ""}">
       <button type="button" aria-label=${paused ? words.play : words.pause} @click=${this.toggle}>${paused ? icons.play() : icons.pause()}</button>

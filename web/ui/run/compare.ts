@@ -2,8 +2,8 @@ import { html, nothing, render, type TemplateResult } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import { addDialog, dialogHeader } from "../common/dialog.ts";
 import { count } from "../common/format.ts";
-import { icons } from "../common/icons.ts";
 import { LightElement } from "../common/light-element.ts";
+import { panelIcons } from "../common/panel-icons.ts";
 import { words } from "../lang/compare.ts";
 import type { Difference, Frame } from "../source/frame.ts";
 import type { Thing } from "../stage/item.ts";
@@ -51,7 +51,7 @@ export class PartitaCompare extends LightElement {
       <header class="versus here"><h2>${words.here}</h2>${sums("here")}</header>
       <header class="versus there"><h2>${words.there} <code>${this.frame.compared}</code></h2>
         <button type="button" class="quiet" aria-label=${words.end} title="compare end"
-          @click=${() => this.end()}>${icons.close()}</button>${sums("there")}</header>
+          @click=${() => this.end()}>${panelIcons.close()}</button>${sums("there")}</header>
       <partita-stage .legend=${false} .low=${this.low} .selected=${this.selected} .whose=${otherRun}
         .act=${this.act} .same=${(line: string) => this.same(line.slice(otherRun.length))}
         @line=${(e: CustomEvent<string>) => void this.act(otherRun + e.detail)} @pick=${(e: CustomEvent<Thing>) => this.pick(e.detail)}></partita-stage>`;
