@@ -55,7 +55,7 @@ func TestRoutes(t *testing.T) {
 		{"GET", "/", 200, "text/html", `<partita-app mode="playground" frame="`},
 		{"HEAD", "/", 200, "text/html", ""},
 		{"GET", "/room/main", 200, "text/html", `<partita-app mode="room" room="main"`},
-		{"GET", "/room/main/seat", 200, "text/html", `<partita-seat room="main" group="tabs" topics="orders"`},
+		{"GET", "/room/main/seat", 200, "text/html", `<partita-seat room="main" group="billing" topics="orders"`},
 		{"GET", "/room/7f3k-b", 200, "text/html", `room="7f3k-b"`},
 		{"GET", "/about", 200, "text/html", "What is not modelled"},
 		{"GET", "/script", 200, "text/html", "To shut a consumer down"},
@@ -190,7 +190,7 @@ func TestFirstStates(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, body = request(t, h, "GET", "/room/main")
-	for _, want := range []string{"Topic invoices", "Topic orders", "Group tabs: Empty"} {
+	for _, want := range []string{"Topic invoices", "Topic orders", "Group billing: Empty"} {
 		if !strings.Contains(body, want) {
 			t.Errorf("the room's initial HTML does not contain %s", want)
 		}

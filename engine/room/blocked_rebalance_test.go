@@ -27,7 +27,7 @@ func TestWhoIsWaitedForHasAName(t *testing.T) {
 	h.takeSeat("")
 	h.run(9000)
 	f := h.r.Picture(24, "")
-	if got := texts.Plain(f.Headline.Text); !strings.HasPrefix(got, "tabs cannot finish its rebalance: it waits for Hana") || !strings.Contains(texts.Plain(f.Troubles[0].Outlook), "or without it in 52 s") {
+	if got := texts.Plain(f.Headline.Text); !strings.HasPrefix(got, "billing cannot finish its rebalance: it waits for Hana") || !strings.Contains(texts.Plain(f.Troubles[0].Outlook), "or without it in 52 s") {
 		t.Errorf("got headline %q and troubles %+v, want the rebalance to wait for Hana for another 52 s", got, f.Troubles)
 	}
 	if !b.showsText("its rebalance: it waits for \x02Hana") || !b.showsText("or without it in ") || !a.showsText("The others wait for you, because you have stopped polling.") {
@@ -66,7 +66,7 @@ func TestSilenceIsToldSoon(t *testing.T) {
 			}
 			h.run(1000)
 			f := h.r.Picture(24, "")
-			if got := texts.Plain(f.Headline.Text); got != "No heartbeat comes from Hana." || !strings.HasPrefix(texts.Plain(f.Troubles[0].Follows), "Nobody in tabs reads partitions ") ||
+			if got := texts.Plain(f.Headline.Text); got != "No heartbeat comes from Hana." || !strings.HasPrefix(texts.Plain(f.Troubles[0].Follows), "Nobody in billing reads partitions ") ||
 				!strings.HasPrefix(texts.Plain(f.Troubles[0].Outlook), "The session ends in 8 s.") {
 				t.Errorf("2.5 s after the crash: got headline %q and troubles %+v, want Hana's missing heartbeat and 8 s left", got, f.Troubles)
 			}

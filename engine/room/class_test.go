@@ -11,7 +11,7 @@ import (
 // so that the participant's work is not lost. If the lesson ended during the disconnect, the tab must clear the
 // question.
 func TestSeatKeepsItsQuestion(t *testing.T) {
-	seat, err := room.NewSeat("room=main\ngroup.id=tabs\ntopics=orders")
+	seat, err := room.NewSeat("room=main\ngroup.id=billing\ntopics=orders")
 	if err != nil {
 		t.Fatal(err)
 	}

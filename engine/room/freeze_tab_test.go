@@ -16,10 +16,10 @@ func TestPresenterFreezesATab(t *testing.T) {
 	his := h.seatVisitor(student, "a", "Bo")
 	h.seatVisitor(student, "b", "Ann")
 	h.wantOwned(3, 3)
-	if wrong := h.runAs(student, "member freeze tabs Ann"); !strings.Contains(wrong, "Only presenters") {
+	if wrong := h.runAs(student, "member freeze billing Ann"); !strings.Contains(wrong, "Only presenters") {
 		t.Errorf("a participant tried to freeze another tab: got %q, want a refusal", wrong)
 	}
-	if wrong := h.runAs(teacher, "member freeze tabs Bo"); wrong != "" {
+	if wrong := h.runAs(teacher, "member freeze billing Bo"); wrong != "" {
 		t.Fatal(wrong)
 	}
 	h.run(2000)
@@ -55,7 +55,7 @@ func TestPresenterFreezesATab(t *testing.T) {
 		t.Errorf("after a reload: got members %s and page %q, want only Ann and a freeze notice", h.names(), his.page)
 	}
 
-	if wrong := h.runAs(teacher, "member thaw tabs Bo"); wrong != "" {
+	if wrong := h.runAs(teacher, "member thaw billing Bo"); wrong != "" {
 		t.Fatal(wrong)
 	}
 	h.run(3000)
@@ -70,11 +70,11 @@ func TestPresenterFreezesATab(t *testing.T) {
 func TestThawedWhileAway(t *testing.T) {
 	h := newHall(t)
 	his := h.seatVisitor(student, "a", "Bo")
-	h.runAs(teacher, "member freeze tabs Bo")
+	h.runAs(teacher, "member freeze billing Bo")
 	h.run(500)
 	h.r.Close(h.now, his.session, false)
 	_ = his.seat.Order(h.now, "offline")
-	h.runAs(teacher, "member thaw tabs Bo")
+	h.runAs(teacher, "member thaw billing Bo")
 	his.session = h.r.Open(student)
 	_ = his.seat.Order(h.now, "online")
 	h.run(3000)
@@ -83,7 +83,7 @@ func TestThawedWhileAway(t *testing.T) {
 		t.Errorf("after the thaw and a reconnect: got page %q, want no freeze notice", his.page)
 	}
 	for _, line := range []string{"seat remove Bo", "seat crash Bo"} {
-		h.runAs(teacher, "member freeze tabs Bo")
+		h.runAs(teacher, "member freeze billing Bo")
 		h.run(500)
 		if wrong := h.runAs(teacher, line); wrong != "" {
 			t.Fatal(wrong)
@@ -95,7 +95,7 @@ func TestThawedWhileAway(t *testing.T) {
 		h.run(12_000)
 		h.wantOwned(6)
 	}
-	h.runAs(teacher, "member freeze tabs Bo")
+	h.runAs(teacher, "member freeze billing Bo")
 	h.run(500)
 	his.gone = true
 	h.r.Close(h.now, his.session, true)
@@ -114,16 +114,16 @@ func TestThawedWhileAway(t *testing.T) {
 func TestFrozenPagesDoNotCheat(t *testing.T) {
 	h := newHall(t)
 	eve := h.guest("Eve", strings.Repeat("e", room.MinKeyLength))
-	join := &protocol.JoinGroup{Group: "tabs", ProtocolType: "consumer", SessionTimeoutMs: 10_000, RebalanceTimeoutMs: 10_000, Protocols: []protocol.JoinProtocol{{Name: "range"}}}
+	join := &protocol.JoinGroup{Group: "billing", ProtocolType: "consumer", SessionTimeoutMs: 10_000, RebalanceTimeoutMs: 10_000, Protocols: []protocol.JoinProtocol{{Name: "range"}}}
 	if r := eve.request(join); r != nil { // The first join only returns a member id (KIP-394).
 		join.Member = r.Body.(*protocol.JoinGroupReply).Member
 		eve.request(join)
 	}
 	h.run(500)
 	member := h.members()[0]
-	h.runAs(teacher, "member freeze tabs Eve")
+	h.runAs(teacher, "member freeze billing Eve")
 	for range 100 {
-		if r := eve.request(&protocol.Heartbeat{Group: "tabs", Member: member.Name, Generation: 1}); r != nil {
+		if r := eve.request(&protocol.Heartbeat{Group: "billing", Member: member.Name, Generation: 1}); r != nil {
 			t.Fatalf("heartbeat of a frozen tab: got reply %+v, want none", r)
 		}
 	}
@@ -133,8 +133,8 @@ func TestFrozenPagesDoNotCheat(t *testing.T) {
 	if h.run(11_000); h.names() != "" {
 		t.Errorf("after the session timeout: got members %s, want none", h.names())
 	}
-	h.runAs(teacher, "member thaw tabs Eve")
-	if r := eve.request(&protocol.Heartbeat{Group: "tabs", Member: member.Name, Generation: 1}); r == nil || r.Code != protocol.UnknownMemberID {
+	h.runAs(teacher, "member thaw billing Eve")
+	if r := eve.request(&protocol.Heartbeat{Group: "billing", Member: member.Name, Generation: 1}); r == nil || r.Code != protocol.UnknownMemberID {
 		t.Errorf("heartbeat after the thaw: got reply %+v, want UNKNOWN_MEMBER_ID", r)
 	}
 }

@@ -20,20 +20,20 @@ func (a *audit) wantLines(lines ...string) {
 // TestExpectCannotSeeIntoAKafkaClient lets a broken application read its records twice. No check may pass for it.
 func TestExpectCannotSeeIntoAKafkaClient(t *testing.T) {
 	a := newAudit(newHall(t))
-	a.wantLines(`promise "Once" duplicates tabs 0`)
+	a.wantLines(`promise "Once" duplicates billing 0`)
 	app := a.wire("app", "enable.auto.commit=false")
 	a.run(5_000)
 	a.send(7)
-	a.wantLines("expect refetched tabs 0")
+	a.wantLines("expect refetched billing 0")
 	app.consumer.Close(a.now)
 	a.wire("next", "")
 	a.run(15_000)
-	for _, check := range []string{"duplicates tabs 0", "duplicates tabs 7", "duplicates tabs <=9", "duplicates tabs !=7", "lost tabs 0", "skipped tabs 0",
-		"disorder tabs 0", "order tabs", "revoked tabs 0", "dropped tabs 0", "effects tabs 0", "repeats tabs 0", "last-duplicate tabs >=1", "wait tabs 0",
-		"processed tabs orders-" + strconv.Itoa(int(truck)) + " 0 times=0", "ledger duplicated=0", "ledger lost=0", "ledger failed=0", "alarm none"} {
+	for _, check := range []string{"duplicates billing 0", "duplicates billing 7", "duplicates billing <=9", "duplicates billing !=7", "lost billing 0", "skipped billing 0",
+		"disorder billing 0", "order billing", "revoked billing 0", "dropped billing 0", "effects billing 0", "repeats billing 0", "last-duplicate billing >=1", "wait billing 0",
+		"processed billing orders-" + strconv.Itoa(int(truck)) + " 0 times=0", "ledger duplicated=0", "ledger lost=0", "ledger failed=0", "alarm none"} {
 		a.wantLines("expect "+check+" => not known", "fails expect "+check+" => not known", `goal "It holds" `+check+" => Not known")
 	}
-	a.wantLines("expect refetched tabs 7", "expect refetched tabs 0 => records fetched again of tabs: 7, expected 0", "expect duplicates tabs >=0")
+	a.wantLines("expect refetched billing 7", "expect refetched billing 0 => records fetched again of billing: 7, expected 0", "expect duplicates billing >=0")
 	if got := a.shows("show ledger"); !strings.Contains(got, "lost not known, skipped not known, duplicated not known") {
 		t.Errorf("the ledger claims a number:\n%s", got)
 	}
@@ -51,7 +51,7 @@ func TestRefetchedNeedsOneGroupForEachClientID(t *testing.T) {
 	a.wantLines("consumer add c1 group=simulated topics=orders")
 	a.run(5_000)
 	a.send(7)
-	a.wantLines("expect refetched tabs 0 => its own client.id", "expect refetched third 0", "expect refetched simulated 0", "expect duplicates simulated 0")
+	a.wantLines("expect refetched billing 0 => its own client.id", "expect refetched third 0", "expect refetched simulated 0", "expect duplicates simulated 0")
 }
 
 // TestExpectWaitsForATabsReport checks that a tab's counts are exact, unless the tab has vanished with records.
@@ -61,12 +61,12 @@ func TestExpectWaitsForATabsReport(t *testing.T) {
 	a.run(5_000)
 	a.send(3)
 	a.run(6_000)
-	a.wantLines("expect duplicates tabs 0", "expect refetched tabs 0", "expect ledger lost=0", "expect revoked tabs 0 => A tab does not report")
+	a.wantLines("expect duplicates billing 0", "expect refetched billing 0", "expect ledger lost=0", "expect revoked billing 0 => A tab does not report")
 	first.frozen = true
 	a.send(2)
 	a.sit("Bob", "")
 	a.run(30_000)
-	a.wantLines("expect duplicates tabs 0 => A tab has not reported", "expect refetched tabs >=1")
+	a.wantLines("expect duplicates billing 0 => A tab has not reported", "expect refetched billing >=1")
 }
 
 // TestUnfiredFaults checks that a fault for a Kafka client counts as fired only after it has hit a request.

@@ -60,11 +60,11 @@ func (a *audit) connect(id string) room.Session {
 	return s
 }
 
-// wire starts a Kafka client in the group "tabs". settings holds name=value pairs, separated by spaces.
+// wire starts a Kafka client in the group "billing". settings holds name=value pairs, separated by spaces.
 func (a *audit) wire(id, settings string) *wired {
 	a.t.Helper()
 	cfg := client.DefaultConsumerConfig()
-	cfg.ClientID, cfg.GroupID, cfg.Topics, cfg.AutoOffsetReset, cfg.MaxPollRecords = id, "tabs", []string{"orders"}, "earliest", 5
+	cfg.ClientID, cfg.GroupID, cfg.Topics, cfg.AutoOffsetReset, cfg.MaxPollRecords = id, "billing", []string{"orders"}, "earliest", 5
 	cfg.SessionTimeoutMs, cfg.HeartbeatIntervalMs = 10_000, 500
 	for _, setting := range strings.Fields(settings) {
 		name, value, _ := strings.Cut(setting, "=")

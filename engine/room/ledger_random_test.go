@@ -110,7 +110,7 @@ func (c *class) disturb() {
 		w.frozen = !w.frozen
 	case n == 4:
 		c.arrivals++
-		c.script(fmt.Sprintf("consumer add c%d group=tabs topics=orders auto.offset.reset=earliest %s", c.arrivals, c.settings()))
+		c.script(fmt.Sprintf("consumer add c%d group=billing topics=orders auto.offset.reset=earliest %s", c.arrivals, c.settings()))
 	case n == 5 && c.kind != "share=true":
 		c.reset()
 	case seat.gone:
@@ -129,7 +129,7 @@ func (c *class) disturb() {
 	case n == 10:
 		c.silent = !c.closeTab(seat) || c.silent
 	case n == 11:
-		c.r.Script(c.now, c.pick("member freeze tabs ", "member thaw tabs ")+fmt.Sprint("tab", 1+c.dice.IntN(c.arrivals)))
+		c.r.Script(c.now, c.pick("member freeze billing ", "member thaw billing ")+fmt.Sprint("tab", 1+c.dice.IntN(c.arrivals)))
 	default:
 		_ = seat.seat.Order(c.now, c.pick("crash", "crash", "leave", "restart", "restart")) // the seat may reject the order in its current state
 	}
@@ -157,7 +157,7 @@ func (c *class) reset() {
 		c.run(1_000)
 	}
 	c.notePassed()
-	c.shows("kafka-consumer-groups --group tabs --topic orders --reset-offsets --execute " + c.pick("--to-latest", "--shift-by -7", "--shift-by 5"))
+	c.shows("kafka-consumer-groups --group billing --topic orders --reset-offsets --execute " + c.pick("--to-latest", "--shift-by -7", "--shift-by 5"))
 	c.notePassed()
 	c.resumeAll()
 }
@@ -165,7 +165,7 @@ func (c *class) reset() {
 // resumeAll unfreezes, reconnects and restarts the tabs' consumers, and unfreezes the Kafka clients.
 func (c *class) resumeAll() {
 	for i := 1; i <= c.arrivals; i++ {
-		c.r.Script(c.now, fmt.Sprint("member thaw tabs tab", i))
+		c.r.Script(c.now, fmt.Sprint("member thaw billing tab", i))
 	}
 	for _, w := range c.wires {
 		w.frozen = false

@@ -81,7 +81,7 @@ func TestASeatCrashesAfterItsCommit(t *testing.T) {
 		a.run(15_000)
 		record := a.shows("show record " + protocol.TopicPartition{Topic: "orders", Partition: truck}.String() + " 4")
 		why, _ := a.r.Ask("why record " + protocol.TopicPartition{Topic: "orders", Partition: truck}.String() + " 4")
-		if strings.Contains(record, "processed in tabs: 0 or more") != killed || strings.Contains(why, "It is not known whether") != killed {
+		if strings.Contains(record, "processed in billing: 0 or more") != killed || strings.Contains(why, "It is not known whether") != killed {
 			t.Errorf("killed=%v: the last record must be shown as uncertain only if the tab was killed; got\n%s\n%s", killed, record, why)
 		}
 		if killed {
@@ -148,7 +148,7 @@ func TestAKafkaClientStartsAtLatest(t *testing.T) {
 		app := a.wire("app", "auto.offset.reset=latest "+settings)
 		a.run(12_000)
 		a.send(later)
-		if f := a.r.Picture(24, ""); f.Ledger.Skipped != 4 || len(f.Troubles) == 0 || !strings.HasPrefix(texts.Plain(f.Troubles[0].Text), "tabs has skipped 4 records") {
+		if f := a.r.Picture(24, ""); f.Ledger.Skipped != 4 || len(f.Troubles) == 0 || !strings.HasPrefix(texts.Plain(f.Troubles[0].Text), "billing has skipped 4 records") {
 			t.Errorf("%q: got %d skipped records and the troubles %+v, want 4", settings, f.Ledger.Skipped, f.Troubles)
 		}
 		if err := app.consumer.Seek(a.now, "orders", truck, 0); err != nil {
@@ -234,7 +234,7 @@ func TestAGuestReportsOnlyWhatItGot(t *testing.T) {
 		}
 	}
 	all := [3]uint64{uint64(truck), 0, 1<<32 - 1}
-	eve.request(&protocol.JoinGroup{Group: "tabs", ProtocolType: "consumer", SessionTimeoutMs: 10_000, Protocols: []protocol.JoinProtocol{{Name: "range"}}})
+	eve.request(&protocol.JoinGroup{Group: "billing", ProtocolType: "consumer", SessionTimeoutMs: 10_000, Protocols: []protocol.JoinProtocol{{Name: "range"}}})
 	lie(all, [3]uint64{1<<32 - 1, 0, 5}, [3]uint64{1 << 30, 0, 5}, [3]uint64{uint64(truck), 1<<64 - 1, 5})
 	a.wantAccount(0, 0)
 	fetch := &protocol.Fetch{MaxBytes: 1 << 20, Parts: []protocol.FetchPart{{Topic: 1, Partition: truck, Offset: 3, MaxBytes: 1 << 20}}}

@@ -11,7 +11,7 @@ import (
 // TabsGroup is the consumer group that a browser tab joins when it becomes a consumer. TabsTopic is the topic that
 // the tab reads.
 const (
-	TabsGroup = "tabs"
+	TabsGroup = "billing"
 	TabsTopic = "orders"
 
 	// TabsPartitions is the initial number of partitions of TabsTopic.

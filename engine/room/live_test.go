@@ -43,7 +43,7 @@ func TestPrepared(t *testing.T) {
 	prepared := func(script string) (*Room, error) {
 		return NewPrepared(Config{Code: "main", Seed: 1, Start: 10_000}, script)
 	}
-	r, err := prepared("# for Monday\n\ntopic create orders partitions=12\nproducer add p1 topic=orders rate=24/s keys=truck-*\ngoal \"Three of you\" group tabs members=3")
+	r, err := prepared("# for Monday\n\ntopic create orders partitions=12\nproducer add p1 topic=orders rate=24/s keys=truck-*\ngoal \"Three of you\" group billing members=3")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -22,7 +22,7 @@ func describeWorld(w *sim.World, from protocol.Time) (text string) {
 		}
 	}
 	e := w.Engine()
-	g, _ := e.Group("tabs")
+	g, _ := e.Group("billing")
 	for _, m := range e.Members(g.ID, nil) {
 		text += fmt.Sprintf("%s %s %x\n", m.ClientID, m.Name, m.Assignment)
 	}
@@ -50,7 +50,7 @@ func TestRunsAreTakenHome(t *testing.T) {
 	h := newHall(t)
 	h.runAs(teacher, "producer add p1 topic=orders rate=20/s keys=truck-*")
 	hana, bo := h.seatVisitor(student, "a", "Hana"), h.seatVisitor(room.Visitor{Standing: room.Participant, Browser: "theirs"}, "b", "Bo")
-	h.script("consumer add c1 group=tabs topics=orders")
+	h.script("consumer add c1 group=billing topics=orders")
 	h.run(5000)
 	bo.frozen = true
 	h.run(13_000)
@@ -89,8 +89,8 @@ func TestRunsAreTakenHome(t *testing.T) {
 	if names := fmt.Sprint(r.Picture(24, "").Groups[0].Members); !strings.Contains(names, "Hana") {
 		t.Errorf("at 9 s: got members %s, want Hana under her old name", names)
 	}
-	if answer, err := r.Ask("why group tabs"); err != nil || answer == "" {
-		t.Errorf("why group tabs: got %q and error %v, want an answer", answer, err)
+	if answer, err := r.Ask("why group billing"); err != nil || answer == "" {
+		t.Errorf("why group billing: got %q and error %v, want an answer", answer, err)
 	}
 	again := opened(t, []byte(run("show script")))
 	if again.World().Now() != 9000 {

@@ -58,7 +58,7 @@ func (h *hall) takeSeat(settings string) *chair {
 	if strings.Contains(settings, "group.protocol") {
 		timeouts = "" // With group.protocol=consumer, the coordinator sets the timeouts.
 	}
-	seat, err := room.NewSeat("room=main\ngroup.id=tabs\ntopics=orders\n" + timeouts + settings)
+	seat, err := room.NewSeat("room=main\ngroup.id=billing\ntopics=orders\n" + timeouts + settings)
 	if err != nil {
 		h.t.Fatal(err)
 	}
@@ -114,10 +114,10 @@ func (h *hall) exchange(c *chair) {
 	})
 }
 
-// owned returns the number of partitions of each member of the group "tabs", in join order.
+// owned returns the number of partitions of each member of the group "billing", in join order.
 func (h *hall) owned() []int {
 	e := h.r.World().Engine()
-	g, _ := e.Group("tabs")
+	g, _ := e.Group("billing")
 	var counts []int
 	for _, m := range e.Members(g.ID, nil) {
 		a, err := assignor.ParseAssignment(m.Assignment)
@@ -422,14 +422,14 @@ func TestAskAboutTabs(t *testing.T) {
 	h.script("send orders a key=k\nsend orders b")
 	h.run(3000)
 	for _, m := range h.r.Picture(24, "").Groups[0].Members {
-		answer, err := h.r.Ask("why member tabs " + m.Name)
+		answer, err := h.r.Ask("why member billing " + m.Name)
 		if err != nil || !strings.Contains(texts.Plain(answer), "6 / 2 = 3 each") || !strings.Contains(answer, "joins") {
 			t.Errorf("why member %s: got error %v and answer %s, want an explanation of its join and its share of partitions", m.Name, err, answer)
 		}
 	}
 	a.frozen = true
 	h.run(15_000)
-	answer, err := h.r.Ask("why group tabs")
+	answer, err := h.r.Ask("why group billing")
 	if err != nil || !strings.Contains(answer, "within its session timeout") {
 		t.Errorf("why group: got error %v and answer %s, want a mention of the session timeout", err, answer)
 	}
@@ -455,7 +455,7 @@ func TestAskAboutTabs(t *testing.T) {
 // their progress.
 func TestGoalsReachThePage(t *testing.T) {
 	h := newHall(t)
-	h.script("goal \"Two tabs share the work\" group tabs members=2 state=Stable idle=0")
+	h.script("goal \"Two tabs share the work\" group billing members=2 state=Stable idle=0")
 	h.takeSeat("name=ann")
 	h.run(3000)
 	if g := h.r.Picture(24, "").Goals; len(g) != 1 || g[0].Reached != -1 || texts.Plain(g[0].Missing) != "members is 1, goal: 2" {

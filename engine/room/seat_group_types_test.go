@@ -18,7 +18,7 @@ func TestTabsOfOtherGroups(t *testing.T) {
 		}
 		h.run(15_000)
 		members := func() int {
-			g, _ := h.r.World().Engine().Group("tabs")
+			g, _ := h.r.World().Engine().Group("billing")
 			kind = g.Kind
 			return g.MemberCount
 		}

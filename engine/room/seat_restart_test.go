@@ -84,7 +84,7 @@ func (h *hall) group() string {
 	if _, ok := h.r.World().Engine().Group("sharers"); ok {
 		return "sharers"
 	}
-	return "tabs"
+	return "billing"
 }
 
 // TestSeatsJoinAgain runs room restarts and protocol changes in every order, and checks that the tabs then read
@@ -142,12 +142,12 @@ func TestFrozenSeatFollowsTheProtocol(t *testing.T) {
 	h.seatVisitor(teacher, "b", "Tom")
 	h.must("seat protocol consumer")
 	h.run(3000)
-	h.must("member freeze tabs Tom", "seat protocol classic")
+	h.must("member freeze billing Tom", "seat protocol classic")
 	h.run(15_000)
-	h.must("member thaw tabs Tom")
+	h.must("member thaw billing Tom")
 	h.fill("thawed", 1)
 	h.wantRead("thawed", 1)
-	if g, _ := h.r.World().Engine().Group("tabs"); g.Kind != protocol.GroupClassic {
+	if g, _ := h.r.World().Engine().Group("billing"); g.Kind != protocol.GroupClassic {
 		t.Error("the group is not classic after the thaw, want the seat to join with the classic protocol")
 	}
 }
@@ -161,7 +161,7 @@ func TestSeatOutlivesItsGroup(t *testing.T) {
 	h.run(3000)
 	c.frozen = true
 	h.run(12_000)
-	h.must("kafka-consumer-groups --delete --group tabs")
+	h.must("kafka-consumer-groups --delete --group billing")
 	c.frozen = false
 	h.fill("awake", 1)
 	h.wantRead("awake", 1)
@@ -194,13 +194,13 @@ func TestNewConsumerGetsNoOldReplies(t *testing.T) {
 // start a new consumer.
 func TestStoppedSeatSaysSoAndStartsAgain(t *testing.T) {
 	h := newHall(t)
-	h.must("kafka-consumer-groups --reset-offsets --group tabs --topic orders --to-earliest --execute", "kafka-consumer-groups --delete --group tabs")
+	h.must("kafka-consumer-groups --reset-offsets --group billing --topic orders --to-earliest --execute", "kafka-consumer-groups --delete --group billing")
 	c := h.takeSeat("auto.offset.reset=none")
 	h.run(2000)
 	if !c.showsPlainText("An error stopped your consumer: OFFSET_OUT_OF_RANGE.") || c.showsPlainText("Joining the group") {
 		t.Errorf("the page does not say that the consumer has stopped: %q", c.page)
 	}
-	h.must("kafka-consumer-groups --reset-offsets --group tabs --topic orders --to-earliest --execute")
+	h.must("kafka-consumer-groups --reset-offsets --group billing --topic orders --to-earliest --execute")
 	c.seat.Order(h.now, "restart")
 	h.run(2000)
 	h.wantOwned(6)
@@ -219,7 +219,7 @@ func TestEachLiveRoomIsANewCluster(t *testing.T) {
 			_, id, _ := strings.Cut(h.r.Script(h.now, "kafka-topics --describe --topic orders")[0].Output, "TopicId: ")
 			return id[:22]
 		}
-		g, _ := h.r.World().Engine().Group("tabs")
+		g, _ := h.r.World().Engine().Group("billing")
 		all = append(all, topicID(), h.r.World().Engine().Members(g.ID, nil)[0].Name)
 		h.r.OnWire = func(r *protocol.Reply) {
 			all = append(all, strconv.FormatInt(r.Body.(*protocol.InitProducerIDReply).ProducerID, 10))

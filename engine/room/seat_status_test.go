@@ -10,7 +10,7 @@ import (
 // takeDefaultSeat opens a seat with the default timeouts, as a real page does.
 func (h *hall) takeDefaultSeat(name string) *chair {
 	h.t.Helper()
-	seat, err := room.NewSeat("room=main\ngroup.id=tabs\ntopics=orders\nprocess=100ms\nname=" + name)
+	seat, err := room.NewSeat("room=main\ngroup.id=billing\ntopics=orders\nprocess=100ms\nname=" + name)
 	if err != nil {
 		h.t.Fatal(err)
 	}
@@ -99,7 +99,7 @@ func TestTwoOfOneName(t *testing.T) {
 	if len(members) != 2 || members[0].Name != "李雷" || members[1].Name != "李雷 2" {
 		t.Errorf("got members %+v in the frame, want the name once without and once with a 2", members)
 	}
-	if answer, err := h.r.Ask(`why member tabs "李雷 2"`); err != nil || !strings.Contains(answer, "李雷 2") {
+	if answer, err := h.r.Ask(`why member billing "李雷 2"`); err != nil || !strings.Contains(answer, "李雷 2") {
 		t.Errorf("why member: got error %v and answer %s, want an answer about the second seat", err, answer)
 	}
 }

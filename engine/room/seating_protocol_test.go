@@ -15,7 +15,7 @@ func TestPresenterChoosesTheProtocol(t *testing.T) {
 	other := h.seatVisitor(room.Visitor{Standing: room.Participant, Browser: "theirs"}, "b", "Ann")
 	h.wantOwned(3, 3)
 	modern := func() (n int) {
-		g, _ := h.r.World().Engine().Group("tabs")
+		g, _ := h.r.World().Engine().Group("billing")
 		for _, m := range h.r.World().Engine().Members(g.ID, nil) {
 			if m.Modern {
 				n++
@@ -45,7 +45,7 @@ func TestPresenterChoosesTheProtocol(t *testing.T) {
 	}
 	h.run(4000)
 	h.wantOwned(3, 3)
-	if g, _ := h.r.World().Engine().Group("tabs"); modern() != 2 || g.Kind != protocol.GroupConsumer || g.MemberCount != 2 {
+	if g, _ := h.r.World().Engine().Group("billing"); modern() != 2 || g.Kind != protocol.GroupConsumer || g.MemberCount != 2 {
 		t.Errorf("%d of %d tabs use the consumer protocol, want 2 of 2 in a consumer group", modern(), g.MemberCount)
 	}
 

@@ -31,7 +31,7 @@ func (h *hall) runAs(who room.Visitor, line string) string {
 // the parameter key.
 func (h *hall) seatVisitor(who room.Visitor, key, name string) *chair {
 	h.t.Helper()
-	seat, err := room.NewSeat("room=main\ngroup.id=tabs\ntopics=orders\nkey=" + strings.Repeat(key, room.MinKeyLength) + "\nname=" + name)
+	seat, err := room.NewSeat("room=main\ngroup.id=billing\ntopics=orders\nkey=" + strings.Repeat(key, room.MinKeyLength) + "\nname=" + name)
 	if err != nil {
 		h.t.Fatal(err)
 	}
@@ -47,10 +47,10 @@ func (h *hall) seatVisitor(who room.Visitor, key, name string) *chair {
 // showsPlainText reports whether the tab's page contains a text after translation to English.
 func (c *chair) showsPlainText(text string) bool { return strings.Contains(texts.Plain(c.page), text) }
 
-// names returns the client ids of the members of the group "tabs", each followed by a comma.
+// names returns the client ids of the members of the group "billing", each followed by a comma.
 func (h *hall) names() string {
 	e, names := h.r.World().Engine(), ""
-	g, _ := e.Group("tabs")
+	g, _ := e.Group("billing")
 	for _, m := range e.Members(g.ID, nil) {
 		names += m.ClientID + ","
 	}

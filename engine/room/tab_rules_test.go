@@ -13,10 +13,10 @@ import (
 	"partita/engine/room/full"
 )
 
-// joinRequest returns a valid JoinGroup request for the group "tabs", with the longest possible timeouts.
+// joinRequest returns a valid JoinGroup request for the group "billing", with the longest possible timeouts.
 func joinRequest(topics ...string) *protocol.JoinGroup {
 	subscription := assignor.Subscription{Topics: topics, Generation: -1}
-	return &protocol.JoinGroup{Group: "tabs", ProtocolType: "consumer", SessionTimeoutMs: 1_800_000, RebalanceTimeoutMs: math.MaxInt32,
+	return &protocol.JoinGroup{Group: "billing", ProtocolType: "consumer", SessionTimeoutMs: 1_800_000, RebalanceTimeoutMs: math.MaxInt32,
 		Protocols: []protocol.JoinProtocol{{Name: "range", Metadata: subscription.Append(nil, assignor.ProtocolVersion)}}}
 }
 
@@ -33,12 +33,12 @@ func (g *guest) join(cmd *protocol.JoinGroup) string {
 }
 
 func (h *hall) generation() int32 {
-	g, _ := h.r.World().Engine().Group("tabs")
+	g, _ := h.r.World().Engine().Group("billing")
 	return g.Generation
 }
 
 func (h *hall) groupID() protocol.GroupID {
-	g, _ := h.r.World().Engine().Group("tabs")
+	g, _ := h.r.World().Engine().Group("billing")
 	return g.ID
 }
 
@@ -49,8 +49,8 @@ func TestATabCannotStallTheGroup(t *testing.T) {
 		"sends heartbeats and never rejoins": func(eve *guest) func() {
 			member := eve.join(joinRequest("orders"))
 			generation := eve.h.generation()
-			eve.request(&protocol.SyncGroup{Group: "tabs", Member: member, Generation: generation})
-			return func() { eve.request(&protocol.Heartbeat{Group: "tabs", Member: member, Generation: generation}) }
+			eve.request(&protocol.SyncGroup{Group: "billing", Member: member, Generation: generation})
+			return func() { eve.request(&protocol.Heartbeat{Group: "billing", Member: member, Generation: generation}) }
 		},
 		"joins with large subscriptions": func(eve *guest) func() {
 			subscription := assignor.Subscription{UserData: make([]byte, 130_000), Generation: -1}
@@ -74,10 +74,10 @@ func TestATabCannotStallTheGroup(t *testing.T) {
 			return func() {}
 		},
 		"never revokes its partitions (KIP-848)": func(eve *guest) func() {
-			beat := &protocol.ConsumerGroupHeartbeat{Group: "tabs", Member: "eve", RebalanceTimeoutMs: math.MaxInt32, Subscribed: true, Topics: []string{"orders"}, Owns: true}
+			beat := &protocol.ConsumerGroupHeartbeat{Group: "billing", Member: "eve", RebalanceTimeoutMs: math.MaxInt32, Subscribed: true, Topics: []string{"orders"}, Owns: true}
 			epoch := eve.request(beat).Body.(*protocol.ConsumerGroupHeartbeatReply).Epoch
 			return func() {
-				eve.request(&protocol.ConsumerGroupHeartbeat{Group: "tabs", Member: "eve", Epoch: epoch, RebalanceTimeoutMs: -1})
+				eve.request(&protocol.ConsumerGroupHeartbeat{Group: "billing", Member: "eve", Epoch: epoch, RebalanceTimeoutMs: -1})
 			}
 		},
 	} {
@@ -103,7 +103,7 @@ func TestTheRoomAssignsForAParticipant(t *testing.T) {
 	member := eve.join(cmd)
 	ann := h.seatVisitor(student, "a", "Ann")
 	eve.request(cmd)
-	reply := eve.request(&protocol.SyncGroup{Group: "tabs", Member: member, Generation: h.generation()})
+	reply := eve.request(&protocol.SyncGroup{Group: "billing", Member: member, Generation: h.generation()})
 	h.run(3000)
 	if !ann.showsPlainText("You own 3 of 6") {
 		t.Error("the group leader assigned nothing, and Ann did not get her 3 partitions")
@@ -127,7 +127,7 @@ func TestATabCreatesNothing(t *testing.T) {
 		&protocol.FindCoordinator{Key: "t", Transactional: true},
 		otherGroup, otherAssignor, otherType,
 		&protocol.ConsumerGroupHeartbeat{Group: "mine", Member: "eve", RebalanceTimeoutMs: 1000, Subscribed: true, Topics: []string{"orders"}, Owns: true},
-		&protocol.ShareGroupHeartbeat{Group: "tabs", Member: "eve", Topics: []string{"orders"}},
+		&protocol.ShareGroupHeartbeat{Group: "billing", Member: "eve", Topics: []string{"orders"}},
 		&protocol.OffsetCommit{Group: "mine", Member: "eve", Generation: -1, Offsets: []protocol.CommitOffset{{Topic: "orders"}}},
 	} {
 		eve.request(cmd)
@@ -192,10 +192,10 @@ func TestSeatsReadTheRoomsTopics(t *testing.T) {
 func TestIntrudersAreNamed(t *testing.T) {
 	for settings, attack := range map[string]func(member string) protocol.Command{
 		"": func(member string) protocol.Command {
-			return &protocol.LeaveGroup{Group: "tabs", Members: []protocol.LeavingMember{{Member: member}}}
+			return &protocol.LeaveGroup{Group: "billing", Members: []protocol.LeavingMember{{Member: member}}}
 		},
 		"group.protocol=consumer": func(member string) protocol.Command {
-			return &protocol.ConsumerGroupHeartbeat{Group: "tabs", Member: member, Epoch: -1, RebalanceTimeoutMs: -1}
+			return &protocol.ConsumerGroupHeartbeat{Group: "billing", Member: member, Epoch: -1, RebalanceTimeoutMs: -1}
 		},
 		"group.instance.id=desk": func(string) protocol.Command {
 			cmd := joinRequest("orders")
@@ -210,7 +210,7 @@ func TestIntrudersAreNamed(t *testing.T) {
 		h.r.Submit(h.now, 0, wire, 1, &protocol.Authenticate{Principal: "User:mallory"})
 		h.r.Submit(h.now, 0, wire, 2, attack(h.members()[0].Name))
 		h.run(5000)
-		const want = "The Kafka user mallory removed Ann from tabs."
+		const want = "The Kafka user mallory removed Ann from billing."
 		if got := texts.Plain(h.r.Picture(24, "").Headline.Text); got != want || !ann.showsPlainText(want) {
 			t.Errorf("%q: got headline %q, want %q there and on the seat", settings, got, want)
 		}
@@ -225,7 +225,7 @@ func TestIntrudersAreNamed(t *testing.T) {
 func TestRecordingSurvivesAdminRequests(t *testing.T) {
 	h := newHall(t)
 	wire := h.r.OpenWire()
-	h.r.Submit(h.now, 0, wire, 1, &protocol.DeleteGroups{Groups: []string{"tabs"}})
+	h.r.Submit(h.now, 0, wire, 1, &protocol.DeleteGroups{Groups: []string{"billing"}})
 	h.r.Submit(h.now, 0, wire, 2, &protocol.AlterConfig{Topic: "orders", Entries: []protocol.ConfigEntry{{Name: "retention.ms", Value: "123456"}}})
 	h.run(1000)
 	pieces, _, to := h.record.File()

@@ -58,9 +58,9 @@ func (g *guest) request(cmd protocol.Command) (answer *protocol.Reply) {
 	return answer
 }
 
-// members returns the members of the group "tabs".
+// members returns the members of the group "billing".
 func (h *hall) members() []cluster.MemberView {
-	g, _ := h.r.World().Engine().Group("tabs")
+	g, _ := h.r.World().Engine().Group("billing")
 	return h.r.World().Engine().Members(g.ID, nil)
 }
 
@@ -79,17 +79,17 @@ func TestNobodyActsForOthers(t *testing.T) {
 		guest := h.guest("eve", "")
 		for _, m := range h.members() {
 			for _, cmd := range []protocol.Command{
-				&protocol.LeaveGroup{Group: "tabs", Members: []protocol.LeavingMember{{Member: m.Name}}},
-				&protocol.LeaveGroup{Group: "tabs", Members: []protocol.LeavingMember{{Member: "eve-1"}, {Member: m.Name, Instance: m.Instance}}},
-				&protocol.Heartbeat{Group: "tabs", Member: m.Name, Instance: m.Instance, Generation: 1},
-				&protocol.JoinGroup{Group: "tabs", Member: m.Name, Instance: m.Instance, ProtocolType: "consumer", SessionTimeoutMs: 10_000, Protocols: []protocol.JoinProtocol{{Name: "odd"}}},
-				&protocol.SyncGroup{Group: "tabs", Member: m.Name, Generation: 1},
-				&protocol.OffsetCommit{Group: "tabs", Member: m.Name, Generation: 1, Offsets: []protocol.CommitOffset{{Topic: "orders"}}},
-				&protocol.ConsumerGroupHeartbeat{Group: "tabs", Member: m.Name, Epoch: -1, RebalanceTimeoutMs: -1},
-				&protocol.ConsumerGroupHeartbeat{Group: "tabs", Member: m.Name, Epoch: 0, RebalanceTimeoutMs: 1000, Subscribed: true, Topics: []string{"orders"}, Owns: true},
-				&protocol.ShareGroupHeartbeat{Group: "tabs", Member: m.Name, Epoch: -1},
-				&protocol.ShareFetch{Group: "tabs", Member: m.Name, SessionEpoch: -1},
-				&protocol.ShareAcknowledge{Group: "tabs", Member: m.Name, SessionEpoch: -1},
+				&protocol.LeaveGroup{Group: "billing", Members: []protocol.LeavingMember{{Member: m.Name}}},
+				&protocol.LeaveGroup{Group: "billing", Members: []protocol.LeavingMember{{Member: "eve-1"}, {Member: m.Name, Instance: m.Instance}}},
+				&protocol.Heartbeat{Group: "billing", Member: m.Name, Instance: m.Instance, Generation: 1},
+				&protocol.JoinGroup{Group: "billing", Member: m.Name, Instance: m.Instance, ProtocolType: "consumer", SessionTimeoutMs: 10_000, Protocols: []protocol.JoinProtocol{{Name: "odd"}}},
+				&protocol.SyncGroup{Group: "billing", Member: m.Name, Generation: 1},
+				&protocol.OffsetCommit{Group: "billing", Member: m.Name, Generation: 1, Offsets: []protocol.CommitOffset{{Topic: "orders"}}},
+				&protocol.ConsumerGroupHeartbeat{Group: "billing", Member: m.Name, Epoch: -1, RebalanceTimeoutMs: -1},
+				&protocol.ConsumerGroupHeartbeat{Group: "billing", Member: m.Name, Epoch: 0, RebalanceTimeoutMs: 1000, Subscribed: true, Topics: []string{"orders"}, Owns: true},
+				&protocol.ShareGroupHeartbeat{Group: "billing", Member: m.Name, Epoch: -1},
+				&protocol.ShareFetch{Group: "billing", Member: m.Name, SessionEpoch: -1},
+				&protocol.ShareAcknowledge{Group: "billing", Member: m.Name, SessionEpoch: -1},
 			} {
 				if r := guest.request(cmd); r == nil || r.Code != protocol.UnknownMemberID {
 					t.Errorf("%q: %T for the foreign member %s: got %+v, want UNKNOWN_MEMBER_ID", kind, cmd, m.Name, r)
@@ -99,9 +99,9 @@ func TestNobodyActsForOthers(t *testing.T) {
 				continue
 			}
 			for _, cmd := range []protocol.Command{
-				&protocol.LeaveGroup{Group: "tabs", Members: []protocol.LeavingMember{{Instance: m.Instance}}},
-				&protocol.JoinGroup{Group: "tabs", Instance: m.Instance, ProtocolType: "consumer", SessionTimeoutMs: 10_000, Protocols: []protocol.JoinProtocol{{Name: "range"}}},
-				&protocol.ConsumerGroupHeartbeat{Group: "tabs", Member: "new", Instance: m.Instance, RebalanceTimeoutMs: 1000, Subscribed: true, Topics: []string{"orders"}, Owns: true},
+				&protocol.LeaveGroup{Group: "billing", Members: []protocol.LeavingMember{{Instance: m.Instance}}},
+				&protocol.JoinGroup{Group: "billing", Instance: m.Instance, ProtocolType: "consumer", SessionTimeoutMs: 10_000, Protocols: []protocol.JoinProtocol{{Name: "range"}}},
+				&protocol.ConsumerGroupHeartbeat{Group: "billing", Member: "new", Instance: m.Instance, RebalanceTimeoutMs: 1000, Subscribed: true, Topics: []string{"orders"}, Owns: true},
 			} {
 				if r := guest.request(cmd); r == nil || r.Code != protocol.FencedInstanceID {
 					t.Errorf("%q: %T for the foreign instance %s: got %+v, want FENCED_INSTANCE_ID", kind, cmd, m.Instance, r)
@@ -119,7 +119,7 @@ func TestNobodyActsForOthers(t *testing.T) {
 // such a commit from any client.
 func TestOffsetsOfAnEmptyGroup(t *testing.T) {
 	h := newHall(t)
-	commit := &protocol.OffsetCommit{Group: "tabs", Generation: -1, Offsets: []protocol.CommitOffset{{Topic: "orders", Offset: 7}}}
+	commit := &protocol.OffsetCommit{Group: "billing", Generation: -1, Offsets: []protocol.CommitOffset{{Topic: "orders", Offset: 7}}}
 	if r := h.guest("eve", "").request(commit); r == nil || r.Code != protocol.GroupAuthorizationFailed {
 		t.Errorf("got the reply %+v to a stranger's commit, want GROUP_AUTHORIZATION_FAILED", r)
 	}
@@ -194,7 +194,7 @@ func TestATabComesBack(t *testing.T) {
 		t.Errorf("got member %+v in the frame, want the tab ann", f.Groups[0].Members[0])
 	}
 	eve := h.guest("eve", strings.Repeat("e", 22))
-	if r := eve.request(&protocol.LeaveGroup{Group: "tabs", Members: []protocol.LeavingMember{{Member: before[0].Name}}}); r == nil || r.Code != protocol.UnknownMemberID {
+	if r := eve.request(&protocol.LeaveGroup{Group: "billing", Members: []protocol.LeavingMember{{Member: before[0].Name}}}); r == nil || r.Code != protocol.UnknownMemberID {
 		t.Errorf("LeaveGroup from a tab with another key: got %+v, want UNKNOWN_MEMBER_ID", r)
 	}
 	h.r.Close(h.now, a.session, true)

@@ -51,7 +51,7 @@ func TestGuestsAdministerNothing(t *testing.T) {
 	p.topic("jobs partitions=2")
 	stands := func() string {
 		t.Helper()
-		results, err := p.main().Script("show topics\nshow config jobs\nshow config orders\nshow acls\nshow quotas\nshow brokers\nshow replicas jobs\nshow broker 102\nexpect group tabs")
+		results, err := p.main().Script("show topics\nshow config jobs\nshow config orders\nshow acls\nshow quotas\nshow brokers\nshow replicas jobs\nshow broker 102\nexpect group billing")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -81,7 +81,7 @@ func TestGuestsAdministerNothing(t *testing.T) {
 		for _, thing := range []struct {
 			name string
 			kind kmsg.ConfigResourceType
-		}{{"jobs", kmsg.ConfigResourceTypeTopic}, {"new", kmsg.ConfigResourceTypeTopic}, {"102", kmsg.ConfigResourceTypeBroker}, {"tabs", kmsg.ConfigResourceTypeGroupConfig}} {
+		}{{"jobs", kmsg.ConfigResourceTypeTopic}, {"new", kmsg.ConfigResourceTypeTopic}, {"102", kmsg.ConfigResourceTypeBroker}, {"billing", kmsg.ConfigResourceTypeGroupConfig}} {
 			q := kmsg.RequestForKey(api.key)
 			fillWithName(reflect.ValueOf(q).Elem(), thing.name, int8(thing.kind), 1)
 			q.SetVersion(api.max)

@@ -101,11 +101,11 @@ func run(t *testing.T, h http.Handler, lines ...string) Script {
 func TestShapes(t *testing.T) {
 	h := serve(t)
 	for path, want := range map[string]string{
-		"/api/rooms/main": `causes,code,groups,groups.tabs,groups.tabs.generation,groups.tabs.leader,groups.tabs.members,groups.tabs.name,` +
-			`groups.tabs.partitions,groups.tabs.protocol,groups.tabs.protocolType,groups.tabs.state,time,topics,` +
+		"/api/rooms/main": `causes,code,groups,groups.billing,groups.billing.generation,groups.billing.leader,groups.billing.members,groups.billing.name,` +
+			`groups.billing.partitions,groups.billing.protocol,groups.billing.protocolType,groups.billing.state,time,topics,` +
 			`topics.__consumer_offsets,topics.orders,verdict`,
 		"/api/rooms/main/topics":      `topics,topics.__consumer_offsets,topics.orders`,
-		"/api/rooms/main/groups/tabs": `generation,leader,members,name,partitions,protocol,protocolType,state`,
+		"/api/rooms/main/groups/billing": `generation,leader,members,name,partitions,protocol,protocolType,state`,
 	} {
 		var answer map[string]any
 		request(t, h, "GET", path, "", 200, &answer)
@@ -142,13 +142,13 @@ func TestMainRoomAtTheStart(t *testing.T) {
 	if room.Code != "main" || len(room.Topics["orders"].Partitions) != 6 {
 		t.Errorf("room %s with %d partitions of orders, want main with 6", room.Code, len(room.Topics["orders"].Partitions))
 	}
-	tabs := room.Groups["tabs"]
+	tabs := room.Groups["billing"]
 	if tabs.State != "Empty" || len(tabs.Members) != 0 || tabs.Leader != nil || len(tabs.Partitions) != 6 {
-		t.Errorf("group tabs is %+v, want it Empty", tabs)
+		t.Errorf("group billing is %+v, want it Empty", tabs)
 	}
 	for i, p := range tabs.Partitions {
 		if p.Topic != "orders" || int(p.Partition) != i || p.Owner != nil || p.Lag != 0 || p.CommittedOffset == nil || *p.CommittedOffset != 0 {
-			t.Errorf("partition %d of group tabs is %+v, want no owner, no lag and committed offset 0", i, p)
+			t.Errorf("partition %d of group billing is %+v, want no owner, no lag and committed offset 0", i, p)
 		}
 	}
 }
@@ -192,7 +192,7 @@ func TestAddressesThatAreNone(t *testing.T) {
 		{"/api/rooms/cluster/topics", 404, "a real cluster"},
 		{"/api/rooms/cluster?stranger", 403, "presenters"},
 		{"/api/rooms/other/topics", 404, "other"},
-		{"/api/rooms/other/groups/tabs", 404, "other"},
+		{"/api/rooms/other/groups/billing", 404, "other"},
 		{"/api/rooms/main/groups/nobody", 404, "no group is called nobody"},
 		{"/api/rooms/main/groups/%3Cscript%3E", 404, "<script>"},
 		{"/api/rooms/a%2Fb", 400, "code"},
@@ -213,7 +213,7 @@ func TestAddressesThatAreNone(t *testing.T) {
 func TestMethods(t *testing.T) {
 	h := serve(t)
 	for path, allow := range map[string]string{
-		"/api/rooms/main": "GET", "/api/rooms/main/topics": "GET", "/api/rooms/main/groups/tabs": "GET", "/api/rooms/main/script": "POST",
+		"/api/rooms/main": "GET", "/api/rooms/main/topics": "GET", "/api/rooms/main/groups/billing": "GET", "/api/rooms/main/script": "POST",
 	} {
 		r := check(t, h, httptest.NewRequest("DELETE", path, nil), 405, nil)
 		if got := r.Header.Get("Allow"); got != allow {

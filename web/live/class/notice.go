@@ -10,7 +10,7 @@ import (
 type Notice struct {
 	Kind string `json:"kind"`
 	// What names the subject of the notice. It is the picked participant's name, or the object that users should
-	// look at. An object is named in script syntax, such as "member tabs Zoe".
+	// look at. An object is named in script syntax, such as "member billing Zoe".
 	What  string `json:"what,omitempty"`
 	Yours bool   `json:"yours,omitempty"` // true only for the picked participant
 	Seat  string `json:"-"`               // seat of the picked participant
@@ -33,7 +33,7 @@ var ErrNobody = texts.Refusal(texts.Say("Nobody has taken a seat yet."))
 // things lists the kinds of objects that a presenter can point at.
 var things = []string{"topic", "partition", "group", "member", "broker"}
 
-// LookAt returns a Look notice for an object that is named in script syntax, such as "member tabs Zoe".
+// LookAt returns a Look notice for an object that is named in script syntax, such as "member billing Zoe".
 func LookAt(thing string) (*Notice, error) {
 	kind, name, _ := strings.Cut(thing, " ")
 	for _, known := range things {
@@ -41,5 +41,5 @@ func LookAt(thing string) (*Notice, error) {
 			return &Notice{Kind: Look, What: thing}, nil
 		}
 	}
-	return nil, texts.Refusal(texts.Say("class look needs an object. Example: class look member tabs Zoe"))
+	return nil, texts.Refusal(texts.Say("class look needs an object. Example: class look member billing Zoe"))
 }

@@ -199,11 +199,11 @@ func TestClassWorld(t *testing.T) {
 			t.Fatal("before the lesson, the viewer's frame does not show the room's topic")
 		}
 		order(t, h, room.Owner, "class open at-least-once")
-		if sees("exams") || !sees("billing") {
+		if sees("exams") || !sees("p1") {
 			t.Error("during the lesson, the viewer's frame does not show the lesson's cluster alone")
 		}
 		order(t, h, room.Owner, "class close")
-		if !sees("exams") || sees("billing") {
+		if !sees("exams") || sees("p1") {
 			t.Error("after the lesson, the viewer's frame does not show the room's own cluster alone")
 		}
 	})
@@ -262,10 +262,10 @@ func TestNotices(t *testing.T) {
 				t.Error(wrong, "is something to look at")
 			}
 		}
-		order(t, h, room.Presenter, "class look member tabs tab-1")
+		order(t, h, room.Presenter, "class look member billing tab-1")
 		order(t, h, room.Presenter, "class open at-least-once")
 		later()
-		if v := b.lastClassView(t); v.Phase != "situation" || v.Notice.What != "member tabs tab-1" {
+		if v := b.lastClassView(t); v.Phase != "situation" || v.Notice.What != "member billing tab-1" {
 			t.Errorf("got view %+v, want the \"look\" notice to remain after a lesson is opened", v)
 		}
 		order(t, h, room.Presenter, "class free")

@@ -22,7 +22,7 @@ func TestOneFloodsARoom(t *testing.T) {
 		h := visit(t, rooms, "main")
 		enter(t, h, room.RoleViewer)
 		enter(t, h, room.RoleViewer) // a second viewer, so that the room is shared
-		if _, err := h.Script("consumer add c1 group=tabs topics=orders"); err != nil {
+		if _, err := h.Script("consumer add c1 group=billing topics=orders"); err != nil {
 			t.Fatal(err)
 		}
 		flood, class := room.Visitor{Host: "/10.1.1.1", Standing: room.Participant, Browser: "one"}, room.Visitor{Host: "/10.1.1.1", Standing: room.Participant, Browser: "another"}
@@ -54,8 +54,8 @@ func TestOneFloodsARoom(t *testing.T) {
 			t.Errorf("got %d records after a flood of 9000, want %d", n, maximum)
 		}
 		h.Picture(24, func(f *frame.Frame) {
-			if text := texts.Plain(f.Headline.Text); !strings.HasPrefix(text, "c1 joined tabs") {
-				t.Errorf("got headline %q, want it to begin with \"c1 joined tabs\"", text)
+			if text := texts.Plain(f.Headline.Text); !strings.HasPrefix(text, "c1 joined billing") {
+				t.Errorf("got headline %q, want it to begin with \"c1 joined billing\"", text)
 			}
 		})
 	})

@@ -50,7 +50,7 @@ func unpackFrame(t testing.TB, packet, before []byte) []byte {
 // compressed frames.
 func crowd(t testing.TB, h *Host, seats, viewers int) []*guestPeer {
 	for i := range seats {
-		if results, err := h.Script(fmt.Sprintf("consumer add s%d topics=orders group=tabs", i)); err != nil || results[0].Error != "" {
+		if results, err := h.Script(fmt.Sprintf("consumer add s%d topics=orders group=billing", i)); err != nil || results[0].Error != "" {
 			t.Fatal(err, results)
 		}
 	}

@@ -156,7 +156,7 @@ func TestFrames(t *testing.T) {
 				case <-quit:
 					return
 				case <-time.After(70 * time.Millisecond):
-					b.script(t, "kafka-consumer-groups --describe --group tabs\nshow groups")
+					b.script(t, "kafka-consumer-groups --describe --group billing\nshow groups")
 					b.sendPacket(t, append([]byte{room.ToAsk, 0, 0, 0, 0}, "complete consumer "...)...)
 				}
 			}

@@ -106,9 +106,9 @@ func TestClientCannotStallTheTabs(t *testing.T) {
 				t.Errorf("%T gave %v, want %v", cmd, client.code, want)
 			}
 		}
-		h.Script("consumer add c1 group=tabs topics=orders group.protocol=classic")
+		h.Script("consumer add c1 group=billing topics=orders group.protocol=classic")
 		<-time.After(15 * time.Second)
-		if results, _ := h.Script("expect group tabs state=Stable members=1"); results[0].Error != "" {
+		if results, _ := h.Script("expect group billing state=Stable members=1"); results[0].Error != "" {
 			t.Error(results[0].Error)
 		}
 	})

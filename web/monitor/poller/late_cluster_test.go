@@ -32,7 +32,7 @@ func TestClusterComesLater(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := New(t.Context(), cluster, Config{Log: slog.New(slog.DiscardHandler), Seats: Seats{Group: "tabs", Topics: []string{"orders"}}})
+	r, err := New(t.Context(), cluster, Config{Log: slog.New(slog.DiscardHandler), Seats: Seats{Group: "billing", Topics: []string{"orders"}}})
 	if err != nil {
 		t.Fatal(err)
 	}

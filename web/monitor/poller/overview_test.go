@@ -47,7 +47,7 @@ topic create bills replicas=101:102
 		var s lagList
 		askAndDecode(t, v, "lags", &s)
 		for _, g := range s.Groups {
-			if g.Name == "tabs" { // skip the group that the simulated room starts with
+			if g.Name == "billing" { // skip the group that the simulated room starts with
 				continue
 			}
 			lag, _ := json.Marshal(g.Lag)

@@ -53,7 +53,7 @@ func pages() map[string]renderer {
 		"playground empty": PlaygroundPage(Playground(i18n.English, &frame.Frame{})),
 		"room":             RoomPage(Room(i18n.English, "main", sampleFrame())),
 		"seat":             SeatPage(Seat(i18n.English, "main", hostile, []string{"orders"}, sampleFrame())),
-		"seat first":       SeatPage(Seat(i18n.English, "main", "tabs", []string{"orders"}, &frame.Frame{})),
+		"seat first":       SeatPage(Seat(i18n.English, "main", "billing", []string{"orders"}, &frame.Frame{})),
 		"script":           ScriptPage(Script(i18n.English)),
 		"differences":      DifferencesPage(DifferencesOf(i18n.English)),
 		"about":            AboutPage(About(i18n.English)),
@@ -159,7 +159,7 @@ func TestElements(t *testing.T) {
 		want []string
 	}{
 		{PlaygroundPage(Playground(i18n.English, sampleFrame())), []string{`<partita-app mode="playground" frame="`, `name="partita-wasm"`, `name="partita-worker"`, "playground.", `type="module"`}},
-		{SeatPage(Seat(i18n.English, "7f3k", "tabs", []string{"orders"}, &frame.Frame{})), []string{`<partita-seat room="7f3k" group="tabs" topics="orders" suggested="">`, "Nobody is in the group yet.", `href="/room/7f3k"`}},
+		{SeatPage(Seat(i18n.English, "7f3k", "billing", []string{"orders"}, &frame.Frame{})), []string{`<partita-seat room="7f3k" group="billing" topics="orders" suggested="">`, "Nobody is in the group yet.", `href="/room/7f3k"`}},
 		{AboutPage(About(i18n.English)), []string{"trademark of the Apache", "What is not modelled"}},
 	} {
 		text := html(t, c.page)

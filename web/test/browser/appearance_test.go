@@ -79,7 +79,7 @@ func populateRoom(t *testing.T, s *server, tabs int) {
 		class.open("/room/main/seat")
 	}
 	s.untilRoom("main", patience, "the tabs are in", func(v roomView) bool {
-		return v.Groups["tabs"].State == "Stable" && len(v.Groups["tabs"].Members) == tabs
+		return v.Groups["billing"].State == "Stable" && len(v.Groups["billing"].Members) == tabs
 	})
 }
 

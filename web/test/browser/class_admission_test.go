@@ -23,7 +23,7 @@ func (s *server) floodWithSeats(n int) {
 			s.t.Fatal(err)
 		}
 		s.t.Cleanup(func() { conn.Close() })
-		join := &protocol.ConsumerGroupHeartbeat{Group: "tabs", Member: fmt.Sprint("script-", i), RebalanceTimeoutMs: 60_000, Subscribed: true, Topics: []string{"orders"}, Owns: true}
+		join := &protocol.ConsumerGroupHeartbeat{Group: "billing", Member: fmt.Sprint("script-", i), RebalanceTimeoutMs: 60_000, Subscribed: true, Topics: []string{"orders"}, Owns: true}
 		conn.WriteMessage(websocket.BinaryMessage, room.AppendHello(nil, room.Hello{Role: room.RoleTab, Key: fmt.Sprintf("%16d", i), Name: fmt.Sprint("A long strange name", i)}))
 		go func() { // Join again regularly, so that the session does not time out on a slow machine.
 			again := time.NewTicker(3 * time.Second)

@@ -147,7 +147,7 @@ func TestClass(t *testing.T) {
 	if s.class("main") != nil {
 		t.Error("the lesson is still running after End the lesson")
 	}
-	s.untilRoom("main", patience, "the members are there", func(v roomView) bool { return len(v.Groups["tabs"].Members) == 3 })
+	s.untilRoom("main", patience, "the members are there", func(v roomView) bool { return len(v.Groups["billing"].Members) == 3 })
 }
 
 // TestLessonsAndNewKeys restarts the server with a new key, so that the presenter loses her role. When she opens
@@ -297,7 +297,7 @@ func TestRemote(t *testing.T) {
 
 	remote.click("button", "Start the room again")
 	remote.click("button", "Really?")
-	zoe.until("she is in the new room", `document.querySelector(".say").textContent.includes("You are in tabs, generation 1.") && document.querySelectorAll(".part").length === 6`)
+	zoe.until("she is in the new room", `document.querySelector(".say").textContent.includes("You are in billing, generation 1.") && document.querySelectorAll(".part").length === 6`)
 	remote.click("button", "Show the room")
 	remote.until("the room has its own page, too", `!document.querySelector("partita-class") && document.querySelector("partita-stage canvas")`)
 	remote.click(".of-run button", "Remote")

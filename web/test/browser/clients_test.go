@@ -13,11 +13,11 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 )
 
-// kcat starts kcat (librdkafka) as a member of the group "tabs", with a short session timeout. The returned
+// kcat starts kcat (librdkafka) as a member of the group "billing", with a short session timeout. The returned
 // function kills it.
 func (s *server) kcat(name string) (kill func()) {
 	s.t.Helper()
-	cmd := exec.Command("kcat", "-q", "-b", s.kafka, "-G", "tabs", "-X", "client.id="+name, "-X", "session.timeout.ms=3000",
+	cmd := exec.Command("kcat", "-q", "-b", s.kafka, "-G", "billing", "-X", "client.id="+name, "-X", "session.timeout.ms=3000",
 		"-X", "heartbeat.interval.ms=500", "-X", "auto.commit.interval.ms=500", "-X", "topic.metadata.refresh.interval.ms=1000", "orders")
 	if err := cmd.Start(); err != nil {
 		s.t.Fatal("cannot start kcat (install it with make install-clients): ", err)
@@ -34,10 +34,10 @@ func (s *server) kcat(name string) (kill func()) {
 	return kill
 }
 
-// franz starts a franz-go consumer in the group "tabs". The returned function makes it leave the group.
+// franz starts a franz-go consumer in the group "billing". The returned function makes it leave the group.
 func (s *server) franz(name string) (leave func()) {
 	s.t.Helper()
-	c, err := kgo.NewClient(kgo.SeedBrokers(strings.Split(s.kafka, ",")...), kgo.ClientID(name), kgo.ConsumerGroup("tabs"), kgo.ConsumeTopics("orders"),
+	c, err := kgo.NewClient(kgo.SeedBrokers(strings.Split(s.kafka, ",")...), kgo.ClientID(name), kgo.ConsumerGroup("billing"), kgo.ConsumeTopics("orders"),
 		kgo.Balancers(kgo.RangeBalancer()), kgo.HeartbeatInterval(500*time.Millisecond), kgo.AutoCommitInterval(500*time.Millisecond),
 		kgo.MetadataMinAge(100*time.Millisecond))
 	if err != nil {
@@ -76,7 +76,7 @@ func (s *server) send(t *testing.T, value string) {
 	}
 }
 
-// untilCommitted waits until orders has the given number of records and the group "tabs" has no lag.
+// untilCommitted waits until orders has the given number of records and the group "billing" has no lag.
 func (s *server) untilCommitted(records int64) {
 	s.t.Helper()
 	s.untilRoom("main", patience, strconv.FormatInt(records, 10)+" records are committed", func(v roomView) bool {
@@ -84,16 +84,16 @@ func (s *server) untilCommitted(records int64) {
 		for _, p := range v.Topics["orders"].Partitions {
 			end += p.EndOffset
 		}
-		return end == records && lag(v, "tabs") == 0
+		return end == records && lag(v, "billing") == 0
 	})
 }
 
-// untilMembers waits until the members of the group "tabs" have exactly the given client ids.
+// untilMembers waits until the members of the group "billing" have exactly the given client ids.
 func (s *server) untilMembers(names ...string) {
 	s.t.Helper()
 	s.untilRoom("main", patience, "the members are "+strings.Join(names, ", "), func(v roomView) bool {
 		var got []string
-		for _, m := range v.Groups["tabs"].Members {
+		for _, m := range v.Groups["billing"].Members {
 			got = append(got, m.ClientID)
 		}
 		slices.Sort(got)
@@ -102,9 +102,9 @@ func (s *server) untilMembers(names ...string) {
 }
 
 // leads returns a JavaScript expression that is true if the stage shows the named member as the leader of the
-// group "tabs".
+// group "billing".
 func leads(name string) string {
-	return `partitaTest.frame.groups.find((g) => g.name === "tabs").members.find((m) => m.leader)?.name === ` + quote(name)
+	return `partitaTest.frame.groups.find((g) => g.name === "billing").members.find((m) => m.leader)?.name === ` + quote(name)
 }
 
 // TestTabAndRealClients runs kcat, franz-go and a browser tab in one group. Each partition must have one owner
@@ -166,7 +166,7 @@ func TestTabAndRealClients(t *testing.T) {
 	s.untilShares(3, 3)
 }
 
-// coordinator returns the id of the broker that coordinates the group "tabs".
+// coordinator returns the id of the broker that coordinates the group "billing".
 func (s *server) coordinator() string {
 	s.t.Helper()
 	c, err := kgo.NewClient(kgo.SeedBrokers(strings.Split(s.kafka, ",")...))
@@ -174,7 +174,7 @@ func (s *server) coordinator() string {
 		s.t.Fatal(err)
 	}
 	defer c.Close()
-	found := kadm.NewClient(c).FindGroupCoordinators(context.Background(), "tabs")["tabs"]
+	found := kadm.NewClient(c).FindGroupCoordinators(context.Background(), "billing")["billing"]
 	if found.Err != nil {
 		s.t.Fatal(found.Err)
 	}

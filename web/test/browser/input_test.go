@@ -75,7 +75,7 @@ func TestMarkupInALiveRoom(t *testing.T) {
 	s := serve(t)
 	v := visit(t, s)
 	s.script("main", `send orders "`+markup+`" key="<i>k</i>"`)
-	answer := s.runLines("main", `consumer add "`+markup+`" group=tabs topics=orders`)
+	answer := s.runLines("main", `consumer add "`+markup+`" group=billing topics=orders`)
 	b := v.open("/room/main")
 	b.checkNoMarkup()
 	b.untilMoving()

@@ -34,7 +34,7 @@ func TestNobodyHangs(t *testing.T) {
 	wall.bringToFront()
 	wall.until("the wall says that it is old", `document.querySelector(".projector .news").innerText.includes("Reconnecting")`)
 	wall.picture(t, "wall-away", screen{1280, 720}, "light")
-	s.untilRoom("main", patience, "their sessions have run out", func(v roomView) bool { return len(v.Groups["tabs"].Members) == 0 })
+	s.untilRoom("main", patience, "their sessions have run out", func(v roomView) bool { return len(v.Groups["billing"].Members) == 0 })
 	way.resume()
 	s.untilShares(3, 3)
 	for name, b := range map[string]*tab{"Hana": hana, "Bo": bo} {

@@ -22,7 +22,7 @@ func TestWithoutScripts(t *testing.T) {
 	})
 	for path, says := range map[string][]string{
 		"/":               {"switch scripts on", "Group billing: Stable", "orders-0"},
-		"/room/main":      {"switch scripts on", "Group tabs: Stable", "Live room main", "This is the room as it was when you asked."},
+		"/room/main":      {"switch scripts on", "Group billing: Stable", "Live room main", "This is the room as it was when you asked."},
 		"/room/main/seat": {"needs scripts", "The group has 2 members now."},
 		"/about":          {"About", "Licence"},
 	} {

@@ -52,9 +52,9 @@ func TestTabsShareAGroup(t *testing.T) {
 	c.setPace(kb.End)
 	l.read(c)
 	c.close()
-	generation := view.Groups["tabs"].Generation
+	generation := view.Groups["billing"].Generation
 	view = s.untilSharesIn(longSession/2, 3, 3)
-	if got := view.Groups["tabs"].Generation; got <= generation {
+	if got := view.Groups["billing"].Generation; got <= generation {
 		t.Errorf("got generation %d after a member left, want more than %d", got, generation)
 	}
 	stage.until("two members are on the stage", shares(3, 3))
@@ -91,7 +91,7 @@ func TestTabsShareAGroup(t *testing.T) {
 
 	t.Log("the producer stops, and everything is processed and committed")
 	s.script("main", "producer remove p1")
-	view = s.untilRoom("main", patience, "the lag is 0", func(v roomView) bool { return lag(v, "tabs") == 0 })
+	view = s.untilRoom("main", patience, "the lag is 0", func(v roomView) bool { return lag(v, "billing") == 0 })
 
 	for _, b := range []*tab{a, b, d} {
 		l.read(b)
@@ -105,23 +105,23 @@ func TestTabsShareAGroup(t *testing.T) {
 	t.Log("the stage has told all of it")
 	stage.drawer("sentences")
 	for _, sentence := range []string{
-		names[a] + " joins tabs.",
-		names[c] + " leaves tabs.",
-		"No heartbeat from " + names[b] + " within its session timeout: the coordinator removes it from tabs.",
-		"tabs rebalances: " + names[b] + " was removed.",
+		names[a] + " joins billing.",
+		names[c] + " leaves billing.",
+		"No heartbeat from " + names[b] + " within its session timeout: the coordinator removes it from billing.",
+		"billing rebalances: " + names[b] + " was removed.",
 		names[a] + " gets orders-0, orders-1, orders-2, orders-3, orders-4, orders-5.",
-		names[d] + " joins tabs.",
+		names[d] + " joins billing.",
 	} {
 		stage.untilText(sentence)
 	}
 }
 
-// shares returns a JavaScript expression that checks the members of the group "tabs" on the stage. It is true when
+// shares returns a JavaScript expression that checks the members of the group "billing" on the stage. It is true when
 // they own the given numbers of partitions. Pass the numbers in ascending order.
 func shares(counts ...int) string {
 	return fmt.Sprintf(`(() => {
 		const count = {};
-		for (const name of partitaTest.owners("tabs")) count[name] = (count[name] ?? 0) + 1;
+		for (const name of partitaTest.owners("billing")) count[name] = (count[name] ?? 0) + 1;
 		return !count[""] && Object.values(count).sort().join(" ") === %q;
 	})()`, strings.Trim(fmt.Sprint(counts), "[]"))
 }
@@ -149,16 +149,16 @@ func TestRoomHasAWayToASeat(t *testing.T) {
 		for _, p := range v.Topics["orders"].Partitions {
 			end += p.EndOffset
 		}
-		return end == 1 && lag(v, "tabs") == 0
+		return end == 1 && lag(v, "billing") == 0
 	})
 
 	t.Log("reloaded, it is the same tab with the same name, at once")
 	seat.bringToFront()
 	name := seat.seatName()
-	generation := s.room("main").Groups["tabs"].Generation
+	generation := s.room("main").Groups["billing"].Generation
 	seat.do(chromedp.Reload())
 	s.untilRoom("main", patience, "it has joined again", func(v roomView) bool {
-		g := v.Groups["tabs"]
+		g := v.Groups["billing"]
 		return g.State == "Stable" && g.Generation > generation && len(g.Members) == 1 && g.Members[0].ClientID == name
 	})
 	seat.untilText("You own 6 of 6 partitions.")
@@ -167,7 +167,7 @@ func TestRoomHasAWayToASeat(t *testing.T) {
 	}
 }
 
-// untilShares waits until the group "tabs" is stable and its members own the given numbers of partitions, in
+// untilShares waits until the group "billing" is stable and its members own the given numbers of partitions, in
 // ascending order. Each of the six partitions must have exactly one owner.
 func (s *server) untilShares(counts ...int) roomView {
 	s.t.Helper()
@@ -177,7 +177,7 @@ func (s *server) untilShares(counts ...int) roomView {
 func (s *server) untilSharesIn(limit time.Duration, counts ...int) roomView {
 	s.t.Helper()
 	return s.untilRoom("main", limit, fmt.Sprint("the members own ", counts), func(v roomView) bool {
-		g := v.Groups["tabs"]
+		g := v.Groups["billing"]
 		owners := map[partition]string{}
 		var got []int
 		for _, m := range g.Members {

@@ -38,7 +38,7 @@ func TestTakenHome(t *testing.T) {
 		input.files = data.files;
 		input.dispatchEvent(new Event("change"));
 	})()`)
-	home.until("it stands at its end", `partitaTest.frame.paused && partitaTest.frame.groups.some((g) => g.name === "tabs" && g.members.length === 1 && g.members[0].name === "Hana" && g.members[0].chips.length === 6)`)
+	home.until("it stands at its end", `partitaTest.frame.paused && partitaTest.frame.groups.some((g) => g.name === "billing" && g.members.length === 1 && g.members[0].name === "Hana" && g.members[0].chips.length === 6)`)
 	home.picture(t, "home-end", screen{1280, 720}, "light")
 	home.eval(nil, `void document.querySelector("partita-timeline").seek(partitaTest.frame.notes.findLast((note) => note.text.startsWith("Bo leaves")).at - 1)`)
 	home.until("before he left, Bo has his half", `partitaTest.frame.groups.some((g) => g.members.length === 2 && g.members.every((m) => m.chips.length === 3))`)

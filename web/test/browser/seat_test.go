@@ -65,7 +65,7 @@ func TestRoomOnAProjector(t *testing.T) {
 	s := serve(t)
 	lines := []string{"topic partitions orders 24", "producer add p1 topic=orders rate=20/s keys=truck-10..truck-99"}
 	for i := range 30 {
-		lines = append(lines, fmt.Sprintf("consumer add member-%d group=tabs topics=orders heartbeat.interval.ms=500", i))
+		lines = append(lines, fmt.Sprintf("consumer add member-%d group=billing topics=orders heartbeat.interval.ms=500", i))
 	}
 	s.script("main", lines...)
 	room := visit(t, s).open("/room/main")

@@ -129,7 +129,7 @@ func (c *classroom) next(on *tab, label string) {
 // script returns all other results.
 const attackScript = `(async (step) => {
 	const said = [];
-	for (const line of ["class next", "class close", "class open all", "member freeze tabs Student2", "seat remove Student2", "topic delete orders"]) {
+	for (const line of ["class next", "class close", "class open all", "member freeze billing Student2", "seat remove Student2", "topic delete orders"]) {
 		const response = await fetch("/api/rooms/main/script", { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify({ lines: [line] }) });
 		said.push((await response.json()).results[0].error);
 	}
@@ -284,7 +284,7 @@ func TestTwelveStudents(t *testing.T) {
 	if c.view() != nil {
 		t.Error("a lesson is still running after the presenter clicked Finish")
 	}
-	s.untilRoom("main", patience, "all are members", func(v roomView) bool { return len(v.Groups["tabs"].Members) == 12 })
+	s.untilRoom("main", patience, "all are members", func(v roomView) bool { return len(v.Groups["billing"].Members) == 12 })
 	if all := s.room("main").Topics; len(all["orders"].Partitions) != 6 || strings.Contains(fmt.Sprint(all), "billing") {
 		t.Errorf("got topics %v after the lessons, want orders with 6 partitions and nothing from the lessons", all)
 	}

@@ -40,7 +40,7 @@ func TestWatch(t *testing.T) {
 	}
 	var r *poller.Room
 	pollertest.Until(t, "each broker has heard of the topic", func() bool {
-		r, err = poller.New(ctx, cluster, poller.Config{Log: slog.New(slog.DiscardHandler), Seats: poller.Seats{Group: "tabs", Topics: []string{"places"}}})
+		r, err = poller.New(ctx, cluster, poller.Config{Log: slog.New(slog.DiscardHandler), Seats: poller.Seats{Group: "billing", Topics: []string{"places"}}})
 		return err == nil
 	})
 	t.Cleanup(r.Stop)
@@ -66,8 +66,8 @@ func TestWatch(t *testing.T) {
 	sees("nine records", "9 records")
 	sees("all replicas have them", "9 in sync, 27 in all replicas")
 
-	ann := pollertest.Sit(t, r, "ann", "tabs", "places", "session.timeout.ms=6000\nheartbeat.interval.ms=500\nauto.commit.interval.ms=200\nprocess=1ms", nil)
-	sees("a tab in a group", "tabs Stable ann=3")
+	ann := pollertest.Sit(t, r, "ann", "billing", "places", "session.timeout.ms=6000\nheartbeat.interval.ms=500\nauto.commit.interval.ms=200\nprocess=1ms", nil)
+	sees("a tab in a group", "billing Stable ann=3")
 	pollertest.Until(t, "it reads them", func() bool { return len(ann.Records()) == 9 })
 	other := c.franz(t, kgo.ConsumerGroup("app"), kgo.ConsumeTopics("places"), kgo.ClientID("app-1"))
 	polling, stop := context.WithCancel(ctx)
@@ -79,7 +79,7 @@ func TestWatch(t *testing.T) {
 	}()
 	sees("an application in a group of its own", "app Stable app-1=3")
 	ann.Freeze(true)
-	sees("the coordinator gives up a frozen tab", "tabs Empty")
+	sees("the coordinator gives up a frozen tab", "billing Empty")
 
 	if err := c.stop(103); err != nil {
 		t.Fatal(err)

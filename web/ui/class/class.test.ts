@@ -48,11 +48,11 @@ test("a list of lessons has its parts; lines that are none are left out", () => 
 
 test("what a presenter points at is found by its name, also with blanks", () => {
   const frame = {
-    groups: [{ name: "tabs", members: [{ name: "Hana K", id: "h-1" }] }],
+    groups: [{ name: "billing", members: [{ name: "Hana K", id: "h-1" }] }],
   } as unknown as Frame;
-  assert.deepEqual(thingOf("member tabs Hana K", frame), {
+  assert.deepEqual(thingOf("member billing Hana K", frame), {
     kind: "member",
-    group: "tabs",
+    group: "billing",
     name: "Hana K",
     id: "h-1",
   });
@@ -61,6 +61,6 @@ test("what a presenter points at is found by its name, also with blanks", () => 
     topic: "my-topic",
     partition: 12,
   });
-  assert.equal(thingOf("member tabs Nobody", frame), null);
+  assert.equal(thingOf("member billing Nobody", frame), null);
   assert.equal(thingOf("nonsense", frame), null);
 });

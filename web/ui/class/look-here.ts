@@ -7,7 +7,7 @@ import { pageSession } from "./session.ts";
 
 let shown = "";
 
-/** Returns the object that a description such as "member tabs Zoe" refers to, or null. */
+/** Returns the object that a description such as "member billing Zoe" refers to, or null. */
 export function thingOf(what: string, frame: Frame): Thing | null {
   const [kind = "", first = "", ...rest] = what.split(" ");
   switch (kind) {

@@ -63,7 +63,7 @@ export interface OnCall {
 /** A notice that a presenter shows to all users of the room (web/live/class/notice.go). */
 export interface Notice {
   kind: "hold" | "pick" | "look";
-  what?: string; // the picked student's name, or the object to look at, such as "member tabs Zoe"
+  what?: string; // the picked student's name, or the object to look at, such as "member billing Zoe"
   yours?: boolean; // true if the presenter picked this seat
 }
 
@@ -80,7 +80,7 @@ export interface Door {
 /** The parts of the class state that the projector view shows. class/screen.ts keeps them current. */
 export const forProjector = { lookAt: "", doorClosed: false };
 
-/** Returns the object that the presenter points at, such as "member tabs Zoe", or "". */
+/** Returns the object that the presenter points at, such as "member billing Zoe", or "". */
 export const pointedAt = (view: ClassView | null): string =>
   view?.notice?.kind === "look" ? view.notice.what! : "";
 

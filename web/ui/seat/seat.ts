@@ -39,7 +39,7 @@ const clockFrom = 0.7;
 @customElement("partita-seat")
 export class PartitaSeat extends LitElement {
   @property() room = "main";
-  @property() group = "tabs";
+  @property() group = "billing";
   @property() topics = "orders";
   @property() suggested = ""; // an unused name that the name form suggests
 

@@ -101,7 +101,7 @@ export function seat(change: Partial<Seat> = {}): Seat {
     ...sample,
     name: "mia",
     room: "main",
-    group: "tabs",
+    group: "billing",
     state: MemberState.active,
     online: true,
     waiting: false,
