@@ -281,6 +281,8 @@
 //	    Lists the groups.
 //	show group billing
 //	    Prints the members, committed offsets and lag of billing.
+//	show rebalance billing
+//	    Prints the newest rebalance of billing: its cause, its hand-overs and its requests.
 //	show share jobs
 //	    Prints the records that the share group jobs has in flight.
 //	show consumer c1

@@ -138,6 +138,7 @@ var commandMeanings = [...]commandSection{
 		{"show record", "orders-0 5", "", "Prints the record of {0} at offset {1}, and what happened to it."},
 		{"show groups", "", "", "Lists the groups."},
 		{"show group", "billing", "", "Prints the members, committed offsets and lag of {0}."},
+		{"show rebalance", "billing", "", "Prints the newest rebalance of {0}: its cause, its hand-overs and its requests."},
 		{"show share", "jobs", "", "Prints the records that the share group {0} has in flight."},
 		{"show consumer", "c1", "", "Prints the state and the positions of {0}."},
 		{"show log", "c1", "", "Prints the last 20 lines of the log of {0}, in the words of the Java client."},

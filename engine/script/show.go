@@ -12,6 +12,7 @@ import (
 )
 
 var showVerbs = []verb{
+	{words: "show rebalance", form: "g", run: showRebalance},
 	{words: "show group", form: "g", run: showGroup, equivalent: equivalent{text: kafkaGroups + " --describe --group @2"}},
 	{words: "show groups", run: showGroups, equivalent: equivalent{text: kafkaGroups + " --list --state"}},
 	{words: "show topic", form: "t", run: showTopic,

@@ -6,6 +6,7 @@ import (
 
 	"partita/engine/base/lists"
 	"partita/engine/kafka/protocol"
+	"partita/engine/sim/rebalance"
 )
 
 // This file updates the groups' record counts (ledgers) from offset commits, and from the fetches of real Kafka
@@ -103,7 +104,9 @@ func (w *World) noteClientFetch(r *Reading) {
 			b.Client, b.Offset, b.Setting = w.MemberName(member), r.First, StartsAtLatest
 			w.noteFirstStart(l, a, b)
 		}
-		a.open(r.First)
+		if a.open(r.First); slices.Contains(present, group) {
+			l.history.Fetched(w.source(), rebalance.Key{Topic: r.Topic, Partition: r.Partition}, r.First, r.End)
+		}
 		if certain {
 			// A simulated consumer or a tab may have fetched a record, and is known not to have processed it.
 			again := w.countFetched(l, a, &r.Offsets).minus(a.unseen(r.First, r.End).minus(a.unknown))

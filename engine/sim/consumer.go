@@ -7,6 +7,7 @@ import (
 	"partita/engine/base/texts"
 	"partita/engine/client"
 	"partita/engine/kafka/protocol"
+	"partita/engine/sim/rebalance"
 )
 
 // State is the state of a simulated process.
@@ -246,7 +247,11 @@ func (w *World) endConsumer(c *Consumer, state State) {
 	for i := range view.Partitions {
 		w.noteLoss(c, view.Partitions[i].ID, view.Partitions[i].Partition)
 	}
-	w.setUnread(c, true)
+	if w.setUnread(c, true); state == Crashed {
+		w.NoteStop(c.Group, c.Name, rebalance.Crashed)
+	} else {
+		w.NoteStop(c.Group, c.Name, rebalance.Closed)
+	}
 	w.closeLink(c.link)
 	again := c.again && state == Left && !c.removing
 	c.again = false
@@ -286,6 +291,7 @@ func (w *World) Restart(c *Consumer) {
 func (w *World) Freeze(c *Consumer) {
 	c.state, c.since, c.link.frozen = Frozen, w.now, true
 	w.setUnread(c, true)
+	w.NoteStop(c.Group, c.Name, rebalance.Frozen)
 	template := freezeSentence
 	if c.cfg.Assigned != nil {
 		template = freezeAssignedSentence
@@ -297,6 +303,7 @@ func (w *World) Freeze(c *Consumer) {
 func (w *World) Thaw(c *Consumer) {
 	c.state, c.since = Running, w.now
 	w.setUnread(c, false)
+	w.NoteStop(c.Group, c.Name, rebalance.Running)
 	w.sayOf(c, Thaw, thawSentence)
 	w.thawLink(c.link)
 }
@@ -325,8 +332,13 @@ func (w *World) dropConsumer(c *Consumer) {
 // Do calls a function on a consumer's client, as the application would. It then handles the requests and events
 // (facts) that the call produced.
 func (w *World) Do(c *Consumer, call func(m *client.Consumer, now protocol.Time)) {
-	before := slices.Clone(c.View().Partitions)
+	before, polled := slices.Clone(c.View().Partitions), c.view.Polling
 	call(c.machine, w.now)
+	if polls := c.View().Polling; polls && !polled {
+		w.NoteStop(c.Group, c.Name, rebalance.Running)
+	} else if polled && !polls {
+		w.NoteStop(c.Group, c.Name, rebalance.Busy)
+	}
 	for i, v := range c.View().Partitions {
 		if a := c.ledger.find(v.ID, v.Partition); a != nil && i < len(before) && v.Position >= 0 && v.Position < before[i].Processed {
 			a.back = Seek

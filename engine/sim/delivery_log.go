@@ -7,6 +7,7 @@ import (
 	"partita/engine/cluster"
 	"partita/engine/kafka/batch"
 	"partita/engine/kafka/protocol"
+	"partita/engine/sim/rebalance"
 )
 
 // noteProduce records that a producer sends a batch, for the first time or as a retry.
@@ -288,6 +289,7 @@ func (w *World) truncateDelivery(id protocol.TopicID, part protocol.Partition, e
 	for _, l := range w.ledgers {
 		if a := l.find(id, part); a != nil {
 			a.truncate(end)
+			l.history.Truncated(rebalance.Key{Topic: id, Partition: part}, end)
 		}
 	}
 	k.fetched = k.fetched.within(0, end)

@@ -3,6 +3,7 @@ package sim
 import (
 	"partita/engine/client"
 	"partita/engine/kafka/protocol"
+	"partita/engine/sim/rebalance"
 )
 
 // This file dispatches the events of simulated clients (facts) and the events of the cluster. They go to the
@@ -77,7 +78,9 @@ func (w *World) noteFact(c *Consumer, f *client.Fact) {
 			w.noteProcessed(c, l, a, f)
 		}
 	case client.FactPollTimeout, client.FactJoined:
-		w.notePollTimeout(c, f.Kind == client.FactPollTimeout)
+		if w.notePollTimeout(c, f.Kind == client.FactPollTimeout); f.Kind == client.FactPollTimeout {
+			w.NoteStop(c.Group, c.Name, rebalance.Slow)
+		}
 	case client.FactFailed:
 		w.noteFailed(c, l, f)
 	case client.FactProducerID: // the previous process's transaction has ended by now
@@ -205,8 +208,14 @@ func (w *World) noteEvent(ev *protocol.Event) {
 				w.countDeleted(l, ev)
 				l.topics[ev.Topic] = nil
 			}
+			if l != nil {
+				l.history.RemoveTopic(ev.Topic)
+			}
 		}
 		w.delivery.removeTopic(ev.Topic)
 		w.outside.cutUnreported(ev.Topic, -1, 0)
+	}
+	if ev.Group != 0 {
+		w.noteGroupEvent(ev)
 	}
 }

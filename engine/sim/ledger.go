@@ -8,6 +8,7 @@ import (
 	"partita/engine/client"
 	"partita/engine/kafka/batch"
 	"partita/engine/kafka/protocol"
+	"partita/engine/sim/rebalance"
 )
 
 // ledger counts how often each record was processed in one group. Its sources are the simulated consumers and the
@@ -17,7 +18,8 @@ type ledger struct {
 	topics     [][]account // indexed by TopicID, then by partition
 	accounts   int         // number of per-partition entries, including those of deleted topics
 	counts     Tally
-	eras       []Era         // history of partition owners, oldest first
+	eras       []Era // history of partition owners, oldest first
+	history    rebalance.History
 	keys       []newestOfKey // the newest processed record of each key, sorted; see trackKeys
 	paused     protocol.Time // time without a reader, summed over all partitions
 	weight     int64         // memory in bytes; see updateLedgerBytes
@@ -60,7 +62,7 @@ func (w *World) openLedger(id protocol.GroupID, name string) {
 	} else if i := lists.Index(len(w.ledgers), func(i int) bool { return w.ledgers[i] != nil && w.ledgers[i].group == name }); i >= 0 {
 		l, w.ledgers[i] = w.ledgers[i], nil
 	}
-	w.ledgers[id] = l
+	w.ledgers[id], l.history.Group = l, name
 	w.updateLedgerBytes(l)
 	for _, c := range w.consumers {
 		if c.cfg.Assigned != nil && c.Group == name {
@@ -76,7 +78,7 @@ func (w *World) closeLedger(id protocol.GroupID) {
 	if l == nil {
 		return
 	}
-	l.eras = nil
+	l.eras, l.history = nil, rebalance.History{Group: l.group}
 	for _, parts := range l.topics {
 		for i := range parts {
 			if a := &parts[i]; a.committed >= 0 {
@@ -167,6 +169,7 @@ func (w *World) noteRun(c *Consumer, l *ledger, a *account, f *client.Fact) {
 		a.by, a.last, a.back = c, f.End-1, ""
 		a.removeFailures(f.Offset, f.End)
 		a.addRun(f.Offset, f.End)
+		l.history.Processed(w.source(), c.Name, rebalance.Key{Topic: f.ID, Partition: f.Partition}, f.Offset, f.End)
 		return
 	}
 	h, _ := batch.Parse(f.Batch)
@@ -233,6 +236,7 @@ func (w *World) noteProcessed(c *Consumer, l *ledger, a *account, f *client.Fact
 	}
 	a.removeFailures(f.Offset, f.End)
 	a.add(f.Offset)
+	l.history.Processed(w.source(), c.Name, rebalance.Key{Topic: f.ID, Partition: f.Partition}, f.Offset, f.Offset+1)
 }
 
 // isLateFromErrorTopic reports whether a record in an error topic is out of order. That is the case if a later

@@ -98,7 +98,7 @@ func (w *World) Retain() {
 // updateLedgerBytes recomputes the memory use of one group's record counts (its ledger), and updates the total for all
 // groups.
 func (w *World) updateLedgerBytes(l *ledger) {
-	now := size.Of[ledger]() + int64(len(l.group)) + size.List(l.topics) + size.Of[account]()*int64(l.accounts) + size.List(l.eras) + size.List(l.keys)
+	now := size.Of[ledger]() + int64(len(l.group)) + size.List(l.topics) + size.Of[account]()*int64(l.accounts) + size.List(l.eras) + size.List(l.keys) + l.history.Bytes()
 	for i := range l.eras {
 		now += size.List(l.eras[i].Owners)
 	}

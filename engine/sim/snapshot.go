@@ -184,7 +184,7 @@ func (k *copier) packet(p, c *packet) {
 
 func (k *copier) ledger(l, c *ledger) {
 	*c = *l
-	c.keys = slices.Clone(l.keys)
+	c.keys, c.history = slices.Clone(l.keys), l.history.Clone()
 	c.eras = append(l.eras[:0:0], l.eras...) // Era.Owners is shared, because it is never changed in place
 	c.topics = append(l.topics[:0:0], l.topics...)
 	for i := range c.topics {

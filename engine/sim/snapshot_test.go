@@ -43,6 +43,13 @@ var worldFields = statetest.Fields{
 	"World.eventHistory.happened":    statetest.Shared,
 	"World.eventHistory.groupSteps":  statetest.Shared,
 	"World.eventHistory.names":       statetest.Shared,
+	"World.request.cmd":              statetest.Buffer, // nil between two requests
+	"ledger.history.Consumers":       statetest.Copied,
+	"ledger.history.Topics":          statetest.Copied,
+	"ledger.history.Records":         statetest.Copied,
+	"ledger.history.members":         statetest.Copied,
+	"ledger.history.memberIDs":       statetest.Copied,
+	"ledger.history.consumerAt":      statetest.Copied,
 	"ledger.eras":                    statetest.Copied,
 	"Era.Owners":                     statetest.Shared, // never changed in place
 	"World.applying":                 statetest.Buffer, // nil between two requests

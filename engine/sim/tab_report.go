@@ -3,6 +3,7 @@ package sim
 import (
 	"partita/engine/kafka/batch"
 	"partita/engine/kafka/protocol"
+	"partita/engine/sim/rebalance"
 )
 
 // noteReport updates the group's record counts after a tab has reported that it processed or dropped records.
@@ -60,6 +61,7 @@ func (w *World) noteTabRun(l *ledger, a *account, s *Offsets, b Violation, promp
 	for o := first; o < s.End; o++ {
 		a.add(o)
 	}
+	l.history.Processed(w.source(), b.Client, rebalance.Key{Topic: s.Topic, Partition: s.Partition}, s.First, s.End)
 	w.reportScattered(l, scattered, b)
 	l.counts.Duplicates += again.count()
 	l.counts.KeyDisorder += late.count()

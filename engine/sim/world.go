@@ -143,7 +143,8 @@ type World struct {
 	working bool
 	// Deferred event sentences. They are reported after the sentence of the current event.
 	after     []HistoryEntry
-	applying  *packet // the request that the cluster is handling
+	request   request
+	applying  *packet // the packet of that request, if a simulated client sent it
 	work      int64   // records created and processed, for Advance's budget
 	promised  bool    // the run has promises; a copy without goals keeps this value
 	handsOver bool    // some failed record was written to an error topic
@@ -346,8 +347,7 @@ func (w *World) handleDue(d due) {
 	switch d.kind {
 	case dueRequest:
 		w.applying = d.packet
-		w.engine.ApplyTo(w.now, d.packet.broker, d.link.session, d.packet.token, d.packet.cmd)
-		w.handleReady()
+		w.apply(d.packet.broker, d.link.session, d.packet.token, d.packet.cmd)
 		w.applying = nil
 		w.noteArrival(d.packet, true)
 		w.freePacket(d.packet)
@@ -376,8 +376,7 @@ func (w *World) SubmitTo(broker int32, from protocol.Session, tok protocol.Token
 	if _, produces := cmd.(*protocol.Produce); from >= WireBase || produces && from >= ExternalBase {
 		w.outside.producers = true
 	}
-	w.engine.ApplyTo(w.now, broker, from, tok, cmd)
-	w.handleReady()
+	w.apply(broker, from, tok, cmd)
 	w.markGoalsStale()
 }
 
@@ -441,6 +440,9 @@ func (w *World) handleReady() {
 	}
 	for i := range ready.Replies {
 		r := &ready.Replies[i]
+		if r.To == w.request.from && r.Token == w.request.token {
+			w.noteGroupReply(r)
+		}
 		switch {
 		case r.To >= ExternalBase:
 			if w.OnReply != nil {

@@ -133,8 +133,11 @@ func (r *Run) appendEntry(entry []byte) {
 
 // isReadOnly reports whether a command leaves the cluster's state unchanged.
 func isReadOnly(cmd protocol.Command) bool {
-	if c, is := cmd.(*protocol.Metadata); is {
+	switch c := cmd.(type) {
+	case *protocol.Metadata:
 		return !c.Create
+	case *protocol.OffsetFetch: // tells the group's history that a member starts to read
+		return c.All
 	}
 	name := protocol.About(cmd).Name
 	return strings.HasPrefix(name, "Describe") || strings.HasPrefix(name, "List") || strings.HasSuffix(name, "Describe") || strings.HasSuffix(name, "Fetch") && name != "ShareFetch" || name == "OffsetForLeaderEpoch"

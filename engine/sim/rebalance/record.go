@@ -1,0 +1,300 @@
+package rebalance
+
+import (
+	"slices"
+
+	"partita/engine/base/size"
+	"partita/engine/kafka/protocol"
+)
+
+// Limits of the records of one group.
+const (
+	maxRecords   = 8
+	maxHandovers = 4096 // of all records but the newest
+	maxCauses    = 8
+	maxSteps     = 120
+	maxSameSteps = 6 // steps of one kind in one round; Step.More counts the others
+	// MaxRows is the number of partitions whose state a step keeps, and that a step names.
+	MaxRows = 16
+	// MaxReaders is the number of consumers that a record lists.
+	MaxReaders = 12
+)
+
+// Record describes one rebalance, from its cause until each assigned partition has a reader again. Whatever happens
+// meanwhile belongs to the same record. A record also describes a pause that ends without a rebalance, such as the
+// restart of a static member.
+type Record struct {
+	Number     int32 // from 1, within the group
+	Protocol   Protocol
+	Switched   bool // the previous record has another protocol
+	Rebalanced bool // the coordinator began a rebalance, or raised the group epoch
+	Rounds     int  // generations of a classic group
+	Done       bool
+	Began      protocol.Time
+	Ended      protocol.Time // 0 until Done
+	Members    int           // members of the group at the end
+
+	Causes     []Cause // in order; never empty
+	MoreCauses int     // causes that are not listed
+	Readers    []*Reader
+	Steps      []Step
+	MoreSteps  int // steps that are neither listed nor counted in Step.More
+	Handovers  []Handover
+
+	// WaitedFor is the member whose JoinGroup ended the longest round of a classic group. WaitedMs is the length of
+	// that round. WaitedFor is nil if no member had to be waited for.
+	WaitedFor *Reader
+	WaitedMs  int64
+
+	roundAt   protocol.Time // when the present round began
+	round     int           // index of the first step of the present round
+	stepBytes int64
+}
+
+// CauseKind says what began a rebalance.
+type CauseKind uint8
+
+// The values of CauseKind.
+const (
+	Joined        CauseKind = iota
+	Left                    // the consumer closed, or a tool removed its member
+	Crash                   // the consumer has told that it crashed
+	Freeze                  // the consumer has told that it froze
+	WentSilent              // its session timed out, and nothing else is known
+	TooSlow                 // it exceeded max.poll.interval.ms or the rebalance timeout
+	Restarted               // it left or crashed, and joined again
+	Requested               // it sent JoinGroup to a stable group, or changed its subscription
+	TopicsChanged           // subscribed topics or their partitions changed
+	Other
+)
+
+// Cause is one reason for a rebalance.
+type Cause struct {
+	Kind   CauseKind
+	Reader *Reader       // nil if no member caused it
+	At     protocol.Time // for WentSilent, the last heartbeat
+	// TimeoutMs is the session timeout, if the coordinator had to wait for it or still waits. Otherwise it is 0.
+	TimeoutMs int32
+	TimedOut  protocol.Time // when the session timed out; 0: it has not
+}
+
+// Handover describes what happened to one partition. From and To are equal if the partition only paused.
+type Handover struct {
+	Key
+	TopicName        string
+	From, To         *Reader       // nil: nobody
+	Stopped, Resumed protocol.Time // the newest time without a reader; Resumed counts only if To is set
+	UnreadMs         int64         // the time without a reader, not counting a pause that still lasts
+	Asked            bool          // To began at Offset; if false, it went on where it had stopped
+	Offset           protocol.Offset
+	Again            int64 // records that are processed again, or fetched again by a real client
+	Missed           int64 // records before Offset that From committed and did not process
+}
+
+// Moved reports whether the partition has a new reader.
+func (x *Handover) Moved() bool { return x.To != nil && x.To != x.From }
+
+// UnreadAt returns the time without a reader in ms, including a pause that lasts until now.
+func (x *Handover) UnreadAt(now protocol.Time) int64 {
+	if x.To == nil {
+		return x.UnreadMs + int64(now-x.Stopped)
+	}
+	return x.UnreadMs
+}
+
+// SortedHandovers returns the hand-overs of a record by topic and partition.
+func (r *Record) SortedHandovers() []Handover {
+	list := slices.Clone(r.Handovers)
+	slices.SortFunc(list, func(a, b Handover) int { return compareKeys(a.Key, b.Key) })
+	return list
+}
+
+// StepKind is the kind of a Step.
+type StepKind uint8
+
+// The values of StepKind. The first three are no requests.
+const (
+	StepStopped    StepKind = iota // the consumer's process stopped; see Step.State
+	StepResumed                    // a frozen consumer went on
+	StepRemoved                    // the coordinator removed the member; see Step.State
+	StepLeave                      // LeaveGroup, or a heartbeat with epoch -1 or -2
+	StepTold                       // a Heartbeat was answered with REBALANCE_IN_PROGRESS
+	StepJoin                       // JoinGroup, or a first heartbeat; Keys has the partitions that it gave up
+	StepReplace                    // a static member took the place of its former process
+	StepGeneration                 // the replies to JoinGroup; Reader is the group leader
+	StepSync                       // SyncGroup
+	StepAssigned                   // the reply to SyncGroup with all the member's Keys, or to a heartbeat with new Keys
+	StepTarget                     // the coordinator computed a target assignment (KIP-848)
+	StepRevoke                     // the reply to a heartbeat asked for the partitions in Keys
+	StepRevoked                    // a heartbeat confirmed that the member gave up the partitions in Keys
+	StepOffsets                    // OffsetFetch for the partitions in Keys
+)
+
+// Step is one request of a rebalance, or one decision of the coordinator.
+type Step struct {
+	Kind       StepKind
+	At         protocol.Time
+	Reader     *Reader
+	State      State
+	New        bool  // StepJoin: the member is new
+	Leader     bool  // the member is the group leader
+	Committed  bool  // the member committed just before this request
+	Generation int32 // the generation or epoch, for StepGeneration and StepTarget
+	Keys       []Key // at most MaxRows
+	KeyCount   int
+	More       int // further steps of this kind in this round that are not listed
+
+	// While a classic group waits for JoinGroup requests: how many members have joined, of how many, and the first
+	// that has not.
+	Joined, Members int
+	Missing         *Reader
+
+	Rows []Row // the first MaxRows partitions after this step
+}
+
+// Row is the state of a partition at a step.
+type Row struct {
+	Key
+	Reader         *Reader // nil: nobody reads
+	Committed, End protocol.Offset
+
+	runCount int
+	runEnd   protocol.Offset
+}
+
+// open returns the record that has not ended, or nil.
+func (h *History) open() *Record {
+	if r := h.Last(); r != nil && !r.Done {
+		return r
+	}
+	return nil
+}
+
+// begin adds a cause to the open record, or to a new record. It returns that record.
+func (h *History) begin(c Cluster, cause Cause) *Record {
+	r := h.open()
+	if r != nil && r.isStale(c.Now()) && h.stopped == 0 {
+		r.Done, r.Ended, r = true, r.Steps[len(r.Steps)-1].At, nil
+	}
+	if r == nil {
+		r = h.addRecord(c, cause.At)
+	}
+	r.Began = min(r.Began, cause.At)
+	if len(r.Readers) < MaxReaders && cause.Reader != nil && !slices.Contains(r.Readers, cause.Reader) {
+		r.Readers = append(r.Readers, cause.Reader)
+	}
+	switch known := r.causeOf(cause.Reader); {
+	case known != nil && cause.Kind == Joined && (known.Kind == Left || known.Kind == Crash):
+		known.Kind = Restarted
+	case known != nil && known.Kind != Joined && known.Kind != Restarted && known.Kind != Requested:
+		// The first cause stays: a crash, and not the timeout that follows it.
+	case known != nil:
+		*known = cause
+	case len(r.Causes) < maxCauses:
+		r.Causes = append(r.Causes, cause)
+	default:
+		r.MoreCauses++
+	}
+	return r
+}
+
+// staleMs is how long a record waits for the owners of partitions to start reading, before a new cause begins a new
+// record. A client can own a partition and never read it.
+const staleMs = 30_000
+
+func (r *Record) isStale(now protocol.Time) bool {
+	n := len(r.Steps) - 1
+	return n >= 0 && (r.Steps[n].Kind == StepAssigned || r.Steps[n].Kind == StepOffsets) && now-r.Steps[n].At > staleMs
+}
+
+func (r *Record) causeOf(reader *Reader) *Cause {
+	if i := slices.IndexFunc(r.Causes, func(c Cause) bool { return c.Reader == reader }); i >= 0 {
+		return &r.Causes[i]
+	}
+	return nil
+}
+
+func (h *History) addRecord(c Cluster, at protocol.Time) *Record {
+	r := Record{Number: 1, Began: at, roundAt: at}
+	if _, r.Protocol = c.Group(h.Group); h.Last() != nil {
+		r.Number, r.Protocol = h.Last().Number+1, h.Last().Protocol
+	}
+	for i := 0; i < len(h.Consumers) && i < 4*MaxReaders && len(r.Readers) < MaxReaders; i++ {
+		if h.Consumers[i].Members > 0 {
+			r.Readers = append(r.Readers, h.Consumers[i].Reader)
+		}
+	}
+	from := len(h.Records)
+	for handovers := 0; from > 0 && len(h.Records)-from < maxRecords-1; from-- {
+		if handovers += len(h.Records[from-1].Handovers); handovers > maxHandovers && from < len(h.Records) {
+			break
+		}
+	}
+	h.Records = append(slices.Delete(h.Records, 0, from), r)
+	return h.Last()
+}
+
+// settle ends the open record if the group is stable and each assigned partition has its reader.
+func (h *History) settle(c Cluster) {
+	r := h.open()
+	if r == nil || h.unsettled > 0 || h.stopped > 0 {
+		return
+	}
+	if settled, _ := c.Group(h.Group); settled {
+		r.Done, r.Ended, r.Members = true, c.Now(), len(h.members)
+	}
+}
+
+// noteProtocol sets the protocol of the open record, once the members have agreed on it.
+func (h *History) noteProtocol(c Cluster) {
+	if r := h.open(); r != nil {
+		_, r.Protocol = c.Group(h.Group)
+		r.Switched = len(h.Records) > 1 && h.Records[len(h.Records)-2].Protocol != r.Protocol
+	}
+}
+
+// addStep adds a step to the open record, if there is one.
+func (h *History) addStep(c Cluster, s Step) {
+	r := h.open()
+	if r == nil {
+		return
+	}
+	same, last := 0, 0
+	for i := r.round; i < len(r.Steps); i++ {
+		if r.Steps[i].Kind == s.Kind {
+			same, last = same+1, i
+		}
+	}
+	switch {
+	case same >= maxSameSteps:
+		r.Steps[last].More++
+		r.Steps[last].Rows = h.rows(c)
+		return
+	case len(r.Steps) == maxSteps:
+		r.MoreSteps++
+		return
+	}
+	s.At, s.Rows, s.KeyCount, s.Keys = c.Now(), h.rows(c), len(s.Keys), slices.Clone(s.Keys[:min(len(s.Keys), MaxRows)])
+	if r.Protocol != Incremental && (s.Kind == StepJoin || s.Kind == StepTold) {
+		s.Joined, s.Members = h.joined, len(h.members)
+		if i := slices.IndexFunc(h.members, func(m member) bool { return !m.joined }); i >= 0 {
+			s.Missing = h.members[i].reader
+		}
+	}
+	r.Steps, r.stepBytes = append(r.Steps, s), r.stepBytes+size.List(s.Rows)+size.List(s.Keys)
+}
+
+// rows returns the present state of the first MaxRows partitions.
+func (h *History) rows(c Cluster) []Row {
+	rows := make([]Row, 0, min(h.partitions, MaxRows))
+	for i := 0; i < len(h.Topics) && len(rows) < MaxRows; i++ {
+		t := &h.Topics[i]
+		for j := 0; j < len(t.Partitions) && len(rows) < MaxRows; j++ {
+			p := &t.Partitions[j]
+			row := Row{Key: Key{t.ID, protocol.Partition(j)}, Reader: p.Span().Reader, runCount: p.runCount, runEnd: p.run.End}
+			row.Committed, row.End = c.Offsets(h.Group, row.Key)
+			rows = append(rows, row)
+		}
+	}
+	return rows
+}
