@@ -61,6 +61,7 @@ func start(n int32, at float64) (code int32) {
 func startLive(n int32, at float64) (code int32) {
 	defer port.Guard(&code, stop)
 	now = protocol.Time(at)
+	script.EnableSeatVerbs()
 	return begin(room.NewLive(room.Config{Features: full.Features(), Code: string(port.In(n)), Seed: uint64(now), Start: now}))
 }
 

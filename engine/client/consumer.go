@@ -1,10 +1,7 @@
 package client
 
 import (
-	"slices"
-
 	"partita/engine/base/lists"
-	"partita/engine/kafka/assignor"
 	"partita/engine/kafka/protocol"
 )
 
@@ -59,10 +56,7 @@ func NewConsumer(cfg ConsumerConfig) *Consumer {
 	c.chance.Seed(cfg.Seed, uint64(placeFNV1a([]byte(cfg.ClientID), maxInt32)))
 	c.generation, c.lastGeneration, c.coordinator = -1, -1, -1
 	c.needsPrepare, c.rejoin = true, true
-	c.eager = slices.ContainsFunc(cfg.Assignors, func(name string) bool {
-		a, ok := assignor.Named(name)
-		return ok && !a.Cooperative()
-	})
+	c.eager = cfg.hasEagerAssignor()
 	c.subscribe(cfg.Topics)
 	if cfg.Assigned != nil {
 		c.cfg.GroupInstanceID = "" // With assign(), the consumer is not a group member.

@@ -218,6 +218,9 @@ func (c *Consumer) Close(now protocol.Time) {
 	}
 }
 
+// CommitsAtClose reports whether Close commits the processed offsets, as it does with enable.auto.commit.
+func (c *Consumer) CommitsAtClose() bool { return c.commitsInPoll() && !c.cfg.Share }
+
 // Closed reports whether a graceful Close has finished.
 func (c *Consumer) Closed() bool { return c.ended == Closed }
 

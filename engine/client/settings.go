@@ -23,7 +23,7 @@ var defaultGroupProtocol = "classic"
 // DefaultConsumerConfig returns the default consumer settings of Kafka 4.4.
 func DefaultConsumerConfig() ConsumerConfig {
 	return ConsumerConfig{
-		Assignors:            []string{"range", "cooperative-sticky"},
+		Assignors:            Eager.Assignors(),
 		AutoOffsetReset:      "latest",
 		GroupProtocol:        defaultGroupProtocol,
 		EnableAutoCommit:     true,

@@ -136,6 +136,16 @@ func (e *Engine) Subscriptions(id protocol.GroupID) (list []protocol.JoinMember)
 	return list
 }
 
+// Assignors returns the names of the assignors that a classic member offers, in its order of preference.
+func (e *Engine) Assignors(group protocol.GroupID, member string) (names []string) {
+	if g := e.groupAt(group); g != nil && g.member(member) != nil {
+		for _, p := range g.member(member).protocols {
+			names = append(names, p.Name)
+		}
+	}
+	return names
+}
+
 // SubscribedTopics returns the topics that a member names in its subscription. Callers must not modify the list.
 func (e *Engine) SubscribedTopics(group protocol.GroupID, member string) []string {
 	g := e.groupAt(group)

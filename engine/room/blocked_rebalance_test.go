@@ -48,13 +48,13 @@ func TestWhoIsWaitedForHasAName(t *testing.T) {
 // TestSilenceIsToldSoon checks that the room names a crashed tab within 2.5 s. Tabs send a heartbeat every 300 ms,
 // so the room does not have to wait for most of the 10 s session timeout.
 func TestSilenceIsToldSoon(t *testing.T) {
-	for _, protocol := range []string{"classic", "consumer"} {
+	for _, protocol := range []string{"eager", "consumer"} {
 		t.Run(protocol, func(t *testing.T) {
 			h := newHall(t)
 			h.seatVisitor(student, "a", "Bo")
 			hers := h.seatVisitor(student, "b", "Hana")
 			h.seatVisitor(student, "c", "Ann")
-			h.runAs(teacher, "seat protocol "+protocol)
+			h.runAs(teacher, "group protocol billing "+protocol)
 			h.script("producer add p1 topic=orders rate=4/s")
 			h.run(8000)
 			if err := hers.seat.Order(h.now, "crash"); err != nil {

@@ -18,12 +18,14 @@ const WireBase Session = sim.WireBase
 // members of the session are shown with the address and client id from their join request.
 func (r *Room) OpenWire() Session {
 	r.wires++
+	r.openWires++
 	return WireBase + r.wires
 }
 
 // CloseWire ends the session of a Kafka client. As in Kafka, its group members remain until they leave or time
 // out.
 func (r *Room) CloseWire(now protocol.Time, id Session) {
+	r.openWires--
 	r.Submit(now, 0, id, 0, &protocol.Disconnect{})
 }
 
@@ -59,6 +61,10 @@ func (r *Room) submit(broker int32, from Session, tok protocol.Token, cmd protoc
 // Immediate replies are passed to OnWire before Submit returns.
 func (r *Room) Submit(now protocol.Time, broker int32, from Session, tok protocol.Token, cmd protocol.Command) {
 	r.Advance(now, maxWorkPerPacket)
+	switch cmd.(type) {
+	case *protocol.Produce, *protocol.CreateTopic:
+		r.hasClientData = true
+	}
 	if what := script.PresenterAction(cmd); what != "" {
 		if who, ok := strings.CutPrefix(r.world.Engine().Principal(from), "User:"); ok {
 			r.world.Announce(texts.Say("{0}: {1}", who, what))

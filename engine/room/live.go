@@ -81,7 +81,7 @@ func newLive(config Config, prepare func(r *Room, now protocol.Time) error) (*Ro
 	config.latencyMs, config.Cluster.LatencyMs = liveLatencyMs, brokerLatencyMs
 	config.Broker = LiveSettings(config.Bare, config.Broker)
 	if prepare == nil && !config.Bare {
-		config.Script = tabsTopic(&config) + config.Script
+		config.Script = tabsTopic(&config) + "\n" + config.Script
 	}
 	r, err := New(config)
 	if err == nil && prepare != nil {
@@ -100,7 +100,7 @@ func newLive(config Config, prepare func(r *Room, now protocol.Time) error) (*Ro
 // tabsTopic returns the script line that creates TabsTopic.
 func tabsTopic(config *Config) string {
 	replicas := min(3, max(1, config.Cluster.Brokers))
-	return "topic create " + TabsTopic + " partitions=" + itoa(TabsPartitions) + " replication=" + itoa(int32(replicas)) + "\n"
+	return "topic create " + TabsTopic + " partitions=" + itoa(TabsPartitions) + " replication=" + itoa(int32(replicas))
 }
 
 // openGroup creates TabsGroup, so that the group is visible before the first tab joins. It commits offsets

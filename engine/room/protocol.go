@@ -42,9 +42,10 @@
 //	             packets are split into that many parts (see Part). Each part is sent as length
 //	             uint32 and bytes. In the DEFLATE stream it follows the same part of the previous packet
 //	FromError    text: what was wrong and what to do. The session can continue
-//	FromOrder    text: a presenter's order to a tab. The first line is empty or one of "out", "crash",
-//	             "poll", "thaw", "wait", "clear", "announce", "name NAME", "protocol GROUP.PROTOCOL",
-//	             "topics NAMES", "cluster NAME" and "freeze MS" (the time already frozen). The second line
+//	FromOrder    text: a presenter's order to a tab. The first line is empty or one of "out", "crash", "close",
+//	             "restart", "poll", "thaw", "wait", "clear", "announce", "name NAME", "set NAME=VALUE",
+//	             "protocols LIST", "topics NAMES",
+//	             "cluster NAME" and "freeze MS" (the time already frozen). The second line
 //	             is an optional message for the user; for "freeze" it is the presenter's name
 //	FromAnswer   number uint32, failed uint8, text
 //	FromClass    the current question for the class, as JSON (web/live/class); empty when it has ended

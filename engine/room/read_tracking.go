@@ -85,6 +85,9 @@ func (r *Room) noteClientReply(reply *protocol.Reply) {
 // noteTabReply notifies the world of the records in a reply to a tab.
 func (r *Room) noteTabReply(s *session, reply *protocol.Reply) {
 	s.replies++
+	if body, ok := reply.Body.(*protocol.SyncGroupReply); ok && reply.Code == protocol.None {
+		s.tab.assignment = body.Assignment
+	}
 	sim.VisitDelivered(reply, func(span sim.Offsets) {
 		o := r.readerOf(s, 0)
 		if n := len(s.tab.members); n > 0 {
@@ -93,6 +96,7 @@ func (r *Room) noteTabReply(s *session, reply *protocol.Reply) {
 		if o.idle || o.session != s.id || o.group == "" {
 			return // No consumer reads this reply, or its group is not known.
 		}
+		s.tab.noteSent(&span)
 		r.noteReading(sim.Reading{Kind: sim.TabNamed, Reader: o.id, Group: o.group, Name: s.name})
 		r.noteReading(sim.Reading{Kind: sim.TabFetched, Reader: o.id, Offsets: span, Reply: replyNumber(s.id, s.replies)})
 	})
@@ -121,6 +125,9 @@ func (r *Room) handleReport(s *session, body []byte) error {
 	}
 	for _, run := range p.runs {
 		n := uint64(run.End - run.First)
+		if p.before+n > o.counted {
+			s.tab.noteProcessed(&run)
+		}
 		// Skip the records that an earlier report has already counted.
 		run.First += protocol.Offset(min(n, o.counted-min(o.counted, p.before)))
 		p.before, reading.Offsets = p.before+n, run
@@ -128,7 +135,7 @@ func (r *Room) handleReport(s *session, body []byte) error {
 	}
 	o.counted = max(o.counted, p.before)
 	if p.flags&reportMore == 0 && o.session == s.id {
-		o.idle = p.flags&reportIdle != 0
+		o.idle, s.tab.commitsAtClose = p.flags&reportIdle != 0, p.flags&reportCommits != 0
 		r.dropUnreported(o, &p)
 	}
 	return nil

@@ -76,6 +76,8 @@ type Room struct {
 	OnAppended func(ev *protocol.Event)
 	// Apps describes the applications that the server has recognized. It applies to the next frame.
 	Apps frame.Apps
+	// HasClass is true while the server runs a lesson in the room. The line "room open" then does nothing.
+	HasClass bool
 
 	config     Config
 	world      *sim.World
@@ -105,6 +107,9 @@ type Room struct {
 	reading       sim.Reading // a reused buffer, so that a fetch allocates nothing
 	nextSession   Session
 	wires         Session // number of sessions opened for Kafka clients so far
+	openWires     int     // number of Kafka clients' sessions that are open
+	hasClientData bool    // true if a Kafka client has written records or created a topic
+	starts        int32   // how often "room start" has replaced the cluster
 	suggested     int     // index of the next name that SuggestName tries
 	dirty, lent   []Session
 	memberScratch []cluster.MemberView

@@ -23,6 +23,9 @@ const (
 // ownTokens is a bit in a request's token. It is set if the Seat itself sent the request, not its consumer.
 const ownTokens protocol.Token = 1 << 63
 
+// seatProcessMs is the time that a tab needs for a record, unless its user chooses another time.
+const seatProcessMs = 200
+
 // lookEvery is the interval at which a seat queries the state of its group, in milliseconds.
 const lookEvery = 2_000
 
@@ -58,9 +61,15 @@ type Seat struct {
 	roomTopics  []string // the topics that the room wants seats to read; nil until the room sends them
 	news        announcement
 
+	groups []groupProtocol // the protocols that presenters have chosen
+	// The user's own group.protocol and partition.assignment.strategy, for groups without a chosen protocol.
+	ownProtocol  string
+	ownAssignors []string
+	retryAt      protocol.Time // the earliest time at which an outdated consumer is replaced
+
 	cluster  string         // the name of the room's cluster; empty until the room sends it
 	starts   protocol.Token // the current consumer's sequence number, shifted to its bits in a token
-	outdated bool           // the protocol or the cluster has changed, so the consumer must be replaced
+	outdated bool           // a setting or the cluster has changed, so the consumer must be replaced
 
 	hasQuestion bool // the page shows a question for the class
 	// unconfirmedSince is the time of the last reconnect while the seat waits for the room to send the lesson's
@@ -97,7 +106,7 @@ func NewSeat(settings string) (*Seat, error) {
 	s.config.AutoOffsetReset = "earliest"
 	// Use short intervals, so that users soon see a member join or leave, or a new partition. Seats use the
 	// classic protocol, because only classic members can choose their timeouts. It is also the default of Kafka's
-	// clients. The script line "seat protocol consumer" changes the protocol for a room.
+	// clients. The script line "group protocol" changes the protocol for a group.
 	s.config.SessionTimeoutMs, s.config.HeartbeatIntervalMs, s.config.MetadataMaxAgeMs = sessionMs, 300, 3_000
 	// Turn off auto-creation: the presenter may delete a topic to replace it, and the consumer must not re-create
 	// it.
@@ -141,6 +150,7 @@ func NewSeat(settings string) (*Seat, error) {
 	if s.config.GroupID == "" || len(s.config.Topics) == 0 {
 		return nil, errors.New("a seat needs group.id and topics")
 	}
+	s.ownProtocol, s.ownAssignors = s.config.GroupProtocol, s.config.Assignors
 	return s, nil
 }
 
@@ -155,16 +165,8 @@ func (s *Seat) Order(now protocol.Time, line string) error {
 		s.out.bytes = append(append(s.out.bytes, ToClass), line[len("class "):]...)
 		s.out.end()
 	case setting:
-		config := s.config
-		if err := config.Set(name, value); err != nil {
+		if err := s.set(name, value); err != nil {
 			return err
-		}
-		if name != "process" {
-			return errors.New(name + " cannot be changed while the consumer runs")
-		}
-		s.config = config
-		if s.consumer != nil {
-			s.consumer.SetProcess(config.App.ProcessMs)
 		}
 	case line == "online":
 		s.sendHello()
@@ -176,6 +178,7 @@ func (s *Seat) Order(now protocol.Time, line string) error {
 		s.restart(now)
 	case line == "close":
 		s.leave(now)
+		s.Tick(now) // Send the last report and the commit. The page may end before the reply, so the room leaves for it.
 		s.out.bytes = append(s.out.bytes, ToBye)
 		s.out.end()
 	case s.consumer == nil:
@@ -383,7 +386,7 @@ func (s *Seat) Tick(now protocol.Time) protocol.Time {
 		s.probeRoom(now)
 		next = now.Plus(quietMs)
 	}
-	if s.replaceIfOutdated(); s.consumer != nil && s.pause.by == "" {
+	if s.replaceIfOutdated(now); s.consumer != nil && s.pause.by == "" {
 		s.consumer.Tick(now)
 		s.handleFacts(now)
 		s.sendReport()

@@ -1,8 +1,11 @@
 package room
 
 import (
+	"errors"
 	"strings"
 
+	"partita/engine/base/texts"
+	"partita/engine/client"
 	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
 )
@@ -44,8 +47,15 @@ func (s *Seat) handleOrder(now protocol.Time, order string) {
 		}
 	case orderName:
 		s.config.ClientID = rest
-	case orderProtocol:
-		s.setProtocol(rest)
+	case orderClose:
+		s.leave(now)
+	case orderRestart:
+		s.restart(now)
+	case orderSet:
+		name, value, _ := strings.Cut(rest, "=")
+		_ = s.set(name, value) // The room has checked the setting.
+	case orderProtocols:
+		s.setProtocols(rest)
 	case orderCluster:
 		s.setCluster(now, rest)
 	}
@@ -62,4 +72,41 @@ func (s *Seat) evict(why string) {
 	s.pause = pause{}
 	s.consumer, s.crashed, s.evicted = nil, false, why
 	s.waiting = s.waiting[:0]
+}
+
+// maxSeatName is the maximum length of a group.id or a group.instance.id that is set on a running seat, in bytes.
+const maxSeatName = 249
+
+// setSeatConfig applies one of the settings that can change while a seat is open.
+func setSeatConfig(c *client.ConsumerConfig, name, value string) (err error) {
+	switch {
+	case len(value) > maxSeatName || strings.Contains(value, "\n"):
+		return texts.Refusal(texts.Say("{0} must be one line of at most 249 bytes.", name))
+	case name == "group.instance.id":
+		c.GroupInstanceID = value
+	case name == "process" && value == "":
+		c.App.ProcessMs = seatProcessMs
+	case name == "max.poll.interval.ms":
+		c.MaxPollIntervalMs, err = client.Duration(value)
+	case name == "process" || name == "group.id":
+		return c.Set(name, value)
+	default:
+		return errors.New(name + " cannot be changed while the consumer runs")
+	}
+	return err
+}
+
+// set changes a setting of the seat. As in Kafka, every setting but the application's own needs a new consumer.
+func (s *Seat) set(name, value string) error {
+	c := s.config
+	if err := setSeatConfig(&c, name, value); err != nil {
+		return err
+	}
+	was := &s.config
+	s.outdated = s.outdated || c.GroupID != was.GroupID || c.GroupInstanceID != was.GroupInstanceID || c.MaxPollIntervalMs != was.MaxPollIntervalMs
+	if s.config = c; s.consumer != nil {
+		s.consumer.SetProcess(c.App.ProcessMs)
+	}
+	s.followProtocol()
+	return nil
 }

@@ -62,6 +62,9 @@ func (s *Seat) sendReport() {
 	if s.config.GroupID == TabsGroup {
 		next.flags = reportTabs
 	}
+	if s.consumer != nil && s.consumer.CommitsAtClose() {
+		next.flags |= reportCommits
+	}
 	if s.consumer == nil || !s.consumer.IsReading() {
 		next.flags |= reportIdle
 	} else {

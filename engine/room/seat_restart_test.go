@@ -125,7 +125,7 @@ func playRestarts(t *testing.T, settings string, plan []string) {
 		if step == "restart" {
 			begin()
 		} else {
-			h.must("seat protocol " + step)
+			h.must("group protocol billing " + strings.Replace(step, "classic", "eager", 1))
 		}
 		key := step + strconv.Itoa(i)
 		h.fill(key, 2+i)
@@ -140,9 +140,9 @@ func TestFrozenSeatFollowsTheProtocol(t *testing.T) {
 	h.restart()
 	h.seatVisitor(teacher, "a", "Ann")
 	h.seatVisitor(teacher, "b", "Tom")
-	h.must("seat protocol consumer")
+	h.must("group protocol billing consumer")
 	h.run(3000)
-	h.must("member freeze billing Tom", "seat protocol classic")
+	h.must("member freeze billing Tom", "group protocol billing eager")
 	h.run(15_000)
 	h.must("member thaw billing Tom")
 	h.fill("thawed", 1)

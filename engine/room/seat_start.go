@@ -29,9 +29,10 @@ func (s *Seat) start() {
 	s.crashed, s.polling, s.evicted, s.outdated = false, true, "", false
 }
 
-// restart starts a new consumer, unless a consumer is still running.
+// restart starts a new consumer. A consumer that is still running is closed first.
 func (s *Seat) restart(now protocol.Time) {
 	if s.consumer != nil && !s.consumer.Ended() {
+		s.outdated = true
 		return
 	}
 	s.start()
@@ -49,16 +50,18 @@ func (s *Seat) setCluster(now protocol.Time, cluster string) {
 	s.cluster = cluster
 }
 
-// replaceIfOutdated replaces the consumer if the group protocol or the cluster has changed. A frozen consumer is
+// replaceIfOutdated replaces the consumer if a setting or the cluster has changed. A frozen consumer is
 // replaced only after it resumes. A consumer that is leaving the group is not replaced.
-func (s *Seat) replaceIfOutdated() {
-	if !s.outdated || s.consumer == nil || s.pause.by != "" || !s.online {
+func (s *Seat) replaceIfOutdated(now protocol.Time) {
+	if !s.outdated || s.consumer == nil || s.pause.by != "" || !s.online || now < s.retryAt {
 		return
 	}
 	if s.refreshView(); s.view.State == client.Closing {
 		return
 	}
+	s.handleFacts(now)
+	s.sendReport()
 	s.start()
-	s.out.bytes = append(s.out.bytes, ToBye) // The old consumer's member leaves, even if it is still joining.
+	s.out.bytes = append(s.out.bytes, ToBye) // The room commits and leaves for the old consumer, even if it is still joining.
 	s.out.end()
 }

@@ -176,6 +176,10 @@ func (s *Seat) handleFact(now protocol.Time, f *client.Fact, name string, n int)
 			s.note(now, sim.ToneWarn, texts.Say("Records of {0} could not be acknowledged: {1}.", name, f.Code.String()))
 		}
 	case client.FactFatal:
+		if f.Code == protocol.InconsistentGroupProtocol && chosenProtocol(s.groups, s.config.GroupID) != "" {
+			s.outdated, s.retryAt = true, now.Plus(quietMs) // Members with the old protocol are still leaving.
+			break
+		}
 		s.note(now, sim.ToneBad, texts.Say("The consumer stopped: {0}.", f.Code.String()))
 	}
 }

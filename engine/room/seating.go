@@ -27,10 +27,10 @@ type order struct {
 	r                 *Room
 	by                string // the author of the running script, as translatable text
 	seats             int    // seat limit for one participant's browser
-	speaks            string // the group.protocol for all tabs; empty: each tab chooses
 	muted             string // why all participants are muted, as translatable text; empty: not muted
 	moderationEntries []moderationEntry
 
+	groups       []groupProtocol
 	topics       []string // the topics that seats read; never empty
 	topicsChosen bool     // true if a presenter has chosen the topics
 }

@@ -1,29 +1,77 @@
 package room
 
-import "partita/engine/base/texts"
+import (
+	"slices"
+	"strings"
 
-// orderProtocol makes a tab's consumer join again with the group.protocol in the order's argument.
-const orderProtocol = "protocol"
+	"partita/engine/client"
+	"partita/engine/script"
+)
 
-// Protocol implements script.Seats. It sets the group.protocol of all current and future tabs.
-func (o *order) Protocol(name string) string {
-	if name != "classic" && name != "consumer" {
-		return texts.Say("group.protocol must be classic or consumer (KIP-848).")
+// orderProtocols tells a tab the rebalance protocols that presenters have chosen. The argument has a protocol and
+// a group for each choice, all separated by tabulators.
+const orderProtocols = "protocols"
+
+// groupProtocol is the rebalance protocol that a presenter has chosen for a group.
+type groupProtocol struct {
+	group    string
+	protocol client.RebalanceProtocol
+}
+
+// chosenProtocol returns the protocol of a group, or "" if the list has none.
+func chosenProtocol(list []groupProtocol, group string) client.RebalanceProtocol {
+	if i := slices.IndexFunc(list, func(g groupProtocol) bool { return g.group == group }); i >= 0 {
+		return list[i].protocol
 	}
-	o.speaks = name
-	for _, s := range o.r.sessions {
-		if s.tab != nil {
-			o.r.sendOrder(s, orderProtocol, name, "")
-		}
-	}
-	o.r.Announce(texts.Say("{0} has everybody join again, with group.protocol={1}.", o.author(), name))
 	return ""
 }
 
-// setProtocol changes the seat's group.protocol and marks the consumer for replacement. Share consumers are not
-// affected.
-func (s *Seat) setProtocol(name string) {
-	if s.config.GroupProtocol != name && !s.config.Share && s.config.Set("group.protocol", name) == nil {
-		s.outdated = true
+// Protocol implements script.Seats. It sets the rebalance protocol of all current and future tabs in a group.
+func (o *order) Protocol(group string, to client.RebalanceProtocol) {
+	o.groups = slices.DeleteFunc(o.groups, func(g groupProtocol) bool {
+		_, exists := o.r.world.Engine().Group(g.group)
+		return g.group == group || !exists
+	})
+	o.groups = append(o.groups, groupProtocol{group, to})
+	o.r.eachTab(o.r.sendRoomSettings)
+}
+
+// sendRoomSettings tells a tab the settings that the room decides for its consumer.
+func (r *Room) sendRoomSettings(s *session) {
+	cluster, list := r.Cluster(), ""
+	if r.starts > 0 {
+		cluster += "/" + itoa(r.starts)
+		r.sendOrder(s, orderSet, script.RoomPollTimeout, "")
 	}
+	for _, g := range r.order.groups {
+		list += "\t" + string(g.protocol) + "\t" + g.group
+	}
+	r.sendOrder(s, orderCluster, cluster, "")
+	r.sendOrder(s, orderTopics, strings.Join(r.order.topics, ","), "")
+	r.sendOrder(s, orderProtocols, strings.TrimPrefix(list, "\t"), "")
+}
+
+// setProtocols stores the argument of orderProtocols, and follows it.
+func (s *Seat) setProtocols(list string) {
+	s.groups = nil
+	for fields := strings.Split(list, "\t"); len(fields) >= 2; fields = fields[2:] {
+		s.groups = append(s.groups, groupProtocol{fields[1], client.RebalanceProtocol(fields[0])})
+	}
+	s.followProtocol()
+}
+
+// followProtocol applies the protocol that a presenter has chosen for the seat's group. Without such a choice, the
+// seat returns to its own settings. Share consumers have only one protocol.
+func (s *Seat) followProtocol() {
+	c, was := &s.config, s.config.RebalanceProtocol()
+	switch to := chosenProtocol(s.groups, c.GroupID); {
+	case c.Share:
+	case to == "":
+		c.GroupProtocol, c.Assignors = s.ownProtocol, s.ownAssignors
+	case to == client.KIP848:
+		c.GroupProtocol = "consumer"
+	default:
+		c.GroupProtocol, c.Assignors = "classic", to.Assignors()
+	}
+	s.outdated = s.outdated || c.RebalanceProtocol() != was
 }

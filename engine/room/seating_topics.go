@@ -42,12 +42,11 @@ func (o *order) followNewTopic(name string) {
 
 func (o *order) setTopics(names []string) {
 	o.topics = names
-	for _, s := range o.r.sessions {
-		if s.tab != nil {
-			o.r.sendOrder(s, orderTopics, strings.Join(names, ","), "")
-		}
-	}
+	o.r.eachTab(func(s *session) { o.r.sendOrder(s, orderTopics, strings.Join(names, ","), "") })
 }
+
+// ReadTopics implements script.Seats.
+func (o *order) ReadTopics() []string { return o.topics }
 
 // followRoom applies the room's topics to the seat. A presenter's seat keeps the topics that its user has chosen.
 // A participant's seat also gets the room's timeouts, so that the page shows the coordinator's real values.

@@ -3,7 +3,6 @@ package room
 import (
 	"errors"
 	"slices"
-	"strings"
 
 	"partita/engine/base/lists"
 	"partita/engine/cluster"
@@ -68,8 +67,8 @@ func (r *Room) findSession(id Session) (index int, open bool) {
 	return lists.Search(len(r.sessions), func(i int) int { return int(int64(r.sessions[i].id) - int64(id)) })
 }
 
-// Close ends a session. If polite is true, the tab's dynamic members leave their groups at once, as after a
-// consumer's close(). Otherwise they stay until their session timeout, as in Kafka.
+// Close ends a session. If polite is true, the tab's consumer commits and leaves its group, as in close().
+// Otherwise its member stays until the session timeout, as in Kafka.
 func (r *Room) Close(now protocol.Time, id Session, polite bool) {
 	s := r.session(id)
 	if s == nil {
@@ -77,7 +76,7 @@ func (r *Room) Close(now protocol.Time, id Session, polite bool) {
 	}
 	r.Advance(now, maxWorkPerPacket)
 	if polite {
-		r.leaveAll(s)
+		r.closeConsumer(s)
 	}
 	r.submit(0, s.id, 0, &protocol.Disconnect{})
 	i, _ := r.findSession(id)
@@ -89,14 +88,6 @@ func (r *Room) Close(now protocol.Time, id Session, polite bool) {
 	r.forgetTabs()
 	r.forgetReaders()
 	r.changed = true
-}
-
-// leaveAll removes a tab's dynamic members from their groups. It does nothing if the tab is frozen. It also does
-// nothing if the tab has already reconnected, so that s is only its old connection.
-func (r *Room) leaveAll(s *session) {
-	if s.tab != nil && s.tab.freeze.member == "" && len(s.tab.open) == 1 {
-		r.leave(s, "the tab was closed", false)
-	}
 }
 
 // leave removes a tab's dynamic members from their groups. If static is true, it also removes the static members.
@@ -160,7 +151,7 @@ func (r *Room) Receive(now protocol.Time, id Session, packet []byte) error {
 		s.comparison = true
 		return nil
 	case ToBye:
-		r.leaveAll(s)
+		r.closeConsumer(s)
 		return nil
 	case ToReport:
 		return r.handleReport(s, body)
@@ -199,15 +190,11 @@ func (r *Room) handleHello(s *session, body []byte) error {
 	}
 	if s.tab != nil {
 		s.tab.person = s.guest().Person
-		r.sendOrder(s, orderCluster, r.Cluster(), "")
-		r.sendOrder(s, orderTopics, strings.Join(r.order.topics, ","), "")
+		r.sendRoomSettings(s) // Send these first, because FromWelcome starts the consumer.
 		r.repeatAnnouncement(s)
 	}
 	if s.tab != nil && s.tab.freeze.member != "" {
 		r.sendFreezeOrder(s) // Send this before FromWelcome, or the seat would assume that its freeze has ended.
-	}
-	if s.tab != nil && r.order.speaks != "" {
-		r.sendOrder(s, orderProtocol, r.order.speaks, "") // Send this first, because FromWelcome starts the consumer.
 	}
 	packet := append(s.out.bytes, FromWelcome)
 	packet = appendUint32(packet, uint32(s.id))
@@ -450,12 +437,13 @@ func hasCompressedBatch(records []byte) bool {
 	}
 }
 
-func (r *Room) instanceOf(ev *protocol.Event) string {
-	r.memberScratch = r.world.Engine().Members(ev.Group, r.memberScratch[:0])
+// memberView returns the state of a group member, or the zero value if the group has no such member.
+func (r *Room) memberView(group protocol.GroupID, id protocol.MemberID) cluster.MemberView {
+	r.memberScratch = r.world.Engine().Members(group, r.memberScratch[:0])
 	for i := range r.memberScratch {
-		if r.memberScratch[i].ID == ev.Member {
-			return r.memberScratch[i].Instance
+		if r.memberScratch[i].ID == id {
+			return r.memberScratch[i]
 		}
 	}
-	return ""
+	return cluster.MemberView{}
 }

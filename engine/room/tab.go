@@ -37,6 +37,10 @@ type tab struct {
 	open    []*session // the open sessions, oldest first; more than one only around a reconnect
 	closed  []Session  // the closed sessions that are keys of Room.formerTabs
 	freeze  freeze
+
+	assignment     []byte // the last SyncGroup reply of the newest member
+	progress       []progress
+	commitsAtClose bool // true if the tab last reported a running consumer with auto commit
 }
 
 // membership is a group member that belongs to a tab. The member has either joined, or has only received its
@@ -140,7 +144,10 @@ func (r *Room) addMembership(ev *protocol.Event) {
 	}
 	m := membership{group: r.world.GroupName(ev.Group), id: ev.Member, member: string(ev.Bytes), session: s.id, joined: ev.Kind != protocol.KindMemberIDGiven}
 	if m.joined {
-		m.instance = r.instanceOf(ev)
+		m.instance = r.memberView(ev.Group, ev.Member).Instance
+	}
+	if !s.tab.has(m.member) {
+		s.tab.progress, s.tab.assignment = nil, nil
 	}
 	r.unlinkMember(s.tab, m.id)
 	s.tab.members, r.owners[m.id] = append(s.tab.members, m), append(r.owners[m.id], s.tab)

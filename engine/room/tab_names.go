@@ -1,10 +1,6 @@
 package room
 
-import "strings"
-
-// friendly lists the names for tabs that do not ask for a name.
-var friendly = strings.Fields(`Otter Heron Lynx Wren Badger Puffin Koala Finch Moose Gecko Llama Falcon Panda Beaver Swan Tiger
-	Walrus Robin Bison Raven Dolphin Hare Zebra Owl Camel Seal Crane Hedgehog Stork Turtle Fox Penguin`)
+import "partita/engine/script"
 
 // freeName returns an unused name for a tab, based on the requested name. If the session is not a tab, it returns
 // the requested name unchanged.
@@ -12,7 +8,7 @@ func (r *Room) freeName(wanted string, s *session) string {
 	if s.role != RoleTab {
 		return wanted
 	}
-	return FreeName(wanted, r.takenNames(s))
+	return script.FreeName(wanted, r.takenNames(s))
 }
 
 // setName gives a session the requested name, or an unused variant of that name.
@@ -50,33 +46,15 @@ func (r *Room) takenNames(s *session) func(name string) bool {
 // SuggestName returns an unused name for a user who is about to join as a consumer. It rotates through the names,
 // so that users who join at the same time get different suggestions.
 func (r *Room) SuggestName() string {
-	taken := r.takenNames(&session{})
-	for range friendly {
+	taken := r.order.TakenNames()
+	for range script.FriendlyNames {
 		r.suggested++
-		if name := friendly[r.suggested%len(friendly)]; !taken(name) {
+		if name := script.FriendlyNames[r.suggested%len(script.FriendlyNames)]; !taken(name) {
 			return name
 		}
 	}
-	return FreeName("", taken)
+	return script.FreeName("", taken)
 }
 
-// FreeName returns the requested name, with a number appended if that name is taken. If the requested name is
-// empty, FreeName picks an unused animal name.
-func FreeName(wanted string, taken func(name string) bool) string {
-	if wanted != "" && !taken(wanted) {
-		return wanted
-	}
-	if wanted == "" {
-		for _, name := range friendly {
-			if !taken(name) {
-				return name
-			}
-		}
-		wanted = friendly[0]
-	}
-	n := int32(2)
-	for taken(wanted + " " + itoa(n)) {
-		n++
-	}
-	return wanted + " " + itoa(n)
-}
+// TakenNames implements script.Seats.
+func (o *order) TakenNames() func(name string) bool { return o.r.takenNames(&session{}) }

@@ -3,7 +3,7 @@ package room_test
 import (
 	"testing"
 
-	"partita/engine/room"
+	"partita/engine/script"
 )
 
 // TestFriendlyNames checks that tabs without a name get unique names, and that users who ask at the same time get
@@ -30,7 +30,7 @@ func TestFriendlyNames(t *testing.T) {
 	if name := h.r.SuggestName(); seats[name] {
 		t.Errorf("the suggested name %s is already taken", name)
 	}
-	if got := room.FreeName("Kim", func(name string) bool { return name == "Kim" || name == "Kim 2" }); got != "Kim 3" {
+	if got := script.FreeName("Kim", func(name string) bool { return name == "Kim" || name == "Kim 2" }); got != "Kim 3" {
 		t.Errorf("got name %s for a third Kim, want Kim 3", got)
 	}
 }

@@ -21,10 +21,11 @@ type report struct {
 
 // Flags of a report.
 const (
-	reportMore  uint8 = 1 << iota // more offset ranges follow in the next packet; the field holds is empty
-	reportAgain                   // the offset ranges are sent again after a reconnect
-	reportIdle                    // the tab has no consumer that would read a reply
-	reportTabs                    // the tab's group.id is TabsGroup
+	reportMore    uint8 = 1 << iota // more offset ranges follow in the next packet; the field holds is empty
+	reportAgain                     // the offset ranges are sent again after a reconnect
+	reportIdle                      // the tab has no consumer that would read a reply
+	reportTabs                      // the tab's group.id is TabsGroup
+	reportCommits                   // the tab has a consumer that commits when it is closed
 )
 
 // maxReportedRanges is the maximum number of offset ranges in one report. It limits the work that one packet can cause.

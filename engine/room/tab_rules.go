@@ -54,7 +54,7 @@ func (r *Room) restrict(t *tab, cmd protocol.Command) protocol.Code {
 		c.MaxWaitMs = min(c.MaxWaitMs, sessionMs)
 	case *protocol.JoinGroup:
 		c.SessionTimeoutMs, c.RebalanceTimeoutMs = min(c.SessionTimeoutMs, sessionMs), min(c.RebalanceTimeoutMs, rebalanceMs)
-		if !r.restrictProtocols(c) {
+		if !r.restrictProtocols(t, c) {
 			return protocol.InconsistentGroupProtocol
 		}
 		return r.checkGroup(c.Group, false)
@@ -92,23 +92,47 @@ func (r *Room) checkGroup(name string, share bool) protocol.Code {
 	return protocol.None
 }
 
-// restrictProtocols subscribes a joining member to the room's topics. It returns true if the request is valid,
-// and would not lock out other tabs.
-func (r *Room) restrictProtocols(c *protocol.JoinGroup) bool {
+// restrictProtocols subscribes a joining member to the room's topics, and drops its claims to partitions that it was
+// not assigned. It returns true if the request is valid, and would not lock out other tabs.
+func (r *Room) restrictProtocols(t *tab, c *protocol.JoinGroup) bool {
+	g, _ := r.world.Engine().Group(c.Group)
+	assigned, _ := assignor.ParseAssignment(t.assignment)
 	for i := range c.Protocols {
 		p := &c.Protocols[i]
 		repeated := slices.ContainsFunc(c.Protocols[:i], func(o protocol.JoinProtocol) bool { return o.Name == p.Name })
-		if _, known := assignor.Named(p.Name); !known || repeated {
+		strategy, known := assignor.Named(p.Name)
+		if !known || repeated {
 			return false
 		}
 		s, err := assignor.ParseSubscription(p.Metadata)
 		if err != nil || len(p.Metadata) > r.MaxSubscription() {
 			s = assignor.Subscription{Generation: -1} // A malformed subscription would stop the group leader's consumer.
 		}
-		s.Topics = r.order.topics
+		s.Topics, s.Owned, s.Generation = r.order.topics, within(s.Owned, assigned.Partitions), min(s.Generation, g.Generation)
+		s.UserData = strategy.UserData(assigned.Partitions, s.Generation) // The sticky assignor reads the claims here.
 		p.Metadata = s.Append(nil, assignor.ProtocolVersion)
 	}
-	return AdmitsTabs(c)
+	chosen := chosenProtocol(r.order.groups, c.Group)
+	return AdmitsTabs(c) && (chosen != client.Cooperative || slices.ContainsFunc(c.Protocols, func(p protocol.JoinProtocol) bool { return p.Name == chosen.Assignors()[0] }))
+}
+
+// within returns the assigned partitions that a member claims to own.
+func within(claimed, assigned []assignor.TopicPartitions) (owned []assignor.TopicPartitions) {
+	for _, topic := range assigned {
+		i := slices.IndexFunc(claimed, func(c assignor.TopicPartitions) bool { return c.Topic == topic.Topic })
+		if i < 0 {
+			continue
+		}
+		slices.Sort(claimed[i].Partitions)
+		both := assignor.TopicPartitions{Topic: topic.Topic}
+		for _, p := range topic.Partitions {
+			if _, found := slices.BinarySearch(claimed[i].Partitions, p); found {
+				both.Partitions = append(both.Partitions, p)
+			}
+		}
+		owned = append(owned, both)
+	}
+	return owned
 }
 
 // AdmitsTabs reports whether tabs can still join a group after this request: it is from a consumer that offers at

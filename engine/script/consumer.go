@@ -20,7 +20,7 @@ func consumerVerbs() []verb {
 		{words: "consumer set", form: "c", settings: "*", run: setConsumer, equivalent: equivalent{write: sameConsumer}},
 		processVerb("leave", "consumer.close()", (*sim.World).Close, sim.Running),
 		processVerb("crash", texts.Say("{0}, of the process of {1}", "kill -9", "@2"), (*sim.World).Crash, sim.Running, sim.Frozen),
-		processVerb("restart", texts.Say("a new process of {0}", "@2"), (*sim.World).Restart, sim.Running, sim.Frozen, sim.Crashed, sim.Left),
+		{words: "consumer restart", form: "c|w", run: restartConsumer, equivalent: equivalent{text: texts.Say("a new process of {0}", "@2")}},
 		processVerb("freeze", texts.Say("{0}, of the process of {1}", "kill -STOP", "@2"), (*sim.World).Freeze, sim.Running),
 		processVerb("thaw", texts.Say("{0}, of the process of {1}", "kill -CONT", "@2"), (*sim.World).Thaw, sim.Frozen),
 		processVerb("remove", "consumer.close()", (*sim.World).Remove, sim.Running, sim.Frozen, sim.Crashed, sim.Left),
@@ -81,6 +81,18 @@ func processVerb(second, text string, do func(*sim.World, *sim.Consumer), from .
 			do(r.World, a.consumer)
 		}
 	}}
+}
+
+// restartConsumer runs "consumer restart". It kills the old process, unless the word "clean" lets it close first.
+func restartConsumer(r *Runner, a *args) {
+	switch c := a.consumer; {
+	case a.word(1) != "" && a.word(1) != "clean":
+		r.Fail(texts.Say("{0} does not expect the word {1}. Example: {2}", "consumer restart", texts.Excerpt(a.word(1)), "consumer restart c1 clean"))
+	case a.word(1) != "" && c.State() == sim.Running:
+		r.World.Reconfigure(c, c.Config(), c.Settings)
+	default:
+		r.World.Restart(c)
+	}
 }
 
 // checkState reports whether a consumer is in one of the allowed states (the parameter from). If not, it fails the

@@ -72,6 +72,8 @@
 //	    The process of c1 dies without leaving the group. Its partitions wait until its session times out.
 //	consumer restart c1
 //	    A new process of c1 starts with the same settings.
+//	consumer restart c1 clean
+//	    c1 is shut down cleanly, and a new process starts. A static member keeps its partitions without a rebalance.
 //	consumer freeze c1
 //	    The process of c1 hangs until it is thawed. It sends no heartbeats, so its session times out.
 //	consumer thaw c1
@@ -94,6 +96,12 @@
 //
 // # Groups
 //
+//	group add billing
+//	    One more consumer joins billing, with a free name and the settings of the others. A new group reads from the
+//	    earliest offset.
+//	group protocol billing cooperative
+//	    The simulated consumers and tabs of billing restart with the protocol cooperative. Protocols: eager,
+//	    cooperative, and consumer for KIP-848.
 //	group delete billing
 //	    The group billing is deleted with its committed offsets. The group must have no members.
 //	group reset billing orders-0 5
@@ -418,6 +426,11 @@
 //
 // # Seats in a live room
 //
+//	room start
+//	    The room begins again with a new cluster, one producer and three consumers. Open tabs join again, and the
+//	    ACLs stay.
+//	room open
+//	    If nobody uses the room, it gets one producer and three consumers. Otherwise nothing happens.
 //	seat remove Hana
 //	    The tab of Hana leaves its group until its user joins again.
 //	seat rename Hana "Hana K"
@@ -430,12 +443,17 @@
 //	    The tab of Hana polls again.
 //	seat crash Hana
 //	    The consumer of Hana stops without leaving the group.
+//	seat close Hana
+//	    The consumer of Hana commits and leaves its group. The tab stays open.
+//	seat restart Hana
+//	    The consumer of Hana is shut down cleanly, and a new consumer starts in the tab.
+//	seat set Hana process=2s group.instance.id=Hana
+//	    The settings of Hana change. Every setting but process restarts the consumer, and an empty value restores the
+//	    default.
 //	seat limit 3
 //	    The browser of one participant can have at most 3 seats.
 //	seat topics orders,payments
 //	    All current and future tabs read orders,payments.
-//	seat protocol consumer
-//	    All current and future tabs use group.protocol=consumer.
 //	class open all
 //	    A presenter leads a class through lessons. "class list" names the lessons, and "class next" goes on.
 //

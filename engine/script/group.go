@@ -8,6 +8,9 @@ import (
 )
 
 var groupVerbs = []verb{
+	{words: "group add", form: "w", run: addToGroup, equivalent: equivalent{text: texts.Say("one more process of the application, with group.id={0}", "@2")}},
+	{words: "group protocol", form: "ww", run: switchProtocol,
+		equivalent: equivalent{text: texts.Say("consumer.properties: {0}, and a new process", "group.protocol, partition.assignment.strategy")}},
 	{words: "group delete", form: "w", run: deleteGroup,
 		equivalent: equivalent{text: kafkaGroups + " --delete --group @2"}},
 	{words: "group reset", form: "wp|w", settings: "time shift", run: resetGroup, equivalent: equivalent{write: sameReset}},

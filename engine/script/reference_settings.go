@@ -20,7 +20,7 @@ var settingMeanings = [...]settingSection{
 		{"value", "ProducerRecord.value", "The value of each record. {n} stands for a running number."},
 		{"transaction", "commitTransaction()", "The number of records in each transaction. The producer needs a transactional.id."},
 	}},
-	{"The program around a consumer", "consumer,share,compare", false, []settingRow{
+	{"The program around a consumer", "consumer,share,seat set,compare", false, []settingRow{
 		{"group", "group.id", "The consumer's group. Its members share the partitions."},
 		{"topics", "subscribe()", "The topics to read: a list, or a pattern such as orders.* that matches whole names."},
 		{"assign", "assign()", "The partitions to read, without joining the group."},
@@ -132,7 +132,7 @@ var settingMeanings = [...]settingSection{
 		{"transaction.timeout.ms", "", "After this long, the broker aborts an open transaction."},
 		{"transactional.id", "", "The name under which a producer writes transactions. A new producer with this name fences the old one."},
 	}},
-	{"Kafka's consumer settings", "consumer,share,compare", true, []settingRow{
+	{"Kafka's consumer settings", "consumer,share,seat set,compare", true, []settingRow{
 		{"allow.auto.create.topics", "", "Whether subscribing to a missing topic can create the topic."},
 		{"auto.commit.interval.ms", "", "How often the consumer commits automatically."},
 		{"auto.offset.reset", "", "Where a consumer starts if its group has no committed offset, or if that offset is deleted: at the oldest record, or at the end."},

@@ -62,6 +62,7 @@ type Runner struct {
 	Whole func() string
 
 	sequel    cmdline.Sequel // how the current line goes on
+	recordAs  string         // the line that a replay runs for the current line
 	inShell   bool           // true if the current line is the line of a shell
 	processes int64          // the number of console producers that have waited for typed lines
 
@@ -164,11 +165,12 @@ func (r *Runner) RunCommand(line string) {
 			r.syncOtherOrFail()
 		}
 	case len(l.Words) > 0:
+		r.recordAs = line
 		r.World.BeginLine(line)
 		r.do(&l)
 		r.World.EndLine(r.err == nil)
 		if r.err == nil {
-			r.recordEdit(line)
+			r.recordEdit(r.recordAs)
 		}
 	case len(l.Settings) > 0:
 		r.Fail(texts.Say("A line must begin with a command. Choose from: {0}", nouns()))
@@ -283,7 +285,7 @@ func (r *Runner) find(l *Line) *verb {
 		near = spellingSuggestion(l.Words[1], others[2:])
 	}
 	switch word := spellingSuggestion(noun, nouns()); {
-	case others == "" && (noun == "class" || noun == "seat"): // package web/live/class handles "class" lines, and package room handles "seat" lines
+	case others == "" && (noun == "class" || noun == "seat" || noun == "room"): // packages web/live/class and room handle these lines
 		r.Fail(texts.Say("{0} works only in a live room, and only on a line of its own.", noun))
 	case r.Console == nil && (strings.HasPrefix(noun, "kafka-") || noun == "kcat"):
 		r.hasConsole()

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"partita/engine/base/texts"
+	"partita/engine/client"
 )
 
 // Seats controls the browser tabs that are consumers in a live room, and their users. In each method, the result
@@ -22,30 +23,50 @@ type Seats interface {
 	Crash(name string) (wrong string)
 	// Limit sets how many tabs of one participant's browser can be consumers.
 	Limit(seats int)
-	// Protocol sets group.protocol for all current and future tabs. Current tabs rejoin their group.
-	Protocol(name string) (wrong string)
+	// Close makes a tab's consumer commit and leave its group. The page stays open.
+	Close(name string) (wrong string)
+	// Restart closes a tab's consumer if it is running, and starts a new one.
+	Restart(name string) (wrong string)
+	// Set changes a setting of a tab's consumer. Every setting but process restarts the consumer.
+	Set(name, setting, value string) (wrong string)
+	// Protocol sets the rebalance protocol of all current and future tabs in a group.
+	Protocol(group string, to client.RebalanceProtocol)
 	// Topics sets the topics that all current and future tabs read. The topics must exist.
 	Topics(names []string) (wrong string)
+	// ReadTopics returns the topics that tabs read.
+	ReadTopics() []string
+	// TakenNames returns a function that reports whether a tab, a presenter or a simulated client has a name.
+	TakenNames() func(name string) bool
+	// Start replaces the room's cluster with the opening state: one producer and three consumers.
+	Start() (wrong string)
+	// Open calls Start if nobody uses the room, and does nothing otherwise.
+	Open() (wrong string)
 }
 
-// enabledSeatVerbs returns the "seat" script commands, or nil until EnableSeatVerbs is called. These commands
-// moderate other users. An engine that runs inside a page has no other users, so it leaves them out.
+// enabledSeatVerbs returns the "seat" and "room" script commands, or nil until EnableSeatVerbs is called. Only a
+// live room has tabs, so other programs leave these commands out.
 var enabledSeatVerbs = func() []verb { return nil }
 
-// EnableSeatVerbs enables the "seat" verbs. A server must call it before the first line runs.
+// EnableSeatVerbs enables the "seat" and "room" verbs. A program with live rooms must call it before the first line runs.
 func EnableSeatVerbs() { enabledSeatVerbs = seatVerbs }
 
 // seatVerbs returns the verbs with which a presenter moderates a live room.
 func seatVerbs() []verb {
+	set := onSeat("seat set", "w", setSeat)
+	set.settings = "process group.instance.id"
 	return []verb{
 		onSeat("seat remove", "w", func(s Seats, a *args) string { return s.Remove(a.words[0]) }),
 		onSeat("seat rename", "ww", func(s Seats, a *args) string { return s.Rename(a.words[0], a.words[1]) }),
 		onSeat("seat mute", "w", func(s Seats, a *args) string { return s.Mute(muteTarget(a.words[0]), true) }),
 		onSeat("seat unmute", "w", func(s Seats, a *args) string { return s.Mute(muteTarget(a.words[0]), false) }),
 		onSeat("seat poll", "w", func(s Seats, a *args) string { return s.Poll(a.words[0]) }),
-		onSeat("seat protocol", "w", func(s Seats, a *args) string { return s.Protocol(a.words[0]) }),
 		onSeat("seat topics", "w", func(s Seats, a *args) string { return s.Topics(strings.Split(a.words[0], ",")) }),
 		onSeat("seat crash", "w", func(s Seats, a *args) string { return s.Crash(a.words[0]) }),
+		onSeat("seat close", "w", func(s Seats, a *args) string { return s.Close(a.words[0]) }),
+		onSeat("seat restart", "w", func(s Seats, a *args) string { return s.Restart(a.words[0]) }),
+		set,
+		onSeat("room start", "", func(s Seats, _ *args) string { return s.Start() }),
+		onSeat("room open", "", func(s Seats, _ *args) string { return s.Open() }),
 		{words: "seat limit", form: "w", equivalent: equivalent{text: seatEquivalent}, run: func(r *Runner, a *args) {
 			if n := r.Number("how many seats a browser may have", a.words[0], 0, 1000); r.checkSeats() && r.err == nil {
 				r.Seats.Limit(int(n))
@@ -65,6 +86,16 @@ func onSeat(words, form string, do func(s Seats, a *args) (wrong string)) verb {
 			}
 		}
 	}}
+}
+
+func setSeat(s Seats, a *args) (wrong string) {
+	if len(a.Settings) == 0 {
+		return texts.Say("seat set needs a setting. Example: seat set Hana process=2s")
+	}
+	for i := 0; i < len(a.Settings) && wrong == ""; i++ {
+		wrong = s.Set(a.words[0], a.Settings[i].Name, a.Settings[i].Value)
+	}
+	return wrong
 }
 
 // muteTarget converts the name "all" to "", which Seats.Mute reads as all participants.

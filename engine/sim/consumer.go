@@ -35,6 +35,9 @@ type Consumer struct {
 	Name     string // the client id
 	Group    string
 	Settings string // the settings as the user typed them, for display
+	// ClassicSettings holds the typed settings that KIP-848 does not allow, until the consumer uses the classic
+	// protocol again.
+	ClassicSettings string
 
 	cfg        client.ConsumerConfig
 	machine    *client.Consumer

@@ -199,8 +199,11 @@ func (w *World) Config() Config { return w.cfg }
 
 // Clear replaces the cluster with an empty one and removes all simulated clients. The time does not change.
 // External clients are unknown to the new cluster.
-func (w *World) Clear() {
-	w.reset(w.now, w.cfg.Cluster)
+func (w *World) Clear() { w.ClearAt(w.now) }
+
+// ClearAt is like Clear, but the new cluster begins at the given time, which can be in the past.
+func (w *World) ClearAt(start protocol.Time) {
+	w.reset(start, w.cfg.Cluster)
 	w.goals, w.metrics, w.watched = goals{}, nil, 0
 	w.notifyFaultsChanged()
 	if w.OnClear != nil {

@@ -83,6 +83,7 @@ func (h *Host) runLines(who *room.Visitor, s *room.Script) (done bool, err error
 			}
 		}
 		began := time.Now()
+		r.HasClass = h.taught.class != nil
 		done = r.Run(h.now(), who, s, func() bool {
 			_, isOrder := s.NextOrder(classWord)
 			return isOrder || time.Since(began) > maxLockHold

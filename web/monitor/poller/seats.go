@@ -15,6 +15,7 @@ import (
 	"partita/engine/kafka/protocol"
 	"partita/engine/room"
 	"partita/engine/room/codec"
+	"partita/engine/script"
 	"partita/engine/sim"
 	"partita/web/live/host"
 	"partita/web/monitor/client"
@@ -113,7 +114,7 @@ func (r *Room) seatName(name string) string {
 	for _, s := range r.sessions {
 		taken[host.NameKey(s.name)] = true
 	}
-	return room.FreeName(host.PlainName(name), func(name string) bool { return taken[host.NameKey(name)] })
+	return script.FreeName(host.PlainName(name), func(name string) bool { return taken[host.NameKey(name)] })
 }
 
 // Seats returns the group that tabs may join and the topics that they may read. The group is empty if seats are

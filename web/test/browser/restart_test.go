@@ -51,7 +51,7 @@ func TestClassGoesOn(t *testing.T) {
 	seat.watch.expect("WebSocket connection to")
 	seat.watch.expect("ERR_CONNECTION_REFUSED")
 	s.untilShares(6)
-	s.script("main", "seat protocol consumer", "send orders before key=k")
+	s.script("main", "group protocol billing consumer", "send orders before key=k")
 	seat.untilText("1 record processed")
 
 	presenter := visit(t, s).open("/room/main")

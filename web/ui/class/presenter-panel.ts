@@ -90,8 +90,8 @@ function protocolOf(groups: Group[], run: (line: string) => void): TemplateResul
   const group = groups.find((group) => group.members.some((m) => m.kind === MemberKind.tab));
   if (!group) return nothing;
   const [label, other] =
-    group.kind === GroupKind.classic ? [words.newer, "consumer"] : [words.classic, "classic"];
-  return html`<button type="button" class="wide" @click=${() => run(`seat protocol ${other}`)}>${label}</button>`;
+    group.kind === GroupKind.classic ? [words.newer, "consumer"] : [words.classic, "eager"];
+  return html`<button type="button" class="wide" @click=${() => run(lineOf(["group", "protocol", group.name, other]))}>${label}</button>`;
 }
 
 /** Renders the button that adds a producer, or pauses and resumes the producers. */

@@ -1,0 +1,189 @@
+package script
+
+import (
+	"slices"
+	"strings"
+
+	"partita/engine/base/texts"
+	"partita/engine/client"
+	"partita/engine/cluster"
+	"partita/engine/kafka/protocol"
+	"partita/engine/sim"
+)
+
+// This file has the lines that change the members of a whole group: "group add" and "group protocol".
+
+// RoomPollTimeout is max.poll.interval.ms of the consumers in a live room's opening state.
+const RoomPollTimeout = "max.poll.interval.ms=10s"
+
+// RoomConsumer holds the settings of the consumers in a live room's opening state. The timeouts are short, so that
+// a story ends while people watch. A poll returns few records, because a consumer can rejoin only at its next poll.
+const RoomConsumer = "process=200ms auto.offset.reset=earliest max.poll.records=5 " + RoomPollTimeout + " session.timeout.ms=10s heartbeat.interval.ms=1s"
+
+// addToGroup runs "group add". It runs and records a "consumer add" line, because a replay has no tabs, and would
+// choose another name.
+func addToGroup(r *Runner, a *args) {
+	group := a.words[0]
+	var like *sim.Consumer
+	for _, c := range r.subscribers(group) {
+		if like == nil || c.Config().App.ProcessMs < like.Config().App.ProcessMs { // Do not copy a consumer that was made slow.
+			like = c
+		}
+	}
+	settings, classic := "", ""
+	if like != nil {
+		settings, classic = mergeSettings(like.Settings, []Setting{{Name: "group.instance.id"}, {Name: "crash.at"}}), like.ClassicSettings
+	} else if topics := r.topicsOf(group); topics == "" {
+		r.Fail(texts.Say("{0} reads no topic yet. Example: consumer add c1 group=billing topics=orders", texts.Excerpt(group)))
+		return
+	} else {
+		settings = settingsText([]Setting{{Name: "group", Value: group}, {Name: "topics", Value: topics}}) + " " + RoomConsumer
+		settings, classic = withProtocol(settings, "", r.protocolOf(group))
+	}
+	taken := func(name string) bool { return r.World.Consumer(name) != nil || r.World.Producer(name) != nil }
+	if r.Seats != nil {
+		taken = r.Seats.TakenNames()
+	}
+	l, _ := Parse(settings)
+	a.words, a.Settings = []string{FreeName("", taken)}, l.Settings
+	if addConsumer(r, a); r.err == nil {
+		r.World.Consumer(a.words[0]).ClassicSettings = classic
+		r.recordAs = "consumer add " + texts.Quote(a.words[0]) + " " + settings
+	}
+}
+
+// subscribers returns the simulated consumers that join a group, whether they are running or not.
+func (r *Runner) subscribers(group string) (list []*sim.Consumer) {
+	for _, c := range r.World.Consumers() {
+		if c.Group == group && c.Config().Assigned == nil {
+			list = append(list, c)
+		}
+	}
+	return list
+}
+
+// topicsOf returns the topics for the first simulated consumer of a group, separated by commas. They are the topics
+// of a member, or of the tabs, or of the first consumer of another group.
+func (r *Runner) topicsOf(group string) string {
+	e := r.World.Engine()
+	g, _ := e.Group(group)
+	if members := e.Members(g.ID, nil); len(members) > 0 {
+		return strings.Join(e.SubscribedTopics(g.ID, members[0].Name), ",")
+	}
+	if r.Seats != nil {
+		return strings.Join(r.Seats.ReadTopics(), ",")
+	}
+	if others := r.World.Consumers(); len(others) > 0 {
+		return strings.Join(others[0].Config().Topics, ",")
+	}
+	return ""
+}
+
+// protocolOf returns the rebalance protocol that the members of a group use now.
+func (r *Runner) protocolOf(group string) client.RebalanceProtocol {
+	switch g, _ := r.World.Engine().Group(group); {
+	case g.Kind == protocol.GroupConsumer:
+		return client.KIP848
+	case g.Protocol == client.Cooperative.Assignors()[0]:
+		return client.Cooperative
+	}
+	return client.Eager
+}
+
+// withProtocol returns a consumer's settings for another protocol. Kafka refuses the timeouts of the classic
+// protocol under KIP-848. They move to the text classic, and return with the classic protocol.
+func withProtocol(settings, classic string, to client.RebalanceProtocol) (_, _ string) {
+	changes := []Setting{{Name: "group.protocol"}, {Name: "partition.assignment.strategy"}, {Name: "group.remote.assignor"}}
+	if to != client.KIP848 {
+		if to == client.Cooperative {
+			changes[1].Value = to.Assignors()[0]
+		}
+		kept, _ := Parse(classic)
+		return mergeSettings(settings, append(changes, kept.Settings...)), ""
+	}
+	changes[0].Value = "consumer"
+	all, _ := Parse(settings)
+	for _, s := range all.Settings {
+		if s.Name == "session.timeout.ms" || s.Name == "heartbeat.interval.ms" {
+			classic, changes = mergeSettings(classic, []Setting{s}), append(changes, Setting{Name: s.Name})
+		}
+	}
+	return mergeSettings(settings, changes), classic
+}
+
+// switchProtocol runs "group protocol". It restarts the group's simulated consumers and tabs with new settings.
+func switchProtocol(r *Runner, a *args) {
+	name, to := a.words[0], client.RebalanceProtocol(a.words[1])
+	g, exists := r.World.Engine().Group(name)
+	consumers := r.subscribers(name)
+	switch {
+	case to != client.Eager && to != client.Cooperative && to != client.KIP848:
+		r.Fail(texts.Say("The protocol must be eager, cooperative or consumer (KIP-848)."))
+	case !exists && consumers == nil:
+		r.failUnmet(r.NoGroup(name))
+	case g.Kind == protocol.GroupShare || g.Kind == protocol.GroupStreams || consumers != nil && consumers[0].Config().Share:
+		r.Fail(texts.Say("{0} is not a consumer group, so it has only one protocol.", texts.Excerpt(name)))
+	}
+	members := r.World.Engine().Members(g.ID, nil)
+	for i := range members {
+		if members[i].Session >= sim.WireBase && r.err == nil {
+			r.checkRealClient(&g, &members[i], to)
+		}
+	}
+	if r.err != nil {
+		return
+	}
+	allClose := !slices.ContainsFunc(consumers, func(c *sim.Consumer) bool { return c.State() == sim.Frozen || c.State() == sim.Running && !canClose(c) })
+	for _, c := range consumers {
+		if cfg := c.Config(); cfg.RebalanceProtocol() != to {
+			r.restartWith(c, &g, to, allClose)
+		}
+	}
+	if r.Seats != nil {
+		r.Seats.Protocol(name, to)
+	}
+}
+
+// checkRealClient says what a real client must change to follow its group to a protocol. It fails the line if the
+// client would lock out the other members.
+func (r *Runner) checkRealClient(g *cluster.GroupView, m *cluster.MemberView, to client.RebalanceProtocol) {
+	offered, setting := r.World.Engine().Assignors(g.ID, m.Name), "group.protocol=consumer"
+	if to != client.KIP848 {
+		if setting = "partition.assignment.strategy=" + to.Assignors()[0]; m.Modern {
+			setting = "group.protocol=classic " + setting
+		}
+	}
+	switch {
+	case !m.Modern && !sharesAssignor(offered, to):
+		r.Fail(texts.Say("The real client {0} has no assignor for this protocol, so the others could not join. Stop it, switch, and start it with {1}.", texts.Name(m.ClientID), setting))
+	case m.Modern != (to == client.KIP848) || !m.Modern && !slices.Contains(offered, to.Assignors()[0]):
+		r.Print(texts.Say("The real client {0} keeps its own protocol. Restart it with {1}.", texts.Name(m.ClientID), setting))
+	}
+}
+
+// sharesAssignor reports whether a classic member with the given assignors can be in one group with members that
+// use a protocol. A KIP-848 group accepts any classic member, because the coordinator assigns the partitions.
+func sharesAssignor(offered []string, to client.RebalanceProtocol) bool {
+	return to == client.KIP848 || slices.ContainsFunc(to.Assignors(), func(name string) bool { return slices.Contains(offered, name) })
+}
+
+func canClose(c *sim.Consumer) bool { return c.State() == sim.Running && c.View().Polling }
+
+// restartWith restarts a simulated consumer with another protocol. A member that would stay behind, and delay or
+// lock out the new members, is removed as by Admin.removeMembersFromConsumerGroup. Unless allClose is set,
+// some consumer is killed, and its new process joins before the others have left.
+func (r *Runner) restartWith(c *sim.Consumer, g *cluster.GroupView, to client.RebalanceProtocol, allClose bool) {
+	old, settings := c.Config(), ""
+	settings, c.ClassicSettings = withProtocol(c.Settings, c.ClassicSettings, to)
+	l, _ := Parse(settings)
+	cfg, _ := r.consumerConfig(c.Name, l.Settings)
+	cfg.App.CrashAt = old.App.CrashAt // The crash may have happened already.
+	leavesInTime := allClose && old.GroupInstanceID == ""
+	if id, in := c.Member(); in && (!canClose(c) || !leavesInTime && !sharesAssignor(old.Assignors, to)) {
+		r.World.Call(&protocol.LeaveGroup{Group: g.Name, Members: []protocol.LeavingMember{
+			{Member: r.World.Engine().MemberName(id), Instance: old.GroupInstanceID, Reason: "the group changes its protocol"}}}, nil)
+	}
+	if r.World.Reconfigure(c, cfg, settings); c.State() == sim.Frozen {
+		r.World.Restart(c)
+	}
+}
