@@ -36,7 +36,7 @@ type coverage struct {
 }
 
 // groupStructs lists the frame structs that belong to one group.
-var groupStructs = []string{"Group", "Member", "Mark", "Era", "EraCell"}
+var groupStructs = []string{"Group", "Member", "Mark"}
 
 // walk records the non-zero fields and the enum values in a struct of the frame. kind is the kind of the enclosing
 // group.

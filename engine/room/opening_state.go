@@ -11,9 +11,9 @@ import (
 // The line "room start" gives a live room a new cluster in which records flow and three consumers read. A live room
 // cannot run ahead of the wall clock, so the new cluster begins in the past and runs until now.
 
-// openingAgeMs is the age of the new cluster. It covers warmUp, group.initial.rebalance.delay.ms, and a dozen
-// records for each partition.
-const openingAgeMs = 20_000
+// openingAgeMs is the age of the new cluster. It covers warmUp, group.initial.rebalance.delay.ms, and the 30 s
+// that the ribbon shows.
+const openingAgeMs = 36_000
 
 // openingProducer has three keys for each of the six partitions.
 const openingProducer = "producer add shop topic=" + TabsTopic + " rate=6/s keys=tea,pie,egg,milk,bun,plum,jam,nut,rice,soup,fig,oat,ham,cod,cake,pear,pea,beef"

@@ -8,6 +8,7 @@ import (
 	"partita/engine/cluster"
 	"partita/engine/explain/diagnosis"
 	"partita/engine/explain/frame"
+	"partita/engine/explain/stage"
 	"partita/engine/kafka/protocol"
 	"partita/engine/script"
 	"partita/engine/sim"
@@ -323,19 +324,23 @@ func (r *Room) Deadline() (protocol.Time, bool) {
 // to one of these, so that many viewers share one frame.
 var buckets = [...]uint16{8, 12, 16, 20, 24, 32, 40, 48, 64, 96, 128, 200}
 
-// Viewport normalizes a requested width and topic. Requests with the same normalized values get the same frame.
-// The width becomes one of a few fixed sizes, and every unknown topic becomes "?".
-func (r *Room) Viewport(cells uint16, topic string) (uint16, string) {
+// Viewport normalizes a requested width and subject (see ToPull). Requests with the same normalized values get the
+// same frame. The width becomes one of a few fixed sizes, and every unknown topic becomes "?".
+func (r *Room) Viewport(cells uint16, subject string) (uint16, string) {
+	topic, view, laidOut := stage.ParseSubject(subject)
 	if _, exists := r.world.Engine().Topic(topic); !exists && topic != "" {
 		topic = "?" // not a valid topic name
+	}
+	if laidOut {
+		topic += "\n" + view.String()
 	}
 	return cellBucket(cells), topic
 }
 
-// Frame appends a FromFrame packet to dst. The frame shows the given topic; if topic is empty, the room chooses
-// the topics. The parameter cells limits the records shown per log. The packet is cached for each viewport until
+// Frame appends a FromFrame packet to dst. The frame shows the given subject (see ToPull).
+// The parameter cells limits the records shown per log. The packet is cached for each viewport until
 // the world changes.
-func (r *Room) Frame(dst []byte, cells uint16, topic string) []byte {
+func (r *Room) Frame(dst []byte, cells uint16, subject string) []byte {
 	cells = cellBucket(cells)
 	if r.changed {
 		r.changed = false
@@ -343,21 +348,27 @@ func (r *Room) Frame(dst []byte, cells uint16, topic string) []byte {
 			r.cached[i].bytes = r.cached[i].bytes[:0]
 		}
 	}
-	c := r.cacheFor(cells, topic)
+	c := r.cacheFor(cells, subject)
 	if len(c.bytes) == 0 {
-		c.bytes = frame.AppendFrame(append(c.bytes, FromFrame), r.Picture(cells, topic))
+		c.bytes = frame.AppendFrame(append(c.bytes, FromFrame), r.Picture(cells, subject))
 	}
 	return append(dst, c.bytes...)
 }
 
 // Picture is like Frame, but returns the frame without encoding it. The server uses it to render a page's initial
 // state. The frame is valid until the next call of Picture or Frame.
-func (r *Room) Picture(cells uint16, topic string) *frame.Frame {
+func (r *Room) Picture(cells uint16, subject string) *frame.Frame {
+	topic, view, laidOut := stage.ParseSubject(subject)
 	r.fillHeader(&r.frame)
 	r.builder.Build(&r.frame, frame.Viewport{Cells: int(cells), Topic: topic, Tabs: r, Apps: r.Apps})
 	other, what := r.runner.Other()
 	r.builder.Compare(&r.frame, other, what)
 	r.showAnnouncement(&r.frame)
+	if laidOut {
+		r.layOut(view)
+	} else {
+		r.frame.Stage = frame.Stage{}
+	}
 	return &r.frame
 }
 

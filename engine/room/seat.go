@@ -24,7 +24,7 @@ const (
 const ownTokens protocol.Token = 1 << 63
 
 // seatProcessMs is the time that a tab needs for a record, unless its user chooses another time.
-const seatProcessMs = 200
+const seatProcessMs = 100
 
 // lookEvery is the interval at which a seat queries the state of its group, in milliseconds.
 const lookEvery = 2_000

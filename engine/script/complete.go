@@ -160,7 +160,7 @@ var wordKinds = [...][2]string{
 }
 
 // whyKinds holds the argument types for each question of the "why" command, one letter per argument.
-var whyKinds = [...][2]string{{"record", "p"}, {"partition", "p"}, {"hw", "p"}, {"leo", "p"}, {"lso", "p"}, {"start", "p"}, {"place", "gp"}, {"group", "g"}, {"member", "gc"}, {"owned", "gp"},
+var whyKinds = [...][2]string{{"record", "p"}, {"partition", "p"}, {"hw", "p"}, {"leo", "p"}, {"lso", "p"}, {"start", "p"}, {"place", "gp"}, {"group", "g"}, {"member", "gc"}, {"rebalance", "g"},
 	{"topic", "t"}, {"producer", "d"}, {"broker", "b"}}
 
 // addNames adds as candidates all names of the given kind, such as all topics or all brokers.

@@ -155,7 +155,6 @@ func (w *World) dispatch(p *packet, direction int) {
 	}
 	if y.cut[direction] || k.Times > 0 && k.DelayMs == 0 || c.happens(f.Drop) {
 		p.arrives = 0
-		w.noteExchange(p, direction)
 		w.noteArrival(p, false)
 		w.freePacket(p)
 		return
@@ -173,7 +172,6 @@ func (w *World) dispatch(p *packet, direction int) {
 		y.last[direction] = max(y.last[direction], p.arrives)
 		p.arrives = y.last[direction]
 	}
-	w.noteExchange(p, direction)
 	kind := dueRequest
 	if direction == In {
 		kind = dueReply

@@ -250,7 +250,7 @@ func (w *World) endConsumer(c *Consumer, state State) {
 	for i := range view.Partitions {
 		w.noteLoss(c, view.Partitions[i].ID, view.Partitions[i].Partition)
 	}
-	if w.setUnread(c, true); state == Crashed {
+	if state == Crashed {
 		w.NoteStop(c.Group, c.Name, rebalance.Crashed)
 	} else {
 		w.NoteStop(c.Group, c.Name, rebalance.Closed)
@@ -293,7 +293,6 @@ func (w *World) Restart(c *Consumer) {
 // Freeze suspends a consumer's process, as a long pause of its host would.
 func (w *World) Freeze(c *Consumer) {
 	c.state, c.since, c.link.frozen = Frozen, w.now, true
-	w.setUnread(c, true)
 	w.NoteStop(c.Group, c.Name, rebalance.Frozen)
 	template := freezeSentence
 	if c.cfg.Assigned != nil {
@@ -305,7 +304,6 @@ func (w *World) Freeze(c *Consumer) {
 // Thaw resumes a frozen consumer. The consumer then receives the responses that arrived while it was frozen.
 func (w *World) Thaw(c *Consumer) {
 	c.state, c.since = Running, w.now
-	w.setUnread(c, false)
 	w.NoteStop(c.Group, c.Name, rebalance.Running)
 	w.sayOf(c, Thaw, thawSentence)
 	w.thawLink(c.link)

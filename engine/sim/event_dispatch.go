@@ -36,9 +36,6 @@ func (w *World) handleConsumerFacts(c *Consumer, facts []client.Fact) {
 				w.OnFact(c, f)
 			}
 		}
-		if facts[i].Kind == client.FactAssigned {
-			w.noteResumed(c, facts[i:end])
-		}
 		w.noteBatch(c, facts[i:end])
 		text, tone := FactSentence(w, c, facts[i:end])
 		w.addFactsToHistory(c, facts[i:end], text, tone)
@@ -97,11 +94,9 @@ func (w *World) noteFact(c *Consumer, f *client.Fact) {
 		w.noteGivenUp(&c.sender, f)
 	case client.FactRevoked:
 		l.counts.Revoked++
-		l.account(f.ID, f.Partition).markUnread(c, w.now)
 		w.noteLoss(c, f.ID, f.Partition)
 	case client.FactLost:
 		l.counts.Dropped++
-		l.account(f.ID, f.Partition).markUnread(c, w.now)
 		w.noteLoss(c, f.ID, f.Partition)
 	case client.FactAssigned:
 		a := l.account(f.ID, f.Partition)
@@ -161,7 +156,6 @@ func (w *World) noteEvent(ev *protocol.Event) {
 		if m := w.findMember(ev.Member); m != nil {
 			m.sessionMs = w.engine.SessionTimeoutMs(ev.Group, ev.Member)
 		}
-		w.noteAssigned(ev)
 		w.noteClientAssigned(ev)
 	case protocol.KindShareStart:
 		w.noteShareStart(ev)

@@ -18,10 +18,9 @@ type ledger struct {
 	topics     [][]account // indexed by TopicID, then by partition
 	accounts   int         // number of per-partition entries, including those of deleted topics
 	counts     Tally
-	eras       []Era // history of partition owners, oldest first
 	history    rebalance.History
 	keys       []newestOfKey // the newest processed record of each key, sorted; see trackKeys
-	paused     protocol.Time // time without a reader, summed over all partitions
+	unreadMs   int64         // time without a reader in deleted groups of this name, summed over all partitions
 	weight     int64         // memory in bytes; see updateLedgerBytes
 	startTimes GroupStartTimes
 
@@ -71,20 +70,20 @@ func (w *World) openLedger(id protocol.GroupID, name string) {
 	}
 }
 
-// closeLedger clears the generations and committed offsets of a deleted group. The counts of processed records
+// closeLedger clears the history and the committed offsets of a deleted group. The counts of processed records
 // stay. A new group of the same name is treated as the same application, and may process the records again.
 func (w *World) closeLedger(id protocol.GroupID) {
 	l := w.ledgerAt(id)
 	if l == nil {
 		return
 	}
-	l.eras, l.history = nil, rebalance.History{Group: l.group}
+	l.unreadMs, l.history = l.unreadMs+l.history.UnreadMs(w.now), rebalance.History{Group: l.group}
 	for _, parts := range l.topics {
 		for i := range parts {
 			if a := &parts[i]; a.committed >= 0 {
 				a.committed, a.back = -1, GroupDeleted
 			}
-			parts[i].owner, parts[i].unread, parts[i].resumed = nil, false, 0
+			parts[i].owner, parts[i].resumed = nil, 0
 		}
 	}
 	w.updateLedgerBytes(l)

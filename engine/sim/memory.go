@@ -50,7 +50,7 @@ func (w *World) bytesOutsideCluster() int64 {
 // cluster and the groups' record counts (ledgers).
 func (w *World) unsharedBytes() int64 {
 	bytes := size.Producer*int64(len(w.producers)) + size.Of[link]()*int64(len(w.links)) + size.List(w.eventQueue.heap) +
-		size.List(w.members) + size.List(w.exchanges) + size.List(w.delivery.violations) + size.List(w.outside.unreportedRanges) + size.List(w.outside.clients)
+		size.List(w.members) + size.List(w.delivery.violations) + size.List(w.outside.unreportedRanges) + size.List(w.outside.clients)
 	for _, p := range w.producers {
 		bytes += size.SimilarTexts(p.gen.Keys) // Snapshots share the keys, but each snapshot can keep another list alive.
 	}
@@ -98,10 +98,7 @@ func (w *World) Retain() {
 // updateLedgerBytes recomputes the memory use of one group's record counts (its ledger), and updates the total for all
 // groups.
 func (w *World) updateLedgerBytes(l *ledger) {
-	now := size.Of[ledger]() + int64(len(l.group)) + size.List(l.topics) + size.Of[account]()*int64(l.accounts) + size.List(l.eras) + size.List(l.keys) + l.history.Bytes()
-	for i := range l.eras {
-		now += size.List(l.eras[i].Owners)
-	}
+	now := size.Of[ledger]() + int64(len(l.group)) + size.List(l.topics) + size.Of[account]()*int64(l.accounts) + size.List(l.keys) + l.history.Bytes()
 	w.books += now - l.weight
 	l.weight = now
 }

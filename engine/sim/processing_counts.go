@@ -33,8 +33,6 @@ type account struct {
 	// back is the reason why the group now reads before its committed offset: the name of a setting or tool
 	// option. It is cleared when the group reaches a record that it has not processed before.
 	back     string
-	unread   bool // true if the partition was revoked or its owner stopped; the field since holds the time
-	since    protocol.Time
 	progress progress
 	failures []Failure // records that the application failed to process, oldest first
 }

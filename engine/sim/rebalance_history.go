@@ -92,6 +92,9 @@ func (w *World) noteGroupEvent(ev *protocol.Event) {
 		h.Event(c, ev)
 		return
 	}
+	if ev.Kind == protocol.KindAssigned {
+		w.forgetLagOfNewOwner(l, ev)
+	}
 	if g, _ := w.engine.Group(l.group); g.Kind == protocol.GroupShare {
 		return
 	}
@@ -115,6 +118,16 @@ func (w *World) noteGroupEvent(ev *protocol.Event) {
 		h.Event(c, ev)
 	}
 	w.updateLedgerBytes(l)
+}
+
+// forgetLagOfNewOwner restarts the lag trend of the partitions that a member gains. Lag that built up without a
+// reader is not the new owner's fault.
+func (w *World) forgetLagOfNewOwner(l *ledger, ev *protocol.Event) {
+	for _, k := range w.keysOf(nil, w.Assigned(ev.Bytes)) {
+		if p, a := l.history.Partition(k), l.progressOf(k.Topic, k.Partition); a != nil && (p == nil || p.Owner != ev.Member) {
+			*a = progress{}
+		}
+	}
 }
 
 // keptPartitions returns the partitions that the JoinGroup in w.request lists as owned (KIP-429).

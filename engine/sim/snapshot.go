@@ -53,7 +53,7 @@ func (w *World) copyTo(c *World) {
 	c.eventHistory.happened = w.eventHistory.happened[:len(w.eventHistory.happened):len(w.eventHistory.happened)]
 	c.eventHistory.groupSteps = w.eventHistory.groupSteps[:len(w.eventHistory.groupSteps):len(w.eventHistory.groupSteps)]
 	c.eventHistory.names = w.eventHistory.names[:len(w.eventHistory.names):len(w.eventHistory.names)]
-	c.exchanges, c.frozenClients, c.closed = append(w.exchanges[:0:0], w.exchanges...), append(w.frozenClients[:0:0], w.frozenClients...), append(w.closed[:0:0], w.closed...)
+	c.frozenClients, c.closed = append(w.frozenClients[:0:0], w.frozenClients...), append(w.closed[:0:0], w.closed...)
 	c.outside.tabs, c.outside.unreportedRanges, c.outside.clients = slices.Clone(w.outside.tabs), slices.Clone(w.outside.unreportedRanges), slices.Clone(w.outside.clients)
 	k := copier{to: c, links: make([]*link, len(w.links)),
 		consumers: map[*Consumer]*Consumer{}, producers: map[*Producer]*Producer{}, networks: map[*network]*network{}}
@@ -185,7 +185,6 @@ func (k *copier) packet(p, c *packet) {
 func (k *copier) ledger(l, c *ledger) {
 	*c = *l
 	c.keys, c.history = slices.Clone(l.keys), l.history.Clone()
-	c.eras = append(l.eras[:0:0], l.eras...) // Era.Owners is shared, because it is never changed in place
 	c.topics = append(l.topics[:0:0], l.topics...)
 	for i := range c.topics {
 		c.topics[i] = append(l.topics[i][:0:0], l.topics[i]...)

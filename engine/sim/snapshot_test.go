@@ -30,7 +30,6 @@ var worldFields = statetest.Fields{
 	"Consumer.inTxn":                 statetest.Copied,
 	"World.startTimes.throttles":     statetest.Copied,
 	"World.startTimes.deleted":       statetest.Shared,
-	"World.exchanges":                statetest.Copied,
 	"World.Hooks.OnFrozen":           statetest.Buffer,
 	"World.Hooks.OnBegin":            statetest.Buffer,
 	"World.unfired":                  statetest.Copied,
@@ -50,8 +49,6 @@ var worldFields = statetest.Fields{
 	"ledger.history.members":         statetest.Copied,
 	"ledger.history.memberIDs":       statetest.Copied,
 	"ledger.history.consumerAt":      statetest.Copied,
-	"ledger.eras":                    statetest.Copied,
-	"Era.Owners":                     statetest.Shared, // never changed in place
 	"World.applying":                 statetest.Buffer, // nil between two requests
 	"World.delivery.topics":          statetest.Copied,
 	"World.delivery.violations":      statetest.Copied,

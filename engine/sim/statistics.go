@@ -40,15 +40,7 @@ func (w *World) UnreadMs(group string) int64 {
 	if l == nil {
 		return 0
 	}
-	ms := l.paused
-	for _, parts := range l.topics {
-		for i := range parts {
-			if a := &parts[i]; a.unread { // the partition has no reader now, so add that time too
-				ms = ms.Plus(w.now - a.since)
-			}
-		}
-	}
-	return int64(ms)
+	return l.unreadMs + l.history.UnreadMs(w.now)
 }
 
 // groupLag returns a group's total lag over all partitions that have a committed offset.

@@ -135,7 +135,6 @@ type World struct {
 	delivery      delivery
 	eventHistory  eventHistory
 	startTimes    startTimes
-	exchanges     []Exchange           // recent coordinator requests and responses, newest last
 	brokers       []cluster.BrokerView // reusable buffer
 	offsets       []protocol.FetchedOffset
 	replicas      []cluster.ReplicaView // reusable buffer
@@ -186,7 +185,7 @@ func (w *World) reset(now protocol.Time, c Cluster) {
 	w.eventQueue = eventQueue{}
 	w.links, w.underway, w.spare = nil, nil, nil
 	w.consumers, w.producers, w.console, w.consoles = nil, nil, nil, 0
-	w.delivery, w.applying, w.exchanges = delivery{}, nil, nil
+	w.delivery, w.applying = delivery{}, nil
 	w.frozenClients, w.wires, w.unfired, w.outside = nil, nil, nil, outside{}
 	w.eventHistory.dropHistory()
 	w.senders, w.networks, w.made, w.members, w.maxMembers, w.ledgers, w.early, w.stirred = 0, 0, 0, nil, 0, nil, nil, true

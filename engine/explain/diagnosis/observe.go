@@ -28,9 +28,9 @@ type Observer struct {
 	apps     []App // the backing array that each Member.App points into
 
 	// The following maps describe the group that is being observed.
-	places map[protocol.TopicPartition]int        // the index of each partition in Group.Progress
-	owners map[protocol.TopicPartition]*sim.Owner // the owners in the newest generation
-	index  map[protocol.MemberID]int              // the index of each member in Group.Members
+	places     map[protocol.TopicPartition]int             // the index of each partition in Group.Progress
+	assignedAt map[protocol.TopicPartition]protocol.Offset // the high watermark when a partition got its owner
+	index      map[protocol.MemberID]int                   // the index of each member in Group.Members
 }
 
 // Of observes a simulated cluster and returns its diagnosis.

@@ -9,6 +9,7 @@ import (
 	"partita/engine/kafka/batch"
 	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
+	"partita/engine/sim/rebalance"
 )
 
 // observeProgress adds a group's position in each partition that has an owner or a committed offset. If all
@@ -16,10 +17,10 @@ import (
 // the first commit.
 func (o *Observer) observeProgress(g *Group, id protocol.GroupID, outside []*sim.Consumer) {
 	if o.places == nil {
-		o.places, o.owners, o.index = map[protocol.TopicPartition]int{}, map[protocol.TopicPartition]*sim.Owner{}, map[protocol.MemberID]int{}
+		o.places, o.assignedAt, o.index = map[protocol.TopicPartition]int{}, map[protocol.TopicPartition]protocol.Offset{}, map[protocol.MemberID]int{}
 	}
 	clear(o.places)
-	clear(o.owners)
+	clear(o.assignedAt)
 	clear(o.index)
 	o.offsets = o.w.Engine().Offsets(id, o.offsets[:0])
 	for i := range o.offsets {
@@ -64,13 +65,12 @@ func (o *Observer) progressIn(g *Group, tp protocol.TopicPartition) *Progress {
 	return &g.Progress[i]
 }
 
-// observeOwners sets the partition owners from the group's newest generation. If a member has no partitions in
-// that generation, its current assignment is used. This covers a restarted static member, which inherits the
-// assignment of the member that it replaced.
+// observeOwners sets the partition owners from the group's history. A member without partitions there, such as the
+// member of a share group, has its current assignment.
 func (o *Observer) observeOwners(g *Group, id protocol.GroupID) {
-	era := &sim.Era{}
-	if eras := o.w.Eras(g.Name); len(eras) > 0 {
-		era = &eras[len(eras)-1]
+	var topics []rebalance.Topic
+	if h := o.w.GroupHistory(g.Name); h != nil {
+		topics = h.Topics
 	}
 	for i := range o.members {
 		o.index[o.members[i].ID] = i
@@ -82,12 +82,14 @@ func (o *Observer) observeOwners(g *Group, id protocol.GroupID) {
 			p.Owner = member
 		}
 	}
-	for i := range era.Owners {
-		owner := &era.Owners[i]
-		o.owners[owner.TopicPartition] = owner
-		if member, ok := o.index[owner.Member]; ok {
-			own(owner.TopicPartition, member)
-			busy[member] = true
+	for _, t := range topics {
+		for i := range t.Partitions {
+			p, tp := &t.Partitions[i], protocol.TopicPartition{Topic: t.Name, Partition: protocol.Partition(i)}
+			o.assignedAt[tp] = p.AssignedAt
+			if member, ok := o.index[p.Owner]; ok {
+				own(tp, member)
+				busy[member] = true
+			}
 		}
 	}
 	for i := range o.members {
@@ -161,8 +163,8 @@ func (o *Observer) observeLog(g *Group, group protocol.GroupID, p *Progress) {
 	// Producers can set any timestamp. So a record's waiting time starts no earlier than the last commit or
 	// assignment.
 	next, since := max(p.Committed, p.Processed, p.Start), max(trend.Moved, g.Since.At)
-	if owner := o.owners[p.TopicPartition]; owner != nil && p.Committed < 0 && p.Processed < 0 {
-		next = max(next, owner.End) // auto.offset.reset may have skipped the older records
+	if p.Committed < 0 && p.Processed < 0 {
+		next = max(next, o.assignedAt[p.TopicPartition]) // auto.offset.reset may have skipped the older records
 	}
 	if h, ok := o.batchAt(t.ID, p.Partition, next); ok && next < p.End {
 		p.Waiting, p.WaitingSince.At = true, max(since, o.w.Now()-protocol.Time(o.w.Wall()-h.MaxTimestamp))

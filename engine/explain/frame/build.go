@@ -120,7 +120,6 @@ func (b *Builder) Build(f *Frame, v Viewport) {
 	b.buildMisprocessed(f)
 	b.buildViolations(f)
 	b.buildLedger(f)
-	b.buildExchanges(f)
 	f.Fit(more)
 	f.SanitizeNames()
 	f.Notes, f.LastNote = b.notes, b.noted

@@ -354,29 +354,6 @@ advance 1s`)
 	}
 }
 
-func TestErasAndExchanges(t *testing.T) {
-	s := newStage(t, `topic create orders partitions=2
-consumer add c1 group=g topics=orders
-settle
-consumer add c2 group=g topics=orders
-settle`)
-	g := s.f.Groups[0]
-	n := len(g.Eras)
-	if n < 2 || len(g.Eras[n-1].Cells) != 2 || g.Eras[n-1].Cells[1].Owner != "c2" || !g.Eras[n-1].Cells[1].Moved || g.Eras[n-1].Cells[0].Moved {
-		t.Errorf("got eras %+v, want only partition 1 to have moved to c2 in the last era", g.Eras)
-	}
-	kinds := map[string]bool{}
-	for _, e := range s.f.Exchanges {
-		kinds[e.What] = true
-		if e.Group != "g" || e.Due < e.Sent {
-			t.Errorf("got exchange %+v, want group g and Due not before Sent", e)
-		}
-	}
-	if !kinds["join"] || !kinds["sync"] || !kinds["heartbeat"] {
-		t.Errorf("got exchanges %+v, want join, sync and heartbeat among them", s.f.Exchanges)
-	}
-}
-
 func TestShareGroupsInTheFrame(t *testing.T) {
 	s := newStage(t, `topic create jobs partitions=1
 share add s1 group=crew topics=jobs process=10s
@@ -445,8 +422,8 @@ func TestHandedOver(t *testing.T) {
 		}
 	}
 	s.run("advance 5500ms")
-	if epoch := s.f.Groups[0].Eras[len(s.f.Groups[0].Eras)-1]; s.f.Time-epoch.At < 7000 {
-		t.Fatalf("the epoch began at %d and the time is %d, want at least 7 s between them for this test", epoch.At, s.f.Time)
+	if began := int64(s.w.GroupHistory("billing").Last().Began); s.f.Time-began < 7000 {
+		t.Fatalf("the rebalance began at %d and the time is %d, want at least 7 s between them for this test", began, s.f.Time)
 	}
 	told := func() (from string) {
 		for _, m := range s.f.Marks {

@@ -1,7 +1,6 @@
 package frame
 
 import (
-	"partita/engine/base/lists"
 	"partita/engine/base/texts"
 	"partita/engine/client"
 	"partita/engine/cluster"
@@ -151,55 +150,10 @@ func (b *Builder) buildLedger(f *Frame) {
 	}
 }
 
-func (b *Builder) buildExchanges(f *Frame) {
-	f.Exchanges = f.Exchanges[:0]
-	for _, s := range b.world.Exchanges() {
-		step := Exchange{Client: s.Client, Group: s.Group, What: s.What, Reply: s.Reply, Sent: int64(s.Sent), Due: int64(s.Due), Broker: s.Broker}
-		if s.Code != protocol.None {
-			step.Code = s.Code.String()
-		}
-		f.Exchanges = append(f.Exchanges, step)
-	}
-}
-
-// addTally adds a group's counts of duplicated, lost and reordered records to the frame. It also adds the history
-// of the group's partition owners.
-func (b *Builder) addTally(f *Frame, g *Group) {
+// addTally adds a group's counts of duplicated, lost and reordered records to the frame.
+func (b *Builder) addTally(g *Group) {
 	t := b.world.Tally(g.Name)
 	g.Duplicates, g.Lost, g.Disorder, g.Effects, g.Repeats = t.Duplicates, t.Lost, t.KeyDisorder, t.Effects, t.Repeats
-	for _, era := range b.world.Eras(g.Name) {
-		g.Eras = extend(g.Eras)
-		out := &g.Eras[len(g.Eras)-1]
-		*out = Era{Epoch: era.Epoch, At: int64(era.At), Cells: out.Cells[:0]}
-		for _, o := range era.Owners {
-			if i := b.logIndex(f, b.topicIndex(o.Topic, f), o.Partition); i >= 0 {
-				out.Cells = append(out.Cells, EraCell{uint16(i), b.world.MemberName(o.Member), o.Moved, int32(min(o.Paused, 1<<31-1))})
-			}
-		}
-	}
-	b.addUnreadTime(f, g)
-}
-
-// addUnreadTime handles the partitions that no member is reading now. It adds the time since reading stopped to
-// their pause (EraCell.Paused) in the group's current generation or epoch.
-func (b *Builder) addUnreadTime(f *Frame, g *Group) {
-	if len(g.Eras) == 0 {
-		return
-	}
-	era := &g.Eras[len(g.Eras)-1]
-	for i := range f.Logs {
-		s := &f.Logs[i]
-		since, is := b.world.Unread(g.Name, b.topicAt[s.Topic], protocol.Partition(s.Partition))
-		if !is {
-			continue
-		}
-		j := lists.Index(len(era.Cells), func(j int) bool { return int(era.Cells[j].Log) == i })
-		if j < 0 {
-			j = len(era.Cells)
-			era.Cells = append(era.Cells, EraCell{Log: uint16(i)})
-		}
-		era.Cells[j].Paused += int32(min(b.world.Now()-since, 1<<30))
-	}
 }
 
 // addReconciliation sets the epoch of a member of a consumer or share group. It also lists the partitions that the

@@ -5,8 +5,8 @@ package frame
 // The version of an encoded picture follows from its definition, so that a page from before a
 // change is told to reload.
 const (
-	FrameVersion uint32 = 0x2ffd2602
-	SeatVersion  uint32 = 0x542e90fc
+	FrameVersion uint32 = 0xc31cd26e
+	SeatVersion  uint32 = 0x1d817b18
 )
 
 func (e *encoder) putBroker(b *Broker) {
@@ -130,21 +130,6 @@ func (e *encoder) putMember(m *Member) {
 	e.text(m.Problem)
 }
 
-func (e *encoder) putEraCell(x *EraCell) {
-	e.u16(x.Log)
-	e.text(x.Owner)
-	e.flag(x.Moved)
-	e.i32(x.Paused)
-}
-
-func (e *encoder) putEra(x *Era) {
-	e.i32(x.Epoch)
-	e.number(x.At)
-	for i := range e.list(len(x.Cells)) {
-		e.putEraCell(&x.Cells[i])
-	}
-}
-
 func (e *encoder) putGroup(g *Group) {
 	e.text(g.Name)
 	e.text(g.State)
@@ -162,9 +147,6 @@ func (e *encoder) putGroup(g *Group) {
 	e.number(g.Disorder)
 	e.number(g.Effects)
 	e.number(g.Repeats)
-	for i := range e.list(len(g.Eras)) {
-		e.putEra(&g.Eras[i])
-	}
 }
 
 func (e *encoder) putMark(m *Mark) {
@@ -227,17 +209,6 @@ func (e *encoder) putLedger(l *Ledger) {
 	}
 }
 
-func (e *encoder) putExchange(x *Exchange) {
-	e.text(x.Client)
-	e.text(x.Group)
-	e.text(x.What)
-	e.flag(x.Reply)
-	e.text(x.Code)
-	e.number(x.Sent)
-	e.number(x.Due)
-	e.i32(x.Broker)
-}
-
 func (e *encoder) putDifference(d *Difference) {
 	e.text(d.Name)
 	e.number(d.Here)
@@ -288,6 +259,86 @@ func (e *encoder) putMetric(m *Metric) {
 	}
 }
 
+func (e *encoder) putNamed(n *Named) {
+	e.text(n.Name)
+	e.u8(n.Color)
+}
+
+func (e *encoder) putShape(s *Shape) {
+	e.text(s.ID)
+	e.text(s.Layer)
+	e.u8(uint8(s.Form))
+	e.u8(uint8(s.Look))
+	e.u8(s.Color)
+	e.u8(s.Under)
+	e.i32(s.X)
+	e.i32(s.Y)
+	e.i32(s.W)
+	e.i32(s.H)
+	e.i32(s.Shift)
+	e.text(s.Text)
+}
+
+func (e *encoder) putAction(a *Action) {
+	e.u8(uint8(a.Kind))
+	e.text(a.Label)
+	e.text(a.Hint)
+	e.text(a.Value)
+	e.text(a.Next)
+	e.flag(a.Chosen)
+}
+
+func (e *encoder) putControl(c *Control) {
+	e.text(c.ID)
+	e.text(c.Icon)
+	e.flag(c.OnColor)
+	e.text(c.Label)
+	e.i32(c.X)
+	e.i32(c.Y)
+	e.i32(c.W)
+	e.i32(c.H)
+	for i := range e.list(len(c.Actions)) {
+		e.putAction(&c.Actions[i])
+	}
+}
+
+func (e *encoder) putStage(s *Stage) {
+	e.i32(s.Width)
+	e.i32(s.Height)
+	e.text(s.Group)
+	e.text(s.Title)
+	e.text(s.Detail)
+	e.text(s.Why)
+	for i := range e.list(len(s.Names)) {
+		e.putNamed(&s.Names[i])
+	}
+	e.text(s.Topic)
+	e.text(s.Caption)
+	for i := range e.list(len(s.Legend)) {
+		e.putShape(&s.Legend[i])
+	}
+	e.text(s.Summary)
+	for i := range e.list(len(s.Shapes)) {
+		e.putShape(&s.Shapes[i])
+	}
+	for i := range e.list(len(s.Controls)) {
+		e.putControl(&s.Controls[i])
+	}
+	for i := range e.list(len(s.Actions)) {
+		e.putAction(&s.Actions[i])
+	}
+	for i := range e.list(len(s.More)) {
+		e.putAction(&s.More[i])
+	}
+	for i := range e.list(len(s.Switch)) {
+		e.putAction(&s.Switch[i])
+	}
+	e.text(s.SwitchLabel)
+	e.i32(s.Rebalance)
+	e.i32(s.Step)
+	e.i32(s.Steps)
+}
+
 func (e *encoder) putFrame(f *Frame) {
 	e.text(f.Room)
 	e.flag(f.Live)
@@ -325,9 +376,6 @@ func (e *encoder) putFrame(f *Frame) {
 	}
 	e.number(f.LastNote)
 	e.putLedger(&f.Ledger)
-	for i := range e.list(len(f.Exchanges)) {
-		e.putExchange(&f.Exchanges[i])
-	}
 	e.text(f.Compared)
 	for i := range e.list(len(f.Figures)) {
 		e.putDifference(&f.Figures[i])
@@ -347,6 +395,7 @@ func (e *encoder) putFrame(f *Frame) {
 		e.putMetric(&f.Metrics[i])
 	}
 	e.number(f.Well)
+	e.putStage(&f.Stage)
 }
 
 func (e *encoder) putSeatPart(s *SeatPart) {

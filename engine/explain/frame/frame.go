@@ -15,7 +15,7 @@
 // uint16 length and its UTF-8 bytes. The fields of Frame come last. The cells of a log ([]uint32) are aligned to 4
 // bytes from the start of the frame with zero padding, so that a page can read them in place.
 //
-// This file and seat.go are the only definition of the format. go generate derives the encoder (fields.go), the
+// This file, stage.go and seat.go are the only definition of the format. go generate derives the encoder (fields.go), the
 // versions, and the page's types and decoder (web/ui/source) from them.
 package frame
 
@@ -52,7 +52,6 @@ type Frame struct {
 	Notes      []Note // newest last; at most MaxNotes
 	LastNote   int64  // Seq of the newest note
 	Ledger     Ledger
-	Exchanges  []Exchange // requests to group coordinators, oldest first; at most MaxExchanges
 
 	Compared string       // how the comparison run differs from this run; empty without one
 	Figures  []Difference // statistics of this run and the comparison run; empty without one
@@ -66,6 +65,8 @@ type Frame struct {
 	// Well is used in the on-call exercise: the time at which the broken service recovered, in ms. It is -1 if the
 	// service has not recovered.
 	Well int64
+
+	Stage Stage
 }
 
 // Metric is a time series with one value every 5 s. Name is Kafka's name for the metric.
@@ -129,13 +130,6 @@ type Difference struct {
 	Name        string
 	Here, There int64
 }
-
-// MaxExchanges is the maximum number of coordinator requests and responses in a frame. MaxEras is the maximum
-// number of generations or epochs in a group's ownership history.
-const (
-	MaxExchanges = 64
-	MaxEras      = 8
-)
 
 // MaxNotes is the maximum number of event sentences (notes) in a frame.
 const MaxNotes = 12
@@ -298,7 +292,6 @@ type Group struct {
 	Disorder   int64 // number of records processed after a later record with the same key
 	Effects    int64 // number of side effects outside the cluster; only consumers with sink= have them
 	Repeats    int64 // number of side effects that were repeated for the same record
-	Eras       []Era // the history of partition owners, oldest first; at most MaxEras
 }
 
 // GroupKind is Kafka's name for the type of a group. Real clusters can have types that are not listed below.
@@ -310,23 +303,6 @@ const (
 	KindConsumer GroupKind = "Consumer" // KIP-848
 	KindShare    GroupKind = "Share"    // KIP-932
 )
-
-// Era lists the owners of a group's partitions during one generation or epoch.
-type Era struct {
-	Epoch int32
-	At    int64
-	Cells []EraCell
-}
-
-// EraCell is the owner of one partition that is in view.
-type EraCell struct {
-	Log   uint16 // index into Logs
-	Owner string // the member's name; empty if the partition has no owner
-	Moved bool   // the partition had another owner before
-	// Paused is how long the partition had no reader before this owner took over, in ms. In the current generation
-	// or epoch it can still grow.
-	Paused int32
-}
 
 // Member is a member of a group, or a known consumer that is currently not a member.
 type Member struct {
@@ -472,18 +448,6 @@ type Alarm struct {
 	Offset    int64  // the first affected offset; -1 if the records never had an offset
 	Records   int64
 	Setting   string // the setting that allowed the problem
-}
-
-// Exchange is one request to a group coordinator, or one response from it.
-type Exchange struct {
-	Client string
-	Group  string
-	What   string // join, sync, heartbeat, commit, leave, offsets
-	Reply  bool
-	Code   string // the error code of a response; empty on success
-	Sent   int64
-	Due    int64 // the arrival time, in the future or in the past
-	Broker int32
 }
 
 // Note is one plain sentence about something that happened.

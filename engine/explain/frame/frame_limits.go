@@ -20,8 +20,6 @@ const (
 	// are kept first.
 	maxMembers = 500
 	maxChips   = 10_000 // limit for the partition labels (chips) of all members together
-	// eraCells limits the entries in the ownership histories of all groups together. The oldest are dropped.
-	eraCells = 4096
 	// maxRanges limits the marked offset ranges of all logs together. Committed transactions are dropped first.
 	maxRanges = 2048
 )
@@ -30,7 +28,6 @@ const (
 // already left out. The frame reports that number to the user.
 func (f *Frame) Fit(groups int) {
 	f.fitMembers()
-	f.fitEras()
 	if n := len(f.Logs); n > 0 {
 		for i := range f.Logs {
 			f.Logs[i].fitRanges(max(1, maxRanges/n))
@@ -114,19 +111,6 @@ func (f *Frame) renumber(group int, to []int32) {
 		if fl := &f.Flights[i]; fl.Kind == FlightFetch && int(fl.Group) == group {
 			fl.Member = uint16(to[fl.Member])
 		}
-	}
-}
-
-func (f *Frame) fitEras() {
-	cells := eraCells
-	for g := range f.Groups {
-		eras := f.Groups[g].Eras
-		from := len(eras)
-		for from > 0 && len(eras[from-1].Cells) <= cells {
-			from--
-			cells -= len(eras[from].Cells)
-		}
-		f.Groups[g].Eras = eras[from:]
 	}
 }
 

@@ -146,18 +146,10 @@ func TestLargestFrame(t *testing.T) {
 	}
 	for g := range f.Groups {
 		group := &f.Groups[g]
-		group.Name, group.Protocol, group.Eras = text(30_000), text(30_000), make([]frame.Era, frame.MaxEras)
-		for i := range group.Eras {
-			for range f.Logs {
-				group.Eras[i].Cells = append(group.Eras[i].Cells, frame.EraCell{Owner: text(500)})
-			}
-		}
+		group.Name, group.Protocol = text(30_000), text(30_000)
 		for range 300 {
 			group.Members = append(group.Members, frame.Member{Name: text(500), ID: text(500), Instance: text(500), Host: text(50), Status: text(300), Settings: text(3000), Chips: make([]frame.Chip, 1000)})
 		}
-	}
-	for range frame.MaxExchanges {
-		f.Exchanges = append(f.Exchanges, frame.Exchange{Client: text(30_000), Group: text(30_000)})
 	}
 	for range 50 {
 		f.Producers = append(f.Producers, frame.Producer{Name: text(500), Lines: []string{text(5000), text(5000)}, TransactionalID: text(30_000)})

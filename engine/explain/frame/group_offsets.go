@@ -32,28 +32,21 @@ func (b *Builder) buildMarks(f *Frame) {
 // formerMs is how long a frame shows the previous owner or leader of a partition after a change.
 const formerMs = 6000
 
-// addFormer sets the previous owner (Mark.From) of partitions whose owner changed within the last formerMs. In a
-// KIP-848 group the owner changes some time after the epoch starts, because the old owner must first revoke the
-// partition.
+// addFormer sets the previous owner (Mark.From) of partitions that got a new reader within the last formerMs.
 func (b *Builder) addFormer(f *Frame, gi int) {
-	eras := b.world.Eras(f.Groups[gi].Name)
-	if len(eras) < 2 {
+	h := b.world.GroupHistory(f.Groups[gi].Name)
+	if h == nil || h.Last() == nil {
 		return
 	}
-	now, before := &eras[len(eras)-1], &eras[len(eras)-2]
-	for i := range before.Owners {
-		was := &before.Owners[i]
-		name, who, since := b.world.MemberName(was.Member), "", now.At
-		if o := now.Owner(was.TopicPartition); o != nil {
-			who, since = b.world.MemberName(o.Member), o.At
-		}
-		if name == who || f.Time-int64(since) > formerMs {
+	for i := range h.Last().Handovers {
+		x := &h.Last().Handovers[i]
+		if !x.Moved() || x.From == nil || f.Time-int64(x.Resumed) > formerMs {
 			continue
 		}
-		log := b.logIndex(f, b.topicIndex(was.Topic, f), was.Partition)
-		for mi := range f.Marks {
+		log := b.logIndex(f, b.topicIndex(x.TopicName, f), x.Partition)
+		for mi := 0; log >= 0 && mi < len(f.Marks); mi++ {
 			if m := &f.Marks[mi]; int(m.Group) == gi && int(m.Log) == log {
-				m.From = name
+				m.From = x.From.Name
 			}
 		}
 	}

@@ -80,8 +80,8 @@ func (b *Builder) addGroup(f *Frame, v Viewport, name, state string, g cluster.G
 	group := &f.Groups[len(f.Groups)-1]
 	*group = Group{Name: name, State: state, Generation: g.Generation, Protocol: g.Protocol,
 		Members: group.Members[:0],
-		Kind:    GroupKind(g.Kind.String()), Eras: group.Eras[:0]}
-	b.addTally(f, group)
+		Kind:    GroupKind(g.Kind.String())}
+	b.addTally(group)
 	b.members = b.world.Engine().Members(g.ID, b.members[:0])
 	for i := range b.members {
 		b.addMember(f, v, group, &b.members[i], g.Leader)

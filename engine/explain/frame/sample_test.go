@@ -125,12 +125,13 @@ func sampleFrame(kind string, step int) *Frame {
 		f.Logs[0].Ranges = []Range{{Kind: RangeAborted, First: 2, End: 5, Member: -1},
 			{Kind: RangeAcquired, First: 6, End: 7, Member: 1, Count: 2}}
 		f.Groups[0].Kind, f.Groups[0].Duplicates = KindConsumer, 2
-		f.Groups[0].Eras = []Era{{Epoch: 2, At: 40, Cells: []EraCell{{Log: 1, Owner: "c2", Moved: true, Paused: 1500}}}}
 		f.Groups[0].Members[0].Epoch, f.Groups[0].Members[0].Awaiting = 2, []Chip{{Partition: 1}}
 		f.Flights = []Flight{{Kind: FlightReplica, Broker: 101, To: 102, Records: 2, Lasts: 5}}
 		f.Ledger = Ledger{Sent: 9, Acked: 8, Lost: 1, Alarms: []Alarm{{At: 40, Verdict: "lost", Client: "p1",
 			Partition: "orders-0", Offset: 8, Records: 1, Setting: "acks=1"}}}
-		f.Exchanges = []Exchange{{Client: "c2", Group: "billing", What: "join", Sent: 30, Due: 40, Broker: 101}}
+		f.Stage = Stage{Width: 960, Height: 480, Group: "billing", Title: "c2 joined.", Names: []Named{{"c2", 2}},
+			Shapes:   []Shape{{ID: "7", Layer: "orders-0", Look: LookTwice, Color: 2, Under: 1, X: -3, Y: 4, W: 36, H: 30, Text: "7"}},
+			Controls: []Control{{ID: "close c2", Icon: "×", Actions: []Action{{Kind: ActionRun, Value: "consumer leave c2"}}}}}
 		f.Goals = []Goal{{Says: "Three consumers share the partitions", Reached: -1, Missing: "2 of 3 members"}, {Says: "<i>All</i> is read", Reached: 40}}
 		sampleNotes(f, "<img src=x onerror=alert(1)> joined the group.")
 	}

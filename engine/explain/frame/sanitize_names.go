@@ -16,12 +16,6 @@ func (f *Frame) SanitizeNames() {
 			m := &g.Members[j]
 			m.Name, m.ID, m.Instance = texts.Name(m.Name), texts.Name(m.ID), texts.Name(m.Instance)
 		}
-		for j := range g.Eras {
-			for k := range g.Eras[j].Cells {
-				c := &g.Eras[j].Cells[k]
-				c.Owner = texts.Name(c.Owner)
-			}
-		}
 	}
 	for i := range f.Marks {
 		f.Marks[i].From = texts.Name(f.Marks[i].From)
@@ -29,9 +23,5 @@ func (f *Frame) SanitizeNames() {
 	for i := range f.Ledger.Alarms {
 		a := &f.Ledger.Alarms[i]
 		a.Client, a.Group = texts.Name(a.Client), texts.Name(a.Group)
-	}
-	for i := range f.Exchanges {
-		x := &f.Exchanges[i]
-		x.Client, x.Group = texts.Name(x.Client), texts.Name(x.Group)
 	}
 }

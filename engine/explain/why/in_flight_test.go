@@ -78,68 +78,23 @@ func TestWhyFlights(t *testing.T) {
 	inOrder(t, answerTo(t, w, awaitFlight(t, w, run, true)), "Only for the way. With acks=0 the producer waits for no answer")
 }
 
-// TestWhyExchanges checks that Why explains every recorded request and response between members and their
-// coordinator.
-func TestWhyExchanges(t *testing.T) {
-	for _, groupProtocol := range []string{"classic", "consumer"} {
-		settings := " group=billing topics=orders process=1ms auto.offset.reset=earliest group.protocol=" + groupProtocol
-		if groupProtocol == "classic" {
-			settings += " session.timeout.ms=6s heartbeat.interval.ms=1s"
-		}
-		w, run := world(t, "link latency=100ms\ntopic create orders partitions=2\nproducer add p1 topic=orders rate=2/s\nconsumer add c1"+settings+"\nadvance 8s\nconsumer add c2"+settings+"\nadvance 6s\nconsumer leave c2\nadvance 1s")
-		kinds := map[string]bool{}
-		for _, x := range w.Exchanges() {
-			words := []string{"exchange", x.Group, x.Client, x.What, ms(x.Sent)}
-			title := " of " + x.Client
-			if x.Reply {
-				words, title = append(words, "reply"), "answer to "
-			}
-			text := answerTo(t, w, why.Question(words...))
-			if !strings.Contains(strings.SplitN(text, "\n", 2)[0], title) || strings.Count(text, "What is it for?\n") != 1 {
-				t.Errorf("question %v: want the right title and exactly one \"What is it for?\" section, got:\n%s", words, text)
-			}
-			inOrder(t, text, "What is it for?", "Since when, and when does it arrive?", "left at "+ms(x.Sent)+" + 100 ms on the way")
-			kinds[strings.SplitN(text, " of ", 2)[0]] = true
-		}
-		for _, want := range map[string][]string{"classic": {"Heartbeat", "OffsetCommit", "LeaveGroup", "answer to Heartbeat"}, "consumer": {"ConsumerGroupHeartbeat"}}[groupProtocol] {
-			if !kinds[want] {
-				t.Errorf("protocol %s: no answer is about %s; got answers about %v", groupProtocol, want, kinds)
-			}
-		}
-		x := w.Exchanges()[len(w.Exchanges())-1]
-		run("advance 60s")
-		inOrder(t, answerTo(t, w, why.Question("exchange", x.Group, x.Client, x.What, "1")), "It is not remembered at this instant")
-	}
-}
-
-func TestWhyOwned(t *testing.T) {
-	for strategy, paused := range map[string]string{"roundrobin": "Eager: every member gives up", "cooperative-sticky": "Cooperative: only what moves"} {
+func TestWhyRebalance(t *testing.T) {
+	for strategy, kept := range map[string]string{"roundrobin": "c1 kept it, and paused for", "cooperative-sticky": "The other partitions did not pause."} {
 		settings := " group=billing topics=orders process=10ms session.timeout.ms=6s heartbeat.interval.ms=1s auto.offset.reset=earliest partition.assignment.strategy=" + strategy
 		w, _ := world(t, "link latency=100ms\ntopic create orders partitions=4\nproducer add p1 topic=orders rate=4/s\nconsumer add c1"+settings+"\nadvance 12s\nconsumer add c2"+settings+"\nadvance 15s")
-		moved := 0
-		for _, era := range w.Eras("billing") {
-			for _, o := range era.Owners {
-				text := answerTo(t, w, why.Question("owned", "billing", o.String(), ms(protocol.Time(era.Epoch))))
-				inOrder(t, text, o.String()+" in billing, generation ", "Who had it?", w.MemberName(o.Member)+" had it.")
-				if o.Moved {
-					moved++
-					inOrder(t, text, "Why did it move?", "Before it was with c1.", "Why was it paused?", ms(o.Paused)+" ms without a reader", paused, "setting partition.assignment.strategy=", "How did it come to this?")
-					inOrder(t, text, "at 12000 ms › consumer add c2")
-				}
-			}
-		}
-		if moved != 2 {
-			t.Errorf("%s: %d partitions moved, want 2", strategy, moved)
-		}
+		text := answerTo(t, w, "rebalance billing")
+		inOrder(t, text, "c2 joined", "c2 took it from c1 at offset", "What happened, in order?", "c2 asked to join the group.", "How did it come to this?", "at 12000 ms › consumer add c2")
+		inOrder(t, text, kept)
+		inOrder(t, answerTo(t, w, "rebalance billing 1"), "c1 joined", "c1 is its first reader.")
 	}
 }
 
 // TestWhyUnknownFlights checks questions that are malformed or name something unknown. They ask about messages in
-// transit, coordinator requests and generations.
+// transit, and about rebalances.
 func TestWhyUnknownFlights(t *testing.T) {
 	w, _ := world(t, slow)
-	inOrder(t, answerTo(t, w, "owned billing orders-0 99"), "orders-0 in billing, generation 99", "It is not remembered at this instant")
-	for _, wrong := range []string{"flight", "flight produce p1 orders-0", "flight pigeon p1 orders-0 1 2", "flight produce p1 orders-9 1 2", "exchange billing c1 join", "exchange nobody c1 join 1", "owned billing orders-0", "owned nobody orders-0 1", "exchange billing c1 whisper 1"} {
+	inOrder(t, answerTo(t, w, "rebalance billing 99"), "It is not remembered at this instant")
+	for _, wrong := range []string{"flight", "flight produce p1 orders-0", "flight pigeon p1 orders-0 1 2", "flight produce p1 orders-9 1 2", "rebalance", "rebalance nobody 1", "rebalance billing x"} {
 		if answer, err := (&why.Asker{World: w}).Why(wrong); err == nil {
 			t.Errorf("Why(%q) returned an answer, want an error:\n%s", wrong, answer)
 		}

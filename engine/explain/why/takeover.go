@@ -88,30 +88,29 @@ func (q *query) explainTakeover(stop *sim.HistoryEntry) {
 }
 
 func (q *query) explainMemberTakeover(stop *sim.HistoryEntry) {
-	eras := q.w.Eras(stop.Group)
-	next := 0 // index of the first generation after the stop
-	for next < len(eras) && eras[next].At <= stop.Event.At {
-		next++
+	h := q.w.GroupHistory(stop.Group)
+	i := len(h.Records) - 1
+	for i >= 0 && h.Records[i].Began > stop.Event.At {
+		i--
 	}
-	if next == 0 {
+	if i < 0 {
 		return
 	}
 	var list []successor
 	var moves []*sim.HistoryEntry
 	waiting := ""
-	for _, o := range eras[next-1].Owners {
-		if q.w.MemberName(o.Member) != stop.Who {
-			continue
+	for _, x := range h.Records[i].SortedHandovers() {
+		tp := protocol.TopicPartition{Topic: x.TopicName, Partition: x.Partition}
+		switch {
+		case x.From == nil || x.From.Name != stop.Who:
+		case x.To == nil:
+			waiting = addListed(waiting, tp.String())
+		default:
+			if move := q.findMove(stop, x.To.Name, tp); move != nil {
+				moves = append(moves, move)
+			}
+			list = addTakeover(list, x.To.Name, x.Resumed-stop.Event.At, tp.String())
 		}
-		name, at := nextOwner(q.w, eras[next:], o)
-		if name == "" {
-			waiting = addListed(waiting, o.TopicPartition.String())
-			continue
-		}
-		if h := q.findMove(stop, name, o.TopicPartition); h != nil {
-			at, moves = h.Event.At, append(moves, h)
-		}
-		list = addTakeover(list, name, at-stop.Event.At, o.TopicPartition.String())
 	}
 	if list == nil && waiting == "" {
 		return // the member had no partitions
@@ -139,18 +138,6 @@ func (q *query) explainMemberTakeover(stop *sim.HistoryEntry) {
 
 // maxMoves is the maximum number of partition moves that an answer lists individually.
 const maxMoves = 4
-
-// nextOwner returns the name of the next member that owned a partition, and the time of that assignment.
-func nextOwner(w *sim.World, eras []sim.Era, was sim.Owner) (name string, at protocol.Time) {
-	for i := range eras {
-		for _, o := range eras[i].Owners {
-			if o.TopicPartition == was.TopicPartition && o.Member != was.Member {
-				return w.MemberName(o.Member), eras[i].At
-			}
-		}
-	}
-	return "", 0
-}
 
 // findMove returns the first event in which a partition's new owner reported the offset where it starts reading.
 // It searches only the events after the parameter stop, and returns nil if it finds none.

@@ -10,13 +10,13 @@
 //	note 17                                 a sentence shown to the user, by its number
 //	verdict lost orders-0 5 billing         a ledger entry; the group is optional
 //	flight produce p1 orders-0 1200 1250    records in transit, with send and arrival time in ms; also fetch c1, replica 102
-//	exchange billing c1 join 1200 reply     a request to the coordinator, sent at 1200 ms; "reply" selects a response instead
-//	owned billing orders-0 2                the partition's owner in generation 2 of the group
+//	rebalance billing 3                     a rebalance of the group, by its number; without a number, the newest
 //
 // A name that contains spaces must be quoted.
 package why
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -87,14 +87,10 @@ func (a *Asker) Why(thing string) (answer string, err error) {
 		if p, ok := q.parsePlace(words[3]); ok {
 			q.explainFlight(words[1], words[2], p, protocol.Time(q.number(words[4])), protocol.Time(q.number(words[5])))
 		}
-	case "exchange":
-		q.explainExchange(words[1], words[2], words[3], protocol.Time(q.number(words[4])), words[5] == "reply")
-	case "owned":
-		if p, ok := q.parsePlace(words[2]); ok {
-			q.explainOwnership(words[1], p, int32(q.number(words[3])))
-		}
+	case "rebalance":
+		q.explainRebalance(words[1], int32(q.number(cmp.Or(words[2], "0"))))
 	default:
-		q.bad = texts.Say("why cannot explain {0}. Ask about a record, a partition, a place, a topic, a group, a member, a producer, a broker, a note, a verdict, a flight, an exchange, or who owned what.", texts.DoubleQuote(words[0]))
+		q.bad = texts.Say("why cannot explain {0}. Ask about a record, a partition, a place, a topic, a group, a member, a producer, a broker, a note, a verdict, a flight or a rebalance.", texts.DoubleQuote(words[0]))
 	}
 	if q.bad != "" {
 		return "", texts.Refusal(q.bad)

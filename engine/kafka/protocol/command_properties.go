@@ -20,10 +20,6 @@ type Facts struct {
 	// other commands, Engine.estimateGrowth estimates the memory needed.
 	Light bool
 
-	// Exchange is a short label for a member's request to its group coordinator: join, sync, heartbeat, commit,
-	// leave or offsets. It is empty for other commands.
-	Exchange string
-
 	// Right is the ACL permission that the session needs for the whole command. It comes from the table
 	// "Operations and Resources on Protocols" in Kafka's documentation. It is zero if the command needs no
 	// permission or checks each of its resources separately.
@@ -47,19 +43,8 @@ func onTxn(op, id string) Right            { return Right{Operation: op, Resourc
 func onCluster(op string) Right            { return Right{Operation: op, Resource: OnCluster, Name: ClusterName} }
 
 // member returns the facts of a request that a group member sends to its coordinator.
-func member(name, exchange, group string) Facts {
-	return Facts{Name: name, Participants: true, Coordinated: true, Group: group, Exchange: exchange, Right: onGroup(OpRead, group)}
-}
-
-// heartbeatExchange returns the short label (Facts.Exchange) for a KIP-848 heartbeat with the given member epoch.
-func heartbeatExchange(epoch int32) string {
-	switch {
-	case epoch == 0:
-		return "join"
-	case epoch < 0:
-		return "leave"
-	}
-	return "heartbeat"
+func member(name, group string) Facts {
+	return Facts{Name: name, Participants: true, Coordinated: true, Group: group, Right: onGroup(OpRead, group)}
 }
 
 // groups returns the facts of a request about a list of groups. The field Right stays zero, because the handler
@@ -109,22 +94,22 @@ func (c *DescribeConfigs) about() Facts {
 
 // Commands about groups.
 
-func (c *JoinGroup) about() Facts    { return member("JoinGroup", "join", c.Group) }
-func (c *SyncGroup) about() Facts    { return member("SyncGroup", "sync", c.Group) }
-func (c *Heartbeat) about() Facts    { return member("Heartbeat", "heartbeat", c.Group) }
-func (c *LeaveGroup) about() Facts   { return member("LeaveGroup", "leave", c.Group) }
-func (c *OffsetCommit) about() Facts { return member("OffsetCommit", "commit", c.Group) }
+func (c *JoinGroup) about() Facts    { return member("JoinGroup", c.Group) }
+func (c *SyncGroup) about() Facts    { return member("SyncGroup", c.Group) }
+func (c *Heartbeat) about() Facts    { return member("Heartbeat", c.Group) }
+func (c *LeaveGroup) about() Facts   { return member("LeaveGroup", c.Group) }
+func (c *OffsetCommit) about() Facts { return member("OffsetCommit", c.Group) }
 func (c *ConsumerGroupHeartbeat) about() Facts {
-	return member("ConsumerGroupHeartbeat", heartbeatExchange(c.Epoch), c.Group)
+	return member("ConsumerGroupHeartbeat", c.Group)
 }
 func (c *ShareGroupHeartbeat) about() Facts {
-	return member("ShareGroupHeartbeat", heartbeatExchange(c.Epoch), c.Group)
+	return member("ShareGroupHeartbeat", c.Group)
 }
 func (c *StreamsGroupHeartbeat) about() Facts {
-	return member("StreamsGroupHeartbeat", heartbeatExchange(c.Epoch), c.Group)
+	return member("StreamsGroupHeartbeat", c.Group)
 }
 func (c *OffsetFetch) about() Facts {
-	f := member("OffsetFetch", "offsets", c.Group)
+	f := member("OffsetFetch", c.Group)
 	f.Right.Operation = OpDescribe
 	return f
 }
@@ -184,7 +169,7 @@ func (c *AddOffsetsToTxn) about() Facts {
 	return Facts{Name: "AddOffsetsToTxn", Participants: true, Right: onTxn(OpWrite, c.TransactionalID)}
 }
 func (c *TxnOffsetCommit) about() Facts {
-	f := member("TxnOffsetCommit", "commit", c.Group)
+	f := member("TxnOffsetCommit", c.Group)
 	f.Right = onTxn(OpWrite, c.TransactionalID)
 	return f
 }

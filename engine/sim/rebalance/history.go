@@ -109,6 +109,7 @@ type History struct {
 	entries    int // spans and runs of all partitions, for Bytes
 	keys       int // keys of all members, for Bytes
 	partitions int
+	unreadMs   int64 // the finished pauses of all partitions
 }
 
 // Clone returns a copy that shares only data that never changes.

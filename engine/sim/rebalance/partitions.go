@@ -19,6 +19,14 @@ type Key struct {
 	Partition protocol.Partition
 }
 
+func (k Key) less(o Key) bool {
+	return k.Topic < o.Topic || k.Topic == o.Topic && k.Partition < o.Partition
+}
+
+func sortKeys(keys []Key) {
+	lists.SortBy(len(keys), func(i, j int) bool { return keys[i].less(keys[j]) }, func(i, j int) { keys[i], keys[j] = keys[j], keys[i] })
+}
+
 // Topic holds the history of a topic's partitions, by partition number.
 type Topic struct {
 	ID         protocol.TopicID
@@ -42,8 +50,9 @@ type Run struct {
 
 // Partition is the history of one partition.
 type Partition struct {
-	Owner protocol.MemberID // the member to which the coordinator has assigned it; 0: none
-	Spans []Span            // oldest first; never changed in place
+	Owner      protocol.MemberID // the member to which the coordinator has assigned it; 0: none
+	AssignedAt protocol.Offset   // the high watermark when the newest owner got it
+	Spans      []Span            // oldest first; never changed in place
 
 	holder    protocol.MemberID // the member that reads it, or did so until its process stopped
 	last      *Reader           // the newest reader
@@ -121,6 +130,19 @@ func (h *History) RemoveTopic(id protocol.TopicID) {
 	h.Topics = lists.RemoveAt(h.Topics, i)
 }
 
+// UnreadMs returns how long the partitions have had no reader since they first had one, summed over the partitions.
+func (h *History) UnreadMs(now protocol.Time) int64 {
+	ms := h.unreadMs
+	for i := range h.Topics {
+		for j := range h.Topics[i].Partitions {
+			if p := &h.Topics[i].Partitions[j]; len(p.Spans) > 0 && p.Span().Reader == nil {
+				ms += int64(now - p.Span().At)
+			}
+		}
+	}
+	return ms
+}
+
 // change calls do, which changes a partition, and keeps the count of unsettled partitions.
 func (h *History) change(p *Partition, do func()) {
 	was := p.isSettled()
@@ -142,7 +164,9 @@ func (h *History) eachHeld(m *member, visit func(k Key, p *Partition)) {
 }
 
 func (h *History) addSpan(p *Partition, s Span) {
-	s.At = max(s.At, p.Span().At)
+	if s.At = max(s.At, p.Span().At); len(p.Spans) > 0 && p.Span().Reader == nil {
+		h.unreadMs += int64(s.At - p.Span().At)
+	}
 	if len(p.Spans) == 2*spansKept {
 		p.Spans, h.entries = slices.Clone(p.Spans[spansKept:]), h.entries-spansKept
 	}

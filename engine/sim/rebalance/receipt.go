@@ -18,12 +18,15 @@ func (h *History) Receipt(r *Record) (title, detail string) {
 		return sentences(r.CauseText(), title), detail
 	}
 	title, more := h.outcome(r)
+	if r.isSwitch() {
+		return r.CauseText(), r.Protocol.Meaning()
+	}
 	return sentences(r.CauseText(), title), sentences(more, r.repeats(), h.pauses(r))
 }
 
 // CauseText returns the sentences that say what began a rebalance, such as "Lynx closed."
 func (r *Record) CauseText() (text string) {
-	if r.Switched && !slices.ContainsFunc(r.Causes, func(c Cause) bool { return c.Kind != Restarted }) {
+	if r.isSwitch() {
 		return texts.Say("The group changed its protocol to {0}.", r.Protocol.Name())
 	}
 	const maxSentences = 2
@@ -46,6 +49,19 @@ func (r *Record) CauseText() (text string) {
 		text = sentences(text, texts.Say("{0}.", causeLabel(kind, readers, r.MoreCauses)))
 	}
 	return text
+}
+
+// Label returns what began a rebalance in a few words, such as "Lynx closed".
+func (r *Record) Label() string {
+	if r.isSwitch() {
+		return r.Protocol.Name()
+	}
+	return r.Causes[0].Label()
+}
+
+// isSwitch reports whether the members only restarted to change the protocol.
+func (r *Record) isSwitch() bool {
+	return r.Switched && !slices.ContainsFunc(r.Causes, func(c Cause) bool { return c.Kind != Restarted })
 }
 
 // Label returns a cause in a few words, such as "Lynx closed".
@@ -99,7 +115,7 @@ func (h *History) progress(r *Record) (title, detail string) {
 				keys = append(keys, x.Key)
 			}
 		}
-		if slices.SortFunc(keys, compareKeys); len(keys) > 0 {
+		if sortKeys(keys); len(keys) > 0 {
 			title = texts.Say("Nobody reads {0}.", h.Partitions(keys, 0))
 		}
 		return title, c.waitText()
@@ -241,11 +257,11 @@ func (r *Record) repeats() string {
 	case !handed:
 		return ""
 	case again > 0 && by.From.Kind == Client:
-		return texts.Say("{0} had fetched more than it had committed, so the group fetched {1} again.", by.From.Name, records)
+		return texts.Say("{0} had fetched more than it had committed, so the group fetches {1} again.", by.From.Name, records)
 	case again > 0 && again >= missed:
-		return texts.Say("{0} had processed more than it had committed, so the group processed {1} twice.", by.From.Name, records)
+		return texts.Say("{0} had processed more than it had committed, so the group processes {1} twice.", by.From.Name, records)
 	case missed > 0:
-		return texts.Say("{0} had committed more than it had processed, so the group never processed {1}.", by.From.Name, records)
+		return texts.Say("{0} had committed more than it had processed, so the group never processes {1}.", by.From.Name, records)
 	case !known:
 		return texts.Say("No record was fetched again. A broker cannot see what a real client has processed.")
 	}
@@ -303,10 +319,3 @@ func isAbout(ms, longest int64) bool { return ms*10 >= longest*7 }
 // longWaitMs is the length of a round from which a receipt names the member that joined last. It is longer than
 // Kafka's default heartbeat interval.
 const longWaitMs = 3500
-
-func compareKeys(a, b Key) int {
-	if a.Topic != b.Topic {
-		return int(a.Topic) - int(b.Topic)
-	}
-	return int(a.Partition) - int(b.Partition)
-}

@@ -3,6 +3,7 @@ package rebalance
 import (
 	"slices"
 
+	"partita/engine/base/lists"
 	"partita/engine/base/size"
 	"partita/engine/kafka/protocol"
 )
@@ -105,7 +106,7 @@ func (x *Handover) UnreadAt(now protocol.Time) int64 {
 // SortedHandovers returns the hand-overs of a record by topic and partition.
 func (r *Record) SortedHandovers() []Handover {
 	list := slices.Clone(r.Handovers)
-	slices.SortFunc(list, func(a, b Handover) int { return compareKeys(a.Key, b.Key) })
+	lists.SortBy(len(list), func(i, j int) bool { return list[i].Key.less(list[j].Key) }, func(i, j int) { list[i], list[j] = list[j], list[i] })
 	return list
 }
 
@@ -274,6 +275,7 @@ func (h *History) addStep(c Cluster, s Step) {
 		r.MoreSteps++
 		return
 	}
+	sortKeys(s.Keys)
 	s.At, s.Rows, s.KeyCount, s.Keys = c.Now(), h.rows(c), len(s.Keys), slices.Clone(s.Keys[:min(len(s.Keys), MaxRows)])
 	if r.Protocol != Incremental && (s.Kind == StepJoin || s.Kind == StepTold) {
 		s.Joined, s.Members = h.joined, len(h.members)

@@ -67,7 +67,7 @@ func (h *History) actors(m *Moment) (who, parts string) {
 			readers = append(readers, s.Reader)
 		}
 	}
-	if slices.SortFunc(keys, compareKeys); len(keys) > 0 {
+	if sortKeys(keys); len(keys) > 0 {
 		parts = h.Partitions(keys, moreKeys)
 	}
 	return names(readers, more), parts
@@ -102,7 +102,7 @@ func (h *History) describe(r *Record, m *Moment) (title, detail string) {
 
 func (s *Step) commitText() string {
 	if s.Committed {
-		return texts.Say("It had committed its offsets first.")
+		return texts.Say("The offsets were committed first.")
 	}
 	return ""
 }
@@ -209,8 +209,6 @@ func (h *History) Request(r *Record, s *Step) string {
 		return texts.Say("epoch {0}", number(s.Generation))
 	case s.Kind == StepOffsets:
 		return "OffsetFetch"
-	case s.Kind == StepSync && s.Leader:
-		return texts.Say("SyncGroup, with the plan")
 	case s.Kind == StepSync:
 		return "SyncGroup"
 	case s.Kind == StepAssigned && s.KeyCount == 0:

@@ -121,10 +121,13 @@ func (h *History) Assign(c Cluster, member protocol.MemberID, keys []Key) {
 	if len(gains) > 0 && h.open() == nil {
 		h.begin(c, Cause{Kind: Other, At: c.Now()})
 	}
+	for _, k := range gains {
+		_, h.Partition(k).AssignedAt = c.Offsets(h.Group, k)
+	}
 	h.own(m, keys)
 	// A member of a classic group gets its partitions with the reply to its own SyncGroup.
 	if m.planned = true; m.synced {
-		h.addStep(c, Step{Kind: StepAssigned, Reader: m.reader, Keys: keys})
+		h.addStep(c, Step{Kind: StepAssigned, Reader: m.reader, Keys: h.owned(m)})
 	} else if len(gains) > 0 && h.Last().Protocol == Incremental {
 		h.addStep(c, Step{Kind: StepAssigned, Reader: m.reader, Keys: gains})
 	}

@@ -50,7 +50,7 @@ func names(readers []*Reader, more int) string {
 }
 
 // Partitions returns "partition 2", "partitions 2 and 3", or "orders-2" if the group reads several topics. The
-// parameter more is the number of further partitions.
+// keys are sorted. The parameter more is the number of further partitions.
 func (h *History) Partitions(keys []Key, more int) string {
 	items := make([]string, len(keys))
 	for i, k := range keys {
@@ -60,6 +60,8 @@ func (h *History) Partitions(keys []Key, more int) string {
 		}
 	}
 	switch n := len(keys) + more; {
+	case n > 3 && more == 0 && len(h.Topics) == 1 && int(keys[n-1].Partition-keys[0].Partition) == n-1:
+		return texts.Say("partitions {0} to {1}", items[0], items[n-1])
 	case n > maxListed:
 		return texts.Count(int64(n), "{0} partition", "{0} partitions")
 	case len(h.Topics) > 1:

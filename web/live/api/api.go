@@ -63,6 +63,7 @@ func Handler(rooms *host.Rooms, who func(r *http.Request) room.Visitor, real *Re
 	route("/api/rooms/{code}", http.MethodGet, h.room)
 	route("/api/rooms/{code}/topics", http.MethodGet, h.topics)
 	route("/api/rooms/{code}/groups/{group}", http.MethodGet, h.group)
+	route("/api/rooms/{code}/groups/{group}/rebalances", http.MethodGet, h.rebalances)
 	route("/api/rooms/{code}/script", http.MethodPost, h.script)
 	mux.HandleFunc("GET /api/rooms/{code}/run", h.run)
 	mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) {
@@ -177,9 +178,13 @@ func (h *handler) group(r *http.Request) (any, error) {
 		err = &problem{http.StatusUnprocessableEntity, "the data of this group's members is too large for one answer"}
 	}
 	if err == nil && !found {
-		err = &problem{http.StatusNotFound, "no group is called " + texts.Name(r.PathValue("group")) + " in room " + room.Code()}
+		err = noGroup(r, room.Code())
 	}
 	return view, err
+}
+
+func noGroup(r *http.Request, room string) error {
+	return &problem{http.StatusNotFound, "no group is called " + texts.Name(r.PathValue("group")) + " in room " + room}
 }
 
 // maxRows is the maximum number of rows in one response. A row is a group member, a partition assigned to a

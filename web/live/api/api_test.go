@@ -104,7 +104,7 @@ func TestShapes(t *testing.T) {
 		"/api/rooms/main": `causes,code,groups,groups.billing,groups.billing.generation,groups.billing.leader,groups.billing.members,groups.billing.name,` +
 			`groups.billing.partitions,groups.billing.protocol,groups.billing.protocolType,groups.billing.state,time,topics,` +
 			`topics.__consumer_offsets,topics.orders,verdict`,
-		"/api/rooms/main/topics":      `topics,topics.__consumer_offsets,topics.orders`,
+		"/api/rooms/main/topics":         `topics,topics.__consumer_offsets,topics.orders`,
 		"/api/rooms/main/groups/billing": `generation,leader,members,name,partitions,protocol,protocolType,state`,
 	} {
 		var answer map[string]any

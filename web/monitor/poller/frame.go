@@ -229,7 +229,6 @@ func (p *snapshot) addGroup(f *frame.Frame, in *group) {
 		}
 		f.Marks = append(f.Marks, mark)
 	}
-	addEras(f, &g, in.eras)
 	f.Groups = append(f.Groups, g)
 }
 
@@ -273,18 +272,6 @@ func (p *snapshot) formerOwner(g *group, at protocol.TopicPartition) string {
 		return was.name
 	}
 	return ""
-}
-
-func addEras(f *frame.Frame, g *frame.Group, eras []era) {
-	for i := range eras {
-		e := frame.Era{Epoch: eras[i].epoch, At: eras[i].at.UnixMilli()}
-		for j := range f.Logs {
-			at := protocol.TopicPartition{Topic: f.Topics[f.Logs[j].Topic].Name, Partition: protocol.Partition(f.Logs[j].Partition)}
-			has := eras[i].owners[at]
-			e.Cells = append(e.Cells, frame.EraCell{Log: uint16(j), Owner: has.name, Moved: i > 0 && eras[i-1].owners[at].id != has.id && eras[i-1].owners[at].id != ""})
-		}
-		g.Eras = append(g.Eras, e)
-	}
 }
 
 func topicIn(f *frame.Frame, name string) int {

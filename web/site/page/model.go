@@ -135,7 +135,7 @@ func playground(l i18n.Lang, entry string, frame *frame.Frame) PlaygroundView {
 // only the detail panels show, because the engine sends that data again before the user opens a panel.
 func encodeInitialFrame(fr *frame.Frame) string {
 	f := *fr
-	f.Notes, f.LastNote, f.Exchanges = nil, 0, nil
+	f.Notes, f.LastNote = nil, 0
 	f.Producers = slices.Clone(f.Producers)
 	for i := range f.Producers {
 		f.Producers[i].Lines = nil

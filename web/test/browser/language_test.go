@@ -225,7 +225,7 @@ func TestEmptyCluster(t *testing.T) {
 func TestKoreanRefusals(t *testing.T) {
 	t.Parallel()
 	koreanPlayground(t).checkErrorsInKorean("kafka-topics --list a", "kafka-nothing", "echo hello | jq", "kafka-console-producer --topic orders && echo done", "kcat -P", "seek 900d", "show script x", "fork go 7",
-		"why nothing here", "why note x", "why flight thrown p1 orders-0", "why member nobody c1", "why exchange billing c1 sing")
+		"why nothing here", "why note x", "why flight thrown p1 orders-0", "why member nobody c1", "why rebalance nobody")
 }
 
 // TestKoreanAnswers checks that the output of the commands "show" and "help" is in Korean, including the table

@@ -4,6 +4,7 @@ import type { Apps } from "../apps/apps.ts";
 import { safely } from "../common/error-boundary.ts";
 import { Commands } from "../console/commands.ts";
 import type { DrawerName } from "../drawers/drawers.ts";
+import type { GroupPage } from "../group/group-page.ts";
 import type { Helps } from "../helps/what-helps.ts";
 import type { PartitaCompare } from "../run/compare.ts";
 import { Runs } from "../run/runs.ts";
@@ -67,11 +68,12 @@ export class PartitaApp extends StageHost {
   @state() notes: Note[] = [];
   @state() private drawn = false;
   @state() private spot = ""; // describes the keyboard focus on the stage, for screen readers
-  @state() private standing: number = Standing.owner;
-  // Renders the projector view; null while that view is off.
-  @state() private large: typeof import("./projector.ts").projector | null = null;
+  @state() standing: number = Standing.owner;
+  @state() private group: GroupPage | null = null; // null while the stage shows the records by key
+  private isProjected = false;
   helps: Helps | null = null; // the view "What helps?"; null until the view first opens
   private apps: Apps | null = null; // the view of applications; null until the server has recognized one
+  private loading: Promise<void> | null = null; // the Group view, if the page begins with it
   private version = 0;
   private start = new StartMarks();
   private runs = new Runs(this);
@@ -111,10 +113,25 @@ export class PartitaApp extends StageHost {
     return this;
   }
 
-  /** Turns the projector view on or off according to the URL hash, so that the view can be linked to. */
-  private syncProjector = async (): Promise<void> => {
-    this.large = location.hash.startsWith("#projector") ? (await import("./projector.ts")).projector : null;
-    this.requestUpdate(); // the hash also shows or hides the join column
+  /** Shows the Group view or the Records view. The address keeps the choice, unless the page began with it. */
+  showView = async (view: "group" | "records", keeps = true): Promise<void> => {
+    const loaded = view === "group" ? await import("../group/group-page.ts") : null;
+    this.group = loaded && (this.group ?? new loaded.GroupPage(this));
+    this.classList.toggle("by-group", view === "group");
+    if (keeps) history.replaceState(history.state, "", `?view=${view}${location.hash}`);
+  };
+
+  /**
+   * Follows the URL hash of a live room. #projector fills the screen with the Group view. #start asks for records and
+   * consumers, which the room adds only if nobody uses it.
+   */
+  private followHash = async (): Promise<void> => {
+    this.isProjected = location.hash.startsWith("#projector");
+    if (this.isProjected) await this.showView("group", false);
+    await this.group?.project(this.isProjected);
+    if (location.hash !== "#start" || this.session?.state.kind !== "open") return;
+    history.replaceState(history.state, "", location.pathname + location.search);
+    if (!this.guest) await this.commands.quietly("room open");
   };
 
   override connectedCallback(): void {
@@ -122,8 +139,10 @@ export class PartitaApp extends StageHost {
     addEventListener("unhandledrejection", this.banner.handleFailedImport);
     addEventListener("keydown", this.escape);
     // The user can open another link in the same tab. A link must not replace the cluster of a lesson or a night.
-    if (!this.taught) addEventListener("hashchange", this.live ? this.syncProjector : this.openShared);
-    if (this.live) void this.syncProjector();
+    if (!this.taught) addEventListener("hashchange", this.live ? this.followHash : this.openShared);
+    const view = new URLSearchParams(location.search).get("view");
+    const isGroup = view ? view === "group" : this.live;
+    if (isGroup && !this.taught) this.loading = this.showView("group", false);
     this.commands.onwhy = (question) => void this.opened.ask(question, false, false);
     this.commands.onchange = () => {
       this.version++;
@@ -141,7 +160,7 @@ export class PartitaApp extends StageHost {
     super.disconnectedCallback();
     removeEventListener("unhandledrejection", this.banner.handleFailedImport);
     removeEventListener("keydown", this.escape);
-    removeEventListener("hashchange", this.live ? this.syncProjector : this.openShared);
+    removeEventListener("hashchange", this.live ? this.followHash : this.openShared);
     this.session?.close();
     this.session = null;
   }
@@ -169,7 +188,7 @@ export class PartitaApp extends StageHost {
   private open(): void {
     const toured = this.getAttribute("tour");
     if (this.live)
-      void import("../source/socket-source.ts").then(({ SocketSource }) =>
+      void Promise.all([import("../source/socket-source.ts"), this.loading]).then(([{ SocketSource }]) =>
         this.begin(() => new SocketSource(this.room)),
       );
     else if (toured && !("whole" in document.documentElement.dataset))
@@ -203,7 +222,10 @@ export class PartitaApp extends StageHost {
     this.opened.selected = null;
     this.banner.setLinkState(session.state);
     session.onstate = (link) => this.banner.setLinkState(link);
-    session.onstanding = (standing) => (this.standing = standing);
+    session.onstanding = (standing) => {
+      this.standing = standing;
+      if (this.live) void this.followHash();
+    };
     session.onerror = (text) => this.warn(text);
     session.onnotes = (news) => this.appendNotes(news);
     session.onbeside = (frame, fresh) =>
@@ -235,10 +257,11 @@ export class PartitaApp extends StageHost {
     }
     if (frame.apps > 0 && !this.apps)
       void import("../apps/apps.ts").then(({ Apps }) => (this.apps ??= new Apps(this)));
-    if (!this.large && !this.apps?.covers) this.stage.draw(frame, fresh);
-    this.start.note(frame, this.stage);
+    const stage = this.querySelector("partita-stage") && this.stage;
+    if (!this.apps?.covers) stage?.draw(frame, fresh);
+    this.start.note(frame, stage?.moves ?? false);
     // Render together with the stage's texts, so that the headline and the cards show the numbers of one frame.
-    const stageWrote = !this.large && this.stage.textThrottle.at >= now;
+    const stageWrote = stage ? stage.textThrottle.at >= now : fresh && this.group?.draw(frame) === true;
     if (fresh && this.textThrottle.due(stageWrote)) {
       this.requestUpdate();
       if (this.taught) this.dispatchEvent(new CustomEvent("frame", { detail: frame }));
@@ -296,7 +319,7 @@ export class PartitaApp extends StageHost {
 
   private escape = (event: KeyboardEvent): void => {
     if (event.key !== "Escape" || event.defaultPrevented || document.querySelector("dialog[open]")) return;
-    if (this.large) location.hash = "";
+    if (this.isProjected) location.hash = "";
     else if (this.helps?.isOpen) this.helps.close();
     else this.opened.escape(event);
   };
@@ -304,12 +327,13 @@ export class PartitaApp extends StageHost {
   protected override willUpdate(): void {
     if (this.frame) this.tour?.update(this.frame);
     if (!this.watching && this.frame?.logs.length === 0) this.showTopic(""); // the chosen topic was deleted
+    this.classList.toggle("live", this.live);
     if (this.session) this.classList.toggle("touring", Boolean(this.tour?.view));
   }
 
   protected override updated(): void {
     const drawer = this.querySelector<HTMLElement>(".stages > .drawer:not(.beside, .over)");
-    if (this.drawn)
+    if (this.drawn && !this.group)
       this.stage.covered = drawer ? drawer.offsetWidth + besideDrawer - this.stage.offsetLeft : 0;
     drawRunBar({
       live: this.live,
@@ -318,7 +342,7 @@ export class PartitaApp extends StageHost {
       room: this.room,
       frame: this.frame,
       standing: this.standing,
-      large: this.large !== null,
+      showGroup: this.group ? null : () => void this.showView("group"),
       console: this.opened.console,
       copied: this.runs.copied,
       turnConsole: this.opened.turnConsole,
@@ -328,7 +352,11 @@ export class PartitaApp extends StageHost {
     });
   }
 
-  private more = (): Promise<void> => this.runs.more((name) => void this.opened.show(name));
+  private more = (): Promise<void> =>
+    this.runs.more((name) => void (name === "group" ? this.showView(name) : this.opened.show(name)));
+
+  /** Opens the answer to a "why" question. */
+  ask = (question: string): void => void this.opened.ask(question);
 
   /** Renders the comparison run next to this run, if a comparison is active. */
   private beside(frame: Frame | null): TemplateResult | typeof nothing {
@@ -347,7 +375,7 @@ export class PartitaApp extends StageHost {
   private toggle = (): unknown => !this.live && this.commands.run(this.frame?.paused ? "play" : "pause");
 
   /** Renders the area below the stage: the console, the action row, or the search bar for a real cluster. */
-  private below(frame: Frame | null): TemplateResult {
+  private below(frame: Frame | null): TemplateResult | typeof nothing {
     if (this.tour?.view) return this.tour.controls();
     const console =
       this.opened.console || this.keepsConsole
@@ -358,11 +386,23 @@ export class PartitaApp extends StageHost {
       void import("./real-cluster.ts");
       return html`<partita-watch .session=${this.session} .frame=${frame} .console=${console}></partita-watch>`;
     }
+    if (this.group) return console ?? nothing;
     return (
       console ??
       this.actions?.(this, (line) => void this.run(line)) ??
       html`<section class="actions"></section>`
     );
+  }
+
+  /** Renders the Records view. */
+  private records(frame: Frame | null): TemplateResult {
+    const { opened, tour } = this;
+    return html`<partita-stage .simple=${tour?.view ?? null} .selected=${opened.selectionIn(false)} .low=${opened.low(frame)} .act=${this.act}
+      .same=${this.same} .watching=${this.watching} .showTopic=${this.watching ? null : this.showTopic}
+      .explains=${!tour && (frame?.headline.seq ?? 0) === 0 && !this.watching}
+      @pick=${(e: CustomEvent<Thing>) => opened.pickIn(false)(e.detail)} @say=${this.say} @toggle-play=${this.toggle}
+      @line=${(e: CustomEvent<string>) => void this.run(e.detail)}
+      @refused=${(e: CustomEvent<string>) => this.warn(e.detail)} @arranged=${this.arranged}></partita-stage>`;
   }
 
   protected override render(): TemplateResult | typeof nothing {
@@ -372,44 +412,24 @@ export class PartitaApp extends StageHost {
     const topLine =
       tour?.headline() ??
       this.apps?.headline() ??
+      (frame && !this.helps?.isOpen ? this.group?.headline(frame) : null) ??
       safely(() =>
-        headline(
-          frame,
-          live,
-          (question) => void opened.ask(question),
-          this.runs.before ? this.runs.goBack : null,
-          this.offerHelps(frame),
-        ),
+        headline(frame, live, this.ask, this.runs.before ? this.runs.goBack : null, this.offerHelps(frame)),
       );
-    const projectorView =
-      this.large && frame
-        ? this.large(frame, {
-            room: this.room,
-            others: this.getAttribute("others") ?? "",
-            standing: this.standing,
-            link: this.banner.link,
-            run: this.guest ? null : (line) => void this.run(line),
-          })
-        : nothing;
     return html`
       ${banner}
       ${this.apps?.tabs()}
       ${topLine}
       ${this.helps?.render()}
       ${this.taught ? nothing : goals(frame)}
-      <div class="stages ${frame?.compared ? "two" : ""}">
-        <partita-stage .simple=${tour?.view ?? null} .selected=${opened.selectionIn(false)} .low=${opened.low(frame)} .act=${this.act}
-          .same=${this.same} .watching=${this.watching} .showTopic=${this.watching ? null : this.showTopic}
-          .explains=${!tour && (frame?.headline.seq ?? 0) === 0 && !this.watching}
-          @pick=${(e: CustomEvent<Thing>) => opened.pickIn(false)(e.detail)} @say=${this.say} @toggle-play=${this.toggle}
-          @line=${(e: CustomEvent<string>) => void this.run(e.detail)}
-          @refused=${(e: CustomEvent<string>) => this.warn(e.detail)} @arranged=${this.arranged}></partita-stage>
-        ${this.beside(frame)}
+      <div class="stages ${frame?.compared && !this.group ? "two" : ""}">
+        ${this.group?.picture() ?? this.records(frame)}
+        ${this.group ? nothing : this.beside(frame)}
         ${this.apps?.picture()}
         ${safely(() => opened.content(frame))}
       </div>
       ${safely(() => this.below(frame))}
-      ${projectorView}
+      ${this.group?.join()}
       <partita-transport .commands=${this.commands} .spot=${this.spot || (tour?.spoken ?? "")} .notes=${tour?.view ? noNotes : this.notes}
         .live=${live} .paused=${frame?.paused ?? false} .speed=${frame?.speed ?? 1000} .time=${frame?.time ?? 0}></partita-transport>
       ${tour?.view ? tour.exit() : nothing}`;

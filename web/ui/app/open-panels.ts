@@ -127,7 +127,7 @@ export class Opened {
   }
 
   /** The stage that contains the selected object. */
-  private get stage(): PartitaStage {
+  private get stage(): PartitaStage | null {
     const other = this.elsewhere
       ? this.page.querySelector<PartitaStage>("partita-compare partita-stage")
       : null;
@@ -170,18 +170,6 @@ export class Opened {
     await this.about(question, elsewhere, focus);
   }
 
-  /**
-   * Answers a question from a drawer. The rebalances and coordinator drawers must stay visible, so they show the
-   * answer below their content.
-   */
-  private async askBelow(question: string): Promise<void> {
-    if (this.drawer !== "rebalances" && this.drawer !== "coordinator")
-      return this.ask(question, this.elsewhere);
-    await import("../drawers/why.ts");
-    this.asked = question;
-    this.page.requestUpdate();
-  }
-
   private async about(asked: string | Thing, elsewhere: boolean, focus: boolean): Promise<void> {
     this.elsewhere = elsewhere;
     this.asked = asked;
@@ -212,12 +200,6 @@ export class Opened {
     await this.show("");
   };
 
-  /** Pauses the run and seeks to the given time. */
-  private async go(ms: number, paused: boolean): Promise<void> {
-    if (!paused) await this.page.commands.run("pause");
-    await this.page.commands.quietly(`seek ${Math.round(ms)}ms`);
-  }
-
   /** Renders the open drawer. `frame` belongs to the main run, not the comparison run. */
   content(frame: Frame | null): TemplateResult | typeof nothing {
     if (!this.drawer || !this.drawers || !frame) return nothing;
@@ -228,11 +210,9 @@ export class Opened {
       guest: page.guest,
       watching: page.watching,
       selected,
-      group: selected && "group" in selected ? selected.group : "",
       run: page.guest ? null : (line) => void page.run(other ? `other ${line}` : line),
       pick: this.pickIn(other !== null && other !== undefined),
-      ask: (question) => void this.askBelow(question),
-      go: (ms) => void this.go(ms, frame.paused),
+      ask: (question) => void this.ask(question, this.elsewhere),
       close: () => void this.show(""),
       why: asked
         ? html`<partita-why .commands=${page.commands} .question=${typeof asked === "string" ? asked : this.drawers.questionOf(asked)}
@@ -243,7 +223,7 @@ export class Opened {
       aim: page.aim,
       wanted: this.wanted,
       compare: page.live || page.taught || frame.compared ? null : (setting) => void this.compare(setting),
-      place: this.drawer === "about" ? this.stage.beside(selected) : null,
+      place: this.drawer === "about" ? (this.stage?.beside(selected) ?? null) : null,
       over: this.drawer !== "about" || !frame.compared ? "" : this.elsewhere ? "over" : "over right",
     });
   }

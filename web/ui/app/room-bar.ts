@@ -9,14 +9,14 @@ import type { BarOfRun } from "./run-bar.ts";
  * Renders a live room's part of the top bar: the room's name, the user's role, a link to join as a consumer, and a
  * link to the projector view.
  */
-export function ofRoom({ room, frame, standing, large }: BarOfRun): TemplateResult {
+export function ofRoom({ room, frame, standing, showGroup }: BarOfRun): TemplateResult {
   const guest = standing === Standing.participant;
   const where = inTabs()
     ? html`<span title=${words.aboutTabs}>${words.roomOfTabs}</span>`
     : html`${words.roomNamed} <b>${room}</b>`;
   const asksName = guest || standing === Standing.watcher || !frame; // before the first frame the role is not known
   const seat = hasSeats()
-    ? html`<a class="button primary" href=${seatPage() + (asksName ? "?name=" : "")} target="_blank">${words.takeSeat}</a>`
+    ? html`<a class="button ${showGroup ? "primary" : "bare"}" href=${seatPage() + (asksName ? "?name=" : "")} target="_blank">${words.takeSeat}</a>`
     : nothing;
   if (standing === Standing.watcher)
     return html`<span class="room-pill" title=${words.aboutWatched}>${words.watched}</span>${seat}`;
@@ -34,7 +34,7 @@ export function ofRoom({ room, frame, standing, large }: BarOfRun): TemplateResu
       : nothing;
   return html`<span class="room-pill ${inTabs() ? "wide" : ""}">${where}${audience}</span>
         ${roleLink}
-        <a class="button bare wide" data-key="p" href=${large ? "#" : "#projector"} title=${words.forAClass}>${words.projector}</a>
+        <a class="button bare wide" data-key="p" href="#projector" title=${words.forAClass}>${words.projector}</a>
         ${remoteButton}
         ${seat}`;
 }

@@ -11,7 +11,7 @@ export interface BarOfRun {
   room: string;
   frame: Frame | null;
   standing: number;
-  large: boolean; // the projector view is on
+  showGroup: (() => void) | null; // null while the Group view is shown
   console: boolean; // the console is open
   copied: boolean; // a link to the run is in the clipboard
   turnConsole(): void;

@@ -8,7 +8,7 @@ export class StartMarks {
   private first = -1; // time of the first frame
   moved = false; // whether anything on the stage has moved yet
 
-  note(frame: Frame, stage: { moves: boolean }): void {
+  note(frame: Frame, moves: boolean): void {
     if (this.first === Infinity) return;
     if (this.first < 0) {
       this.first = frame.time;
@@ -16,7 +16,7 @@ export class StartMarks {
       return;
     }
     const later = frame.time > this.first;
-    if (!this.moved && (later || stage.moves)) {
+    if (!this.moved && (later || moves)) {
       this.moved = true;
       performance.mark("partita-moving");
     }

@@ -28,7 +28,6 @@ function about(
     run: (line) => ran.push(line),
     watching: false,
     ask: none,
-    go: none,
     close: none,
     aim: "",
     why: nothing,

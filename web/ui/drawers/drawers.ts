@@ -25,24 +25,12 @@ export { questionOf } from "../stage/why-question.ts";
 // A drawer is a panel that opens on demand over the oldest records of the stage. The newest records and their
 // consumers stay visible. Only one drawer is open at a time. A drawer's code is loaded when it is first opened.
 
-export const drawerNames = [
-  "about",
-  "ledger",
-  "settings",
-  "add",
-  "rebalances",
-  "coordinator",
-  "describe",
-  "tables",
-  "sentences",
-] as const;
+export const drawerNames = ["about", "ledger", "settings", "add", "describe", "tables", "sentences"] as const;
 export type DrawerName = (typeof drawerNames)[number];
 
 const parts: Partial<Record<DrawerName, () => Promise<unknown>>> = {
   settings: () => import("./settings.ts"),
   add: () => import("./forms.ts"),
-  rebalances: () => import("./rebalances.ts"),
-  coordinator: () => import("./coordinator-swimlane.ts"),
   describe: () => import("./describe.ts"),
   tables: async () => void (tables = (await import("./tables.ts")).tables),
 };
@@ -56,13 +44,11 @@ export interface DrawerEvents {
   commands: Commands;
   // True if the user is only allowed to watch, join as a consumer and send records.
   guest: boolean;
-  group: string; // the selected group, or the group of the selected member
   selected: Thing | null;
   pick(thing: Thing | null): void;
   run: ((line: string) => void) | null; // runs a script line; null for a guest
   watching: boolean; // true for a real cluster, which is read-only
   ask(question: string): void;
-  go(ms: number): void;
   close(): void;
   aim: string; // the lesson's task, repeated here because on a phone the drawer covers the lesson text
   why: TemplateResult | typeof nothing;
@@ -82,8 +68,7 @@ export function drawer(name: DrawerName, frame: Frame, e: DrawerEvents): Templat
   const title = record && describe(frame, record)[0];
   const aimText = e.aim && name !== "about" ? html`<p class="aim">${e.aim}</p>` : nothing;
   return html`<aside class="drawer ${name} ${record ? "record" : ""} ${place ? "beside" : e.over}"
-    aria-label=${names[name]} .style=${place ? besideStyle(place) : ""}
-      @go=${(event: CustomEvent<number>) => e.go(event.detail)} @ask=${(event: CustomEvent<string>) => e.ask(event.detail)}>
+    aria-label=${names[name]} .style=${place ? besideStyle(place) : ""}>
     <header><h2>${title ?? names[name]}</h2>
     <button type="button" class="quiet" aria-label=${words.close} @click=${() => e.close()}>${panelIcons.close()}</button></header>
     <div class="drawer-body" tabindex="0" role="group" aria-label=${names[name]}>${aimText}${body(name, frame, e)}</div></aside>`;
@@ -117,10 +102,6 @@ function body(name: DrawerName, frame: Frame, e: DrawerEvents): TemplateResult |
         .frame=${frame} .guest=${e.guest} .wanted=${e.wanted} .compare=${e.compare}></partita-settings>`;
     case "add":
       return html`<partita-forms class="panel" .frame=${frame} .commands=${e.commands} .guest=${e.guest}></partita-forms>`;
-    case "rebalances":
-      return html`<partita-ribbon .frame=${frame} .group=${e.group} .asks=${!e.watching}></partita-ribbon>${e.why}`;
-    case "coordinator":
-      return html`<partita-lane .frame=${frame} .group=${e.group}></partita-lane>${e.why}`;
     case "describe":
       return html`<partita-describe .commands=${e.commands} .frame=${frame} .time=${frame.time}></partita-describe>`;
     case "tables":

@@ -6,8 +6,6 @@ export const words = {
   ledger: say("What happened to every record"),
   settings: say("Settings"),
   add: say("Add something"),
-  rebalances: say("Rebalances"),
-  coordinator: say("Requests to the coordinator"),
   describe: say("Describe, live"),
   tables: say("The stage as tables"),
   sentences: say("Everything that happened"),

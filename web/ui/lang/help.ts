@@ -42,7 +42,7 @@ export const words = {
     cards: say("to the next or the last one"),
     lastCard: say("to the first or the last of these"),
     card: say("select it: what it is doing, and why"),
-    tabs: say("to the next or the last tab, or arrow of the coordinator"),
+    tabs: say("to the next or the last tab, or step of a replay"),
     history: say("earlier and later lines"),
     send: say("run the line"),
   },

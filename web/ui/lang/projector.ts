@@ -2,23 +2,13 @@ import { say } from "./lang.ts";
 
 /** Texts for the projector view of a live room. */
 export const words = {
-  projector: say("The room, for a projector"),
-  nobody: say("nobody|projector"),
-  silent: (seconds: number) => say("silent, {0} s left", seconds),
-  lag: (records: number) => say("lag {0}", records),
-  without: (partitions: number, members: number) =>
-    members > partitions
-      ? say("{0} partitions for {1} members: none left for", partitions, members)
-      : say("Without a partition:"),
-  members: (n: number) => (n === 1 ? say("1 member") : say("{0} members", n)),
   back: say("Back to the room"),
   askClass: say("Ask the class a question"),
-  andMore: (n: number) => say("and {0} others", n),
   lookAt: (name: string) => say("Look here: {0}", name),
   doorClosed: say("The door is closed"),
   onlySeated: say("Only people who have a seat can take part."),
-  joinShort: say("Join"),
-  close: say("Close"),
+  showCode: say("QR code"),
+  hideCode: say("Hide the QR code"),
 
   // Texts that explain how to join the room.
   join: say("Join with your phone"),

@@ -23,6 +23,8 @@ export const words = {
   eventsHint: say("A table with tabs between its columns, for a spreadsheet."),
   askClass: say("Ask the class a question"),
   askClassHint: say("A lesson for everybody in the room, with votes"),
+  group: say("The group and its rebalances"),
+  groupHint: say("Who reads what, and who took over from which offset."),
   compare: say("Compare two runs"),
   compareHint: say("Side by side, with one setting changed."),
   brokers: say("Begin again with three brokers"),

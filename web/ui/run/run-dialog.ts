@@ -21,7 +21,7 @@ export interface RunDialogHost {
   guest: boolean; // true for a guest of a live room, who has fewer rights than a presenter
   // True for a real cluster. It has no settings to change and no counts of lost or duplicated records.
   watching: boolean;
-  show(drawer: DrawerName): void;
+  show(part: DrawerName | "group"): void;
   stage(): Element;
   /** Runs a line without a console entry and returns its output. Rejects with the line's error. */
   ask(line: string): Promise<string>;
@@ -44,7 +44,7 @@ consumer add c2 group=billing topics=orders group.protocol=consumer process=150m
 advance 12s`;
 
 /** The drawers that work only for a simulated cluster. A real cluster lacks their data or does not accept changes. */
-const ofOwnClusters: DrawerName[] = ["ledger", "settings", "add", "coordinator"];
+const ofOwnClusters: DrawerName[] = ["ledger", "settings", "add"];
 
 /** The drawers in which the user changes the cluster. */
 const toTry: DrawerName[] = ["add", "settings"];
@@ -106,7 +106,7 @@ function content(host: RunDialogHost): TemplateResult {
             ${drawers(toTry)}`,
           )
     }
-    ${part(words.look, drawers(drawerNames.filter((name) => name !== "about" && !toTry.includes(name))))}
+    ${part(words.look, [one("group", words.group, () => host.show("group"), words.groupHint), ...drawers(drawerNames.filter((name) => name !== "about" && !toTry.includes(name)))])}
     ${part(
       words.take,
       html`${own(html`

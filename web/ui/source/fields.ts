@@ -110,19 +110,6 @@ export const readMember = (r: FieldReader): frame.Member => ({
   problem: r.text(),
 });
 
-export const readEraCell = (r: FieldReader): frame.EraCell => ({
-  log: r.u16(),
-  owner: r.text(),
-  moved: r.flag(),
-  paused: r.i32(),
-});
-
-export const readEra = (r: FieldReader): frame.Era => ({
-  epoch: r.i32(),
-  at: r.number(),
-  cells: r.list(readEraCell),
-});
-
 export const readGroup = (r: FieldReader): frame.Group => ({
   name: r.text(),
   state: r.text(),
@@ -138,7 +125,6 @@ export const readGroup = (r: FieldReader): frame.Group => ({
   disorder: r.number(),
   effects: r.number(),
   repeats: r.number(),
-  eras: r.list(readEra),
 });
 
 export const readMark = (r: FieldReader): frame.Mark => ({
@@ -197,17 +183,6 @@ export const readLedger = (r: FieldReader): frame.Ledger => ({
   doubts: r.list(() => r.text()),
 });
 
-export const readExchange = (r: FieldReader): frame.Exchange => ({
-  client: r.text(),
-  group: r.text(),
-  what: r.text(),
-  reply: r.flag(),
-  code: r.text(),
-  sent: r.number(),
-  due: r.number(),
-  broker: r.i32(),
-});
-
 export const readDifference = (r: FieldReader): frame.Difference => ({
   name: r.text(),
   here: r.number(),
@@ -256,6 +231,70 @@ export const readMetric = (r: FieldReader): frame.Metric => ({
   values: r.list(() => r.number()),
 });
 
+export const readNamed = (r: FieldReader): frame.Named => ({
+  name: r.text(),
+  color: r.u8(),
+});
+
+export const readShape = (r: FieldReader): frame.Shape => ({
+  id: r.text(),
+  layer: r.text(),
+  form: r.u8() as frame.Form,
+  look: r.u8() as frame.Look,
+  color: r.u8(),
+  under: r.u8(),
+  x: r.i32(),
+  y: r.i32(),
+  w: r.i32(),
+  h: r.i32(),
+  shift: r.i32(),
+  text: r.text(),
+});
+
+export const readAction = (r: FieldReader): frame.Action => ({
+  kind: r.u8() as frame.ActionKind,
+  label: r.text(),
+  hint: r.text(),
+  value: r.text(),
+  next: r.text(),
+  chosen: r.flag(),
+});
+
+export const readControl = (r: FieldReader): frame.Control => ({
+  id: r.text(),
+  icon: r.text(),
+  onColor: r.flag(),
+  label: r.text(),
+  x: r.i32(),
+  y: r.i32(),
+  w: r.i32(),
+  h: r.i32(),
+  actions: r.list(readAction),
+});
+
+export const readStage = (r: FieldReader): frame.Stage => ({
+  width: r.i32(),
+  height: r.i32(),
+  group: r.text(),
+  title: r.text(),
+  detail: r.text(),
+  why: r.text(),
+  names: r.list(readNamed),
+  topic: r.text(),
+  caption: r.text(),
+  legend: r.list(readShape),
+  summary: r.text(),
+  shapes: r.list(readShape),
+  controls: r.list(readControl),
+  actions: r.list(readAction),
+  more: r.list(readAction),
+  switch: r.list(readAction),
+  switchLabel: r.text(),
+  rebalance: r.i32(),
+  step: r.i32(),
+  steps: r.i32(),
+});
+
 export const readFrame = (r: FieldReader): frame.Frame => ({
   room: r.text(),
   live: r.flag(),
@@ -277,7 +316,6 @@ export const readFrame = (r: FieldReader): frame.Frame => ({
   notes: r.list(readNote),
   lastNote: r.number(),
   ledger: readLedger(r),
-  exchanges: r.list(readExchange),
   compared: r.text(),
   figures: r.list(readDifference),
   headline: readHeadline(r),
@@ -287,6 +325,7 @@ export const readFrame = (r: FieldReader): frame.Frame => ({
   goals: r.list(readGoal),
   metrics: r.list(readMetric),
   well: r.number(),
+  stage: readStage(r),
 });
 
 export const readSeatPart = (r: FieldReader): frame.SeatPart => ({

@@ -20,6 +20,7 @@ import type { Source, SourceState } from "./source.ts";
 export interface View {
   cells: number;
   topic: string;
+  layout?: string; // asks for the Group view; see View in engine/explain/stage
 }
 
 /** The room's response to a query. */
@@ -118,7 +119,7 @@ export class Session {
   look(): Promise<Frame> {
     return new Promise((resolve) => {
       this.looks.push(resolve);
-      this.source.send(pullPacket(this.view.cells, this.view.topic));
+      this.sendPull();
     });
   }
 
@@ -151,13 +152,18 @@ export class Session {
     this.onstate(state);
   }
 
+  private sendPull(): void {
+    const { cells, topic, layout } = this.view;
+    this.source.send(pullPacket(cells, layout ? `${topic}\n${layout}` : topic));
+  }
+
   private pull(): void {
     if (this.pulled || this.state.kind !== "open") return;
     const now = performance.now();
     if (this.frame?.paused && now - this.pulledAt < restMs) return;
     this.pulled = true;
     this.pulledAt = now;
-    this.source.send(pullPacket(this.view.cells, this.view.topic));
+    this.sendPull();
     if (this.frame?.compared) this.source.send(comparisonPacket());
   }
 

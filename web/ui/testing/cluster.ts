@@ -71,9 +71,7 @@ export function cluster(): Frame {
     topics: [{ ...frame.topics[0]!, name: "orders", partitions: 2, inView: true }],
     producers: [],
     logs: [0, 1].map((partition) => ({ ...log, partition, cells: cells() })),
-    groups: [
-      { ...frame.groups[0]!, name: "billing", kind: "Consumer", lag: 6, members: [member()], eras: [] },
-    ],
+    groups: [{ ...frame.groups[0]!, name: "billing", kind: "Consumer", lag: 6, members: [member()] }],
     marks: [
       {
         ...frame.marks[0]!,

@@ -1,0 +1,240 @@
+package stage
+
+import (
+	"slices"
+	"strings"
+
+	"partita/engine/base/texts"
+	"partita/engine/explain/frame"
+	"partita/engine/sim/rebalance"
+)
+
+// This file chooses the buttons and the menus. Each story is a script line, so the console can tell it too.
+
+// The times for a record that "Be slow" and its reverse set. A live room's max.poll.interval.ms is 10 s.
+const slowProcess, quickProcess = "process=20s", "process=100ms"
+
+// maxAdded is the largest number of consumers that one button adds.
+const maxAdded = 12
+
+func run(label, hint string, words ...string) frame.Action {
+	return frame.Action{Kind: frame.ActionRun, Label: label, Hint: hint, Value: strings.Join(words, " ")}
+}
+
+// line returns the script line that applies a verb to a simulated consumer or a tab.
+func line(verb string, r *rebalance.Reader) string {
+	if r.Kind == rebalance.Tab {
+		return "seat " + verb + " " + texts.Quote(r.Name)
+	}
+	return "consumer " + strings.Replace(verb, "close", "leave", 1) + " " + texts.Quote(r.Name)
+}
+
+// canCommand reports whether script lines reach a window's consumer. A tab must still be open.
+func (l *layout) canCommand(w *window) bool {
+	switch {
+	case l.ReadOnly || w.who == nil || w.reader.Kind == rebalance.Client:
+		return false
+	case w.reader.Kind == rebalance.Tab:
+		return l.HasTab != nil && l.HasTab(w.reader.Name)
+	}
+	return l.HasConsumer != nil && l.HasConsumer(w.reader.Name)
+}
+
+func (l *layout) closeAction(w *window) (a frame.Action, ok bool) {
+	return run(texts.Say("Close {0}", w.reader.Name), texts.Say("It commits its work, and tells the coordinator that it leaves."), line("close", w.reader)), l.canCommand(w) && w.isRunning()
+}
+
+func crashAction(w *window) frame.Action {
+	return run(texts.Say("Crash {0}", w.reader.Name), texts.Say("Its process ends at once. It commits nothing, and tells nobody."), line("crash", w.reader))
+}
+
+// reviveAction returns the action that makes a stopped or slow consumer run again.
+func (l *layout) reviveAction(w *window) (a frame.Action, ok bool) {
+	if w.who == nil || l.ReadOnly {
+		return a, false
+	}
+	name := w.reader.Name
+	if i := slices.IndexFunc(l.group.Members, func(m frame.Member) bool { return m.Name == name && m.State == frame.MemberFrozen }); i >= 0 || w.who.State == rebalance.Frozen {
+		if w.reader.Kind == rebalance.Simulated {
+			return run(texts.Say("Let {0} go on", name), "", line("thaw", w.reader)), l.canCommand(w)
+		}
+		return run(texts.Say("Let {0} go on", name), "", "member thaw", texts.Quote(l.Group), texts.Quote(name)), true
+	}
+	switch w.who.State {
+	case rebalance.Busy:
+		return run(texts.Say("Let {0} go on", name), "", line("poll", w.reader)), l.canCommand(w)
+	case rebalance.Slow:
+		return run(texts.Say("Make {0} quick again", name), "", line("set", w.reader), quickProcess+"\n"+line("restart", w.reader)), l.canCommand(w)
+	}
+	return run(texts.Say("Start {0} again", name), "", line("restart", w.reader)), l.canCommand(w) && w.stopped
+}
+
+// consumerActions returns the menu of a consumer.
+func (l *layout) consumerActions(w *window) (list []frame.Action) {
+	name, member := w.reader.Name, l.memberOf(w.who)
+	revive, stopped := l.reviveAction(w)
+	if stopped {
+		list = append(list, revive)
+	}
+	if closing, ok := l.closeAction(w); ok {
+		list = append(list, closing, crashAction(w))
+	}
+	if freeze := run(texts.Say("Freeze {0}", name), texts.Say("Its process stands still, as in a long garbage collection. It can go on later."), line("freeze", w.reader)); !stopped && w.isRunning() && member != nil && !l.ReadOnly {
+		if w.reader.Kind != rebalance.Simulated {
+			freeze.Value = "member freeze " + texts.Quote(l.Group) + " " + texts.Quote(member.ID)
+		}
+		list = append(list, freeze)
+	}
+	if l.canCommand(w) && w.isRunning() {
+		restart, static := line("restart", w.reader), member != nil && member.Instance != ""
+		if w.reader.Kind == rebalance.Simulated {
+			restart += " clean"
+		}
+		list = append(list, run(texts.Say("Make {0} slow", name), texts.Say("A record takes 20 s. Heartbeats go on, but the next poll comes too late."), line("set", w.reader), slowProcess),
+			run(texts.Say("Restart {0}", name), texts.Say("It closes, and a new process starts at once."), restart))
+		if static {
+			list = append(list, run(texts.Say("Make {0} dynamic", name), texts.Say("After a restart it is a new member again."), line("set", w.reader), "group.instance.id="))
+		} else {
+			list = append(list, run(texts.Say("Make {0} static", name), texts.Say("It keeps its name (group.instance.id), so a quick restart needs no rebalance."), line("set", w.reader), texts.Quote("group.instance.id="+strings.ReplaceAll(name, " ", "-"))))
+		}
+	}
+	if member != nil && !l.ReadOnly {
+		list = append(list, frame.Action{Kind: frame.ActionWhy, Label: texts.Say("About {0}", name), Value: "member " + texts.DoubleQuote(l.Group) + " " + texts.DoubleQuote(member.Name)})
+	}
+	return list
+}
+
+// victim returns the consumer that the buttons below the picture close or crash: a reader in the middle, so that
+// its partitions go both ways. It prefers a simulated consumer to a person's tab. It returns nil for the last reader.
+func (l *layout) victim(s *scene) *window {
+	var readers []*window
+	count := 0
+	for i := range s.windows {
+		if w := &s.windows[i]; w.reads {
+			if count++; w.isRunning() && l.canCommand(w) {
+				readers = append(readers, w)
+			}
+		}
+	}
+	if simulated := slices.DeleteFunc(slices.Clone(readers), func(w *window) bool { return w.reader.Kind != rebalance.Simulated }); len(simulated) > 0 {
+		readers = simulated
+	}
+	if len(readers) == 0 || count < 2 {
+		return nil
+	}
+	return readers[len(readers)/2]
+}
+
+// nextStory returns the action that follows the newest rebalance best.
+func (l *layout) nextStory(s *scene) (a frame.Action, ok bool) {
+	victim, cause := l.victim(s), l.record.Causes[0].Kind
+	if cause == rebalance.Left && victim != nil && l.record.Causes[0].TimeoutMs == 0 {
+		a = crashAction(victim)
+		a.Label = texts.Say("Now crash {0}", victim.reader.Name)
+		return a, true
+	}
+	for i := range s.windows {
+		if a, ok = l.reviveAction(&s.windows[i]); ok {
+			return a, true
+		}
+	}
+	if victim == nil {
+		return a, false
+	}
+	return l.closeAction(victim)
+}
+
+// addActions chooses the buttons below the picture of the present.
+func (l *layout) addActions(s *scene) {
+	group := texts.Quote(l.Group)
+	var joins []frame.Action
+	if l.HasTab != nil {
+		joins = append(joins, frame.Action{Kind: frame.ActionTab, Label: texts.Say("Open a tab as a consumer"), Hint: texts.Say("A new browser tab joins the group. Close that tab to see a rebalance.")})
+	}
+	if !l.ReadOnly && l.index >= 0 {
+		joins = append(joins, run(texts.Say("Add a consumer"), texts.Say("A simulated consumer joins the group."), "group add", group))
+	}
+	start := run(texts.Say("Start again"), texts.Say("A new cluster, with one producer and three consumers."), "room start")
+	unused := l.Frame.Live && !l.ReadOnly && len(l.Frame.Producers) == 0 && len(s.windows) == 0
+	switch victim := l.victim(s); {
+	case l.record != nil && len(l.record.Steps) > 0:
+		l.Actions = append(l.Actions, frame.Action{Kind: frame.ActionShow, Label: texts.Say("Replay it slowly"), Value: replayScene(l.record.Number, 1)})
+		// The button "Compare the protocols" belongs here.
+		if next, ok := l.nextStory(s); ok {
+			l.Actions = append(l.Actions, next)
+		}
+		l.More = joins
+	case unused:
+		start.Label = texts.Say("Start with three consumers")
+		l.Actions = append([]frame.Action{start}, joins...)
+	case victim != nil:
+		closing, _ := l.closeAction(victim)
+		l.Actions = append([]frame.Action{closing}, joins...)
+	default:
+		l.Actions = joins
+	}
+	l.addGroupChoices()
+	if l.ReadOnly || l.index < 0 {
+		return
+	}
+	l.addStories(s)
+	if l.Frame.Live && !unused {
+		l.More = append(l.More, start)
+	}
+	l.addProtocols()
+}
+
+// addGroupChoices lets the menu show the other groups.
+func (l *layout) addGroupChoices() {
+	const maxChoices = 8
+	for i := range l.Frame.Groups {
+		if g := &l.Frame.Groups[i]; i != l.index && g.Kind != frame.KindShare && i < maxChoices {
+			l.More = append(l.More, frame.Action{Kind: frame.ActionShow, Label: texts.Say("Show the group {0}", g.Name), Value: SceneNow + " " + g.Name,
+				Hint: texts.Say("Each group reads all records, and has offsets of its own.")})
+		}
+	}
+}
+
+// addStories adds the stories about the whole group to the menu.
+func (l *layout) addStories(s *scene) {
+	running := len(slices.DeleteFunc(slices.Clone(s.windows), func(w window) bool { return w.stopped }))
+	if n := len(s.rows) + 1 - running; n > 0 && n <= maxAdded && len(s.rows) > 0 {
+		l.More = append(l.More, run(texts.Say("Add more members than partitions"), texts.Say("A partition has one reader in a group, so one member stays idle."),
+			strings.TrimSpace(strings.Repeat("group add "+texts.Quote(l.Group)+"\n", n))))
+	}
+	const second = "shipping"
+	if len(s.rows) > 0 && !slices.ContainsFunc(l.Frame.Groups, func(g frame.Group) bool { return g.Name == second }) {
+		a := run(texts.Say("Add a second group"), texts.Say("Each group reads all records, and has offsets of its own."), "group add", second)
+		a.Next = SceneNow + " " + second
+		l.More = append(l.More, a)
+	}
+	if l.Frame.Live && len(l.Frame.Producers) == 0 && len(s.rows) > 0 {
+		l.More = append(l.More, run(texts.Say("Let records flow"), "", "producer add shop", texts.Quote("topic="+l.Frame.Topics[s.rows[0].log.Topic].Name), "rate=6/s keys=tea,pie,egg,milk,bun,plum,jam,nut,rice,soup,fig,oat"))
+	}
+}
+
+// addProtocols fills the switch of the rebalance protocol.
+func (l *layout) addProtocols() {
+	present := rebalance.Eager
+	if r := l.history.Last(); r != nil {
+		present = r.Protocol
+	}
+	for i, word := range [...]string{rebalance.Eager: "eager", rebalance.Cooperative: "cooperative", rebalance.Incremental: "consumer"} {
+		p := rebalance.Protocol(i)
+		a := run(p.Name(), p.Meaning(), "group protocol", texts.Quote(l.Group), word)
+		a.Chosen = p == present
+		l.Switch = append(l.Switch, a)
+	}
+	l.SwitchLabel = texts.Say("Protocol")
+}
+
+func (l *layout) addReplayActions() {
+	show := func(label string, step int32) frame.Action {
+		return frame.Action{Kind: frame.ActionShow, Label: label, Value: replayScene(l.record.Number, int(step))}
+	}
+	next := show(texts.Say("Next step"), l.Step+1)
+	if l.Step == l.Steps {
+		next = show(texts.Say("From the start"), 1)
+	}
+	l.Actions = []frame.Action{next, show(texts.Say("Previous step"), max(1, l.Step-1))}
+}

@@ -1,0 +1,172 @@
+package stage
+
+import (
+	"slices"
+
+	"partita/engine/base/texts"
+	"partita/engine/explain/frame"
+	"partita/engine/kafka/protocol"
+	"partita/engine/sim/rebalance"
+)
+
+// Ribbon has one line for each partition, over time, in the colour of its reader.
+type Ribbon struct {
+	ID       string // the first part of its shapes' ids
+	From, To protocol.Time
+	Lines    []RibbonLine
+}
+
+// RibbonLine is one partition of a Ribbon.
+type RibbonLine struct {
+	Label string
+	Spans []rebalance.Span
+}
+
+// Sizes of a ribbon, in CSS pixels.
+const (
+	maxLinePitch   = 17
+	minLabeledLine = 12 // the least pitch of lines that have labels
+	lineLabelWidth = 18
+	ribbonHead     = 38 // for the heading and the names of events
+	ribbonFoot     = 18 // for the times
+)
+
+// RibbonHeight returns the height of a ribbon with its heading and its times. It is at most about limit.
+func RibbonHeight(lines int, limit int32) int32 {
+	n := int32(max(1, lines))
+	return ribbonHead + ribbonFoot + n*min(max((limit-ribbonHead-ribbonFoot)/n, 1), maxLinePitch)
+}
+
+// X returns the position of a time, if the ribbon's lines fill an area.
+func (r *Ribbon) X(area Rect, at protocol.Time) int32 {
+	return area.X + lineLabelWidth + int32(int64(area.W-lineLabelWidth)*int64(min(max(at, r.From), r.To)-r.From)/int64(r.To-r.From))
+}
+
+// Ribbon draws the lines of a ribbon into an area.
+func (c Canvas) Ribbon(r *Ribbon, area Rect) {
+	pitch := max(1, area.H/int32(max(1, len(r.Lines))))
+	height := pitch - min(2, pitch/4)
+	var named []ribbonName // the names that the line above has, or has left out
+	for i, line := range r.Lines {
+		y, id := area.Y+int32(i)*pitch, r.ID+" "+number(i)+" "
+		if pitch >= minLabeledLine && len(line.Label) <= 2 {
+			c.Text(id, frame.FormText, frame.LookFaint, area.X, y+height/2, lineLabelWidth, line.Label).H = 11
+		}
+		above := named
+		named = nil
+		for j, span := range line.Spans {
+			until := r.To
+			if j+1 < len(line.Spans) {
+				until = line.Spans[j+1].At
+			}
+			x, right := r.X(area, span.At), r.X(area, until)
+			if until <= r.From || span.At >= r.To || until == span.At {
+				continue
+			}
+			at, key := Rect{x, y, right - x, height}, id+number(span.At)
+			if span.Reader == nil {
+				at.W = max(at.W, 3) // even a short pause must be seen
+				c.Add(key, frame.FormBox, frame.LookNoReader, at)
+				continue
+			}
+			if j > 0 && line.Spans[j-1].Reader == nil && line.Spans[j-1].At < span.At && span.At > r.From {
+				at.X = min(right, max(x, r.X(area, line.Spans[j-1].At)+3))
+				at.W = right - at.X
+			}
+			look := frame.LookReads
+			if span.Busy {
+				look = frame.LookBusy
+			}
+			c.Add(key, frame.FormBox, look, at).Color = span.Reader.Color
+			if slices.ContainsFunc(above, func(n ribbonName) bool { return n.reader == span.Reader && max(n.x-x, x-n.x) < 80 }) {
+				named = append(named, ribbonName{span.Reader, x})
+			} else if width := TextWidth(span.Reader.Name, 12); pitch >= minLabeledLine && at.W > width+8 && !span.Busy && (j == 0 || span.At <= r.From || !continues(line.Spans[:j], span.Reader)) {
+				c.Text(key+" name", frame.FormText, frame.LookOnColor, at.X+5, y+height/2, width, span.Reader.Name).H = 12
+				named = append(named, ribbonName{span.Reader, x})
+			}
+		}
+	}
+}
+
+// ribbonName is a reader's name on a line of a ribbon.
+type ribbonName struct {
+	reader *rebalance.Reader
+	x      int32
+}
+
+// continues reports whether a reader is also the last reader in the earlier spans.
+func continues(earlier []rebalance.Span, reader *rebalance.Reader) bool {
+	for i := len(earlier) - 1; i >= 0; i-- {
+		if earlier[i].Reader != nil {
+			return earlier[i].Reader == reader
+		}
+	}
+	return false
+}
+
+// ribbonStepMs is the step in which the ribbon moves. Most frames then have the same ribbon, which costs no traffic.
+const ribbonStepMs = 200
+
+// drawHistory draws the ribbon of the last seconds, with the causes of its rebalances.
+func (l *layout) drawHistory(s *scene, area Rect) {
+	if len(s.rows) == 0 {
+		return
+	}
+	length := protocol.Time(30_000)
+	if l.Narrow() {
+		length = 20_000
+	}
+	// Show a long rebalance whole, for as long as a short one.
+	for r := l.record; r != nil && length < 600_000 && l.now-r.Began > length*9/10 && (!r.Done || r.Ended-r.Began > length/2 && l.now-r.Ended < length); {
+		length *= 2
+	}
+	to := (l.now + ribbonStepMs - 1) / ribbonStepMs * ribbonStepMs
+	r := Ribbon{ID: "ribbon", From: to - length, To: to}
+	for i := range s.rows {
+		if r.Lines = append(r.Lines, RibbonLine{Label: s.rows[i].label}); s.rows[i].history != nil {
+			r.Lines[i].Spans = s.rows[i].history.Spans
+		}
+	}
+	lines := Rect{area.X, area.Y + ribbonHead, area.W, area.H - ribbonHead - ribbonFoot}
+	l.Text("ribbon title", frame.FormText, frame.LookStrong, area.X, area.Y+9, area.W, texts.Say("Who read each partition"))
+	l.Text("ribbon from", frame.FormText, frame.LookFaint, area.X+lineLabelWidth, area.bottom()-8, 120, texts.Say("{0} ago", texts.Span(int64(length)))).H = 13
+	l.Text("ribbon to", frame.FormRight, frame.LookFaint, area.right(), area.bottom()-8, 120, texts.Say("now")).H = 13
+	l.Ribbon(&r, lines)
+	l.drawCauses(&r, lines)
+}
+
+// drawCauses marks what began each rebalance, newest first, and lets a click replay it.
+func (l *layout) drawCauses(r *Ribbon, lines Rect) {
+	free, freeControl := lines.right()+8, lines.right() // labels and controls so far begin here
+	mark := func(id string, at protocol.Time, label string) {
+		if at < r.From {
+			return
+		}
+		x, width := r.X(lines, at), min(TextWidth(label, 13), lines.W/2)
+		l.Add("event "+id, frame.FormLine, frame.LookEvent, Rect{x, lines.Y - 5, 0, lines.H + 5})
+		if left := max(min(x-width/2, free-8-width), 0); left+width+8 <= free && left+width >= x-4 {
+			l.Text("cause "+id, frame.FormCentered, frame.LookStrong, left+width/2, lines.Y-13, width, label).H = 13
+			free = left
+		}
+	}
+	for i := len(l.history.Records) - 1; i >= 0; i-- {
+		record := &l.history.Records[i]
+		cause, id, end := &record.Causes[0], number(record.Number), record.Ended
+		if !record.Done {
+			end = r.To
+		}
+		if end < r.From || isOpening(record) {
+			continue
+		}
+		if cause.TimedOut != 0 {
+			mark(id+" timeout", cause.TimedOut, texts.Say("its session timed out"))
+		}
+		mark(id, cause.At, record.Label())
+		x, right := max(0, r.X(lines, record.Began)-12), min(r.X(lines, end)+12, freeControl)
+		if record.Done && len(record.Steps) > 0 && right-x >= 24 {
+			label := texts.Say("Replay: {0}", record.Label())
+			l.control("replay "+id, "", label, Rect{x, lines.Y, right - x, max(24, lines.H)}, frame.Action{Kind: frame.ActionShow, Label: label, Value: replayScene(record.Number, 1)})
+			freeControl = x
+		}
+	}
+}

@@ -1,0 +1,73 @@
+import { html, nothing, type TemplateResult } from "lit";
+import { unsafeSVG } from "lit/directives/unsafe-svg.js";
+import { addStyles } from "../common/add-styles.ts";
+import { forProjector, nameOfObject } from "../common/class-view.ts";
+import { words } from "../lang/projector.ts";
+import { codeOf } from "../page/qr-code.ts";
+import { Standing } from "../shared/constants.ts";
+import { at, inTabs } from "../source/address.ts";
+import css from "./projector.lazy.css";
+
+// On a projector, the Group view fills the screen. This file adds what a class needs: the room's URL as a QR code and
+// as text, and what participants are allowed to do.
+
+addStyles(css);
+
+/** The URL hashes of the projector view, with and without the instructions for joining. */
+const [withCode, withoutCode] = ["#projector", "#projector-members"];
+
+/** Matches loopback host names, which a phone cannot reach. */
+const ownNames = /^(localhost|127\.[\d.]+|\[::1\])$/;
+
+export interface Projected {
+  room: string;
+  others: string; // the server's URL for other devices, if they cannot use the page's own origin
+  standing: number;
+}
+
+const showsCode = (): boolean => !inTabs() && location.hash !== withoutCode;
+
+/** Returns the name of the member or partition that the presenter points at, or "". */
+export const pointed = (): string => nameOfObject(forProjector.lookAt);
+
+/** Renders the column with the instructions for joining. */
+export function join({ room, others, standing }: Projected): TemplateResult | typeof nothing {
+  if (!showsCode()) return nothing;
+  const base = others || location.origin;
+  const { host, hostname } = new URL(base);
+  const seat = new URL(at(`/room/${room}/seat?name=`), base).href;
+  const column = (title: string, content: TemplateResult): TemplateResult =>
+    html`<aside class="join" aria-label=${words.join}><h2>${title}</h2>${content}</aside>`;
+  if (forProjector.doorClosed)
+    return column(words.doorClosed, html`<p class="alone">${words.onlySeated}</p>`);
+  if (ownNames.test(hostname))
+    return column(
+      words.join,
+      html`<p class="alone">${words.alone} <code>partita serve --addr 0.0.0.0:${location.port || 8080}</code></p>`,
+    );
+  return column(
+    words.join,
+    html`<a class="qr" href=${seat} target="_blank" aria-label=${words.code}>${unsafeSVG(codeOf(seat))}</a>
+    <p class="address">${host}<b>${at(`/room/${room}`)}</b></p>${rights(standing)}`,
+  );
+}
+
+const rights = (standing: number): TemplateResult =>
+  html`<dl>${(
+    standing === Standing.owner
+      ? [[words.everybody, words.everything]]
+      : [
+          [words.everybody, words.ofParticipants],
+          [words.presenters, words.ofPresenters],
+        ]
+  ).map(([who, what]) => html`<dt>${who}</dt><dd>${what}</dd>`)}</dl>`;
+
+/** Renders the right part of the buttons: the room's address, and the ways to show the QR code and to leave. */
+export function footer({ room, others }: Projected): TemplateResult {
+  const address = html`<span class="address">${new URL(others || location.origin).host}${at("/room/")}<b>${room}</b></span>`;
+  const toggle = showsCode()
+    ? html`<a class="button" href=${withoutCode}>${words.hideCode}</a>`
+    : html`${address}<a class="button" href=${withCode}>${words.showCode}</a>`;
+  return html`<div class="aside">${pointed() ? html`<mark>${words.lookAt(pointed())}</mark>` : nothing}
+    ${inTabs() ? nothing : toggle}<a class="button" href="#">${words.back}</a></div>`;
+}
