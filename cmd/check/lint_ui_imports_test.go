@@ -25,7 +25,8 @@ var uiLayers = map[string][]string{
 	"run":     {"drawers", "page"},
 	"helps":   {"stage", "console"},
 	"apps":    {"common"},
-	"app":     {"run", "helps", "apps"},
+	"group":   {"page"},
+	"app":     {"run", "helps", "apps", "group"},
 	"seat":    {"stage"},
 	"embed":   {"stage"}, // needs the height of a figure from stage
 	"figure":  {"app", "embed"},

@@ -120,7 +120,7 @@ func (l *layout) drawHistory(s *scene, area Rect) {
 	for r := l.record; r != nil && length < 600_000 && l.now-r.Began > length*9/10 && (!r.Done || r.Ended-r.Began > length/2 && l.now-r.Ended < length); {
 		length *= 2
 	}
-	to := (l.now + ribbonStepMs - 1) / ribbonStepMs * ribbonStepMs
+	to := l.now.Plus(ribbonStepMs-1) / ribbonStepMs * ribbonStepMs
 	r := Ribbon{ID: "ribbon", From: to - length, To: to}
 	for i := range s.rows {
 		if r.Lines = append(r.Lines, RibbonLine{Label: s.rows[i].label}); s.rows[i].history != nil {

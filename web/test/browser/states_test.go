@@ -60,9 +60,6 @@ var statesAround = []state{
 var statesOfRuns = []state{
 	{name: "paused-in-the-past", lines: "pause\nseek 12s", ready: `partitaTest.frame.paused && partitaTest.frame.time === 12000`},
 	{name: "own-record", lines: "send orders hello key=alice\nadvance 3s", ready: `document.querySelector(".answer")`},
-	{name: "rebalances", lines: rebalances("cooperative-sticky"), drawer: "rebalances", ready: `document.querySelector("partita-ribbon .moved")`},
-	{name: "coordinator", drawer: "coordinator", ready: `document.querySelectorAll("partita-lane .arrow").length > 5`},
-	{name: "gone-to-an-arrow", act: `document.querySelector(".arrow:not(.reply)").dispatchEvent(new MouseEvent("click", {bubbles: true}))`, ready: `document.querySelector(".why-panel .name")`, leave: shutDrawer},
 	{name: "idle-member", lines: oneTopic + "consumer add c1 group=billing topics=orders\nconsumer add c2 group=billing topics=orders\nconsumer add c3 group=billing topics=orders\nadvance 20s\npause", ready: `document.querySelector(".without .member")`},
 	{name: "crashed", lines: "consumer crash c1\nadvance 1s", ready: `document.querySelector(".own .clock")`},
 	{name: "nobody-reads", lines: "consumer crash c2\nconsumer crash c3\nadvance 1m", ready: `document.querySelector(".own.free") && !document.querySelector(".own .clock")`},

@@ -45,14 +45,11 @@ test("a frame that Go encoded", () => {
     frame.logs[0]?.ranges.map((r) => r.kind),
     [RangeKind.aborted, RangeKind.acquired],
   );
-  assert.deepEqual(frame.groups[0]?.eras, [
-    { epoch: 2, at: 40, cells: [{ log: 1, owner: "c2", moved: true, paused: 1500 }] },
-  ]);
   assert.deepEqual(frame.groups[0]?.members[0]?.awaiting, [{ topic: 0, partition: 1, paused: false }]);
   assert.equal(frame.flights[0]?.to, 102);
   assert.equal(frame.flights[0]?.lasts, 5);
   assert.equal(frame.ledger.alarms[0]?.setting, "acks=1");
-  assert.equal(frame.exchanges[0]?.what, "join");
+  assert.equal(frame.stage.shapes[0]?.x, -3);
   assert.equal(frame.topics[0]?.name, "<script>alert(1)</script>");
   assert.equal(frame.topics[1]?.name, "später-Ελλάδα-주문");
   assert.equal(frame.logs.length, 2);
