@@ -75,6 +75,9 @@ type AppConfig struct {
 	ProcessMs int64        // processing time per record
 	Commit    CommitPolicy // when offsets are committed
 
+	OnAssignedMs int64 // on.assigned: time in onPartitionsAssigned, for each new partition
+	OnRevokedMs  int64 // on.revoked: time in onPartitionsRevoked or onPartitionsLost, for each partition
+
 	// Output is a topic to which the application writes one record for each processed record. If it is set, the
 	// application has a producer and commits offsets itself.
 	Output               string

@@ -27,6 +27,7 @@ type Consumer struct {
 	sharing
 	catalogue
 	application
+	listener
 	output
 	failing
 	pool
@@ -134,6 +135,9 @@ func (c *Consumer) step() {
 		return
 	}
 	c.runProducer()
+	if c.inCallback() {
+		c.continueCallback()
+	}
 	if c.ended != 0 {
 		c.continueClosing()
 	} else {

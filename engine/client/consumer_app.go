@@ -58,9 +58,10 @@ type fetched struct {
 	failed     bool   // whether processing failed, in a share group
 }
 
-// inPoll reports whether the application is inside poll. A poll blocks until it can return records.
+// inPoll reports whether the application is inside poll. A poll blocks until it can return records. A callback
+// of the listener does not count, because the poll timer runs during it.
 func (c *Consumer) inPoll() bool {
-	return c.activity == polls && !c.stopped && c.ended == 0 && !c.isBackingOff()
+	return c.activity == polls && !c.stopped && c.ended == 0 && !c.isBackingOff() && !c.inCallback()
 }
 
 // runApplication advances the application thread by at most one poll.
@@ -114,7 +115,7 @@ func (c *Consumer) poll() {
 	default:
 		c.ensureActiveGroup()
 	}
-	if c.ended != 0 {
+	if c.ended != 0 || c.inCallback() {
 		return
 	}
 	c.autoCommit()

@@ -249,7 +249,7 @@ func (c *Consumer) startClosing(as ConsumerState) {
 // continueClosing advances the shutdown. It waits for the last commit, then revokes the partitions and leaves the
 // group.
 func (c *Consumer) continueClosing() {
-	if c.ended != Closing || c.hasPendingCall(callLeave) || c.hasPendingCall(callSettle) || c.preparing != nil && !c.preparing.done ||
+	if c.ended != Closing || c.inCallback() || c.hasPendingCall(callLeave) || c.hasPendingCall(callSettle) || c.preparing != nil && !c.preparing.done ||
 		c.out != nil && !c.out.Idle() && c.out.state != FatalError {
 		return
 	}
@@ -257,7 +257,9 @@ func (c *Consumer) continueClosing() {
 	if c.generation < 0 && c.state != alone {
 		kind = FactLost
 	}
-	c.revokePartitions(kind, func(*part) bool { return true })
+	if !c.revokePartitions(kind, func(*part) bool { return true }) {
+		return
+	}
 	left := c.leave("the consumer is being closed")
 	c.resetMembership(true)
 	c.calls = lists.RemoveFunc(c.calls, func(k call) bool { return k.kind != callLeave })

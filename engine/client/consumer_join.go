@@ -16,7 +16,7 @@ const joinLapse = 5_000
 // ensureActiveGroup runs the classic group protocol inside poll. It applies a received assignment, and rejoins the
 // group if needed. It returns when it has to wait for a reply or a backoff.
 func (c *Consumer) ensureActiveGroup() {
-	for c.ended == 0 {
+	for c.ended == 0 && !c.inCallback() {
 		if c.joinAnswered {
 			if !c.readyToLead() {
 				return
@@ -45,21 +45,20 @@ func (c *Consumer) ensureActiveGroup() {
 
 // prepareJoin revokes partitions before JoinGroup (Java's onJoinPrepare). An eager member revokes all partitions,
 // a cooperative member only those of unsubscribed topics. With auto commit it commits first, and returns false
-// while that commit is pending.
+// while that commit or onPartitionsRevoked is pending.
 func (c *Consumer) prepareJoin() bool {
 	if !c.commitBeforeRevoking() {
 		return false
 	}
+	kind := FactRevoked
+	if c.generation < 0 || c.memberID == "" {
+		kind = FactLost
+	}
+	if !c.revokePartitions(kind, func(p *part) bool { return kind == FactLost || c.eager || !slices.Contains(c.subscribed, p.topic) }) {
+		return false
+	}
 	c.needsPrepare, c.prepareTill, c.preparing = false, 0, nil
 	c.leads, c.groupWide = false, nil
-	switch {
-	case c.generation < 0 || c.memberID == "":
-		c.revokePartitions(FactLost, func(*part) bool { return true })
-	case c.eager:
-		c.revokePartitions(FactRevoked, func(*part) bool { return true })
-	default:
-		c.revokePartitions(FactRevoked, func(p *part) bool { return !slices.Contains(c.subscribed, p.topic) })
-	}
 	return true
 }
 
@@ -78,26 +77,6 @@ func (c *Consumer) commitBeforeRevoking() bool {
 		c.preparing.done = true
 	}
 	return true
-}
-
-// revokePartitions removes the partitions for which the function gone returns true. For each partition it emits an
-// event (Fact) of the given kind.
-func (c *Consumer) revokePartitions(kind FactKind, gone func(*part) bool) {
-	epoch := c.generation
-	if epoch < 0 {
-		epoch = c.lastGeneration
-	}
-	c.parts = lists.RemoveFunc(c.parts, func(p *part) bool {
-		if p.revoked = gone(p); p.revoked {
-			p.forgetFetched()
-			p.unfinished = nil
-			c.addFact(Fact{Kind: kind, Topic: p.topic, ID: p.id, Partition: p.index, Offset: p.position, Epoch: epoch})
-		}
-		return p.revoked
-	})
-	c.queue = lists.RemoveFunc(c.queue, func(p *part) bool { return p.revoked })
-	c.tasks = lists.RemoveFunc(c.tasks, func(h polledRecord) bool { return h.part.revoked })
-	c.abandonCalls(callOffsets) // A pending OffsetFetch could return stale offsets for these partitions.
 }
 
 // sendJoinGroup sends a JoinGroup request with a subscription for each configured assignor.
@@ -204,9 +183,11 @@ func (c *Consumer) completeJoin() {
 		c.fail(Fact{Code: protocol.InconsistentGroupProtocol})
 		return
 	}
-	c.needsPrepare, c.everJoined = true, true
-	c.joinedAs = c.membership.metadata(&c.cfg)
-	c.addFact(Fact{Kind: FactJoined, Epoch: c.generation})
+	if !c.needsPrepare { // Otherwise this call continues after onPartitionsRevoked.
+		c.needsPrepare, c.everJoined = true, true
+		c.joinedAs = c.membership.metadata(&c.cfg)
+		c.addFact(Fact{Kind: FactJoined, Epoch: c.generation})
+	}
 	for _, t := range a.Partitions {
 		if !slices.Contains(c.subscribed, t.Topic) { // The subscription changed after the join.
 			c.rejoin = true
@@ -221,7 +202,10 @@ func (c *Consumer) completeJoin() {
 				kept[c.ownedPart(t.Topic, protocol.Partition(index))] = true
 			}
 		}
-		c.revokePartitions(FactRevoked, func(p *part) bool { return !kept[p] })
+		if !c.revokePartitions(FactRevoked, func(p *part) bool { return !kept[p] }) {
+			c.assignment, c.assigned, c.rejoin = bytes, true, true
+			return
+		}
 		c.rejoin = c.rejoin || len(c.parts) < before
 	}
 	c.lastGiven, c.lastGeneration = a.Partitions, c.generation
@@ -256,7 +240,11 @@ func (c *Consumer) addPartition(topic string, index protocol.Partition) {
 	p := &part{topic: strings.Clone(topic), index: index, position: -1, processed: -1, began: -1, committed: -1, hw: -1, epoch: -1, lead: unknownLeader, seen: unknownLeader}
 	c.updatePartMetadata(p)
 	c.parts = lists.InsertAt(c.parts, i, p)
-	c.addFact(Fact{Kind: FactAssigned, Topic: p.topic, ID: p.id, Partition: index, Offset: -1, Epoch: c.generation})
+	if ms := c.cfg.App.OnAssignedMs; ms > 0 {
+		c.beginCallback(FactAssigned, p, ms)
+	} else {
+		c.reportAssigned(p)
+	}
 }
 
 func (c *Consumer) find(topic string, index protocol.Partition) (int, bool) {

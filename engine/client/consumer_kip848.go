@@ -154,10 +154,13 @@ func (c *Consumer) markOutOfGroup() {
 }
 
 // reconcile applies the target assignment inside poll. It revokes the partitions that are not in the target, adds
-// the new partitions, and schedules an immediate heartbeat to confirm them.
+// the new partitions, and schedules an immediate heartbeat to confirm them. The member confirms only after the
+// listener's callbacks have returned.
 func (c *Consumer) reconcile() {
 	if c.lost {
-		c.revokePartitions(FactLost, func(*part) bool { return true })
+		if !c.revokePartitions(FactLost, func(*part) bool { return true }) {
+			return
+		}
 		c.lost = false
 		c.wake(c.now)
 	}
@@ -182,13 +185,18 @@ func (c *Consumer) reconcile() {
 	if changes && !c.cfg.Share && !c.commitBeforeRevoking() {
 		return
 	}
+	if !c.revokePartitions(FactRevoked, func(p *part) bool { return !kept[p] }) {
+		return
+	}
 	c.preparing, c.prepareTill = nil, 0
-	c.revokePartitions(FactRevoked, func(p *part) bool { return !kept[p] })
 	for _, t := range c.target {
 		name := c.nameOf(t.Topic)
 		for _, index := range t.Partitions {
 			c.addPartition(name, index)
 		}
+	}
+	if c.inCallback() {
+		return
 	}
 	if c.autoAt == 0 {
 		c.autoAt = c.now.Plus(protocol.Time(c.cfg.AutoCommitIntervalMs))

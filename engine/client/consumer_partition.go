@@ -8,26 +8,27 @@ import (
 
 // part is the consumer's state for one assigned partition.
 type part struct {
-	topic     string
-	index     protocol.Partition
-	id        protocol.TopicID
-	gone      bool // whether the partition is missing from the cached metadata
-	revoked   bool // whether the partition is no longer assigned
-	paused    bool
-	queued    bool // whether the partition is in Consumer.queue
-	state     positionState
-	finding   bool            // whether ListOffsets or OffsetForLeaderEpoch is in flight
-	retryAt   protocol.Time   // earliest time of the next fetch or offset request
-	failures  int             // number of consecutive failed requests
-	missed    int32           // consecutive fetch replies with no room for this partition's records
-	position  protocol.Offset // next offset that poll returns; -1 if unknown
-	processed protocol.Offset
-	began     protocol.Offset // position before the last poll
-	committed protocol.Offset
-	hw        protocol.Offset
-	failedAt  protocol.Offset // offset of the last record that failed processing
-	tries     int32           // number of failed attempts for the record at failedAt
-	epoch     int32           // leader epoch of the last returned record; -1 if unknown
+	topic      string
+	index      protocol.Partition
+	id         protocol.TopicID
+	gone       bool // whether the partition is missing from the cached metadata
+	revoked    bool // whether the partition is no longer assigned
+	paused     bool
+	inCallback bool // whether the running callback of the listener is for this partition
+	queued     bool // whether the partition is in Consumer.queue
+	state      positionState
+	finding    bool            // whether ListOffsets or OffsetForLeaderEpoch is in flight
+	retryAt    protocol.Time   // earliest time of the next fetch or offset request
+	failures   int             // number of consecutive failed requests
+	missed     int32           // consecutive fetch replies with no room for this partition's records
+	position   protocol.Offset // next offset that poll returns; -1 if unknown
+	processed  protocol.Offset
+	began      protocol.Offset // position before the last poll
+	committed  protocol.Offset
+	hw         protocol.Offset
+	failedAt   protocol.Offset // offset of the last record that failed processing
+	tries      int32           // number of failed attempts for the record at failedAt
+	epoch      int32           // leader epoch of the last returned record; -1 if unknown
 
 	lead       leader // the leader according to the metadata
 	seen       leader // the leader for which the position is valid; can be outdated

@@ -75,7 +75,7 @@ const (
 	_ uint8 = iota
 	isAssignors
 	isIsolation
-	isProcess
+	isDuration
 	isCommit
 	isAcks
 	isCompression
@@ -88,7 +88,6 @@ const (
 	isCrash
 	isReset
 	isRemedy
-	isDeploy
 )
 
 var (
@@ -113,7 +112,7 @@ func (c *ConsumerConfig) options() []option {
 		{name: "commit", special: isCommit},
 		{name: "crash.at", special: isCrash},
 		{name: "deploy.close", flag: &c.App.DeployCloses},
-		{name: "deploy.every", special: isDeploy},
+		{name: "deploy.every", special: isDuration, num: &c.App.DeployMs},
 		{name: "enable.auto.commit", flag: &c.EnableAutoCommit},
 		{name: "fail.every", num: &c.App.FailEvery, max: maxInt32},
 		{name: "fail.key", text: &c.App.FailKey},
@@ -131,13 +130,15 @@ func (c *ConsumerConfig) options() []option {
 		{name: "max.poll.interval.ms", num: &c.MaxPollIntervalMs, min: 1, max: maxInt32},
 		{name: "max.poll.records", num: &c.MaxPollRecords, min: 1, max: maxInt32},
 		{name: "metadata.max.age.ms", num: &c.MetadataMaxAgeMs, max: maxInt64},
+		{name: "on.assigned", special: isDuration, num: &c.App.OnAssignedMs},
 		{name: "on.error", special: isRemedy},
 		{name: "on.error.backoff.ms", num: &c.App.ErrorBackoffMs, min: 1, max: maxInt32},
 		{name: "on.error.copy", flag: &c.App.ErrorCopy},
 		{name: "on.error.topic", text: &c.App.ErrorTopic},
+		{name: "on.revoked", special: isDuration, num: &c.App.OnRevokedMs},
 		{name: "output", text: &c.App.Output},
 		{name: "partition.assignment.strategy", special: isAssignors},
-		{name: "process", special: isProcess},
+		{name: "process", special: isDuration, num: &c.App.ProcessMs},
 		{name: "process.spread", num: &c.App.SpreadMs, max: 86_400_000},
 		{name: "processing.guarantee", special: isGuarantee},
 		{name: "request.timeout.ms", num: &c.RequestTimeoutMs, max: maxInt32},
@@ -180,6 +181,7 @@ func (c *ProducerConfig) options() []option {
 // validates combinations. Settings for sockets, classes and metrics accept one value. These additional settings
 // describe the simulated application:
 //   - process: the time per record (200ms, 2s, 1m, or a number of ms)
+//   - on.assigned, on.revoked: the time that a ConsumerRebalanceListener takes for each partition
 //   - commit: auto, after, before or none; it also sets enable.auto.commit
 //   - output, processing.guarantee: the topic for results; at_least_once or exactly_once
 //   - crash.at: the CrashPoint at which the process ends
@@ -217,15 +219,10 @@ func (c *ConsumerConfig) Set(name, value string) (err error) {
 			return o.invalidValueError(value, "The value must be either 'earliest', 'latest', 'none' or of the format 'by_duration:<PnDTnHnMn.nS.>'.")
 		}
 		c.AutoOffsetReset = value
-	case isProcess:
+	case isDuration:
 		var ms int64
 		if ms, err = Duration(value); err == nil {
-			c.App.ProcessMs = ms
-		}
-	case isDeploy:
-		var ms int64
-		if ms, err = Duration(value); err == nil {
-			c.App.DeployMs = ms
+			*o.num = ms
 		}
 	case isIsolation:
 		if i, err = o.wordIndex(isolations, value); err == nil {
@@ -340,6 +337,9 @@ func (c *ConsumerConfig) Check() error {
 	if c.App.Acknowledge != 1 && !(c.Share && c.ShareExplicit) {
 		return errors.New("acknowledge needs share=true and share.acknowledgement.mode=explicit. In implicit mode the next poll accepts every record.")
 	}
+	if (c.Share || c.Assigned != nil) && c.App.OnAssignedMs+c.App.OnRevokedMs > 0 {
+		return errors.New("on.assigned and on.revoked need a consumer that subscribes in a consumer group. With share or assign, Kafka calls no rebalance listener.")
+	}
 	if c.Share && c.Pattern != "" {
 		return errors.New("A share consumer cannot subscribe to a pattern. Use the names of the topics.")
 	}
@@ -427,10 +427,8 @@ func (c *ConsumerConfig) value(o *option) string {
 		return strings.Join(c.Assignors, ",")
 	case isReset:
 		return c.AutoOffsetReset
-	case isProcess:
-		return itoa(c.App.ProcessMs) + "ms"
-	case isDeploy:
-		return itoa(c.App.DeployMs) + "ms"
+	case isDuration:
+		return itoa(*o.num) + "ms"
 	case isCommit:
 		return policies[c.App.Commit]
 	case isAcknowledge:

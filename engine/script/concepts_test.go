@@ -22,6 +22,7 @@ var concepts = []struct{ concept, goldens string }{
 	{"a broker sees that records are fetched again; a fault that never fires is reported", "refetched"},
 	{"a group shares partitions; each has one owner", "pattern first_join eager cooperative compare_assignors kip848"},
 	{"a rebalance has a cause, and hands partitions over at the committed offsets", "rebalance_eager rebalance_cooperative rebalance_kip848"},
+	{"a group shares partitions; each has one owner", "pattern first_join eager cooperative compare_assignors kip848 rebalance_listener"},
 	{"members of one group subscribe to different topics", "two_subscriptions share_subscriptions"},
 	{"a share consumer needs the right to read at each fetch", "share_rights"},
 	{"a pattern matches the topics that the member is allowed to see", "pattern_rights"},

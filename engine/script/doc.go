@@ -554,6 +554,10 @@
 //	    How long your program works on a record.
 //	commit
 //	    When your program commits: auto, before or after it processes the records, or none.
+//	on.assigned
+//	    How long your program needs to take one partition. Meanwhile it processes no records.
+//	on.revoked
+//	    How long your program needs to give up one partition. Meanwhile it processes no records.
 //	sink
 //	    Each record has an effect outside the cluster. plain repeats the effect for a repeated record, and idempotent
 //	    does not.

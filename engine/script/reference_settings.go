@@ -26,6 +26,8 @@ var settingMeanings = [...]settingSection{
 		{"assign", "assign()", "The partitions to read, without joining the group."},
 		{"process", "", "How long your program works on a record."},
 		{"commit", "enable.auto.commit, commitSync()", "When your program commits: auto, before or after it processes the records, or none."},
+		{"on.assigned", "onPartitionsAssigned()", "How long your program needs to take one partition. Meanwhile it processes no records."},
+		{"on.revoked", "onPartitionsRevoked()", "How long your program needs to give up one partition. Meanwhile it processes no records."},
 		{"sink", "", "Each record has an effect outside the cluster. plain repeats the effect for a repeated record, and idempotent does not."},
 		{"host", "", "The host that group descriptions show."},
 		{"fail.key", "", "Records with this key make your program fail."},
