@@ -21,7 +21,7 @@ func TestCompare(t *testing.T) {
 	b.until("what to compare is asked", `document.querySelector("dialog[open] [data-pair]")`)
 	b.fill("dialog[open] input", "Setting", "nonsense=1 acks"+kb.Enter)
 	b.until("a wrong setting is told", `document.querySelector("dialog[open] .wrong")?.innerText.includes("Words must come before settings")`)
-	b.click("dialog[open] [data-pair=eager]", "")
+	b.click("dialog[open] [data-pair=protocol]", "")
 	b.until("two stages stand there", `document.querySelectorAll("partita-stage").length === 2 && !document.querySelector("dialog[open]")`)
 	b.until("the other run is drawn", `partitaTest.beside?.groups.length === 1`)
 	b.until("what tells them apart stands above them", `document.querySelectorAll(".versus .figure").length === 2`)
@@ -63,7 +63,6 @@ func TestComparisonsKeepTheirPromise(t *testing.T) {
 	b := playground(t)
 	for _, pair := range []struct{ id, shows string }{
 		{"protocol", comparedValue(unread, "here") + " > 2 * " + comparedValue(unread, "there")},
-		{"eager", comparedValue(unread, "here") + " > 2 * " + comparedValue(unread, "there")},
 		{"acks", comparedValue(lost, "here") + " > 0 && " + comparedValue(lost, "there") + " === 0"},
 		{"commit", comparedValue(lost, "here") + " > 0 && " + comparedValue(lost, "there") + " === 0 && " + comparedValue(twice, "there") + " > 0"},
 		{"session", comparedValue(unread, "there") + " > 2 * " + comparedValue(unread, "here")},

@@ -86,7 +86,7 @@ var statesOfRuns = []state{
 	{name: "compared", lines: "compare set acks=1", ready: `document.querySelector(".versus.there") && partitaTest.beside?.logs.length === 3`},
 	{name: "figures", drawer: "ledger", ready: `document.querySelector(".figures td")`, leave: shutDrawer},
 	{name: "menu", lines: "compare end", act: runMenu, ready: `document.querySelector("dialog.run[open]")`},
-	{name: "comparisons", act: press + `("dialog[open] [data-do=compare]")`, ready: `document.querySelector("dialog[open] [data-pair=eager]")`},
+	{name: "comparisons", act: press + `("dialog[open] [data-do=compare]")`, ready: `document.querySelector("dialog[open] [data-pair=protocol]")`},
 	{name: "comparison-wrong", act: `document.querySelector("dialog[open] input").value = "nonsense=1 acks"; document.querySelector("dialog[open] form:not([method=dialog]) button").click()`, ready: `document.querySelector("dialog[open] .wrong")`, leave: shutModal},
 	{name: "crowd", lines: crowd(9, 64, 50), ready: `partitaTest.frame.logs.length === 64 && document.querySelectorAll(".all-partitions button").length === 64`},
 	{name: "empty", lines: "clear", ready: `partitaTest.frame.topics.length === 0 && document.querySelector(".empty")`},

@@ -39,10 +39,6 @@ export const words = {
   protocolWhy: say(
     "A third consumer joins while the second is busy. In the older kind of group, everybody waits for the busy one.",
   ),
-  eager: say("Eager against cooperative"),
-  eagerWhy: say(
-    "Two more consumers join a group in which one is slow to poll. See how long partitions go without a reader.",
-  ),
   acks: say("acks=1 against acks=all"),
   acksWhy: say(
     "The partition leader is cut off from its followers, keeps acknowledging records, and then crashes.",

@@ -12,13 +12,16 @@ import "../stage/stage.ts";
 import { addStyles } from "../common/add-styles.ts";
 import { lineOf } from "../common/script-lines.ts";
 import css from "./compare.lazy.css";
-import { pairs } from "./comparisons.ts";
+import { keyFigures, type Pair, pairs } from "./comparisons.ts";
 import dialogCss from "./run-dialog.lazy.css";
 
 addStyles(css);
 
 /** The prefix that sends a script line to the comparison run. */
 const otherRun = "other ";
+
+/** The preset that the user chose last, or null after a comparison of their own. */
+let preset: Pair | null = null;
 
 /** Shows the comparison run beside the page's own run, with the key statistics of both. */
 @customElement("partita-compare")
@@ -42,7 +45,10 @@ export class PartitaCompare extends LightElement {
   }
 
   protected override render(): TemplateResult {
-    const figures = keyDifferences(this.frame.figures);
+    const figures = keyFigures(
+      this.frame.figures,
+      preset?.script.includes(`compare set ${this.frame.compared}\n`) ? preset : null,
+    );
     const sums = (side: "here" | "there"): TemplateResult | typeof nothing =>
       figures.length > 0
         ? html`<p class="figure">${figures.map((f) => html`<b>${count(f[side])}</b> ${words.names[f.name] ?? f.name} `)}</p>`
@@ -56,31 +62,6 @@ export class PartitaCompare extends LightElement {
         .act=${this.act} .same=${(line: string) => this.same(line.slice(otherRun.length))}
         @line=${(e: CustomEvent<string>) => void this.act(otherRun + e.detail)} @pick=${(e: CustomEvent<Thing>) => this.pick(e.detail)}></partita-stage>`;
   }
-}
-
-/**
- * The names of the statistics that count damage to records. Records that producers gave up come second, because
- * they are the usual price of losing none.
- */
-const harms = ["lost", "given up by producers", "skipped", "duplicated", "out of order"];
-/**
- * The names of the statistics that count costs. They show the difference when two runs damaged the records
- * equally.
- */
-const costs = ["ms without a reader, over all partitions", "lag of all groups"];
-
-/**
- * Returns the statistics that best show how the runs differ. These are up to two kinds of damage to records,
- * because avoiding one kind often causes another. If the damage is equal, it returns one cost statistic, such as
- * lag.
- */
-function keyDifferences(figures: Difference[]): Difference[] {
-  const differ = (names: string[]): Difference[] =>
-    names.flatMap((name) => figures.filter((f) => f.name === name && f.here !== f.there));
-  const harm = differ(harms).slice(0, 2);
-  // Producers give up only after delivery.timeout.ms. Until then, the price of safety is fewer acknowledgements.
-  if (harm.length === 1 && harm[0]!.name === "lost") return [...harm, ...differ(["acknowledged"])];
-  return harm.length > 0 ? harm : differ(costs).slice(0, 1);
 }
 
 /** A table with the statistics of both runs. */
@@ -130,8 +111,9 @@ export async function openCompare(run: Run, quietly: Run): Promise<void> {
 }
 
 function ask(run: Run, forks: Fork[], wrong: string): void {
-  const go = async (lines: string, instead = false): Promise<void> => {
-    const why = await run(lines, instead);
+  const go = async (lines: string, pair: Pair | null = null): Promise<void> => {
+    preset = pair;
+    const why = await run(lines, pair !== null);
     if (!why) return dialog?.close();
     ask(run, forks, why);
     dialog?.querySelector(".wrong")?.scrollIntoView({ block: "nearest" });
@@ -147,7 +129,7 @@ function ask(run: Run, forks: Fork[], wrong: string): void {
     <h3>${words.presets}</h3>
     <div class="choices">${pairs.map(
       (pair) => html`<button type="button" data-pair=${pair.id}
-        @click=${() => void go(pair.script, true)}><b>${pair.title}</b><small>${pair.why}</small></button>`,
+        @click=${() => void go(pair.script, pair)}><b>${pair.title}</b><small>${pair.why}</small></button>`,
     )}</div>
     <h3>${words.own}</h3>
     <div class="choices">

@@ -2,13 +2,18 @@
 // second run.
 
 import { words } from "../lang/compare.ts";
+import type { Difference } from "../source/frame.ts";
 
 export interface Pair {
   id: string;
   title: string;
   why: string;
+  /** The names of the statistics that answer the question of this comparison. */
+  figures: string[];
   script: string;
 }
+
+const unread = "ms without a reader, over all partitions";
 
 const consumer = "group.protocol=consumer process=150ms auto.offset.reset=earliest";
 const slow = "group.protocol=classic process=5s max.poll.records=2 auto.offset.reset=earliest";
@@ -23,6 +28,7 @@ export const pairs: Pair[] = [
     id: "protocol",
     title: words.protocol,
     why: words.protocolWhy,
+    figures: [unread],
     script: `clear
 cluster group.consumer.heartbeat.interval.ms=1s
 link latency=200ms
@@ -36,26 +42,10 @@ consumer add c3 group=billing topics=orders ${quick}
 play`,
   },
   {
-    id: "eager",
-    title: words.eager,
-    why: words.eagerWhy,
-    script: `clear
-link latency=200ms
-compare set partition.assignment.strategy=cooperative-sticky
-topic create orders partitions=4
-producer add p1 topic=orders rate=8/s keys=truck-10..truck-21
-consumer add c1 group=billing topics=orders group.protocol=classic process=600ms max.poll.records=5 commit=after auto.offset.reset=earliest partition.assignment.strategy=range
-consumer add c2 group=billing topics=orders group.protocol=classic process=5ms commit=after auto.offset.reset=earliest partition.assignment.strategy=range
-advance 10s
-consumer add c3 group=billing topics=orders group.protocol=classic process=5ms commit=after auto.offset.reset=earliest partition.assignment.strategy=range
-advance 10s
-consumer add c4 group=billing topics=orders group.protocol=classic process=5ms commit=after auto.offset.reset=earliest partition.assignment.strategy=range
-play`,
-  },
-  {
     id: "acks",
     title: words.acks,
     why: words.acksWhy,
+    figures: ["lost", "acknowledged"],
     script: `clear
 cluster brokers=3 latency=60ms
 link latency=300ms
@@ -74,6 +64,7 @@ play`,
     id: "commit",
     title: words.commit,
     why: words.commitWhy,
+    figures: ["lost", "duplicated"],
     script: `clear
 cluster group.consumer.session.timeout.ms=6s group.consumer.heartbeat.interval.ms=2s
 link latency=200ms
@@ -90,6 +81,7 @@ play`,
     id: "session",
     title: words.session,
     why: words.sessionWhy,
+    figures: [unread],
     script: `clear
 link latency=200ms
 compare set session.timeout.ms=30s
@@ -102,3 +94,27 @@ consumer crash c1
 play`,
   },
 ];
+
+/** The names of the statistics that tell how a run went for its users. */
+const outcomes = [
+  "lost",
+  "given up by producers",
+  "skipped",
+  "duplicated",
+  "out of order",
+  "lag of all groups",
+  unread,
+];
+
+/**
+ * Returns the statistics that stand above the two runs. A preset names its own. Any other comparison shows every
+ * outcome that differs, because a choice among them would declare a winner. The time without a reader is left out
+ * until both runs have some: a run can be at 0 only because its consumers are too slow to hand a partition over.
+ */
+export function keyFigures(figures: Difference[], preset: Pair | null): Difference[] {
+  return (preset?.figures ?? outcomes)
+    .flatMap((name) => figures.filter((f) => f.name === name))
+    .filter(
+      (f) => (preset !== null || f.here !== f.there) && (f.name !== unread || (f.here > 0 && f.there > 0)),
+    );
+}
