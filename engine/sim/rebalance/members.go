@@ -14,7 +14,7 @@ import (
 // goneKeptMs is how long a consumer without a member keeps its colour and its place, at least.
 const goneKeptMs = 60_000
 
-// commitBeforeMs is the longest time between a commit and a leave for which the replay shows them together.
+// commitBeforeMs is the longest time between a commit and a leave or a join for which the replay shows them together.
 const commitBeforeMs = 1000
 
 // Join adds a member. The parameter id is Kafka's member id. If the member is static and takes the place of another,

@@ -76,7 +76,13 @@ func (h *History) Rejoin(c Cluster, member protocol.MemberID, keeps []Key) {
 	for _, k := range keeps {
 		kept[k] = true
 	}
-	step := Step{Kind: StepJoin, Reader: m.reader, Committed: m.toldAt >= 0 && m.committedAt >= m.toldAt}
+	// A cooperative member begins the second round by itself, without being told.
+	since := m.toldAt
+	if since < 0 {
+		since = max(0, c.Now()-commitBeforeMs)
+	}
+	step := Step{Kind: StepJoin, Reader: m.reader, Committed: m.committedAt >= since}
+	m.committedAt = -1
 	h.eachHeld(m, func(k Key, p *Partition) {
 		if !kept[k] {
 			h.release(k, p, c.Now())
