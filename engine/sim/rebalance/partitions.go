@@ -274,8 +274,11 @@ func (h *History) addRun(c Cluster, k Key, p *Partition, run Run) {
 			h.settle(c)
 		}
 	}
-	if run.First < p.processed && run.Reader != p.last && len(h.Records) > 0 && p.record == h.Last().Number {
-		h.Last().Handovers[p.handover].Again += c.Records(k, run.First, min(run.End, p.processed))
+	if run.First < p.processed && len(h.Records) > 0 && p.record == h.Last().Number {
+		// The function start has counted the repeats of the new reader, unless auto.offset.reset chose its offset.
+		if x := &h.Last().Handovers[p.handover]; run.Reader != p.last || x.Asked && x.Offset < 0 {
+			x.Again += c.Records(k, run.First, min(run.End, p.processed))
+		}
 	}
 	p.processed = max(p.processed, run.End)
 	if p.run.Reader == run.Reader && p.run.End == run.First {
