@@ -44,11 +44,11 @@ func (o *order) Start() string {
 	case r.hasClientData:
 		return texts.Say("A real Kafka client has written to this room, and its data would be lost. To discard the data, use: class restart")
 	}
-	now, acls := w.Now(), w.Engine().ACLs()
+	now, start, acls := w.Now(), w.Now()-openingAgeMs, w.Engine().ACLs()
 	r.forgetMembers()
 	w.SetAuthor("")
 	defer w.SetAuthor(o.by)
-	w.ClearAt(now - openingAgeMs)
+	w.ClearAt(start)
 	r.builder.ClearNotes()
 	if len(acls) > 0 {
 		r.submit(0, sim.AdminSession, 0, &protocol.CreateACLs{Rules: acls})
@@ -63,7 +63,7 @@ func (o *order) Start() string {
 	runner.Edited = r.runner.Edited
 	var err error
 	for i := 0; i < len(lines) && err == nil; i++ {
-		w.Advance(now-openingAgeMs+warmUp*protocol.Time(min(i, 1)), 0) // The clients wait until the topic has leaders.
+		w.Advance(start.Plus(warmUp*protocol.Time(min(i, 1))), 0) // The clients wait until the topic has leaders.
 		_, err = runner.Run(lines[i])
 	}
 	w.Advance(now, 0)

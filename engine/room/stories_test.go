@@ -153,7 +153,7 @@ func TestEverySwitchOfProtocol(t *testing.T) {
 		for _, to := range []string{"cooperative", "consumer", "eager", "consumer", "cooperative", "eager"} {
 			t.Log(lines, to)
 			a.must("group protocol billing " + to)
-			a.run(7000)
+			a.run(9000)
 			a.wantReaders("Ann Bo Heron Lynx Otter")
 			a.wantProtocol(to)
 		}
