@@ -43,7 +43,6 @@ var coverageExemptions = []struct{ word, reason string }{
 	{"event Cause=11", "see {0} gets no tasks"},
 	{"idle: no active task", "see {0} gets no tasks"},
 	{"Too many producers are still sending*", "it takes 256 producers: engine/script/shell_test.go"},
-	{"Cell=done", "of a seat"},
 	{"* Member.Kind=tab", "a script has no browser tabs: web/live/socket tests them"},
 	{"* Member.Kind=foreign", "nor clients from elsewhere: web/broker tests them"},
 	{"no heartbeat comes", "see Member.Kind=tab: engine/room/seating_crash_test.go"},

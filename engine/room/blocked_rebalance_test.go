@@ -27,8 +27,8 @@ func TestWhoIsWaitedForHasAName(t *testing.T) {
 	h.takeSeat("")
 	h.run(9000)
 	f := h.r.Picture(24, "")
-	if got := texts.Plain(f.Headline.Text); !strings.HasPrefix(got, "billing cannot finish its rebalance: it waits for Hana") || !strings.Contains(texts.Plain(f.Troubles[0].Outlook), "or without it in 52 s") {
-		t.Errorf("got headline %q and troubles %+v, want the rebalance to wait for Hana for another 52 s", got, f.Troubles)
+	if got := texts.Plain(f.Headline.Text); !strings.HasPrefix(got, "billing cannot finish its rebalance: it waits for Hana") || !strings.Contains(texts.Plain(f.Troubles[0].Outlook), "or without it in 51 s") {
+		t.Errorf("got headline %q and troubles %+v, want the rebalance to wait for Hana for another 51 s", got, f.Troubles)
 	}
 	if !b.showsText("its rebalance: it waits for \x02Hana") || !b.showsText("or without it in ") || !a.showsText("The others wait for you, because you have stopped polling.") {
 		t.Errorf("got pages %q and %q, want both to say that the group waits for Hana", b.page, a.page)

@@ -68,7 +68,7 @@ func (o *order) Start() string {
 	}
 	w.Advance(now, 0)
 	r.starts++
-	r.placeholder, r.unsent, r.news, r.report = 0, nil, announcement{}, nil
+	r.placeholder, r.news, r.report = 0, announcement{}, nil
 	r.eachTab(func(s *session) {
 		r.sendRoomSettings(s)
 		r.sendOrder(s, orderSet, "process=", "")

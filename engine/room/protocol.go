@@ -34,8 +34,6 @@
 //	             An entry that begins with 2 or more is the sequel of the line before it (cmdline.SequelKind)
 //	FromReply    reply (codec.AppendReply)
 //	FromFrame    frame.AppendFrame
-//	FromNotes    seq float64 of the last note, then text with one note per line. Each line begins
-//	             with a digit for its tone (sim.TonePlain and so on). For tabs
 //	FromBeside   frame.AppendFrame of the comparison run
 //	FromPacked   parts uint8, then a whole FromFrame packet compressed with DEFLATE (RFC 1951). If
 //	             parts is not 0, the data refers to the session's previous FromFrame packet. Both
@@ -43,7 +41,7 @@
 //	             uint32 and bytes. In the DEFLATE stream it follows the same part of the previous packet
 //	FromError    text: what was wrong and what to do. The session can continue
 //	FromOrder    text: a presenter's order to a tab. The first line is empty or one of "out", "crash", "close",
-//	             "restart", "poll", "thaw", "wait", "clear", "announce", "name NAME", "set NAME=VALUE",
+//	             "restart", "poll", "thaw", "wait", "announce", "name NAME", "set NAME=VALUE",
 //	             "protocols LIST", "topics NAMES",
 //	             "cluster NAME" and "freeze MS" (the time already frozen). The second line
 //	             is an optional message for the user; for "freeze" it is the presenter's name
@@ -87,7 +85,7 @@ const (
 	FromResult
 	FromReply
 	FromFrame
-	FromNotes
+	_ // no longer used
 	FromError
 	FromBeside
 	FromAnswer

@@ -23,8 +23,8 @@ const MaxQuestion = 8192
 //	means LINE         four lines: the meaning of LINE, its equivalent in Kafka, why LINE is malformed, and a
 //	                   name that the world lacks. Then one line per setting: name and meaning
 //	waits GROUP        the members that the group's rebalance waits for, and the longest wait; may be empty
-//	members GROUP      the number of members; 0 if the group does not exist. A seat gets a second line
-//	                   with the cause that hinders its consumer, which may be empty
+//	members GROUP      the number of members; 0 if the group does not exist. A seat gets more lines:
+//	                   see tabStory
 //	settings KIND NAME the settings of a consumer, producer, topic or broker: name, value, default,
 //	                   valid values, flags (k: a Kafka setting, l: cannot be changed now) and meaning
 func (r *Room) Ask(question string) (answer string, err error) {
@@ -119,7 +119,7 @@ func (r *Room) answer(s *session, body []byte) error {
 	} else if len(body) <= MaxQuestion {
 		text, err = r.Ask(string(body[4:]))
 		if group, ok := strings.CutPrefix(string(body[4:]), "members "); ok && s.tab != nil {
-			text += "\n" + r.recentReport().Hindrance(group, s.name)
+			text += r.tabStory(s, group)
 		}
 	}
 	if len(text) > MaxPacket {

@@ -6,6 +6,7 @@ import (
 
 	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
+	"partita/engine/sim/rebalance"
 )
 
 // A room tells its simulated world which records it sends to tabs and to Kafka clients. It also forwards the tabs'
@@ -137,8 +138,19 @@ func (r *Room) handleReport(s *session, body []byte) error {
 	if p.flags&reportMore == 0 && o.session == s.id {
 		o.idle, s.tab.commitsAtClose = p.flags&reportIdle != 0, p.flags&reportCommits != 0
 		r.dropUnreported(o, &p)
+		r.noteProcessState(s, p.state)
 	}
 	return nil
+}
+
+// noteProcessState tells the world that a tab's consumer has crashed, frozen, closed or stopped polling, or runs again.
+// The report of a tab that a presenter has frozen does not count.
+func (r *Room) noteProcessState(s *session, state rebalance.State) {
+	t := s.tab
+	if state != t.state && t.freeze.member == "" {
+		t.state = state
+		r.noteReading(sim.Reading{Kind: sim.TabStopped, Reader: s.id, Group: t.group, Name: s.name, State: state})
+	}
 }
 
 // dropUnreported tells the world which received records a tab has discarded and so will not process. The world calls a

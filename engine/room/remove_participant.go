@@ -14,13 +14,16 @@ const (
 	// orderWait tells a tab that the server has not admitted it yet. The tab starts its consumer when a
 	// FromWelcome packet arrives.
 	orderWait = "wait"
-	// orderClear makes a tab remove the event sentences (notes) and the records from its page.
-	orderClear = "clear"
 )
 
 // WaitPacket returns the packet that makes a seat wait for its admission. why is translatable text.
 func WaitPacket(why string) []byte {
 	return append([]byte{FromOrder}, orderWait+" \n"+why...)
+}
+
+// NoticePacket returns the packet that makes a seat show a translatable sentence for some seconds.
+func NoticePacket(text string) []byte {
+	return append([]byte{FromOrder}, orderAnnounce+" \n"+text...)
 }
 
 // Expel removes all group members of the given people (see Guest.Person), even if their tabs are no longer
@@ -66,15 +69,10 @@ func (r *Room) ExpelMembers(list []ClientMember) {
 // event sentences, and masks earlier script lines that send records. The partition logs do not change, so Kafka
 // clients still read the content.
 func (r *Room) Mask(mask func(batches []byte) []byte) {
-	r.world.Mask, r.changed, r.unsent = mask, true, nil
+	r.world.Mask, r.changed = mask, true
 	r.world.MaskLines(sendsRecords, "send ****")
 	r.builder.Clear()
 	r.builder.ClearNotes()
-	for _, s := range r.sessions {
-		if s.tab != nil {
-			r.sendOrder(s, orderClear, "", "")
-		}
-	}
 }
 
 // sendsRecords reports whether a script line writes records, directly or through one of Kafka's tools.

@@ -91,9 +91,8 @@ type Room struct {
 	helps      helps
 	judging    judging
 	news       announcement
-	unsent     []frame.Note // the newest notes that the tabs have not got yet
-	overBudget string       // why the room paused itself, as translatable text; empty after the next Play
-	failed     error        // the error of the opening script
+	overBudget string // why the room paused itself, as translatable text; empty after the next Play
+	failed     error  // the error of the opening script
 
 	placeholder protocol.TopicID // the id of the unchanged TabsTopic that NewLive created, or 0
 
@@ -216,6 +215,10 @@ func (r *Room) Cluster() string {
 		return r.config.Code
 	}
 	return r.config.Code + "-" + strconv.FormatUint(uint64(r.config.liveID), 36)
+}
+
+func (r *Room) addNote(at protocol.Time, tone sim.Tone, text string) {
+	r.builder.Note(at, tone, texts.Text(text))
 }
 
 func (r *Room) handleEvent(ev *protocol.Event) {

@@ -59,7 +59,6 @@ type Seat struct {
 	participant bool     // the user is a participant, so the room sets the topics and timeouts
 	ownTopics   bool     // the user has chosen other topics than TabsTopic
 	roomTopics  []string // the topics that the room wants seats to read; nil until the room sends them
-	news        announcement
 
 	groups []groupProtocol // the protocols that presenters have chosen
 	// The user's own group.protocol and partition.assignment.strategy, for groups without a chosen protocol.
@@ -90,13 +89,15 @@ type Seat struct {
 
 	reporter reporter
 
-	notes   []frame.Note
-	noted   int64
-	tapes   []tape
-	history history
-	view    client.ConsumerView
-	picture frame.Seat
-	drawn   protocol.Time
+	color       uint8  // the colour that the room has told; 0: none yet
+	story       string // translatable text about what the last rebalance did to this consumer
+	warning     announcement
+	warningTone sim.Tone
+	rows        []row
+	history     history
+	view        client.ConsumerView
+	picture     frame.Seat
+	drawn       protocol.Time
 }
 
 // NewSeat creates a seat from name=value lines. The valid names are "room", "name", "topics", "key" (see Hello),
@@ -154,12 +155,12 @@ func NewSeat(settings string) (*Seat, error) {
 	return s, nil
 }
 
-// Order executes one command from the page: online, offline, commit, stop, poll, crash, restart, leave or close.
+// Order executes one command from the page: online, offline, commit, stop, poll, freeze, thaw, crash, restart, leave or close.
 // The line can also be an answer to a class question ("class vote 3 2") or a setting ("process=200ms").
 func (s *Seat) Order(now protocol.Time, line string) error {
 	name, value, setting := strings.Cut(line, "=")
 	switch {
-	case s.pause.by != "" && line != "online" && line != "offline" && !strings.HasPrefix(line, "class "):
+	case s.pause.by != "" && !s.pause.own && line != "online" && line != "offline" && !strings.HasPrefix(line, "class "):
 		return texts.Refusal(texts.Say("Your consumer is frozen. Ask a presenter to thaw it."))
 	case strings.HasPrefix(line, "class "):
 		s.out.bytes = append(append(s.out.bytes, ToClass), line[len("class "):]...)
@@ -174,6 +175,8 @@ func (s *Seat) Order(now protocol.Time, line string) error {
 		s.handleDisconnect(now)
 	case line == "crash":
 		s.crash(now, "")
+	case line == "thaw":
+		s.thaw(now)
 	case line == "restart":
 		s.restart(now)
 	case line == "close":
@@ -183,6 +186,8 @@ func (s *Seat) Order(now protocol.Time, line string) error {
 		s.out.end()
 	case s.consumer == nil:
 		return errors.New("the consumer is not running; restart it first")
+	case line == "freeze":
+		s.pause.by, s.pause.own = s.config.ClientID, true
 	case line == "commit":
 		s.consumer.Commit(now)
 	case line == "stop" || line == "poll":
@@ -225,27 +230,15 @@ func (s *Seat) crash(now protocol.Time, by string) {
 		return
 	}
 	s.refreshView()
-	s.consumer, s.crashed = nil, true
+	s.consumer, s.crashed, s.pause = nil, true, pause{}
 	s.waiting = s.waiting[:0]
-	if by == "" {
-		by = texts.Say("You crashed without leaving the group. The coordinator only notices when your session times out.")
-	}
-	s.note(now, sim.ToneBad, by)
+	s.warn(now, sim.ToneBad, by)
 }
 
 func (s *Seat) leave(now protocol.Time) {
-	if s.consumer != nil {
+	if s.thaw(now); s.consumer != nil {
 		s.consumer.Close(now)
 	}
-}
-
-func (s *Seat) note(now protocol.Time, tone sim.Tone, text string) {
-	s.noted++
-	s.notes = append(s.notes, frame.Note{Seq: s.noted, At: int64(now), Tone: tone, Text: text})
-	if len(s.notes) > frame.MaxNotes {
-		s.notes = append(s.notes[:0], s.notes[1:]...)
-	}
-	s.drawn = 0
 }
 
 // Receive handles one packet from the room.
@@ -266,16 +259,12 @@ func (s *Seat) Receive(now protocol.Time, packet []byte) error {
 		}
 		s.reporter.countReply(&reply)
 		s.handleReply(now, &reply)
-	case FromNotes:
-		if len(body) >= 8 {
-			s.addNotes(now, string(body[8:]))
-		}
 	case FromError:
-		s.note(now, sim.ToneBad, string(body))
+		s.warn(now, sim.ToneBad, string(body))
 	case FromOrder:
 		s.handleOrder(now, string(body))
 	case FromAnswer:
-		s.handleAnswer(body)
+		s.handleAnswer(now, body)
 	case FromClass:
 		s.showQuestion(body)
 	}
@@ -305,21 +294,11 @@ func (s *Seat) handleWelcome(now protocol.Time, body []byte) error {
 		s.start()
 	}
 	s.greeted = true
-	if s.pause.old && s.pause.by != "" { // The freeze ended while the seat was offline.
+	if s.pause.old && s.pause.by != "" && !s.pause.own { // The freeze ended while the seat was offline.
 		s.thaw(now)
 	}
 	s.Tick(now)
 	return nil
-}
-
-// addNotes stores the event sentences (notes) of a FromNotes packet. Each line is one note. Its first byte is the
-// severity (sim.Tone).
-func (s *Seat) addNotes(now protocol.Time, lines string) {
-	for _, line := range strings.Split(lines, "\n") {
-		if len(line) > 1 {
-			s.note(now, sim.Tone(line[0]-'0'), line[1:])
-		}
-	}
 }
 
 func (s *Seat) handleReply(now protocol.Time, handleReply *protocol.Reply) {
@@ -401,10 +380,9 @@ func (s *Seat) Tick(now protocol.Time) protocol.Time {
 		}
 		if s.consumer.Closed() {
 			s.consumer = nil
-			s.note(now, sim.TonePlain, texts.Say("You left the group. The others share your partitions."))
 		}
 	}
-	if s.consumer == nil {
+	if s.consumer == nil || s.pause.own {
 		s.sendReport()
 	}
 	if s.online && now-s.looked >= lookEvery {
@@ -444,15 +422,29 @@ func (s *Seat) ask(number uint32, verb string) {
 }
 
 // handleAnswer handles the body of a FromAnswer packet. It ignores failed answers.
-func (s *Seat) handleAnswer(body []byte) {
+func (s *Seat) handleAnswer(now protocol.Time, body []byte) {
 	switch {
 	case len(body) < 5 || body[4] != 0:
 	case body[0] == askedWaits:
 		s.waits = string(body[5:])
 	case body[0] == askedMembers:
-		count, cause, _ := strings.Cut(string(body[5:]), "\n")
-		n, _ := strconv.ParseInt(count, 10, 32)
-		s.members, s.cause = int32(n), cause
+		lines := append(strings.Split(string(body[5:]), "\n"), "", "", "") // See Room.tabStory. A real cluster sends one line.
+		n, _ := strconv.ParseInt(lines[0], 10, 32)
+		s.members, s.cause = int32(n), lines[1]
+		if lines[2] != "" {
+			s.color = lines[2][0] - '0'
+		}
+		if strings.HasSuffix(lines[2], "+") {
+			s.looked = min(s.looked, now-lookEvery/2)
+		}
+		if lines[3] != "" {
+			s.story = lines[3]
+		}
+		for _, line := range lines[4:] {
+			if line != "" {
+				s.setEarlier(line)
+			}
+		}
 	}
 }
 

@@ -24,6 +24,7 @@ func (s *Seat) handleOrder(now protocol.Time, order string) {
 		s.evict(why)
 		s.out.bytes = append(s.out.bytes, ToBye) // Leave the group, in case a join is in flight.
 		s.out.end()
+		return
 	case orderCrash:
 		s.pause = pause{}
 		s.crash(now, why)
@@ -33,11 +34,6 @@ func (s *Seat) handleOrder(now protocol.Time, order string) {
 		s.greeted, s.unadmitted, s.drawn = false, true, 0
 		s.showQuestion(nil)
 		return
-	case orderClear:
-		s.notes, s.drawn = nil, 0
-		for i := range s.tapes {
-			s.tapes[i].cells, s.tapes[i].offsets = nil, nil
-		}
 	case orderTopics:
 		s.roomTopics = strings.Split(rest, ",")
 		s.followRoom()
@@ -60,9 +56,7 @@ func (s *Seat) handleOrder(now protocol.Time, order string) {
 		s.setCluster(now, rest)
 	}
 	if why != "" {
-		// Show the sentence at the top too, because the next rebalance soon pushes it out of the tab's event list.
-		s.news = announcement{why, now.Plus(announcementMs)}
-		s.note(now, sim.ToneWarn, why)
+		s.warn(now, sim.ToneWarn, why)
 	}
 }
 
@@ -103,6 +97,9 @@ func (s *Seat) set(name, value string) error {
 		return err
 	}
 	was := &s.config
+	if c.GroupID != was.GroupID {
+		s.rows, s.color = nil, 0
+	}
 	s.outdated = s.outdated || c.GroupID != was.GroupID || c.GroupInstanceID != was.GroupInstanceID || c.MaxPollIntervalMs != was.MaxPollIntervalMs
 	if s.config = c; s.consumer != nil {
 		s.consumer.SetProcess(c.App.ProcessMs)

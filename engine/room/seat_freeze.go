@@ -7,10 +7,11 @@ import (
 	"partita/engine/kafka/protocol"
 )
 
-// pause is the state of a seat that a presenter has frozen. The consumer does nothing, like a stopped process. The
+// pause is the state of a seat that a presenter or its own user has frozen. The consumer does nothing, like a stopped process. The
 // seat still receives packets from the room, because it must receive the order to resume.
 type pause struct {
 	by      string // the presenter's name, as translatable text; empty: not frozen
+	own     bool   // true if the seat's own user froze it; by is then that user's name
 	since   protocol.Time
 	old     bool              // true after a reconnect, until the room confirms that the seat is still frozen
 	replies []*protocol.Reply // replies received while frozen, for the few requests that were in flight
@@ -19,7 +20,7 @@ type pause struct {
 // freeze stops the consumer. ms is how long the tab has already been frozen, which matters after a page reload.
 func (s *Seat) freeze(now protocol.Time, ms, by string) {
 	n, _ := strconv.Atoi(ms)
-	s.pause.by, s.pause.since, s.pause.old, s.drawn = by, now-protocol.Time(n), false, 0
+	s.pause.by, s.pause.since, s.pause.old, s.pause.own, s.drawn = by, now-protocol.Time(n), false, false, 0
 }
 
 // thaw resumes the consumer and delivers the replies that arrived while it was frozen.
@@ -43,7 +44,16 @@ func (s *Seat) deliverReply(now protocol.Time, reply *protocol.Reply) {
 	}
 }
 
-// frozenTitle returns the message that says which presenter froze the tab, and how long ago.
+// frozenTitle returns the message that says which presenter froze the tab, or when its session ends.
 func (s *Seat) frozenTitle(now protocol.Time) string {
+	switch left := s.view.SessionDeadline - now; {
+	case !s.pause.own:
+	case s.roomTopics == nil && s.config.GroupProtocol == "consumer": // Only the coordinator knows this session timeout.
+		return texts.Say("No heartbeat leaves this tab.")
+	case left > 0:
+		return texts.Say("{0} {1}", texts.Say("No heartbeat leaves this tab."), texts.Say("Your session ends in {0}, and the others take your partitions.", texts.Span(int64(left))))
+	default:
+		return texts.Say("Your session has ended. After Thaw, you join the group again.")
+	}
 	return texts.Say("{0} froze your consumer {1} ago. No heartbeat leaves it until a presenter lets it go on.", s.pause.by, texts.Span(int64(now-s.pause.since)))
 }

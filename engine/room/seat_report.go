@@ -6,6 +6,7 @@ import (
 	"partita/engine/client"
 	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
+	"partita/engine/sim/rebalance"
 )
 
 // runsKept is the number of processed offset ranges that a seat keeps, to report them again after a reconnect. If
@@ -55,10 +56,10 @@ func (p *reporter) addProcessed(f *client.Fact) {
 // sendRequests, so that the room knows which records were processed when a commit arrives.
 func (s *Seat) sendReport() {
 	p := &s.reporter
-	if !s.online || s.pause.by != "" {
+	if !s.online || s.pause.by != "" && !s.pause.own {
 		return
 	}
-	next := report{page: p.page, commit: uint8(s.config.App.Commit), replies: p.replies, before: p.total, holds: p.holds[:0]}
+	next := report{page: p.page, commit: uint8(s.config.App.Commit), state: s.processState(), replies: p.replies, before: p.total, holds: p.holds[:0]}
 	if s.config.GroupID == TabsGroup {
 		next.flags = reportTabs
 	}
@@ -70,7 +71,7 @@ func (s *Seat) sendReport() {
 	} else {
 		s.consumer.VisitFetched(next.addHold)
 	}
-	if p.holds = next.holds; !p.due && p.reported == p.total && next.flags == p.last.flags && slices.Equal(next.holds, p.last.holds) {
+	if p.holds = next.holds; !p.due && p.reported == p.total && next.flags == p.last.flags && next.state == p.last.state && slices.Equal(next.holds, p.last.holds) {
 		return
 	}
 	from := len(p.runs)
@@ -96,6 +97,23 @@ func (s *Seat) sendReport() {
 	if len(p.runs) > 2*runsKept {
 		p.runs = slices.Delete(p.runs, 0, len(p.runs)-runsKept)
 	}
+}
+
+// processState returns the condition of the consumer's process, which no broker can see.
+func (s *Seat) processState() rebalance.State {
+	switch {
+	case s.crashed:
+		return rebalance.Crashed
+	case s.consumer == nil || s.consumer.Ended():
+		return rebalance.Closed
+	case s.pause.own:
+		return rebalance.Frozen
+	case s.overslept:
+		return rebalance.Slow
+	case !s.polling:
+		return rebalance.Busy
+	}
+	return rebalance.Running
 }
 
 // addHold adds to the report an offset that the consumer may still process. Consecutive calls are usually for the

@@ -25,27 +25,29 @@ const (
 func (s *Seat) start() {
 	s.consumer = client.NewConsumer(s.config)
 	s.starts = (s.starts + 1<<startShift) & startBits
-	s.tapes, s.waiting = s.tapes[:0], s.waiting[:0]
+	for i := range s.rows {
+		s.rows[i].revoked = true
+	}
+	s.waiting, s.story, s.overslept = s.waiting[:0], "", false
 	s.crashed, s.polling, s.evicted, s.outdated = false, true, "", false
 }
 
 // restart starts a new consumer. A consumer that is still running is closed first.
 func (s *Seat) restart(now protocol.Time) {
-	if s.consumer != nil && !s.consumer.Ended() {
+	if s.thaw(now); s.consumer != nil && !s.consumer.Ended() {
 		s.outdated = true
 		return
 	}
 	s.start()
-	s.news = announcement{}
-	s.note(now, sim.TonePlain, texts.Say("A new consumer starts in this tab and asks to join {0}.", s.config.GroupID))
+	s.warning = announcement{}
 }
 
 // setCluster stores the name of the room's cluster. If the name has changed, it marks the consumer for
 // replacement, because its positions, leader epochs, topic ids and member id are invalid in the new cluster.
 func (s *Seat) setCluster(now protocol.Time, cluster string) {
-	if s.cluster != "" && s.cluster != cluster && s.consumer != nil {
-		s.outdated = true
-		s.note(now, sim.ToneWarn, texts.Say("The room has begun again with a new cluster. A new consumer starts in this tab."))
+	if s.cluster != "" && s.cluster != cluster {
+		s.outdated, s.rows, s.color = true, nil, 0
+		s.warn(now, sim.ToneWarn, texts.Say("The room has begun again. It keeps records only in memory, so the earlier records are gone."))
 	}
 	s.cluster = cluster
 }

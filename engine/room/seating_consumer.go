@@ -3,6 +3,7 @@ package room
 import (
 	"partita/engine/base/texts"
 	"partita/engine/client"
+	"partita/engine/sim/rebalance"
 )
 
 // The orders that do to a tab's consumer what the "consumer" lines do to a simulated one.
@@ -28,6 +29,16 @@ func (o *order) Close(name string) string { return o.sendUnlessFrozen(name, orde
 
 // Restart implements script.Seats. It orders the named tab to replace its consumer.
 func (o *order) Restart(name string) string { return o.sendUnlessFrozen(name, orderRestart, "") }
+
+// Thaw implements script.Seats. It resumes the named tab's consumer if its own user has frozen it.
+func (o *order) Thaw(name string) bool {
+	s, _ := o.findTab(name)
+	if s == nil || s.tab.state != rebalance.Frozen {
+		return false
+	}
+	o.r.sendOrder(s, orderThaw, "", texts.Say("{0} lets your consumer go on.", o.author()))
+	return true
+}
 
 // Set implements script.Seats. It orders the named tab to change a setting of its consumer.
 func (o *order) Set(name, setting, value string) string {

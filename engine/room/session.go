@@ -37,6 +37,7 @@ type session struct {
 	// positions.
 	reads map[uint64]protocol.Offset
 
+	told    told
 	reader  *reader // nil until the tab receives records or sends a report
 	replies uint32  // number of FromReply packets sent so far
 }
@@ -218,7 +219,6 @@ func (r *Room) endPacket(s *session) {
 // DirtySessions returns the sessions for which packets were queued since the last call. The slice is valid until
 // the next call.
 func (r *Room) DirtySessions() []Session {
-	r.sendNotes()
 	list := append(r.lent[:0], r.dirty...)
 	r.lent, r.dirty = list, r.dirty[:0]
 	for _, id := range list {
@@ -232,7 +232,6 @@ func (r *Room) DirtySessions() []Session {
 // DrainOutbox calls the function send for each packet that is queued for a session. The packet is valid only
 // during that call.
 func (r *Room) DrainOutbox(id Session, send func(packet []byte)) {
-	r.sendNotes()
 	if s := r.session(id); s != nil {
 		for packet := s.out.next(); packet != nil; packet = s.out.next() {
 			send(packet)
@@ -243,7 +242,6 @@ func (r *Room) DrainOutbox(id Session, send func(packet []byte)) {
 // NextPacket removes and returns the oldest packet that is queued for a session, or nil. The packet is valid until
 // the next call.
 func (r *Room) NextPacket(id Session) []byte {
-	r.sendNotes()
 	if s := r.session(id); s != nil {
 		return s.out.next()
 	}

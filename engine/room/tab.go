@@ -6,6 +6,7 @@ import (
 	"partita/engine/base/lists"
 	"partita/engine/kafka/batch"
 	"partita/engine/kafka/protocol"
+	"partita/engine/sim/rebalance"
 )
 
 // A tab can send requests only for the group members that it created itself. In Kafka, any client with read access
@@ -38,7 +39,9 @@ type tab struct {
 	closed  []Session  // the closed sessions that are keys of Room.formerTabs
 	freeze  freeze
 
-	assignment     []byte // the last SyncGroup reply of the newest member
+	group          string          // the group that the tab joined last
+	state          rebalance.State // the last reported condition of the consumer's process
+	assignment     []byte          // the last SyncGroup reply of the newest member
 	progress       []progress
 	commitsAtClose bool // true if the tab last reported a running consumer with auto commit
 }
@@ -147,7 +150,7 @@ func (r *Room) addMembership(ev *protocol.Event) {
 		m.instance = r.memberView(ev.Group, ev.Member).Instance
 	}
 	if !s.tab.has(m.member) {
-		s.tab.progress, s.tab.assignment = nil, nil
+		s.tab.progress, s.tab.assignment, s.tab.group, s.tab.state = nil, nil, m.group, rebalance.Running
 	}
 	r.unlinkMember(s.tab, m.id)
 	s.tab.members, r.owners[m.id] = append(s.tab.members, m), append(r.owners[m.id], s.tab)

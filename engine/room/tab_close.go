@@ -4,6 +4,7 @@ import (
 	"partita/engine/base/lists"
 	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
+	"partita/engine/sim/rebalance"
 )
 
 // KafkaConsumer.close commits and then leaves the group. A browser can end a closed tab before its consumer has done
@@ -52,6 +53,9 @@ func (r *Room) closeConsumer(s *session) {
 	}
 	s.tab.progress = nil
 	r.leave(s, "the tab was closed", false)
+	if s.tab.state != rebalance.Crashed {
+		r.noteProcessState(s, rebalance.Closed) // A static member stays, and the brokers see nothing.
+	}
 }
 
 // closeMember commits the processed offsets of a tab's newest member. A static member of a KIP-848 group then says

@@ -5,16 +5,18 @@ import (
 
 	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
+	"partita/engine/sim/rebalance"
 )
 
 // report is the body of a ToReport packet. It says what a tab did with the records that it has fetched.
 type report struct {
 	page    uint64 // id of the page; it stays the same after a reconnect
 	flags   uint8
-	commit  uint8         // the consumer's client.CommitPolicy
-	replies uint32        // number of FromReply packets received on this connection
-	before  uint64        // number of records that the page processed before the first range in runs
-	runs    []sim.Offsets // ranges of processed offsets, in processing order; at most maxReportedRanges
+	state   rebalance.State // the condition of the consumer's process
+	commit  uint8           // the consumer's client.CommitPolicy; it shares a byte with state
+	replies uint32          // number of FromReply packets received on this connection
+	before  uint64          // number of records that the page processed before the first range in runs
+	runs    []sim.Offsets   // ranges of processed offsets, in processing order; at most maxReportedRanges
 	// holds has, per partition, the first offset that the tab may still process. The field End is not sent.
 	holds []sim.Offsets
 }
@@ -39,7 +41,7 @@ const (
 )
 
 func (p *report) append(dst []byte) []byte {
-	dst = append(appendUint64(append(dst, ToReport), p.page), p.flags, p.commit)
+	dst = append(appendUint64(append(dst, ToReport), p.page), p.flags, p.commit|uint8(p.state)<<4)
 	dst = append(appendUint64(appendUint32(dst, p.replies), p.before), byte(len(p.runs)))
 	for i := range p.runs {
 		dst = appendUint32(appendPlace(dst, &p.runs[i]), uint32(p.runs[i].End-p.runs[i].First))
@@ -64,7 +66,7 @@ func readReport(b []byte) (p report, err error) {
 	if len(b) < reportHeadBytes {
 		return p, errReport
 	}
-	p = report{page: readUint64(b), flags: b[8], commit: b[9], replies: readUint32(b[10:]), before: readUint64(b[14:])}
+	p = report{page: readUint64(b), flags: b[8], commit: b[9] & 0xf, state: rebalance.State(b[9] >> 4), replies: readUint32(b[10:]), before: readUint64(b[14:])}
 	runs, b := int(b[22]), b[reportHeadBytes:]
 	if rest := len(b) - runs*runBytes; runs > maxReportedRanges || rest < 0 || rest%holdBytes != 0 {
 		return p, errReport

@@ -77,5 +77,7 @@ func thawMember(r *Runner, a *args) {
 			return
 		}
 	}
-	r.Fail(missing.text())
+	if r.Seats == nil || !r.Seats.Thaw(a.words[1]) {
+		r.Fail(missing.text())
+	}
 }

@@ -27,6 +27,8 @@ type Seats interface {
 	Close(name string) (wrong string)
 	// Restart closes a tab's consumer if it is running, and starts a new one.
 	Restart(name string) (wrong string)
+	// Thaw resumes a consumer that the tab's own user has frozen. It reports whether such a tab exists.
+	Thaw(name string) bool
 	// Set changes a setting of a tab's consumer. Every setting but process restarts the consumer.
 	Set(name, setting, value string) (wrong string)
 	// Protocol sets the rebalance protocol of all current and future tabs in a group.

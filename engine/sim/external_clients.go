@@ -6,6 +6,7 @@ import (
 	"partita/engine/base/lists"
 	"partita/engine/cluster"
 	"partita/engine/kafka/protocol"
+	"partita/engine/sim/rebalance"
 )
 
 // WireBase is the first session id for real Kafka clients, which connect over TCP.
@@ -47,8 +48,16 @@ func (w *World) FreezeExternalClient(group string, m *cluster.MemberView) {
 		o.sessions = w.engine.SessionsLike(m.Session)
 	}
 	w.frozenClients = append(w.frozenClients, o)
+	w.noteTabState(&o, rebalance.Frozen)
 	w.say(HistoryEntry{What: Freeze}, freezeSentence, &words{who: o.Name, group: group})
 	w.notifyFaultsChanged()
+}
+
+// noteTabState tells the group's history about a frozen tab. The process of a real client does not stop.
+func (w *World) noteTabState(o *FrozenClient, state rebalance.State) {
+	if o.Tab {
+		w.NoteStop(o.Group, o.Name, state)
+	}
 }
 
 // hasTwin reports whether another member has the same client id and host as m.
@@ -69,6 +78,7 @@ func (w *World) hasTwin(m *cluster.MemberView) (found bool) {
 func (w *World) ThawExternalClient(i int) {
 	o := w.frozenClients[i]
 	w.frozenClients = lists.RemoveAt(w.frozenClients, i)
+	w.noteTabState(&o, rebalance.Running)
 	w.say(HistoryEntry{What: Thaw}, thawSentence, &words{who: o.Name, group: o.Group})
 	w.notifyFaultsChanged()
 }

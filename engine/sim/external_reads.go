@@ -8,6 +8,7 @@ import (
 
 	"partita/engine/base/texts"
 	"partita/engine/kafka/protocol"
+	"partita/engine/sim/rebalance"
 )
 
 // A Reading tells a world that an external consumer has fetched, processed or dropped records. Fetches are not
@@ -17,9 +18,10 @@ type Reading struct {
 	Kind   ReadingKind
 	Reader protocol.Session // a Kafka client's connection, or the first session of a tab's page
 	Offsets
-	Commit      uint8  // the tab's client.CommitPolicy, used to explain a loss or a duplicate
-	Group, Name string // only for TabNamed
-	Reply       uint64 // only for TabFetched: the sequence number of the response; not in recordings
+	Commit      uint8           // the tab's client.CommitPolicy, used to explain a loss or a duplicate
+	Group, Name string          // only for TabNamed and TabStopped
+	State       rebalance.State // only for TabStopped
+	Reply       uint64          // only for TabFetched: the sequence number of the response; not in recordings
 }
 
 // Offsets is the range from First up to End (exclusive) of one partition.
@@ -40,6 +42,7 @@ const (
 	TabProcessed  ReadingKind = 'p' // the tab has just processed the records
 	TabRepeated   ReadingKind = 'r' // the tab processed the records while it was disconnected
 	TabDropped    ReadingKind = 'd' // the tab has discarded the records without processing them
+	TabStopped    ReadingKind = 's' // the process of the tab's consumer has the condition Reading.State
 	TabGone       ReadingKind = 'g' // the tab will never report on the records that it still has
 )
 
@@ -50,6 +53,12 @@ func (w *World) NoteReading(r *Reading) bool {
 	switch r.Kind {
 	case TabNamed:
 		return w.nameTab(r)
+	case TabStopped:
+		if r.State > rebalance.Slow {
+			return false
+		}
+		w.NoteStop(r.Group, r.Name, r.State)
+		return true
 	case TabGone:
 		return w.forgetTab(r.Reader)
 	}
@@ -71,7 +80,10 @@ func (w *World) NoteReading(r *Reading) bool {
 // AppendText appends the reading as one line of a recorded run, without a newline.
 func (r *Reading) AppendText(dst []byte) []byte {
 	dst = strconv.AppendInt(append(dst, byte(r.Kind), ' '), int64(r.Reader-ExternalBase), 10)
-	if r.Kind == TabNamed {
+	if r.Kind == TabStopped {
+		dst = append(dst, ' ', '0'+byte(r.State))
+	}
+	if r.Kind == TabNamed || r.Kind == TabStopped {
 		return append(dst, " "+texts.EncodeHex(r.Group)+" "+texts.EncodeHex(r.Name)...)
 	}
 	for _, n := range [...]int64{int64(r.Topic), int64(r.Partition), int64(r.First), int64(r.End - r.First), int64(r.Commit)} {
@@ -88,7 +100,11 @@ func ParseReading(text string) (r Reading, ok bool) {
 	}
 	r.Kind, words = ReadingKind(words[0][0]), words[1:]
 	maximum := []uint64{math.MaxInt32, math.MaxInt32, math.MaxInt32, 1 << 61, 1 << 61, math.MaxUint8}
-	if r.Kind == TabNamed && len(words) == 3 {
+	if r.Kind == TabStopped && len(words) == 4 && len(words[1]) == 1 {
+		r.State = rebalance.State(words[1][0] - '0')
+		words = slices.Delete(words, 1, 2)
+	}
+	if (r.Kind == TabNamed || r.Kind == TabStopped) && len(words) == 3 {
 		group, whole := texts.DecodeHex(words[1])
 		name, too := texts.DecodeHex(words[2])
 		if r.Group, r.Name, words, maximum = string(group), string(name), words[:1], maximum[:1]; !whole || !too {
@@ -107,5 +123,5 @@ func ParseReading(text string) (r Reading, ok bool) {
 	}
 	r.Reader, r.Commit = ExternalBase+protocol.Session(n[0]), uint8(n[5])
 	r.Offsets = Offsets{protocol.TopicID(n[1]), protocol.Partition(n[2]), protocol.Offset(n[3]), protocol.Offset(n[3] + n[4])}
-	return r, slices.Contains([]byte("knfprdg"), byte(r.Kind))
+	return r, slices.Contains([]byte("knfprdsg"), byte(r.Kind))
 }

@@ -6,6 +6,7 @@ import (
 	"partita/engine/base/lists"
 	"partita/engine/base/texts"
 	"partita/engine/kafka/protocol"
+	"partita/engine/sim/rebalance"
 )
 
 // memberName holds the display name of a group member.
@@ -129,10 +130,8 @@ func (w *World) nameMember(ev *protocol.Event) {
 		}
 		m.name = texts.ClientName(name)
 	}
-	if w.Called != nil {
-		if name := w.Called(ev.Session); name != "" {
-			m.name = name
-		}
+	if name := w.request.tabName(); name != "" && ev.Session == w.request.from {
+		m.name = name
 	}
 	if m.consumer != nil {
 		m.consumer.member = ev.Member
@@ -151,3 +150,20 @@ func partitionName(topic string, p protocol.Partition) string {
 }
 
 func itoa(n int64) string { return strconv.FormatInt(n, 10) }
+
+// tabName returns the name of the tab that asks to join with this request, or "". The room writes the name into the
+// request, so a saved run has it too.
+func (r *request) tabName() string {
+	if kindOf(r.from) != rebalance.Tab {
+		return ""
+	}
+	switch cmd := r.cmd.(type) {
+	case *protocol.JoinGroup:
+		return cmd.ClientID
+	case *protocol.ConsumerGroupHeartbeat:
+		return cmd.ClientID
+	case *protocol.ShareGroupHeartbeat:
+		return cmd.ClientID
+	}
+	return ""
+}

@@ -174,7 +174,9 @@ type Member struct {
 	Late    bool          // the group's rebalance waits for this member
 	Session protocol.Time // when the session times out; 0: not known
 	// RebalanceMs is how long a rebalance waits for the member; 0: not known.
-	RebalanceMs  int64
+	RebalanceMs int64
+	// Leaves is when a tab that has stopped polling exceeds max.poll.interval.ms and leaves by itself; 0: not known.
+	Leaves       protocol.Time
 	Revoking     []protocol.TopicPartition // the partitions that the member must give up (KIP-848)
 	Expects      bool                      // the member is about to get partitions, or needs none
 	Topics       []string                  // the subscribed topics; nil for a pattern, or if they are not known

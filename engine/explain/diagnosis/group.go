@@ -164,6 +164,9 @@ func (g *groupExam) deadlineFor(late *Member) (until protocol.Time) {
 	if late.State != MemberRunning && expiryOf(late) > 0 {
 		until = min(until, expiryOf(late))
 	}
+	if late.Leaves > 0 {
+		until = min(until, late.Leaves)
+	}
 	return until
 }
 
@@ -257,6 +260,9 @@ func (g *groupExam) examineRevocations() {
 		c.Outlook = texts.Say("It goes on when {0} polls.", m.Name)
 		if m.RebalanceMs > 0 {
 			until := g.Since.At.Plus(protocol.Time(m.RebalanceMs))
+			if m.Leaves > 0 {
+				until = min(until, m.Leaves)
+			}
 			c.Members[0].From, c.Members[0].Until, c.Outlook = g.Since.At, until, g.describeWait([]*Member{m}, until)
 		}
 		g.blamed[m] = true

@@ -8,6 +8,7 @@ import (
 	"partita/engine/cluster"
 	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
+	"partita/engine/sim/rebalance"
 )
 
 // observeGroups adds the groups that the coordinators know. It also adds groups that simulated consumers are
@@ -80,6 +81,11 @@ func (o *Observer) observeMember(g *Group, group *cluster.GroupView, v *cluster.
 		m.State, m.Since = MemberFrozen, StartTime{At: lastHeartbeat(v)}
 	case MissesHeartbeats(v, o.w.Now()):
 		m.State, m.Since = MemberUnheard, StartTime{At: lastHeartbeat(v)}
+	}
+	if h := o.w.GroupHistory(group.Name); h != nil && m.App == nil && v.Instance == "" {
+		if who := h.Consumer(m.Name); who != nil && who.State == rebalance.Busy {
+			m.Leaves = who.Since.Plus(protocol.Time(m.RebalanceMs))
+		}
 	}
 	return m
 }

@@ -5,8 +5,8 @@ package frame
 // The version of an encoded picture follows from its definition, so that a page from before a
 // change is told to reload.
 const (
-	FrameVersion uint32 = 0xc31cd26e
-	SeatVersion  uint32 = 0x1d817b18
+	FrameVersion uint32 = 0x4457edf8
+	SeatVersion  uint32 = 0x65182c1e
 )
 
 func (e *encoder) putBroker(b *Broker) {
@@ -398,37 +398,42 @@ func (e *encoder) putFrame(f *Frame) {
 	e.putStage(&f.Stage)
 }
 
+func (e *encoder) putSeatBox(s *SeatBox) {
+	e.number(s.Offset)
+	e.u8(s.Color)
+	e.flag(s.Start)
+	e.flag(s.Future)
+}
+
 func (e *encoder) putSeatPart(s *SeatPart) {
 	e.text(s.Label)
+	e.text(s.Name)
+	e.text(s.Lag)
 	e.text(s.Detail)
-	e.number(s.Committed)
-	e.number(s.Position)
-	e.number(s.Processed)
-	e.number(s.HW)
-	e.number(s.First)
-	e.cells(s.Cells)
+	for i := range e.list(len(s.Boxes)) {
+		e.putSeatBox(&s.Boxes[i])
+	}
 }
 
 func (e *encoder) putSeat(s *Seat) {
 	e.text(s.Room)
 	e.text(s.Group)
 	e.text(s.Name)
-	e.i32(s.Generation)
+	e.u8(s.Color)
 	e.u8(uint8(s.State))
+	e.text(s.Heading)
 	e.text(s.Title)
+	e.text(s.News)
+	e.u8(uint8(s.NewsTone))
 	e.flag(s.Online)
 	e.flag(s.Waiting)
 	e.flag(s.Polling)
-	e.number(s.Uncommitted)
+	e.flag(s.CanThaw)
+	e.flag(s.CanChange)
+	e.flag(s.Static)
 	e.i32(s.ProcessMs)
-	e.countdown(s.Session)
-	e.countdown(s.Poll)
 	e.number(s.Processed)
 	for i := range e.list(len(s.Parts)) {
 		e.putSeatPart(&s.Parts[i])
 	}
-	for i := range e.list(len(s.Notes)) {
-		e.putNote(&s.Notes[i])
-	}
-	e.number(s.LastNote)
 }

@@ -269,7 +269,6 @@ const (
 
 	CellGap       uint32 = 1 << 20 // the offset no longer has a record
 	CellBusy      uint32 = 1 << 21 // a consumer is processing the record now
-	CellDone      uint32 = 1 << 22 // the record was processed; used only in a Seat
 	CellTombstone uint32 = 1 << 24 // the record's value is null
 	CellCommit    uint32 = 1 << 25 // the offset holds a transaction's commit marker
 	CellAbort     uint32 = 1 << 26 // the offset holds a transaction's abort marker

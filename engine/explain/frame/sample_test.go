@@ -203,30 +203,12 @@ func sampleNotes(f *Frame, lines ...string) {
 }
 
 func sampleSeat(step int) *Seat {
-	s := &Seat{Room: "7F3K", Group: "billing", Name: "c2",
-		Generation: 5, Title: "You own 2 of 6 partitions. 4 other tabs share the rest.", Online: true, Polling: true,
-		Uncommitted: 3, ProcessMs: 200, Processed: 412, LastNote: 2,
-		Session: Countdown{Left: int32(45000 - step*16%3000), Total: 45000},
-		Poll:    Countdown{Left: int32(94000 - step*16), Total: 300000}}
-	for i, label := range []string{"orders-1", "orders-4"} {
-		part := SeatPart{Label: label, Detail: "caught up", Committed: 18, Position: 18, Processed: 18, HW: 18, First: 15}
-		if i == 0 {
-			part.Detail, part.Committed, part.Position, part.Processed, part.HW, part.First = "lag 5 · next to commit 43", 40, 45, 43, 45, 38
-		}
-		for o := part.First; o < part.HW; o++ {
-			k := uint32(o*7+int64(i)*3) % 6
-			cell := (k+1)<<16 | uint32("729413"[k])
-			switch {
-			case o < part.Processed:
-				cell |= CellDone
-			case o == part.Processed:
-				cell |= CellBusy
-			}
-			part.Cells = append(part.Cells, cell)
-		}
-		s.Parts = append(s.Parts, part)
+	s := &Seat{Room: "7F3K", Group: "billing", Name: "c2", Color: 1, Heading: "You are c2. You read partitions 1 and 4.",
+		Title: "You own 2 of 6 partitions. 4 other tabs share the rest.", Online: true, Polling: true, CanChange: true,
+		News: "c5 closed. You took over partition 4 from c5, at offset 40.", ProcessMs: 200, Processed: int64(412 + step)}
+	for _, number := range []string{"1", "4"} {
+		s.Parts = append(s.Parts, SeatPart{Label: "orders-" + number, Name: "partition " + number, Lag: "lag 2", Detail: "1 to process, 1 to commit",
+			Boxes: []SeatBox{{Offset: 39, Color: 2}, {Offset: 40, Color: 1, Start: true}, {Offset: 41}}})
 	}
-	s.Notes = []Note{{Seq: 1, At: 1000, Text: "You joined the group billing."},
-		{Seq: 2, At: 9000, Tone: sim.ToneWarn, Text: "c5 closed its tab. The coordinator gave you orders-4, starting at committed offset 15: you will see 3 records again."}}
 	return s
 }

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"partita/engine/console"
-	"partita/engine/explain/frame"
 	"partita/engine/kafka/protocol"
 	"partita/engine/room"
 	"partita/engine/room/codec"
@@ -38,7 +37,7 @@ func TestOneNameForAll(t *testing.T) {
 }
 
 // TestNotesOfACrowd lets the sessions of 300 members expire at once. Each expiry has an event sentence, and a tab
-// must get only the newest of them.
+// must get none of them.
 func TestNotesOfACrowd(t *testing.T) {
 	const tabs = 300
 	r, err := room.NewLive(room.Config{Features: full.Features(), Start: 1e6})
@@ -54,15 +53,9 @@ func TestNotesOfACrowd(t *testing.T) {
 	}
 	r.DrainOutbox(last, func([]byte) {})
 	r.Advance(1e6+60_000, 0)
-	notes := 0
 	r.DrainOutbox(last, func(packet []byte) {
-		if packet[0] == room.FromNotes {
-			notes += 1 + strings.Count(string(packet[9:]), "\n")
-		}
+		t.Errorf("a tab got the packet %q, want nothing about other members", packet)
 	})
-	if notes == 0 || notes > frame.MaxNotes {
-		t.Errorf("a tab got %d sentences about %d members, want the newest %d", notes, tabs, frame.MaxNotes)
-	}
 }
 
 // TestOddViewports connects viewers with unusual window sizes and nonexistent topics. They must share a few

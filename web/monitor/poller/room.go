@@ -2,18 +2,15 @@ package poller
 
 import (
 	"context"
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"log/slog"
-	"math"
 	"slices"
 	"sync"
 	"time"
 
 	"partita/engine/explain/frame"
 	"partita/engine/room"
-	"partita/engine/sim"
 	"partita/web/limit"
 	"partita/web/live/host"
 	"partita/web/monitor/client"
@@ -246,7 +243,6 @@ func (r *Room) publish(next *snapshot) {
 		r.told++
 		n.Seq = r.told
 		r.changeNotes = append(r.changeNotes, n)
-		r.notifyTabs(&n)
 	}
 	r.changeNotes = r.changeNotes[max(0, len(r.changeNotes)-maxChangeNotes):]
 	r.picture, r.frames, r.looked = next, map[view][]byte{}, time.Now()
@@ -256,24 +252,6 @@ func (r *Room) publish(next *snapshot) {
 	for _, s := range r.sessions {
 		r.sendFrameIfNew(s)
 	}
-}
-
-// notifyTabs sends a news item to all seats, if the item is about their group or about a broker.
-func (r *Room) notifyTabs(n *changeNote) {
-	if n.topic != "" || n.group != "" && n.group != r.config.Seats.Group {
-		return
-	}
-	for _, s := range r.sessions {
-		if s.seat != nil {
-			s.peer.Send(notePacket(n.Seq, n.Tone, n.Text))
-		}
-	}
-}
-
-// notePacket returns a FromNotes packet with one text message for a tab.
-func notePacket(seq int64, tone sim.Tone, text string) []byte {
-	packet := binary.LittleEndian.AppendUint64([]byte{room.FromNotes}, math.Float64bits(float64(seq)))
-	return append(append(packet, '0'+byte(tone)), text...)
 }
 
 // sendFrameIfNew sends a frame to a session that has a pending frame request and has not seen the current

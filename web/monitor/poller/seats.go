@@ -16,7 +16,6 @@ import (
 	"partita/engine/room"
 	"partita/engine/room/codec"
 	"partita/engine/script"
-	"partita/engine/sim"
 	"partita/web/live/host"
 	"partita/web/monitor/client"
 )
@@ -65,7 +64,7 @@ func (r *Room) takeSeat(id room.Session, s *session, name string) {
 			return
 		}
 		text := texts.Say("Who runs the server hides what is in these records, or a part of it: \u2022\u2022\u2022 stands in its place.")
-		s.peer.Send(notePacket(r.told, sim.TonePlain, text))
+		s.peer.Send(room.NoticePacket(text))
 	}
 }
 

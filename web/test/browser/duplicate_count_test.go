@@ -48,7 +48,7 @@ func TestRoomCountsWhatSeatsProcessTwice(t *testing.T) {
 	s.untilShares(6)
 	s.script("main", "producer remove p1")
 	untilCounted := func() {
-		a.until("the other seat has caught up", `document.querySelector("partita-seat").seat.parts.every((p) => p.hw >= 0 && p.processed >= p.hw)`)
+		a.until("the other seat has caught up", `document.querySelector("partita-seat").seat.parts.every((p) => p.detail.startsWith("0 to process"))`)
 		n := countDuplicates(a, b)
 		if n == 0 {
 			t.Fatal("no record was processed twice, want at least one duplicate after the freeze")

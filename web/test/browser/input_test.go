@@ -84,7 +84,7 @@ func TestMarkupInALiveRoom(t *testing.T) {
 	}
 	b.checkNoMarkup()
 	seat := v.open("/room/main/seat?name=" + "%3Ci%3Eme%3C%2Fi%3E")
-	seat.until("the seat has a name", `document.querySelector("h1 i")?.innerText.length > 2`)
+	seat.until("the seat has a name", `document.querySelector("partita-seat").seat?.name.length > 2`)
 	seat.checkNoMarkup()
 }
 

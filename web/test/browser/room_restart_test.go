@@ -30,7 +30,7 @@ func TestRoomBeginsAgain(t *testing.T) {
 		his.untilText("The room cannot be reached.")
 		s.restart()
 		his.untilText("You own 4 of 4 partitions.")
-		his.until("records come again, to the same name", `document.querySelector("h1").innerText.startsWith("Hana") && document.querySelectorAll(".part").length === 4`)
+		his.until("records come again, to the same name", `document.querySelector("h1").innerText.startsWith("You are Hana.") && document.querySelectorAll(".part").length === 4`)
 		her.bringToFront()
 		if own == "" {
 			her.untilText("The server started again with a new key, so you are a participant now.")

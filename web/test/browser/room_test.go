@@ -62,7 +62,7 @@ func TestTabsShareAGroup(t *testing.T) {
 
 	t.Log("one is frozen: its session times out, and the other owns everything")
 	b.click("button", "Freeze")
-	b.untilText("Frozen: this consumer does nothing")
+	b.untilText("No heartbeat leaves this tab.")
 	s.untilShares(6)
 	a.untilText("You own 6 of 6 partitions.")
 	stage.until("the stage shows the one member left", shares(6))
@@ -213,7 +213,7 @@ func lag(v roomView, group string) (sum int64) {
 // seatName returns the name that the seat page shows in its heading.
 func (b *tab) seatName() (name string) {
 	b.t.Helper()
-	b.eval(&name, `document.querySelector("h1 i").innerText`)
+	b.eval(&name, `document.querySelector("h1").innerText.match(/^You are (.*?)\. /)[1]`)
 	return name
 }
 
@@ -228,6 +228,7 @@ func (b *tab) partitions() (labels []string) {
 // s. setPace then waits until the count of processed records stops growing.
 func (b *tab) setPace(key string) {
 	b.t.Helper()
+	b.click(".seat-bar .more", "")
 	b.eval(nil, `document.querySelector(".pace input").focus()`)
 	b.typeKeys(key)
 	b.untilText("Time to process a record: 10 s")

@@ -48,6 +48,7 @@ func TestSeatTellsTheTruth(t *testing.T) {
 
 	t.Log("the room opens beside the seat, which stays in its group")
 	seat.bringToFront()
+	seat.click(".seat-bar .more", "")
 	watching := seat.followNewTab("watching", func() { seat.click("a", "Watch the room") })
 	watching.untilText("李雷")
 	s.untilShares(6)

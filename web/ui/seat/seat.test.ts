@@ -22,7 +22,6 @@ class Script {
   pulled = 0;
   pull = (): number => this.pulled++;
   bye = (): unknown => (this.left = true);
-  freeze = (frozen: boolean): unknown => this.orders.push(frozen ? "freeze" : "thaw");
   async order(line: string): Promise<string> {
     this.orders.push(line);
     return this.answer;
@@ -46,15 +45,17 @@ async function sit(t: TestContext, picture?: Seat): Promise<{ element: PartitaSe
 }
 
 test("a tab says what it has, and its buttons are orders to its consumer", async (t) => {
-  const { element, source } = await sit(t, seat({ uncommitted: 0 }));
-  assert.match(textOf(element), /orders-1/);
+  const { element, source } = await sit(t, seat());
+  assert.match(textOf(element), /c5 closed\..*partition 1.*you start here/);
   assert.match(document.title, /^mia/);
   assert.equal(source.pulled, 1, "the next picture is asked for when this one is there");
   press(element, "Commit");
   press(element, "Freeze");
+  press(element, "Keep its name (static member)");
+  source.onseat(seat({ state: MemberState.frozen, canThaw: true }));
   await element.updateComplete;
   press(element, "Thaw");
-  assert.deepEqual(source.orders, ["commit", "freeze", "thaw"]);
+  assert.deepEqual(source.orders, ["commit", "freeze", "group.instance.id=mia", "thaw"]);
 });
 
 test("an order that is refused says why, until the next one is carried out", async (t) => {
@@ -80,10 +81,10 @@ test("a connection that breaks leaves the last picture, and a page that goes lea
   const { element, source } = await sit(t, seat());
   source.onstate({ kind: "reconnecting", why: "The server does not answer.", inMs: 1000 });
   await element.updateComplete;
-  assert.match(textOf(element), /The server does not answer\..*orders-1/);
+  assert.match(textOf(element), /The server does not answer\..*partition 1/);
   source.onstate({ kind: "failed", why: "This room is full." });
   await element.updateComplete;
-  assert.match(textOf(element), /This room is full\..*orders-1/);
+  assert.match(textOf(element), /This room is full\..*partition 1/);
   dispatchEvent(new Event("pagehide"));
   assert.ok(source.left);
 });

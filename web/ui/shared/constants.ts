@@ -26,7 +26,6 @@ export const From = {
   result: 66,
   reply: 67,
   frame: 68,
-  notes: 69,
   error: 70,
   beside: 71,
   answer: 72,

@@ -328,33 +328,38 @@ export const readFrame = (r: FieldReader): frame.Frame => ({
   stage: readStage(r),
 });
 
+export const readSeatBox = (r: FieldReader): frame.SeatBox => ({
+  offset: r.number(),
+  color: r.u8(),
+  start: r.flag(),
+  future: r.flag(),
+});
+
 export const readSeatPart = (r: FieldReader): frame.SeatPart => ({
   label: r.text(),
+  name: r.text(),
+  lag: r.text(),
   detail: r.text(),
-  committed: r.number(),
-  position: r.number(),
-  processed: r.number(),
-  hw: r.number(),
-  first: r.number(),
-  cells: r.cells(),
+  boxes: r.list(readSeatBox),
 });
 
 export const readSeat = (r: FieldReader): frame.Seat => ({
   room: r.text(),
   group: r.text(),
   name: r.text(),
-  generation: r.i32(),
+  color: r.u8(),
   state: r.u8() as frame.MemberState,
+  heading: r.text(),
   title: r.text(),
+  news: r.text(),
+  newsTone: r.u8() as frame.Tone,
   online: r.flag(),
   waiting: r.flag(),
   polling: r.flag(),
-  uncommitted: r.number(),
+  canThaw: r.flag(),
+  canChange: r.flag(),
+  static: r.flag(),
   processMs: r.i32(),
-  session: r.countdown(),
-  poll: r.countdown(),
   processed: r.number(),
   parts: r.list(readSeatPart),
-  notes: r.list(readNote),
-  lastNote: r.number(),
 });

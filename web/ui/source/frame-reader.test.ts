@@ -80,13 +80,12 @@ test("a seat that Go encoded", () => {
   assert.equal(seat.name, "c2");
   assert.equal(seat.title, "You own 2 of 6 partitions. 4 other tabs share the rest.");
   assert.deepEqual(
-    seat.parts.map((part) => [part.label, part.committed, part.hw, part.cells.length]),
+    seat.parts.map((part) => [part.label, part.boxes.find((box) => box.start)?.offset]),
     [
-      ["orders-1", 40, 45, 7],
-      ["orders-4", 18, 18, 3],
+      ["orders-1", 40],
+      ["orders-4", 40],
     ],
   );
-  assert.ok(seat.parts[0]!.cells[5]! & Cell.busy);
 });
 
 test("cells are read in place, or copied when they are not aligned", () => {

@@ -18,7 +18,6 @@ export type ToWorker =
   | Start
   | Uint8Array
   | { order: string; id: number } // a command for the seat; the response has this id in its answer field
-  | { frozen: boolean }
   | { held: boolean } // true stops the room's clock while it is not visible; the room still answers queries
   | { pull: true } // the page is ready for the next frame
   | { ping: true } // the worker sends this message back, to show that it is not stuck

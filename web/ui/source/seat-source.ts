@@ -80,10 +80,6 @@ export class SeatSource {
     return this.order("history");
   }
 
-  freeze(frozen: boolean): void {
-    this.worker?.postMessage({ frozen });
-  }
-
   /** Leaves the group cleanly. It is called just before the page closes. */
   bye(): void {
     this.left = true;

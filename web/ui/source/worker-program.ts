@@ -35,7 +35,6 @@ const clock = (): number => performance.timeOrigin + performance.now();
 export class Program {
   private exports: Exports | null = null;
   private ended = false;
-  private frozen = false;
   private timer: ReturnType<typeof setTimeout> | undefined;
   // Schedules a tick for the next turn of the event loop, without the minimum delay of setTimeout.
   private soon = new MessageChannel();
@@ -133,7 +132,7 @@ export class Program {
   /** Runs one tick of the program, forwards its output, and schedules the next tick. */
   run(): void {
     clearTimeout(this.timer);
-    if (!this.exports || this.frozen) return;
+    if (!this.exports) return;
     const rest = this.exports.tick(this.now());
     if (!this.check(rest)) return;
     this.drain();
@@ -187,12 +186,6 @@ export class Program {
   review(draft: string, whole: boolean): string {
     const length = this.exports?.review(this.writeInput(encoder.encode(draft)), Number(whole)) ?? 0;
     return length !== 0 && this.check(length) ? decoder.decode(this.outputView(length).slice()) : "";
-  }
-
-  /** Freezes or unfreezes the program. A frozen program gets no ticks. After unfreezing, call `run` to resume. */
-  freeze(on: boolean): void {
-    this.frozen = on;
-    clearTimeout(this.timer);
   }
 
   /** Pauses or resumes the program's clock. The clock resumes at the time at which it was paused. */

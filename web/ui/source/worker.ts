@@ -8,9 +8,6 @@ import { aligned } from "./packets.ts";
 import { Socket } from "./socket.ts";
 import { Program } from "./worker-program.ts";
 
-/** The maximum number of packets that a frozen seat buffers. With more, the seat closes its connection. */
-const keptPackets = 4096;
-
 declare const self: DedicatedWorkerGlobalScope;
 
 let program: Program | null = null;
@@ -18,9 +15,7 @@ let session = 0; // the page's session id, if this worker runs a room
 let started = false;
 let early: Uint8Array[] = []; // packets that arrived before the program started
 let seat: Start | null = null; // the seat's start message; null if this worker runs a room
-let frozen = false;
 let socket: Socket | null = null;
-let kept: Uint8Array[] = [];
 // The seat's newest picture, if it has not been sent to the page yet.
 let picture: Uint8Array<ArrayBuffer> | null = null;
 let credit = true;
@@ -78,43 +73,15 @@ function connect({ socket: url, words }: Start): void {
   socket = new Socket(line, words, {
     open: () => {
       say({ online: true, why: "", inMs: 0 });
-      if (!frozen) order("online");
+      order("online");
     },
-    packet: (bytes) => {
-      if (!frozen) return receive(bytes);
-      kept.push(bytes);
-      if (kept.length > keptPackets) dropConnection();
-    },
+    packet: receive,
     lost: (why, inMs) => {
       say({ online: false, why, inMs });
-      if (frozen) dropConnection();
-      else order("offline");
+      order("offline");
     },
     refused: (why) => program!.end(why),
   });
-}
-
-/** Closes the connection of a frozen seat. The seat reconnects when it is unfrozen. */
-function dropConnection(): void {
-  kept = [];
-  socket?.close();
-  socket = null;
-}
-
-/** Freezes or unfreezes the seat. A frozen seat sends no heartbeats, like a process that hangs. */
-function freeze(on: boolean): void {
-  if (frozen === on) return;
-  frozen = on;
-  program?.freeze(on);
-  if (on) return;
-  if (!socket && seat) {
-    order("offline");
-    connect(seat);
-  }
-  const waiting = kept;
-  kept = [];
-  for (const packet of waiting) receive(packet);
-  program?.run();
 }
 
 self.addEventListener("online", () => socket?.retry());
@@ -127,13 +94,12 @@ self.onmessage = (event: MessageEvent<ToWorker>) => {
   } else if ("start" in message) void start(message);
   else if ("ping" in message) say(message);
   else if ("order" in message) say({ answer: message.id, text: order(message.order) });
-  else if ("frozen" in message) freeze(message.frozen);
   else if ("held" in message) program?.setClockPaused(message.held);
   else if ("pull" in message) {
     credit = true;
     sendPicture();
   } else if ("bye" in message) {
-    if (seat && !frozen) order("close");
+    if (seat) order("close");
     socket?.close();
   }
 };
