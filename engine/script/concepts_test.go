@@ -20,7 +20,6 @@ var concepts = []struct{ concept, goldens string }{
 	{"a record is key, value, headers, timestamp: bytes", "show_record timestamps"},
 	{"reading does not destroy: several groups, each at its own offset", "two_groups committed"},
 	{"a broker sees that records are fetched again; a fault that never fires is reported", "refetched"},
-	{"a group shares partitions; each has one owner", "pattern first_join eager cooperative compare_assignors kip848"},
 	{"a rebalance has a cause, and hands partitions over at the committed offsets", "rebalance_eager rebalance_cooperative rebalance_kip848"},
 	{"a group shares partitions; each has one owner", "pattern first_join eager cooperative compare_assignors kip848 rebalance_listener"},
 	{"members of one group subscribe to different topics", "two_subscriptions share_subscriptions"},
