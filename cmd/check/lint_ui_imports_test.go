@@ -25,7 +25,7 @@ var uiLayers = map[string][]string{
 	"run":     {"drawers", "page"},
 	"helps":   {"stage", "console"},
 	"apps":    {"common"},
-	"group":   {"page"},
+	"group":   {"run"},
 	"app":     {"run", "helps", "apps", "group"},
 	"seat":    {"stage"},
 	"embed":   {"stage"}, // needs the height of a figure from stage

@@ -60,7 +60,9 @@ func TestCallbacksDelayTheNextRequest(t *testing.T) {
 			}
 			took := (w.now - began + 500) / 1000
 			w.run(w.now + 150) // A commit and a record can come first.
-			next := slices.DeleteFunc(sent, func(s string) bool { return s == "heartbeat" || s == "*protocol.Fetch" || s == "*protocol.OffsetCommit" })
+			next := slices.DeleteFunc(sent, func(s string) bool {
+				return s == "heartbeat" || s == "*protocol.Fetch" || s == "*protocol.OffsetCommit"
+			})
 			got = append(got, fmt.Sprintf("%s in %d s, then %s", what, took, strings.Join(next[:min(1, len(next))], "")))
 		}
 		if !slices.Equal(got, want[i]) {

@@ -22,6 +22,7 @@ const MaxQuestion = 8192
 //	same LINE          the equivalent of LINE in Kafka's own tools or client; empty if none exists
 //	means LINE         four lines: the meaning of LINE, its equivalent in Kafka, why LINE is malformed, and a
 //	                   name that the world lacks. Then one line per setting: name and meaning
+//	share NUMBER GROUP a rebalance of the group as a script for a link; see rebalance.History.Share
 //	waits GROUP        the members that the group's rebalance waits for, and the longest wait; may be empty
 //	members GROUP      the number of members; 0 if the group does not exist. A seat gets more lines:
 //	                   see tabStory
@@ -49,6 +50,8 @@ func (r *Room) Ask(question string) (answer string, err error) {
 		return r.runner.ForWorld(world).Equivalent(rest), nil
 	case "means":
 		return meaningAnswer(r.runner.ForWorld(world).Explain(rest)), nil
+	case "share":
+		return shareRebalance(world.GroupHistory, rest)
 	case "waits":
 		return r.recentReport().RebalanceWait(rest), nil
 	case "members":

@@ -12,6 +12,7 @@ import (
 	"partita/engine/kafka/protocol"
 	"partita/engine/script"
 	"partita/engine/sim"
+	"partita/engine/sim/rebalance"
 )
 
 // Config holds the settings of a new Room.
@@ -85,6 +86,7 @@ type Room struct {
 	runner     *script.Runner
 	builder    *frame.Builder
 	frame      frame.Frame
+	shared     *rebalance.History // the rebalance from a link that the Group view shows; nil: none
 	comparison comparisonView
 	order      order
 	opening    opening
@@ -136,6 +138,9 @@ type cachedFrame struct {
 
 // New creates a room and runs config.Script in it.
 func New(config Config) (*Room, error) {
+	if !config.Live && strings.HasPrefix(config.Script, rebalance.SharedMark) {
+		return newShared(config)
+	}
 	if !config.Live && strings.HasPrefix(config.Script, runWords) {
 		var err error
 		if config, err = parseReplay(config); err != nil {

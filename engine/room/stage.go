@@ -2,12 +2,19 @@ package room
 
 import (
 	"slices"
+	"strings"
 
+	"partita/engine/base/texts"
 	"partita/engine/explain/stage"
+	"partita/engine/sim/rebalance"
 )
 
 // layOut adds the Group view to the room's frame.
 func (r *Room) layOut(v stage.View) {
+	if r.shared != nil {
+		stage.LayoutShared(&r.frame.Stage, r.shared, v)
+		return
+	}
 	from := stage.Source{Frame: &r.frame, History: r.world.GroupHistory, Announced: r.world.Now() < r.news.until,
 		HasConsumer: func(name string) bool { return r.world.Consumer(name) != nil }}
 	if r.config.Live {
@@ -16,4 +23,28 @@ func (r *Room) layOut(v stage.View) {
 		}
 	}
 	stage.Layout(from, v)
+}
+
+// shareRebalance answers the question "share NUMBER GROUP".
+func shareRebalance(history func(group string) *rebalance.History, question string) (string, error) {
+	word, group, _ := strings.Cut(question, " ")
+	number, _ := texts.ParseUpTo(word, 1<<30)
+	if h := history(group); h != nil && h.Record(int32(number)) != nil {
+		return h.Share(h.Record(int32(number))), nil
+	}
+	return "", texts.Refusal(texts.Say("The room no longer has this rebalance. It keeps the last eight of each group."))
+}
+
+// newShared returns a room without a cluster that shows the shared rebalance in config.Script.
+func newShared(config Config) (*Room, error) {
+	h := rebalance.ParseShared(config.Script)
+	if h == nil {
+		return nil, texts.Refusal(texts.Say("This saved rebalance is damaged. Ask for a new link."))
+	}
+	config.Script = "pause"
+	r, err := New(config)
+	if err == nil {
+		r.shared = h
+	}
+	return r, err
 }

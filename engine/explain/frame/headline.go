@@ -9,6 +9,7 @@ import (
 	"partita/engine/explain/diagnosis"
 	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
+	"partita/engine/sim/rebalance"
 )
 
 // The headline is computed from the world's history and its current state, so a seek to the same time always gives
@@ -181,7 +182,12 @@ func isDown(f *Frame, broker int32) bool {
 func (b *Builder) headlineOf(f *Frame, h *sim.HistoryEntry, before []sim.HistoryEntry) (tone sim.Tone, text string) {
 	switch {
 	case h.What == sim.Breached:
-		return sim.ToneBad, b.withTotal(f, h, b.harmText(f, h))
+		text = b.withTotal(f, h, b.harmText(f, h))
+		// In a live room nobody can go back in time, so a consequence must not replace its cause.
+		if r := b.takeover(h); r != nil && f.Live && h.Verdict == sim.Duplicated {
+			text = texts.Say("{0} {1}", r.CauseText(), text)
+		}
+		return sim.ToneBad, text
 	case h.What == sim.ByCluster:
 		switch h.Event.Kind {
 		case protocol.KindAssigned, protocol.KindMemberStable, protocol.KindGroupEmpty:
@@ -212,11 +218,29 @@ func (b *Builder) headlineOf(f *Frame, h *sim.HistoryEntry, before []sim.History
 	return tone, text
 }
 
+// takeover returns the newest rebalance of an event's group, if other members took over from a member that had gone,
+// and if the event is not much later. Otherwise it returns nil.
+func (b *Builder) takeover(h *sim.HistoryEntry) *rebalance.Record {
+	history := b.world.GroupHistory(h.Group)
+	if history == nil {
+		return nil
+	}
+	r := history.Last()
+	if r == nil || h.Event.At < r.Began || r.Done && h.Event.At-r.Ended > lossMs || r.Causes[0].Kind == rebalance.Joined || len(r.Takers()) == 0 {
+		return nil
+	}
+	return r
+}
+
 // assignmentHeadline returns the headline that says which member joined or left a group, and how the partitions
 // are distributed now.
 func (b *Builder) assignmentHeadline(f *Frame, h *sim.HistoryEntry, before []sim.HistoryEntry) (tone sim.Tone, text string) {
 	i := lists.Index(len(f.Groups), func(i int) bool { return f.Groups[i].Name == h.Group })
 	g := &f.Groups[i]
+	if r := b.takeover(h); r != nil && r.Done {
+		text, _ = b.world.GroupHistory(h.Group).Receipt(r)
+		return sim.ToneWarn, text
+	}
 	last := lastChange(h.Group, before, 2) // Ignore changes from before the last rebalance.
 	switch {
 	case g.State == "Empty" && last.left:

@@ -20,6 +20,7 @@ type Stage struct {
 	Switch        []Action // the buttons of the switch at the right
 	SwitchLabel   string
 	Rebalance     int32 // the number of the rebalance that is replayed or compared; 0: the picture shows the present
+	Shared        bool  // the replay comes from a link, so the picture has no present
 	Step, Steps   int32 // the step of a replay, from 1, and their number
 }
 
@@ -119,8 +120,9 @@ type ActionKind uint8
 
 // The values of ActionKind.
 const (
-	ActionRun  ActionKind = iota // run the script lines; a guest does not get this action
-	ActionShow                   // ask for this scene, or for "SCENE GROUP"; see stage.View
-	ActionWhy                    // ask this "why" question
-	ActionTab                    // open a tab that is a consumer
+	ActionRun   ActionKind = iota // run the script lines; a guest does not get this action
+	ActionShow                    // ask for this scene, or for "SCENE GROUP"; see stage.View
+	ActionWhy                     // ask this "why" question
+	ActionShare                   // ask this question, and copy a link that holds the answer
+	ActionTab                     // open a tab that is a consumer
 )

@@ -237,4 +237,6 @@ func (l *layout) addReplayActions() {
 		next = show(texts.Say("From the start"), 1)
 	}
 	l.Actions = []frame.Action{next, show(texts.Say("Previous step"), max(1, l.Step-1))}
+	l.More = []frame.Action{{Kind: frame.ActionShare, Label: texts.Say("Copy a link to this replay"), Value: "share " + number(l.record.Number) + " " + l.Group,
+		Hint: texts.Say("The link holds the whole replay, so it works after the room has ended.")}}
 }

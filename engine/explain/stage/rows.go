@@ -166,7 +166,7 @@ func (l *layout) drawGrid(s *scene, area Rect) (height int32) {
 	columns := max((n+perColumn-1)/perColumn, min(area.W/200, (n+7)/8), 1)
 	perColumn = (n + columns - 1) / columns
 	w, h := (area.W+gap)/columns, min(free/perColumn, maxCell+gap)
-	longest := protocol.Offset(20)
+	longest, size := protocol.Offset(20), min(max(h*3/5, 13), 20)
 	for i := range s.rows {
 		longest = max(longest, s.rows[i].end-max(0, s.rows[i].progress()))
 	}
@@ -175,10 +175,10 @@ func (l *layout) drawGrid(s *scene, area Rect) (height int32) {
 		at := Rect{area.X + int32(i)/perColumn*w, area.Y + int32(i)%perColumn*h, w - gap, h - gap}
 		if r.reader == nil {
 			l.Add("cell "+r.id, frame.FormBox, frame.LookStopped, at)
-			l.Text("reader "+r.id, frame.FormText, frame.LookAlert, at.X+6, at.middle()-1, at.W-8, texts.Say("{0}: {1}", r.label, texts.Say("nobody")))
+			l.Text("reader "+r.id, frame.FormText, frame.LookAlert, at.X+6, at.middle()-1, at.W-8, texts.Say("{0}: {1}", r.label, texts.Say("nobody"))).H = size
 		} else {
 			l.Add("cell "+r.id, frame.FormBox, frame.LookProcessed, at).Color = r.reader.Color
-			l.Text("reader "+r.id, frame.FormText, frame.LookOnColor, at.X+6, at.middle()-1, at.W-8, r.label+": "+r.reader.Name)
+			l.Text("reader "+r.id, frame.FormText, frame.LookOnColor, at.X+6, at.middle()-1, at.W-8, r.label+": "+r.reader.Name).H = size
 		}
 		if lag := r.end - max(0, r.progress()); lag > 0 {
 			l.Add("lag "+r.id, frame.FormBox, frame.LookLag, Rect{at.X + 4, at.bottom() - 4, max(2, int32(int64(at.W-8)*int64(lag)/int64(longest))), 3})

@@ -16,5 +16,5 @@
 // Share groups have no history, because their members do not own partitions.
 //
 // The files, in reading order: history.go (the data), members.go and requests.go (what changes it), partitions.go
-// (readers and hand-overs), record.go (a rebalance), receipt.go and replay.go (its sentences).
+// (readers and hand-overs), record.go (a rebalance), receipt.go and replay.go (its sentences), share.go (links).
 package rebalance

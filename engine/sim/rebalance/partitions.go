@@ -79,7 +79,7 @@ func (p *Partition) Runs(then *Row) []Run {
 	}
 	all := append(slices.Clip(p.runs), p.run)
 	if then != nil {
-		if all = all[:max(0, len(all)-(p.runCount-then.runCount))]; len(all) > 0 {
+		if all = all[:min(max(0, len(all)-(p.runCount-then.runCount)), len(all))]; len(all) > 0 {
 			all[len(all)-1].End = then.runEnd
 		}
 	}

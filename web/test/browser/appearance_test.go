@@ -12,7 +12,6 @@ import (
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
-	"github.com/chromedp/chromedp/kb"
 )
 
 // Screen sizes for the tests. The size "narrow" has the smallest width that WCAG requires, and the size "wall" is
@@ -86,7 +85,7 @@ func populateRoom(t *testing.T, s *server, tabs int) {
 // pages lists the pages for screenshots, each with a JavaScript expression that is true when the page is ready.
 var pages = []struct{ path, ready string }{
 	{"/", `performance.getEntriesByName("partita-running").length > 0 && partitaTest.frame.notes.length > 0`},
-	{"/room/main", `performance.getEntriesByName("partita-running").length > 0 && partitaTest.frame.groups[0]?.members.length === 2 && document.querySelectorAll(".member").length >= 2`},
+	{"/room/main", `performance.getEntriesByName("partita-running").length > 0 && partitaTest.frame.groups[0]?.members.length === 2 && document.querySelector("partita-group .is-window")`},
 	{"/room/main/seat", `document.body.innerText.includes("You own") && document.body.innerText.includes("lag") && !document.body.innerText.includes("waiting for")`},
 	{"/about", `partitaTest.find("h1")`},
 }
@@ -200,13 +199,13 @@ func TestWall(t *testing.T) {
 	b.until("two runs are there", `document.querySelector(".versus.there") && partitaTest.beside?.logs.length === 3`)
 	b.checkTextLayout("two runs")
 	b.play("compare end\n" + rebalances("cooperative-sticky"))
-	b.drawer("rebalances")
-	b.until("the ribbon is there", `document.querySelector("partita-ribbon td")`)
-	b.checkTextLayout("the ribbon")
-	b.drawer("coordinator")
-	b.until("the swimlane is there", `document.querySelectorAll("partita-lane .arrow").length > 5`)
-	b.checkTextLayout("the swimlane")
-	b.typeKeys(kb.Escape)
+	b.showGroup()
+	b.checkTextLayout("the Group view")
+	b.click("button", "Replay it slowly")
+	b.untilText("Step 1 of")
+	b.checkTextLayout("a replay")
+	b.goTo("/")
+	b.untilMoving()
 	b.play(crowd(9, 64, 50))
 	b.checkTextLayout("a crowd")
 	b.goTo("/room/main")

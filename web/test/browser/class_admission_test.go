@@ -52,15 +52,15 @@ func TestDoorOfAClass(t *testing.T) {
 
 	remote.click(".people button", "Zoe")
 	remote.click("button", "Look here")
-	wall.until("the projector marks her partitions", `document.querySelectorAll(".projector .place.pointed").length === 6`)
+	wall.until("the projector marks her window", `document.querySelector(".projector .pointed")?.dataset.id === "window Zoe"`)
 	zoe.untilText("The presenter points at your consumer.")
 	wall.picture(t, "door-look", screen{1280, 720}, "light")
 	zoe.picture(t, "door-look-seat", phone, "light")
 	remote.click("button", "Everybody looks at this. Stop")
 
 	s.floodWithSeats(70)
-	wall.until("the names leave room for the partitions", `/and \d+ others/.test(document.querySelector(".idle")?.textContent) &&
-		[...document.querySelectorAll(".place")].every((row) => row.scrollHeight <= row.offsetHeight + 2)`)
+	wall.until("the names leave room for the partitions", `/\d+ more/.test(document.querySelector("[data-id=others]")?.textContent) &&
+		document.querySelectorAll(".picture :is([data-id^=owner], [data-id^=unread])").length === 6`)
 	remote.click("button", "Close the door")
 	wall.untilText("The door is closed")
 	late := visit(t, s).on(phone).open("/room/main/seat?name=Late")

@@ -12,7 +12,7 @@ func (b *tab) console() {
 	b.until("the console is open", `document.querySelector(".console input")`)
 }
 
-// drawer opens a side panel from the menu: ledger, settings, add, rebalances, coordinator, describe, tables or
+// drawer opens a side panel from the menu: ledger, settings, add, describe, tables or
 // sentences.
 func (b *tab) drawer(name string) {
 	b.t.Helper()

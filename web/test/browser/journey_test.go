@@ -113,24 +113,20 @@ var journeys = []journey{
 		p.typeKeys(kb.Escape)
 		p.until("it is closed", `!document.querySelector(".drawer")`)
 	}},
-	{"the ribbon and the swimlane lead to instants", func(p person) {
+	{"a rebalance is replayed", func(p person) {
 		p.play(rebalances("cooperative-sticky"))
-		p.openDrawer("rebalances")
-		p.until("a moved cell has a ring", `document.querySelector("partita-ribbon .moved")`)
-		p.activate("partita-ribbon thead button")
-		p.until("time is at the first generation", `partitaTest.frame.time === Math.min(...[...document.querySelectorAll("partita-ribbon thead th")].map(() => partitaTest.frame.groups[0].eras[0].at))`)
-		p.openDrawer("coordinator")
-		p.until("arrows are there", `document.querySelectorAll("partita-lane .arrow").length > 5`)
-		p.eval(nil, `globalThis.before = partitaTest.frame.time`)
-		if p.byKeys {
-			p.focusByKeyboard(".arrow[tabindex='0']", "")
-			p.typeKeys(kb.ArrowLeft + kb.ArrowLeft + kb.Enter)
-		} else {
-			p.click(".arrow:not(.reply) circle", "")
-		}
-		p.until("time is at the arrow", `partitaTest.frame.time !== before && document.querySelector(".arrow[tabindex='0']").dataset.key.split(" ")[2] === String(partitaTest.frame.time)`)
+		p.activate(".of-run button[aria-haspopup=dialog]")
+		p.activate("dialog[open] [data-do=group]")
+		p.until("the receipt is there", receiptIs("^c3 joined"))
+		p.activate(".control [data-id='replay 2']")
+		p.until("the first step is there", receiptIs("^c3 asked to join"))
+		p.activate(".group-actions .primary")
+		p.until("the second step is there", receiptIs("learned of the rebalance"))
 		p.typeKeys(kb.Escape)
-		p.until("it is closed", `!document.querySelector(".drawer")`)
+		p.until("the replay has ended", receiptIs("^c3 joined"))
+		p.activate(".more > button")
+		p.activate(".menu > :last-child")
+		p.until("the records are back", `document.querySelector("canvas.tapes")`)
 	}},
 	{"a mark is moved", func(p person) {
 		p.play(pausedGroupScript)

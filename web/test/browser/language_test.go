@@ -98,8 +98,6 @@ func TestKoreanDrawers(t *testing.T) {
 	t.Parallel()
 	b := koreanPlayground(t)
 	for _, drawer := range []struct{ name, ready string }{
-		{"rebalances", `partitaTest.find("partita-ribbon td, partita-ribbon th")`},
-		{"coordinator", `document.querySelector("partita-lane .arrow")`},
 		{"describe", `partitaTest.find("partita-describe")?.innerText.length > 40`},
 		{"settings", `document.querySelectorAll(".setting-rows input, .setting-rows select").length > 5`},
 		{"ledger", `document.querySelector(".ledger dd")`},

@@ -32,7 +32,7 @@ func TestNobodyHangs(t *testing.T) {
 	way.cut()
 	bo.untilText("The room cannot be reached.")
 	wall.bringToFront()
-	wall.until("the wall says that it is old", `document.querySelector(".projector .news").innerText.includes("Reconnecting")`)
+	wall.until("the wall says that it is old", `document.querySelector(".projector .banner").innerText.includes("Reconnecting")`)
 	wall.picture(t, "wall-away", screen{1280, 720}, "light")
 	s.untilRoom("main", patience, "their sessions have run out", func(v roomView) bool { return len(v.Groups["billing"].Members) == 0 })
 	way.resume()
@@ -45,7 +45,7 @@ func TestNobodyHangs(t *testing.T) {
 		}
 	}
 	wall.bringToFront()
-	wall.until("the wall is up to date", `document.querySelector(".projector").innerText.includes("Hana") && !document.querySelector(".projector").innerText.includes("Reconnecting")`)
+	wall.until("the wall is up to date", `document.querySelector(".projector").textContent.includes("Hana") && !document.querySelector(".projector").innerText.includes("Reconnecting")`)
 
 	way.closeDeadConns()
 	t.Log("a phone's system ends a tab, which can say nothing, and loads it again")

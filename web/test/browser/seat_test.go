@@ -13,7 +13,7 @@ func hasTitle(title string) string { return `document.title === ` + quote(title)
 func TestSeatTellsTheTruth(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
-	room := visit(t, s).open("/room/main")
+	room := visit(t, s).open("/room/main?view=records")
 	room.untilMoving()
 	t.Log("nobody has a seat: the room says so in full, and invites")
 	room.untilText("Take a seat, and your tab becomes a consumer.")
@@ -73,27 +73,26 @@ func TestRoomOnAProjector(t *testing.T) {
 	room.untilMoving()
 	room.eval(nil, `document.activeElement.blur()`)
 	room.typeKeys("p")
-	room.until("every partition has its owner, and six members have none", `document.querySelectorAll(".projector .place > b:not(.nobody)").length === 24 && document.querySelectorAll(".projector .idle b").length === 6`)
-	room.until("a phone finds the way in", `document.querySelector(".join .qr path")?.getAttribute("d").length > 1000 && document.querySelector(".join .address").innerText.includes("/room/main")`)
+	room.until("every partition has its owner, and six members have none", `document.querySelectorAll(".projector .is-processed").length === 24 && document.querySelectorAll(".projector .is-idle").length === 6`)
+	room.until("no code leads to an address that phones cannot reach", `!document.querySelector(".join .qr") && document.querySelector(".join").innerText.includes("--addr")`)
+	room.eval(nil, `document.querySelector("partita-app").setAttribute("others", "http://192.0.2.7:8080")`)
+	room.until("the code leads where others find the server", `document.querySelector(".join .qr")?.href === "http://192.0.2.7:8080/room/main/seat?name=" &&
+		document.querySelector(".join .qr path").getAttribute("d").length > 1000 && document.querySelector(".join dl")`)
 	for _, size := range []screen{{1920, 1080}, {1280, 720}} {
 		room.do(size.resize)
-		room.until("its code is large, and all beside the members is seen", `document.querySelector(".join .qr").offsetHeight > 0.4 * innerHeight && [...document.querySelectorAll(".join > *")].every((e) => {
-			const box = e.getBoundingClientRect(), foot = document.querySelector(".projector footer").getBoundingClientRect();
-			return box.right <= innerWidth && box.bottom <= foot.top;
-		})`)
+		room.until("its code is large, and all beside the members is seen", `document.querySelector(".join .qr").offsetHeight > 0.35 * innerHeight &&
+			[...document.querySelectorAll(".join > *, .group-actions > *")].every((e) => e.getBoundingClientRect().right <= innerWidth && e.getBoundingClientRect().bottom <= innerHeight)`)
 	}
 	room.audit("with the way into it")
-	room.eval(nil, `document.querySelector("partita-app").setAttribute("others", "http://192.0.2.7:8080")`)
-	room.until("it leads where others find the server", `document.querySelector(".join .qr").href === "http://192.0.2.7:8080/room/main/seat?name=" && document.querySelector(".join dl")`)
-	room.click(".projector footer a", "Close")
+	room.click(".projector a", "Hide the code")
 	room.do(screen{1920, 1080}.resize)
-	room.until("all of it is large, in the window and nothing is cut off", `[...document.querySelectorAll(".projector :is(.place > b, .idle b, .news, .address)")].every((e) => {
+	room.until("the owners are large, in the window and not cut off", `!document.querySelector(".join") && [...document.querySelectorAll(".projector [data-id^=reader] text")].filter((e) => {
 		const box = e.getBoundingClientRect();
-		return parseFloat(getComputedStyle(e).fontSize) >= 32 && box.left >= 0 && box.top >= 0 && box.right <= innerWidth && box.bottom <= innerHeight && e.scrollWidth <= e.clientWidth + 1;
-	})`)
+		return box.height >= 28 && box.right <= innerWidth && box.bottom <= innerHeight && !e.textContent.includes("…");
+	}).length === 24`)
 	room.audit("on a projector")
 	s.script("main", "consumer crash member-0")
-	room.until("who is silent is crossed out", `document.querySelector(".projector s")?.textContent === "member-0"`)
+	room.untilText("member-0 crashed. Nobody reads partition")
 	room.click("a", "Back to the room")
 	room.until("the room is back", `!document.querySelector(".projector") && document.querySelector(".headline").checkVisibility({ visibilityProperty: true })`)
 }

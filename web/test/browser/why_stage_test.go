@@ -125,39 +125,7 @@ func TestWhyOffsetsByKeyboard(t *testing.T) {
 	b.until("it is explained", `partitaTest.find(".why-panel .name", "billing in orders-0")`)
 }
 
-// TestWhyInThePanels checks that the Why panel explains the request arrows in the coordinator drawer and the cells
-// in the rebalances drawer, with the mouse and with the keyboard.
-func TestWhyInThePanels(t *testing.T) {
-	t.Parallel()
-	b := playground(t)
-	b.play(rebalances("roundrobin") + "\nconsumer leave c3\nadvance 2s")
-	b.drawer("coordinator")
-	b.until("the lanes are there", `document.querySelectorAll(".arrow").length > 5`)
-	b.click(".arrow.join:not(.reply) circle", "")
-	b.until("the request is explained", `partitaTest.find(".why-panel .name", "JoinGroup of c") && document.querySelector(".why-panel").innerText.includes("The member asks to be in the next generation")`)
-	b.eval(nil, `document.querySelector(".arrow[tabindex='0']").focus()`)
-	b.typeKeys(kb.End + kb.Enter)
-	b.until("and another", `/^(answer to )?Heartbeat of c|^(answer to )?Offset/.test(document.querySelector(".why-panel .name")?.innerText)`)
-	b.drawer("rebalances")
-	b.until("the ribbon is there", `document.querySelectorAll(".ribbon td.moved .owned").length > 0`)
-	b.click(".ribbon td.moved .owned", "Why?")
-	b.until("why it moved is explained", `document.querySelector(".why-panel")?.innerText.includes("Why did it move?") && document.querySelector(".why-panel").innerText.includes("Eager: every member gives up")`)
-	b.until("with the line that began it", `document.querySelector(".why-panel .chain")?.textContent.includes("consumer ")`)
-	b.audit("with a cell of the ribbon explained")
-
-	t.Log("by keyboard")
-	var label string
-	b.eval(&label, `document.querySelector(".ribbon .owned[tabindex='0']").getAttribute("aria-label")`)
-	b.tabTo(label)
-	b.eval(nil, `globalThis.was = document.activeElement.dataset.cell`)
-	b.typeKeys(kb.ArrowLeft)
-	b.until("another generation", `document.activeElement.matches(".owned") && document.activeElement.dataset.cell !== was`)
-	b.typeKeys(kb.ArrowDown + kb.Enter)
-	b.until("it is explained", `partitaTest.find(".why-panel .name", "in billing, generation " + document.activeElement.dataset.cell.split("/")[0])`)
-}
-
-// TestWhyOnTheStageInKorean checks that the Why panel explains the high watermark and a cell of the rebalances
-// drawer in Korean.
+// TestWhyOnTheStageInKorean checks that the Why panel explains the high watermark in Korean.
 func TestWhyOnTheStageInKorean(t *testing.T) {
 	t.Parallel()
 	b := koreanPlayground(t)
@@ -166,7 +134,4 @@ func TestWhyOnTheStageInKorean(t *testing.T) {
 	b.untilKeys("w", "the high watermark", `/^orders-0, 하이 워터마크/.test(document.querySelector(".tip").innerText)`)
 	b.typeKeys(kb.Enter)
 	b.until("it is explained", `partitaTest.find(".why-panel .name", "하이 워터마크")`)
-	b.drawer("rebalances")
-	b.click(".ribbon .owned", "왜?")
-	b.until("the cell is explained", `document.querySelector(".why-panel")?.innerText.includes("누가 맡았나요?")`)
 }

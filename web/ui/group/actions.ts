@@ -46,26 +46,37 @@ export function menu(
     ${extras.map((e) => html`<button type="button" @click=${extra(e.press)}>${entry(e.label, e.hint)}</button>`)}</div>`;
 }
 
-/** The number of buttons that fit beside the menu's button on a phone. The menu has the others. */
-const onPhone = 2;
+/** Returns how many buttons fit beside the menu's button. The menu has the others. */
+const buttonsThatFit = (host: ActionHost, stage: Stage): number =>
+  host.aside && !stage.rebalance ? 1 : matchMedia("(max-width: 68.74rem)").matches ? 2 : 4;
+
+const liveRoom = (): string =>
+  document.querySelector<HTMLAnchorElement>('.top a[href$="#start"]')?.href ?? "";
+
+/** Renders the way out of a replay or a comparison. */
+function wayBack(host: ActionHost, stage: Stage, isOnly: boolean): TemplateResult {
+  if (stage.shared) return html`<a class="button back" href=${liveRoom()}>${words.liveRoom}</a>`;
+  return html`<button type="button" class="back ${isOnly ? "primary" : ""}" @click=${() => host.show("now")}>${words.backToNow}</button>`;
+}
 
 /** Renders the buttons below the picture. The first is the next step, and the only red one. */
 export function actionBar(host: ActionHost, stage: Stage | null): TemplateResult {
   if (!stage) return html`<section class="group-actions"></section>`;
   const [actions, choices] = [stage.actions.filter(host.allows), stage.switch.filter(host.allows)];
-  const shown = matchMedia("(max-width: 68.74rem)").matches ? actions.slice(0, onPhone) : actions;
-  const more = [...actions.slice(shown.length), ...stage.more.filter(host.allows)];
+  const isPast = stage.rebalance > 0;
+  const aside = isPast ? null : host.aside;
+  const shown = actions.slice(0, buttonsThatFit(host, stage));
+  const more = [...actions.slice(shown.length), ...stage.more.filter(host.allows), ...(aside ? choices : [])];
   const isOpen = host.open === "more";
   const moreButton = html`<div class="more"><button type="button" aria-label=${words.more} aria-expanded=${isOpen}
-    @click=${() => host.setMenu(isOpen ? "" : "more")}>•••</button>${isOpen ? menu(host, more, host.extras, "up") : nothing}</div>`;
+    @click=${() => host.setMenu(isOpen ? "" : "more")}>•••</button>${isOpen ? menu(host, more, isPast ? [] : host.extras, "up") : nothing}</div>`;
   const choice = html`<div class="choices" role="group" aria-label=${stage.switchLabel}><span>${stage.switchLabel}</span>
     <div>${choices.map((a) => button(host, a, "choice", a.label))}</div></div>`;
-  const isPast = stage.rebalance > 0;
-  return html`<section class="group-actions ${stage.steps ? "replay" : ""}" aria-label=${words.actions}>
+  return html`<section class="group-actions ${stage.steps ? "replay" : ""} ${stage.shared ? "shared" : ""}" aria-label=${words.actions}>
     ${shown.map((a, i) => button(host, a, i === 0 ? "primary" : "", a.label))}
-    ${stage.steps ? html`<p>${words.step(stage.step, stage.steps)} <span>${words.isReplay}</span></p>` : nothing}
-    ${isPast && more.length === 0 ? nothing : moreButton}
-    ${(isPast ? null : host.aside) ?? (choices.length > 0 ? choice : nothing)}
-    ${isPast ? html`<button type="button" class="back ${shown.length ? "" : "primary"}" @click=${() => host.show("now")}>${words.backToNow}</button>` : nothing}
+    ${stage.steps ? html`<p>${words.step(stage.step, stage.steps)} <span>${stage.shared ? "" : words.isReplay}</span></p>` : nothing}
+    ${more.length > 0 || (!isPast && host.extras.length > 0) ? moreButton : nothing}
+    ${aside ?? (choices.length > 0 ? choice : nothing)}
+    ${isPast ? wayBack(host, stage, shown.length === 0) : nothing}
   </section>`;
 }

@@ -1,6 +1,5 @@
 import { html, type LitElement, nothing, type TemplateResult } from "lit";
 import { words } from "../lang/group-view.ts";
-import { words as projectorWords } from "../lang/projector.ts";
 import { inTabs } from "../source/address.ts";
 import type { Frame } from "../source/frame.ts";
 import type { Session } from "../source/session.ts";
@@ -16,6 +15,7 @@ export interface GroupHost extends LitElement {
   readonly room: string;
   readonly standing: number;
   run(lines: string): Promise<void>;
+  warn(text: string): void;
   ask(question: string): void;
   showView(view: "group" | "records"): Promise<void>;
 }
@@ -53,23 +53,34 @@ export class GroupPage {
     return this.projector?.join(this.projected) ?? nothing;
   }
 
+  /** Copies a link to the playground that holds the answer to a question. */
+  private share = async (question: string): Promise<void> => {
+    const { page } = this;
+    const answer = await page.session!.ask(question);
+    if (answer.failed) return page.warn(answer.text);
+    try {
+      const { fragmentOf } = await import("../run/share-link.ts");
+      const home = document.querySelector<HTMLAnchorElement>("a.brand")!.href;
+      const link = `${home}?view=group${await fragmentOf(answer.text)}`;
+      // Without a clipboard, as on a server without TLS, the new tab's address is the link.
+      await (navigator.clipboard?.writeText(link) ?? Promise.reject()).then(
+        () => page.warn(words.copied),
+        () => open(link),
+      );
+    } catch (error) {
+      page.warn((error as Error).message);
+    }
+  };
+
   picture(): TemplateResult {
     const { page, projector } = this;
+    const asks = page.live && !page.guest && !inTabs();
     const records = {
       label: words.records,
       hint: words.recordsHint,
       press: () => void page.showView("records"),
     };
-    const question = {
-      label: projectorWords.askClass,
-      hint: "",
-      press: () => dispatchEvent(new Event("partita-choose")),
-    };
-    const extras = [
-      ...(projector ? [] : [records]),
-      ...(page.live && !page.guest && !inTabs() ? [question] : []),
-    ];
-    return html`<partita-group .session=${page.session} .run=${page.guest ? null : page.run} .ask=${page.ask} .extras=${extras}
-      .aside=${projector?.footer(this.projected) ?? null} .pointed=${projector?.pointed() ?? ""}></partita-group>`;
+    return html`<partita-group .session=${page.session} .run=${page.guest ? null : page.run} .ask=${page.ask} .share=${this.share}
+      .extras=${projector ? [] : [records]} .aside=${projector?.footer(this.projected, asks) ?? null}></partita-group>`;
   }
 }

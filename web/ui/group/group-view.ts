@@ -2,6 +2,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { repeat } from "lit/directives/repeat.js";
 import { addStyles } from "../common/add-styles.ts";
+import { forProjector, nameOfObject } from "../common/class-view.ts";
 import { LightElement } from "../common/light-element.ts";
 import { words } from "../lang/group-view.ts";
 import { type Action, ActionKind, type Control, Form, type Shape, type Stage } from "../source/frame.ts";
@@ -37,11 +38,11 @@ export class PartitaGroup extends LightElement implements ActionHost {
   /** Runs script lines. It is null if the user is not allowed to. */
   @property({ attribute: false }) run: ((lines: string) => Promise<void>) | null = null;
   @property({ attribute: false }) ask: (question: string) => void = () => {};
+  /** Copies a link that holds the answer to a question. */
+  @property({ attribute: false }) share: (question: string) => Promise<void> = async () => {};
   /** Entries that the page adds to the menu, and the part of the bar that replaces the switch on a projector. */
   @property({ attribute: false }) extras: { label: string; hint: string; press(): void }[] = [];
   @property({ attribute: false }) aside: TemplateResult | null = null;
-  /** The name of the consumer or partition that a presenter points at. */
-  @property() pointed = "";
   /** The id of the control whose menu is open. */
   @state() open = "";
   private stage: Stage | null = null;
@@ -101,7 +102,7 @@ export class PartitaGroup extends LightElement implements ActionHost {
     const svg = this.querySelector("svg.picture")!;
     const viewBox = `0 0 ${stage.width} ${stage.height}`;
     if (svg.getAttribute("viewBox") !== viewBox) svg.setAttribute("viewBox", viewBox);
-    this.painter.paint(stage.shapes);
+    this.painter.paint(stage.shapes, nameOfObject(forProjector.lookAt));
     const text = JSON.stringify({ ...stage, shapes: null });
     if (text === this.rendered) return false;
     this.rendered = text;
@@ -115,6 +116,7 @@ export class PartitaGroup extends LightElement implements ActionHost {
     this.setMenu("");
     if (action.kind === ActionKind.show) this.show(action.value);
     else if (action.kind === ActionKind.why) this.ask(action.value);
+    else if (action.kind === ActionKind.share) await this.share(action.value);
     else await this.run?.(action.value);
     if (action.next) this.show(action.next);
   };
@@ -138,7 +140,7 @@ export class PartitaGroup extends LightElement implements ActionHost {
     if ((event.target as Element).closest?.("input, textarea, select, dialog, .drawer")) return;
     const step = ["ArrowRight", "PageDown", "ArrowLeft", "PageUp"].indexOf(event.key) >> 1;
     if (event.key === "Escape" && this.open) this.setMenu("");
-    else if (event.key === "Escape" && stage?.rebalance) this.show("now");
+    else if (event.key === "Escape" && stage?.rebalance && !stage.shared) this.show("now");
     else if (step >= 0 && stage?.steps && !this.open) void this.press(stage.actions[step]!);
     else return;
     event.preventDefault();
@@ -152,7 +154,7 @@ export class PartitaGroup extends LightElement implements ActionHost {
     const place = `left:${percent(c.x, stage.width)};top:${percent(c.y, stage.height)};width:${percent(c.w, stage.width)};height:${percent(c.h, stage.height)}`;
     const opens = c.actions.length > 1 || c.label !== first.label;
     const side = `${c.x < stage.width / 3 ? "from-left" : ""} ${c.y > stage.height / 2 ? "up" : ""}`;
-    return html`<div class="control ${c.label === this.pointed ? "pointed" : ""}" .style=${place}>
+    return html`<div class="control" .style=${place}>
       <button type="button" class=${c.onColor ? "on-color" : ""} data-id=${c.id} aria-label=${c.label} title=${opens ? c.label : first.hint || c.label}
         aria-expanded=${opens ? this.open === c.id : nothing}
         @click=${() => (opens ? this.setMenu(this.open === c.id ? "" : c.id) : this.press(first))}>${c.icon}</button>

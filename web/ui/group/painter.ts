@@ -112,13 +112,22 @@ const isSame = (a: Shape, b: Shape): boolean =>
   a.color === b.color &&
   a.under === b.under;
 
+/** Reports whether a shape stands for the consumer or the partition of that name. */
+const isAbout = ({ id, text, layer }: Shape, name: string): boolean =>
+  !layer &&
+  (text === name
+    ? id.startsWith("owner ") || id.startsWith("chip ")
+    : /^(window|label|cell) (.*)/.exec(id)?.[2] === name);
+
 /** Keeps an <svg> element equal to the newest list of shapes. */
 export class Painter {
+  private pointed = "";
   private painted = new Map<string, Painted>();
 
   constructor(private svg: SVGSVGElement) {}
 
-  paint(shapes: Shape[]): void {
+  /** Paints a list. `pointed` names the consumer or the partition that a presenter points at, or is empty. */
+  paint(shapes: Shape[], pointed = ""): void {
     const was = this.painted;
     const last = new Map<Element, Element>(); // the newest child of each parent
     const changed: Painted[] = [];
@@ -136,12 +145,15 @@ export class Painter {
         one.node.replaceChildren(...partsOf(shape));
         changed.push(one);
       }
+      if (pointed || this.pointed)
+        one.node.classList.toggle("pointed", pointed !== "" && isAbout(shape, pointed));
       const parent = this.painted.get(`\n${shape.layer}`)?.node.firstElementChild ?? this.svg;
       const before = last.get(parent);
       if (!old && before) before.after(one.node);
       else if (!old) parent.prepend(one.node);
       last.set(parent, one.node);
     }
+    this.pointed = pointed;
     for (const { node } of was.values()) node.remove();
     for (const one of changed) fit(one); // after all changes, so that the browser lays out once
   }

@@ -28,7 +28,7 @@ export interface Projected {
 const showsCode = (): boolean => !inTabs() && location.hash !== withoutCode;
 
 /** Returns the name of the member or partition that the presenter points at, or "". */
-export const pointed = (): string => nameOfObject(forProjector.lookAt);
+const pointed = (): string => nameOfObject(forProjector.lookAt);
 
 /** Renders the column with the instructions for joining. */
 export function join({ room, others, standing }: Projected): TemplateResult | typeof nothing {
@@ -63,11 +63,12 @@ const rights = (standing: number): TemplateResult =>
   ).map(([who, what]) => html`<dt>${who}</dt><dd>${what}</dd>`)}</dl>`;
 
 /** Renders the right part of the buttons: the room's address, and the ways to show the QR code and to leave. */
-export function footer({ room, others }: Projected): TemplateResult {
+export function footer({ room, others }: Projected, asks: boolean): TemplateResult {
   const address = html`<span class="address">${new URL(others || location.origin).host}${at("/room/")}<b>${room}</b></span>`;
   const toggle = showsCode()
     ? html`<a class="button" href=${withoutCode}>${words.hideCode}</a>`
     : html`${address}<a class="button" href=${withCode}>${words.showCode}</a>`;
   return html`<div class="aside">${pointed() ? html`<mark>${words.lookAt(pointed())}</mark>` : nothing}
+    ${asks ? html`<button type="button" @click=${() => dispatchEvent(new Event("partita-choose"))}>${words.askClass}</button>` : nothing}
     ${inTabs() ? nothing : toggle}<a class="button" href="#">${words.back}</a></div>`;
 }

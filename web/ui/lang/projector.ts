@@ -8,7 +8,7 @@ export const words = {
   doorClosed: say("The door is closed"),
   onlySeated: say("Only people who have a seat can take part."),
   showCode: say("QR code"),
-  hideCode: say("Hide the QR code"),
+  hideCode: say("Hide the code"),
 
   // Texts that explain how to join the room.
   join: say("Join with your phone"),

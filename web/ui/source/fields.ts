@@ -291,6 +291,7 @@ export const readStage = (r: FieldReader): frame.Stage => ({
   switch: r.list(readAction),
   switchLabel: r.text(),
   rebalance: r.i32(),
+  shared: r.flag(),
   step: r.i32(),
   steps: r.i32(),
 });

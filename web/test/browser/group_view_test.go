@@ -1,0 +1,111 @@
+package browser
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+)
+
+// rebalances returns a script in which a third member joins a group of two, with the given assignment strategy.
+func rebalances(strategy string) string {
+	settings := " group=billing topics=orders process=100ms session.timeout.ms=6s heartbeat.interval.ms=1s auto.offset.reset=earliest partition.assignment.strategy=" + strategy
+	return "clear\nlink latency=100ms\ntopic create orders partitions=6\nproducer add p1 topic=orders rate=3/s keys=truck-10..truck-15\n" +
+		"consumer add c1" + settings + "\nconsumer add c2" + settings + "\nadvance 20s\nconsumer add c3" + settings + "\nadvance 15s\npause"
+}
+
+// showGroup switches the playground to the Group view.
+func (b *tab) showGroup() {
+	b.t.Helper()
+	b.click(".of-run button[aria-haspopup=dialog]", "")
+	b.click("dialog[open] [data-do=group]", "")
+	b.until("the picture is there", `document.querySelector("partita-group .is-reads")`)
+}
+
+// receiptIs returns a JavaScript expression that is true if the headline matches a regular expression.
+func receiptIs(pattern string) string {
+	return fmt.Sprintf(`new RegExp(%s).test(document.querySelector(".receipt")?.innerText)`, quote(pattern))
+}
+
+// takeoversAreDrawn is a JavaScript expression that compares the picture with the headline. In each partition that the
+// headline names, the box at the named offset must have the colour of the taker's window, and the box before it
+// another colour.
+const takeoversAreDrawn = `(() => {
+	const fill = (selector) => { const e = document.querySelector("partita-group " + selector); return e && getComputedStyle(e).fill; };
+	const took = [...document.querySelector(".receipt p").innerText.matchAll(/(\w+) took partition (\d) from offset (\d+)/g)];
+	return took.length === 2 && took.every(([, name, partition, offset]) => {
+		const box = (o) => fill('[data-id$="orders-' + partition + ' 0"] [data-id="' + o + '"] rect');
+		const color = fill('[data-id="bar ' + name + '"] rect');
+		return color && box(offset) === color && box(offset - 1) && box(offset - 1) !== color;
+	});
+})()`
+
+// TestCloseATab gives the demo of the README: one click opens a room that is alive, a real tab joins and is closed,
+// and the page says and shows who took over. The replay can be shared, and its link outlives the room.
+func TestCloseATab(t *testing.T) {
+	t.Parallel()
+	s := serve(t)
+	v := visit(t, s)
+	room := v.on(laptop).open("/")
+	room.click("header a", "Live room")
+	room.until("three consumers read", receiptIs("3 consumers share 6 partitions")+` && document.querySelectorAll(".is-wire").length === 6 && document.querySelectorAll(".is-processed").length > 60`)
+	room.checkTextLayout("the room")
+	room.audit("with three consumers")
+
+	room.click("button", "Close Lynx")
+	room.until("the receipt names the offsets", receiptIs(`^Lynx closed\. Heron took partition 2 from offset \d+\. Otter took partition 3 [^]*no record was processed twice`))
+	room.until("the picture shows them", takeoversAreDrawn)
+	room.until("the ribbon shows the pause", `document.querySelectorAll(".picture .is-noReader").length === 6`)
+	room.picture(t, "room-closed", laptop, "light")
+
+	seat := room.followNewTab("seat", func() {
+		room.click(".more > button", "")
+		room.click(".menu a", "Open a tab as a consumer")
+	})
+	name := seat.seatName()
+	room.bringToFront()
+	room.until("the tab has joined", receiptIs("^"+name+` joined\. `+name+" took partitions"))
+	room.until("it has processed records", `[...document.querySelectorAll(".picture .is-processed")].filter((e) =>
+		e.classList[1] === document.querySelector('[data-id="bar `+name+`"]').classList[1]).length > 3`)
+	seat.close()
+	room.until("the others take over from the tab", receiptIs("^"+name+` closed\. .* from offset[^]*no record was processed twice`))
+
+	room.click("button", "Replay it slowly")
+	room.until("the replay begins with the cause", receiptIs("^"+name+" left the group"))
+	room.typeKeys(kb.ArrowRight)
+	room.until("the others hear of it", receiptIs("learned of the rebalance"))
+	room.audit("in a replay")
+	room.click(".more > button", "")
+	room.click(".menu button", "Copy a link")
+	room.untilText("is in the clipboard")
+	var link string
+	room.eval(&link, `navigator.clipboard.readText()`)
+	room.close()
+	s.restart()
+	later := v.open(link[len(s.url):])
+	later.until("the link shows the same replay", receiptIs("^"+name+" left the group"))
+	later.click("button", "Next step")
+	later.until("with its records", receiptIs("learned of the rebalance")+` && document.querySelectorAll(".is-processed").length > 60`)
+}
+
+// TestGroupViewInThePlayground checks the Group view on a phone and in Korean, with a consumer's menu and Why.
+func TestGroupViewInThePlayground(t *testing.T) {
+	t.Parallel()
+	b := koreanPlayground(t)
+	b.play(rebalances("cooperative-sticky"))
+	b.showGroup()
+	b.until("only the moved partitions paused", `document.querySelectorAll(".picture .is-noReader").length === 2`)
+	b.checkKorean("in the Group view")
+	b.click(".receipt .why", "")
+	b.until("Why tells the steps", `document.querySelector(".why-panel")?.innerText.includes("orders-5")`)
+	b.checkKorean("with Why")
+	b.typeKeys(kb.Escape)
+	b.do(phone.resize)
+	b.click("[data-id='owner orders-0']:is(button)", "")
+	b.until("a consumer has its menu", `document.querySelectorAll(".menu button").length >= 6`)
+	b.checkKorean("in the menu")
+	b.audit("with a menu on a phone")
+	b.typeKeys(kb.Escape)
+	b.until("the focus is back", `!document.querySelector(".menu") && document.activeElement.dataset.id === "owner orders-0"`)
+	b.checkTextLayout("the Group view on a phone")
+}
