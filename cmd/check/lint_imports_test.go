@@ -34,7 +34,7 @@ var forbidden = map[string][]string{
 	"web/site/i18n": {"engine"},
 }
 
-var optionalParts = []string{"engine/console", "engine/course", "engine/explain/remedy", "engine/explain/why", "engine/base/regex"}
+var optionalParts = []string{"engine/console", "engine/course", "engine/explain/remedy", "engine/explain/why", "engine/room/compare", "engine/base/regex"}
 
 // layerIndex returns the index in layers of the innermost folder that contains a package, or -1. The entry "web"
 // stands for that package alone.

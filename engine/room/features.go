@@ -1,6 +1,7 @@
 package room
 
 import (
+	"partita/engine/explain/stage"
 	"partita/engine/script"
 	"partita/engine/sim"
 )
@@ -17,6 +18,8 @@ type Features struct {
 	Why func(w *sim.World, open func(batches []byte) []byte, question string) (answer string, err error)
 	// StartTrials copies a runner's world to try remedies. It returns nil if no cause does harm.
 	StartTrials func(r *script.Runner) Trials
+	// NewComparisons returns an empty set of comparisons of the rebalance protocols.
+	NewComparisons func() Comparisons
 	// NewGrader returns a grader for a task in the form of grader.Task.String. It returns nil for any other text.
 	NewGrader func(task string) Grader
 }
@@ -27,6 +30,13 @@ type Trials interface {
 	Add(lines string) (id int, err error) // adds the user's own remedy
 	Report() string                       // the results so far, encoded for the page
 	Bytes() int64                         // the memory that the copies hold
+}
+
+// Comparisons plays the events of rebalances under the three protocols, in small worlds of its own. See package
+// compare. Work is in the units of World.Advance.
+type Comparisons interface {
+	Step(w *sim.World, group string, choice stage.CompareChoice, work int) (done bool)
+	Picture(w *sim.World, group string, choice stage.CompareChoice) *stage.Comparison // nil before the first Step
 }
 
 // Grader decides whether a run wins a task. Work is in the units of World.Advance.

@@ -6,6 +6,7 @@ import (
 
 	"partita/engine/base/texts"
 	"partita/engine/explain/diagnosis"
+	"partita/engine/explain/stage"
 	"partita/engine/script"
 	"partita/engine/sim"
 )
@@ -117,6 +118,8 @@ func (r *Room) answer(s *session, body []byte) error {
 	text, err := "", error(texts.Refusal(texts.Say("A question can have at most 8 kB.")))
 	if rest, ok := strings.CutPrefix(string(body[4:]), "helps "); ok && len(body) <= MaxQuestion {
 		text, err = r.askHelps(&s.who, rest)
+	} else if rest, ok := strings.CutPrefix(string(body[4:]), stage.CompareQuestion); ok && len(body) <= MaxQuestion {
+		text, err = r.askProtocols(rest)
 	} else if rest, ok := strings.CutPrefix(string(body[4:]), "judge "); ok && !r.config.Live { // a task can exceed MaxQuestion
 		text, err = r.askJudge(rest)
 	} else if len(body) <= MaxQuestion {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"partita/engine/base/texts"
+	"partita/engine/explain/stage"
 	"partita/engine/kafka/protocol"
 	"partita/engine/script"
 )
@@ -95,11 +96,12 @@ func (r *Room) LimitTrials(maximum int64) (bytes int64) {
 	return bytes
 }
 
-// IsTrialPacket reports whether a packet is a question about trials. A server must budget the processor time of
-// such a packet as it budgets the room's simulation.
+// IsTrialPacket reports whether a packet is a question about trials, or about a comparison of the protocols. A server
+// must budget the processor time of such a packet as it budgets the room's simulation.
 func IsTrialPacket(packet []byte) bool {
 	const header = 5 // the packet's type and the question's number
-	return len(packet) > header && packet[0] == ToAsk && bytes.HasPrefix(packet[header:], []byte("helps "))
+	return len(packet) > header && packet[0] == ToAsk &&
+		(bytes.HasPrefix(packet[header:], []byte("helps ")) || bytes.HasPrefix(packet[header:], []byte(stage.CompareQuestion)))
 }
 
 // expireTrials releases the old trials of a live room, because their copy keeps deleted records in memory.

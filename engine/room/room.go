@@ -91,6 +91,7 @@ type Room struct {
 	order      order
 	opening    opening
 	helps      helps
+	protocols  Comparisons // nil until a viewer compares the protocols
 	judging    judging
 	news       announcement
 	overBudget string // why the room paused itself, as translatable text; empty after the next Play

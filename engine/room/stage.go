@@ -17,6 +17,9 @@ func (r *Room) layOut(v stage.View) {
 	}
 	from := stage.Source{Frame: &r.frame, History: r.world.GroupHistory, Announced: r.world.Now() < r.news.until,
 		HasConsumer: func(name string) bool { return r.world.Consumer(name) != nil }}
+	if r.config.Features.NewComparisons != nil {
+		from.Comparison = r.comparedProtocols
+	}
 	if r.config.Live {
 		from.HasTab = func(name string) bool {
 			return slices.ContainsFunc(r.sessions, func(s *session) bool { return s.tab != nil && s.name == name })

@@ -5,8 +5,8 @@ package frame
 // The version of an encoded picture follows from its definition, so that a page from before a
 // change is told to reload.
 const (
-	FrameVersion uint32 = 0xb1d1b967
-	SeatVersion  uint32 = 0x6e4a8959
+	FrameVersion uint32 = 0xc041244c
+	SeatVersion  uint32 = 0x29af4576
 )
 
 func (e *encoder) putBroker(b *Broker) {
@@ -336,6 +336,7 @@ func (e *encoder) putStage(s *Stage) {
 	e.text(s.SwitchLabel)
 	e.i32(s.Rebalance)
 	e.flag(s.Shared)
+	e.text(s.Work)
 	e.i32(s.Step)
 	e.i32(s.Steps)
 }

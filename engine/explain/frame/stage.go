@@ -21,7 +21,10 @@ type Stage struct {
 	SwitchLabel   string
 	Rebalance     int32 // the number of the rebalance that is replayed or compared; 0: the picture shows the present
 	Shared        bool  // the replay comes from a link, so the picture has no present
-	Step, Steps   int32 // the step of a replay, from 1, and their number
+	// Work is a question that the page must ask its room again and again, until the answer is empty. The room then
+	// completes the picture. It is empty if the picture is complete.
+	Work        string
+	Step, Steps int32 // the step of a replay, from 1, and their number
 }
 
 // Named is a consumer's name with its colour.

@@ -159,7 +159,9 @@ func (l *layout) addActions(s *scene) {
 	switch victim := l.victim(s); {
 	case l.record != nil && len(l.record.Steps) > 0:
 		l.Actions = append(l.Actions, frame.Action{Kind: frame.ActionShow, Label: texts.Say("Replay it slowly"), Value: replayScene(l.record.Number, 1)})
-		// The button "Compare the protocols" belongs here.
+		if l.Comparison != nil && len(l.record.Readers) > 1 && l.record.MemberCause() != nil {
+			l.Actions = append(l.Actions, frame.Action{Kind: frame.ActionShow, Label: texts.Say("Compare the protocols"), Value: CompareChoice{Record: l.record.Number}.scene()})
+		}
 		if next, ok := l.nextStory(s); ok {
 			l.Actions = append(l.Actions, next)
 		}

@@ -6,4 +6,5 @@
 //
 // The files, in reading order: view.go (what a viewer asks for), layout.go (the parts of the picture), scene.go (what
 // is shown, now or at a step of a replay), rows.go, windows.go, ribbon.go, requests.go (the parts), actions.go.
+// The comparison of the protocols is in comparison.go (its data) and comparison_layout.go.
 package stage

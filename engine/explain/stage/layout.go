@@ -17,6 +17,9 @@ type Source struct {
 	// HasTab and HasConsumer report whether a tab or a simulated consumer of that name exists. HasTab is nil if no
 	// tab can join.
 	HasTab, HasConsumer func(name string) bool
+	// Comparison returns the results of a comparison of the protocols so far, or nil if none has begun. The field is nil
+	// if the room cannot compare.
+	Comparison func(group string, choice CompareChoice) *Comparison
 	// ReadOnly is true for a real cluster, which runs no script lines.
 	ReadOnly bool
 	// Announced is true if the frame's headline is news about the room, which comes before any receipt.
@@ -49,6 +52,11 @@ func Layout(from Source, v View) {
 	if r := l.history.Record(number); kind == SceneReplay && r != nil && len(r.Steps) > 0 {
 		l.record = r
 		l.layoutReplay(int(step))
+		return
+	}
+	if choice, ok := v.CompareChoice(); ok && from.Comparison != nil && l.history.Record(choice.Record) != nil {
+		l.record = l.history.Record(choice.Record)
+		l.layoutComparison(choice)
 		return
 	}
 	if r := l.history.Last(); r != nil && !isOpening(r) {

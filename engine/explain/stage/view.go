@@ -10,16 +10,18 @@ import (
 // View is what a viewer asks for. Its text is "WIDTH HEIGHT SCENE GROUP", such as "1224 480 replay:3:1 billing".
 type View struct {
 	Width, Height int32
-	// Scene is SceneNow, or SceneReplay with the number of a rebalance and of a step, joined by colons. A page gets
-	// these texts as values of actions, and never builds one.
+	// Scene is SceneNow, or SceneReplay with the number of a rebalance and of a step, joined by colons, or
+	// SceneCompare with the number of a rebalance and of a variant. A page gets these texts as values of actions,
+	// and never builds one.
 	Scene string
 	Group string // empty or unknown: the group with the most members
 }
 
 // The first parts of View.Scene.
 const (
-	SceneNow    = "now"
-	SceneReplay = "replay"
+	SceneNow     = "now"
+	SceneReplay  = "replay"
+	SceneCompare = "compare"
 )
 
 // Limits of a view's size, in CSS pixels. A page scales the picture to any other size. Sizes are rounded down to

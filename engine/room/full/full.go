@@ -1,4 +1,5 @@
-// Package full gives a room all its optional parts: the console, why, the trials of remedies, and the grader.
+// Package full gives a room all its optional parts: the console, why, the trials of remedies, the comparison of
+// protocols, and the grader.
 package full
 
 import (
@@ -7,12 +8,14 @@ import (
 	"partita/engine/course/grader"
 	"partita/engine/explain/why"
 	"partita/engine/room"
+	"partita/engine/room/compare"
 	"partita/engine/sim"
 )
 
 // Features returns the value for room.Config.Features.
 func Features() room.Features {
-	return room.Features{Console: console.New(), Complete: console.Complete, Why: askWhy, StartTrials: startTrials, NewGrader: newGrader}
+	return room.Features{Console: console.New(), Complete: console.Complete, Why: askWhy, StartTrials: startTrials, NewGrader: newGrader,
+		NewComparisons: func() room.Comparisons { return new(compare.Set) }}
 }
 
 func askWhy(w *sim.World, open func(batches []byte) []byte, question string) (string, error) {

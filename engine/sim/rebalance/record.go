@@ -208,6 +208,21 @@ func (r *Record) isStale(now protocol.Time) bool {
 	return n >= 0 && (r.Steps[n].Kind == StepAssigned || r.Steps[n].Kind == StepOffsets) && now-r.Steps[n].At > staleMs
 }
 
+// MemberCause returns the cause of the first member that went, or else of the last member that joined. It returns nil
+// if no member came or went.
+func (r *Record) MemberCause() (found *Cause) {
+	for i := range r.Causes {
+		switch c := &r.Causes[i]; c.Kind {
+		case Requested, TopicsChanged, Other:
+		case Joined:
+			found = c
+		default:
+			return c
+		}
+	}
+	return found
+}
+
 func (r *Record) causeOf(reader *Reader) *Cause {
 	if i := slices.IndexFunc(r.Causes, func(c Cause) bool { return c.Reader == reader }); i >= 0 {
 		return &r.Causes[i]

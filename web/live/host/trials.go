@@ -8,9 +8,10 @@ import (
 	"partita/web/limit"
 )
 
-// handleTrialPacket answers a question of the view "What helps?". The question waits for CPU time in the same queue
-// as the rooms. The trials of all participants together get as much time as one room, and so do the trials of all
-// presenters. The addresses of the senders divide that time.
+// handleTrialPacket answers a question of the view "What helps?", or plays a part of a comparison of the
+// protocols. The question waits for CPU time in the same queue as the rooms. The trials of all participants together
+// get as much time as one room, and so do the trials of all presenters. The addresses of the senders divide that
+// time.
 func (h *Host) handleTrialPacket(s room.Session, packet []byte) error {
 	sender := h.senderOf(s)
 	// A question that waits for the room's lock keeps a processor from all rooms. So only one question of a room
@@ -20,7 +21,8 @@ func (h *Host) handleTrialPacket(s room.Session, packet []byte) error {
 	var broken error
 	err := h.do(func(r *room.Room) {
 		broken = r.Receive(h.now(), s, packet)
-		h.used, h.weighs = time.Now(), time.Time{} // The copies may have grown, so checkMemory is due.
+		h.weighs = time.Time{} // The copies may have grown, so checkMemory is due.
+		h.markChanged()        // Frames show the results of a comparison.
 	})
 	return errors.Join(err, broken)
 }

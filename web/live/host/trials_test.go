@@ -2,6 +2,7 @@ package host
 
 import (
 	"log/slog"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -82,6 +83,37 @@ func TestTrialsWaitForAProcessor(t *testing.T) {
 		turn.Leave()
 		if err := <-answered; err != nil {
 			t.Error(err)
+		}
+	})
+}
+
+// TestComparisonIsMetered checks that a comparison of the protocols waits for a processor, and takes several questions.
+// A second viewer must get it without more work.
+func TestComparisonIsMetered(t *testing.T) {
+	limits := Usual
+	limits.Processors = 1
+	inTroubledRoom(t, limits, func(t *testing.T, p *guestPeer) {
+		p.script(t, "consumer add c2 group=pair topics=orders\nconsumer add c3 group=pair topics=orders")
+		<-time.After(10 * time.Second)
+		question := append([]byte{room.ToAsk, 0, 0, 0, 0}, "protocols compare:1:1 pair"...)
+		turn := p.h.rooms.door.Processors.Enter(limit.Guest{Address: "another room"}, 0)
+		answered := make(chan error, 1)
+		go func() { answered <- p.h.Receive(p.s, question) }()
+		if synctest.Wait(); len(answered) > 0 {
+			t.Error("the comparison began while another room had the only processor")
+		}
+		turn.Leave()
+		<-answered
+		questions := func() (n int) {
+			for more := true; more && n < 100; n++ {
+				p.update(func(l *peerLog) { l.sent = nil })
+				p.sendPacket(t, question...)
+				more = slices.ContainsFunc(p.received().sent, func(packet []byte) bool { return packet[0] == room.FromAnswer && string(packet[6:]) == "more" })
+			}
+			return n
+		}
+		if first, second := questions(), questions(); first < 3 || first == 100 || second != 1 {
+			t.Errorf("the comparison took %d questions, and then %d; want several, and then 1", first, second)
 		}
 	})
 }

@@ -41,6 +41,7 @@ var slowFloodKinds = []floodKind{
 	{name: "trials", room: "trials", setup: []string{"topic create wide partitions=2000", "producer add busy topic=wide rate=2000/s", slowConsumer + "wide"}, floodAttacks: []floodAttack{
 		{"new trials", 100, floods(askPacket("helps begin"), room.FromAnswer)},
 		{"slices of trials", 100, floods(askPacket("helps more"), room.FromAnswer)},
+		{"comparisons of protocols", 100, floods(askPacket("protocols compare:1:1 billing"), room.FromAnswer)},
 		{"trials as a script line", 20, floods(scriptPacket("what helps"), room.FromResult)},
 		{"the meaning of a line with 2,000 settings", 20, floods(askPacket("means consumer add c "+strings.Repeat("a=b ", 2000)), room.FromAnswer)},
 		{"remedies with large records, in many rooms", 16, triesLargeRecords},

@@ -49,6 +49,7 @@ export class PartitaGroup extends LightElement implements ActionHost {
   private rendered = ""; // the parts of the stage that the HTML shows, as text
   private scene = "now";
   private group = "";
+  private working = false;
   private painter: Painter | null = null;
   private samples = new Map<number, SVGElement>();
   private resizes = new ResizeObserver(() => this.request());
@@ -103,11 +104,23 @@ export class PartitaGroup extends LightElement implements ActionHost {
     const viewBox = `0 0 ${stage.width} ${stage.height}`;
     if (svg.getAttribute("viewBox") !== viewBox) svg.setAttribute("viewBox", viewBox);
     this.painter.paint(stage.shapes, nameOfObject(forProjector.lookAt));
+    void this.work();
     const text = JSON.stringify({ ...stage, shapes: null });
     if (text === this.rendered) return false;
     this.rendered = text;
     this.requestUpdate();
     return true;
+  }
+
+  /** Lets the room complete the picture in short slices, between which it sends frames. See Stage.work. */
+  private async work(): Promise<void> {
+    if (this.working) return;
+    this.working = true;
+    for (let more = true; more && this.isConnected && this.stage?.work; ) {
+      const { failed, text } = await this.session.ask(this.stage.work);
+      more = !failed && text !== "";
+    }
+    this.working = false;
   }
 
   allows = ({ kind }: Action): boolean => kind !== ActionKind.run || this.run !== null;

@@ -292,6 +292,7 @@ export const readStage = (r: FieldReader): frame.Stage => ({
   switchLabel: r.text(),
   rebalance: r.i32(),
   shared: r.flag(),
+  work: r.text(),
   step: r.i32(),
   steps: r.i32(),
 });

@@ -1,0 +1,131 @@
+package stage
+
+import (
+	"partita/engine/base/texts"
+	"partita/engine/explain/frame"
+	"partita/engine/kafka/protocol"
+	"partita/engine/sim/rebalance"
+)
+
+// Sizes of a comparison, in CSS pixels.
+const (
+	resultsWidth = 310 // the column of texts beside the ribbons
+	axisHeight   = 22
+	maxRunPitch  = 26 // from one line of a ribbon to the next
+)
+
+// layoutComparison draws one ribbon for each protocol, over the same time.
+func (l *layout) layoutComparison(choice CompareChoice) {
+	c := l.Comparison(l.Group, choice)
+	l.Rebalance, l.Title = choice.Record, texts.Say("Partita plays this event under three protocols.")
+	if !l.record.Done {
+		l.Title = texts.Say("The comparison begins when this rebalance has ended.")
+	} else if c == nil || !c.Done {
+		l.Work = CompareQuestion + choice.scene() + " " + l.Group
+	}
+	if c == nil {
+		return
+	}
+	l.Title, l.Detail = c.Title, c.Detail
+	for _, r := range l.record.Readers {
+		l.Name(r)
+	}
+	l.addWhatIfs(c, choice)
+	if len(c.Runs) == 0 {
+		return
+	}
+	if l.Caption = texts.Say("Each row is a partition, in the colour of its reader."); choice.WhatIf == OneBusy {
+		l.Caption = join(l.Caption, texts.Say("The time in which {0} does not poll is no pause of the rebalance, and is not counted.", c.Busy))
+	}
+	end := protocol.Time(max(c.EndMs, 500))
+	ribbon, lines := Ribbon{From: -end / 4, To: end * 5 / 4}, Rect{}
+	height := min((l.Height-axisHeight)/int32(len(c.Runs)), 70+int32(len(c.Rows))*maxRunPitch)
+	for i := range c.Runs {
+		run := &c.Runs[i]
+		ribbon.ID, ribbon.Lines = "run "+number(i), nil
+		for j, name := range c.Rows {
+			ribbon.Lines = append(ribbon.Lines, RibbonLine{Label: name, Spans: run.Rows[j]})
+		}
+		lines = l.drawRunTexts(run, ribbon.ID, Rect{Y: int32(i) * height, W: l.Width, H: height})
+		lines.H -= lines.H % int32(len(c.Rows))
+		l.Ribbon(&ribbon, lines)
+		l.Add(ribbon.ID+" event", frame.FormLine, frame.LookEvent, Rect{ribbon.X(lines, 0), lines.Y - 3, 0, lines.H + 4})
+		l.Summary = join(l.Summary, join(texts.Say("{0}: {1}.", run.Protocol.Name(), run.Title), run.Sum))
+	}
+	l.drawAxis(c, &ribbon, lines)
+}
+
+// drawRunTexts draws the name and the results of a run, and returns the place that is left for its ribbon.
+func (l *layout) drawRunTexts(run *ComparedRun, id string, area Rect) Rect {
+	name, look := run.Protocol.Name(), frame.LookAlert
+	if run.Paused == 0 {
+		look = frame.LookStrong
+	}
+	text := func(part string, form frame.Form, look frame.Look, x, y, width, size int32, text string) {
+		l.Text(id+" "+part, form, look, x, area.Y+y, width, text).H = size
+	}
+	if l.Narrow() {
+		width := min(TextWidth(name, 16), area.W/3)
+		text("name", frame.FormText, frame.LookStrong, 0, 10, width, 16, name)
+		text("meaning", frame.FormText, frame.LookFaint, 0, 27, area.W, 12, shortMeaning(run.Protocol))
+		text("sum", frame.FormRight, frame.LookPlain, area.W, 11, area.W-width, 13, run.Sum)
+		text("title", frame.FormText, look, 0, 43, area.W, 13, run.Title)
+		return Rect{0, area.Y + 55, area.W, area.H - 55 - 6}
+	}
+	const head = 32
+	results := min(resultsWidth, area.W/3)
+	width, x, middle := TextWidth(name, 19), area.W-results+20, (head+area.H)/2-4
+	text("name", frame.FormText, frame.LookStrong, 0, 15, width, 19, name)
+	text("meaning", frame.FormText, frame.LookFaint, width+4, 17, area.W-width-4, 15, run.Protocol.Meaning())
+	text("title", frame.FormText, look, x, middle-22, results-20, 16, run.Title)
+	text("detail", frame.FormText, frame.LookPlain, x, middle, results-20, 14, run.Detail)
+	text("sum", frame.FormText, frame.LookPlain, x, middle+20, results-20, 14, run.Sum)
+	return Rect{0, area.Y + head, area.W - results, area.H - head - 4}
+}
+
+// shortMeaning is Protocol.Meaning in one line of a phone.
+func shortMeaning(p rebalance.Protocol) string {
+	return [...]string{texts.Say("Every member gives up all its partitions."), texts.Say("Members give up only the partitions that move."),
+		texts.Say("No member waits for the whole group.")}[p]
+}
+
+// drawAxis writes the event and round times below the last ribbon.
+func (l *layout) drawAxis(c *Comparison, r *Ribbon, lines Rect) {
+	const tickWidth = 84
+	y, zero := lines.bottom()+axisHeight/2+2, r.X(lines, 0)
+	width := min(TextWidth(c.Event, 13), lines.W/2)
+	left := max(0, zero-width/2)
+	l.Text("event", frame.FormCentered, frame.LookStrong, left+width/2, y, width, c.Event).H = 13
+	step := protocol.Time(100)
+	for i := 0; r.X(lines, step)-zero < tickWidth+16 && step < r.To; i++ {
+		step = step * [...]protocol.Time{4, 5, 4}[i%3] / 2 // 100, 200, 500, 1000
+	}
+	for at := step; r.X(lines, at)+tickWidth/2 <= l.Width && at < r.To; at += step {
+		if x := r.X(lines, at); x-tickWidth/2 >= left+width {
+			l.Add("tick "+number(at), frame.FormLine, frame.LookFaint, Rect{x, lines.bottom() - 1, 0, 5})
+			l.Text("time "+number(at), frame.FormCentered, frame.LookFaint, x, y, tickWidth, texts.Say("after {0}", rebalance.Duration(int64(at)))).H = 13
+		}
+	}
+}
+
+// addWhatIfs fills the switch, and offers the other event.
+func (l *layout) addWhatIfs(c *Comparison, choice CompareChoice) {
+	if c.Busy == "" {
+		return // the event cannot be played
+	}
+	l.SwitchLabel = texts.Say("What if")
+	for i, label := range [...]string{texts.Say("All are quick"), texts.Say("{0} is busy", c.Busy), texts.Say("Taking is slow")} {
+		other := choice
+		other.WhatIf = WhatIf(i)
+		l.Switch = append(l.Switch, frame.Action{Kind: frame.ActionShow, Label: label, Value: other.scene(), Chosen: other == choice})
+	}
+	l.Switch[SlowTake].Hint = texts.Say("A program often loads state when it takes a partition, in onPartitionsAssigned.")
+	other := frame.Action{Kind: frame.ActionShow, Label: texts.Say("Compare a join"), Hint: texts.Say("A join needs two rounds under the cooperative protocol.")}
+	if choice.AsJoin {
+		other.Label, other.Hint = texts.Say("Compare the real event"), ""
+	}
+	if choice.AsJoin = !choice.AsJoin; c.OffersJoin {
+		other.Value = choice.scene()
+		l.Actions = append(l.Actions, other)
+	}
+}

@@ -1,0 +1,142 @@
+// Package compare plays the event of a rebalance again under the three protocols: eager, cooperative and KIP-848.
+//
+// Tabs and real clients cannot be copied. So the package takes a scenario from the record of the rebalance
+// (scenario.go), and writes a script for simulated consumers (run.go). The comparison must be fair:
+//
+//   - All runs have the same partitions, members, traffic, heartbeat interval and timeouts, and the same assignment at
+//     the start. Each protocol uses its usual assignor.
+//   - The time until the next heartbeat decides much. So each protocol is played nine times, with the event at nine
+//     points between two heartbeats. The run with the median time without a reader is shown.
+//   - The sentences (words.go) come from the results. They favour no protocol.
+package compare
+
+import (
+	"slices"
+
+	"partita/engine/base/texts"
+	"partita/engine/explain/stage"
+	"partita/engine/kafka/protocol"
+	"partita/engine/sim"
+	"partita/engine/sim/rebalance"
+)
+
+const protocols = len(protocolSettings)
+
+// maxKept is the number of comparisons that a Set keeps: all variants of four rebalances. Each has some 30 kB.
+const maxKept = 24
+
+// Set holds the comparisons of one room. The zero value is ready to use. It plays one run at a time, so it holds at
+// most one small world, however many viewers ask.
+type Set struct {
+	kept    []*comparison // the least recently used first
+	playing *comparison   // the comparison that run belongs to
+	run     *run
+}
+
+// key identifies a comparison. The time tells a record from one with the same number on another branch of a timeline.
+type key struct {
+	group  string
+	began  protocol.Time
+	cause  rebalance.Cause
+	choice stage.CompareChoice
+}
+
+// comparison is the 27 runs of one scenario and one what-if.
+type comparison struct {
+	key
+	*scenario
+	played   int
+	outcomes [protocols][]outcome // sorted by their time without a reader; released when all are played
+	picture  stage.Comparison
+}
+
+// Step does about the given work for the comparison of a group's rebalance, in the units of World.Advance. It reports
+// whether no work is left. If the event cannot be played again, the picture says why.
+func (s *Set) Step(w *sim.World, group string, choice stage.CompareChoice, work int) (done bool) {
+	c := s.begin(w, group, choice)
+	for c != nil && !c.picture.Done && work > 0 {
+		if s.run == nil {
+			// The first round has the middle phase, so that the first picture is close to the last.
+			s.playing, s.run = c, newRun(c.scenario, choice.WhatIf, rebalance.Protocol(c.played%protocols), int64(c.played/protocols+phases/2)%phases)
+		}
+		var err error
+		switch work, done, err = s.run.step(work); {
+		case err != nil:
+			s.playing.fail(err)
+		case done:
+			s.playing.add(s.run.protocol, s.run.outcome())
+		default:
+			continue
+		}
+		s.playing, s.run = nil, nil
+	}
+	return c == nil || c.picture.Done
+}
+
+// Picture returns the results so far, or nil if Step has not begun that comparison. They are valid until the next Step.
+func (s *Set) Picture(w *sim.World, group string, choice stage.CompareChoice) *stage.Comparison {
+	if _, r := findRecord(w, group, choice.Record); r != nil {
+		if i := s.find(keyOf(group, r, choice)); i >= 0 {
+			return &s.kept[i].picture
+		}
+	}
+	return nil
+}
+
+func findRecord(w *sim.World, group string, number int32) (*rebalance.History, *rebalance.Record) {
+	if h := w.GroupHistory(group); h != nil {
+		return h, h.Record(number)
+	}
+	return nil, nil
+}
+
+func keyOf(group string, r *rebalance.Record, choice stage.CompareChoice) key {
+	return key{group, r.Began, rebalance.Cause{Kind: r.Causes[0].Kind, Reader: r.Causes[0].Reader}, choice}
+}
+
+func (s *Set) find(k key) int {
+	return slices.IndexFunc(s.kept, func(c *comparison) bool { return c.key == k })
+}
+
+// begin returns the comparison for a choice, and adds it if necessary. It returns nil if the record is open or gone.
+func (s *Set) begin(w *sim.World, group string, choice stage.CompareChoice) *comparison {
+	h, r := findRecord(w, group, choice.Record)
+	if r == nil || !r.Done {
+		return nil
+	}
+	c := &comparison{key: keyOf(group, r, choice)}
+	if i := s.find(c.key); i >= 0 {
+		c = s.kept[i]
+		s.kept = append(slices.Delete(s.kept, i, i+1), c)
+		return c
+	}
+	var err error
+	if c.scenario, err = newScenario(w, h, r, choice.AsJoin); err != nil {
+		c.fail(err)
+	} else {
+		c.describe()
+	}
+	s.kept = append(slices.Delete(s.kept, 0, max(0, len(s.kept)+1-maxKept)), c)
+	return c
+}
+
+func (c *comparison) fail(err error) {
+	c.picture = stage.Comparison{Title: texts.ErrorPhrase(err), Done: true}
+}
+
+// add adds the outcome of a run. The picture changes when all protocols have had the same number of runs.
+func (c *comparison) add(p rebalance.Protocol, o outcome) {
+	at := 0
+	for at < len(c.outcomes[p]) && c.outcomes[p][at].sumMs <= o.sumMs {
+		at++
+	}
+	c.outcomes[p] = slices.Insert(c.outcomes[p], at, o)
+	if c.played++; c.played%protocols == 0 {
+		c.describe()
+	}
+	if c.picture.Done {
+		c.outcomes = [protocols][]outcome{}
+	}
+}
+
+func (c *comparison) median(p int) *outcome { return &c.outcomes[p][len(c.outcomes[p])/2] }
