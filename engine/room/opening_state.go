@@ -57,7 +57,7 @@ func (o *order) Start() string {
 	lines := []string{tabsTopic(&r.config), openingProducer}
 	taken := o.TakenNames()
 	for _, name := range [...]string{"Heron", "Lynx", "Otter"} {
-		lines = append(lines, "consumer add "+texts.Quote(script.FreeName(name, taken))+" group="+TabsGroup+" topics="+TabsTopic+" "+script.RoomConsumer)
+		lines = append(lines, "consumer add "+script.FreeConsumerName(name, taken)+" group="+TabsGroup+" topics="+TabsTopic+" "+script.RoomConsumer)
 	}
 	runner := r.runner.ForWorld(w)
 	runner.Edited = r.runner.Edited

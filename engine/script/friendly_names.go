@@ -26,3 +26,9 @@ func FreeName(wanted string, taken func(name string) bool) string {
 	}
 	return wanted + " " + itoa(n)
 }
+
+// FreeConsumerName is FreeName for a simulated consumer, whose name has no spaces.
+func FreeConsumerName(wanted string, taken func(name string) bool) string {
+	joined := func(name string) string { return strings.ReplaceAll(name, " ", "-") }
+	return joined(FreeName(wanted, func(name string) bool { return taken(joined(name)) }))
+}

@@ -124,7 +124,11 @@ func (h *History) progress(r *Record) (title, detail string) {
 	switch n := len(r.Steps) - 1; {
 	case !r.Rebalanced:
 		return "", texts.Say("It is a static member, so it gets its partitions back without a rebalance.")
-	case len(r.Readers) == 1 || r.Number == 1 && r.Rounds == 0:
+	case n >= 0 && r.Steps[n].Kind >= StepGeneration && r.Protocol != Incremental:
+		detail = texts.Say("All members have joined. The group leader sends the new plan.")
+	case r.Protocol == Incremental:
+		detail = r.Protocol.Meaning()
+	case n >= 0 && r.Steps[n].Members > 0 && r.Steps[n].Joined == r.Steps[n].Members && r.Steps[n].New:
 		detail = texts.Say("The coordinator waits a moment for more members, before it hands out the partitions.")
 	case n >= 0 && r.Steps[n].Missing != nil && h.isBusy(r.Steps[n].Missing):
 		detail = texts.Say("The coordinator waits for {0}, which can only join again when it polls.", r.Steps[n].Missing.Name)

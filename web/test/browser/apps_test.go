@@ -59,7 +59,7 @@ func TestApplication(t *testing.T) {
 	kill := s.joinAsStreams()
 	const drawn = `document.querySelectorAll("partita-flow .part").length === 3 && document.querySelectorAll("partita-flow svg g").length === 4 &&
 		document.querySelectorAll("partita-flow .part li").length === 1 && document.querySelector(".instances .task")`
-	b := visit(t, s).on(laptop).open("/room/main")
+	b := visit(t, s).on(laptop).open("/room/main?view=records")
 	b.until("the application is drawn", drawn)
 	b.audit("with an application")
 

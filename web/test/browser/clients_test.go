@@ -113,7 +113,7 @@ func leads(name string) string {
 func TestTabAndRealClients(t *testing.T) {
 	t.Parallel()
 	s := serveKafka(t, 3)
-	stage := visit(t, s).open("/room/main")
+	stage := visit(t, s).open("/room/main?view=records")
 
 	t.Log("kcat leads the group; a tab and franz-go join it")
 	kill := s.kcat("kcat")

@@ -23,7 +23,7 @@ func TestOrderInTheRoom(t *testing.T) {
 	he := visit(t, s).on(phone)
 	seat := he.open("/room/main/seat?name=Donkey")
 	seat.untilText("You own 6 of 6 partitions.")
-	page := he.open("/room/main")
+	page := he.open("/room/main?view=records")
 	page.untilMoving()
 	page.until("he finds nothing to keep order with", `partitaTest.find("button", "Send a record") && !partitaTest.find("button", "Mute")`)
 

@@ -35,7 +35,7 @@ func TestPresenter(t *testing.T) {
 	t.Cleanup(func() { s.stop() })
 
 	v := visit(t, s)
-	room := v.open("/room/main")
+	room := v.open("/room/main?view=records")
 	room.untilMoving()
 	room.until("it says what one is", `partitaTest.find("header a", "Participant")`)
 	room.until("only records can be sent", `document.querySelectorAll(".actions button").length === 1 && partitaTest.find(".actions button", "Send a record")`)

@@ -121,7 +121,7 @@ func TestWhyHighWatermark(t *testing.T) {
 func TestWhyInARoom(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
-	b := visit(t, s).open("/room/main")
+	b := visit(t, s).open("/room/main?view=records")
 	b.untilText("orders")
 	b.click(".head button", "orders")
 	b.click(".related button", "Broker 101")

@@ -143,6 +143,16 @@ globalThis.partitaTest = {
 
   // Returns the owner of each partition in a group, as shown by the positions of the member cards on the stage.
   owners(group) {
+    const view = document.querySelector("partita-group");
+    if (view) {
+      // Follow each wire to the window at its end.
+      const windows = [...view.querySelectorAll(".picture .is-window")].map((e) => ({ name: e.dataset.id.slice("window ".length), box: e.getBBox() }));
+      return [...view.querySelectorAll("[data-id^='label ']")].map((row) => {
+        const wire = view.querySelector(`[data-id='wire ${row.dataset.id.slice("label ".length)}'] path`);
+        const y = wire?.getPointAtLength(wire.getTotalLength()).y;
+        return windows.find(({ box }) => box.y < y && y < box.y + box.height)?.name ?? "";
+      });
+    }
     const stage = document.querySelector("partita-stage");
     const top = stage.getBoundingClientRect().top;
     const list = [...stage.querySelectorAll("[role=list]")].find((e) => e.ariaLabel?.includes(group));
