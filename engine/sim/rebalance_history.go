@@ -163,13 +163,7 @@ func (s *historySource) Now() protocol.Time { return s.now }
 
 func (s *historySource) Group(name string) (settled bool, p rebalance.Protocol) {
 	g, _ := s.engine.Group(name)
-	switch {
-	case g.Kind != protocol.GroupClassic:
-		p = rebalance.Incremental
-	case g.Protocol == "cooperative-sticky" || g.Protocol == "stream": // Kafka Streams is cooperative since 2.4
-		p = rebalance.Cooperative
-	}
-	return g.State == protocol.GroupStable || g.State == protocol.GroupEmpty, p
+	return g.State == protocol.GroupStable || g.State == protocol.GroupEmpty, rebalance.ProtocolOf(g.Kind == protocol.GroupClassic, g.Protocol)
 }
 
 func (s *historySource) SessionTimeoutMs(group string, member protocol.MemberID) int32 {

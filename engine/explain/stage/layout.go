@@ -96,6 +96,9 @@ func (l *layout) layoutNow() {
 	l.drawHistory(&s, Rect{Y: min(used+3*sectionGap, l.Height-ribbon), W: l.Width, H: ribbon})
 	l.setHeadline(&s)
 	l.addActions(&s)
+	if i := slices.IndexFunc(l.Legend, func(s frame.Shape) bool { return s.Look == frame.LookWaiting }); i >= 0 && l.ReadOnly {
+		l.Legend[i].Text = texts.Say("not committed") // a real cluster does not show what is processed
+	}
 }
 
 func (l *layout) layoutReplay(step int) {
@@ -118,6 +121,9 @@ func (l *layout) drawScene(s *scene, area Rect) (height int32) {
 	l.Topic, l.Caption = s.topics, texts.Say("Each box is a record with its offset. Its colour shows who processed it.")
 	if slices.ContainsFunc(s.windows, func(w window) bool { return w.reader.Kind == rebalance.Client }) {
 		l.Caption = texts.Say("Each box is a record. Its colour shows who processed it or, for a real client, who fetched it.")
+	}
+	if l.ReadOnly {
+		l.Caption = texts.Say("Each box is a record. It gets the colour of its partition's owner when it is committed.")
 	}
 	for i := range s.windows[:min(len(s.windows), rebalance.MaxReaders)] {
 		l.Summary = join(l.Summary, texts.Say("{0}: {1}.", s.windows[i].reader.Name, s.windows[i].status))

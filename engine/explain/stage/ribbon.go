@@ -128,7 +128,11 @@ func (l *layout) drawHistory(s *scene, area Rect) {
 		}
 	}
 	lines := Rect{area.X, area.Y + ribbonHead, area.W, area.H - ribbonHead - ribbonFoot}
-	l.Text("ribbon title", frame.FormText, frame.LookStrong, area.X, area.Y+9, area.W, texts.Say("Who read each partition"))
+	title := texts.Say("Who read each partition")
+	if l.ReadOnly {
+		title = texts.Say("Who owned each partition, at each poll")
+	}
+	l.Text("ribbon title", frame.FormText, frame.LookStrong, area.X, area.Y+9, area.W, title)
 	l.Text("ribbon from", frame.FormText, frame.LookFaint, area.X+lineLabelWidth, area.bottom()-8, 120, texts.Say("{0} ago", texts.Span(int64(length)))).H = 13
 	l.Text("ribbon to", frame.FormRight, frame.LookFaint, area.right(), area.bottom()-8, 120, texts.Say("now")).H = 13
 	l.Ribbon(&r, lines)

@@ -151,7 +151,7 @@ func (r *row) lookOf(o protocol.Offset) (look frame.Look, color, under uint8) {
 		return frame.LookProcessed, color, 0
 	case h != nil && o < h.Offset && o >= h.Offset-protocol.Offset(h.Missed):
 		return frame.LookMissed, 0, 0
-	case o < r.committed && (len(r.runs) == 0 || o < r.runs[0].First), len(r.runs) > 0 && o < r.runs[0].First && len(r.runs) > 1:
+	case o < r.committed && (r.polled || len(r.runs) == 0 || o < r.runs[0].First), len(r.runs) > 0 && o < r.runs[0].First && len(r.runs) > 1:
 		return frame.LookEarlier, 0, 0
 	}
 	return frame.LookWaiting, 0, 0

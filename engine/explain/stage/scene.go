@@ -22,6 +22,7 @@ type row struct {
 	id, label      string
 	key            rebalance.Key
 	log            *frame.Log
+	polled         bool                 // the row is from a real cluster, where only commits are known
 	history        *rebalance.Partition // nil if the group has never had the partition
 	runs           []rebalance.Run
 	committed, end protocol.Offset
@@ -57,7 +58,7 @@ func (l *layout) baseScene() (s scene) {
 			continue
 		}
 		topic, key := f.Topics[log.Topic].Name, rebalance.Key{Topic: ids[log.Topic], Partition: protocol.Partition(log.Partition)}
-		r := row{id: topic + "-" + number(log.Partition), label: number(log.Partition), key: key, log: log, history: l.history.Partition(key), committed: -1, end: protocol.Offset(log.HW)}
+		r := row{id: topic + "-" + number(log.Partition), label: number(log.Partition), key: key, log: log, polled: l.ReadOnly, history: l.history.Partition(key), committed: -1, end: protocol.Offset(log.HW)}
 		if known > 1 {
 			r.label = r.id
 		}
@@ -151,6 +152,8 @@ func stateText(s rebalance.State) string {
 		return texts.Say("closed")
 	case rebalance.Slow:
 		return texts.Say("too slow")
+	case rebalance.Gone:
+		return texts.Say("gone")
 	case rebalance.Silent:
 		return texts.Say("silent")
 	}

@@ -13,6 +13,8 @@
 // (History.Processed). A real client only "goes silent". A Fetch request names no member, so the records that a real
 // client fetches count for the owner of the partition.
 //
+// A real cluster gives less still: polls of its owners and committed offsets (polls.go).
+//
 // Share groups have no history, because their members do not own partitions.
 //
 // The files, in reading order: history.go (the data), members.go and requests.go (what changes it), partitions.go

@@ -32,6 +32,17 @@ const (
 	Incremental                 // the coordinator moves partitions through heartbeats (KIP-848, KIP-1071)
 )
 
+// ProtocolOf returns the protocol of a group. The assignor counts only for a classic group.
+func ProtocolOf(classic bool, assignor string) Protocol {
+	switch {
+	case !classic:
+		return Incremental
+	case assignor == "cooperative-sticky" || assignor == "stream": // Kafka Streams is cooperative since 2.4
+		return Cooperative
+	}
+	return Eager
+}
+
 // Kind says where a consumer runs.
 type Kind uint8
 
@@ -64,6 +75,7 @@ const (
 	Closed
 	Slow   // the consumer exceeded max.poll.interval.ms
 	Silent // the coordinator removed the member, and the reason is not known
+	Gone   // a poll of a real cluster has not found the member any more
 )
 
 // Consumer is the present state of a reader.
@@ -94,6 +106,7 @@ type member struct {
 // fields, which are valid until the next change.
 type History struct {
 	Group     string
+	Polled    bool       // the history comes from polls of a real cluster; see Observe
 	Consumers []Consumer // in the order in which they first joined; includes some that have gone
 	Topics    []Topic    // the topics that the group has been assigned, sorted by id
 	Records   []Record   // the newest rebalances, oldest first
@@ -109,7 +122,9 @@ type History struct {
 	entries    int // spans and runs of all partitions, for Bytes
 	keys       int // keys of all members, for Bytes
 	partitions int
-	unreadMs   int64 // the finished pauses of all partitions
+
+	polledMembers protocol.MemberID // the members that polls have found so far
+	unreadMs      int64             // the finished pauses of all partitions
 }
 
 // Clone returns a copy that shares only data that never changes.

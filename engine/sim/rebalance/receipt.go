@@ -13,6 +13,9 @@ const maxTakers = 2
 // offset. The detail says what was processed twice or never, and how long partitions had no reader and why. While
 // the record is open, the phrases say what the group waits for.
 func (h *History) Receipt(r *Record) (title, detail string) {
+	if h.Polled {
+		return h.polledReceipt(r)
+	}
 	if !r.Done {
 		title, detail = h.progress(r)
 		return sentences(r.CauseText(), title), detail
@@ -90,6 +93,8 @@ func causeLabel(kind CauseKind, readers []*Reader, more int) string {
 		return texts.Say("{0} froze", who)
 	case kind == WentSilent:
 		return texts.Say("{0} went silent", who)
+	case kind == Vanished:
+		return texts.Say("{0} went away", who)
 	case kind == TooSlow:
 		return texts.Say("{0} did not poll in time", who)
 	case kind == Restarted:

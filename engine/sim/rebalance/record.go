@@ -67,6 +67,7 @@ const (
 	Requested               // it sent JoinGroup to a stable group, or changed its subscription
 	TopicsChanged           // subscribed topics or their partitions changed
 	Other
+	Vanished // a poll of a real cluster has not found the member any more
 )
 
 // Cause is one reason for a rebalance.
@@ -188,7 +189,7 @@ func (h *History) begin(c Cluster, cause Cause) *Record {
 		r.Readers = append(r.Readers, cause.Reader)
 	}
 	switch known := r.causeOf(cause.Reader); {
-	case known != nil && cause.Kind == Joined && (known.Kind == Left || known.Kind == Crash):
+	case known != nil && cause.Kind == Joined && (known.Kind == Left || known.Kind == Crash || known.Kind == Vanished):
 		known.Kind = Restarted
 	case known != nil && known.Kind != Joined && known.Kind != Restarted && known.Kind != Requested:
 		// The first cause stays: a crash, and not the timeout that follows it.

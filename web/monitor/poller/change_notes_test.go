@@ -92,27 +92,6 @@ func TestMovedTogether(t *testing.T) {
 	}
 }
 
-// TestErasThroughRebalance checks that a partition's previous owner is remembered across a rebalance, although a
-// classic group reports no assignments while it rebalances.
-func TestErasThroughRebalance(t *testing.T) {
-	t.Parallel()
-	p := &poller{}
-	for i, change := range []func(p *snapshot, g *group){nil,
-		func(_ *snapshot, g *group) {
-			g.State, g.Members[0].Now, g.Members[1].Now = "PreparingRebalance", nil, nil
-		},
-		func(_ *snapshot, g *group) { g.Members[0].Now, g.Members[1].Now = g.Members[1].Now, g.Members[0].Now },
-	} {
-		next := sampleSnapshot(time.Duration(i)*time.Second, change)
-		p.trackOwners(next)
-		p.last = next
-	}
-	g := p.last.groups["billing"]
-	if len(g.eras) != 2 || g.eras[0].epoch == g.eras[1].epoch || p.last.formerOwner(g, protocol.TopicPartition{Topic: "orders"}) != "a" {
-		t.Errorf("got eras %+v, want two with different epochs, and \"a\" as the previous owner of orders-0", g.eras)
-	}
-}
-
 // TestManyViews checks that the limit maxPartitions applies to each topic separately when viewers select
 // different large topics.
 func TestManyViews(t *testing.T) {

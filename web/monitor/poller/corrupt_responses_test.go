@@ -183,7 +183,7 @@ func (f *corruptedRoom) askEverything(ctx context.Context) {
 		_ = f.guard(func() { _, _ = f.answer(question) })
 	}
 	for _, wish := range []string{"places", "group billing", "group crew", "broker 102"} {
-		frame.AppendFrame([]byte{room.FromFrame}, f.drawSafely(view{wish, maxCells}))
+		frame.AppendFrame([]byte{room.FromFrame}, f.drawSafely(view{wish: wish, cells: maxCells}))
 	}
 }
 

@@ -162,7 +162,7 @@ func TestInTrouble(t *testing.T) {
 					v.Pull("orders")
 					w.outside.mu.Lock()
 					defer w.outside.mu.Unlock()
-					return diagnosis.Report{Causes: []diagnosis.Cause{{Text: w.outside.draw(view{"orders", 8}).Headline.Text}}}
+					return diagnosis.Report{Causes: []diagnosis.Cause{{Text: w.outside.draw(view{wish: "orders", cells: 8}).Headline.Text}}}
 				}},
 				{"the status outside", says, func() diagnosis.Report { return w.outside.Status(t.Context()).Report }},
 				{"the health check", once, func() diagnosis.Report {
@@ -254,7 +254,7 @@ func TestBeginnersMistakesOutside(t *testing.T) {
 				v.Pull("")
 				w.outside.mu.Lock()
 				defer w.outside.mu.Unlock()
-				f := w.outside.draw(view{"", 8})
+				f := w.outside.draw(view{wish: "", cells: 8})
 				return texts.Plain(f.Headline.Text) == want && len(f.Groups) > 0 && f.Groups[0].Name == "billing"
 			})
 		})

@@ -5,7 +5,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"partita/engine/base/texts"
 	"partita/engine/cluster"
@@ -13,9 +12,6 @@ import (
 	"partita/engine/kafka/protocol"
 	"partita/web/monitor/client"
 )
-
-// formerMs is how long a frame shows the previous owner of a partition after a reassignment.
-const formerMs = 6000
 
 // frame builds the frame for one viewer. The parameter wish names the topic, group or broker to show. The
 // parameter cells is the maximum number of record cells per partition.
@@ -259,19 +255,6 @@ func (g *group) assignedCount() (n int) {
 		n += len(g.Members[i].Now)
 	}
 	return n
-}
-
-// formerOwner returns a partition's previous owner if the partition was reassigned in the last formerMs
-// milliseconds. Otherwise it returns "".
-func (p *snapshot) formerOwner(g *group, at protocol.TopicPartition) string {
-	n := len(g.eras)
-	if n < 2 || p.at.Sub(g.eras[n-1].at) > formerMs*time.Millisecond {
-		return ""
-	}
-	if was := g.eras[n-2].owners[at]; was.id != g.eras[n-1].owners[at].id {
-		return was.name
-	}
-	return ""
 }
 
 func topicIn(f *frame.Frame, name string) int {

@@ -73,7 +73,7 @@ func TestVerdicts(t *testing.T) {
 
 // checkPage checks that the frame of a snapshot agrees with the diagnosis.
 func checkPage(t *testing.T, now *snapshot, row *pollertest.Verdict) {
-	f := (&Room{picture: now}).draw(view{"orders", 8})
+	f := (&Room{picture: now}).draw(view{wish: "orders", cells: 8})
 	if row.Want != diagnosis.Well && f.Headline.Text != now.report.Causes[0].Text {
 		t.Errorf("got the headline %q, want the first cause", texts.Plain(f.Headline.Text))
 	}

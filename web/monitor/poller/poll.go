@@ -2,7 +2,6 @@ package poller
 
 import (
 	"context"
-	"maps"
 	"slices"
 	"time"
 
@@ -21,7 +20,6 @@ const (
 	// responses when it is not in a hurry: in the first poll, and when no viewer is waiting.
 	brokerTimeout      = 10 * time.Second
 	firstAnswerTimeout = 3 * time.Second
-	maxEras            = 8
 )
 
 // poller polls a cluster and builds snapshots. Only the polling goroutine may use it.
@@ -200,35 +198,4 @@ func (p *poller) refreshTopicsInView(ctx context.Context, next *snapshot, view [
 		}
 	}
 	return nil
-}
-
-// trackOwners copies each group's assignment history from the previous snapshot, and adds an entry if the
-// assignment has changed. It also records the assignment of each group that is not rebalancing.
-func (p *poller) trackOwners(next *snapshot) {
-	for name, g := range next.groups {
-		now := owners(&g.Group)
-		if p.last != nil && p.last.groups[name] != nil {
-			g.eras, g.settled = p.last.groups[name].eras, p.last.groups[name].settled
-		}
-		if !isRebalancing(g.State) {
-			g.settled = now
-		}
-		if len(now) == 0 && len(g.Members) > 0 {
-			continue // a classic group reports no assignments during a rebalance
-		}
-		if n := len(g.eras); n > 0 && sameOwners(g.eras[n-1].owners, now) || n == 0 && len(now) == 0 {
-			continue
-		}
-		epoch := g.Epoch
-		// A classic group reports no epoch, but each entry of the assignment history needs a unique number.
-		if n := len(g.eras); epoch < 0 && n > 0 {
-			epoch = g.eras[n-1].epoch - 1
-		}
-		g.eras = append(slices.Clone(g.eras[max(0, len(g.eras)-maxEras+1):]), era{epoch, next.at, now})
-	}
-}
-
-// sameOwners reports whether every partition has the same owner in a and b.
-func sameOwners(a, b map[protocol.TopicPartition]owner) bool {
-	return maps.EqualFunc(a, b, func(a, b owner) bool { return a.id == b.id })
 }

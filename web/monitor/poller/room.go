@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"partita/engine/explain/frame"
+	"partita/engine/explain/stage"
 	"partita/engine/room"
 	"partita/web/limit"
 	"partita/web/live/host"
@@ -71,8 +72,9 @@ type Room struct {
 // view is a viewer's selection and the number of cells to draw per log. Viewers with the same view share a cached
 // frame.
 type view struct {
-	wish  string
-	cells uint16
+	wish   string
+	cells  uint16
+	layout stage.View // the size and the scene of the Group view; its zero value asks for no layout
 }
 
 type session struct {
@@ -283,6 +285,13 @@ func (r *Room) draw(v view) *frame.Frame {
 		f.Headline.Text, f.Headline.Cause = r.picture.summary(f), r.picture.hour.hint()
 	}
 	f.Notes = f.Notes[max(0, len(f.Notes)-frame.MaxNotes):]
+	if v.layout.Width > 0 {
+		from := stage.Source{Frame: f, History: r.picture.groupHistory, ReadOnly: true}
+		if seats := r.config.Seats.Group; seats != "" && (len(f.Groups) == 0 || f.Groups[max(0, stage.ChooseGroup(f, v.layout.Group))].Name == seats) {
+			from.HasTab = func(string) bool { return false } // tabs can join, and no script line reaches them
+		}
+		stage.Layout(from, v.layout)
+	}
 	return f
 }
 
@@ -303,5 +312,5 @@ func (r *Room) hourLocked() Hour {
 func (r *Room) Picture(cells uint16, look func(f *frame.Frame)) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	look(r.drawSafely(view{"", cells}))
+	look(r.drawSafely(view{cells: cells}))
 }

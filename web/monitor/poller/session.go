@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"partita/engine/base/texts"
+	"partita/engine/explain/stage"
 	"partita/engine/room"
 	"partita/web/live/host"
 )
@@ -89,7 +90,13 @@ func (r *Room) receive(id room.Session, packet []byte) error {
 		if len(body) < 2 {
 			return errors.New("the pull packet is too short")
 		}
-		r.handlePull(s, view{string(body[2:]), binary.LittleEndian.Uint16(body)})
+		wish, layout, ok := stage.ParseSubject(string(body[2:]))
+		if !ok {
+			layout = stage.View{}
+		} else if wish == "" && layout.Group != "" {
+			wish = groupWish + layout.Group
+		}
+		r.handlePull(s, view{wish, binary.LittleEndian.Uint16(body), layout})
 		return nil
 	case room.ToScript, room.ToAsk:
 		if s.tab != nil && len(body) >= 4 {

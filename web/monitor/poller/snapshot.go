@@ -11,6 +11,7 @@ import (
 	"partita/engine/explain/diagnosis"
 	"partita/engine/explain/frame"
 	"partita/engine/kafka/protocol"
+	"partita/engine/sim/rebalance"
 	"partita/web/apps"
 	"partita/web/monitor/client"
 )
@@ -106,17 +107,9 @@ func (to *logState) highWatermarkAfter(at time.Time) int64 {
 type group struct {
 	client.Group
 	committed client.Commits
-	asked     time.Time                         // when the committed offsets were received
-	eras      []era                             // the history of partition assignments, oldest first
+	asked     time.Time // when the committed offsets were received
+	history   rebalance.History
 	settled   map[protocol.TopicPartition]owner // the assignment after the last completed rebalance
-}
-
-// era is a period in which a group's partition assignment did not change.
-type era struct {
-	// The group epoch. If the coordinator reports none, a negative number that decreases with each era.
-	epoch  int32
-	at     time.Time // when a poll first saw this assignment
-	owners map[protocol.TopicPartition]owner
 }
 
 // topic returns the topic with the given name, or nil if it does not exist.

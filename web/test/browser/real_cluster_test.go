@@ -90,8 +90,14 @@ func TestCluster(t *testing.T) {
 		g := v.Groups["demo"]
 		return g.State == "Stable" && len(g.Members) == 1 && strings.HasSuffix(g.Members[0].ClientID, "@partita")
 	})
+	owners := v.on(laptop).open("/room/cluster?view=group#group=demo")
+	owners.until("the Group view shows the tab", `document.querySelector("partita-group .picture")?.textContent.includes("a browser tab")`)
+	seat.bringToFront()
 	seat.click("button", "Freeze")
 	s.untilRoom("main", patience+6*time.Second, "its coordinator gives it up", func(v roomView) bool { return len(v.Groups["demo"].Members) == 0 })
+	owners.bringToFront()
+	owners.until("the receipt says what polls can see", `/went away. Nobody reads now[^]*sees no requests/.test(document.querySelector(".receipt")?.innerText)`)
+	owners.picture(t, "cluster-group", laptop, "light")
 }
 
 // TestClusterInTrouble checks that the page, the JSON API and the metrics report the same problem of a real

@@ -141,7 +141,7 @@ export class PartitaApp extends StageHost {
     // The user can open another link in the same tab. A link must not replace the cluster of a lesson or a night.
     if (!this.taught) addEventListener("hashchange", this.live ? this.followHash : this.openShared);
     const view = new URLSearchParams(location.search).get("view");
-    const isGroup = view ? view === "group" : this.live;
+    const isGroup = view ? view === "group" : this.live && this.room !== "cluster"; // a real cluster opens with its records
     if (isGroup && !this.taught) this.loading = this.showView("group", false);
     this.commands.onwhy = (question) => void this.opened.ask(question, false, false);
     this.commands.onchange = () => {

@@ -12,6 +12,7 @@ export interface GroupHost extends LitElement {
   readonly session: Session | null;
   readonly guest: boolean;
   readonly live: boolean;
+  readonly watching: boolean;
   readonly room: string;
   readonly standing: number;
   run(lines: string): Promise<void>;
@@ -81,6 +82,6 @@ export class GroupPage {
       press: () => void page.showView("records"),
     };
     return html`<partita-group .session=${page.session} .run=${page.guest ? null : page.run} .ask=${page.ask} .share=${this.share}
-      .extras=${projector ? [] : [records]} .aside=${projector?.footer(this.projected, asks) ?? null}></partita-group>`;
+      .keepsTopic=${page.watching} .extras=${projector ? [] : [records]} .aside=${projector?.footer(this.projected, asks) ?? null}></partita-group>`;
   }
 }

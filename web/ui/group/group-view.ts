@@ -43,6 +43,8 @@ export class PartitaGroup extends LightElement implements ActionHost {
   /** Entries that the page adds to the menu, and the part of the bar that replaces the switch on a projector. */
   @property({ attribute: false }) extras: { label: string; hint: string; press(): void }[] = [];
   @property({ attribute: false }) aside: TemplateResult | null = null;
+  /** True for a real cluster, whose search chooses the topic or group. */
+  @property({ attribute: false }) keepsTopic = false;
   /** The id of the control whose menu is open. */
   @state() open = "";
   private stage: Stage | null = null;
@@ -83,7 +85,7 @@ export class PartitaGroup extends LightElement implements ActionHost {
     const font = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
     const zoom = Math.max(font, Math.min(width / ordinary.width, height / ordinary.height));
     const layout = `${Math.round(width / zoom)} ${Math.round(height / zoom)} ${this.scene} ${this.group}`;
-    this.session.view = { cells, topic: "", layout };
+    this.session.view = { cells, topic: this.keepsTopic ? this.session.view.topic : "", layout };
     this.requestUpdate();
   }
 
