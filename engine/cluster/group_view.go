@@ -136,6 +136,17 @@ func (e *Engine) Subscriptions(id protocol.GroupID) (list []protocol.JoinMember)
 	return list
 }
 
+// Subscription returns the metadata of the first protocol in a classic member's newest JoinGroup, or nil. Callers must
+// not modify it.
+func (e *Engine) Subscription(group protocol.GroupID, id protocol.MemberID) []byte {
+	if g := e.groupAt(group); g != nil {
+		if m := g.member(e.MemberName(id)); m != nil && len(m.protocols) > 0 {
+			return m.protocols[0].Metadata
+		}
+	}
+	return nil
+}
+
 // Assignors returns the names of the assignors that a classic member offers, in its order of preference.
 func (e *Engine) Assignors(group protocol.GroupID, member string) (names []string) {
 	if g := e.groupAt(group); g != nil && g.member(member) != nil {

@@ -130,8 +130,8 @@ func (w *World) nameMember(ev *protocol.Event) {
 		}
 		m.name = texts.ClientName(name)
 	}
-	if name := w.request.tabName(); name != "" && ev.Session == w.request.from {
-		m.name = name
+	if w.joiningTab.name != "" && ev.Session == w.joiningTab.id {
+		m.name = w.joiningTab.name
 	}
 	if m.consumer != nil {
 		m.consumer.member = ev.Member
@@ -151,13 +151,13 @@ func partitionName(topic string, p protocol.Partition) string {
 
 func itoa(n int64) string { return strconv.FormatInt(n, 10) }
 
-// tabName returns the name of the tab that asks to join with this request, or "". The room writes the name into the
+// joiningTabName returns the name of the tab that asks to join with a request, or "". The room writes the name into the
 // request, so a saved run has it too.
-func (r *request) tabName() string {
-	if kindOf(r.from) != rebalance.Tab {
+func joiningTabName(from protocol.Session, cmd protocol.Command) string {
+	if kindOf(from) != rebalance.Tab {
 		return ""
 	}
-	switch cmd := r.cmd.(type) {
+	switch cmd := cmd.(type) {
 	case *protocol.JoinGroup:
 		return cmd.ClientID
 	case *protocol.ConsumerGroupHeartbeat:

@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"slices"
+
 	"partita/engine/kafka/assignor"
 	"partita/engine/kafka/protocol"
 	"partita/engine/sim/rebalance"
@@ -26,39 +28,60 @@ func (w *World) NoteStop(group, name string, state rebalance.State) {
 	}
 }
 
-// request is the request that the cluster is handling.
-type request struct {
-	from  protocol.Session
-	token protocol.Token
-	cmd   protocol.Command
+// awaitedReply is a Heartbeat or an OffsetFetch during a rebalance. Its reply matters to the group's history. A slow
+// broker replies later.
+type awaitedReply struct {
+	to            protocol.Session
+	token         protocol.Token
+	group, member string
 }
+
+// maxAwaitedReplies limits World.awaited. A broker that crashes never replies, so the oldest entry is dropped.
+const maxAwaitedReplies = 256
 
 // apply lets a broker handle a client's request, and passes on the events and the replies.
 func (w *World) apply(broker int32, from protocol.Session, token protocol.Token, cmd protocol.Command) {
-	if sync, ok := cmd.(*protocol.SyncGroup); ok {
-		if g, ok := w.engine.Group(sync.Group); ok && g.Generation == sync.Generation && g.State != protocol.GroupPreparingRebalance {
-			w.ledgerAt(g.ID).history.Sync(w.source(), sync.Member)
+	switch cmd := cmd.(type) {
+	case *protocol.SyncGroup:
+		if g, ok := w.engine.Group(cmd.Group); ok && g.Generation == cmd.Generation && g.State != protocol.GroupPreparingRebalance {
+			w.ledgerAt(g.ID).history.Sync(w.source(), cmd.Member)
+		}
+	case *protocol.Heartbeat:
+		w.await(awaitedReply{from, token, cmd.Group, cmd.Member})
+	case *protocol.OffsetFetch:
+		if !cmd.All { // tools ask for all partitions
+			w.await(awaitedReply{from, token, cmd.Group, ""})
 		}
 	}
-	w.request = request{from, token, cmd}
+	w.joiningTab = tabReader{id: from, name: joiningTabName(from, cmd)}
 	w.engine.ApplyTo(w.now, broker, from, token, cmd)
 	w.handleReady()
-	w.request = request{}
+	w.joiningTab = tabReader{}
 }
 
-// noteGroupReply handles the immediate reply to the request in w.request.
+func (w *World) await(a awaitedReply) {
+	if h := w.GroupHistory(a.group); h != nil && h.IsOpen() {
+		a.group = h.Group // Do not keep the request's memory.
+		a.member = h.KnownID(a.member)
+		w.awaited = append(w.awaited[max(0, len(w.awaited)+1-maxAwaitedReplies):], a)
+	}
+}
+
+// noteGroupReply passes a reply to its group's history, if that history awaits it.
 func (w *World) noteGroupReply(r *protocol.Reply) {
-	switch cmd := w.request.cmd.(type) {
-	case *protocol.Heartbeat:
-		if r.Code == protocol.RebalanceInProgress {
-			w.ledgerNamed(cmd.Group).history.Told(w.source(), cmd.Member)
-		}
-	case *protocol.OffsetFetch:
-		body, ok := r.Body.(*protocol.OffsetFetchReply)
-		l := w.ledgerNamed(cmd.Group)
-		if !ok || cmd.All || r.Code != protocol.None || l == nil || l.history.IsSettled() {
-			return // tools ask for all partitions
-		}
+	i := slices.IndexFunc(w.awaited, func(a awaitedReply) bool { return a.to == r.To && a.token == r.Token })
+	if i < 0 {
+		return
+	}
+	a := w.awaited[i]
+	w.awaited = slices.Delete(w.awaited, i, i+1)
+	l := w.ledgerNamed(a.group)
+	if l == nil {
+		return
+	}
+	if r.Code == protocol.RebalanceInProgress {
+		l.history.Told(w.source(), a.member)
+	} else if body, ok := r.Body.(*protocol.OffsetFetchReply); ok && r.Code == protocol.None {
 		var offsets []rebalance.Committed
 		for i := range body.Offsets {
 			o := &body.Offsets[i]
@@ -67,8 +90,8 @@ func (w *World) noteGroupReply(r *protocol.Reply) {
 			}
 		}
 		l.history.OffsetsFetched(w.source(), kindOf(r.To), offsets)
-		w.updateLedgerBytes(l)
 	}
+	w.updateLedgerBytes(l)
 }
 
 func kindOf(s protocol.Session) rebalance.Kind {
@@ -103,7 +126,7 @@ func (w *World) noteGroupEvent(ev *protocol.Event) {
 		m := w.findMember(ev.Member)
 		h.Join(c, ev.Member, string(ev.Bytes), m.name, kindOf(m.session), protocol.MemberID(ev.Aux))
 	case protocol.KindMemberRejoined:
-		h.Rejoin(c, ev.Member, w.keptPartitions())
+		h.Rejoin(c, ev.Member, w.keptPartitions(ev))
 	case protocol.KindMemberRemoved:
 		if m := w.findMember(ev.Member); m != nil {
 			h.Expel(c, ev.Member, protocol.Removal(ev.Aux), m.sessionMs)
@@ -130,13 +153,9 @@ func (w *World) forgetLagOfNewOwner(l *ledger, ev *protocol.Event) {
 	}
 }
 
-// keptPartitions returns the partitions that the JoinGroup in w.request lists as owned (KIP-429).
-func (w *World) keptPartitions() []rebalance.Key {
-	join, ok := w.request.cmd.(*protocol.JoinGroup)
-	if !ok || len(join.Protocols) == 0 {
-		return nil
-	}
-	s, _ := assignor.ParseSubscription(join.Protocols[0].Metadata) // a malformed subscription keeps nothing
+// keptPartitions returns the partitions that a member's newest JoinGroup lists as owned (KIP-429).
+func (w *World) keptPartitions(ev *protocol.Event) []rebalance.Key {
+	s, _ := assignor.ParseSubscription(w.engine.Subscription(ev.Group, ev.Member)) // a malformed subscription keeps nothing
 	return w.keysOf(nil, s.Owned)
 }
 

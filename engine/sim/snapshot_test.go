@@ -42,7 +42,7 @@ var worldFields = statetest.Fields{
 	"World.eventHistory.happened":    statetest.Shared,
 	"World.eventHistory.groupSteps":  statetest.Shared,
 	"World.eventHistory.names":       statetest.Shared,
-	"World.request.cmd":              statetest.Buffer, // nil between two requests
+	"World.awaited":                  statetest.Copied,
 	"ledger.history.Consumers":       statetest.Copied,
 	"ledger.history.Topics":          statetest.Copied,
 	"ledger.history.Records":         statetest.Copied,

@@ -141,17 +141,18 @@ type World struct {
 	// True while noteEvent is running. New event sentences are then deferred.
 	working bool
 	// Deferred event sentences. They are reported after the sentence of the current event.
-	after     []HistoryEntry
-	request   request
-	applying  *packet // the packet of that request, if a simulated client sent it
-	work      int64   // records created and processed, for Advance's budget
-	promised  bool    // the run has promises; a copy without goals keeps this value
-	handsOver bool    // some failed record was written to an error topic
-	haltedAt  int64   // the value of Worked at the last call of Halt
-	stirred   bool    // the world has changed, so Settle must check it again
-	called    func(r *protocol.Reply)
-	reason    string // why the last Call or Ask was refused
-	steps     uint64 // steps done so far: a finer position in time than now
+	after      []HistoryEntry
+	joiningTab tabReader // the tab whose request to join the cluster is handling; no name: none
+	awaited    []awaitedReply
+	applying   *packet // the request that the cluster is handling
+	work       int64   // records created and processed, for Advance's budget
+	promised   bool    // the run has promises; a copy without goals keeps this value
+	handsOver  bool    // some failed record was written to an error topic
+	haltedAt   int64   // the value of Worked at the last call of Halt
+	stirred    bool    // the world has changed, so Settle must check it again
+	called     func(r *protocol.Reply)
+	reason     string // why the last Call or Ask was refused
+	steps      uint64 // steps done so far: a finer position in time than now
 	// The number of simulation steps and script lines that had a visible effect.
 	moments uint64
 	changed bool  // the current step has a visible effect
@@ -185,7 +186,7 @@ func (w *World) reset(now protocol.Time, c Cluster) {
 	w.eventQueue = eventQueue{}
 	w.links, w.underway, w.spare = nil, nil, nil
 	w.consumers, w.producers, w.console, w.consoles = nil, nil, nil, 0
-	w.delivery, w.applying = delivery{}, nil
+	w.delivery, w.applying, w.awaited = delivery{}, nil, nil
 	w.frozenClients, w.wires, w.unfired, w.outside = nil, nil, nil, outside{}
 	w.eventHistory.dropHistory()
 	w.senders, w.networks, w.made, w.members, w.maxMembers, w.ledgers, w.early, w.stirred = 0, 0, 0, nil, 0, nil, nil, true
@@ -442,7 +443,7 @@ func (w *World) handleReady() {
 	}
 	for i := range ready.Replies {
 		r := &ready.Replies[i]
-		if r.To == w.request.from && r.Token == w.request.token {
+		if len(w.awaited) > 0 {
 			w.noteGroupReply(r)
 		}
 		switch {

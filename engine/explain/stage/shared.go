@@ -15,7 +15,7 @@ func LayoutShared(s *frame.Stage, h *rebalance.History, v View) {
 			f.Logs = append(f.Logs, frame.Log{Topic: uint16(i), Partition: uint16(p)})
 		}
 	}
-	l := layout{Canvas: NewCanvas(s, v), Source: Source{Frame: &f, ReadOnly: true}, group: &frame.Group{}, index: -1, history: h, record: h.Last()}
+	l := layout{Canvas: NewCanvas(s, v), Source: Source{Frame: &f}, group: &frame.Group{}, index: -1, history: h, record: h.Last()}
 	_, _, step := v.Parts()
 	l.layoutReplay(int(step))
 	l.Shared, l.More = true, nil

@@ -150,7 +150,7 @@ func (h *History) Revoke(c Cluster, member protocol.MemberID, keys []Key) {
 // Revoked notes that a member's heartbeat confirms that it has given up partitions (KIP-848).
 func (h *History) Revoked(c Cluster, member protocol.MemberID, keys []Key) {
 	m := h.member(member)
-	if m == nil || h.open() == nil {
+	if m == nil || h.open() == nil || len(keys) == 0 {
 		return
 	}
 	for _, k := range keys {
@@ -186,5 +186,13 @@ func (h *History) OffsetsFetched(c Cluster, from Kind, offsets []Committed) {
 	}
 }
 
-// IsSettled reports whether each assigned partition is read by its owner.
-func (h *History) IsSettled() bool { return h.unsettled == 0 }
+// IsOpen reports whether the newest record has not ended. Only then do Told and OffsetsFetched matter.
+func (h *History) IsOpen() bool { return h.open() != nil }
+
+// KnownID returns the history's own copy of Kafka's member id, or "" if the group has no such member.
+func (h *History) KnownID(id string) string {
+	if m := h.member(h.memberIDs[id]); m != nil {
+		return m.name
+	}
+	return ""
+}
