@@ -297,7 +297,7 @@ func TestRemote(t *testing.T) {
 
 	remote.click("button", "Start the room again")
 	remote.click("button", "Really?")
-	zoe.until("she is in the new room", `document.querySelector(".say").textContent.includes("the earlier records are gone") && document.querySelectorAll(".part").length === 6`)
+	zoe.until("she is in the new room", `document.querySelector(".say").textContent.includes("You joined the group.") && document.querySelectorAll(".part").length === 6`)
 	remote.click("button", "Show the room")
 	remote.until("the room has its own page, too", `!document.querySelector("partita-class") && document.querySelector("partita-stage canvas")`)
 	remote.click(".of-run button", "Remote")

@@ -39,7 +39,7 @@ func TestServerRestarts(t *testing.T) {
 	seat.untilText("You own 6 of 6 partitions.")
 	stage.until("the room's page shows the tab, and no banner", `!partitaTest.find("[role=status]", "Reconnecting") && `+shares(6))
 	s.script("main", "send orders hello key=k")
-	seat.until("the seat reads on", `document.body.innerText.includes("1 record processed")`)
+	seat.untilProcessed(1)
 }
 
 // TestClassGoesOn checks a consumer tab that uses the KIP-848 protocol. The tab must rejoin and continue to read
@@ -52,7 +52,7 @@ func TestClassGoesOn(t *testing.T) {
 	seat.watch.expect("ERR_CONNECTION_REFUSED")
 	s.untilShares(6)
 	s.script("main", "group protocol billing consumer", "send orders before key=k")
-	seat.untilText("1 record processed")
+	seat.untilProcessed(1)
 
 	presenter := visit(t, s).open("/room/main")
 	presenter.watch.expect("WebSocket connection to")
@@ -61,7 +61,7 @@ func TestClassGoesOn(t *testing.T) {
 	presenter.line("class restart")
 	s.untilShares(6)
 	s.script("main", "send orders after key=k") // This record gets the same offset as the first record.
-	seat.untilText("2 records processed")
+	seat.untilProcessed(2)
 	var console string
 	if presenter.eval(&console, `document.querySelector(".console").innerText`); strings.Contains(console, "connection was lost") {
 		t.Errorf("the console reports the room's restart as a lost connection: %s", console)
@@ -70,6 +70,6 @@ func TestClassGoesOn(t *testing.T) {
 	s.stop()
 	s.restart()
 	s.script("main", "send orders last key=k")
-	seat.untilText("3 records processed")
+	seat.untilProcessed(3)
 	seat.untilText("You own 6 of 6 partitions.")
 }

@@ -217,6 +217,12 @@ func (b *tab) seatName() (name string) {
 	return name
 }
 
+// untilProcessed waits until a seat has processed exactly n records.
+func (b *tab) untilProcessed(n int) {
+	b.t.Helper()
+	b.until(fmt.Sprint("it has processed ", n), fmt.Sprint(`document.querySelector("partita-seat").seat?.processed === `, n))
+}
+
 // partitions returns the names of the partitions that the seat page shows.
 func (b *tab) partitions() (labels []string) {
 	b.t.Helper()
