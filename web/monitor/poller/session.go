@@ -6,6 +6,7 @@ import (
 	"errors"
 	"math"
 	"slices"
+	"strings"
 	"time"
 
 	"partita/engine/base/texts"
@@ -90,13 +91,7 @@ func (r *Room) receive(id room.Session, packet []byte) error {
 		if len(body) < 2 {
 			return errors.New("the pull packet is too short")
 		}
-		wish, layout, ok := stage.ParseSubject(string(body[2:]))
-		if !ok {
-			layout = stage.View{}
-		} else if wish == "" && layout.Group != "" {
-			wish = groupWish + layout.Group
-		}
-		r.handlePull(s, view{wish, binary.LittleEndian.Uint16(body), layout})
+		r.handlePull(s, parseView(string(body[2:]), binary.LittleEndian.Uint16(body)))
 		return nil
 	case room.ToScript, room.ToAsk:
 		if s.tab != nil && len(body) >= 4 {
@@ -165,6 +160,21 @@ func welcomePacket(id room.Session, standing room.Standing, name string) []byte 
 	packet := binary.LittleEndian.AppendUint32([]byte{room.FromWelcome}, uint32(id))
 	packet = binary.LittleEndian.AppendUint64(packet, math.Float64bits(float64(time.Now().UnixMilli())))
 	return append(append(packet, byte(standing)), name...)
+}
+
+// parseView reads the subject of a pull. A group that the viewer has chosen in the search is also the group of the
+// Group view, and the other way round.
+func parseView(subject string, cells uint16) view {
+	wish, layout, ok := stage.ParseSubject(subject)
+	switch group, isGroup := strings.CutPrefix(wish, groupWish); {
+	case !ok:
+		layout = stage.View{}
+	case isGroup && layout.Group == "":
+		layout.Group = group
+	case wish == "" && layout.Group != "":
+		wish = groupWish + layout.Group
+	}
+	return view{wish, cells, layout}
 }
 
 // handlePull handles a viewer's request for a frame of view v. If the viewer's selection has changed, the next
