@@ -71,12 +71,13 @@ func (l *layout) drawWindow(w *window, at Rect) {
 		l.Add("bar "+id, frame.FormBox, frame.LookTitleBar, bar).Color = color
 	}
 	free := at.W - 12 - 2*button
-	width := min(TextWidth(id, 17), free)
+	width, where := min(TextWidth(id, 17), free), kindText(w.reader)
+	if rest := free - width - 6; rest > 60 {
+		l.Text("kind "+id, frame.FormRight, kind, at.X+8+free, bar.middle()+1, rest, where).H = 13
+		width = free - 6 - min(rest, TextWidth(where, 13))
+	}
 	title := l.Text("name "+id, frame.FormText, name, at.X+12, bar.middle(), width, id)
 	title.Color, title.H = color, 17
-	if text := kindText(w.reader); free-width > 60 {
-		l.Text("kind "+id, frame.FormText, kind, at.X+14+width, bar.middle()+1, free-width, text).H = 13
-	}
 	l.Text("status "+id, frame.FormText, frame.LookPlain, at.X+12, (bar.bottom()+at.bottom())/2, at.W-20, w.status)
 	if w.who == nil {
 		return
