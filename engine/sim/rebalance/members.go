@@ -66,7 +66,7 @@ func (h *History) freeName(name string, member protocol.MemberID) string {
 	const tries = 20
 	free := name
 	for n := 2; n < tries; n++ {
-		if who := h.Consumer(free); who == nil || who.Members == 0 {
+		if who := h.Consumer(free); who == nil || who.Members == 0 && (who.Kind == Client || h.Polled) {
 			return free
 		}
 		free = name + " " + strconv.Itoa(n)
