@@ -160,7 +160,9 @@ func (l *layout) setHeadline(s *scene) {
 	case l.Announced || len(s.rows) == 0 || harmed && (down || r == nil && members > 0 || r != nil && r.Done && r.Members > 0 && f.Troubles[0].Since > int64(r.Ended)):
 	case r != nil:
 		l.Title, l.Detail = l.history.Receipt(r)
-		l.Why = "rebalance " + texts.DoubleQuote(l.Group) + " " + number(r.Number)
+		if !l.ReadOnly {
+			l.Why = "rebalance " + texts.DoubleQuote(l.Group) + " " + number(r.Number)
+		}
 		for _, reader := range append(r.Takers(), r.Readers...) {
 			if len(l.Names) < 2*rebalance.MaxReaders {
 				l.Name(reader)

@@ -71,7 +71,7 @@ func TestReceiptOfARealCluster(t *testing.T) {
 			"c joined. c took partition 1 from offset 7."},
 	} {
 		s := groupView(pollStates(c.kind, c.states...))
-		if title := texts.Plain(s.Title); title != c.title || !strings.Contains(s.Detail, "sees no requests") || len(s.Actions)+len(s.Switch) > 0 {
+		if title := texts.Plain(s.Title); title != c.title || !strings.Contains(s.Detail, "sees no requests") || len(s.Actions)+len(s.Switch)+len(s.Why) > 0 {
 			t.Errorf("%v: got %q, %q and the buttons %v; want %q, the limits of polls, and no button", c.states, title, texts.Plain(s.Detail), s.Actions, c.title)
 		}
 	}

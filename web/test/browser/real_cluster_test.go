@@ -84,14 +84,14 @@ func TestCluster(t *testing.T) {
 	b.line("topic delete orders")
 	b.untilText("the console only reads")
 
-	seat := v.open("/room/cluster/seat?process=1ms&session.timeout.ms=6000")
+	seat := v.open("/room/cluster/seat?process=1ms&session.timeout.ms=6000&auto.commit.interval.ms=500")
 	seat.untilText("You own 6 of 6 partitions.")
 	s.untilRoom("main", patience, "the tab is a member of a real group", func(v roomView) bool {
 		g := v.Groups["demo"]
 		return g.State == "Stable" && len(g.Members) == 1 && strings.HasSuffix(g.Members[0].ClientID, "@partita")
 	})
 	owners := v.on(laptop).open("/room/cluster?view=group#group=demo")
-	owners.until("the Group view shows the tab", `document.querySelector("partita-group .picture")?.textContent.includes("a browser tab")`)
+	owners.until("the tab's commits colour the records", `document.querySelector(".picture .is-processed") && document.querySelector(".picture").textContent.includes("a browser tab")`)
 	seat.bringToFront()
 	seat.click("button", "Freeze")
 	s.untilRoom("main", patience+6*time.Second, "its coordinator gives it up", func(v roomView) bool { return len(v.Groups["demo"].Members) == 0 })
