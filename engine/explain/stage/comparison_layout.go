@@ -100,7 +100,7 @@ func (l *layout) drawAxis(c *Comparison, r *Ribbon, lines Rect) {
 	for i := 0; r.X(lines, step)-zero < tickWidth+16 && step < r.To; i++ {
 		step = step * [...]protocol.Time{4, 5, 4}[i%3] / 2 // 100, 200, 500, 1000
 	}
-	for at := step; r.X(lines, at)+tickWidth/2 <= l.Width && at < r.To; at += step {
+	for at := step; r.X(lines, at)+tickWidth/2 <= l.Width && at < r.To; at = at.Plus(step) {
 		if x := r.X(lines, at); x-tickWidth/2 >= left+width {
 			l.Add("tick "+number(at), frame.FormLine, frame.LookFaint, Rect{x, lines.bottom() - 1, 0, 5})
 			l.Text("time "+number(at), frame.FormCentered, frame.LookFaint, x, y, tickWidth, texts.Say("after {0}", rebalance.Duration(int64(at)))).H = 13

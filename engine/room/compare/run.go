@@ -135,7 +135,7 @@ func (r *run) step(work int) (left int, done bool, err error) {
 			work -= lineWork
 		}
 		r.restartIfRefused()
-		to := (w.Now()/lookMs + 1) * lookMs
+		to := (w.Now() / lookMs * lookMs).Plus(lookMs)
 		if len(r.lines) > 0 {
 			to = min(to, r.lines[0].at)
 		}
@@ -163,7 +163,7 @@ func (r *run) restartIfRefused() {
 	line := "consumer restart " + name
 	if r.static && r.eventAt != 0 && w.Consumer(name).View().Fatal == protocol.UnreleasedInstanceID &&
 		!slices.ContainsFunc(r.lines, func(l timedLine) bool { return l.text == line }) {
-		r.add(w.Now()+1000, line)
+		r.add(w.Now().Plus(1000), line)
 		r.refused = true
 	}
 }
@@ -209,7 +209,7 @@ func (r *run) cast() {
 // addEvent schedules the event, at a point between two heartbeats that depends on the phase.
 func (r *run) addEvent() {
 	last := r.history().Last()
-	r.before, r.eventAt = last.Number, last.Ended+protocol.Time(2*r.heartbeatMs+lookMs+r.phase*r.heartbeatMs/phases)
+	r.before, r.eventAt = last.Number, last.Ended.Plus(protocol.Time(2*r.heartbeatMs+lookMs+r.phase*r.heartbeatMs/phases))
 	subject, unnoticedMs := r.consumers[r.subject], int64(0)
 	switch r.event {
 	case joins:
@@ -227,7 +227,7 @@ func (r *run) addEvent() {
 	if r.event == crashes || r.event == freezes || r.static {
 		unnoticedMs += r.sessionMs - r.heartbeatMs
 	}
-	if back := r.eventAt + protocol.Time(r.downMs); r.downMs > 0 && r.event == freezes {
+	if back := r.eventAt.Plus(protocol.Time(r.downMs)); r.downMs > 0 && r.event == freezes {
 		r.add(back, "consumer thaw "+subject)
 	} else if r.downMs > 0 {
 		r.add(back, "consumer restart "+subject)
@@ -237,8 +237,8 @@ func (r *run) addEvent() {
 	}
 	// The member is busy when the coordinator can first notice the event. An earlier pause would show nothing.
 	if busy := r.consumers[r.busyMember()]; r.whatIf == stage.OneBusy {
-		r.add(r.eventAt+protocol.Time(unnoticedMs), "consumer stop "+busy)
-		r.add(r.eventAt+protocol.Time(unnoticedMs+busyMs), "consumer poll "+busy)
+		r.add(r.eventAt.Plus(protocol.Time(unnoticedMs)), "consumer stop "+busy)
+		r.add(r.eventAt.Plus(protocol.Time(unnoticedMs+busyMs)), "consumer poll "+busy)
 	}
 }
 
