@@ -7,17 +7,20 @@ import (
 	"partita/engine/sim"
 )
 
-var groupVerbs = []verb{
-	{words: "group add", form: "w", run: addToGroup, equivalent: equivalent{text: texts.Say("one more process of the application, with group.id={0}", "@2")}},
-	{words: "group protocol", form: "ww", run: switchProtocol,
-		equivalent: equivalent{text: texts.Say("consumer.properties: {0}, and a new process", "group.protocol, partition.assignment.strategy")}},
-	{words: "group delete", form: "w", run: deleteGroup,
-		equivalent: equivalent{text: kafkaGroups + " --delete --group @2"}},
-	{words: "group reset", form: "wp|w", settings: "time shift", run: resetGroup, equivalent: equivalent{write: sameReset}},
-	{words: "group forget", form: "gp", run: forgetOffset,
-		equivalent: equivalent{text: kafkaGroups + " --delete-offsets --group @2 --topic %3"}},
-	{words: "group config", form: "w", settings: "*", run: configGroup,
-		equivalent: equivalent{write: func(l *Line) string { return configText(l, "groups --entity-name "+texts.Quote(l.Words[2])) }}},
+// groupVerbs is a function, because a variable whose value needs calls would link these commands into every program.
+func groupVerbs() []verb {
+	return []verb{
+		{words: "group add", form: "w", run: addToGroup, equivalent: equivalent{text: texts.Say("one more process of the application, with group.id={0}", "@2")}},
+		{words: "group protocol", form: "ww", run: switchProtocol,
+			equivalent: equivalent{text: texts.Say("consumer.properties: {0}, and a new process", "group.protocol, partition.assignment.strategy")}},
+		{words: "group delete", form: "w", run: deleteGroup,
+			equivalent: equivalent{text: kafkaGroups + " --delete --group @2"}},
+		{words: "group reset", form: "wp|w", settings: "time shift", run: resetGroup, equivalent: equivalent{write: sameReset}},
+		{words: "group forget", form: "gp", run: forgetOffset,
+			equivalent: equivalent{text: kafkaGroups + " --delete-offsets --group @2 --topic %3"}},
+		{words: "group config", form: "w", settings: "*", run: configGroup,
+			equivalent: equivalent{write: func(l *Line) string { return configText(l, "groups --entity-name "+texts.Quote(l.Words[2])) }}},
+	}
 }
 
 const kafkaGroups = "kafka-consumer-groups" + server
