@@ -5,10 +5,12 @@ import (
 	"partita/engine/cluster"
 )
 
-// memberVerbs are the verbs for group members that are not simulated: real Kafka clients and browser tabs.
-var memberVerbs = []verb{
-	{words: "member freeze", form: "gw", run: freezeMember, equivalent: equivalent{text: texts.Say("{0}, of the process of {1}", "kill -STOP", "@3")}},
-	{words: "member thaw", form: "ww", run: thawMember, equivalent: equivalent{text: texts.Say("{0}, of the process of {1}", "kill -CONT", "@3")}},
+// memberVerbs returns the verbs for group members that are not simulated: real Kafka clients and browser tabs.
+func memberVerbs() []verb {
+	return []verb{
+		{words: "member freeze", form: "gw", run: freezeMember, equivalent: equivalent{text: texts.Say("{0}, of the process of {1}", "kill -STOP", "@3")}},
+		{words: "member thaw", form: "ww", run: thawMember, equivalent: equivalent{text: texts.Say("{0}, of the process of {1}", "kill -CONT", "@3")}},
+	}
 }
 
 // freezeMember runs "member freeze": the brokers stop answering the requests of a real Kafka client or a browser

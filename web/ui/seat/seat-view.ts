@@ -99,7 +99,7 @@ function membership(seat: Seat, controls: Controls): TemplateResult {
 function slider({ processMs }: Seat, { order }: Controls): TemplateResult {
   const at = paces.findIndex((ms) => ms >= processMs);
   const time = processMs < 1000 ? numbers.milliseconds(processMs) : numbers.seconds(String(processMs / 1000));
-  return html`<label class="pace">${words.timeToProcess} <b>${time}</b>
+  return html`<label class="pace"><span>${words.timeToProcess} <b>${time}</b></span>
     <input type="range" min="0" max=${paces.length - 1} step="1" .value=${String(at < 0 ? paces.length - 1 : at)}
       aria-valuetext=${time}
       @input=${(e: Event) => order(`process=${paces[Number((e.target as HTMLInputElement).value)]}ms`)}></label>`;
