@@ -5,8 +5,8 @@ package frame
 // The version of an encoded picture follows from its definition, so that a page from before a
 // change is told to reload.
 const (
-	FrameVersion uint32 = 0xc041244c
-	SeatVersion  uint32 = 0x29af4576
+	FrameVersion uint32 = 0x6654d535
+	SeatVersion  uint32 = 0x261ff4df
 )
 
 func (e *encoder) putBroker(b *Broker) {
@@ -266,6 +266,7 @@ func (e *encoder) putNamed(n *Named) {
 
 func (e *encoder) putShape(s *Shape) {
 	e.text(s.ID)
+	e.number(s.Offset)
 	e.text(s.Layer)
 	e.u8(uint8(s.Form))
 	e.u8(uint8(s.Look))

@@ -35,16 +35,19 @@ type Named struct {
 
 // Shape is one element of a Stage.
 type Shape struct {
-	ID    string // unique within its layer, and the same in the next frame
-	Layer string // the ID of the FormLayer that holds the shape; empty: none
-	Form  Form
-	Look  Look
-	Color uint8 // a consumer's colour, from 1 to 6; 0: none
-	Under uint8 // for LookTwice, the colour of the consumer that processed the record first
-	X, Y  int32
-	W, H  int32
-	Shift int32 // for FormLayer, how far its shapes are moved to the right
-	Text  string
+	// ID is unique within its layer, and the same in the next frame. A record has no ID and no Text: Offset is both. So
+	// a row that has scrolled has nearly the same bytes, and costs little traffic.
+	ID     string
+	Offset int64
+	Layer  string // the ID of the FormLayer that holds the shape; empty: none
+	Form   Form
+	Look   Look
+	Color  uint8 // a consumer's colour, from 1 to 6; 0: none
+	Under  uint8 // for LookTwice, the colour of the consumer that processed the record first
+	X, Y   int32
+	W, H   int32
+	Shift  int32 // for FormLayer, how far its shapes are moved to the right
+	Text   string
 }
 
 // Form is the geometry of a Shape.
@@ -85,6 +88,7 @@ const (
 	LookWire                    // joins a consumer to a partition that it reads
 	LookWindow                  // a consumer
 	LookTitleBar                // the head of a consumer's window
+	LookBar                     // the head of a window that has nothing below it
 	LookStopped                 // a consumer that has closed, crashed or frozen
 	LookIdle                    // a consumer without partitions, in a list
 	LookCoordinator             // the group coordinator
@@ -123,9 +127,10 @@ type ActionKind uint8
 
 // The values of ActionKind.
 const (
-	ActionRun   ActionKind = iota // run the script lines; a guest does not get this action
-	ActionShow                    // ask for this scene, or for "SCENE GROUP"; see stage.View
-	ActionWhy                     // ask this "why" question
-	ActionShare                   // ask this question, and copy a link that holds the answer
-	ActionTab                     // open a tab that is a consumer
+	ActionRun     ActionKind = iota // run the script lines; a guest does not get this action
+	ActionShow                      // ask for this scene, or for "SCENE GROUP"; see stage.View
+	ActionWhy                       // ask this "why" question
+	ActionShare                     // ask this question, and copy a link that holds the answer
+	ActionInspect                   // open the details of the member with this member id
+	ActionTab                       // open a tab that is a consumer
 )

@@ -98,8 +98,8 @@ func (l *layout) consumerActions(w *window) (list []frame.Action) {
 			list = append(list, run(texts.Say("Make {0} static", name), texts.Say("It keeps its name (group.instance.id), so a quick restart needs no rebalance."), line("set", w.reader), texts.Quote("group.instance.id="+strings.ReplaceAll(name, " ", "-"))))
 		}
 	}
-	if member != nil && !l.ReadOnly {
-		list = append(list, frame.Action{Kind: frame.ActionWhy, Label: texts.Say("About {0}", name), Value: "member " + texts.DoubleQuote(l.Group) + " " + texts.DoubleQuote(member.Name)})
+	if member != nil {
+		list = append(list, frame.Action{Kind: frame.ActionInspect, Label: texts.Say("About {0}", name), Value: member.ID})
 	}
 	return list
 }
@@ -128,6 +128,9 @@ func (l *layout) victim(s *scene) *window {
 // nextStory returns the action that follows the newest rebalance best.
 func (l *layout) nextStory(s *scene) (a frame.Action, ok bool) {
 	victim, cause := l.victim(s), l.record.Causes[0].Kind
+	if by := l.record.Causes[0].Reader; cause == rebalance.Joined && by.Kind == rebalance.Tab && l.HasTab != nil {
+		return frame.Action{Kind: frame.ActionTab, Label: texts.Say("Open another tab")}, true
+	}
 	if cause == rebalance.Left && victim != nil && l.record.Causes[0].TimeoutMs == 0 {
 		a = crashAction(victim)
 		a.Label = texts.Say("Now crash {0}", victim.reader.Name)
@@ -203,6 +206,15 @@ func (l *layout) addStories(s *scene) {
 	if n := len(s.rows) + 1 - running; n > 0 && n <= maxAdded && len(s.rows) > 0 {
 		l.More = append(l.More, run(texts.Say("Add more members than partitions"), texts.Say("A partition has one reader in a group, so one member stays idle."),
 			strings.TrimSpace(strings.Repeat("group add "+texts.Quote(l.Group)+"\n", n))))
+	}
+	var closings []string
+	for i := range s.windows {
+		if closing, ok := l.closeAction(&s.windows[i]); ok && s.windows[i].reader.Kind == rebalance.Simulated {
+			closings = append(closings, closing.Value)
+		}
+	}
+	if n := len(closings); n > 0 && n < running && n <= maxAdded {
+		l.More = append(l.More, run(texts.Say("Close the simulated consumers"), texts.Say("Only tabs and real clients stay in the group."), strings.Join(closings, "\n")))
 	}
 	const second = "shipping"
 	if len(s.rows) > 0 && !slices.ContainsFunc(l.Frame.Groups, func(g frame.Group) bool { return g.Name == second }) {

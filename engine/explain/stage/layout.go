@@ -94,6 +94,9 @@ func (l *layout) layoutNow() {
 	ribbon := RibbonHeight(len(s.rows), l.Height/3)
 	used := l.drawScene(&s, Rect{W: l.Width, H: l.Height - ribbon - sectionGap})
 	l.drawHistory(&s, Rect{Y: min(used+3*sectionGap, l.Height-ribbon), W: l.Width, H: ribbon})
+	if l.Frame.Live && !l.ReadOnly && len(s.rows) > 0 && !slices.ContainsFunc(s.rows, func(r row) bool { return r.end > 0 }) {
+		l.Caption = texts.Say("No records yet. A room keeps them only in memory, so they are gone after a restart of the server.")
+	}
 	l.setHeadline(&s)
 	l.addActions(&s)
 	if i := slices.IndexFunc(l.Legend, func(s frame.Shape) bool { return s.Look == frame.LookWaiting }); i >= 0 && l.ReadOnly {
@@ -105,7 +108,7 @@ func (l *layout) layoutReplay(step int) {
 	moments := l.history.Replay(l.record)
 	step = min(max(step, 1), len(moments))
 	m := &moments[step-1]
-	s, lanes := l.sceneAt(moments[:step]), lanesOf(moments)
+	s, lanes := l.sceneAt(moments[:step]), lanesOf(l.record)
 	height := requestsHeight(len(lanes), l.Height*2/5)
 	used := l.drawScene(&s, Rect{W: l.Width, H: l.Height - height - sectionGap})
 	l.drawRequests(moments, step-1, lanes, Rect{Y: min(used+3*sectionGap, l.Height-height), W: l.Width, H: height})

@@ -3,6 +3,7 @@ package stage
 import (
 	"slices"
 
+	"partita/engine/base/lists"
 	"partita/engine/base/texts"
 	"partita/engine/explain/frame"
 	"partita/engine/sim/rebalance"
@@ -13,7 +14,7 @@ import (
 
 // Sizes of the diagram of requests, in CSS pixels.
 const (
-	maxLanes     = 4 // members
+	maxLanes     = 6 // members
 	maxLanePitch = 40
 	requestsHead = 34
 	requestsFoot = 12
@@ -22,19 +23,28 @@ const (
 	labelSize    = 13
 )
 
-// lanesOf returns the readers that get a lane, from top to bottom. The coordinator's lane is nil, in the middle.
-func lanesOf(moments []rebalance.Moment) (lanes []*rebalance.Reader) {
-	for _, m := range moments {
-		for i := range m.Steps {
-			if r := m.Steps[i].Reader; r != nil && len(lanes) < maxLanes && !slices.Contains(lanes, r) {
-				lanes = append(lanes, r)
-			}
+// lanesOf returns the readers that get a lane, from top to bottom. The coordinator's lane is nil, in the middle. If
+// not all fit, the lanes go to the cause, the group leader, and the members that took over.
+func lanesOf(r *rebalance.Record) (lanes []*rebalance.Reader) {
+	wanted := []*rebalance.Reader{r.Causes[0].Reader}
+	for i := range r.Steps {
+		if r.Steps[i].Kind == rebalance.StepGeneration {
+			wanted = append(wanted, r.Steps[i].Reader)
+		}
+	}
+	wanted = append(wanted, r.Takers()...)
+	for i := range r.Steps {
+		wanted = append(wanted, r.Steps[i].Reader)
+	}
+	for _, reader := range wanted {
+		if reader != nil && len(lanes) < maxLanes && !slices.Contains(lanes, reader) {
+			lanes = append(lanes, reader)
 		}
 	}
 	if len(lanes) > 1 { // the cause of a rebalance often says least, so it stands furthest out
 		lanes = append(lanes[1:], lanes[0])
 	}
-	return slices.Insert(lanes, len(lanes)/2, nil)
+	return lists.InsertAt(lanes, len(lanes)/2, nil)
 }
 
 func requestsHeight(lanes int, limit int32) int32 {
@@ -156,9 +166,9 @@ func (l *layout) drawColumn(m *rebalance.Moment, c *column, id string, left int3
 		x += arrowPitch
 	}
 	for lane, label := range c.labels {
-		y := laneY(lane) - 11 // between the lane and its neighbour on the coordinator's side
+		y := laneY(lane) - 9 // between the lane and its neighbour on the coordinator's side
 		if lane < center {
-			y = laneY(lane) + 12
+			y = laneY(lane) + 10
 		}
 		if label != "" {
 			l.Text(id+"label "+number(lane), frame.FormText, text, x+4, y, left+c.width-x-4, label).H = labelSize

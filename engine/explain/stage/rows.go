@@ -107,10 +107,9 @@ func (l *layout) drawLayer(r *row, name string, at Rect, first, end protocol.Off
 	x := func(o protocol.Offset) int32 { return layerMargin + int32(o-base)*pitch }
 	l.Add(layer, frame.FormLayer, frame.LookPlain, Rect{at.X - boxGap, at.Y - layerMargin, at.W + boxGap + layerMargin, at.H + 3*layerMargin}).Shift = boxGap - x(first)
 	for o := max(first-glidingOut, protocol.Offset(r.log.LogStart)); o < end; o++ {
-		id := number(o)
 		look, color, under := r.lookOf(o)
-		box := l.Add(id, frame.FormBox, look, Rect{x(o), layerMargin, pitch - boxGap, at.H})
-		box.Layer, box.Text, box.Color, box.Under = layer, id, color, under
+		box := l.Add("", frame.FormBox, look, Rect{x(o), layerMargin, pitch - boxGap, at.H})
+		box.Layer, box.Offset, box.Color, box.Under = layer, int64(o), color, under
 	}
 	if r.committed >= first && r.committed <= end && (r.handover == nil || r.handover.Offset != r.committed) {
 		l.Add("committed", frame.FormPointer, frame.LookCommitted, Rect{X: x(r.committed) - 2, Y: layerMargin + at.H, H: 6}).Layer = layer

@@ -1,6 +1,7 @@
 package stage_test
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -87,7 +88,7 @@ func check(t testing.TB, s *frame.Stage, what string) {
 	t.Helper()
 	ids, boxes := map[string]bool{}, []frame.Shape{}
 	for _, shape := range s.Shapes {
-		key := shape.Layer + "/" + shape.ID
+		key := shape.Layer + "/" + cmp.Or(shape.ID, fmt.Sprint(shape.Offset))
 		if ids[key] || shape.Layer != "" && !ids["/"+shape.Layer] {
 			t.Errorf("%s: the shape %q is there twice, or before its layer", what, key)
 		}
@@ -198,7 +199,7 @@ func TestReceiptStaysInSight(t *testing.T) {
 				want = frame.LookTwice
 			}
 			if x.Moved() && !slices.ContainsFunc(s.Shapes, func(box frame.Shape) bool {
-				return strings.Contains(box.Layer, fmt.Sprint("orders-", x.Partition)) && box.Text == fmt.Sprint(x.Offset) && box.Color == x.To.Color && box.Look == want
+				return strings.Contains(box.Layer, fmt.Sprint("orders-", x.Partition)) && box.ID == "" && box.Offset == int64(x.Offset) && box.Color == x.To.Color && box.Look == want
 			}) {
 				t.Errorf("%s: offset %d of partition %d is not drawn in the colour of %s", size, x.Offset, x.Partition, x.To.Name)
 			}

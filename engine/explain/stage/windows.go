@@ -14,6 +14,8 @@ const (
 	windowWidth          = 256
 	minWindow, maxWindow = 46, 74
 	windowGap            = 8
+	barWindow, barGap    = 28, 4 // a window that is only its title bar
+	button               = 30    // in a title bar
 	wiresWidth           = 132
 	coordinatorHeight    = 48
 	ownerWidth           = 150 // a consumer that stands at its row
@@ -22,7 +24,7 @@ const (
 
 // fitsWindows reports whether n windows and the coordinator fit into a height.
 func fitsWindows(n int, height int32) bool {
-	return int32(n)*(minWindow+windowGap)+coordinatorHeight <= height
+	return int32(n)*(barWindow+barGap)+coordinatorHeight <= height
 }
 
 // drawWindows draws the rows, a window for each consumer, and the wires between them.
@@ -31,11 +33,15 @@ func (l *layout) drawWindows(s *scene, area Rect) (height int32) {
 	g := newRowGeometry(Rect{area.X, area.Y, area.W - windowWidth - min(wiresWidth, area.W/9), area.H}, len(s.rows))
 	l.drawRows(s, g)
 	n := int32(len(s.windows))
-	height = max(g.area.H, n*(minWindow+windowGap)+coordinatorHeight, min(area.H, n*(maxWindow+windowGap)+coordinatorHeight))
+	height = max(g.area.H, min(area.H, n*(maxWindow+windowGap)+coordinatorHeight))
 	pitch := min((height-coordinatorHeight)/max(1, n), maxWindow+windowGap)
+	size := pitch - windowGap
+	if size < minWindow {
+		size = min(pitch-barGap, barWindow+barGap)
+	}
 	sortWindows(s.windows)
 	for i := range s.windows {
-		w, at := &s.windows[i], Rect{column.X, column.Y + int32(i)*pitch, column.W, pitch - windowGap}
+		w, at := &s.windows[i], Rect{column.X, column.Y + int32(i)*pitch, column.W, size}
 		for j := range s.rows {
 			if from := g.row(j); s.rows[j].reader == w.reader {
 				l.Add("wire "+s.rows[j].id, frame.FormCurve, frame.LookWire, Rect{from.right() + 10, from.middle(), at.X - from.right() - 10, at.middle() - from.middle()}).Color = w.reader.Color
@@ -60,29 +66,48 @@ func sortWindows(windows []window) {
 }
 
 func (l *layout) drawWindow(w *window, at Rect) {
-	const button = 30
 	id, color, bar := w.reader.Name, w.reader.Color, Rect{at.X, at.Y, at.W, min(32, at.H/2+2)}
-	name, kind := frame.LookOnColor, frame.LookOnColor
+	name, kind, where := frame.LookOnColor, frame.LookOnColor, kindText(w.reader)
+	if at.H < minWindow {
+		if bar = at; !w.reads { // the wires show what the others do
+			where = w.status
+		}
+	}
+	free := at.W - 12 - 2*button
+	if w.who == nil {
+		free += 2*button - 6
+	} else if w.stopped {
+		free += button
+	}
 	if w.stopped {
 		name, kind = frame.LookName, frame.LookFaint
 		l.Add("window "+id, frame.FormBox, frame.LookStopped, at)
 	} else {
 		l.Add("window "+id, frame.FormBox, frame.LookWindow, at).Color = color
-		l.Add("bar "+id, frame.FormBox, frame.LookTitleBar, bar).Color = color
+		look := frame.LookTitleBar
+		if bar == at {
+			look = frame.LookBar
+		}
+		l.Add("bar "+id, frame.FormBox, look, bar).Color = color
 	}
-	free := at.W - 12 - 2*button
-	width, where := min(TextWidth(id, 17), free), kindText(w.reader)
+	width := min(TextWidth(id, 17), free)
 	if rest := free - width - 6; rest > 60 {
 		l.Text("kind "+id, frame.FormRight, kind, at.X+8+free, bar.middle()+1, rest, where).H = 13
 		width = free - 6 - min(rest, TextWidth(where, 13))
 	}
 	title := l.Text("name "+id, frame.FormText, name, at.X+12, bar.middle(), width, id)
 	title.Color, title.H = color, 17
-	l.Text("status "+id, frame.FormText, frame.LookPlain, at.X+12, (bar.bottom()+at.bottom())/2, at.W-20, w.status)
-	if w.who == nil {
-		return
+	if bar != at {
+		l.Text("status "+id, frame.FormText, frame.LookPlain, at.X+12, (bar.bottom()+at.bottom())/2, at.W-20, w.status)
 	}
-	menu, first := Rect{at.right() - button - 2, bar.Y, button, bar.H}, len(l.Controls)
+	if w.who != nil {
+		l.addWindowButtons(w, bar)
+	}
+}
+
+func (l *layout) addWindowButtons(w *window, bar Rect) {
+	id := w.reader.Name
+	menu, first := Rect{bar.right() - button - 2, bar.Y, button, bar.H}, len(l.Controls)
 	if closing, ok := l.closeAction(w); ok {
 		l.control("close "+id, "×", closing.Label, menu, closing)
 		menu.X -= button

@@ -79,13 +79,13 @@ func TestWhyFlights(t *testing.T) {
 }
 
 func TestWhyRebalance(t *testing.T) {
-	for strategy, kept := range map[string]string{"roundrobin": "orders-0: c1 kept it, and paused for", "cooperative-sticky": "The other partitions did not pause."} {
+	for strategy, kept := range map[string]string{"roundrobin": "orders-0: c1 kept it, and paused for", "cooperative-sticky": "Cooperative: In a rebalance, members give up only"} {
 		settings := " group=billing topics=orders process=10ms session.timeout.ms=6s heartbeat.interval.ms=1s auto.offset.reset=earliest partition.assignment.strategy=" + strategy
 		w, _ := world(t, "link latency=100ms\ntopic create orders partitions=4\nproducer add p1 topic=orders rate=4/s\nconsumer add c1"+settings+"\nadvance 12s\nconsumer add c2"+settings+"\nadvance 15s")
 		text := answerTo(t, w, "rebalance billing")
-		inOrder(t, text, "c2 joined", "orders-3: c2 took it from c1 at offset", "What happened, in order?", "c2 asked to join the group.", "How did it come to this?", "at 12000 ms › consumer add c2")
+		inOrder(t, text, "c2 joined", "orders-3: c2 took it from c1 at offset", "The assignor "+strategy+" decided", "What happened, in order?", "after 0 ms: c2 asked to join the group.", "How did it come to this?", "at 12000 ms › consumer add c2")
 		inOrder(t, text, kept)
-		inOrder(t, answerTo(t, w, "rebalance billing 1"), "c1 joined", "c1 is its first reader.")
+		inOrder(t, answerTo(t, w, "rebalance billing 1"), "c1 joined", "orders-0: c1 is its first reader.")
 	}
 }
 

@@ -34,15 +34,18 @@ func (q *query) explainRebalance(group string, number int32) {
 	if q.Sentence(title); detail != "" {
 		q.Sentence(detail)
 	}
-	q.Fact(r.Protocol.Name(), r.Protocol.Meaning())
+	q.Sentence(texts.Say("{0}: {1}", r.Protocol.Name(), r.Protocol.Meaning()))
 	q.explainHandovers(r)
+	if g, _ := q.e.Group(group); r == h.Last() && r.Done && g.Protocol != "" && len(r.Takers()) > 0 {
+		q.Sentence(texts.Say("The assignor {0} decided which member gets which partition.", g.Protocol))
+	}
 	q.Heading(texts.Say("What happened, in order?"))
 	for _, m := range h.Replay(r) {
-		q.Fact(rebalance.Duration(int64(m.Steps[0].At-r.Began)), m.Title)
+		q.Sentence(texts.Say("after {0}: {1}", rebalance.Duration(int64(m.Steps[0].At-r.Began)), m.Title))
 	}
 	for _, reader := range append(r.Takers(), r.Readers...) {
 		if c := q.w.Consumer(reader.Name); c != nil {
-			q.consumerSettings(c, "heartbeat.interval.ms", "session.timeout.ms", "max.poll.interval.ms", "auto.commit.interval.ms")
+			q.consumerSettings(c, "partition.assignment.strategy", "heartbeat.interval.ms", "session.timeout.ms", "max.poll.interval.ms", "auto.commit.interval.ms")
 			break
 		}
 	}
@@ -63,17 +66,19 @@ func (q *query) explainHandovers(r *rebalance.Record) {
 	}
 	for _, x := range list[:min(len(list), maxHandovers)] {
 		name, pause := protocol.TopicPartition{Topic: x.TopicName, Partition: x.Partition}.String(), rebalance.Duration(x.UnreadAt(q.w.Now()))
+		text := ""
 		switch {
 		case x.To == nil:
-			q.Fact(name, texts.Say("Nobody has read it for {0}.", pause))
+			text = texts.Say("Nobody has read it for {0}.", pause)
 		case x.From == nil:
-			q.Fact(name, texts.Say("{0} is its first reader.", x.To.Name))
+			text = texts.Say("{0} is its first reader.", x.To.Name)
 		case x.Moved() && x.Offset >= 0:
-			q.Fact(name, texts.Say("{0} took it from {1} at offset {2}, after {3} without a reader.", x.To.Name, x.From.Name, itoa(x.Offset), pause))
+			text = texts.Say("{0} took it from {1} at offset {2}, after {3} without a reader.", x.To.Name, x.From.Name, itoa(x.Offset), pause)
 		case x.Moved():
-			q.Fact(name, texts.Say("{0} took it from {1}, after {2} without a reader.", x.To.Name, x.From.Name, pause))
+			text = texts.Say("{0} took it from {1}, after {2} without a reader.", x.To.Name, x.From.Name, pause)
 		default:
-			q.Fact(name, texts.Say("{0} kept it, and paused for {1}.", x.To.Name, pause))
+			text = texts.Say("{0} kept it, and paused for {1}.", x.To.Name, pause)
 		}
+		q.Sentence(texts.Say("{0}: {1}", name, text))
 	}
 }

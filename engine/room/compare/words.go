@@ -46,6 +46,9 @@ func (s *scenario) method() string {
 		text = join(text, texts.Say("The group is scaled down to {0} and {1}.", texts.Count(int64(len(s.members)), "{0} member", "{0} members"),
 			texts.Count(int64(len(s.rows)), "{0} partition", "{0} partitions")))
 	}
+	if len(s.members) == 2 {
+		text = join(text, texts.Say("The protocols differ more with three members."))
+	}
 	if s.shortened {
 		text = join(text, texts.Say("Very long or very short times were changed."))
 	}

@@ -323,7 +323,7 @@ func (h *History) pauses(r *Record) string {
 }
 
 // isAbout reports whether a pause is nearly as long as the longest one.
-func isAbout(ms, longest int64) bool { return ms*10 >= longest*7 }
+func isAbout(ms, longest int64) bool { return ms*10 >= longest*9 }
 
 // longWaitMs is the length of a round from which a receipt names the member that joined last. It is longer than
 // Kafka's default heartbeat interval.

@@ -178,8 +178,10 @@ func (h *History) begin(c Cluster, cause Cause) *Record {
 	if r != nil && r.isStale(c.Now()) && h.stopped == 0 {
 		r.Done, r.Ended, r = true, r.Steps[len(r.Steps)-1].At, nil
 	}
-	if last := h.Last(); r == nil && last != nil && last.Members == 0 && cause.Kind == Joined && last.causeOf(cause.Reader) != nil && c.Now()-last.Ended < restartMs {
-		r, last.Done, last.Ended = last, false, 0
+	if last := h.Last(); r == nil && last != nil && cause.Kind == Joined {
+		if left := last.causeOf(cause.Reader); left != nil && left.Kind == Left && c.Now()-left.At < restartMs {
+			r, last.Done, last.Ended = last, false, 0
+		}
 	}
 	if r == nil {
 		r = h.addRecord(c, cause.At)
@@ -203,9 +205,9 @@ func (h *History) begin(c Cluster, cause Cause) *Record {
 	return r
 }
 
-// restartMs is the longest time for which a group can be empty within one record. All members of a group may restart
-// at once, for example to change the protocol.
-const restartMs = 5000
+// restartMs is the longest time between a consumer's leave and its join for which both belong to one record, even if
+// the group was stable in between. All members may restart at once, for example to change the protocol.
+const restartMs = 3000
 
 // staleMs is how long a record waits for the owners of partitions to start reading, before a new cause begins a new
 // record. A client can own a partition and never read it.

@@ -46,7 +46,7 @@ func (r *Record) belongsTo(m *Moment, s *Step) bool {
 	case StepTold:
 		return first == StepTold || crowd && first == StepJoin && !m.Steps[0].New
 	case StepJoin:
-		return first == StepJoin && s.New == m.Steps[0].New || crowd && first == StepTold
+		return first == StepJoin && s.New == m.Steps[0].New
 	case StepLeave:
 		return first == StepLeave
 	}
@@ -60,9 +60,10 @@ func (h *History) actors(m *Moment) (who, parts string) {
 	more, moreKeys := 0, 0
 	for i := range m.Steps {
 		s := &m.Steps[i]
-		if s.Kind == m.Last().Kind {
-			more += s.More
+		if s.Kind == StepTold && m.Steps[0].Kind == StepJoin {
+			continue // the member joins in a later step
 		}
+		more += s.More
 		if keys, moreKeys = append(keys, s.Keys...), moreKeys+s.KeyCount-len(s.Keys); s.Reader != nil && !slices.Contains(readers, s.Reader) {
 			readers = append(readers, s.Reader)
 		}
@@ -77,6 +78,9 @@ func (h *History) actors(m *Moment) (who, parts string) {
 // several.
 func (h *History) describe(r *Record, m *Moment) (title, detail string) {
 	s := m.Last()
+	for i := len(m.Steps) - 1; s.Kind == StepTold && m.Steps[0].Kind == StepJoin; i-- {
+		s = &m.Steps[i]
+	}
 	who, parts := h.actors(m)
 	switch s.Kind {
 	case StepStopped, StepResumed, StepRemoved, StepLeave, StepReplace:
@@ -166,7 +170,7 @@ func (r *Record) describeJoin(s *Step, who, parts string) (title, detail string)
 
 // describePlan describes SyncGroup requests and their replies, or the reply to a heartbeat that assigns partitions.
 func (h *History) describePlan(r *Record, m *Moment) (title, detail string) {
-	const maxNamed = 4
+	const maxNamed = maxSameSteps
 	parts, named := "", 0
 	for i := range m.Steps {
 		switch s := &m.Steps[i]; {

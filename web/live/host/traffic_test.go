@@ -3,6 +3,7 @@ package host
 import (
 	"log/slog"
 	"math"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -41,6 +42,36 @@ func TestViewerOfSmallRoom(t *testing.T) {
 	}
 	if alone, among := perViewer(1), perViewer(16); alone == 0 || alone > among*5/4 {
 		t.Errorf("for 60 frames a single viewer got %d bytes and each of 16 viewers got %d, want at most a quarter more for the single viewer", alone, among)
+	}
+}
+
+// TestTrafficOfTheGroupView checks the budget of 4 MB/s for 200 viewers, in a room with 200 members and a rebalance.
+func TestTrafficOfTheGroupView(t *testing.T) {
+	perSecond := func(subject string, interval time.Duration) (sent int) {
+		const seconds = 8
+		synctest.Test(t, func(t *testing.T) {
+			rooms, _ := open(t)
+			h := visit(t, rooms, "main")
+			h.Script(busyProducer + strings.Repeat("\ngroup add billing", 200))
+			p := crowd(t, h, 0, 1)[0]
+			time.Sleep(10 * time.Second)
+			h.Script("consumer leave Badger")
+			for range seconds * time.Second / interval {
+				p.sendPacket(t, append([]byte{room.ToPull, 24, 0}, subject...)...)
+				time.Sleep(interval)
+				synctest.Wait()
+			}
+			for _, frame := range p.received().frames {
+				sent += len(frame)
+			}
+		})
+		return sent / seconds
+	}
+	// A page asks for the Group view about ten times a second, and glides in between.
+	records, group := perSecond("", frameInterval), perSecond("\n1224 480 now ", 90*time.Millisecond)
+	t.Logf("one viewer gets %d B/s in the Records view, and %d B/s in the Group view", records, group)
+	if group == 0 || group > 4_000_000/200 {
+		t.Errorf("one viewer of the Group view gets %d B/s, want at most 20,000", group)
 	}
 }
 

@@ -46,7 +46,7 @@ func TestDoorOfAClass(t *testing.T) {
 	remote := visit(t, s).on(phone).open(strings.TrimPrefix(s.link, s.url))
 	remote.until("the secret is in the form", `document.querySelector("[name=key]")?.value.length > 15`)
 	remote.click("button", "Present")
-	wall := visit(t, s).open("/room/main#projector")
+	wall := visit(t, s).open("/room/main#projector-join")
 	zoe := visit(t, s).on(phone).open("/room/main/seat?name=Zoe")
 	zoe.untilText("You own 6 of 6 partitions.")
 

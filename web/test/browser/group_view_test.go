@@ -22,6 +22,13 @@ func (b *tab) showGroup() {
 	b.until("the picture is there", `document.querySelector("partita-group .is-reads")`)
 }
 
+// inspectMember opens the details of the first running consumer in the Group view.
+func (b *tab) inspectMember() {
+	b.t.Helper()
+	b.click("button.on-color[data-id^=menu]", "")
+	b.click(".menu button", "About")
+}
+
 // receiptIs returns a JavaScript expression that is true if the headline matches a regular expression.
 func receiptIs(pattern string) string {
 	return fmt.Sprintf(`new RegExp(%s).test(document.querySelector(".receipt")?.innerText)`, quote(pattern))

@@ -28,7 +28,7 @@ func TestOrderInTheRoom(t *testing.T) {
 	page.until("he finds nothing to keep order with", `partitaTest.find("button", "Send a record") && !partitaTest.find("button", "Mute")`)
 
 	her.bringToFront()
-	her.click(".owners .member", "")
+	her.inspectMember()
 	her.fill(".drawer input", "name", "Tom")
 	her.click(".drawer button", "Rename")
 	seat.bringToFront()
@@ -37,7 +37,7 @@ func TestOrderInTheRoom(t *testing.T) {
 
 	her.bringToFront()
 	her.untilText("Tom")
-	her.click(".owners .member", "")
+	her.inspectMember()
 	her.click(".drawer button", "Mute")
 	her.until("she can undo it", `partitaTest.find(".drawer button", "Unmute")`)
 	her.audit("whom she muted")

@@ -63,7 +63,7 @@ func TestPresenter(t *testing.T) {
 	form.until("the key is in the form and nowhere else", `document.querySelector("[name=key]")?.value.length > 15 && location.hash === ""`)
 	form.audit("with a key")
 	form.click("button", "Present")
-	form.until("a presenter is in the room, and may do more than send", `location.pathname === "/lab/room/main" && document.querySelectorAll(".actions button").length > 1`)
+	form.until("a presenter is in the room, and may do more than send", `location.pathname === "/lab/room/main" && partitaTest.find(".group-actions button", "Cooperative")`)
 	barFits(form, "presenter")
 	form.drawer("add")
 	form.until("all forms are there", `document.querySelectorAll("partita-forms [role=tab]").length === 4`)

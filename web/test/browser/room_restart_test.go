@@ -37,7 +37,7 @@ func TestRoomBeginsAgain(t *testing.T) {
 			her.picture(t, "new-key", screen{1280, 720}, "light")
 			continue
 		}
-		her.until("she may do everything still", `partitaTest.find("header a", "Presenter") && partitaTest.find(".actions button", "Add a consumer") && !partitaTest.find("[role=alert]")`)
+		her.until("she may do everything still", `partitaTest.find("header a", "Presenter") && partitaTest.find(".group-actions button", "Cooperative") && !partitaTest.find("[role=alert]")`)
 		her.console()
 		her.eval(nil, `(() => {
 			const data = new DataTransfer(), input = document.querySelector(".console input");

@@ -138,7 +138,7 @@ func TestRoomHasAWayToASeat(t *testing.T) {
 	s.untilShares(6)
 	room.bringToFront()
 	room.until("the room shows the tab", shares(6))
-	room.click(".owners .member", "")
+	room.inspectMember()
 	room.untilText("A browser tab: its own page has the controls.")
 	room.untilText("1 viewer · 1 tab")
 

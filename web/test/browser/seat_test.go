@@ -74,6 +74,7 @@ func TestRoomOnAProjector(t *testing.T) {
 	room.eval(nil, `document.activeElement.blur()`)
 	room.typeKeys("p")
 	room.until("every partition has its owner, and six members have none", `document.querySelectorAll(".projector .is-processed").length === 24 && document.querySelectorAll(".projector .is-idle").length === 6`)
+	room.click(".projector a", "QR code")
 	room.until("no code leads to an address that phones cannot reach", `!document.querySelector(".join .qr") && document.querySelector(".join").innerText.includes("--addr")`)
 	room.eval(nil, `document.querySelector("partita-app").setAttribute("others", "http://192.0.2.7:8080")`)
 	room.until("the code leads where others find the server", `document.querySelector(".join .qr")?.href === "http://192.0.2.7:8080/room/main/seat?name=" &&

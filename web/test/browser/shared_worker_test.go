@@ -54,8 +54,9 @@ func TestTabsWithoutAServer(t *testing.T) {
 	stage := v.open("/index.html")
 	stage.click("header a", "Live room")
 	stage.untilMoving()
-	stage.untilText("Take a seat: a new tab opens")
+	stage.untilText("3 consumers share 6 partitions.")
 	stage.audit("the room without a server")
+	stage.play("consumer remove Heron\nconsumer remove Lynx\nconsumer remove Otter\nproducer remove shop")
 
 	t.Log("three tabs take seats: two partitions each")
 	a, b := v.open(sharedSeat), v.open(sharedSeatShort)

@@ -355,6 +355,9 @@ export class PartitaApp extends StageHost {
   private more = (): Promise<void> =>
     this.runs.more((name) => void (name === "group" ? this.showView(name) : this.opened.show(name)));
 
+  /** Opens the details of an object. */
+  pick = (thing: Thing): void => this.opened.pickIn(false)(thing);
+
   /** Opens the answer to a "why" question. */
   ask = (question: string): void => void this.opened.ask(question);
 
@@ -400,7 +403,7 @@ export class PartitaApp extends StageHost {
     return html`<partita-stage .simple=${tour?.view ?? null} .selected=${opened.selectionIn(false)} .low=${opened.low(frame)} .act=${this.act}
       .same=${this.same} .watching=${this.watching} .showTopic=${this.watching ? null : this.showTopic}
       .explains=${!tour && (frame?.headline.seq ?? 0) === 0 && !this.watching}
-      @pick=${(e: CustomEvent<Thing>) => opened.pickIn(false)(e.detail)} @say=${this.say} @toggle-play=${this.toggle}
+      @pick=${(e: CustomEvent<Thing>) => this.pick(e.detail)} @say=${this.say} @toggle-play=${this.toggle}
       @line=${(e: CustomEvent<string>) => void this.run(e.detail)}
       @refused=${(e: CustomEvent<string>) => this.warn(e.detail)} @arranged=${this.arranged}></partita-stage>`;
   }

@@ -3,6 +3,7 @@ import { words } from "../lang/group-view.ts";
 import { inTabs } from "../source/address.ts";
 import type { Frame } from "../source/frame.ts";
 import type { Session } from "../source/session.ts";
+import type { Thing } from "../stage/item.ts";
 import type { PartitaGroup } from "./group-view.ts";
 import "./group-view.ts";
 import { receipt } from "./receipt.ts";
@@ -16,6 +17,7 @@ export interface GroupHost extends LitElement {
   readonly room: string;
   readonly standing: number;
   run(lines: string): Promise<void>;
+  pick(thing: Thing): void;
   warn(text: string): void;
   ask(question: string): void;
   showView(view: "group" | "records"): Promise<void>;
@@ -54,6 +56,14 @@ export class GroupPage {
     return this.projector?.join(this.projected) ?? nothing;
   }
 
+  /** Opens the details of a member, where a presenter can also rename, mute or remove it. */
+  private inspect = (id: string): void => {
+    const frame = this.page.session?.frame;
+    const group = frame?.groups.find((g) => g.name === frame.stage.group);
+    const member = group?.members.find((m) => m.id === id);
+    if (member) this.page.pick({ kind: "member", group: group!.name, name: member.name, id });
+  };
+
   /** Copies a link to the playground that holds the answer to a question. */
   private share = async (question: string): Promise<void> => {
     const { page } = this;
@@ -81,7 +91,7 @@ export class GroupPage {
       hint: words.recordsHint,
       press: () => void page.showView("records"),
     };
-    return html`<partita-group .session=${page.session} .run=${page.guest ? null : page.run} .ask=${page.ask} .share=${this.share}
+    return html`<partita-group .session=${page.session} .run=${page.guest ? null : page.run} .ask=${page.ask} .share=${this.share} .inspect=${this.inspect}
       .keepsTopic=${page.watching} .extras=${projector ? [] : [records]} .aside=${projector?.footer(this.projected, asks) ?? null}></partita-group>`;
   }
 }

@@ -38,6 +38,7 @@ export class PartitaGroup extends LightElement implements ActionHost {
   /** Runs script lines. It is null if the user is not allowed to. */
   @property({ attribute: false }) run: ((lines: string) => Promise<void>) | null = null;
   @property({ attribute: false }) ask: (question: string) => void = () => {};
+  @property({ attribute: false }) inspect: (memberId: string) => void = () => {};
   /** Copies a link that holds the answer to a question. */
   @property({ attribute: false }) share: (question: string) => Promise<void> = async () => {};
   /** Entries that the page adds to the menu, and the part of the bar that replaces the switch on a projector. */
@@ -131,6 +132,7 @@ export class PartitaGroup extends LightElement implements ActionHost {
     this.setMenu("");
     if (action.kind === ActionKind.show) this.show(action.value);
     else if (action.kind === ActionKind.why) this.ask(action.value);
+    else if (action.kind === ActionKind.inspect) this.inspect(action.value);
     else if (action.kind === ActionKind.share) await this.share(action.value);
     else await this.run?.(action.value);
     if (action.next) this.show(action.next);
@@ -156,8 +158,9 @@ export class PartitaGroup extends LightElement implements ActionHost {
     const step = ["ArrowRight", "PageDown", "ArrowLeft", "PageUp"].indexOf(event.key) >> 1;
     if (event.key === "Escape" && this.open) this.setMenu("");
     else if (event.key === "Escape" && stage?.rebalance && !stage.shared) this.show("now");
-    else if (step >= 0 && stage?.steps && !this.open) void this.press(stage.actions[step]!);
-    else return;
+    else if (step >= 0 && stage?.steps && !this.open) {
+      if (step > 0 || stage.step < stage.steps) void this.press(stage.actions[step]!); // a clicker stops at the end
+    } else return;
     event.preventDefault();
   };
 

@@ -134,6 +134,7 @@ export class Painter {
     this.painted = new Map();
     this.svg.classList.toggle("glides", shapes.length <= maxGliding);
     for (const shape of shapes) {
+      if (!shape.id) shape.id = shape.text = String(shape.offset);
       const key = `${shape.layer}\n${shape.id}`;
       const old = was.get(key);
       const one = { shape, node: old?.node ?? this.create(shape) };

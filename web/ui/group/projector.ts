@@ -14,7 +14,7 @@ import css from "./projector.lazy.css";
 addStyles(css);
 
 /** The URL hashes of the projector view, with and without the instructions for joining. */
-const [withCode, withoutCode] = ["#projector", "#projector-members"];
+const [withCode, withoutCode] = ["#projector-join", "#projector-members"];
 
 /** Matches loopback host names, which a phone cannot reach. */
 const ownNames = /^(localhost|127\.[\d.]+|\[::1\])$/;
@@ -25,22 +25,26 @@ export interface Projected {
   standing: number;
 }
 
-const showsCode = (): boolean => !inTabs() && location.hash !== withoutCode;
+const isReachable = (others: string): boolean => !ownNames.test(new URL(others || location.origin).hostname);
+
+/** Reports whether the instructions for joining are shown. At first they are, if a phone can reach the server. */
+const showsCode = (others: string): boolean =>
+  !inTabs() && location.hash !== withoutCode && (location.hash === withCode || isReachable(others));
 
 /** Returns the name of the member or partition that the presenter points at, or "". */
 const pointed = (): string => nameOfObject(forProjector.lookAt);
 
 /** Renders the column with the instructions for joining. */
 export function join({ room, others, standing }: Projected): TemplateResult | typeof nothing {
-  if (!showsCode()) return nothing;
+  if (!showsCode(others)) return nothing;
   const base = others || location.origin;
-  const { host, hostname } = new URL(base);
+  const { host } = new URL(base);
   const seat = new URL(at(`/room/${room}/seat?name=`), base).href;
   const column = (title: string, content: TemplateResult): TemplateResult =>
     html`<aside class="join" aria-label=${words.join}><h2>${title}</h2>${content}</aside>`;
   if (forProjector.doorClosed)
     return column(words.doorClosed, html`<p class="alone">${words.onlySeated}</p>`);
-  if (ownNames.test(hostname))
+  if (!isReachable(others))
     return column(
       words.join,
       html`<p class="alone">${words.alone} <code>partita serve --addr 0.0.0.0:${location.port || 8080}</code></p>`,
@@ -65,7 +69,7 @@ const rights = (standing: number): TemplateResult =>
 /** Renders the right part of the buttons: the room's address, and the ways to show the QR code and to leave. */
 export function footer({ room, others }: Projected, asks: boolean): TemplateResult {
   const address = html`<span class="address">${new URL(others || location.origin).host}${at("/room/")}<b>${room}</b></span>`;
-  const toggle = showsCode()
+  const toggle = showsCode(others)
     ? html`<a class="button" href=${withoutCode}>${words.hideCode}</a>`
     : html`${address}<a class="button" href=${withCode}>${words.showCode}</a>`;
   return html`<div class="aside">${pointed() ? html`<mark>${words.lookAt(pointed())}</mark>` : nothing}

@@ -238,6 +238,7 @@ export const readNamed = (r: FieldReader): frame.Named => ({
 
 export const readShape = (r: FieldReader): frame.Shape => ({
   id: r.text(),
+  offset: r.number(),
   layer: r.text(),
   form: r.u8() as frame.Form,
   look: r.u8() as frame.Look,

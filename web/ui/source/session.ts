@@ -37,8 +37,8 @@ const earlyMs = 1;
  */
 const learnMs = { sooner: 0.1, later: 0.3 };
 
-/** The interval between frame requests while the room is paused, in ms. */
-const restMs = 80;
+/** The interval between frame requests in ms, while the room is paused or while shapes glide between frames. */
+const restMs = 90;
 
 /**
  * One viewer's session with a room. It sends the hello packet. It then requests (pulls) one frame of data per
@@ -160,7 +160,7 @@ export class Session {
   private pull(): void {
     if (this.pulled || this.state.kind !== "open") return;
     const now = performance.now();
-    if (this.frame?.paused && now - this.pulledAt < restMs) return;
+    if ((this.frame?.paused || this.view.layout) && now - this.pulledAt < restMs) return;
     this.pulled = true;
     this.pulledAt = now;
     this.sendPull();
