@@ -7,7 +7,6 @@ import { say } from "./lang.ts";
  * fill().
  */
 export const words = {
-  begunAgain: say("The room has begun again. It keeps records only in memory."),
   noConnection: say("The page has no connection to the room. Try again when the connection is back."),
   lostBefore: say("The connection was lost before the room answered: check whether it was done."),
   lost: say("The connection to the room was lost."),
