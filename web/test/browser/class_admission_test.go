@@ -70,7 +70,7 @@ func TestDoorOfAClass(t *testing.T) {
 
 	remote.eval(nil, `document.querySelector("partita-app").session.run("class remove 1h")`) // The test can be slower than a minute.
 	zoe.untilText("Please wait at the door.")
-	wall.until("nobody is left", `!document.querySelector(".idle")`)
+	wall.until("nobody is left", `!document.querySelector(".is-idle")`)
 	remote.click("button", "Open the door")
 	late.untilText("You own 3 of 6 partitions.")
 	zoe.untilText("You own 3 of 6 partitions.")

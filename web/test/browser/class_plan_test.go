@@ -60,7 +60,7 @@ func TestClassPlan(t *testing.T) {
 	remote.until("Bo is in the list", `partitaTest.find(".people button", "Bo")`)
 	remote.click(".people button", "Bo")
 	press(remote, ".people .choices-row button", "Crash")
-	laptop.until("the wall says who is missed", `document.querySelector(".news")?.innerText.includes("Bo")`)
+	laptop.until("the wall says who is missed", `document.querySelector(".receipt")?.innerText.includes("Bo")`)
 
 	press(remote, "button", "Ask the class a question")
 	remote.until("the questions are there", `document.querySelectorAll("dialog.choose label").length > 30`)

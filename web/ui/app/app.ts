@@ -355,8 +355,8 @@ export class PartitaApp extends StageHost {
   private more = (): Promise<void> =>
     this.runs.more((name) => void (name === "group" ? this.showView(name) : this.opened.show(name)));
 
-  /** Opens the details of an object. */
-  pick = (thing: Thing): void => this.opened.pickIn(false)(thing);
+  /** Opens the details of an object, or closes them. */
+  pick = (thing: Thing | null): void => this.opened.pickIn(false)(thing);
 
   /** Opens the answer to a "why" question. */
   ask = (question: string): void => void this.opened.ask(question);

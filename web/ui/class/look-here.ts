@@ -1,3 +1,4 @@
+import type { PartitaApp } from "../app/app.ts";
 import type { Frame } from "../source/frame.ts";
 import type { Thing } from "../stage/item.ts";
 import { pageSession } from "./session.ts";
@@ -42,7 +43,5 @@ export async function lookAt(what: string): Promise<void> {
   if (what === shown) return;
   shown = what;
   const thing = what ? thingOf(what, pageSession().frame ?? (await firstFrame())) : null;
-  document
-    .querySelector("partita-app partita-stage")
-    ?.dispatchEvent(new CustomEvent("pick", { detail: thing, bubbles: true }));
+  document.querySelector<PartitaApp>("partita-app:not(.projector)")?.pick(thing);
 }

@@ -83,7 +83,11 @@ globalThis.partitaTest = {
         const look = getComputedStyle(e);
         if (look.visibility !== "visible" || look.opacity === "0" || e.classList.contains("unseen")) return null;
         if (look.overflowX === "visible" && look.overflowY === "visible") continue;
-        const clip = e.getBoundingClientRect();
+        let clip = e.getBoundingClientRect();
+        if (e instanceof SVGSVGElement && e.ownerSVGElement) { // the rectangle of an inner <svg> is that of its content
+          const m = e.ownerSVGElement.getScreenCTM();
+          clip = new DOMRect(m.e + m.a * e.x.baseVal.value, m.f + m.d * e.y.baseVal.value, m.a * e.width.baseVal.value, m.d * e.height.baseVal.value);
+        }
         box = { x: Math.max(box.x, clip.x), y: Math.max(box.y, clip.y), right: Math.min(box.right, clip.right), bottom: Math.min(box.bottom, clip.bottom) };
       }
       return box.right - box.x > 1 && box.bottom - box.y > 1 ? box : null;
