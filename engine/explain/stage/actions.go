@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"partita/engine/base/lists"
 	"partita/engine/base/texts"
 	"partita/engine/explain/frame"
 	"partita/engine/sim/rebalance"
@@ -183,6 +184,7 @@ func (l *layout) addActions(s *scene) {
 		return
 	}
 	l.addStories(s)
+	l.offerRecords(s)
 	if l.Frame.Live && !unused {
 		l.More = append(l.More, start)
 	}
@@ -222,8 +224,19 @@ func (l *layout) addStories(s *scene) {
 		a.Next = SceneNow + " " + second
 		l.More = append(l.More, a)
 	}
-	if l.Frame.Live && len(l.Frame.Producers) == 0 && len(s.rows) > 0 {
-		l.More = append(l.More, run(texts.Say("Let records flow"), "", "producer add shop", texts.Quote("topic="+l.Frame.Topics[s.rows[0].log.Topic].Name), "rate=6/s keys=tea,pie,egg,milk,bun,plum,jam,nut,rice,soup,fig,oat"))
+}
+
+// offerRecords offers a producer if a live room has none. It is the next step if consumers wait for their first record.
+func (l *layout) offerRecords(s *scene) {
+	if !l.Frame.Live || len(l.Frame.Producers) > 0 || len(s.rows) == 0 {
+		return
+	}
+	a := run(texts.Say("Keep records coming"), "", "producer add shop", texts.Quote("topic="+l.Frame.Topics[s.rows[0].log.Topic].Name),
+		"rate="+number(len(s.rows))+"/s keys=order-* metadata.max.age.ms=3s")
+	if len(s.windows) > 0 && !s.hasRecords() {
+		l.Actions = lists.InsertAt(l.Actions, 0, a)
+	} else {
+		l.More = append(l.More, a)
 	}
 }
 

@@ -39,6 +39,7 @@ func (l *layout) layoutComparison(choice CompareChoice) {
 	}
 	end := protocol.Time(max(c.EndMs, 500))
 	ribbon, lines := Ribbon{From: -end / 4, To: end * 5 / 4}, Rect{}
+	l.Height = max(l.Height, twoPartsFrom) // the page scales the picture down
 	height := min((l.Height-axisHeight)/int32(len(c.Runs)), 70+int32(len(c.Rows))*maxRunPitch)
 	for i := range c.Runs {
 		run := &c.Runs[i]

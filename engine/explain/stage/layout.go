@@ -89,12 +89,19 @@ func isOpening(r *rebalance.Record) bool {
 // sectionGap is the space between the rows and the part below them.
 const sectionGap = 10
 
+// twoPartsFrom is the least height that has room for the ribbon below the rows.
+const twoPartsFrom = 260
+
 func (l *layout) layoutNow() {
 	s := l.sceneNow()
-	ribbon := RibbonHeight(len(s.rows), l.Height/3)
-	used := l.drawScene(&s, Rect{W: l.Width, H: l.Height - ribbon - sectionGap})
-	l.drawHistory(&s, Rect{Y: min(used+3*sectionGap, l.Height-ribbon), W: l.Width, H: ribbon})
-	if l.Frame.Live && !l.ReadOnly && len(s.rows) > 0 && !slices.ContainsFunc(s.rows, func(r row) bool { return r.end > 0 }) {
+	if l.Height < twoPartsFrom {
+		l.drawScene(&s, Rect{W: l.Width, H: l.Height})
+	} else {
+		ribbon := RibbonHeight(len(s.rows), l.Height/3)
+		used := l.drawScene(&s, Rect{W: l.Width, H: l.Height - ribbon - sectionGap})
+		l.drawHistory(&s, Rect{Y: min(used+3*sectionGap, l.Height-ribbon), W: l.Width, H: ribbon})
+	}
+	if l.Frame.Live && !l.ReadOnly && len(s.rows) > 0 && !s.hasRecords() {
 		l.Caption = texts.Say("No records yet. A room keeps them only in memory, so they are gone after a restart of the server.")
 	}
 	l.setHeadline(&s)
@@ -109,8 +116,12 @@ func (l *layout) layoutReplay(step int) {
 	step = min(max(step, 1), len(moments))
 	m := &moments[step-1]
 	s, lanes := l.sceneAt(moments[:step]), lanesOf(l.record)
-	height := requestsHeight(len(lanes), l.Height*2/5)
-	used := l.drawScene(&s, Rect{W: l.Width, H: l.Height - height - sectionGap})
+	height, used := requestsHeight(len(lanes), l.Height*2/5), int32(0)
+	if l.Height-height < twoPartsFrom/2 {
+		height = l.Height
+	} else {
+		used = l.drawScene(&s, Rect{W: l.Width, H: l.Height - height - sectionGap})
+	}
 	l.drawRequests(moments, step-1, lanes, Rect{Y: min(used+3*sectionGap, l.Height-height), W: l.Width, H: height})
 	l.Title, l.Detail, l.Rebalance, l.Step, l.Steps = m.Title, m.Detail, l.record.Number, int32(step), int32(len(moments))
 	for _, r := range l.record.Readers {

@@ -158,7 +158,7 @@ func (r *row) lookOf(o protocol.Offset) (look frame.Look, color, under uint8) {
 
 // drawGrid draws many partitions, each as its number, its reader and a bar of lag. It returns the height that it uses.
 func (l *layout) drawGrid(s *scene, area Rect) (height int32) {
-	const gap, minCell, maxCell = 4, 20, 40
+	const gap, minCell, maxCell = 4, 24, 40
 	l.drawFooter(s, area)
 	n, free := int32(len(s.rows)), area.H-footerHeight
 	perColumn := max(1, free/(minCell+gap))

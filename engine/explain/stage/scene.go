@@ -17,6 +17,10 @@ type scene struct {
 	coordinator string // its state
 }
 
+func (s *scene) hasRecords() bool {
+	return slices.ContainsFunc(s.rows, func(r row) bool { return r.end > 0 })
+}
+
 // row is one partition.
 type row struct {
 	id, label      string

@@ -24,8 +24,8 @@ import (
 
 func init() { script.EnableSeatVerbs() }
 
-// sizes lists the places of the picture on a laptop, a phone, a small window and a large screen.
-var sizes = []string{"1224 480", "360 480", "720 264", "1600 720"}
+// sizes lists the places of the picture on a laptop, a phone, a small window, a large screen, and above a console.
+var sizes = []string{"1224 480", "360 480", "720 264", "1600 720", "1224 120"}
 
 // demo is a live room in its opening state.
 type demo struct {

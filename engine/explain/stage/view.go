@@ -28,7 +28,7 @@ const (
 // multiples of sizeStep, so that viewers of similar size share one picture.
 const (
 	minWidth, maxWidth   = 288, 1600
-	minHeight, maxHeight = 240, 1000
+	minHeight, maxHeight = 120, 1000
 	sizeStep             = 24
 	maxSceneBytes        = 32
 )

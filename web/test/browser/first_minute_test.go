@@ -33,7 +33,7 @@ func TestFirstMinute(t *testing.T) {
 	}
 	room.bringToFront()
 	room.play("topic partitions orders 14")
-	room.click(".actions button", "Keep records coming")
+	room.click(".group-actions button", "Keep records coming")
 	room.until("each partition has records, also those that came later", `partitaTest.frame.topics[0].partitions === 14 && partitaTest.frame.logs.every((l) => l.leo > 0)`)
 
 	for range 2 {

@@ -69,6 +69,7 @@ func TestCloseATab(t *testing.T) {
 		room.click(".more > button", "")
 		room.click(".menu a", "Open a tab as a consumer")
 	})
+	seat.untilText("You read partitions")
 	name := seat.seatName()
 	room.bringToFront()
 	room.until("the tab has joined", receiptIs("^"+name+` joined\. `+name+" took partitions"))

@@ -24,7 +24,7 @@ function button(host: ActionHost, a: Action, kind: string, content: unknown): Te
       @click=${() => host.setMenu("")}>${content}</a>`;
   const line = a.kind === ActionKind.run ? a.value.split("\n")[0] : "";
   const press = (event: MouseEvent): unknown => (event.detail < 2 || !line) && host.press(a);
-  return html`<button type="button" class=${kind} title=${[a.hint, line].filter((s) => s).join("\n") || nothing}
+  return html`<button type="button" class=${kind} title=${a.hint || line || nothing}
     aria-pressed=${kind === "choice" ? a.chosen : nothing} @click=${press}>${content}</button>`;
 }
 
@@ -48,7 +48,7 @@ export function menu(
 
 /** Returns how many buttons fit beside the menu's button. The menu has the others. */
 const buttonsThatFit = (host: ActionHost, stage: Stage): number =>
-  host.aside && !stage.rebalance ? 1 : matchMedia("(max-width: 68.74rem)").matches ? 2 : 4;
+  host.aside && !stage.rebalance ? 1 : matchMedia("(max-width: 68.74rem)").matches ? 2 : 3;
 
 const liveRoom = (): string =>
   document.querySelector<HTMLAnchorElement>('.top a[href$="#start"]')?.href ?? "";
