@@ -82,6 +82,8 @@ func setSeatConfig(c *client.ConsumerConfig, name, value string) (err error) {
 		c.App.ProcessMs = seatProcessMs
 	case name == "max.poll.interval.ms":
 		c.MaxPollIntervalMs, err = client.Duration(value)
+	case name == "heartbeat.interval.ms":
+		c.HeartbeatIntervalMs, err = client.Duration(value)
 	case name == "process" || name == "group.id":
 		return c.Set(name, value)
 	default:
@@ -100,7 +102,8 @@ func (s *Seat) set(name, value string) error {
 	if c.GroupID != was.GroupID {
 		s.rows, s.color = nil, 0
 	}
-	s.outdated = s.outdated || c.GroupID != was.GroupID || c.GroupInstanceID != was.GroupInstanceID || c.MaxPollIntervalMs != was.MaxPollIntervalMs
+	s.outdated = s.outdated || c.GroupID != was.GroupID || c.GroupInstanceID != was.GroupInstanceID ||
+		c.MaxPollIntervalMs != was.MaxPollIntervalMs || c.HeartbeatIntervalMs != was.HeartbeatIntervalMs
 	if s.config = c; s.consumer != nil {
 		s.consumer.SetProcess(c.App.ProcessMs)
 	}

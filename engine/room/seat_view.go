@@ -136,6 +136,8 @@ func (s *Seat) title(now protocol.Time, owned int32) string {
 		return texts.Say("The room cannot be reached. This tab tries again by itself.")
 	case s.pause.by != "":
 		return s.frozenTitle(now)
+	case s.crashed && s.view.SessionDeadline > 0 && now > s.view.SessionDeadline:
+		return texts.Say("Your consumer crashed, and its session has timed out. Press Start again to come back.")
 	case s.crashed:
 		return texts.Say("Your consumer crashed. Its partitions wait until the session times out.")
 	case s.consumer == nil && s.evicted != "":

@@ -42,6 +42,7 @@ func (r *Room) sendRoomSettings(s *session) {
 	if r.starts > 0 {
 		cluster += "/" + itoa(r.starts)
 		r.sendOrder(s, orderSet, script.RoomPollTimeout, "")
+		r.sendOrder(s, orderSet, script.RoomHeartbeat, "") // A quicker rebalance would be over before anybody sees it.
 	}
 	for _, g := range r.order.groups {
 		list += "\t" + string(g.protocol) + "\t" + g.group

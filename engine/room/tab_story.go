@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"partita/engine/base/texts"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim/rebalance"
 )
 
@@ -30,7 +31,7 @@ func (r *Room) tabStory(s *session, group string) string {
 	}
 	me, last := h.Consumer(s.name).Reader, h.Last()
 	text += "\n" + itoa(int32(me.Color))
-	if last == nil || s.told == (told{me, last.Number}) {
+	if last == nil || s.told == (told{me, last.Number, last.Ended}) {
 		return text
 	}
 	var taken, given, paused []rebalance.Handover
@@ -46,7 +47,7 @@ func (r *Room) tabStory(s *session, group string) string {
 	}
 	switch {
 	case last.Done:
-		s.told = told{me, last.Number}
+		s.told = told{me, last.Number, last.Ended}
 	case len(taken)+len(given)+len(paused) == 0:
 		return text // The rebalance has not touched this tab yet.
 	default:
@@ -63,6 +64,7 @@ func (r *Room) tabStory(s *session, group string) string {
 type told struct {
 	reader *rebalance.Reader
 	number int32
+	ended  protocol.Time // a record goes on if a consumer that has just left comes back
 }
 
 // causeFor returns the cause of a rebalance in the words for one consumer.

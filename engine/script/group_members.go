@@ -13,12 +13,12 @@ import (
 
 // This file has the lines that change the members of a whole group: "group add" and "group protocol".
 
-// RoomPollTimeout is max.poll.interval.ms of the consumers in a live room's opening state.
-const RoomPollTimeout = "max.poll.interval.ms=10s"
+// RoomPollTimeout and RoomHeartbeat are settings of the consumers and tabs in a live room's opening state.
+const RoomPollTimeout, RoomHeartbeat = "max.poll.interval.ms=10s", "heartbeat.interval.ms=1s"
 
 // RoomConsumer holds the settings of the consumers in a live room's opening state. The timeouts are short, so that
 // a story ends while people watch. A poll returns few records, because a consumer can rejoin only at its next poll.
-const RoomConsumer = "process=100ms auto.offset.reset=earliest max.poll.records=5 " + RoomPollTimeout + " session.timeout.ms=10s heartbeat.interval.ms=1s"
+const RoomConsumer = "process=100ms auto.offset.reset=earliest max.poll.records=5 " + RoomPollTimeout + " session.timeout.ms=10s " + RoomHeartbeat
 
 // addToGroup runs "group add". It runs and records a "consumer add" line, because a replay has no tabs, and would
 // choose another name.

@@ -66,7 +66,7 @@ func TestSilentMember(t *testing.T) {
 	s := newStage(t, "cluster")
 	s.w.OnNote = func(protocol.Time, sim.Tone, string) {}
 	s.run("topic create orders partitions=2\nconsumer add c1 group=billing topics=orders\nconsumer add c2 group=billing topics=orders\nadvance 10s")
-	s.wantHeadline("consumer crash c2\nadvance 50s", "c2 was silent for too long, and its session is over: c1 reads 2 partitions.")
+	s.wantHeadline("consumer crash c2\nadvance 50s", "c2 crashed. c1 took partition 1.")
 	s.run("consumer restart c2\nadvance 10s")
 	s.wantHeadline("consumer crash c2\nconsumer restart c2\nadvance 50s", "The session of the old c2 is over. The new one has taken its place")
 }

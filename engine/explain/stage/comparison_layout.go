@@ -35,7 +35,7 @@ func (l *layout) layoutComparison(choice CompareChoice) {
 		return
 	}
 	if l.Caption = texts.Say("Each row is a partition, in the colour of its reader."); choice.WhatIf == OneBusy {
-		l.Caption = join(l.Caption, texts.Say("The time in which {0} does not poll is no pause of the rebalance, and is not counted.", c.Busy))
+		l.Caption = texts.Say("The time in which {0} does not poll is no pause of the rebalance, and is not counted.", c.Busy)
 	}
 	end := protocol.Time(max(c.EndMs, 500))
 	ribbon, lines := Ribbon{From: -end / 4, To: end * 5 / 4}, Rect{}

@@ -119,8 +119,10 @@ func (l *layout) drawLayer(r *row, name string, at Rect, first, end protocol.Off
 		if captions {
 			below := Rect{at.X - layerMargin, at.bottom() + 2, l.Width - at.X + layerMargin, 18}
 			l.Add("below "+layer, frame.FormLayer, frame.LookPlain, below).Shift = layerMargin - x(first)
-			l.Text("caption", frame.FormText, frame.LookStrong, x(h.Offset)+4, 9, below.W, l.captionOf(h)).Layer = "below " + layer
-			l.Shapes[len(l.Shapes)-1].H = 13
+			caption := l.Text("caption", frame.FormText, frame.LookStrong, x(h.Offset)+4, 9, below.W, l.captionOf(h))
+			if caption.Layer, caption.H = "below "+layer, 13; name == "new" && caption.X-x(first)+TextWidth(caption.Text, 12) > at.W && h.Offset-first > 4 {
+				caption.Form, caption.X, caption.Text = frame.FormRight, x(h.Offset)+2, texts.Say("{0} started here ↑", h.To.Name) // away from the wires
+			}
 		}
 	}
 }

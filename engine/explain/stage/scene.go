@@ -43,8 +43,9 @@ type window struct {
 	who     *rebalance.Consumer // nil in a replay
 }
 
-// goneShownMs is how long a consumer that has gone keeps its window, unless the receipt is about it.
-const goneShownMs = 20_000
+// goneShownMs is how long a consumer that has gone keeps its window, unless the receipt is about it. It does so
+// only in a group with at most fewConsumers, where it takes nobody's room.
+const goneShownMs, fewConsumers = 20_000, 4
 
 // baseScene returns the rows of the topics that the group reads, without their state.
 func (l *layout) baseScene() (s scene) {
@@ -115,7 +116,7 @@ func (l *layout) sceneNow() scene {
 	for i := range l.history.Consumers {
 		who := &l.history.Consumers[i]
 		named := l.record != nil && slices.ContainsFunc(l.record.Causes, func(c rebalance.Cause) bool { return c.Reader == who.Reader })
-		if who.Members > 0 || named || who.State == rebalance.Frozen || l.now-who.Since < goneShownMs {
+		if who.Members > 0 || named || who.State == rebalance.Frozen || l.now-who.Since < goneShownMs && len(l.history.Consumers) <= fewConsumers {
 			w, keys := s.newWindow(who.Reader)
 			w.who, w.stopped = who, who.Members == 0 || who.State != rebalance.Running && who.State != rebalance.Busy
 			w.status = l.statusNow(who, keys)

@@ -34,7 +34,7 @@ func (q *query) explainRebalance(group string, number int32) {
 	if q.Sentence(title); detail != "" {
 		q.Sentence(detail)
 	}
-	q.Sentence(texts.Say("{0}: {1}", r.Protocol.Name(), r.Protocol.Meaning()))
+	q.Sentence(r.Protocol.Explained())
 	q.explainHandovers(r)
 	if g, _ := q.e.Group(group); r == h.Last() && r.Done && g.Protocol != "" && len(r.Takers()) > 0 {
 		q.Sentence(texts.Say("The assignor {0} decided which member gets which partition.", g.Protocol))

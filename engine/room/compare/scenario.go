@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"partita/engine/base/lists"
 	"partita/engine/base/texts"
 	"partita/engine/cluster"
 	"partita/engine/kafka/protocol"
@@ -114,6 +115,9 @@ func (s *scenario) setMembers(r *rebalance.Record, subject *rebalance.Reader) {
 	if !slices.Contains(s.members, subject) {
 		s.members = append(s.members, subject)
 	}
+	// The range assignor orders members by their ids, which begin with their names.
+	lists.SortBy(len(s.members), func(i, j int) bool { return s.members[i].Name < s.members[j].Name },
+		func(i, j int) { s.members[i], s.members[j] = s.members[j], s.members[i] })
 	s.subject = slices.Index(s.members, subject)
 }
 

@@ -72,7 +72,7 @@ func (c *comparison) verdict() string {
 
 // best names the protocols whose figure is within a tenth of the lowest. It returns "" if that is true of all three.
 func (c *comparison) best(figure func(o *outcome) int64) string {
-	const noticeableMs = 50
+	const noticeableMs = 200
 	lowest := min(figure(c.median(0)), figure(c.median(1)), figure(c.median(2)))
 	var names []string
 	for p := range protocols {

@@ -33,6 +33,8 @@ func (h *History) Join(c Cluster, member protocol.MemberID, id, name string, kin
 	who := h.Consumer(name)
 	if who == nil {
 		who = h.addConsumer(now, name, kind)
+	} else if who.Kind != kind { // another program has taken a free name
+		who.Reader = &Reader{Name: name, Kind: kind, Color: who.Color}
 	}
 	who.State, who.Since, who.Member, who.Members = Running, now, member, who.Members+1
 	reader, cause, step := who.Reader, Joined, StepJoin
@@ -66,7 +68,7 @@ func (h *History) freeName(name string, member protocol.MemberID) string {
 	const tries = 20
 	free := name
 	for n := 2; n < tries; n++ {
-		if who := h.Consumer(free); who == nil || who.Members == 0 && (who.Kind == Client || h.Polled) {
+		if who := h.Consumer(free); who == nil || who.Members == 0 {
 			return free
 		}
 		free = name + " " + strconv.Itoa(n)

@@ -29,8 +29,11 @@ func (h *History) Receipt(r *Record) (title, detail string) {
 
 // CauseText returns the sentences that say what began a rebalance, such as "Lynx closed."
 func (r *Record) CauseText() (text string) {
+	if r.Switched {
+		text = texts.Say("The group changed its protocol to {0}.", r.Protocol.Name())
+	}
 	if r.isSwitch() {
-		return texts.Say("The group changed its protocol to {0}.", r.Protocol.Name())
+		return text
 	}
 	const maxSentences = 2
 	var kinds []CauseKind
@@ -40,16 +43,10 @@ func (r *Record) CauseText() (text string) {
 		}
 	}
 	if len(kinds) > maxSentences || len(kinds) > 1 && r.MoreCauses > 0 {
-		return texts.Say("{0} consumers came or went.", number(len(r.Causes)+r.MoreCauses))
+		return sentences(text, texts.Say("{0} consumers came or went.", number(len(r.Causes)+r.MoreCauses)))
 	}
 	for _, kind := range kinds {
-		var readers []*Reader
-		for _, c := range r.Causes {
-			if c.Kind == kind && c.Reader != nil {
-				readers = append(readers, c.Reader)
-			}
-		}
-		text = sentences(text, texts.Say("{0}.", causeLabel(kind, readers, r.MoreCauses)))
+		text = sentences(text, texts.Say("{0}.", causeLabel(kind, r.readersOf(kind), r.MoreCauses)))
 	}
 	return text
 }
@@ -59,7 +56,17 @@ func (r *Record) Label() string {
 	if r.isSwitch() {
 		return r.Protocol.Name()
 	}
-	return r.Causes[0].Label()
+	return causeLabel(r.Causes[0].Kind, r.readersOf(r.Causes[0].Kind), r.MoreCauses)
+}
+
+// readersOf returns the readers of all causes of one kind.
+func (r *Record) readersOf(kind CauseKind) (readers []*Reader) {
+	for _, c := range r.Causes {
+		if c.Kind == kind && c.Reader != nil {
+			readers = append(readers, c.Reader)
+		}
+	}
+	return readers
 }
 
 // isSwitch reports whether the members only restarted to change the protocol.

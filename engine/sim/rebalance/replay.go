@@ -154,13 +154,13 @@ func (r *Record) describeJoin(s *Step, who, parts string) (title, detail string)
 	case s.New:
 		title, detail = texts.Say("{0} asked to join the group.", who), texts.Say("A new member has no partitions, so the group must share them out again.")
 	case r.Protocol == Eager && parts != "":
-		title, detail = texts.Say("{0} gave up {1}, and joined again.", who, parts), sentences(s.commitText(), r.Protocol.Meaning())
+		title, detail = texts.Say("{0} gave up {1}, and joined again.", who, parts), sentences(s.commitText(), r.Protocol.Explained())
 	case parts != "":
 		title, detail = texts.Say("{0} gave up {1}, and joined again.", who, parts), sentences(s.commitText(), texts.Say("A second round hands out the partitions that are free now."))
 	case r.Protocol == Eager:
 		title = texts.Say("{0} joined again.", who)
 	default:
-		title, detail = texts.Say("{0} joined again, and kept reading.", who), r.Protocol.Meaning()
+		title, detail = texts.Say("{0} joined again, and kept reading.", who), r.Protocol.Explained()
 	}
 	if s.Missing != nil && s.Members-s.Joined == 1 {
 		title = sentences(title, texts.Say("The coordinator waited for {0}.", s.Missing.Name))

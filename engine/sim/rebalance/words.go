@@ -99,3 +99,6 @@ func (p Protocol) Meaning() string {
 	}
 	return texts.Say("The coordinator moves single partitions through heartbeats, and no member waits for the whole group.")
 }
+
+// Explained returns the name of a protocol with its meaning.
+func (p Protocol) Explained() string { return texts.Say("{0}: {1}", p.Name(), p.Meaning()) }

@@ -64,6 +64,9 @@ func TestCloseATab(t *testing.T) {
 	room.until("the picture shows them", takeoversAreDrawn)
 	room.until("the ribbon shows the pause", `document.querySelectorAll(".picture .is-noReader").length === 6`)
 	room.picture(t, "room-closed", laptop, "light")
+	room.click("[data-id='replay 2']", "")
+	room.until("a click on the pause replays it", receiptIs("^Lynx left the group"))
+	room.click("button", "Back to now")
 
 	seat := room.followNewTab("seat", func() {
 		room.click(".more > button", "")
@@ -83,11 +86,12 @@ func TestCloseATab(t *testing.T) {
 	room.typeKeys(kb.ArrowRight)
 	room.until("the others hear of it", receiptIs("learned of the rebalance"))
 	room.audit("in a replay")
+	room.eval(nil, `navigator.clipboard.writeText = async (text) => { globalThis.copied = text; }`)
 	room.click(".more > button", "")
 	room.click(".menu button", "Copy a link")
 	room.untilText("is in the clipboard")
 	var link string
-	room.eval(&link, `navigator.clipboard.readText()`)
+	room.eval(&link, `copied`)
 	room.close()
 	s.restart()
 	later := v.open(link[len(s.url):])

@@ -48,7 +48,13 @@ export function menu(
 
 /** Returns how many buttons fit beside the menu's button. The menu has the others. */
 const buttonsThatFit = (host: ActionHost, stage: Stage): number =>
-  host.aside && !stage.rebalance ? 1 : matchMedia("(max-width: 68.74rem)").matches ? 2 : 3;
+  host.aside && !stage.rebalance
+    ? document.querySelector(".join")
+      ? 1
+      : 2
+    : matchMedia("(max-width: 68.74rem)").matches
+      ? 2
+      : 3;
 
 const liveRoom = (): string =>
   document.querySelector<HTMLAnchorElement>('.top a[href$="#start"]')?.href ?? "";

@@ -18,6 +18,9 @@ addStyles(css);
 /** The largest size that Go lays out for, in px. A larger place shows that picture enlarged, as a larger font does. */
 const ordinary = { width: 1400, height: 600 };
 
+/** A picture that is scaled down more, while a new one is on its way, has no controls: they would be too small. */
+const minControlScale = 0.8;
+
 /** The number of newest records that a frame describes; see LookNoRecord. */
 const cells = 24;
 
@@ -203,7 +206,7 @@ export class PartitaGroup extends LightElement implements ActionHost {
           patternTransform="rotate(45)"><path d="M3.5 0v7"></path></pattern></svg>
         <svg class="picture shapes" role="img" aria-label=${stage?.summary || words.picture}></svg>
         ${
-          stage
+          stage && scale > minControlScale
             ? repeat(
                 stage.controls,
                 (c) => c.id,
