@@ -1,7 +1,6 @@
 package room
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 
@@ -35,7 +34,7 @@ func (r *Room) tabStory(s *session, group string) string {
 		return text
 	}
 	var taken, given, paused []rebalance.Handover
-	for _, x := range last.Handovers {
+	for _, x := range last.SortedHandovers() {
 		switch {
 		case x.To == me && x.From != me:
 			taken = append(taken, x)
@@ -83,11 +82,6 @@ func causeFor(r *rebalance.Record, me *rebalance.Reader) string {
 
 // effectText says what a finished rebalance did to one consumer.
 func effectText(h *rebalance.History, taken, given, paused []rebalance.Handover) string {
-	byPartition := func(a, b rebalance.Handover) int {
-		return cmp.Compare(placeKey(a.Topic, a.Partition), placeKey(b.Topic, b.Partition))
-	}
-	slices.SortFunc(taken, byPartition)
-	slices.SortFunc(given, byPartition)
 	keys := func(list []rebalance.Handover) string {
 		all := make([]rebalance.Key, len(list))
 		for i := range list {

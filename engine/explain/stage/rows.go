@@ -86,6 +86,9 @@ func (l *layout) drawRecords(r *row, at Rect, pitch int32, captions bool) {
 		return
 	}
 	kept := min(n/2, 7)
+	if r.handover != nil { // keep the repeated records in sight too
+		kept = max(kept, int32(min(int64(n)*3/4-1, int64(before)+r.handover.Again+1)))
+	}
 	l.drawLayer(r, "old", Rect{at.X, at.Y, kept*pitch - boxGap, at.H}, from, from+protocol.Offset(kept), pitch, captions)
 	l.Text("gap "+r.id, frame.FormCentered, frame.LookFaint, at.X+kept*pitch+(pitch-boxGap)/2, at.middle(), gapWidth, "…")
 	at.X, at.W = at.X+(kept+1)*pitch, at.W-(kept+1)*pitch
@@ -129,7 +132,7 @@ func (l *layout) drawLayer(r *row, name string, at Rect, first, end protocol.Off
 
 // captionOf explains the place where a new reader began.
 func (l *layout) captionOf(h *rebalance.Handover) string {
-	if h.Again > 0 && !l.Narrow() {
+	if !l.Narrow() {
 		return texts.Say("↑ the last commit: {0} started here", h.To.Name)
 	}
 	return texts.Say("↑ {0} started here", h.To.Name)

@@ -146,7 +146,7 @@ func (r *Record) describeChange(s *Step, who, parts string) (title, detail strin
 	case s.State == Slow:
 		return sentences(texts.Say("{0} did not poll in time, and left the group.", who), unread), texts.Say("Its heartbeat thread left for it, because max.poll.interval.ms had passed.")
 	}
-	return sentences(texts.Say("{0} left the group.", who), unread), sentences(s.commitText(), texts.Say("The other members did not know that yet."))
+	return sentences(texts.Say("{0} left the group.", who), unread), sentences(s.commitText(), texts.Say("The other members did not know yet that it had left."))
 }
 
 func (r *Record) describeJoin(s *Step, who, parts string) (title, detail string) {
@@ -188,7 +188,7 @@ func (h *History) describePlan(r *Record, m *Moment) (title, detail string) {
 	}
 	switch who, _ := h.actors(m); {
 	case title != "":
-		return title, sentences(parts, detail)
+		return title, sentences(texts.Say("The group leader computes the plan, and not the coordinator."), parts, detail)
 	case parts == "":
 		return texts.Say("{0} asked for the plan.", who), texts.Say("The group leader computes the plan, and not the coordinator.")
 	case m.Steps[0].Kind == StepAssigned && r.Protocol == Incremental:

@@ -22,7 +22,6 @@ function about(
   const events: DrawerEvents = {
     commands: new Commands(async () => []),
     guest: false,
-    group: "billing",
     selected: c1,
     pick: none,
     run: (line) => ran.push(line),
