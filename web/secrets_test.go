@@ -53,38 +53,39 @@ const hiddenTopic = "Aq3Hazel"
 // requestsByRoute maps each route pattern to the requests that TestSecrets sends to it. The test fails for a route
 // that is missing here, so that every new route is checked for leaks.
 var requestsByRoute = map[string][]string{
-	`static.Prefix`:                      nil, // static files are the same for all users
-	`"GET "+path`:                        nil, // static files, too; requestAllRoutes requests a figure
-	`api.Prefix`:                         nil, // the API routes are listed next
-	`"/api/rooms/{code}"`:                {"GET /api/rooms/cluster"},
-	`"/api/rooms/{code}/topics"`:         {"GET /api/rooms/cluster/topics"},
-	`"GET /api/rooms/{code}/run"`:        {"GET /api/rooms/cluster/run"},
-	`"/api/rooms/{code}/script"`:         {"POST /api/rooms/cluster/script"},
-	`"GET /healthz"`:                     {"GET /healthz"},
-	`"GET /metrics"`:                     {"GET /metrics"},
-	`"GET /room/{code}/socket"`:          nil, // tested by sendAllPackets
-	`"POST /room/{code}/socket"`:         {"POST /room/cluster/socket"},
-	`"GET /{$}"`:                         {"GET /"},
-	`"GET /room/{code}"`:                 {"GET /room/cluster"},
-	`"GET /room/{code}/seat"`:            {"GET /room/cluster/seat"},
-	`"GET /room/{$}"`:                    {"GET /room/"},
-	`"GET /room"`:                        {"GET /room"},
-	`"GET "+presentPath`:                 {"GET /present"},
-	`"POST "+presentPath`:                {"POST /present"},
-	`"GET "+page.LearnPath`:              {"GET /learn"},
-	`"GET "+page.LearnPath+"/{name}"`:    {"GET /learn/cluster"},
-	`"GET /about"`:                       {"GET /about"},
-	`"GET "+page.ScriptPath`:             {"GET /script"},
-	`"GET "+page.ManualPath`:             {"GET /docs"},
-	`"GET "+page.ManualPath+"/"+name`:    {"GET /docs/your-cluster"},
-	`"GET /testing"`:                     {"GET /testing"},
-	`"GET /differences"`:                 {"GET /differences"},
-	`"GET "+page.EditorPath`:             {"GET " + page.EditorPath},
-	`"GET "+page.ArticlePath`:            {"GET " + page.ArticlePath},
-	`"GET "+page.ErrorsPath`:             {"GET " + page.ErrorsPath},
-	`"GET "+page.ErrorsPath+"/{name}"`:   {"GET " + page.ErrorsPath + "/" + secretTopic, "GET " + page.ErrorsPath + "/NON_EMPTY_GROUP"},
-	`"/"`:                                {"GET /cluster", "DELETE /room/cluster"},
-	`"/api/rooms/{code}/groups/{group}"`: {"GET /api/rooms/cluster/groups/" + secretGroup},
+	`static.Prefix`:                                 nil, // static files are the same for all users
+	`"GET "+path`:                                   nil, // static files, too; requestAllRoutes requests a figure
+	`api.Prefix`:                                    nil, // the API routes are listed next
+	`"/api/rooms/{code}"`:                           {"GET /api/rooms/cluster"},
+	`"/api/rooms/{code}/topics"`:                    {"GET /api/rooms/cluster/topics"},
+	`"GET /api/rooms/{code}/run"`:                   {"GET /api/rooms/cluster/run"},
+	`"/api/rooms/{code}/script"`:                    {"POST /api/rooms/cluster/script"},
+	`"GET /healthz"`:                                {"GET /healthz"},
+	`"GET /metrics"`:                                {"GET /metrics"},
+	`"GET /room/{code}/socket"`:                     nil, // tested by sendAllPackets
+	`"POST /room/{code}/socket"`:                    {"POST /room/cluster/socket"},
+	`"GET /{$}"`:                                    {"GET /"},
+	`"GET /room/{code}"`:                            {"GET /room/cluster"},
+	`"GET /room/{code}/seat"`:                       {"GET /room/cluster/seat"},
+	`"GET /room/{$}"`:                               {"GET /room/"},
+	`"GET /room"`:                                   {"GET /room"},
+	`"GET "+presentPath`:                            {"GET /present"},
+	`"POST "+presentPath`:                           {"POST /present"},
+	`"GET "+page.LearnPath`:                         {"GET /learn"},
+	`"GET "+page.LearnPath+"/{name}"`:               {"GET /learn/cluster"},
+	`"GET /about"`:                                  {"GET /about"},
+	`"GET "+page.ScriptPath`:                        {"GET /script"},
+	`"GET "+page.ManualPath`:                        {"GET /docs"},
+	`"GET "+page.ManualPath+"/"+name`:               {"GET /docs/your-cluster"},
+	`"GET /testing"`:                                {"GET /testing"},
+	`"GET /differences"`:                            {"GET /differences"},
+	`"GET "+page.EditorPath`:                        {"GET " + page.EditorPath},
+	`"GET "+page.ArticlePath`:                       {"GET " + page.ArticlePath},
+	`"GET "+page.ErrorsPath`:                        {"GET " + page.ErrorsPath},
+	`"GET "+page.ErrorsPath+"/{name}"`:              {"GET " + page.ErrorsPath + "/" + secretTopic, "GET " + page.ErrorsPath + "/NON_EMPTY_GROUP"},
+	`"/"`:                                           {"GET /cluster", "DELETE /room/cluster"},
+	`"/api/rooms/{code}/groups/{group}"`:            {"GET /api/rooms/cluster/groups/" + secretGroup},
+	`"/api/rooms/{code}/groups/{group}/rebalances"`: {"GET /api/rooms/cluster/groups/" + secretGroup + "/rebalances"},
 }
 
 // findInSource returns the first capture group of every match of pattern in a source file.
