@@ -58,7 +58,7 @@ export class PartitaGroup extends LightElement implements ActionHost {
   private working = false;
   private painter: Painter | null = null;
   private samples = new Map<number, SVGElement>();
-  private resizes = new ResizeObserver(() => this.request());
+  private resizes = new ResizeObserver(() => requestAnimationFrame(() => this.isConnected && this.request()));
 
   override connectedCallback(): void {
     super.connectedCallback();
