@@ -6,6 +6,7 @@ import java.util.Map;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.RangeAssignor;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /**
@@ -32,10 +33,19 @@ class Rebalances {
             start();
         }
 
+        /** Waits until the position is validated. A consumer that closes before that commits nothing. */
+        boolean hasPosition(TopicPartition p) {
+            try {
+                return consumer.position(p) >= 0;
+            } catch (IllegalStateException revokedMeanwhile) {
+                return false;
+            }
+        }
+
         public void run() {
             while (!closing) {
                 consumer.poll(Duration.ofMillis(100));
-                reads = (int) consumer.assignment().stream().filter(p -> consumer.currentLag(p).isPresent()).count();
+                reads = (int) consumer.assignment().stream().filter(this::hasPosition).count();
                 synchronized (Rebalances.class) {
                     Rebalances.class.notifyAll();
                 }
