@@ -93,6 +93,7 @@ func TestCloseATab(t *testing.T) {
 	var link string
 	room.eval(&link, `copied`)
 	room.close()
+	s.stop()
 	s.restart()
 	later := v.open(link[len(s.url):])
 	later.until("the link shows the same replay", receiptIs("^"+name+" left the group"))
