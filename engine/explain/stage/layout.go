@@ -132,8 +132,16 @@ func (l *layout) layoutReplay(step int) {
 
 // drawScene draws the partitions and the consumers, and returns the height that they use.
 func (l *layout) drawScene(s *scene, area Rect) (height int32) {
+	height = l.drawPartitions(s, area)
+	if i := slices.IndexFunc(l.Legend, func(mark frame.Shape) bool { return mark.Look == frame.LookTwice }); i >= 0 && s.hasClient() {
+		l.Legend[i].Text = texts.Say("fetched twice") // a broker cannot see what a real client has processed
+	}
+	return height
+}
+
+func (l *layout) drawPartitions(s *scene, area Rect) (height int32) {
 	l.Topic, l.Caption = s.topics, texts.Say("Each box is a record with its offset. Its colour shows who processed it.")
-	if slices.ContainsFunc(s.windows, func(w window) bool { return w.reader.Kind == rebalance.Client }) {
+	if s.hasClient() {
 		l.Caption = texts.Say("Each box is a record. Its colour shows who processed it or, for a real client, who fetched it.")
 	}
 	if l.ReadOnly {

@@ -21,6 +21,10 @@ func (s *scene) hasRecords() bool {
 	return slices.ContainsFunc(s.rows, func(r row) bool { return r.end > 0 })
 }
 
+func (s *scene) hasClient() bool {
+	return slices.ContainsFunc(s.windows, func(w window) bool { return w.reader.Kind == rebalance.Client })
+}
+
 // row is one partition.
 type row struct {
 	id, label      string
