@@ -13,7 +13,7 @@ import (
 // TestEngineBudgets checks that the WebAssembly files of the packed site stay within their size budgets. It
 // measures the brotli-compressed bytes that a browser downloads.
 //
-// The design aims at 1,800 kB for the engine, and allows 2,100 kB. The engine is about 12 kB above that since it lays
+// The design aims at 1,800 kB for the engine, and allows 2,100 kB. The engine is about 10 kB above that since it lays
 // out the Group view and compares the protocols. The budget here stays close to today's size, so that growth is noticed.
 func TestEngineBudgets(t *testing.T) {
 	files, err := manifest.Read(os.DirFS(filepath.Join("..", "..", "static", "dist")))
