@@ -138,6 +138,7 @@ func TestTerminalsEnd(t *testing.T) {
 	for _, c := range []struct{ lines, want string }{
 		{`Y='docker "exec" k bash -c "$Y"'` + "\n" + `docker exec k bash -c "$Y"`, "at most 2000 commands"},
 		{"docker exec k bash -c 'kafka-topics --list' | wc -l", "1"},
+		{"link latency=400ms\nsend t hello\nterminal 1 " + consumer + "\nadvance 4s\nshow terminal 1", "hello"}, // it runs beside the brokers
 		{strings.Repeat("fails terminal 1 ", 3) + "show topics", "terminal needs a number"},
 		{"terminal 1 kafka-console-producer --topic t\nadvance 5s\nstep", "Nothing more will happen."},
 		{"terminal 1 kafka-console-producer --topic t\nterminal 1 $ 5 for tea\nshow terminal 1", ">$ 5 for tea"},

@@ -168,10 +168,6 @@ func (w *World) AddConsumer(cfg client.ConsumerConfig, settings string) (*Consum
 	return w.addConsumer(cfg, settings, false)
 }
 
-// localMs is the one-way latency of a console consumer, which runs beside the brokers. Scripts choose a longer latency
-// so that flights can be seen, and a join would then take many seconds.
-const localMs = 10
-
 // addConsumer starts a consumer. A local consumer logs in as Admin, and has a short latency.
 func (w *World) addConsumer(cfg client.ConsumerConfig, settings string, isLocal bool) (*Consumer, error) {
 	if old := w.Consumer(cfg.ClientID); old != nil {
@@ -191,7 +187,7 @@ func (w *World) addConsumer(cfg client.ConsumerConfig, settings string, isLocal 
 	c.record = &ledger.Consumer{Name: c.Name, Group: c.Group, Config: &c.cfg, Process: c}
 	c.record.WantsOnlyNew = strings.HasPrefix(c.Group, ConsoleGroup)
 	if w.Ledger.AddConsumer(c.record); isLocal {
-		c.network.user, c.network.latency = Admin, min(w.latency, localMs)
+		c.network.user, c.network.local = Admin, true
 	}
 	w.consumers = append(w.consumers, c)
 	c.start()

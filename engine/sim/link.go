@@ -36,7 +36,7 @@ type link struct {
 }
 
 func (w *World) newLink(m machine, c *network) *link {
-	c.latency = w.latency
+	c.setLatency(w.latency)
 	m.SetClock(w.date.Plus(c.skew))
 	l := &link{world: w, session: protocol.SimulatedSessions + protocol.Session(len(w.links)), machine: m, network: c, open: true}
 	w.links = append(w.links, l)

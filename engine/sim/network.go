@@ -27,6 +27,7 @@ const (
 // of the client's process.
 type network struct {
 	latency protocol.Time
+	local   bool          // the client runs beside the brokers
 	skew    protocol.Time // the client's wall clock minus the world's
 	user    string        // the client's principal; empty if not set
 	faults  [2]Faults     // per direction, the faults that each new route to a broker starts with
@@ -53,10 +54,20 @@ func (w *World) newNetwork() *network {
 	return c
 }
 
+// localMs is the longest one-way latency of a local client, such as a console consumer. Scripts choose a longer latency
+// so that flights can be seen, and a join would then take many seconds.
+const localMs = 10
+
+func (c *network) setLatency(latency protocol.Time) {
+	if c.latency = latency; c.local {
+		c.latency = min(latency, localMs)
+	}
+}
+
 // copyHost gives a new network the identity and the faults of another network. The two networks stay separate,
 // because the old process may still send while the new process runs.
 func (c *network) copyHost(o *network) {
-	c.skew, c.user, c.faults, c.cut, c.since = o.skew, o.user, o.faults, o.cut, o.since
+	c.skew, c.user, c.local, c.faults, c.cut, c.since = o.skew, o.user, o.local, o.faults, o.cut, o.since
 	for _, y := range o.routes {
 		c.routes = append(c.routes, route{broker: y.broker, cut: y.cut, faults: y.faults})
 	}

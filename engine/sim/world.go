@@ -230,12 +230,12 @@ func (w *World) Engine() *cluster.Engine { return w.engine }
 // Latency returns the one-way latency of new links, in milliseconds.
 func (w *World) Latency() int64 { return int64(w.latency) }
 
-// SetLatency changes the one-way latency of every simulated client.
+// SetLatency changes the one-way latency of every simulated client. That of a console consumer stays short.
 func (w *World) SetLatency(ms int64) {
 	w.latency = protocol.Time(ms)
 	for _, l := range w.links {
 		if l != nil {
-			l.network.latency = w.latency
+			l.network.setLatency(w.latency)
 		}
 	}
 }
