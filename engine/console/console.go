@@ -43,7 +43,8 @@ func (*Console) Why(r *script.Runner, words []string) {
 
 // RunShellLine implements script.Console.
 func (c *Console) RunShellLine(r *script.Runner, line string) (cmdline.Sequel, error) {
-	if words := strings.Fields(shell.WithoutPrompt(line)); isSetup(line) && !strings.Contains(line, " exec ") && !strings.Contains(line, "&& ") {
+	words, prefix := cutContainer(strings.Fields(shell.WithoutPrompt(line)))
+	if isSetup(line) && prefix == "" && !strings.Contains(line, " exec ") && !strings.Contains(line, "&& ") {
 		r.Print(setupAnswer(words)) // such a line can have any syntax
 		return cmdline.Sequel{}, nil
 	}
@@ -68,8 +69,8 @@ func (c *Console) RunShellLine(r *script.Runner, line string) (cmdline.Sequel, e
 // runCommand runs a simple command that the shell does not implement: a Kafka tool or a script command. It reports
 // whether the world keeps the command in a terminal.
 func (c *Console) runCommand(r *script.Runner, command *shell.Command) (kept bool) {
-	words, inContainer := cutExec(command.Args)
-	switch {
+	words, prefix := cutContainer(command.Args)
+	switch inContainer := prefix != ""; {
 	case inContainer && isShell(words) && len(words) == 3 && words[1] == "-c":
 		r.Check(command.RunLine(words[2]))
 		return false

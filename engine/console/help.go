@@ -40,7 +40,7 @@ func Reference() []script.Section {
 // ExplainShellLine implements script.Console.
 func (*Console) ExplainShellLine(line string) (e script.Explanation) {
 	plain, _ := maskQuoted(line, true)
-	if words, inContainer := cutExec(strings.Fields(shell.WithoutPrompt(plain))); inContainer {
+	if words, prefix := cutContainer(strings.Fields(shell.WithoutPrompt(plain))); prefix != "" {
 		plain = strings.Join(words, " ")
 	} else if isSetup(line) {
 		return script.Explanation{Text: setupAnswer(words)}

@@ -26,8 +26,8 @@ func runTool(r *script.Runner, c *shell.Command, terminal int) (kept bool) {
 	if terminal > 0 {
 		c.Tee = func(line string) { printed = append(printed, line) }
 	}
-	if inner, ok := cutExec(c.Args); ok {
-		c.Warn(texts.Say("Note: no container is needed here. The command runs without {0}.", c.Args[0]+" exec"))
+	if inner, prefix := cutContainer(c.Args); prefix != "" {
+		c.Warn(texts.Say("Note: no container is needed here. The command runs without {0}.", prefix))
 		c.Args = inner
 	}
 	console := tools.Console{Cluster: world, Model: world, MaxOutput: r.MaxOutput,

@@ -54,22 +54,34 @@ func setupAnswer(args []string) string {
 // valueOptions lists the options of "docker exec" and "kubectl exec" that take a value.
 const valueOptions = " -e --env -u --user -w --workdir -n --namespace -c --container "
 
-// cutExec returns the command that "docker exec" or "kubectl exec" would run in a container. The result ok is false
-// for other commands.
-func cutExec(args []string) (command []string, ok bool) {
-	at := slices.Index(args, "exec")
-	if at < 1 || at > 5 || !strings.Contains(" docker docker-compose kubectl podman sudo ", " "+args[0]+" ") {
-		return args, false
+// cutContainer returns the command that "docker exec" or "kubectl exec" would run in a container, or the Kafka tool
+// that "docker run" would. The prefix is such a name. For other commands it is empty.
+func cutContainer(all []string) (command []string, prefix string) {
+	args := all
+	if len(args) > 0 && args[0] == "sudo" {
+		args = args[1:]
+	}
+	at := slices.IndexFunc(args, func(word string) bool { return word == "exec" || word == "run" })
+	if at < 1 || at > 5 || !strings.Contains(" docker docker-compose kubectl podman ", " "+args[0]+" ") {
+		return all, ""
+	}
+	if prefix = args[0] + " " + args[at]; args[at] == "run" {
+		for at += 2; at < len(args); at++ {
+			if before := args[at-1]; tools.IsLine(args[at]) && (before == "--" || !strings.HasPrefix(before, "-")) { // not an option's value
+				return args[at:], prefix
+			}
+		}
+		return all, ""
 	}
 	if end := slices.Index(args, "--"); end > at {
-		return args[end+1:], true
+		return args[end+1:], prefix
 	}
 	for at++; at < len(args) && strings.HasPrefix(args[at], "-"); at++ {
 		if strings.Contains(valueOptions, " "+args[at]+" ") {
 			at++
 		}
 	}
-	return args[min(at+1, len(args)):], true // behind the container's name
+	return args[min(at+1, len(args)):], prefix // behind the container's name
 }
 
 // isShell reports whether a command starts a shell, as "docker exec -it kafka bash" does.

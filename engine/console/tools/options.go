@@ -115,6 +115,9 @@ func (o *options) changesCluster() bool {
 func (o *options) parse(r *runner, words []string) {
 	for i := 0; i < len(words) && r.err == nil; i++ {
 		w := words[i]
+		if name, ok := strings.CutPrefix(w, "-"); ok && o.tool.flags != "" && o.tool.Kind(name) != Unknown {
+			w = "-" + w // Kafka's option parser also takes a long option with one dash
+		}
 		if o.tool.flags == "" || !strings.HasPrefix(w, "--") {
 			if o.verbs = append(o.verbs, w); o.tool.flags != "" && (!o.tool.verbs || len(o.verbs) > 1) {
 				r.fail(texts.Say("{0} does not expect {1}. Options begin with two dashes. Use: {2}", o.tool.Name, texts.Excerpt(w), o.tool.Name+" --help"))
