@@ -75,7 +75,7 @@ func figureFiles(ctx context.Context) map[string]content {
 // tabPages returns the live room that the tabs of one browser share, and its seat, by their file names.
 func tabPages(l i18n.Lang, asFigure bool) (pages map[string]component, err error) {
 	err = host.LiveOpening(page.MaxCells, func(f *frame.Frame) {
-		room, seat := page.Room(l, host.MainCode, f), page.Seat(l, host.MainCode, host.TabsGroup, []string{host.TabsTopic}, f)
+		room, seat := page.Room(l, host.MainCode, f), page.Seat(l, host.MainCode, host.TabsGroup, host.TabsTopic, f)
 		room.ShareRoom()
 		seat.ShareRoom()
 		if pages = map[string]component{"room": page.RoomPage(room), "seat": page.SeatPage(seat)}; asFigure {

@@ -196,7 +196,7 @@ func (s *Server) present(w http.ResponseWriter, r *http.Request) {
 	case s.presenters.redeemSecret(r.PostFormValue("key")):
 		s.setCookie(w, presentCookie, s.presenters.pass)
 		s.setCookie(w, nameCookie, url.QueryEscape(host.PlainName(r.PostFormValue("name"))))
-		http.Redirect(w, r, s.reach.base+mainRoom, http.StatusSeeOther)
+		http.Redirect(w, r, s.reach.base+s.liveRoom(), http.StatusSeeOther)
 	default:
 		s.rooms.Door().Warn("a wrong presenters' key", r.RemoteAddr, "it is neither the key nor the secret of a link")
 		s.rooms.Door().CountRefusal("presenters' keys")

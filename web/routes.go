@@ -21,7 +21,7 @@ import (
 	"partita/web/live/api"
 	"partita/web/live/host"
 	"partita/web/live/metrics"
-	"partita/web/monitor/poller"
+	"partita/web/realkafka"
 	"partita/web/site/docs"
 	"partita/web/site/i18n"
 	"partita/web/site/page"
@@ -33,14 +33,15 @@ func (s *Server) Handler() http.Handler {
 	mux.Handle(static.Prefix, allowAnyOrigin(static.Handler()))
 	s.handleEmbeds(mux)
 	mux.HandleFunc("GET /healthz", s.health)
-	s.addAPIRoutes(mux)
+	mux.Handle(api.Prefix, api.Handler(s.rooms, s.visitor))
+	mux.Handle("GET /metrics", s.forPresenters(metrics.Handler(s.rooms)))
 	mux.Handle("GET /room/{code}/socket", s.sockets)
 	mux.HandleFunc("POST /room/{code}/socket", s.sockets.Goodbye)
 	mux.HandleFunc("GET /{$}", s.playground)
 	mux.HandleFunc("GET /room/{code}", s.room)
 	mux.HandleFunc("GET /room/{code}/seat", s.seat)
-	mux.Handle("GET /room/{$}", http.RedirectHandler(s.reach.base+mainRoom, http.StatusSeeOther))
-	mux.Handle("GET /room", http.RedirectHandler(s.reach.base+mainRoom, http.StatusSeeOther))
+	mux.Handle("GET /room/{$}", http.RedirectHandler(s.reach.base+s.liveRoom(), http.StatusSeeOther))
+	mux.Handle("GET /room", http.RedirectHandler(s.reach.base+s.liveRoom(), http.StatusSeeOther))
 	mux.HandleFunc("GET "+presentPath, s.presentPage)
 	mux.HandleFunc("POST "+presentPath, s.present)
 	mux.HandleFunc("GET "+page.LearnPath, s.learn)
@@ -77,32 +78,19 @@ func (s *Server) roomQueue(r *http.Request) *limit.Queue {
 	return nil
 }
 
-// addAPIRoutes adds the routes for programs: the JSON API and the metrics.
-func (s *Server) addAPIRoutes(mux *http.ServeMux) {
-	var real *api.Real
-	var watched func() metrics.Cluster
-	if s.cluster != nil {
-		real = &api.Real{Code: poller.Code, Look: func(r *http.Request) (api.Seen, error) {
-			if err := s.cluster.CheckAccess(s.visitor(r).Standing, false); err != nil {
-				return api.Seen{}, err
-			}
-			status := s.cluster.Status(r.Context())
-			return api.Seen{Report: status.Report, Lags: status.Lags, At: status.At, Hour: s.cluster.Hour().Plain()}, nil
-		}}
-		watched = func() metrics.Cluster {
-			status := s.cluster.Status(context.Background())
-			return metrics.Cluster{Room: poller.Code, Report: status.Report, Lags: status.Lags}
-		}
-	}
-	mux.Handle(api.Prefix, api.Handler(s.rooms, s.visitor, real))
-	mux.Handle("GET /metrics", s.forPresenters(metrics.Handler(s.rooms, watched)))
-}
-
 // reservedPaths lists the first path segments of the server's routes.
 var reservedPaths = []string{"static", "api", "healthz", "metrics", "room", "learn", "about", "differences", "script", "docs", "testing", "article", "errors", "present", "embed", "embed.html", "embed.js", "embed.d.ts", "embed-engine.js", "figures"}
 
 // mainRoom is the path of the main room, which is always open.
 const mainRoom = "/room/" + host.MainCode
+
+// liveRoom returns the path of the room to which the link "Live room" leads.
+func (s *Server) liveRoom() string {
+	if s.cluster != nil {
+		return "/room/" + realkafka.Code
+	}
+	return mainRoom
+}
 
 // component is a page that can render itself as HTML.
 type component interface {
@@ -113,7 +101,8 @@ type component interface {
 // instead of half a page.
 func (s *Server) render(w http.ResponseWriter, r *http.Request, status int, c component) {
 	var text bytes.Buffer
-	if err := c.Render(page.WithBasePath(r.Context(), s.reach.base), &text); err != nil {
+	ctx := page.WithLiveRoom(page.WithBasePath(r.Context(), s.reach.base), s.liveRoom())
+	if err := c.Render(ctx, &text); err != nil {
 		s.log.Error("a page could not be made", "path", r.URL.Path, "error", err)
 		http.Error(w, "This page could not be rendered. The server's log says why.", http.StatusInternalServerError)
 		return
@@ -241,9 +230,7 @@ func (s *Server) room(w http.ResponseWriter, r *http.Request) {
 		view := page.Room(i18n.Of(r), code, f)
 		view.Others = s.lanURLFor(r)
 		if s.isRealCluster(code) {
-			if group, _ := s.cluster.Seats(); group == "" {
-				view.WithoutSeats()
-			}
+			view.Cluster = s.cluster.ClusterName(s.visitor(r).Standing)
 		}
 		return page.RoomPage(view)
 	})
@@ -256,18 +243,18 @@ func (s *Server) seat(w http.ResponseWriter, r *http.Request) {
 		name = h.Suggest()
 	}
 	s.serveRoomPage(w, r, "/seat", func(code string, f *frame.Frame) component {
-		group, topics := host.TabsGroup, []string{host.TabsTopic}
+		group, topic := host.TabsGroup, host.TabsTopic
 		if s.isRealCluster(code) {
-			group, topics = s.cluster.Seats()
+			group, topic = s.cluster.Group(), s.cluster.Topic()
 		}
-		view := page.Seat(i18n.Of(r), code, group, topics, f)
+		view := page.Seat(i18n.Of(r), code, group, topic, f)
 		view.Name = name
 		return page.SeatPage(view)
 	})
 }
 
 // isRealCluster reports whether the room with this code shows a real cluster.
-func (s *Server) isRealCluster(code string) bool { return s.cluster != nil && code == poller.Code }
+func (s *Server) isRealCluster(code string) bool { return s.cluster != nil && code == realkafka.Code }
 
 // serveRoomPage serves a page of the requested room. The callback make builds the page from the room's current
 // frame. The room is not created here: that happens when the page opens its WebSocket. A room code with upper-case
@@ -284,9 +271,7 @@ func (s *Server) serveRoomPage(w http.ResponseWriter, r *http.Request, under str
 	switch {
 	case err != nil:
 	case s.isRealCluster(code):
-		if err = s.cluster.CheckAccess(who.Standing, under != ""); err == nil {
-			s.cluster.Picture(page.MaxCells, func(f *frame.Frame) { drawn = make(code, f) })
-		}
+		s.cluster.Picture(page.MaxCells, func(f *frame.Frame) { drawn = make(code, f) })
 	default:
 		err = s.rooms.Picture(&who, code, page.MaxCells, func(f *frame.Frame) { drawn = make(code, f) })
 	}
@@ -297,10 +282,6 @@ func (s *Server) serveRoomPage(w http.ResponseWriter, r *http.Request, under str
 		s.render(w, r, http.StatusOK, drawn)
 	case errors.Is(err, host.ErrCode):
 		s.render(w, r, http.StatusNotFound, page.ErrorPage(page.Error(l, l.Text("A room cannot have that name"), explainRoomError(l, err), main)))
-	case errors.Is(err, poller.ErrPresenters):
-		s.render(w, r, http.StatusForbidden, page.ErrorPage(page.Error(l, l.Text("This room shows a real cluster"), l.Text("Only presenters may look at it."), page.Way{URL: presentPath, Text: l.Text("Be a presenter")}, main)))
-	case errors.Is(err, poller.ErrNoSeats):
-		s.render(w, r, http.StatusForbidden, page.ErrorPage(page.Error(l, l.Text("This room has no seats"), l.Text("The groups of this room are real. The server's operator can name a group for seats, with --seats."), main)))
 	case errors.Is(err, limit.ErrTooMany):
 		s.render(w, r, http.StatusServiceUnavailable, page.ErrorPage(page.Error(l, l.Text("This server has no room left"), explainRoomError(l, err), main)))
 	default:
@@ -343,7 +324,7 @@ func (s *Server) serveNotFound(w http.ResponseWriter, r *http.Request, mux *http
 		return
 	}
 	s.render(w, r, http.StatusNotFound, page.ErrorPage(page.Error(l, l.Text("This page does not exist"),
-		l.Text("The address may have been cut off or mistyped."), page.Way{URL: mainRoom, Text: l.Text("To the live room")})))
+		l.Text("The address may have been cut off or mistyped."), page.Way{URL: s.liveRoom(), Text: l.Text("To the live room")})))
 }
 
 // recoverPanics wraps next so that a panic results in an error page and a log entry.

@@ -20,7 +20,7 @@ import (
 	"partita/engine/kafka/protocol"
 	"partita/web/live/host"
 	"partita/web/live/socket"
-	"partita/web/monitor/poller"
+	"partita/web/realkafka"
 )
 
 // shutdownTimeout is how long Close waits for connections to end.
@@ -40,7 +40,7 @@ type Config struct {
 	Limits   *host.Limits           // nil means host.Usual
 	Bare     bool                   // see host.Config.Bare
 
-	Cluster *poller.Room // room that shows a real cluster, or nil; Close stops it
+	Cluster *realkafka.Room // the rebalance demo on a real cluster, or nil; Close stops it
 
 	Lessons fs.FS // folder of own lessons (engine/course/lesson), which come before the built-in lessons; may be nil
 
@@ -60,7 +60,7 @@ type Server struct {
 	presenters *presenters
 	rooms      *host.Rooms
 	sockets    *socket.Sockets
-	cluster    *poller.Room // room that shows a real cluster, or nil
+	cluster    *realkafka.Room // the rebalance demo on a real cluster, or nil
 	lessons    lessons
 	http       *http.Server
 	listener   net.Listener
@@ -90,7 +90,7 @@ func New(config Config) (*Server, error) {
 	}
 	s.sockets = socket.New(s.rooms, s.reach.origin, s.visitor)
 	if s.cluster = config.Cluster; s.cluster != nil {
-		s.sockets.Add(poller.Code, s.cluster)
+		s.sockets.Add(realkafka.Code, s.cluster)
 	}
 	s.http = s.rooms.Door().NewHTTPServer(s.Handler())
 	s.http.TLSConfig = config.TLS
@@ -167,17 +167,6 @@ func (s *Server) addressFor(r *http.Request) string {
 
 // Rooms returns the live rooms, so that other listeners can connect their clients to them.
 func (s *Server) Rooms() *host.Rooms { return s.rooms }
-
-// WatchedCluster reports, in its last result, whether the server shows a real cluster. The result group is the
-// consumer group that browser tabs may join, or "" if they cannot join any. The result trouble says why the
-// cluster does not respond, or is "" if it responds.
-func (s *Server) WatchedCluster() (group, trouble string, watches bool) {
-	if s.cluster == nil {
-		return "", "", false
-	}
-	group, _ = s.cluster.Seats()
-	return group, s.cluster.Trouble(), true
-}
 
 // Serve handles requests until ctx is done, then shuts down gracefully.
 func (s *Server) Serve(ctx context.Context) error {

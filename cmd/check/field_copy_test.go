@@ -16,7 +16,6 @@ import (
 var translators = []struct {
 	pkg, files string
 	left       map[string]string
-	user       string // if set, only the fields that this package uses must be copied
 }{
 	{"web/broker", "*.go", map[string]string{
 		"the parts of the reply stand in the order of the request": "FetchedPart.Topic FetchedPart.Partition",
@@ -24,8 +23,8 @@ var translators = []struct {
 			DescribedConfig.Broker DescribedConfig.Kafka DescribedConfig.Min DescribedConfig.Max DescribedConfig.Words DescribedConfig.Fixed`,
 		"no Kafka client is allowed to ask for it":      "AlterBrokerConfig.Static Authenticate.Super",
 		"each partition of a request becomes a command": "ListOffsets.Parts OffsetForLeaderEpoch.Parts",
-	}, ""},
-	{"web/monitor/client", "seat*.go", map[string]string{
+	}},
+	{"web/realkafka", "seat*.go", map[string]string{
 		"the seat's connection decides it": "JoinGroup.ClientID JoinGroup.Host JoinGroup.Version ConsumerGroupHeartbeat.ClientID ConsumerGroupHeartbeat.Host OffsetCommit.Version",
 		"the server writes it, not the guest": `JoinGroup.ProtocolType SyncGroup.Instance SyncGroup.ProtocolType SyncGroup.Protocol SyncGroup.Assignments
 			Heartbeat.Instance LeavingMember.Instance LeavingMember.Reason ConsumerGroupHeartbeat.Rack ConsumerGroupHeartbeat.Matching
@@ -33,15 +32,11 @@ var translators = []struct {
 		"a guest does not get this text":                  "FetchedOffset.Metadata BrokerMetadata.Rack JoinMember.Instance LeftMember.Instance",
 		"a seat reads from partition leaders only":        "FetchedPart.Preferred",
 		"the code of the reply covers the only member":    "LeftMember.Code",
-		"a seat only consumes, and only in its own group": "Metadata.Create ListOffsets.As",
-		"Kafka's Metadata has no such field":              "PartitionMetadata.ELR PartitionMetadata.LastELR",
+		"a seat only consumes, and only in its own group": "Metadata.Create ListOffsets.As TopicMetadata.Internal",
+		"Kafka's Metadata has no such field":              "PartitionMetadata.ELR PartitionMetadata.LastELR PartitionMetadata.UnknownELR",
 		"a seat names its partitions in Parts": `ListOffsets.Topic ListOffsets.Partition ListOffsets.CheckEpoch ListOffsets.LeaderEpoch
 			OffsetForLeaderEpoch.Topic OffsetForLeaderEpoch.Partition OffsetForLeaderEpoch.Epoch OffsetForLeaderEpoch.CheckEpoch OffsetForLeaderEpoch.Current`,
-	}, ""},
-	{"web/monitor/client", "tools*.go describe*.go", map[string]string{
-		"the code becomes the code of the whole reply": "DescribedGroup.Code ConsumerGroupDescription.Code StreamsGroupDescription.Code DescribedTransaction.Code",
-		"tools always set it":                          "OffsetFetch.All InitProducerID.Transactional",
-	}, "engine/console/tools"},
+	}},
 }
 
 // TestEveryFieldIsCopied checks that a translator package that uses a protocol struct refers to all of its fields.
@@ -50,7 +45,6 @@ func TestEveryFieldIsCopied(t *testing.T) {
 	for _, translator := range translators {
 		named, files := sources(t, "./"+translator.pkg)[0].protocolNames(translator.files)
 		left := strings.Fields(strings.Join(slices.Collect(maps.Values(translator.left)), " "))
-		needed := neededFields(t, translator.user)
 		for of, file := range files {
 			if i := slices.Index(left, of.Name()); i >= 0 {
 				left = slices.Delete(left, i, i+1)
@@ -63,9 +57,6 @@ func TestEveryFieldIsCopied(t *testing.T) {
 					continue
 				}
 				name := of.Name() + "." + field.Name()
-				if needed != nil && !needed[name] {
-					continue
-				}
 				if i := slices.Index(left, name); i >= 0 {
 					left = slices.Delete(left, i, i+1)
 				} else {
@@ -77,21 +68,6 @@ func TestEveryFieldIsCopied(t *testing.T) {
 			t.Errorf("%s copies %s now, or the field is gone. Remove it from cmd/check/field_copy_test.go", translator.pkg, name)
 		}
 	}
-}
-
-// neededFields returns the protocol fields that a package uses, as Struct.Field. It returns nil if pkg is empty.
-func neededFields(t *testing.T, pkg string) map[string]bool {
-	if pkg == "" {
-		return nil
-	}
-	needed := map[string]bool{}
-	named, structs := sources(t, "./"+pkg)[0].protocolNames("*.go")
-	for of := range structs {
-		for field := range of.Type().Underlying().(*types.Struct).Fields() {
-			needed[of.Name()+"."+field.Name()] = named[field]
-		}
-	}
-	return needed
 }
 
 // protocolNames scans the files that match one of the patterns, and returns the protocol fields that they use. The second

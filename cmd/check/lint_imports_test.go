@@ -19,7 +19,7 @@ var layers = []string{
 	"engine/base", "engine/kafka", "engine/kernel", "engine/group", "engine/cluster", "engine/client", "engine/sim",
 	"engine/explain", "engine/script", "engine/console", "engine/course", "engine/room", "engine/simtest",
 	"wasm", "static",
-	"web/limit", "web/site", "web/apps", "web/live", "web/broker", "web/monitor", "web", "web/test",
+	"web/limit", "web/site", "web/apps", "web/live", "web/broker", "web/realkafka", "web", "web/test",
 	"cmd",
 }
 
@@ -48,7 +48,7 @@ func isInside(name, folder string) bool { return name == folder || strings.HasPr
 // testSupport lists the packages that only tests may import. They may import any package of the project.
 var testSupport = []string{
 	"engine/base/statetest", "engine/kafka/vectortest", "engine/explain/diagnosis/troubletest", "static/statictest",
-	"web/site/i18n/extract", "web/monitor/poller/pollertest", "web/test/browser", "web/test/conformance", "web/test/abuse",
+	"web/site/i18n/extract", "web/test/testkit", "web/test/browser", "web/test/conformance", "web/test/abuse",
 }
 
 // owners maps each third-party module to the package that may import it. testOwners lists further packages whose
@@ -67,24 +67,23 @@ var (
 		"github.com/spf13/cobra":                 "cmd/partita",
 		"github.com/spf13/pflag":                 "cmd/partita",
 		"github.com/twmb/franz-go/pkg/kmsg":      "web/broker",
-		"github.com/twmb/franz-go":               "web/monitor/client",
+		"github.com/twmb/franz-go":               "web/realkafka",
 		"github.com/klauspost/compress":          "web/broker",
 		"github.com/pierrec/lz4":                 "web/broker",
 		"github.com/segmentio/kafka-go":          "web/broker",
 		"github.com/IBM/sarama":                  "web/broker",
 		"github.com/chromedp":                    "web/test/browser",
 	}
-	// alsoOwners lists further packages that may import a module. web/monitor/client needs kmsg for requests that franz-go's
-	// client does not build. web/limit/lengths validates messages before kmsg decodes them; it is a separate package because
-	// web/monitor/client and web/broker both use it.
-	alsoOwners = map[string][]string{"github.com/twmb/franz-go/pkg/kmsg": {"web/monitor/client", "web/limit/lengths"}, "github.com/andybalholm/brotli": {"static"}}
+	// alsoOwners lists further packages that may import a module. web/realkafka needs kmsg for the requests of tabs.
+	// web/limit/lengths validates requests before kmsg decodes them.
+	alsoOwners = map[string][]string{"github.com/twmb/franz-go/pkg/kmsg": {"web/realkafka", "web/limit/lengths"}, "github.com/andybalholm/brotli": {"static"}}
 	testOwners = map[string][]string{
 		"github.com/andybalholm/brotli": {"static/statictest"}, // measures the compressed size of pages
 		"github.com/gorilla/websocket":  {"web", "web/test/browser", "web/test/abuse"},
-		"github.com/twmb/franz-go":      {"web/test/browser", "web/broker", "web/test/conformance", "web/test/abuse", "web/monitor/poller", "web/monitor/poller/pollertest", "cmd/partita"},
+		"github.com/twmb/franz-go":      {"web/test/browser", "web/broker", "web/test/conformance", "web/test/abuse", "cmd/partita"},
 		// The referee tests send the same raw requests to Apache Kafka and to Partita. The siege tests send
 		// requests that no real client would send.
-		"github.com/twmb/franz-go/pkg/kmsg": {"web/test/browser", "web/test/conformance", "web/test/abuse", "web/monitor/poller", "web/monitor/poller/pollertest", "cmd/partita"},
+		"github.com/twmb/franz-go/pkg/kmsg": {"web/test/browser", "web/test/conformance", "web/test/abuse", "cmd/partita"},
 		"github.com/chromedp":               {"web/test/browser"},
 	}
 )

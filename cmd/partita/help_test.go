@@ -8,12 +8,10 @@ import (
 	"testing"
 
 	"github.com/spf13/cobra"
-
-	"partita/engine/console/tools"
 )
 
 func TestHelpGroupsTheCommands(t *testing.T) {
-	want := regexp.MustCompile(`Serve and publish:\n  serve .*\n  export .*\n\nSimulate:\n  run .*\n  lesson .*\n\nTalk to a cluster:\n  topics `)
+	want := regexp.MustCompile(`Serve and publish:\n  serve .*\n  export .*\n\nSimulate:\n  run .*\n  lesson .*\n  import `)
 	for _, args := range [][]string{{"--help"}, {"help"}} {
 		if help, err := output(t, args...); err != nil || !want.MatchString(help) {
 			t.Errorf("partita %v: got the error %v, or other groups:\n%s", args, err, help)
@@ -36,9 +34,6 @@ func TestEveryCommandHasExamples(t *testing.T) {
 		}
 		for _, line := range lines {
 			words := shellWord.FindAllString(line[1], -1)
-			if at := slices.Index(words, "--command-config"); at >= 0 { // The flag reads its file at once.
-				words[at+1] = writeFaults(t, "")
-			}
 			if err := checkCommandLine(words); err != nil {
 				t.Errorf("the example %s fails: %v", line[0], err)
 			}
@@ -61,14 +56,5 @@ func TestServeHelpBeginsWithCommonFlags(t *testing.T) {
 	}
 	if want := "addr kafka brokers config test "; !strings.HasPrefix(strings.Join(listed, " "), want) {
 		t.Errorf("got the flags %v, want %s first", listed, want)
-	}
-}
-
-func TestToolHelpListsTheTools(t *testing.T) {
-	help, _ := output(t, "tool", "--help")
-	for _, tool := range tools.All() {
-		if !regexp.MustCompile(`\n  ` + tool.Name + ` +\S`).MatchString(help) {
-			t.Errorf("tool --help lacks %s with its description", tool.Name)
-		}
 	}
 }

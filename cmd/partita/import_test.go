@@ -1,30 +1,58 @@
 package main
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/twmb/franz-go/pkg/kadm"
+	"github.com/twmb/franz-go/pkg/kgo"
+
+	"partita/web/test/testkit"
 )
 
-func TestImport(t *testing.T) { forEachTarget(t, testImport) }
-
-// testImport checks that "partita import" turns a cluster into a script that runs, and that --topic and --group
+// TestImport checks that "partita import" turns a cluster into a script that runs, and that --topic and --group
 // filter it.
-func testImport(t *testing.T, c target) {
-	s := c.server
-	mustRun(t, s, "", "topics", "create", "billing-events", "--partitions", "2", "--config", "retention.ms=3600000")
-	mustRun(t, s, strings.Repeat("record\n", 50), "produce", "orders")
-	mustRun(t, s, "", "consume", "orders", "--group", "billing", "--from-beginning", "--max-messages", "20")
+func TestImport(t *testing.T) {
+	t.Parallel()
+	server := startKafkaServer(t, "--test")
+	createTopic(t, server, "orders", 3)
+	admin := newAdmin(t, server)
+	_, err := admin.CreateTopic(t.Context(), 2, 1, map[string]*string{"retention.ms": new("3600000")}, "billing-events")
+	producer := newClient(t, server, kgo.DefaultProduceTopic("orders"), kgo.RecordPartitioner(kgo.ManualPartitioner()))
+	for range 50 {
+		err = errors.Join(err, producer.ProduceSync(t.Context(), kgo.StringRecord("record")).FirstErr())
+	}
+	var offsets kadm.Offsets
+	offsets.AddOffset("orders", 0, 20, -1)
+	if err := errors.Join(err, admin.CommitAllOffsets(t.Context(), "billing", offsets)); err != nil {
+		t.Fatal(err)
+	}
+	newClient(t, server, kgo.ClientID("old"), kgo.ConsumerGroup("audit"), kgo.ConsumeTopics("billing-events"))
+	newClient(t, server, kgo.ClientID("new"), kgo.ConsumerGroup("mail"), kgo.ConsumeTopics("billing-events"), kgo.ServerSideBalancer())
+	importing := func(flags ...string) (string, error) {
+		return output(t, append([]string{"import", "--bootstrap-server", server, "--watch", "0"}, flags...)...)
+	}
 
-	text := mustRun(t, s, "", "import", "--watch", "0")
+	var text string
+	testkit.Until(t, "both consumers are imported", func() bool {
+		text, err = importing()
+		return err != nil ||
+			strings.Contains(text, "consumer add old group=audit topics=billing-events group.protocol=classic partition.assignment.strategy=cooperative-sticky") &&
+				strings.Contains(text, "consumer add new group=mail topics=billing-events group.protocol=consumer")
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
 	for _, want := range []string{"cluster brokers=1 date=", "topic create billing-events replicas=101,101 retention.ms=3600000",
 		"topic create orders replicas=101,101,101", "producer add to-orders topic=orders", "# billing is 30 records behind there", "group reset billing orders-"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("want %q in the imported script:\n%s", want, text)
 		}
 	}
-	if strings.Contains(text, "left out:") {
+	if strings.Contains(text, "left out:") || strings.Contains(text, "not seen:") {
 		t.Errorf("the import left something out:\n%s", text)
 	}
 	file := filepath.Join(t.TempDir(), "mine.txt")
@@ -36,11 +64,11 @@ func testImport(t *testing.T, c target) {
 		t.Errorf("the imported script fails: %v\n%s", err, text)
 	}
 
-	text = mustRun(t, s, "", "import", "--watch", "0", "--topic", "billing*", "--group", "nobody")
+	text, _ = importing("--topic", "billing*", "--group", "nobody")
 	if !strings.Contains(text, "topic create billing-events") || strings.Contains(text, "orders") || strings.Contains(text, "group reset") {
 		t.Errorf("with --topic and --group, want only billing-events and no group, got:\n%s", text)
 	}
-	if _, err := command(t, s, "", "import", "--topic", "[a"); err == nil || !strings.Contains(err.Error(), "not a valid pattern") {
+	if _, err := importing("--topic", "[a"); err == nil || !strings.Contains(err.Error(), "not a valid pattern") {
 		t.Errorf("invalid pattern: got the error %v, want \"no pattern\"", err)
 	}
 }

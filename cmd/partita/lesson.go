@@ -21,7 +21,7 @@ func (p *program) lesson() *cobra.Command {
 func (p *program) lessonNew() *cobra.Command {
 	night := false
 	cmd := &cobra.Command{
-		Use: "new NAME", Short: "Create an example lesson in this folder, for you to edit", Args: requireNames(1, 1, "lesson"),
+		Use: "new NAME", Short: "Create an example lesson in this folder, for you to edit", Args: requireName("lesson"),
 		Example: "  partita lesson new who-decides\n  partita lesson new late-receipts --night",
 		RunE: func(_ *cobra.Command, args []string) error {
 			file := strings.TrimSuffix(args[0], ".md") + ".md"

@@ -1,5 +1,4 @@
-// Command partita serves the pages and live rooms, and runs scripts. It is also a command-line client for any
-// Kafka cluster, like Kafka's own tools.
+// Command partita serves the pages and live rooms, exports figures, and runs scripts.
 package main
 
 import (
@@ -16,7 +15,7 @@ import (
 func init() { cobra.EnableCommandSorting = false }
 
 func main() {
-	p := program{in: os.Stdin, out: os.Stdout, errors: os.Stderr, screen: terminal(os.Stderr), outIsTerminal: terminal(os.Stdout) != nil}
+	p := program{in: os.Stdin, out: os.Stdout, errors: os.Stderr, screen: terminal(os.Stderr)}
 	if err := p.run(signalContext(), os.Args[1:]...); err != nil {
 		if _, told := errors.AsType[logged](err); !told {
 			fmt.Fprintln(escaper{os.Stderr}, "partita:", err)
@@ -25,23 +24,12 @@ func main() {
 	}
 }
 
-// exitError is an error that sets the exit code of the program.
-type exitError struct {
-	error
-	code int
-}
-
-func (e exitError) Unwrap() error { return e.error }
-
-// exitCode returns the exit code for the result of a command: 0 for nil, and 1 for an ordinary error.
+// exitCode returns the exit code for the error of a command.
 func exitCode(err error) int {
-	if exit, ok := errors.AsType[exitError](err); ok {
-		return exit.code
+	if errors.Is(err, errInterrupted) {
+		return 130 // as shells report a program that Ctrl-C has ended
 	}
-	if err != nil {
-		return 1
-	}
-	return 0
+	return 1
 }
 
 // program holds the input and output of one run of partita, so that tests can run commands without a new process.
@@ -51,9 +39,6 @@ type program struct {
 	errors io.Writer
 	screen io.Writer        // terminal for progress lines; nil turns them off
 	ready  func(url string) // called once the server listens; may be nil
-
-	outIsTerminal bool
-	records       io.Writer // the output for records; escaped only on a terminal (set by withEscaping)
 }
 
 // run executes one command line. It returns when the command finishes or ctx is cancelled.
@@ -64,11 +49,7 @@ func (p *program) run(ctx context.Context, args ...string) error {
 	}
 	root := p.commands()
 	root.SetArgs(args)
-	cmd, err := root.ExecuteContextC(ctx)
-	if _, hasCode := errors.AsType[exitError](err); err != nil && !hasCode && cmd.Name() == "health" {
-		return healthFailure(err)
-	}
-	return err
+	return root.ExecuteContext(ctx)
 }
 
 // commands returns the root command with all subcommands.
@@ -78,7 +59,7 @@ func (p *program) commands() *cobra.Command {
 		Short: "A Kafka you can watch",
 		Example: `  partita serve                   serve the playground at http://127.0.0.1:8080
   partita run rebalance.txt       run a script on a simulated cluster
-  partita topics list             list the topics of the cluster at 127.0.0.1:9092`,
+  partita export site             write the pages into the folder site`,
 		SilenceUsage:  true,
 		SilenceErrors: true,
 
@@ -96,8 +77,7 @@ func (p *program) commands() *cobra.Command {
 	root.SetOut(p.out)
 	root.SetErr(p.errors)
 	addGroup(root, "Serve and publish:", p.serve(), p.export())
-	addGroup(root, "Simulate:", p.script(), p.lesson())
-	addGroup(root, "Talk to a cluster:", p.topics(), p.produce(), p.consume(), p.groups(), p.health(), p.importing(), p.anyTool())
+	addGroup(root, "Simulate:", p.script(), p.lesson(), p.importing())
 	root.AddCommand(p.version(), p.licences())
 	root.SetIn(p.in)
 	root.SetFlagErrorFunc(flagError)

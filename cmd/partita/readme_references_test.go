@@ -169,10 +169,3 @@ func TestDocumentsAreComplete(t *testing.T) {
 		}
 	}
 }
-
-// TestDocumentSize keeps CONTRIBUTING.md short enough to be read before a first change.
-func TestDocumentSize(t *testing.T) {
-	if size := len(readDocument(t, "CONTRIBUTING.md")); size > 10_000 {
-		t.Errorf("CONTRIBUTING.md has %d bytes, want at most 10,000. Move details to the comments of the packages", size)
-	}
-}

@@ -134,18 +134,10 @@ func TestOperatingPage(t *testing.T) {
 	}
 }
 
-// TestPrintedCommands checks the command lines in the documentation. It runs the partita commands in shell blocks,
-// against a test server where needed. For some commands it only validates flags and arguments: inline commands,
-// and commands that run forever, write into this folder or need certificates. For a make command it checks that
+// TestPrintedCommands checks the command lines in the documentation. It runs "partita run" and "partita export" in
+// shell blocks. Of other partita commands it validates the flags and arguments. For a make command it checks that
 // the targets exist, and for a go command that it selects tests. Other programs are not checked.
 func TestPrintedCommands(t *testing.T) {
-	server := startKafkaServer(t, "--brokers", "1")
-	input := ""
-	for i := range 60 {
-		input += fmt.Sprintf("truck-%d:hello\n", i)
-	}
-	// Extra flags that limit the commands that would otherwise run forever or for minutes.
-	bounds := map[string][]string{"consume": {"--max-messages", "60"}}
 	ran := 0
 	for _, page := range documents(t) {
 		blocks, sentences := documentedCommands(t, page)
@@ -165,7 +157,7 @@ func TestPrintedCommands(t *testing.T) {
 					args = args[:at]
 				}
 				err = checkCommandLine(args)
-				if err != nil || i >= len(blocks) || args[0] == "serve" || args[0] == "lesson" || slices.Contains(args, "--tls-ca") {
+				if err != nil || i >= len(blocks) || args[0] != "run" && args[0] != "export" {
 					break
 				}
 				ran++
@@ -177,19 +169,11 @@ func TestPrintedCommands(t *testing.T) {
 					_, err = output(t, "run", file)
 					break
 				}
-				if args[0] == "export" { // replace the example file names with real paths
-					shown := []string{"../../engine/script/testdata/cooperative.txt"}
-					if args[3] == "--lesson" {
-						shown = args[3:]
-					}
-					_, err = output(t, slices.Concat([]string{"export", args[1], filepath.Join(t.TempDir(), "one")}, shown)...)
-					break
+				shown := []string{"../../engine/script/testdata/cooperative.txt"} // replace the example file names with real paths
+				if args[3] == "--lesson" {
+					shown = args[3:]
 				}
-				if args[0] == "groups" { // first create the group, with offsets and without members
-					mustRun(t, server, "", "groups", "reset-offsets", args[2], "--topic", "orders", "--to-latest", "--execute")
-				}
-				p := program{in: strings.NewReader(input), out: io.Discard, errors: io.Discard}
-				err = p.run(t.Context(), slices.Concat(args, []string{"--bootstrap-server", server}, bounds[args[0]])...)
+				_, err = output(t, slices.Concat([]string{"export", args[1], filepath.Join(t.TempDir(), "one")}, shown)...)
 			}
 			if err != nil {
 				t.Errorf("%s: the command %s fails: %v. Fix the command in that file", page, line, err)

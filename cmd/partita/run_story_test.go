@@ -18,7 +18,7 @@ import (
 func saveRunWith(t *testing.T, records int, flags ...string) (file string) {
 	file = filepath.Join(t.TempDir(), "failed.partita")
 	s := serveForTest(t, append(flags, "--save", file)...)
-	mustRun(t, s.brokers[0], "", "topics", "create", "orders")
+	createTopic(t, s.brokers[0], "orders", -1)
 	client, err := kgo.NewClient(kgo.SeedBrokers(s.brokers...), kgo.ProducerBatchCompression(kgo.NoCompression()))
 	if err != nil {
 		t.Fatal(err)
@@ -55,7 +55,7 @@ func TestSavedRunTellsItsStory(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		again := writeFaults(t, r.Script(0, "seek 2001ms\nshow script")[1].Output)
+		again := writeFile(t, r.Script(0, "seek 2001ms\nshow script")[1].Output)
 		if got, err := output(t, "run", again); err != nil || got != story {
 			t.Errorf("%s: saved again at an earlier moment, the run has the error %v and the story:\n%s\nwant:\n%s", name, err, got, story)
 		}

@@ -10,7 +10,7 @@ import (
 // TestSaveIsCheckedFirst checks that a file which cannot be saved is reported before the run, and that --save does
 // not replace the script.
 func TestSaveIsCheckedFirst(t *testing.T) {
-	script := writeFaults(t, "show topics\n")
+	script := writeFile(t, "show topics\n")
 	for file, want := range map[string]string{filepath.Join(t.TempDir(), "no", "run"): "cannot write into the folder", t.TempDir(): "is a folder", script: "would replace the script"} {
 		for _, args := range [][]string{{"run", script}, {"serve", "--test", "--faults", script}} {
 			if printed, err := output(t, append(args, "--save", file)...); err == nil || !strings.Contains(err.Error(), want) || printed != "" {
@@ -23,7 +23,7 @@ func TestSaveIsCheckedFirst(t *testing.T) {
 // TestReplaceFileNeverWritesInPlace checks that the old content stays whole until the new content is complete. A
 // second link to the old file shows that.
 func TestReplaceFileNeverWritesInPlace(t *testing.T) {
-	file := writeFaults(t, "good")
+	file := writeFile(t, "good")
 	if err := os.Link(file, file+".old"); err != nil {
 		t.Fatal(err)
 	}
@@ -41,7 +41,7 @@ func TestReplaceFileNeverWritesInPlace(t *testing.T) {
 // TestUnfiredFaultFailsServer checks that a server for tests ends with an error if one of its faults did nothing.
 func TestUnfiredFaultFailsServer(t *testing.T) {
 	for flag, want := range map[string]string{"--faults": ":1: This line never ran", "--room-script": "never fired: link drop shop Produce"} {
-		if err := serveForTest(t, flag, writeFaults(t, "link drop shop Produce\n")).stop(); err == nil || !strings.Contains(err.Error(), want) {
+		if err := serveForTest(t, flag, writeFile(t, "link drop shop Produce\n")).stop(); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: the server ended with %v, want an error with %q", flag, err, want)
 		}
 	}

@@ -13,7 +13,7 @@ import (
 
 	"partita/web"
 	"partita/web/live/host"
-	"partita/web/monitor/poller"
+	"partita/web/realkafka"
 )
 
 func (p *program) serve() *cobra.Command {
@@ -33,7 +33,7 @@ func (p *program) serve() *cobra.Command {
   partita serve --test --faults faults.txt                for the tests of an application
   partita serve --test --config server.properties         for tests with the settings of a Kafka broker
   partita serve --addr 0.0.0.0:8080                       for a class in the same network
-  partita serve --bootstrap-server broker:9092            to watch your own cluster at /room/cluster
+  partita serve --bootstrap-server broker:9092            for the rebalance demo on Apache Kafka
   partita serve --public-url https://kafka.school.example/lab/ --trusted-proxies 127.0.0.1`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
@@ -61,11 +61,15 @@ func (p *program) serve() *cobra.Command {
 			if config.Settings, err = rooms.settings(&clients, test.on, log); err != nil {
 				return err
 			}
-			if config.Cluster, err = cluster.open(cmd.Context(), log); err != nil {
-				return err
-			}
 			var files map[string]string
 			if config.Scripts, files, err = rooms.scripts(); err != nil {
+				return err
+			}
+			if cluster.isSet() && !clients.named {
+				clients.addr = "" // the real cluster may need the default port, and clients must not confuse the two
+			}
+			config.Cluster, err = cluster.open(cmd.Context(), log)
+			if err != nil {
 				return err
 			}
 			server, err := web.New(config)
@@ -87,9 +91,9 @@ func (p *program) serve() *cobra.Command {
 			}
 			defer end()
 			if !test.on {
-				p.announce(server, log, format)
+				p.announce(server, config.Cluster, log, format)
 			} else if !server.Alone() { // Scripts need the presenters' key, and the output has only the ready line.
-				p.announce(server, log, "json")
+				p.announce(server, config.Cluster, log, "json")
 			}
 			p.announceReady(server.URL(), clients.listening, log, format)
 			return test.serve(cmd.Context(), server, log)
@@ -100,15 +104,16 @@ func (p *program) serve() *cobra.Command {
 	rooms.register(g.add("Rooms"))
 	clients.register(g.add("Kafka clients"))
 	test.register(g.add("Tests of your application"))
-	cluster.register(g.add("Your own cluster"))
+	cluster.register(g.add("The live room on a real cluster"))
 	budgets.register(g.add("Limits (each flag sets a maximum)"))
 	g.add("Log").StringVar(&format, "log-format", "text", "format of all server output: `text` for people, or json with one object on each line")
 	g.attach(cmd, "addr", "kafka", "brokers", "config", "test")
 	return cmd
 }
 
-// announce prints the server's URLs and, if other users can reach the server, how to become a presenter.
-func (p *program) announce(server *web.Server, log *slog.Logger, format string) {
+// announce prints the server's URLs and, if other users can reach the server, how to become a presenter. The
+// parameter demo is nil without a real cluster.
+func (p *program) announce(server *web.Server, demo *realkafka.Room, log *slog.Logger, format string) {
 	say := func(sentence string, about ...any) { // about holds key-value pairs, as in slog
 		if format == "json" {
 			log.Info(sentence, about...)
@@ -123,14 +128,8 @@ func (p *program) announce(server *web.Server, log *slog.Logger, format string) 
 	if other := server.OthersURL(); other != "" {
 		say("Others in this network find it at " + other)
 	}
-	if group, trouble, watches := server.WatchedCluster(); watches {
-		say(fmt.Sprintf("Your cluster is at %s/room/%s, where nobody changes anything", server.URL(), poller.Code))
-		if trouble != "" {
-			say("It does not answer yet, and is shown there as soon as it does", "error", trouble)
-		}
-		if group != "" {
-			say(fmt.Sprintf("Tabs that take a seat there join group %s, and commit what they read", group))
-		}
+	if demo != nil {
+		say(fmt.Sprintf("The live room at %s/room/%s runs on your cluster, with the topic %s and the group %s", server.URL(), realkafka.Code, demo.Topic(), demo.Group()))
 	}
 	if link := server.PresenterLink(); link != "" {
 		say("Others may look, take a seat and send records. Presenters may do everything; this link makes you one, and works once:", "link", link)

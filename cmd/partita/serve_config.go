@@ -14,7 +14,6 @@ import (
 	"partita/engine/kafka/config"
 	"partita/engine/kafka/protocol"
 	"partita/engine/room"
-	"partita/web/monitor/client"
 )
 
 // irrelevantSettings lists the settings of Kafka that cannot matter here, as patterns for path.Match. They are about
@@ -49,9 +48,7 @@ func readServerProperties(flags []string) (*serverProperties, error) {
 		if err != nil {
 			return nil, fmt.Errorf("--config needs name=value, such as num.partitions=3, or a properties file: %w", err)
 		}
-		for name, value := range client.ParseProperties(string(file)) {
-			s.values[name] = strings.TrimSpace(value)
-		}
+		maps.Copy(s.values, parseProperties(string(file)))
 	}
 	return s, nil
 }

@@ -72,7 +72,7 @@ func TestOpenTestClusterAllowsEverything(t *testing.T) {
 }
 
 func TestUsersShareTheTestCluster(t *testing.T) {
-	s := serveForTest(t, "--kafka-users", writeFaults(t, "alice secret\nbob_2 other\n"), "--config", "advertised.listeners=SASL_PLAINTEXT://kafka.test:9092")
+	s := serveForTest(t, "--kafka-users", writeFile(t, "alice secret\nbob_2 other\n"), "--config", "advertised.listeners=SASL_PLAINTEXT://kafka.test:9092")
 	alice, bob := plain.Auth{User: "alice", Pass: "secret"}.AsMechanism(), scram.Auth{User: "bob_2", Pass: "other"}.AsSha256Mechanism()
 	s.useCluster(t, "kafka.test:9092", []kgo.Opt{kgo.SASL(alice)}, []kgo.Opt{kgo.SASL(bob)})
 }
@@ -80,7 +80,7 @@ func TestUsersShareTheTestCluster(t *testing.T) {
 // TestAccessSettingsHaveEffect checks that --config overrides the access settings that follow from the flags, and
 // that a test cluster then has no hidden ACLs.
 func TestAccessSettingsHaveEffect(t *testing.T) {
-	s := serveForTest(t, "--kafka-users", writeFaults(t, "admin secret\nbob secret\n"),
+	s := serveForTest(t, "--kafka-users", writeFile(t, "admin secret\nbob secret\n"),
 		"--config", "super.users=User:admin", "--config", "allow.everyone.if.no.acl.found=false")
 	as := func(user string) *kgo.Client {
 		return s.connect(t, s.brokers[0], kgo.SASL(plain.Auth{User: user, Pass: "secret"}.AsMechanism()), kgo.DisableIdempotentWrite())
@@ -132,7 +132,7 @@ func TestListeners(t *testing.T) {
 }
 
 func TestSettingsAreRefusedTogether(t *testing.T) {
-	file := writeFaults(t, `remote.log.storage.system.enable=true
+	file := writeFile(t, `remote.log.storage.system.enable=true
 num.partitions=-3
 delete.topic.enable=false
 num.io.threads=8
@@ -151,7 +151,7 @@ advertised.listeners=SSL://kafka:9092,kafka
 // TestSettingsOverrideEachOther checks that a later value wins, and that milliseconds win over hours in any order.
 func TestSettingsOverrideEachOther(t *testing.T) {
 	s := serveForTest(t, "--config", "log.retention.ms=5000", "--config", kafkaProperties, "--config", "num.partitions=4", "--kafka", "127.0.0.1:0")
-	mustRun(t, s.brokers[0], "", "topics", "create", "orders")
+	createTopic(t, s.brokers[0], "orders", -1)
 	if got, err := s.run("expect topic orders partitions=4\nkafka-configs --describe --all --topic orders"); err != nil || !strings.Contains(got, " retention.ms=5000 ") {
 		t.Errorf("got the error %v and the settings %s, want 4 partitions and retention.ms=5000", err, got)
 	}

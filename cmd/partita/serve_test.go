@@ -5,15 +5,12 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"io"
 	"net/http"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
-
-	"partita/web/monitor/poller/pollertest"
 )
 
 // TestServeOthers starts a server that other machines can reach. It checks that the given presenter key works,
@@ -65,45 +62,6 @@ func TestServeOthers(t *testing.T) {
 		if !json.Valid([]byte(line)) || strings.Contains(line, "long") {
 			t.Errorf("this log line is not JSON or contains the presenter key: %s", line)
 		}
-	}
-}
-
-// TestServeBeforeItsCluster checks that the server starts even if the real cluster that it should show is down. It
-// must print a notice and still serve the cluster's room.
-func TestServeBeforeItsCluster(t *testing.T) {
-	t.Parallel()
-	port, err := pollertest.ReservePort()
-	if err != nil {
-		t.Fatal(err)
-	}
-	address := fmt.Sprint("127.0.0.1:", port) // nothing listens on this port
-	ctx, stop := context.WithCancel(t.Context())
-	var out bytes.Buffer
-	url, ended := make(chan string, 1), make(chan error, 1)
-	p := program{out: &out, errors: io.Discard, ready: func(u string) { url <- u }}
-	go func() {
-		ended <- p.run(ctx, "serve", "--addr", "127.0.0.1:0", "--kafka=", "--bootstrap-server", address)
-	}()
-	var at string
-	select {
-	case err := <-ended:
-		t.Fatal(err)
-	case at = <-url:
-	}
-	if !strings.Contains(out.String(), "It does not answer yet") || !strings.Contains(out.String(), "no broker answers at "+address) {
-		t.Errorf("serve printed %q, want a notice that the cluster does not answer", out.String())
-	}
-	r, err := http.Get(at + "/room/cluster")
-	if err != nil {
-		t.Fatal(err)
-	}
-	r.Body.Close()
-	if r.StatusCode != 200 {
-		t.Errorf("GET /room/cluster: got status %d, want 200", r.StatusCode)
-	}
-	stop()
-	if err := <-ended; err != nil {
-		t.Error(err)
 	}
 }
 

@@ -58,10 +58,10 @@ func (s *servedForTest) stop() error {
 	return s.wait()
 }
 
-// writeFaults writes a script to a temporary file, and returns the file's path.
-func writeFaults(t *testing.T, script string) string {
+// writeFile writes a text to a temporary file, and returns the file's path.
+func writeFile(t *testing.T, text string) string {
 	file := filepath.Join(t.TempDir(), "faults.txt")
-	if err := os.WriteFile(file, []byte(script), 0o600); err != nil {
+	if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	return file
@@ -74,24 +74,25 @@ func TestServeTestIsBare(t *testing.T) {
 	if len(s.brokers) != 3 {
 		t.Fatalf("the ready line names the brokers %q, want three", s.brokers)
 	}
-	for i, list := range [][]string{{"topics", "list"}, {"groups", "list"}} {
-		if got, err := command(t, s.brokers[i+1], "", list...); err != nil || strings.TrimSpace(got) != "" {
-			t.Errorf("%v: got %q and %v, want an empty list", list, got, err)
-		}
+	if topics, err := newAdmin(t, s.brokers[1]).ListTopics(t.Context()); err != nil || len(topics) > 0 {
+		t.Errorf("got the topics %v and the error %v, want none", topics.Names(), err)
 	}
-	mustRun(t, s.brokers[0], "", "topics", "create", "orders", "--partitions", "2")
-	if got, err := command(t, s.brokers[0], "", "topics", "describe", "orders"); err != nil || strings.Contains(got, ".bytes") {
-		t.Errorf("got %q and %v, want a topic with Kafka's defaults", got, err)
+	if groups, err := newAdmin(t, s.brokers[2]).ListGroups(t.Context()); err != nil || len(groups) > 0 {
+		t.Errorf("got the groups %v and the error %v, want none", groups.Groups(), err)
+	}
+	created, err := newAdmin(t, s.brokers[0]).CreateTopic(t.Context(), 2, -1, nil, "orders")
+	if limit := created.Configs["retention.bytes"]; err != nil || limit.MaybeValue() != "-1" {
+		t.Errorf("got retention.bytes=%s and the error %v, want a topic with Kafka's defaults", limit.MaybeValue(), err)
 	}
 }
 
 // TestFailedFaultStopsServer checks that a wrong line in the file of faults ends the server with the line's place.
 func TestFailedFaultStopsServer(t *testing.T) {
-	file := writeFaults(t, "advance 1s\nbroker crahs 101\n")
+	file := writeFile(t, "advance 1s\nbroker crahs 101\n")
 	if _, err := output(t, "serve", "--test", "--faults", file); err == nil || !strings.HasPrefix(err.Error(), file+":2: ") {
 		t.Errorf("a misspelt command: got %v, want an error for line 2 at the start", err)
 	}
-	file = writeFaults(t, "\nbroker crash 109\n")
+	file = writeFile(t, "\nbroker crash 109\n")
 	s := serveForTest(t, "--faults", file)
 	conn, err := net.Dial("tcp", s.brokers[0])
 	if err != nil {
@@ -108,7 +109,7 @@ func TestFailedFaultStopsServer(t *testing.T) {
 // fault that hit it. The run must keep all three when the playground saves it again.
 func TestSavedRunShowsClients(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "failed.partita")
-	s := serveForTest(t, "--save", file, "--room-script", writeFaults(t, "topic create orders partitions=1\nlink drop shop Produce direction=in"))
+	s := serveForTest(t, "--save", file, "--room-script", writeFile(t, "topic create orders partitions=1\nlink drop shop Produce direction=in"))
 	client, err := kgo.NewClient(kgo.SeedBrokers(s.brokers...), kgo.ClientID("shop"), kgo.ProducerBatchCompression(kgo.ZstdCompression()),
 		kgo.ConsumerGroup("billing"), kgo.ConsumeTopics("orders"), kgo.MetadataMinAge(10e6))
 	if err != nil {
@@ -153,8 +154,8 @@ func TestSavedRunShowsClients(t *testing.T) {
 // TestRefusalsNameTheirFlag checks that the log names the flag of a limit, also if the client gets no reason.
 func TestRefusalsNameTheirFlag(t *testing.T) {
 	s := serveForTest(t, "--max-topics", "1")
-	mustRun(t, s.brokers[0], "", "topics", "create", "first")
-	if _, err := command(t, s.brokers[0], "", "topics", "create", "second"); err == nil || !strings.Contains(err.Error(), "--max-topics") {
+	createTopic(t, s.brokers[0], "first", -1)
+	if second, err := newAdmin(t, s.brokers[0]).CreateTopic(t.Context(), -1, -1, nil, "second"); !strings.Contains(second.ErrMessage, "--max-topics") {
 		t.Errorf("creating a second topic: got %v, want an error that names --max-topics", err)
 	}
 

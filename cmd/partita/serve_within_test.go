@@ -53,7 +53,7 @@ func TestExpectWaits(t *testing.T) {
 
 // TestExpectStopsWaiting checks the errors of a waiting expect. The lines with 10m must fail at once.
 func TestExpectStopsWaiting(t *testing.T) {
-	s := serveForTest(t, "--room-script", writeFaults(t, "topic create orders partitions=1"))
+	s := serveForTest(t, "--room-script", writeFile(t, "topic create orders partitions=1"))
 	for line, want := range map[string]string{
 		"expect topic orders records=1 within=50ms":               "records of orders: 0, expected 1",
 		"expect topic orders rekords=1 within=10m":                "no setting rekords",
@@ -70,9 +70,9 @@ func TestExpectStopsWaiting(t *testing.T) {
 
 // TestFaultsWaitForConditions checks that a file of faults can wait, and that the server can stop meanwhile.
 func TestFaultsWaitForConditions(t *testing.T) {
-	file := writeFaults(t, "expect topic orders partitions=1 within=10m\ntopic create seen partitions=1\nexpect topic never partitions=1 within=10m\n")
+	file := writeFile(t, "expect topic orders partitions=1 within=10m\ntopic create seen partitions=1\nexpect topic never partitions=1 within=10m\n")
 	s := serveForTest(t, "--faults", file)
-	mustRun(t, s.brokers[0], "", "topics", "create", "orders")
+	createTopic(t, s.brokers[0], "orders", -1)
 	if _, err := s.run("expect topic seen partitions=1 within=1m"); err != nil {
 		t.Error(err)
 	}

@@ -10,12 +10,11 @@ import (
 	"time"
 )
 
-// gracePeriod is how long a command can take to end after a signal, for example to leave its group or to save a run.
+// gracePeriod is how long a command can take to end after a signal, for example to save a run.
 // It is longer than the server's shutdown, and shorter than the 10 s after which Docker kills a container.
 const gracePeriod = 8 * time.Second
 
-// errInterrupted has the exit code that shells give to a program that Ctrl-C has ended.
-var errInterrupted = exitError{errors.New("interrupted"), 130}
+var errInterrupted = errors.New("interrupted")
 
 // signalContext returns a context that Ctrl-C, SIGTERM and SIGHUP cancel. The program also ends if its command does
 // not look at the context: at a second signal, or after gracePeriod.
@@ -38,7 +37,7 @@ func signalContext() context.Context {
 				}
 			case <-limit:
 			}
-			os.Exit(errInterrupted.code)
+			os.Exit(exitCode(errInterrupted))
 		}
 	}()
 	return ctx

@@ -21,13 +21,9 @@ func (in silentInput) Read([]byte) (int, error) {
 
 // TestInterruptEndsReading checks that a signal ends each command that waits for its input.
 func TestInterruptEndsReading(t *testing.T) {
-	server := startKafkaServer(t)
 	for _, args := range [][]string{
 		{"run", "-"},
 		{"export", "--single", t.TempDir() + "/figure.html", "-"},
-		{"produce", "orders", "--bootstrap-server", server},
-		{"tool", "kafka-console-producer", "--topic", "orders", "--bootstrap-server", server},
-		{"tool", "kcat", "-P", "-t", "orders", "-b", server},
 	} {
 		ctx, cancel := context.WithCancel(t.Context())
 		p := program{in: silentInput{t, cancel}, out: io.Discard, errors: io.Discard}

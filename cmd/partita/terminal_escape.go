@@ -10,15 +10,11 @@ import (
 
 // Group names, client ids and records can come from any client of a cluster. Such text can contain escape
 // sequences, which make a terminal rewrite the screen or set the clipboard. So all output of the program passes
-// through an escaper, except the records that go to a file or a pipe.
+// through an escaper.
 
 // withEscaping returns a copy of p whose output is safe for a terminal.
 func (p program) withEscaping() *program {
-	p.records = p.out
 	p.out, p.errors = escaper{p.out}, escaper{p.errors}
-	if p.outIsTerminal {
-		p.records = p.out
-	}
 	return &p
 }
 

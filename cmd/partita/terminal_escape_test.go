@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"io"
 	"os"
 	"path/filepath"
@@ -23,26 +22,6 @@ func TestEscaper(t *testing.T) {
 		var got strings.Builder
 		if n, err := io.WriteString(escaper{&got}, text); got.String() != want || n != len(text) || err != nil {
 			t.Errorf("%q: wrote %q and returned %d, %v; want %q and %d", text, got.String(), n, err, want, len(text))
-		}
-	}
-}
-
-// TestRecordsOnATerminal checks that consume escapes records for a terminal, and leaves them unchanged for a pipe.
-func TestRecordsOnATerminal(t *testing.T) {
-	t.Parallel()
-	const evil = "\x1b]52;c;UFdORUQ=\x07\u009b"
-	server := kfakeTarget(t).server
-	mustRun(t, server, evil+"\n", "produce", "orders", "--partition", "0", "--key", evil, "--header", "trace="+evil)
-	for _, format := range []string{"value", "key", "full", "json", `%h\n`} {
-		for _, isTerminal := range []bool{true, false} {
-			var out bytes.Buffer
-			p := program{out: &out, errors: io.Discard, outIsTerminal: isTerminal}
-			if err := p.run(t.Context(), "consume", "orders", "--from-beginning", "--max-messages", "1", "--format", format, "--bootstrap-server", server); err != nil {
-				t.Fatal(err)
-			}
-			if got := out.String(); !strings.Contains(got, "UFdORUQ=") || strings.ContainsAny(got, "\x1b\x07\u009b") == isTerminal {
-				t.Errorf("--format %s, terminal %t: got %q, want control characters only in a pipe", format, isTerminal, got)
-			}
 		}
 	}
 }

@@ -10,21 +10,21 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// requireNames returns a validator for the number of arguments. The parameters least and most are the bounds; -1
-// means no upper bound. The parameter what names the arguments in error messages, such as "topic".
-func requireNames(minimum, maximum int, what string) cobra.PositionalArgs {
+// requireName returns a validator for a command that takes one name. The parameter what is the named thing in error
+// messages, such as "lesson".
+func requireName(what string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
-		switch n := len(args); {
-		case n < minimum:
+		switch {
+		case len(args) == 0:
 			return fmt.Errorf("%s needs the name of a %s. Example: %s", path(cmd), what, firstExample(cmd))
-		case maximum >= 0 && n > maximum:
-			return fmt.Errorf("%s takes one %s, and does not expect %q. Example: %s", path(cmd), what, args[maximum], firstExample(cmd))
+		case len(args) > 1:
+			return fmt.Errorf("%s takes one %s, and does not expect %q. Example: %s", path(cmd), what, args[1], firstExample(cmd))
 		}
 		return nil
 	}
 }
 
-// path returns the command's path without the program name, such as "topics create".
+// path returns the command's path without the program name, such as "lesson check".
 func path(cmd *cobra.Command) string {
 	_, rest, _ := strings.Cut(cmd.CommandPath(), " ")
 	return rest
@@ -62,9 +62,6 @@ func flagError(cmd *cobra.Command, err error) error {
 	switch {
 	case errors.As(err, &unknown) && unknown.GetSpecifiedShortnames() == "":
 		text := "no flag is called --" + unknown.GetSpecifiedName()
-		if without := withoutDashes(cmd, unknown.GetSpecifiedName()); without != "" {
-			return fmt.Errorf("%s. Use: %s", text, without)
-		}
 		if near := nearestFlag(cmd, unknown.GetSpecifiedName()); near != "" {
 			return fmt.Errorf("%s. Did you mean --%s?", text, near)
 		}
@@ -81,20 +78,6 @@ func flagError(cmd *cobra.Command, err error) error {
 		return fmt.Errorf("--%s needs a value: %s", bare.GetSpecifiedName(), bare.GetFlag().Usage)
 	}
 	return err
-}
-
-// withoutDashes returns the correct command line for a mistake such as "topics --list" or "consume --topic
-// orders". These flags of Kafka's tools are subcommands or arguments here. It returns "" for other flags.
-func withoutDashes(cmd *cobra.Command, name string) string {
-	for _, c := range cmd.Commands() {
-		if c.Name() == name {
-			return c.CommandPath()
-		}
-	}
-	if strings.Contains(cmd.Use, " "+strings.ToUpper(name)) || name == "topic" && strings.Contains(cmd.Use, " NAME") {
-		return strings.TrimSpace(firstExample(cmd))
-	}
-	return ""
 }
 
 // nearestFlag returns the flag that shares the longest prefix with name, or "" if no flag shares at least four

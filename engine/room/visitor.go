@@ -13,8 +13,6 @@ const (
 	Presenter
 	// Participant can watch, join as a consumer and send records.
 	Participant
-	// Watcher views a real cluster and cannot change anything.
-	Watcher
 )
 
 // Visitor is the user behind a session, or the sender of a script that has no session.

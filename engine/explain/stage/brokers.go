@@ -91,7 +91,7 @@ func (v *brokers) place() {
 	}
 	sides := [2]int32{int32(min(1, len(v.producers))), int32(min(1, len(v.consumers)))}
 	strips := (sides[0] + sides[1]) * (v.programHeight() + 8)
-	if hasFollowers(f) && !v.ReadOnly && v.Height >= twoPartsFrom+60 {
+	if hasFollowers(f) && v.Height >= twoPartsFrom+60 {
 		v.foot = 2*cardLine + 6
 	}
 	v.table = Rect{v.labels, 1, v.Width - v.labels, v.Height - 2 - v.foot}
@@ -106,7 +106,7 @@ func (v *brokers) place() {
 	for i := range f.Brokers {
 		v.shown = append(v.shown, &f.Brokers[i])
 	}
-	for i := len(v.shown) - 1; int32(len(v.shown)) > v.table.W/minColumn; i-- { // a large real cluster keeps its faulty brokers
+	for i := len(v.shown) - 1; int32(len(v.shown)) > v.table.W/minColumn; i-- { // a narrow picture keeps the faulty brokers
 		if state, _ := brokerState(v.shown[max(i, 0)]); state == "" || i < 0 {
 			v.shown = lists.RemoveAt(v.shown, max(i, 0))
 		}
@@ -152,7 +152,7 @@ func (v *brokers) drawBroker(b *frame.Broker, at Rect) {
 		a, icon = run(texts.Say("Start broker {0}", number(b.ID)), "", "broker start", number(b.ID)), texts.Say("Start")
 	}
 	const buttonWidth = 66
-	hasButton := at.W >= 190 && v.head > touchSize && !v.ReadOnly && !b.DiskFull
+	hasButton := at.W >= 190 && v.head > touchSize && !b.DiskFull
 	if hasButton {
 		head.W -= buttonWidth + 10
 	}

@@ -68,6 +68,6 @@ func (v *brokers) usesAcks(acks int) bool {
 // nothingIsLost reports whether it is certain that each record is in a log, or still with its producer.
 func (v *brokers) nothingIsLost() bool {
 	l := &v.Frame.Ledger
-	return !v.ReadOnly && l.Lost == 0 && l.Failed == 0 && len(l.Doubts) == 0 && !v.usesAcks(0) &&
+	return l.Lost == 0 && l.Failed == 0 && len(l.Doubts) == 0 && !v.usesAcks(0) &&
 		!lists.Has(v.Frame.Logs, func(log frame.Log) bool { return log.Leader < 0 || len(log.Replicas) == 1 })
 }

@@ -84,12 +84,12 @@ func (l *layout) layoutNow() {
 		used := l.drawScene(&s, Rect{W: l.Width, H: l.Height - ribbon - sectionGap})
 		l.drawHistory(&s, Rect{Y: min(used+3*sectionGap, l.Height-ribbon), W: l.Width, H: ribbon})
 	}
-	if l.Frame.Live && !l.ReadOnly && len(s.rows) > 0 && !s.hasRecords() {
+	if l.Frame.Live && !l.Polled && len(s.rows) > 0 && !s.hasRecords() {
 		l.Caption = texts.Say("No records yet. A room keeps them only in memory, so they are gone after a restart of the server.")
 	}
 	l.setHeadline(&s)
 	l.addActions(&s)
-	if l.ReadOnly {
+	if l.Polled {
 		l.reword(frame.LookWaiting, texts.Say("not committed")) // a real cluster does not show what is processed
 	}
 }
@@ -127,7 +127,7 @@ func (l *layout) drawPartitions(s *scene, area Rect) (height int32) {
 	if s.hasClient() {
 		l.Caption = texts.Say("Each box is a record. Its colour shows who processed it or, for a real client, who fetched it.")
 	}
-	if l.ReadOnly {
+	if l.Polled {
 		l.Caption = texts.Say("Each box is a record. It gets the colour of its partition's owner when it is committed.")
 	}
 	for i := range s.windows[:min(len(s.windows), rebalance.MaxReaders)] {
@@ -165,7 +165,7 @@ func (l *layout) setHeadline(s *scene) {
 	case l.Announced || len(s.rows) == 0 || harmed && (down || r == nil && members > 0 || r != nil && r.Done && r.Members > 0 && f.Troubles[0].Since > int64(r.Ended)):
 	case r != nil:
 		l.Title, l.Detail = l.history.Receipt(r)
-		if !l.ReadOnly {
+		if !l.Polled {
 			l.Why = "rebalance " + texts.DoubleQuote(l.Group) + " " + number(r.Number)
 		}
 		for _, reader := range append(r.Takers(), r.Readers...) {
@@ -179,7 +179,7 @@ func (l *layout) setHeadline(s *scene) {
 	default:
 		l.Title = texts.Say("{0} share {1}.", texts.Count(int64(members), "{0} consumer", "{0} consumers"), partitions)
 		l.Detail = texts.Say("They form the consumer group {0}, in which each partition has one reader.", l.Group)
-		if !l.ReadOnly && !l.NoControls {
+		if !l.Polled && !l.NoControls {
 			l.Title = join(l.Title, texts.Say("Close one, and see who takes over."))
 		}
 	}

@@ -34,7 +34,7 @@ func line(verb string, r *rebalance.Reader) string {
 // canCommand reports whether script lines reach a window's consumer. A tab must still be open.
 func (l *layout) canCommand(w *window) bool {
 	switch {
-	case l.ReadOnly || w.who == nil || w.reader.Kind == rebalance.Client:
+	case l.Polled || w.who == nil || w.reader.Kind == rebalance.Client:
 		return false
 	case w.reader.Kind == rebalance.Tab:
 		return l.HasTab != nil && l.HasTab(w.reader.Name)
@@ -52,7 +52,7 @@ func crashAction(w *window) frame.Action {
 
 // reviveAction returns the action that makes a stopped or slow consumer run again.
 func (l *layout) reviveAction(w *window) (a frame.Action, ok bool) {
-	if w.who == nil || l.ReadOnly {
+	if w.who == nil || l.Polled {
 		return a, false
 	}
 	name := w.reader.Name
@@ -81,7 +81,7 @@ func (l *layout) consumerActions(w *window) (list []frame.Action) {
 	if closing, ok := l.closeAction(w); ok {
 		list = append(list, closing, crashAction(w))
 	}
-	if freeze := run(texts.Say("Freeze {0}", name), texts.Say("Its process stands still, as in a long garbage collection. It can go on later."), line("freeze", w.reader)); !stopped && w.isRunning() && member != nil && !l.ReadOnly {
+	if freeze := run(texts.Say("Freeze {0}", name), texts.Say("Its process stands still, as in a long garbage collection. It can go on later."), line("freeze", w.reader)); !stopped && w.isRunning() && member != nil && !l.Polled {
 		if w.reader.Kind != rebalance.Simulated {
 			freeze.Value = "member freeze " + texts.Quote(l.Group) + " " + texts.Quote(member.ID)
 		}
@@ -156,11 +156,11 @@ func (l *layout) addActions(s *scene) {
 	if l.HasTab != nil {
 		joins = append(joins, frame.Action{Kind: frame.ActionTab, Label: texts.Say("Open a tab as a consumer"), Hint: texts.Say("A new browser tab joins the group. Close that tab to see a rebalance.")})
 	}
-	if !l.ReadOnly && l.index >= 0 {
+	if !l.Polled && l.index >= 0 {
 		joins = append(joins, run(texts.Say("Add a consumer"), texts.Say("A simulated consumer joins the group."), "group add", group))
 	}
 	start := run(texts.Say("Start again"), texts.Say("A new cluster, with one producer and three consumers."), "room start")
-	unused := l.Frame.Live && !l.ReadOnly && len(l.Frame.Producers) == 0 && len(s.windows) == 0
+	unused := l.Frame.Live && !l.Polled && len(l.Frame.Producers) == 0 && len(s.windows) == 0
 	switch victim := l.victim(s); {
 	case l.record != nil && len(l.record.Steps) > 0:
 		l.Actions = append(l.Actions, frame.Action{Kind: frame.ActionShow, Label: texts.Say("Replay it slowly"), Value: replayScene(l.record.Number, 1)})
@@ -181,7 +181,7 @@ func (l *layout) addActions(s *scene) {
 		l.Actions = joins
 	}
 	l.addGroupChoices()
-	if l.ReadOnly || l.index < 0 {
+	if l.Polled || l.index < 0 {
 		return
 	}
 	l.addStories(s)

@@ -126,7 +126,7 @@ func (l *layout) drawCoordinator(s *scene, at Rect) {
 		l.Text("coordinator name", frame.FormText, frame.LookStrong, at.X+12, at.Y+15, at.W-20, texts.Say("Group coordinator"))
 		l.Text("coordinator state", frame.FormText, frame.LookPlain, at.X+12, at.Y+33, at.W-20, s.coordinator)
 	}
-	if l.index >= 0 && !l.ReadOnly {
+	if l.index >= 0 && !l.Polled {
 		l.control("coordinator", "", texts.Say("Group coordinator"), at, frame.Action{Kind: frame.ActionWhy, Label: texts.Say("Group coordinator"), Value: "group " + texts.DoubleQuote(l.Group),
 			Hint: texts.Say("The broker that keeps the group's members and offsets. Each rebalance raises the number of the generation or epoch.")})
 	}

@@ -131,7 +131,7 @@ func (l *layout) drawHistory(s *scene, area Rect) {
 	}
 	lines := Rect{area.X, area.Y + ribbonHead, area.W, area.H - ribbonHead - ribbonFoot}
 	title := texts.Say("Who read each partition")
-	if l.ReadOnly {
+	if l.Polled {
 		title = texts.Say("Who owned each partition, at each poll")
 	}
 	l.Text("ribbon title", frame.FormText, frame.LookStrong, area.X, area.Y+9, area.W, title)

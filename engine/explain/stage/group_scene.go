@@ -68,7 +68,7 @@ func (l *layout) baseScene() (s scene) {
 			continue
 		}
 		topic, key := f.Topics[log.Topic].Name, rebalance.Key{Topic: ids[log.Topic], Partition: protocol.Partition(log.Partition)}
-		r := row{id: topic + "-" + number(log.Partition), label: number(log.Partition), key: key, log: log, polled: l.ReadOnly, history: l.history.Partition(key), committed: -1, end: protocol.Offset(log.HW)}
+		r := row{id: topic + "-" + number(log.Partition), label: number(log.Partition), key: key, log: log, polled: l.Polled, history: l.history.Partition(key), committed: -1, end: protocol.Offset(log.HW)}
 		if known > 1 {
 			r.label = r.id
 		}

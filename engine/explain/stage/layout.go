@@ -24,8 +24,8 @@ type Source struct {
 	// NextProtocol returns the protocol that all simulated consumers of a group are set to use, which they may not use
 	// yet. The field may be nil.
 	NextProtocol func(group string) (p rebalance.Protocol, ok bool)
-	// ReadOnly is true for a real cluster, which runs no script lines.
-	ReadOnly bool
+	// Polled is true for a real cluster, which runs no script lines. Only its owners and committed offsets are known.
+	Polled bool
 	// Announced is true if the frame's headline is news about the room, which comes before any receipt.
 	Announced bool
 	// NoControls is true for a picture in a file, whose reader can press nothing.

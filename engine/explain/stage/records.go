@@ -111,9 +111,6 @@ func (v *records) placeColumns(first string) {
 	if v.Width < 480 {
 		v.left, v.column = 20, 66
 	}
-	if v.ReadOnly && hasFollowers(f) && !v.Narrow() {
-		v.left = 170
-	}
 	for i := range f.Groups {
 		if n := int32(len(v.groups)); !isInView(f, i) {
 			continue
@@ -287,10 +284,7 @@ func (v *records) describe() {
 	if !lists.Has(f.Marks, func(m frame.Mark) bool { return f.Groups[m.Group].Kind != frame.KindShare }) {
 		return
 	}
-	if v.explain(frame.LookPale, frame.LookCommitted); v.ReadOnly {
-		v.reword(frame.LookPale, texts.Say("committed"))
-		return
-	}
+	v.explain(frame.LookPale, frame.LookCommitted)
 	v.explain(frame.LookPosition, frame.LookUncommitted, frame.LookTaken)
 	if lists.Has(f.Groups, func(g frame.Group) bool {
 		return lists.Has(g.Members, func(m frame.Member) bool { return m.Kind == frame.MemberForeign })

@@ -60,7 +60,7 @@ func (v *records) pitchOf(r *recordRow) int32 {
 	return max(v.style.cell, int32(len(number(v.Frame.Logs[r.log].LEO)))*digitWidth+2*boxGap)
 }
 
-// drawNumber draws the number of a partition. For a real cluster it also names the replicas.
+// drawNumber draws the number of a partition.
 func (v *records) drawNumber(r *recordRow, log *frame.Log, id string) {
 	look := frame.LookStrong
 	if log.Problem != "" {
@@ -72,29 +72,6 @@ func (v *records) drawNumber(r *recordRow, log *frame.Log, id string) {
 		place = Rect{0, max(r.at.Y, r.boxes.middle()-touchSize/2), touchSize, touchSize}
 	}
 	v.inspect("partition "+id, "partitions", aboutLog(v.Frame, "log", log), texts.Say("Partition {0}", number(log.Partition)), place)
-	if v.left < 100 {
-		return
-	}
-	var synced, behind []string
-	for _, replica := range log.Replicas {
-		if !replica.InSync || isOffline(&replica) {
-			behind = append(behind, number(replica.Broker))
-		} else if replica.Broker != log.Leader {
-			synced = append(synced, number(replica.Broker))
-		}
-	}
-	leader, y := texts.Say("broker {0} leads", number(log.Leader)), r.boxes.middle()
-	if log.Leader < 0 {
-		leader = texts.Say("no leader")
-	}
-	if r.at.H >= twoLineCard {
-		if y -= 8; len(behind) > 0 {
-			v.small("replicas "+id, frame.FormText, frame.LookAlert, 30, y+16, v.left-32, texts.Say("out of sync: {0}", strings.Join(behind, ", ")))
-		} else if len(synced) > 0 {
-			v.small("replicas "+id, frame.FormText, frame.LookFaint, 30, y+16, v.left-32, texts.Say("in sync: {0}", strings.Join(synced, ", ")))
-		}
-	}
-	v.small("leader "+id, frame.FormText, look, 30, y, v.left-32, leader)
 }
 
 // focusOf returns an offset below first that the headline is about: the user's record, or records with a fault.

@@ -1,7 +1,6 @@
 package rebalance
 
 import (
-	"partita/engine/base/lists"
 	"partita/engine/base/texts"
 	"partita/engine/kafka/protocol"
 )
@@ -16,19 +15,14 @@ type Poll struct {
 	Protocol    Protocol
 	Rebalancing bool // the group is neither Stable nor Empty
 	Members     []PolledMember
-	Topics      []PolledTopic
+	Topic       string            // the one topic of the history
+	Partitions  []PolledPartition // all partitions of the topic, by number
 }
 
 // PolledMember is a member in a Poll.
 type PolledMember struct {
 	ID, Name string // Kafka's member id, and the name for users
 	Kind     Kind
-}
-
-// PolledTopic is a topic that the group reads, with all its partitions.
-type PolledTopic struct {
-	Name       string
-	Partitions []PolledPartition
 }
 
 // PolledPartition is a partition in a Poll.
@@ -51,19 +45,17 @@ func (h *History) Observe(poll *Poll) {
 	// A classic group shows no owners while it rebalances.
 	hidden := poll.Rebalancing && poll.Protocol != Incremental
 	owned := map[protocol.MemberID][]Key{}
-	for _, t := range poll.Topics {
-		id := h.polledTopicID(t.Name)
-		h.AddTopic(id, t.Name, len(t.Partitions))
-		for i, seen := range t.Partitions {
-			k := Key{id, protocol.Partition(i)}
-			p, owner := h.Partition(k), h.memberIDs[seen.Owner]
-			if hidden {
-				owner = p.holder
-			}
-			h.observeCommit(c, k, p, &seen, owner)
-			h.observeOwner(c, k, p, &seen, owner)
-			owned[owner] = append(owned[owner], k)
+	const topic protocol.TopicID = 1
+	h.AddTopic(topic, poll.Topic, len(poll.Partitions))
+	for i, seen := range poll.Partitions {
+		k := Key{topic, protocol.Partition(i)}
+		p, owner := h.Partition(k), h.memberIDs[seen.Owner]
+		if hidden {
+			owner = p.holder
 		}
+		h.observeCommit(c, k, p, &seen, owner)
+		h.observeOwner(c, k, p, &seen, owner)
+		owned[owner] = append(owned[owner], k)
 	}
 	for i := range h.members {
 		h.own(&h.members[i], owned[h.members[i].id])
@@ -117,14 +109,6 @@ func (h *History) observeMembers(c pollCluster) {
 		h.begin(c, Cause{Kind: Joined, Reader: who.Reader, At: c.At})
 		h.insertMember(who.Member, m.ID, who.Reader)
 	}
-}
-
-// polledTopicID returns the id that a topic has in this history.
-func (h *History) polledTopicID(name string) protocol.TopicID {
-	if i := lists.Index(len(h.Topics), func(i int) bool { return h.Topics[i].Name == name }); i >= 0 {
-		return h.Topics[i].ID
-	}
-	return protocol.TopicID(len(h.Topics) + 1)
 }
 
 // observeCommit counts newly committed offsets for the partition's last reader. If the partition has a new owner as

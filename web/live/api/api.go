@@ -4,10 +4,8 @@ import (
 	"encoding/json"
 	"errors"
 	"net/http"
-	"time"
 
 	"partita/engine/base/texts"
-	"partita/engine/explain/diagnosis"
 	"partita/engine/room"
 	"partita/engine/sim"
 	"partita/web/live/host"
@@ -20,30 +18,12 @@ const Prefix = "/api/"
 type handler struct {
 	rooms *host.Rooms
 	who   func(r *http.Request) room.Visitor
-	real  *Real
-}
-
-// Real is a room that shows a real cluster. For such a room the API reports only the diagnosis and the lags.
-// Kafka's own tools provide all other data.
-type Real struct {
-	Code string
-	// Look returns the state of the cluster, or an error if the sender of the request is not allowed to see it.
-	Look func(r *http.Request) (Seen, error)
-}
-
-// Seen is the observed state of a real cluster.
-type Seen struct {
-	Report diagnosis.Report
-	Lags   map[string]int64 // the known lags, by group
-	At     time.Time        // time at which the cluster was queried
-	Hour   any              // events of the last hour, ready for JSON encoding
 }
 
 // Handler returns the handler for all paths under Prefix. The callback "who" identifies the sender of a request.
-// The last argument is nil if the server shows no real cluster. The handler has no request limits of its own, so
-// wrap it in limit.Door.Handler.
-func Handler(rooms *host.Rooms, who func(r *http.Request) room.Visitor, real *Real) http.Handler {
-	h := &handler{rooms, who, real}
+// The handler has no request limits of its own, so wrap it in limit.Door.Handler.
+func Handler(rooms *host.Rooms, who func(r *http.Request) room.Visitor) http.Handler {
+	h := &handler{rooms, who}
 	mux := http.NewServeMux()
 	route := func(pattern, method string, answer func(r *http.Request) (any, error)) {
 		mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
@@ -119,9 +99,6 @@ func (h *handler) find(r *http.Request) (*host.Host, error) {
 	if err != nil {
 		return nil, err
 	}
-	if h.real != nil && code == h.real.Code {
-		return nil, &problem{http.StatusNotFound, "room " + code + " shows a real cluster: " + Prefix + "rooms/" + code + " tells what is wrong there, and Kafka's own tools the rest"}
-	}
 	if room, ok := h.rooms.Find(code); ok {
 		return room, nil
 	}
@@ -129,13 +106,6 @@ func (h *handler) find(r *http.Request) (*host.Host, error) {
 }
 
 func (h *handler) room(r *http.Request) (any, error) {
-	if code, _ := host.ParseCode(r.PathValue("code")); h.real != nil && code == h.real.Code {
-		seen, err := h.real.Look(r)
-		if err != nil {
-			return nil, &problem{http.StatusForbidden, err.Error()}
-		}
-		return RealView{code, seen.At.UnixMilli(), viewDiagnosis(seen.Report), seen.Lags, seen.Hour}, nil
-	}
 	room, err := h.find(r)
 	if err != nil {
 		return nil, err

@@ -3,7 +3,6 @@ package api
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"log/slog"
 	"maps"
 	"net/http"
@@ -13,7 +12,6 @@ import (
 	"testing"
 	"time"
 
-	"partita/engine/explain/diagnosis"
 	"partita/engine/room"
 	"partita/web/live/host"
 )
@@ -33,13 +31,7 @@ func serve(t *testing.T) http.Handler {
 		}
 	})
 	owner := func(*http.Request) room.Visitor { return room.Visitor{} }
-	return rooms.Door().Handler(Handler(rooms, owner, &Real{"cluster", func(r *http.Request) (Seen, error) {
-		if r.URL.Query().Has("stranger") {
-			return Seen{}, errors.New("to presenters only")
-		}
-		return Seen{diagnosis.Diagnose(&diagnosis.Cluster{Now: 3000, Brokers: []diagnosis.Broker{{ID: 2, State: diagnosis.BrokerDown, Since: diagnosis.StartTime{At: 2000}}}}),
-			map[string]int64{"billing": 7}, time.UnixMilli(3000), []string{"it went"}}, nil
-	}}), owner, nil)
+	return rooms.Door().Handler(Handler(rooms, owner), owner, nil)
 }
 
 // request sends one request, checks the status and decodes the JSON response into the last argument.
@@ -189,8 +181,6 @@ func TestAddressesThatAreNone(t *testing.T) {
 		says   string
 	}{
 		{"/api/rooms/other", 404, "/room/other"},
-		{"/api/rooms/cluster/topics", 404, "a real cluster"},
-		{"/api/rooms/cluster?stranger", 403, "presenters"},
 		{"/api/rooms/other/topics", 404, "other"},
 		{"/api/rooms/other/groups/billing", 404, "other"},
 		{"/api/rooms/main/groups/nobody", 404, "no group is called nobody"},

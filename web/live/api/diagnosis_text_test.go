@@ -1,7 +1,6 @@
 package api
 
 import (
-	"encoding/json"
 	"strings"
 	"testing"
 
@@ -44,17 +43,5 @@ advance 1s`, "\n") {
 	}
 	if view, _ := viewRoom("main", w); view.Verdict != "well" || len(view.Causes) != 0 {
 		t.Errorf("got %+v, want the verdict well after c1 has restarted", view.Diagnosis)
-	}
-}
-
-// TestTroublesOfARealCluster checks that the response for a real cluster has only the room code, the time, the
-// diagnosis, the lags and the recent events.
-func TestTroublesOfARealCluster(t *testing.T) {
-	var view map[string]any
-	request(t, serve(t), "GET", "/api/rooms/cluster", "", 200, &view)
-	text, _ := json.Marshal(view)
-	if want := `{"causes":[{"brokers":[2],"effects":[],"kind":"down","since":2000,"text":"Broker 2 is down."}],` +
-		`"code":"cluster","lags":{"billing":7},"lastHour":["it went"],"time":3000,"verdict":"wrong"}`; string(text) != want {
-		t.Errorf("got %s, want %s", text, want)
 	}
 }

@@ -30,16 +30,6 @@ type Room struct {
 	Class *class.View `json:"class,omitempty"`
 }
 
-// RealView is the JSON view of a room that shows a real cluster.
-type RealView struct {
-	Code string `json:"code"`
-	Time int64  `json:"time"` // time of the last query, in Unix milliseconds
-	Diagnosis
-	// Lags has the total lag of each group. It omits a group whose lag is not known in every partition.
-	Lags     map[string]int64 `json:"lags"`
-	LastHour any              `json:"lastHour"` // events of the last hour; see poller.Hour
-}
-
 // Topics holds a room's topics by name, including the internal topics.
 type Topics struct {
 	Topics map[string]Topic `json:"topics"`

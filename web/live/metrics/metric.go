@@ -13,19 +13,11 @@ import (
 	"partita/web/live/host"
 )
 
-// Cluster is the state of the cluster in one room.
-type Cluster struct {
-	Room   string // the room's code
-	Report diagnosis.Report
-	Lags   map[string]int64 // the known lags, by group
-}
-
 // Handler returns an HTTP handler that serves the metrics of the rooms and of the process (memory, goroutines and
-// file descriptors). The parameter real returns the state of the watched Kafka cluster. It is nil if no room
-// watches a real cluster.
-func Handler(rooms *host.Rooms, real func() Cluster) http.Handler {
+// file descriptors).
+func Handler(rooms *host.Rooms) http.Handler {
 	r := prometheus.NewRegistry()
-	r.MustRegister(roomCollector{rooms, real}, collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
+	r.MustRegister(roomCollector{rooms}, collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
 	return promhttp.HandlerFor(r, promhttp.HandlerOpts{})
 }
 
@@ -33,7 +25,6 @@ func Handler(rooms *host.Rooms, real func() Cluster) http.Handler {
 // counters is needed, and a closed room has no time series.
 type roomCollector struct {
 	rooms *host.Rooms
-	real  func() Cluster
 }
 
 func newDesc(name, help string, labels ...string) *prometheus.Desc {
@@ -46,7 +37,7 @@ var (
 	requestBytes = newDesc("request_bytes", "Memory of the requests that are arriving or waiting for their response.")
 	refusals     = newDesc("refusals_total", "What was refused because of a budget or for lack of a right.", "kind")
 
-	verdict  = newDesc("room_verdict", "The verdict about a room's cluster: 0 well, 1 wrong, 2 cannot tell.", "room")
+	verdict  = newDesc("room_verdict", "The verdict about a room's cluster: 0 well, 1 wrong.", "room")
 	troubles = newDesc("room_troubles", "Causes of trouble that are of a kind or have it as an effect: "+strings.Join(diagnosis.KindNames(), ", ")+".", "room", "kind")
 	groupLag = newDesc("group_lag", "Offsets between a group's commits and the high watermarks. Absent while the lag is unknown.", "room", "group")
 
@@ -87,22 +78,19 @@ func (f roomCollector) Collect(to chan<- prometheus.Metric) {
 	for kind, n := range now.Refusals {
 		to <- prometheus.MustNewConstMetric(refusals, prometheus.CounterValue, float64(n), kind)
 	}
-	if f.real != nil {
-		f.real().collect(to)
-	}
 	for i := range now.Rooms {
-		Cluster{now.Rooms[i].Code, now.Rooms[i].Report, now.Rooms[i].Lags}.collect(to)
+		collectDiagnosis(to, &now.Rooms[i])
 		for _, m := range ofRooms {
 			to <- prometheus.MustNewConstMetric(m.desc, m.kind, m.value(&now.Rooms[i]), now.Rooms[i].Code)
 		}
 	}
 }
 
-// collect sends the verdict, the number of causes of each kind, and the lag of each group.
-func (c Cluster) collect(to chan<- prometheus.Metric) {
-	to <- prometheus.MustNewConstMetric(verdict, prometheus.GaugeValue, float64(c.Report.Verdict), c.Room)
+// collectDiagnosis sends the verdict, the number of causes of each kind, and the lag of each group.
+func collectDiagnosis(to chan<- prometheus.Metric, c *host.RoomMetrics) {
+	to <- prometheus.MustNewConstMetric(verdict, prometheus.GaugeValue, float64(c.Report.Verdict), c.Code)
 	for kind, n := range c.Report.Count() {
-		to <- prometheus.MustNewConstMetric(troubles, prometheus.GaugeValue, float64(n), c.Room, diagnosis.Kind(kind).String())
+		to <- prometheus.MustNewConstMetric(troubles, prometheus.GaugeValue, float64(n), c.Code, diagnosis.Kind(kind).String())
 	}
 	// Clients choose the names of groups. A label that is invalid UTF-8 or occurs twice would fail the whole scrape.
 	lags := make(map[string]int64, len(c.Lags))
@@ -110,7 +98,7 @@ func (c Cluster) collect(to chan<- prometheus.Metric) {
 		lags[strings.ToValidUTF8(group[:min(len(group), maxLabelBytes)], "\uFFFD")] += lag
 	}
 	for group, lag := range lags {
-		to <- prometheus.MustNewConstMetric(groupLag, prometheus.GaugeValue, float64(lag), c.Room, group)
+		to <- prometheus.MustNewConstMetric(groupLag, prometheus.GaugeValue, float64(lag), c.Code, group)
 	}
 }
 

@@ -6,13 +6,13 @@ import (
 	"strings"
 	"testing"
 
-	"partita/engine/explain/diagnosis"
+	"github.com/prometheus/client_golang/prometheus"
+
 	"partita/web/live/host"
-	"partita/web/monitor/poller/pollertest"
+	"partita/web/test/testkit"
 )
 
-// TestVerdictAndLag checks the verdict and the lags of a live room and of a real cluster. The live room's group has
-// no members, and two groups of the real cluster have names that are not valid as labels.
+// TestVerdictAndLag checks the verdict and the lag of a live room, whose group has no members.
 func TestVerdictAndLag(t *testing.T) {
 	rooms, err := host.NewRoomsOf(host.Config{Log: slog.New(slog.DiscardHandler)})
 	if err != nil {
@@ -23,17 +23,28 @@ func TestVerdictAndLag(t *testing.T) {
 	if _, err := live.Script("topic create trips\ngroup reset billing trips-0 0\nsend trips a\nsend trips b"); err != nil {
 		t.Fatal(err)
 	}
-	handler := Handler(rooms, func() Cluster {
-		return Cluster{Room: "cluster", Report: diagnosis.Diagnose(&diagnosis.Cluster{Gaps: []diagnosis.Gap{{Text: "no reason."}}}),
-			Lags: map[string]int64{"audit": 7, "a\xff": 1, "a\xfe": 2}}
-	})
-	for _, want := range []string{`partita_room_verdict{room="main"} 0`, `partita_group_lag{group="billing",room="main"} 2`,
-		`partita_room_verdict{room="cluster"} 2`, `partita_room_troubles{kind="unknown",room="cluster"} 1`,
-		`partita_group_lag{group="audit",room="cluster"} 7`, "partita_group_lag{group=\"a\uFFFD\",room=\"cluster\"} 3"} {
-		pollertest.Until(t, "/metrics has the line "+want, func() bool {
+	handler := Handler(rooms)
+	for _, want := range []string{`partita_room_verdict{room="main"} 0`, `partita_group_lag{group="billing",room="main"} 2`} {
+		testkit.Until(t, "/metrics has the line "+want, func() bool {
 			response := httptest.NewRecorder()
 			handler.ServeHTTP(response, httptest.NewRequest("GET", "/metrics", nil))
 			return strings.Contains(response.Body.String(), "\n"+want+"\n")
 		})
+	}
+}
+
+// TestGroupNamesAsLabels checks that two names that are not valid UTF-8 become one valid label.
+func TestGroupNamesAsLabels(t *testing.T) {
+	metrics := make(chan prometheus.Metric, 100)
+	collectDiagnosis(metrics, &host.RoomMetrics{Code: "main", Lags: map[string]int64{"a\xff": 1, "a\xfe": 2}})
+	close(metrics)
+	lags := 0
+	for m := range metrics {
+		if m.Desc() == groupLag {
+			lags++
+		}
+	}
+	if lags != 1 {
+		t.Errorf("got %d series of lags, want 1", lags)
 	}
 }

@@ -16,6 +16,21 @@ func WithBasePath(ctx context.Context, path string) context.Context {
 	return context.WithValue(ctx, basePathKey{}, path)
 }
 
+// liveRoomKey is the context key for the path of the live room.
+type liveRoomKey struct{}
+
+// WithLiveRoom returns a context in which the link "Live room" leads to the given server path, and not to the main room.
+func WithLiveRoom(ctx context.Context, path string) context.Context {
+	return context.WithValue(ctx, liveRoomKey{}, path)
+}
+
+func liveRoom(ctx context.Context) string {
+	if path, ok := ctx.Value(liveRoomKey{}).(string); ok {
+		return path
+	}
+	return "/room/main"
+}
+
 // addressesKey is the context key for the function that maps server paths to URLs.
 type addressesKey struct{}
 

@@ -655,7 +655,7 @@ func mainPages(c Chrome) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = way("/room/main#start", c.Lang.Text("Live room"), c.Kind == "room").Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = way(liveRoom(ctx)+"#start", c.Lang.Text("Live room"), c.Kind == "room").Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

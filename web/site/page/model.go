@@ -5,7 +5,6 @@ package page
 import (
 	"encoding/base64"
 	"slices"
-	"strings"
 
 	"partita/engine/explain/frame"
 	"partita/engine/explain/stage"
@@ -180,7 +179,9 @@ type RoomView struct {
 	Code string
 	// The server's address for other devices. It is set if the page's own URL works only on this computer.
 	Others string
-	First  First
+	// The name of the real cluster that the room is in. It is empty for a simulated room.
+	Cluster string
+	First   First
 }
 
 // Room returns the view model of a live room's page.
@@ -202,29 +203,23 @@ func (v *RoomView) ShareRoom() {
 	v.First.Sentence = v.Lang.Text("Take a seat: a new tab opens and joins as a consumer. Take another, and they share the work.")
 }
 
-// WithoutSeats removes the link with which a tab joins as a consumer. Use it for a room in which tabs cannot be
-// consumers.
-func (v *RoomView) WithoutSeats() {
-	v.Addresses = slices.DeleteFunc(v.Addresses, func(a Address) bool { return a.Name == "partita-seat" })
-}
-
 // SeatView is the view model of the page at /room/{code}/seat.
 type SeatView struct {
 	Chrome
 	Code   string
 	Group  string
-	Topics string // the topics that the tab consumes, separated by commas
+	Topic  string
 	Others string // a sentence that says how many members the group has
 	Name   string // an unused name to suggest to the user; can be empty
 }
 
 // Seat returns the view model of the page on which a tab acts as a consumer. The tab joins the given group and
-// reads the given topics.
-func Seat(l i18n.Lang, code, group string, topics []string, frame *frame.Frame) SeatView {
+// reads the given topic.
+func Seat(l i18n.Lang, code, group, topic string, frame *frame.Frame) SeatView {
 	return SeatView{
 		Chrome: chrome(l, "seat", "seat.js", l.Text("A seat in room {0} · Partita", code),
 			l.Text("This tab is a consumer. Close it and it leaves its group; freeze it and its session times out.")).ofRoom(code),
-		Code: code, Group: group, Topics: strings.Join(topics, ","),
+		Code: code, Group: group, Topic: topic,
 		Others: others(l, group, frame),
 	}
 }

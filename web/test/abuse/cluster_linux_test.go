@@ -19,12 +19,8 @@ import (
 	"partita/engine/room"
 )
 
-// clusterRoom is the room that shows a real cluster. Only presenters can view it, but guests can take seats.
+// clusterRoom is the room of the demo on a real cluster.
 const clusterRoom = "cluster"
-
-// maskedValue is a record with three field names that begin with the masked path $.customer. Guests are allowed to
-// see the word "public", but not the word "secret".
-const maskedValue = `{"customer.email":"secret","customer[0]":"secret","/customer/email":"secret","note":"public"}`
 
 // fetchAll is a seat's command that reads the first partition of its first topic.
 var fetchAll = command(1, &protocol.Fetch{MinBytes: math.MaxInt32, MaxBytes: math.MaxInt32, MaxWaitMs: math.MaxInt32,
@@ -38,9 +34,8 @@ var clusterFloodKinds = []floodKind{
 			RebalanceTimeoutMs: math.MaxInt32, Protocols: []protocol.JoinProtocol{{Name: "range", Metadata: make([]byte, 100_000)}}}))},
 		{"fetches that name a partition 2,000 times", 5, sendsFromSeat(command(1, &protocol.Fetch{Parts: slices.Repeat([]protocol.FetchPart{{Topic: 1, MaxBytes: 1 << 20}}, 2000)}))},
 	}},
-	{name: "masked fields", room: clusterRoom, check: checkSeesMaskedRecords, floodAttacks: []floodAttack{
+	{name: "unmarked records", room: clusterRoom, check: checkSeesMarkedRecord, floodAttacks: []floodAttack{
 		{"a seat's fetches", 5, sendsFromSeat(fetchAll)},
-		{"the console consumer", 5, peeks(scriptPacket("kafka-console-consumer --topic orders --from-beginning"), room.FromResult)},
 		{"questions about one record", 5, peeks(askPacket("why record orders-0 0"), room.FromAnswer)},
 	}},
 }
@@ -54,7 +49,8 @@ func TestDoorOfRealCluster(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer client.Close()
-	if err := client.ProduceSync(t.Context(), kgo.StringRecord(maskedValue)).FirstErr(); err != nil {
+	marked := &kgo.Record{Value: []byte("public"), Headers: []kgo.RecordHeader{{Key: "partita-demo"}}}
+	if err := client.ProduceSync(t.Context(), kgo.StringRecord("secret"), marked).FirstErr(); err != nil {
 		t.Fatal(err)
 	}
 	config := filepath.Join(t.TempDir(), "client.properties")
@@ -63,7 +59,7 @@ func TestDoorOfRealCluster(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := start(t, "--max-request-memory", "64", "--bootstrap-server", cluster.kafka, "--command-config", config,
-		"--seats", "demo", "--seat-topics", "orders", "--records", "values", "--mask", "orders:$.customer")
+		"--group", "demo", "--topic", "orders")
 	for _, kind := range clusterFloodKinds {
 		t.Run(kind.name, func(t *testing.T) { s.withstand(t, &kind, length(t)/12, 1) })
 	}
@@ -83,7 +79,7 @@ func sendsFromSeat(packet []byte) func(*raider, func()) {
 	}
 }
 
-// peeks returns a raid in which a presenter repeats a packet. Masks apply to presenters too.
+// peeks returns a raid in which a presenter repeats a packet. Unmarked records are hidden from presenters too.
 func peeks(packet []byte, reply byte) func(*raider, func()) {
 	return func(r *raider, tried func()) {
 		if conn, err := r.watch(r.room, "", asPresenter...); err == nil {
@@ -94,7 +90,7 @@ func peeks(packet []byte, reply byte) func(*raider, func()) {
 	}
 }
 
-// searchReplies repeats a packet, and fails the test if a reply has the content of a masked field.
+// searchReplies repeats a packet, and fails the test if a reply has the content of an unmarked record.
 func (r *raider) searchReplies(conn *websocket.Conn, tried func(), packet []byte, reply byte) {
 	for conn.WriteMessage(websocket.BinaryMessage, packet) == nil {
 		got, err := (&guest{conn: conn}).next(reply)
@@ -102,15 +98,15 @@ func (r *raider) searchReplies(conn *websocket.Conn, tried func(), packet []byte
 			return
 		}
 		if bytes.Contains(got, []byte("secret")) {
-			r.t.Errorf("a guest saw a masked field: %.300q", got)
+			r.t.Errorf("a guest saw an unmarked record: %.300q", got)
 			return
 		}
 		tried()
 	}
 }
 
-// checkSeesMaskedRecords checks that an honest seat gets the public field of the record.
-func checkSeesMaskedRecords(p *person, code string) error {
+// checkSeesMarkedRecord checks that an honest seat gets the marked record.
+func checkSeesMarkedRecord(p *person, code string) error {
 	g, err := p.takeSeat(code, "Ann")
 	if err != nil {
 		return err
@@ -119,7 +115,7 @@ func checkSeesMaskedRecords(p *person, code string) error {
 	g.conn.WriteMessage(websocket.BinaryMessage, fetchAll)
 	got, err := g.next(room.FromReply)
 	if err == nil && !bytes.Contains(got, []byte("public")) {
-		err = fmt.Errorf("an honest seat fetched %.300q, want the record with its public field", got)
+		err = fmt.Errorf("an honest seat fetched %.300q, want the marked record", got)
 	}
 	return err
 }

@@ -18,7 +18,7 @@ import (
 	"partita/web"
 	"partita/web/broker"
 	"partita/web/live/host"
-	real "partita/web/monitor/poller"
+	"partita/web/realkafka"
 )
 
 // server is a complete Partita server that a test runs on its own port.
@@ -34,7 +34,7 @@ type server struct {
 	link     string                 // presenter link, set if other machines can reach the server
 	proxy    string                 // URL of an HTTP proxy that gets all requests of the browser
 	kafka    string                 // bootstrap.servers, set if the server accepts Kafka clients
-	cluster  *real.Room             // a room that shows a real cluster, or nil
+	cluster  *realkafka.Room        // the demo on a real cluster, or nil
 	key      string                 // presenter key; if empty, the server generates a key
 	scripts  map[string]string      // start scripts, by room code
 }

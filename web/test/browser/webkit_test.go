@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"partita/web/monitor/poller/pollertest"
+	"partita/web/test/testkit"
 )
 
 // webkit is WebKitGTK's MiniBrowser on a virtual display, controlled through classic WebDriver. It is the closest
@@ -26,7 +26,7 @@ type webkit struct {
 func startWebKit(t testing.TB) remote {
 	t.Helper()
 	display := startAt(t, `^(\d+)$`, exec.Command("Xvfb", "-displayfd", "2", "-screen", "0", "1600x1000x24", "-nolisten", "tcp"))
-	free, err := pollertest.ReservePort() // the driver cannot choose a port
+	free, err := testkit.ReservePort() // the driver cannot choose a port
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"partita/engine/kafka/protocol"
-	"partita/web/monitor/poller/pollertest"
+	"partita/web/test/testkit"
 )
 
 // firstBroker is the id of the first broker in both Apache Kafka and Partita, so that tools print the same output.
@@ -71,15 +71,15 @@ const farAway = "broker.invalid:9092"
 
 // startApache starts a new Apache Kafka cluster with one broker, and waits until the broker accepts connections.
 func startApache(ctx context.Context) (*apache, error) {
-	port, err := pollertest.ReservePort()
+	port, err := testkit.ReservePort()
 	if err != nil {
 		return nil, err
 	}
-	control, err := pollertest.ReservePort()
+	control, err := testkit.ReservePort()
 	if err != nil {
 		return nil, err
 	}
-	away, err := pollertest.ReservePort()
+	away, err := testkit.ReservePort()
 	if err != nil {
 		return nil, err
 	}

@@ -12,8 +12,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"partita/web/live/host"
-	"partita/web/monitor/poller/pollertest"
 	"partita/web/site/page"
+	"partita/web/test/testkit"
 )
 
 // This file compares Apache Kafka and Partita on clusters of three brokers. One broker stops gracefully and
@@ -53,8 +53,8 @@ func apacheTrioWith(t *testing.T, settings func(i, port, control int) (string, e
 	var voters []string
 	for i := range ports {
 		var err error
-		if ports[i], err = pollertest.ReservePort(); err == nil {
-			controls[i], err = pollertest.ReservePort()
+		if ports[i], err = testkit.ReservePort(); err == nil {
+			controls[i], err = testkit.ReservePort()
 		}
 		if err != nil {
 			t.Fatal(err)

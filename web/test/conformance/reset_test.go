@@ -14,7 +14,7 @@ import (
 
 	"partita/engine/kafka/protocol"
 	"partita/web/live/host"
-	"partita/web/monitor/poller/pollertest"
+	"partita/web/test/testkit"
 )
 
 // The reset tests use two topics. In "log", partitions 0 and 1 have records at offsets 3 to 9, and partition 2 is
@@ -187,7 +187,7 @@ func resetAll(t *testing.T, at *target, prefix string, cases []resetCase, run fu
 		slices.Sort(shown)
 		var left []string
 		// Retry, because the console returns before the commit is replicated.
-		pollertest.Until(t, lines[i]+" commits what it shows", func() bool {
+		testkit.Until(t, lines[i]+" commits what it shows", func() bool {
 			left = groupOffsets(t, kadm.NewClient(client), groups[i], cases[i].share)
 			return !strings.HasPrefix(prefix, "console") || !strings.Contains(lines[i], "--execute") || !slices.ContainsFunc(shown, func(o string) bool { return !slices.Contains(left, o) })
 		})

@@ -8,7 +8,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
-	"partita/web/monitor/poller/pollertest"
+	"partita/web/test/testkit"
 )
 
 // The command lines of TestStreamsTool: first for a group with two members, then for the same group without
@@ -102,6 +102,6 @@ func runStreamsTool(t *testing.T, group string, at *target, run func(line string
 	a.beat("a leaves", atEpoch(-1))
 	b.beat("b leaves", atEpoch(-1))
 	runAll(toolWithoutMembers)
-	pollertest.Until(t, "the changelog is deleted", func() bool { return !strings.Contains(run("kafka-topics --list"), changelog) })
+	testkit.Until(t, "the changelog is deleted", func() bool { return !strings.Contains(run("kafka-topics --list"), changelog) })
 	return printed
 }

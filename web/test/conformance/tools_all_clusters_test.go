@@ -21,7 +21,7 @@ import (
 	kafkatools "partita/engine/console/tools"
 	"partita/web/live/host"
 	"partita/web/monitor/client"
-	"partita/web/monitor/poller/pollertest"
+	"partita/web/test/testkit"
 )
 
 // everywhere lists command lines that must print the same output on every kind of cluster. They run in order. For
@@ -237,7 +237,7 @@ func runEverywhere(t *testing.T, letter string, at *target, run func(line string
 	// The first request to a coordinator creates its internal topic. Only Kafka's clients wait for that.
 	for _, line := range []string{"kafka-transactions forceTerminateTransaction --transactionalId warm-" + letter,
 		"kafka-share-groups --reset-offsets --group warm-" + letter + " --topic " + log + " --to-earliest --execute"} {
-		pollertest.Until(t, "the coordinator is ready", func() bool { return !strings.Contains(run(line), "COORDINATOR") })
+		testkit.Until(t, "the coordinator is ready", func() bool { return !strings.Contains(run(line), "COORDINATOR") })
 	}
 	ends := "kafka-get-offsets --topic every-" + letter + "-one"
 	for _, line := range everywhere {
@@ -247,7 +247,7 @@ func runEverywhere(t *testing.T, letter string, at *target, run func(line string
 		}
 		printed = append(printed, strings.ReplaceAll(run(strings.ReplaceAll(line, "#", letter)), "every-"+letter, "every-#"))
 		if produces { // in a room, the record is sent after the command has returned
-			pollertest.Until(t, "the record of this line arrives: "+line, func() bool { return run(ends) != before })
+			testkit.Until(t, "the record of this line arrives: "+line, func() bool { return run(ends) != before })
 		}
 	}
 	return printed
@@ -272,7 +272,7 @@ func metadataBarrier(t *testing.T, at *target) func() {
 	return func() {
 		n++
 		value := fmt.Sprint(n)
-		pollertest.Until(t, "the broker knows the newest change", func() bool {
+		testkit.Until(t, "the broker knows the newest change", func() bool {
 			// Ignore errors: the describe call below shows whether the change worked.
 			_, _ = admin.AlterTopicConfigs(timeoutContext(t), []kadm.AlterConfig{{Name: "retention.ms", Value: &value}}, "barrier")
 			found, _ := admin.DescribeTopicConfigs(timeoutContext(t), "barrier")

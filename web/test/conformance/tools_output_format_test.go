@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"partita/web/monitor/poller/pollertest"
+	"partita/web/test/testkit"
 )
 
 // byForm lists command lines whose output has times and speeds, so that only its form can be compared. They run in
@@ -53,7 +53,7 @@ func TestToolsByForm(t *testing.T) {
 	}
 	play := func(letter string, run func(string) string) (forms []string) {
 		run("kafka-topics --create --topic form-" + letter + " --partitions 1")
-		pollertest.Until(t, "the topic has a leader", func() bool { return strings.Contains(run("kafka-get-offsets --topic form-"+letter), ":0:0") })
+		testkit.Until(t, "the topic has a leader", func() bool { return strings.Contains(run("kafka-get-offsets --topic form-"+letter), ":0:0") })
 		file := segment(letter)
 		if letter == "s" {
 			file = "/logs/form-s-0/*.log"
@@ -74,7 +74,7 @@ func TestToolsByForm(t *testing.T) {
 	}
 	theirs("kafka-producer-perf-test --topic form-k --num-records 3 --record-size 10 --throughput -1 --transactional-id form-t --command-property compression.type=gzip")
 	theirs("kafka-console-producer --topic form-k --reader-property parse.key=true --reader-property key.separator=: --reader-property null.marker=N <<< k:N")
-	pollertest.Until(t, "the transaction has its marker", func() bool { return strings.Contains(ours("kafka-get-offsets --topic form-k"), ":0:6") })
+	testkit.Until(t, "the transaction has its marker", func() bool { return strings.Contains(ours("kafka-get-offsets --topic form-k"), ":0:6") })
 	for _, options := range []string{"", " --print-data-log", " --print-data-log --skip-record-metadata", " --max-bytes 100"} {
 		line := "kafka-dump-log --files " + segment("k") + options
 		if got, want := ours(line), theirs(line); got != want {

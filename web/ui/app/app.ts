@@ -55,6 +55,8 @@ const minBesideDrawer = 400;
 export class PartitaApp extends StageHost {
   @property() mode: "playground" | "room" | "lesson" = "playground";
   @property() room = "main";
+  /** The name of the real cluster that the room is in; empty for a simulated cluster. */
+  @property() cluster = "";
   /** The view of the stage. A lesson without one lets the cluster decide. */
   @property() view: ViewName | "" = "";
   /** The sentence above the picture in a lesson that plays by itself. If it is set, the page has no controls. */
@@ -95,17 +97,14 @@ export class PartitaApp extends StageHost {
     (question) => this.session!.ask(question),
   );
 
-  /**
-   * Whether the user has limited rights. A participant can only watch, join as a consumer and send records. A
-   * watcher can only watch.
-   */
+  /** Whether the user has limited rights. A participant can only watch, join as a consumer and send records. */
   get guest(): boolean {
-    return this.standing === Standing.participant || this.watching;
+    return this.standing === Standing.participant;
   }
 
-  /** Whether the page is a read-only view of a real cluster. */
+  /** Whether the room is in a real cluster. It then has only the Group view, and runs no script lines. */
   get watching(): boolean {
-    return this.standing === Standing.watcher;
+    return this.cluster !== "";
   }
 
   get live(): boolean {
@@ -133,6 +132,7 @@ export class PartitaApp extends StageHost {
 
   /** The buttons that choose the view. */
   get views(): TemplateResult {
+    if (this.watching) return html``;
     return viewSwitch(this.view || (this.stage?.layout?.view ?? ""), this.showView);
   }
 
@@ -156,8 +156,8 @@ export class PartitaApp extends StageHost {
     // The user can open another link in the same tab. A link must not replace the cluster of a lesson or a night.
     if (!this.taught) addEventListener("hashchange", this.live ? this.followHash : this.openShared);
     const asked = views.find((view) => view === new URLSearchParams(location.search).get("view"));
-    const usual = this.live && this.room !== "cluster" ? "group" : "records"; // a real cluster opens with its records
-    const view = this.taught ? this.view : (asked ?? usual);
+    const usual = this.live ? "group" : "records";
+    const view = this.taught ? this.view : this.watching ? usual : (asked ?? usual);
     if (view) this.loading = this.showView(view, false);
     this.commands.onwhy = (question) => void this.opened.ask(question, false, false);
     this.commands.onchange = () => {
@@ -349,7 +349,7 @@ export class PartitaApp extends StageHost {
 
   protected override willUpdate(): void {
     if (this.frame) this.tour?.update(this.frame);
-    if (!this.watching && this.frame?.logs.length === 0) this.showTopic(""); // the chosen topic was deleted
+    if (this.frame?.logs.length === 0) this.showTopic(""); // the chosen topic was deleted
     this.classList.toggle("live", this.live);
     if (this.session) this.classList.toggle("touring", this.tour !== null);
   }
@@ -368,6 +368,7 @@ export class PartitaApp extends StageHost {
       ofRoom: this.ofRoom,
       taught: this.taught,
       room: this.room,
+      cluster: this.cluster,
       frame: this.frame,
       standing: this.standing,
       showGroup: this.group ? null : () => void this.showView("group"),
@@ -407,22 +408,19 @@ export class PartitaApp extends StageHost {
   private say = (event: CustomEvent<string>): void => void (this.spot = event.detail);
   private toggle = (): unknown => !this.live && this.commands.run(this.frame?.paused ? "play" : "pause");
 
-  /** Renders the area below the stage: the console, the action row, or the search bar for a real cluster. */
+  /** Renders the area below the stage: the console and the action row. */
   private below(frame: Frame | null): TemplateResult | typeof nothing {
     if (this.tour) return this.tour.controls();
+    if (this.watching) return nothing;
     const { commands, version } = this;
-    // A night and a real cluster have one terminal, in which no program keeps running.
+    // A night has one terminal, in which no program keeps running.
     const console = !(this.opened.console || this.keepsConsole)
       ? null
-      : this.watching || this.keepsConsole
+      : this.keepsConsole
         ? html`<partita-console .commands=${commands} .entries=${commands.entries} .version=${version}
-          .watching=${this.watching} .topic=${frame?.topics[0]?.name}></partita-console>`
+          .topic=${frame?.topics[0]?.name}></partita-console>`
         : html`<partita-terminals .commands=${commands} .version=${version} .frame=${frame} .guest=${this.guest} .follows=${this.caption !== null}
           .showTopic=${this.showTopic} @close=${this.opened.turnConsole}></partita-terminals>`;
-    if (this.watching) {
-      void import("./real-cluster.ts");
-      return html`<partita-watch .session=${this.session} .frame=${frame} .console=${console}></partita-watch>`;
-    }
     if (this.caption !== null) return html`${this.results}${console}`;
     if (this.hasGroupBar) return console ?? nothing;
     if (console && this.taught) return console;
@@ -446,10 +444,10 @@ export class PartitaApp extends StageHost {
     if (this.caption !== null)
       return html`<partita-stage .view=${this.view || "auto"} .legend=${!this.view.startsWith("close")} still></partita-stage>`;
     const scene = this.tour?.scene;
-    const hasRow = hasGroupBar ? group!.barHasViews(this.stage) : !(this.watching || this.taught); // a row below has the views
+    const hasRow = hasGroupBar ? group!.barHasViews(this.stage) : !this.taught; // a row below has the views
     return html`<partita-stage .view=${scene || this.view || "auto"} .legend=${!scene && !frame?.compared} .selected=${opened.selectionIn(false)}
-      .run=${this.guest ? null : this.run} .act=${this.act} .same=${this.same} .ask=${this.answer} .watching=${this.watching}
-      .showTopic=${this.watching ? null : this.showTopic} .aside=${hasRow ? nothing : this.views}
+      .run=${this.guest ? null : this.run} .act=${this.act} .same=${this.same} .ask=${this.answer}
+      .showTopic=${this.showTopic} .aside=${hasRow ? nothing : this.views}
       .bar=${hasGroupBar ? (stage: PartitaStage) => group!.bar(stage) : null}
       @pick=${(e: CustomEvent<Thing>) => this.pick(e.detail)} @say=${this.say} @toggle-play=${this.toggle}
       @refused=${(e: CustomEvent<string>) => this.warn(e.detail)} @arranged=${() => this.requestUpdate()}></partita-stage>`;

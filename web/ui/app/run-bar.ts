@@ -9,6 +9,7 @@ export interface BarOfRun {
   ofRoom: ((run: BarOfRun) => TemplateResult) | null; // renders a live room's extra items (room-bar.ts)
   taught: boolean; // the run is part of a lesson, so it cannot be shared
   room: string;
+  cluster: string; // the name of a real cluster; empty for a simulated cluster
   frame: Frame | null;
   standing: number;
   showGroup: (() => void) | null; // null while the Group view is shown
@@ -20,7 +21,7 @@ export interface BarOfRun {
   settings(): void;
 }
 
-/** Renders the run's buttons in the top bar: Console, Share, and More or Settings. */
+/** Renders the run's buttons in the top bar: Console, Share, and More or Settings. A real cluster has none. */
 export function drawRunBar(run: BarOfRun): void {
   const bar = document.querySelector("header.top");
   if (!bar) return;
@@ -30,7 +31,7 @@ export function drawRunBar(run: BarOfRun): void {
     place.className = "of-run";
     bar.insertBefore(place, bar.querySelector(".site-menu-button")); // keep the DOM order equal to the visual order
   }
-  render(content(run), place);
+  render(run.cluster ? run.ofRoom?.(run) : content(run), place);
 }
 
 const content = (run: BarOfRun): TemplateResult =>

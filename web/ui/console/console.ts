@@ -39,8 +39,6 @@ export class PartitaConsole extends LightElement {
    * arrive.
    */
   @property({ type: Number }) version = 0;
-  /** True for a real cluster. The console then accepts Kafka's own commands, and no button sends lines. */
-  @property({ type: Boolean }) watching = false;
   /** A topic of the cluster, for the example in the empty input field. */
   @property({ attribute: false }) topic: string | undefined;
   /** The number of the terminal in the run; 0 if no program can keep running in it. */
@@ -147,9 +145,7 @@ export class PartitaConsole extends LightElement {
   protected override render(): TemplateResult {
     const reference = builtUrlIfAny("script");
     const kind = this.terminal.sequel?.kind;
-    const example = this.watching
-      ? "kafka-consumer-groups --describe --all-groups"
-      : this.number
+    const example = this.number
         ? `kafka-console-${this.number === 1 ? "producer" : "consumer"} --topic ${this.topic ?? "orders"}`
         : `consumer add c9 group=billing topics=${this.topic ?? "orders"}`;
     const { running } = this;
@@ -167,12 +163,12 @@ export class PartitaConsole extends LightElement {
       ...this.programs.filter((p) => p.after >= 0).map((p) => [p.after, program(p)] as const),
     ].sort(([a], [b]) => a - b);
     const referenceLink =
-      reference && !this.watching
+      reference
         ? html`<a href=${reference} target="_blank" rel="noopener">${words.reference}</a>`
         : nothing;
     return html`<div class="console">
         <div class="lines" tabindex="0" aria-label=${words.title} role="log" @scroll=${this.scrolled} aria-live=${running ? "off" : nothing}><ol>
-          ${items.length === 0 ? html`<li class="answer">${this.watching ? words.emptyWatching : this.number ? words.emptyTerminal : words.empty}</li>` : nothing}
+          ${items.length === 0 ? html`<li class="answer">${this.number ? words.emptyTerminal : words.empty}</li>` : nothing}
           ${items.map(([, item]) => item)}
         </ol></div>
         <form @submit=${this.submit}>

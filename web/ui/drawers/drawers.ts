@@ -77,13 +77,13 @@ export function drawer(name: DrawerName, frame: Frame, e: DrawerEvents): Templat
     <div class="drawer-body" tabindex="0" role="group" aria-label=${names[name]}>${aimText}${closerTabs(name, e)}${body(name, frame, e)}</div></aside>`;
 }
 
-/** Renders the buttons between the drawers that look closer. A real cluster has no ledger and no settings. */
-function closerTabs(name: DrawerName, { show, watching }: DrawerEvents): TemplateResult | typeof nothing {
+/** Renders the buttons between the drawers that look closer. */
+function closerTabs(name: DrawerName, { show }: DrawerEvents): TemplateResult | typeof nothing {
   const all = [
     "sentences",
     "tables",
     "describe",
-    ...(watching ? [] : (["ledger", "settings"] as const)),
+    "ledger", "settings",
   ] as const;
   if (!show || name === "about" || name === "add") return nothing;
   return html`<div class="switch closer">${all.map(
@@ -107,7 +107,7 @@ function body(name: DrawerName, frame: Frame, e: DrawerEvents): TemplateResult |
   switch (name) {
     case "about":
       if (recordOf(name, e))
-        return html`${aboutRecord(frame, e.selected!, e.watching ? null : e.run)}${e.why}`;
+        return html`${aboutRecord(frame, e.selected!, e.run)}${e.why}`;
       return html`${e.selected ? inspector(frame, e.selected, e) : nothing}${e.why}`;
     case "ledger":
       return html`${frame.compared ? html`<partita-figures .figures=${frame.figures}></partita-figures>` : nothing}${
@@ -125,12 +125,12 @@ function body(name: DrawerName, frame: Frame, e: DrawerEvents): TemplateResult |
     case "tables":
       return tables?.(frame) ?? nothing;
     case "sentences":
-      return sentences(e.notes, frame.live, e.watching ? null : e.ask);
+      return sentences(e.notes, frame.live, e.ask);
   }
 }
 
 /** Renders the list of all events as sentences, newest first. */
-function sentences(notes: Note[], live: boolean, ask: ((question: string) => void) | null): TemplateResult {
+function sentences(notes: Note[], live: boolean, ask: (question: string) => void): TemplateResult {
   return html`<ol class="sentences">${[...notes].reverse().map(
     (
       note,

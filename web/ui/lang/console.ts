@@ -4,7 +4,6 @@ import { count, language, say } from "./lang.ts";
 export const words = {
   title: say("Terminal"),
   empty: say("Every button sends one line. It shows up here."),
-  emptyWatching: say("Kafka's own commands work here, as long as they only read."),
   error: say("Error:"),
   line: say("A line of script"),
   options: say("Suggestions"),

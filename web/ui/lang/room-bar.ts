@@ -3,8 +3,7 @@ import { say } from "./lang.ts";
 /** Texts for the top bar of a live room. */
 export const words = {
   roomNamed: say("Room"),
-  watched: say("A real cluster"),
-  aboutWatched: say("You can look, but you cannot change anything in it."),
+  realCluster: say("Kafka cluster"),
   roomOfTabs: say("In this browser"),
   aboutTabs: say(
     "This room is not on a server: the tabs of this browser share it until you close the last one.",

@@ -12,8 +12,6 @@ export const words = {
     "The brokers are running, but they hold nothing yet. Add a topic first, then a producer that writes to it and a consumer that reads it.",
   ),
   addTopic: say("Add a topic"),
-  unseenTitle: say("No topic in sight"),
-  unseenText: say("This user sees no topic. There may be some: it takes the right to describe them."),
   openingAgain: say("Start with the example again"),
   legend: say("Legend"),
   lagCurve: (from: number, to: number) => say("lag over the last minute: from {0} to {1}", from, to),

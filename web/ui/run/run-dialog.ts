@@ -17,8 +17,6 @@ import { fragmentOf, type Wrong } from "./share-link.ts";
 export interface RunDialogHost {
   live: boolean;
   guest: boolean; // true for a guest of a live room, who has fewer rights than a presenter
-  // True for a real cluster. It has no settings to change and no counts of lost or duplicated records.
-  watching: boolean;
   view: string; // the view that the stage shows
   show(part: DrawerName): void;
   picture(): Promise<void>;
@@ -98,13 +96,10 @@ function returnToFirstView(): void {
   location.assign(location.pathname);
 }
 
-/**
- * Returns the name of the live room if the user is allowed to download its recording. Returns "" for a guest or a
- * real cluster.
- */
+/** Returns the name of the live room if the user is allowed to download its recording, and otherwise "". */
 function downloadableRoom(host: RunDialogHost): string {
   const page = document.querySelector<HTMLElement & { room: string; guest: boolean }>("partita-app");
-  return host.live && !host.watching && !inTabs() && page && !page.guest ? page.room : "";
+  return host.live && !inTabs() && page && !page.guest ? page.room : "";
 }
 
 /** Downloads the recording of a live room as a file, and warns if the end of the recording is missing. */

@@ -8,7 +8,6 @@ import type { Wrong } from "./share-link.ts";
 
 /** The part of the page that Runs uses. */
 export interface RunPage {
-  readonly watching: boolean;
   readonly guest: boolean;
   readonly live: boolean;
   readonly session: Session | null;
@@ -93,7 +92,6 @@ export class Runs {
     openRun({
       show,
       live: this.page.live,
-      watching: this.page.watching,
       guest: this.page.guest,
       view: this.page.session?.frame?.stage.view ?? "",
       picture: this.savePicture,

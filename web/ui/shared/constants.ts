@@ -51,8 +51,6 @@ export const Standing = {
   presenter: 1,
   /** Participant can watch, join as a consumer and send records. */
   participant: 2,
-  /** Watcher views a real cluster and cannot change anything. */
-  watcher: 3,
 } as const;
 export const protocolVersion = 5;
 /** Keeps a phrase's words and arguments apart: engine/base/texts/phrase.go. */

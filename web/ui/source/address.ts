@@ -13,6 +13,3 @@ export const inTabs = (): boolean => builtUrlIfAny("tabs") !== undefined;
 /** roomPage returns the URL of the live room's page, and seatPage returns the URL of a seat in it. */
 export const roomPage = (): string => builtUrl("room");
 export const seatPage = (): string => builtUrl("seat");
-
-/** Reports whether tabs may join this room as consumers. For a real cluster, the operator must allow that. */
-export const hasSeats = (): boolean => builtUrlIfAny("seat") !== undefined;

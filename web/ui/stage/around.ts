@@ -58,15 +58,11 @@ export function answer(
     .style=${`${edge};right:${(stage.width - right) * scale}px;--stem:${(right - x) * scale - 8}px`}>${own.text}</p>`;
 }
 
-/** Renders the message for a cluster that has no topics, or none that the user is allowed to see. */
+/** Renders the message for a cluster that has no topics. */
 export function empty(
   frame: Frame,
-  watching: boolean,
   run: ((line: string) => unknown) | null,
 ): TemplateResult {
-  if (watching && frame.brokers.length === 0)
-    return html`<div class="empty"><h2>${frame.headline.text}</h2></div>`; // it has never answered
-  if (watching) return html`<div class="empty"><h2>${words.unseenTitle}</h2><p>${words.unseenText}</p></div>`;
   return html`<div class="empty">
     <h2>${words.emptyTitle}</h2>
     <p>${words.emptyText}</p>

@@ -36,8 +36,7 @@ export class PartitaStage extends LightElement {
   /** The name of the consumer or the partition that a presenter points at. */
   @property() pointed = "";
   @property({ type: Boolean }) legend = true;
-  /** Whether the stage shows a real cluster, of which the user may be allowed to see only a part. */
-  @property({ type: Boolean }) watching = false;
+
   /** Runs the script lines of a button. It is null if the user is not allowed to. */
   @property({ attribute: false }) run: ((lines: string) => Promise<void>) | null = null;
   /** Runs a script line and returns its error. If it is null, offsets cannot be dragged. */
@@ -324,7 +323,7 @@ export class PartitaStage extends LightElement {
         ${stage && !this.still && scale > minControlScale ? safely(() => controls(this, stage)) : nothing}
         ${frame && stage && isExplorable ? answer(frame, stage, scale) : nothing}
         <div class="tip" hidden></div>
-      </div>${isEmpty ? empty(frame, this.watching, this.run) : nothing}</div>
+      </div>${isEmpty ? empty(frame, this.run) : nothing}</div>
       ${this.bar?.(this)}`;
   }
 }

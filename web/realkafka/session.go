@@ -1,0 +1,200 @@
+package realkafka
+
+import (
+	"context"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"math"
+	"runtime/debug"
+	"strconv"
+	"strings"
+	"time"
+
+	"partita/engine/base/texts"
+	"partita/engine/explain/frame"
+	"partita/engine/explain/stage"
+	"partita/engine/kafka/protocol"
+	"partita/engine/room"
+	"partita/engine/script/cmdline"
+	"partita/web/live/host"
+)
+
+// maxCachedFrames limits the frames of different sizes that the room keeps of one snapshot.
+const maxCachedFrames = 64
+
+// session is the connection of a viewer or of a tab. The room's mutex guards its fields.
+type session struct {
+	peer   host.Peer
+	ctx    context.Context // ends with the session, and cancels the requests that still wait
+	cancel context.CancelFunc
+	polite bool // the page has closed the session in order
+
+	view  stage.View
+	waits bool      // the viewer has asked for a frame
+	seen  *snapshot // the snapshot of the last frame
+
+	name         string // the tab's name; empty for a viewer
+	tab          *tab   // nil for a viewer
+	seat         *seat  // nil until the tab has been welcomed
+	commands     int    // the number of unanswered commands
+	commandBytes int    // the size of the unanswered commands
+}
+
+// Open starts a session. Every visitor can look and take a seat, and nobody can do more.
+func (r *Room) Open(peer host.Peer, _ room.Visitor) (room.Session, error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.ctx.Err() != nil {
+		return 0, host.ErrStopping
+	}
+	if len(r.sessions) == 0 {
+		select {
+		case r.firstSession <- struct{}{}:
+		default:
+		}
+	}
+	s := &session{peer: peer}
+	s.ctx, s.cancel = context.WithCancel(r.ctx)
+	r.lastSession++
+	r.sessions[r.lastSession] = s
+	return r.lastSession, nil
+}
+
+// Close ends a session. If polite is true, a tab's member leaves the group. Otherwise the coordinator removes the
+// member after its session timeout.
+func (r *Room) Close(id room.Session, polite bool) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if s := r.sessions[id]; s != nil {
+		delete(r.sessions, id)
+		s.polite = polite
+		s.cancel()
+	}
+}
+
+// Receive handles one packet of a session. If it returns an error, the caller must end the session.
+func (r *Room) Receive(id room.Session, packet []byte) error {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	s := r.sessions[id]
+	switch {
+	case s == nil:
+		return errors.New("this session has ended")
+	case len(packet) == 0:
+		return errors.New("the packet is empty")
+	}
+	defer r.recoverSession(s)
+	body := packet[1:]
+	switch packet[0] {
+	case room.ToHello:
+		return r.handleHello(id, s, body)
+	case room.ToCommand:
+		return r.handleCommand(s, body)
+	case room.ToPull:
+		return r.handlePull(s, body)
+	case room.ToScript, room.ToAsk:
+		return r.handleQuestion(s, packet[0], body)
+	case room.ToUnpack, room.ToBeside, room.ToBye, room.ToReport:
+		return nil
+	}
+	return errors.New("the packet has an unknown type; the page may be out of date, so reload it")
+}
+
+// recoverSession ends a session after a panic, so that a bug does not end the server. Call it with defer.
+func (r *Room) recoverSession(s *session) {
+	if cause := recover(); cause != nil {
+		r.log.Error("a session broke down", "cause", cause, "stack", string(debug.Stack()))
+		s.peer.End(host.ErrBroken)
+	}
+}
+
+func (r *Room) handleHello(id room.Session, s *session, body []byte) error {
+	hello, err := room.ReadHello(body)
+	switch {
+	case err != nil:
+		return err
+	case hello.Role == room.RoleTab:
+		return r.admitTab(id, s, hello)
+	}
+	s.peer.Send(welcomePacket(id, hello.Name))
+	return nil
+}
+
+func welcomePacket(id room.Session, name string) []byte {
+	packet := binary.LittleEndian.AppendUint32([]byte{room.FromWelcome}, uint32(id))
+	packet = binary.LittleEndian.AppendUint64(packet, math.Float64bits(float64(time.Now().UnixMilli())))
+	return append(append(packet, byte(room.Participant)), name...)
+}
+
+// handlePull handles a request for a frame. The room has only the Group view, so it takes only the size.
+func (r *Room) handlePull(s *session, body []byte) error {
+	if len(body) < 2 {
+		return errors.New("the pull packet is too short")
+	}
+	view := stage.View{}
+	if _, asked, ok := stage.ParseSubject(string(body[2:])); ok {
+		view = stage.View{Width: asked.Width, Height: asked.Height, Scene: stage.SceneGroup}
+	}
+	if view != s.view {
+		s.view, s.seen = view, nil
+	}
+	s.waits = true
+	r.sendFrameIfNew(s)
+	return nil
+}
+
+// sendFrameIfNew sends a frame to a viewer that waits for one and has not seen the latest snapshot. The caller holds mu.
+func (r *Room) sendFrameIfNew(s *session) {
+	defer r.recoverSession(s)
+	latest := r.latest.Load()
+	if !s.waits || s.seen == latest {
+		return
+	}
+	packet := r.frames[s.view]
+	if packet == nil {
+		packet = frame.AppendFrame([]byte{room.FromFrame}, r.draw(s.view))
+	}
+	if len(r.frames) < maxCachedFrames {
+		r.frames[s.view] = packet
+	}
+	s.waits, s.seen = false, latest
+	s.peer.Show(packet)
+}
+
+// handleQuestion answers a question (ToAsk), and refuses a script (ToScript). Neither causes a request to the cluster.
+func (r *Room) handleQuestion(s *session, kind uint8, body []byte) error {
+	if len(body) < 4 {
+		return errors.New("the question packet is too short")
+	}
+	number, question := body[:4], string(body[4:])
+	if kind == room.ToScript {
+		refusal := texts.Say("This room is in a real cluster, which runs no script lines.")
+		s.peer.Send(room.AppendResult(append([]byte{room.FromResult}, number...), 1, refusal, true, cmdline.Sequel{}))
+		return nil
+	}
+	text, err := r.answer(question)
+	failed := byte(0)
+	if err != nil {
+		failed, text = 1, texts.FailurePhrase("", err)
+	}
+	packet := append([]byte{room.FromAnswer}, number...)
+	s.peer.Send(append(append(packet, failed), text...))
+	return nil
+}
+
+// answer answers the two questions of room.Room.Ask that a real cluster can answer: "members GROUP", which a tab asks,
+// and "why record TOPIC-PARTITION OFFSET".
+func (r *Room) answer(question string) (string, error) {
+	if strings.HasPrefix(question, "members ") {
+		return strconv.Itoa(len(r.latest.Load().group.members)), nil
+	}
+	if rest, ok := strings.CutPrefix(question, "why record "+r.config.Topic+"-"); ok {
+		at := protocol.TopicPartition{Topic: r.config.Topic}
+		var offset int64
+		if _, err := fmt.Sscanf(rest, "%d %d", &at.Partition, &offset); err == nil {
+			return r.tail.describe(at, offset)
+		}
+	}
+	return "", texts.Refusal(texts.Say("A real cluster does not report its reasons, and its settings cannot be changed here."))
+}
