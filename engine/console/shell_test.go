@@ -12,7 +12,7 @@ import (
 func TestShellRunIsReplayed(t *testing.T) {
 	r := NewRunner(1)
 	runAll(t, r, "T=orders; for t in $T clicks; do topic create $t partitions=3; done",
-		"printf 'a:it'\\''s\\nb:$T\\n' > records; kafka-console-producer --topic $T --reader-property parse.key=true \\\n --reader-property key.separator=: < records",
+		"echo -e 'a:it'\\''s\\nb:$T' > records; kafka-console-producer --topic $T --reader-property parse.key=true \\\n --reader-property key.separator=: < records",
 		"sleep 1 && send $T 'a;' key=\"k 1\" && send $T '|'; advance 1s",
 		"kafka-consumer-groups --reset-offsets --group g --topic $T --to-latest --export --dry-run > plan.csv",
 		"kafka-consumer-groups --reset-offsets --group g --from-file plan.csv --execute | wc -l")
@@ -59,9 +59,9 @@ func TestShellKeepsRights(t *testing.T) {
 		"kafka-console-producer --topic orders --retry-backoff-ms 0 <<< x":                                           "cannot make a producer wait",
 		"kafka-console-producer --topic orders <<EOF\n" + strings.Repeat("x\n", 101) + "EOF":                         "at most 100 records",
 
-		"echo a; topic delete orders":                       "one command at a time",
-		"A=topic; $A delete orders":                         "one command at a time",
-		"echo orders | xargs kafka-topics --delete --topic": "one command at a time",
+		"echo a; topic delete orders":                  "one command at a time",
+		"A=topic; $A delete orders":                    "one command at a time",
+		"kafka-topics --delete --topic $(echo orders)": "one command at a time",
 	} {
 		if _, err := r.Run(line); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got the error %v, want one that contains %q", line, err, want)
@@ -126,7 +126,7 @@ func TestToolsBoundTheirPatterns(t *testing.T) {
 func TestResetHasLimitedRows(t *testing.T) {
 	r := NewRunner(1)
 	runAll(t, r, "topic create wide partitions=3000")
-	_, err := r.Run(`kafka-consumer-groups --reset-offsets --topic wide --to-earliest --dry-run $(printf ' --group g%s' {1..20})`)
+	_, err := r.Run(`kafka-consumer-groups --reset-offsets --topic wide --to-earliest --dry-run $(for n in {1..20}; do echo --group g$n; done)`)
 	if err == nil || !strings.Contains(err.Error(), "more than 50000 rows") {
 		t.Errorf("got the error %v, want a refusal of so many rows", err)
 	}

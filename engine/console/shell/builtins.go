@@ -1,7 +1,6 @@
 package shell
 
 import (
-	"cmp"
 	"strconv"
 	"strings"
 
@@ -11,7 +10,7 @@ import (
 )
 
 // Builtins lists the commands that the shell implements, for help and error messages.
-const Builtins = "grep, head, tail, wc, sort, uniq, awk, cut, tr, sed, column, tee, xargs, watch, cat, echo, printf, seq, ls, rm"
+const Builtins = "grep, head, tail, wc, sort, uniq, watch, cat, echo, seq, ls, rm"
 
 // builtin returns the implementation of a command, or nil. The commands follow GNU coreutils in the C locale.
 func builtin(name string) func(f *filter) {
@@ -26,28 +25,12 @@ func builtin(name string) func(f *filter) {
 		return sortLines
 	case "uniq":
 		return uniq
-	case "awk":
-		return awk
-	case "cut":
-		return cut
-	case "tr":
-		return translate
-	case "sed":
-		return sed
-	case "column":
-		return column
-	case "tee":
-		return tee
-	case "xargs":
-		return xargs
 	case "watch":
 		return watch
 	case "cat", "less", "more":
 		return func(f *filter) { f.parse("", ""); f.out.write(f.input()) }
 	case "echo":
 		return echo
-	case "printf":
-		return printf
 	case "seq":
 		return seq
 	case "ls":
@@ -93,7 +76,7 @@ func NoOption(command, option, choices string) error {
 // without a value, and valued those with one. A number such as -5 is a value for the first letter of valued.
 func (f *filter) parse(switches, valued string) {
 	name, args := f.Args[0], f.Args[1:]
-	runsCommand := name == "xargs" || name == "watch" // later options belong to that command
+	runsCommand := name == "watch" // later options belong to the watched command
 	for ; len(args) > 0 && f.ok(); args = args[1:] {
 		switch arg := args[0]; {
 		case arg == "--":
@@ -224,20 +207,6 @@ func echo(f *filter) {
 	f.out.write(text)
 }
 
-// printf uses its format again until all arguments are printed.
-func printf(f *filter) {
-	f.operands = f.Args[1:]
-	format := unescape(f.operand(`'%s\n' a b`))
-	var all []byte
-	for args := f.operands; f.ok(); {
-		text, used := f.format(format, args)
-		if all, args = append(all, text...), args[used:]; used == 0 || len(args) == 0 {
-			f.out.write(string(all))
-			return
-		}
-	}
-}
-
 func seq(f *filter) {
 	bounds, args := [3]int64{1, 1, 0}, f.Args[1:]
 	valid := len(args) >= 1 && len(args) <= 3
@@ -280,59 +249,6 @@ func removeEntries(f *filter) {
 		} else if !remove(&f.x.files, fileName(name)) && !f.has("f") {
 			f.fail(NoFile(name))
 		}
-	}
-}
-
-func tee(f *filter) {
-	f.parse("a", "")
-	name := f.operand("out.txt")
-	if len(f.operands) > 0 {
-		f.fail(failUsage("tee", "out.txt"))
-	}
-	text, old := f.input(), ""
-	if f.has("a") {
-		old, _ = f.File(name)
-	}
-	if f.ok() {
-		f.x.store(&f.x.files, fileName(name), old+text)
-		f.out.write(text)
-	}
-}
-
-// xargs splits its input at blanks, or into lines with -I. Unlike GNU xargs, it gives quotes no meaning.
-func xargs(f *filter) {
-	f.parse("r", "nI")
-	command, mark := f.operands, f.value("I", "")
-	if f.operands = nil; command == nil {
-		command = []string{"echo"}
-	} else if hasWord("xargs watch", command[0]) {
-		f.fail(failUsage("xargs", "-n 1 kafka-get-offsets --topic"))
-	}
-	items := f.lines()
-	each := 1
-	if mark == "" {
-		items = strings.Fields(strings.Join(items, " "))
-		each = cmp.Or(f.number(f.value("n", "0")), len(items))
-	}
-	once := len(items) == 0 && mark == "" && !f.has("r")
-	for valid := f.ok(); valid && f.x.abort == nil && (len(items) > 0 || once); once = false {
-		c, n := Command{x: f.x, out: f.out, err: f.err, Piped: f.Piped, HasInput: true}, min(each, len(items))
-		args := arguments{x: f.x}
-		for _, arg := range command {
-			if mark != "" && f.x.spend(byteWork*strings.Count(arg, mark)*len(items[0])) {
-				arg = strings.ReplaceAll(arg, mark, strings.TrimSpace(items[0]))
-			}
-			args.add(arg)
-		}
-		for i := 0; mark == "" && i < n && args.add(items[i]); {
-			i++
-		}
-		c.Args = args.list
-		if err := c.run(); err != nil {
-			f.report(f.status)
-			f.status = err
-		}
-		items = items[n:]
 	}
 }
 

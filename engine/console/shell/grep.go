@@ -1,11 +1,9 @@
 package shell
 
 import (
-	"cmp"
 	"strings"
 	"unicode/utf8"
 
-	"partita/engine/base/lists"
 	"partita/engine/base/regex"
 	"partita/engine/base/texts"
 )
@@ -185,133 +183,5 @@ func grep(f *filter) {
 	}
 	if count == 0 {
 		f.fail(errFalse)
-	}
-}
-
-// edit is one command of sed.
-type edit struct {
-	first, last int         // the range of line numbers; -1 is the last line
-	where       *expression // selects lines instead of the numbers; can be nil
-	command     byte        // 'p', 'd' or 's'
-	old         *expression
-	new, flags  string
-}
-
-const sedExample = `'s/old/new/g', sed -n 2,5p, sed 1d, sed '/^$/d'`
-
-// cutDelimited returns the text before the next delimiter that no backslash protects, and the text after it.
-func (f *filter) cutDelimited(text string, delimiter byte) (before, after string) {
-	for i := 0; i < len(text); i++ {
-		if text[i] == '\\' {
-			i++
-		} else if text[i] == delimiter {
-			return text[:i], text[i+1:]
-		}
-	}
-	f.fail(failUsage("sed", sedExample))
-	return "", ""
-}
-
-// cutLineNumber removes a line number or $ from the start of a sed script. The number is 0 if neither is there.
-func (f *filter) cutLineNumber(script string) (n int, rest string) {
-	if rest, ok := strings.CutPrefix(script, "$"); ok {
-		return -1, rest
-	}
-	rest = strings.TrimLeft(script, "0123456789")
-	return f.number(cmp.Or(script[:len(script)-len(rest)], "0")), rest
-}
-
-// parseEdit parses the first command of a sed script.
-func (f *filter) parseEdit(script string, syntax byte) (e edit, rest string) {
-	e.first, rest = f.cutLineNumber(script)
-	if e.last = e.first; e.first == 0 {
-		e.last = -1
-	}
-	text := ""
-	if e.first != 0 && strings.HasPrefix(rest, ",") {
-		e.last, rest = f.cutLineNumber(rest[1:])
-	} else if e.first == 0 && strings.HasPrefix(rest, "/") {
-		text, rest = f.cutDelimited(rest[1:], '/')
-		e.where = f.compile(text, syntax, false)
-	}
-	if len(rest) > 1 && rest[0] == 's' {
-		delimiter := rest[1]
-		text, rest = f.cutDelimited(rest[2:], delimiter)
-		e.new, rest = f.cutDelimited(rest, delimiter)
-		e.flags, rest, _ = strings.Cut(rest, ";")
-		e.command, e.old = 's', f.compile(text, syntax, strings.Contains(e.flags, "i"))
-	} else if text, rest, _ = strings.Cut(rest, ";"); text == "p" || text == "d" {
-		e.command = text[0]
-	}
-	refersToGroup := lists.Any(len(e.new)-1, func(i int) bool { return e.new[i] == '\\' && isDigit(e.new[i+1]) })
-	if e.command == 0 || e.last == 0 || refersToGroup || strings.Trim(e.flags, "gip ") != "" {
-		f.fail(failUsage("sed", sedExample))
-	}
-	return e, strings.TrimSpace(rest)
-}
-
-// substitute applies an s command to a line, and reports whether it found a match.
-func (e *edit) substitute(line string) (string, bool) {
-	var out []byte
-	done, found := 0, false
-	e.old.visitMatches(line, func(start, end int) (accepted, more bool) {
-		if found && end == done { // an empty match directly after a match does not count
-			return false, true
-		}
-		out, done, found = append(out, line[done:start]...), end, true
-		for i := 0; i < len(e.new) && e.old.x.spend(byteWork*(1+end-start)); i++ {
-			switch c := e.new[i]; c {
-			case '&':
-				out = append(out, line[start:end]...)
-			case '\\':
-				i++
-				out = append(out, strings.TrimPrefix(unescape(e.new[i-1:i+1]), `\`)...)
-				if e.new[i] == '\\' {
-					out = append(out, '\\')
-				}
-			default:
-				out = append(out, c)
-			}
-		}
-		return true, strings.Contains(e.flags, "g")
-	})
-	return string(out) + line[done:], found
-}
-
-func sed(f *filter) {
-	f.parse("nEr", "e")
-	script, syntax, quiet := strings.Join(f.all("e"), ";"), byte('G'), f.has("n")
-	if script == "" {
-		script = f.operand(sedExample)
-	}
-	if f.has("E") || f.has("r") {
-		syntax = 'E'
-	}
-	var edits []edit
-	for script != "" && f.ok() {
-		var e edit
-		e, script = f.parseEdit(script, syntax)
-		edits = append(edits, e)
-	}
-	lines := f.lines()
-	for i, line := range lines {
-		deleted := false
-		for j := 0; j < len(edits) && !deleted && f.x.spend(lineWork); j++ {
-			e := &edits[j]
-			if e.first < 0 && i+1 < len(lines) || i+1 < e.first || e.last > 0 && i+1 > max(e.first, e.last) || e.where != nil && !e.where.matches(line) {
-				continue
-			}
-			prints := e.command == 'p'
-			if deleted = e.command == 'd'; e.command == 's' {
-				line, prints = e.substitute(line)
-				prints = prints && strings.Contains(e.flags, "p")
-			}
-			if prints {
-				f.print(line)
-			}
-		}
-		if !deleted && !quiet {
-			f.print(line)
-		}
 	}
 }

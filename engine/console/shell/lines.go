@@ -66,8 +66,8 @@ func IsLine(line string) bool {
 }
 
 // unsupported lists keywords and programs that users type on call, and that get the list of supported commands.
-const unsupported = "alias bash case curl df docker du find free function if java journalctl jq kill kubectl logs man nc netstat " +
-	"ping ps pwd set sh source ss ssh sudo systemctl time timeout top until vi vim while"
+const unsupported = "alias awk bash case column curl cut df docker du find free function if java journalctl jq kill kubectl logs man " +
+	"nc netstat ping printf ps pwd sed set sh source ss ssh sudo systemctl tee time timeout top tr until vi vim while xargs"
 
 func hasWord(list, word string) bool {
 	return word != "" && strings.Contains(" "+list+" ", " "+word+" ")

@@ -44,7 +44,7 @@ func TestSingle(t *testing.T) {
 		"tool | tool": false, "tool; tool": false, "tool && tool": false, "tool $A": false, `tool "$(tool)"`: false, "tool {1..9}": false,
 		"A=a": false, "PID=7 tool": false, "PID=7 A=a": false, "export A=a": false, "PID=$(tool) tool": false, "for a in tool; do tool; done": false,
 		"tool > a": false, "tool < a": false, ">a": false, "tool <<< $(tool)": false, "tool <<E\n$(tool)\nE": false,
-		"sort <<< a": false, "PID=7 so'r't <<< a": false, "watch tool": false, "xargs tool <<< a": false,
+		"sort <<< a": false, "PID=7 so'r't <<< a": false, "watch tool": false,
 	} {
 		ran := 0
 		_, err := new(Shell).Run(line, &Terminal{Limits: Limits{Single: true, Work: 1e6, Commands: 9}, Run: func(*Command) error { ran++; return nil }})
@@ -56,13 +56,12 @@ func TestSingle(t *testing.T) {
 
 // TestWorkBoundsMemory checks that lines which multiply their arguments allocate little more than their count of work.
 func TestWorkBoundsMemory(t *testing.T) {
-	const letters = `R=$(printf r%.0s {1..5000}); `
+	words := "A='" + strings.Repeat("a ", 9000) + "'; "
 	for _, line := range []string{
-		letters + `echo a | sort $(printf " -k1%.0s" {1..200}) -$R`,
-		`T=$(printf t%.0s {1..5000}); seq 3000 | column -$T $(printf " -sx%.0s" {1..3000})`,
-		`Q=$(printf '\\a%.0s' {1..9000}); watch "cat <<$Q$Q$Q$Q"`,
-		`A=$(printf 'a %.0s' {1..9000}); tool $A` + strings.Repeat(" $A", 120),
-		`A=$(printf 'a %.0s' {1..9000}); for i in $A; do tool $A; done`,
+		"echo a | sort" + strings.Repeat(" -k1", 200) + " -" + strings.Repeat("r", 5000),
+		"Q='" + strings.Repeat(`\a`, 9000) + `'; watch "cat <<$Q$Q$Q$Q"`,
+		words + "tool" + strings.Repeat(" $A", 121),
+		words + "for i in $A; do tool $A; done",
 	} {
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)
@@ -89,48 +88,41 @@ func TestTranscript(t *testing.T) {
 // TestRefusals checks that the shell ignores nothing: each of these lines fails with an explanation.
 func TestRefusals(t *testing.T) {
 	for line, want := range map[string]string{
-		"tool | jq .":                             "no command jq. Besides Kafka's tools, it has: grep",
-		"tool | grep -r x":                        "grep -r is not supported here. Choose from: -i -v",
-		"tool | grep --color x":                   "grep --color is not supported",
-		`tool | grep '\bx'`:                       "not a supported regular expression",
-		"tool | head -n x":                        "whole number",
-		"tool | sort -h":                          "sort -h is not supported",
-		"tool | sort -k2h":                        "whole number",
-		"tool | awk '{print length($1)}'":         "does not understand the program at: length",
-		`tool | awk '{print $1 > "f"}'`:           "does not understand the program",
-		"tool | awk '{$1 = 2}'":                   "does not understand the program",
-		`tool | sed 's/\(a\)/\1/'`:                "sed does not support",
-		"tool | sed y/a/b/":                       "sed does not support",
-		"printf %x 1":                             "printf %x is not supported",
-		"grep x":                                  "needs input",
-		"cat nothing":                             "No file is called nothing",
-		"tool $NOTHING":                           "NOTHING is not set",
-		"tool ${A:-b}":                            "does not understand ${A",
-		"tool $?":                                 "does not understand $?",
-		"tool `tool`":                             "does not understand `",
-		"tool $((1+1))":                           "does not understand $((",
-		"tool &":                                  "does not understand &",
-		"(tool)":                                  "does not understand (",
-		"tool >":                                  "does not understand >",
-		"tool | | tool":                           "does not understand |",
-		"while true; do tool; done":               "no command",
-		"KAFKA_OPTS=x tool":                       "do not read the variable KAFKA_OPTS",
-		"watch tool | grep x":                     "watch does not support",
-		"tool fail | wc -l":                       "the tool failed",
-		"echo $(tool fail)":                       "the tool failed",
-		"tool flood | wc -l":                      "at most 64 kB",
-		"tool flood | head -n 99999":              "at most 64 kB",
-		"tool; tool; tool; tool; tool":            "at most 4 commands",
-		"tool flood > /dev/null":                  "too much work",
-		"tool {1..10001}":                         "at most 10000 arguments",
-		"seq 10001 | xargs tool":                  "at most 10000 arguments",
-		"A=$(seq 9999); tool \"$A$A$A\"":          "with 128 kB in all",
+		"tool | jq .":                    "no command jq. Besides Kafka's tools, it has: grep",
+		"tool | awk 1":                   "no command awk",
+		"tool | grep -r x":               "grep -r is not supported here. Choose from: -i -v",
+		"tool | grep --color x":          "grep --color is not supported",
+		`tool | grep '\bx'`:              "not a supported regular expression",
+		"tool | head -n x":               "whole number",
+		"tool | sort -h":                 "sort -h is not supported",
+		"tool | sort -k2h":               "whole number",
+		"grep x":                         "needs input",
+		"cat nothing":                    "No file is called nothing",
+		"tool $NOTHING":                  "NOTHING is not set",
+		"tool ${A:-b}":                   "does not understand ${A",
+		"tool $?":                        "does not understand $?",
+		"tool `tool`":                    "does not understand `",
+		"tool $((1+1))":                  "does not understand $((",
+		"tool &":                         "does not understand &",
+		"(tool)":                         "does not understand (",
+		"tool >":                         "does not understand >",
+		"tool | | tool":                  "does not understand |",
+		"while true; do tool; done":      "no command",
+		"KAFKA_OPTS=x tool":              "do not read the variable KAFKA_OPTS",
+		"watch tool | grep x":            "watch does not support",
+		"tool fail | wc -l":              "the tool failed",
+		"echo $(tool fail)":              "the tool failed",
+		"tool flood | wc -l":             "at most 64 kB",
+		"tool flood | head -n 99999":     "at most 64 kB",
+		"tool; tool; tool; tool; tool":   "at most 4 commands",
+		"tool flood > /dev/null":         "too much work",
+		"tool {1..10001}":                "at most 10000 arguments",
+		"A=$(seq 9999); tool \"$A$A$A\"": "with 128 kB in all",
 		"tool | sort -" + strings.Repeat("r", 65): "at most 64 options",
-		"seq 2000000000":                          "too much work",
+		"seq 2000000000": "too much work",
 		"for i in {1..99}; do echo >$i; done; seq 9999 > big": "Free space with rm",
 		"A=a; for i in {1..99}; do A=$A$A; done":              "Free space with rm",
 		strings.Repeat("$(echo ", 99):                         "nested too deeply",
-		"tool | awk '" + strings.Repeat("(", 9999) + "'":      "does not understand the program",
 	} {
 		if output, _, err := run(&Shell{}, line); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%.60s printed %.60q with the error %v, want an error that contains %q", line, output, err, want)

@@ -3,7 +3,6 @@ package shell
 import (
 	"cmp"
 	"strings"
-	"unicode/utf8"
 
 	"partita/engine/base/lists"
 	"partita/engine/base/texts"
@@ -48,14 +47,8 @@ func countWords(f *filter) {
 	f.print(strings.Join(append(cells, f.operands...), " "))
 }
 
-// pad aligns text to the right in a field of the given width, or to the left if the width is negative.
-func pad(text string, width int) string {
-	blanks := strings.Repeat(" ", max(0, max(width, -width)-utf8.RuneCountInString(text)))
-	if width < 0 {
-		return text + blanks
-	}
-	return blanks + text
-}
+// pad aligns ASCII text to the right in a field of the given width.
+func pad(text string, width int) string { return strings.Repeat(" ", max(0, width-len(text))) + text }
 
 // sortKey is one -k of sort.
 type sortKey struct {
@@ -157,120 +150,4 @@ func uniq(f *filter) {
 		}
 		lines = lines[n:]
 	}
-}
-
-func cut(f *filter) {
-	f.parse("", "dfc")
-	separator, byField := f.value("d", "\t"), f.has("f")
-	if byField == f.has("c") || utf8.RuneCountInString(separator) != 1 {
-		f.fail(failUsage("cut", "-d : -f 1,3"))
-	} else if !byField {
-		separator = ""
-	}
-	var ranges [][2]int
-	for item := range strings.SplitSeq(f.value("f", f.value("c", "")), ",") {
-		from, to, isRange := strings.Cut(item, "-")
-		if !isRange {
-			to = from
-		}
-		ranges = append(ranges, [2]int{f.number(cmp.Or(from, "1")), f.number(cmp.Or(to, "999999999"))})
-	}
-	for _, line := range f.lines() {
-		if !f.x.spend(len(line) * (byteWork + len(ranges))) {
-			return
-		}
-		var kept []string
-		fields := strings.Split(line, separator)
-		for i, field := range fields {
-			if byField && len(fields) == 1 || lists.Any(len(ranges), func(j int) bool { return ranges[j][0] <= i+1 && i+1 <= ranges[j][1] }) {
-				kept = append(kept, field)
-			}
-		}
-		f.print(strings.Join(kept, separator))
-	}
-}
-
-// translate implements tr for ASCII characters and ranges.
-func translate(f *filter) {
-	const example = "-s ' '"
-	f.parse("ds", "")
-	deletes, squeezes := f.has("d"), f.has("s")
-	from := f.characterSet(f.operand(example))
-	to := from
-	if !deletes && (!squeezes || len(f.operands) > 0) {
-		to = f.characterSet(f.operand(example))
-	}
-	if len(f.operands) > 0 || to == "" || deletes && squeezes {
-		f.fail(failUsage("tr", example))
-	}
-	var out []byte
-	text := f.input()
-	for i := 0; i < len(text) && f.x.spend(1+(len(from)+len(to))/8); i++ {
-		c := text[i]
-		at := strings.IndexByte(from, c)
-		if at >= 0 {
-			c = to[min(at, len(to)-1)]
-		}
-		if !(deletes && at >= 0) && !(squeezes && len(out) > 0 && out[len(out)-1] == c && strings.IndexByte(to, c) >= 0) {
-			out = append(out, c)
-		}
-	}
-	f.out.write(string(out))
-}
-
-func (f *filter) characterSet(text string) string {
-	text = unescape(texts.Replace(text, "[:space:]", ` \t\n\r`, "[:blank:]", ` \t`, "[:upper:]", "A-Z", "[:lower:]", "a-z", "[:digit:]", "0-9"))
-	if strings.Contains(text, "[:") || utf8.RuneCountInString(text) != len(text) || len(text) > 128 {
-		f.fail(failUsage("tr", "a-z A-Z"))
-		return ""
-	}
-	var set []byte
-	for i := 0; i < len(text); i++ {
-		if set = append(set, text[i]); i+2 < len(text) && text[i+1] == '-' {
-			for c := int(text[i]) + 1; c <= int(text[i+2]); c++ {
-				set = append(set, byte(c))
-			}
-			i += 2
-		}
-	}
-	return string(set)
-}
-
-// column implements column -t.
-func column(f *filter) {
-	if f.parse("t", "s"); !f.has("t") {
-		f.fail(failUsage("column", "-t"))
-	}
-	var rows [][]string
-	var widths []int
-	separator := f.value("s", " ")
-	for _, line := range f.lines() {
-		if !f.x.spend(partWork * len(line)) {
-			return
-		}
-		row := splitFields(line, separator)
-		for i, cell := range row {
-			if i == len(widths) {
-				widths = append(widths, 0)
-			}
-			widths[i] = max(widths[i], utf8.RuneCountInString(cell))
-		}
-		if len(row) > 0 && f.x.spend(len(row)*lineWork) {
-			rows = append(rows, row)
-		}
-	}
-	for _, row := range rows {
-		for i := 0; i < len(row)-1 && f.x.spend(byteWork*widths[i]); i++ {
-			row[i] = pad(row[i], -widths[i])
-		}
-		f.print(strings.Join(row, "  "))
-	}
-}
-
-// splitFields splits a line at a separator. A space stands for any run of blanks.
-func splitFields(line, separator string) []string {
-	if separator == " " || line == "" {
-		return strings.Fields(line)
-	}
-	return strings.Split(line, separator)
 }

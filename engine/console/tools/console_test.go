@@ -51,10 +51,10 @@ func TestConsoleProducer(t *testing.T) {
 		writes("the first separator ends the key", "echo k:v:w"+keyed, "k v:w"),
 		writes("ignore.error", "echo v"+keyed+"--reader-property ignore.error=true", "null v"),
 		writes("null.marker", "echo k:-"+keyed+"--reader-property null.marker=-", "k null"),
-		{name: "a line without a separator ends the tool", run: `printf 'k:1\nv\nk:3\n'` + keyed, err: "No key separator found on line number 2",
+		{name: "a line without a separator ends the tool", run: `echo -e 'k:1\nv\nk:3'` + keyed, err: "No key separator found on line number 2",
 			then: later + "expect topic orders records=1"},
 		// The murmur2 hash of "foobar" is even, and the hash of "abc" is odd (Kafka: UtilsTest.testMurmur2).
-		{name: "the key selects the partition", run: `printf 'foobar:v\nabc:v\n'` + keyed, then: later + "expect key orders foobar 0\nexpect key orders abc 1"},
+		{name: "the key selects the partition", run: `echo -e 'foobar:v\nabc:v'` + keyed, then: later + "expect key orders foobar 0\nexpect key orders abc 1"},
 		{name: "acks=all by default", given: oneLeft, run: "echo abc:v" + keyed, then: later + "expect partition orders-1 end=0"},
 		{name: "acks=1 ignores min.insync.replicas", given: oneLeft, run: "echo abc:v" + keyed + "--request-required-acks 1",
 			then: later + "expect partition orders-1 end=1 hw=0"},
