@@ -167,7 +167,7 @@ test-slow-siege: #: the raids on the door with all their sockets, also in front 
 	$(SUM) env PARTITA_SOAK=2m $(GOTEST) -tags=siege -run='^TestDoor' ./web/test/abuse
 
 # These tests start Kafka's command-line tools hundreds of times, so they have a separate step.
-SLOW_KAFKA := '^Test(ResetOffsets|ToolsEverywhere|ToolsByForm|StreamsTool|Health|Terminals)$$'
+SLOW_KAFKA := '^Test(ResetOffsets|ToolsEverywhere|ToolsByForm|Health|Terminals)$$'
 test-kafka: #: Apache Kafka as referee: its tools, and the same work done there and here
 	$(INSTALL) kafka clients junit
 	$(SUM) $(GOTEST) $(WAITING) -timeout=12m -skip=$(SLOW_KAFKA) ./web/test/conformance

@@ -64,7 +64,7 @@ func TestCommandsOfGroups(t *testing.T) {
 	anywhere := " AlterGroupConfig DescribeGroupConfig ShareFetch ShareAcknowledge "
 	// The handlers of these commands check the permission for each group themselves, or check a transactional id
 	// first.
-	byThemselves := " DescribeGroups ConsumerGroupDescribe ShareGroupDescribe StreamsGroupDescribe DeleteGroups TxnOffsetCommit AddOffsetsToTxn "
+	byThemselves := " DescribeGroups ConsumerGroupDescribe ShareGroupDescribe DeleteGroups TxnOffsetCommit AddOffsetsToTxn "
 	e, seen := New(Config{}), 0
 	for _, kind := range mixerKinds {
 		cmd := kind.draw(newMixer(t, nil))
@@ -131,9 +131,8 @@ func TestSettingsAreObeyed(t *testing.T) {
 }
 
 // obeyedByTheirRules lists the settings that the engine reads only indirectly, through package config. The
-// methods Group.Get, Group.DeadLetterTopic, Group.RackTags and Topic.MaxSegmentMs read them.
-const obeyedByTheirRules = " InternalSegmentBytes ConsumerAssignMs ShareAssignMs GroupDLQTopic ShareHeartbeat ShareSession ShareLocks ShareLockMs ShareDeliveries ConsumerHeartbeat ConsumerSession MaxCompactionLagMs" +
-	" StreamsAssignMs StreamsAssignor StreamsHeartbeat StreamsInitialDelayMs StreamsRackTags StreamsSession StreamsStandbys StreamsMaxStandbys GroupStreamsRackTags "
+// methods Group.Get, Group.DeadLetterTopic and Topic.MaxSegmentMs read them.
+const obeyedByTheirRules = " InternalSegmentBytes ConsumerAssignMs ShareAssignMs GroupDLQTopic ShareHeartbeat ShareSession ShareLocks ShareLockMs ShareDeliveries ConsumerHeartbeat ConsumerSession MaxCompactionLagMs "
 
 // TestEventsHappen checks that each event kind is emitted somewhere.
 func TestEventsHappen(t *testing.T) {

@@ -163,8 +163,6 @@ func failReply(r *protocol.Reply, code protocol.Code) {
 		r.Code, r.Body = protocol.None, &protocol.DeleteGroupsReply{Codes: withErrorCode(b.Codes, code)}
 	case *protocol.ConsumerGroupHeartbeatReply:
 		r.Body = &protocol.ConsumerGroupHeartbeatReply{Member: b.Member}
-	case *protocol.StreamsGroupHeartbeatReply:
-		r.Body = nil
 	case *protocol.OffsetFetchReply:
 		r.Body = &protocol.OffsetFetchReply{}
 	}

@@ -18,8 +18,6 @@ var mixerKinds = []struct {
 	{"ConsumerGroupHeartbeat", (*mixer).consumerBeat},
 	{"ConsumerGroupHeartbeat", (*mixer).consumerBeat},
 	{"ShareGroupHeartbeat", (*mixer).shareBeat},
-	{"StreamsGroupHeartbeat", (*mixer).streamsBeat},
-	{"StreamsGroupDescribe", func(m *mixer) protocol.Command { return &protocol.StreamsGroupDescribe{Groups: []string{"app", "g"}} }},
 	{"CreateTopic", func(m *mixer) protocol.Command {
 		c := &protocol.CreateTopic{Name: m.pick("orders", "other"), Partitions: int32(m.byte()%3 + 1), ReplicationFactor: int16(m.byte()%4 - 1)}
 		if m.byte()%4 == 0 {

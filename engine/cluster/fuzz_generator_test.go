@@ -371,21 +371,6 @@ func (m *mixer) shareBeat() protocol.Command {
 	return c
 }
 
-func (m *mixer) streamsBeat() protocol.Command {
-	c := &protocol.StreamsGroupHeartbeat{Group: m.pick("app", "app", "g"), RebalanceTimeoutMs: -1, Owns: true}
-	c.Member, c.Epoch, _ = m.beat(c.Group)
-	if c.Member == "c" {
-		c.Instance = "static"
-	}
-	if c.Epoch == 0 {
-		c.RebalanceTimeoutMs, c.Process, c.HasTopology = int32(m.byte()*100), m.pick("p", "q"), true
-		c.Topology.Subtopologies = []protocol.Subtopology{{ID: "0", Sources: []string{"orders"}, Changelogs: []protocol.InternalTopic{{Name: "other"}}}}
-	} else {
-		c.Owns = m.byte()%2 == 0
-	}
-	return c
-}
-
 // typeName returns the name of the type that v points to.
 func typeName(v any) string { return reflect.TypeOf(v).Elem().Name() }
 

@@ -77,7 +77,7 @@ func (e *Engine) estimateGrowth(cmd protocol.Command) (bytes int64, fresh bool) 
 	case *protocol.Produce:
 		return int64(len(c.Batch)), true
 	case *protocol.OffsetCommit, *protocol.TxnOffsetCommit, *protocol.JoinGroup, *protocol.SyncGroup, *protocol.ConsumerGroupHeartbeat,
-		*protocol.StreamsGroupHeartbeat, *protocol.ShareGroupHeartbeat, *protocol.ShareFetch, *protocol.ShareAcknowledge,
+		*protocol.ShareGroupHeartbeat, *protocol.ShareFetch, *protocol.ShareAcknowledge,
 		*protocol.AlterShareOffsets, *protocol.AlterGroupConfig:
 		return e.groups.EstimateGrowth(cmd)
 	case *protocol.InitProducerID:

@@ -9,7 +9,6 @@ import (
 	"partita/engine/group"
 	"partita/engine/kafka/commitlog"
 	"partita/engine/kafka/protocol"
-	"partita/engine/kafka/topology"
 )
 
 // The ways in which Snapshot can treat a field that holds a reference.
@@ -93,7 +92,7 @@ var snapshotFields = statetest.Fields{
 
 func TestSnapshotCopiesEveryField(t *testing.T) {
 	snapshotFields.Check(t, Engine{}, reflect.TypeFor[commitlog.Log]().PkgPath(), reflect.TypeFor[protocol.Reply]().PkgPath(),
-		reflect.TypeFor[topology.Member]().PkgPath(), reflect.TypeFor[group.Coordinator]().PkgPath())
+		reflect.TypeFor[group.Coordinator]().PkgPath())
 }
 
 func randomBytes(seed uint64, n int) []byte {

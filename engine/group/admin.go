@@ -60,7 +60,7 @@ func (g *group) describe(d *protocol.DescribedGroup) {
 func (co *Coordinator) ListGroups(c *protocol.ListGroups, req protocol.Request) {
 	body := &protocol.ListGroupsReply{}
 	for _, g := range co.byID {
-		if co.isVisible(g) && co.isCoordinator(req.Broker, g) && matchesFilter(c.States, filterName(g.state)) && matchesFilter(c.Types, g.kind.String()) &&
+		if co.isVisible(g) && co.isCoordinator(req.Broker, g) && matchesFilter(c.States, g.state.String()) && matchesFilter(c.Types, g.kind.String()) &&
 			(co.isDescribable(req.From, protocol.OnCluster, protocol.ClusterName) || co.isDescribable(req.From, protocol.OnGroup, g.name)) {
 			body.Groups = append(body.Groups, protocol.ListedGroup{Group: g.name, ProtocolType: g.protocolType, State: g.state.String(), Type: g.kind.String()})
 		}
@@ -68,15 +68,6 @@ func (co *Coordinator) ListGroups(c *protocol.ListGroups, req protocol.Request) 
 	list := body.Groups
 	lists.SortBy(len(list), func(i, j int) bool { return list[i].Group < list[j].Group }, func(i, j int) { list[i], list[j] = list[j], list[i] })
 	co.k.Reply(req, req.Unserved, body)
-}
-
-// filterName returns the word that selects a state in ListGroups. For NotReady, Kafka expects another spelling than
-// it returns (StreamsGroupState.toLowerCaseString).
-func filterName(state protocol.GroupState) string {
-	if state == protocol.GroupNotReady {
-		return "not_ready"
-	}
-	return state.String()
 }
 
 // matchesFilter reports whether filter contains word, ignoring case. An empty filter matches every word.

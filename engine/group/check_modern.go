@@ -5,11 +5,10 @@ import (
 
 	"partita/engine/kafka/config"
 	"partita/engine/kafka/protocol"
-	"partita/engine/kafka/topology"
 	"partita/engine/kernel"
 )
 
-// Invariants of consumer, share and streams groups.
+// Invariants of consumer and share groups.
 const (
 	OneOwnerAcrossEpochs kernel.Invariant = "one-owner-across-epochs" // A partition of a consumer group is with one member, from when it is assigned until its revocation is confirmed.
 	EpochsAscend         kernel.Invariant = "epochs-ascend"           // A member's epoch is not beyond that of the target assignment, nor that beyond the group epoch.
@@ -72,33 +71,6 @@ func (co *Coordinator) checkModern(g *group) error {
 	}
 	if held != len(g.owner) || moderns != g.moderns {
 		return g.broken(OneOwnerAcrossEpochs, "those who own partitions are counted wrong")
-	}
-	if g.streams != nil {
-		return co.checkTasks(g)
-	}
-	return nil
-}
-
-// checkTasks verifies that each active task of a streams group has one owner, and that a timer watches each
-// revocation.
-func (co *Coordinator) checkTasks(g *group) error {
-	var held []topology.Task
-	for _, m := range g.members {
-		s := m.streams
-		if len(s.Grants) != len(s.Assigned.Active)+len(s.Revoking.Active) {
-			return g.broken(EpochsAscend, m.name+" does not have one assignment epoch for each active task")
-		}
-		for _, grant := range s.Grants {
-			if held = append(held, grant.Task); grant.Epoch > max(m.epoch, joinEpoch) {
-				return g.broken(EpochsAscend, m.name+" has a task from epoch "+strconv.Itoa(int(grant.Epoch)))
-			}
-		}
-		if s.Revoking.Len() > 0 && (m.progress != ProgressRevoking || !co.hasTimer(timerDue, m.due, g, m)) {
-			return g.broken(RevocationWatched, m.name)
-		}
-	}
-	if len(topology.Union(held)) != len(held) {
-		return g.broken(OneOwnerAcrossEpochs, "an active task has two owners")
 	}
 	return nil
 }

@@ -49,7 +49,7 @@ func (co *Coordinator) JoinGroup(c *protocol.JoinGroup, req protocol.Request) {
 			co.joinConsumer(g, c, req)
 			return
 		}
-		co.writer.begin() // an empty consumer or streams group is converted to a classic group
+		co.writer.begin() // an empty consumer group is converted to a classic group
 		co.groupOfKind(g, protocol.GroupClassic, req.From, c.Group)
 		co.flushRecords(req.From, g)
 		made = true

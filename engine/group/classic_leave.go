@@ -48,8 +48,8 @@ func (co *Coordinator) LeaveGroup(c *protocol.LeaveGroup, req protocol.Request) 
 		return
 	}
 	body.Members = make([]protocol.LeftMember, len(c.Members))
-	if g != nil && (g.kind == protocol.GroupShare || g.kind == protocol.GroupStreams) {
-		g = nil // LeaveGroup cannot remove the members of these groups
+	if g != nil && g.kind == protocol.GroupShare {
+		g = nil // LeaveGroup cannot remove the members of a share group
 	}
 	if g != nil && g.kind == protocol.GroupConsumer {
 		for i := range c.Members {

@@ -5,7 +5,6 @@ import (
 
 	"partita/engine/base/lists"
 	"partita/engine/kafka/protocol"
-	"partita/engine/kafka/topology"
 )
 
 // A member of a consumer group gets a new epoch whenever the group changes, so a commit in flight can have an old
@@ -55,21 +54,8 @@ func (m *member) nextAssignedIn(assigned, revoking []PartitionID, epoch int32) [
 	return list
 }
 
-// grantEpoch returns the epoch in which a member of a streams group got the active task that reads a partition. It
-// returns false if the member does not hold that task.
-func (g *group) grantEpoch(m *member, topic string, p protocol.Partition) (int32, bool) {
-	subtopology, isInput := g.streams.topology.ReaderOf(topic)
-	epoch, held := m.streams.GrantEpoch(topology.TaskOf(subtopology, p))
-	return epoch, isInput && held
-}
-
 // commitKnowsEpochs is the first version of OffsetCommit that supports the error codes of KIP-848.
 const commitKnowsEpochs = 9
-
-// checksMemberEpochs reports whether the group checks the member epoch in commits and fetches of offsets.
-func (g *group) checksMemberEpochs() bool {
-	return g.kind == protocol.GroupConsumer || g.kind == protocol.GroupStreams
-}
 
 // knowsMemberEpochs reports whether the version of a commit supports the error codes of KIP-848. Version 0 means
 // the newest version.
@@ -77,7 +63,7 @@ func knowsMemberEpochs(c *protocol.OffsetCommit) bool {
 	return c.Version == 0 || c.Version >= commitKnowsEpochs
 }
 
-// checkCommitEpoch checks the epoch of a commit from a member of a consumer or streams group. It accepts an older
+// checkCommitEpoch checks the epoch of a commit from a member of a consumer group. It accepts an older
 // epoch if the member has owned each committed partition since that epoch. Offsets that already have an error code
 // are ignored.
 func (co *Coordinator) checkCommitEpoch(g *group, m *member, c *protocol.OffsetCommit, codes []protocol.Code, transactional bool) protocol.Code {
@@ -88,9 +74,6 @@ func (co *Coordinator) checkCommitEpoch(g *group, m *member, c *protocol.OffsetC
 	for i := 0; i < len(c.Offsets) && c.Generation < m.epoch && !stale; i++ {
 		if o := &c.Offsets[i]; codes[i] == protocol.None {
 			since, has := epochOf(m.assignedIn, PartitionIDOf(co.topicID(o.Topic), o.Partition))
-			if g.streams != nil {
-				since, has = g.grantEpoch(m, o.Topic, o.Partition)
-			}
 			stale = !has || c.Generation < since
 		}
 	}

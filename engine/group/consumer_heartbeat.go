@@ -6,7 +6,6 @@ import (
 
 	"partita/engine/kafka/assignor"
 	"partita/engine/kafka/protocol"
-	"partita/engine/kafka/topology"
 )
 
 // This file implements consumer groups (KIP-848) and the membership of share groups (KIP-932). A heartbeat creates
@@ -45,7 +44,6 @@ type groupTarget struct {
 	// In a share group: each topic that the share coordinator has initialized, with its initialized partition
 	// count.
 	initialized []PartitionID
-	streams     *streamsGroup // nil unless the group is a streams group
 }
 
 // memberTarget holds the fields that members of classic groups do not use.
@@ -62,8 +60,7 @@ type memberTarget struct {
 	revoking      []PartitionID // partitions removed from the assignment whose revocation is not confirmed yet
 	assignedIn    []assignedIn  // the epoch in which the member got each assigned or revoking partition, sorted
 	target        []PartitionID
-	due           protocol.Time    // the deadline for the member to revoke, join or sync; 0 for no deadline
-	streams       *topology.Member // nil unless the group is a streams group
+	due           protocol.Time // the deadline for the member to revoke, join or sync; 0 for no deadline
 }
 
 // ConsumerGroupHeartbeat joins or leaves a consumer group, or moves a member towards its target (API key 68).

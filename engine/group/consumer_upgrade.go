@@ -131,8 +131,6 @@ func (g *group) setKind(kind protocol.GroupKind) {
 		g.protocolType, g.owner = consumerProtocol, map[PartitionID]protocol.MemberID{}
 	case protocol.GroupShare:
 		g.protocolType, g.shares = "share", shares
-	case protocol.GroupStreams:
-		g.protocolType, g.assignmentEpoch, g.streams = "streams", 1, &streamsGroup{topology: noTopology, validatedEpoch: -1}
 	}
 }
 

@@ -34,10 +34,6 @@ func (g *group) copy() *group {
 	c := *g
 	c.votes = append(g.votes[:0:0], g.votes...)
 	c.owner = maps.Clone(g.owner)
-	if g.streams != nil {
-		copied := *g.streams
-		c.streams = &copied
-	}
 	c.shares = make([]*sharePartition, len(g.shares))
 	for i, sp := range g.shares {
 		shares := *sp
@@ -76,9 +72,5 @@ func (g *group) copy() *group {
 func (m *member) copy() *member {
 	c := *m
 	c.protocols = append(m.protocols[:0:0], m.protocols...) // a rejoin overwrites this slice in place
-	if m.streams != nil {
-		copied := *m.streams
-		c.streams = &copied
-	}
 	return &c
 }

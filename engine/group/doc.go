@@ -1,4 +1,4 @@
-// Package group is the group coordinator: classic, consumer, share and streams groups, and their committed offsets.
+// Package group is the group coordinator: classic, consumer and share groups, and their committed offsets.
 //
 // It knows no brokers. It reaches them through the interface Cluster (cluster.go), and shares a kernel.Kernel with them
 // for the clock, timers, events and replies. The cluster calls it in three ways: with a request, with a timer
@@ -9,8 +9,8 @@
 //
 // # Kinds of groups
 //
-// The first word of a file name shows its kind: classic, consumer (KIP-848), share (KIP-932) or streams (KIP-1071).
-// The code calls the last three "modern". They have the same rules for members (membership.go) and for assignments
+// The first word of a file name shows its kind: classic, consumer (KIP-848) or share (KIP-932).
+// The code calls the last two "modern". They have the same rules for members (membership.go) and for assignments
 // (reconcile.go). A group can change its kind, and a consumer group can have classic members. So all kinds use the
 // same two types, group and member.
 //
@@ -28,7 +28,7 @@
 //	  ▲                      │   ▲                                │                                    │
 //	  └── no member is left ─┘   └──── new group epoch: members, subscriptions or topics have changed ─┘
 //
-// A streams group is also NotReady while a topic of its topology is missing. A share group is Empty or Stable.
+// A share group is Empty or Stable.
 //
 // # A tour: a join and a commit
 //
@@ -56,16 +56,14 @@
 // the records: see loadGroups (load.go) and loadShares (share_load.go). Kafka does the same for classic groups. For
 // offsets and modern groups, Kafka changes the state only by replaying records. That design would need more code here,
 // and a handler would still have to change the state that no record holds: sessions, waiting requests, timers and
-// locks. TestConsumerGroupsAreReadBack, TestRandomStreamsGroups and TestShareStateIsReadBack compare both ways.
+// locks. TestConsumerGroupsAreReadBack and TestShareStateIsReadBack compare both ways.
 //
 // # What is simpler than in Kafka
 //
 //   - Clients see only the replicated state of groups. But the removal of a group, a member or a committed offset is
 //     visible at once.
-//   - ConsumerGroupDescribe, ShareGroupDescribe and StreamsGroupDescribe find a group once it is replicated, but
+//   - ConsumerGroupDescribe and ShareGroupDescribe find a group once it is replicated, but
 //     return its current members, replicated or not.
-//   - The task assignor of streams groups breaks ties by the order in which members joined. The size of a topology
-//     is limited (see package topology).
 //   - A failed write of a share group is not rolled back in memory. The client gets CoordinatorNotAvailable, and
 //     the state is written when the partition has a leader again.
 //   - Dead letters of a share group are retried after 1, 2, 4, 8 and 16 s, without jitter.

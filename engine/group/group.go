@@ -12,7 +12,7 @@ import (
 // classicGroupNewMemberJoinTimeoutMs).
 const newMemberJoinTimeoutMs = 5 * 60 * 1000
 
-// group is a classic, consumer, share or streams group. Classic groups use the fields for JoinGroup and SyncGroup, and the
+// group is a classic, consumer or share group. Classic groups use the fields for JoinGroup and SyncGroup, and the
 // other kinds use groupTarget. All members have the same Go type, because a consumer group can mix members of both
 // protocols.
 type group struct {

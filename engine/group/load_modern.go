@@ -3,10 +3,8 @@ package group
 import (
 	"slices"
 
-	"partita/engine/base/lists"
 	"partita/engine/kafka/batch"
 	"partita/engine/kafka/protocol"
-	"partita/engine/kafka/topology"
 	"partita/engine/kafka/wire"
 )
 
@@ -43,9 +41,9 @@ func readPartitions(r *wire.Reader, epochs []assignedIn) ([]PartitionID, []assig
 }
 
 // recordKindOf returns the group kind and the record type for the version number of a key in OffsetsTopic. It
-// returns false if the key does not belong to a consumer, share or streams group.
+// returns false if the key does not belong to a consumer or share group.
 func recordKindOf(version int16) (protocol.GroupKind, int, bool) {
-	for kind := protocol.GroupConsumer; kind <= protocol.GroupStreams; kind++ {
+	for kind := protocol.GroupConsumer; kind <= protocol.GroupShare; kind++ {
 		if i := slices.Index(recordKeys[kind], uint16(version)); i >= 0 {
 			return kind, i, true
 		}
@@ -53,7 +51,7 @@ func recordKindOf(version int16) (protocol.GroupKind, int, bool) {
 	return 0, 0, false
 }
 
-// loadModern applies one record of a consumer, share or streams group. It returns false for any other record.
+// loadModern applies one record of a consumer or share group. It returns false for any other record.
 func (co *Coordinator) loadModern(key, value []byte) bool {
 	k := wire.Reader{Rest: key}
 	kind, what, ok := recordKindOf(k.Int16())
@@ -87,14 +85,8 @@ func (co *Coordinator) loadModern(key, value []byte) bool {
 			}
 			return true
 		}
-		if g.generation = v.Int32(); g.streams != nil {
-			g.streams.readEpochInputs(&v)
-		}
+		g.generation = v.Int32()
 	case recordTopics:
-		if g.streams != nil {
-			g.loadTopology(&v)
-			break
-		}
 		g.subscribed = nil
 		for n := v.Elements(); n > 0 && !v.Bad; n-- {
 			id := readTopicID(&v)
@@ -139,14 +131,12 @@ func (co *Coordinator) loadModernMember(g *group, what int, name string, removed
 	case m == nil:
 		m = g.addModern(co.memberNamed(name), name)
 	}
-	switch {
-	case what == recordMember:
+	switch what {
+	case recordMember:
 		co.loadMember(g, m, v)
-	case m.streams != nil:
-		g.loadTasks(m, what, v)
-	case what == recordTarget:
+	case recordTarget:
 		m.target, _ = readPartitions(v, nil)
-	case what == recordCurrent:
+	case recordCurrent:
 		m.epoch, m.previousEpoch = v.Int32(), v.Int32()
 		m.progress, m.assigned, m.revoking = ProgressStable, nil, nil
 		if b := v.Next(1); b != nil {
@@ -159,34 +149,6 @@ func (co *Coordinator) loadModernMember(g *group, what int, name string, removed
 	}
 }
 
-// loadTopology applies the topology record of a streams group. Tasks refer to subtopologies by index, so the members
-// lose any tasks of an earlier topology.
-func (g *group) loadTopology(v *wire.Reader) {
-	g.streams.topology = readTopology(v)
-	for _, m := range g.members {
-		m.streams.Target = topology.Assignment{}
-		m.streams.SetTasks(topology.Assignment{}, topology.Assignment{}, m.epoch)
-	}
-}
-
-// loadTasks applies the record with the target or the current assignment of a member of a streams group.
-func (g *group) loadTasks(m *member, what int, v *wire.Reader) {
-	s, t := m.streams, g.streams.topology
-	if what == recordTarget {
-		s.Target, _ = readTasks(v, t, nil)
-		return
-	}
-	m.epoch, m.previousEpoch, m.progress = v.Int32(), v.Int32(), ProgressStable
-	if b := v.Next(1); b != nil {
-		m.progress = Progress(b[0] - 1)
-	}
-	var grants []topology.Grant
-	s.Assigned, grants = readTasks(v, t, nil)
-	s.Revoking, grants = readTasks(v, t, grants)
-	lists.SortBy(len(grants), func(i, j int) bool { return grants[i].Task < grants[j].Task }, func(i, j int) { grants[i], grants[j] = grants[j], grants[i] })
-	s.Grants = grants
-}
-
 func (co *Coordinator) loadMember(g *group, m *member, v *wire.Reader) {
 	if g.kind != protocol.GroupShare {
 		if m.instance = v.Compact(); m.instance != "" {
@@ -194,10 +156,6 @@ func (co *Coordinator) loadMember(g *group, m *member, v *wire.Reader) {
 		}
 	}
 	m.rack, m.clientID, m.host = v.Compact(), v.Compact(), v.Compact()
-	if m.streams != nil {
-		readStreamsMember(v, m)
-		return
-	}
 	if m.topics = readTexts(v); g.kind == protocol.GroupShare {
 		return
 	}
@@ -234,9 +192,6 @@ func (co *Coordinator) finishLoadModern(g *group) {
 	}
 	_, session := g.timingSettings()
 	for _, m := range g.members {
-		if s := m.streams; s != nil {
-			m.assigned, m.revoking, m.target = co.inputPartitions(g, s.Assigned), co.inputPartitions(g, s.Revoking), co.inputPartitions(g, s.Target)
-		}
 		g.setOwner(m, m.assigned)
 		g.setOwner(m, m.revoking)
 		m.assignment = co.assignmentOf(m.assigned)

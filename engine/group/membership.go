@@ -3,10 +3,9 @@ package group
 import (
 	"partita/engine/base/lists"
 	"partita/engine/kafka/protocol"
-	"partita/engine/kafka/topology"
 )
 
-// This file has the rules of membership that consumer groups, share groups and streams groups have in common.
+// This file has the rules of membership that consumer groups and share groups have in common.
 
 // sender holds the fields with which a heartbeat identifies its member.
 type sender struct {
@@ -15,16 +14,13 @@ type sender struct {
 }
 
 // canServe returns None if group g can accept a heartbeat of this kind, and otherwise an error code. g is nil if
-// the group does not exist. Classic and consumer groups can be converted into each other. Classic and streams
-// groups can be converted only while they are empty, and a share group is never converted (Kafka: the
-// getOrMaybeCreate methods of GroupMetadataManager).
+// the group does not exist. Classic and consumer groups can be converted into each other. A share group is never
+// converted (Kafka: the getOrMaybeCreate methods of GroupMetadataManager).
 func (co *Coordinator) canServe(g *group, kind protocol.GroupKind, joining bool) protocol.Code {
 	switch {
 	case g == nil && joining, g != nil && g.kind == kind:
 		return protocol.None
-	case joining && kind != protocol.GroupShare && g.kind == protocol.GroupClassic && len(g.members) == 0:
-		return protocol.None
-	case joining && kind == protocol.GroupConsumer && g.kind == protocol.GroupClassic && co.upgradeRefusal(g) == "":
+	case joining && kind == protocol.GroupConsumer && g.kind == protocol.GroupClassic && (len(g.members) == 0 || co.upgradeRefusal(g) == ""):
 		return protocol.None
 	case co.config.Live && !joining:
 		return protocol.UnknownMemberID
@@ -134,7 +130,7 @@ func (co *Coordinator) memberFor(g *group, m *member, name, instance string, fro
 	g.byName[name] = m
 	g.setOwner(m, m.assigned)
 	g.setOwner(m, m.revoking)
-	if len(m.target) > 0 || m.streams != nil {
+	if len(m.target) > 0 {
 		co.writeTarget(g, m)
 	}
 	return m
@@ -143,9 +139,6 @@ func (co *Coordinator) memberFor(g *group, m *member, name, instance string, fro
 // addModern adds a member that does not use the classic protocol.
 func (g *group) addModern(id protocol.MemberID, name string) *member {
 	m := &member{id: id, name: name, timerAt: -1, memberTarget: memberTarget{modern: true}}
-	if g.streams != nil {
-		m.streams = &topology.Member{TopologyEpoch: unsetTopologyEpoch}
-	}
 	g.members = append(g.members, m)
 	g.byName[name] = m
 	g.moderns++
@@ -187,13 +180,7 @@ func (co *Coordinator) leaveModern(kind protocol.GroupKind, group string, c send
 		delete(g.owner, x)
 	}
 	m.revoking = nil
-	// The returning member starts at epoch 0.
-	if s := m.streams; s != nil {
-		s.Grants = nil
-		s.SetTasks(s.Assigned, topology.Assignment{}, joinEpoch)
-	} else {
-		m.assignedIn = assignedAllIn(m.assigned, joinEpoch)
-	}
+	m.assignedIn = assignedAllIn(m.assigned, joinEpoch) // the returning member starts at epoch 0
 	co.emitGroup(protocol.KindMemberAway, from, g, m.id, 0, 0, nil)
 	co.writeCurrent(g, m)
 	co.flushAndUpdateState(g, from)
@@ -245,8 +232,6 @@ func (co *Coordinator) flushAndUpdateState(g *group, from protocol.Session) {
 	case len(g.members) == 0:
 		state = protocol.GroupEmpty
 	case g.kind == protocol.GroupShare: // a share group with members is always Stable
-	case g.streams != nil && g.streams.validatedEpoch != g.streams.topology.Epoch:
-		state = protocol.GroupNotReady
 	case g.generation > g.assignmentEpoch:
 		state = protocol.GroupAssigning
 	case lists.Any(len(g.members), func(i int) bool {

@@ -3,7 +3,6 @@ package group
 import (
 	"partita/engine/base/size"
 	"partita/engine/kafka/protocol"
-	"partita/engine/kafka/topology"
 	"partita/engine/kernel"
 )
 
@@ -29,12 +28,6 @@ func (co *Coordinator) EstimateGrowth(cmd protocol.Command) (bytes int64, fresh 
 			return 0, false
 		}
 		return co.estimateMemberGrowth(c.Group, c.Member, "", size.Texts(c.Topics), int64(len(c.ClientID)+len(c.Host)+len(c.Rack)))
-	case *protocol.StreamsGroupHeartbeat:
-		bytes = co.streamsHeartbeatSize(c)
-		if c.Epoch < 0 || c.Epoch > 0 && bytes == 0 {
-			return 0, false
-		}
-		return co.estimateMemberGrowth(c.Group, c.Member, c.Instance, bytes, int64(len(c.ClientID)+len(c.Host))+size.Of[topology.Member]())
 	case *protocol.SyncGroup:
 		return co.estimateAssignmentGrowth(c)
 	case *protocol.ShareFetch:

@@ -45,7 +45,7 @@ func (co *Coordinator) commitOffsets(c *protocol.OffsetCommit, req protocol.Requ
 	if code == protocol.None {
 		m, code = g.checkCommit(c, by != nil)
 	}
-	if code == protocol.None && m != nil && g.checksMemberEpochs() {
+	if code == protocol.None && m != nil && g.kind == protocol.GroupConsumer {
 		code = co.checkCommitEpoch(g, m, c, codes, by != nil)
 	}
 	if by != nil && code == protocol.None {
@@ -100,7 +100,7 @@ func (g *group) checkCommit(c *protocol.OffsetCommit, transactional bool) (*memb
 		return nil, protocol.GroupIDNotFound
 	case c.Generation < 0 && g.state == protocol.GroupEmpty:
 		return nil, protocol.None
-	case g.checksMemberEpochs() && c.Member != "":
+	case g.kind == protocol.GroupConsumer && c.Member != "":
 		return g.findMember(c.Member, "") // checkCommitEpoch checks the member epoch later
 	case c.Generation < 0 && c.Member == "" && c.Instance == "":
 		if transactional {
@@ -122,7 +122,7 @@ func (g *group) checkCommit(c *protocol.OffsetCommit, transactional bool) (*memb
 // checkFetch returns the error code for an OffsetFetch of a member, or None if the member is allowed to read the
 // offsets. g can be nil.
 func (g *group) checkFetch(c *protocol.OffsetFetch) protocol.Code {
-	if g == nil || !g.checksMemberEpochs() || c.Member == "" {
+	if g == nil || g.kind != protocol.GroupConsumer || c.Member == "" {
 		return protocol.None
 	}
 	switch m := g.member(c.Member); {

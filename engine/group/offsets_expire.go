@@ -53,10 +53,6 @@ func (g *group) unusedSince(c *committed) (since protocol.Time, expires bool) {
 // subscribes reports whether any member of the group subscribes to a topic. If the consumers of a classic group
 // have not agreed on an assignor yet, they count as subscribed to every topic.
 func (co *Coordinator) subscribes(g *group, topic string) bool {
-	if g.streams != nil {
-		_, isInput := g.streams.topology.ReaderOf(topic)
-		return isInput && len(g.members) > 0
-	}
 	if g.kind != protocol.GroupClassic {
 		return lists.Any(len(g.subscribed), func(i int) bool { return g.subscribed[i].Topic() == co.topicID(topic) })
 	}

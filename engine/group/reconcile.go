@@ -114,8 +114,6 @@ func (co *Coordinator) retarget(g *group, from protocol.Session) {
 	switch g.kind {
 	case protocol.GroupShare:
 		co.assignShareTargets(g, from)
-	case protocol.GroupStreams:
-		co.assignTasks(g, from)
 	default:
 		co.targetConsumers(g, from)
 	}
@@ -261,8 +259,6 @@ func (co *Coordinator) applyAssignment(g *group, m *member, from protocol.Sessio
 	}
 	switch {
 	case waits:
-	case m.streams != nil && (progress == ProgressRevoking && len(revoking) == 0 || progress == ProgressUnreleased && len(m.target) <= len(assigned)):
-		// Only standby tasks are concerned, and events name partitions.
 	case progress == ProgressRevoking:
 		co.emitGroup(protocol.KindReconciling, from, g, m.id, epoch, 0, co.assignmentOf(revoking))
 	case progress == ProgressUnreleased:

@@ -10,16 +10,16 @@ import (
 	"partita/engine/kafka/wire"
 )
 
-// The record types of consumer, share and streams groups in OffsetsTopic. recordKeys maps them to the apiKey of
+// The record types of consumer and share groups in OffsetsTopic. recordKeys maps them to the apiKey of
 // Kafka's schemas, such as ConsumerGroupMetadataKey. Keys have no version. All values have version 0 and use the flexible
 // encoding, and most have no tagged fields.
 const (
-	recordEpoch       = iota // Kafka's ConsumerGroupMetadata, or the same for the other kinds
-	recordTopics             // Kafka's ConsumerGroupPartitionMetadata, ShareGroupPartitionMetadata or StreamsGroupTopology
-	recordMember             // Kafka's ConsumerGroupMemberMetadata, or the same for the other kinds
-	recordTargetEpoch        // Kafka's ConsumerGroupTargetAssignmentMetadata, or the same for the other kinds
-	recordTarget             // Kafka's ConsumerGroupTargetAssignmentMember, or the same for the other kinds
-	recordCurrent            // Kafka's ConsumerGroupCurrentMemberAssignment, or the same for the other kinds
+	recordEpoch       = iota // Kafka's ConsumerGroupMetadata, or the same for share groups
+	recordTopics             // Kafka's ConsumerGroupPartitionMetadata or ShareGroupPartitionMetadata
+	recordMember             // Kafka's ConsumerGroupMemberMetadata, or the same for share groups
+	recordTargetEpoch        // Kafka's ConsumerGroupTargetAssignmentMetadata, or the same for share groups
+	recordTarget             // Kafka's ConsumerGroupTargetAssignmentMember, or the same for share groups
+	recordCurrent            // Kafka's ConsumerGroupCurrentMemberAssignment, or the same for share groups
 	recordInitialized        // Kafka's ShareGroupStatePartitionMetadata
 	recordPattern            // Kafka's ConsumerGroupRegularExpression
 )
@@ -27,7 +27,6 @@ const (
 var recordKeys = [...][]uint16{
 	protocol.GroupConsumer: {3, 4, 5, 6, 7, 8, recordInitialized: math.MaxUint16, recordPattern: 16},
 	protocol.GroupShare:    {11, 9, 10, 12, 13, 14, 15},
-	protocol.GroupStreams:  {17, 23, 19, 20, 21, 22},
 }
 
 // TopicUUID returns the 16-byte topic id that group records use. The engine derives it from the topic's number,
@@ -66,11 +65,7 @@ func (w *recordWriter) version0() []byte { return append(w.value[:0], 0, 0) }
 
 //go:noinline
 func (co *Coordinator) writeEpoch(g *group) {
-	v := appendInt32(co.writer.version0(), g.generation)
-	if g.streams != nil {
-		v = g.streams.appendEpochInputs(v)
-	}
-	co.put(g, recordEpoch, "", v)
+	co.put(g, recordEpoch, "", appendInt32(co.writer.version0(), g.generation))
 }
 
 //go:noinline
@@ -111,10 +106,6 @@ func (co *Coordinator) writeMember(g *group, m *member) {
 	}
 	v = appendCompactNullable(v, m.rack)
 	v = appendCompact(appendCompact(v, m.clientID), m.host)
-	if m.streams != nil {
-		co.put(g, recordMember, m.name, appendStreamsMember(v, m))
-		return
-	}
 	v = appendTexts(v, m.topics)
 	if g.kind == protocol.GroupConsumer {
 		v = appendCompactNullable(v, m.regex)
@@ -148,21 +139,12 @@ func appendClassic(v []byte, m *member) []byte {
 
 //go:noinline
 func (co *Coordinator) writeTarget(g *group, m *member) {
-	if m.streams != nil {
-		co.put(g, recordTarget, m.name, appendTasks(co.writer.version0(), g.streams.topology, m.streams.Target, nil))
-		return
-	}
 	co.put(g, recordTarget, m.name, appendPartitions(co.writer.version0(), m.target, nil))
 }
 
 func (co *Coordinator) writeCurrent(g *group, m *member) {
 	v := appendInt32(co.writer.version0(), int32(m.epoch))
 	v = appendInt32(v, int32(m.previousEpoch))
-	if s := m.streams; s != nil {
-		v = appendTasks(append(v, byte(m.progress)+1), g.streams.topology, s.Assigned, s) // these states count from 1
-		co.put(g, recordCurrent, m.name, appendTasks(v, g.streams.topology, s.Revoking, s))
-		return
-	}
 	v = appendPartitions(append(v, byte(m.progress)), m.assigned, m.assignedIn)
 	if g.kind == protocol.GroupConsumer {
 		v = appendPartitions(v, m.revoking, m.assignedIn)

@@ -43,7 +43,6 @@ var kindSettings = [...]struct {
 }{
 	protocol.GroupConsumer: {config.GroupHeartbeat, config.GroupSession, config.GroupAssignMs, config.ConsumerMaxSize},
 	protocol.GroupShare:    {config.GroupShareHeartbeat, config.GroupShareSession, config.GroupShareAssignMs, config.ShareMaxSize},
-	protocol.GroupStreams:  {config.GroupStreamsHeartbeat, config.GroupStreamsSession, config.GroupStreamsAssignMs, config.StreamsMaxSize},
 }
 
 // timingSettings returns the settings for the heartbeat interval and the session timeout of a group that is not

@@ -53,11 +53,7 @@ func (co *Coordinator) fireGroup(g *group, t kernel.Timer) {
 	m := g.byName[co.MemberName(protocol.MemberID(t.Key))]
 	switch t.Kind {
 	case timerJoin:
-		if g.streams != nil {
-			co.endInitialDelay(g)
-		} else {
-			co.joinTimedOut(g)
-		}
+		co.joinTimedOut(g)
 	case timerSync:
 		co.syncTimedOut(g)
 	case timerPending:

@@ -3,7 +3,6 @@ package group
 import (
 	"partita/engine/base/lists"
 	"partita/engine/kafka/assignor"
-	"partita/engine/kafka/config"
 	"partita/engine/kafka/protocol"
 )
 
@@ -39,8 +38,7 @@ type MemberView struct {
 	AwaitingJoin       bool          // the member waits for a JoinGroup reply
 	AwaitingSync       bool          // the member waits for a SyncGroup reply
 
-	// The following fields are not set in classic groups. In a streams group, the partitions of a member are the
-	// input partitions of its active tasks.
+	// The following fields are not set in classic groups.
 	Modern   bool                  // the member does not use the classic protocol
 	Epoch    int32                 // the member epoch; -2 for a static member that has left temporarily
 	Previous int32                 // the previous member epoch
@@ -73,8 +71,6 @@ func (g *group) assignor() string {
 		return g.serverAssignor()
 	case protocol.GroupShare:
 		return simpleAssignor
-	case protocol.GroupStreams:
-		return config.StreamsAssignors[0]
 	}
 	return g.protocol
 }

@@ -75,8 +75,7 @@ func (co *Coordinator) WaitsForWrites(cmd protocol.Command, group string) bool {
 		return g != nil && g.kind != protocol.GroupClassic
 	case *protocol.OffsetFetch:
 		return c.RequireStable
-	case *protocol.DescribeGroups, *protocol.ConsumerGroupDescribe, *protocol.ShareGroupDescribe, *protocol.StreamsGroupDescribe,
-		*protocol.DescribeShareOffsets:
+	case *protocol.DescribeGroups, *protocol.ConsumerGroupDescribe, *protocol.ShareGroupDescribe, *protocol.DescribeShareOffsets:
 		return false
 	}
 	return true

@@ -110,8 +110,6 @@ func (r *Room) removeMember(from Session, m *membership, reason string) {
 		cmd = &protocol.ConsumerGroupHeartbeat{Group: m.group, Member: m.member, Epoch: -1, RebalanceTimeoutMs: -1}
 	case protocol.GroupShare:
 		cmd = &protocol.ShareGroupHeartbeat{Group: m.group, Member: m.member, Epoch: -1}
-	case protocol.GroupStreams:
-		cmd = &protocol.StreamsGroupHeartbeat{Group: m.group, Member: m.member, Epoch: -1, RebalanceTimeoutMs: -1}
 	}
 	r.submit(0, from, 0, cmd)
 }

@@ -475,8 +475,6 @@
 //	    lists and describes groups, and resets their offsets
 //	kafka-share-groups --help
 //	    lists and describes share groups, and resets their offsets
-//	kafka-streams-groups --help
-//	    lists and describes streams groups, and resets their offsets
 //	kafka-groups --help
 //	    lists groups of all types
 //	kafka-console-producer --help
@@ -894,13 +892,13 @@
 // # Settings: Kafka's group settings, and their defaults on the brokers
 //
 //	consumer.session.timeout.ms group.consumer.session.timeout.ms share.session.timeout.ms
-//	group.share.session.timeout.ms streams.session.timeout.ms group.streams.session.timeout.ms
+//	group.share.session.timeout.ms
 //	    After this long without a heartbeat, a member is out of its group.
 //	consumer.heartbeat.interval.ms group.consumer.heartbeat.interval.ms share.heartbeat.interval.ms
-//	group.share.heartbeat.interval.ms streams.heartbeat.interval.ms group.streams.heartbeat.interval.ms
+//	group.share.heartbeat.interval.ms
 //	    How often a member says that it is alive.
 //	consumer.assignment.interval.ms group.consumer.assignment.interval.ms share.assignment.interval.ms
-//	group.share.assignment.interval.ms streams.assignment.interval.ms group.streams.assignment.interval.ms
+//	group.share.assignment.interval.ms
 //	    The shortest time between two assignments of a group.
 //	share.auto.offset.reset
 //	    Where a share group starts: at the oldest record, or at the end.
@@ -914,14 +912,6 @@
 //	    How many records of a partition can be in flight.
 //	share.renew.acknowledge.enable
 //	    Whether a member can extend its lock on a record.
-//	streams.num.standby.replicas group.streams.num.standby.replicas
-//	    How many other instances keep a copy of a task's state.
-//	streams.initial.rebalance.delay.ms group.streams.initial.rebalance.delay.ms
-//	    How long an empty streams group waits for more members before it assigns tasks.
-//	streams.assignor.name group.streams.assignors
-//	    The assignor of tasks. Kafka has only sticky.
-//	streams.rack.aware.assignment.tags group.streams.rack.aware.assignment.tags
-//	    The client tags that each member of a streams group should have.
 //	errors.deadletterqueue.topic.name
 //	    The topic that gets the records that a share group gives up on.
 //	errors.deadletterqueue.copy.record.enable
@@ -964,23 +954,19 @@
 //	group.min.session.timeout.ms group.max.session.timeout.ms
 //	    A bound for the session.timeout.ms of members.
 //	group.consumer.min.session.timeout.ms group.consumer.max.session.timeout.ms
-//	group.share.min.session.timeout.ms group.share.max.session.timeout.ms group.streams.min.session.timeout.ms
-//	group.streams.max.session.timeout.ms
+//	group.share.min.session.timeout.ms group.share.max.session.timeout.ms
 //	    A bound for the brokers' setting of this name, and for the value of each group.
 //	group.consumer.min.heartbeat.interval.ms group.consumer.max.heartbeat.interval.ms
 //	group.share.min.heartbeat.interval.ms group.share.max.heartbeat.interval.ms
-//	group.streams.min.heartbeat.interval.ms group.streams.max.heartbeat.interval.ms
 //	    A bound for the brokers' setting of this name, and for the value of each group.
 //	group.consumer.min.assignment.interval.ms group.consumer.max.assignment.interval.ms
 //	group.share.min.assignment.interval.ms group.share.max.assignment.interval.ms
-//	group.streams.min.assignment.interval.ms group.streams.max.assignment.interval.ms
 //	    A bound for the brokers' setting of this name, and for the value of each group.
 //	group.share.min.delivery.count.limit group.share.max.delivery.count.limit
 //	group.share.min.partition.max.record.locks group.share.max.partition.max.record.locks
 //	group.share.min.record.lock.duration.ms group.share.max.record.lock.duration.ms
-//	group.streams.max.standby.replicas
 //	    A bound for the brokers' setting of this name, and for the value of each group.
-//	group.max.size group.consumer.max.size group.share.max.size group.streams.max.size
+//	group.max.size group.consumer.max.size group.share.max.size
 //	    The maximum number of members of a group.
 //	group.consumer.migration.policy
 //	    The directions in which a running group can change between the classic and the consumer protocol.

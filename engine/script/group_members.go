@@ -122,7 +122,7 @@ func switchProtocol(r *Runner, a *args) {
 		r.Fail(texts.Say("The protocol must be eager, cooperative or consumer (KIP-848)."))
 	case !exists && consumers == nil:
 		r.failUnmet(r.NoGroup(name))
-	case g.Kind == protocol.GroupShare || g.Kind == protocol.GroupStreams || consumers != nil && consumers[0].Config().Share:
+	case g.Kind == protocol.GroupShare || consumers != nil && consumers[0].Config().Share:
 		r.Fail(texts.Say("{0} is not a consumer group, so it has only one protocol.", texts.Excerpt(name)))
 	}
 	members := r.World.Engine().Members(g.ID, nil)

@@ -29,7 +29,9 @@ func apiVersions(c *call, q *kmsg.ApiVersionsRequest, a *kmsg.ApiVersionsRespons
 	a.ApiKeys, a.FinalizedFeaturesEpoch = supportedAPIs(), 0
 	for _, f := range protocol.Features {
 		a.SupportedFeatures = append(a.SupportedFeatures, kmsg.ApiVersionsResponseSupportedFeature{Name: f.Name, MinVersion: f.Min, MaxVersion: f.Max})
-		a.FinalizedFeatures = append(a.FinalizedFeatures, kmsg.ApiVersionsResponseFinalizedFeature{Name: f.Name, MinVersionLevel: f.Level, MaxVersionLevel: f.Level})
+		if f.Level > 0 { // Kafka does not list a feature that is off
+			a.FinalizedFeatures = append(a.FinalizedFeatures, kmsg.ApiVersionsResponseFinalizedFeature{Name: f.Name, MinVersionLevel: f.Level, MaxVersionLevel: f.Level})
+		}
 	}
 }
 

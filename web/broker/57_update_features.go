@@ -48,7 +48,7 @@ func featureUpdateError(u *kmsg.UpdateFeaturesRequestFeatureUpdate, upgrade, val
 		case level < f.Level && upgrade:
 			return invalid + "Can't downgrade the version of this feature without setting the upgrade type to either safe or unsafe downgrade."
 		case level != f.Level && !validate:
-			return invalid + "Partita works like a new cluster of Kafka 4.4 and has no older way to do this."
+			return invalid + "Partita implements only one level of each feature."
 		}
 		return ""
 	}

@@ -67,7 +67,7 @@ func (c *call) heartbeatErrorMessage(q *kmsg.ConsumerGroupHeartbeatRequest, code
 }
 
 // memberErrorMessage returns Kafka's message for an unknown group, or for an unknown or fenced member. kind is
-// "consumer", "share" or "streams".
+// "consumer" or "share".
 func (c *call) memberErrorMessage(kind, group, member, instance string, epoch int32, code protocol.Code) (why string) {
 	switch code {
 	case protocol.GroupIDNotFound:

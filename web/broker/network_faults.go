@@ -73,8 +73,6 @@ func memberOf(q kmsg.Request) string {
 		return q.MemberID
 	case *kmsg.ShareGroupHeartbeatRequest:
 		return q.MemberID
-	case *kmsg.StreamsGroupHeartbeatRequest:
-		return q.MemberID
 	case *kmsg.ShareFetchRequest:
 		return text(q.MemberID)
 	case *kmsg.ShareAcknowledgeRequest:

@@ -28,7 +28,6 @@ const (
 	// One partition in a member's current and target assignment. Snapshots share these lists.
 	Owned = 50
 	Owner = 25  // one entry in a group's index of partition owners
-	Task  = 40  // one task in a member's current and target assignment
 	Share = 100 // the state of one partition in a share group
 	Txn   = 300 // the state of one transactional id
 

@@ -11,13 +11,11 @@ import (
 // Group is a coordinator's description of a group.
 type Group struct {
 	Name, State, Assignor string
-	Type                  string // Classic, Consumer, Share or Streams
+	Type                  string // Classic, Consumer or Share
 	Coordinator           int32  // the coordinator's broker id
 	Address               string // the coordinator's host:port
 	Epoch, Target         int32  // group epoch and target assignment epoch; -1 for a classic group
 	Members               []Member
-	// Streams has the topology and the tasks of a streams group. It is nil for any other group.
-	Streams *protocol.StreamsGroupDescription
 }
 
 // Member is one member of a Group.

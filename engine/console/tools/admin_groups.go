@@ -79,7 +79,7 @@ func (a *Admin) searchCoordinator(of protocol.FindCoordinator) (int32, error) {
 	return -1, append(failed, &Error{Code: missing})[0]
 }
 
-// Groups returns the groups of the given types (Classic, Consumer, Share, Streams), sorted by name. Without types,
+// Groups returns the groups of the given types (Classic, Consumer, Share), sorted by name. Without types,
 // it returns all groups. The second result has an error for each broker that did not list its groups.
 func (a *Admin) Groups(types ...string) (list []protocol.ListedGroup, failed []error) {
 	calls, err := a.askAll(&protocol.ListGroups{Types: types})

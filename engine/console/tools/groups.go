@@ -41,16 +41,10 @@ const groupsFailed = "Error: Executing consumer group command failed due to "
 // isShare reports whether the tool is kafka-share-groups, which shares most code with kafka-consumer-groups.
 func (o *options) isShare() bool { return o.tool.Name == "kafka-share-groups" }
 
-// isStreams reports whether the tool is kafka-streams-groups.
-func (o *options) isStreams() bool { return o.tool.Name == "kafka-streams-groups" }
-
 // failurePrefix returns the prefix of fatal errors for the current tool, which is one of the tools for groups.
 func (o *options) failurePrefix() string {
-	switch {
-	case o.isShare():
+	if o.isShare() {
 		return sharesFailed
-	case o.isStreams():
-		return streamsFailed
 	}
 	return groupsFailed
 }
@@ -88,14 +82,11 @@ func listContainsAll(list, words string) bool {
 	return words == "" || !lists.Has(strings.Split(words, ","), func(word string) bool { return !listContains(list, strings.TrimSpace(word)) })
 }
 
-// groupsOfTool lists the share, streams or consumer groups, depending on the tool. A classic group is a consumer
+// groupsOfTool lists the share groups or the consumer groups, depending on the tool. A classic group is a consumer
 // group if its members are consumers, or if no member has joined it yet.
 func (c *admin) groupsOfTool(o *options) (list []protocol.ListedGroup) {
-	switch {
-	case o.isShare():
+	if o.isShare() {
 		return c.groups("Share")
-	case o.isStreams():
-		return c.groups("Streams")
 	}
 	for _, g := range c.groups("Classic", "Consumer") {
 		if isConsumerProtocol(g.ProtocolType) {
@@ -124,7 +115,7 @@ func (r *runner) listGroups(c *admin, o *options) {
 			r.say(g.Group)
 		}
 	}
-	if !o.isShare() && !o.isStreams() {
+	if !o.isShare() {
 		widest += 10
 	}
 	r.printTable(3, widest, table.ShownIf(byType, 20), table.ShownIf(byState, 20))

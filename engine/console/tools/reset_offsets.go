@@ -53,13 +53,7 @@ func (r *runner) refuseReset(o *options, err error) bool {
 
 // resetRequest parses the options of --reset-offsets. Invalid options fail the command.
 func (r *runner) resetRequest(o *options, share bool) *reset.Request {
-	flags := func(name string) []string {
-		if o.isStreams() { // this tool has --input-topic and --all-input-topics
-			name = strings.Replace(name, "topic", "input-topic", 1)
-		}
-		return o.all(name)
-	}
-	q, err := reset.Parse(flags, share, r.Cluster.Now())
+	q, err := reset.Parse(o.all, share, r.Cluster.Now())
 	if !r.refuseReset(o, err) && o.has("from-file") {
 		if text := o.file(r, "from-file"); r.err == nil {
 			r.refuseReset(o, q.ReadFile(text, o.all("group")))

@@ -28,7 +28,7 @@ func toolAllGroups(r *runner, o *options) {
 		switch {
 		case byKind && strings.ToLower(g.Type) != strings.ToLower(kind), byProtocol && g.ProtocolType != groupProtocol,
 			o.has("consumer") && g.ProtocolType != "consumer" && g.ProtocolType != "" && g.Type != "Consumer",
-			o.has("share") && g.Type != "Share", o.has("streams") && g.Type != "Streams":
+			o.has("share") && g.Type != "Share":
 		default:
 			r.row(g.Group, g.Type, g.ProtocolType)
 		}

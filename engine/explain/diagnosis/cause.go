@@ -63,7 +63,7 @@ const (
 	HotKey                    // one key has more records than one consumer can process
 	Behind                    // effect: a group's lag grows, or records wait long for a commit
 	Busy                      // a consumer has been processing one batch for a long time
-	NoTopic                   // a subscribed topic does not exist or seems mistyped, or the topics do not fit a topology
+	NoTopic                   // a subscribed topic does not exist or seems mistyped
 	Missed                    // a group has recently skipped records that are still in the log
 	Unknown                   // a part of the cluster cannot be read
 	Namesake                  // two groups with almost the same name read the same topic

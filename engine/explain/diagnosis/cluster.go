@@ -124,11 +124,10 @@ const (
 	Syncing              // CompletingRebalance: the coordinator waits for the group leader's assignment
 )
 
-// Group is the state of one consumer group, share group or streams group.
+// Group is the state of one consumer group or share group.
 type Group struct {
 	Name        string
 	Share       bool
-	Streams     bool // the members run the tasks of a topology (KIP-1071)
 	Cooperative bool // members keep reading during a rebalance
 	Phase       Phase
 	// Since is when Phase began. In a settled group it is the time of the last assignment, or the time when the
@@ -139,8 +138,6 @@ type Group struct {
 	// Unsure is true if some members that are marked Late may in fact have rejoined already. The coordinator of a
 	// real classic group does not reveal which members have rejoined.
 	Unsure bool
-	// NotReady is set for a streams group in the state NotReady.
-	NotReady *NotReady
 	// Coordinator is the group's partition of __consumer_offsets; see protocol.CoordinatorPartition.
 	Coordinator protocol.Partition
 	Broker      int32 // the broker that is the group coordinator; needed only if Cluster.Links is not empty

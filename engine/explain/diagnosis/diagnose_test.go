@@ -135,14 +135,6 @@ func TestFacts(t *testing.T) {
 			wait(g, 130_000)
 		}, wrong,
 			"No heartbeat comes from a. Nobody in billing reads orders-0, orders-1."},
-		{"a streams group without its source", func(_ *cluster, g *group) {
-			g.NotReady = &diagnosis.NotReady{MissingSource: "clicks"}
-			wait(g, 130_000)
-		}, wrong,
-			"billing gets no tasks: its source topic clicks does not exist."},
-		{"a streams group that starts", func(_ *cluster, g *group) { g.NotReady, g.Since = &diagnosis.NotReady{}, ago(10_000) }, well, ""},
-		{"a streams group that does not start", func(_ *cluster, g *group) { g.NotReady, g.Since = &diagnosis.NotReady{}, ago(40_000) }, wrong,
-			"billing gets no tasks: one of its topics is missing or has the wrong number of partitions."},
 		{"no coordinator", func(c *cluster, g *group) {
 			c.Brokers = append(c.Brokers, diagnosis.Broker{ID: 4, State: diagnosis.BrokerDown})
 			c.Partitions = append(c.Partitions, diagnosis.Partition{TopicPartition: protocol.TopicPartition{Topic: protocol.OffsetsTopic}, Leader: -1, Replicas: []diagnosis.Replica{{Broker: 4}}})

@@ -50,7 +50,6 @@ func (x *examination) examineGroup(group *Group) {
 		g.orphaned = true
 		g.explainAll()
 	}
-	g.examineTopology()
 	g.examineBadRecords()
 	g.examineLongBatches()
 	g.examineNetworks()

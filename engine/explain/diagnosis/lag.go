@@ -56,7 +56,7 @@ func (g *groupExam) examineLag() {
 	}
 	g.examineBusy()
 	g.examineStalled()
-	if len(growing) == 0 && !g.Streams { // a thread without active tasks is a spare
+	if len(growing) == 0 {
 		g.examineIdle()
 	}
 }
@@ -155,8 +155,7 @@ func (g *groupExam) offerCapacity(c *Cause, busiest *Progress, owners []*Member)
 		g.offerFasterReaders(c, busiest, missing)
 	}
 	g.offerSpeed(c, owners)
-	// New partitions would stop a streams group, because its internal topics keep their sizes.
-	if n := len(g.readers()); n > g.partitionCount(busiest.Topic) && !g.Streams {
+	if n := len(g.readers()); n > g.partitionCount(busiest.Topic) {
 		c.offer(texts.Say("Add partitions"), "topic partitions "+busiest.Topic+" "+itoa(n))
 	}
 }

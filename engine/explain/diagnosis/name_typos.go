@@ -101,7 +101,7 @@ func (g *groupExam) subscribes(m *Member, topic string) bool {
 // examineSubscriptions finds the members that wait for a topic without records, while a topic with a similar name
 // has the records.
 func (g *groupExam) examineSubscriptions() {
-	if g.Phase != Settled || g.orphaned || g.NotReady != nil || g.topicCount == 0 {
+	if g.Phase != Settled || g.orphaned || g.topicCount == 0 {
 		return
 	}
 	for _, m := range g.members {

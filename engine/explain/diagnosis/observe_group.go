@@ -38,16 +38,13 @@ func (o *Observer) observeGroup(v *group.View, outside []*sim.Consumer) {
 	c, since := &o.cluster, o.w.Ledger.GroupStartTimes(v.ID)
 	c.Groups = slices.Grow(c.Groups, 1)[:len(c.Groups)+1] // the element may hold buffers from the last call
 	g := &c.Groups[len(c.Groups)-1]
-	*g = Group{Name: v.Name, Share: v.Kind == protocol.GroupShare, Streams: v.Kind == protocol.GroupStreams,
+	*g = Group{Name: v.Name, Share: v.Kind == protocol.GroupShare,
 		Cooperative: strings.HasPrefix(v.Protocol, "cooperative"), Since: StartTime{At: since.Phase}, Retired: !since.Expired, Members: g.Members[:0], Progress: g.Progress[:0]}
 	switch v.State {
 	case protocol.GroupPreparingRebalance:
 		g.Phase = Joining
 	case protocol.GroupCompletingRebalance:
 		g.Phase = Syncing
-	case protocol.GroupNotReady:
-		g.NotReady = &NotReady{}
-		g.NotReady.MissingSource, g.NotReady.Reason = o.w.Engine().WhyNotReady(v.ID)
 	}
 	o.members = o.w.Engine().Members(v.ID, o.members[:0])
 	for i := range o.members {

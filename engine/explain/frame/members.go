@@ -110,11 +110,8 @@ func (b *Builder) whyIdle(g *Group, m *Member, partitions int, behind bool) stri
 	if missing := b.missingTopic(g, m); missing != "" {
 		return texts.Say("idle: topic {0} does not exist", missing)
 	}
-	if behind || len(m.Awaiting) > 0 || g.State == "NotReady" {
+	if behind || len(m.Awaiting) > 0 {
 		return texts.Say("waiting for its assignment")
-	}
-	if string(g.Kind) == protocol.GroupStreams.String() {
-		return texts.Say("idle: no active task")
 	}
 	if members := len(b.members); partitions < members || g.Protocol == "" {
 		return texts.Say("idle: {0}, {1}", texts.Count(int64(partitions), "{0} partition", "{0} partitions"), texts.Count(int64(members), "{0} member", "{0} members"))

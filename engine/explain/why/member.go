@@ -193,14 +193,6 @@ func (q *query) explainAssignment(g *group.View, members []group.MemberView, m *
 		q.Heading(texts.Say("Why does it wait?"))
 		q.Sentence(texts.Say("The group rebalances. The coordinator answers nobody until every member has joined again, or its rebalance timeout (max.poll.interval.ms) has passed: all wait for the slowest."))
 		return
-	case g.Kind == protocol.GroupStreams:
-		if own == 0 {
-			q.Heading(texts.Say("Why is it idle?"))
-		} else {
-			q.Heading(texts.Say("Why does it have {0}?", list[2:]))
-		}
-		q.Sentence(texts.Say("The coordinator assigns tasks (KIP-1071), and a member reads the partitions of its active tasks. A task stays where its state is, unless that unbalances the group. No member gets a task while a topic of the application is missing."))
-		return
 	case total == 0 && g.Kind == protocol.GroupShare && g.AssignmentEpoch < g.Generation:
 		q.Heading(texts.Say("Why is it idle?"))
 		q.Sentence(texts.Say("The group has just begun: its coordinator first notes from where it reads each partition. Members get them with their next heartbeat."))
@@ -317,8 +309,6 @@ func sessionSetting(kind protocol.GroupKind, modern bool) string {
 		return "session.timeout.ms"
 	case kind == protocol.GroupShare:
 		return "share.session.timeout.ms"
-	case kind == protocol.GroupStreams:
-		return "streams.session.timeout.ms"
 	}
 	return "consumer.session.timeout.ms"
 }

@@ -27,7 +27,6 @@ var bounds = [...]struct {
 }{
 	{ConsumerHeartbeat, heartbeatLimits}, {ConsumerSession, sessionLimits}, {ConsumerAssignMs, assignLimits},
 	{ShareHeartbeat, heartbeatLimits}, {ShareSession, sessionLimits}, {ShareAssignMs, assignLimits},
-	{StreamsHeartbeat, heartbeatLimits}, {StreamsSession, sessionLimits}, {StreamsAssignMs, assignLimits},
 	{ShareDeliveries, [2]limit{{2, 2, 5}, {10, 5, 25}}},
 	{ShareLocks, [2]limit{{100, 100, 2000}, {4000, 2000, 10_000}}},
 	{ShareLockMs, [2]limit{{15_000, 1000, 30_000}, {60_000, 30_000, 3_600_000}}},
@@ -67,7 +66,7 @@ func (c *Brokers) widenBounds() {
 
 // isSessionTimeout reports whether s is the session timeout of a kind of group.
 func isSessionTimeout(s OfBroker) bool {
-	return s == ConsumerSession || s == ShareSession || s == StreamsSession
+	return s == ConsumerSession || s == ShareSession
 }
 
 // conflict returns the message with which a Kafka broker refuses to start if its group settings contradict each
@@ -90,8 +89,5 @@ func (c *Brokers) conflict() string {
 			return name(bounds[i-1].of) + " must be less than " + name(s)
 		}
 	}
-	if v[StreamsStandbys] > v[StreamsMaxStandbys] {
-		return name(StreamsStandbys) + atMost + name(StreamsMaxStandbys)
-	}
-	return checkTags(name(StreamsRackTags), c.Text(StreamsRackTags))
+	return ""
 }

@@ -52,16 +52,6 @@ const (
 	ShareMinISR
 	ShareSegmentBytes
 
-	StreamsAssignMs
-	StreamsAssignor
-	StreamsHeartbeat
-	StreamsInitialDelayMs
-	StreamsMaxSize
-	StreamsMaxStandbys
-	StreamsRackTags
-	StreamsSession
-	StreamsStandbys
-
 	DefaultReplication
 	ReplicaLagMaxMs
 	ReplicaFetchWaitMs
@@ -140,17 +130,6 @@ var brokerRules = [ofBrokers]rule{
 	ShareMinISR:       {name: "share.coordinator.state.topic.min.isr", value: 2, min: 1, max: 1<<15 - 1},
 	ShareSegmentBytes: {name: "share.coordinator.state.topic.segment.bytes", value: 100 << 20, min: 1, max: math.MaxInt32},
 
-	// Streams groups.
-	StreamsAssignMs:       {name: "group.streams.assignment.interval.ms", value: 1_000, max: math.MaxInt32},
-	StreamsAssignor:       {name: "group.streams.assignors", words: StreamsAssignors},
-	StreamsHeartbeat:      {name: "group.streams.heartbeat.interval.ms", value: 5_000, min: 1, max: math.MaxInt32},
-	StreamsInitialDelayMs: {name: "group.streams.initial.rebalance.delay.ms", value: 3_000, max: math.MaxInt32},
-	StreamsMaxSize:        {name: "group.streams.max.size", value: math.MaxInt32, min: 1, max: math.MaxInt32},
-	StreamsRackTags:       {name: "group.streams.rack.aware.assignment.tags", flags: ruleText | ruleList},
-	StreamsSession:        {name: "group.streams.session.timeout.ms", value: 45_000, min: 1, max: math.MaxInt32},
-	StreamsStandbys:       {name: "group.streams.num.standby.replicas", max: math.MaxInt32},
-	StreamsMaxStandbys:    {name: "group.streams.max.standby.replicas", value: 2, max: math.MaxInt32},
-
 	// Replication.
 	DefaultReplication: {name: "default.replication.factor", value: 1, min: 1, max: math.MaxInt32},
 	ReplicaLagMaxMs:    {name: "replica.lag.time.max.ms", value: 30_000, max: math.MaxInt64},
@@ -190,9 +169,6 @@ const (
 	Upgrade = 1 << iota
 	Downgrade
 )
-
-// StreamsAssignors lists the task assignors of streams groups. Kafka 4.4 has one built-in assignor.
-var StreamsAssignors = []string{"sticky"}
 
 // selectorWords lists the values of replica.selector.class. With the empty value, consumers always fetch from the
 // leader. The other value is the rack-aware selector of KIP-392.

@@ -2,14 +2,12 @@ package config
 
 import (
 	"math"
-	"slices"
-	"strconv"
 	"strings"
 
 	"partita/engine/base/lists"
 )
 
-// OfGroup identifies a setting that can be set for a single group (KIP-848, KIP-932, KIP-1071, KIP-1191 and
+// OfGroup identifies a setting that can be set for a single group (KIP-848, KIP-932, KIP-1191 and
 // KIP-1240). If a group has no value of its own, the matching broker setting or the default applies.
 type OfGroup uint8
 
@@ -29,13 +27,6 @@ const (
 	GroupShareLockMs
 	GroupShareRenew
 	GroupShareSession
-	GroupStreamsAssignMs
-	GroupStreamsAssignor
-	GroupStreamsHeartbeat
-	GroupStreamsInitialDelayMs
-	GroupStreamsStandbys
-	GroupStreamsRackTags // a free-text value; read it with Group.RackTags
-	GroupStreamsSession
 	ofGroups
 )
 
@@ -45,10 +36,7 @@ const (
 	Committed = 1
 )
 
-const (
-	noBrokerSetting = AllOfBrokers
-	maxTagBytes     = 1000 // Partita's own limit for streams.rack.aware.assignment.tags, which each heartbeat reads
-)
+const noBrokerSetting = AllOfBrokers
 
 // String returns Kafka's name for the setting.
 func (s OfGroup) String() string { return groupRules[s].name }
@@ -74,22 +62,13 @@ var groupRules = [ofGroups]groupRule{
 	GroupShareLockMs:     {rule{name: "share.record.lock.duration.ms", min: 1000, max: math.MaxInt32}, ShareLockMs},
 	GroupShareRenew:      {rule{name: "share.renew.acknowledge.enable", value: 1, words: boolWords}, noBrokerSetting}, // KIP-1222
 	GroupShareSession:    {rule{name: "share.session.timeout.ms", min: 1, max: math.MaxInt32}, ShareSession},
-
-	GroupStreamsAssignMs:       {rule{name: "streams.assignment.interval.ms", max: math.MaxInt32}, StreamsAssignMs},
-	GroupStreamsAssignor:       {rule{name: "streams.assignor.name", words: StreamsAssignors}, StreamsAssignor},
-	GroupStreamsHeartbeat:      {rule{name: "streams.heartbeat.interval.ms", min: 1, max: math.MaxInt32}, StreamsHeartbeat},
-	GroupStreamsInitialDelayMs: {rule{name: "streams.initial.rebalance.delay.ms", max: math.MaxInt32}, StreamsInitialDelayMs},
-	GroupStreamsStandbys:       {rule{name: "streams.num.standby.replicas", max: math.MaxInt32}, StreamsStandbys},
-	GroupStreamsRackTags:       {rule{name: "streams.rack.aware.assignment.tags", flags: ruleText | ruleList}, StreamsRackTags},
-	GroupStreamsSession:        {rule{name: "streams.session.timeout.ms", min: 1, max: math.MaxInt32}, StreamsSession},
 }
 
 // Group holds the settings that were set for one group.
 type Group struct {
-	set      [ofGroups]bool
-	value    [ofGroups]int64
-	letters  string
-	rackTags string
+	set     [ofGroups]bool
+	value   [ofGroups]int64
+	letters string
 }
 
 // DeadLetterTopic returns the dead letter topic of a share group (errors.deadletterqueue.topic.name), or "" if the
@@ -101,29 +80,8 @@ func (g *Group) DeadLetterTopic() string {
 	return g.letters
 }
 
-// RackTags returns the client tags that the members of a streams group should have, separated by commas
-// (streams.rack.aware.assignment.tags).
-func (g *Group) RackTags(b *Brokers) string {
-	switch {
-	case g != nil && g.set[GroupStreamsRackTags]:
-		return g.rackTags
-	case b.Value[StreamsRackTags] == 0: // the default, which is empty
-		return ""
-	}
-	return strings.Join(splitList(b.Text(StreamsRackTags)), ",")
-}
-
-// splitList returns the trimmed elements of a comma-separated list.
-func splitList(text string) []string {
-	elements := strings.Split(text, ",")
-	for i := range elements {
-		elements[i] = strings.TrimSpace(elements[i])
-	}
-	return elements
-}
-
-// TextBytes returns the size of the group's free-text values.
-func (g *Group) TextBytes() int { return len(g.letters) + len(g.rackTags) }
+// TextBytes returns the size of the group's free-text value.
+func (g *Group) TextBytes() int { return len(g.letters) }
 
 // Empty reports whether the group has no settings of its own.
 func (g *Group) Empty() bool { return g.set == [ofGroups]bool{} }
@@ -138,8 +96,8 @@ func (g Group) With(entries []Entry, b *Brokers) (Group, string) {
 			return g, "Unknown group config name: " + entry.Name
 		}
 		v, wrong := int64(0), ""
-		if groupRules[s].flags&ruleText != 0 {
-			wrong = g.setText(OfGroup(s), entry)
+		if OfGroup(s) == GroupDLQTopic {
+			wrong = g.setDeadLetterTopic(entry)
 		} else if !entry.Unset {
 			v, wrong = OfGroup(s).parse(entry, b)
 		}
@@ -148,7 +106,7 @@ func (g Group) With(entries []Entry, b *Brokers) (Group, string) {
 		}
 		g.set[s], g.value[s] = !entry.Unset, v
 	}
-	for _, pair := range [...][2]OfGroup{{GroupSession, GroupHeartbeat}, {GroupShareSession, GroupShareHeartbeat}, {GroupStreamsSession, GroupStreamsHeartbeat}} {
+	for _, pair := range [...][2]OfGroup{{GroupSession, GroupHeartbeat}, {GroupShareSession, GroupShareHeartbeat}} {
 		if session, heartbeat := pair[0], pair[1]; (g.set[session] || g.set[heartbeat]) && g.Get(b, session) <= g.Get(b, heartbeat) {
 			return g, session.String() + " must be greater than " + heartbeat.String()
 		}
@@ -156,32 +114,14 @@ func (g Group) With(entries []Entry, b *Brokers) (Group, string) {
 	return g, ""
 }
 
-// setText stores the value of a free-text setting. If the value is invalid, it returns the error message.
-func (g *Group) setText(s OfGroup, entry *Entry) (wrong string) {
-	text := strings.TrimSpace(entry.Value)
-	if entry.Unset {
-		text = ""
+// setDeadLetterTopic stores the name of the dead letter topic. If the name is invalid, it returns the error message.
+func (g *Group) setDeadLetterTopic(entry *Entry) (wrong string) {
+	g.letters = ""
+	if !entry.Unset {
+		g.letters = strings.TrimSpace(entry.Value)
 	}
-	if s == GroupDLQTopic {
-		if g.letters = text; strings.HasPrefix(text, "__") {
-			return entry.Name + ": DLQ topic name must not start with '__'"
-		}
-		return ""
-	}
-	if len(text) > maxTagBytes {
-		return entry.Name + " can have at most " + strconv.Itoa(maxTagBytes) + " bytes in Partita."
-	}
-	g.rackTags = strings.Join(splitList(text), ",")
-	return checkTags(entry.Name, text)
-}
-
-// checkTags returns Kafka's error message if a list of rack tags has an empty or a repeated tag, and otherwise "".
-func checkTags(name, text string) string {
-	switch tags := splitList(text); {
-	case len(lists.Unique(tags)) < len(tags):
-		return name + " must not contain duplicate tag keys."
-	case len(tags) > 1 && slices.Contains(tags, ""):
-		return "Configuration '" + name + "' values must not be empty."
+	if strings.HasPrefix(g.letters, "__") {
+		return entry.Name + ": DLQ topic name must not start with '__'"
 	}
 	return ""
 }
@@ -192,12 +132,8 @@ func (s OfGroup) parse(entry *Entry, b *Brokers) (v int64, wrong string) {
 	r := &groupRules[s]
 	low, high, bounded := boundsOf(r.broker)
 	switch v, wrong = r.parse(entry.Value); {
-	case wrong != "" && s == GroupStreamsAssignor:
-		return 0, r.name + " '" + entry.Value + "' is not a registered task assignor. Registered assignors are: [" + strings.Join(r.words, ", ") + "]."
 	case wrong != "":
 		return 0, invalidValue(entry, wrong)
-	case s == GroupStreamsStandbys && v > b.Value[StreamsMaxStandbys]:
-		return 0, r.name + " must be less than or equal to " + r.text(b.Value[StreamsMaxStandbys])
 	case bounded && (v < b.Value[low] || v > b.Value[high]):
 		return 0, r.name + " must be in the range " + r.text(b.Value[low]) + " to " + r.text(b.Value[high]) + " inclusive."
 	}
@@ -229,21 +165,14 @@ func (g *Group) Describe(b *Brokers) (list []Described) {
 		if g != nil && g.set[i] {
 			source = DynamicGroup
 		}
-		var text string
-		switch OfGroup(i) {
-		case GroupDLQTopic:
-			text = g.DeadLetterTopic()
-		case GroupStreamsRackTags:
-			text = g.RackTags(b)
-		default:
+		text := g.DeadLetterTopic()
+		if OfGroup(i) != GroupDLQTopic {
 			text = r.text(g.Get(b, OfGroup(i)))
 		}
 		d := r.describe(r.name, text, source)
 		d.Broker, d.Kafka = of, kafka
 		if low, high, ok := boundsOf(r.broker); ok {
 			d.Min, d.Max = b.Value[low], b.Value[high]
-		} else if r.broker == StreamsStandbys {
-			d.Max = b.Value[StreamsMaxStandbys]
 		}
 		list = append(list, d)
 	}

@@ -63,12 +63,9 @@ func TestSettingsOfBrokersMustFit(t *testing.T) {
 		"group.share.min.record.lock.duration.ms=30000 group.share.record.lock.duration.ms=2000":      "group.share.record.lock.duration.ms must be greater than or equal to group.share.min.record.lock.duration.ms",
 		"group.share.max.partition.max.record.locks=2000 group.share.partition.max.record.locks=2001": "group.share.max.partition.max.record.locks must be greater than or equal to group.share.partition.max.record.locks",
 		"group.share.delivery.count.limit=2 group.share.min.delivery.count.limit=3":                   "group.share.delivery.count.limit must be greater than or equal to group.share.min.delivery.count.limit",
-		"group.streams.num.standby.replicas=3":                                                        "group.streams.num.standby.replicas must be less than or equal to group.streams.max.standby.replicas",
-		"group.streams.num.standby.replicas=3 group.streams.max.standby.replicas=3":                   "",
-		"group.streams.rack.aware.assignment.tags=a,a":                                                "group.streams.rack.aware.assignment.tags must not contain duplicate tag keys.",
 		"group.consumer.migration.policy=DISABLED":                                                    "",
 	} {
-		for _, kind := range []string{"consumer", "share", "streams"} {
+		for _, kind := range []string{"consumer", "share"} {
 			settings, want := strings.ReplaceAll(settings, "K", kind), strings.ReplaceAll(want, "K", kind)
 			if got := CheckDefaults(entries(settings)); got != want {
 				t.Errorf("%s: got %q, want %q", settings, got, want)

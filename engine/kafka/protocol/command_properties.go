@@ -105,9 +105,6 @@ func (c *ConsumerGroupHeartbeat) about() Facts {
 func (c *ShareGroupHeartbeat) about() Facts {
 	return member("ShareGroupHeartbeat", c.Group)
 }
-func (c *StreamsGroupHeartbeat) about() Facts {
-	return member("StreamsGroupHeartbeat", c.Group)
-}
 func (c *OffsetFetch) about() Facts {
 	f := member("OffsetFetch", c.Group)
 	f.Right.Operation = OpDescribe
@@ -124,9 +121,8 @@ func (c *DescribeGroups) about() Facts { return groups("DescribeGroups", c.Group
 func (c *ConsumerGroupDescribe) about() Facts {
 	return groups("ConsumerGroupDescribe", c.Groups, true)
 }
-func (c *ShareGroupDescribe) about() Facts   { return groups("ShareGroupDescribe", c.Groups, true) }
-func (c *StreamsGroupDescribe) about() Facts { return groups("StreamsGroupDescribe", c.Groups, true) }
-func (c *DeleteGroups) about() Facts         { return groups("DeleteGroups", c.Groups, false) }
+func (c *ShareGroupDescribe) about() Facts { return groups("ShareGroupDescribe", c.Groups, true) }
+func (c *DeleteGroups) about() Facts       { return groups("DeleteGroups", c.Groups, false) }
 func (c *DescribeShareOffsets) about() Facts {
 	return Facts{Name: "DescribeShareGroupOffsets", Light: true, Participants: true, Coordinated: true, Group: c.Group, Right: onGroup(OpDescribe, c.Group)}
 }

@@ -77,8 +77,6 @@ type groupHandler interface {
 	ShareFetch(*ShareFetch, Request)
 	ShareGroupDescribe(*ShareGroupDescribe, Request)
 	ShareGroupHeartbeat(*ShareGroupHeartbeat, Request)
-	StreamsGroupDescribe(*StreamsGroupDescribe, Request)
-	StreamsGroupHeartbeat(*StreamsGroupHeartbeat, Request)
 	SyncGroup(*SyncGroup, Request)
 }
 
@@ -212,10 +210,6 @@ func Dispatch(cmd Command, broker brokerHandler, group groupHandler, r Request) 
 		broker.StartBroker(c, r)
 	case *StopBroker:
 		broker.StopBroker(c, r)
-	case *StreamsGroupDescribe:
-		group.StreamsGroupDescribe(c, r)
-	case *StreamsGroupHeartbeat:
-		group.StreamsGroupHeartbeat(c, r)
 	case *SyncGroup:
 		group.SyncGroup(c, r)
 	case *TxnOffsetCommit:
@@ -256,6 +250,4 @@ func (*OffsetForLeaderEpochReply) body()   {}
 func (*ShareAcknowledgeReply) body()       {}
 func (*ShareFetchReply) body()             {}
 func (*ShareOffsetsReply) body()           {}
-func (*StreamsGroupDescribeReply) body()   {}
-func (*StreamsGroupHeartbeatReply) body()  {}
 func (*SyncGroupReply) body()              {}

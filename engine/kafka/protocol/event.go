@@ -285,7 +285,6 @@ const (
 	CauseTopics      // topics were created, deleted or got more partitions (consumer groups)
 	CauseAssignor    // most members now prefer another assignor (consumer groups)
 	CauseInitialized // the share coordinator initialized new partitions (share groups)
-	CauseSettings    // a setting of the task assignor changed (streams groups)
 )
 
 // BrokerChange is a change of a broker's state (Epoch of KindBrokerChanged).

@@ -3,8 +3,8 @@ package protocol
 // GroupState is the state of a group.
 type GroupState uint8
 
-// The group states, with Kafka's names. Only classic groups use the two Rebalance states. Consumer groups and
-// streams groups use Assigning and Reconciling.
+// The group states, with Kafka's names. Only classic groups use the two Rebalance states. Consumer groups use
+// Assigning and Reconciling.
 const (
 	GroupEmpty               GroupState = iota // no members; committed offsets may remain
 	GroupPreparingRebalance                    // waiting for members to send JoinGroup
@@ -13,10 +13,9 @@ const (
 	GroupDead                                  // the group was deleted or does not exist
 	GroupAssigning                             // the group epoch is ahead of the target assignment
 	GroupReconciling                           // some member has not reached its target assignment
-	GroupNotReady                              // a topic of a streams group is missing or has the wrong number of partitions
 )
 
-var groupStateNames = [...]string{"Empty", "PreparingRebalance", "CompletingRebalance", "Stable", "Dead", "Assigning", "Reconciling", "NotReady"}
+var groupStateNames = [...]string{"Empty", "PreparingRebalance", "CompletingRebalance", "Stable", "Dead", "Assigning", "Reconciling"}
 
 // GroupKind is the protocol that a group follows.
 type GroupKind uint8
@@ -26,10 +25,9 @@ const (
 	GroupClassic  GroupKind = iota // classic protocol: the group leader assigns partitions
 	GroupConsumer                  // KIP-848: the group coordinator assigns partitions
 	GroupShare                     // KIP-932: members share partitions
-	GroupStreams                   // KIP-1071: the group coordinator assigns the tasks of a Kafka Streams application
 )
 
-var groupKindNames = [...]string{"Classic", "Consumer", "Share", "Streams"}
+var groupKindNames = [...]string{"Classic", "Consumer", "Share"}
 
 // String returns Kafka's name for the group type, as used in ListGroups.
 func (k GroupKind) String() string { return groupKindNames[k] }

@@ -7,7 +7,7 @@ import "partita/engine/kafka/protocol"
 // The versions follow from the keys of the messages and from the names, types and order of their fields.
 const (
 	TabVersion uint32 = 0x8ee46a51 // the commands and replies of tabs
-	RunVersion        = "49d5ac61" // the commands in saved runs
+	RunVersion        = "9f7f241d" // the commands in saved runs
 )
 
 func newTabCommand(key byte) protocol.Command {
@@ -163,8 +163,6 @@ func newRunCommand(key byte) protocol.Command {
 		return new(protocol.InitProducerID)
 	case 47:
 		return new(protocol.OffsetDelete)
-	case 88:
-		return new(protocol.StreamsGroupHeartbeat)
 	case 28:
 		return new(protocol.TxnOffsetCommit)
 	}
@@ -239,9 +237,6 @@ func (w *wire) runCommand(m protocol.Command) (key byte, known bool) {
 	case *protocol.OffsetDelete:
 		w.offsetDelete(m)
 		return 47, true
-	case *protocol.StreamsGroupHeartbeat:
-		w.streamsGroupHeartbeat(m)
-		return 88, true
 	case *protocol.TxnOffsetCommit:
 		w.txnOffsetCommit(m)
 		return 28, true
@@ -682,37 +677,6 @@ func (w *wire) offsetDelete(m *protocol.OffsetDelete) {
 	}
 }
 
-func (w *wire) streamsGroupHeartbeat(m *protocol.StreamsGroupHeartbeat) {
-	w.text(&m.Group)
-	w.text(&m.Member)
-	num(w, &m.Epoch)
-	w.text(&m.Instance)
-	w.text(&m.Rack)
-	w.text(&m.ClientID)
-	w.text(&m.Host)
-	num(w, &m.RebalanceTimeoutMs)
-	w.text(&m.Process)
-	w.flag(&m.HasTopology)
-	w.topology(&m.Topology)
-	w.flag(&m.Owns)
-	w.taskAssignment(&m.Owned)
-	w.endpoint(&m.Endpoint)
-	num(w, &m.EndpointEpoch)
-	w.flag(&m.HasTags)
-	for i := range list(w, &m.Tags, 2) {
-		w.keyValue(&m.Tags[i])
-	}
-	w.flag(&m.HasOffsets)
-	for i := range list(w, &m.Offsets, 3) {
-		w.taskOffset(&m.Offsets[i])
-	}
-	w.flag(&m.HasEndOffsets)
-	for i := range list(w, &m.EndOffsets, 3) {
-		w.taskOffset(&m.EndOffsets[i])
-	}
-	w.flag(&m.Shutdown)
-}
-
 func (w *wire) txnOffsetCommit(m *protocol.TxnOffsetCommit) {
 	w.text(&m.TransactionalID)
 	w.text(&m.Group)
@@ -915,41 +879,6 @@ func (w *wire) acl(m *protocol.ACL) {
 	w.text(&m.Permission)
 }
 
-func (w *wire) topology(m *protocol.Topology) {
-	num(w, &m.Epoch)
-	for i := range list(w, &m.Subtopologies, 6) {
-		w.subtopology(&m.Subtopologies[i])
-	}
-}
-
-func (w *wire) taskAssignment(m *protocol.TaskAssignment) {
-	for i := range list(w, &m.Active, 2) {
-		w.taskIDs(&m.Active[i])
-	}
-	for i := range list(w, &m.Standby, 2) {
-		w.taskIDs(&m.Standby[i])
-	}
-	for i := range list(w, &m.Warmup, 2) {
-		w.taskIDs(&m.Warmup[i])
-	}
-}
-
-func (w *wire) endpoint(m *protocol.Endpoint) {
-	w.text(&m.Host)
-	num(w, &m.Port)
-}
-
-func (w *wire) keyValue(m *protocol.KeyValue) {
-	w.text(&m.Key)
-	w.text(&m.Value)
-}
-
-func (w *wire) taskOffset(m *protocol.TaskOffset) {
-	w.text(&m.Subtopology)
-	num(w, &m.Partition)
-	num(w, &m.Offset)
-}
-
 func (w *wire) consumerGroupDescription(m *protocol.ConsumerGroupDescription) {
 	num(w, &m.Code)
 	w.text(&m.Group)
@@ -1050,26 +979,6 @@ func (w *wire) shareAck(m *protocol.ShareAck) {
 	nums(w, &m.Types)
 }
 
-func (w *wire) subtopology(m *protocol.Subtopology) {
-	w.text(&m.ID)
-	w.texts(&m.Sources)
-	for i := range list(w, &m.RepartitionSources, 4) {
-		w.internalTopic(&m.RepartitionSources[i])
-	}
-	w.texts(&m.RepartitionSinks)
-	for i := range list(w, &m.Changelogs, 4) {
-		w.internalTopic(&m.Changelogs[i])
-	}
-	for i := range list(w, &m.Copartitions, 2) {
-		w.copartition(&m.Copartitions[i])
-	}
-}
-
-func (w *wire) taskIDs(m *protocol.TaskIDs) {
-	w.text(&m.Subtopology)
-	nums(w, &m.Partitions)
-}
-
 func (w *wire) consumerMemberDescription(m *protocol.ConsumerMemberDescription) {
 	w.text(&m.Member)
 	w.text(&m.Instance)
@@ -1117,18 +1026,4 @@ func (w *wire) acquired(m *protocol.Acquired) {
 	num(w, &m.First)
 	num(w, &m.Last)
 	num(w, &m.Deliveries)
-}
-
-func (w *wire) internalTopic(m *protocol.InternalTopic) {
-	w.text(&m.Name)
-	num(w, &m.Partitions)
-	num(w, &m.ReplicationFactor)
-	for i := range list(w, &m.Config, 2) {
-		w.keyValue(&m.Config[i])
-	}
-}
-
-func (w *wire) copartition(m *protocol.Copartition) {
-	nums(w, &m.Sources)
-	nums(w, &m.RepartitionSources)
 }

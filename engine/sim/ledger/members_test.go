@@ -47,8 +47,8 @@ func TestNamesAreForgotten(t *testing.T) {
 	}
 }
 
-// TestNameOfChosenMemberID checks the name of a member that chooses its own random id, as the members of consumer,
-// share and streams groups do.
+// TestNameOfChosenMemberID checks the name of a member that chooses its own random id, as the members of consumer
+// and share groups do.
 func TestNameOfChosenMemberID(t *testing.T) {
 	w := sim.New(sim.Config{Seed: 1})
 	w.Submit(protocol.WireSessions, 1, &protocol.CreateTopic{Name: "orders", Partitions: 1})

@@ -99,8 +99,6 @@ func (h *Host) takesGroupFromTabs(cmd protocol.Command) bool {
 		group, kind = c.Group, protocol.GroupShare
 	case *protocol.AlterShareOffsets:
 		group, kind = c.Group, protocol.GroupShare
-	case *protocol.StreamsGroupHeartbeat:
-		group, kind = c.Group, protocol.GroupStreams
 	}
 	if group != TabsGroup {
 		return false

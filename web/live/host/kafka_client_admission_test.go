@@ -47,13 +47,11 @@ func (c *recordingClient) Reply(r *protocol.Reply) { c.code = r.Code }
 
 // joinRequests returns the first request of a member for each kind of group.
 func joinRequests(group string) map[string]protocol.Command {
-	topology := protocol.Topology{Subtopologies: []protocol.Subtopology{{ID: "0", Sources: []string{TabsTopic}}}}
 	return map[string]protocol.Command{
 		"connect":          &protocol.JoinGroup{Group: group, ClientID: "eve", Host: schoolAddress, Instance: "i", ProtocolType: "connect", SessionTimeoutMs: 30_000, RebalanceTimeoutMs: 30_000, Protocols: []protocol.JoinProtocol{{Name: "default"}}},
 		"strange assignor": &protocol.JoinGroup{Group: group, ClientID: "eve", Host: schoolAddress, Instance: "i", ProtocolType: "consumer", SessionTimeoutMs: 30_000, RebalanceTimeoutMs: 30_000, Protocols: []protocol.JoinProtocol{{Name: "evil"}}},
 		"consumer":         &protocol.ConsumerGroupHeartbeat{Group: group, ClientID: "eve", Host: schoolAddress, Member: "m", RebalanceTimeoutMs: 30_000, Subscribed: true, Topics: []string{TabsTopic}, Owns: true},
 		"share":            &protocol.ShareGroupHeartbeat{Group: group, ClientID: "eve", Host: schoolAddress, Member: "m", Topics: []string{TabsTopic}},
-		"streams":          &protocol.StreamsGroupHeartbeat{Group: group, ClientID: "eve", Host: schoolAddress, Member: "m", RebalanceTimeoutMs: 30_000, Process: "p", HasTopology: true, Topology: topology, Owns: true},
 	}
 }
 

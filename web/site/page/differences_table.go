@@ -9,6 +9,9 @@ var differences = []Reason{
 		{"settings: all Resources[settings.a].Configs[local.retention.*]", "*", Absent},
 		{"settings: all Resources[settings.a].Configs[remote.*]", "*", Absent},
 	}},
+	{i18n.English.Text("Partita has no streams groups (KIP-1071), and none of their settings. It refuses their requests with UNSUPPORTED_VERSION, like Apache Kafka with streams.version=0. Kafka Streams works with group.protocol=classic, its default."), []Difference{
+		{"streams: a setting Resources[streams.app].ErrorCode", "NONE", "INVALID_CONFIG"},
+	}},
 	{i18n.English.Text("Copying between brokers is not throttled, so the settings for it are refused."), []Difference{
 		{"create: config leader.replication.throttled.replicas=* create.config", "NONE partitions=1 replicas=1", "INVALID_CONFIG partitions=-1 replicas=-1"},
 		{"settings: all Resources[settings.a].Configs[*.replication.throttled.replicas]", "*", Absent},
@@ -28,7 +31,6 @@ var differences = []Reason{
 		{"acls: any type Results[0].ErrorCode", "UNKNOWN_SERVER_ERROR", "INVALID_REQUEST"},
 		{"acls: matching pattern Results[0].ErrorCode", "UNKNOWN_SERVER_ERROR", "INVALID_REQUEST"},
 		{"acls: of no kind of permission", "the connection is closed", "NONE "},
-		{"streams-invalid: malformed: *", "UNKNOWN_SERVER_ERROR *", "*INVALID_*"},
 		{"scram: no password", "scram.bad UNKNOWN_SERVER_ERROR", "scram.bad UNACCEPTABLE_CREDENTIAL"},
 		{"send: codec 6 Topics[send.odd].Partitions[0].ErrorCode", "UNKNOWN_SERVER_ERROR", "INVALID_RECORD"},
 	}},
@@ -66,7 +68,6 @@ var differences = []Reason{
 	{i18n.English.Text("A live room can begin again while its clients run. So a member whose group does not exist is told to join again. Apache Kafka answers GROUP_ID_NOT_FOUND, which stops the consumer."), []Difference{
 		{"consumer: unknown member*", "*", "*"},
 		{"badshare: unknown member*", "*", "*"},
-		{"streams-*: a heartbeat for a* group", "GROUP_ID_NOT_FOUND *", "UNKNOWN_MEMBER_ID *"},
 	}},
 	{i18n.English.Text("A share group's records go to its members only. Apache Kafka's brokers ask nobody who is a member."), []Difference{
 		{"badshare: session of no member", "NONE", "GROUP_ID_NOT_FOUND"},

@@ -103,7 +103,8 @@ func newApache(ctx context.Context, id, port, away, control int, voters string) 
 	if err := os.WriteFile(a.config, properties(id, port, away, control, voters, filepath.Join(dir, "data")), 0o600); err != nil {
 		return nil, err
 	}
-	format, err := java(ctx, "kafka.tools.StorageTool", "format", "--cluster-id", "cGFydGl0YS1yZWZlcmVlMQ", "--config", a.config)
+	// Partita has no streams groups, so the referee turns them off too.
+	format, err := java(ctx, "kafka.tools.StorageTool", "format", "--cluster-id", "cGFydGl0YS1yZWZlcmVlMQ", "--config", a.config, "--feature", "streams.version=0")
 	if err != nil {
 		return nil, err
 	}

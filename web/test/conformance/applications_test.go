@@ -63,37 +63,36 @@ func distinct(lines []string) []string { return slices.Compact(slices.Sorted(sli
 // shopOpens is the timestamp of the first order. It is the same at both clusters, so the windows are equal.
 var shopOpens = time.Now().Add(-30 * time.Minute).Truncate(time.Minute)
 
-// shop returns the Kafka Streams application. Each order has the amount 1, so the sums count the orders.
-func shop(name string, args ...string) application {
-	return application{
-		name: name, folder: "streams", class: "Shop", args: append(args, "state=state", "threads=2", "slow=20"), outputs: []string{"sales", "revenue"},
-		write: func(r *applicationRun, first, end int) {
-			if first == 0 {
-				r.createTopics(4, "orders", "customers")
-				r.produce(0, 40, func(i int) *kgo.Record {
-					return &kgo.Record{Topic: "customers", Key: fmt.Append(nil, "c", i), Value: fmt.Append(nil, "region", i%4), Timestamp: shopOpens.Add(-time.Minute)}
-				})
-			}
-			r.produce(first, end, func(i int) *kgo.Record {
-				return &kgo.Record{Topic: "orders", Key: fmt.Append(nil, "o", i), Value: fmt.Append(nil, "c", i%40, ",1"), Timestamp: shopOpens.Add(time.Duration(i) * time.Second)}
+// shop is the Kafka Streams application. Each order has the amount 1, so the sums count the orders.
+var shop = application{
+	name: "Streams", folder: "streams", class: "Shop", outputs: []string{"sales", "revenue"},
+	args: []string{"session.timeout.ms=6000", "heartbeat.interval.ms=2000", "state=state", "threads=2", "slow=20"},
+	write: func(r *applicationRun, first, end int) {
+		if first == 0 {
+			r.createTopics(4, "orders", "customers")
+			r.produce(0, 40, func(i int) *kgo.Record {
+				return &kgo.Record{Topic: "customers", Key: fmt.Append(nil, "c", i), Value: fmt.Append(nil, "region", i%4), Timestamp: shopOpens.Add(-time.Minute)}
 			})
-		},
-		finished: func(out topicRecords) (summed int) {
-			for _, sum := range out.latest("revenue") {
-				n, _ := strconv.Atoi(sum)
-				summed += n
-			}
-			return min(summed, len(distinct(out.list("sales"))))
-		},
-		summarize: func(out topicRecords) []string {
-			lines := out.list("sales")
-			for window, sum := range out.latest("revenue") {
-				lines = append(lines, "revenue "+window+"="+sum)
-			}
-			return lines
-		},
-		lines: inputs + 4*inputs/60, // each sale, and a sum for each region and minute
-	}
+		}
+		r.produce(first, end, func(i int) *kgo.Record {
+			return &kgo.Record{Topic: "orders", Key: fmt.Append(nil, "o", i), Value: fmt.Append(nil, "c", i%40, ",1"), Timestamp: shopOpens.Add(time.Duration(i) * time.Second)}
+		})
+	},
+	finished: func(out topicRecords) (summed int) {
+		for _, sum := range out.latest("revenue") {
+			n, _ := strconv.Atoi(sum)
+			summed += n
+		}
+		return min(summed, len(distinct(out.list("sales"))))
+	},
+	summarize: func(out topicRecords) []string {
+		lines := out.list("sales")
+		for window, sum := range out.latest("revenue") {
+			lines = append(lines, "revenue "+window+"="+sum)
+		}
+		return lines
+	},
+	lines: inputs + 4*inputs/60, // each sale, and a sum for each region and minute
 }
 
 // connect is the Connect worker with its file source. The worker copies a whole part in one transaction, so it is
@@ -273,12 +272,7 @@ func compileApplication(t *testing.T, a application) string {
 // TestApplications checks that real applications give the same output at Partita and at Apache Kafka, although they
 // are killed and restarted in the middle of their work.
 func TestApplications(t *testing.T) {
-	for _, a := range []application{
-		shop("Streams", "session.timeout.ms=6000", "heartbeat.interval.ms=2000"),
-		shop("Streams with its own protocol", "group.protocol=streams"),
-		connect,
-		spring,
-	} {
+	for _, a := range []application{shop, connect, spring} {
 		t.Run(a.name, func(t *testing.T) {
 			classpath := compileApplication(t, a)
 			var ours, theirs []string

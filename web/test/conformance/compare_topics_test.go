@@ -375,7 +375,7 @@ func settingsOfOthers(p *play) {
 	p.describe("another group", kmsg.ConfigResourceTypeGroupConfig, "settings2.none", "share.auto.offset.reset", "consumer.heartbeat.interval.ms")
 	a, err := p.request(anyVersion, &kmsg.DescribeConfigsRequest{Resources: []kmsg.DescribeConfigsRequestResource{{ResourceType: kmsg.ConfigResourceTypeBroker, ResourceName: broker,
 		ConfigNames: []string{"log.retention.ms", "log.retention.bytes", "num.partitions", "group.min.session.timeout.ms", "default.replication.factor", "compression.type",
-			"group.consumer.min.session.timeout.ms", "group.share.max.delivery.count.limit", "group.streams.max.standby.replicas"}}}})
+			"group.consumer.min.session.timeout.ms", "group.share.max.delivery.count.limit"}}}})
 	if err != nil {
 		p.observe("broker", errorText(err))
 		return

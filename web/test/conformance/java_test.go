@@ -130,7 +130,6 @@ var tools = map[string]string{
 	"kafka-console-consumer":       "org.apache.kafka.tools.consumer.ConsoleConsumer",
 	"kafka-console-share-consumer": "org.apache.kafka.tools.consumer.ConsoleShareConsumer",
 	"kafka-consumer-groups":        "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand",
-	"kafka-streams-groups":         "org.apache.kafka.tools.streams.StreamsGroupCommand",
 	"kafka-share-groups":           "org.apache.kafka.tools.consumer.group.ShareGroupCommand",
 	"kafka-groups":                 "org.apache.kafka.tools.GroupsCommand",
 	"kafka-producer-perf-test":     "org.apache.kafka.tools.ProducerPerformance",

@@ -63,7 +63,6 @@ var everywhere = []string{
 	"kafka-consumer-groups --delete --group every-#-g",
 	"kafka-consumer-groups --delete --group every-#-g",
 	"kafka-share-groups --describe --group every-#-nobody --state",
-	"kafka-streams-groups --describe --group every-#-nobody --state", // TestStreamsTool has the cases with a group
 	"kafka-groups --list --protocol nobodys",
 	"kafka-transactions list --transactional-id-pattern every-#-.*",
 	"kafka-transactions describe-producers --topic every-#-a --partition 0",
