@@ -19,7 +19,7 @@ var layers = []string{
 	"engine/base", "engine/kafka", "engine/kernel", "engine/group", "engine/cluster", "engine/client", "engine/sim",
 	"engine/explain", "engine/script", "engine/console", "engine/course", "engine/room", "engine/simtest",
 	"wasm", "static",
-	"web/limit", "web/site", "web/apps", "web/live", "web/broker", "web/realkafka", "web", "web/test",
+	"web/limit", "web/site", "web/live", "web/broker", "web/realkafka", "web", "web/test",
 	"cmd",
 }
 

@@ -25,9 +25,8 @@ var uiLayers = map[string][]string{
 	"picture": {"common"},
 	"run":     {"drawers", "page", "picture"},
 	"helps":   {"stage", "console"},
-	"apps":    {"common"},
 	"group":   {"run"},
-	"app":     {"run", "helps", "apps", "group"},
+	"app":     {"run", "helps", "group"},
 	"seat":    {"stage"},
 	"embed":   {"stage"}, // needs the height of a figure from stage
 	"figure":  {"app", "embed"},

@@ -80,10 +80,6 @@ type Room struct {
 	OnFrozen func()
 	// OnRemoved is called after "seat remove", with the Guest.Person of the removed tab. It must not call the Room.
 	OnRemoved func(person string)
-	// OnAppended receives each KindAppended event. It must not call the Room.
-	OnAppended func(ev *protocol.Event)
-	// Apps describes the applications that the server has recognized. It applies to the next frame.
-	Apps frame.Apps
 	// HasClass is true while the server runs a lesson in the room. The line "room open" then does nothing.
 	HasClass bool
 
@@ -253,10 +249,6 @@ func (r *Room) handleEvent(ev *protocol.Event) {
 		if ev.Topic == r.placeholder {
 			r.placeholder = 0
 		}
-	case protocol.KindAppended:
-		if r.OnAppended != nil {
-			r.OnAppended(ev)
-		}
 	}
 }
 
@@ -391,7 +383,7 @@ func (r *Room) Frame(dst []byte, cells uint16, subject string) []byte {
 func (r *Room) Picture(cells uint16, subject string) *frame.Frame {
 	topic, view, laidOut := stage.ParseSubject(subject)
 	r.fillHeader(&r.frame)
-	r.builder.Build(&r.frame, frame.Viewport{Cells: int(max(cells, view.Cells())), Topic: topic, Tabs: r, Apps: r.Apps})
+	r.builder.Build(&r.frame, frame.Viewport{Cells: int(max(cells, view.Cells())), Topic: topic, Tabs: r})
 	other, what := r.runner.Other()
 	r.builder.Compare(&r.frame, other, what)
 	r.showCaption(&r.frame)

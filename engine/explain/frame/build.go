@@ -64,7 +64,6 @@ type Viewport struct {
 	Cells int    // maximum number of record cells per log
 	Topic string // the only topic to show; empty: all topics that are not internal
 	Tabs  Tabs   // nil if no client is a browser tab
-	Apps  Apps
 }
 
 // NewBuilder returns a Builder for a world.
@@ -154,11 +153,11 @@ func (b *Builder) buildGoals(f *Frame) {
 func (b *Builder) buildTopics(f *Frame, v Viewport) {
 	e := b.world.Engine()
 	f.Topics, f.Logs, b.topicAt = f.Topics[:0], f.Logs[:0], b.topicAt[:0]
-	f.Partitions, f.Apps = 0, v.Apps.Count
+	f.Partitions = 0
 	for _, t := range b.orderTopics(f, v) {
 		b.replicas = e.Replicas(t.ID, 0, b.replicas[:0])
 		topic := Topic{Name: t.Name, Partitions: t.Partitions, Records: t.records, Replicas: int32(len(b.replicas)), MinISR: int32(t.MinISR)}
-		topic.InView = v.Topic == t.Name || v.Topic == "" && !v.Apps.Folded[t.Name] && (len(f.Logs) == 0 || len(f.Logs)+int(t.Partitions) <= MaxLogs)
+		topic.InView = v.Topic == t.Name || v.Topic == "" && (len(f.Logs) == 0 || len(f.Logs)+int(t.Partitions) <= MaxLogs)
 		for p := protocol.Partition(0); topic.InView && int32(p) < t.Partitions && len(f.Logs) < MaxLogs; p++ {
 			part, _ := e.Partition(t.ID, p)
 			b.addLog(f, t.ID, p, &part, v.Cells)

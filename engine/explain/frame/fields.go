@@ -5,8 +5,8 @@ package frame
 // The version of an encoded picture follows from its definition, so that a page from before a
 // change is told to reload.
 const (
-	FrameVersion uint32 = 0x3d7e8f15
-	SeatVersion  uint32 = 0xcd2a9307
+	FrameVersion uint32 = 0xb1e08c06
+	SeatVersion  uint32 = 0x653fe810
 )
 
 func (e *encoder) putBroker(b *Broker) {
@@ -382,7 +382,6 @@ func (e *encoder) putFrame(f *Frame) {
 	e.now(f.Time)
 	e.i32(f.Viewers)
 	e.i32(f.Tabs)
-	e.i32(f.Apps)
 	e.text(f.Trouble)
 	for i := range e.list(len(f.Brokers)) {
 		e.putBroker(&f.Brokers[i])

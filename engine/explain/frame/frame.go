@@ -39,7 +39,6 @@ type Frame struct {
 	Time    Now    // simulated time; Unix time in a live room
 	Viewers int32  // number of pages that show this room
 	Tabs    int32  // number of browser tabs that are consumers
-	Apps    int32  // number of applications, such as Kafka Streams, that the server has recognized
 	Trouble string // a problem of the room itself, such as full memory; may be empty
 	Brokers []Broker
 	Topics  []Topic

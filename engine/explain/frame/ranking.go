@@ -75,13 +75,6 @@ func (b *Builder) orderTopics(f *Frame, v Viewport) []rankedTopic {
 	if crowded := partitions > MaxLogs; len(b.topics) > 1 && (f.Live || crowded) {
 		b.rankTopics(crowded)
 	}
-	if v.Apps.Count > 0 {
-		names := make([]string, len(b.topics))
-		for i := range b.topics {
-			names[i] = b.topics[i].Name
-		}
-		b.sortTopics(v.Apps.Places(names))
-	}
 	return b.topics
 }
 
@@ -100,15 +93,10 @@ func (b *Builder) rankTopics(crowded bool) {
 		t.Written, t.Read = t.Offsets > 0 && b.world.Now()-t.LastWrite < RecentMs, read[t.Name] > 0
 		t.rank = t.Rank(crowded)
 	}
-	b.sortTopics(nil)
-}
-
-// sortTopics sorts b.topics by their places, which can be nil, then by rank, and then by age.
-func (b *Builder) sortTopics(places map[string]int) {
 	list := b.topics
 	lists.SortBy(len(list), func(i, j int) bool {
 		x, y := &list[i], &list[j]
-		return cmp.Or(places[x.Name]-places[y.Name], y.rank-x.rank, int(x.ID)-int(y.ID)) < 0
+		return cmp.Or(y.rank-x.rank, int(x.ID)-int(y.ID)) < 0
 	}, func(i, j int) { list[i], list[j] = list[j], list[i] })
 }
 

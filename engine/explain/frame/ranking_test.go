@@ -3,8 +3,6 @@ package frame_test
 import (
 	"strings"
 	"testing"
-
-	"partita/engine/explain/frame"
 )
 
 // inView returns the names of the topics in view and of the groups, in the order of the stage.
@@ -47,18 +45,5 @@ func TestBusiestTopicsFit(t *testing.T) {
 		"topic create small partitions=2\nproducer add p topic=busy rate=50/s\nsend seeded x\nadvance 5s")
 	if s.inView() != "busy small" || len(s.f.Logs) != 64 || s.f.Partitions != 184 {
 		t.Errorf("got %q with %d of %d partitions, want busy and small with 64 of 184", s.inView(), len(s.f.Logs), s.f.Partitions)
-	}
-}
-
-// TestTopicsOfApplications checks that the stage leaves out internal topics until the viewer selects one, and that
-// retry topics follow their topic.
-func TestTopicsOfApplications(t *testing.T) {
-	s := newStage(t, "topic create pay-dlt\ntopic create shop-sums-changelog\ntopic create other\ntopic create pay\ntopic create pay-retry")
-	apps := frame.Apps{Count: 2, Folded: map[string]bool{"shop-sums-changelog": true}, Beside: map[string]string{"pay-dlt": "pay", "pay-retry": "pay"}}
-	for selected, want := range map[string]string{"": "pay pay-dlt pay-retry other", "shop-sums-changelog": "shop-sums-changelog"} {
-		s.b.Build(&s.f, frame.Viewport{Cells: 8, Topic: selected, Apps: apps})
-		if got := s.inView(); got != want || s.f.Apps != 2 {
-			t.Errorf("with the selection %q the stage shows %q and %d applications, want %q and 2", selected, got, s.f.Apps, want)
-		}
 	}
 }

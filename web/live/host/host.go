@@ -102,7 +102,6 @@ type Host struct {
 	seats          seatsOfRoom
 	classAdmission classAdmission
 	masks          masks
-	apps           appsOfRoom
 }
 
 // session holds the facts about a session that are needed without the room's lock.
@@ -158,7 +157,6 @@ func newHost(code string, rooms *Rooms) (*Host, error) {
 	h.room, h.cluster, h.masks.open = made, made.Cluster(), h.unpack
 	made.OnWire, made.OnFrozen, made.OnRemoved = h.forwardReply, h.notifyFaults, h.revokeAdmission
 	made.World().Halt = h.mu.isRevoked // ends the stuck work if that work advances the world
-	made.OnAppended = func(ev *protocol.Event) { h.apps.recorder.NoteAppend(made.World().Engine(), ev) }
 	return h, nil
 }
 
@@ -205,9 +203,6 @@ func (h *Host) Receive(s room.Session, packet []byte) error {
 	}
 	if room.IsTrialPacket(packet) {
 		return h.handleTrialPacket(s, packet)
-	}
-	if isAppsPacket(packet) {
-		return h.handleAppsPacket(s, packet)
 	}
 	var broken error
 	err := h.doFor(s, len(packet), func(r *room.Room) {

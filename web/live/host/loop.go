@@ -6,7 +6,6 @@ import (
 
 	"partita/engine/kafka/protocol"
 	"partita/engine/room"
-	"partita/web/apps"
 	"partita/web/limit"
 )
 
@@ -41,7 +40,6 @@ func (h *Host) run() {
 func (h *Host) turn() (wait time.Duration) {
 	// In the queue for CPU time, each room counts as one address, so all rooms get equal shares.
 	defer h.rooms.door.Processors.EnterFor(limit.Guest{Address: h.code}, maxProcessorTurn)()
-	var observed *apps.Cluster
 	wait = idleCheck
 	h.do(func(r *room.Room) {
 		if h.isIdle() {
@@ -62,13 +60,8 @@ func (h *Host) turn() (wait time.Duration) {
 		}
 		again, moves := h.advanceClass(r, now)
 		wait = min(wait, again, h.publish(h.visibleRoom(r), moves || ok && at-now <= nearDeadline))
-		observed, again = h.observeApps(r)
-		wait = min(wait, again)
 		h.planned = now + protocol.Time(wait.Milliseconds())
 	})
-	if observed != nil {
-		h.updateApps(observed)
-	}
 	return wait
 }
 

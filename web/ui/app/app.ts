@@ -1,7 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { keyed } from "lit/directives/keyed.js";
-import type { Apps } from "../apps/apps.ts";
 import { safely } from "../common/error-boundary.ts";
 import { Commands } from "../console/commands.ts";
 import type { DrawerName } from "../drawers/drawers.ts";
@@ -81,7 +80,6 @@ export class PartitaApp extends StageHost {
   @state() private group: GroupPage | null = null; // null unless the stage shows the Group view
   private isProjected = false;
   helps: Helps | null = null; // the view "What helps?"; null until the view first opens
-  private apps: Apps | null = null; // the view of applications; null until the server has recognized one
   private loading: Promise<void> | null = null; // the Group view, if the page begins with it
   private version = 0;
   private hadTerminals = false;
@@ -277,8 +275,6 @@ export class PartitaApp extends StageHost {
       if (!this.tour) this.opened.restore();
       if (this.hasAttribute("tour")) void import("./actions.ts").then((m) => (this.actions = m.actions));
     }
-    if (frame.apps > 0 && !this.apps)
-      void import("../apps/apps.ts").then(({ Apps }) => (this.apps ??= new Apps(this)));
     if (frame.terminals.length > 0 && !this.hadTerminals && !this.guest) this.hearAnswer(); // as in a shared link
     this.hadTerminals ||= frame.terminals.length > 0;
     if (frame.stage.width && this.placeholder) {
@@ -287,7 +283,7 @@ export class PartitaApp extends StageHost {
       this.performUpdate();
     }
     // Render together with the stage's texts, so that the headline and the cards show the numbers of one frame.
-    const stageWrote = !this.apps?.covers && this.stage.draw(frame);
+    const stageWrote = this.stage.draw(frame);
     void this.group?.follow();
     this.start.note(frame);
     if (this.textThrottle.due(stageWrote)) {
@@ -462,14 +458,12 @@ export class PartitaApp extends StageHost {
         ? null
         : html`<section class="headline"><div><p role="status">${this.caption}</p></div></section>`) ??
       tour?.headline() ??
-      this.apps?.headline() ??
       (frame && !this.helps?.isOpen ? this.group?.headline(frame) : null) ??
       safely(() =>
         headline(frame, live, this.ask, this.runs.before ? this.runs.goBack : null, this.offerHelps(frame)),
       );
     return html`
       ${banner}
-      ${this.apps?.tabs()}
       ${topLine}
       ${this.helps?.render()}
       ${this.taught ? nothing : goals(frame)}
@@ -477,7 +471,6 @@ export class PartitaApp extends StageHost {
         ${this.picture(frame)}
         ${this.placeholder}
         ${this.group ? nothing : this.beside(frame)}
-        ${this.apps?.picture()}
         ${safely(() => opened.content(frame))}
       </div>
       ${safely(() => this.below(frame))}

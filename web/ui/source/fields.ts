@@ -336,7 +336,6 @@ export const readFrame = (r: FieldReader): frame.Frame => ({
   time: r.now(),
   viewers: r.i32(),
   tabs: r.i32(),
-  apps: r.i32(),
   trouble: r.text(),
   brokers: r.list(readBroker),
   topics: r.list(readTopic),
