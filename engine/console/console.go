@@ -109,8 +109,5 @@ func shellLimits(r *script.Runner) shell.Limits {
 	case r.Live:
 		return shell.Limits{Kept: 64 << 10, Pipe: 2 << 20, Work: 40_000_000, Commands: 32}
 	}
-	return LocalShellLimits
+	return shell.Limits{Kept: 4 << 20, Pipe: 16 << 20, Work: 500_000_000, Commands: 2000}
 }
-
-// LocalShellLimits are the limits of a line that runs on its user's own machine.
-var LocalShellLimits = shell.Limits{Kept: 4 << 20, Pipe: 16 << 20, Work: 500_000_000, Commands: 2000}

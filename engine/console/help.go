@@ -17,8 +17,7 @@ func (*Console) Help(r *script.Runner, words []string) (answered bool) {
 	case asked == "":
 		lines = tools.Overview()
 	case tools.Find(words[0]) != nil:
-		answered = true
-		r.Check((&tools.Console{Print: func(line string) bool { r.Print(line); return true }}).RunArgs(words[0], "--help"))
+		lines, answered = tools.Find(words[0]).Usage(), true
 	case asked == "shell" || shell.IsLine(asked):
 		lines, answered = tools.ShellHelp(), true
 	}

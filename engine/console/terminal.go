@@ -4,20 +4,12 @@ import (
 	"strings"
 
 	"partita/engine/base/texts"
-	"partita/engine/client"
 	"partita/engine/console/shell"
 	"partita/engine/console/tools"
-	"partita/engine/kafka/protocol"
 	"partita/engine/script"
 	"partita/engine/script/cmdline"
 	"partita/engine/sim"
 )
-
-// This file runs the programs that wait: the console consumers and the console producer. They are simulated clients.
-// The world keeps their output; see sim.Program.
-
-// noTerminal is the terminal of a line that a script file or a button has sent.
-const noTerminal = -1
 
 // RunInTerminal implements script.Console.
 func (c *Console) RunInTerminal(r *script.Runner, terminal int, text string, run func(line string)) {
@@ -73,109 +65,12 @@ func hasPrograms(w *sim.World, terminal int) bool {
 	return false
 }
 
-// terminalOf returns the terminal in which a command can keep running, or noTerminal.
+// terminalOf returns the terminal in which a command can keep running, or tools.NoTerminal.
 func (c *Console) terminalOf(command *shell.Command) int {
 	if !c.typed || !command.IsLast() {
-		return noTerminal
+		return tools.NoTerminal
 	}
 	return c.terminal
-}
-
-// createTopic lets the cluster create a missing topic, as a client's Metadata request does. The broker's setting
-// auto.create.topics.enable decides.
-func createTopic(w *sim.World, name string) {
-	if _, ok := w.Engine().Topic(name); !ok {
-		w.Call(&protocol.Metadata{Names: []string{name}, Create: true}, nil)
-	}
-}
-
-// ReadKeyboard implements tools.Model.
-func (w *toolWorld) ReadKeyboard(p *tools.Production) (started bool, err error) {
-	r := w.r
-	cfg, settings := w.producerConfig(p)
-	if _, exists := r.World.Engine().Topic(p.Topic); exists {
-		w.checkTopic(p)
-	}
-	if r.Err() != nil || w.terminal < 1 || !r.MayWrite() {
-		return false, r.Err()
-	}
-	read := func(w *sim.World, producer *sim.Producer, line string, n int) error {
-		key, value, err := p.Split(line, n)
-		if err != nil {
-			return err
-		}
-		createTopic(w, p.Topic)
-		return producer.Send(p.Topic, protocol.Partition(p.Partition), key, value, -1)
-	}
-	w.started = r.Check(r.World.RunProducer(sim.Program{Terminal: w.terminal, Command: w.command, Topic: p.Topic, Read: read}, cfg, settings))
-	return w.started, r.Err()
-}
-
-// CanFollow implements tools.Model.
-func (w *toolWorld) CanFollow() (runs, waits bool) {
-	return w.terminal != noTerminal, w.r.MayWait()
-}
-
-// Follow implements tools.Model. The settings are those of Kafka's ConsoleConsumerOptions.
-func (w *toolWorld) Follow(s *tools.Consumption) error {
-	r, terminal := w.r, max(w.terminal, 0)
-	if s.Pattern == "" && !protocol.ValidTopicName(s.Topics[0]) {
-		r.Fail(r.NoTopic(s.Topics[0]))
-	}
-	cfg, text := r.ConsumerConfig(consumerSettings(s, r.World))
-	if r.Err() != nil {
-		return r.Err()
-	}
-	offset, _ := s.Start()
-	cfg.App.MaxRecords, cfg.App.IdleMs, cfg.App.SeekTo = int64(s.MaxOutput), s.IdleMs, protocol.Offset(max(0, offset))
-	format := func(w *sim.World, f *client.Fact, limit int) []string {
-		first, deliveries := max(f.Offset, f.End-protocol.Offset(limit)), int32(0)
-		if s.Ack != 0 {
-			deliveries = f.Epoch
-		}
-		return s.Lines(protocol.TopicPartition{Topic: f.Topic, Partition: f.Partition}, w.BatchOf(f), int64(first), int64(f.End), deliveries)
-	}
-	w.started = r.Check(r.World.RunConsumer(sim.Program{Terminal: terminal, Command: w.command, Topic: s.Topics[0], Format: format}, cfg, text))
-	w.idleMs = s.IdleMs
-	return r.Err()
-}
-
-// consumerSettings returns the client id, or "", and the settings of "consumer add" for a console consumer. Without a
-// group it gets a group of its own, and commits nothing.
-func consumerSettings(s *tools.Consumption, w *sim.World) (name string, list []script.Setting) {
-	add := func(name, value string) { list = append(list, script.Setting{Name: name, Value: value}) }
-	if add("group", s.Group); s.Group == "" {
-		list[0].Value = sim.ConsoleGroup + itoa(10_000+(w.Terminals.Started+1)*7919%90_000)
-		add("enable.auto.commit", "false")
-	}
-	switch {
-	case s.Partition >= 0:
-		add("assign", s.Topics[0]+"-"+itoa(int64(s.Partition)))
-	case s.Pattern != "":
-		add("topics", "("+s.Pattern+")")
-	default:
-		add("topics", s.Topics[0])
-	}
-	offset, timestamp := s.Start()
-	if s.Ack != 0 {
-		add("share", "true")
-		add("share.acknowledgement.mode", "explicit")
-		add("acknowledge", [...]string{protocol.AckAccept: "accept", protocol.AckRelease: "release", protocol.AckReject: "reject"}[s.Ack])
-	} else if offset >= 0 || timestamp == protocol.TimestampEarliest {
-		add("auto.offset.reset", "earliest")
-	}
-	if s.Committed {
-		add("isolation.level", "read_committed")
-	}
-	add("process", "0ms")
-	for _, one := range s.Settings {
-		if one.Name == "client.id" {
-			name = one.Value
-		} else {
-			add(one.Name, one.Value)
-		}
-	}
-	return name, list
 }
 
 // Limits of the time for which a pipe waits: without a record, unless --timeout-ms sets it, and in all.

@@ -1,5 +1,4 @@
-// Package table formats output exactly like Kafka's command line tools. The page's console and the command line
-// program both use it.
+// Package table formats output exactly like Kafka's command line tools.
 package table
 
 import (

@@ -39,10 +39,8 @@ func toolACLs(r *runner, o *options) {
 		r.fail("You must specify one of: --allow-principal, --deny-principal when trying to add ACLs.")
 	case o.has("add"):
 		r.addACLs(c, patterns, rules)
-	case r.Model == nil && !o.has("force"):
-		r.fail("Partita cannot ask for confirmation. Add --force to remove these ACLs.")
 	default:
-		r.changed = true
+		r.did.Sent = true
 		reply := c.request(c.first, &protocol.DeleteACLs{Filters: rules})
 		c.failOnCode("", reply.Code, reply.Reason)
 	}
@@ -158,7 +156,7 @@ func (r *runner) addACLs(c *admin, patterns, rules []protocol.ACL) {
 	if r.err != nil || cmd.Rules == nil {
 		return
 	}
-	r.changed = true
+	r.did.Sent = true
 	if reply := c.request(c.first, cmd); !c.failOnReply("", &reply) {
 		r.printACLs("Adding ACLs for resource `", "`: ", " ", cmd.Rules)
 	}

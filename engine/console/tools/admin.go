@@ -1,102 +1,116 @@
 package tools
 
-import "partita/engine/kafka/protocol"
+import (
+	"partita/engine/base/texts"
+	"partita/engine/kafka/protocol"
+)
 
-// Admin queries a cluster like Java's AdminClient: each request goes to the responsible leader or coordinator, so
-// Admin sees only that broker's view. Admin caches topic metadata and coordinators, so create a new Admin for each
-// command. Its errors are of type *Error.
-type Admin struct {
-	cluster Cluster
-	// The bootstrap broker. It receives the requests that any broker can answer.
-	first        int32
+// admin queries the cluster like Java's AdminClient: each request goes to the responsible leader or coordinator, so
+// admin sees only that broker's view. It caches topic metadata and coordinators for one command.
+type admin struct {
+	r            *runner
+	first        int32 // the bootstrap broker, which gets the requests that any broker can answer
 	known        map[string]*protocol.TopicMetadata
 	coordinators map[protocol.FindCoordinator]int32
-	// If true, no request is allowed to create an internal topic. See findCoordinator.
-	createsNone bool
 }
 
-// NewAdmin connects to any reachable broker. Errors come from Cluster.Connect.
-func NewAdmin(cluster Cluster) (*Admin, error) {
-	first, err := cluster.Connect()
-	return &Admin{cluster: cluster, first: first, known: map[string]*protocol.TopicMetadata{}, coordinators: map[protocol.FindCoordinator]int32{}}, err
+// admin connects to the first broker that answers. If no broker answers, it fails the command.
+func (r *runner) admin() *admin {
+	c := &admin{r: r, known: map[string]*protocol.TopicMetadata{}, coordinators: map[protocol.FindCoordinator]int32{}}
+	for _, b := range r.world.Engine().Brokers(nil) {
+		if r.world.Ask(b.ID, &protocol.DescribeCluster{}).Code == protocol.None {
+			c.first = b.ID
+			return c
+		}
+	}
+	r.fail(texts.Say("No broker answers. Kafka's own tool would retry until a broker does."))
+	return c
 }
 
-// Bootstrap returns the broker that answered first.
-func (a *Admin) Bootstrap() int32 { return a.first }
+// address returns the host and port of a broker.
+func address(broker int32) string { return brokerHost + ":" + brokerPort(broker) }
 
-func (a *Admin) request(broker int32, cmd protocol.Command) protocol.Reply {
-	calls := []Call{{Broker: broker, Command: cmd}}
-	a.cluster.Ask(calls)
-	return calls[0].Reply
+const brokerHost = "localhost"
+
+// brokerPort numbers the ports as a server does by default: from 9092 up.
+func brokerPort(broker int32) string { return itoa(9092 + int64(broker-protocol.FirstBroker)) }
+
+// request sends a command to a broker. The caller must not modify the body of the reply.
+func (c *admin) request(broker int32, cmd protocol.Command) protocol.Reply {
+	reply := c.r.world.Ask(broker, cmd)
+	c.r.world.MaskReply(&reply)
+	return reply
 }
 
-// Brokers returns the live brokers, sorted by id.
-func (a *Admin) Brokers() ([]protocol.BrokerMetadata, error) {
-	reply := a.request(a.first, &protocol.DescribeCluster{})
+// askController sends a command that changes topics or settings, and returns the result.
+func (c *admin) askController(cmd protocol.Command) (code protocol.Code, reason string) {
+	code = c.r.world.Call(cmd, func(reply *protocol.Reply) { reason = reply.Reason })
+	return code, reason
+}
+
+// sendChange sends a command to the controller and reports whether it succeeded. It sends nothing if the tool has
+// already failed.
+func (c *admin) sendChange(before string, cmd protocol.Command) bool {
+	if c.r.err != nil {
+		return false
+	}
+	c.r.did.Sent = true
+	code, reason := c.askController(cmd)
+	return !c.failOnCode(before, code, reason)
+}
+
+// brokers returns the live brokers, sorted by id.
+func (c *admin) brokers() []protocol.BrokerMetadata {
+	reply := c.request(c.first, &protocol.DescribeCluster{})
 	if body, ok := reply.Body.(*protocol.DescribeClusterReply); ok {
-		return body.Brokers, nil
+		return body.Brokers
 	}
-	return nil, failure(reply.Code, reply.Reason)
+	c.failOnCode("", reply.Code, reply.Reason)
+	return nil
 }
 
-// askAll sends a command to every live broker.
-func (a *Admin) askAll(cmd protocol.Command) ([]Call, error) {
-	brokers, err := a.Brokers()
-	calls := make([]Call, len(brokers))
-	for i := range brokers {
-		calls[i] = Call{Broker: brokers[i].ID, Command: cmd}
-	}
-	a.cluster.Ask(calls)
-	return calls, err
-}
-
-// Topics returns the metadata of the named topics, in the given order. If names is nil, it returns all topics,
+// metadata returns the metadata of the named topics, in the given order. If names is nil, it returns all topics,
 // sorted by name. A topic that does not exist or is not visible to the client has an error code.
-func (a *Admin) Topics(names []string) ([]protocol.TopicMetadata, error) {
-	return a.metadata(names, false)
-}
-
-func (a *Admin) metadata(names []string, full bool) ([]protocol.TopicMetadata, error) {
-	calls := []Call{{Broker: a.first, Command: &protocol.Metadata{All: names == nil, Names: names}, Full: full}}
-	a.cluster.Ask(calls)
-	body, ok := calls[0].Reply.Body.(*protocol.MetadataReply)
+func (c *admin) metadata(names []string) ([]protocol.TopicMetadata, error) {
+	reply := c.request(c.first, &protocol.Metadata{All: names == nil, Names: names})
+	body, ok := reply.Body.(*protocol.MetadataReply)
 	if !ok {
-		return nil, failure(calls[0].Reply.Code, calls[0].Reply.Reason)
+		return nil, failure(reply.Code, reply.Reason)
 	}
 	for i := range body.Topics {
-		a.known[body.Topics[i].Name] = &body.Topics[i]
+		c.known[body.Topics[i].Name] = &body.Topics[i]
 	}
 	return body.Topics, nil
 }
 
 // loadTopics fetches the metadata of the named topics that are not in the cache yet. It sends at most one request.
-func (a *Admin) loadTopics(names ...string) error {
+func (c *admin) loadTopics(names ...string) error {
 	var missing []string
 	for _, name := range names {
-		if a.known[name] == nil {
-			a.known[name] = &protocol.TopicMetadata{Name: name, Code: protocol.UnknownTopicOrPartition}
+		if c.known[name] == nil {
+			c.known[name] = &protocol.TopicMetadata{Name: name, Code: protocol.UnknownTopicOrPartition}
 			missing = append(missing, name)
 		}
 	}
 	if missing == nil {
 		return nil
 	}
-	_, err := a.Topics(missing)
+	_, err := c.metadata(missing)
 	if err != nil {
 		for _, name := range missing {
-			a.known[name].Code = Code(err)
+			c.known[name].Code = codeOf(err)
 		}
 	}
 	return err
 }
 
-// Leader returns the numeric id of a partition's topic and the partition's leader. If the partition has no leader,
+// leader returns the numeric id of a partition's topic and the partition's leader. If the partition has no leader,
 // the error has the code LeaderNotAvailable.
-func (a *Admin) Leader(at protocol.TopicPartition) (topic protocol.TopicID, leader int32, err error) {
-	if err := a.loadTopics(at.Topic); err != nil {
+func (c *admin) leader(at protocol.TopicPartition) (topic protocol.TopicID, leader int32, err error) {
+	if err := c.loadTopics(at.Topic); err != nil {
 		return 0, -1, err
 	}
-	switch t := a.known[at.Topic]; {
+	switch t := c.known[at.Topic]; {
 	case t.Code != protocol.None:
 		return 0, -1, failure(t.Code, "")
 	case at.Partition < 0 || int(at.Partition) >= len(t.Partitions):
@@ -108,69 +122,72 @@ func (a *Admin) Leader(at protocol.TopicPartition) (topic protocol.TopicID, lead
 	}
 }
 
-// Offset is the result of ListOffsets for one partition.
-type Offset struct {
+// listedOffset is the result of ListOffsets for one partition.
+type listedOffset struct {
 	// The offset, or -1 if Err is set or all records are older than the timestamp.
 	Offset protocol.Offset
 	Err    error // why the partition could not be read
 }
 
-// Offsets sends ListOffsets to the leader of each partition and returns the results. The timestamp is in Unix
+// listOffsets sends ListOffsets to the leader of each partition and returns the results. The timestamp is in Unix
 // milliseconds, or protocol.TimestampEarliest or protocol.TimestampLatest (the high watermark).
-func (a *Admin) Offsets(parts []protocol.TopicPartition, timestamp int64) []Offset {
-	list, names := make([]Offset, len(parts)), make([]string, len(parts))
+func (c *admin) listOffsets(parts []protocol.TopicPartition, timestamp int64) []listedOffset {
+	list, names := make([]listedOffset, len(parts)), make([]string, len(parts))
 	for i := range parts {
 		names[i] = parts[i].Topic
 	}
-	for {
-		// Ignore the error here. The calls to a.Leader below report it for each partition.
-		_ = a.loadTopics(names...)
-		var calls []Call
-		var index []int
-		for i, at := range parts {
-			topic, leader, err := a.Leader(at)
-			if list[i] = (Offset{-1, err}); err == nil {
-				calls, index = append(calls, Call{Broker: leader, Command: &protocol.ListOffsets{Topic: topic, Partition: at.Partition, Timestamp: timestamp}}), append(index, i)
-			}
+	_ = c.loadTopics(names...) // c.leader reports the error for each partition
+	for i, at := range parts {
+		topic, leader, err := c.leader(at)
+		list[i] = listedOffset{-1, err}
+		if err != nil {
+			continue
 		}
-		a.cluster.Ask(calls)
-		moved := false
-		for n, i := range index {
-			reply := &calls[n].Reply
-			if list[i].Err = failure(reply.Code, reply.Reason); list[i].Err == nil {
-				list[i].Offset = reply.Offset
-			}
-			switch reply.Code {
-			case protocol.NotLeaderOrFollower, protocol.LeaderNotAvailable, protocol.OffsetNotAvailable, protocol.UnknownTopicOrPartition:
-				moved = true
-			}
-		}
-		if !moved || !a.cluster.Wait() {
-			return list
-		}
-		clear(a.known)
-	}
-}
-
-// Settings holds the settings of one topic.
-type Settings struct {
-	Entries []protocol.DescribedConfig // all settings, including defaults
-	Err     error                      // why the settings could not be read
-}
-
-// Settings returns the settings of each topic.
-func (a *Admin) Settings(topics []string) []Settings {
-	calls, list := make([]Call, len(topics)), make([]Settings, len(topics))
-	for i, name := range topics {
-		calls[i] = Call{Broker: a.first, Command: &protocol.DescribeConfigs{Topic: name}}
-	}
-	a.cluster.Ask(calls)
-	for i := range calls {
-		reply := &calls[i].Reply
-		if body, ok := reply.Body.(*protocol.DescribeConfigsReply); ok {
-			list[i].Entries = body.Entries
-		}
+		reply := c.request(leader, &protocol.ListOffsets{Topic: topic, Partition: at.Partition, Timestamp: timestamp})
 		list[i].Err = failure(reply.Code, reply.Reason)
+		if list[i].Err == nil {
+			list[i].Offset = reply.Offset
+		}
 	}
 	return list
+}
+
+// topics returns the metadata of all topics.
+func (c *admin) topics() []protocol.TopicMetadata {
+	list, err := c.metadata(nil)
+	c.failOnError("", err)
+	return list
+}
+
+// topic returns the metadata of one topic. If the topic does not exist, the metadata has an error code.
+func (c *admin) topic(name string) *protocol.TopicMetadata {
+	c.failOnError("", c.loadTopics(name))
+	return c.known[name]
+}
+
+// requirePartitions returns the partition of a topic whose number is in the parameter only. For -1, it returns all
+// partitions. It fails the command if the topic or the partition does not exist.
+func (c *admin) requirePartitions(topic string, only int32) (list []protocol.TopicPartition) {
+	if c.r.err != nil {
+		return nil
+	}
+	t := c.topic(topic)
+	switch {
+	case t.Code == protocol.UnknownTopicOrPartition || t.Code == protocol.InvalidTopic:
+		c.r.fail(c.r.script.NoTopic(topic))
+	case c.failOnCode(texts.Excerpt(topic)+": ", t.Code, ""):
+	case int(only) >= len(t.Partitions):
+		c.r.fail(texts.Say("Partition {0} does not exist. {1} has partitions 0 to {2}.", texts.Excerpt(topic+"-"+itoa(int64(only))), topic, itoa(int64(len(t.Partitions))-1)))
+	}
+	for p := range protocol.Partition(len(t.Partitions)) {
+		if only < 0 || int32(p) == only {
+			list = append(list, protocol.TopicPartition{Topic: topic, Partition: p})
+		}
+	}
+	return list
+}
+
+// isLeaderless reports whether an error means that a partition has no leader or does not exist.
+func isLeaderless(err error) bool {
+	return codeOf(err) == protocol.LeaderNotAvailable || codeOf(err) == protocol.UnknownTopicOrPartition
 }

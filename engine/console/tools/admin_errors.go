@@ -2,24 +2,89 @@ package tools
 
 import (
 	"cmp"
+	"errors"
+
+	"partita/engine/cluster"
+	"partita/engine/script"
 
 	"partita/engine/base/texts"
-	"partita/engine/console/table"
 	"partita/engine/kafka/protocol"
 )
 
-// admin wraps Admin for use in a tool. Its methods store cluster errors in the runner, and the command then fails.
-type admin struct {
-	*Admin
-	r *runner
+// clusterError describes a command that the cluster rejected or did not answer.
+type clusterError struct {
+	Code   protocol.Code // the Kafka error code; never None
+	Reason string        // the broker's error message; often empty
 }
 
-// admin connects to the cluster. If no broker answers, it fails the command.
-func (r *runner) admin() *admin {
-	a, err := NewAdmin(r.Cluster)
-	a.createsNone = r.ReadOnly != "" && r.Model == nil
-	r.check(err)
-	return &admin{a, r}
+// Error returns the broker's error message, or Kafka's default text for the code if the broker sent none.
+func (e *clusterError) Error() string { return cmp.Or(e.Reason, defaultErrorText(e.Code)) }
+
+// failure returns a *clusterError, or nil for protocol.None.
+func failure(code protocol.Code, reason string) error {
+	if code == protocol.None {
+		return nil
+	}
+	return &clusterError{code, reason}
+}
+
+// missingBodyError returns the error for a reply without a body. If the reply has no error code either, the
+// response has not arrived, and the error is RequestTimedOut.
+func missingBodyError(code protocol.Code, reason string) error {
+	return &clusterError{cmp.Or(code, protocol.RequestTimedOut), reason}
+}
+
+// codeOf returns the code of a *clusterError. It is None for nil, and UnknownServerError for other errors.
+func codeOf(err error) protocol.Code {
+	if e, ok := errors.AsType[*clusterError](err); ok {
+		return e.Code
+	} else if err != nil {
+		return protocol.UnknownServerError
+	}
+	return protocol.None
+}
+
+// defaultErrorText returns the message that Kafka's clients print for an error code when the broker sends no
+// message (Kafka's class Errors).
+func defaultErrorText(code protocol.Code) string {
+	switch code {
+	case protocol.GroupIDNotFound:
+		return "The group id does not exist."
+	case protocol.NonEmptyGroup:
+		return "The group is not empty."
+	case protocol.GroupSubscribedToTopic:
+		return "Deleting offsets of a topic is forbidden while the consumer group is actively subscribed to it."
+	case protocol.UnknownTopicOrPartition:
+		return "This server does not host this topic-partition."
+	case protocol.OffsetOutOfRange:
+		return "The requested offset is not within the range of offsets maintained by the server."
+	case protocol.InvalidGroupID:
+		return "The group id is invalid."
+	case protocol.LeaderNotAvailable:
+		return "There is no leader for this topic-partition as we are in the middle of a leadership election."
+	case protocol.RequestTimedOut:
+		return "The request timed out."
+	case protocol.TopicAuthorizationFailed:
+		return "Topic authorization failed."
+	case protocol.GroupAuthorizationFailed:
+		return "Group authorization failed."
+	case protocol.ClusterAuthorizationFailed:
+		return "Cluster authorization failed."
+	}
+	return code.String()
+}
+
+// explainCode returns a better explanation of an error code than Kafka's default text, or "".
+func (r *runner) explainCode(code protocol.Code) string {
+	switch {
+	case r.world.RefusedForMemory():
+		return texts.Fill(cluster.NoMemory)
+	case code == protocol.PolicyViolation:
+		return r.script.TopicLimitPhrase()
+	case code.Retriable() && code != protocol.UnknownTopicOrPartition:
+		return script.NotNow
+	}
+	return ""
 }
 
 // failOnCode fails the command if the code is an error, and reports whether it did. The message starts with the
@@ -28,10 +93,8 @@ func (c *admin) failOnCode(before string, code protocol.Code, reason string) boo
 	if code == protocol.None {
 		return false
 	}
-	if c.r.Model != nil {
-		if text := c.r.Model.Explain(code); text != "" {
-			c.r.fail(texts.Say("{0}: {1}", code.String(), text))
-		}
+	if text := c.r.explainCode(code); text != "" {
+		c.r.fail(texts.Say("{0}: {1}", code.String(), text))
 	}
 	c.r.fail(before + cmp.Or(reason, defaultErrorText(code)))
 	return true
@@ -54,100 +117,16 @@ func (c *admin) failOnReply(before string, reply *protocol.Reply) bool {
 	return c.r.err != nil
 }
 
-// failOnError fails the command if err is an *Error, and reports whether it did.
+// failOnError fails the command if err is a *clusterError, and reports whether it did.
 func (c *admin) failOnError(before string, err error) bool {
-	e, ok := err.(*Error)
+	e, ok := err.(*clusterError)
 	return ok && c.failOnCode(before, e.Code, e.Reason)
 }
 
 // deferFailures records the errors of individual brokers. The command continues, and reports these errors when it
 // ends.
-func (c *admin) deferFailures(before string, errs []error) {
+func (c *admin) deferFailures(before string, errs ...error) {
 	for _, err := range errs {
 		c.r.runPart(func() { c.failOnError(before, err) })
 	}
-}
-
-// sendChange sends a request to the controller and reports whether it succeeded. It sends nothing if the command
-// has already failed.
-func (c *admin) sendChange(before string, call Call) bool {
-	if c.r.err != nil {
-		return false
-	}
-	c.r.changed, call.Broker = true, Controller
-	calls := []Call{call}
-	c.cluster.Ask(calls)
-	return !c.failOnCode(before, calls[0].Reply.Code, calls[0].Reply.Reason)
-}
-
-func (c *admin) brokers() []protocol.BrokerMetadata {
-	list, err := c.Brokers()
-	c.failOnError("", err)
-	return list
-}
-
-// topics returns the metadata of all topics.
-func (c *admin) topics() []protocol.TopicMetadata {
-	list, err := c.Topics(nil)
-	c.failOnError("", err)
-	return list
-}
-
-// topic returns the metadata of one topic. If the topic does not exist, the metadata has an error code.
-func (c *admin) topic(name string) *protocol.TopicMetadata {
-	c.failOnError("", c.loadTopics(name))
-	return c.known[name]
-}
-
-// requirePartitions returns the partition of a topic whose number is in the parameter only. For -1, it returns all
-// partitions. It fails the command if the topic or the partition does not exist.
-func (c *admin) requirePartitions(topic string, only int32) (list []protocol.TopicPartition) {
-	if c.r.err != nil {
-		return nil
-	}
-	t := c.topic(topic)
-	switch missing := t.Code == protocol.UnknownTopicOrPartition || t.Code == protocol.InvalidTopic; {
-	case missing && c.r.Model != nil:
-		c.r.fail(c.r.Hint("topic", topic))
-	case missing:
-		c.r.failMissing("Topic '"+texts.Excerpt(topic)+"' does not exist", "topic", topic)
-	case c.failOnCode(texts.Excerpt(topic)+": ", t.Code, ""):
-	case int(only) >= len(t.Partitions):
-		c.r.fail(texts.Say("Partition {0} does not exist. {1} has partitions 0 to {2}.", texts.Excerpt(topic+"-"+itoa(int64(only))), topic, itoa(int64(len(t.Partitions))-1)))
-	}
-	for p := range protocol.Partition(len(t.Partitions)) {
-		if only < 0 || int32(p) == only {
-			list = append(list, protocol.TopicPartition{Topic: topic, Partition: p})
-		}
-	}
-	return list
-}
-
-// isLeaderless reports whether an error means that a partition has no leader or does not exist.
-func isLeaderless(err error) bool {
-	return Code(err) == protocol.LeaderNotAvailable || Code(err) == protocol.UnknownTopicOrPartition
-}
-
-// groups lists the groups of all brokers that respond. Errors of other brokers are reported when the command ends.
-func (c *admin) groups(types ...string) []protocol.ListedGroup {
-	list, failed := c.Groups(types...)
-	c.deferFailures("Error: Some groups are missing: ", failed)
-	return list
-}
-
-// findGroup describes a consumer group. If the group does not exist, its State is empty. On other errors,
-// findGroup fails the command and returns nil.
-func (c *admin) findGroup(name string) *table.Group {
-	g, err := c.Group(name)
-	if Code(err) == protocol.GroupIDNotFound {
-		return &table.Group{Name: name}
-	}
-	c.failOnError(groupsFailed, err)
-	return g
-}
-
-func (c *admin) committed(group string) []protocol.FetchedOffset {
-	list, err := c.Committed(group)
-	c.failOnError(groupsFailed, err)
-	return list
 }

@@ -12,16 +12,10 @@ type Tool struct {
 	Name string // the command name without ".sh"
 	// The tool's option names, separated by spaces. A suffix character gives each option's syntax (see Kind). If
 	// the string is empty, the tool parses its own arguments.
-	flags   string
-	verbs   bool // the tool takes a word that is not an option, such as "describe"
-	actions []action
-	run     func(r *runner, o *options)
+	flags string
+	verbs bool // the tool takes a word that is not an option, such as "describe"
+	run   func(r *runner, o *options)
 }
-
-// action describes one operation of a tool, such as --list, and the options that the operation accepts. The
-// commands "partita topics" and "partita groups" have a subcommand for each action. They build the subcommand's
-// flags from these options.
-type action struct{ name, options string }
 
 var (
 	catalog     []Tool
@@ -48,25 +42,11 @@ func Find(name string) *Tool {
 func fillCatalog() {
 	catalog = []Tool{
 		{Name: "kafka-topics", run: toolTopics,
-			flags: "create! delete! alter! describe! list! topic partitions replication-factor replica-assignment config* if-exists! if-not-exists! exclude-internal! under-replicated-partitions! unavailable-partitions! under-min-isr-partitions! at-min-isr-partitions! topics-with-overrides! topic-id partition-size-limit-per-response~ delete-config~",
-			actions: []action{
-				{"list", "topic exclude-internal"},
-				{"describe", "topic topic-id if-exists exclude-internal under-replicated-partitions unavailable-partitions under-min-isr-partitions at-min-isr-partitions topics-with-overrides"},
-				{"create", "topic partitions replication-factor replica-assignment config if-not-exists"},
-				{"alter", "topic partitions replica-assignment if-exists"},
-				{"delete", "topic if-exists"},
-			}},
+			flags: "create! delete! alter! describe! list! topic partitions replication-factor replica-assignment config* if-exists! if-not-exists! exclude-internal! under-replicated-partitions! unavailable-partitions! under-min-isr-partitions! at-min-isr-partitions! topics-with-overrides! topic-id partition-size-limit-per-response~ delete-config~"},
 		{Name: "kafka-configs", run: toolConfigs,
 			flags: "describe! alter! all! entity-type entity-name entity-default! topic broker group broker-defaults! add-config delete-config* add-config-file~ bootstrap-controller~ client~ client-defaults~ user~ user-defaults~ ip~ ip-defaults~ broker-logger~ client-metrics~"},
 		{Name: "kafka-consumer-groups", run: toolGroups,
-			flags: "list! describe! delete! delete-offsets! reset-offsets! group* all-groups! topic* all-topics! members! offsets! state? type? verbose! execute! dry-run! to-earliest! to-latest! to-current! to-offset shift-by to-datetime by-duration timeout~ export! from-file validate-regex~",
-			actions: []action{
-				{"list", "state type"},
-				{"describe", "group all-groups members offsets state verbose"},
-				{"delete", "group all-groups"},
-				{"reset-offsets", "group all-groups topic all-topics execute dry-run export from-file to-earliest to-latest to-current to-offset shift-by to-datetime by-duration"},
-				{"delete-offsets", "group topic"},
-			}},
+			flags: "list! describe! delete! delete-offsets! reset-offsets! group* all-groups! topic* all-topics! members! offsets! state? type? verbose! execute! dry-run! to-earliest! to-latest! to-current! to-offset shift-by to-datetime by-duration timeout~ export! from-file validate-regex~"},
 		{Name: "kafka-share-groups", run: toolShareGroups,
 			flags: "list! describe! delete! delete-offsets! reset-offsets! group* all-groups! topic* all-topics! members! offsets! state? verbose! execute! dry-run! to-earliest! to-latest! to-current! to-offset to-datetime timeout~ export! from-file"},
 		{Name: "kafka-groups", run: toolAllGroups,
@@ -158,31 +138,19 @@ func (t *Tool) Options() (list []Option) {
 	return list
 }
 
-// OptionsOf returns the options accepted by an action of kafka-topics or kafka-consumer-groups, such as "list".
-func (t *Tool) OptionsOf(name string) (list []Option) {
-	for _, a := range t.actions {
-		for _, option := range strings.Fields(a.options) {
-			if a.name == name {
-				list = append(list, Option{option, t.Kind(option)})
-			}
-		}
-	}
-	return list
-}
-
-// commonFlags lists the flags that every tool recognizes. Flags that Kafka has removed are refused (suffix "~").
-const commonFlags = " bootstrap-server command-config broker-list~ zookeeper~"
+// commonFlags lists the flags that every tool recognizes. The suffix "~" marks a flag that is refused.
+const commonFlags = " bootstrap-server command-config~ broker-list~ zookeeper~"
 
 // refuseOption fails the command because of an option of Kafka's tools that Partita does not support.
 func (r *runner) refuseOption(name string) {
 	advice := texts.Say("--{0} is not supported here. Leave it out.", name)
 	switch name {
 	case "broker-list":
-		r.fail(texts.Say("--broker-list was removed in Kafka 4.0. Use: --bootstrap-server localhost:9092"))
+		advice = texts.Say("--broker-list was removed in Kafka 4.0. Use: --bootstrap-server localhost:9092")
 	case "zookeeper":
-		r.fail(texts.Say("--zookeeper was removed in Kafka 3.0, and ZooKeeper in 4.0. Use: --bootstrap-server localhost:9092"))
+		advice = texts.Say("--zookeeper was removed in Kafka 3.0, and ZooKeeper in 4.0. Use: --bootstrap-server localhost:9092")
 	case "delete-config":
-		r.fail(texts.Say("kafka-topics --alter no longer changes settings. Use: {0}", "kafka-configs --alter --entity-type topics --entity-name orders --delete-config …"))
+		advice = texts.Say("kafka-topics --alter no longer changes settings. Use: {0}", "kafka-configs --alter --entity-type topics --entity-name orders --delete-config …")
 	case "bootstrap-controller":
 		advice = texts.Say("Controllers have no port of their own here. Use: --bootstrap-server localhost:9092")
 	case "client", "client-defaults", "user", "user-defaults":
@@ -190,9 +158,7 @@ func (r *runner) refuseOption(name string) {
 	case "ip", "ip-defaults", "broker-logger", "client-metrics":
 		advice = texts.Say("--{0} is not supported here. This cluster has only: {1}", name, "topics, brokers, groups")
 	case "command-config", "producer.config", "consumer.config", "consumer-config", "admin.config", "reader-config", "formatter-config", "add-config-file":
-		if name == "command-config" || r.Model != nil {
-			r.fail(texts.Say("--{0} is not read here. This console needs no login, and takes settings only as options.", name))
-		}
+		advice = texts.Say("--{0} is not read here. This console needs no login, and takes settings only as options.", name)
 	case "id":
 		advice = texts.Say("--{0} is not supported here. Use: {1}", name, "kafka-cluster list-endpoints --include-fenced-brokers, broker stop 102")
 	case "path-to-json-file":
@@ -206,5 +172,5 @@ func (r *runner) refuseOption(name string) {
 	case "validate-regex", "line-reader":
 		advice = texts.Say("--{0} needs Java, which does not run here.", name)
 	}
-	r.failUnsupported("--"+name, advice)
+	r.fail(advice)
 }

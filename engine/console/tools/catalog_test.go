@@ -14,10 +14,10 @@ var sources embed.FS
 // readElsewhere lists the options that no tool in this package reads by name. Either package reset reads them, or
 // they have no effect in Partita.
 const readElsewhere = ` all-topics dry-run to-earliest to-latest to-current to-offset shift-by to-datetime by-duration
-	bootstrap-server help skip-message-on-error reject-message-on-error force
+	bootstrap-server help skip-message-on-error reject-message-on-error force human-readable
 	allow-principal deny-principal allow-host deny-host `
 
-// TestOptions checks that every option in the catalog has a flag, a help text, an action and code that reads it.
+// TestOptions checks that every option in the catalog has a help text, and code that reads it.
 func TestOptions(t *testing.T) {
 	code := ""
 	files, _ := sources.ReadDir(".")
@@ -27,21 +27,9 @@ func TestOptions(t *testing.T) {
 		}
 	}
 	for _, tool := range All() {
-		var placed []Option
-		for _, a := range tool.actions {
-			placed = append(append(placed, Option{a.name, Switch}), tool.OptionsOf(a.name)...)
-		}
-		for _, o := range placed {
-			if o.Kind == Unknown {
-				t.Errorf("%s --%s is used in an action but is not a flag. Add it to the tool's flags in engine/console/tools/catalog.go", tool.Name, o.Name)
-			}
-		}
 		for _, o := range tool.Options() {
 			if Help(o.Name) == "" {
 				t.Errorf("%s --%s has no help text. Add one to helps in engine/console/tools/help.go", tool.Name, o.Name)
-			}
-			if placed != nil && !slices.Contains(placed, o) && o.Name != "bootstrap-server" && o.Name != "help" {
-				t.Errorf("%s --%s belongs to no action, so the partita command does not offer it. Add it to one of the tool's actions in engine/console/tools/catalog.go", tool.Name, o.Name)
 			}
 			if !strings.Contains(code, `"`+o.Name+`"`) && !strings.Contains(producerOptions, o.Name+"=") && !slices.Contains(strings.Fields(readElsewhere), o.Name) {
 				t.Errorf("%s --%s is not read by any file in engine/console/tools. Read it with o.has or o.get, or add it to readElsewhere in catalog_test.go", tool.Name, o.Name)

@@ -1,7 +1,6 @@
 package tools
 
 import (
-	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -53,7 +52,7 @@ func (o *options) entity(r *runner) (kind, name string, named bool) {
 	switch kind {
 	case "topics", "brokers", "groups":
 	case "users", "clients":
-		r.failUnsupported("--entity-type "+kind, texts.Say("--entity-type {0} is not supported here. To list or set quotas, use: {1}",
+		r.fail(texts.Say("--entity-type {0} is not supported here. To list or set quotas, use: {1}",
 			kind, "show quotas, quota p1 producer_byte_rate=1000"))
 	default:
 		if !given {
@@ -77,11 +76,7 @@ func (c *admin) entities(kind string) (names []string) {
 		for _, g := range c.groups() {
 			names = append(names, g.Group)
 		}
-		configured, err := c.cluster.GroupsWithSettings()
-		if Code(err) != protocol.UnsupportedVersion { // brokers before Kafka 4.1 cannot list these groups
-			c.failOnError("", err)
-		}
-		for _, name := range configured {
+		for _, name := range c.r.world.Engine().GroupsWithSettings() {
 			if !slices.Contains(names, name) {
 				names = append(names, name)
 			}
@@ -96,40 +91,38 @@ func (c *admin) entities(kind string) (names []string) {
 }
 
 // configs returns all settings of a topic, group or broker, or fails the command. A broker's settings are read
-// from that broker. The third result is the Source value that marks a setting as set directly on this topic, group
+// from that broker. The second result is the Source value that marks a setting as set directly on this topic, group
 // or broker.
-func (c *admin) configs(kind, name string) (entries []protocol.DescribedConfig, synonyms [][]config.Synonym, own config.Source) {
-	calls, own := []Call{{Broker: c.first, Command: &protocol.DescribeConfigs{Topic: name}, Full: true}}, config.DynamicTopic
-	call := &calls[0]
+func (c *admin) configs(kind, name string) (entries []protocol.DescribedConfig, own config.Source) {
+	broker, cmd, own := c.first, protocol.Command(&protocol.DescribeConfigs{Topic: name}), config.DynamicTopic
 	switch {
 	case kind == "groups":
-		call.Command, own = &protocol.DescribeGroupConfig{Group: name}, config.DynamicGroup
+		cmd, own = &protocol.DescribeGroupConfig{Group: name}, config.DynamicGroup
 	case kind == "brokers" && name == "":
-		call.Command, call.Defaults, own = &protocol.DescribeBrokerConfigs{}, true, config.DynamicDefaultBroker
+		cmd, own = &protocol.DescribeBrokerConfigs{}, config.DynamicDefaultBroker
 	case kind == "brokers":
-		call.Broker, own = c.r.parseBroker(name), config.DynamicBroker
-		call.Command = &protocol.DescribeBrokerConfigs{Broker: call.Broker}
+		broker, own = c.r.parseBroker(name), config.DynamicBroker
+		cmd = &protocol.DescribeBrokerConfigs{Broker: broker}
 	}
 	if c.r.err != nil {
-		return nil, nil, own
+		return nil, own
 	}
-	c.cluster.Ask(calls)
-	if body, ok := call.Reply.Body.(*protocol.DescribeConfigsReply); ok {
-		return body.Entries, call.Synonyms, own
+	reply := c.request(broker, cmd)
+	if body, ok := reply.Body.(*protocol.DescribeConfigsReply); ok {
+		return body.Entries, own
 	}
-	c.failOnCode("", call.Reply.Code, call.Reply.Reason)
-	return nil, nil, own
+	c.failOnCode("", reply.Code, reply.Reason)
+	return nil, own
 }
 
 func (r *runner) describeConfigs(c *admin, kind, name string, all bool) {
-	list, synonyms, own := c.configs(kind, name)
+	list, own := c.configs(kind, name)
 	var brokers []protocol.DescribedConfig
 	switch {
 	case r.err != nil:
 		return
-	case synonyms != nil:
 	case kind == "topics" || kind == "groups":
-		brokers, _, _ = c.configs("brokers", itoa(int64(c.first)))
+		brokers, _ = c.configs("brokers", itoa(int64(c.first)))
 	case kind == "brokers" && name != "":
 		brokers = list
 	}
@@ -146,11 +139,8 @@ func (r *runner) describeConfigs(c *admin, kind, name string, all bool) {
 		if !all && s.Source != own {
 			continue
 		}
-		from, sources := "", s.Synonyms(brokers)
-		if synonyms != nil {
-			sources = synonyms[i]
-		}
-		for _, one := range sources {
+		from := ""
+		for _, one := range s.Synonyms(brokers) {
 			from += ", " + one.Source.String() + ":" + one.Name + "=" + one.Value
 		}
 		r.say("  " + s.Name + "=" + s.Value + " sensitive=" + strconv.FormatBool(s.Sensitive) + " synonyms={" + strings.TrimPrefix(from, ", ") + "}")
@@ -184,14 +174,10 @@ func (r *runner) alterConfigs(c *admin, o *options, kind, name string) {
 	case kind == "brokers" && name == "":
 		cmd = &protocol.AlterBrokerConfig{Entries: entries}
 	case kind == "brokers":
-		id := r.parseBroker(name)
-		if cmd = (&protocol.AlterBrokerConfig{Broker: id, Entries: entries}); id == 0 && r.Model != nil {
-			// Reject the broker id 0, because Partita's engine would apply the change to all brokers.
-			r.parseNumber("a broker", name, 1, math.MaxInt32)
-		}
+		cmd = &protocol.AlterBrokerConfig{Broker: r.parseBroker(name), Entries: entries}
 	}
 	switch {
-	case !c.sendChange("", Call{Command: cmd, Defaults: name == ""}):
+	case !c.sendChange("", cmd):
 	case name == "":
 		r.say("Completed updating default config for " + kind + " in the cluster.")
 	default:

@@ -1,3 +1,9 @@
+// Package tools implements Kafka's command line tools for a simulated cluster, with the options, output and errors of
+// Kafka 4.4. Run runs a command line, and catalog.go lists the tools and their options.
+//
+// Time does not advance while a tool runs. So where Java's client would retry later, the tool fails with an
+// explanation. If a partition, group or broker cannot be read, a tool prints the rest of its output and then lists the
+// missing parts. A change to one group or topic is applied completely or not at all.
 package tools
 
 import (
@@ -11,62 +17,56 @@ import (
 	"partita/engine/console/shell"
 	"partita/engine/console/table"
 	"partita/engine/kafka/protocol"
+	"partita/engine/script"
+	"partita/engine/sim"
 )
 
-// Console runs command lines of Kafka's tools against a cluster. Only Cluster and Print must be set.
-type Console struct {
-	Cluster Cluster // the cluster that receives the requests
-	Model   Model   // nil for a real cluster
-	// If Clients is nil, a consumer prints the records that the cluster has now, and then exits.
-	Clients Clients
+// NoTerminal is the terminal of a line that a script file or a button has sent.
+const NoTerminal = -1
 
-	// Print receives a line of output, and reports whether the line was written.
-	Print func(line string) bool
-	// Warn receives the lines that Kafka's tools write to standard error. If Warn is nil, these lines go to Print.
-	Warn func(line string)
-	// ReadFile returns the contents of a file. If ReadFile is nil, a tool can read only its standard input; see
-	// InlineFile.
-	ReadFile func(name string) (string, error)
-	// Hint returns extra text for the error about a missing topic or group. kind is "topic" or "group".
-	Hint func(kind, name string) string
-
-	// OnTopic, if set, replaces the printing of topics. It receives each topic of kafka-topics --list and
-	// --describe.
-	OnTopic func(t *Topic)
-	// OnGroup, if set, replaces the printing of groups. It receives each group of kafka-consumer-groups --list and
-	// --describe. With --list, a group has only its name and state, and offsets is nil.
-	OnGroup func(g *table.Group, offsets map[protocol.TopicPartition]table.Offset)
-
-	// Limits bounds the cost of a line. Only Run needs it.
-	Limits shell.Limits
-	// If not empty, commands that would change topics, groups or settings fail with this message.
-	ReadOnly string
-	// If true, kafka-topics reads --topic as comma-separated names, not as a regular expression.
-	Literal bool
-	// The maximum number of bytes printed for a key or value. 0 means no limit.
-	MaxOutput int
+// Result describes what a tool has done to the world.
+type Result struct {
+	script.ToolEffect       // how the timeline must record the tool's line
+	Started           bool  // the tool has started a program that keeps running
+	IdleMs            int64 // the --timeout-ms of that program, or 0
 }
 
-// runner holds the state of a Console while it runs one command line.
+// runner holds the state of one running tool.
 type runner struct {
-	*Console
-	command  *shell.Command // nil unless a shell runs the tool
-	changed  bool           // a command that changes the cluster was sent
-	cut      bool           // Print accepts no more output
-	err      error          // the first failure; it stops the current work
-	failures []string       // messages of the failed parts; see runPart
-	cells    []string       // the cells of the table being built
+	script   *script.Runner
+	world    *sim.World
+	command  *shell.Command
+	terminal int    // the terminal in which a program can keep running, or NoTerminal
+	title    string // the command as the terminal shows it
+	quiet    bool   // the output is dropped
+
+	did      Result
+	cut      bool     // the command's output accepts no more lines
+	err      error    // the first failure; it stops the current work
+	failures []string // messages of the failed parts; see runPart
+	cells    []string // the cells of the table being built
 
 	patterns    map[string]*regex.Regex // the compiled regular expressions of the command
 	patternWork int
 }
 
-// RunArgs runs a tool. The first argument is the tool's name. If the field Clients is nil, the error is a
-// texts.Refusal. A command can print output and still fail.
-func (c *Console) RunArgs(args ...string) error {
-	r := &runner{Console: c}
-	r.run(&options{}, args)
-	return r.result()
+// Run runs a tool against the world of s, with the input and the outputs of a shell's command. Call InlineFile first.
+// A program that keeps running appears in the terminal under the title. Run reports a failure to s. A tool can print
+// output and still fail.
+func Run(s *script.Runner, command *shell.Command, terminal int, title string) Result {
+	r, o := &runner{script: s, world: s.World, command: command, terminal: terminal, title: title}, &options{}
+	if command.HasInput {
+		o.input = append([]string{}, shell.Lines(command.Input)...)
+	}
+	var words []string
+	for _, word := range command.Args {
+		words = append(words, r.world.ResolveName(word)) // the page shows long names shortened
+	}
+	if r.run(o, words); r.err == nil {
+		r.noteOtherServer(o)
+	}
+	s.Check(r.result())
+	return r.did
 }
 
 func (r *runner) run(o *options, words []string) {
@@ -76,11 +76,11 @@ func (r *runner) run(o *options, words []string) {
 		return
 	}
 	if len(words) == 1 && o.input == nil || slices.Contains(words, "--help") || slices.Contains(words, "-h") {
-		r.toolHelp(o.tool)
+		r.printLines(o.tool.Usage())
 		return
 	}
-	if o.parse(r, words[1:]); r.ReadOnly != "" && o.changesCluster() {
-		r.fail(r.ReadOnly)
+	if o.parse(r, words[1:]); r.script.Participant && o.changesCluster() {
+		r.fail(script.ForPresenters)
 	}
 	if r.err == nil {
 		o.tool.run(r, o)
@@ -129,36 +129,21 @@ func (r *runner) result() error {
 	return texts.Refusal(texts.Words + strings.Join(r.failures, "\n"))
 }
 
-// failMissing fails the command with Kafka's message about a missing topic or group, followed by the text from
-// Hint. kind is "topic" or "group".
-func (r *runner) failMissing(text, kind, name string) {
-	if r.Hint != nil {
-		text = texts.Say("{0} ({1})", text, r.Hint(kind, name))
-	}
-	r.fail(text)
-}
-
-// failUnsupported fails the command because Partita lacks a feature of Kafka's tool. On Partita's own engine, the
-// parameter advice is the error message. It should tell the user what to do instead.
-func (r *runner) failUnsupported(feature, advice string) {
-	if r.Model == nil {
-		advice = texts.Say("Partita does not support {0} on a real cluster. Use Kafka's own tool.", feature)
-	}
-	r.fail(advice)
+// failNoTopic fails the command with Kafka's message about a missing topic, followed by a hint.
+func (r *runner) failNoTopic(text, name string) {
+	r.fail(texts.Say("{0} ({1})", text, r.script.NoTopic(name)))
 }
 
 func (r *runner) say(text string) { r.sayAsIs(strings.ReplaceAll(text, "\n", `\n`)) }
 
 // sayAsIs is like say, but keeps line breaks. say escapes them, because a client could otherwise forge a line of the
 // output with the name of a group.
-func (r *runner) sayAsIs(text string) { r.cut = !r.Print(text) }
+func (r *runner) sayAsIs(text string) { r.cut = !r.quiet && !r.command.Print(text) }
 
 func (r *runner) warn(text string) {
-	if r.Warn == nil {
-		r.say(text)
-		return
+	if !r.quiet {
+		r.command.Warn(text)
 	}
-	r.Warn(text)
 }
 
 func (r *runner) printLines(list []string) {
@@ -218,7 +203,7 @@ func (r *runner) matchesPattern(expression, text string) bool {
 	}
 	if r.patternWork += p.Work(text); p == nil {
 		r.fail(texts.Say("{0} is not a supported regular expression.", texts.Excerpt(expression)))
-	} else if r.MaxOutput > 0 && r.patternWork > maxPatternWork {
+	} else if r.script.MaxOutput > 0 && r.patternWork > maxPatternWork {
 		r.fail(texts.Say("This line is too much work for the console. Ask for less."))
 	}
 	return r.err == nil && p.Match(text)
@@ -227,7 +212,7 @@ func (r *runner) matchesPattern(expression, text string) bool {
 // parseBroker parses a broker id. Tutorials use the ids 0 to 3, which no simulated broker has.
 func (r *runner) parseBroker(text string) int32 {
 	id := int32(r.parseNumber("a broker", text, 0, math.MaxInt32))
-	if r.Model != nil && id <= 3 {
+	if id <= 3 {
 		r.fail(texts.Say("No broker has the id {0}. The brokers of this cluster count from {1}.", text, itoa(int64(protocol.FirstBroker))))
 	}
 	return id

@@ -10,40 +10,37 @@ import (
 	"partita/engine/base/texts"
 	"partita/engine/console/shell"
 	"partita/engine/kafka/protocol"
+	"partita/engine/script"
 )
 
-// Consumption describes which records to read and how to print them. The console consumers, kcat -C and "partita
-// consume" differ only in how they fill in this struct.
-type Consumption struct {
+// consumption describes which records to read and how to print them. The console consumers and kcat -C
+// differ only in how they fill in this struct.
+type consumption struct {
 	Topics    []string         // at least one topic
 	Pattern   string           // the regular expression that has selected the topics, or ""
-	Settings  []Setting        // further settings of the consumer; only Model.Follow reads them
+	Settings  []script.Setting // further settings of the consumer; only follow reads them
 	Partition int32            // -1 means all partitions
 	Group     string           // empty reads without a group
 	Ack       protocol.AckType // if not 0, Group is a share group and each printed record is acknowledged this way
 	Committed bool             // isolation.level=read_committed
-	Format    Format           // formats each record
+	Format    formatter        // formats each record
 
 	// The following fields choose where to start if the group has no committed offset. The default is the end.
 
 	FromBeginning bool   // start at the log start offset
 	Offset        string // the start in one partition: a number, earliest or latest
-	Since         int64  // if > 0, start at this time in Unix milliseconds; needs Clients
 	Last          int64  // if > 0, start this many offsets before the end of each partition, and stop at the end
 
 	MaxOutput int   // if > 0, stop after this number of records
 	IdleMs    int64 // if > 0, stop when no record has arrived for this long
-	StopAtEnd bool  // do not wait for new records
 }
 
 // Start returns the offset at which to start reading. If that offset is -1, the caller must look up the start by
 // sending ListOffsets with the returned timestamp.
-func (s *Consumption) Start() (offset, timestamp int64) {
+func (s *consumption) Start() (offset, timestamp int64) {
 	switch n, err := strconv.ParseInt(s.Offset, 10, 64); {
 	case err == nil && n >= 0:
 		return n, 0
-	case s.Since > 0:
-		return -1, s.Since
 	case s.FromBeginning || strings.ToLower(s.Offset) == "earliest":
 		return -1, protocol.TimestampEarliest
 	}
@@ -51,8 +48,8 @@ func (s *Consumption) Start() (offset, timestamp int64) {
 }
 
 // conflict returns the reason why the fields are invalid, or "". The rules are those of Kafka's
-// ConsoleConsumerOptions, followed by the rules for the options that only Partita has.
-func (s *Consumption) conflict() string {
+// ConsoleConsumerOptions.
+func (s *consumption) conflict() string {
 	switch offset, _ := s.Start(); {
 	case s.Offset != "" && s.Partition < 0:
 		return "The partition is required when offset is specified."
@@ -62,54 +59,30 @@ func (s *Consumption) conflict() string {
 		return "Options group and partition cannot be specified together."
 	case offset < 0 && s.Offset != "" && !listContains("earliest,latest", s.Offset):
 		return "The provided offset value '" + texts.Excerpt(s.Offset) + "' is incorrect. Valid values are 'earliest', 'latest', or a non-negative long."
-	case s.Partition < -1:
-		return "--partition cannot be negative."
-	case s.MaxOutput < 0 || s.Last < 0 || s.IdleMs < 0:
-		return "--max-messages, --last and --idle cannot be negative."
-	case s.Last > 0 && s.Since > 0, max(s.Last, s.Since) > 0 && (s.Group != "" || s.Offset != "" || s.FromBeginning):
-		return "--last and --since cannot be combined with each other, or with --group, --offset or --from-beginning."
 	}
 	return ""
 }
 
-// Consume prints records like kafka-console-consumer, and returns their number. It can print records and still
-// fail, for example if one partition has no leader.
-func (c *Console) Consume(s *Consumption) (printed int, err error) {
-	r := &runner{Console: c}
-	r.checkConsumption(s)
-	printed = r.consume(s)
-	return printed, r.result()
-}
-
-func (r *runner) checkConsumption(s *Consumption) {
-	if text := s.conflict(); text != "" {
-		r.fail(text)
-	}
-}
-
-// maxRecords is the maximum number of records that a console without Clients shows for one command.
+// maxRecords is the maximum number of records that the console shows for one command.
 const maxRecords = 500
 
 // maxMessageCount returns the largest valid value of --max-messages. Only its size limits a pipe.
 func (r *runner) maxMessageCount() int64 {
-	if r.Clients == nil && (r.command == nil || !r.command.Piped) {
+	if !r.command.Piped {
 		return maxRecords
 	}
 	return math.MaxInt32
 }
 
-// consume prints records and returns their number. If Console.Clients is nil, it prints the records that are there now.
-func (r *runner) consume(s *Consumption) (printed int) {
+// consume prints the records that are there now, and returns their number.
+func (r *runner) consume(s *consumption) (printed int) {
 	if len(s.Settings) > 0 {
 		r.check(shell.NoOption("--command-property", s.Settings[0].Name, "group.id, isolation.level, auto.offset.reset"))
-	}
-	if s.Group != "" && r.Clients == nil && r.Model == nil {
-		r.failWithoutClients()
 	}
 	if r.err != nil {
 		return 0
 	}
-	p := &printer{admin: r.admin(), Consumption: s, maximum: min(cmp.Or(s.MaxOutput, math.MaxInt32), int(r.maxMessageCount()))}
+	p := &printer{admin: r.admin(), consumption: s, maximum: min(cmp.Or(s.MaxOutput, math.MaxInt32), int(r.maxMessageCount()))}
 	var parts []protocol.TopicPartition
 	for _, topic := range s.Topics {
 		parts = append(parts, p.requirePartitions(topic, s.Partition)...)
@@ -117,15 +90,6 @@ func (r *runner) consume(s *Consumption) (printed int) {
 	protocol.SortPartitions(parts)
 	switch parts = slices.Compact(parts); {
 	case r.err != nil:
-	case r.Clients != nil && s.Last == 0 && !s.StopAtEnd:
-		if offset, _ := s.Start(); offset >= 0 {
-			// Check the start offset first, because the client would silently replace an offset that is out of
-			// range.
-			p.findRanges(parts)
-		}
-		if r.err == nil && r.failures == nil {
-			p.count, r.err = r.Clients.Follow(s)
-		}
 	case s.Ack != 0:
 		p.readShared(parts)
 	case s.Group != "":
@@ -140,9 +104,9 @@ func (r *runner) consume(s *Consumption) (printed int) {
 }
 
 // parseConsumption parses the options that both console consumers have.
-func (r *runner) parseConsumption(o *options) *Consumption {
+func (r *runner) parseConsumption(o *options) *consumption {
 	o.warnDeprecated(r, "Option --", "consumer-property", "command-property", "property", "formatter-property")
-	s := &Consumption{Topics: r.selectTopics(o), Partition: -1, Format: r.parseFormat(o),
+	s := &consumption{Topics: r.selectTopics(o), Partition: -1, Format: r.parseFormat(o),
 		MaxOutput: int(o.number(r, "max-messages", 1, math.MaxInt32, 0)), IdleMs: o.number(r, "timeout-ms", 0, math.MaxInt32, 0)}
 	if o.has("timeout-ms") {
 		s.IdleMs = max(s.IdleMs, 1)
@@ -160,7 +124,7 @@ func (r *runner) parseConsumption(o *options) *Consumption {
 				r.fail("Can't simultaneously specify --from-beginning and 'auto.offset.reset=latest', please remove one option")
 			}
 		default:
-			s.Settings = append(s.Settings, Setting{name, value})
+			s.Settings = append(s.Settings, script.Setting{Name: name, Value: value})
 		}
 	})
 	s.Pattern, _ = o.get("include")
@@ -188,8 +152,8 @@ func (r *runner) selectTopics(o *options) (selected []string) {
 			}
 		}
 	}
-	if runs, _ := r.canFollow(); selected == nil {
-		if !runs { // otherwise a topic can appear later
+	if selected == nil {
+		if r.terminal == NoTerminal { // otherwise a topic can appear later
 			r.fail(texts.Say("No topic matches {0}.", texts.Excerpt(expression)))
 		}
 		return []string{expression}
@@ -205,32 +169,23 @@ func (r *runner) parseIsolation(level string) bool {
 	return level == "read_committed"
 }
 
-func (r *runner) canFollow() (runs, waits bool) {
-	if r.Model == nil {
-		return false, false
-	}
-	return r.Model.CanFollow()
-}
-
 // hasEnough reports whether a consumer without a group would reach --max-messages with the records that are there now.
-func (r *runner) hasEnough(s *Consumption) bool {
+func (r *runner) hasEnough(s *consumption) bool {
 	if s.Group != "" || s.MaxOutput == 0 || s.Settings != nil {
 		return false
 	}
-	quiet := *r.Console
-	quiet.Print, quiet.Warn = func(string) bool { return true }, nil
-	return (&runner{Console: &quiet, command: r.command}).consume(s) == s.MaxOutput
+	quiet := &runner{script: r.script, world: r.world, command: r.command, quiet: true}
+	return quiet.consume(s) == s.MaxOutput
 }
 
 // runConsumer starts a consumer that waits for records, if it can and needs to. Otherwise it prints the records that
 // are there, followed by their number.
-func (r *runner) runConsumer(s *Consumption) {
-	runs, waits := r.canFollow()
+func (r *runner) runConsumer(s *consumption) {
 	switch hasLimit := s.MaxOutput > 0 || s.IdleMs > 0; {
 	case r.err != nil:
-	case (runs || waits && hasLimit) && !r.hasEnough(s):
+	case (r.terminal != NoTerminal || r.script.MayWait() && hasLimit) && !r.hasEnough(s):
 		if offset, _ := s.Start(); s.Partition >= 0 { // the client would wait for a missing partition, and replace a wrong offset
-			p := &printer{admin: r.admin(), Consumption: s}
+			p := &printer{admin: r.admin(), consumption: s}
 			if parts := p.requirePartitions(s.Topics[0], s.Partition); offset >= 0 && r.err == nil {
 				p.findRanges(parts)
 			}
@@ -239,10 +194,10 @@ func (r *runner) runConsumer(s *Consumption) {
 			r.warn(texts.Say("Note: a new group waits 3 s for its partitions, and --timeout-ms counts that time too."))
 		}
 		if r.err == nil && r.failures == nil {
-			r.check(r.Model.Follow(s))
+			r.check(r.follow(s))
 		}
 		return
-	case r.Model != nil && s.Group != "" && s.Ack == 0 && !hasLimit:
+	case s.Group != "" && s.Ack == 0 && !hasLimit:
 		r.fail(texts.Say("A consumer in a group would never stop here. Add --timeout-ms 5000, or run it in a terminal without a pipe."))
 	}
 	if n := r.consume(s); r.err == nil {
@@ -258,11 +213,13 @@ func toolConsumer(r *runner, o *options) {
 	if level, ok := o.get("isolation-level"); ok {
 		s.Committed = r.parseIsolation(level)
 	}
-	r.checkConsumption(s)
+	if text := s.conflict(); text != "" {
+		r.fail(text)
+	}
 	r.runConsumer(s)
 }
 
-// shareConsole is the default group of kafka-console-share-consumer. On Partita's engine it is also the member id.
+// shareConsole is the default group of kafka-console-share-consumer. It is also the member id.
 const shareConsole = "console-share-consumer"
 
 // toolShareConsumer implements kafka-console-share-consumer.

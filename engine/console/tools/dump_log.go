@@ -17,17 +17,14 @@ type dump struct {
 	left                     int // how many more bytes can be decompressed
 }
 
-// toolDumpLog implements kafka-dump-log for log segments (Kafka's class DumpLogSegments). On Partita's engine, the
-// files are those of the partition leader.
+// toolDumpLog implements kafka-dump-log for log segments (Kafka's class DumpLogSegments). The files
+// are those of the partition leader.
 func toolDumpLog(r *runner, o *options) {
 	d := &dump{runner: r, contents: o.has("print-data-log"), metadata: !o.has("skip-record-metadata"), left: maxDecompressedBytes}
 	d.deep = d.contents || o.has("deep-iteration")
 	maximum := o.number(r, "max-bytes", 0, math.MaxInt32, math.MaxInt32)
 	for _, path := range strings.Split(o.require(r, "files"), ",") {
 		folder, name := path[:strings.LastIndexByte(path, '/')+1], path[strings.LastIndexByte(path, '/')+1:]
-		if r.err == nil && r.Model == nil && r.ReadFile == nil {
-			r.fail(texts.Say("kafka-dump-log reads the files of a broker, so it must run on the broker's machine. There, use: {0}", "partita tool kafka-dump-log"))
-		}
 		for _, base := range r.findSegments(folder, name) {
 			if r.err == nil && !r.cut {
 				d.printSegment(folder, base, maximum)
@@ -53,23 +50,22 @@ func partitionOf(folder string) protocol.TopicPartition {
 	return protocol.TopicPartition{Topic: name[:dash], Partition: protocol.Partition(p)}
 }
 
-// findSegments returns the base offsets of the segments that a file name means. On Partita's engine, *.log means all
+// findSegments returns the base offsets of the segments that a file name means. The name *.log means all
 // segments of the folder.
 func (r *runner) findSegments(folder, name string) []int64 {
 	base, err := texts.ParseUpTo(strings.TrimSuffix(name, ".log"), math.MaxInt64)
 	named, at := err == nil && segmentName(int64(base)) == name, partitionOf(folder)
 	if r.err != nil {
 		return nil
-	} else if r.Model == nil && named {
-		return []int64{int64(base)}
-	} else if r.Model == nil || at.Topic == "" || !named && name != "*.log" {
+	} else if at.Topic == "" || !named && name != "*.log" {
 		r.fail(texts.Say("kafka-dump-log reads only log segments here. Example: {0}", texts.Words+"--files "+protocol.DefaultLogDir+"/orders-0/"+segmentName(0)))
 		return nil
 	}
 	if r.admin().requirePartitions(at.Topic, int32(at.Partition)); r.err != nil {
 		return nil
 	}
-	bases, list := r.Model.Segments(at), ""
+	t, _ := r.world.Engine().Topic(at.Topic)
+	bases, list := r.world.Engine().Segments(t.ID, at.Partition), ""
 	for _, b := range bases {
 		if list += ", " + segmentName(b); named && b == int64(base) {
 			return []int64{b}
@@ -86,25 +82,37 @@ func (d *dump) printSegment(folder string, base, maximum int64) {
 	path, position := folder+segmentName(base), int64(0)
 	d.say("Dumping " + path)
 	d.say("Log starting offset: " + itoa(base))
-	visit := func(batches []byte) (more bool) {
+	d.readSegment(partitionOf(folder), base, func(batches []byte) (more bool) {
 		for h := (batch.Header{}); len(batches) > 0; batches, position = batches[h.Size():], position+int64(h.Size()) {
-			if err := h.Read(batches); err != nil && maximum == math.MaxInt32 {
-				d.say("Found " + itoa(int64(len(batches))) + " invalid bytes at the end of " + segmentName(base))
-				return false
-			} else if err != nil || position+int64(h.Size()) > maximum || d.cut || d.err != nil {
+			if h.Read(batches) != nil || position+int64(h.Size()) > maximum || d.cut || d.err != nil {
 				return false
 			}
 			d.printBatch(&h, batches[:h.Size()], position)
 		}
 		return true
+	})
+}
+
+// readSegment passes the batches of a segment to visit, until visit returns false. It leaves out the batches below the
+// log start offset, which Kafka's file would still hold.
+func (r *runner) readSegment(at protocol.TopicPartition, base int64, visit func(batches []byte) bool) {
+	e := r.world.Engine()
+	t, _ := e.Topic(at.Topic)
+	v, _ := e.Partition(t.ID, at.Partition)
+	end := int64(v.LogEnd)
+	for _, later := range e.Segments(t.ID, at.Partition) {
+		if later > base {
+			end = min(end, later)
+		}
 	}
-	if d.Model != nil {
-		d.Model.ReadSegment(partitionOf(folder), base, visit)
-		return
+	for next := max(base, int64(v.LogStart)); next < end; {
+		one := e.Peek(t.ID, at.Partition, protocol.Offset(next), 1)
+		h, err := batch.Parse(one)
+		if err != nil || h.BaseOffset >= end || !visit(r.world.Masked(one)) {
+			return
+		}
+		next = h.NextOffset()
 	}
-	text, err := d.ReadFile(path)
-	d.check(err)
-	visit([]byte(text))
 }
 
 func (d *dump) printBatch(h *batch.Header, bytes []byte, position int64) {
@@ -119,9 +127,9 @@ func (d *dump) printBatch(h *batch.Header, bytes []byte, position int64) {
 		" position: " + itoa(position) + " " + h.TimestampType() + ": " + itoa(h.MaxTimestamp) + " size: " + itoa(int64(h.Size())) +
 		" magic: 2 compresscodec: " + h.Codec().String() + " crc: " + itoa(int64(h.CRC)) + " isvalid: " + strconv.FormatBool(batch.CheckCRC(bytes) == nil))
 	if d.deep && h.Codec() != batch.None {
-		bytes = d.Cluster.Decompress(bytes)
+		bytes = d.script.Decompress(bytes)
 	}
-	if d.left -= len(bytes); d.left < 0 && d.Model != nil {
+	if d.left -= len(bytes); d.left < 0 {
 		d.fail(texts.Say("These records take more than 32 MB. Ask for fewer with --max-bytes."))
 	} else if d.deep {
 		it := batch.Records(bytes)

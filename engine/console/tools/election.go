@@ -24,7 +24,7 @@ func toolElection(r *runner, o *options) {
 	if r.err != nil {
 		return
 	}
-	r.changed = true
+	r.did.Sent = true
 	reply := c.request(c.first, cmd)
 	body, ok := reply.Body.(*protocol.ElectLeadersReply)
 	if !ok {

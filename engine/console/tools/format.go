@@ -13,8 +13,8 @@ import (
 	"partita/engine/kafka/protocol"
 )
 
-// Record is a record that a consumer has received.
-type Record struct {
+// record is a record that a consumer has received.
+type record struct {
 	protocol.TopicPartition                      // the partition that holds the record
 	Offset                  int64                // the record's offset
 	Timestamp               int64                // Unix milliseconds, or -1
@@ -24,16 +24,15 @@ type Record struct {
 	Deliveries              int32                // the delivery count in a share group; 0 otherwise
 }
 
-// A Format appends the text of a record to dst, including the line break.
-type Format func(dst []byte, r *Record) []byte
+// A formatter appends the text of a record to dst, including the line break.
+type formatter func(dst []byte, r *record) []byte
 
 // maxPlaceholders limits the placeholders of a template, because each one can copy a whole value.
 const maxPlaceholders = 32
 
-// Template returns the Format for a template of kcat: %t topic, %p partition, %o offset, %T timestamp, %k key, %s
-// value, %h headers, %%, \n and \t. The second argument is the text to print for a null key or value. Other
-// placeholders are an error.
-func Template(template, null string) (Format, error) {
+// parseTemplate returns the formatter for a template of kcat: %t topic, %p partition, %o offset, %T timestamp, %k key, %s
+// value, %h headers, %%, \n and \t. Other placeholders are an error.
+func parseTemplate(template string) (formatter, error) {
 	template = texts.Replace(template, `\n`, "\n", `\t`, "\t", `\\`, `\`)
 	for i, n := 0, 0; i < len(template); i++ {
 		if template[i] != '%' {
@@ -45,11 +44,11 @@ func Template(template, null string) (Format, error) {
 			return nil, errors.New("A format can contain at most " + itoa(maxPlaceholders) + " placeholders.")
 		}
 	}
-	return func(dst []byte, r *Record) []byte {
+	return func(dst []byte, r *record) []byte {
 		for i := 0; i < len(template); i++ {
 			if template[i] == '%' {
 				i++
-				dst = appendPlaceholder(dst, template[i], r, null)
+				dst = appendPlaceholder(dst, template[i], r)
 			} else {
 				dst = append(dst, template[i])
 			}
@@ -58,7 +57,7 @@ func Template(template, null string) (Format, error) {
 	}, nil
 }
 
-func appendPlaceholder(dst []byte, letter byte, r *Record, null string) []byte {
+func appendPlaceholder(dst []byte, letter byte, r *record) []byte {
 	switch letter {
 	case 't':
 		return append(dst, r.Topic...)
@@ -69,11 +68,11 @@ func appendPlaceholder(dst []byte, letter byte, r *Record, null string) []byte {
 	case 'T':
 		return strconv.AppendInt(dst, r.Timestamp, 10)
 	case 'k':
-		return appendNullable(dst, r.Key, null)
+		return append(dst, r.Key...)
 	case 's':
-		return appendNullable(dst, r.Value, null)
+		return append(dst, r.Value...)
 	case 'h':
-		return appendHeaders(dst, r, '=', null)
+		return appendHeaders(dst, r, '=', "")
 	}
 	return append(dst, letter)
 }
@@ -87,7 +86,7 @@ func appendNullable(dst, b []byte, null string) []byte {
 
 // appendHeaders appends a record's headers, separated by commas. The parameter sign is the character between a
 // header's key and its value.
-func appendHeaders(dst []byte, r *Record, sign byte, null string) []byte {
+func appendHeaders(dst []byte, r *record, sign byte, null string) []byte {
 	for i, h := range r.Headers {
 		if i > 0 {
 			dst = append(dst, ',')
@@ -130,8 +129,8 @@ func deserialize(data []byte, size int) []byte {
 	return strconv.AppendInt(nil, n, 10)
 }
 
-// parseFormat returns the Format that --formatter and --formatter-property describe.
-func (r *runner) parseFormat(o *options) Format {
+// parseFormat returns the formatter that --formatter and --formatter-property describe.
+func (r *runner) parseFormat(o *options) formatter {
 	on, separator, sizes := map[string]bool{"print.value": true}, "\t", [2]int{}
 	for i, name := range [...]string{"key-deserializer", "value-deserializer"} {
 		if class, ok := o.get(name); ok {
@@ -155,13 +154,13 @@ func (r *runner) parseFormat(o *options) Format {
 	switch class, ok := o.get("formatter"); {
 	case !ok, class == formatters+"DefaultMessageFormatter":
 	case class == formatters+"NoOpMessageFormatter":
-		return func(dst []byte, _ *Record) []byte { return dst }
+		return func(dst []byte, _ *record) []byte { return dst }
 	case class == "kafka.tools.DefaultMessageFormatter":
 		r.warn(texts.Say("Note: this old name works here, but Kafka 4 needs {0}.", formatters+"DefaultMessageFormatter"))
 	default:
 		r.fail(texts.Say("The class {0} needs Java, which does not run here. Use: {1}", texts.Excerpt(class), formatters+"DefaultMessageFormatter"))
 	}
-	return func(dst []byte, rec *Record) []byte {
+	return func(dst []byte, rec *record) []byte {
 		before, shown := "", *rec
 		shown.Key, shown.Value = deserialize(rec.Key, sizes[0]), deserialize(rec.Value, sizes[1])
 		for _, name := range printProperties {
@@ -174,7 +173,7 @@ func (r *runner) parseFormat(o *options) Format {
 }
 
 // appendProperty appends the part of a record that one of printProperties selects.
-func appendProperty(dst []byte, name string, r *Record) []byte {
+func appendProperty(dst []byte, name string, r *record) []byte {
 	text := ""
 	switch name {
 	case "print.timestamp":

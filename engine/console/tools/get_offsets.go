@@ -25,7 +25,7 @@ func toolGetOffsets(r *runner, o *options) {
 	if r.err != nil {
 		return
 	}
-	for i, found := range c.Offsets(list, at) {
+	for i, found := range c.listOffsets(list, at) {
 		if name := list[i].Topic + ":" + itoa(int64(list[i].Partition)); found.Err != nil {
 			r.warn("Skip getting offsets for topic-partition " + list[i].String() + " due to error: " + found.Err.Error())
 		} else if found.Offset >= 0 {

@@ -99,15 +99,13 @@ func (c *admin) groupsOfTool(o *options) (list []protocol.ListedGroup) {
 func (r *runner) listGroups(c *admin, o *options) {
 	states, byState := o.get("state")
 	types, byType := o.get("type")
-	asTable, widest := (byState || byType) && r.OnGroup == nil, 15
+	asTable, widest := byState || byType, 15
 	if asTable {
 		r.row("GROUP", "TYPE", "STATE")
 	}
 	for _, g := range c.groupsOfTool(o) {
 		switch {
 		case !listContains(states, g.State) || !listContains(types, g.Type):
-		case r.OnGroup != nil:
-			r.OnGroup(&table.Group{Name: g.Group, State: g.State}, nil)
 		case asTable:
 			widest = max(widest, len(g.Group))
 			r.row(g.Group, g.Type, g.State)
@@ -150,7 +148,7 @@ func (r *runner) describeGroups(c *admin, o *options) {
 			switch g := c.findGroup(name); {
 			case g == nil:
 			case g.State == "":
-				r.failMissing(groupsFailed+"Group "+texts.Excerpt(name)+" not found.", "group", name)
+				r.fail(texts.Say("{0} ({1})", groupsFailed+"Group "+texts.Excerpt(name)+" not found.", r.script.NoGroup(name)))
 			default:
 				r.describeGroup(c, o, g)
 			}
@@ -161,11 +159,6 @@ func (r *runner) describeGroups(c *admin, o *options) {
 func (r *runner) describeGroup(c *admin, o *options, g *table.Group) {
 	var rows []string
 	switch verbose := o.has("verbose"); {
-	case r.OnGroup != nil:
-		if _, offsets := r.groupOffsets(c, g); r.err == nil {
-			r.OnGroup(g, offsets)
-		}
-		return
 	case o.has("state"):
 		rows = g.Describe(verbose)
 	case o.has("members"):
@@ -194,7 +187,7 @@ func (r *runner) groupOffsets(c *admin, g *table.Group) (committed []protocol.To
 	}
 	protocol.SortPartitions(all)
 	all, offsets = slices.Compact(all), map[protocol.TopicPartition]table.Offset{}
-	for i, end := range c.Offsets(all, protocol.TimestampLatest) {
+	for i, end := range c.listOffsets(all, protocol.TimestampLatest) {
 		o := table.Offset{Epoch: -1, Committed: -1, End: int64(end.Offset)}
 		if now := committedAt(fetched, &all[i]); now != nil {
 			o.Epoch, o.Committed = now.LeaderEpoch, int64(now.Offset)
@@ -220,7 +213,7 @@ func committedAt(list []protocol.FetchedOffset, at *protocol.TopicPartition) *pr
 
 // deleteGroup deletes one group. If that fails, it returns the reason.
 func (c *admin) deleteGroup(name string) (reason string) {
-	c.r.changed = true
+	c.r.did.Sent = true
 	reply := c.askGroup(name, &protocol.DeleteGroups{Groups: []string{name}})
 	code := reply.Code
 	if body, ok := reply.Body.(*protocol.DeleteGroupsReply); ok {

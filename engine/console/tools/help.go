@@ -1,6 +1,9 @@
 package tools
 
-import "partita/engine/base/texts"
+import (
+	"partita/engine/base/texts"
+	"partita/engine/console/table"
+)
 
 // helps holds a one-line help text for each tool and each flag. The texts are translated like those of texts.Say.
 var helps = [...][2]string{
@@ -49,7 +52,7 @@ var helps = [...][2]string{
 	{"topics-with-overrides", "only topics with settings of their own"}, {"topic-id", "a topic by its id"}, {"skip-message-on-error", "goes on if a record cannot be printed, which never happens here"},
 	{"broker-defaults", "settings of all brokers"}, {"type", "shows the type of each group, or lists only the given types: classic,consumer"}, {"group-type", "classic, consumer or share"}, {"protocol", "the members' protocol: consumer …"},
 	{"consumer", "consumer groups, or what a consumer needs"}, {"share", "share groups"},
-	{"command-property", "name=value of the client"}, {"compression-codec", "compresses records for a real cluster"}, {"broker-id", "a replica's own broker"}, {"start-offset", "where the transaction begins"},
+	{"command-property", "name=value of the client"}, {"compression-codec", "only none, because simulated producers do not compress"}, {"broker-id", "a replica's own broker"}, {"start-offset", "where the transaction begins"},
 	{"max-transaction-timeout", "finds only transactions older than this many minutes (default 15)"}, {"duration-filter", "lists only transactions older than this many milliseconds"}, {"transactional-id-pattern", "a regular expression"}, {"transactionalId", "the transactional id of the transaction"},
 	{"topic-partitions", "topics and partitions: orders:0-2,clicks:1"}, {"time", "latest, earliest, max-timestamp, or a time in ms"}, {"exclude-internal-topics", "without internal topics"},
 	{"topic-list", "names of topics"}, {"broker-list", "ids of brokers"}, {"status", "controller and voters"}, {"replication", "shows the offset and the lag of each voter"}, {"human-readable", "times as text"},
@@ -86,14 +89,13 @@ func Help(name string) string {
 	return ""
 }
 
-// toolHelp prints a tool's description and its options.
-func (r *runner) toolHelp(t *Tool) {
-	r.say(t.Name + ": " + texts.Plain(Help(t.Name)))
+// Usage returns the lines that --help prints: the tool's description and its options.
+func (t *Tool) Usage() []string {
+	title := t.Name + ": " + texts.Plain(Help(t.Name))
 	if t.flags == "" {
-		r.say(texts.Plain(Help("kcat --help")))
-		return
+		return []string{title, texts.Plain(Help("kcat --help"))}
 	}
-	r.row("Option", "Description")
+	cells := []string{"Option", "Description"}
 	for _, o := range t.Options() {
 		option := "--" + o.Name
 		switch o.Kind {
@@ -104,7 +106,7 @@ func (r *runner) toolHelp(t *Tool) {
 		case OptionalValue:
 			option += " [value]"
 		}
-		r.row(option, texts.Plain(Help(o.Name)))
+		cells = append(cells, option, texts.Plain(Help(o.Name)))
 	}
-	r.printTable(2)
+	return append([]string{title}, table.Columns(cells, 2)...)
 }

@@ -45,7 +45,7 @@ func toolKcat(r *runner, o *options) {
 	if text, ok := o.get("-p"); ok {
 		partition = int32(r.parseNumber("-p", text, 0, math.MaxInt32))
 	}
-	p, produces := &Production{Topic: topic, Partition: partition, KeySeparator: separator, Acks: "all", Compression: "none"}, o.has("-P") || !o.has("-C") && o.input != nil
+	p, produces := &production{Topic: topic, Partition: partition, KeySeparator: separator}, o.has("-P") || !o.has("-C") && o.input != nil
 	o.properties("-X", "", func(name, value string) {
 		switch {
 		case produces:
@@ -67,19 +67,19 @@ func toolKcat(r *runner, o *options) {
 	case produces:
 		r.produce(o, p)
 	default:
-		r.kcatConsume(o, &Consumption{Topics: []string{topic}, Partition: partition, Committed: committed, StopAtEnd: o.has("-e")}, separator)
+		r.kcatConsume(o, &consumption{Topics: []string{topic}, Partition: partition, Committed: committed}, separator)
 	}
 }
 
 // kcatConsume completes s with the options of kcat -C, and prints the records.
-func (r *runner) kcatConsume(o *options, s *Consumption, separator string) {
+func (r *runner) kcatConsume(o *options, s *consumption, separator string) {
 	template, ok := o.get("-f")
 	if !ok {
 		if template = `%s\n`; separator != "" {
 			template = "%k" + strings.ReplaceAll(separator, "%", "%%") + template
 		}
 	}
-	format, err := Template(template, "")
+	format, err := parseTemplate(template)
 	s.Format = format
 	r.check(err)
 	if text, ok := o.get("-c"); ok {
@@ -119,10 +119,10 @@ func (r *runner) kcatList(name string) {
 		return
 	}
 	first := itoa(int64(c.first))
-	r.say("Metadata for " + cmp.Or(name, "all topics") + " (from broker " + first + ": " + r.Cluster.Address(c.first) + "/" + first + "):")
+	r.say("Metadata for " + cmp.Or(name, "all topics") + " (from broker " + first + ": " + address(c.first) + "/" + first + "):")
 	r.say(" " + itoa(int64(len(cluster.Brokers))) + " brokers:")
 	for _, b := range cluster.Brokers {
-		line := "  broker " + itoa(int64(b.ID)) + " at " + r.Cluster.Address(b.ID)
+		line := "  broker " + itoa(int64(b.ID)) + " at " + address(b.ID)
 		if b.ID == cluster.Controller {
 			line += " (controller)"
 		}

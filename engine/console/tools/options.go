@@ -91,20 +91,14 @@ func CutName(line string) (name, rest string) {
 // file returns the text of the file that an option names.
 func (o *options) file(r *runner, option string) string {
 	name, _ := o.get(option)
-	if r.ReadFile == nil {
-		if name != standardInput || o.input == nil {
-			r.check(shell.NoFile(name))
-		}
-		return strings.Join(o.input, "\n")
+	if name != standardInput || o.input == nil {
+		r.check(shell.NoFile(name))
 	}
-	text, err := r.ReadFile(name)
-	if err != nil {
-		r.fail("--" + option + ": " + err.Error())
-	}
-	return text
+	return strings.Join(o.input, "\n")
 }
 
 // changesCluster reports whether the command would change topics, groups, settings or transactions.
+// Participants are not allowed to run such a command.
 func (o *options) changesCluster() bool {
 	return o.count([]string{"create", "alter", "delete", "delete-offsets", "execute", "cancel", "add", "remove", "election-type", "offset-json-file"}) > 0 ||
 		slices.Contains(o.verbs, "abort") || slices.Contains(o.verbs, "forceTerminateTransaction")
@@ -129,7 +123,7 @@ func (o *options) parse(r *runner, words []string) {
 		switch {
 		case kind == Unknown:
 			r.fail(w + " is not a recognized option of " + o.tool.Name)
-		case kind == Refused, name == "command-config" && r.Clients == nil:
+		case kind == Refused:
 			r.refuseOption(name)
 		case kind == Switch && value != "":
 			r.fail(texts.Say("--{0} takes no value.", name))

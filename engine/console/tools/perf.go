@@ -10,43 +10,30 @@ import (
 	"partita/engine/console/shell"
 	"partita/engine/kafka/config"
 	"partita/engine/kafka/reset"
+	"partita/engine/script"
 )
 
-// Meter runs the clients of the performance tests.
-type Meter interface {
-	// MeasureProducer sends the records of a load and waits for their acknowledgements.
-	MeasureProducer(l *Load) (Measured, error)
-	// MeasureConsumer reads in s.Group until s.Most records have come, or none has come for s.IdleMs.
-	MeasureConsumer(s *Consumption) (Measured, error)
-}
-
-// Load describes the records of kafka-producer-perf-test.
-type Load struct {
-	Production       // the topic and the producer's settings
+// load describes the records of kafka-producer-perf-test.
+type load struct {
+	production       // the topic and the producer's settings
 	Records    int64 // at least 1
 	Size       int64 // bytes of each value
 	Rate       int64 // records per second; -1 means no limit
 }
 
-// Measured is the result of a performance test.
-type Measured struct {
+// measured is the result of a performance test.
+type measured struct {
 	Records, Bytes int64   // the records that were acknowledged or read, and the size of their keys and values
 	Ms, JoinMs     int64   // the duration of the test, and the part of it before a consumer had partitions
 	LatenciesMs    []int32 // for each acknowledged record, the time since the call of send
 }
 
-// meter returns the clients for a performance test. It fails the command if the console has none.
-func (r *runner) meter() Meter {
-	switch {
-	case r.err != nil:
-	case r.ReadOnly == "" && r.Model != nil:
-		return r.Model
-	case r.ReadOnly == "" && r.Clients != nil:
-		return r.Clients
-	default:
-		r.failWithoutClients()
+// mayMeasure reports whether a performance test can start. It fails the command of a participant.
+func (r *runner) mayMeasure() bool {
+	if r.script.Participant {
+		r.fail(script.ForPresenters)
 	}
-	return nil
+	return r.err == nil
 }
 
 // maxLoadRecords limits the records of a producer's test, because the latency of each record is kept.
@@ -62,18 +49,16 @@ func toolProducerPerformance(r *runner, o *options) {
 	if n, err := config.ParseDouble(rate, 3); err == nil && n%1000 == 0 { // Kafka's tool reads a double, such as 100.0
 		rate = itoa(n / 1000)
 	}
-	l := &Load{Production: Production{Topic: o.require(r, "topic"), Partition: -1, Acks: "all", Compression: "none"}, Records: o.number(r, "num-records", 1, maxLoadRecords, 1),
+	l := &load{production: production{Topic: o.require(r, "topic"), Partition: -1}, Records: o.number(r, "num-records", 1, maxLoadRecords, 1),
 		Size: o.number(r, "record-size", 1, 1<<24, 1), Rate: cmp.Or(r.parseNumber("--throughput", rate, -1, math.MaxInt32), -1)}
 	if o.has("producer-props") {
 		r.say("Option --producer-props has been deprecated and will be removed in a future version. Use --command-property instead.")
 	}
 	o.properties("command-property", "producer-props", func(name, value string) { l.set(r, name, value) })
-	r.check(l.Check())
-	meter := r.meter()
-	if meter == nil {
+	if !r.mayMeasure() {
 		return
 	}
-	m, err := meter.MeasureProducer(l)
+	m, err := r.measureProducer(l)
 	if r.check(err); len(m.LatenciesMs) == 0 {
 		return
 	}
@@ -99,17 +84,16 @@ func toolConsumerPerformance(r *runner, o *options) {
 	}
 	o.require(r, count)
 	group, _ := o.get("group")
-	start := r.Cluster.Now()
-	s := &Consumption{Topics: r.selectTopics(o), Partition: -1, Group: cmp.Or(group, "perf-consumer-"+itoa(start%100_000)), FromBeginning: !o.has("from-latest"),
+	start := r.world.Wall()
+	s := &consumption{Topics: r.selectTopics(o), Partition: -1, Group: cmp.Or(group, "perf-consumer-"+itoa(start%100_000)), FromBeginning: !o.has("from-latest"),
 		MaxOutput: int(o.number(r, count, 1, math.MaxInt32, 1)), IdleMs: o.number(r, "timeout", 1, 600_000, 10_000)}
 	if o.checkExclusive(r, []string{"messages", "num-records"}) {
 		r.admin().requirePartitions(s.Topics[0], -1)
 	}
-	meter := r.meter()
-	if meter == nil {
+	if !r.mayMeasure() {
 		return
 	}
-	m, err := meter.MeasureConsumer(s)
+	m, err := r.measureConsumer(s)
 	if r.check(err); r.err != nil {
 		return
 	}
@@ -127,9 +111,7 @@ func toolConsumerPerformance(r *runner, o *options) {
 }
 
 func (r *runner) noteSimulatedSpeed() {
-	if r.Model != nil {
-		r.warn(texts.Say("Note: the times are simulated. They follow from latencies, settings and quotas, because processors and disks cost nothing here."))
-	}
+	r.warn(texts.Say("Note: the times are simulated. They follow from latencies, settings and quotas, because processors and disks cost nothing here."))
 }
 
 // ratio formats a / b with the given number of decimals, as Java's %f does.

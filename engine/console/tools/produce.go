@@ -8,38 +8,34 @@ import (
 
 	"partita/engine/base/texts"
 	"partita/engine/console/shell"
+	"partita/engine/script"
 )
 
-// Production describes how lines of input become records. kafka-console-producer, kcat -P and "partita produce"
+// production describes how lines of input become records. kafka-console-producer and kcat -P
 // differ only in how they fill in this struct.
-type Production struct {
-	Topic        string   // the topic that receives the records
-	Partition    int32    // -1 lets the partitioner choose
-	KeySeparator string   // splits a line into key and value; if empty, records have no key
-	NullMarker   *string  // a key or value with exactly this text becomes null; nil disables the marker
-	Acks         string   // all, -1, 0 or 1
-	Compression  string   // none, gzip, snappy, lz4 or zstd
-	Lines        []string // the input; nil means the standard input of Clients
-	IgnoreError  bool     // a line without the separator becomes a record without a key
-	Sync         bool     // wait for each acknowledgement before the next request
+type production struct {
+	Topic        string  // the topic that receives the records
+	Partition    int32   // -1 lets the partitioner choose
+	KeySeparator string  // splits a line into key and value; if empty, records have no key
+	NullMarker   *string // a key or value with exactly this text becomes null; nil disables the marker
+	IgnoreError  bool    // a line without the separator becomes a record without a key
 
-	Settings []Setting // all settings that the user has given, including acks and compression.type; only a Model reads them
+	Settings []script.Setting // all settings that the user has given
 }
 
-// Setting is a setting of a client, by its name in Kafka.
-type Setting struct{ Name, Value string }
-
-// set applies a setting of the producer. A real cluster's producer has only the settings that are fields of p.
-func (p *Production) set(r *runner, name, value string) {
-	switch p.Settings = append(p.Settings, Setting{name, value}); {
-	case name == "acks":
-		p.Acks = value
-	case name == "compression.type":
-		p.Compression = value
-	case name == "bootstrap.servers" && r.Model == nil && r.Clients != nil: // the program has read it before it connected
-	case r.Model == nil:
-		r.failUnsupported(texts.Excerpt(name), "")
+// set adds a setting of the producer. An invalid acks or compression.type fails the command with Kafka's message.
+func (p *production) set(r *runner, name, value string) {
+	choices := ""
+	switch name {
+	case "acks":
+		choices = "all, -1, 0, 1"
+	case "compression.type":
+		choices = "none, gzip, snappy, lz4, zstd"
 	}
+	if choices != "" && !slices.Contains(strings.Split(choices, ", "), value) {
+		r.fail("Invalid value " + texts.Excerpt(value) + " for configuration " + name + ": String must be one of: " + choices)
+	}
+	p.Settings = append(p.Settings, script.Setting{Name: name, Value: value})
 }
 
 // producerOptions maps options of kafka-console-producer to the settings that they stand for (Kafka's class
@@ -48,22 +44,9 @@ const producerOptions = `request-required-acks=acks batch-size=batch.size max-pa
 	message-send-max-retries=retries retry-backoff-ms=retry.backoff.ms request-timeout-ms=request.timeout.ms
 	metadata-expiry-ms=metadata.max.age.ms max-memory-bytes=buffer.memory`
 
-// Check returns an error if a field has an invalid value.
-func (p *Production) Check() error {
-	switch {
-	case p.Partition < -1:
-		return errors.New("--partition " + itoa(int64(p.Partition)) + ": partitions count from 0; -1 leaves the choice to the partitioner")
-	case !slices.Contains([]string{"all", "-1", "0", "1"}, p.Acks):
-		return errors.New("Invalid value " + texts.Excerpt(p.Acks) + " for configuration acks: String must be one of: all, -1, 0, 1")
-	case !slices.Contains([]string{"none", "gzip", "snappy", "lz4", "zstd"}, p.Compression):
-		return errors.New("Invalid value " + texts.Excerpt(p.Compression) + " for configuration compression.type: String must be one of: none, gzip, snappy, lz4, zstd")
-	}
-	return nil
-}
-
 // Split returns the key and value for a line of input; nil means null. The second argument is the line number,
 // from 1. It appears in the error about a missing separator.
-func (p *Production) Split(line string, number int) (key, value []byte, err error) {
+func (p *production) Split(line string, number int) (key, value []byte, err error) {
 	if p.KeySeparator == "" {
 		return nil, p.bytesOrNull(line), nil
 	}
@@ -76,7 +59,7 @@ func (p *Production) Split(line string, number int) (key, value []byte, err erro
 	return p.bytesOrNull(before), p.bytesOrNull(after), nil
 }
 
-func (p *Production) bytesOrNull(text string) []byte {
+func (p *production) bytesOrNull(text string) []byte {
 	if p.NullMarker != nil && text == *p.NullMarker {
 		return nil
 	}
@@ -86,7 +69,7 @@ func (p *Production) bytesOrNull(text string) []byte {
 // toolProducer implements kafka-console-producer. Each line of input becomes a record.
 func toolProducer(r *runner, o *options) {
 	o.warnDeprecated(r, "Warning: --", "producer-property", "command-property", "property", "reader-property")
-	p := &Production{Topic: o.require(r, "topic"), Partition: -1, KeySeparator: "\t", Acks: "all", Compression: "none"}
+	p := &production{Topic: o.require(r, "topic"), Partition: -1, KeySeparator: "\t"}
 	keys := false
 	o.properties("reader-property", "property", func(name, value string) {
 		switch name {
@@ -115,48 +98,36 @@ func toolProducer(r *runner, o *options) {
 	if codec, ok := o.get("compression-codec"); ok {
 		p.set(r, "compression.type", cmp.Or(codec, "gzip"))
 	}
-	if p.Sync = o.has("sync"); p.Sync {
-		p.Settings = append(p.Settings, Setting{"max.in.flight.requests.per.connection", "1"})
+	if o.has("sync") {
+		p.set(r, "max.in.flight.requests.per.connection", "1")
 	}
 	r.produce(o, p)
 }
 
 // produce sends each line of the tool's input as a record.
-func (r *runner) produce(o *options, p *Production) {
-	p.Lines = o.input
-	switch r.check(p.Check()); {
+func (r *runner) produce(o *options, p *production) {
+	switch {
 	case r.err != nil:
-	case r.Clients != nil:
-		r.changed, r.err = true, r.Clients.Produce(p)
-	case r.Model == nil:
-		r.failWithoutClients()
-	case p.Lines == nil:
-		started, err := r.Model.ReadKeyboard(p)
-		if r.check(err); !started {
+	case o.input == nil:
+		if r.check(r.readKeyboard(p)); !r.did.Started {
 			r.fail(texts.Say("This tool reads the keyboard only at the end of a line in a terminal. Give it lines with echo 'k:v' | {0} …, or with … <<< 'k:v'", o.tool.Name))
 		}
 	default:
-		r.produceInModel(p)
+		r.produceLines(p, o.input)
 	}
 }
 
-// produceInModel sends the lines up to the first invalid one, as Kafka's tool does.
-func (r *runner) produceInModel(p *Production) {
-	var records []Record
+// produceLines sends the lines up to the first invalid one, as Kafka's tool does.
+func (r *runner) produceLines(p *production, lines []string) {
+	var records []record
 	var invalid error
-	for i := 0; i < len(p.Lines) && invalid == nil; i++ {
-		var rec Record
-		if rec.Key, rec.Value, invalid = p.Split(p.Lines[i], i+1); invalid == nil {
+	for i := 0; i < len(lines) && invalid == nil; i++ {
+		var rec record
+		if rec.Key, rec.Value, invalid = p.Split(lines[i], i+1); invalid == nil {
 			records = append(records, rec)
 		}
 	}
-	r.changed = records != nil
-	r.check(r.Model.Produce(p, records))
+	r.did.Sent = records != nil
+	r.check(r.sendRecords(p, records))
 	r.check(invalid)
-}
-
-// failWithoutClients fails the command because it needs a producer or a group member on a real cluster, and
-// Console.Clients is nil.
-func (r *runner) failWithoutClients() {
-	r.fail(cmp.Or(r.ReadOnly, "This console cannot run producers or group members."))
 }

@@ -12,16 +12,16 @@ import (
 )
 
 // Size limits in bytes. maxFetchBytes limits one fetch. maxDecompressedBytes limits the decompressed batches of one command,
-// and also its printed text. It applies only if Console.Clients is nil.
+// and also its printed text.
 const (
 	maxFetchBytes        = 1 << 20
 	maxDecompressedBytes = 32 << 20
 )
 
-// printer prints the records that are in the cluster now. A Consumption selects the records.
+// printer prints the records that are in the cluster now. A consumption selects the records.
 type printer struct {
 	*admin
-	*Consumption
+	*consumption
 	maximum, count    int // the limit for printed records, and their number so far
 	unpacked, printed int // the sizes of the decompressed batches and of the printed text so far, in bytes
 }
@@ -31,7 +31,7 @@ func (p *printer) hasRoom() bool { return p.count < p.maximum && !p.r.cut && p.r
 
 // failIfTooLarge fails the command if it has read or printed more than maxDecompressedBytes, and reports whether it did.
 func (p *printer) failIfTooLarge() bool {
-	if max(p.unpacked, p.printed) > maxDecompressedBytes && p.r.Clients == nil {
+	if max(p.unpacked, p.printed) > maxDecompressedBytes {
 		p.r.fail(texts.Say("These records take more than 32 MB. Ask for fewer with --max-messages."))
 	}
 	return p.r.err != nil
@@ -39,23 +39,19 @@ func (p *printer) failIfTooLarge() bool {
 
 // printRecord prints a record and reports whether the record was written. The caller must not commit a record that
 // was not written.
-func (p *printer) printRecord(rec *Record) bool {
+func (p *printer) printRecord(rec *record) bool {
 	r := p.r
 	if !p.hasRoom() {
 		return false
 	}
-	if r.MaxOutput > 0 {
-		rec.Key, rec.Value = rec.Key[:min(len(rec.Key), r.MaxOutput)], rec.Value[:min(len(rec.Value), r.MaxOutput)]
+	if r.script.MaxOutput > 0 {
+		rec.Key, rec.Value = rec.Key[:min(len(rec.Key), r.script.MaxOutput)], rec.Value[:min(len(rec.Value), r.script.MaxOutput)]
 	}
 	text := p.Format(nil, rec)
 	if p.printed += len(text); p.failIfTooLarge() {
 		return false
-	} else if r.Clients != nil {
-		r.err = r.Clients.WriteRecord(text)
-		r.cut = r.err != nil
-	} else {
-		r.sayAsIs(string([]rune(strings.TrimSuffix(string(text), "\n")))) // the conversion replaces invalid UTF-8
 	}
+	r.sayAsIs(string([]rune(strings.TrimSuffix(string(text), "\n")))) // the conversion replaces invalid UTF-8
 	if !r.cut {
 		p.count++
 	}
@@ -73,7 +69,7 @@ type offsetRange struct {
 // findRanges returns the range to print for each partition, up to the current high watermark. A partition that
 // cannot be read is left out and reported when the command ends.
 func (p *printer) findRanges(parts []protocol.TopicPartition) (list []offsetRange) {
-	starts, ends := p.Offsets(parts, protocol.TimestampEarliest), p.Offsets(parts, protocol.TimestampLatest)
+	starts, ends := p.listOffsets(parts, protocol.TimestampEarliest), p.listOffsets(parts, protocol.TimestampLatest)
 	for i, at := range parts {
 		g := offsetRange{at: at, start: int64(starts[i].Offset), end: int64(ends[i].Offset)}
 		offset, timestamp := p.Start()
@@ -113,7 +109,7 @@ func (p *printer) readRanges(list []offsetRange) {
 }
 
 func (p *printer) readRange(g *offsetRange) error {
-	topic, leader, err := p.Leader(g.at)
+	topic, leader, err := p.leader(g.at)
 	// With read_committed, an open transaction ends the loop: the fetch then makes no progress.
 	for before := int64(-1); err == nil && before < g.next && g.next < g.end && p.hasRoom(); {
 		before = g.next
@@ -155,7 +151,7 @@ func (p *printer) printBatches(g *offsetRange, batches []byte, aborted []protoco
 // all these records were written.
 func (p *printer) printBatch(g *offsetRange, h *batch.Header, bytes []byte) (whole bool, err error) {
 	if h.Codec() != batch.None {
-		bytes = p.cluster.Decompress(bytes)
+		bytes = p.r.script.Decompress(bytes)
 	}
 	if p.unpacked += len(bytes); p.failIfTooLarge() {
 		return false, nil
@@ -165,10 +161,10 @@ func (p *printer) printBatch(g *offsetRange, h *batch.Header, bytes []byte) (who
 
 // visit passes those records of an uncompressed batch that are within the range to a function, until that returns
 // false. It advances the range past the accepted records, and reports whether these were all.
-func (g *offsetRange) visit(h *batch.Header, bytes []byte, accept func(rec *Record) bool) (whole bool, err error) {
+func (g *offsetRange) visit(h *batch.Header, bytes []byte, accept func(rec *record) bool) (whole bool, err error) {
 	it := batch.Records(bytes)
 	for in := (batch.Record{}); it.Next(&in); {
-		rec := Record{TopicPartition: g.at, Offset: h.BaseOffset + int64(in.OffsetDelta), Timestamp: h.Timestamp(&in), LogAppendTime: h.IsLogAppendTime(),
+		rec := record{TopicPartition: g.at, Offset: h.BaseOffset + int64(in.OffsetDelta), Timestamp: h.Timestamp(&in), LogAppendTime: h.IsLogAppendTime(),
 			Key: in.Key, Value: in.Value, Deliveries: g.deliveries}
 		if rec.Offset < g.next || rec.Offset >= g.end {
 			continue
@@ -186,10 +182,10 @@ func (g *offsetRange) visit(h *batch.Header, bytes []byte, accept func(rec *Reco
 
 // Lines returns the formatted records of an uncompressed batch, from the offset first up to end. A record's bytes never
 // become a translatable phrase.
-func (s *Consumption) Lines(at protocol.TopicPartition, bytes []byte, first, end int64, deliveries int32) (lines []string) {
+func (s *consumption) Lines(at protocol.TopicPartition, bytes []byte, first, end int64, deliveries int32) (lines []string) {
 	if h, err := batch.Parse(bytes); err == nil {
 		g := offsetRange{at: at, next: first, end: end, deliveries: deliveries}
-		_, _ = g.visit(&h, bytes[:h.Size()], func(rec *Record) bool { // a damaged batch has ended the consumer before
+		_, _ = g.visit(&h, bytes[:h.Size()], func(rec *record) bool { // a damaged batch has ended the consumer before
 			if text := s.Format(nil, rec); len(text) > 0 {
 				lines = append(lines, texts.Plain(strings.ToValidUTF8(strings.TrimSuffix(string(text), "\n"), "\uFFFD")))
 			}
@@ -224,7 +220,7 @@ func (p *printer) readInGroup(parts []protocol.TopicPartition) {
 		cmd.Offsets = append(cmd.Offsets, protocol.CommitOffset{Topic: g.at.Topic, Partition: g.at.Partition, Offset: protocol.Offset(g.next), LeaderEpoch: -1})
 	}
 	if cmd.Offsets != nil {
-		p.r.changed = true
+		p.r.did.Sent = true
 		reply := p.askGroup(group, cmd)
 		p.failOnReply("", &reply)
 	}

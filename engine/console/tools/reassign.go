@@ -60,9 +60,6 @@ func (r *runner) parseEntry(object, required string) (at moveEntry) {
 	for _, id := range strings.Split(value, ",") {
 		at.replicas = append(at.replicas, r.parseBroker(id))
 	}
-	if r.Model == nil && !listContainsAll(`"any"`, jsonField(object, "log_dirs")) {
-		r.failUnsupported("log_dirs", "")
-	}
 	return at
 }
 
@@ -85,12 +82,12 @@ func toolDeleteRecords(r *runner, o *options) {
 	if r.err != nil {
 		return
 	}
-	r.changed = true
+	r.did.Sent = true
 	r.say("Executing records delete operation")
 	r.say("Records delete operation completed:")
 	for _, at := range list {
 		var reply protocol.Reply
-		topic, leader, err := c.Leader(at.TopicPartition)
+		topic, leader, err := c.leader(at.TopicPartition)
 		if err == nil {
 			reply = c.request(leader, &protocol.DeleteRecords{Topic: topic, Partition: at.Partition, Before: protocol.Offset(at.offset)})
 			err = failure(reply.Code, reply.Reason)
@@ -137,9 +134,6 @@ func toolReassign(r *runner, o *options) {
 		r.fail("Cannot execute because there is an existing partition assignment.  Use --additional to override this and create a new partition assignment in addition to the existing one.")
 	default:
 		r.startMoves(c, list)
-	}
-	if r.err == nil && r.Model == nil && (o.has("verify") || o.has("cancel")) && !o.has("preserve-throttles") {
-		r.warn("Warning: Unlike Kafka's tool, Partita does not clear replication throttles.")
 	}
 }
 
@@ -191,7 +185,7 @@ func (c *admin) alterReassignments(list []moveEntry, failed, done, separator str
 	for _, at := range list {
 		cmd.Partitions, names = append(cmd.Partitions, protocol.Reassignment{Topic: at.Topic, Partition: at.Partition, Replicas: at.replicas}), append(names, at.String())
 	}
-	c.r.changed = true
+	c.r.did.Sent = true
 	reply := c.request(c.first, cmd)
 	body, ok := reply.Body.(*protocol.AlterReassignmentsReply)
 	if !ok {

@@ -25,8 +25,8 @@ func (c resetCluster) Leaders(topic string) (leaders []bool, err error) {
 }
 
 func (c resetCluster) Offsets(parts []protocol.TopicPartition, timestamp int64) (list []protocol.Offset, err error) {
-	for _, o := range c.Admin.Offsets(parts, timestamp) {
-		if code := Code(o.Err); code.Retriable() || code == protocol.BrokerNotAvailable {
+	for _, o := range c.listOffsets(parts, timestamp) {
+		if code := codeOf(o.Err); code.Retriable() || code == protocol.BrokerNotAvailable {
 			o.Offset = reset.Unanswered
 		} else {
 			c.failOnError(groupsFailed, o.Err)
@@ -42,7 +42,7 @@ func (r *runner) refuseReset(o *options, err error) bool {
 	switch refusal, _ := err.(*reset.Refusal); {
 	case refusal == nil: // other errors are already recorded in r.err
 	case refusal.Topic != "":
-		r.failMissing(o.failurePrefix()+refusal.Text, "topic", refusal.Topic)
+		r.failNoTopic(o.failurePrefix()+refusal.Text, refusal.Topic)
 	case refusal.Failed:
 		r.fail(o.failurePrefix() + refusal.Text)
 	default:
@@ -53,7 +53,7 @@ func (r *runner) refuseReset(o *options, err error) bool {
 
 // resetRequest parses the options of --reset-offsets. Invalid options fail the command.
 func (r *runner) resetRequest(o *options, share bool) *reset.Request {
-	q, err := reset.Parse(o.all, share, r.Cluster.Now())
+	q, err := reset.Parse(o.all, share, r.world.Wall())
 	if !r.refuseReset(o, err) && o.has("from-file") {
 		if text := o.file(r, "from-file"); r.err == nil {
 			r.refuseReset(o, q.ReadFile(text, o.all("group")))
@@ -62,7 +62,7 @@ func (r *runner) resetRequest(o *options, share bool) *reset.Request {
 	return q
 }
 
-// maxResetRows limits a reset in a simulated cluster. Its groups need not exist, so no other limit covers their product
+// maxResetRows limits a reset. Its groups need not exist, so no other limit covers their product
 // with the partitions.
 const maxResetRows = 50_000
 
@@ -79,7 +79,7 @@ func (r *runner) resetOffsets(c *admin, o *options) {
 	var plans []reset.Plan
 	rows := 0
 	for _, name := range o.groups(c) {
-		if r.Model != nil && rows > maxResetRows {
+		if rows > maxResetRows {
 			r.fail(texts.Say("The result has more than {0} rows, so the command stops before the group {1}. Name fewer groups.", itoa(maxResetRows), name))
 			return
 		}
@@ -109,7 +109,7 @@ func (c *admin) resetGroup(o *options, q *reset.Request, group string, current [
 		if o.isShare() {
 			cmd = &protocol.AlterShareOffsets{Group: group, Offsets: plan.Offsets}
 		}
-		c.r.changed = true
+		c.r.did.Sent = true
 		if reply := c.askGroup(group, cmd); c.failOnReply(o.failurePrefix(), &reply) {
 			return nil
 		}
@@ -166,7 +166,7 @@ func (r *runner) deleteOffsetsOf(c *admin, name string, parts []protocol.TopicPa
 	if r.err != nil {
 		return
 	}
-	r.changed = true
+	r.did.Sent = true
 	reply := c.askGroup(name, cmd)
 	body, ok := reply.Body.(*protocol.CodesReply)
 	if !ok || reply.Code != protocol.None {

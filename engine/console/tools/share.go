@@ -70,8 +70,8 @@ func (r *runner) describeShareGroups(c *admin, o *options) {
 }
 
 func (r *runner) describeShareGroup(c *admin, o *options, name string) {
-	switch g, err := c.ShareGroup(name); {
-	case Code(err) == protocol.GroupIDNotFound:
+	switch g, err := c.shareGroup(name); {
+	case codeOf(err) == protocol.GroupIDNotFound:
 		r.fail(sharesFailed + "Group " + texts.Excerpt(name) + " not found.")
 	case c.failOnError(sharesFailed, err):
 	case o.has("state"):

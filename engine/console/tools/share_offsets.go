@@ -14,7 +14,7 @@ func (r *runner) resetShareOffsets(c *admin, o *options) {
 		return
 	}
 	var known []protocol.FetchedOffset
-	if g, err := c.ShareGroup(name); Code(err) != protocol.GroupIDNotFound {
+	if g, err := c.shareGroup(name); codeOf(err) != protocol.GroupIDNotFound {
 		if c.failOnError(sharesFailed, err) || r.refuseReset(o, q.CheckState(name, g.State)) {
 			return
 		}
@@ -42,7 +42,7 @@ func (r *runner) deleteShareOffsets(c *admin, o *options) {
 		return
 	}
 	name := o.require(r, "group")
-	r.changed = true
+	r.did.Sent = true
 	cmd := &protocol.DeleteShareOffsets{Group: name, Topics: o.all("topic")}
 	reply := c.askGroup(name, cmd)
 	all := ""

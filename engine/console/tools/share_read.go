@@ -2,13 +2,10 @@ package tools
 
 import "partita/engine/kafka/protocol"
 
-// The code in this file runs only on Partita's engine, where a member can join, fetch and leave without time
-// passing. On a real cluster, Clients.Follow reads from the share group instead.
-
 // readShared joins a share group, prints and acknowledges the available records, and leaves the group.
 func (p *printer) readShared(parts []protocol.TopicPartition) {
 	group := p.Group
-	p.r.changed = true
+	p.r.did.Sent = true
 	reply := p.askGroup(group, &protocol.ShareGroupHeartbeat{Group: group, Member: shareConsole, Topics: p.Topics, ClientID: shareConsole})
 	if p.failOnReply(sharesFailed, &reply) {
 		return
@@ -22,7 +19,7 @@ func (p *printer) readShared(parts []protocol.TopicPartition) {
 // readSharedPartition fetches, prints and acknowledges the records of one partition. It releases the records that
 // were not written.
 func (p *printer) readSharedPartition(group string, at protocol.TopicPartition) error {
-	topic, leader, err := p.Leader(at)
+	topic, leader, err := p.leader(at)
 	for epoch := int32(0); err == nil && p.hasRoom(); epoch += 2 {
 		part := protocol.SharePart{Topic: topic, Partition: at.Partition}
 		reply := p.request(leader, &protocol.ShareFetch{Group: group, Member: shareConsole, SessionEpoch: epoch, MaxBytes: maxFetchBytes,

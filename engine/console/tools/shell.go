@@ -5,43 +5,7 @@ import (
 
 	"partita/engine/base/texts"
 	"partita/engine/console/shell"
-	"partita/engine/script/cmdline"
 )
-
-// Run runs a line of a shell whose only programs are Kafka's tools, such as: kafka-topics --list | grep orders.
-func (c *Console) Run(user *shell.Shell, line string) (cmdline.Sequel, error) {
-	return user.Run(line, &shell.Terminal{Limits: c.Limits, Print: c.Print, Run: func(command *shell.Command) error {
-		if !IsLine(command.Args[0]) {
-			return shell.ErrUnknown
-		}
-		err := InlineFile(command)
-		if err == nil {
-			_, err = c.RunCommand(command)
-		}
-		return err
-	}})
-}
-
-// RunCommand is like RunArgs, but uses the input and the outputs of a shell's command. Call InlineFile first. The
-// first result reports whether the command may have changed the cluster.
-func (c Console) RunCommand(command *shell.Command) (changed bool, err error) {
-	c.Print, c.Warn = command.Print, command.Warn
-	r, o := &runner{Console: &c, command: command}, &options{}
-	if command.HasInput {
-		o.input = append([]string{}, shell.Lines(command.Input)...)
-	}
-	var words []string
-	for _, word := range command.Args {
-		if c.Model != nil {
-			word = c.Model.Whole(word)
-		}
-		words = append(words, word)
-	}
-	if r.run(o, words); r.err == nil && c.Clients == nil {
-		r.noteOtherServer(o)
-	}
-	return r.changed, r.result()
-}
 
 // noteOtherServer warns if a command names a machine of another cluster, because a console has only one cluster.
 func (r *runner) noteOtherServer(o *options) {

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"partita/engine/base/lists"
 	"partita/engine/base/texts"
 	"partita/engine/kafka/protocol"
 )
@@ -23,7 +22,9 @@ func toolTopics(r *runner, o *options) {
 	switch {
 	case r.err != nil:
 	case action == "list":
-		r.listTopics(c, o)
+		for _, t := range c.selectedTopics(o) {
+			r.say(t.Name)
+		}
 	case action == "describe":
 		r.describeTopics(c, o)
 	case action == "create":
@@ -32,18 +33,27 @@ func toolTopics(r *runner, o *options) {
 		r.addPartitions(c, o)
 	default:
 		for _, t := range c.requireTopics(o) {
-			r.runPart(func() { c.sendChange(topicFailed, Call{Command: &protocol.DeleteTopic{Name: t.Name}}) })
+			r.runPart(func() { c.sendChange(topicFailed, &protocol.DeleteTopic{Name: t.Name}) })
 		}
 	}
+}
+
+// topicsActions lists the actions of kafka-topics, and the options that each action accepts.
+var topicsActions = [...]struct{ name, options string }{
+	{"list", "topic exclude-internal"},
+	{"describe", "topic topic-id if-exists exclude-internal under-replicated-partitions unavailable-partitions under-min-isr-partitions at-min-isr-partitions topics-with-overrides"},
+	{"create", "topic partitions replication-factor replica-assignment config if-not-exists"},
+	{"alter", "topic partitions replica-assignment if-exists"},
+	{"delete", "topic if-exists"},
 }
 
 // topicsAction returns the selected action, such as "list". Like Kafka's TopicCommandOptions, it rejects options
 // that this action does not accept.
 func (o *options) topicsAction(r *runner) (name string) {
-	n := 0
-	for _, a := range o.tool.actions {
+	n, allowed := 0, []string(nil)
+	for _, a := range topicsActions {
 		if o.has(a.name) {
-			name, n = a.name, n+1
+			name, n, allowed = a.name, n+1, strings.Fields(a.options)
 		}
 	}
 	if n != 1 {
@@ -54,11 +64,10 @@ func (o *options) topicsAction(r *runner) (name string) {
 			r.fail(texts.Say("kafka-topics --alter no longer changes settings. Use: {0}", "kafka-configs --alter --entity-type topics --entity-name "+topic+" --add-config …"))
 		}
 	}
-	allowed := o.tool.OptionsOf(name)
-	for _, a := range o.tool.actions {
-		for _, option := range o.tool.OptionsOf(a.name) {
+	for _, a := range topicsActions {
+		for option := range strings.FieldsSeq(a.options) {
 			if !slices.Contains(allowed, option) {
-				o.checkExclusive(r, []string{option.Name, name})
+				o.checkExclusive(r, []string{option, name})
 			}
 		}
 	}
@@ -69,43 +78,18 @@ func (o *options) topicsAction(r *runner) (name string) {
 // a comma-separated list of regular expressions.
 func (c *admin) selectedTopics(o *options) (list []protocol.TopicMetadata) {
 	like, some := o.get("topic")
-	if some && c.r.Literal {
-		return c.topicsNamed(o, strings.Split(like, ","))
-	}
 	like = strings.ReplaceAll(strings.ReplaceAll(like, " ", ""), ",", "|")
 	id, byID := o.get("topic-id")
 	for _, t := range c.topics() {
 		switch fits := !some || c.r.matchesPattern(like, t.Name); {
 		case c.r.err != nil:
 			return nil
-		case byID && uuidText(c.cluster.TopicUUID(t.Topic)) != id, !byID && !fits, t.Internal && o.has("exclude-internal"):
+		case byID && c.r.topicUUID(t.Topic) != id, !byID && !fits, t.Internal && o.has("exclude-internal"):
 		default:
 			list = append(list, t)
 		}
 	}
 	return list
-}
-
-// topicsNamed returns the metadata of the named topics. A missing topic fails the command, unless --if-exists or
-// --list is set.
-func (c *admin) topicsNamed(o *options, names []string) (list []protocol.TopicMetadata) {
-	lists.Sort(names)
-	all, err := c.Topics(slices.Compact(names))
-	c.failOnError(topicFailed, err)
-	for _, t := range all {
-		switch {
-		case t.Code == protocol.UnknownTopicOrPartition && (o.has("if-exists") || o.has("list")):
-		case t.Code == protocol.UnknownTopicOrPartition:
-			c.r.missingTopic(t.Name)
-		case !c.failOnCode(topicFailed+texts.Excerpt(t.Name)+": ", t.Code, ""):
-			list = append(list, t)
-		}
-	}
-	return list
-}
-
-func (r *runner) missingTopic(name string) {
-	r.failMissing(topicFailed+"Topic '"+texts.Excerpt(name)+"' does not exist as expected", "topic", name)
 }
 
 // requireTopics is like selectedTopics, but fails the command if no topic matches and --if-exists is not set.
@@ -120,7 +104,7 @@ func (c *admin) requireTopics(o *options) []protocol.TopicMetadata {
 	case byID:
 		c.r.fail(topicFailed + "TopicId '" + texts.Excerpt(id) + "' does not exist as expected")
 	case some:
-		c.r.missingTopic(name)
+		c.r.failNoTopic(topicFailed+"Topic '"+texts.Excerpt(name)+"' does not exist as expected", name)
 	}
 	return nil
 }
@@ -149,11 +133,12 @@ func (r *runner) createTopic(c *admin, o *options) {
 	if strings.ContainsAny(cmd.Name, "._") {
 		r.say("WARNING: Due to limitations in metric names, topics with a period ('.') or underscore ('_') could collide. To avoid issues it is best to use either, but not both.")
 	}
-	reply := c.request(Controller, cmd)
-	if reply.Code == protocol.TopicAlreadyExists && o.has("if-not-exists") {
+	code, reason := c.askController(cmd)
+	if code == protocol.TopicAlreadyExists && o.has("if-not-exists") {
 		return
 	}
-	if r.changed = true; !c.failOnCode(topicFailed, reply.Code, reply.Reason) {
+	r.did.Sent = true
+	if !c.failOnCode(topicFailed, code, reason) {
 		r.say("Created topic " + cmd.Name + ".")
 	}
 }
@@ -193,6 +178,6 @@ func (r *runner) addPartitions(c *admin, o *options) {
 		if replicas != nil {
 			cmd.Replicas = replicas[min(len(replicas), len(t.Partitions)):]
 		}
-		r.runPart(func() { c.sendChange(topicFailed, Call{Command: cmd}) })
+		r.runPart(func() { c.sendChange(topicFailed, cmd) })
 	}
 }

@@ -11,17 +11,16 @@ import (
 	"partita/engine/kafka/protocol"
 )
 
-// Topic holds the data that kafka-topics --describe prints for a topic.
-type Topic struct {
-	*protocol.TopicMetadata                                // the topic's name and partitions
-	ID                      string                         // the topic's UUID in base64, as Kafka's tools print it
-	Settings                []protocol.DescribedConfig     // all settings; nil for --list
-	moving                  []protocol.OngoingReassignment // the topic's ongoing reassignments
+// describedTopic holds the data that kafka-topics --describe prints for a topic.
+type describedTopic struct {
+	*protocol.TopicMetadata
+	Settings []protocol.DescribedConfig     // all settings, including the defaults
+	moving   []protocol.OngoingReassignment // the topic's ongoing reassignments
 }
 
-// Moving returns the ongoing reassignment of a partition, or the zero value if the partition is not being
+// moveOf returns the ongoing reassignment of a partition, or the zero value if the partition is not being
 // reassigned.
-func (t *Topic) Moving(partition int) protocol.OngoingReassignment {
+func (t *describedTopic) moveOf(partition int) protocol.OngoingReassignment {
 	for i := range t.moving {
 		if int(t.moving[i].Partition) == partition {
 			return t.moving[i]
@@ -30,9 +29,9 @@ func (t *Topic) Moving(partition int) protocol.OngoingReassignment {
 	return protocol.OngoingReassignment{}
 }
 
-// ReplicationFactor counts the replicas of a partition, without the replicas that a reassignment adds.
-func (t *Topic) ReplicationFactor(partition int) int {
-	if m := t.Moving(partition); len(m.Replicas) > 0 {
+// replicationFactor counts the replicas of a partition, without the replicas that a reassignment adds.
+func (t *describedTopic) replicationFactor(partition int) int {
+	if m := t.moveOf(partition); len(m.Replicas) > 0 {
 		return len(m.Replicas) - len(m.Adding)
 	} else if partition >= len(t.Partitions) {
 		return 0
@@ -42,7 +41,7 @@ func (t *Topic) ReplicationFactor(partition int) int {
 
 // changedSettings returns a text with the topic's settings that do not come from Kafka's defaults. It also returns
 // the value of min.insync.replicas.
-func (t *Topic) changedSettings() (text string, minISR int) {
+func (t *describedTopic) changedSettings() (text string, minISR int) {
 	for i := range t.Settings {
 		s := &t.Settings[i]
 		if s.Source != config.DefaultConfig {
@@ -57,39 +56,17 @@ func (t *Topic) changedSettings() (text string, minISR int) {
 }
 
 // reassignments returns the ongoing partition reassignments, sorted by topic and partition.
-func (a *Admin) reassignments() ([]protocol.OngoingReassignment, error) {
-	reply := a.request(a.first, &protocol.ListReassignments{})
+func (c *admin) reassignments() ([]protocol.OngoingReassignment, error) {
+	reply := c.request(c.first, &protocol.ListReassignments{})
 	if body, ok := reply.Body.(*protocol.ListReassignmentsReply); ok {
 		return body.Partitions, nil
 	}
 	return nil, missingBodyError(reply.Code, reply.Reason)
 }
 
-// topicDetails converts topic metadata to Topic values, with UUIDs and ongoing reassignments.
-func (c *admin) topicDetails(topics []protocol.TopicMetadata) []Topic {
-	moving := map[string][]protocol.OngoingReassignment{}
-	all, _ := c.reassignments() // Kafka's tool ignores this error too
-	for _, m := range all {
-		moving[m.Topic] = append(moving[m.Topic], m)
-	}
-	list := make([]Topic, len(topics))
-	for i := range topics {
-		list[i] = Topic{TopicMetadata: &topics[i], ID: uuidText(c.cluster.TopicUUID(topics[i].Topic)), moving: moving[topics[i].Name]}
-	}
-	return list
-}
-
-func (r *runner) listTopics(c *admin, o *options) {
-	topics := c.selectedTopics(o)
-	if r.OnTopic != nil {
-		for _, t := range c.topicDetails(topics) {
-			r.OnTopic(&t)
-		}
-		return
-	}
-	for i := range topics {
-		r.say(topics[i].Name)
-	}
+// topicUUID returns the id of a topic in the Kafka protocol, as Kafka's tools print it.
+func (r *runner) topicUUID(id protocol.TopicID) string {
+	return uuidText(protocol.TopicUUIDIn(r.script.Cluster, id))
 }
 
 // reports lists the options of --describe that select only unhealthy partitions.
@@ -101,46 +78,43 @@ func (r *runner) describeTopics(c *admin, o *options) {
 	for _, report := range reports {
 		o.checkExclusive(r, []string{report, "topics-with-overrides"})
 	}
-	var names []string
-	for _, t := range c.requireTopics(o) {
-		names = append(names, t.Name)
-	}
-	if names == nil {
+	topics := c.requireTopics(o)
+	if topics == nil {
 		return
 	}
-	live := c.brokers()
-	topics, err := c.metadata(names, true)
-	if c.failOnError(topicFailed, err) {
-		return
+	live, moving := c.brokers(), map[string][]protocol.OngoingReassignment{}
+	all, _ := c.reassignments() // Kafka's tool ignores this error too
+	for _, m := range all {
+		moving[m.Topic] = append(moving[m.Topic], m)
 	}
-	settings := c.Settings(names)
-	for i, t := range c.topicDetails(topics) {
+	for i := range topics {
+		t := describedTopic{TopicMetadata: &topics[i], moving: moving[topics[i].Name]}
 		r.runPart(func() {
 			if c.failOnCode(topicFailed+texts.Excerpt(t.Name)+": ", t.Code, "") {
 				return
 			}
-			if t.Settings = settings[i].Entries; r.OnTopic != nil {
-				r.OnTopic(&t)
-			} else {
-				r.describeTopic(o, &t, live)
+			reply := c.request(c.first, &protocol.DescribeConfigs{Topic: t.Name})
+			if body, ok := reply.Body.(*protocol.DescribeConfigsReply); ok {
+				t.Settings = body.Entries
 			}
-			c.failOnError(topicFailed+"The settings of "+texts.Excerpt(t.Name)+" are missing: ", settings[i].Err)
+			r.describeTopic(o, &t, live)
+			c.failOnCode(topicFailed+"The settings of "+texts.Excerpt(t.Name)+" are missing: ", reply.Code, reply.Reason)
 		})
 	}
 }
 
-func (r *runner) describeTopic(o *options, t *Topic, live []protocol.BrokerMetadata) {
+func (r *runner) describeTopic(o *options, t *describedTopic, live []protocol.BrokerMetadata) {
 	troubled, overrides := o.count(reports) > 0, o.has("topics-with-overrides")
 	settings, minimum := t.changedSettings()
 	if !troubled && (settings != "" || !overrides) {
-		r.say("Topic: " + t.Name + "\tTopicId: " + t.ID + "\tPartitionCount: " + strconv.Itoa(len(t.Partitions)) +
-			"\tReplicationFactor: " + strconv.Itoa(t.ReplicationFactor(0)) + "\tConfigs: " + settings)
+		r.say("Topic: " + t.Name + "\tTopicId: " + r.topicUUID(t.Topic) + "\tPartitionCount: " + strconv.Itoa(len(t.Partitions)) +
+			"\tReplicationFactor: " + strconv.Itoa(t.replicationFactor(0)) + "\tConfigs: " + settings)
 	}
 	for p := range t.Partitions {
 		part := &t.Partitions[p]
 		inSync := len(part.ISR)
 		if !troubled && !overrides ||
-			o.has("under-replicated-partitions") && t.ReplicationFactor(p) > inSync ||
+			o.has("under-replicated-partitions") && t.replicationFactor(p) > inSync ||
 			o.has("unavailable-partitions") && !lists.Any(len(live), func(i int) bool { return live[i].ID == part.Leader }) ||
 			o.has("under-min-isr-partitions") && (part.Leader < 0 || inSync < minimum) ||
 			o.has("at-min-isr-partitions") && inSync == minimum {
@@ -149,18 +123,14 @@ func (r *runner) describeTopic(o *options, t *Topic, live []protocol.BrokerMetad
 	}
 }
 
-func (r *runner) describePartition(t *Topic, index int) {
+func (r *runner) describePartition(t *describedTopic, index int) {
 	p, leader := &t.Partitions[index], "none"
 	if p.Leader >= 0 {
 		leader = itoa(int64(p.Leader))
 	}
 	line := "\tTopic: " + t.Name + "\tPartition: " + strconv.Itoa(index) + "\tLeader: " + leader + "\tReplicas: " + ids(p.Replicas) + "\tIsr: " + ids(p.ISR)
-	if m := t.Moving(index); len(m.Replicas) > 0 {
+	if m := t.moveOf(index); len(m.Replicas) > 0 {
 		line += "\tAdding Replicas: " + ids(m.Adding) + "\tRemoving Replicas: " + ids(m.Removing)
-	}
-	if p.UnknownELR {
-		r.say(line + "\tElr: N/A\tLastKnownElr: N/A")
-		return
 	}
 	r.say(line + "\tElr: " + ids(p.ELR) + "\tLastKnownElr: " + ids(p.LastELR))
 }

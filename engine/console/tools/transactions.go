@@ -47,21 +47,17 @@ type listedTransaction struct {
 
 // transactions asks every broker for the transactions that the broker coordinates. The second result has an error
 // for each broker that did not list its transactions.
-func (a *Admin) transactions(cmd protocol.ListTransactions) (list []listedTransaction, failed []error) {
-	calls, err := a.askAll(&cmd)
-	if err != nil {
-		return nil, []error{err}
-	}
-	for i := range calls {
-		reply := &calls[i].Reply
+func (c *admin) transactions(cmd protocol.ListTransactions) (list []listedTransaction, failed []error) {
+	for _, b := range c.brokers() {
+		reply := c.request(b.ID, &cmd)
 		body, ok := reply.Body.(*protocol.ListTransactionsReply)
 		if !ok {
 			failed = append(failed, missingBodyError(reply.Code, reply.Reason))
 			continue
 		}
 		for _, t := range body.Transactions {
-			list = append(list, listedTransaction{t, calls[i].Broker})
-			a.coordinators[protocol.FindCoordinator{Key: t.TransactionalID, Transactional: true}] = calls[i].Broker
+			list = append(list, listedTransaction{t, b.ID})
+			c.coordinators[protocol.FindCoordinator{Key: t.TransactionalID, Transactional: true}] = b.ID
 		}
 	}
 	return list, failed
@@ -84,7 +80,7 @@ func (r *runner) listTransactions(c *admin, o *options) {
 	like, some := o.get("transactional-id-pattern")
 	r.row("TransactionalId", "Coordinator", "ProducerId", "TransactionState")
 	list, failed := c.transactions(cmd)
-	c.deferFailures(listFailed, failed)
+	c.deferFailures(listFailed, failed...)
 	for _, t := range list {
 		if !some || r.matchesPattern(like, t.TransactionalID) {
 			r.row(t.TransactionalID, itoa(int64(t.coordinator)), itoa(t.ProducerID), t.State)
@@ -130,7 +126,7 @@ func (r *runner) describeTransaction(c *admin, id string) {
 	}
 	start, lasted, parts := "None", "None", []string(nil)
 	if t.Start >= 0 {
-		start, lasted = itoa(int64(t.Start)), itoa(r.Cluster.Now()-int64(t.Start))
+		start, lasted = itoa(int64(t.Start)), itoa(r.world.Wall()-int64(t.Start))
 	}
 	for _, p := range t.Partitions {
 		parts = append(parts, p.String())
@@ -198,7 +194,7 @@ func (r *runner) findHanging(c *admin, o *options) {
 	r.row("Topic", "Partition", "ProducerId", "ProducerEpoch", "CoordinatorEpoch", "StartOffset", "LastTimestamp", "Duration(min)")
 	for _, at := range c.partitionsToSearch(o) {
 		for _, p := range c.producers(o, at) {
-			age := r.Cluster.Now() - p.LastTimestamp
+			age := r.world.Wall() - p.LastTimestamp
 			if p.TxnStart >= 0 && age > minutes*60_000 && !c.willGetMarker(p.ProducerID, at) {
 				r.row(at.Topic, itoa(int64(at.Partition)), itoa(p.ProducerID), itoa(int64(p.Epoch)), itoa(int64(p.CoordinatorEpoch)),
 					itoa(int64(p.TxnStart)), itoa(p.LastTimestamp), itoa(age/60_000))
@@ -268,9 +264,6 @@ func (r *runner) abortHanging(c *admin, o *options) {
 		if p.TxnStart != start {
 			continue
 		}
-		if r.Model == nil {
-			r.failUnsupported("kafka-transactions abort", "")
-		}
 		for _, t := range c.transactionsOf(p.ProducerID) {
 			r.fail(texts.Say("This transaction is not hanging, so only its coordinator can end it. Use: {0}", "kafka-transactions forceTerminateTransaction --transactionalId "+t.TransactionalID))
 		}
@@ -284,7 +277,7 @@ func (r *runner) terminate(c *admin, id string) {
 	if r.err != nil {
 		return
 	}
-	r.changed = true
+	r.did.Sent = true
 	reply, _ := c.askCoordinator(protocol.FindCoordinator{Key: id, Transactional: true}, &protocol.InitProducerID{TransactionalID: id, Transactional: true, TimeoutMs: 30_000, ProducerID: -1, Epoch: -1})
 	// ConcurrentTransactions is not a failure: the abort is in progress. Java's client would wait for it to
 	// finish.

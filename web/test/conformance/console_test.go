@@ -199,7 +199,6 @@ func TestConsole(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	overNetwork := remoteTools(t, p)
 	for _, m := range moments {
 		results, err := h.Script(m.lines)
 		if err != nil {
@@ -217,7 +216,7 @@ func TestConsole(t *testing.T) {
 			wait.Go(func() {
 				turns <- true
 				defer func() { <-turns }()
-				compareConsole(t, p, h, m, command, overNetwork)
+				compareConsole(t, p, h, m, command)
 			})
 		}
 		wait.Wait()
@@ -243,16 +242,15 @@ func waitForExpectation(t *testing.T, h *host.Host, expectation string) {
 	}
 }
 
-// compareConsole runs a command in three ways and compares the outputs: with Kafka's tool, in the console, and
-// with Partita's tool over the network. On a busy machine a member's session can time out between two runs. So
+// compareConsole runs a command with Kafka's tool and in the console, and compares the
+// outputs. On a busy machine a member's session can time out between two runs. So
 // after a mismatch, compareConsole waits until the room is in the expected state again, and retries.
-func compareConsole(t *testing.T, p *target, h *host.Host, m moment, command string, overNetwork func(string) string) {
+func compareConsole(t *testing.T, p *target, h *host.Host, m moment, command string) {
 	own, theirs := strings.ReplaceAll(command, "#", "a"), strings.ReplaceAll(command, "#", "b")
 	args := strings.Fields(theirs)
 	name := strings.NewReplacer("new.a", "new.#", "new.b", "new.#", "new-a", "new-#", "new-b", "new-#")
-	var want, got, who string
+	var want, got string
 	for range 3 {
-		who = "in the console"
 		real := tool(t, p, "", args[0], args[1:]...)
 		results, err := h.Script(own)
 		if err != nil {
@@ -260,15 +258,13 @@ func compareConsole(t *testing.T, p *target, h *host.Host, m moment, command str
 			return
 		}
 		want = name.Replace(normalizeOutput(command, real.errs+"\n"+real.out))
-		if got = name.Replace(normalizeOutput(command, results[0].Output+"\n"+results[0].Error)); got == want && !strings.Contains(command, "#") { // a line with # creates something, so it runs only once
-			who, got = "over the network", name.Replace(normalizeOutput(command, overNetwork(own)))
-		}
+		got = name.Replace(normalizeOutput(command, results[0].Output+"\n"+results[0].Error))
 		if got == want {
 			return
 		}
 		waitForExpectation(t, h, m.until)
 	}
-	t.Errorf("%s: %s\n-- Kafka's tool:\n%s\n-- Partita's tool %s:\n%s", m.name, command, want, who, got)
+	t.Errorf("%s: %s\n-- Kafka's tool:\n%s\n-- Partita's tool:\n%s", m.name, command, want, got)
 }
 
 // flagOf matches the flags in a tool's help text.

@@ -81,9 +81,8 @@ func resetCases(leaderless bool) (all []resetCase) {
 		resetCase{flags: "--execute --topic log --to-earliest", active: true}, resetCase{flags: "--dry-run --topic log --to-earliest", active: true})
 }
 
-// TestResetOffsets runs each offset reset in three ways: with Kafka's tool, with the code of "partita groups
-// reset-offsets", and in Partita's console. All three must print the same offsets or reject the command, and must
-// leave the same committed offsets.
+// TestResetOffsets runs each offset reset with Kafka's tool and in Partita's console. Both must print the same offsets
+// or reject the command, and must leave the same committed offsets.
 func TestResetOffsets(t *testing.T) {
 	t.Parallel()
 	a, err := theWorker()
@@ -105,8 +104,7 @@ func TestResetOffsets(t *testing.T) {
 	fillResetTopic(t, p)
 	cases := resetCases(false)
 	want := resetAll(t, apache, "kafka", cases, kafkasTools(t, apache))
-	compareResets(t, "the command line", cases, want, resetAll(t, apache, "remote", cases, remoteTools(t, apache)))
-	compareResets(t, "the console", cases, want, resetAll(t, p, "console", cases, console))
+	compareResets(t, cases, want, resetAll(t, p, "console", cases, console))
 
 	// The Apache Kafka cluster has only one broker and cannot lose a leader. So for the leaderless cases, Kafka's
 	// tool runs against Partita's brokers.
@@ -118,22 +116,20 @@ func TestResetOffsets(t *testing.T) {
 	if want[0] != "shows [], leaves []" || want[1] == want[0] {
 		t.Fatalf("want a reset to fail for all of half and to succeed for half-0, because only half-1 has no leader; got %q", want[:2])
 	}
-	compareResets(t, "the command line", cases, want, resetAll(t, p, "remote", cases, remoteTools(t, p)))
-	compareResets(t, "the console", cases, want, resetAll(t, p, "console-later", cases, console))
+	compareResets(t, cases, want, resetAll(t, p, "console-later", cases, console))
 }
 
-func compareResets(t *testing.T, who string, cases []resetCase, want, got []string) {
+func compareResets(t *testing.T, cases []resetCase, want, got []string) {
 	refused := 0
 	for i, c := range cases {
 		if strings.HasPrefix(want[i], "shows []") {
 			refused++
 		}
-		// Partita's command line cannot reset the offsets of share groups.
-		if got[i] != want[i] && !(c.share && who == "the command line") {
-			t.Errorf("case %+v: the results differ\n  Kafka's tool %s\n  %s %s", c, want[i], who, got[i])
+		if got[i] != want[i] {
+			t.Errorf("case %+v: the results differ\n  Kafka's tool %s\n  the console %s", c, want[i], got[i])
 		}
 	}
-	if t.Logf("%s: %d cases, of which %d show no offsets", who, len(cases), refused); refused == 0 || refused > len(cases)*2/3 {
+	if t.Logf("%d cases, of which %d show no offsets", len(cases), refused); refused == 0 || refused > len(cases)*2/3 {
 		t.Error("want at least one case, and at most two thirds of the cases, to be rejected: adjust resetCases")
 	}
 }

@@ -16,11 +16,9 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 
 	"partita/engine/console"
-	"partita/engine/console/shell"
 
 	kafkatools "partita/engine/console/tools"
 	"partita/web/live/host"
-	"partita/web/monitor/client"
 	"partita/web/test/testkit"
 )
 
@@ -140,18 +138,14 @@ type mask struct {
 	by string
 }
 
-// variesByRun lists the output that differs between two runs on one cluster.
-var variesByRun = []mask{
+// varying lists the output that differs between two runs, or between Apache Kafka and Partita's engine.
+var varying = []mask{
 	{regexp.MustCompile(`TopicId: \S{22}`), "TopicId: ID"},
 	{regexp.MustCompile(`\(from broker .*\):`), "(from a broker):"},                                 // kcat can ask before it knows the broker's id
 	{regexp.MustCompile(`"log_dirs":\[[^\]]*\]`), `"log_dirs":[DIRS]`},                              // Partita's tool does not pin replicas to directories
 	{regexp.MustCompile(`(-t\s+)\d+(\s+0\s+Empty)`), "${1}PRODUCER$2"},                              // each transactional id has its own producer id
 	{regexp.MustCompile(`(HighWatermark:\s+|  Epoch: )\d+`), "${1}OFFSET"},                          // the metadata log grows all the time
 	{regexp.MustCompile(`(\S{22}\s+)\d+(\s+0)\s+\S+\s+\S+(\s+Leader)`), "${1}OFFSET$2 TIME TIME$3"}, // the output of --replication also has growing offsets and times
-}
-
-// variesByCluster lists the output that also differs between Apache Kafka and Partita's engine.
-var variesByCluster = []mask{
 	{regexp.MustCompile(`Cluster ID: \S+`), "Cluster ID: ID"},
 	{regexp.MustCompile(`(localhost|127\.0\.0\.1)[: ]+\d+ +\S+`), "ADDRESS"},
 	{regexp.MustCompile(`(\w\(\d+\)): (UNSUPPORTED|\d.*\])`), "$1: VERSIONS"}, // the page /differences lists the APIs that the engine lacks
@@ -172,7 +166,7 @@ func normalize(line, text string, masks []mask) string {
 var fileArgument = regexp.MustCompile(`FILE:(\S+)`)
 
 // TestToolsEverywhere checks that Partita's tools print the same output as Kafka's own tools do on Apache Kafka.
-// Partita's tools run against Apache Kafka, a live room and a simulated cluster.
+// Partita's tools run in a live room and in a simulated cluster.
 func TestToolsEverywhere(t *testing.T) {
 	t.Parallel()
 	a, err := theWorker()
@@ -203,19 +197,13 @@ func TestToolsEverywhere(t *testing.T) {
 	if silent > len(want)/5 {
 		t.Fatalf("%d of %d commands have no output left after normalizing, so the test compares too little: %q", silent, len(want), want)
 	}
-	onEngine := slices.Concat(variesByRun, variesByCluster)
-	for _, c := range []struct {
-		where string
-		got   []string
-		masks []mask
-	}{
-		{"at Apache Kafka", runEverywhere(t, "r", apache, atApache(remoteTools(t, apache))), variesByRun},
-		{"in a live room", runEverywhere(t, "l", live, roomTools(t, live)), onEngine},
-		{"in a simulated cluster", runEverywhere(t, "s", nil, simulatedTools(t)), onEngine},
+	for where, printed := range map[string][]string{
+		"in a live room":         runEverywhere(t, "l", live, roomTools(t, live)),
+		"in a simulated cluster": runEverywhere(t, "s", nil, simulatedTools(t)),
 	} {
 		for i, line := range everywhere {
-			if got, want := normalize(line, c.got[i], c.masks), normalize(line, want[i], c.masks); got != want {
-				t.Errorf("%s\n-- Kafka's tool:\n%s\n-- Partita's tool %s:\n%s", line, want, c.where, got)
+			if got, want := normalize(line, printed[i], varying), normalize(line, want[i], varying); got != want {
+				t.Errorf("%s\n-- Kafka's tool:\n%s\n-- Partita's tool %s:\n%s", line, want, where, got)
 			}
 		}
 	}
@@ -320,31 +308,6 @@ func runKcat(t *testing.T, at *target, arguments string) string {
 		t.Fatalf("kcat %s: %v\n%s", arguments, err, text)
 	}
 	return string(text)
-}
-
-// remoteTools returns a function that runs a command line with Partita's tools over the network. Partita's CLI and
-// its web page for real clusters work the same way.
-func remoteTools(t *testing.T, at *target) func(line string) string {
-	c, err := client.Dial(timeoutContext(t), client.Options{Servers: []string{at.addr}, Timeout: testTimeout})
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(c.Close)
-	return func(line string) string {
-		var printed strings.Builder
-		console := kafkatools.Console{Cluster: c.ForTools(timeoutContext(t)), Clients: c.Clients(timeoutContext(t), nil, &printed),
-			Limits: console.LocalShellLimits,
-			Print:  func(line string) bool { printed.WriteString(line + "\n"); return true },
-			ReadFile: func(name string) (string, error) {
-				text, err := os.ReadFile(name)
-				return string(text), err
-			},
-		}
-		if _, err := console.Run(&shell.Shell{}, line); err != nil {
-			printed.WriteString(err.Error())
-		}
-		return printed.String()
-	}
 }
 
 // roomTools returns a function that runs a command line in the console of a live room.

@@ -32,8 +32,7 @@ func formOf(output string) string {
 	})
 }
 
-// TestToolsByForm compares the performance tests and kafka-dump-log with Kafka's tools. For the same file,
-// kafka-dump-log must print exactly the same.
+// TestToolsByForm compares the performance tests and kafka-dump-log with Kafka's tools.
 func TestToolsByForm(t *testing.T) {
 	t.Parallel()
 	a, err := theWorker()
@@ -41,7 +40,6 @@ func TestToolsByForm(t *testing.T) {
 		t.Fatal(err)
 	}
 	apache := &target{name: nameApache, addr: a.addr}
-	theirs, ours := kafkasTools(t, apache), remoteTools(t, apache)
 	segment := func(letter string) (found string) {
 		_ = filepath.WalkDir(a.dir, func(path string, _ fs.DirEntry, _ error) error { // other tests delete files meanwhile
 			if strings.HasSuffix(path, "/form-"+letter+"-0/00000000000000000000.log") {
@@ -64,21 +62,10 @@ func TestToolsByForm(t *testing.T) {
 		}
 		return forms
 	}
-	want := play("k", theirs)
-	for where, got := range map[string][]string{"at Apache Kafka": play("r", ours), "in a simulated cluster": play("s", simulatedTools(t))} {
-		for i, line := range byForm {
-			if got[i] != want[i] {
-				t.Errorf("%s\n-- Kafka's tool:\n%s\n-- Partita's tool %s:\n%s", line, want[i], where, got[i])
-			}
-		}
-	}
-	theirs("kafka-producer-perf-test --topic form-k --num-records 3 --record-size 10 --throughput -1 --transactional-id form-t --command-property compression.type=gzip")
-	theirs("kafka-console-producer --topic form-k --reader-property parse.key=true --reader-property key.separator=: --reader-property null.marker=N <<< k:N")
-	testkit.Until(t, "the transaction has its marker", func() bool { return strings.Contains(ours("kafka-get-offsets --topic form-k"), ":0:6") })
-	for _, options := range []string{"", " --print-data-log", " --print-data-log --skip-record-metadata", " --max-bytes 100"} {
-		line := "kafka-dump-log --files " + segment("k") + options
-		if got, want := ours(line), theirs(line); got != want {
-			t.Errorf("%s\n-- Kafka's tool:\n%s\n-- Partita's tool:\n%s", line, want, got)
+	want, got := play("k", kafkasTools(t, apache)), play("s", simulatedTools(t))
+	for i, line := range byForm {
+		if got[i] != want[i] {
+			t.Errorf("%s\n-- Kafka's tool:\n%s\n-- Partita's tool:\n%s", line, want[i], got[i])
 		}
 	}
 }

@@ -1,18 +1,17 @@
-package console
+package tools
 
 import (
 	"cmp"
 	"strings"
 
 	"partita/engine/base/texts"
-	"partita/engine/console/tools"
 	"partita/engine/kafka/batch"
 	"partita/engine/kafka/protocol"
 	"partita/engine/script"
 	"partita/engine/sim"
 )
 
-// This file implements tools.Meter for a world. A performance test is an ordinary simulated client. The timeline
+// This file runs the clients of the performance tests. A performance test is an ordinary simulated client. The timeline
 // records the lines that add and remove this client, and not the tool's line, because time passes in between.
 
 // measurement is a running performance test.
@@ -25,13 +24,12 @@ type measurement struct {
 // measurementMs is the longest performance test, in simulated time.
 const measurementMs = 30 * 60_000
 
-func (w *toolWorld) beginMeasurement() *measurement {
-	r := w.r
-	if r.Live || r.InTrial {
-		r.Fail(texts.Say("A performance test needs a clock that it can advance, as in the playground. To put load on this cluster, use: {0}", "producer add p9 topic=orders rate=1000/s"))
+func (r *runner) beginMeasurement() *measurement {
+	if r.script.Live || r.script.InTrial {
+		r.script.Fail(texts.Say("A performance test needs a clock that it can advance, as in the playground. To put load on this cluster, use: {0}", "producer add p9 topic=orders rate=1000/s"))
 	}
-	w.did.Scripted = true
-	return &measurement{r, r.World.Now(), r.World.Worked()}
+	r.did.Scripted = true
+	return &measurement{r.script, r.world.Now(), r.world.Worked()}
 }
 
 func (m *measurement) elapsed() int64 { return int64(m.World.Now() - m.began) }
@@ -60,11 +58,11 @@ func (m *measurement) tick() bool {
 	return m.Err() == nil
 }
 
-// MeasureProducer assumes that records are acknowledged in the order of their creation. The average latency does not
-// depend on that order.
-func (w *toolWorld) MeasureProducer(l *tools.Load) (result tools.Measured, err error) {
+// measureProducer sends the records of a load and waits for their acknowledgements. It assumes that records are
+// acknowledged in the order of their creation. The average latency does not depend on that order.
+func (r *runner) measureProducer(l *load) (result measured, err error) {
 	const name, fastest = "perf-producer-client", sim.MaxRate / 1000
-	m, rate := w.beginMeasurement(), min(l.Rate, fastest)
+	m, rate := r.beginMeasurement(), min(l.Rate, fastest)
 	if rate < 0 {
 		rate = fastest
 	}
@@ -102,9 +100,10 @@ func (w *toolWorld) MeasureProducer(l *tools.Load) (result tools.Measured, err e
 	return result, m.finish("producer", name)
 }
 
-func (w *toolWorld) MeasureConsumer(s *tools.Consumption) (result tools.Measured, err error) {
+// measureConsumer reads in s.Group until s.MaxOutput records have come, or no record has come for s.IdleMs.
+func (r *runner) measureConsumer(s *consumption) (result measured, err error) {
 	const name = "perf-consumer-client"
-	m, reset := w.beginMeasurement(), "latest"
+	m, reset := r.beginMeasurement(), "latest"
 	if s.FromBeginning {
 		reset = "earliest"
 	}
@@ -120,18 +119,18 @@ func (w *toolWorld) MeasureConsumer(s *tools.Consumption) (result tools.Measured
 			result.Records, heard = c.Processed(), m.elapsed()
 		}
 	}
-	result.Bytes = w.estimateBytes(s.Topics, result.Records)
+	result.Bytes = r.estimateBytes(s.Topics, result.Records)
 	return result, m.finish("consumer", name)
 }
 
 // estimateBytes returns the size of the keys and values of n records, from the first records of each partition.
-func (w *toolWorld) estimateBytes(topics []string, n int64) int64 {
-	e, bytes, records := w.r.World.Engine(), int64(0), int64(0)
+func (r *runner) estimateBytes(topics []string, n int64) int64 {
+	e, bytes, records := r.world.Engine(), int64(0), int64(0)
 	for _, name := range topics {
 		t, _ := e.Topic(name)
 		for p := range protocol.Partition(t.Partitions) {
 			v, _ := e.Partition(t.ID, p)
-			it := batch.Records(w.Decompress(e.Peek(t.ID, p, v.LogStart, 1)))
+			it := batch.Records(r.script.Decompress(e.Peek(t.ID, p, v.LogStart, 1)))
 			for in := (batch.Record{}); it.Next(&in); records++ {
 				bytes += int64(len(in.Key) + len(in.Value))
 			}
