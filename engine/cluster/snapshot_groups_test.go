@@ -53,16 +53,6 @@ func init() {
 		"member.memberTarget.assignedIn": shared,
 		"group.groupTarget.patterns":     shared,
 		"member.memberTarget.target":     shared,
-		"Member.Tags":                    shared,
-		"Member.Offsets":                 shared,
-		"Member.EndOffsets":              shared,
-		"Member.Target.Active":           shared,
-		"Member.Target.Standby":          shared,
-		"Member.Assigned.Active":         shared,
-		"Member.Assigned.Standby":        shared,
-		"Member.Revoking.Active":         shared,
-		"Member.Revoking.Standby":        shared,
-		"Member.Grants":                  shared,
 	} {
 		snapshotFields[name] = how
 	}

@@ -14,7 +14,7 @@ var sources embed.FS
 // readElsewhere lists the options that no tool in this package reads by name. Either package reset reads them, or
 // they have no effect in Partita.
 const readElsewhere = ` all-topics dry-run to-earliest to-latest to-current to-offset shift-by to-datetime by-duration
-	bootstrap-server help skip-message-on-error reject-message-on-error force human-readable
+	bootstrap-server help skip-message-on-error reject-message-on-error force human-readable preserve-throttles
 	allow-principal deny-principal allow-host deny-host `
 
 // TestOptions checks that every option in the catalog has a help text, and code that reads it.
