@@ -19,7 +19,7 @@ var translators = []struct {
 }{
 	{"web/broker", "*.go", map[string]string{
 		"the parts of the reply stand in the order of the request": "FetchedPart.Topic FetchedPart.Partition",
-		"Kafka's message has no such field": `DescribedGroup.Generation DescribedGroup.Leader PartitionMetadata.UnknownELR
+		"Kafka's message has no such field": `DescribedGroup.Generation DescribedGroup.Leader
 			DescribedConfig.Broker DescribedConfig.Kafka DescribedConfig.Min DescribedConfig.Max DescribedConfig.Words DescribedConfig.Fixed`,
 		"no Kafka client is allowed to ask for it":      "AlterBrokerConfig.Static Authenticate.Super",
 		"each partition of a request becomes a command": "ListOffsets.Parts OffsetForLeaderEpoch.Parts",
@@ -33,7 +33,7 @@ var translators = []struct {
 		"a seat reads from partition leaders only":        "FetchedPart.Preferred",
 		"the code of the reply covers the only member":    "LeftMember.Code",
 		"a seat only consumes, and only in its own group": "Metadata.Create ListOffsets.As TopicMetadata.Internal",
-		"Kafka's Metadata has no such field":              "PartitionMetadata.ELR PartitionMetadata.LastELR PartitionMetadata.UnknownELR",
+		"Kafka's Metadata has no such field":              "PartitionMetadata.ELR PartitionMetadata.LastELR",
 		"a seat names its partitions in Parts": `ListOffsets.Topic ListOffsets.Partition ListOffsets.CheckEpoch ListOffsets.LeaderEpoch
 			OffsetForLeaderEpoch.Topic OffsetForLeaderEpoch.Partition OffsetForLeaderEpoch.Epoch OffsetForLeaderEpoch.CheckEpoch OffsetForLeaderEpoch.Current`,
 	}},

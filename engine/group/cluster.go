@@ -108,7 +108,6 @@ type Producer struct {
 
 func (st *Store) topicID(name string) protocol.TopicID { return st.cluster.Topic(name).ID }
 func (st *Store) topicName(id protocol.TopicID) string { return st.cluster.TopicByID(id).Name }
-func (st *Store) partitionCount(topic string) int32    { return int32(st.cluster.Topic(topic).Partitions) }
 
 // isServed reports whether the group's coordinator is available.
 func (st *Store) isServed(g *group) bool { return st.cluster.Partition(g.log).Serving }

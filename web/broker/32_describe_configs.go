@@ -78,7 +78,7 @@ func (c *call) listenerSettings(broker int32) []protocol.DescribedConfig {
 
 func describedConfig(s *protocol.DescribedConfig) kmsg.DescribeConfigsResponseResourceConfig {
 	out := kmsg.NewDescribeConfigsResponseResourceConfig()
-	out.Name, out.Value, out.ReadOnly, out.IsSensitive = s.Name, &s.Value, s.ReadOnly, s.Sensitive
+	out.Name, out.Value, out.ReadOnly = s.Name, &s.Value, s.ReadOnly
 	out.IsDefault, out.Source, out.ConfigType = s.Default, kmsg.ConfigSource(s.Source), kmsg.ConfigType(s.Type)
 	return out
 }

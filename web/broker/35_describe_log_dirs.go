@@ -29,7 +29,7 @@ func describeLogDirs(c *call, q *kmsg.DescribeLogDirsRequest, a *kmsg.DescribeLo
 		}
 	}
 	dir := kmsg.NewDescribeLogDirsResponseDir()
-	dir.Dir, dir.ErrorCode = body.Dirs[0].Path, int16(body.Dirs[0].Code)
+	dir.Dir = body.Dirs[0].Path
 	last := protocol.TopicID(0)
 	c.withEngine(func(e *cluster.Engine) {
 		for _, held := range body.Dirs[0].Replicas {
@@ -41,7 +41,7 @@ func describeLogDirs(c *call, q *kmsg.DescribeLogDirsRequest, a *kmsg.DescribeLo
 				dir.Topics, last = append(dir.Topics, kmsg.DescribeLogDirsResponseDirTopic{Topic: name}), held.Topic
 			}
 			t := &dir.Topics[len(dir.Topics)-1]
-			t.Partitions = append(t.Partitions, kmsg.DescribeLogDirsResponseDirTopicPartition{Partition: int32(held.Partition), Size: held.Bytes, OffsetLag: held.Lag, IsFuture: held.Future})
+			t.Partitions = append(t.Partitions, kmsg.DescribeLogDirsResponseDirTopicPartition{Partition: int32(held.Partition), Size: held.Bytes, OffsetLag: held.Lag})
 		}
 	})
 	a.Dirs = append(a.Dirs, dir)

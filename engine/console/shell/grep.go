@@ -83,8 +83,6 @@ func (re *expression) find(line string, from int) (start, end int) {
 	return -1, -1
 }
 
-func (re *expression) matches(line string) bool { start, _ := re.find(line, 0); return start >= 0 }
-
 // visitMatches calls visit for each match in a line, until visit returns false. visit also says whether it accepts
 // the match. After a rejected match, the search continues within that match.
 func (re *expression) visitMatches(line string, visit func(start, end int) (accepted, more bool)) {

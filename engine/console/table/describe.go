@@ -13,13 +13,11 @@ import (
 // ClassicGroup converts the description of a classic group. Clients write the assignments, so the function valid must
 // choose the partitions to keep. The caller fills in the coordinator.
 func ClassicGroup(d *protocol.DescribedGroup, valid func([]assignor.TopicPartitions) []protocol.TopicPartition) *Group {
-	g := &Group{Name: d.Group, Type: "Classic", State: d.State, Assignor: d.Protocol, Epoch: -1, Target: -1}
+	g := &Group{Name: d.Group, State: d.State, Assignor: d.Protocol, Epoch: -1, Target: -1}
 	for i := range d.Members {
 		in := &d.Members[i]
-		m := Member{ID: in.Member, Instance: in.Instance, Client: in.ClientID, Host: hostOf(in.Host), Epoch: -1, Subscription: in.Metadata, Assignment: in.Assignment}
+		m := Member{ID: in.Member, Instance: in.Instance, Client: in.ClientID, Host: hostOf(in.Host), Epoch: -1}
 		if d.ProtocolType == "consumer" {
-			subscription, _ := assignor.ParseSubscription(in.Metadata) // clients can send invalid metadata
-			m.Topics = subscription.Topics
 			if assignment, err := assignor.ParseAssignment(in.Assignment); err == nil {
 				m.Now = sortUnique(valid(assignment.Partitions))
 			}
@@ -29,9 +27,9 @@ func ClassicGroup(d *protocol.DescribedGroup, valid func([]assignor.TopicPartiti
 	return g
 }
 
-// ModernGroup converts the description of a group whose type is "Consumer" (KIP-848) or "Share". The caller fills in
+// ModernGroup converts the description of a consumer group (KIP-848) or a share group. The caller fills in
 // the coordinator.
-func ModernGroup(kind string, d *protocol.ConsumerGroupDescription, topicName func(protocol.TopicID) string) *Group {
+func ModernGroup(d *protocol.ConsumerGroupDescription, topicName func(protocol.TopicID) string) *Group {
 	partitions := func(owned []protocol.OwnedTopic) (list []protocol.TopicPartition) {
 		for i := range owned {
 			for _, p := range owned[i].Partitions {
@@ -40,11 +38,11 @@ func ModernGroup(kind string, d *protocol.ConsumerGroupDescription, topicName fu
 		}
 		return sortUnique(list)
 	}
-	g := &Group{Name: d.Group, Type: kind, State: d.State, Assignor: d.Assignor, Epoch: d.Epoch, Target: d.AssignmentEpoch}
+	g := &Group{Name: d.Group, State: d.State, Assignor: d.Assignor, Epoch: d.Epoch, Target: d.AssignmentEpoch}
 	for i := range d.Members {
 		m := &d.Members[i]
 		g.Members = append(g.Members, Member{ID: m.Member, Instance: m.Instance, Client: m.ClientID, Host: hostOf(m.Host), Epoch: m.Epoch,
-			Rack: m.Rack, Topics: m.Topics, Regex: m.Regex, Now: partitions(m.Assignment), Next: partitions(m.Target), Upgraded: strconv.FormatBool(!m.Classic)})
+			Now: partitions(m.Assignment), Next: partitions(m.Target), Upgraded: strconv.FormatBool(!m.Classic)})
 	}
 	return g
 }

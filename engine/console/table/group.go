@@ -11,7 +11,6 @@ import (
 // Group is a coordinator's description of a group.
 type Group struct {
 	Name, State, Assignor string
-	Type                  string // Classic, Consumer or Share
 	Coordinator           int32  // the coordinator's broker id
 	Address               string // the coordinator's host:port
 	Epoch, Target         int32  // group epoch and target assignment epoch; -1 for a classic group
@@ -24,11 +23,7 @@ type Member struct {
 	Host                 string // in Java's format: /127.0.0.1
 	Epoch                int32  // the member epoch; -1 if the member has none
 	Now, Next            []protocol.TopicPartition
-	Topics               []string // the subscribed topics
-	Regex, Rack          string   // empty in a classic group
-	Upgraded             string   // "true" if the member uses KIP-848, else "false"; only in a consumer group
-	// The bytes that a member of a classic group has exchanged with its group leader. No broker validates them.
-	Subscription, Assignment []byte
+	Upgraded             string // "true" if the member uses KIP-848, else "false"; only in a consumer group
 }
 
 // Offset holds a group's committed offset and the log end offset of one partition. -1 means unknown.

@@ -62,7 +62,7 @@ func (c *admin) findGroup(name string) *table.Group {
 // consumerGroup describes a consumer group. It tries the KIP-848 protocol first, then the classic protocol. If the group
 // does not exist, the error has the code GroupIDNotFound.
 func (c *admin) consumerGroup(name string) (*table.Group, error) {
-	g, err := c.modernGroup(name, "Consumer", &protocol.ConsumerGroupDescribe{Groups: []string{name}})
+	g, err := c.modernGroup(name, &protocol.ConsumerGroupDescribe{Groups: []string{name}})
 	if codeOf(err) != protocol.GroupIDNotFound {
 		return g, err
 	}
@@ -113,10 +113,10 @@ func (c *admin) existingPartitions(assigned []assignor.TopicPartitions) (list []
 
 // shareGroup describes a share group. If the group does not exist, the error has the code GroupIDNotFound.
 func (c *admin) shareGroup(name string) (*table.Group, error) {
-	return c.modernGroup(name, "Share", &protocol.ShareGroupDescribe{Groups: []string{name}})
+	return c.modernGroup(name, &protocol.ShareGroupDescribe{Groups: []string{name}})
 }
 
-func (c *admin) modernGroup(name, kind string, cmd protocol.Command) (*table.Group, error) {
+func (c *admin) modernGroup(name string, cmd protocol.Command) (*table.Group, error) {
 	reply, at := c.askCoordinator(protocol.FindCoordinator{Key: name}, cmd)
 	body, ok := reply.Body.(*protocol.ConsumerGroupDescribeReply)
 	if !ok {
@@ -126,7 +126,7 @@ func (c *admin) modernGroup(name, kind string, cmd protocol.Command) (*table.Gro
 	if in.Code != protocol.None {
 		return nil, &clusterError{Code: in.Code}
 	}
-	return withCoordinator(table.ModernGroup(kind, in, c.r.world.Engine().TopicName), at), nil
+	return withCoordinator(table.ModernGroup(in, c.r.world.Engine().TopicName), at), nil
 }
 
 // committed returns the committed offsets of a group, sorted by topic and partition. It fails the command if any offset

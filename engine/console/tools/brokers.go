@@ -68,19 +68,12 @@ func (c *admin) selectedBrokers(o *options) (selected []int32) {
 func (r *runner) logDirJSON(dir *protocol.LogDir, topics string) string {
 	var replicas []string
 	for _, h := range dir.Replicas {
-		at, future := protocol.TopicPartition{Topic: r.world.Engine().TopicName(h.Topic), Partition: h.Partition}, "false"
-		if h.Future {
-			future = "true"
-		}
+		at := protocol.TopicPartition{Topic: r.world.Engine().TopicName(h.Topic), Partition: h.Partition}
 		if topics == "" || strings.Contains(","+topics+",", ","+at.Topic+",") {
-			replicas = append(replicas, `{"partition":"`+at.String()+`","size":`+itoa(h.Bytes)+`,"offsetLag":`+itoa(h.Lag)+`,"isFuture":`+future+`}`)
+			replicas = append(replicas, `{"partition":"`+at.String()+`","size":`+itoa(h.Bytes)+`,"offsetLag":`+itoa(h.Lag)+`,"isFuture":false}`)
 		}
 	}
-	failed := "null"
-	if dir.Code != protocol.None {
-		failed = texts.DoubleQuote(dir.Code.String())
-	}
-	return `{"partitions":[` + strings.Join(replicas, ",") + `],"error":` + failed + `,"logDir":` + texts.DoubleQuote(dir.Path) + `}`
+	return `{"partitions":[` + strings.Join(replicas, ",") + `],"error":null,"logDir":` + texts.DoubleQuote(dir.Path) + `}`
 }
 
 // toolFeatures implements kafka-features.

@@ -2,7 +2,6 @@ package tools
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"partita/engine/base/texts"
@@ -143,7 +142,7 @@ func (r *runner) describeConfigs(c *admin, kind, name string, all bool) {
 		for _, one := range s.Synonyms(brokers) {
 			from += ", " + one.Source.String() + ":" + one.Name + "=" + one.Value
 		}
-		r.say("  " + s.Name + "=" + s.Value + " sensitive=" + strconv.FormatBool(s.Sensitive) + " synonyms={" + strings.TrimPrefix(from, ", ") + "}")
+		r.say("  " + s.Name + "=" + s.Value + " sensitive=false synonyms={" + strings.TrimPrefix(from, ", ") + "}")
 	}
 }
 

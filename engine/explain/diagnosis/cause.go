@@ -150,11 +150,6 @@ func (c *Cause) Has(kind Kind) bool {
 	return c.Kind == kind || lists.Has(c.Effects, func(e Effect) bool { return e.Kind == kind })
 }
 
-// IsSlowReader reports whether the cause is that a group's running members read a partition too slowly.
-func (c *Cause) IsSlowReader(group string, at protocol.TopicPartition) bool {
-	return (c.Kind == Behind || c.Kind == HotKey) && slices.Contains(c.Groups, group) && slices.Contains(c.Partitions, at)
-}
-
 // Count returns the number of causes that have each kind (see Cause.Has), indexed by Kind.
 func (r *Report) Count() []int {
 	counts := make([]int, len(kindNames))

@@ -16,14 +16,13 @@ type Described struct {
 	Kafka   string // Kafka's built-in default
 	// Broker names the broker setting that supplies the default of a topic or group setting. If a group setting
 	// has no such default, Broker repeats the group setting's name.
-	Broker    string
-	Source    Source
-	ReadOnly  bool // true for a broker setting that cannot change at run time
-	Sensitive bool // always false: the engine stores no secrets
-	Fixed     bool // true for a setting without a default; see the function Fixed
-	Type      Type
-	Min, Max  int64    // the valid range of a number; see One for a fraction
-	Words     []string // the valid values or list elements; nil for numbers and free text
+	Broker   string
+	Source   Source
+	ReadOnly bool // true for a broker setting that cannot change at run time
+	Fixed    bool // true for a setting without a default; see the function Fixed
+	Type     Type
+	Min, Max int64    // the valid range of a number; see One for a fraction
+	Words    []string // the valid values or list elements; nil for numbers and free text
 }
 
 // describe returns the description of the rule's setting, with the given name, value and source.

@@ -189,7 +189,6 @@ type (
 	// LogDir is one log directory of a broker.
 	LogDir struct {
 		Path     string
-		Code     Code          // KafkaStorageError if the directory is offline
 		Replicas []HeldReplica // sorted by topic and partition
 	}
 
@@ -199,7 +198,6 @@ type (
 		Partition Partition
 		Bytes     int64 // total size of the replica's segments
 		Lag       int64 // how far the replica's log end offset is behind the high watermark
-		Future    bool  // the replica is a copy that is moving to this directory (KIP-113)
 	}
 )
 

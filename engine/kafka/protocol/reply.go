@@ -61,7 +61,6 @@ type (
 		ISR         []int32
 		ELR         []int32 // eligible leader replicas
 		LastELR     []int32 // the last known leader, while the partition has no leader
-		UnknownELR  bool    // the answering broker did not report ELR and LastELR
 	}
 
 	// FetchReply has one entry for each partition of the Fetch, in request order.

@@ -328,9 +328,9 @@ func SizeOfBody(m Body) int64 {
 			}
 		}
 	case *DescribeLogDirsReply:
-		n = 24 + 48*len(m.Dirs)
+		n = 24 + 40*len(m.Dirs)
 		for i := range m.Dirs {
-			n += len(m.Dirs[i].Path) + 32*len(m.Dirs[i].Replicas)
+			n += len(m.Dirs[i].Path) + 24*len(m.Dirs[i].Replicas)
 		}
 	case *DescribeProducersReply:
 		n = 24 + 40*len(m.Producers)
@@ -396,7 +396,7 @@ func SizeOfBody(m Body) int64 {
 	case *MetadataReply:
 		n = 56 + 56*len(m.Topics) + 24*len(m.Brokers)
 		for i := range m.Topics {
-			n += len(m.Topics[i].Name) + 120*len(m.Topics[i].Partitions)
+			n += len(m.Topics[i].Name) + 112*len(m.Topics[i].Partitions)
 			for j := range m.Topics[i].Partitions {
 				n += 4*len(m.Topics[i].Partitions[j].Replicas) + 4*len(m.Topics[i].Partitions[j].ISR) + 4*len(m.Topics[i].Partitions[j].ELR) + 4*len(m.Topics[i].Partitions[j].LastELR)
 			}

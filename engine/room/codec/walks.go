@@ -6,7 +6,7 @@ import "partita/engine/kafka/protocol"
 
 // The versions follow from the keys of the messages and from the names, types and order of their fields.
 const (
-	TabVersion uint32 = 0x8ee46a51 // the commands and replies of tabs
+	TabVersion uint32 = 0x2d1306da // the commands and replies of tabs
 	RunVersion        = "9f7f241d" // the commands in saved runs
 )
 
@@ -943,7 +943,7 @@ func (w *wire) topicMetadata(m *protocol.TopicMetadata) {
 	w.text(&m.Name)
 	num(w, &m.Topic)
 	w.flag(&m.Internal)
-	for i := range list(w, &m.Partitions, 8) {
+	for i := range list(w, &m.Partitions, 7) {
 		w.partitionMetadata(&m.Partitions[i])
 	}
 }
@@ -1019,7 +1019,6 @@ func (w *wire) partitionMetadata(m *protocol.PartitionMetadata) {
 	nums(w, &m.ISR)
 	nums(w, &m.ELR)
 	nums(w, &m.LastELR)
-	w.flag(&m.UnknownELR)
 }
 
 func (w *wire) acquired(m *protocol.Acquired) {
