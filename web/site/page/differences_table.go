@@ -11,6 +11,8 @@ var differences = []Reason{
 	}},
 	{i18n.English.Text("Partita has no streams groups (KIP-1071), and none of their settings. It refuses their requests with UNSUPPORTED_VERSION, like Apache Kafka with streams.version=0. Kafka Streams works with group.protocol=classic, its default."), []Difference{
 		{"streams: a setting Resources[streams.app].ErrorCode", "NONE", "INVALID_CONFIG"},
+		{"streams: a setting Resources[streams.app].ErrorMessage", "null", "*Unknown group config name*"},
+		{"settings2: group #2 Resources[settings2.g].Configs[streams.*]", "*", Absent},
 	}},
 	{i18n.English.Text("Copying between brokers is not throttled, so the settings for it are refused."), []Difference{
 		{"create: config leader.replication.throttled.replicas=* create.config", "NONE partitions=1 replicas=1", "INVALID_CONFIG partitions=-1 replicas=-1"},

@@ -33,7 +33,7 @@ var clientsDiffer = []struct {
 		{What: "Settings: a logger's level that is none", Kafka: "*Logger kafka.server does not exist!}", Here: "*Unknown resource type 8}"},
 	}},
 	{"the controllers' quorum can change", []page.Difference{
-		{What: "Cluster: features", Kafka: "*streams.version*", Here: "*kraft.version*"},
+		{What: "Cluster: features", Kafka: "*transaction.version*", Here: "*kraft.version*"},
 	}},
 	{"the controllers are inside the engine, and nobody can speak to them", []page.Difference{
 		{What: "Cluster: controllers' listeners", Kafka: "[[CONTROLLER]]", Here: "[]"},

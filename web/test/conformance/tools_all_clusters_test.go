@@ -310,6 +310,15 @@ func runKcat(t *testing.T, at *target, arguments string) string {
 	return string(text)
 }
 
+// consoleLine converts a line of the list "everywhere" for Partita's console, where a tool without options prints its
+// help.
+func consoleLine(line string) string {
+	if !strings.Contains(line, " ") {
+		return line + " --bootstrap-server localhost:9092"
+	}
+	return fileArgument.ReplaceAllString(line, "/dev/stdin <<< '$1'")
+}
+
 // roomTools returns a function that runs a command line in the console of a live room.
 func roomTools(t *testing.T, at *target) func(line string) string {
 	h, err := at.rooms.Visit(host.MainCode)
@@ -317,7 +326,7 @@ func roomTools(t *testing.T, at *target) func(line string) string {
 		t.Fatal(err)
 	}
 	return func(line string) string {
-		results, err := h.Script(fileArgument.ReplaceAllString(line, "/dev/stdin <<< '$1'"))
+		results, err := h.Script(consoleLine(line))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -333,7 +342,7 @@ func simulatedTools(t *testing.T) func(line string) string {
 		cluster += " " + s.Name + "=" + s.Value
 	}
 	run := func(line string) string {
-		out, err := r.Run(fileArgument.ReplaceAllString(line, "/dev/stdin <<< '$1'"))
+		out, err := r.Run(consoleLine(line))
 		if err != nil {
 			out += "\n" + err.Error()
 		}
