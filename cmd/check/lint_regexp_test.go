@@ -68,3 +68,16 @@ func TestPatternsAreFound(t *testing.T) {
 		}
 	}
 }
+
+// qualified returns the name of the called function as "package.Function", or "" if the call has another form.
+func qualified(call *ast.CallExpr) string {
+	selector, ok := call.Fun.(*ast.SelectorExpr)
+	if !ok {
+		return ""
+	}
+	from, ok := selector.X.(*ast.Ident)
+	if !ok {
+		return ""
+	}
+	return from.Name + "." + selector.Sel.Name
+}

@@ -137,7 +137,7 @@ func TestBacklogIsNotFallingBehind(t *testing.T) {
 	h.run(8 * 60_000)
 	h.script("producer set p1 rate=60/s\nproducer resume p1")
 	rush := h.now
-	if h.run(20_000); behind() == nil || behind().Since.At < rush {
+	if h.run(20_000); behind() == nil || behind().Since < rush {
 		t.Errorf("the group is overloaded since %d: got trouble %+v, want Behind since that time or later", rush, behind())
 	}
 	h.script("producer set p1 rate=6/s")

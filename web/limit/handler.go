@@ -23,7 +23,7 @@ const (
 )
 
 // HTTP handlers take turns. After maxTurn, a handler becomes overdue: it keeps running, but the next handler can
-// start. Such a handler probably waits for a busy room or a real cluster. At most maxOverdue handlers can be
+// start. Such a handler probably waits for a busy room. At most maxOverdue handlers can be
 // overdue, and one address can have a quarter of them.
 const (
 	maxTurn    = 250 * time.Millisecond

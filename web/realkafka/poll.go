@@ -33,7 +33,7 @@ type snapshot struct {
 
 type partition struct {
 	kadm.PartitionDetail
-	start, end int64 // the log start offset and the high watermark; unknown until the leader has answered once
+	start, end int64 // the log start offset and the high watermark
 	committed  int64 // the group's committed offset, or unknown
 }
 
@@ -93,7 +93,7 @@ func (r *Room) readMetadata(ctx context.Context, s *snapshot) error {
 	s.clusterID, s.brokers, s.topicID = metadata.Cluster, metadata.Brokers, topic.ID
 	for i, detail := range topic.Partitions.Sorted() {
 		if i == len(s.partitions) {
-			s.partitions = append(s.partitions, partition{start: unknown, end: unknown, committed: unknown})
+			s.partitions = append(s.partitions, partition{committed: unknown}) // a new partition is empty
 		}
 		s.partitions[i].PartitionDetail = detail
 	}

@@ -5,7 +5,6 @@ import (
 
 	"partita/engine/base/lists"
 	"partita/engine/base/texts"
-	"partita/engine/sim/history"
 )
 
 // examineBrokers reports one cause for each kind of broker fault in the cluster, with the fault's effects on
@@ -20,7 +19,7 @@ func (x *examination) examineBrokers() {
 		fault    *fault
 		describe func(x *examination, f *fault)
 	}{
-		{all.down, describeDown}, {all.frozen, describeFrozen}, {all.silent, describeSilent}, {all.disk, describeDisk},
+		{all.down, describeDown}, {all.frozen, describeFrozen},
 		{all.cut, describeCut}, {all.slow, describeSlow},
 		{all.leaderless, describeLeaderless}, {all.late, describeLate}, {all.moving, describeMoving},
 	} {
@@ -30,12 +29,6 @@ func (x *examination) examineBrokers() {
 				f.Why = "broker " + itoa(f.Brokers[0])
 			}
 		}
-	}
-	if x.NoController && x.lasted(x.ControllerSince, PatienceMs) {
-		x.add(&Cause{Kind: Uncontrolled, Tone: history.ToneBad, Since: x.ControllerSince,
-			Text:    texts.Say("No controller answers."),
-			Effects: []Effect{{Kind: Uncontrolled, Text: texts.Say("No partition gets another leader, and no topic can be created or changed.")}},
-			Outlook: texts.Say("It ends when most of the controllers run and reach each other.")})
 	}
 }
 
@@ -47,22 +40,12 @@ func (x *examination) findFaults(all *faults) {
 			x.addBroker(&all.down, Down, b.Since, b.ID)
 		case b.State == BrokerFrozen:
 			x.addBroker(&all.frozen, Silent, b.Since, b.ID)
-		case b.State == BrokerSilent:
-			x.addBroker(&all.silent, Silent, b.Since, b.ID)
 		case b.DelayMs >= SlowMs:
 			x.addBroker(&all.slow, Slow, b.SlowSince, b.ID)
 		}
 		for _, to := range x.Brokers[i].CutFrom {
 			if b := &x.Brokers[i]; b.State == BrokerRunning && x.isRunning(to) {
 				x.addBroker(&all.cut, Cut, b.CutSince, b.ID, to)
-			}
-		}
-	}
-	for i := range x.Partitions {
-		p := &x.Partitions[i]
-		for _, r := range p.Replicas {
-			if r.Offline && x.isRunning(r.Broker) {
-				x.addBroker(&all.disk, DiskFailed, p.ISRSince, r.Broker)
 			}
 		}
 	}
@@ -113,7 +96,7 @@ func describeDown(x *examination, f *fault) {
 		f.Outlook = texts.Say("No other broker has a replica.")
 	case len(f.has[noLeader].brokers) > 0:
 		f.Outlook = texts.Say("Only a replica that surely has every committed record may lead.")
-	case f.has[deadLeader].hasSuccessors(x) && !x.NoController:
+	case f.has[deadLeader].hasSuccessors(x):
 		f.Outlook = texts.Say("The controller will elect a replica that is in sync.")
 	}
 	x.offerLessSafety(f)
@@ -153,15 +136,6 @@ func describeFrozen(_ *examination, f *fault) {
 	f.Text = byNumber(len(f.Brokers), texts.Say("Broker {0} is frozen.", ids), texts.Say("Brokers {0} are frozen.", ids))
 	f.offer(texts.Say("Let {0} go on", which), brokerLines("resume", f.Brokers, "")...)
 	f.offer(texts.Say("Kill {0}", which), brokerLines("crash", f.Brokers, "")...)
-}
-
-func describeSilent(_ *examination, f *fault) {
-	ids := BrokerList(f.Brokers)
-	f.Text = byNumber(len(f.Brokers), texts.Say("Broker {0} does not answer.", ids), texts.Say("Brokers {0} do not answer.", ids))
-}
-
-func describeDisk(_ *examination, f *fault) {
-	f.Text = texts.Say("A disk of {0} has failed or is full.", brokerPhrase(f.Brokers))
 }
 
 func describeCut(x *examination, f *fault) {
@@ -221,7 +195,7 @@ func describeLate(x *examination, f *fault) {
 	}
 	f.Outlook = texts.Say("A replica is in sync again when it has every record.")
 	slow := lists.RemoveFunc(slices.Clone(f.Brokers), func(id int32) bool { return x.broker(id) == nil || x.broker(id).DelayMs == 0 })
-	if x.Scripted && len(slow) > 0 {
+	if len(slow) > 0 {
 		f.offer(texts.Say("Speed up {0}", brokerPhrase(slow)), brokerLines("slow", slow, " 0")...)
 	}
 }

@@ -15,13 +15,12 @@ type Verdict uint8
 
 // The verdicts.
 const (
-	Well       Verdict = iota // every broker, topic and group was read, and no cause does harm
-	Wrong                     // at least one cause does harm
-	CannotTell                // no harm was found, but a part of the cluster could not be read
+	Well  Verdict = iota // no cause does harm
+	Wrong                // at least one cause does harm
 )
 
-// String returns "well", "wrong" or "unknown".
-func (v Verdict) String() string { return [...]string{"well", "wrong", "unknown"}[v] }
+// String returns "well" or "wrong".
+func (v Verdict) String() string { return [...]string{"well", "wrong"}[v] }
 
 // Report is the result of Diagnose.
 type Report struct {
@@ -36,11 +35,8 @@ type Kind uint8
 // normally reported as a consequence of another cause. It becomes a separate cause only if no other cause explains
 // it.
 const (
-	Unreachable   Kind = iota // a real cluster cannot be read at all
-	Down                      // a broker is down
-	Silent                    // a broker is frozen or does not answer
-	DiskFailed                // a running broker has lost a disk
-	Uncontrolled              // no controller answers
+	Down          Kind = iota // a broker is down
+	Silent                    // a broker is frozen
 	Cut                       // some brokers cannot reach each other
 	Slow                      // a broker responds slowly
 	Leaderless                // effect: a partition has no working leader
@@ -65,16 +61,15 @@ const (
 	Busy                      // a consumer has been processing one batch for a long time
 	NoTopic                   // a subscribed topic does not exist or seems mistyped
 	Missed                    // a group has recently skipped records that are still in the log
-	Unknown                   // a part of the cluster cannot be read
 	Namesake                  // two groups with almost the same name read the same topic
 	Idle                      // a member has no partition
 	Moving                    // a reassignment is taking a long time
 )
 
-var kindNames = [...]string{"unreachable", "down", "silent", "disk", "uncontrolled", "cut", "slow", "leaderless", "refused",
+var kindNames = [...]string{"down", "silent", "cut", "slow", "leaderless", "refused",
 	"uncoordinated", "delayed", "late", "disconnected", "bad_record", "long_batch", "stopped", "waiting", "unread", "rejected",
 	"open_transaction", "throttled", "ahead", "deleted", "recreated", "hot_key", "behind", "busy", "no_topic", "missed",
-	"unknown", "namesake", "idle", "moving"}
+	"namesake", "idle", "moving"}
 
 // KindNames returns the names of all kinds, indexed by Kind. The caller must not modify the slice.
 func KindNames() []string { return kindNames[:] }
@@ -83,7 +78,7 @@ func KindNames() []string { return kindNames[:] }
 func (k Kind) String() string { return kindNames[k] }
 
 // Harms reports whether a cause of this kind makes the cluster unhealthy, so that the verdict is Wrong.
-func (k Kind) Harms() bool { return k != Unreachable && k < Unknown }
+func (k Kind) Harms() bool { return k < Namesake }
 
 // Cause is one thing that is wrong, together with its consequences. All its texts are translatable templates,
 // built with texts.Say.
@@ -96,7 +91,7 @@ type Cause struct {
 	// A short status to show beside the faulty Members and Producers, such as "over its quota". It may be empty.
 	Label string
 	Why   string // the argument for the "why" command, such as "broker 102"
-	Since StartTime
+	Since protocol.Time
 
 	// The following fields say where the cause is.
 	Brokers    []int32
@@ -110,7 +105,6 @@ type Cause struct {
 	Effects   []Effect // most severe first
 
 	// Remedies are untried candidates, the most promising first. Show a remedy only with the result of its trial.
-	// The list is empty unless Cluster.Scripted is set.
 	Remedies []Remedy
 }
 

@@ -7,9 +7,9 @@ import (
 	"partita/engine/sim/ledger"
 )
 
-// Cluster is the input of Diagnose: plain facts about a cluster at one time. Observer fills it for a simulated or
-// live cluster, and package web/monitor/poller for a real cluster. The zero value of a field means "healthy or not known",
-// unless its comment says otherwise.
+// Cluster is the input of Diagnose: plain facts about a cluster at one time. Observer fills it. The zero value of a
+// field means "healthy or not known", unless its comment says otherwise. A field whose name ends in Since is the time
+// at which a state began.
 type Cluster struct {
 	Now     protocol.Time // in ms, on the same clock as all other times in this struct
 	Brokers []Broker      // all brokers that host a replica, including stopped brokers
@@ -21,27 +21,8 @@ type Cluster struct {
 	Producers  []Producer
 	Links      []Link  // faulty networks of clients
 	Quotas     []Quota // quotas that throttle a client now
-	Gaps       []Gap   // the parts of the cluster that could not be read
 
-	NoController    bool // no controller answers
-	ControllerSince StartTime
-
-	Scripted bool // script commands can change this cluster, so remedies are offered
-	Live     bool // the cluster runs in real time, so no remedy can skip a wait
-}
-
-// StartTime is the time when a state began. The code that fills a Cluster stores this time when the state begins.
-type StartTime struct {
-	At     protocol.Time
-	Longer bool // the state began before At, which is the time when observation started
-}
-
-// Gap is a part of the cluster that could not be read. A cluster with a gap is never reported as healthy.
-type Gap struct {
-	Text   string // a phrase that says what could not be read; unless Total is set, it follows "Cannot tell:"
-	Advice string // a text that says how to make this part readable; may be empty
-	Since  StartTime
-	Total  bool // nothing could be read, so all other facts are from an earlier time
+	Live bool // the cluster runs in real time, so no remedy can skip a wait
 }
 
 // BrokerState says whether a broker serves requests.
@@ -52,7 +33,6 @@ const (
 	BrokerRunning BrokerState = iota
 	BrokerDown                // the process has ended, or the cluster no longer lists the broker
 	BrokerFrozen              // the process is suspended
-	BrokerSilent              // the cluster lists the broker, but the broker does not answer the observer
 )
 
 // SlowMs is the response time, in milliseconds, at or above which a broker counts as slow.
@@ -62,13 +42,13 @@ const SlowMs = 500
 type Broker struct {
 	ID       int32
 	State    BrokerState
-	Since    StartTime // when the broker entered State
-	DiskFull bool      // the broker is down and cannot start, because its disk is full
+	Since    protocol.Time // when the broker entered State
+	DiskFull bool          // the broker is down and cannot start, because its disk is full
 
 	DelayMs   int64 // the time that each response takes; see SlowMs
-	SlowSince StartTime
+	SlowSince protocol.Time
 	CutFrom   []int32 // the brokers to which this broker cannot send
-	CutSince  StartTime
+	CutSince  protocol.Time
 }
 
 // Topic is one topic.
@@ -86,7 +66,7 @@ type Topic struct {
 	// Replaced is the number of partitions of a deleted topic with the same name. It is 0 unless the cluster has
 	// created this topic automatically, at the time Created.
 	Replaced int32
-	Created  StartTime
+	Created  protocol.Time
 
 	number protocol.TopicID // higher for a newer topic
 }
@@ -99,10 +79,10 @@ type Partition struct {
 	Replicas   []Replica
 	Unreadable int64 // the number of records between the high watermark and the log end offset
 
-	LeaderSince StartTime // the last change of the leader
-	ISRSince    StartTime // the last change of the ISR
-	Moving      bool      // a reassignment is running
-	MovingSince StartTime
+	LeaderSince protocol.Time // the last change of the leader
+	ISRSince    protocol.Time // the last change of the ISR
+	Moving      bool          // a reassignment is running
+	MovingSince protocol.Time
 }
 
 // Replica is one replica of a partition.
@@ -111,7 +91,6 @@ type Replica struct {
 	InSync  bool
 	Awaited bool // the partition has no leader, and this replica can become leader when its broker returns
 	Adding  bool // a reassignment is adding this replica
-	Offline bool // the broker is running, but the replica's disk has failed
 }
 
 // Phase is the step of a classic rebalance that a group is in.
@@ -132,12 +111,9 @@ type Group struct {
 	Phase       Phase
 	// Since is when Phase began. In a settled group it is the time of the last assignment, or the time when the
 	// last member left.
-	Since StartTime
+	Since protocol.Time
 	// Retired is true if the last member is known to have left on its own. Unread records are then less urgent.
 	Retired bool
-	// Unsure is true if some members that are marked Late may in fact have rejoined already. The coordinator of a
-	// real classic group does not reveal which members have rejoined.
-	Unsure bool
 	// Coordinator is the group's partition of __consumer_offsets; see protocol.CoordinatorPartition.
 	Coordinator protocol.Partition
 	Broker      int32 // the broker that is the group coordinator; needed only if Cluster.Links is not empty
@@ -165,7 +141,7 @@ type Member struct {
 	ID      string // Kafka's member id; empty if the consumer is not a member
 	Name    string // the name to show in messages, such as the client id
 	State   MemberState
-	Since   StartTime     // when the member entered State
+	Since   protocol.Time // when the member entered State
 	Error   protocol.Code // the error of a failed member
 	Late    bool          // the group's rebalance waits for this member
 	Session protocol.Time // when the session times out; 0: not known
@@ -200,7 +176,7 @@ type App struct {
 
 	// The following fields describe the recent batches that took longer than MaxPollMs.
 	Overruns     int64 // how often the consumer has left its group because of such a batch
-	OverrunSince StartTime
+	OverrunSince protocol.Time
 	OverrunBatch int64 // the number of records in the newest such batch
 	Repeated     int64 // the number of records that the group has processed again since OverrunSince
 }
@@ -224,11 +200,11 @@ type Progress struct {
 
 	// Waiting is true if the partition has had uncommitted records continuously since WaitingSince.
 	Waiting      bool
-	WaitingSince StartTime
+	WaitingSince protocol.Time
 	// Growing is true if the lag has grown from commit to commit since GrowingSince.
 	Growing      bool
-	GrowingSince StartTime
-	AheadSince   StartTime // when Committed was first seen beyond the end of the log
+	GrowingSince protocol.Time
+	AheadSince   protocol.Time // when Committed was first seen beyond the end of the log
 
 	// The following fields are needed only if the lag grows in some partition of the group.
 	Rate     int64  // the recent write rate, in thousandths of a record per second
@@ -282,7 +258,7 @@ func (g *Group) HasLag() bool {
 type Transaction struct {
 	ID    string          // transactional.id; empty: not known
 	First protocol.Offset // where the open transaction begins; the last stable offset stays there
-	Since StartTime
+	Since protocol.Time
 	Until protocol.Time // when transaction.timeout.ms expires; 0: not known
 }
 
@@ -290,7 +266,7 @@ type Transaction struct {
 type Failure struct {
 	Offset  protocol.Offset
 	Crashes bool // the failure ends the process; otherwise the application retries
-	Since   StartTime
+	Since   protocol.Time
 }
 
 // Producer is the state of one simulated producer.
@@ -306,7 +282,7 @@ type Producer struct {
 	Ending          bool          // the producer is committing or aborting its transaction
 	FencedBy        string        // the producer that has taken over TransactionalID; empty: none
 	Error           protocol.Code // the error that stops the producer or makes all its writes fail
-	Since           StartTime     // when the producer was fenced, or the error began
+	Since           protocol.Time // when the producer was fenced, or the error began
 }
 
 // Link is a faulty network between a client and one broker or all brokers.
@@ -314,12 +290,12 @@ type Link struct {
 	Client string // the Name of a member or a producer
 	Broker int32  // 0: all brokers
 	Cut    bool   // no packet arrives; otherwise some packets are lost or arrive late
-	Since  StartTime
+	Since  protocol.Time
 }
 
 // Quota is a quota that throttles a client.
 type Quota struct {
 	Client string         // the Name of a member or a producer
 	Rule   protocol.Quota // the quota as it is configured
-	Since  StartTime
+	Since  protocol.Time
 }

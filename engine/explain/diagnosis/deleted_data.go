@@ -45,7 +45,7 @@ func (g *groupExam) examineDeleted() {
 	for i := range g.Progress {
 		p := &g.Progress[i]
 		if records += p.Deleted.Records + g.deletedAhead(p); p.Deleted.Records > 0 {
-			c.Since = earliest(c.Since, StartTime{At: p.Deleted.Since})
+			c.Since = min(c.Since, p.Deleted.Since)
 		}
 	}
 	c.addEffect(Effect{Kind: Deleted, Group: g.Name, Partitions: c.Partitions, Text: g.describeDeleted(records)})

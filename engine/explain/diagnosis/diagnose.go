@@ -1,7 +1,7 @@
 // Package diagnosis decides what is wrong with a cluster. It is the only place that does: the headline, the marks
-// and buttons of the stage, Why, the command "partita health", the JSON API and the metrics all show its Report.
+// and buttons of the stage, Why, the JSON API and the metrics all show its Report.
 //
-// The input is a Cluster: plain facts that simulated, live and real clusters can all provide. Diagnose first looks
+// The input is a Cluster: plain facts about a simulated or live cluster. Diagnose first looks
 // for faults of brokers and clients. It then attributes each symptom, such as a partition without a leader or a
 // growing lag, to the fault that explains it. A symptom becomes a cause of its own only if no fault explains it. So
 // a crashed broker is one cause with several effects, and the effects disappear together with it.
@@ -46,8 +46,7 @@ func Diagnose(c *Cluster) Report {
 			x.topicCount++
 		}
 	}
-	// For a real cluster, always name the topic. The command line and the event history have no selected topic.
-	x.several = x.topicCount > 1 || !c.Scripted
+	x.several = x.topicCount > 1
 	x.examineBrokers()
 	x.examineLinks()
 	x.examineQuotas()
@@ -58,7 +57,6 @@ func Diagnose(c *Cluster) Report {
 	for i := range c.Producers {
 		x.examineProducer(&c.Producers[i])
 	}
-	x.examineGaps()
 	return x.report()
 }
 
@@ -83,26 +81,7 @@ func (x *examination) topic(name string) *Topic {
 }
 
 // lasted reports whether a state has existed for at least ms milliseconds.
-func (x *examination) lasted(since StartTime, ms int64) bool { return int64(x.Now-since.At) >= ms }
-
-// earliest returns the earlier of two onsets.
-func earliest(a, b StartTime) StartTime {
-	if b.At < a.At {
-		return b
-	}
-	return a
-}
-
-// examineGaps adds a cause for each part of the cluster that could not be read.
-func (x *examination) examineGaps() {
-	for _, gap := range x.Gaps {
-		c := x.add(&Cause{Kind: Unknown, Text: texts.Say("Cannot tell: {0}", gap.Text), Outlook: gap.Advice, Since: gap.Since})
-		if gap.Total {
-			c.Kind, c.Tone, c.Text = Unreachable, history.ToneBad, gap.Text
-			c.Follows = texts.Say("Partita cannot tell whether all is well.")
-		}
-	}
-}
+func (x *examination) lasted(since protocol.Time, ms int64) bool { return int64(x.Now-since) >= ms }
 
 // addEffect adds a consequence to a cause. If the effect stops the flow of records, the cause's severity becomes
 // ToneBad.
@@ -148,18 +127,10 @@ func (x *examination) report() (r Report) {
 	})
 	for _, c := range x.causes {
 		c.summarize()
-		if !x.Scripted {
-			c.Remedies = nil
-		}
 		r.Causes = append(r.Causes, *c)
 	}
-	switch {
-	case len(r.Causes) > 0 && r.Causes[0].Kind == Unreachable: // the other causes are out of date
-		r.Verdict = CannotTell
-	case lists.Has(x.causes, func(c *Cause) bool { return c.Kind.Harms() }):
+	if lists.Has(x.causes, func(c *Cause) bool { return c.Kind.Harms() }) {
 		r.Verdict = Wrong
-	case len(x.Gaps) > 0:
-		r.Verdict = CannotTell
 	}
 	return r
 }

@@ -11,9 +11,9 @@ import (
 const now = 1_000_000
 
 // ago returns the onset of a state that began ms milliseconds ago.
-func ago(ms protocol.Time) diagnosis.StartTime { return diagnosis.StartTime{At: now - ms} }
+func ago(ms protocol.Time) protocol.Time { return now - ms }
 
-// healthy returns the facts that an observer of a real cluster could report: three brokers, two partitions with
+// healthy returns the facts of a healthy cluster: three brokers, two partitions with
 // three replicas each, and a group with one member that has read everything.
 func healthy() *diagnosis.Cluster {
 	c := &diagnosis.Cluster{Now: now, Brokers: []diagnosis.Broker{{ID: 1}, {ID: 2}, {ID: 3}}, Topics: []diagnosis.Topic{{Name: "orders", Partitions: 2}},
@@ -44,12 +44,11 @@ func reachTransaction(g *diagnosis.Group, readCommitted bool) {
 }
 
 // TestFacts checks the verdict and the causes for hand-written inputs. Most of these situations occur only with
-// real clusters or external clients.
+// external clients.
 func TestFacts(t *testing.T) {
 	type cluster = diagnosis.Cluster
 	type group = diagnosis.Group
-	const well, wrong, unknown = diagnosis.Well, diagnosis.Wrong, diagnosis.CannotTell
-	hidden := diagnosis.Gap{Text: "Groups are hidden."}
+	const well, wrong = diagnosis.Well, diagnosis.Wrong
 	for _, test := range []struct {
 		name    string
 		change  func(c *cluster, g *group)
@@ -57,24 +56,16 @@ func TestFacts(t *testing.T) {
 		want    string
 	}{
 		{"healthy", func(*cluster, *group) {}, well, ""},
-		{"a gap", func(c *cluster, _ *group) { c.Gaps = []diagnosis.Gap{hidden} }, unknown, "Cannot tell: Groups are hidden."},
-		{"a gap and a fault", func(c *cluster, _ *group) { c.Gaps, c.NoController = []diagnosis.Gap{hidden}, true }, wrong,
-			"No controller answers. No partition gets another leader, and no topic can be created or changed.\nCannot tell: Groups are hidden."},
-		{"an old fault of an unreachable cluster", func(c *cluster, _ *group) {
-			c.Gaps, c.NoController = []diagnosis.Gap{{Text: "No answer.", Total: true}}, true
-		}, unknown, "No answer. Partita cannot tell whether all is well.\nNo controller answers. No partition gets another leader, and no topic can be created or changed."},
-		{"a new election", func(c *cluster, _ *group) { c.NoController, c.ControllerSince = true, ago(1000) }, well, ""},
-		{"a silent leader", func(c *cluster, g *group) { c.Brokers[0].State = diagnosis.BrokerSilent; wait(g, 300_000) }, wrong,
-			"Broker 1 does not answer. Nobody can write to or read orders-0: the partition leader does not answer."},
-		{"a silent follower", func(c *cluster, _ *group) { c.Brokers[2].State = diagnosis.BrokerSilent }, wrong,
-			"Broker 3 does not answer. Writes with acks=all wait in orders-0, orders-1, because they need every replica in the ISR."},
+		{"a frozen leader", func(c *cluster, g *group) { c.Brokers[0].State = diagnosis.BrokerFrozen; wait(g, 300_000) }, wrong,
+			"Broker 1 is frozen. Nobody can write to or read orders-0: the partition leader does not answer."},
+		{"a frozen follower", func(c *cluster, _ *group) { c.Brokers[2].State = diagnosis.BrokerFrozen }, wrong,
+			"Broker 3 is frozen. Writes with acks=all wait in orders-0, orders-1, because they need every replica in the ISR."},
 		{"two brokers down", func(c *cluster, _ *group) {
 			c.Brokers[1].State, c.Brokers[2].State, c.Partitions[1].Leader = diagnosis.BrokerDown, diagnosis.BrokerDown, -1
 			c.Partitions[0].Replicas[1].InSync, c.Partitions[0].Replicas[2].InSync = false, false
+			c.Partitions[1].Replicas[1].Awaited = true
 		}, wrong, "Brokers 2, 3 are down. Nobody can write to or read orders-1: the partition leader is missing. " +
 			"Producers with acks=all cannot write to orders-0: 1 replica in sync, and min.insync.replicas is 2."},
-		{"a failed disk", func(c *cluster, _ *group) { c.Partitions[0].Replicas[2] = diagnosis.Replica{Broker: 3, Offline: true} }, wrong,
-			"A disk of broker 3 has failed or is full. Fewer replicas of orders-0 are in sync."},
 		{"no eligible replica", func(c *cluster, _ *group) { c.Partitions[0].Leader = -1 }, wrong,
 			"Nobody can write to or read orders-0: the partition leader is missing."},
 		{"two late replicas", func(c *cluster, _ *group) {
@@ -123,11 +114,6 @@ func TestFacts(t *testing.T) {
 		{"an empty topic beside an unrelated topic", func(c *cluster, _ *group) {
 			c.Topics = []diagnosis.Topic{{Name: "orders", Partitions: 2, Empty: true}, {Name: "orders-2", Partitions: 1, LastWrite: now}}
 		}, well, ""},
-		{"a rebalance that waits for an unknown member", func(_ *cluster, g *group) { g.Phase, g.Unsure, g.Cooperative = diagnosis.Joining, true, true }, wrong,
-			"billing cannot finish its rebalance."},
-		{"a rebalance that waits for one of two members", func(_ *cluster, g *group) {
-			g.Phase, g.Unsure, g.Members = diagnosis.Joining, true, []diagnosis.Member{{ID: "a-1", Name: "a", Late: true}, {ID: "b-1", Name: "b", Late: true}}
-		}, wrong, "billing cannot finish its rebalance: it waits for one or more of a, b. Until then nobody in billing reads."},
 		{"a late group leader", func(_ *cluster, g *group) { g.Phase, g.Cooperative, g.Members[0].Late = diagnosis.Syncing, true, true }, wrong,
 			"billing cannot finish its rebalance: a, the group leader, has not assigned the partitions yet."},
 		{"no heartbeat", func(_ *cluster, g *group) {
@@ -137,7 +123,7 @@ func TestFacts(t *testing.T) {
 			"No heartbeat comes from a. Nobody in billing reads orders-0, orders-1."},
 		{"no coordinator", func(c *cluster, g *group) {
 			c.Brokers = append(c.Brokers, diagnosis.Broker{ID: 4, State: diagnosis.BrokerDown})
-			c.Partitions = append(c.Partitions, diagnosis.Partition{TopicPartition: protocol.TopicPartition{Topic: protocol.OffsetsTopic}, Leader: -1, Replicas: []diagnosis.Replica{{Broker: 4}}})
+			c.Partitions = append(c.Partitions, diagnosis.Partition{TopicPartition: protocol.TopicPartition{Topic: protocol.OffsetsTopic}, Leader: -1, Replicas: []diagnosis.Replica{{Broker: 4, Awaited: true}}})
 			g.Members[0].State = diagnosis.MemberUnheard
 			wait(g, 130_000)
 		}, wrong, "Broker 4 is down. billing cannot commit or rebalance: its group coordinator is not available."},
@@ -147,11 +133,6 @@ func TestFacts(t *testing.T) {
 		report := diagnosis.Diagnose(c)
 		if got := strings.TrimSpace(describe(report.Causes)); got != test.want || report.Verdict != test.verdict {
 			t.Errorf("%s: got verdict %s and causes\n%s\nwant verdict %s and causes\n%s", test.name, report.Verdict, got, test.verdict, test.want)
-		}
-		for _, cause := range report.Causes {
-			if len(cause.Remedies) > 0 {
-				t.Errorf("%s: got remedies %v, want none for a cluster that scripts cannot change", test.name, cause.Remedies)
-			}
 		}
 	}
 }
@@ -170,7 +151,7 @@ func TestAffectedProducers(t *testing.T) {
 				c.Partitions[i].MinISR, c.Partitions[i].Replicas[2].InSync = 3, false
 			}
 		}, "acks-all"},
-		{"a silent follower", func(c *diagnosis.Cluster) { c.Brokers[2].State = diagnosis.BrokerSilent }, "acks-all"},
+		{"a frozen follower", func(c *diagnosis.Cluster) { c.Brokers[2].State = diagnosis.BrokerFrozen }, "acks-all"},
 		{"no leader", func(c *diagnosis.Cluster) { c.Partitions[0].Leader = -1 }, "acks-all acks-1"},
 	} {
 		c := healthy()
@@ -178,19 +159,6 @@ func TestAffectedProducers(t *testing.T) {
 		test.change(c)
 		if causes := diagnosis.Diagnose(c).Causes; len(causes) != 1 || strings.Join(causes[0].Producers, " ") != test.want {
 			t.Errorf("%s: got the causes %+v, want one that affects the producers %q", test.name, causes, test.want)
-		}
-	}
-}
-
-// TestElectionNeedsController checks that the outlook for a dead partition leader promises an election only if a
-// controller answers. Brokers do not elect partition leaders.
-func TestElectionNeedsController(t *testing.T) {
-	for _, hasController := range []bool{true, false} {
-		c := healthy()
-		c.Brokers[0].State, c.NoController = diagnosis.BrokerDown, !hasController
-		cause := diagnosis.Diagnose(c).Causes[0]
-		if cause.Kind != diagnosis.Down || strings.Contains(cause.Outlook, "will elect") != hasController {
-			t.Errorf("controller=%t: got the cause %s with the outlook %q", hasController, cause.Kind, cause.Outlook)
 		}
 	}
 }

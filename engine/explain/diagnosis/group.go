@@ -142,7 +142,7 @@ func (g *groupExam) blame(c *Cause, members ...*Member) {
 	for _, m := range members {
 		ref := MemberRef{Group: g.Name, Name: m.Name, ID: m.ID}
 		if g.waitsFor(m) {
-			ref.From, ref.Until = g.Since.At, g.deadlineFor(m)
+			ref.From, ref.Until = g.Since, g.deadlineFor(m)
 		}
 		c.Members, g.blamed[m] = append(c.Members, ref), true
 		g.explain(g.owned[m])
@@ -159,7 +159,7 @@ func (g *groupExam) waitsFor(m *Member) bool {
 // ends earlier, when its session expires. A member that has stopped polling leaves after max.poll.interval.ms.
 func (g *groupExam) deadlineFor(late *Member) (until protocol.Time) {
 	if g.rebalanceMs > 0 {
-		until = g.Since.At.Plus(protocol.Time(g.rebalanceMs))
+		until = g.Since.Plus(protocol.Time(g.rebalanceMs))
 	}
 	if late.State != MemberRunning && expiryOf(late) > 0 {
 		until = min(until, expiryOf(late))
@@ -213,31 +213,23 @@ func (g *groupExam) examineRebalance() {
 	}
 	defer g.explainAll() // no offsets are committed during a rebalance
 	late := g.membersWhere(func(m *Member) bool { return !g.blamed[m] && g.waitsFor(m) })
-	if len(late) == 0 && (!g.Unsure || len(g.blamed) > 0 || !g.lasted(g.Since, PatienceMs)) {
+	if len(late) == 0 {
 		return
 	}
 	c := g.addCause(&Cause{Kind: Waiting, Tone: history.ToneBad, Since: g.Since})
 	names := memberList(late)
-	switch {
-	case len(late) == 0:
-		c.Text = texts.Say("{0} cannot finish its rebalance.", g.Name)
-	case g.Phase == Syncing && len(late) == 1:
+	c.Text = texts.Say("{0} cannot finish its rebalance: it waits for {1}.", g.Name, names)
+	if g.Phase == Syncing && len(late) == 1 {
 		c.Text = texts.Say("{0} cannot finish its rebalance: {1}, the group leader, has not assigned the partitions yet.", g.Name, names)
-	case g.Unsure && len(late) > 1:
-		c.Text = texts.Say("{0} cannot finish its rebalance: it waits for one or more of {1}.", g.Name, names)
-	default:
-		c.Text = texts.Say("{0} cannot finish its rebalance: it waits for {1}.", g.Name, names)
 	}
 	if !g.Cooperative {
 		c.addEffect(Effect{Kind: Unread, Group: g.Name, Text: texts.Say("Until then nobody in {0} reads.", g.Name)})
 	}
 	c.Outlook = texts.Say("It goes on when every member has joined again, or without the late members: session.timeout.ms and max.poll.interval.ms say when.")
-	if len(late) == 0 {
-		return
-	}
 	why := c.Why
 	g.blame(c, late...)
-	if c.Why = why; c.Members[0].Until > 0 {
+	c.Why = why
+	if c.Members[0].Until > 0 {
 		c.Outlook = g.describeWait(late, c.Members[0].Until)
 	}
 }
@@ -259,11 +251,11 @@ func (g *groupExam) examineRevocations() {
 			Members: []MemberRef{{Group: g.Name, Name: m.Name, ID: m.ID}}})
 		c.Outlook = texts.Say("It goes on when {0} polls.", m.Name)
 		if m.RebalanceMs > 0 {
-			until := g.Since.At.Plus(protocol.Time(m.RebalanceMs))
+			until := g.Since.Plus(protocol.Time(m.RebalanceMs))
 			if m.Leaves > 0 {
 				until = min(until, m.Leaves)
 			}
-			c.Members[0].From, c.Members[0].Until, c.Outlook = g.Since.At, until, g.describeWait([]*Member{m}, until)
+			c.Members[0].From, c.Members[0].Until, c.Outlook = g.Since, until, g.describeWait([]*Member{m}, until)
 		}
 		g.blamed[m] = true
 		g.explain(g.owned[m])

@@ -81,7 +81,7 @@ func (g *groupExam) examineDeserted() {
 	g.addSuccessor(c)
 	if stopped := g.stoppedConsumers(); len(stopped) > 0 {
 		c.offer(texts.Say("Start {0} again", memberList(stopped)), consumerLines("restart", stopped, "")...)
-	} else if g.Scripted {
+	} else {
 		like := Member{Name: "c", App: &App{Settings: "group=" + word(g.Name) + " topics=" + strings.Join(g.topicNames(), ",")}}
 		if g.Share {
 			like.App.Settings += " share=true"
@@ -106,7 +106,7 @@ func (g *groupExam) reportGrowth(growing []*Progress) {
 		Text: texts.Say("{0} falls behind in {1}: records come faster than it reads them.", g.Name, g.partitionList(names))})
 	var owners []*Member
 	for _, p := range growing {
-		c.Since, owners = earliest(c.Since, p.GrowingSince), appendOnce(owners, g.owner(p))
+		c.Since, owners = min(c.Since, p.GrowingSince), appendOnce(owners, g.owner(p))
 	}
 	g.explain(g.ownedBy(owners...))
 	effect := Effect{Kind: Behind, Group: g.Name, Partitions: names,
@@ -245,12 +245,12 @@ func (g *groupExam) offerSpeed(c *Cause, lagging []*Member) {
 func (g *groupExam) examineBusy() {
 	for _, m := range g.members {
 		app := m.App
-		if app == nil || app.Polled <= 0 || m.State != MemberRunning || m.ID == "" || g.blamed[m] || !g.lasted(StartTime{At: app.Polled}, busyMs) ||
+		if app == nil || app.Polled <= 0 || m.State != MemberRunning || m.ID == "" || g.blamed[m] || !g.lasted(app.Polled, busyMs) ||
 			!lists.Has(g.owned[m], func(p *Progress) bool { return !g.explained[p] }) {
 			continue
 		}
 		until := app.Polled.Plus(protocol.Time(app.MaxPollMs))
-		c := g.addCause(&Cause{Kind: Busy, Since: StartTime{At: app.Polled},
+		c := g.addCause(&Cause{Kind: Busy, Since: app.Polled,
 			Text:    texts.Say("{0} has not polled for long: it still works on the records of its last poll.", m.Name),
 			Outlook: texts.Say("It must poll within {0} (max.poll.interval.ms), or others take over.", g.timeLeft(until))})
 		g.blame(c, m)
@@ -268,7 +268,7 @@ func (g *groupExam) examineStalled() {
 	c := g.addCause(&Cause{Kind: Behind, Since: stalled[0].WaitingSince, Partitions: names,
 		Text: texts.Say("{0} is behind: records wait for long in {1}.", g.Name, g.partitionList(names))})
 	for _, p := range stalled {
-		c.Since = earliest(c.Since, p.WaitingSince)
+		c.Since = min(c.Since, p.WaitingSince)
 	}
 	if !lists.Has(stalled, func(p *Progress) bool { return p.Committed >= 0 }) {
 		c.Text = texts.Say("{0} has never committed an offset in {1}.", g.Name, g.partitionList(names))
@@ -292,10 +292,6 @@ func (g *groupExam) ownedTopics() (topics []string, partitions int) {
 func (g *groupExam) examineIdle() {
 	idle := lists.RemoveFunc(g.readers(), func(m *Member) bool { return len(g.owned[m]) > 0 || m.Expects || g.blamed[m] })
 	if len(idle) == 0 || g.Phase != Settled {
-		return
-	}
-	// In a real cluster, idle members are normal standbys. Report them only if all members of the group are idle.
-	if !g.Scripted && (len(idle) < len(g.members) || !g.Since.Longer && !g.lasted(g.Since, PatienceMs)) {
 		return
 	}
 	topics, partitions := g.ownedTopics()

@@ -22,7 +22,7 @@ func (g *groupExam) examineBadRecords() {
 			continue // the group cannot fetch the record now, so a remedy would have no visible effect
 		}
 		suspects := g.membersWhere(func(m *Member) bool {
-			return m.App != nil && (p.Failure.Crashes && m.State == MemberCrashed && m.Since.At >= p.Failure.Since.At ||
+			return m.App != nil && (p.Failure.Crashes && m.State == MemberCrashed && m.Since >= p.Failure.Since ||
 				!p.Failure.Crashes && m.State == MemberRunning && m == g.owner(p))
 		})
 		if len(suspects) > 0 {
@@ -75,7 +75,7 @@ func (g *groupExam) examineLongBatches() {
 	}
 	m := slices.MaxFunc(slow, func(a, b *Member) int { return int(a.App.Overruns - b.App.Overruns) })
 	app := m.App
-	c := g.addCause(&Cause{Kind: LongBatch, Since: StartTime{At: app.Polled}, Label: texts.Say("batch too long"),
+	c := g.addCause(&Cause{Kind: LongBatch, Since: app.Polled, Label: texts.Say("batch too long"),
 		Text: texts.Say("{0} takes {1} for a batch, but max.poll.interval.ms allows {2}.", m.Name, texts.Span(longBatch(m)*app.ProcessMs), texts.Span(app.MaxPollMs))})
 	g.blame(c, slow...)
 	c.Why = "member " + word(g.Name) + " " + word(m.Name)
@@ -165,7 +165,7 @@ func (g *groupExam) examineStopped() {
 		g.blame(c, stopped...)
 		var until protocol.Time // when the last of these members is removed; 0 if none is in the group
 		for _, m := range stopped {
-			c.Since = earliest(c.Since, m.Since)
+			c.Since = min(c.Since, m.Since)
 			if m.ID != "" {
 				until = max(until, g.removalOf(m))
 			}

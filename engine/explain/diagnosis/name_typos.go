@@ -123,7 +123,7 @@ func (g *groupExam) examineSubscriptions() {
 // examineQuietTopic reports a topic of a member if the producers write to a topic with a similar name instead. A
 // topic that had records counts only if no group reads the other topic. t can be nil.
 func (g *groupExam) examineQuietTopic(m *Member, t *Topic) {
-	if t == nil || !t.Empty && (t.LastWrite == 0 || !g.lasted(StartTime{At: t.LastWrite}, quietMs)) ||
+	if t == nil || !t.Empty && (t.LastWrite == 0 || !g.lasted(t.LastWrite, quietMs)) ||
 		lists.Has(g.Producers, func(p Producer) bool { return p.Topic == t.Name }) {
 		return
 	}
@@ -155,7 +155,7 @@ func (g *groupExam) reportSubscription(quiet string, intended *Topic, text strin
 	c := g.addCause(&Cause{Kind: NoTopic, Since: g.Since, Text: text, Topic: intended.Name})
 	t := g.topic(quiet)
 	if t != nil && !t.Empty {
-		c.Since = StartTime{At: t.LastWrite, Longer: !g.Scripted}
+		c.Since = t.LastWrite
 	}
 	for _, m := range members { // the cause does not explain a lag in the members' other topics
 		c.Members, g.blamed[m] = append(c.Members, MemberRef{Group: g.Name, Name: m.Name, ID: m.ID}), true
@@ -225,7 +225,7 @@ func (g *groupExam) examineNamesake() {
 		return
 	}
 	if other := g.similarGroup(); other != nil && other.Name < g.Name { // report each pair once
-		c := g.addCause(&Cause{Kind: Namesake, Since: StartTime{At: max(g.Since.At, other.Since.At)},
+		c := g.addCause(&Cause{Kind: Namesake, Since: max(g.Since, other.Since),
 			Text: texts.Say("The groups {0} and {1} have almost the same name, and read the same topic.", other.Name, g.Name)})
 		c.addEffect(Effect{Kind: Namesake, Group: other.Name, Text: texts.Say("Each of the two groups gets every record.")})
 	}

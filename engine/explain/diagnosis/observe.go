@@ -42,7 +42,7 @@ func Of(w *sim.World) Report { return Diagnose(new(Observer).Observe(w)) }
 func (o *Observer) Observe(w *sim.World) *Cluster {
 	c := &o.cluster
 	o.w = w
-	*c = Cluster{Now: w.Now(), Scripted: true, Live: w.Config().LiveID != 0,
+	*c = Cluster{Now: w.Now(), Live: w.Config().LiveID != 0,
 		Brokers: c.Brokers[:0], Topics: c.Topics[:0], Partitions: c.Partitions[:0], Groups: c.Groups[:0], Producers: c.Producers[:0]}
 	o.apps = slices.Grow(o.apps[:0], len(w.Consumers()))
 	o.observeLimits()
@@ -50,7 +50,7 @@ func (o *Observer) Observe(w *sim.World) *Cluster {
 	w.Engine().Topics(func(t cluster.TopicView) bool {
 		since := w.Ledger.TopicStartTimes(t.ID)
 		topic := Topic{Name: t.Name, Partitions: t.Partitions, Internal: t.Internal, RetentionMs: t.RetentionMs, LimitsBytes: t.RetentionBytes >= 0,
-			Trims: since.Trimmed > since.Configured, Empty: !t.Internal, Replaced: since.Replaced, Created: StartTime{At: since.Created}, number: t.ID}
+			Trims: since.Trimmed > since.Configured, Empty: !t.Internal, Replaced: since.Replaced, Created: since.Created, number: t.ID}
 		for p := protocol.Partition(0); !t.Internal && int32(p) < t.Partitions; p++ {
 			v, _ := w.Engine().Partition(t.ID, p)
 			if v.LogEnd > 0 {
@@ -75,8 +75,8 @@ func (o *Observer) observeBrokers() (healthy bool) {
 	for i := range o.brokers {
 		v := &o.brokers[i]
 		since := o.w.StartTimes.Broker(v.ID)
-		b := Broker{ID: v.ID, Since: StartTime{At: since.State}, DiskFull: v.DiskFull,
-			DelayMs: v.SlowMs, SlowSince: StartTime{At: since.Slow}, CutFrom: v.Cut, CutSince: StartTime{At: since.Cut}}
+		b := Broker{ID: v.ID, Since: since.State, DiskFull: v.DiskFull,
+			DelayMs: v.SlowMs, SlowSince: since.Slow, CutFrom: v.Cut, CutSince: since.Cut}
 		switch v.State {
 		case cluster.BrokerDown:
 			b.State = BrokerDown
@@ -93,7 +93,7 @@ func (o *Observer) observePartition(t *cluster.TopicView, index protocol.Partiti
 	since := o.w.Ledger.PartitionStartTimes(t.ID, index)
 	p := Partition{TopicPartition: protocol.TopicPartition{Topic: t.Name, Partition: index}, Leader: v.Leader, MinISR: int32(t.MinISR),
 		Unreadable:  int64(v.LogEnd - v.HighWatermark),
-		LeaderSince: StartTime{At: since.Leader}, ISRSince: StartTime{At: since.ISR}, MovingSince: StartTime{At: since.Reassignment}}
+		LeaderSince: since.Leader, ISRSince: since.ISR, MovingSince: since.Reassignment}
 	o.replicas = o.w.Engine().Replicas(t.ID, index, o.replicas[:0])
 	p.Replicas = make([]Replica, 0, len(o.replicas))
 	for i := range o.replicas {
@@ -131,7 +131,7 @@ func (o *Observer) observeProducers() {
 		state := p.View().State
 		o.cluster.Producers = append(o.cluster.Producers, Producer{Name: p.Name, Topic: gen.Topic, Keys: gen.Keys, Rate: gen.Rate, AcksAll: cfg.Acks < 0,
 			Running: p.State() == sim.Running, TransactionalID: cfg.TransactionalID, Commits: gen.PerTxn > 0,
-			Ending: state == client.Committing || state == client.Aborting, FencedBy: o.successorOf(p), Error: code, Since: StartTime{At: since}})
+			Ending: state == client.Committing || state == client.Aborting, FencedBy: o.successorOf(p), Error: code, Since: since})
 	}
 }
 
@@ -159,7 +159,7 @@ func (o *Observer) observeLimits() {
 			lossy = lossy || way.Drop > 0 || way.Delay > 0 && way.DelayMs >= SlowMs
 		}
 		if cut || lossy {
-			c.Links = append(c.Links, Link{Client: f.Client, Broker: f.Broker, Cut: cut, Since: StartTime{At: f.Since}})
+			c.Links = append(c.Links, Link{Client: f.Client, Broker: f.Broker, Cut: cut, Since: f.Since})
 		}
 	}
 	for _, t := range o.w.StartTimes.Throttles(o.w.Now()) {
@@ -169,7 +169,7 @@ func (o *Observer) observeLimits() {
 			client = o.w.Called(t.Session)
 		}
 		if ok && client != "" {
-			c.Quotas = append(c.Quotas, Quota{Client: texts.ClientName(client), Rule: rule, Since: StartTime{At: t.Since}})
+			c.Quotas = append(c.Quotas, Quota{Client: texts.ClientName(client), Rule: rule, Since: t.Since})
 		}
 	}
 }

@@ -39,7 +39,7 @@ func (o *Observer) observeGroup(v *group.View, outside []*sim.Consumer) {
 	c.Groups = slices.Grow(c.Groups, 1)[:len(c.Groups)+1] // the element may hold buffers from the last call
 	g := &c.Groups[len(c.Groups)-1]
 	*g = Group{Name: v.Name, Share: v.Kind == protocol.GroupShare,
-		Cooperative: strings.HasPrefix(v.Protocol, "cooperative"), Since: StartTime{At: since.Phase}, Retired: !since.Expired, Members: g.Members[:0], Progress: g.Progress[:0]}
+		Cooperative: strings.HasPrefix(v.Protocol, "cooperative"), Since: since.Phase, Retired: !since.Expired, Members: g.Members[:0], Progress: g.Progress[:0]}
 	switch v.State {
 	case protocol.GroupPreparingRebalance:
 		g.Phase = Joining
@@ -73,12 +73,12 @@ func (o *Observer) observeMember(g *Group, group *group.View, v *group.MemberVie
 	switch c := o.w.MemberConsumer(v.ID); {
 	case c != nil:
 		if o.observeConsumer(&m, c); o.w.Ledger.Outlived(v.ID) {
-			m.State, m.Since = MemberReplaced, StartTime{At: c.Since()}
+			m.State, m.Since = MemberReplaced, c.Since()
 		}
 	case lists.Has(o.w.FrozenClients(), func(out sim.FrozenClient) bool { return out.Member == v.Name }):
-		m.State, m.Since = MemberFrozen, StartTime{At: lastHeartbeat(v)}
+		m.State, m.Since = MemberFrozen, lastHeartbeat(v)
 	case MissesHeartbeats(v, o.w.Now()):
-		m.State, m.Since = MemberUnheard, StartTime{At: lastHeartbeat(v)}
+		m.State, m.Since = MemberUnheard, lastHeartbeat(v)
 	}
 	if h := o.w.Ledger.GroupHistory(group.Name); h != nil && m.App == nil && v.Instance == "" {
 		if who := h.Consumer(m.Name); who != nil && who.State == rebalance.Busy {
@@ -94,7 +94,7 @@ func (o *Observer) observeConsumer(m *Member, c *sim.Consumer) {
 	o.apps = append(o.apps, App{Settings: c.Settings, Assigns: cfg.Assigned != nil, ReadCommitted: cfg.ReadCommitted,
 		Static: cfg.GroupInstanceID != "", Deployed: cfg.App.DeployMs > 0 && !cfg.App.DeployCloses, ProcessMs: cfg.App.ProcessMs, Threads: cfg.App.Threads,
 		Modern: cfg.GroupProtocol == "consumer", MaxPollRecords: cfg.MaxPollRecords, MaxPollMs: cfg.MaxPollIntervalMs,
-		Overruns: overruns.Count, OverrunSince: StartTime{At: overruns.First}, OverrunBatch: overruns.Records})
+		Overruns: overruns.Count, OverrunSince: overruns.First, OverrunBatch: overruns.Records})
 	app := &o.apps[len(o.apps)-1]
 	app.User, m.Topics, m.MissingTopic = c.User(), cfg.Topics, o.w.MissingTopic(cfg.Topics)
 	for i := 0; i < len(cfg.Topics) && len(view.Partitions) == 0; i++ {
@@ -112,7 +112,7 @@ func (o *Observer) observeConsumer(m *Member, c *sim.Consumer) {
 	if overruns.Count > 0 {
 		app.Repeated = o.w.Ledger.Tally(c.Group).Duplicates - overruns.Duplicates
 	}
-	m.App, m.Since = app, StartTime{At: c.Since()}
+	m.App, m.Since = app, c.Since()
 	switch state := c.State(); {
 	case state == sim.Crashed:
 		m.State = MemberCrashed
@@ -123,7 +123,7 @@ func (o *Observer) observeConsumer(m *Member, c *sim.Consumer) {
 	case state == sim.Left:
 		m.State = MemberClosed
 	case !view.Polling:
-		m.State, m.Since = MemberHung, StartTime{At: max(app.Polled, c.Since())}
+		m.State, m.Since = MemberHung, max(app.Polled, c.Since())
 	}
 }
 

@@ -155,17 +155,17 @@ func (o *Observer) observeLog(g *Group, group protocol.GroupID, p *Progress) {
 	p.Skipped = v.Lag(p.Committed) - o.w.Ledger.Lag(g.Name, t.ID, p.Partition, p.Committed)
 	p.Missed, p.Deleted = o.w.Ledger.Missed(g.Name, t.ID, p.Partition, p.Start)
 	trend := o.w.Ledger.Trend(group, t.ID, p.Partition)
-	p.Growing, p.GrowingSince.At = trend.Grows, trend.Since
-	p.AheadSince.At = max(trend.Moved, o.w.Ledger.PartitionStartTimes(t.ID, p.Partition).Leader)
+	p.Growing, p.GrowingSince = trend.Grows, trend.Since
+	p.AheadSince = max(trend.Moved, o.w.Ledger.PartitionStartTimes(t.ID, p.Partition).Leader)
 
 	// Producers can set any timestamp. So a record's waiting time starts no earlier than the last commit or
 	// assignment.
-	next, since := max(p.Committed, p.Processed, p.Start), max(trend.Moved, g.Since.At)
+	next, since := max(p.Committed, p.Processed, p.Start), max(trend.Moved, g.Since)
 	if p.Committed < 0 && p.Processed < 0 {
 		next = max(next, o.assignedAt[p.TopicPartition]) // auto.offset.reset may have skipped the older records
 	}
 	if h, ok := o.batchAt(t.ID, p.Partition, next); ok && next < p.End {
-		p.Waiting, p.WaitingSince.At = true, max(since, o.w.Now()-protocol.Time(o.w.Wall()-h.MaxTimestamp))
+		p.Waiting, p.WaitingSince = true, max(since, o.w.Now()-protocol.Time(o.w.Wall()-h.MaxTimestamp))
 	}
 	if v.LastStable < v.HighWatermark {
 		p.Open = o.openTransaction(t.ID, p.Partition)
@@ -173,7 +173,7 @@ func (o *Observer) observeLog(g *Group, group protocol.GroupID, p *Progress) {
 	for _, f := range o.w.Ledger.Failures(g.Name, t.ID, p.Partition) {
 		retries := f.Remedy == client.RemedyRetry && f.Times >= 2 // a single failed attempt is not a problem
 		if (retries || f.Remedy == client.RemedyCrash) && f.Offset >= max(p.Start, p.Committed, p.Processed) && p.Failure == nil {
-			p.Failure = &Failure{Offset: f.Offset, Crashes: !retries, Since: StartTime{At: f.Since}}
+			p.Failure = &Failure{Offset: f.Offset, Crashes: !retries, Since: f.Since}
 		}
 	}
 }
@@ -198,7 +198,7 @@ func (o *Observer) openTransaction(id protocol.TopicID, p protocol.Partition) *T
 	o.w.Engine().Transactions(func(v cluster.TransactionView) bool {
 		if v.ProducerID == open[0].ProducerID && v.Start >= 0 {
 			began := o.w.Now() - (protocol.Time(o.w.Wall()) - v.Start) // Start is on the wall clock
-			txn = &Transaction{ID: v.TransactionalID, First: open[0].First, Since: StartTime{At: began}, Until: began.Plus(protocol.Time(v.TimeoutMs))}
+			txn = &Transaction{ID: v.TransactionalID, First: open[0].First, Since: began, Until: began.Plus(protocol.Time(v.TimeoutMs))}
 		}
 		return txn == nil
 	})

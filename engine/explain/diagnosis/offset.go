@@ -28,7 +28,7 @@ func (g *groupExam) examineOffsets() {
 		Text: texts.Say("The group may skip records in {0}, and its lag there means nothing.", g.partitionList(c.Partitions))})
 	var lines []string
 	for _, p := range ahead {
-		c.Since = earliest(c.Since, p.AheadSince)
+		c.Since = min(c.Since, p.AheadSince)
 		lines = append(lines, "group reset "+word(g.Name)+" "+p.TopicPartition.String()+" earliest")
 	}
 	g.offerReset(c, lines)
@@ -49,14 +49,14 @@ func (g *groupExam) examineMissed() {
 	atStart := false
 	for i := range g.Progress {
 		p := &g.Progress[i]
-		if p.Missed.Records > 0 && !g.lasted(StartTime{At: p.Missed.At}, missedMs) && (p.Committed > p.Missed.First || p.Committed < 0 && p.Owner >= 0) {
+		if p.Missed.Records > 0 && !g.lasted(p.Missed.At, missedMs) && (p.Committed > p.Missed.First || p.Committed < 0 && p.Owner >= 0) {
 			list, records, atStart = append(list, p), records+p.Missed.Records, atStart || p.Missed.AtStart
 		}
 	}
 	if records < minMissed && !atStart {
 		return
 	}
-	c := g.addCause(&Cause{Kind: Missed, Since: StartTime{At: list[0].Missed.At}, Partitions: namesOf(list),
+	c := g.addCause(&Cause{Kind: Missed, Since: list[0].Missed.At, Partitions: namesOf(list),
 		Text: texts.Say("{0} has skipped {1} of {2}.", g.Name, countRecords(records), g.partitionList(namesOf(list)))})
 	c.addEffect(Effect{Kind: Missed, Group: g.Name, Partitions: c.Partitions, Text: texts.Say("They are still in the log, but the lag does not count them.")})
 	if setting := ledger.StartsAtLatest; atStart {
@@ -67,7 +67,7 @@ func (g *groupExam) examineMissed() {
 	}
 	var lines []string
 	for _, p := range list {
-		c.Since = earliest(c.Since, StartTime{At: p.Missed.At})
+		c.Since = min(c.Since, p.Missed.At)
 		lines = append(lines, "group reset "+word(g.Name)+" "+p.TopicPartition.String()+" "+itoa(p.Missed.First))
 	}
 	g.offerReset(c, lines)

@@ -46,7 +46,7 @@ type fault struct {
 
 // faults holds the faults of a cluster's brokers. Each pointer is nil if no broker has that fault.
 type faults struct {
-	down, frozen, silent, disk, cut, slow *fault
+	down, frozen, cut, slow *fault
 	// These two faults collect the symptoms that no fault of a broker explains.
 	leaderless, late *fault
 	moving           *fault
@@ -54,10 +54,8 @@ type faults struct {
 
 // explaining returns the most severe fault that affects one of the replicas, or nil.
 func (all *faults) explaining(replicas ...Replica) *fault {
-	for _, f := range [...]*fault{all.down, all.frozen, all.silent, all.disk, all.cut, all.slow} {
-		if f != nil && lists.Has(replicas, func(r Replica) bool {
-			return slices.Contains(f.Brokers, r.Broker) && (f != all.disk || r.Offline)
-		}) {
+	for _, f := range [...]*fault{all.down, all.frozen, all.cut, all.slow} {
+		if f != nil && lists.Has(replicas, func(r Replica) bool { return slices.Contains(f.Brokers, r.Broker) }) {
 			return f
 		}
 	}
@@ -65,11 +63,11 @@ func (all *faults) explaining(replicas ...Replica) *fault {
 }
 
 // addBroker adds a broker to the fault at *f, and creates the fault if necessary.
-func (x *examination) addBroker(f **fault, kind Kind, since StartTime, ids ...int32) *fault {
+func (x *examination) addBroker(f **fault, kind Kind, since protocol.Time, ids ...int32) *fault {
 	if *f == nil {
 		*f = &fault{Cause: x.add(&Cause{Kind: kind, Since: since})}
 	}
-	(*f).Since = earliest((*f).Since, since)
+	(*f).Since = min((*f).Since, since)
 	for _, id := range ids {
 		(*f).Brokers = appendOnce((*f).Brokers, id)
 	}
@@ -117,11 +115,11 @@ func (x *examination) examinePartition(all *faults, p *Partition) {
 	for _, r := range outOfSync {
 		if f := all.explaining(r); f != nil {
 			x.addSymptom(f, missingReplica, p, r)
-		} else if since := x.outOfSyncSince(p, r); since.Longer || x.lasted(since, PatienceMs) {
+		} else if since := x.outOfSyncSince(p, r); x.lasted(since, PatienceMs) {
 			x.addSymptom(x.addBroker(&all.late, Late, since, r.Broker), missingReplica, p, r)
 		}
 	}
-	if p.Moving && (p.MovingSince.Longer || x.lasted(p.MovingSince, PatienceMs)) {
+	if p.Moving && x.lasted(p.MovingSince, PatienceMs) {
 		copying := p.replicasWhere(func(r Replica) bool { return r.Adding && !r.InSync })
 		f := x.addBroker(&all.moving, Moving, p.MovingSince, brokersOf(copying)...)
 		f.Partitions = append(f.Partitions, p.TopicPartition)
@@ -131,9 +129,6 @@ func (x *examination) examinePartition(all *faults, p *Partition) {
 // examineElection finds the reason why a partition has no leader.
 func (x *examination) examineElection(all *faults, p *Partition) {
 	awaited := p.replicasWhere(func(r Replica) bool { return r.Awaited })
-	if len(awaited) == 0 && !x.Scripted { // a real cluster may not reveal its eligible replicas
-		awaited = p.Replicas
-	}
 	f := all.explaining(awaited...)
 	if f == nil || f == all.slow {
 		f = x.addBroker(&all.leaderless, Leaderless, p.LeaderSince)
@@ -162,8 +157,8 @@ func (x *examination) examineISR(all *faults, p *Partition) {
 
 // outOfSyncSince returns the time from which a running replica could have been catching up. That is the last
 // change of the ISR or of its broker's state, whichever is later.
-func (x *examination) outOfSyncSince(p *Partition, r Replica) StartTime {
-	if b := x.broker(r.Broker); b != nil && b.Since.At > p.ISRSince.At {
+func (x *examination) outOfSyncSince(p *Partition, r Replica) protocol.Time {
+	if b := x.broker(r.Broker); b != nil && b.Since > p.ISRSince {
 		return b.Since
 	}
 	return p.ISRSince

@@ -13,9 +13,6 @@ import (
 // the diagnosis of the cluster. The list begins with the cause's own remedies. It also has remedies that operators
 // often try in vain, such as a restart, so that a trial can show that they do not help.
 func Candidates(cluster *Cluster, causes []Cause, index int) (list []Remedy) {
-	if !cluster.Scripted {
-		return nil
-	}
 	x, c := &examination{Cluster: cluster}, causes[index]
 	c.Remedies = slices.Clone(c.Remedies)
 	switch {

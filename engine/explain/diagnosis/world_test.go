@@ -120,15 +120,15 @@ func TestSinceIsStored(t *testing.T) {
 	for _, fault := range []string{"broker crash 103", "broker pause 103", "broker slow 103 1s", "link cut 103", "link cut p1", "consumer stop c1"} {
 		w := newWorld(t, "cluster brokers=3\ntopic create orders partitions=2 replication=3\nproducer add p1 topic=orders rate=1/s\nconsumer add c1 group=billing topics=orders\nadvance 10s")
 		first := w.run(fault + "\nadvance 20s")[0]
-		if first.Since.At < 9000 || first.Since.At > 10_000 {
-			t.Errorf("%s: the cause began at %d ms, want the time of the fault", fault, first.Since.At)
+		if first.Since < 9000 || first.Since > 10_000 {
+			t.Errorf("%s: the cause began at %d ms, want the time of the fault", fault, first.Since)
 		}
 		last := w.run(strings.Repeat("topic config orders retention.ms=100000\ntopic config orders retention.ms=200000\n", 600) + "advance 1s")[0]
-		if w.World.History.Entries[0].Event.At <= first.Since.At {
+		if w.World.History.Entries[0].Event.At <= first.Since {
 			t.Fatal("the chronicle still has the fault. Run more lines in this test")
 		}
 		if last.Since != first.Since {
-			t.Errorf("%s: the start of the cause moved from %d ms to %d ms", fault, first.Since.At, last.Since.At)
+			t.Errorf("%s: the start of the cause moved from %d ms to %d ms", fault, first.Since, last.Since)
 		}
 	}
 }

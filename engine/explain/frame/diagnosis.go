@@ -17,7 +17,7 @@ func (b *Builder) Report() *diagnosis.Report { return &b.report }
 // buildTroubles diagnoses the world and adds the result to a frame. While a lesson's question is open, the frame
 // has no outlook, because the outlook could give the answer away.
 func (b *Builder) buildTroubles(f *Frame) {
-	f.ShowDiagnosis(&b.report)
+	f.showDiagnosis(&b.report)
 	if b.theirs > 0 && b.asks == b.world.Now() {
 		for i := range f.Troubles {
 			f.Troubles[i].Outlook = ""
@@ -25,14 +25,14 @@ func (b *Builder) buildTroubles(f *Frame) {
 	}
 }
 
-// ShowDiagnosis adds the problems (causes) of a diagnosis report to the frame, and marks the affected partitions
+// showDiagnosis adds the problems (causes) of a diagnosis report to the frame, and marks the affected partitions
 // and clients. The frame must already have its time, logs and groups.
-func (f *Frame) ShowDiagnosis(r *diagnosis.Report) {
+func (f *Frame) showDiagnosis(r *diagnosis.Report) {
 	f.Troubles = f.Troubles[:0]
 	for i := range r.Causes {
 		c := &r.Causes[i]
 		if i < MaxTroubles {
-			f.Troubles = append(f.Troubles, Trouble{Since: int64(c.Since.At), Longer: c.Since.Longer, Text: c.Text, Follows: c.Follows,
+			f.Troubles = append(f.Troubles, Trouble{Since: int64(c.Since), Text: c.Text, Follows: c.Follows,
 				Outlook: c.Outlook, Harms: c.Kind.Harms(), View: viewOf(c.Kind)})
 		}
 		for j := range c.Effects {
@@ -121,10 +121,10 @@ func (f *Frame) markMember(c *diagnosis.Cause, ref *diagnosis.MemberRef) {
 	}
 }
 
-// LeadWith makes a diagnosed problem the headline. The previous headline moves to the line below it
+// leadWith makes a diagnosed problem the headline. The previous headline moves to the line below it
 // (Headline.News).
-func (f *Frame) LeadWith(c *diagnosis.Cause) {
-	f.Headline = Headline{Seq: int64(c.Since.At) + 1, Tone: c.Tone, Text: c.Text, Why: c.Why, News: f.Headline.Text}
+func (f *Frame) leadWith(c *diagnosis.Cause) {
+	f.Headline = Headline{Seq: int64(c.Since) + 1, Tone: c.Tone, Text: c.Text, Why: c.Why, News: f.Headline.Text}
 }
 
 // buildHeadline sets the headline of an otherwise complete frame. The priority order is: a diagnosed problem, a
@@ -136,8 +136,8 @@ func (b *Builder) buildHeadline(f *Frame) {
 		return
 	}
 	c := &b.report.Causes[0]
-	if b.setEventHeadline(f, c.Since.At); c.Tone == history.ToneBad || f.Headline.Tone != history.ToneBad && !b.yieldsToEvent(c, f.Headline.Seq) {
-		f.LeadWith(c)
+	if b.setEventHeadline(f, c.Since); c.Tone == history.ToneBad || f.Headline.Tone != history.ToneBad && !b.yieldsToEvent(c, f.Headline.Seq) {
+		f.leadWith(c)
 	}
 }
 
@@ -145,7 +145,7 @@ func (b *Builder) buildHeadline(f *Frame) {
 // skipped records stays so for long, and must not hide what the user does meanwhile.
 func (b *Builder) yieldsToEvent(c *diagnosis.Cause, seq int64) bool {
 	h := b.world.History.Entry(seq)
-	return (c.Kind == diagnosis.Unread || c.Kind == diagnosis.Missed) && h != nil && h.Event.At-c.Since.At > lossMs && b.world.Now()-h.Event.At < lossMs
+	return (c.Kind == diagnosis.Unread || c.Kind == diagnosis.Missed) && h != nil && h.Event.At-c.Since > lossMs && b.world.Now()-h.Event.At < lossMs
 }
 
 // isSuperseded reports whether a currently diagnosed problem already covers the subject of an event. Such an event

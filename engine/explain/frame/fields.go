@@ -5,8 +5,8 @@ package frame
 // The version of an encoded picture follows from its definition, so that a page from before a
 // change is told to reload.
 const (
-	FrameVersion uint32 = 0xb1e08c06
-	SeatVersion  uint32 = 0x653fe810
+	FrameVersion uint32 = 0xaa5c2a1e
+	SeatVersion  uint32 = 0x5386a450
 )
 
 func (e *encoder) putBroker(b *Broker) {
@@ -215,7 +215,6 @@ func (e *encoder) putHeadline(h *Headline) {
 
 func (e *encoder) putTrouble(t *Trouble) {
 	e.number(t.Since)
-	e.flag(t.Longer)
 	e.text(t.Text)
 	e.text(t.Follows)
 	e.text(t.Outlook)

@@ -100,10 +100,7 @@ type Headline struct {
 
 // Trouble is the cause of a current problem, with its consequences. See diagnosis.Cause.
 type Trouble struct {
-	Since int64 // when the problem began, in ms
-	// Longer is true if the problem already existed when Partita began to watch a real cluster. The field Since is
-	// then the time at which watching began.
-	Longer  bool
+	Since   int64  // when the problem began, in ms
 	Text    string // names the problem
 	Follows string // says what the consequences of the problem are; may be empty
 	Outlook string // says what happens without intervention; may be empty
@@ -220,8 +217,6 @@ const (
 	ReplicaOffline   // the replica's broker is down
 	ReplicaAdded     // a running reassignment is adding the replica
 	ReplicaRemoved   // a running reassignment is removing the replica
-	ReplicaSilent    // in a real cluster, the broker does not answer Partita's requests
-	ReplicaDiskless  // the broker is running, but the replica's disk has failed
 )
 
 // Range marks consecutive offsets of a log. Kind says what the mark means.
@@ -301,7 +296,7 @@ type Group struct {
 	Repeats    int64 // number of side effects that were repeated for the same record
 }
 
-// GroupKind is Kafka's name for the type of a group. Real clusters can have types that are not listed below.
+// GroupKind is Kafka's name for the type of a group.
 type GroupKind string
 
 // Kinds of groups.

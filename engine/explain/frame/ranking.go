@@ -9,8 +9,7 @@ import (
 	"partita/engine/kafka/protocol"
 )
 
-// This file decides which topics and groups the stage shows first. Package web/monitor/poller applies the same ranks to a
-// real cluster.
+// This file decides which topics and groups the stage shows first.
 
 // MaxLogs is the maximum number of partition logs in a frame. A topic is shown only if all its partitions fit.
 // The first topic is an exception: it is shown with as many partitions as fit.

@@ -21,10 +21,6 @@ const (
 
 // withoutRemedy lists the kinds of cause that never get a remedy in the random fault tests, each with the reason.
 var withoutRemedy = map[diagnosis.Kind]string{
-	diagnosis.Unreachable:   "only a real cluster has this kind",
-	diagnosis.Unknown:       "only a real cluster has this kind",
-	diagnosis.DiskFailed:    "only a real cluster has this kind",
-	diagnosis.Uncontrolled:  "only a real cluster has this kind",
 	diagnosis.Refused:       "only an effect",
 	diagnosis.Uncoordinated: "only an effect",
 	diagnosis.Delayed:       "only an effect",

@@ -180,7 +180,7 @@ func overlap(a, b []string) bool {
 // too slow does not count: its lag shows whether it recovers.
 func stopsRecords(c *diagnosis.Cause) bool {
 	switch c.Kind {
-	case diagnosis.Down, diagnosis.Silent, diagnosis.DiskFailed, diagnosis.Cut, diagnosis.Slow, diagnosis.Late:
+	case diagnosis.Down, diagnosis.Silent, diagnosis.Cut, diagnosis.Slow, diagnosis.Late:
 		return lists.Has(c.Effects, func(e diagnosis.Effect) bool { return e.Kind != diagnosis.Late })
 	case diagnosis.Disconnected:
 		return lists.Has(c.Effects, func(e diagnosis.Effect) bool {

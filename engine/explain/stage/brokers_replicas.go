@@ -10,7 +10,7 @@ import (
 
 // isOffline reports whether a replica cannot be reached: its broker is down or silent, or its disk has failed.
 func isOffline(r *frame.Replica) bool {
-	return r.State == frame.ReplicaOffline || r.State == frame.ReplicaSilent || r.State == frame.ReplicaDiskless
+	return r.State == frame.ReplicaOffline
 }
 
 // isStopped reports whether a replica neither answers nor copies.
@@ -108,10 +108,6 @@ func (v *brokers) drawReplica(index int, r *frame.Replica, id string, at Rect) {
 	if note, faulty := v.noteOf(log, r, stopped); note != "" && v.pitch >= notePitch && (at.W >= 150 || faulty && at.W >= 90) {
 		v.small("note "+id, frame.FormText, lineLook(faulty), at.X+pad, boxes.bottom()+13, at.W-pad-2, note)
 	}
-	if r.LEO < 0 {
-		v.small("unknown "+id, frame.FormText, frame.LookFaint, at.X+pad, boxes.middle(), boxes.W, "?")
-		return
-	}
 	v.drawCopy(index, r, id, boxes, stopped)
 }
 
@@ -153,7 +149,7 @@ func (v *brokers) drawCopy(index int, r *frame.Replica, id string, at Rect, stop
 		s.markOwn(v.Frame, log, o)
 	}
 	switch {
-	case r.Broker != log.Leader || len(log.Replicas) == 1 || log.HW < 0:
+	case r.Broker != log.Leader || len(log.Replicas) == 1:
 	case s.has(log.HW):
 		s.drawWatermark(v.Frame, log)
 	case v.pitch >= rolePitch && at.W >= 200: // it is left of the records
@@ -170,8 +166,6 @@ func (v *brokers) roleOf(log *frame.Log, r *frame.Replica, short bool) (role str
 		role = texts.Say("the only replica")
 	}
 	switch {
-	case r.State == frame.ReplicaDiskless:
-		state = texts.Say("disk failed")
 	case r.State == frame.ReplicaOffline:
 		state = texts.Say("down")
 	case v.isStopped(r):

@@ -197,13 +197,7 @@ func memberCard(g *frame.Group, m *frame.Member) card {
 	return c
 }
 
-// lagText returns a lag as a phrase. A negative lag is not known.
-func lagText(lag int64) string {
-	if lag < 0 {
-		return texts.Say("lag {0}", "?")
-	}
-	return texts.Say("lag {0}", number(lag))
-}
+func lagText(lag int64) string { return texts.Say("lag {0}", number(lag)) }
 
 // brokerState says what is wrong with a broker, or returns "". The result stopped is true if it answers nobody.
 func brokerState(b *frame.Broker) (state string, stopped bool) {

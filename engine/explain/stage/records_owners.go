@@ -62,9 +62,7 @@ func (v *records) drawGroupName(g *frame.Group, at Rect) {
 func (v *records) ownerCard(g *frame.Group, owned []*frame.Mark) card {
 	first, lag, from := owned[0], int64(0), ""
 	for _, m := range owned {
-		if lag += m.Lag; m.Lag < 0 || lag < 0 {
-			lag = -1 << 62
-		}
+		lag += m.Lag
 		if m.From != "" {
 			from = m.From
 		}

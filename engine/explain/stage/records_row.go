@@ -31,10 +31,6 @@ func (v *records) drawRow(r *recordRow) {
 		}
 		v.drawPath("wire "+id, frame.LookWire, 0, path{{to: point{v.slotX(), from}}, {to: point{v.slotX(), slot.Y}}})
 	}
-	if log.LEO < 0 {
-		v.Text("unknown "+id, frame.FormText, frame.LookFaint, v.left+6, r.boxes.middle(), r.boxes.W-6, texts.Say("Not known: no partition leader has answered."))
-		return
-	}
 	n := max(1, (slot.X-boxGap-v.left)/pitch)
 	at := Rect{slot.X - boxGap - n*pitch, r.boxes.Y, n * pitch, r.boxes.H}
 	first := min(lostEnd(log), log.LEO+maxLostShown) - int64(n)

@@ -8,36 +8,19 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// message is a request or a response of kmsg.
-type message interface {
-	SetVersion(version int16)
-	IsFlexible() bool
-	AppendTo(dst []byte) []byte
-}
-
-type shapeKey struct {
-	key, version int16
-	response     bool
-}
+type shapeKey struct{ key, version int16 }
 
 var learned sync.Map // cache: shapeKey to Shape
 
-// OfRequest returns the shape of a request's body. kmsg must know the API key.
-func OfRequest(key, version int16) Shape { return cachedShape(shapeKey{key, version, false}) }
-
-// OfResponse returns the shape of a response's body. kmsg must know the API key.
-func OfResponse(key, version int16) Shape { return cachedShape(shapeKey{key, version, true}) }
-
-// cachedShape returns the shape of a message. On first use, it derives the shape from the bytes that kmsg encodes.
-func cachedShape(at shapeKey) Shape {
+// OfRequest returns the shape of a request's body. kmsg must know the API key. On first use, OfRequest derives the
+// shape from the bytes that kmsg encodes.
+func OfRequest(key, version int16) Shape {
+	at := shapeKey{key, version}
 	if known, ok := learned.Load(at); ok {
 		return known.(Shape)
 	}
-	var m message = kmsg.RequestForKey(at.key)
-	if at.response {
-		m = kmsg.ResponseForKey(at.key)
-	}
-	m.SetVersion(at.version)
+	m := kmsg.RequestForKey(key)
+	m.SetVersion(version)
 	s := Shape{deriveFields(m, reflect.ValueOf(m).Elem(), false), m.IsFlexible()}
 	learned.Store(at, s)
 	return s
@@ -46,7 +29,7 @@ func cachedShape(at shapeKey) Shape {
 // deriveFields returns the fields of struct v that are on the wire; v is a part of message m. It changes each field in
 // turn and checks whether m's encoding changes. inTag is true if v is inside a tagged field. deriveFields then does
 // not look for tagged fields in v, because kmsg defines no nested tagged fields.
-func deriveFields(m message, v reflect.Value, inTag bool) (fields []field) {
+func deriveFields(m kmsg.Request, v reflect.Value, inTag bool) (fields []field) {
 	var known []field
 	unknown := v.FieldByName("UnknownTags")
 	flexible := m.IsFlexible() && unknown.IsValid()
@@ -83,7 +66,7 @@ func deriveFields(m message, v reflect.Value, inTag bool) (fields []field) {
 
 // withTag encodes m twice: unchanged, and with an extra tagged field. The parameter unknown is the UnknownTags
 // field that receives the extra tag.
-func withTag(m message, unknown reflect.Value) (without, with []byte) {
+func withTag(m kmsg.Request, unknown reflect.Value) (without, with []byte) {
 	without = m.AppendTo(nil)
 	unknown.Addr().Interface().(*kmsg.Tags).Set(127, nil)
 	with = m.AppendTo(nil)
@@ -93,12 +76,12 @@ func withTag(m message, unknown reflect.Value) (without, with []byte) {
 
 // isOnWire reports whether a struct is encoded in m's version. The parameter unknown is that struct's UnknownTags
 // field.
-func isOnWire(m message, unknown reflect.Value) bool { return !bytes.Equal(withTag(m, unknown)) }
+func isOnWire(m kmsg.Request, unknown reflect.Value) bool { return !bytes.Equal(withTag(m, unknown)) }
 
 // firstTag returns the tag number of the first tagged field that is encoded for a struct. It adds an extra tagged
 // field and compares the encodings. The first byte that differs is the tag count, and the next byte is the first
 // tag number.
-func firstTag(m message, unknown reflect.Value) (tag uint64, ok bool) {
+func firstTag(m kmsg.Request, unknown reflect.Value) (tag uint64, ok bool) {
 	without, with := withTag(m, unknown)
 	for i := range without {
 		if without[i] != with[i] && without[i] > 0 {
@@ -111,7 +94,7 @@ func firstTag(m message, unknown reflect.Value) (tag uint64, ok bool) {
 }
 
 // shapeOf returns the wire layout of field f. The caller must first fill f by calling mutate.
-func shapeOf(m message, f reflect.Value, inTag bool) field {
+func shapeOf(m kmsg.Request, f reflect.Value, inTag bool) field {
 	switch t := f.Type(); {
 	case t.Kind() == reflect.String, t.Kind() == reflect.Pointer && t.Elem().Kind() == reflect.String:
 		return field{kind: kindString}

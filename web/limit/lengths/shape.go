@@ -1,4 +1,4 @@
-// Package lengths validates the lengths in a Kafka request or response before kmsg decodes it. kmsg trusts its
+// Package lengths validates the lengths in a Kafka request before kmsg decodes it. kmsg trusts its
 // input: it allocates as many elements as an array claims, and loops over as many tagged fields as a count claims.
 // So an untrusted message is first checked against its expected layout (its shape), which allocates nothing.
 package lengths

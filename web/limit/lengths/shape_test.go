@@ -8,7 +8,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// TestShapes checks that the shape of every request and response matches kmsg's encoding exactly, both for an
+// TestShapes checks that the shape of every request matches kmsg's encoding exactly, both for an
 // empty message and with every field set.
 func TestShapes(t *testing.T) {
 	for key := range int16(kmsg.MaxKey + 1) {
@@ -17,12 +17,11 @@ func TestShapes(t *testing.T) {
 		}
 		for version := range kmsg.RequestForKey(key).MaxVersion() + 1 {
 			checkShape(t, OfRequest(key, version), kmsg.RequestForKey(key), version)
-			checkShape(t, OfResponse(key, version), kmsg.ResponseForKey(key), version)
 		}
 	}
 }
 
-func checkShape(t *testing.T, s Shape, m message, version int16) {
+func checkShape(t *testing.T, s Shape, m kmsg.Request, version int16) {
 	t.Helper()
 	for range 2 {
 		m.SetVersion(version)

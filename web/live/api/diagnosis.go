@@ -7,15 +7,14 @@ import (
 
 // Diagnosis is the JSON view of a diagnosis.Report. It has the same texts as the room's page.
 type Diagnosis struct {
-	Verdict string  `json:"verdict"` // "well", "wrong", or "unknown" if a part of the cluster could not be read
+	Verdict string  `json:"verdict"` // "well" or "wrong"
 	Causes  []Cause `json:"causes"`  // the most severe first
 }
 
-// Cause is one thing that is wrong, or one part of the cluster that could not be read. It is listed until it ends.
+// Cause is one thing that is wrong. It is listed until it ends.
 type Cause struct {
-	Kind    string   `json:"kind"`             // the name of a diagnosis.Kind, such as "down"
-	Since   int64    `json:"since"`            // when the cause began, in Unix milliseconds
-	Longer  bool     `json:"longer,omitempty"` // the cause began at an unknown time before Since
+	Kind    string   `json:"kind"`  // the name of a diagnosis.Kind, such as "down"
+	Since   int64    `json:"since"` // when the cause began, in Unix milliseconds
 	Text    string   `json:"text"`
 	Effects []Effect `json:"effects"`           // the consequences, the most severe first
 	Outlook string   `json:"outlook,omitempty"` // what happens without intervention
@@ -41,7 +40,7 @@ func viewDiagnosis(r diagnosis.Report) Diagnosis {
 }
 
 func viewCause(c *diagnosis.Cause) Cause {
-	view := Cause{Kind: c.Kind.String(), Since: int64(c.Since.At), Longer: c.Since.Longer, Text: texts.Plain(c.Text), Effects: []Effect{},
+	view := Cause{Kind: c.Kind.String(), Since: int64(c.Since), Text: texts.Plain(c.Text), Effects: []Effect{},
 		Outlook: texts.Plain(c.Outlook), Brokers: c.Brokers, Producers: c.Producers}
 	for _, e := range c.Effects {
 		view.Effects = append(view.Effects, Effect{e.Kind.String(), texts.Plain(e.Text)})

@@ -54,8 +54,8 @@ func pages() map[string]renderer {
 		"playground":       playgroundPage(sampleFrame()),
 		"playground empty": playgroundPage(&frame.Frame{}),
 		"room":             RoomPage(Room(i18n.English, "main", sampleFrame())),
-		"seat":             SeatPage(Seat(i18n.English, "main", hostile, []string{"orders"}, sampleFrame())),
-		"seat first":       SeatPage(Seat(i18n.English, "main", "billing", []string{"orders"}, &frame.Frame{})),
+		"seat":             SeatPage(Seat(i18n.English, "main", hostile, "orders", sampleFrame())),
+		"seat first":       SeatPage(Seat(i18n.English, "main", "billing", "orders", &frame.Frame{})),
 		"script":           ScriptPage(Script(i18n.English)),
 		"differences":      DifferencesPage(DifferencesOf(i18n.English)),
 		"about":            AboutPage(About(i18n.English)),
@@ -161,7 +161,7 @@ func TestElements(t *testing.T) {
 		want []string
 	}{
 		{playgroundPage(sampleFrame()), []string{`<partita-app mode="playground" frame="`, `name="partita-wasm"`, `name="partita-worker"`, "playground.", `type="module"`}},
-		{SeatPage(Seat(i18n.English, "7f3k", "billing", []string{"orders"}, &frame.Frame{})), []string{`<partita-seat room="7f3k" group="billing" topics="orders" suggested="">`, "Nobody is in the group yet.", `href="/room/7f3k"`}},
+		{SeatPage(Seat(i18n.English, "7f3k", "billing", "orders", &frame.Frame{})), []string{`<partita-seat room="7f3k" group="billing" topics="orders" suggested="">`, "Nobody is in the group yet.", `href="/room/7f3k"`}},
 		{AboutPage(About(i18n.English)), []string{"trademark of the Apache", "What is not modelled"}},
 	} {
 		text := html(t, c.page)

@@ -76,7 +76,5 @@ test("below what is wrong stands for how long, what happens next, what else is w
     "Nobody reads. The session ends in 6 s. The trouble began 15 s ago. c4 is idle. c3 joins.",
   );
   assert.equal(small?.querySelector("b")?.textContent, "Nobody reads.");
-  frame.troubles[0]!.longer = true; // on a real cluster, the problem may predate the first poll
-  assert.match(textOf(shown(t, frame)), /at least 15 s ago/);
   assert.equal(shown(t, says({ text: "c3 joins." })).querySelector("small"), null);
 });

@@ -37,7 +37,7 @@ export function headlineDetails(frame: Frame): { follows: string; outlook: strin
   const { cause, text, news } = frame.headline;
   if (!first) return { follows: cause, outlook: "", more: "" };
   const lasts = frame.time - first.since;
-  const since = lasts < lastsFrom ? "" : (first.longer ? words.lastsLonger : words.lasts)(duration(lasts));
+  const since = lasts < lastsFrom ? "" : words.lasts(duration(lasts));
   return {
     // The headline may report lost records instead of the first problem.
     follows: text === first.text ? first.follows : joined([cause, first.text]),

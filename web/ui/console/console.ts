@@ -146,8 +146,8 @@ export class PartitaConsole extends LightElement {
     const reference = builtUrlIfAny("script");
     const kind = this.terminal.sequel?.kind;
     const example = this.number
-        ? `kafka-console-${this.number === 1 ? "producer" : "consumer"} --topic ${this.topic ?? "orders"}`
-        : `consumer add c9 group=billing topics=${this.topic ?? "orders"}`;
+      ? `kafka-console-${this.number === 1 ? "producer" : "consumer"} --topic ${this.topic ?? "orders"}`
+      : `consumer add c9 group=billing topics=${this.topic ?? "orders"}`;
     const { running } = this;
     const hint = running
       ? running.reads
@@ -162,10 +162,9 @@ export class PartitaConsole extends LightElement {
       ...this.entries.slice(-maxShown).map((e) => [e.serial ?? 0, this.entry(e)] as const),
       ...this.programs.filter((p) => p.after >= 0).map((p) => [p.after, program(p)] as const),
     ].sort(([a], [b]) => a - b);
-    const referenceLink =
-      reference
-        ? html`<a href=${reference} target="_blank" rel="noopener">${words.reference}</a>`
-        : nothing;
+    const referenceLink = reference
+      ? html`<a href=${reference} target="_blank" rel="noopener">${words.reference}</a>`
+      : nothing;
     return html`<div class="console">
         <div class="lines" tabindex="0" aria-label=${words.title} role="log" @scroll=${this.scrolled} aria-live=${running ? "off" : nothing}><ol>
           ${items.length === 0 ? html`<li class="answer">${this.number ? words.emptyTerminal : words.empty}</li>` : nothing}

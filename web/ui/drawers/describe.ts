@@ -12,8 +12,7 @@ import css from "./describe.lazy.css";
 const lookEveryMs = 700;
 
 /** Returns the name of the tool that describes a kind of group. */
-const toolOf = (kind: string): string =>
-  `kafka-${kind === "Share" ? "share" : "consumer"}-groups`;
+const toolOf = (kind: string): string => `kafka-${kind === "Share" ? "share" : "consumer"}-groups`;
 
 /** Shows the output of a Kafka command-line tool for the cluster, and refreshes it as time passes. */
 @customElement("partita-describe")

@@ -79,12 +79,7 @@ export function drawer(name: DrawerName, frame: Frame, e: DrawerEvents): Templat
 
 /** Renders the buttons between the drawers that look closer. */
 function closerTabs(name: DrawerName, { show }: DrawerEvents): TemplateResult | typeof nothing {
-  const all = [
-    "sentences",
-    "tables",
-    "describe",
-    "ledger", "settings",
-  ] as const;
+  const all = ["sentences", "tables", "describe", "ledger", "settings"] as const;
   if (!show || name === "about" || name === "add") return nothing;
   return html`<div class="switch closer">${all.map(
     (tab) =>
@@ -106,8 +101,7 @@ const besideStyle = (p: Beside): string =>
 function body(name: DrawerName, frame: Frame, e: DrawerEvents): TemplateResult | typeof nothing {
   switch (name) {
     case "about":
-      if (recordOf(name, e))
-        return html`${aboutRecord(frame, e.selected!, e.run)}${e.why}`;
+      if (recordOf(name, e)) return html`${aboutRecord(frame, e.selected!, e.run)}${e.why}`;
       return html`${e.selected ? inspector(frame, e.selected, e) : nothing}${e.why}`;
     case "ledger":
       return html`${frame.compared ? html`<partita-figures .figures=${frame.figures}></partita-figures>` : nothing}${
@@ -135,6 +129,6 @@ function sentences(notes: Note[], live: boolean, ask: (question: string) => void
     (
       note,
     ) => html`<li><time>${formatTime(note.at, live)}</time><span class="tone ${tones[note.tone]}">${note.text}</span>
-    ${ask && html`<button type="button" class="ask" @click=${() => ask(`note ${note.seq}`)}>${words.why}</button>`}</li>`,
+    <button type="button" class="ask" @click=${() => ask(`note ${note.seq}`)}>${words.why}</button></li>`,
   )}</ol>`;
 }

@@ -5,7 +5,6 @@ import { freezeAction } from "../common/freeze-action.ts";
 import { lineOf } from "../common/script-lines.ts";
 import type { Commands } from "../console/commands.ts";
 import { words } from "../lang/inspector.ts";
-import { known } from "../lang/lang.ts";
 import { words as numbers } from "../lang/numbers.ts";
 import { term } from "../lang/term.ts";
 import { maxNameLength } from "../shared/constants.ts";
@@ -124,7 +123,7 @@ function aboutMember(frame: Frame, g: Group, m: Member, e: InspectorEvents): Tem
       [words.takenOutBy, clocks[m.ranOut]],
       [words.partitions, owned.join(", ") || words.nothing],
       [words.givesUp, m.revoking.map(nameOf).join(", ")],
-      [term("lag", words.lag), m.lag < 0 ? known(m.lag) : count(m.lag)],
+      [term("lag", words.lag), count(m.lag)],
       [words.inHand, m.inHand > 0 ? words.polled(numbers.records(m.inHand)) : ""],
       [words.processed, m.processed > 0 ? numbers.records(m.processed) : ""],
       [words.notCommitted, m.pending > 0 ? numbers.records(m.pending) : ""],
@@ -226,7 +225,7 @@ function aboutGroup(g: Group, e: InspectorEvents): TemplateResult {
       [words.state, g.state],
       [term("generation", words.generation), g.generation < 0 ? "" : g.generation],
       [term("assignor", words.assignor), g.protocol || words.noneYet],
-      [term("lag", words.lag), g.lag < 0 ? known(g.lag) : count(g.lag)],
+      [term("lag", words.lag), count(g.lag)],
       [words.again, some(g.duplicates)],
       [words.never, some(g.lost)],
       [words.disordered, some(g.disorder)],

@@ -14,7 +14,6 @@ export const words = {
   undo: say("Undo"),
   showView: { group: say("Show the group"), brokers: say("Show the brokers") } as Record<string, string>,
   lasts: (time: string) => say("The trouble began {0} ago.", time),
-  lastsLonger: (time: string) => say("The trouble began at least {0} ago.", time),
   console: say("Terminal"),
   settings: say("Settings"),
   noCopyShared: say("This browser does not let a page copy: the link is in the address bar instead."),

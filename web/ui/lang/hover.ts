@@ -51,13 +51,10 @@ export const words = {
     ),
   ownedBy: (member: string) => say("owned by {0}", member),
   notOwned: say("nobody in the group owns it now"),
-  notKnown: say("Not known: no partition leader has answered."),
   noKey: say("no key"),
   inSync: say("in sync"),
   outOfSync: say("out of sync"),
   offline: say("down"),
-  noAnswer: say("no answer"),
-  diskless: say("disk failed"),
   added: say("joins"),
   removed: say("leaves"),
   bounds: (start: number, hw: number, end: number) =>

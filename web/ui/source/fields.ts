@@ -191,7 +191,6 @@ export const readHeadline = (r: FieldReader): frame.Headline => ({
 
 export const readTrouble = (r: FieldReader): frame.Trouble => ({
   since: r.number(),
-  longer: r.flag(),
   text: r.text(),
   follows: r.text(),
   outlook: r.text(),

@@ -59,10 +59,7 @@ export function answer(
 }
 
 /** Renders the message for a cluster that has no topics. */
-export function empty(
-  frame: Frame,
-  run: ((line: string) => unknown) | null,
-): TemplateResult {
+export function empty(frame: Frame, run: ((line: string) => unknown) | null): TemplateResult {
   return html`<div class="empty">
     <h2>${words.emptyTitle}</h2>
     <p>${words.emptyText}</p>

@@ -126,7 +126,6 @@ export function describe(frame: Frame, thing: Thing): string[] {
   if (!log) return [];
   const name = `${thing.topic}-${thing.partition}`;
   const marks = frame.marks.filter((mark) => mark.log === index);
-  if (log.leo < 0) return [name, words.notKnown];
   if (thing.kind === "cell") {
     if (thing.offset === log.leo) return [words.at(name, log.leo), words.nextHere];
     const cell = log.cells[thing.offset - log.first];
@@ -206,8 +205,6 @@ function flightOf(frame: Frame, f: Flight): Thing {
 /** The status of a follower whose state alone says what is wrong. */
 const replicaStates: Record<number, string> = {
   [ReplicaState.offline]: words.offline,
-  [ReplicaState.silent]: words.noAnswer,
-  [ReplicaState.diskless]: words.diskless,
   [ReplicaState.added]: words.added,
   [ReplicaState.removed]: words.removed,
 };

@@ -16,7 +16,6 @@ export class LagCurves {
 
   addSamples(frame: Frame): void {
     for (const { name, lag } of frame.groups) {
-      if (lag < 0) continue; // the lag is unknown
       // Drop samples from the future, which exist after the user has rewound the run.
       const list = (this.seen.get(name) ?? []).filter((sample) => sample.at <= frame.time);
       const last = list[list.length - 1];

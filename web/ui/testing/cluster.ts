@@ -35,7 +35,6 @@ export function member(change: Partial<Member> = {}): Member {
 export function trouble(change: Partial<Trouble> = {}): Trouble {
   return {
     since: 0,
-    longer: false,
     view: "records",
     text: "",
     follows: "",

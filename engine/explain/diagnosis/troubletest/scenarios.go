@@ -37,7 +37,7 @@ consumer add c1 group=billing topics=orders session.timeout.ms=6s
 consumer add c2 group=billing topics=orders session.timeout.ms=6s
 await
 consumer crash c1
-consumer crash c2`, Outside: "billing has no members.", Stage: hasMember(frame.MemberGone)},
+consumer crash c2`, Stage: hasMember(frame.MemberGone)},
 	{Name: "rebalance-waits", Begin: `topic create orders partitions=4
 producer add p1 topic=orders rate=6/s keys=truck-10..truck-19
 consumer add c1 group=billing topics=orders
@@ -50,7 +50,7 @@ consumer add c1 group=billing topics=orders
 consumer add c2 group=billing topics=orders session.timeout.ms=5m
 await
 consumer crash c2
-consumer add c3 group=billing topics=orders`, Outside: "billing cannot finish its rebalance: it waits for ", Stage: hasMember(frame.MemberJoining)},
+consumer add c3 group=billing topics=orders`, Stage: hasMember(frame.MemberJoining)},
 	{Name: "cooperative-waits", Begin: `topic create orders partitions=4
 producer add p1 topic=orders rate=6/s keys=truck-10..truck-19
 consumer add c1 group=billing topics=orders partition.assignment.strategy=cooperative-sticky
@@ -120,7 +120,7 @@ broker crash 101
 advance 8s`, Says: "Broker 101 is down.", Follows: "Nobody can write to or read partition 0: the partition leader is missing.",
 		Remedy: "Start broker 101", Outlook: "No other broker has a replica.", Lasts: 60,
 		FixScript: "broker start 101\nadvance 8s", Never: "now leads", Live: `topic create orders replicas=103
-broker stop 103`, Outside: "Broker 103 is down.", Stage: hasLeaderless},
+broker stop 103`, Stage: hasLeaderless},
 	{Name: "broker-down", Begin: `cluster brokers=3
 topic create orders partitions=2 replication=3
 producer add p1 topic=orders rate=4/s acks=all keys=truck-10..truck-15
@@ -163,7 +163,7 @@ reassign orders-0 101,103
 advance 6s`, Says: "A reassignment moves partition 0: broker 103 copies the records.", Outlook: "Until then the old ones stay.", Lasts: 10,
 		FixScript: "advance 5m", Live: `topic create orders replicas=102:101
 link cut 103 102
-reassign orders-0 102,103`, Outside: "A reassignment moves orders-0: broker 103 copies the records.", Stage: hasReplica(frame.ReplicaAdded)},
+reassign orders-0 102,103`, Stage: hasReplica(frame.ReplicaAdded)},
 	{Name: "broker-slow", Begin: `cluster brokers=3
 topic create orders partitions=2 replication=3
 producer add p1 topic=orders rate=4/s acks=all keys=truck-10..truck-15

@@ -1,6 +1,6 @@
 // Package troubletest holds a shared table of problem scenarios. Each row says how to cause a problem, what the
-// page must show while it lasts, and how to fix it. The tests of simulated worlds, live rooms, externally watched
-// clusters and the browser all use this table.
+// page must show while it lasts, and how to fix it. The tests of simulated worlds, live rooms and the
+// browser all use this table.
 package troubletest
 
 import (
@@ -28,9 +28,6 @@ type Row struct {
 	// Live is a script that causes the same problem in a live room with three brokers, where time cannot be
 	// skipped. It is empty if that would take too long.
 	Live string
-	// Outside is the start of the expected headline when package poller observes the live cluster through the Kafka
-	// protocol, like a real cluster. If Outside is empty, the expected headline is the field Says.
-	Outside string
 }
 
 func hasRange(kind frame.RangeKind) func(f *frame.Frame) bool {
