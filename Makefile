@@ -87,12 +87,11 @@ clean: ## remove everything that was built
 STEPS ?= site types ui go
 # The order of the steps in "make test-change". The FIRST steps install and build in parallel. Then the IN_TURN
 # steps, which mostly wait, run one after another. The CPU-bound ASIDE steps run in parallel with them, at the
-# lowest priority. The ENGINE_ASIDE steps do not need the site, so they start immediately.
+# lowest priority. "make test-all" adds the SLOW steps.
 FIRST := install packed
-IN_TURN := types style source generated vet bare race siege kafka release smoke e2e
-ENGINE_ASIDE := wasm swarm
-ASIDE := ui newest next fuzz
-SLOW := slow-trials slow-judge slow-siege slow-kafka slow-applications slow-hosts
+IN_TURN := types style source generated vet ui bare race kafka e2e
+ASIDE := wasm
+SLOW := swarm fuzz next newest siege release smoke hosts slow-trials slow-judge slow-siege slow-kafka slow-applications slow-hosts
 
 LOGS := bin/check
 SUBMAKE := env MAKEFLAGS= $(MAKE) --no-print-directory --silent
@@ -112,8 +111,8 @@ test-packed: npm-tools #: the site is built as it is published, within its size 
 	$(GO) build -o bin/partita ./cmd/partita
 	$(SUM) $(GOTEST) -tags=packed -run='Budget|Anywhere' ./cmd/bundle
 
-test-install: #: Chromium, Kafka clients and the tools of authors are installed
-	$(INSTALL) browser clients tools
+test-install: #: Chromium, Kafka clients and Apache Kafka are installed
+	$(INSTALL) browser clients kafka junit
 
 test-types: npm-tools #: TypeScript types of pages, workers and tests
 	web/ui/node_modules/.bin/tsc --noEmit -p web/ui/tsconfig.json
@@ -167,12 +166,12 @@ test-slow-siege: #: the raids on the door with all their sockets, also in front 
 	$(SUM) env PARTITA_SOAK=2m $(GOTEST) -tags=siege -run='^TestDoor' ./web/test/abuse
 
 # These tests start Kafka's command-line tools hundreds of times, so they have a separate step.
-SLOW_KAFKA := '^Test(ResetOffsets|ToolsEverywhere|ToolsByForm|Health|Terminals)$$'
+SLOW_KAFKA := '^Test(ResetOffsets|ToolsEverywhere|ToolsByForm|Terminals)$$'
 test-kafka: #: Apache Kafka as referee: its tools, and the same work done there and here
 	$(INSTALL) kafka clients junit
 	$(SUM) $(GOTEST) $(WAITING) -timeout=12m -skip=$(SLOW_KAFKA) ./web/test/conformance
 
-test-slow-kafka: #: all cases of reset-offsets and of our tools, compared with Kafka's tools; health at three brokers
+test-slow-kafka: #: all cases of reset-offsets and of our tools, compared with Kafka's tools
 	$(INSTALL) kafka clients
 	$(SUM) $(GOTEST) $(WAITING) -timeout=15m -run=$(SLOW_KAFKA) ./web/test/conformance
 
@@ -192,7 +191,7 @@ test-smoke: #: the pages in Firefox and WebKit
 
 # With -short the tests take only the first and the last of each list of sizes, languages and other cases.
 test-e2e: #: end to end, in Chromium
-	$(SUM) $(GOTEST) $(WAITING) -timeout=35m -short -tags=hosts ./web/test/browser
+	$(SUM) $(GOTEST) $(WAITING) -short ./web/test/browser
 
 test-slow-hosts: #: figures in pages of Docusaurus, Slidev and Quarto, which take minutes to install
 	$(INSTALL) slow-tools
@@ -238,21 +237,13 @@ aside-%:
 	@nice -n 19 $(SUBMAKE) logged-$* >/dev/null
 	@cat $(LOGS)/$*.log
 
-engine-aside:
-	@$(SUBMAKE) $(ENGINE_ASIDE:%=aside-%)
-
-# Of the two parallel jobs, in-turn occupies one. When in-turn ends, the remaining ASIDE steps use both.
-with-site:
-	@$(SUBMAKE) -j2 $(FIRST:%=logged-%)
-	@$(SUBMAKE) -j2 in-turn $(ASIDE:%=aside-%) IN_TURN="$(IN_TURN)"
-
 in-turn:
 	@$(SUBMAKE) $(IN_TURN:%=logged-%)
 
 # $(call finish,STEPS) lists the steps that were not run, and prints the summary line for STEPS.
 define finish
 @echo; echo "Not run:"
-@for step in $(filter-out $1,$(FIRST) $(IN_TURN) $(ENGINE_ASIDE) $(ASIDE) $(SLOW)); do $(SUBMAKE) steps | grep "^  make test-$$step "; done
+@for step in $(filter-out $1,$(FIRST) $(IN_TURN) $(ASIDE) $(SLOW)); do $(SUBMAKE) steps | grep "^  make test-$$step "; done
 @echo "  by hand only: make bench, make bench-wire, make swarm, make soak, and go test ./web/test/browser for every size, theme and language"
 @$(GO) run ./cmd/check $(1:%=$(LOGS)/%.log)
 endef
@@ -262,12 +253,13 @@ test: ## the quick tests of every package; they need nothing else
 	@$(SUBMAKE) $(STEPS:%=logged-%)
 	$(call finish,$(STEPS))
 
-test-change: ## what a change must pass; installs on Debian what that needs: browsers, Java, Kafka clients, Jupyter, a C compiler
+test-change: ## what a change must pass; installs on Debian what that needs: Chromium, Java, Kafka clients, a C compiler
 	@rm -rf $(LOGS)
-	@$(SUBMAKE) -j2 with-site engine-aside IN_TURN="$(IN_TURN)"
-	$(call finish,$(FIRST) $(IN_TURN) $(ENGINE_ASIDE) $(ASIDE))
+	@$(SUBMAKE) -j2 $(FIRST:%=logged-%)
+	@$(SUBMAKE) -j2 in-turn $(ASIDE:%=aside-%) IN_TURN="$(IN_TURN)"
+	$(call finish,$(FIRST) $(IN_TURN) $(ASIDE))
 
-test-all: ## that, and what takes longest: remedies on 20 seeds, a long siege, long comparisons with Kafka's tools, real applications, and tools of authors
+test-all: ## that, and all other steps: the swarm, fuzzing, attacks, other browsers, the release, real applications and more
 	@$(SUBMAKE) test-change IN_TURN="$(IN_TURN) $(SLOW)"
 
 lint: ## types, vet, formatting, generated code
