@@ -130,7 +130,7 @@ func (p *parser) expansion(quoted bool) part {
 	return part{text: "$", quoted: quoted}
 }
 
-// unescape replaces the backslash escapes of $'…', echo -e, printf and awk.
+// unescape replaces the backslash escapes of $'…' and echo -e.
 func unescape(text string) string {
 	var out []byte
 	for i := 0; i < len(text); i++ {
