@@ -106,8 +106,7 @@ func TestFlagsWithoutEffect(t *testing.T) {
 		{"serve --tls-cert a.pem", "--tls-cert has no effect without --tls-key"},
 		{"serve --tls-key a.pem", "--tls-key has no effect without --tls-cert"},
 		{"serve --addr 127.0.0.1:0 --kafka= --presenter-key-file " + users, "--presenter-key-file has no effect: only this machine"},
-		{"topics list --password x", "has no effect without a user"},
-		{"topics list --sasl-mechanism PLAIN", "has no effect without a user"},
+		{"serve --topic orders", "--topic has no effect without --bootstrap-server"},
 	} {
 		if _, err := output(t, strings.Fields(c.line)...); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("partita %s: got the error %v, want %s", c.line, err, c.want)

@@ -23,11 +23,6 @@ func WaitPacket(why string) []byte {
 	return append([]byte{FromOrder}, orderWait+" \n"+why...)
 }
 
-// NoticePacket returns the packet that makes a seat show a translatable sentence for some seconds.
-func NoticePacket(text string) []byte {
-	return append([]byte{FromOrder}, orderAnnounce+" \n"+text...)
-}
-
 // Expel removes all group members of the given people (see Guest.Person), even if their tabs are no longer
 // connected. The caller must close their sessions.
 func (r *Room) Expel(expelled func(person string) bool) {

@@ -14,9 +14,10 @@ const now = 1_000_000
 func ago(ms protocol.Time) protocol.Time { return now - ms }
 
 // healthy returns the facts of a healthy cluster: three brokers, two partitions with
-// three replicas each, and a group with one member that has read everything.
+// three replicas each, and a group with one member that has read everything. A second topic makes the sentences name
+// the topic.
 func healthy() *diagnosis.Cluster {
-	c := &diagnosis.Cluster{Now: now, Brokers: []diagnosis.Broker{{ID: 1}, {ID: 2}, {ID: 3}}, Topics: []diagnosis.Topic{{Name: "orders", Partitions: 2}},
+	c := &diagnosis.Cluster{Now: now, Brokers: []diagnosis.Broker{{ID: 1}, {ID: 2}, {ID: 3}}, Topics: []diagnosis.Topic{{Name: "orders", Partitions: 2}, {Name: "bills", Partitions: 1}},
 		Groups: []diagnosis.Group{{Name: "billing", Since: ago(600_000), Members: []diagnosis.Member{{ID: "a-1", Name: "a"}}}}}
 	for p := range protocol.Partition(2) {
 		tp := protocol.TopicPartition{Topic: "orders", Partition: p}

@@ -11,13 +11,14 @@ import (
 // maxNames is the maximum number of partitions or members that a sentence lists. A longer list becomes a count.
 const maxNames = 3
 
-// PartitionList returns a phrase such as "partitions 0, 2". If withTopic is true, or a partition belongs to an
-// internal topic, it includes the topics: "orders-0, places-1".
-func PartitionList(list []protocol.TopicPartition, withTopic bool) string {
+// partitionList returns a phrase such as "partitions 0, 2". If the cluster has several topics, or a partition belongs
+// to an internal topic, it includes the topics: "orders-0, places-1".
+func (x *examination) partitionList(list []protocol.TopicPartition) string {
 	if len(list) > maxNames {
 		return texts.Count(int64(len(list)), "{0} partition", "{0} partitions")
 	}
 	var names, numbers []string
+	withTopic := x.several
 	for _, tp := range list {
 		names, numbers = append(names, tp.String()), append(numbers, itoa(tp.Partition))
 		withTopic = withTopic || strings.HasPrefix(tp.Topic, "__")
@@ -29,10 +30,6 @@ func PartitionList(list []protocol.TopicPartition, withTopic bool) string {
 		return texts.Say("partition {0}", numbers[0])
 	}
 	return texts.Say("partitions {0}", strings.Join(numbers, ", "))
-}
-
-func (x *examination) partitionList(list []protocol.TopicPartition) string {
-	return PartitionList(list, x.several)
 }
 
 // BrokerList returns broker ids as text, such as "102, 103".

@@ -46,6 +46,16 @@ func TestFilesHavePlainColours(t *testing.T) {
 	}
 }
 
+func TestStillFileHasTheLastStill(t *testing.T) {
+	var p Picture
+	for _, text := range []string{"coffee", "tea"} {
+		p.Add(&frame.Stage{Width: 400, Height: 100, Shapes: []frame.Shape{{ID: "box", W: 90, H: 20, Text: text}}}, "", "")
+	}
+	if file := p.StillFile(); !strings.Contains(file, ">tea<") || strings.Contains(file, "coffee") {
+		t.Errorf("want only the last still, got:\n%s", file)
+	}
+}
+
 func TestSeconds(t *testing.T) {
 	if got := seconds(0) + seconds(1) + seconds(6) + seconds(40); got != "0s0.25s1.5s10s" {
 		t.Errorf("got %s, want 0s 0.25s 1.5s 10s", got)

@@ -115,6 +115,7 @@ const (
 	DuplicateVoter                     Code = 126
 	InvalidRegularExpression           Code = 128
 	RebootstrapRequired                Code = 129
+	StreamsInvalidTopology             Code = 130
 	ShareSessionLimitReached           Code = 133
 )
 
@@ -233,6 +234,7 @@ var codes = [...]struct {
 	{DuplicateVoter, "DUPLICATE_VOTER", 0},
 	{InvalidRegularExpression, "INVALID_REGULAR_EXPRESSION", 0},
 	{RebootstrapRequired, "REBOOTSTRAP_REQUIRED", 0},
+	{StreamsInvalidTopology, "STREAMS_INVALID_TOPOLOGY", 0},
 	{ShareSessionLimitReached, "SHARE_SESSION_LIMIT_REACHED", retriable},
 }
 

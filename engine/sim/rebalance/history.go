@@ -28,7 +28,7 @@ type Protocol uint8
 const (
 	Eager       Protocol = iota // classic: members give up all partitions before they join again
 	Cooperative                 // classic: members give up only the partitions that move (KIP-429)
-	Incremental                 // the coordinator moves partitions through heartbeats (KIP-848, KIP-1071)
+	Incremental                 // the coordinator moves partitions through heartbeats (KIP-848)
 )
 
 // ProtocolOf returns the protocol of a group. The assignor counts only for a classic group.

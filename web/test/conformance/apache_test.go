@@ -61,7 +61,7 @@ type apache struct {
 	log  *bytes.Buffer // the broker's output; read it only after stop
 
 	config, dir string
-	in          io.WriteCloser // stdin of the shell that runs the broker; takes signal names
+	in          io.WriteCloser // stdin of the shell that runs the broker; takes the name of a signal
 	cmd         *exec.Cmd
 }
 
@@ -128,15 +128,6 @@ func properties(id, port, away, control int, voters, data string) []byte {
 	return b.Bytes()
 }
 
-// override appends lines to the broker's config, where the last value of a setting counts. Call it before serve.
-func (a *apache) override(lines string) error {
-	text, err := os.ReadFile(a.config)
-	if err != nil {
-		return err
-	}
-	return os.WriteFile(a.config, append(text, lines...), 0o600)
-}
-
 // serve starts the broker under a shell. The shell kills the broker when its stdin closes, so the broker never
 // outlives the test process.
 func (a *apache) serve(ctx context.Context) error {
@@ -144,7 +135,7 @@ func (a *apache) serve(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	cmd := exec.Command("sh", append([]string{"-c", `"$@" & while read -r how; do kill -$how $!; [ $how = TERM ] && break; done; [ "$how" ] || kill -9 $!; wait`, "sh"}, broker.Args...)...)
+	cmd := exec.Command("sh", append([]string{"-c", `"$@" & read -r signal; kill -"${signal:-KILL}" $!; wait`, "sh"}, broker.Args...)...)
 	cmd.Stdout, cmd.Stderr = a.log, a.log
 	in, err := cmd.StdinPipe()
 	if err == nil {
@@ -165,12 +156,6 @@ func (a *apache) serve(ctx context.Context) error {
 func (a *apache) shutDown() error {
 	_, err := io.WriteString(a.in, "TERM\n")
 	a.cmd.Wait() // ignore the exit status, which only reflects the SIGTERM
-	return err
-}
-
-// signal sends a signal such as STOP, CONT or KILL to the broker's process.
-func (a *apache) signal(name string) error {
-	_, err := io.WriteString(a.in, name+"\n")
 	return err
 }
 

@@ -23,7 +23,6 @@ import (
 type trio struct {
 	*target
 	stop, start func(id int32) error
-	brokers     [3]*apache // the Apache Kafka processes; all nil for Partita
 }
 
 const clusterPrefix = "cluster: "
@@ -34,18 +33,12 @@ func filterDifferences(all []page.Difference, cluster bool) []page.Difference {
 	return slices.DeleteFunc(slices.Clone(all), func(d page.Difference) bool { return strings.HasPrefix(d.What, clusterPrefix) != cluster })
 }
 
-// apacheTrio starts three Apache Kafka brokers, each of which is also a controller.
-func apacheTrio(t *testing.T) *trio {
-	return apacheTrioWith(t, func(_, _, _ int) (string, error) { return "", nil })
-}
-
 // trios allows only one three-broker Apache Kafka cluster at a time, because more than three Kafka processes start
 // too slowly.
 var trios sync.Mutex
 
-// apacheTrioWith starts three Apache Kafka brokers with extra config lines, which override the usual settings. The
-// function settings returns these lines for broker i, given its listening port and its controller port.
-func apacheTrioWith(t *testing.T, settings func(i, port, control int) (string, error)) *trio {
+// apacheTrio starts three Apache Kafka brokers, each of which is also a controller.
+func apacheTrio(t *testing.T) *trio {
 	trios.Lock()
 	t.Cleanup(trios.Unlock)
 	ctx := timeoutContext(t)
@@ -65,14 +58,8 @@ func apacheTrioWith(t *testing.T, settings func(i, port, control int) (string, e
 	var errs [3]error
 	var wait sync.WaitGroup
 	for i := range brokers {
-		lines, err := settings(i, ports[i], controls[i])
-		if err != nil {
-			t.Fatal(err)
-		}
 		wait.Go(func() {
-			if brokers[i], errs[i] = newApache(ctx, firstBroker+i, ports[i], 0, controls[i], strings.Join(voters, ",")); errs[i] == nil {
-				errs[i] = brokers[i].override(lines)
-			}
+			brokers[i], errs[i] = newApache(ctx, firstBroker+i, ports[i], 0, controls[i], strings.Join(voters, ","))
 			if errs[i] == nil {
 				errs[i] = brokers[i].serve(ctx)
 				t.Cleanup(func() { brokers[i].stop() })
@@ -90,7 +77,7 @@ func apacheTrioWith(t *testing.T, settings func(i, port, control int) (string, e
 	}
 	return &trio{&target{name: nameApache, addr: brokers[0].addr},
 		func(id int32) error { return brokers[id-firstBroker].shutDown() },
-		func(id int32) error { return brokers[id-firstBroker].serve(context.Background()) }, brokers}
+		func(id int32) error { return brokers[id-firstBroker].serve(context.Background()) }}
 }
 
 // partitaTrio starts a Partita room with three brokers.
@@ -110,7 +97,7 @@ func partitaTrio(t *testing.T) *trio {
 		}
 		return err
 	}
-	return &trio{p, func(id int32) error { return run(fmt.Sprint("broker stop ", id)) }, func(id int32) error { return run(fmt.Sprint("broker start ", id)) }, [3]*apache{}}
+	return &trio{p, func(id int32) error { return run(fmt.Sprint("broker stop ", id)) }, func(id int32) error { return run(fmt.Sprint("broker start ", id)) }}
 }
 
 // TestSameCluster runs the same scenario on three Apache Kafka brokers and on three Partita brokers, and compares

@@ -41,11 +41,11 @@ export const words = {
   committedAt: (offset: number) => say("▲ committed {0}: a restart reads on from there", offset),
   positionAt: (offset: number) => say("◆ position {0}: the next record to poll", offset),
   lagOf: (lag: number, end: number) =>
-    say("lag {0}: records before {1} can be read (high watermark)", known(lag), end),
+    say("lag {0}: records before {1} can be read (high watermark)", lag, end),
   lagFrom: (lag: number, end: number, committed: number) =>
     say(
       "lag {0}: records before {1} can be read (high watermark), those before {2} are committed",
-      known(lag),
+      lag,
       end,
       committed,
     ),
@@ -58,7 +58,7 @@ export const words = {
   added: say("joins"),
   removed: say("leaves"),
   bounds: (start: number, hw: number, end: number) =>
-    say("log start {0}, high watermark {1}, log end {2}", known(start), known(hw), known(end)),
+    say("log start {0}, high watermark {1}, log end {2}", start, hw, end),
   noLeader: say("no partition leader: nobody may write or read here now"),
   leader: (broker: number, epoch: number) => say("partition leader {0}, leader epoch {1}", broker, epoch),
   ownRecords: (offset: number) => say("has its own records from {0} on", offset),

@@ -26,7 +26,7 @@ export function format(template: string, args: string[]): string {
   return language?.inflect(text) ?? text;
 }
 
-/** Formats an offset or a lag. A frame uses -1 for an unknown value, which is shown as "?" and never as 0. */
+/** Formats an offset. A frame uses -1 for an unknown value, which is shown as "?" and never as 0. */
 export const known = (n: number): string => (n < 0 ? "?" : String(n));
 
 /** Formats 1234567 as "1,234,567". All supported languages use this format. */
