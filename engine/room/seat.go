@@ -425,7 +425,7 @@ func (s *Seat) handleAnswer(now protocol.Time, body []byte) {
 	case body[0] == askedWaits:
 		s.waits = string(body[5:])
 	case body[0] == askedMembers:
-		lines := append(strings.Split(string(body[5:]), "\n"), "", "", "") // See Room.tabStory. A real cluster sends one line.
+		lines := append(strings.Split(string(body[5:]), "\n"), "", "", "") // See Room.tabStory. A real cluster sends fewer lines.
 		n, _ := strconv.ParseInt(lines[0], 10, 32)
 		s.members, s.cause = int32(n), lines[1]
 		if lines[2] != "" {

@@ -63,10 +63,10 @@ func (s *Seat) paint(now protocol.Time) {
 	}
 }
 
-// ownColor returns the colour that the group's history has given to this consumer. Share groups and the groups of a
-// real cluster tell no colour, so the name decides there.
+// ownColor returns the colour that the group's history has given to this consumer. Share groups tell no colour, and a
+// real cluster tells it late, so the name decides there.
 func (s *Seat) ownColor() uint8 {
-	if s.roomTopics != nil && !s.config.Share {
+	if (s.roomTopics != nil || s.color != 0) && !s.config.Share {
 		return s.color
 	}
 	sum := 0

@@ -26,7 +26,7 @@ type group struct {
 	kind        frame.GroupKind
 	state       string // Kafka's name, such as Stable
 	assignor    string
-	epoch       int32 // 0 in a classic group, whose coordinator does not tell the generation
+	epoch       int32 // unknown in a classic group, whose coordinator does not tell the generation
 	coordinator int32
 	members     []groupMember
 }
@@ -79,7 +79,7 @@ func (a *admin) describeGroup(ctx context.Context, name string) (*group, error) 
 	case err != nil && !errors.Is(err, kerr.GroupIDNotFound):
 		return nil, err
 	}
-	empty := &group{name: name, kind: frame.KindClassic, state: "Empty", coordinator: classic.Coordinator.NodeID}
+	empty := &group{name: name, kind: frame.KindClassic, state: "Empty", epoch: unknown, coordinator: classic.Coordinator.NodeID}
 	if !a.hasKIP848 {
 		return empty, nil
 	}
@@ -96,7 +96,8 @@ func (a *admin) describeGroup(ctx context.Context, name string) (*group, error) 
 }
 
 func classicGroup(from *kadm.DescribedGroup) *group {
-	g := &group{name: from.Group, kind: frame.KindClassic, state: from.State, assignor: from.Protocol, coordinator: from.Coordinator.NodeID}
+	g := &group{name: from.Group, kind: frame.KindClassic, state: from.State, assignor: from.Protocol, epoch: unknown,
+		coordinator: from.Coordinator.NodeID}
 	for _, m := range from.Members {
 		member := groupMember{id: m.MemberID, clientID: m.ClientID, instance: stringOrEmpty(m.InstanceID), epoch: unknown}
 		if subscription, ok := m.Join.AsConsumer(); ok {

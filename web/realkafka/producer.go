@@ -28,8 +28,10 @@ type producer struct {
 	failure     error // why the last record was not written; nil if it was
 }
 
-// run writes records until ctx ends.
-func (p *producer) run(ctx context.Context, client *kgo.Client, topic string) {
+// produce writes records until ctx ends. It rests while nobody looks or reads, because tabs are slow, and would need
+// many minutes for the records of an idle hour.
+func (r *Room) produce(ctx context.Context) {
+	p := &r.producer
 	ticker := time.NewTicker(produceInterval)
 	defer ticker.Stop()
 	for n := 1; ; n++ {
@@ -38,8 +40,9 @@ func (p *producer) run(ctx context.Context, client *kgo.Client, topic string) {
 			return
 		case <-ticker.C:
 		}
-		if !p.isPaused() {
-			client.TryProduce(ctx, &kgo.Record{Topic: topic, Key: fmt.Appendf(nil, "order-%d", n), Value: fmt.Appendf(nil, "%d pizza", 1+n%4),
+		isUsed := r.hasSessions() || len(r.latest.Load().group.members) > 0
+		if isUsed && !p.isPaused() {
+			r.client.TryProduce(ctx, &kgo.Record{Topic: r.config.Topic, Key: fmt.Appendf(nil, "order-%d", n), Value: fmt.Appendf(nil, "%d pizza", 1+n%4),
 				Headers: []kgo.RecordHeader{{Key: markHeader, Value: []byte(p.id)}}}, p.noteResult)
 		}
 	}

@@ -82,7 +82,7 @@ func Open(ctx context.Context, config Config) (*Room, error) {
 	}
 	r.running.Go(func() { r.poll(r.ctx) })
 	r.running.Go(func() { r.readTail(r.ctx) })
-	r.running.Go(func() { r.producer.run(r.ctx, client, config.Topic) })
+	r.running.Go(func() { r.produce(r.ctx) })
 	return r, nil
 }
 

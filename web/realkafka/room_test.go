@@ -2,7 +2,6 @@ package realkafka
 
 import (
 	"bytes"
-	"fmt"
 	"strings"
 	"testing"
 
@@ -119,12 +118,7 @@ func TestUnmarkedRecordsAreHidden(t *testing.T) {
 		t.Errorf("the tab got %q, want only the marked record's contents", got)
 	}
 
-	viewer := testkit.Enter(t, r, room.RoleViewer, "")
-	describe := func(record *kgo.Record) string { return viewer.Ask(fmt.Sprint("why record places-0 ", record.Offset)) }
-	testkit.Until(t, "the viewer gets the marked record", func() bool { return strings.Contains(describe(public), "public value") })
-	if got := describe(secret); strings.Contains(got, "secret") || !strings.Contains(got, "lacks the header") {
-		t.Errorf("the viewer got %q for the unmarked record", got)
-	}
+	testkit.Until(t, "the picture has the marked record", func() bool { return r.tail.cells(0, public.Offset, public.Offset+1)[0] != 0 })
 	if cell := r.tail.cells(0, secret.Offset, secret.Offset+1)[0]; cell != 0 {
 		t.Errorf("the unmarked record has the cell %#x, which can show a letter of its key", cell)
 	}

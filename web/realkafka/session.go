@@ -4,9 +4,9 @@ import (
 	"context"
 	"encoding/binary"
 	"errors"
-	"fmt"
 	"math"
 	"runtime/debug"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -14,7 +14,6 @@ import (
 	"partita/engine/base/texts"
 	"partita/engine/explain/frame"
 	"partita/engine/explain/stage"
-	"partita/engine/kafka/protocol"
 	"partita/engine/room"
 	"partita/engine/script/cmdline"
 	"partita/web/live/host"
@@ -25,10 +24,11 @@ const maxCachedFrames = 64
 
 // session is the connection of a viewer or of a tab. The room's mutex guards its fields.
 type session struct {
-	peer   host.Peer
-	ctx    context.Context // ends with the session, and cancels the requests that still wait
-	cancel context.CancelFunc
-	polite bool // the page has closed the session in order
+	peer     host.Peer
+	standing room.Standing
+	ctx      context.Context // ends with the session, and cancels the requests that still wait
+	cancel   context.CancelFunc
+	polite   bool // the page has closed the session in order
 
 	view  stage.View
 	waits bool      // the viewer has asked for a frame
@@ -42,7 +42,7 @@ type session struct {
 }
 
 // Open starts a session. Every visitor can look and take a seat, and nobody can do more.
-func (r *Room) Open(peer host.Peer, _ room.Visitor) (room.Session, error) {
+func (r *Room) Open(peer host.Peer, who room.Visitor) (room.Session, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.ctx.Err() != nil {
@@ -54,7 +54,7 @@ func (r *Room) Open(peer host.Peer, _ room.Visitor) (room.Session, error) {
 		default:
 		}
 	}
-	s := &session{peer: peer}
+	s := &session{peer: peer, standing: who.Standing}
 	s.ctx, s.cancel = context.WithCancel(r.ctx)
 	r.lastSession++
 	r.sessions[r.lastSession] = s
@@ -95,7 +95,7 @@ func (r *Room) Receive(id room.Session, packet []byte) error {
 		return r.handlePull(s, body)
 	case room.ToScript, room.ToAsk:
 		return r.handleQuestion(s, packet[0], body)
-	case room.ToUnpack, room.ToBeside, room.ToBye, room.ToReport:
+	case room.ToUnpack, room.ToBeside, room.ToBye, room.ToReport, room.ToClass:
 		return nil
 	}
 	return errors.New("the packet has an unknown type; the page may be out of date, so reload it")
@@ -117,14 +117,14 @@ func (r *Room) handleHello(id room.Session, s *session, body []byte) error {
 	case hello.Role == room.RoleTab:
 		return r.admitTab(id, s, hello)
 	}
-	s.peer.Send(welcomePacket(id, hello.Name))
+	s.welcome(id, hello.Name)
 	return nil
 }
 
-func welcomePacket(id room.Session, name string) []byte {
+func (s *session) welcome(id room.Session, name string) {
 	packet := binary.LittleEndian.AppendUint32([]byte{room.FromWelcome}, uint32(id))
 	packet = binary.LittleEndian.AppendUint64(packet, math.Float64bits(float64(time.Now().UnixMilli())))
-	return append(append(packet, byte(room.Participant)), name...)
+	s.peer.Send(append(append(packet, byte(s.standing)), name...))
 }
 
 // handlePull handles a request for a frame. The room has only the Group view, so it takes only the size.
@@ -162,39 +162,31 @@ func (r *Room) sendFrameIfNew(s *session) {
 	s.peer.Show(packet)
 }
 
-// handleQuestion answers a question (ToAsk), and refuses a script (ToScript). Neither causes a request to the cluster.
+// handleQuestion handles a question (ToAsk) or a script (ToScript). It answers a tab's question about its group, and
+// refuses everything else.
 func (r *Room) handleQuestion(s *session, kind uint8, body []byte) error {
 	if len(body) < 4 {
 		return errors.New("the question packet is too short")
 	}
 	number, question := body[:4], string(body[4:])
-	if kind == room.ToScript {
-		refusal := texts.Say("This room is in a real cluster, which runs no script lines.")
-		s.peer.Send(room.AppendResult(append([]byte{room.FromResult}, number...), 1, refusal, true, cmdline.Sequel{}))
-		return nil
+	refusal := texts.Say("This room is in a real cluster, which runs no script lines.")
+	switch {
+	case kind == room.ToScript:
+		s.peer.Send(room.AppendResult(slices.Concat([]byte{room.FromResult}, number), 1, refusal, true, cmdline.Sequel{}))
+	case strings.HasPrefix(question, "members "):
+		s.peer.Send(slices.Concat([]byte{room.FromAnswer}, number, []byte{0}, []byte(r.membersAnswer(s.name))))
+	default:
+		s.peer.Send(slices.Concat([]byte{room.FromAnswer}, number, []byte{1}, []byte(refusal))) // 1 means failed
 	}
-	text, err := r.answer(question)
-	failed := byte(0)
-	if err != nil {
-		failed, text = 1, texts.FailurePhrase("", err)
-	}
-	packet := append([]byte{room.FromAnswer}, number...)
-	s.peer.Send(append(append(packet, failed), text...))
 	return nil
 }
 
-// answer answers the two questions of room.Room.Ask that a real cluster can answer: "members GROUP", which a tab asks,
-// and "why record TOPIC-PARTITION OFFSET".
-func (r *Room) answer(question string) (string, error) {
-	if strings.HasPrefix(question, "members ") {
-		return strconv.Itoa(len(r.latest.Load().group.members)), nil
+// membersAnswer returns the lines that room.Seat reads: the number of members, no cause of a rebalance, and the tab's
+// colour in the picture. The caller holds mu.
+func (r *Room) membersAnswer(name string) string {
+	answer := strconv.Itoa(len(r.latest.Load().group.members))
+	if who := r.history.Consumer(name); who != nil {
+		answer += "\n\n" + strconv.Itoa(int(who.Color))
 	}
-	if rest, ok := strings.CutPrefix(question, "why record "+r.config.Topic+"-"); ok {
-		at := protocol.TopicPartition{Topic: r.config.Topic}
-		var offset int64
-		if _, err := fmt.Sscanf(rest, "%d %d", &at.Partition, &offset); err == nil {
-			return r.tail.describe(at, offset)
-		}
-	}
-	return "", texts.Refusal(texts.Say("A real cluster does not report its reasons, and its settings cannot be changed here."))
+	return answer
 }

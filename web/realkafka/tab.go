@@ -62,7 +62,7 @@ func (r *Room) serveTab(id room.Session, s *session) {
 	r.mu.Lock()
 	s.seat = seat
 	r.mu.Unlock()
-	s.peer.Send(welcomePacket(id, s.name))
+	s.welcome(id, s.name)
 	<-s.ctx.Done()
 	r.mu.Lock()
 	leaves := s.polite && !r.isOpen(s.tab) // a tab's old session can end after its new session has begun

@@ -7,6 +7,7 @@ import (
 	"sync"
 	"testing"
 
+	"partita/engine/explain/frame"
 	"partita/engine/kafka/protocol"
 	"partita/web/test/testkit"
 )
@@ -32,6 +33,16 @@ func TestTabsShareTheGroup(t *testing.T) {
 			c.waitForShares("ann 2, app 2, bob 2", r)
 			testkit.Until(t, "both tabs read", func() bool { return len(ann.Records()) > 1 && len(bob.Records()) > 1 })
 			testkit.Until(t, "ann counts the others", func() bool { return ann.Says("other members") })
+			color := ""
+			r.Picture(1, func(f *frame.Frame) {
+				at := slices.IndexFunc(f.Groups[0].Members, func(m frame.Member) bool { return m.Name == "ann" })
+				color = fmt.Sprint(f.Groups[0].Members[at].Color)
+			})
+			r.mu.Lock()
+			if got := r.membersAnswer("ann"); got != "3\n\n"+color {
+				t.Errorf("ann is told %q, want three members and the colour %s of the picture", got, color)
+			}
+			r.mu.Unlock()
 			bob.Close(true)
 			testkit.Until(t, "bob has said that it leaves", func() bool { return slices.ContainsFunc(c.sent(), isLeave) })
 			c.waitForShares("ann 3, app 3", r)

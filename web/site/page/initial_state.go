@@ -104,7 +104,10 @@ func standing(l i18n.Lang, g *frame.Group, m *frame.Mark) string {
 }
 
 func tabulateGroup(l i18n.Lang, f *frame.Frame, g *frame.Group) GroupTable {
-	table := GroupTable{Name: g.Name, Summary: g.State + " · " + l.Text("generation {0}", strconv.Itoa(int(g.Generation)))}
+	table := GroupTable{Name: g.Name, Summary: g.State}
+	if g.Generation >= 0 { // a real coordinator does not tell the generation of a classic group
+		table.Summary += " · " + l.Text("generation {0}", strconv.Itoa(int(g.Generation)))
+	}
 	if g.Protocol != "" {
 		table.Summary += " · " + g.Protocol
 	}

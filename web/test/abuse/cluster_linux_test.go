@@ -4,7 +4,6 @@ package abuse
 
 import (
 	"bytes"
-	"context"
 	"fmt"
 	"math"
 	"os"
@@ -36,7 +35,6 @@ var clusterFloodKinds = []floodKind{
 	}},
 	{name: "unmarked records", room: clusterRoom, check: checkSeesMarkedRecord, floodAttacks: []floodAttack{
 		{"a seat's fetches", 5, sendsFromSeat(fetchAll)},
-		{"questions about one record", 5, peeks(askPacket("why record orders-0 0"), room.FromAnswer)},
 	}},
 }
 
@@ -76,17 +74,6 @@ func sendsFromSeat(packet []byte) func(*raider, func()) {
 				r.searchReplies(conn, tried, packet, room.FromReply)
 			}
 		})
-	}
-}
-
-// peeks returns a raid in which a presenter repeats a packet. Unmarked records are hidden from presenters too.
-func peeks(packet []byte, reply byte) func(*raider, func()) {
-	return func(r *raider, tried func()) {
-		if conn, err := r.watch(r.room, "", asPresenter...); err == nil {
-			defer conn.Close()
-			defer context.AfterFunc(r.ctx, func() { conn.Close() })()
-			r.searchReplies(conn, tried, packet, reply)
-		}
 	}
 }
 

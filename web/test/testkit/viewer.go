@@ -75,13 +75,6 @@ func (v *Viewer) SendToRoom(packet []byte) {
 	}
 }
 
-// Ask sends a question, and returns the answer or the error's text.
-func (v *Viewer) Ask(question string) string {
-	v.t.Helper()
-	v.SendToRoom(append([]byte{room.ToAsk, 1, 0, 0, 0}, question...))
-	return string(v.Next(room.FromAnswer)[5:])
-}
-
 // Next waits for the next packet of the given type and returns its body. It discards earlier packets of other
 // types.
 func (v *Viewer) Next(kind uint8) []byte {

@@ -144,7 +144,7 @@ export class PartitaApp extends StageHost {
     await this.group?.project(this.isProjected);
     if (location.hash !== "#start" || this.session?.state.kind !== "open") return;
     history.replaceState(history.state, "", location.pathname + location.search);
-    if (!this.guest) await this.commands.quietly("room open");
+    if (!this.guest && !this.watching) await this.commands.quietly("room open");
   };
 
   override connectedCallback(): void {

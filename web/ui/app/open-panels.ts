@@ -180,9 +180,7 @@ export class Opened {
     (thing: Thing | null): void => {
       this.selected = thing;
       this.page.requestUpdate();
-      void (thing
-        ? this.about(this.page.watching && thing.kind !== "cell" ? "" : thing, elsewhere, false)
-        : this.show(""));
+      void (thing ? this.about(this.page.watching ? "" : thing, elsewhere, false) : this.show(""));
     };
 
   /** Opens the settings drawer at one setting, or at all settings of an owner such as "consumer c1". */
@@ -205,7 +203,7 @@ export class Opened {
       guest: page.guest,
       watching: page.watching,
       selected,
-      run: page.guest ? null : (line) => void page.run(other ? `other ${line}` : line),
+      run: page.guest || page.watching ? null : (line) => void page.run(other ? `other ${line}` : line),
       pick: this.pickIn(other !== null && other !== undefined),
       ask: (question) => void this.ask(question, this.elsewhere),
       close: () => void this.show(""),

@@ -17,7 +17,7 @@ export function ofRoom({ room, cluster, frame, standing, showGroup }: BarOfRun):
   const asksName = guest || !frame; // before the first frame the role is not known
   const seat = html`<a class="button ${showGroup ? "primary" : "bare"}" href=${seatPage() + (asksName ? "?name=" : "")} target="_blank">${words.takeSeat}</a>`;
   if (cluster)
-    return html`<span class="room-pill cluster" title=${cluster}><span class="wide">${words.realCluster}</span> <b>${cluster}</b></span>${seat}`;
+    return html`<span class="room-pill cluster" title=${cluster}>${words.realCluster} <b>${cluster}</b></span>${seat}`;
   const audience = frame
     ? html`<span class="wide"> · ${numbers.viewers(frame.viewers)} · ${numbers.tabs(frame.tabs)}</span>`
     : nothing;

@@ -116,7 +116,7 @@ function aboutMember(frame: Frame, g: Group, m: Member, e: InspectorEvents): Tem
   const owned = m.chips.map((c) => (c.paused ? words.isPaused(nameOf(c)) : nameOf(c)));
   return html`<p class="name">${m.name}</p>
     ${m.status ? html`<p>${m.status}</p>` : nothing}
-    ${m.kind === MemberKind.sim ? memberActions(m, e) : m.kind === MemberKind.tab ? seatActions(g, m, e) : foreignActions(g, m, e)}
+    ${e.watching ? nothing : m.kind === MemberKind.sim ? memberActions(m, e) : m.kind === MemberKind.tab ? seatActions(g, m, e) : foreignActions(g, m, e)}
     ${m.kind === MemberKind.sim ? ownSettings(frame, `consumer ${m.name}`, e) : nothing}
     ${facts([
       [term("group", words.group), m.leader ? words.isLeader(g.name) : g.name],

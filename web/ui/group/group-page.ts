@@ -16,6 +16,7 @@ addStyles(css);
 export interface GroupHost extends LitElement {
   readonly session: Session | null;
   readonly guest: boolean;
+  readonly watching: boolean;
   readonly live: boolean;
   readonly room: string;
   readonly standing: number;
@@ -89,7 +90,7 @@ export class GroupPage {
   /** Renders the buttons below the picture. */
   bar(stage: PartitaStage): TemplateResult {
     const { page } = this;
-    const asks = page.live && !page.guest && !inTabs();
+    const asks = page.live && !page.guest && !page.watching && !inTabs();
     return actionBar(stage, page.views, this.projector?.footer(this.projected, asks) ?? null);
   }
 
