@@ -68,6 +68,7 @@ func (co *Coordinator) acquire(g *group, sp *sharePartition, m protocol.MemberID
 	}
 	to := a.acquireFrom(from)
 	co.k.Memory.Since += sp.memoryBytes() - had
+	co.touch(g.id) // a scan can add a batch and acquire nothing
 	for _, run := range a.list {
 		co.emitShare(protocol.KindShareAcquired, g, sp, m, run.First, run.Last+1, int64(run.Deliveries))
 	}

@@ -230,6 +230,7 @@ func (co *Coordinator) forgetLocks(g *group, sp *sharePartition) {
 		}
 	})
 	sp.rebuildBatches()
+	co.touch(g.id) // the batches can change without an event
 	if any {
 		co.storeShareChanges(g, sp, sp.start, sp.end())
 	}
