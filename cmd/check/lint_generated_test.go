@@ -31,7 +31,7 @@ func TestSourceIsFormatted(t *testing.T) {
 // library, because the templ command takes a minute to compile.
 func TestSourceIsGenerated(t *testing.T) {
 	inRoot(t)
-	version := regexp.MustCompile(`// templ: version: .*\n`) // only the templ command writes this line
+	version := regexp.MustCompile(`// templ: version: .*\n\n`) // only the templ command writes this line
 	for _, name := range files(t, ".templ") {
 		want, err := generate(name)
 		if err != nil {
