@@ -1,4 +1,5 @@
 import type { PartitaApp } from "./app/app.ts";
+import { busy } from "./common/busy.ts";
 import { loadWithRetry } from "./common/load-with-retry.ts";
 import { afterPicture } from "./page/first-paint.ts";
 import { topBar } from "./page/top-bar.ts";
@@ -20,7 +21,7 @@ addEventListener("partita-presents", () => {
 addEventListener("partita-demoted", () => {
   told = told.then(async () => (await loadWithRetry(screen)).setRemoteMode(false));
 });
-addEventListener("partita-choose", async () => (await import("./class/lesson-picker.ts")).choose());
+addEventListener("partita-choose", async () => (await busy(import("./class/lesson-picker.ts"))).choose());
 
 afterPicture(async () => {
   const [{ actions }, { ofRoom }] = await Promise.all([

@@ -1,6 +1,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { keyed } from "lit/directives/keyed.js";
+import { busy } from "../common/busy.ts";
 import { safely } from "../common/error-boundary.ts";
 import { Commands } from "../console/commands.ts";
 import type { DrawerName } from "../drawers/drawers.ts";
@@ -36,7 +37,7 @@ const noNotes: Note[] = [];
 /** Renders the goals of the run, if it has any. */
 function goals(frame: Frame | null): TemplateResult | typeof nothing {
   if (!frame?.goals.length) return nothing;
-  void import("./goals.ts");
+  if (!customElements.get("partita-goals")) void busy(import("./goals.ts"));
   return html`<partita-goals .goals=${frame.goals}></partita-goals>`;
 }
 
@@ -93,6 +94,7 @@ export class PartitaApp extends StageHost {
   readonly commands = new Commands(
     (lines) => this.session!.run(lines),
     (question) => this.session!.ask(question),
+    (line) => this.session!.read(line),
   );
 
   /** Whether the user has limited rights. A participant can only watch, join as a consumer and send records. */
@@ -121,7 +123,7 @@ export class PartitaApp extends StageHost {
 
   /** Shows a view of the stage. The address keeps the choice, unless the page began with it. */
   showView = async (view: ViewName, keeps = !this.taught): Promise<void> => {
-    const loaded = view === "group" ? await import("../group/group-page.ts") : null;
+    const loaded = view === "group" ? await busy(import("../group/group-page.ts")) : null;
     this.group = loaded && (this.group ?? new loaded.GroupPage(this));
     this.view = view;
     this.classList.toggle("by-group", view === "group");
@@ -184,7 +186,7 @@ export class PartitaApp extends StageHost {
 
   /** Plays the simulation run that is encoded in the URL hash. Plays the default run if the hash has no valid run. */
   private openShared = async (): Promise<void> => {
-    if (/^#(run|script)/.test(location.hash)) await this.runs.open(location.hash);
+    if (/^#(run|script)/.test(location.hash)) await busy(this.runs.open(location.hash));
     if (!this.session) this.open();
   };
 
@@ -198,11 +200,11 @@ export class PartitaApp extends StageHost {
   private open(): void {
     const toured = this.getAttribute("tour");
     if (this.live)
-      void Promise.all([import("../source/socket-source.ts"), this.loading]).then(([{ SocketSource }]) =>
-        this.begin(() => new SocketSource(this.room)),
+      void busy(Promise.all([import("../source/socket-source.ts"), this.loading])).then(
+        ([{ SocketSource }]) => this.begin(() => new SocketSource(this.room)),
       );
     else if (toured && !("whole" in document.documentElement.dataset))
-      void import("./tour.ts").then(({ Tour }) =>
+      void busy(import("./tour.ts")).then(({ Tour }) =>
         this.begin(() => new EngineSource(toured, headStart(this)), new Tour(this, this.runs)),
       );
     else
@@ -273,7 +275,8 @@ export class PartitaApp extends StageHost {
       moving?.setCurrentTime(moment); // some browsers restart an element that has moved in the document
       this.stage.measure();
       if (!this.tour) this.opened.restore();
-      if (this.hasAttribute("tour")) void import("./actions.ts").then((m) => (this.actions = m.actions));
+      if (this.hasAttribute("tour"))
+        void busy(import("./actions.ts")).then((m) => (this.actions = m.actions));
     }
     if (frame.terminals.length > 0 && !this.hadTerminals && !this.guest) this.hearAnswer(); // as in a shared link
     this.hadTerminals ||= frame.terminals.length > 0;
@@ -310,7 +313,7 @@ export class PartitaApp extends StageHost {
 
   /** Loads the view "What helps?", and returns it. */
   async loadHelps(): Promise<Helps> {
-    const { Helps } = await import("../helps/what-helps.ts");
+    const { Helps } = await busy(import("../helps/what-helps.ts"));
     return (this.helps ??= new Helps(this));
   }
 
@@ -391,14 +394,21 @@ export class PartitaApp extends StageHost {
   /** Renders the comparison run next to this run, if a comparison is active. */
   private beside(frame: Frame | null): TemplateResult | typeof nothing {
     if (!frame?.compared) return nothing;
-    void import("../run/compare.ts");
+    if (!customElements.get("partita-compare")) void this.loadComparison();
     return html`<partita-compare .frame=${frame} .end=${this.runs.endCompare}
       .pick=${this.opened.pickIn(true)} .selected=${this.opened.selectionIn(true)} .act=${this.act} .same=${this.same}
       @say=${this.say} @toggle-play=${this.toggle}></partita-compare>`;
   }
 
+  private async loadComparison(): Promise<void> {
+    await busy(import("../run/compare.ts"));
+    this.session?.refresh();
+  }
+
   private showTopic = (topic: string): void => {
-    if (this.session) this.session.topic = topic;
+    if (!this.session || this.session.topic === topic) return;
+    this.session.topic = topic;
+    this.session.refresh();
   };
 
   private say = (event: CustomEvent<string>): void => void (this.spot = event.detail);

@@ -1,4 +1,5 @@
 import { html, type LitElement, nothing, type TemplateResult } from "lit";
+import { busy } from "../common/busy.ts";
 import type { Commands } from "../console/commands.ts";
 import type { DrawerName } from "../drawers/drawers.ts";
 import type { FormName } from "../drawers/form-lines.ts";
@@ -54,7 +55,7 @@ export class Opened {
     if (this.page.taught) return;
     const kept = savedDrawer();
     if (kept === "console")
-      void import("../console/terminals.ts").then(() => {
+      void busy(import("../console/terminals.ts")).then(() => {
         this.console = true;
         this.page.requestUpdate();
       });
@@ -74,9 +75,9 @@ export class Opened {
     const wish = ++this.wishes;
     if (!name) return this.closeDrawer();
     this.page.helps?.close();
-    this.drawers = await import("../drawers/drawers.ts");
+    this.drawers = await busy(import("../drawers/drawers.ts"));
     if (!this.drawers.drawerNames.includes(name)) return; // an older version of the page may have saved this name
-    await this.drawers.loadDrawer(name); // define the drawer's elements before rendering them
+    await busy(this.drawers.loadDrawer(name)); // define the drawer's elements before rendering them
     if (wish !== this.wishes) return; // the drawer was closed or replaced while loading
     if (this.oneAtATime) this.console = false;
     if (!this.page.querySelector(".drawer")?.contains(document.activeElement))
@@ -149,7 +150,7 @@ export class Opened {
     // Decide before the await, because restore() may open the console in the meantime.
     const open = !this.console || Boolean(focus && this.page.helps?.isOpen); // that view hides an open console
     if (open) this.page.helps?.close();
-    if (open) await import("../console/terminals.ts");
+    if (open) await busy(import("../console/terminals.ts"));
     this.console = open;
     if (this.console && this.oneAtATime) await this.closeDrawer();
     this.saveOpenPanel(this.console ? "console" : this.drawer);
@@ -170,7 +171,7 @@ export class Opened {
     this.asked = asked;
     this.page.requestUpdate();
     const wish = ++this.wishes;
-    await import("../drawers/why.ts");
+    await busy(import("../drawers/why.ts"));
     if (wish === this.wishes) await this.show("about", focus);
   }
 

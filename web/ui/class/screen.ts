@@ -62,11 +62,6 @@ export class PartitaClass extends StageHost {
   // The page's own handlers and view. They are restored when this overlay is removed.
   private under: Pick<Session, "ondraw" | "onstate" | "layout"> | null = null;
 
-  /** The current class state, exposed for tests and debugging. */
-  get asked(): Asked | null {
-    return asked;
-  }
-
   override connectedCallback(): void {
     super.connectedCallback();
     const session = pageSession();

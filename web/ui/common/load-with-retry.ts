@@ -1,3 +1,5 @@
+import { busy } from "./busy.ts";
+
 /**
  * waitMs is the delay between retries. settledMs is the minimum time after page load before the page reloads
  * itself.
@@ -16,7 +18,7 @@ export async function loadWithRetry<T>(
 ): Promise<T> {
   for (;;) {
     try {
-      return await load();
+      return await busy(load());
     } catch {
       await new Promise((again) => setTimeout(again, waitMs));
     }

@@ -52,10 +52,11 @@ export class Commands {
   /** If true, the line `clear` empties the console, as in a shell, and is not sent to the room. */
   clearsConsole = false;
 
-  /** The parameter `send` runs script lines in the room. The parameter `ask` sends the room a read-only query. */
+  /** `send` runs script lines in the room, `ask` sends it a query, and `read` runs a line that changes nothing. */
   constructor(
     private send: (lines: string) => Promise<LineResult[]>,
     readonly ask: (question: string) => Promise<Answer> = () => Promise.resolve({ failed: true, text: "" }),
+    private read = send,
   ) {}
 
   /** Runs a line that only changes the view, without a console entry. Returns the error text, or "" on success. */
@@ -65,7 +66,7 @@ export class Commands {
 
   /** Runs a read-only line without a console entry, and returns its result. */
   async look(line: string): Promise<LineResult | undefined> {
-    return (await this.send(line))[0];
+    return (await this.read(line))[0];
   }
 
   /** Runs lines and adds a console entry. Returns the text of the first error, or "" on success. */

@@ -1,5 +1,6 @@
 import { html, render } from "lit";
 import { addStyles } from "../common/add-styles.ts";
+import { busy } from "../common/busy.ts";
 import { translate } from "../lang/sentences.ts";
 import type { Commands } from "./commands.ts";
 import css from "./completion.lazy.css";
@@ -138,7 +139,7 @@ export class Typing {
     if (line.trim() === "" || line.length > maxCompletionLength || "raw" in this.input.dataset)
       return this.close();
     this.pending++;
-    const { failed, text } = await this.commands.ask(`complete ${line}`);
+    const { failed, text } = await busy(this.commands.ask(`complete ${line}`));
     this.pending--;
     if (asked !== this.asked || failed) return;
     this.of = line;

@@ -29,7 +29,7 @@ async function consoleOf(
   await element.updateComplete;
   const input = element.querySelector("input")!;
   input.focus();
-  await until("what completes is loaded", () => input.getAttribute("aria-expanded") === "false");
+  await until("what completes is loaded", () => !document.documentElement.hasAttribute("data-busy"));
   return { element, input, options: () => Array.from(element.querySelectorAll(".options b"), textOf) };
 }
 

@@ -1,6 +1,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import { addStyles } from "../common/add-styles.ts";
+import { busy } from "../common/busy.ts";
 import { downloadFile } from "../common/download.ts";
 import { withCodes } from "../common/error-links.ts";
 import { LightElement } from "../common/light-element.ts";
@@ -133,7 +134,7 @@ export class PartitaConsole extends LightElement {
 
   private begin = (): void => {
     if (this.typing) return;
-    void import("./completion.ts").then(({ Typing }) => {
+    void busy(import("./completion.ts")).then(({ Typing }) => {
       this.typing ??= new Typing(
         this.querySelector("input")!,
         this.querySelector(".options")!,

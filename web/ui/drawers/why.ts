@@ -1,6 +1,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { addStyles } from "../common/add-styles.ts";
+import { busy } from "../common/busy.ts";
 import { withCodes } from "../common/error-links.ts";
 import { formatTime } from "../common/format.ts";
 import { LightElement } from "../common/light-element.ts";
@@ -67,10 +68,12 @@ export class PartitaWhy extends LightElement {
       return;
     }
     this.asking = true;
+    const isFirst = this.askedAt === 0; // later answers only follow the clock
     this.askedAt = performance.now();
     this.askedOf = of;
     const question = this.here;
-    const { failed, text } = await this.commands.ask(`${this.elsewhere ? "other " : ""}why ${question}`);
+    const asked = this.commands.ask(`${this.elsewhere ? "other " : ""}why ${question}`);
+    const { failed, text } = await (isFirst ? busy(asked) : asked);
     this.asking = false;
     if (question !== this.here) return void this.ask();
     if (this.kept >= 0) return;

@@ -2,6 +2,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import { type Action, actionsFor, lineNow } from "../app/actions.ts";
 import type { Reached } from "../app/goals.ts";
+import { busy } from "../common/busy.ts";
 import type { ToFigure } from "../embed/messages.ts";
 import type { PartitaResult } from "../embed/types.d.ts";
 import { words as app } from "../lang/app.ts";
@@ -102,7 +103,7 @@ export class PartitaFigure extends StageHost {
   private async open(): Promise<void> {
     try {
       // A figure that was exported as a single file has its script in the attribute.
-      const script = (await scriptOf(location.hash)) ?? this.getAttribute("script");
+      const script = (await busy(scriptOf(location.hash))) ?? this.getAttribute("script");
       if (!script?.trim()) throw new Error(words.noScript);
       this.script = script;
       await this.begin();
@@ -143,7 +144,7 @@ export class PartitaFigure extends StageHost {
     const { title, buttons, view } = headerOf(this.script);
     this.header = { title, buttons: namedButtons ?? buttons, view };
     this.requestUpdate();
-    const parts = await findParts(this.full);
+    const parts = await busy(findParts(this.full));
     this.session?.close();
     this.frame = null;
     this.trouble = "";

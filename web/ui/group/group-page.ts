@@ -1,5 +1,6 @@
 import { type LitElement, nothing, type TemplateResult } from "lit";
 import { addStyles } from "../common/add-styles.ts";
+import { busy } from "../common/busy.ts";
 import { forProjector, nameOfObject } from "../common/class-view.ts";
 import { words } from "../lang/group-view.ts";
 import { inTabs } from "../source/address.ts";
@@ -35,7 +36,7 @@ export class GroupPage {
 
   /** Turns the parts for a projector on or off. */
   async project(on: boolean): Promise<void> {
-    this.projector = on ? await import("./projector.ts") : null;
+    this.projector = on ? await busy(import("./projector.ts")) : null;
     this.page.classList.toggle("projector", on);
     this.page.requestUpdate();
   }
@@ -74,7 +75,7 @@ export class GroupPage {
     const answer = await page.session!.ask(question);
     if (answer.failed) return page.warn(answer.text);
     try {
-      const { fragmentOf } = await import("../run/share-link.ts");
+      const { fragmentOf } = await busy(import("../run/share-link.ts"));
       const home = document.querySelector<HTMLAnchorElement>("a.brand")!.href;
       const link = `${home}?view=group${await fragmentOf(answer.text)}`;
       // Without a clipboard, as on a server without TLS, the new tab's address is the link.

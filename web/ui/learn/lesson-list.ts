@@ -1,3 +1,4 @@
+import { busy } from "../common/busy.ts";
 import { words } from "../lang/lesson-list.ts";
 import { answered, mark, saveAnswered } from "./progress.ts";
 
@@ -28,9 +29,9 @@ export function shelf(): void {
   const page = document.querySelector<HTMLElement>(".shelf");
   if (!page) return;
   const box = page.querySelector<HTMLElement>("search");
-  if (box) void import("./search.ts").then(({ search }) => search(page, box, words));
+  if (box) void busy(import("./search.ts")).then(({ search }) => search(page, box, words));
   if (box?.querySelector(".reading"))
-    void import("./log-answer.ts").then(({ answerLogs }) => answerLogs(page, words));
+    void busy(import("./log-answer.ts")).then(({ answerLogs }) => answerLogs(page, words));
   if (importProgress(location.hash)) history.replaceState(null, "", location.pathname + location.search);
   mark();
   if (!page.querySelector("li.answered")) return;

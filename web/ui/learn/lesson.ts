@@ -1,5 +1,6 @@
 import { html, LitElement, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
+import { busy } from "../common/busy.ts";
 import { alone, notifyEmbedder } from "../figure/embed-messaging.ts";
 import { words } from "../lang/lesson.ts";
 import type { Stage } from "./cluster.ts";
@@ -73,8 +74,8 @@ export class PartitaLesson extends LitElement implements LessonPage {
   choose = (guess: number): Promise<void> =>
     this.attempt(async () => {
       const more = partOf(this.rest, "ways")
-        ? import("./ways.ts").then((m) => m.Ways)
-        : import("./task.ts").then((m) => m.Task);
+        ? busy(import("./ways.ts")).then((m) => m.Ways)
+        : busy(import("./task.ts")).then((m) => m.Task);
       this.guess = guess;
       await this.turn("watch");
       this.task = new (await more)(this, document.querySelector<HTMLElement>("partita-app") as Stage);

@@ -1,3 +1,5 @@
+import { beginBusy } from "../common/busy.ts";
+
 /** The maximum wait for the first paint, in ms. A page in a background tab is never painted. */
 const patienceMs = 300;
 
@@ -6,11 +8,12 @@ const patienceMs = 300;
  * JavaScript, so the page's script can wait. Running the script earlier would only delay the paint.
  */
 export function afterPicture(act: () => Promise<void>): void {
+  const endBusy = beginBusy();
   let begun = false;
   const once = (): void => {
     if (begun) return;
     begun = true;
-    void act();
+    void act().finally(endBusy);
   };
   setTimeout(once, patienceMs);
   requestAnimationFrame(() => setTimeout(once));

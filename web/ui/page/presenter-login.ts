@@ -1,3 +1,5 @@
+import { busy } from "../common/busy.ts";
+
 /**
  * Sets up the page /present. It moves the secret of a presenter's link into the form, so that the secret does not
  * stay visible in the address bar. It also shows the link for another device as a QR code.
@@ -14,7 +16,7 @@ export function present(): void {
   }
   const link = page.querySelector<HTMLAnchorElement>(".code a");
   if (link)
-    void import("./qr-code.ts").then(({ codeOf }) =>
+    void busy(import("./qr-code.ts")).then(({ codeOf }) =>
       link.insertAdjacentHTML("afterbegin", codeOf(link.href)),
     );
 }

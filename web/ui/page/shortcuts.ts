@@ -1,13 +1,14 @@
 // Page-wide keyboard shortcuts, and tooltips for glossary terms (lang/term.ts). The definitions and the help
 // dialog are loaded on first use. The key "?" opens the help dialog.
 
+import { busy } from "../common/busy.ts";
 import { singleKeys } from "./preferences.ts";
 
-export const openHelp = async (): Promise<void> => (await import("./help.ts")).openHelp();
+export const openHelp = async (): Promise<void> => (await busy(import("./help.ts"))).openHelp();
 
 const ask = (event: Event): void => {
   const target = event.target instanceof Element ? event.target.closest<HTMLElement>("[data-term]") : null;
-  if (target) void import("./glossary-tooltip.ts").then(({ explain }) => explain(target, event.type));
+  if (target) void busy(import("./glossary-tooltip.ts")).then(({ explain }) => explain(target, event.type));
 };
 
 /** Reports whether the target is an input element. Keys typed there are text and not shortcuts. */

@@ -1,3 +1,4 @@
+import { busy } from "../common/busy.ts";
 import type { Commands } from "../console/commands.ts";
 import type { DrawerName } from "../drawers/drawers.ts";
 import { words } from "../lang/app.ts";
@@ -67,8 +68,8 @@ export class Runs {
   /** Encodes this run in the page's URL, and copies the URL to the clipboard. */
   share = async (): Promise<void> => {
     try {
-      const { fragmentOf } = await import("./share-link.ts");
-      history.replaceState(null, "", await fragmentOf(await this.outputOf("show script")));
+      const { fragmentOf } = await busy(import("./share-link.ts"));
+      history.replaceState(null, "", await busy(fragmentOf(await this.outputOf("show script"))));
     } catch (error) {
       this.page.warn(error instanceof Error ? error.message : String(error));
       return;
@@ -88,7 +89,7 @@ export class Runs {
 
   /** Opens the dialog with more actions for the run. */
   more = async (show: (part: DrawerName) => void): Promise<void> => {
-    const { openRun } = await import("./run-dialog.ts");
+    const { openRun } = await busy(import("./run-dialog.ts"));
     openRun({
       show,
       live: this.page.live,
@@ -106,10 +107,10 @@ export class Runs {
 
   /** Opens the dialog that saves the run as a picture. */
   savePicture = async (): Promise<void> =>
-    (await import("../picture/save-run.ts")).saveRun(this.page.session!);
+    (await busy(import("../picture/save-run.ts"))).saveRun(this.page.session!);
 
   private async compare(): Promise<void> {
-    const { openCompare } = await import("./compare.ts");
+    const { openCompare } = await busy(import("./compare.ts"));
     await openCompare(async (lines, instead) => {
       const own = instead ? this.kept : "";
       const wrong = await this.page.commands.run(lines);
@@ -156,14 +157,14 @@ export class Runs {
    * script.
    */
   async open(fragment: string): Promise<void> {
-    const { playLink } = await import("./share-link.ts");
+    const { playLink } = await busy(import("./share-link.ts"));
     const wrong = await playLink(fragment, this.play);
     this.page.warn(wrong?.why ?? "", wrong ?? undefined);
   }
 
   /** Opens the dialog in which the user fixes a script that has an error. */
   mend = async (wrong: Wrong): Promise<void> => {
-    const { openFixScript } = await import("./fix-script.ts");
+    const { openFixScript } = await busy(import("./fix-script.ts"));
     openFixScript(wrong, this.play, () => this.page.warn(""));
   };
 

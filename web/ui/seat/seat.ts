@@ -97,9 +97,6 @@ export class PartitaSeat extends LitElement {
     this.bye();
   }
 
-  /** Returns all records that this tab processed as CSV with a header row, oldest first. */
-  history = async (): Promise<string> => (await this.source?.history()) ?? "";
-
   private config(key: string): string {
     const settings: Record<string, string> = {
       ...defaults,
@@ -149,7 +146,7 @@ export class PartitaSeat extends LitElement {
   };
 
   private download = async (): Promise<void> => {
-    downloadFile(`${this.seat?.name || "seat"}-processed.csv`, await this.history(), "text/csv");
+    downloadFile(`${this.seat?.name || "seat"}-processed.csv`, await this.source!.history(), "text/csv");
   };
 
   protected override updated(): void {

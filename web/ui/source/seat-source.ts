@@ -1,3 +1,4 @@
+import { beginBusy, busy } from "../common/busy.ts";
 import { words } from "../lang/source.ts";
 import { To } from "../shared/constants.ts";
 import { type EngineWorker, startWorker } from "./engine-source.ts";
@@ -22,13 +23,14 @@ export class SeatSource {
   private orders = 0;
   private socket: string | null;
   private left = false;
+  private endBusy: (() => void) | null = null; // set while the page waits for a picture
 
   constructor(room: string, config: Promise<string>) {
     const url = socketUrl(room);
     // The random id identifies this tab in the beacon that the method bye() sends.
     const socket = url && `${url}?tab=${Math.random()}`;
     this.socket = socket;
-    void config.then((config) => this.start(room, config));
+    void busy(config).then((config) => this.start(room, config));
   }
 
   private start(room: string, config: string): void {
@@ -45,15 +47,26 @@ export class SeatSource {
           message.online ? { kind: "open" } : { kind: "reconnecting", why: message.why, inMs: message.inMs },
         );
       } else if ("answer" in message) {
+        this.endBusy ??= beginBusy();
         this.answers.get(message.answer)?.(message.text);
         this.answers.delete(message.answer);
       }
     });
+    this.endBusy ??= beginBusy();
   }
 
-  private fail = (why: string): void => this.onstate({ kind: "failed", why });
+  private fail = (why: string): void => {
+    this.stopBusy();
+    this.onstate({ kind: "failed", why });
+  };
+
+  private stopBusy(): void {
+    this.endBusy?.();
+    this.endBusy = null;
+  }
 
   private draw(packet: Uint8Array): void {
+    this.stopBusy();
     try {
       this.onseat(this.reader.seat(packet.subarray(1)));
     } catch (error) {
@@ -69,10 +82,8 @@ export class SeatSource {
   /** Sends a command to the consumer. Resolves to "" on success, or to the reason why it was refused. */
   order(line: string): Promise<string> {
     const id = ++this.orders;
-    return new Promise((resolve) => {
-      this.answers.set(id, resolve);
-      this.worker?.postMessage({ order: line, id });
-    });
+    this.worker?.postMessage({ order: line, id });
+    return busy(new Promise((resolve) => this.answers.set(id, resolve)));
   }
 
   /** Returns all records that this tab processed, as CSV. */

@@ -1,3 +1,4 @@
+import { beginBusy, busy } from "../common/busy.ts";
 import { words } from "../lang/source.ts";
 import { From } from "../shared/constants.ts";
 import type { Frame, Note } from "./frame.ts";
@@ -77,6 +78,11 @@ export class Session {
   private timer: ReturnType<typeof setTimeout> | undefined;
   private resting = false;
   private closed = false;
+  private pulls = 0; // the number of pulls so far
+  private duePull = 0; // the number of the first pull whose frame shows all changes
+  private answeredPull = 0; // the number of the pull that the newest frame answers
+  private answeredBesidePull = 0; // the same number for the comparison run
+  private endBusy: (() => void) | null = null; // set while the page waits for the frame of duePull
 
   /** The parameter `first` is an encoded frame to draw until the room sends a frame. */
   constructor(
@@ -86,11 +92,21 @@ export class Session {
     source.onpacket = (packet) => this.receive(packet);
     source.onstate = (state) => this.change(state);
     if (first) queueMicrotask(() => this.applyFrame(first)); // wait until the caller has set its callbacks
-    this.loop = requestAnimationFrame(this.handleAnimationFrame);
+    this.refresh();
   }
 
-  /** Runs script lines in the room and returns their results. */
+  /** Whether a change has yet to be drawn; see common/busy.ts. */
+  get isBusy(): boolean {
+    return this.endBusy !== null;
+  }
+
+  /** Runs script lines in the room and returns their results. The page is busy until it has drawn their effect. */
   run(lines: string): Promise<LineResult[]> {
+    return busy(this.read(lines).finally(() => this.refresh()));
+  }
+
+  /** Runs script lines that change nothing, and returns their results. */
+  read(lines: string): Promise<LineResult[]> {
     if (this.state.kind !== "open") {
       return Promise.resolve([{ line: 1, failed: true, text: words.noConnection }]);
     }
@@ -125,17 +141,32 @@ export class Session {
     this.wake();
   }
 
+  /** Requests a frame at once, and marks the page as busy until that frame is drawn. */
+  refresh(): void {
+    if (this.closed || this.state.kind === "failed" || this.state.kind === "reconnecting") return;
+    this.endBusy ??= beginBusy();
+    this.duePull = this.pulls + 1; // a frame that is on its way can be older than the change
+    this.pull();
+    this.wake();
+  }
+
+  private stopBusy(): void {
+    this.endBusy?.();
+    this.endBusy = null;
+  }
+
   /**
    * Draws what has arrived, and looks again at what the page wants. A session asks for no animation frames in between,
    * so that the browser can glide the shapes without its main thread.
    */
-  wake(): void {
+  private wake(): void {
     // A request that is cancelled and made again can be put off without end, if frames keep arriving.
     if (!this.closed) this.loop ||= requestAnimationFrame(this.handleAnimationFrame);
   }
 
   close(): void {
     this.closed = true;
+    this.stopBusy();
     clearTimeout(this.timer);
     cancelAnimationFrame(this.loop);
     this.source.close();
@@ -145,10 +176,10 @@ export class Session {
     this.state = state;
     this.pulled = false;
     if (state.kind === "open") {
-      this.pulledAt = -restMs;
       this.source.send(helloPacket());
-      this.pull();
+      this.refresh();
     } else {
+      this.stopBusy(); // no frame will come
       for (const resolve of this.waiting.values()) {
         resolve([{ line: 1, failed: true, text: words.lostBefore }]);
       }
@@ -165,6 +196,7 @@ export class Session {
   }
 
   private sendPull(): void {
+    this.pulls++;
     this.subject = this.wanted;
     this.source.send(pullPacket(cells, this.subject));
   }
@@ -175,8 +207,9 @@ export class Session {
     clearTimeout(this.timer);
     if (this.pulled || this.state.kind !== "open" || this.closed) return;
     const rest = (this.frame?.stage.shapes.length ?? 0) > maxGliding ? 2 * restMs : restMs;
-    if (this.subject === this.wanted && this.resting && this.frame) return;
-    if (this.subject === this.wanted && now - this.pulledAt < rest) {
+    const isUrgent = this.subject !== this.wanted || this.pulls < this.duePull;
+    if (!isUrgent && this.resting && this.frame && !this.isBusy) return;
+    if (!isUrgent && now - this.pulledAt < rest) {
       this.timer = setTimeout(this.pull, Math.ceil(this.pulledAt + rest - now));
       return;
     }
@@ -195,6 +228,8 @@ export class Session {
       if (fresh && this.frame) this.ondraw(this.frame);
       if (besideFresh && this.beside) this.onbeside(this.beside);
     } finally {
+      const drawn = Math.min(this.answeredPull, this.frame?.compared ? this.answeredBesidePull : Infinity);
+      if (drawn >= this.duePull) this.stopBusy();
       this.pull(); // even if drawing threw an error
     }
   };
@@ -203,17 +238,17 @@ export class Session {
     switch (packet[0]) {
       case From.frame:
         this.pulled = false;
+        this.answeredPull = this.pulls;
         this.applyFrame(packet.subarray(1));
         break;
       case From.beside:
         this.decode(() => (this.beside = this.besideReader.frame(packet.subarray(1))));
         this.besideFresh = true;
+        this.answeredBesidePull = this.answeredPull;
         this.wake();
         break;
       case From.result: {
         const { number, results } = readResult(packet);
-        this.pulledAt = -Infinity; // show the effect at once
-        this.pull();
         this.waiting.get(number)?.(results);
         this.waiting.delete(number);
         break;

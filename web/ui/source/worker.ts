@@ -98,8 +98,10 @@ self.onmessage = (event: MessageEvent<ToWorker>) => {
     else early.push(message);
   } else if ("start" in message) void start(message);
   else if ("ping" in message) say(message);
-  else if ("order" in message) say({ answer: message.id, text: order(message.order) });
-  else if ("held" in message) program?.setClockPaused(message.held);
+  else if ("order" in message) {
+    picture = null; // each picture that follows the answer must show the order's effect
+    say({ answer: message.id, text: order(message.order) });
+  } else if ("held" in message) program?.setClockPaused(message.held);
   else if ("pull" in message) {
     credit = true;
     sendPicture();

@@ -21,13 +21,17 @@ export abstract class StageHost extends LightElement {
   /** Draws a new frame. */
   protected abstract draw(frame: Frame): void;
 
-  private wake = (): void => this.session?.wake();
+  private refresh = (): void => this.session?.refresh();
 
   /** Makes the element draw the frames of a session, and ask it for pictures that fill the stage. */
   protected attach(session: Session): void {
     this.session = session;
-    this.addEventListener("resized", this.wake);
-    session.ondraw = (frame) => safely(() => this.draw(frame));
+    this.addEventListener("resized", this.refresh);
+    session.ondraw = (frame) => {
+      if (session.isBusy) this.textThrottle.at = -Infinity; // the texts show the result of an action at once
+      safely(() => this.draw(frame));
+    };
     session.layout = () => this.stage?.wanted ?? "";
+    session.refresh();
   }
 }

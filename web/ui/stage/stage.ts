@@ -1,6 +1,7 @@
 import { html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { repeat } from "lit/directives/repeat.js";
+import { busy } from "../common/busy.ts";
 import { safely } from "../common/error-boundary.ts";
 import { LightElement } from "../common/light-element.ts";
 import { words } from "../lang/stage.ts";
@@ -260,7 +261,7 @@ export class PartitaStage extends LightElement {
 
   /** Loads the code for the pointer and the keyboard. All callers share one promise, so events keep their order. */
   explore(): Promise<Explorer> {
-    return (this.explorer ??= import("./explorer.ts").then(
+    return (this.explorer ??= busy(import("./explorer.ts")).then(
       ({ Explorer }) => new Explorer(this),
       (error: unknown) => {
         this.explorer = null;
