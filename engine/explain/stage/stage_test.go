@@ -280,6 +280,26 @@ func TestRandomWorlds(t *testing.T) {
 	}
 }
 
+// TestCrowds lays out clusters from the smallest up to 9 brokers, 64 partitions and 50 members.
+func TestCrowds(t *testing.T) {
+	for _, c := range []struct{ brokers, partitions, members int }{{1, 1, 1}, {3, 12, 9}, {5, 24, 16}, {9, 64, 50}} {
+		script := fmt.Sprintf("cluster brokers=%d\ntopic create orders partitions=%d replication=%d\n", c.brokers, c.partitions, min(c.brokers, 3))
+		script += "producer add p1 topic=orders rate=200/s keys=truck-1..truck-90\n"
+		for i := range c.members {
+			script += fmt.Sprintf("consumer add c%d group=billing topics=orders\n", i+1)
+		}
+		r, err := room.New(room.Config{Features: full.Features(), Seed: 1, Script: script + "advance 8s"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, size := range sizes {
+			for _, scene := range []string{stage.SceneRecords, stage.SceneGroup, stage.SceneBrokers} {
+				check(t, &r.Picture(24, "\n"+size+" "+scene+" ").Stage, fmt.Sprint(c, " ", size, " ", scene))
+			}
+		}
+	}
+}
+
 // sharedReplay returns a room after a crash, and that rebalance as the text of a link.
 func sharedReplay(t testing.TB) (*demo, string) {
 	d := newDemo(t)
