@@ -3,6 +3,7 @@ package browser
 import (
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -14,11 +15,14 @@ const (
 	contrast = `{type: "rule", values: ["color-contrast"]}`
 )
 
-// audit runs axe-core in the page. It checks all rules in light mode, and the contrast again in dark mode.
+// audit runs axe-core in the page. It checks all rules in light mode, and without -short also the contrast
+// in dark mode. The rules measure the layout, so they leave out a stage that is not paused.
 func (b *tab) audit(when string) {
 	b.t.Helper()
 	b.auditFor(when, "light", allRules)
-	b.auditFor(when, "dark", contrast)
+	if !testing.Short() {
+		b.auditFor(when, "dark", contrast)
+	}
 }
 
 // axeCore returns JavaScript that loads axe-core into a page.
@@ -32,23 +36,23 @@ var axeCore = sync.OnceValues(func() (string, error) {
 
 func (b *tab) auditFor(when, scheme, rules string) {
 	b.t.Helper()
-	var there bool
-	if b.eval(&there, `"axe" in globalThis`); !there {
+	if !b.is(`"axe" in globalThis`) {
 		script, err := axeCore()
 		if err != nil {
 			b.t.Fatal(err)
 		}
 		b.eval(nil, script)
 	}
-	b.do(prefer("prefers-color-scheme", scheme))
+	b.prefer(colorScheme, scheme)
+	b.untilDrawn()
 	var violations []struct {
 		ID    string
 		Help  string
 		Nodes []struct{ HTML, FailureSummary string }
 	}
 	b.eval(&violations, `(async () => {
-		for (let i = 0; i < 3; i++) await new Promise(requestAnimationFrame);
-		const found = await axe.run(document, { runOnly: `+rules+`, resultTypes: ["violations"] });
+		const exclude = partitaTest.isPaused() ? [] : ["partita-stage"];
+		const found = await axe.run({ exclude }, { runOnly: `+rules+`, resultTypes: ["violations"] });
 		// What lies half under the bar at the bottom is tried again where one would scroll it to.
 		const stays = async (node) => {
 			const element = document.querySelector(node.target[0]);
@@ -74,66 +78,49 @@ func (b *tab) auditFor(when, scheme, rules string) {
 	}
 }
 
-// TestAccessible audits the accessibility of every kind of page: on a desktop and a phone, in light and dark mode,
-// and in both languages. TestStates does the same for the states of the playground.
+// TestAccessible audits each kind of page, on a desktop and on a phone. TestStates audits the playground.
 func TestAccessible(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
-	populateRoom(t, s, 2)
 	for _, language := range []string{"en", "ko"} {
-		b := visit(t, s).open("/?lang=" + language) // a cookie keeps the language for the next pages
-		for i, p := range []struct{ path, act, ready string }{
-			{"/about", "", `partitaTest.find("h1")`},
-			{"/script", `[...document.querySelectorAll(".parts section")].slice(2).forEach((s) => s.remove())`, `partitaTest.find("h2")`},
-			{"/differences", `[...document.querySelectorAll("details")].slice(0, 4).forEach((d) => (d.open = true))`, `partitaTest.find("td")`},
-			{"/room/main?view=records", press + `("button.group")`, `document.querySelectorAll(".member").length >= 2 && ` + drawerExplains("billing")},
-			{"/room/main", runMenu, `document.querySelector("dialog.run[open]")`},
-			{"/room/main/seat?session.timeout.ms=soon", "", `partitaTest.find("[role=alert]")`},
-			{"/room/..%2F", "", `partitaTest.find("main a")`},
-			{"/nowhere", "", `partitaTest.find("main a")`},
-			{"/docs/testing", "", `partitaTest.find("h2")`},
-			{"/docs", "", `partitaTest.find("h2")`},
-			{"/docs/speed", "", `partitaTest.find("h2")`},
+		b := visit(t, s).open("/about?lang=" + language) // a cookie keeps the language for the next pages
+		b.watch.expect("the server responded with a status of 40")
+		for i, p := range []struct{ path, prepare string }{
+			{"/about", ""},
+			{"/script", `[...document.querySelectorAll(".parts section")].slice(2).forEach((s) => s.remove())`},
+			{"/differences", `[...document.querySelectorAll("details")].slice(0, 4).forEach((d) => (d.open = true))`},
+			{"/room/main", ""},
+			{"/room/main/seat?session.timeout.ms=soon", ""},
+			{"/nowhere", ""},
+			{"/docs/testing", ""},
 		} {
 			if testing.Short() && (i%2 == 0) == (language == "en") { // with -short, audit each page in one language only
 				continue
 			}
-			b.watch.expect("the server responded with a status of 40")
 			b.goTo(p.path)
-			if strings.HasPrefix(p.path, "/room/main") && p.act != "" {
-				b.untilMoving()
+			b.eval(nil, "void (() => {"+p.prepare+"})()")
+			b.check("the page is in the chosen language", `document.documentElement.lang === `+quote(language))
+			if language == "ko" && slices.Contains([]string{"/about", "/room/main", "/nowhere"}, p.path) {
+				b.checkKorean("at " + p.path)
 			}
-			b.eval(nil, "void (() => {"+p.act+"})()")
-			b.until("it is complete", p.ready)
-			b.eval(nil, `document.documentElement.lang === "`+language+`" || (() => { throw new Error(document.documentElement.lang) })()`)
-			b.audit(language + ", on a desk")
-			b.do(phone.resize)
-			b.audit(language + ", on a phone")
-			b.do(editor.resize)
+			b.resize(editor)
+			b.auditFor(p.path+" on a desktop", "light", allRules)
+			b.resize(phone)
+			b.auditFor(p.path+" on a phone", "dark", allRules)
 		}
 		b.leave()
 	}
 }
 
-// TestAccessibleSeat audits the accessibility of a seat's page in several states, in both languages.
+// TestAccessibleSeat audits the page of a seat in each of its states, on a phone and in Korean.
 func TestAccessibleSeat(t *testing.T) {
 	t.Parallel()
-	s := serve(t)
-	v := visit(t, s)
-	for language, steps := range map[string][][2]string{
-		"en": {{"Be slow", "Be quick"}, {"Freeze", "You are frozen."}, {"go on", "You own"}, {"Crash", "Start again"}},
-		"ko": {{"느리게", "빠르게"}, {"먹통 만들기", "먹통입니다"}, {"계속", "맡고 있습니다"}, {"강제 종료", "다시 시작"}},
-	} {
-		b := v.open("/room/main/seat?lang=" + language)
-		b.until("it owns partitions", `document.querySelectorAll(".parts .part").length === 6`)
-		b.audit(language + ", reading")
-		for _, step := range steps {
-			b.click(".seat-bar button", step[0])
-			b.untilText(step[1])
-			b.audit(language + ", after " + step[0])
-		}
-		b.do(phone.resize)
-		b.audit(language + ", on a phone")
-		b.close()
+	b := visit(t, serve(t)).on(phone).open(longSeat + "&lang=ko")
+	b.untilText("맡고 있습니다")
+	for _, step := range [][2]string{{"느리게", "빠르게"}, {"먹통 만들기", "먹통입니다"}, {"계속", "맡고 있습니다"}, {"강제 종료", "다시 시작"}} {
+		b.click(".seat-bar button", step[0])
+		b.checkText(step[1])
+		b.checkKorean("after " + step[0])
+		b.audit("after " + step[0])
 	}
 }

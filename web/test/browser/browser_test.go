@@ -3,6 +3,7 @@ package browser
 import (
 	"cmp"
 	"context"
+	"flag"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -39,6 +40,8 @@ func chromium() (string, error) {
 //
 // Only localhost resolves, so a request to another host fails even if no test notices it. The address bar's
 // suggestion popups are disabled, because each window would load two of them, which costs a second of CPU time.
+// Visitors prefer reduced motion unless a test calls withMotion, because animations without a GPU cost most of a core.
+// Most tabs live for seconds, so V8 optimizes only the hottest functions of the engine.
 var flags = map[string]any{
 	"headless":                      true,
 	"no-sandbox":                    true,
@@ -55,7 +58,9 @@ var flags = map[string]any{
 	"disable-dev-shm-usage":         true,
 	"disable-popup-blocking":        true,
 	"disable-features":              "WebUIOmniboxPopup,WebUIOmniboxAimPopup,AutofillServerCommunication",
+	"force-prefers-reduced-motion":  true,
 	"hide-scrollbars":               true,
+	"js-flags":                      "--wasm-lazy-validation --wasm-tiering-budget=200000000",
 	"mute-audio":                    true,
 	"force-color-profile":           "srgb",
 	"host-resolver-rules":           "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost",
@@ -95,7 +100,12 @@ func TestMain(m *testing.M) {
 	// Tests restart servers on the same port. A kept connection would lead to the stopped server, and net/http does
 	// not repeat a POST that fails on such a connection.
 	http.DefaultTransport.(*http.Transport).DisableKeepAlives = true
+	flag.Parse()
+	if testing.Short() && flag.Lookup("test.skip").Value.String() == "" {
+		flag.Set("test.skip", "^TestExtra") // see the package's comment
+	}
 	code := m.Run()
+	os.RemoveAll(exported.dir)
 	if shared.stop != nil {
 		shared.stop()
 	}
@@ -108,6 +118,7 @@ type visitor struct {
 	server       *server
 	ctx          context.Context
 	profile      cdp.BrowserContextID
+	media        map[string]string                // the CSS media features of each new tab
 	setupActions []chromedp.Action[chromedp.Void] // actions that run in each new tab before it navigates
 }
 
@@ -163,5 +174,5 @@ func visitIn(t testing.TB, s *server, ctx context.Context) *visitor {
 			t.Error("closing a profile:", err)
 		}
 	})
-	return &visitor{t: t, server: s, ctx: ctx, profile: made.BrowserContextID}
+	return &visitor{t: t, server: s, ctx: ctx, profile: made.BrowserContextID, media: map[string]string{}}
 }

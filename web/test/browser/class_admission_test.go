@@ -11,7 +11,6 @@ import (
 	"partita/engine/kafka/protocol"
 	"partita/engine/room"
 	"partita/engine/room/codec"
-	"partita/web"
 )
 
 // floodWithSeats connects n tabs without cookies, as a script would. Each tab joins the group of the class.
@@ -35,17 +34,12 @@ func (s *server) floodWithSeats(n int) {
 	}
 }
 
-// TestDoorOfAClass checks the presenter's buttons that close the room and remove newcomers, and their effect on
-// the projector and the participants' tabs. It also checks "Look here" on the projector, and the presenter's
-// remote control after a restart with a new key.
-func TestDoorOfAClass(t *testing.T) {
+// TestExtraDoorOfAClass checks the presenter's buttons that close the room and remove newcomers, and their effect on
+// the projector and the participants' tabs. It also checks "Look here" on the projector.
+func TestExtraDoorOfAClass(t *testing.T) {
 	t.Parallel()
-	s := &server{t: t, reach: web.Reach{Hosts: []string{"kafka.school.example"}}}
-	s.start("127.0.0.1:0")
-	t.Cleanup(func() { s.stop() })
-	remote := visit(t, s).on(phone).open(strings.TrimPrefix(s.link, s.url))
-	remote.until("the secret is in the form", `document.querySelector("[name=key]")?.value.length > 15`)
-	remote.click("button", "Present")
+	s := serveClass(t)
+	remote := visit(t, s).on(phone).present(s.link)
 	wall := visit(t, s).open("/room/main#projector-join")
 	zoe := visit(t, s).on(phone).open("/room/main/seat?name=Zoe")
 	zoe.untilText("You own 6 of 6 partitions.")
@@ -54,8 +48,6 @@ func TestDoorOfAClass(t *testing.T) {
 	remote.click("button", "Look here")
 	wall.until("the projector marks her window", `document.querySelector(".projector .pointed")?.dataset.id === "window Zoe"`)
 	zoe.untilText("The presenter points at your consumer.")
-	wall.picture(t, "door-look", screen{1280, 720}, "light")
-	zoe.picture(t, "door-look-seat", phone, "light")
 	remote.click("button", "Everybody looks at this. Stop")
 
 	s.floodWithSeats(70)
@@ -66,22 +58,12 @@ func TestDoorOfAClass(t *testing.T) {
 	late := visit(t, s).on(phone).open("/room/main/seat?name=Late")
 	late.untilText("The presenter has closed the door.")
 	remote.untilText("Closed, 1 waiting")
-	remote.picture(t, "door-remote", phone, "dark")
 
-	remote.eval(nil, `document.querySelector("partita-app").session.run("class remove 1h")`) // The test can be slower than a minute.
+	s.script("main", "class remove 1h") // the button removes only those of the last minute, and the test can be slower
 	zoe.untilText("Please wait at the door.")
 	wall.until("nobody is left", `!document.querySelector(".is-idle")`)
 	remote.click("button", "Open the door")
 	late.untilText("You own 3 of 6 partitions.")
 	zoe.untilText("You own 3 of 6 partitions.")
 
-	remote.watch.expect("WebSocket connection to")
-	remote.watch.expect("ERR_CONNECTION_REFUSED")
-	for _, b := range []*tab{wall, zoe, late} {
-		b.goTo("/about")
-	}
-	s.stop()
-	s.restart()
-	remote.until("the remote control is gone", `!document.querySelector("partita-class")`)
-	remote.untilText("you are a participant now")
 }

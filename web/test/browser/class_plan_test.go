@@ -5,13 +5,11 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-
-	"partita/web"
 )
 
-// TestClassPlan follows the manual's plan as a teacher would. Her laptop drives the projector, her phone is the remote
+// TestExtraClassPlan follows the manual's plan as a teacher would. Her laptop drives the projector, her phone is the remote
 // control, and two students use phones. The test presses every button that the plan names, in the same order.
-func TestClassPlan(t *testing.T) {
+func TestExtraClassPlan(t *testing.T) {
 	t.Parallel()
 	plan, err := os.ReadFile("../../site/docs/teaching.md")
 	if err != nil {
@@ -21,9 +19,7 @@ func TestClassPlan(t *testing.T) {
 	for _, m := range regexp.MustCompile(`\*\*([^*]+)\*\*`).FindAllStringSubmatch(string(plan), -1) {
 		named = append(named, strings.ReplaceAll(m[1], "\n", " "))
 	}
-	s := &server{t: t, reach: web.Reach{Hosts: []string{"kafka.school.example"}}}
-	s.start("127.0.0.1:0")
-	t.Cleanup(func() { s.stop() })
+	s := serveClass(t)
 	press := func(b *tab, selector, label string) {
 		t.Helper()
 		if len(named) == 0 || named[0] != label {
@@ -34,20 +30,14 @@ func TestClassPlan(t *testing.T) {
 	}
 
 	laptop := visit(t, s).on(screen{1920, 1080}).open(strings.TrimPrefix(s.link, s.url))
-	laptop.until("the secret is in the form", `document.querySelector("[name=key]")?.value.length > 15`)
 	press(laptop, "button", "Present")
-	laptop.until("she is in the room", `location.pathname === "/room/main"`)
 	laptop.goTo("/present")
 	press(laptop, "button", "Make a link")
 	var link string
-	laptop.until("there is a link", `document.querySelector(".code a")`)
 	laptop.eval(&link, `document.querySelector(".code a").href`)
-	remote := visit(t, s).on(phone).open(strings.TrimPrefix(link, s.url))
-	remote.until("the secret is in the form", `document.querySelector("[name=key]")?.value.length > 15`)
-	remote.click("button", "Present")
+	remote := visit(t, s).on(phone).present(link)
 	remote.until("it is a remote", `document.querySelector("partita-class.remote footer .primary")`)
 	laptop.goTo("/room/main")
-	laptop.untilMoving()
 	press(laptop, "a", "Projector")
 
 	zoe := visit(t, s).on(phone).open("/room/main/seat?name=Zoe")
@@ -57,7 +47,6 @@ func TestClassPlan(t *testing.T) {
 	}
 	press(remote, "button", "Keep records coming")
 	zoe.until("records come", `document.querySelectorAll(".part").length >= 3`)
-	remote.until("Bo is in the list", `partitaTest.find(".people button", "Bo")`)
 	remote.click(".people button", "Bo")
 	press(remote, ".people .choices-row button", "Crash")
 	laptop.until("the wall says who is missed", `document.querySelector(".receipt")?.innerText.includes("Bo")`)
@@ -71,24 +60,24 @@ func TestClassPlan(t *testing.T) {
 	for _, step := range round {
 		press(remote, "button", step)
 	}
-	s.untilPhase(t, "main", "seen")
+	s.untilPhase("seen")
 	nextRound := func() {
 		press(remote, "button", "Next question")
 		for _, step := range round {
 			remote.click("button", step)
 		}
-		s.untilPhase(t, "main", "seen")
+		s.untilPhase("seen")
 	}
 	nextRound()
 	zoe.until("the ways have their results", `partitaTest.find(".ballot .yes", "six orders, six bills")`)
 	press(remote, "button", "Play way 2")
-	laptop.untilComputed("the wall shows the second way", `document.querySelector("partita-class .picture").textContent.includes("started at offset 2")`)
+	laptop.until("the wall shows the second way", `document.querySelector("partita-class .picture").textContent.includes("started at offset 2")`)
 	nextRound()
 	press(remote, "button", "Who can repair it?")
 	zoe.until("she has a cluster of her own", `document.querySelector(".repair iframe")`)
 	press(remote, "button", "Finish")
 	laptop.until("the wall has the room again", `!document.querySelector("partita-class")`)
-	// This test does not press the last button. TestTakenHome covers it.
+	// This test does not press the last button. TestExtraTakenHome covers it.
 	if len(named) != 1 || named[0] != "Recording" {
 		t.Errorf("the test did not press the buttons %q of web/site/docs/teaching.md: update the plan or this test", named)
 	}

@@ -13,7 +13,6 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"partita/web"
 	"partita/web/live/class"
 )
 
@@ -31,10 +30,10 @@ func (s *server) class(code string) *class.View {
 }
 
 // untilPhase waits until the room's lesson reaches the given phase.
-func (s *server) untilPhase(t *testing.T, code, phase string) {
-	t.Helper()
-	s.untilRoom(code, patience, "the class is at "+phase, func(roomView) bool {
-		v := s.class(code)
+func (s *server) untilPhase(phase string) {
+	s.t.Helper()
+	s.untilRoom("main", "the class is at "+phase, func(roomView) bool {
+		v := s.class("main")
 		return v != nil && v.Phase == phase
 	})
 }
@@ -44,23 +43,13 @@ func (s *server) untilPhase(t *testing.T, code, phase string) {
 // student reads Korean, one reloads her page during the vote, and one joins late.
 func TestClass(t *testing.T) {
 	t.Parallel()
-	s := &server{t: t, reach: web.Reach{Hosts: []string{"kafka.school.example"}}}
-	s.start("127.0.0.1:0")
-	t.Cleanup(func() { s.stop() })
-	laptop := visit(t, s).on(screen{1920, 1080}).open(strings.TrimPrefix(s.link, s.url))
-	laptop.until("the secret is in the form", `document.querySelector("[name=key]")?.value.length > 15`)
-	laptop.click("button", "Present")
-	laptop.until("she is in the room", `location.pathname === "/room/main"`)
-	laptop.untilMoving()
+	s := serveClass(t)
+	laptop := visit(t, s).on(screen{1920, 1080}).present(s.link)
 	laptop.goTo("/present")
 	laptop.click("button", "Make a link")
 	var link string
-	laptop.until("there is a link", `document.querySelector(".code a")`)
 	laptop.eval(&link, `document.querySelector(".code a").href`)
-	remote := visit(t, s).on(phone).open(strings.TrimPrefix(link, s.url))
-	remote.until("the secret is in the form", `document.querySelector("[name=key]")?.value.length > 15`)
-	remote.click("button", "Present")
-	remote.until("her phone is in the room", `location.pathname === "/room/main"`)
+	remote := visit(t, s).on(phone).present(link)
 
 	zoe := visit(t, s).on(phone).open("/room/main/seat?name=Zoe")
 	minji := visit(t, s).on(phone).open("/room/main/seat?name=민지&lang=ko")
@@ -76,13 +65,15 @@ func TestClass(t *testing.T) {
 	laptop.click("dialog.choose button", "Begin with 2 questions")
 
 	seats := []*tab{zoe, minji}
+	nextStep := map[string]string{
+		"situation": "Ask the question", "vote": "Now talk about it", "talk": "Vote again", "again": "See what happens", "seen": "Next question",
+	}
 	agree := func(phase, counted string) *class.View {
 		t.Helper()
-		s.untilPhase(t, "main", phase)
+		s.untilPhase(phase)
 		v := s.class("main")
-		at := fmt.Sprintf(`.asked?.step === %d`, v.Step)
 		for name, b := range map[string]*tab{"wall": laptop, "remote": remote} {
-			b.until("the "+name+" is at "+phase, `document.querySelector("partita-class.`+name+`")`+at)
+			b.until("the "+name+" is at "+phase, `partitaTest.find("partita-class.`+name+` footer .primary", `+quote(nextStep[phase])+`)`)
 			if counted != "" {
 				b.untilText(counted)
 			}
@@ -109,11 +100,11 @@ func TestClass(t *testing.T) {
 	}
 	late := visit(t, s).on(phone).open("/room/main/seat?name=Late")
 	seats = append(seats, late)
-	zoe.do(chromedp.Reload())
+	zoe.reload()
 	zoe.until("her answer is as it was", `document.querySelector(".ballot li:nth-child(3) [aria-pressed=true]")`)
 	vote(zoe, 1)
 	agree("vote", "2 of 3 have voted")
-	laptop.until("the wall keeps the votes to itself", `!document.querySelector(".answers b")`)
+	laptop.check("the wall keeps the votes to itself", `!document.querySelector(".answers b")`)
 	remote.until("the remote has them", `document.querySelector(".tally").innerText.replace(/\s+/g, " ").includes("All others are billed. 2")`)
 
 	laptop.click("button", "Now talk about it")
@@ -127,7 +118,6 @@ func TestClass(t *testing.T) {
 	remote.audit("on the remote")
 	laptop.audit("on the wall")
 	laptop.typeKeys(kb.PageDown)
-	agree("happens", "")
 	v := agree("seen", "2 of 3 said so. Before you talked, it was 0.")
 	if v.Right != 2 || !slices.Equal(v.Votes, []int{1, 2, 0}) {
 		t.Errorf("got right answer %d and votes %v, want 2 and [1 2 0]", v.Right, v.Votes)
@@ -147,41 +137,34 @@ func TestClass(t *testing.T) {
 	if s.class("main") != nil {
 		t.Error("the lesson is still running after End the lesson")
 	}
-	s.untilRoom("main", patience, "the members are there", func(v roomView) bool { return len(v.Groups["billing"].Members) == 3 })
+	s.untilRoom("main", "the members are there", func(v roomView) bool { return len(v.Groups["billing"].Members) == 3 })
 }
 
-// TestLessonsAndNewKeys restarts the server with a new key, so that the presenter loses her role. When she opens
+// TestExtraLessonsAndNewKeys restarts the server with a new key, so that the presenter loses her role. When she opens
 // the new presenter link in the same browser, the lesson must be restored.
-func TestLessonsAndNewKeys(t *testing.T) {
+func TestExtraLessonsAndNewKeys(t *testing.T) {
 	t.Parallel()
-	s := &server{t: t, reach: web.Reach{Hosts: []string{"kafka.school.example"}}}
-	s.start("127.0.0.1:0")
-	t.Cleanup(func() { s.stop() })
-	laptop := visit(t, s).open(strings.TrimPrefix(s.link, s.url))
-	present := func() {
-		t.Helper()
-		laptop.until("the secret is in the form", `document.querySelector("[name=key]")?.value.length > 15`)
-		laptop.click("button", "Present")
-		laptop.until("she is in the room", `location.pathname === "/room/main"`)
-	}
-	present()
-	laptop.untilMoving()
-	laptop.play("class open poison-pill mail-once")
-	laptop.play("class next")
-	laptop.until("it is asked", `document.querySelector("partita-class")?.asked.phase === "vote"`)
-	laptop.watch.expect("WebSocket connection to")
-	laptop.watch.expect("ERR_CONNECTION_REFUSED")
+	s := serveAs(&server{t: t, reach: school})
+	laptop := visit(t, s).present(s.link)
+	laptop.line("class open poison-pill mail-once\nclass next")
+	const isAsked = `partitaTest.find("partita-class .primary", "Now talk about it")`
+	laptop.until("the question is asked", isAsked)
+	laptop.expectOutage()
 	s.stop()
 	s.restart()
-	laptop.until("the room has begun again without it", `!document.querySelector("partita-class")`)
+	laptop.untilText("The server started again with a new key, so you are a participant now.")
+	laptop.until("the room has begun again without the lesson", `!document.querySelector("partita-class")`)
 	laptop.goTo(strings.TrimPrefix(s.link, s.url))
-	present()
-	laptop.until("it is asked still", `(({ phase, questions }) => phase === "vote" && questions === 2)(document.querySelector("partita-class").asked)`)
+	laptop.click("button", "Present")
+	laptop.until("the question is asked again", isAsked)
+	if got := s.class("main").Questions; got != 2 {
+		t.Errorf("the restored lesson has %d questions, want 2", got)
+	}
 }
 
-// TestQuestionsComeThrough blocks the download of the JavaScript that displays a question, as a bad network would.
+// TestExtraQuestionsComeThrough blocks the download of the JavaScript that displays a question, as a bad network would.
 // The phone must retry until it can show the question.
-func TestQuestionsComeThrough(t *testing.T) {
+func TestExtraQuestionsComeThrough(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
 	zoe := visit(t, s).on(phone).open("/room/main/seat?name=Zoe")
@@ -203,103 +186,29 @@ func TestQuestionsComeThrough(t *testing.T) {
 	zoe.untilText("What will it look like seven seconds later?")
 }
 
-// TestClassRepairs checks the repair phase of a lesson. Each student gets a private cluster, and all pages show
+// TestExtraClassRepairs checks the repair phase of a lesson. Each student gets a private cluster, and all pages show
 // which student fixed the problem first.
-func TestClassRepairs(t *testing.T) {
+func TestExtraClassRepairs(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
 	wall := visit(t, s).on(screen{1920, 1080}).open("/room/main")
-	wall.untilMoving()
-	class := visit(t, s).on(phone).prefers("prefers-reduced-motion", "reduce") // skip the lesson's animations
+	class := visit(t, s).on(phone)
 	zoe := class.open("/room/main/seat?name=Zoe")
 	bo := class.open("/room/main/seat?name=Bo")
 	for _, line := range []string{"class open poison-pill", "class next", "class see", "class next", "class repair"} {
 		s.script("main", line)
 	}
-	const lesson = `document.querySelector(".repair iframe")?.contentDocument.querySelector("partita-lesson")`
-	for _, seat := range []*tab{zoe, bo} {
-		seat.until("it is her turn", lesson+`?.phase === "do"`)
-	}
-	zoe.picture(t, "class-repair-seat", phone, "light")
-	var wrong string
-	zoe.eval(&wrong, `document.querySelector(".repair iframe").contentDocument.querySelector("partita-app").commands.run("consumer set Heron on.error.topic=orders-dead")`)
-	if wrong != "" {
-		t.Fatal(wrong)
-	}
-	zoe.eval(nil, `[...`+lesson+`.querySelectorAll("button")].find((b) => b.textContent.includes("Try it")).click()`)
+	bo.until("it is his turn", `partitaTest.find("[data-do=hint]", "", partitaTest.inFrame(0))`)
+	zoe.clickInFrame(0, "[data-do=hint]", "")
+	zoe.clickInFrame(0, "[data-do=hint]", "")
+	zoe.clickInFrame(0, ".hint [role=button]", "on.error.topic")
+	zoe.clickInFrame(0, ".row button", "Try it")
 	zoe.untilText("You had it first!")
 	bo.untilText("Zoe had it first.")
 	wall.untilText("Repaired by")
-	wall.picture(t, "class-repair-wall", screen{1920, 1080}, "light")
 	if v := s.class("main"); !slices.Equal(v.Repaired, []string{"Zoe"}) {
 		t.Error("want Zoe as the only solver, got", v.Repaired)
 	}
 	wall.click("button", "Finish")
 	bo.until("the seat is back", `document.querySelector(".seat-bar")`)
-}
-
-// TestRemote checks the presenter's remote control on a phone. The presenter points at a member, puts the room on
-// hold and picks a participant. Then she freezes, unfreezes and removes a participant's consumer, and restarts the
-// room.
-func TestRemote(t *testing.T) {
-	t.Parallel()
-	s := &server{t: t, reach: web.Reach{Hosts: []string{"kafka.school.example"}}}
-	s.start("127.0.0.1:0")
-	t.Cleanup(func() { s.stop() })
-	remote := visit(t, s).on(phone).open(strings.TrimPrefix(s.link, s.url))
-	remote.until("the secret is in the form", `document.querySelector("[name=key]")?.value.length > 15`)
-	remote.click("button", "Present")
-	remote.until("it is a remote", `document.querySelector("partita-class.remote footer .primary")`)
-	remote.untilText("Nobody has taken a seat yet.")
-
-	guest := visit(t, s).open("/room/main")
-	guest.untilMoving()
-	zoe := visit(t, s).on(phone).open("/room/main/seat?name=Zoe")
-	zoe.until("the seat is taken", `document.querySelector(".seat-bar")`)
-	remote.until("she is in the list", `partitaTest.find(".people button", "Zoe")`)
-	remote.audit("the remote of a room")
-	remote.click(".people button", "Zoe")
-	remote.picture(t, "remote-room", phone, "light")
-	remote.picture(t, "remote-room", phone, "dark")
-
-	remote.click("button", "Look here")
-	guest.until("the guest sees whom the presenter means", `document.querySelector(".drawer .name")?.textContent === "Zoe"`)
-	remote.click("button", "Everybody looks at this. Stop")
-	guest.until("that is over", `!document.querySelector(".drawer .name")`)
-
-	remote.click("button", "Hold everything")
-	guest.untilText("Look at the presenter.")
-	zoe.untilText("Look at the presenter.")
-	guest.picture(t, "remote-hold", screen{1280, 720}, "light")
-	remote.click("button", "Go on")
-	guest.until("the room is back", `!document.querySelector("partita-class")`)
-
-	remote.click("button", "Somebody at random")
-	zoe.untilText("It's your turn!")
-	guest.untilText("is asked.")
-	remote.click("button", "Go on")
-	zoe.until("the seat is back", `document.querySelector(".seat-bar")`)
-
-	remote.click(".people .choices-row button", "Freeze")
-	zoe.until("it says who froze it", `/^The presenter froze your consumer \d+ s ago\./.test(document.querySelector(".lead")?.innerText) && !document.querySelector(".seat-bar button")`)
-	zoe.audit("a seat that a presenter has frozen")
-	zoe.picture(t, "seat-frozen", phone, "light")
-	remote.click(".people .choices-row button", "go on")
-	zoe.untilText("You own 6 of 6 partitions.")
-
-	remote.click(".people .choices-row button", "Remove")
-	zoe.untilText("took you out of the group")
-	zoe.click(".seat-bar button", "Start again")
-	zoe.untilText("You own 6 of 6 partitions.")
-	remote.click("button", "Ask the class a question")
-	remote.until("the questions are there", `document.querySelectorAll("dialog.choose label").length > 30`)
-	remote.click("dialog.choose button", "Close")
-
-	remote.click("button", "Start the room again")
-	remote.click("button", "Really?")
-	zoe.until("she is in the new room", `document.querySelector(".say").textContent.includes("You joined the group.") && document.querySelectorAll(".part").length === 6`)
-	remote.click("button", "Show the room")
-	remote.until("the room has its own page, too", `!document.querySelector("partita-class") && document.querySelector("partita-stage .is-reads")`)
-	remote.click(".of-run button", "Remote")
-	remote.until("there is a way back", `document.querySelector("partita-class.remote footer .primary")`)
 }

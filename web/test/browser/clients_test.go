@@ -3,7 +3,6 @@ package browser
 import (
 	"context"
 	"os/exec"
-	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -17,7 +16,7 @@ import (
 // function kills it.
 func (s *server) kcat(name string) (kill func()) {
 	s.t.Helper()
-	cmd := exec.Command("kcat", "-q", "-b", s.kafka, "-G", "billing", "-X", "client.id="+name, "-X", "session.timeout.ms=3000",
+	cmd := exec.Command("kcat", "-q", "-b", s.kafka, "-G", "billing", "-X", "client.id="+name, "-X", "session.timeout.ms=10000",
 		"-X", "heartbeat.interval.ms=500", "-X", "auto.commit.interval.ms=500", "-X", "topic.metadata.refresh.interval.ms=1000", "orders")
 	if err := cmd.Start(); err != nil {
 		s.t.Fatal("cannot start kcat (install it with make install-clients): ", err)
@@ -76,35 +75,12 @@ func (s *server) send(t *testing.T, value string) {
 	}
 }
 
-// untilCommitted waits until orders has the given number of records and the group "billing" has no lag.
-func (s *server) untilCommitted(records int64) {
-	s.t.Helper()
-	s.untilRoom("main", patience, strconv.FormatInt(records, 10)+" records are committed", func(v roomView) bool {
-		end := int64(0)
-		for _, p := range v.Topics["orders"].Partitions {
-			end += p.EndOffset
-		}
-		return end == records && lag(v, "billing") == 0
-	})
-}
-
-// untilMembers waits until the members of the group "billing" have exactly the given client ids.
-func (s *server) untilMembers(names ...string) {
-	s.t.Helper()
-	s.untilRoom("main", patience, "the members are "+strings.Join(names, ", "), func(v roomView) bool {
-		var got []string
-		for _, m := range v.Groups["billing"].Members {
-			got = append(got, m.ClientID)
-		}
-		slices.Sort(got)
-		return slices.Equal(got, slices.Sorted(slices.Values(names)))
-	})
-}
-
-// leads returns a JavaScript expression that is true if the stage shows the named member as the leader of the
-// group "billing".
-func leads(name string) string {
-	return `partitaTest.frame.groups.find((g) => g.name === "billing").members.find((m) => m.leader)?.name === ` + quote(name)
+// untilLeads opens the details of a member, and waits until they say that it leads its group.
+func (b *tab) untilLeads(name string) {
+	b.t.Helper()
+	b.click(".member", name)
+	b.until(name+" leads the group", `partitaTest.find(".drawer .panel", "group leader")`)
+	b.click(".drawer > header button", "Close")
 }
 
 // TestTabAndRealClients runs kcat, franz-go and a browser tab in one group. Each partition must have one owner
@@ -118,14 +94,14 @@ func TestTabAndRealClients(t *testing.T) {
 	t.Log("kcat leads the group; a tab and franz-go join it")
 	kill := s.kcat("kcat")
 	s.untilShares(6)
-	seat := visit(t, s).open("/room/main/seat?session.timeout.ms=6s&heartbeat.interval.ms=500ms&auto.commit.interval.ms=500ms&process=1ms")
+	seat := visit(t, s).open(longSeat)
 	s.untilShares(3, 3)
 	leave := s.franz("franz-go")
 	s.untilShares(2, 2, 2)
 	tab := seat.seatName()
 	s.untilMembers("franz-go", "kcat", tab)
 	seat.untilText("You own 2 of 6 partitions.")
-	stage.until("kcat leads", leads("kcat"))
+	stage.untilLeads("kcat")
 
 	t.Log("the stage shows kcat with its client id and address, and what kcat sends")
 	stage.until("all three stand at their partitions", shares(2, 2, 2))
@@ -133,7 +109,7 @@ func TestTabAndRealClients(t *testing.T) {
 	stage.untilText("Somebody else's client")
 	stage.untilText("/127.0.0.1")
 	s.send(t, "first")
-	stage.until("each log shows a record", `partitaTest.frame.logs.every((s) => s.leo === 1 && s.cells.length === 1)`)
+	stage.until("each log shows a record", `document.querySelectorAll(".picture .record").length === 6`)
 	s.untilCommitted(6)
 
 	t.Log("kcat is killed: the others share what it had")
@@ -147,7 +123,7 @@ func TestTabAndRealClients(t *testing.T) {
 	s.untilShares(6)
 	s.kcat("kcat")
 	s.untilShares(3, 3)
-	stage.until("the tab leads", leads(tab))
+	stage.untilLeads(tab)
 
 	t.Log("the presenter freezes kcat: its session runs out, and the tab takes over")
 	stage.until("both stand at their partitions", shares(3, 3))

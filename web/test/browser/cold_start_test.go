@@ -7,8 +7,6 @@ import (
 	"testing"
 
 	"github.com/chromedp/cdproto/cdp"
-	"github.com/chromedp/cdproto/css"
-	"github.com/chromedp/cdproto/dom"
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/log"
 	"github.com/chromedp/cdproto/network"
@@ -60,15 +58,13 @@ func coldStart(b *testing.B, s *server, path string, slower float64) (measured m
 		return chromedp.Void{}, err
 	})
 	tab := v.attachFor(b, path)
-	tab.do(disableDevToolsEvents)
-	tab.goTo(path)
-	if path == "/" {
-		tab.untilMoving()
-	} else {
+	tab.do(disable(log.Disable, network.Disable))
+	tab.load(path)
+	if path != "/" {
 		tab.untilLessonPart("the question")
 		tab.click("partita-lesson .bets button", "")
-		tab.until("its own engine runs", `performance.getEntriesByName("partita-running").length > 0`)
 	}
+	tab.until("the engine runs", `performance.getEntriesByName("partita-running").length > 0`)
 	tab.eval(&measured, `(() => {
 		const at = (name) => performance.getEntriesByName(name)[0]?.startTime ?? 1e9;
 		const picture = at("first-contentful-paint");
@@ -81,55 +77,23 @@ func coldStart(b *testing.B, s *server, path string, slower float64) (measured m
 	return measured
 }
 
-// disableDevToolsEvents turns off the DevTools events for CSS, DOM, log and network. They cost a third of the time
-// to the first picture, and a real visitor has no debugger attached.
-func disableDevToolsEvents(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
-	for _, domain := range []cdp.Command[cdp.Empty, cdp.Empty]{css.Disable, dom.Disable, log.Disable, network.Disable} {
-		if _, err := cdp.Call(ctx, t, domain, cdp.Empty{}); err != nil {
-			return chromedp.Void{}, err
-		}
-	}
-	return chromedp.Void{}, nil
-}
-
-// TestFirstVisitIsLight checks the download size of a first visit, without the engine. One budget covers the files
-// requested before the stage is drawn. The other covers the panels that load after the first click on the stage.
-func TestFirstVisitIsLight(t *testing.T) {
+// TestPanelsAreLight checks the download size of the panels that load after the first click on the stage.
+// TestShellBudget in package web checks the page itself.
+func TestPanelsAreLight(t *testing.T) {
 	t.Parallel()
-	const maxShellBytes, maxPanelsBytes = 62_300, 40_000
+	const maxPanelsBytes = 40_000
 	b := playground(t)
+	b.eval(nil, `performance.clearResourceTimings()`)
 	b.click(".member", "c1")
-	b.until("it is told", drawerExplains("c1"))
-	var loaded []struct {
-		Name string
-		Size int  // size of the response body as transferred, in bytes
-		Late bool // whether the file was requested after the first frame
+	b.check("the member is explained", drawerExplains("c1"))
+	var loaded []string
+	b.eval(&loaded, `performance.getEntriesByType("resource").map((r) => r.name)`)
+	size := 0
+	for _, address := range loaded {
+		_, built, _ := strings.Cut(address, static.Prefix)
+		size += statictest.PackedSize(t, built)
 	}
-	b.eval(&loaded, `(() => {
-		const drawn = performance.getEntriesByName("partita-first-frame")[0].startTime;
-		return [...performance.getEntriesByType("navigation"), ...performance.getEntriesByType("resource")]
-			.map((r) => ({ Name: r.name, Size: r.encodedBodySize, Late: r.startTime >= drawn }));
-	})()`)
-	shell, panels := 0, 0
-	for _, file := range loaded {
-		if strings.HasSuffix(file.Name, ".wasm") {
-			continue // cmd/bundle checks the size of the engine
-		}
-		size := file.Size
-		if _, built, ok := strings.Cut(file.Name, static.Prefix); ok {
-			size = statictest.PackedSize(t, built)
-		}
-		if file.Late {
-			panels += size
-		} else {
-			shell += size
-		}
+	if size < 5_000 || size > maxPanelsBytes {
+		t.Errorf("the panels have %d bytes, want between 5000 and %d: reduce their code, or change maxPanelsBytes in this test", size, maxPanelsBytes)
 	}
-	if shell < 10_000 || shell > maxShellBytes {
-		t.Errorf("the page shell has %d bytes, want between 10000 and %d: load new code on demand, or change maxShellBytes in this test", shell, maxShellBytes)
-	}
-	if panels < 5_000 || panels > maxPanelsBytes {
-		t.Errorf("the panels have %d bytes, want between 5000 and %d: reduce their code, or change maxPanelsBytes in this test", panels, maxPanelsBytes)
-	}
-	t.Logf("shell %d bytes, panels %d bytes", shell, panels)
 }

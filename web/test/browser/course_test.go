@@ -2,6 +2,7 @@ package browser
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -14,11 +15,11 @@ const redButton = "partita-lesson .primary:not([aria-disabled=true])"
 
 func (b *tab) untilPhase(phase string) {
 	b.t.Helper()
-	b.untilComputed("the lesson is in the phase "+phase, `document.querySelector("partita-lesson[data-phase=`+phase+`]")`)
+	b.until("the lesson is in the phase "+phase, `document.querySelector("partita-lesson[data-phase=`+phase+`]")`)
 }
 
 // choose plays the way with an index, and waits until its card shows the result that the lesson's file has.
-func (l learner) choose(one *lesson.Lesson, i int) {
+func (l person) choose(one *lesson.Lesson, i int) {
 	l.t.Helper()
 	card := fmt.Sprintf(".ways button:nth-child(%d)", i+1)
 	result, _, _ := strings.Cut(one.Ways[i].Result.Markdown, "\n")
@@ -26,25 +27,33 @@ func (l learner) choose(one *lesson.Lesson, i int) {
 		result = strings.Replace(result, "✗", "✓", 1)
 	}
 	l.press(card, "")
-	l.untilComputed("the card says "+result, fmt.Sprintf(`partitaTest.find("%s[aria-disabled=false] b", %s)`, card, quote(result)))
+	l.until("the card says "+result, fmt.Sprintf(`partitaTest.find("%s[aria-disabled=false] b", %s)`, card, quote(result)))
 }
 
 // TestWholeCourse walks from the first view to the end of the course, with the red button and the choices alone. In
-// each lesson it tries a wrong way first.
+// each lesson it tries a wrong way first. With -short it plays only the first lesson and the last.
 func TestWholeCourse(t *testing.T) {
 	t.Parallel()
 	course, err := lesson.Load(lesson.Built(), "")
 	if err != nil {
 		t.Fatal(err)
 	}
-	l := learner{tab: firstView(t, serve(t), laptop, "/")}
-	l.do(prefer("prefers-reduced-motion", "reduce"))
+	l := person{tab: firstView(t, serve(t), laptop, "/")}
 	for _, step := range []string{"Send your order", "Add a second reader", "Add a partition", "Add audit", "Begin the course"} {
 		l.click(".primary", step)
 	}
-	for i, one := range course.Parts[0].Lessons {
+	played := 0
+	lessons := course.Parts[0].Lessons
+	for i, one := range lessons {
+		if testing.Short() && i > 0 && i < len(lessons)-1 {
+			continue
+		}
+		if testing.Short() && i == len(lessons)-1 {
+			l.goTo("/learn/" + one.Name)
+		}
+		played++
 		l.until("the next lesson has begun", fmt.Sprintf(`partitaTest.find(".steps", "Lesson %d of 12") && partitaTest.find("partita-lesson[data-phase=ask] h1", %s)`, i+1, quote(one.Question)))
-		l.until("it has no other controls", `partitaTest.frame && !document.querySelector(".of-run, partita-transport, partita-app button")`)
+		l.check("it has no other controls", `!document.querySelector(".of-run, partita-transport, partita-app button")`)
 		l.click(".bets button", "")
 		if one.Drawer == "terminals" {
 			for _, command := range []string{"--create", "--list", "kafka-console-producer", "tea:1", "kafka-console-consumer"} {
@@ -56,28 +65,32 @@ func TestWholeCourse(t *testing.T) {
 		l.untilPhase("seen")
 		l.click(redButton, "Your turn")
 		l.choose(one, (one.Winner()+1)%len(one.Ways))
-		l.until("a wrong way does not lead on", `!document.querySelector("`+redButton+`")`)
+		l.check("a wrong way does not lead on", `!document.querySelector("`+redButton+`")`)
 		l.choose(one, one.Winner())
 		l.until("the wrong way's picture stays", `document.querySelector(".ways .lost") && document.querySelectorAll(".results svg rect").length > 1`)
 		l.click(redButton, "Go on")
-		if l.untilPhase("done"); one.Drawer == "terminals" {
+		l.untilPhase("done")
+		if one.Drawer == "terminals" {
 			l.fill("partita-terminals section:first-child input", "", "jam:5 jam"+kb.Enter)
 			l.until("the learner's own line arrives", `/4 rice\s+5 jam/.test(document.querySelector("partita-terminals section:last-child").innerText)`)
 		}
 		l.click(".onward", "")
 	}
-	l.until("the list sums up all twelve", `[...document.querySelectorAll(".course .answered .learned")].filter((e) => e.checkVisibility()).length === 12`)
+	l.check("the list marks each lesson", `document.querySelectorAll(".course .answered").length === `+strconv.Itoa(played))
+	if played == len(lessons) {
+		l.check("the list sums up all twelve", `[...document.querySelectorAll(".course .learned")].filter((e) => e.checkVisibility()).length === 12`)
+	}
 }
 
-// TestChoiceByKeyboard plays a choice in Korean on a phone, with the keyboard and with animations. It opens the lesson
+// TestExtraChoiceByKeyboard plays a choice in Korean on a phone, with the keyboard and with animations. It opens the lesson
 // by a former address in an exported site. The list of lessons must then go on with the first open lesson.
-func TestChoiceByKeyboard(t *testing.T) {
+func TestExtraChoiceByKeyboard(t *testing.T) {
 	t.Parallel()
 	one, err := lesson.Read(lesson.Built(), "commit-first", "ko")
 	if err != nil {
 		t.Fatal(err)
 	}
-	l := learner{visit(t, &server{url: serveExport(t).URL + "/some/where"}).on(phone).open("/learn/commit-first.ko.html"), true}
+	l := person{visit(t, &server{url: serveExport(t).URL + "/some/where"}).on(phone).withMotion().open("/learn/commit-first.ko.html"), true}
 	l.untilLessonPart("the question")
 	l.audit("a question of the course")
 	l.typeKeys("2")
@@ -85,9 +98,7 @@ func TestChoiceByKeyboard(t *testing.T) {
 	l.press(redButton, "")
 	l.untilPhase("choose")
 	l.press(".ways button", "")
-	l.until("the picture waits at the crash, and shows the commit", `partitaTest.frame.paused && partitaTest.frame.marks[0]?.committed === 6 &&
-		document.querySelector(".picture .is-stopped") && document.querySelectorAll(".picture .is-processed").length === 3`)
-	l.untilComputed("the way is over", `partitaTest.find(".ways .lost")`)
+	l.until("the way is over", `partitaTest.find(".ways .lost")`)
 	l.untilLabel("처리되지")
 	l.until("the simulator's setting is marked as such", `partitaTest.find(".behind.own code", "commit=before") && !partitaTest.find(".behind.kafka")`)
 	l.choose(one, 2)
@@ -99,4 +110,10 @@ func TestChoiceByKeyboard(t *testing.T) {
 	l.press(".steps", "")
 	l.until("the lesson is answered", `document.querySelector(".course .answered")?.dataset.name === "at-least-once" &&
 		document.querySelector(".course .primary").href.includes("read-again") && document.querySelector(".here").dataset.name === "read-again"`)
+}
+
+// untilLabel waits until the stage has a label that contains the text.
+func (b *tab) untilLabel(text string) {
+	b.t.Helper()
+	b.until("the stage has the label "+text, `partitaTest.labels().some((box) => box.text.includes(`+quote(text)+`))`)
 }

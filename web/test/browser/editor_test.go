@@ -1,7 +1,6 @@
 package browser
 
 import (
-	"fmt"
 	"io"
 	"net/http"
 	"net/http/httptest"
@@ -23,11 +22,10 @@ const (
 const foreignPage = `<!doctype html><html lang="en"><meta charset="utf-8"><title>A course</title><link rel="icon" href="data:,">
 <script>globalThis.told = []; addEventListener("message", (e) => told.push(e.data.partita))</script>`
 
-// untilReviewed waits until the editor has reviewed a draft that contains the text. A review simulates 20 minutes or
-// more, so it gets more time than other conditions.
+// untilReviewed waits until the editor has reviewed a draft that contains the text.
 func (b *tab) untilReviewed(text string) {
 	b.t.Helper()
-	b.untilComputed("the editor has reviewed "+text, editorText+`.includes(`+quote(text)+`) && `+editorReviewed)
+	b.until("the editor has reviewed "+text, editorText+`.includes(`+quote(text)+`) && `+editorReviewed)
 }
 
 // TestEditorFromNothing follows an author from an empty page to a figure in another site. On the way, the goal is
@@ -82,40 +80,24 @@ func TestEditorFromNothing(t *testing.T) {
 	other.until("the goal is reached", `told.includes("solved")`)
 }
 
-// TestEditorSizes checks that the editor's parts are in view and fit the screen, on a laptop and on two phones. The
-// editor runs from an exported site under a sub-path, which only this machine can open. So its code must name the downloaded folder.
-func TestEditorSizes(t *testing.T) {
+// TestExtraEditorInAnExport opens the editor on a phone, in an exported site under a sub-path. Only this machine can open
+// that site, so the editor's code must name the downloaded folder.
+func TestExtraEditorInAnExport(t *testing.T) {
 	t.Parallel()
-	site := &server{url: serveExport(t).URL + "/some/where"}
-	for _, size := range []screen{laptop, phone, {360, 740}} {
-		t.Run(fmt.Sprint(size), func(t *testing.T) {
-			b := visit(t, site).on(size).open("/embed/")
-			b.until("the figure has its buttons", `partitaTest.find(".editable", "Add a consumer")`)
-			b.until("the selected line is explained", `partitaTest.find(".gloss h2", "c1") && partitaTest.find(".gloss code", "kafka-console-consumer")`)
-			b.until("its consumer has a ring", `partitaTest.find(".member[data-lit]", "c1") && !partitaTest.find(".member[data-lit]", "c2")`)
-			b.eval(nil, `partitaTest.find(".formats button", "Markdown").click()`) // b.click would scroll the page
-			b.until("the code names the folder", editorCode+`.includes('<script src="partita/embed.js"')`)
-			b.until("figure, buttons, draft, meaning and Copy are on the first screen", `["partita-stage", ".row .add", ".editor li", ".gloss h2", "partita-take .copy"].every((s) => {
-				const box = document.querySelector(s).getBoundingClientRect();
-				return box.height > 0 && box.top >= 0 && box.bottom <= innerHeight && box.right <= innerWidth;
-			})`)
-			b.until("the text field wraps like the list below it", `(({ scrollHeight, clientHeight }) => scrollHeight <= clientHeight + 1)(document.querySelector(".editor textarea"))`)
-			b.fits()
-			if size != laptop {
-				return
-			}
-			b.audit("the editor")
-			b.click(".tools button", "Help")
-			b.until("the recipes name the folder", `partitaTest.find("#help pre.example", '<script src="/partita/embed.js"')`)
-			b.click("#help button", "Close")
-			b.chooseInMenu("한국어")
-			b.until("the editor and its example are Korean", `partitaTest.find("h1", "그림") && partitaTest.find(".gloss h2", "그룹") && partitaTest.find("partita-figure .title", "컨슈머")`)
-		})
-	}
+	b := visit(t, &server{url: serveExport(t).URL + "/some/where"}).on(phone).open("/embed/")
+	b.until("the selected line is explained", `partitaTest.find(".gloss h2", "c1") && partitaTest.find(".gloss code", "kafka-console-consumer")`)
+	b.until("its consumer has a ring", `partitaTest.find(".member[data-lit]", "c1") && !partitaTest.find(".member[data-lit]", "c2")`)
+	b.click(".formats button", "Markdown")
+	b.until("the code names the folder", editorCode+`.includes('<script src="partita/embed.js"')`)
+	b.click(".row button", "Pause")
+	b.fits()
+	b.audit("the editor")
+	b.chooseInMenu("한국어")
+	b.until("the editor and its example are Korean", `partitaTest.find("h1", "그림") && partitaTest.find(".gloss h2", "그룹") && partitaTest.find("partita-figure .title", "컨슈머")`)
 }
 
-// TestEditorLesson checks that the editor shows a lesson's scenes and problems, and keeps the figure's draft meanwhile.
-func TestEditorLesson(t *testing.T) {
+// TestExtraEditorLesson checks that the editor shows a lesson's scenes and problems, and keeps the figure's draft meanwhile.
+func TestExtraEditorLesson(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).on(laptop).open("/embed#script=" + url.PathEscape("topic create mine"))
 	b.untilReviewed("topic create mine")
@@ -142,13 +124,12 @@ func TestEditorLesson(t *testing.T) {
 	b.until("the draft is back", editorText+`.includes("topic create mine")`)
 }
 
-// TestEditorFromPlayground checks that the playground's menu opens its run in the editor, and that the code for an
+// TestExtraEditorFromPlayground checks that the playground's menu opens its run in the editor, and that the code for an
 // iframe shows this run in another site.
-func TestEditorFromPlayground(t *testing.T) {
+func TestExtraEditorFromPlayground(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
 	b := visit(t, s).open("/#script=" + url.PathEscape(sharingScript(1, 1)))
-	b.until("the run is there", `partitaTest.frame?.logs.length === 1`)
 	b.click(".of-run button[aria-haspopup=dialog]", "")
 	editor := b.followNewTab("the editor", func() { b.click("dialog.run button", "Make a figure") })
 	editor.untilReviewed("topic create orders partitions=1")

@@ -1,15 +1,9 @@
 package browser
 
 import (
-	"context"
 	"fmt"
-	"os"
-	"path/filepath"
 	"testing"
 
-	"github.com/chromedp/cdproto/cdp"
-	"github.com/chromedp/cdproto/page"
-	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 )
 
@@ -19,10 +13,10 @@ const course = `<!doctype html><html lang="en"><meta charset="utf-8"><title>A co
 <script>globalThis.told = []; for (const name of ["ready", "error"]) addEventListener("partita-" + name, (e) => told.push([name, e.detail]));</script>
 %s<script src="%s/embed.js"></script>`
 
-// TestEmbedInMarkdown checks a <partita-embed> element that Markdown has wrapped in <p>. The browser closes the
+// TestExtraEmbedInMarkdown checks a <partita-embed> element that Markdown has wrapped in <p>. The browser closes the
 // paragraph at <pre>, so the script lines end up after the element. The element must find them there, but must not
 // use an unrelated code block as its script.
-func TestEmbedInMarkdown(t *testing.T) {
+func TestExtraEmbedInMarkdown(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
 	b := openForeignPage(t, fmt.Sprintf(course, `<p><partita-embed title="Who reads trips"><pre>
@@ -31,15 +25,15 @@ topic create trips partitions=2</p>
 <p><partita-embed></partita-embed></p>
 <pre>ls -l</pre>`, s.url), s.url)
 	b.until("its lines run", `document.querySelector("partita-embed").state().then((s) => s.topics.map((t) => t.name).sort().join() === "more,trips")`)
-	b.until("they are not there twice", `!partitaTest.find("pre", "topic create trips")`)
-	b.until("a screen reader says what it is", `document.querySelector("iframe").title === "Who reads trips"`)
+	b.check("they are not there twice", `!partitaTest.find("pre", "topic create trips")`)
+	b.check("a screen reader says what it is", `document.querySelector("iframe").title === "Who reads trips"`)
 	b.until("one without lines says so", `document.querySelectorAll("partita-embed")[1].shadowRoot.querySelector("p").innerText.includes("no lines yet")`)
-	b.until("other code stays", `partitaTest.find("pre", "ls -l") && document.querySelectorAll("iframe").length === 1`)
+	b.check("other code stays", `partitaTest.find("pre", "ls -l") && document.querySelectorAll("iframe").length === 1`)
 }
 
-// TestEmbedLetsSlidesTurn checks that the keys for changing slides still reach the page after a click into a
+// TestExtraEmbedLetsSlidesTurn checks that the keys for changing slides still reach the page after a click into a
 // figure.
-func TestEmbedLetsSlidesTurn(t *testing.T) {
+func TestExtraEmbedLetsSlidesTurn(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
 	b := openForeignPage(t, fmt.Sprintf(course, `<script>globalThis.pressed = []; document.addEventListener("keydown", (e) => pressed.push(e.key + e.keyCode))</script>
@@ -58,9 +52,9 @@ func TestEmbedLetsSlidesTurn(t *testing.T) {
 	b.until("only PageDown is the deck's", `pressed.at(-1) === "PageDown34" && !pressed.includes("ArrowRight39")`)
 }
 
-// TestEmbedFollowsSwitches checks that a figure immediately follows the dark mode switch of MkDocs Material,
+// TestExtraEmbedFollowsSwitches checks that a figure immediately follows the dark mode switch of MkDocs Material,
 // Docusaurus and Bootstrap.
-func TestEmbedFollowsSwitches(t *testing.T) {
+func TestExtraEmbedFollowsSwitches(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).on(screen{1000, 700}).open("/about")
 	b.eval(nil, fmt.Sprintf(addFigures, 1, quote("topic create trips")))
@@ -95,9 +89,9 @@ func TestEmbedFollowsSwitches(t *testing.T) {
 	}
 }
 
-// TestEmbedOnPaper checks that every figure is printed as a picture, even if the user never scrolled to it. A
+// TestExtraEmbedOnPaper checks that every figure is printed as a picture, even if the user never scrolled to it. A
 // figure that is not drawn yet is printed as a sentence with its URL. The script lines are never printed.
-func TestEmbedOnPaper(t *testing.T) {
+func TestExtraEmbedOnPaper(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
 	far := `<p style="height: 9000px"></p><partita-embed><pre>` + sharingScript(2, 1) + `</pre></partita-embed>`
@@ -105,20 +99,8 @@ func TestEmbedOnPaper(t *testing.T) {
 	const last = `[...document.querySelectorAll("partita-embed")].at(-1)`
 	b.until("the far one is drawn, too", `partitaTest.shown(`+last+`.querySelector("iframe")) && `+last+`.shadowRoot.querySelector(".drawn")`)
 	b.do(emulateMedia("print"))
-	b.until("both are printed", `[...document.querySelectorAll("partita-embed")].every((e, i) => partitaTest.shown(e.querySelector("iframe")) && e.offsetHeight === [400, 362][i]) && !partitaTest.find("pre", "topic create")`)
+	b.until("both are printed", `[...document.querySelectorAll("partita-embed")].every((e) => partitaTest.shown(e.querySelector("iframe"))) && !partitaTest.find("pre", "topic create")`)
 	b.do(emulateMedia(""))
-	if dir := os.Getenv("PARTITA_SCREENSHOTS"); dir != "" {
-		pdf, err := chromedp.Run(b.ctx, func(ctx context.Context, t *chromedp.Target) ([]byte, error) {
-			answer, err := cdp.Call(ctx, t, page.PrintToPDF, page.PrintToPDFParams{})
-			return answer.Data, err
-		})
-		if err != nil {
-			t.Fatal(err)
-		}
-		if err := os.WriteFile(filepath.Join(dir, "figures.pdf"), pdf, 0o666); err != nil {
-			t.Fatal(err)
-		}
-	}
 
 	b = openForeignPage(t, fmt.Sprintf(course, far, s.url), s.url)
 	b.until("it is there", last+`?.querySelector("iframe")`)

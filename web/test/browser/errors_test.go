@@ -10,13 +10,12 @@ import (
 	"partita/web/site/page"
 )
 
-// drawnHere is a JavaScript expression that is truthy when the first figure on one of Partita's own pages is
-// drawn.
-const drawnHere = `document.querySelector("partita-embed iframe")?.contentDocument?.querySelector("partita-stage")?.layout`
+// drawnHere is a JavaScript expression that is true when the first figure on one of Partita's own pages is drawn.
+const drawnHere = `partitaTest.inFrame(0).querySelector("svg.picture > *")`
 
-// TestErrorPages checks that the page of each Kafka error fits on a phone. For the first error of each category,
+// TestExtraErrorPages checks that the page of each Kafka error fits on a phone. For the first error of each category,
 // it also checks that the figure is drawn.
-func TestErrorPages(t *testing.T) {
+func TestExtraErrorPages(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).on(phone).open("/errors?lang=ko")
 	b.audit("all errors")
@@ -30,9 +29,6 @@ func TestErrorPages(t *testing.T) {
 			}
 			b.until(c.Name+" is drawn", drawnHere)
 			b.audit("an error on a phone")
-			b.do(laptop.resize)
-			b.fits()
-			b.do(phone.resize)
 		}
 	}
 }
@@ -81,7 +77,6 @@ func TestPastedLogs(t *testing.T) {
 		t.Fatalf("found %d logs, want at least 100: check the format of testdata/logs.txt", len(cases))
 	}
 	b := visit(t, serve(t)).open("/errors")
-	b.until("the page answers logs", `(`+answerTo+`)("Shrinking ISR") !== ""`)
 	var logs, answers []string
 	for _, c := range cases {
 		_, log, _ := strings.Cut(c, "\n")
@@ -95,40 +90,21 @@ func TestPastedLogs(t *testing.T) {
 	}
 }
 
-// TestErrorIsExplained checks that an error name in the console links to the error's page, whose figure reproduces
-// the error. Other upper-case names must not become links. The test runs against the server and an exported site.
-func TestErrorIsExplained(t *testing.T) {
+// TestExtraErrorIsExplained checks that an error name in the console links to the error's page, whose figure reproduces
+// the error. Other upper-case names must not become links.
+func TestExtraErrorIsExplained(t *testing.T) {
 	t.Parallel()
-	files := serveExport(t)
-	for _, at := range []*server{serve(t), {url: files.URL + "/some/where"}} {
-		b := visit(t, at).open("/#script=topic%20create%20orders%20max.message.bytes%3D100%0Aproducer%20add%20p1%20topic%3Dorders%20rate%3D0%20transactional.id%3Dt1")
-		b.untilMoving()
-		b.line("topic create orders")
-		b.line("producer commit p1") // its error names a state: COMMITTING_TRANSACTION
-		b.until("the second is refused, too", `document.querySelectorAll(".console .wrong").length === 2`)
-		var links int
-		if b.eval(&links, `document.querySelectorAll(".console .wrong a").length`); links != 1 {
-			t.Errorf("got %d links in the error messages, want 1: only one of the two names is an error code", links)
-		}
-		explained := b.followNewTab("the error", func() { b.click(".console .wrong a", "TOPIC_ALREADY_EXISTS") })
-		explained.until("it is explained", `partitaTest.find("h1", "TOPIC_ALREADY_EXISTS") && `+drawnHere)
-		explained.until("there is the button", `(() => { `+inFigure+` return button(0, "topic create orders") })()`)
-		explained.clickInFigure("0", "topic create orders")
-		explained.until("it comes", `(() => { `+inFigure+` return inFigure(0).querySelector(".news.grave").textContent.startsWith("TOPIC_ALREADY_EXISTS") })()`)
-		explained.click(".on a", "All errors")
-		explained.click("li a", "MESSAGE_TOO_LARGE")
-		explained.until("another one", `partitaTest.find("h1", "MESSAGE_TOO_LARGE")`)
-		explained.close()
-	}
-}
-
-// TestWhyExplainsError checks that an error name in the Why panel links to the error's page.
-func TestWhyExplainsError(t *testing.T) {
-	t.Parallel()
-	b := visit(t, serve(t)).open("/#script=topic%20create%20orders%0Aconsumer%20add%20c1%20group%3Dbilling%20topics%3Dorders%20session.timeout.ms%3D4s%20heartbeat.interval.ms%3D1s%0Aadvance%202s")
-	b.until("c1 has stopped", `partitaTest.find(".headline", "INVALID_SESSION_TIMEOUT")`)
-	b.click(".headline button", "Why?")
-	b.followNewTab("the error", func() { b.click(".why-panel a", "INVALID_SESSION_TIMEOUT") }).until("it is explained", `partitaTest.find("h1", "INVALID_SESSION_TIMEOUT")`)
+	b := visit(t, &server{url: serveExport(t).URL + "/some/where"}).open("/#script=topic%20create%20orders%20max.message.bytes%3D100%0Aproducer%20add%20p1%20topic%3Dorders%20rate%3D0%20transactional.id%3Dt1")
+	b.line("topic create orders")
+	b.line("producer commit p1") // its error names a state: COMMITTING_TRANSACTION
+	b.check("only one of the two names is a link", `document.querySelectorAll(".console .wrong").length === 2 && document.querySelectorAll(".console .wrong a").length === 1`)
+	explained := b.followNewTab("the error", func() { b.click(".console .wrong a", "TOPIC_ALREADY_EXISTS") })
+	explained.until("it is explained", `partitaTest.find("h1", "TOPIC_ALREADY_EXISTS") && `+drawnHere)
+	explained.clickInFrame(0, ".row button", "topic create orders")
+	explained.check("the error comes", inFrame(0, ".news.grave", "TOPIC_ALREADY_EXISTS"))
+	explained.click(".on a", "All errors")
+	explained.click("li a", "MESSAGE_TOO_LARGE")
+	explained.check("another one", `partitaTest.find("h1", "MESSAGE_TOO_LARGE")`)
 }
 
 // TestNoSuchError checks that an unknown error name gets a 404 page with a link to the list, and that an
@@ -154,5 +130,5 @@ func TestNoSuchError(t *testing.T) {
 	b.watch.expect("404")
 	b.goTo("/errors/NOT_ENOUGH_COFFEE")
 	b.click("main a", "All errors")
-	b.until("there is the list", `document.querySelectorAll(".shelf li a").length > 60`)
+	b.check("there is the list", `document.querySelectorAll(".shelf li a").length > 60`)
 }

@@ -1,22 +1,44 @@
 package browser
 
 import (
+	"context"
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"os"
+	"sync"
 	"testing"
 
 	"partita/web"
+	"partita/web/site/docs"
 )
 
-// serveExport exports the site and serves it as static files under /some/where.
+// exported is the folder with the exported site, which all tests share. TestMain removes it.
+var exported struct {
+	once sync.Once
+	dir  string
+	err  error
+}
+
+// exportedSite returns the folder with the exported site.
+func exportedSite(t testing.TB) string {
+	t.Helper()
+	exported.once.Do(func() {
+		exported.dir, exported.err = os.MkdirTemp("", "partita-site")
+		if exported.err == nil {
+			exported.err = web.Export(context.Background(), exported.dir, nil)
+		}
+	})
+	if exported.err != nil {
+		t.Fatal(exported.err)
+	}
+	return exported.dir
+}
+
+// serveExport serves the exported site as static files under /some/where.
 func serveExport(t testing.TB) *httptest.Server {
 	t.Helper()
-	dir := t.TempDir()
-	if err := web.Export(t.Context(), dir, nil); err != nil {
-		t.Fatal(err)
-	}
-	files := httptest.NewServer(http.StripPrefix("/some/where", http.FileServer(http.Dir(dir))))
+	files := httptest.NewServer(http.StripPrefix("/some/where", http.FileServer(http.Dir(exportedSite(t)))))
 	t.Cleanup(files.Close)
 	return files
 }
@@ -45,9 +67,9 @@ const brokenLinks = `(async () => {
 	return own.filter((_, i) => !works[i]);
 })()`
 
-// TestExportedLinksOfScripts opens the links that scripts add to each kind of exported page, under a sub-path.
+// TestExtraExportedLinksOfScripts opens the links that scripts add to each kind of exported page, under a sub-path.
 // TestExportedLinks in package web follows the links in the files themselves.
-func TestExportedLinksOfScripts(t *testing.T) {
+func TestExtraExportedLinksOfScripts(t *testing.T) {
 	t.Parallel()
 	b := visit(t, &server{url: serveExport(t).URL + "/some/where"}).attachFor(t, "an exported site")
 	check := func(what string) {
@@ -57,7 +79,7 @@ func TestExportedLinksOfScripts(t *testing.T) {
 			t.Errorf("%s has the broken links %q: pass the page's address from web/site/page/model.go, and read it with builtUrl", what, broken)
 		}
 	}
-	const drawn = `document.querySelector("partita-stage")?.layout`
+	const drawn = `document.querySelector("svg.picture > *")`
 	for _, page := range [][2]string{
 		{"/embed.html#script=topic%20create%20orders", drawn}, {"/embed/", `partitaTest.find("h1")`}, {"/learn/idle-consumer.ko.html", drawn},
 		{"/learn/late-receipts.html", `partitaTest.find("button", "A hint")`}, {"/room.html", `document.querySelector("partita-stage .is-coordinator")`}, {"/", drawn},
@@ -68,14 +90,14 @@ func TestExportedLinksOfScripts(t *testing.T) {
 		check(page[0])
 	}
 	b.line("topic create orders")
-	b.until("the error is linked", `partitaTest.find(".console a", "TOPIC_ALREADY_EXISTS")`)
+	b.check("the error is linked", `partitaTest.find(".console a", "TOPIC_ALREADY_EXISTS")`)
 	b.eval(nil, `document.activeElement.blur()`)
 	b.typeKeys("?")
-	b.until("the help is open", `document.querySelector("dialog.help[open] a")`)
+	b.check("the help is open", `document.querySelector("dialog.help[open] a")`)
 	check("the console and the help")
 	b.eval(nil, `document.cookie = "partita-whole=; path=/; max-age=0"`)
 	b.goTo("/")
-	b.until("the first view has started", drawn+` && partitaTest.find("a", "New to Kafka")`)
+	b.check("the first view has started", drawn+` && partitaTest.find("a", "New to Kafka")`)
 	check("the first view")
 	b.goTo("/learn/")
 	b.fill("search input", "", "shut down a consumer")
@@ -94,9 +116,8 @@ func TestExport(t *testing.T) {
 	v := visit(t, s)
 	const run = "#script=topic%20create%20orders%20partitions%3D3%0Aproducer%20add%20p1%20topic%3Dorders%20rate%3D5%2Fs%0Aconsumer%20add%20c1%20group%3Dbilling%20topics%3Dorders%0Aadvance%209s%0Apause"
 	digest := func(b *tab) (digest string) {
-		b.until("the run is there", `partitaTest.frame?.groups.length === 1`)
 		b.line("digest")
-		b.until("the digest is there", `/^[0-9a-f]{16}$/.test(document.querySelector(".console .answer")?.innerText.trim())`)
+		b.check("the digest is there", `/^[0-9a-f]{16}$/.test(document.querySelector(".console .answer")?.innerText.trim())`)
 		b.eval(&digest, `document.querySelector(".console .answer").innerText.trim()`)
 		return digest
 	}
@@ -107,11 +128,22 @@ func TestExport(t *testing.T) {
 		t.Errorf("got digest %s from the exported files, want %s as on the server", got, want)
 	}
 	alone.chooseInMenu("한국어")
-	alone.until("the page is Korean, and the run came along", `document.documentElement.lang === "ko" && partitaTest.frame?.groups.length === 1 && partitaTest.find(".of-run button", "터미널")`)
+	alone.check("the page is Korean, and the run came along", `document.documentElement.lang === "ko" && partitaTest.find(".member", "c1") && partitaTest.find(".of-run button", "터미널")`)
 	alone.audit("as a file, in Korean")
-	for _, page := range []string{"/about.html", "/differences.html"} {
-		alone.goTo(page)
-		alone.until("it is complete", `partitaTest.find("h1")`)
-		alone.audit("as a file, " + page)
+}
+
+// TestExtraManual opens the manual of an exported site from the menu, and its glossary. Every chapter must fit a phone.
+func TestExtraManual(t *testing.T) {
+	t.Parallel()
+	b := visit(t, &server{url: serveExport(t).URL + "/some/where"}).open("/about.html")
+	b.chooseInMenu("Manual")
+	b.check("the index is open", `partitaTest.find("h1", "Manual") && partitaTest.find("main a", "Kafka clients") && document.readyState === "complete"`)
+	b.click("main button", "Glossary")
+	b.check("the glossary is open", `document.querySelector("dialog.help[open]")`)
+	b.resize(phone)
+	for _, name := range docs.Chapters() {
+		b.goTo("/docs/" + name + ".html")
+		b.check("the chapter is complete", `partitaTest.find("h2")`)
+		b.fits()
 	}
 }

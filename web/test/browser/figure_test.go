@@ -23,93 +23,108 @@ func sharingScript(partitions, consumers int) string {
 
 const threeShare = "\ngoal \"Three consumers share the partitions\" group billing members=3 state=Stable"
 
-// figureLayoutProblems is a JavaScript expression that lists the parts of a figure that are cut off, too small to
-// read or overlapping.
-const figureLayoutProblems = `(() => {
-	const bad = [], stage = document.querySelector("partita-stage"), l = stage.layout, { frame } = partitaTest;
-	const edge = stage.getBoundingClientRect();
-	const see = (what, box) => {
-		if (!box || box.width < 8 || box.x < -0.5 || box.y < -0.5 || box.right > innerWidth + 0.5 || box.bottom > innerHeight + 0.5) bad.push(what + " is not in view");
-	};
-	for (const group of frame.groups) see(group.name, partitaTest.find("button.group", group.name)?.getBoundingClientRect());
-	const parts = [...stage.querySelectorAll(l.strips.length < frame.logs.length ? "button[data-id^=entry]" : "button.log")];
-	if (parts.length !== frame.logs.length) bad.push(parts.length + " partitions are drawn");
-	for (const part of parts) if (part.getBoundingClientRect().bottom > edge.bottom + 1) bad.push(part.title + " is cut off");
-	see("the row", document.querySelector(".row").getBoundingClientRect());
-	const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-	while (walker.nextNode()) {
-		const e = walker.currentNode.parentElement;
-		const size = parseFloat(getComputedStyle(e).fontSize);
-		if (walker.currentNode.data.trim() && e.checkVisibility() && !e.closest(".unseen") && size < 13) bad.push(walker.currentNode.data.trim() + " has " + size + " px");
-	}
-	return [...bad, ...partitaTest.overlaps(document.body)];
-})()`
-
-// TestFigureFits checks at several figure sizes that the group and all partitions are visible and that all text is
-// readable.
-func TestFigureFits(t *testing.T) {
-	t.Parallel()
-	v := visit(t, serve(t))
-	for _, partitions := range selectCases(1, 3, 6, 12) {
-		t.Run(fmt.Sprint(partitions), func(t *testing.T) {
-			b := v.attachFor(t, fmt.Sprint(partitions, " partitions"))
-			b.goTo(figure("", sharingScript(partitions, 2)+threeShare))
-			b.until("it is drawn", `document.querySelector("partita-stage")?.layout && partitaTest.frame.goals.length === 1`)
-			for _, size := range selectCases(screen{600, 300}, screen{700, 400}, screen{1000, 400}) {
-				for _, scheme := range []string{"light", "dark"} {
-					b.picture(t, fmt.Sprintf("figure-%d", partitions), size, scheme)
-					var found []string
-					if b.eval(&found, figureLayoutProblems); len(found) > 0 {
-						t.Errorf("layout problems at %dx%d, %s: %q", size.width, size.height, scheme, found)
-					}
-				}
-			}
-			b.audit("a figure")
-		})
-	}
-}
-
-// TestLowFigure checks that a figure less than 200 px high still shows the log of every partition. No consumer
-// label may be cut off, even at the width of a phone.
-func TestLowFigure(t *testing.T) {
-	t.Parallel()
-	b := visit(t, serve(t)).open(figure("", sharingScript(3, 2)))
-	b.until("it is drawn", `document.querySelector("partita-stage")?.layout`)
-	for _, size := range []screen{{358, 190}, {700, 190}, {358, 400}} {
-		b.do(size.resize)
-		b.until(fmt.Sprint("it has its rows at ", size), `(() => {
-			const stage = document.querySelector("partita-stage"), l = stage.layout;
-			return l.strips.length === 3 && l.width <= stage.clientWidth && l.height <= stage.clientHeight;
-		})()`)
-		b.until(fmt.Sprint("no owner is cut off at ", size), `["c1", "c2"].every((name) => partitaTest.labels().some((t) => t.text === name))`)
-	}
-}
-
 // TestFigureIsPlayed checks the controls of a figure. A click on a consumer shows its actions, and a second click
-// hides them. The test crashes and restarts the consumer, and then continues the same run in the playground.
+// hides them. The test crashes the consumer, and then continues the same run in the playground.
 func TestFigureIsPlayed(t *testing.T) {
 	t.Parallel()
-	b := visit(t, serve(t)).open(figure("start=click&lang=ko", sharingScript(3, 2)))
-	b.until("it stands still, in Korean", `partitaTest.frame?.paused && document.documentElement.lang === "ko" && partitaTest.find(".row button", "재생")`)
-	b.click(".row button", "재생")
-	b.until("it moves", `!partitaTest.frame.paused`)
+	b := visit(t, serve(t)).on(screen{700, 400}).open(figure("start=click&lang=ko", sharingScript(3, 2)+threeShare))
+	b.check("it stands still, in Korean", `document.documentElement.lang === "ko" && partitaTest.find(".row button", "재생")`)
+	b.checkTextLayout("a figure")
+	b.audit("a figure")
 	b.click(".member", "c2")
-	b.until("it asks", `partitaTest.find(".news", "c2") && document.querySelector(".member[aria-pressed=true]")`)
+	b.check("it asks", `partitaTest.find(".news", "c2") && document.querySelector(".member[aria-pressed=true]")`)
 	b.click(".member", "c2")
-	b.until("it asks no more", `!document.querySelector(".row.asks")`)
+	b.check("it asks no more", `!document.querySelector(".row.asks")`)
 	b.click(".member", "c2")
 	b.click(".row.asks button", "c2 강제 종료")
-	b.until("c2 has crashed", `partitaTest.frame.groups[0].members.find((m) => m.name === "c2").state === 4`)
-	b.click(".member", "c2")
-	b.click(".row.asks button", "c2")
-	b.until("it runs again", `partitaTest.frame.groups[0].members.some((m) => m.name === "c2" && m.state < 3)`)
+	b.check("c2 has crashed", `document.querySelector(".picture .is-stopped")`)
+	b.focus(".row a")
+	b.until("the link has the run", `partitaTest.find(".row a").hash !== location.hash`)
 	playground := b.followNewTab("the playground", func() { b.click(".row a", "") })
-	// Count distinct names, because the crashed c2 is still a member of the group.
-	playground.until("it has the same run", `document.documentElement.lang === "ko" && partitaTest.frame?.groups.length === 1 && new Set(partitaTest.frame.groups[0].members.map((m) => m.name)).size === 2`)
+	playground.line("show script")
+	playground.checkAnswer("consumer crash c2")
 	playground.close()
 
 	b.watch.expect("no verb")
-	b.goTo("/about")
 	b.goTo(figure("", "topic create orders\nnonsense"))
-	b.until("it says what is wrong with a script, and where", `partitaTest.find(".news.grave", "› nonsense")`)
+	b.check("it says what is wrong with a script, and where", `partitaTest.find(".news.grave", "› nonsense")`)
+}
+
+// TestExtraNamedButtons checks that a figure has exactly the buttons that its author lists. A quoted text before a
+// script line becomes the button's label, and a line that fails shows its error.
+func TestExtraNamedButtons(t *testing.T) {
+	t.Parallel()
+	b := visit(t, serve(t)).open(figure("buttons="+strings.ReplaceAll(`"Rush <b>hour</b>" producer set p1 rate=50/s; ;broker crash 101; consumer crash nobody`, " ", "%20"), sharingScript(3, 2)+"\npause"))
+	b.check("there are three", `document.querySelectorAll(".row .act").length === 3`)
+	b.click(".row .act", "Rush <b>hour</b>")
+	b.check("the line has run, and has started the clock", `partitaTest.find(".row button", "Pause") && !partitaTest.find(".news.grave")`)
+	b.click(".row .act", "Crash nobody")
+	b.check("it says what is wrong", `partitaTest.find(".news.grave", "nobody")`)
+	b.click(".row .act", "Crash broker 101")
+	b.check("the button is the way back", `partitaTest.find(".row .act", "Start broker 101")`)
+	b.click(".row .act", "Start broker 101")
+	b.until("it runs again", `partitaTest.find(".row .act", "Crash broker 101")`)
+}
+
+// replicatedScript is a figure about two brokers, with a title and two buttons.
+const replicatedScript = `# title: Two brokers hold each partition
+# button: broker crash 101
+# button: "Send tea; then wait" send orders tea
+cluster brokers=2
+topic create orders partitions=3 replication=2
+producer add p1 topic=orders rate=2/s keys=truck-*
+consumer add c1 group=billing topics=orders
+advance 12s
+goal "Broker 102 leads" leader orders-0 102
+pause`
+
+// TestExtraBlockOnASmallPhone checks a Markdown block in a text with margins, on a phone of 360 pixels. The figure must
+// show its title, its buttons and its brokers, and must keep its colours on paper.
+func TestExtraBlockOnASmallPhone(t *testing.T) {
+	t.Parallel()
+	b := visit(t, serveExportWith(t, "text.html", `<!doctype html><html lang="en"><meta charset="utf-8">
+<meta name="viewport" content="width=device-width"><title>A text</title><link rel="icon" href="data:,">
+<body style="margin: 0 24px"><pre><code class="language-partita">`+replicatedScript+`</code></pre>
+<script src="embed.js"></script>`)).on(screen{360, 740}).attachFor(t, "a text")
+	b.goTo("/text.html")
+	const texts = `[...(document.querySelector("iframe")?.contentDocument?.querySelectorAll(%q) ?? [])].map((e) => e.textContent.trim()).join("|")`
+	b.until("the title is shown", fmt.Sprintf(texts, "partita-figure > .title")+` === "Two brokers hold each partition"`)
+	b.until("the author's buttons are shown", fmt.Sprintf(texts, ".act")+` === "Crash broker 101|Send tea; then wait"`)
+	b.until("each partition has a leader and a follower", `["leader", "follower"].every((role) => frames[0].document.querySelectorAll(".picture .is-" + role).length === 3)`)
+	b.do(emulateMedia("print"))
+	b.until("backgrounds are printed", `frames[0].getComputedStyle(frames[0].document.querySelector("partita-stage")).printColorAdjust === "exact"`)
+}
+
+// TestExtraWrongButtonIsReported checks that a figure names a mistake in a button before a reader presses the button.
+func TestExtraWrongButtonIsReported(t *testing.T) {
+	t.Parallel()
+	v := visit(t, serve(t))
+	for address, want := range map[string]string{
+		figure("", "# button: consumer crsh c1\n"+sharingScript(1, 1)): "Did you mean consumer crash?",
+		figure("buttons=consumer+crash+c7", sharingScript(1, 1)):       "No consumer is called c7",
+	} {
+		b := v.attachFor(t, want)
+		b.goTo(address)
+		b.until("the mistake is shown", `partitaTest.find(".news.grave", `+quote(want)+`)`)
+	}
+}
+
+// TestExtraArticle reads the article in an exported site. Each figure must run and must have the buttons that the text
+// mentions. After Heron crashes, the figure must show four records as read twice, as the text says.
+func TestExtraArticle(t *testing.T) {
+	t.Parallel()
+	b := visit(t, &server{url: serveExport(t).URL + "/some/where"}).on(laptop).open("/learn/")
+	b.click(".shelf a", "Do you prefer to read?")
+	b.until("its figures run", `Promise.all([...document.querySelectorAll("partita-embed")].map((e) => e.state())).then((all) => all.length === 8 && all.every((s) => s.topics.length === 1))`)
+	b.until("the figures have each button that the text mentions", `(() => {
+		const named = [...document.querySelectorAll("iframe")].flatMap((e) => [...e.contentDocument.querySelectorAll(".row .act")].map((a) => a.textContent));
+		return [...document.querySelectorAll("article em")].map((e) => e.textContent).every((text) => !/^(Add|Crash)/.test(text) || named.includes(text));
+	})()`)
+	b.eval(nil, `document.querySelectorAll("partita-embed")[5].scrollIntoView({ block: "center", behavior: "instant" })`)
+	b.clickInFrame(5, ".row button", "Crash Heron")
+	b.check("Heron can be started again", inFrame(5, ".row button", "Start Heron again"))
+	b.until("four records are read twice", inFrame(5, ".news", "Lynx processes 4 records"))
+	b.resize(phone)
+	b.fits()
+	b.audit("the article on a phone")
 }

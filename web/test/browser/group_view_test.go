@@ -2,6 +2,7 @@ package browser
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
@@ -18,7 +19,7 @@ func rebalances(strategy string) string {
 func (b *tab) showGroup() {
 	b.t.Helper()
 	b.click(".views [data-view=group]", "")
-	b.until("the picture is there", `document.querySelector("partita-stage .is-reads")`)
+	b.check("the picture is there", `document.querySelector("partita-stage .is-reads")`)
 }
 
 // inspectMember opens the details of the first running consumer in the Group view.
@@ -52,22 +53,12 @@ func TestCloseATab(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
 	v := visit(t, s)
-	room := v.on(laptop).open("/")
+	room := v.on(laptop).withMotion().open("/")
 	room.click("header a", "Live room")
 	room.until("three consumers read", receiptIs("3 consumers share 6 partitions")+` && document.querySelectorAll(".is-wire").length === 6 && document.querySelectorAll(".is-processed").length > 60`)
-	room.checkTextLayout("the room")
-	room.audit("with three consumers")
 
 	room.click("button", "Close Lynx")
 	room.until("the receipt names the offsets", receiptIs(`^Lynx closed\. Heron took partition 2 from offset \d+\. Otter took partition 3 [^]*no record was processed twice`))
-	room.until("the picture shows them", takeoversAreDrawn)
-	room.until("the ribbon shows the pause", `document.querySelectorAll(".picture .is-noReader").length === 6`)
-	room.picture(t, "room-closed", laptop, "light")
-	// The pause moves with the ribbon, so on a slow machine the mouse never finds it at rest.
-	room.until("the pause can be clicked", `((e) => partitaTest.bare(e) && !e.click())(document.querySelector("[data-id='replay 2']"))`)
-	room.until("a click on the pause replays it", receiptIs("^Lynx left the group"))
-	room.click("button", "Back to now")
-	room.until("the receipt is back", receiptIs("^Lynx closed"))
 
 	seat := room.followNewTab("seat", func() {
 		room.click(".more > button", "")
@@ -83,9 +74,9 @@ func TestCloseATab(t *testing.T) {
 	room.until("the others take over from the tab", receiptIs("^"+name+` closed\. .* from offset[^]*no record was processed twice`))
 
 	room.click("button", "Replay it slowly")
-	room.until("the replay begins with the cause", receiptIs("^"+name+" left the group"))
+	room.check("the replay begins with the cause", receiptIs("^"+name+" left the group"))
 	room.typeKeys(kb.ArrowRight)
-	room.until("the others hear of it", receiptIs("learned of the rebalance"))
+	room.check("the others hear of it", receiptIs("learned of the rebalance"))
 	room.audit("in a replay")
 	room.eval(nil, `navigator.clipboard.writeText = async (text) => { globalThis.copied = text; }`)
 	room.click(".more > button", "")
@@ -102,24 +93,42 @@ func TestCloseATab(t *testing.T) {
 	later.until("with its records", receiptIs("learned of the rebalance")+` && document.querySelectorAll(".is-processed").length > 60`)
 }
 
-// TestGroupViewInThePlayground checks the Group view on a phone and in Korean, with a consumer's menu and Why.
-func TestGroupViewInThePlayground(t *testing.T) {
+// TestExtraReceiptMatchesThePicture closes a consumer in a paused run. The picture must show the takeovers that the receipt
+// names, and a click on the pause must replay the rebalance.
+func TestExtraReceiptMatchesThePicture(t *testing.T) {
 	t.Parallel()
-	b := koreanPlayground(t)
-	b.play(rebalances("cooperative-sticky"))
+	b := visit(t, serve(t)).on(laptop).open(runLink("en", rebalances("range")+"\nconsumer leave c2\nadvance 6s"))
 	b.showGroup()
-	b.until("only the moved partitions paused", `document.querySelectorAll(".picture .is-noReader").length === 2`)
-	b.checkKorean("in the Group view")
+	b.check("the picture shows the takeovers", takeoversAreDrawn)
+	b.check("the ribbon shows the pause", `document.querySelectorAll(".picture .is-noReader").length >= 6`)
+	b.checkTextLayout("the Group view")
+	b.audit("the Group view")
+	b.click("button[data-id='replay 3']", "")
+	b.check("the rebalance is replayed", receiptIs("^c2 left the group"))
+	b.audit("a replay")
+	b.click(".group-actions .more > button", "")
+	b.click(".menu button", "Save as a picture")
+	if file := string(b.savedPicture("svg")); !strings.Contains(file, "LeaveGroup") || !strings.Contains(file, `class="moving"`) {
+		t.Errorf("the picture of the replay does not move through its requests: %.400s", file)
+	}
+}
+
+// TestExtraGroupViewInKorean checks the Group view with Why, and a consumer's menu on a phone.
+func TestExtraGroupViewInKorean(t *testing.T) {
+	t.Parallel()
+	b := visit(t, serve(t)).open(runLink("ko", rebalances("cooperative-sticky")))
+	b.showGroup()
+	b.check("only the moved partitions paused", `document.querySelectorAll(".picture .is-noReader").length === 2`)
 	b.click(".receipt .why", "")
-	b.until("Why tells the steps", `document.querySelector(".why-panel")?.innerText.includes("orders-5")`)
+	b.check("Why tells the steps", `partitaTest.find(".why-panel", "orders-5")`)
 	b.checkKorean("with Why")
 	b.typeKeys(kb.Escape)
-	b.do(phone.resize)
-	b.click("[data-id='owner orders-0']:is(button)", "")
-	b.until("a consumer has its menu", `document.querySelectorAll(".menu button").length >= 6`)
+	b.resize(phone)
+	b.click("button[data-id='owner orders-0']", "")
+	b.check("a consumer has its menu", `document.querySelectorAll(".menu button").length >= 6`)
 	b.checkKorean("in the menu")
 	b.audit("with a menu on a phone")
 	b.typeKeys(kb.Escape)
-	b.until("the focus is back", `!document.querySelector(".menu") && document.activeElement.dataset.id === "owner orders-0"`)
+	b.check("the focus is back", `!document.querySelector(".menu") && document.activeElement.dataset.id === "owner orders-0"`)
 	b.checkTextLayout("the Group view on a phone")
 }

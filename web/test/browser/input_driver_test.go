@@ -2,7 +2,6 @@ package browser
 
 import (
 	"context"
-	"time"
 
 	"github.com/chromedp/chromedp"
 )
@@ -19,7 +18,7 @@ type tabDriver interface {
 type devtools struct{ ctx context.Context }
 
 func (d devtools) evaluate(expression string) ([]byte, error) {
-	ctx, cancel := context.WithTimeout(d.ctx, patience+5*time.Second)
+	ctx, cancel := context.WithTimeout(d.ctx, patience)
 	defer cancel()
 	return chromedp.Run(ctx, chromedp.Evaluate[[]byte](expression, chromedp.EvalAwaitPromise))
 }

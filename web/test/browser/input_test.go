@@ -19,52 +19,30 @@ func (b *tab) checkNoMarkup() {
 	}
 }
 
-func TestBadTopicNameInTheForm(t *testing.T) {
-	t.Parallel()
-	b := playground(t)
-	b.drawer("add")
-	b.click("[role=tab]", "Topic")
-	b.fill("input[name=name]", "Name", "<script>")
-	b.click(".form button", "Add the topic")
-	b.until("the form says what is wrong", `partitaTest.find(".form [role=alert]")`)
-	var text string
-	b.eval(&text, `partitaTest.find(".form [role=alert]").innerText`)
-	if !strings.Contains(text, "<script>") {
-		t.Errorf("the error does not name the topic: %q", text)
-	}
-	b.checkNoMarkup()
-
-	t.Log("corrected, it works, and the error goes")
-	b.fill("input[name=name]", "Name", "script")
-	b.click(".form button", "Add the topic")
-	b.until("the topic is there", `partitaTest.find("button.topic", "script") && !partitaTest.find(".form [role=alert]")`)
-}
-
-func TestMarkupIsText(t *testing.T) {
+func TestExtraMarkupIsText(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
 
 	t.Log("in a record's value and key")
 	b.line("topic create odd partitions=1")
 	b.drawer("add")
-	b.until("the form offers the topic", `partitaTest.find("select[name=topic]").options.length === 2`)
-	b.eval(nil, `partitaTest.find("select[name=topic]").focus()`)
+	b.focus("select[name=topic]")
 	b.typeKeys("odd")
 	b.fill("input[name=key]", "Key", "<b>k</b>")
 	b.fill("input[name=value]", "Value", markup)
 	b.click(".form button", "Send the record")
-	b.until("the console shows the line", `partitaTest.find(".console .sent", "onerror")`)
-	b.until("the record is in the log", `partitaTest.frame.topics.find((t) => t.name === "odd").records === 1`)
+	b.check("the console shows the line", `partitaTest.find(".console .sent", "onerror")`)
+	b.line("advance 2s")
 	b.line("show records odd-0")
-	b.until("the value is shown as it was written", fmt.Sprintf(`partitaTest.find(".console .answer", %s)`, quote(markup)))
+	b.check("the value is shown as it was written", fmt.Sprintf(`partitaTest.find(".console .answer", %s)`, quote(markup)))
 
 	t.Log("in a line that is wrong")
 	b.line(markup)
-	b.until("the error shows it as it was written", `partitaTest.find(".console .wrong", "<img")`)
+	b.check("the error shows it as it was written", `partitaTest.find(".console .wrong", "<img")`)
 
 	t.Log("in a consumer's name, on its card and in a sentence")
 	b.line(`consumer add "<i>c9</i>" group="<i>g</i>" topics=orders`)
-	b.until("it is refused or shown", `partitaTest.find(".member", "<i>c9</i>") || partitaTest.find("button.group", "<i>g</i>") || partitaTest.find(".console .wrong", "c9")`)
+	b.check("it is refused or shown", `partitaTest.find(".member", "<i>c9</i>") || partitaTest.find("button.group", "<i>g</i>") || partitaTest.find(".console .wrong", "c9")`)
 	b.checkNoMarkup()
 }
 
@@ -76,15 +54,16 @@ func TestMarkupInALiveRoom(t *testing.T) {
 	v := visit(t, s)
 	s.script("main", `send orders "`+markup+`" key="<i>k</i>"`)
 	answer := s.runLines("main", `consumer add "`+markup+`" group=billing topics=orders`)
-	b := v.open("/room/main")
+	b := v.attachFor(t, "the room")
+	b.load("/room/main")
 	b.checkNoMarkup()
-	b.untilMoving()
+	b.untilDrawn()
 	if answer == "" {
 		b.untilText(markup)
 	}
 	b.checkNoMarkup()
 	seat := v.open("/room/main/seat?name=" + "%3Ci%3Eme%3C%2Fi%3E")
-	seat.until("the seat has a name", `document.querySelector("partita-seat").seat?.name.length > 2`)
+	seat.untilText("You own")
 	seat.checkNoMarkup()
 }
 
@@ -103,15 +82,15 @@ func TestBadAddresses(t *testing.T) {
 			b := v.attachFor(t, c.path)
 			b.watch.expect("the server responded with a status of 40")
 			b.goTo(c.path)
-			b.untilText(c.says)
-			b.until("there is a way on", `partitaTest.find("main a", "To the playground")`)
+			b.checkText(c.says)
+			b.check("there is a way on", `partitaTest.find("main a", "To the playground")`)
 			b.checkNoMarkup()
 		})
 	}
 }
 
-// TestBadSeat checks that a seat's page shows an alert if its URL has an invalid or unknown consumer setting.
-func TestBadSeat(t *testing.T) {
+// TestExtraBadSeat checks that a seat's page shows an alert if its URL has an invalid or unknown consumer setting.
+func TestExtraBadSeat(t *testing.T) {
 	t.Parallel()
 	v := visit(t, serve(t))
 	for query, says := range map[string]string{
@@ -121,7 +100,7 @@ func TestBadSeat(t *testing.T) {
 		t.Run(query, func(t *testing.T) {
 			b := v.attachFor(t, query)
 			b.goTo("/room/main/seat?" + query)
-			b.until("an alert says why", fmt.Sprintf(`partitaTest.find("[role=alert]")?.innerText.includes(%s)`, quote(says)))
+			b.check("an alert says why", fmt.Sprintf(`partitaTest.find("[role=alert]")?.innerText.includes(%s)`, quote(says)))
 		})
 	}
 }

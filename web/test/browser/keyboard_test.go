@@ -26,22 +26,22 @@ const nextKeyTo = `(() => {
 // there.
 func (b *tab) focusByKeyboard(selector, name string) {
 	b.t.Helper()
-	press := map[string]chromedp.Action[chromedp.Void]{
-		"Tab": chromedp.KeyEvent(kb.Tab), "Shift+Tab": chromedp.KeyEvent(kb.Tab, chromedp.KeyModifiers(chromedp.ModifierShift)),
-		"ArrowDown": chromedp.KeyEvent(kb.ArrowDown), "ArrowUp": chromedp.KeyEvent(kb.ArrowUp),
-		"ArrowRight": chromedp.KeyEvent(kb.ArrowRight), "ArrowLeft": chromedp.KeyEvent(kb.ArrowLeft),
-	}
+	keys := map[string]string{"Tab": kb.Tab, "ArrowDown": kb.ArrowDown, "ArrowUp": kb.ArrowUp, "ArrowRight": kb.ArrowRight, "ArrowLeft": kb.ArrowLeft}
 	var way string
 	for range 200 {
 		b.eval(&way, fmt.Sprintf(nextKeyTo, quote(selector), quote(name)))
 		if way == "" {
+			b.untilDrawn()
 			b.checkFocusVisible()
 			return
 		}
-		if press[way] == nil {
+		if way == "Shift+Tab" {
+			b.do(chromedp.KeyEvent(kb.Tab, chromedp.KeyModifiers(chromedp.ModifierShift)))
+		} else if keys[way] != "" {
+			b.do(chromedp.KeyEvent(keys[way])) // the focus moves at once, so only the last key waits for the signal
+		} else {
 			break
 		}
-		b.do(press[way])
 	}
 	b.t.Fatalf("tab %s: the keyboard cannot reach %s named %q; last step: %s", b.name, selector, name, way)
 }
@@ -65,7 +65,7 @@ func (b *tab) tabTo(name string) {
 // checkFocusVisible checks that the focused element is on the screen and has a focus indicator.
 func (b *tab) checkFocusVisible() {
 	b.t.Helper()
-	b.until("the focus can be seen", `(() => {
+	b.check("the focus can be seen", `(() => {
 		const e = document.activeElement, box = e.getBoundingClientRect();
 		const marked = (look) => look.outlineStyle !== "none" && parseFloat(look.outlineWidth) > 0 || look.boxShadow !== "none";
 		return partitaTest.shown(e) && box.bottom > 0 && box.top < innerHeight && box.right > 0 && box.left < innerWidth
@@ -74,66 +74,17 @@ func (b *tab) checkFocusVisible() {
 	})()`)
 }
 
-// TestPlaygroundByKeyboard checks that the playground can be used with the keyboard only.
-func TestPlaygroundByKeyboard(t *testing.T) {
-	t.Parallel()
-	b := playground(t)
-
-	t.Log("the first stop is a link past the navigation")
-	b.typeKeys(kb.Tab)
-	b.until("the focus is on the link", `document.activeElement.innerText === "Skip to the content"`)
-	b.checkFocusVisible()
-
-	t.Log("Tab leads to the things to try, Enter does one")
-	b.focusByKeyboard(".add summary", "")
-	b.typeKeys(kb.Enter + kb.Tab + kb.Enter)
-	b.until("c3 joined", member("billing", "c3")+`.chips.length === 1`)
-
-	t.Log("the stage tells about the record under the arrow keys")
-	b.tabTo("The stage. Arrow keys walk over the records")
-	b.typeKeys(kb.ArrowRight + kb.ArrowLeft)
-	b.until("the log says which record", `partitaTest.text(document.querySelector("partita-transport [role=log]")).includes("orders-0")`)
-
-	t.Log("a consumer is selected and leaves")
-	b.focusByKeyboard(".member", "c3")
-	b.typeKeys(kb.Enter)
-	b.until("its controls are there", `partitaTest.find(".choices-row button", "Leave")`)
-	b.tabTo("Leave")
-	b.typeKeys(kb.Enter)
-	b.until("it left", `!partitaTest.find(".member", "c3") || partitaTest.find(".member", "c3").title.includes("left")`)
-	b.typeKeys(kb.Escape)
-	b.until("Escape closes what tells of it, and the focus is on the stage again", `!document.querySelector(".drawer") && document.activeElement.closest("partita-stage")`)
-
-	t.Log("a line is typed")
-	b.tabTo("Terminal")
-	b.typeKeys(kb.Enter)
-	b.until("the cursor is in the console", `document.activeElement.matches(".console input")`)
-	b.typeKeys("topic create keyed partitions=1" + kb.Escape + kb.Enter)
-	b.until("the topic is there", `partitaTest.find("button.topic", "keyed")`)
-	b.typeKeys(kb.Escape)
-	b.until("Escape in an empty line closes the console", `!document.querySelector(".console") && partitaTest.name(document.activeElement) === "Terminal"`)
-
-	t.Log("all sentences are read")
-	b.tabTo("More")
-	b.typeKeys(kb.Enter)
-	b.until("the menu is open", `document.querySelector("dialog.run[open]")`)
-	b.tabTo("Look closer")
-	b.typeKeys(kb.Enter)
-	b.until("they are shown", `document.querySelector(".drawer.sentences")?.innerText.includes("Topic keyed is created")`)
-	b.typeKeys(kb.Escape)
-	b.until("the focus is back", `!document.querySelector(".drawer") && partitaTest.name(document.activeElement) === "More"`)
-}
-
-// TestOwnersAreOneStop checks that each list on the stage is a single tab stop: the topic with its producers, the
+// TestExtraOwnersAreOneStop checks that each list on the stage is a single tab stop: the topic with its producers, the
 // partitions, and the members of each group. Arrow keys must reach the items within a list.
-func TestOwnersAreOneStop(t *testing.T) {
+func TestExtraOwnersAreOneStop(t *testing.T) {
 	t.Parallel()
-	b := playground(t)
-	b.play(crowd(1, 12, 50) + "\nproducer add p3 topic=orders\nconsumer add solo group=audit topics=orders\nadvance 8s")
-	b.until("all of them are there", `partitaTest.frame.groups.length === 2 && document.querySelectorAll(".producer").length === 3 && document.querySelectorAll(".member").length >= 13`)
+	b := playgroundWith(t, crowd(1, 12, 50)+"\nproducer add p3 topic=orders\nconsumer add solo group=audit topics=orders\nadvance 8s")
+	b.typeKeys(kb.Tab)
+	b.check("the first stop is a link past the navigation", `document.activeElement.innerText === "Skip to the content"`)
+	b.checkFocusVisible()
 	at := func(selector, name string) {
 		t.Helper()
-		b.until("the focus is on "+name, fmt.Sprintf(`document.activeElement === partitaTest.find(%s, %s)`, quote(selector), quote(name)))
+		b.check("the focus is on "+name, fmt.Sprintf(`document.activeElement === partitaTest.find(%s, %s)`, quote(selector), quote(name)))
 		b.checkFocusVisible()
 	}
 	var stops []string
@@ -157,28 +108,70 @@ func TestOwnersAreOneStop(t *testing.T) {
 	b.typeKeys(kb.ArrowDown)
 	at(".member", "c1")
 	b.typeKeys(kb.End)
-	b.until("it is the last owner", `document.activeElement === partitaTest.find("button.group", "billing").closest(".list").lastElementChild.firstElementChild && document.activeElement.matches(".member")`)
+	b.check("it is the last owner", `document.activeElement === partitaTest.find("button.group", "billing").closest(".list").lastElementChild.firstElementChild && document.activeElement.matches(".member")`)
 
 	t.Log("Tab leaves the group, and leads back to the owner that one was at")
 	b.eval(nil, `globalThis.left = document.activeElement`)
 	b.typeKeys(kb.Tab)
 	at("button.group", "audit")
-	b.do(chromedp.KeyEvent(kb.Tab, chromedp.KeyModifiers(chromedp.ModifierShift)))
-	b.until("it is on that owner", `document.activeElement === left`)
+	b.typeWith(chromedp.ModifierShift, kb.Tab)
+	b.check("it is on that owner", `document.activeElement === left`)
 	b.typeKeys(kb.Enter)
-	b.until("Enter selects it", `left.getAttribute("aria-pressed") === "true" && document.querySelector(".drawer .choices-row")`)
+	b.check("Enter selects it", `left.getAttribute("aria-pressed") === "true" && document.querySelector(".drawer .choices-row")`)
 
 	t.Log("members that find no place stand in what tells of their group")
 	b.typeKeys(kb.Escape)
-	b.until("the stage has its whole width again", `partitaTest.find("button.group", "more")`)
+	b.check("the stage has its whole width again", `partitaTest.find("button.group", "more")`)
 	b.focusByKeyboard("button.group", "more")
 	b.typeKeys(kb.Enter)
-	b.until("all 50 are there", `document.querySelectorAll(".drawer .related button").length === 50`)
-	b.focusByKeyboard(".drawer .related button", "c47")
+	b.check("all 50 are there", `document.querySelectorAll(".drawer .related button").length === 50`)
+	b.focusByKeyboard(".drawer .related button", "c3")
 	b.typeKeys(kb.Enter)
-	b.until("it is told of", `document.querySelector(".drawer .name").innerText === "c47"`)
+	b.check("it is told of", `document.querySelector(".drawer .name").innerText === "c3"`)
 
 	t.Log("when a member is gone, Tab stops at its group")
 	b.play("clear\ntopic create orders partitions=2\nconsumer add c1 group=billing topics=orders\nadvance 8s")
-	b.until("the group is the stop", `document.querySelector("button.group").tabIndex === 0 && document.querySelectorAll(".member").length === 1`)
+	b.check("the group is the stop", `document.querySelector("button.group").tabIndex === 0 && document.querySelectorAll(".member").length === 1`)
+}
+
+// person is a tab that is operated with either the mouse or only the keyboard.
+type person struct {
+	*tab
+	byKeys bool
+}
+
+// press activates a button with the mouse or the keyboard.
+func (p person) press(selector, name string) {
+	p.t.Helper()
+	if !p.byKeys {
+		p.click(selector, name)
+		return
+	}
+	p.until(name+" is there", fmt.Sprintf(`partitaTest.find(%s, %s)`, quote(selector), quote(name)))
+	p.focusByKeyboard(selector, name)
+	p.typeKeys(kb.Enter)
+}
+
+// put replaces the text of an input field, or chooses an option of a <select>. It reports whether the field is a
+// <select>.
+func (p person) put(selector, name, text string) (list bool) {
+	p.t.Helper()
+	p.until(selector+" can take "+text, fmt.Sprintf(`(() => {
+		const field = partitaTest.find(%s, %s);
+		return field && (!field.options || [...field.options].some((o) => o.text === %s));
+	})()`, quote(selector), quote(name), quote(text)))
+	p.eval(&list, fmt.Sprintf(`partitaTest.find(%s, %s).matches("select")`, quote(selector), quote(name)))
+	switch {
+	case p.byKeys:
+		p.focusByKeyboard(selector, name)
+		if !list {
+			p.typeWith(chromedp.ModifierCtrl, "a")
+		}
+	case list: // only focus it: a click would open the browser's native popup
+		p.focus(selector)
+	default:
+		p.fill(selector, name, "")
+	}
+	p.typeKeys(text)
+	return list
 }

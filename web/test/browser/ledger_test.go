@@ -25,8 +25,8 @@ type ledger struct {
 // read adds the records that a seat has processed so far. Call it only once for each seat.
 func (l *ledger) read(b *tab) {
 	b.t.Helper()
-	var text string
-	b.eval(&text, `document.querySelector("partita-seat").history()`)
+	b.click(".seat-bar .more", "")
+	text := string(b.savedFile("#seat-menu > button:last-child", ""))
 	l.tabs = append(l.tabs, b)
 	l.rows = append(l.rows, rowsOf(b.t, text))
 }

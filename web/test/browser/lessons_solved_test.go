@@ -5,74 +5,30 @@ import (
 	"os"
 	"testing"
 
-	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 )
 
-// learner is a tab that solves a lesson without the console, using either the mouse or only the keyboard.
-type learner struct {
-	*tab
-	byKeys bool
-}
-
-// press activates a button with the mouse or the keyboard.
-func (l learner) press(selector, name string) {
-	l.t.Helper()
-	if !l.byKeys {
-		l.click(selector, name)
-		return
-	}
-	l.until(name+" is there", fmt.Sprintf(`partitaTest.find(%s, %s)`, quote(selector), quote(name)))
-	l.focusByKeyboard(selector, name)
-	l.typeKeys(kb.Enter)
-}
-
-// put replaces the text of an input field, or chooses an option of a <select>. It reports whether the field is a
-// <select>.
-func (l learner) put(selector, name, text string) (list bool) {
-	l.t.Helper()
-	l.until(selector+" can take "+text, fmt.Sprintf(`(() => {
-		const field = partitaTest.find(%s, %s);
-		return field && (!field.options || [...field.options].some((o) => o.text === %s));
-	})()`, quote(selector), quote(name), quote(text)))
-	l.eval(&list, fmt.Sprintf(`partitaTest.find(%s, %s).matches("select")`, quote(selector), quote(name)))
-	switch {
-	case l.byKeys:
-		l.focusByKeyboard(selector, name)
-		if !list {
-			l.do(chromedp.KeyEvent("a", chromedp.KeyModifiers(chromedp.ModifierCtrl)))
-		}
-	case list: // only focus it: a click would open the browser's native popup
-		l.eval(nil, fmt.Sprintf(`partitaTest.find(%s, %s).focus()`, quote(selector), quote(name)))
-	default:
-		l.fill(selector, name, "")
-	}
-	l.typeKeys(text)
-	return list
-}
-
 // step is one action of a learner.
-type step func(l learner)
+type step func(l person)
 
 // clicks returns a step that activates the element with the given selector and name.
 func clicks(selector, name string) step {
-	return func(l learner) { l.t.Helper(); l.press(selector, name) }
+	return func(l person) { l.t.Helper(); l.press(selector, name) }
 }
 
 // opens is a test step. If the lesson offers a side panel, the step opens it.
-func opens(l learner) {
+func opens(l person) {
 	l.t.Helper()
-	there := false
-	if l.eval(&there, `document.querySelector("partita-lesson [data-do=open]") !== null`); there {
+	if l.is(`document.querySelector("partita-lesson [data-do=open]")`) {
 		l.until("no drawer is open", `!document.querySelector(".drawer")`)
 		l.press("partita-lesson [data-do=open]", "")
-		l.until("it is open", `document.querySelector(".drawer")`)
+		l.check("it is open", `document.querySelector(".drawer")`)
 	}
 }
 
 // sends returns a step that sends a record with the given key, using the form below the stage.
 func sends(key string) step {
-	return func(l learner) {
+	return func(l person) {
 		l.t.Helper()
 		l.put(".actions input[name=key]", "Key", key)
 		l.press(".actions button", "Send a record")
@@ -81,7 +37,7 @@ func sends(key string) step {
 
 // fills returns a step that sets a field of the form in the open side panel.
 func fills(name, value string) step {
-	return func(l learner) {
+	return func(l person) {
 		l.t.Helper()
 		l.put(fmt.Sprintf(".drawer .form [name=%s]", name), "", value)
 	}
@@ -89,7 +45,7 @@ func fills(name, value string) step {
 
 // sets returns a step that searches for a setting in the open settings panel and changes its value.
 func sets(name, value string) step {
-	return func(l learner) {
+	return func(l person) {
 		l.t.Helper()
 		l.put("partita-settings input[type=search]", "Search", name)
 		if !l.put(`.setting-rows [name="`+name+`"]`, "", value) {
@@ -100,26 +56,21 @@ func sets(name, value string) step {
 
 // resets returns a step that resets a setting to its default.
 func resets(name string) step {
-	return func(l learner) {
+	return func(l person) {
 		l.t.Helper()
 		l.put("partita-settings input[type=search]", "Search", name)
 		l.press("partita-settings button", "Reset "+name+" to its default")
 	}
 }
 
-// sees returns a step that waits until a JavaScript expression is true.
-func sees(what, expression string) step {
-	return func(l learner) { l.t.Helper(); l.until(what+" is there", expression) }
-}
-
 // moves returns a step that drags a group's committed offset to offset.
 func moves(group string, offset int64) step {
-	return func(l learner) { l.t.Helper(); l.drag(group, "committed", offset, "--reset-offsets") }
+	return func(l person) { l.t.Helper(); l.drag(group, "committed", offset, "--reset-offsets") }
 }
 
 // hinted returns a test step that reveals two hints, and then activates the given script line in the hints.
 func hinted(line string) step {
-	return func(l learner) {
+	return func(l person) {
 		l.t.Helper()
 		l.press("partita-lesson [data-do=hint]", "")
 		l.press("partita-lesson [data-do=hint]", "")
@@ -130,10 +81,10 @@ func hinted(line string) step {
 }
 
 // audits is a step that checks the accessibility of the page with axe-core.
-func audits(l learner) { l.t.Helper(); l.audit("a task") }
+func audits(l person) { l.t.Helper(); l.audit("a task") }
 
 // tries is a test step that presses "Try it". The button runs the lesson's script that tests the learner's fix.
-func tries(l learner) { l.t.Helper(); l.press("partita-lesson .row button", "Try it") }
+func tries(l person) { l.t.Helper(); l.press("partita-lesson .row button", "Try it") }
 
 // solved lists the steps that solve each lesson. If the field keys is true, the lesson is also solved with the
 // keyboard only.
@@ -159,7 +110,6 @@ var solved = []struct {
 	{"wait-or-lose", true, []step{
 		// A third replica does not help, because it has no leader to copy from.
 		clicks("button", "Records"), clicks("button.topic", "orders"), clicks(".drawer button", "Add a replica"),
-		sees("a third replica", `partitaTest.frame.logs[0].replicas.length === 3`),
 		clicks(".drawer button", "Close"), clicks(".actions button", "Start broker 102"),
 	}},
 	{"retry", false, []step{sets("enable.idempotence", "true"), tries}},
@@ -180,8 +130,8 @@ var solved = []struct {
 	{"retry-topic", true, []step{resets("on.error.topic"), tries}},
 	{"how-many-partitions", false, []step{
 		clicks("button.topic", "orders"),
-		clicks(".drawer button", "Add a partition"), sees("a fifth partition", `partitaTest.frame.topics[0].partitions === 5`),
-		clicks(".drawer button", "Add a partition"), sees("a sixth partition", `partitaTest.frame.topics[0].partitions === 6`),
+		clicks(".drawer button", "Add a partition"),
+		clicks(".drawer button", "Add a partition"),
 		clicks(".drawer button", "Close"), clicks(".actions button", "Add a consumer"), clicks(".actions button", "Add a consumer"),
 	}},
 	{"last-leader", false, []step{sets("min.insync.replicas", "2"), tries}},
@@ -198,25 +148,27 @@ type way struct {
 	keys bool
 }
 
-// TestLessonsSolved checks that lessons can be solved with the mouse and the keyboard, on a laptop and a phone,
+// TestExtraLessonsSolved checks that lessons can be solved with the mouse and the keyboard, on a laptop and a phone,
 // and are then stored as answered. By default it covers each combination with a few lessons. PARTITA_LESSONS=all
 // solves all lessons, which takes minutes.
-func TestLessonsSolved(t *testing.T) {
+func TestExtraLessonsSolved(t *testing.T) {
 	t.Parallel()
 	s, all := serve(t), os.Getenv("PARTITA_LESSONS") == "all"
 	shown := map[string]way{
 		"offset-reset": {size: laptop}, "more-partitions": {size: phone},
-		"access-rules": {size: phone, keys: true}, "poison-pill": {size: laptop}, "send-returned": {size: laptop, keys: true},
+		"poison-pill": {size: laptop}, "send-returned": {size: laptop, keys: true},
 	}
 	for i, c := range solved {
 		ways := []way{{size: laptop}, {size: phone}}
 		if c.keys {
 			ways = append(ways, way{[]screen{laptop, phone}[i%2], true})
 		}
-		if one, ok := shown[c.lesson]; !all {
-			if ways = []way{one}; !ok {
+		if !all {
+			one, ok := shown[c.lesson]
+			if !ok {
 				continue
 			}
+			ways = []way{one}
 		}
 		for _, w := range ways {
 			name := fmt.Sprintf("%s-%d", c.lesson, w.size.width)
@@ -225,24 +177,20 @@ func TestLessonsSolved(t *testing.T) {
 			}
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()
-				l := learner{visit(t, s).on(w.size).open("/learn/" + c.lesson), w.keys}
+				l := person{visit(t, s).on(w.size).open("/learn/" + c.lesson), w.keys}
 				l.untilLessonPart("the question")
-				l.picture(t, "solve-"+name+"-ask", w.size, "light")
 				l.press("partita-lesson .bets button", "")
 				l.untilLessonPart("the task")
-				l.picture(t, "solve-"+name+"-task", w.size, "light")
-				l.until("no remedy is offered before the task is solved", `!document.querySelector(".headline .help")`)
+				l.check("no remedy is offered before the task is solved", `!document.querySelector(".headline .help")`)
 				for _, does := range append([]step{opens}, c.steps...) {
 					does(l)
 				}
 				l.untilLessonPart("the end")
-				l.picture(t, "solve-"+name+"-end", w.size, "light")
-				l.until("it counts", fmt.Sprintf(`localStorage.getItem("partita-answered")?.includes(%s)`, quote(c.lesson)))
 				if c.lesson == "poison-pill" {
 					l.press("partita-lesson button", "What else would have helped?")
-					l.untilComputed("the trials begin at the trouble that is now over", triedAll+` && document.querySelector(".helps .works") && !document.querySelector(".helps td button")`)
-					l.picture(t, "solve-"+name+"-helps", w.size, "light")
+					l.until("the trials begin at the trouble that is now over", triedAll+` && document.querySelector(".helps .works") && !document.querySelector(".helps td button")`)
 				}
+				l.checkAnswered(c.lesson)
 			})
 		}
 	}

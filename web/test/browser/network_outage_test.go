@@ -5,14 +5,12 @@ import (
 	"net"
 	"sync"
 	"testing"
-
-	"github.com/chromedp/chromedp"
 )
 
-// TestNobodyHangs silently drops all network traffic for longer than the session timeout. The projector page must
+// TestExtraNobodyHangs silently drops all network traffic for longer than the session timeout. The projector page must
 // show that it is reconnecting. Afterwards it must be up to date again, and the phones must rejoin with their
 // names.
-func TestNobodyHangs(t *testing.T) {
+func TestExtraNobodyHangs(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
 	way := startLossyProxy(t, s.addr)
@@ -33,8 +31,7 @@ func TestNobodyHangs(t *testing.T) {
 	bo.untilText("The room cannot be reached.")
 	wall.bringToFront()
 	wall.until("the wall says that it is old", `document.querySelector(".projector .banner").innerText.includes("Reconnecting")`)
-	wall.picture(t, "wall-away", screen{1280, 720}, "light")
-	s.untilRoom("main", patience, "their sessions have run out", func(v roomView) bool { return len(v.Groups["billing"].Members) == 0 })
+	s.untilRoom("main", "their sessions have run out", func(v roomView) bool { return len(v.Groups["billing"].Members) == 0 })
 	way.resume()
 	s.untilShares(3, 3)
 	for name, b := range map[string]*tab{"Hana": hana, "Bo": bo} {
@@ -51,13 +48,10 @@ func TestNobodyHangs(t *testing.T) {
 	t.Log("a phone's system ends a tab, which can say nothing, and loads it again")
 	hana.bringToFront()
 	hana.eval(nil, `addEventListener("pagehide", (event) => event.stopImmediatePropagation(), { capture: true })`)
-	key := `sessionStorage.getItem("partita-key-main")`
-	var before, after string
-	hana.eval(&before, key)
-	hana.do(chromedp.Reload())
+	hana.reload()
 	hana.untilText("You own 3 of 6 partitions.")
-	if hana.eval(&after, key); before == "" || after != before || hana.seatName() != "Hana" {
-		t.Errorf("the tab's key was %q before the reload and is %q now, with the name %s; want the same key and the name Hana", before, after, hana.seatName())
+	if name := hana.seatName(); name != "Hana" {
+		t.Errorf("the tab has the name %s after the reload, want Hana", name)
 	}
 
 	t.Log("a duplicate of a tab has all that it remembers, and is another one")

@@ -17,13 +17,14 @@ import (
 func TestWithoutScripts(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
-	populateRoom(t, s, 2)
+	s.script("main", "send orders tea", "consumer add c1 group=billing topics=orders", "consumer add c2 group=billing topics=orders")
+	s.untilShares(3, 3)
 	v := visit(t, s)
 	v.setupActions = append(v.setupActions, func(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
 		_, err := cdp.Call(ctx, t, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: true})
 		return chromedp.Void{}, err
 	})
-	for path, says := range map[string][]string{
+	for path, texts := range map[string][]string{
 		"/":               {"switch scripts on", "Group billing: Stable", "orders-0"},
 		"/room/main":      {"switch scripts on", "Group billing: Stable", "Live room main", "This is the room as it was when you asked."},
 		"/room/main/seat": {"needs scripts", "The group has 2 members now."},
@@ -32,13 +33,11 @@ func TestWithoutScripts(t *testing.T) {
 		t.Run(path, func(t *testing.T) {
 			b := v.attachFor(t, path)
 			b.watch.expect("/static/shared.") // the browser also blocks preloaded modules
-			b.goTo(path)
+			b.load(path)
 			b.eval(nil, helpers)
 			b.eval(nil, `document.querySelectorAll("details").forEach((d) => (d.open = true))`)
-			for _, text := range says {
-				if !b.hasText(text) {
-					t.Errorf("the page does not contain %q; its text is\n%s", text, b.text())
-				}
+			for _, text := range texts {
+				b.checkText(text)
 			}
 			var shapes int
 			b.eval(&shapes, `[...document.querySelectorAll("svg.first-stage *")].filter((e) => partitaTest.shown(e)).length`)
@@ -50,9 +49,9 @@ func TestWithoutScripts(t *testing.T) {
 	}
 }
 
-// TestFirstPictureMoves checks that the picture of the first page moves without JavaScript, and stands still with
+// TestExtraFirstPictureMoves checks that the picture of the first page moves without JavaScript, and stands still with
 // prefers-reduced-motion.
-func TestFirstPictureMoves(t *testing.T) {
+func TestExtraFirstPictureMoves(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
 	for _, still := range []bool{false, true} {
@@ -61,12 +60,12 @@ func TestFirstPictureMoves(t *testing.T) {
 			_, err := cdp.Call(ctx, t, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: true})
 			return chromedp.Void{}, err
 		})
-		if still {
-			v.prefers("prefers-reduced-motion", "reduce")
+		if !still {
+			v.withMotion()
 		}
 		b := v.attachFor(t, "still"+map[bool]string{true: " please"}[still])
 		b.watch.expect("/static/shared.") // the browser also blocks preloaded modules
-		b.goTo("/")
+		b.load("/")
 		var texts [2]string
 		for i, second := range []string{"0.1", "8"} {
 			b.eval(nil, `(() => { const svg = document.querySelector(".first-stage.wide"); svg.pauseAnimations(); svg.setCurrentTime(`+second+`) })()`)
@@ -78,8 +77,8 @@ func TestFirstPictureMoves(t *testing.T) {
 	}
 }
 
-// TestEngineGoesOnFromThePicture holds the engine back until the picture of the first page has moved for 4 s.
-func TestEngineGoesOnFromThePicture(t *testing.T) {
+// TestExtraEngineGoesOnFromThePicture holds the engine back until the picture of the first page has moved for 4 s.
+func TestExtraEngineGoesOnFromThePicture(t *testing.T) {
 	t.Parallel()
 	site, arrives := serveExport(t).Config.Handler, make(chan struct{})
 	slow := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -92,13 +91,15 @@ func TestEngineGoesOnFromThePicture(t *testing.T) {
 		site.ServeHTTP(w, r)
 	}))
 	t.Cleanup(slow.Close)
-	b := visitAsNewcomer(t, &server{url: slow.URL + "/some/where"}).on(laptop).open("/")
-	b.until("the picture has moved for 4 s", `partitaTest.frame && document.querySelector(".first-stage.wide").getCurrentTime() > 4`)
-	b.click(".actions button", "Send your order")
+	b := visitAsNewcomer(t, &server{url: slow.URL + "/some/where"}).on(laptop).withMotion().attachFor(t, "a slow site")
+	b.load("/")
+	b.until("the picture has moved for 4 s", `partitaTest.find("button.play") && document.querySelector(".first-stage.wide").getCurrentTime() > 4`)
+	b.pressMouse(".actions button", "Send your order")
 	b.until("the click is acknowledged", `partitaTest.find(".loading[role=status]", "Your click waits")`)
+	// Note the first time that the engine shows.
 	b.eval(nil, `(() => {
-		const { session, frame } = document.querySelector("partita-app");
-		session.look().then((first) => (globalThis.ahead = first.time - frame.time));
+		const start = partitaTest.now();
+		new MutationObserver(() => (globalThis.ahead ||= partitaTest.now() - start)).observe(document.querySelector(".now"), { subtree: true, characterData: true });
 	})()`)
 	close(arrives)
 	b.until("the engine began at the picture's moment", `ahead >= 4000 && !document.querySelector(".first-stage, .loading")`)

@@ -6,7 +6,6 @@ import (
 	"net/http/httptest"
 	"strings"
 	"testing"
-	"time"
 )
 
 // TestWatch checks that the type watch records every kind of page error, so that such errors fail a test. Each
@@ -60,15 +59,8 @@ func TestWatch(t *testing.T) {
 			}
 			// Poll for the error. The page's own events arrive after a few turns of its event loop, but a worker
 			// has a separate event loop and can take longer.
-			heard := false
-			for end := time.Now().Add(patience); time.Now().Before(end); {
-				b.eval(nil, "new Promise((next) => setTimeout(next, 10))")
-				if list := b.watch.complaints(); strings.Contains(strings.Join(list, "\n"), c.want) {
-					heard = true
-					break
-				}
-			}
-			if !heard {
+			isHeard := func() bool { return strings.Contains(strings.Join(b.watch.complaints(), "\n"), c.want) }
+			if !poll(isHeard) {
 				t.Errorf("no recorded error contains %q; got %q", c.want, b.watch.complaints())
 			}
 			b.watch.expect("") // the empty string matches all errors, so none fails this test

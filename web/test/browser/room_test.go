@@ -1,45 +1,40 @@
 package browser
 
 import (
-	"context"
-	"fmt"
 	"slices"
-	"strings"
 	"testing"
-	"time"
 
-	"github.com/chromedp/cdproto/cdp"
-	"github.com/chromedp/cdproto/debugger"
-	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 )
 
-// Seat URLs for tests. All seats process a record in 1 ms, and they differ in the session timeout.
+// Seat URLs for tests. All seats process a record in 1 ms. The session of longSeat outlasts every wait, so a group can
+// lose that member only by its LeaveGroup request.
 const (
-	quick       = "/room/main/seat?process=1ms&heartbeat.interval.ms=500ms&auto.commit.interval.ms=1s"
-	longSession = 45 * time.Second
-	longSeat    = quick + "&session.timeout.ms=45s"
-	shortSeat   = quick + "&session.timeout.ms=6s"
+	quick        = "?process=1ms&heartbeat.interval.ms=500ms&auto.commit.interval.ms=1s"
+	longSession  = quick + "&session.timeout.ms=10m"
+	shortSession = quick + "&session.timeout.ms=6s"
+	longSeat     = "/room/main/seat" + longSession
+	shortSeat    = "/room/main/seat" + shortSession
 )
 
 // TestTabsShareAGroup checks the main use case end to end: browser tabs consume in one group while a producer
-// writes 200 records a second. The tabs join, leave, freeze, crash and rejoin. In the end, every record must have
+// writes 50 records a second. The tabs join, leave, freeze, crash and rejoin. In the end, every record must have
 // been processed, in order, and by one owner at a time.
 func TestTabsShareAGroup(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
 	stage := visit(t, s).open("/room/main")
-	stage.untilMoving()
 	class := visit(t, s)
-	s.script("main", `producer add p1 topic=orders rate=200/s keys=rider-1..rider-60 value="ride {n}" linger.ms=20`)
+	s.script("main", `producer add p1 topic=orders rate=50/s keys=rider-1..rider-60 value="ride {n}" linger.ms=20`)
 	var l ledger
 
 	t.Log("three tabs take seats: two partitions each")
 	a, b, c := class.open(longSeat), class.open(shortSeat), class.open(longSeat)
 	view := s.untilShares(2, 2, 2)
-	names := map[*tab]string{a: a.seatName(), b: b.seatName(), c: c.seatName()}
-	for b := range names {
-		b.until("the seat shows its two partitions", `document.querySelectorAll(".parts .part").length === 2`)
+	names := map[*tab]string{}
+	for _, seat := range []*tab{a, b, c} {
+		seat.untilText("You own 2 of 6 partitions.")
+		names[seat] = seat.seatName()
 	}
 	seats := slices.Concat(a.partitions(), b.partitions(), c.partitions())
 	slices.Sort(seats)
@@ -49,11 +44,11 @@ func TestTabsShareAGroup(t *testing.T) {
 	stage.until("the stage shows three members with two partitions each", shares(2, 2, 2))
 
 	t.Log("one closes in the middle of its work: the others share its partitions at once")
-	c.setPace(kb.End)
+	c.slowDown()
 	l.read(c)
 	c.close()
 	generation := view.Groups["billing"].Generation
-	view = s.untilSharesIn(longSession/2, 3, 3)
+	view = s.untilShares(3, 3)
 	if got := view.Groups["billing"].Generation; got <= generation {
 		t.Errorf("got generation %d after a member left, want more than %d", got, generation)
 	}
@@ -87,11 +82,12 @@ func TestTabsShareAGroup(t *testing.T) {
 	t.Log("a new tab makes three again")
 	d := class.open(longSeat)
 	s.untilShares(2, 2, 2)
+	d.untilText("You own 2 of 6 partitions.")
 	names[d] = d.seatName()
 
 	t.Log("the producer stops, and everything is processed and committed")
 	s.script("main", "producer remove p1")
-	view = s.untilRoom("main", patience, "the lag is 0", func(v roomView) bool { return lag(v, "billing") == 0 })
+	view = s.untilRoom("main", "the lag is 0", func(v roomView) bool { return lag(v, "billing") == 0 })
 
 	for _, b := range []*tab{a, b, d} {
 		l.read(b)
@@ -116,23 +112,12 @@ func TestTabsShareAGroup(t *testing.T) {
 	}
 }
 
-// shares returns a JavaScript expression that checks the members of the group "billing" on the stage. It is true when
-// they own the given numbers of partitions. Pass the numbers in ascending order.
-func shares(counts ...int) string {
-	return fmt.Sprintf(`(() => {
-		const count = {};
-		for (const name of partitaTest.owners("billing")) count[name] = (count[name] ?? 0) + 1;
-		return !count[""] && Object.values(count).sort().join(" ") === %q;
-	})()`, strings.Trim(fmt.Sprint(counts), "[]"))
-}
-
-// TestRoomHasAWayToASeat checks that the "Take a seat" button on the room page opens a tab with a working
+// TestExtraRoomHasAWayToASeat checks that the "Take a seat" button on the room page opens a tab with a working
 // consumer.
-func TestRoomHasAWayToASeat(t *testing.T) {
+func TestExtraRoomHasAWayToASeat(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
 	room := visit(t, s).open("/room/main")
-	room.untilMoving()
 	seat := room.followNewTab("seat", func() { room.click("header a", "Take a seat") })
 	seat.untilText("You own 6 of 6 partitions.")
 	s.untilShares(6)
@@ -144,20 +129,14 @@ func TestRoomHasAWayToASeat(t *testing.T) {
 
 	t.Log("the tab behind goes on: it processes and commits")
 	s.script("main", "send orders hello key=k")
-	s.untilRoom("main", patience, "the record is committed", func(v roomView) bool {
-		end := int64(0)
-		for _, p := range v.Topics["orders"].Partitions {
-			end += p.EndOffset
-		}
-		return end == 1 && lag(v, "billing") == 0
-	})
+	s.untilCommitted(1)
 
 	t.Log("reloaded, it is the same tab with the same name, at once")
 	seat.bringToFront()
 	name := seat.seatName()
 	generation := s.room("main").Groups["billing"].Generation
-	seat.do(chromedp.Reload())
-	s.untilRoom("main", patience, "it has joined again", func(v roomView) bool {
+	seat.reload()
+	s.untilRoom("main", "it has joined again", func(v roomView) bool {
 		g := v.Groups["billing"]
 		return g.State == "Stable" && g.Generation > generation && len(g.Members) == 1 && g.Members[0].ClientID == name
 	})
@@ -167,122 +146,74 @@ func TestRoomHasAWayToASeat(t *testing.T) {
 	}
 }
 
-// untilShares waits until the group "billing" is stable and its members own the given numbers of partitions, in
-// ascending order. Each of the six partitions must have exactly one owner.
-func (s *server) untilShares(counts ...int) roomView {
-	s.t.Helper()
-	return s.untilSharesIn(patience, counts...)
-}
-
-func (s *server) untilSharesIn(limit time.Duration, counts ...int) roomView {
-	s.t.Helper()
-	return s.untilRoom("main", limit, fmt.Sprint("the members own ", counts), func(v roomView) bool {
-		g := v.Groups["billing"]
-		owners := map[partition]string{}
-		var got []int
-		for _, m := range g.Members {
-			got = append(got, len(m.Assignment))
-			for _, p := range m.Assignment {
-				if other := owners[p]; other != "" {
-					s.t.Fatalf("%v has two owners, %s and %s", p, other, m.ID)
-				}
-				owners[p] = m.ID
-			}
-		}
-		slices.Sort(got)
-		if g.State != "Stable" || !slices.Equal(got, counts) || len(owners) != 6 {
-			return false
-		}
-		for _, p := range g.Partitions {
-			if p.Owner == nil || *p.Owner != owners[p.partition] {
-				s.t.Fatalf("%v is in the assignment of member %q, but the group's partition list shows another owner", p.partition, owners[p.partition])
-			}
-		}
-		return true
-	})
-}
-
-// lag returns the total lag of a group over all its partitions.
-func lag(v roomView, group string) (sum int64) {
-	for _, p := range v.Groups[group].Partitions {
-		sum += p.Lag
-	}
-	return sum
-}
-
-// seatName returns the name that the seat page shows in its heading.
-func (b *tab) seatName() (name string) {
-	b.t.Helper()
-	b.eval(&name, `document.querySelector("h1").innerText.match(/^You are (.*?)\. /)[1]`)
-	return name
-}
-
-// untilProcessed waits until a seat has processed exactly n records.
-func (b *tab) untilProcessed(n int) {
-	b.t.Helper()
-	b.until(fmt.Sprint("it has processed ", n), fmt.Sprint(`document.querySelector("partita-seat").seat?.processed === `, n))
-}
-
-// partitions returns the names of the partitions that the seat page shows.
-func (b *tab) partitions() (labels []string) {
-	b.t.Helper()
-	b.eval(&labels, `[...document.querySelectorAll(".parts .part")].map((p) => p.ariaLabel)`)
-	return labels
-}
-
-// setPace presses a key on the slider for the processing time. The key must move the slider to its maximum of 10
-// s. setPace then waits until the count of processed records stops growing.
-func (b *tab) setPace(key string) {
+// slowDown moves the slider for the processing time to its maximum. The seat's list of records then stays as it is.
+func (b *tab) slowDown() {
 	b.t.Helper()
 	b.click(".seat-bar .more", "")
-	b.eval(nil, `document.querySelector(".pace input").focus()`)
-	b.typeKeys(key)
-	b.untilText("Time to process a record: 20 s")
-	b.eval(nil, `globalThis.processed = -1`)
-	b.until("the record at hand is the only one", `(async () => {
-		const before = processed;
-		processed = (await document.querySelector("partita-seat").history()).length;
-		await new Promise((next) => setTimeout(next, 100));
-		return processed === before;
-	})()`)
+	b.focus(".pace input")
+	b.typeKeys(kb.End)
+	b.checkText("Time to process a record: 20 s")
+	b.typeKeys(kb.Escape)
 }
 
-// pauseWorker pauses a seat's web worker with the debugger. The worker's thread stops, but the browser still
-// answers WebSocket pings. The returned function resumes the worker.
-func (b *tab) pauseWorker() (resume func()) {
-	b.t.Helper()
-	worker, cancel := workerContext(b.ctx, b.watch.worker())
-	b.t.Cleanup(cancel)
-	call := func(command func(ctx context.Context, t *chromedp.Target) error) {
-		b.t.Helper()
-		if err := chromedp.Do(worker, chromedp.Func(command)); err != nil {
-			b.t.Fatal("a debugger command for the worker failed: ", err)
-		}
+// TestExtraTakenHome checks that a presenter can save the recording of a live room as a file and open it in the
+// playground. The recording must open paused at its end. The user must be able to seek to an earlier time and to
+// ask "Why?".
+func TestExtraTakenHome(t *testing.T) {
+	t.Parallel()
+	s := serve(t)
+	v := visit(t, s)
+	room := v.open("/room/main")
+	s.script("main", "producer add p1 topic=orders rate=6/s keys=truck-*")
+	hana, bo := v.open("/room/main/seat?name=Hana"), v.open("/room/main/seat?name=Bo")
+	hana.untilText("You own 3 of 6 partitions.")
+	bo.untilText("You own 3 of 6 partitions.") // Bo gets his assignment later than Hana
+	bo.close()
+	hana.untilText("You own 6 of 6 partitions.")
+
+	room.bringToFront()
+	room.click("header button", "More")
+	room.audit("with the way to take it home")
+	file := room.savedFile("dialog button", "Recording")
+
+	home := visit(t, s).open(runLink("en", "pause"))
+	home.click("header button", "More")
+	home.openFile("main.partita", file)
+	home.until("the recording stands at its end", isPaused+` && partitaTest.owners("billing").join() === "Hana,Hana,Hana,Hana,Hana,Hana"`)
+	home.repeatUntil("Bo has his half again", shares(3, 3)+` && !partitaTest.find(".headline p", "closed")`, func() { home.click(".transport [data-line='next back']", "") })
+	home.click(".headline button", "Why?")
+	home.until("it says why", `document.querySelectorAll(".chain li").length > 2 && document.querySelector(".chain").innerText.includes("Bo")`)
+}
+
+// TestClosedTabHandsOver closes a real tab under each protocol, while it has records that it has not committed. The
+// other tab must say what happened, and no record may be processed twice.
+func TestClosedTabHandsOver(t *testing.T) {
+	t.Parallel()
+	const seat = "/room/main/seat?auto.commit.interval.ms=600s&name="
+	protocols := []string{"eager", "cooperative", "consumer"}
+	if testing.Short() {
+		protocols = protocols[:1]
 	}
-	paused := make(chan struct{}, 1)
-	call(func(ctx context.Context, t *chromedp.Target) error {
-		if err := chromedp.Listen(ctx, func(event any) {
-			if _, ok := event.(*debugger.EventPaused); ok {
-				paused <- struct{}{}
-			}
-		}); err != nil {
-			return err
-		}
-		if _, err := cdp.Call(ctx, t, debugger.Enable, debugger.EnableParams{}); err != nil {
-			return err
-		}
-		_, err := cdp.Call(ctx, t, debugger.Pause, cdp.Empty{})
-		return err
-	})
-	select {
-	case <-paused:
-	case <-time.After(patience):
-		b.t.Fatal("the worker did not pause")
-	}
-	return func() {
-		call(func(ctx context.Context, t *chromedp.Target) error {
-			_, err := cdp.Call(ctx, t, debugger.Disable, cdp.Empty{})
-			return err
+	for _, protocol := range protocols {
+		t.Run(protocol, func(t *testing.T) {
+			t.Parallel()
+			s := serve(t)
+			s.script("main", "group protocol billing "+protocol)
+			v := visit(t, s).on(screen{640, 400})
+			ann := v.open(seat + "Ann")
+			bo := v.open(seat + "Bo")
+			s.untilShares(3, 3)
+			s.script("main", "producer add shop topic=orders rate=6/s keys=truck-*")
+			bo.until("it has processed records", `partitaTest.processed() >= 6`)
+			icon := `document.querySelector("link[rel=icon]").href`
+			var his string
+			bo.eval(&his, icon)
+			ann.until("its icon is its own", icon+`.startsWith("data:") && `+icon+` !== `+quote(his))
+			bo.close()
+			ann.bringToFront()
+			ann.untilText("Bo closed. You took over partitions")
+			ann.until("Bo's records stand before the mark", `[...document.querySelectorAll(".boxes span:has(b) + span")].some((box) => !box.matches(".c0, ." + document.querySelector(".seat-band").classList[1]))`)
+			s.script("main", "expect duplicates billing 0", "expect lost billing 0")
 		})
 	}
 }

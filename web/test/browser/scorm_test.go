@@ -115,7 +115,7 @@ func learningPlatform(t *testing.T, dir string) {
 	window.until("the first goal is still reached", `partitaTest.find("partita-goals .met", "Three consumers") && partitaTest.find("partita-goals li:not(.met)", "A fourth")`)
 	for _, members := range []string{"3", "4"} {
 		window.click(".row button", "Add a consumer")
-		window.until("there are "+members, `partitaTest.frame.groups[0].members.length === `+members)
+		window.until("there are "+members, `partitaTest.find(".member", "c`+members+`")`)
 	}
 	window.until("all goals are reached", `partitaTest.find("partita-goals .met", "A fourth")`)
 	b.until("the platform lets the learner pass", `core().lesson_status === "passed" && core().score.raw === "100"`)
@@ -153,15 +153,15 @@ func lessonOnPlatform(t *testing.T, dir string) {
 	window.untilPhase("seen")
 	window.click(redButton, "Your turn")
 	window.click(".ways button", "Use the product")
-	b.untilComputed("the right way passes", `core().lesson_status === "passed" && core().score.raw === "100"`)
+	b.until("the right way passes", `core().lesson_status === "passed" && core().score.raw === "100"`)
 	window.close()
 
 	b, window = openOnPlatform(t, dir, "more-partitions")
 	window.click("partita-lesson .bets button", "")
 	window.untilLessonPart("the task")
-	window.eval(nil, `document.querySelector("partita-app").commands.run("topic create new-orders partitions=6")`)
+	window.play("topic create new-orders partitions=6")
 	window.until("one goal is reached", `document.querySelectorAll("partita-lesson .goals .met").length === 1`)
 	b.until("half of the goals is half of the score", `core().score.raw === "50"`)
-	window.eval(nil, `document.querySelector("partita-app").commands.run("producer add app topic=new-orders rate=1/s keys=oat")`)
+	window.line("producer add app topic=new-orders rate=1/s keys=oat")
 	b.until("who has solved it has passed", `core().lesson_status === "passed" && core().score.raw === "100"`)
 }

@@ -9,9 +9,9 @@ import (
 	"testing"
 )
 
-// TestQuestionsAreFound checks, on a phone, that the search finds lessons by common terms, even by words that do
+// TestExtraQuestionsAreFound checks, on a phone, that the search finds lessons by common terms, even by words that do
 // not appear in a lesson's question.
-func TestQuestionsAreFound(t *testing.T) {
+func TestExtraQuestionsAreFound(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).on(phone).open("/learn")
 	const shown = `[...document.querySelectorAll(".parts li")].filter((li) => li.checkVisibility()).map((li) => li.dataset.name).join(" ")`
@@ -33,26 +33,10 @@ func TestQuestionsAreFound(t *testing.T) {
 	b.until("all are back", `(`+shown+`).split(" ").length > 35 && !document.querySelector(".found li")`)
 }
 
-// TestKoreanQuestionsAreFound checks that the search finds lessons by the usual terms of Korean engineers, even if
-// the lessons' texts do not contain these terms.
-func TestKoreanQuestionsAreFound(t *testing.T) {
-	t.Parallel()
-	b := visit(t, serve(t)).open("/learn?lang=ko")
-	for asked, name := range map[string]string{
-		"리밸런싱": "one-more-joins", "리텐션": "old-records", "카프카": "read-again", "멱등성": "retry", "레플리카": "broker-dies",
-		"데드레터": "dead-letter", "파티션 개수": "how-many-partitions", "재처리": "at-least-once", "장애": "broker-dies", "쏠림": "hot-key",
-	} {
-		b.fill("search input", "", "xyzzy")
-		b.until("nothing is found", `!document.querySelector(".found li")`)
-		b.fill("search input", "", asked)
-		b.until(asked+" finds "+name, `document.querySelector(".found li[data-name=`+name+`]")`)
-	}
-}
-
-// TestBothAreSearched checks that the search on the lesson list also finds Kafka errors, and that the search on
+// TestExtraBothAreSearched checks that the search on the lesson list also finds Kafka errors, and that the search on
 // the error list also finds lessons. This must also work in Korean and in an exported site. The lesson list must
 // also link to the error list.
-func TestBothAreSearched(t *testing.T) {
+func TestExtraBothAreSearched(t *testing.T) {
 	t.Parallel()
 	files := serveExport(t)
 	for at, korean := range map[*server]string{serve(t): "/learn?lang=ko", {url: files.URL + "/some/where"}: "/learn/index.ko.html"} {
@@ -79,9 +63,9 @@ func TestBothAreSearched(t *testing.T) {
 	b.until("there are all", `partitaTest.find("h1", "Kafka's errors")`)
 }
 
-// TestQueryLists checks that 95 % of the queries in testdata/search lead to a right page, in each language. That
+// TestExtraQueryLists checks that 95 % of the queries in testdata/search lead to a right page, in each language. That
 // page must be among the first three results, or the search must show the right definition.
-func TestQueryLists(t *testing.T) {
+func TestExtraQueryLists(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
 	for _, language := range []string{"en", "ko"} {

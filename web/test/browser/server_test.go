@@ -9,7 +9,6 @@ import (
 	"net/http"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kgo"
@@ -39,12 +38,26 @@ type server struct {
 	scripts  map[string]string      // start scripts, by room code
 }
 
-// serve starts a server and stops it when the test ends.
+// serve starts a server on which every visitor may do everything. It stops the server when the test ends.
 func serve(t testing.TB) *server {
 	t.Helper()
-	s := &server{t: t}
+	return serveAs(&server{t: t})
+}
+
+// school is the reach of a server for a class. A visitor of such a server is a participant.
+var school = web.Reach{Hosts: []string{"kafka.school.example"}}
+
+// serveClass starts a server with participants and presenters.
+func serveClass(t testing.TB) *server {
+	t.Helper()
+	return serveAs(&server{t: t, reach: school, key: "a key that somebody chose"})
+}
+
+// serveAs starts a server with the given configuration.
+func serveAs(s *server) *server {
+	s.t.Helper()
 	s.start("127.0.0.1:0")
-	t.Cleanup(func() { s.stop() })
+	s.t.Cleanup(func() { s.stop() })
 	return s
 }
 
@@ -190,7 +203,15 @@ func (s *server) script(code string, lines ...string) {
 func (s *server) runLines(code string, lines ...string) (problem string) {
 	s.t.Helper()
 	body, _ := json.Marshal(map[string]any{"lines": lines})
-	response, err := http.Post(s.url+"/api/rooms/"+code+"/script", "application/json", bytes.NewReader(body))
+	request, err := http.NewRequest("POST", s.url+"/api/rooms/"+code+"/script", bytes.NewReader(body))
+	if err != nil {
+		s.t.Fatal(err)
+	}
+	request.Header.Set("Content-Type", "application/json")
+	if s.key != "" {
+		request.Header.Set("Authorization", "Bearer "+s.key)
+	}
+	response, err := http.DefaultClient.Do(request)
 	if err != nil {
 		s.t.Fatal(err)
 	}
@@ -207,26 +228,4 @@ func (s *server) runLines(code string, lines ...string) (problem string) {
 		}
 	}
 	return ""
-}
-
-// untilRoom polls the state of a room until the condition is true, and returns that state. It fails the test when
-// the time limit has passed.
-func (s *server) untilRoom(code string, limit time.Duration, what string, so func(roomView) bool) roomView {
-	s.t.Helper()
-	deadline := time.NewTimer(limit)
-	defer deadline.Stop()
-	tick := time.NewTicker(50 * time.Millisecond)
-	defer tick.Stop()
-	for {
-		view := s.room(code)
-		if so(view) {
-			return view
-		}
-		select {
-		case <-tick.C:
-		case <-deadline.C:
-			text, _ := json.MarshalIndent(view.Groups, "", " ")
-			s.t.Fatalf("timed out waiting until %s; the groups are\n%s", what, text)
-		}
-	}
 }

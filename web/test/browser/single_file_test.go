@@ -18,7 +18,7 @@ func TestSingleFigure(t *testing.T) {
 	b := playground(t)
 	b.line(`topic create mine partitions=2`)
 	b.click("header button", "Share")
-	b.until("the address carries the run", `location.hash.startsWith("#run=")`)
+	b.check("the address carries the run", `location.hash.startsWith("#run=")`)
 	var link string
 	b.eval(&link, `location.href`)
 	script, err := web.ScriptFromLink(link)
@@ -50,9 +50,9 @@ func TestSingleFigure(t *testing.T) {
 	alone.until("the figure is there", `told.includes("ready")`)
 }
 
-// TestSingleLesson exports a lesson as one HTML file and plays it from disk to its end. This includes the review
+// TestExtraSingleLesson exports a lesson as one HTML file and plays it from disk to its end. This includes the review
 // question from an earlier lesson. The file must use the lesson's language and contain no links.
-func TestSingleLesson(t *testing.T) {
+func TestExtraSingleLesson(t *testing.T) {
 	t.Parallel()
 	text, err := lesson.Read(lesson.Built(), "more-partitions", "ko")
 	if err != nil {
@@ -72,7 +72,6 @@ func TestSingleLesson(t *testing.T) {
 	}
 	b := visit(t, &server{url: "file://" + filepath.ToSlash(dir)}).on(laptop).open("/lesson.html")
 	b.untilLessonPart("the question")
-	b.picture(t, "lesson-single", laptop, "light")
 	b.audit("a lesson that is one file")
 	b.click("partita-lesson .bets button", "")
 	b.untilLessonPart("the task")
@@ -80,7 +79,7 @@ func TestSingleLesson(t *testing.T) {
 	b.click("partita-lesson [data-do=hint]", "")
 	b.click("partita-lesson .hint [role=button]", "topic create new-orders partitions=6")
 	b.until("one goal is reached", `document.querySelectorAll("partita-lesson .goals .met").length === 1`)
-	learner{b, true}.press("partita-lesson .hint [role=button]", "producer add app topic=new-orders rate=1/s keys=oat") // a click can miss a line that wraps
+	person{b, true}.press("partita-lesson .hint [role=button]", "producer add app topic=new-orders rate=1/s keys=oat") // a click can miss a line that wraps
 	b.click("partita-lesson .earlier", "")
 	b.untilLessonPart("the question")
 	b.until("it leads nowhere", `document.links.length === 0`)

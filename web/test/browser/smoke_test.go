@@ -18,7 +18,6 @@ import (
 	"strings"
 	"sync"
 	"testing"
-	"time"
 
 	"partita/engine/base/texts"
 	"partita/engine/room/capture"
@@ -34,7 +33,6 @@ func TestSmoke(t *testing.T) {
 
 			t.Log("the first view takes an order, and leads to the whole playground")
 			b := g.open("/")
-			b.untilMoving()
 			b.click(".actions button", "Send your order")
 			b.untilText("Add a second reader")
 			b.click("button", "The whole playground")
@@ -45,6 +43,7 @@ func TestSmoke(t *testing.T) {
 			b.until("the picture changes", `document.querySelector("svg.picture").innerHTML !== picture`)
 			b.line("kafka-topics --list")
 			b.until("the console answers", `partitaTest.find(".console .answer", "orders")`)
+			b.click("button.play", "Pause")
 			g.checkLayout(b, "playground")
 			b.leave() // each animating window slows down the other windows
 
@@ -56,14 +55,15 @@ func TestSmoke(t *testing.T) {
 			stage.until("the stage shows both", shares(3, 3))
 			for _, seat := range []*tab{first, second} {
 				seat.untilText("You own 3 of 6 partitions.")
-				seat.until("it has processed records", `document.querySelector("partita-seat").history().then((text) => text.split("\n").length > 4)`)
+				seat.until("it has processed records", `partitaTest.processed() > 3`)
 			}
+			s.script("main", "producer remove p1")
 			g.checkLayout(stage, "room")
 			g.checkLayout(second, "seat")
 			second.leave()
 			// The consumer of the closed tab left the group explicitly, so the rebalance does not wait for its
 			// session timeout.
-			s.untilSharesIn(longSession/2, 6)
+			s.untilShares(6)
 			first.untilText("You own 6 of 6 partitions.")
 			first.leave()
 			stage.leave()
@@ -86,11 +86,16 @@ func TestSmoke(t *testing.T) {
 			b.until("the picture is there", `document.querySelector("#rebalance img").scrollIntoView() ?? document.querySelector("#rebalance img").naturalWidth`)
 			w := b.hands.(window)
 			seen := map[string]bool{} // Loading can cause a few different screenshots, but not six.
-			for deadline := time.Now().Add(patience); len(seen) < 6; {
+			moves := func() bool {
 				picture, err := w.picture(w.name)
-				if seen[string(picture)] = true; err != nil || time.Now().After(deadline) {
-					t.Fatalf("the picture stands still (error: %v)", err)
+				if err != nil {
+					t.Fatal(err)
 				}
+				seen[string(picture)] = true
+				return len(seen) >= 6
+			}
+			if !poll(moves) {
+				t.Fatal("the picture stands still")
 			}
 			b.leave()
 
@@ -155,6 +160,7 @@ func (g *guest) open(path string) *tab {
 	if err := g.remote.visit(name, g.url+path); err != nil {
 		g.t.Fatal(err)
 	}
+	b.untilDrawn()
 	return b
 }
 
@@ -199,7 +205,7 @@ func startFaultProxy(t *testing.T, s *server) string {
 	mux := http.NewServeMux()
 	mux.HandleFunc("/watch.js", func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "text/javascript")
-		io.WriteString(w, faults+calm+helpers)
+		io.WriteString(w, faults+helpers)
 	})
 	mux.Handle("/", &httputil.ReverseProxy{
 		Rewrite: func(r *httputil.ProxyRequest) {

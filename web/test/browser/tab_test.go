@@ -4,33 +4,23 @@ import (
 	"context"
 	_ "embed"
 	"encoding/json"
-	"fmt"
-	"strconv"
 	"strings"
 	"sync"
 	"testing"
 	"time"
 
 	"github.com/chromedp/cdproto/cdp"
-	"github.com/chromedp/cdproto/input"
+	"github.com/chromedp/cdproto/css"
+	"github.com/chromedp/cdproto/dom"
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/cdproto/target"
 	"github.com/chromedp/chromedp"
 )
 
-// patience is the timeout for every wait. It is much longer than any step needs, so that a slow machine does not
-// fail a test.
-const patience = 30 * time.Second
-
 // helpers is a script that defines partitaTest, the helper functions for the JavaScript expressions in tests.
 //
 //go:embed testdata/helpers.js
 var helpers string
-
-// calm is a script that lowers a page's frame rate to save CPU time.
-//
-//go:embed testdata/calm.js
-var calm string
 
 // tab is one page in a browser.
 type tab struct {
@@ -40,13 +30,15 @@ type tab struct {
 	name    string
 	watch   *watch
 	visitor *visitor
-	leave   func() // closes the tab and reports its errors to the test
+	media   map[string]string // the emulated CSS media features
+	leave   func()            // closes the tab and reports its errors to the test
 }
 
 // open opens a path of the server in a new tab and waits until it is loaded.
 func (v *visitor) open(path string) *tab {
 	v.t.Helper()
-	b := v.attachFor(v.t, path)
+	name, _, _ := strings.Cut(path, "#")
+	b := v.attachFor(v.t, name)
 	b.goTo(path)
 	return b
 }
@@ -63,7 +55,7 @@ func (v *visitor) attach(t testing.TB, name string, where chromedp.ContextOption
 	t.Helper()
 	w := newWatch(v.server, name)
 	ctx, cancel := chromedp.NewContext(v.ctx, chromedp.WithListener(w.handleEvent), where)
-	b := &tab{t: t, ctx: ctx, hands: devtools{ctx}, name: name, watch: w, visitor: v}
+	b := &tab{t: t, ctx: ctx, hands: devtools{ctx}, name: name, watch: w, visitor: v, media: map[string]string{}}
 	w.setTab(ctx)
 	b.leave = sync.OnceFunc(func() {
 		w.leave()
@@ -73,11 +65,15 @@ func (v *visitor) attach(t testing.TB, name string, where chromedp.ContextOption
 		}
 	})
 	t.Cleanup(b.leave)
-	if _, measures := t.(*testing.B); !measures {
-		b.addInitScript(calm)
+	if _, measures := t.(*testing.B); measures {
+		b.prefer(motion, "no-preference")
 	}
 	b.addInitScript(helpers)
+	b.do(disable(css.Disable, dom.Disable))
 	b.do(v.setupActions...)
+	for name, value := range v.media {
+		b.prefer(name, value)
+	}
 	return b
 }
 
@@ -104,7 +100,9 @@ func (b *tab) followNewTab(name string, act func()) *tab {
 		made := b.visitor.attach(b.t, name, chromedp.WithTargetID(id))
 		// Expect cache misses, because the debugger requests the style sheets that were loaded before it attached.
 		made.watch.expect("ERR_CACHE_MISS")
+		made.until("the new tab has its page", `location.href !== "about:blank"`)
 		made.eval(nil, helpers)
+		made.untilDrawn()
 		return made
 	case <-time.After(patience):
 		b.t.Fatalf("tab %s: no new tab was opened", b.name)
@@ -124,13 +122,6 @@ func (b *tab) do(actions ...chromedp.Action[chromedp.Void]) {
 	if err := chromedp.Do(ctx, actions...); err != nil {
 		b.t.Fatalf("tab %s: %v", b.name, err)
 	}
-}
-
-// goTo loads a path of the server in this tab.
-func (b *tab) goTo(path string) {
-	b.t.Helper()
-	b.do() // attach first, with the tab's long-lived context
-	b.do(chromedp.Navigate(b.visitor.server.url + path))
 }
 
 // bringToFront makes the tab the active tab of its window. The browser does not draw background tabs.
@@ -172,53 +163,6 @@ func (b *tab) try(into any, expression string) error {
 	return json.Unmarshal(value, into)
 }
 
-// pollScript is a JavaScript template that polls an expression until it is true or a timeout expires. The
-// expression is part of the script's text, because the pages' security policy forbids eval.
-const pollScript = `(async () => {
-  const end = performance.now() + %d;
-  for (;;) {
-    let value = false, error = "";
-    try { value = await (%s) } catch (e) { error = String(e) }
-    if (value || performance.now() > end) return {ok: !!value, error};
-    await new Promise((again) => setTimeout(again, 25));
-  }
-})()`
-
-// until waits until a JavaScript expression is true in the page. The first argument describes the condition in the
-// failure message.
-func (b *tab) until(what, expression string) {
-	b.t.Helper()
-	b.untilIn(patience, what, expression)
-}
-
-// untilComputed is like until, for a condition that needs the grader, trials or a review. A busy machine slows
-// such computation down far more than the other steps of a test.
-func (b *tab) untilComputed(what, expression string) {
-	b.t.Helper()
-	b.untilIn(5*patience, what, expression)
-}
-
-func (b *tab) untilIn(limit time.Duration, what, expression string) {
-	b.t.Helper()
-	var answer struct {
-		OK    bool
-		Error string
-	}
-	var err error
-	// One call into the page must end within patience, so a longer wait takes several calls.
-	for left := limit; left > 0 && !answer.OK; left -= patience {
-		script := fmt.Sprintf(pollScript, min(left, patience).Milliseconds(), expression)
-		err = b.try(&answer, script)
-		// The page navigated during the wait, so try again in the new page.
-		if err != nil && (strings.Contains(err.Error(), "ontext") || strings.Contains(err.Error(), "navigated")) {
-			err = b.try(&answer, script)
-		}
-	}
-	if err != nil || !answer.OK {
-		b.t.Fatalf("tab %s: timed out waiting until %s\n%s\n%v %s\npage text:\n%s", b.name, what, expression, err, answer.Error, b.text())
-	}
-}
-
 // text returns the page's visible text, for use in failure messages.
 func (b *tab) text() (text string) {
 	if err := b.try(&text, `document.body.innerText`); err != nil {
@@ -227,82 +171,20 @@ func (b *tab) text() (text string) {
 	return text
 }
 
-// untilDrawn waits until the page shows its current state, in a picture of the window's current size.
-func (b *tab) untilDrawn() {
-	b.t.Helper()
-	b.eval(nil, "partitaTest.drawn()")
-}
-
 // quote returns text as a JavaScript string literal.
 func quote(text string) string {
 	literal, _ := json.Marshal(text)
 	return string(literal)
 }
 
-// clickPoint returns the center of an element. It takes the first visible element that matches the selector and
-// has the given text in its name. It waits until a click at that point would hit the element.
-func (b *tab) clickPoint(selector, name string) (x, y float64) {
-	b.t.Helper()
-	what := fmt.Sprintf("%s named %q", selector, name)
-	b.until(what+" can be reached", fmt.Sprintf("(async () => globalThis.partitaPoint = await partitaTest.reach(%s, %s))()", quote(selector), quote(name)))
-	var at [2]float64
-	b.eval(&at, "partitaPoint")
-	return at[0], at[1]
-}
-
-// click clicks an element with the mouse. If the element moves and the click misses, it tries again, up to three
-// times in total.
-func (b *tab) click(selector, name string) {
-	b.t.Helper()
-	var missed string // HTML of the element that was clicked by mistake
-	for range 3 {
-		x, y := b.clickPoint(selector, name)
-		if err := b.hands.press(x, y); err != nil {
-			b.t.Fatalf("tab %s: %v", b.name, err)
+// disable returns an action that turns off domains of the DevTools protocol. Their events slow a page down.
+func disable(domains ...cdp.Command[cdp.Empty, cdp.Empty]) chromedp.Action[chromedp.Void] {
+	return func(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
+		for _, domain := range domains {
+			if _, err := cdp.Call(ctx, t, domain, cdp.Empty{}); err != nil {
+				return chromedp.Void{}, err
+			}
 		}
-		if err := b.try(&missed, "partitaTest.missed"); err != nil || missed == "" {
-			return // the click hit the element, or the page has navigated
-		}
+		return chromedp.Void{}, nil
 	}
-	b.t.Fatalf("tab %s: three clicks missed %s named %q because it moved; the last click hit %s", b.name, selector, name, missed)
-}
-
-// fill clicks an input field and replaces its content by typing text.
-func (b *tab) fill(selector, name, text string) {
-	b.t.Helper()
-	b.click(selector, name)
-	b.until("the cursor is in the field", fmt.Sprintf("document.activeElement === partitaTest.find(%s, %s)", quote(selector), quote(name)))
-	b.eval(nil, "document.activeElement.select()")
-	b.typeKeys(text)
-}
-
-// typeKeys types text one key at a time. Package kb has constants for special keys.
-func (b *tab) typeKeys(text string) {
-	b.t.Helper()
-	if err := b.hands.write(text); err != nil {
-		b.t.Fatalf("tab %s: %v", b.name, err)
-	}
-}
-
-// paste inserts text at the cursor in a single input event.
-func (b *tab) paste(text string) {
-	b.t.Helper()
-	b.do(func(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
-		_, err := cdp.Call(ctx, t, input.InsertText, input.InsertTextParams{Text: text})
-		return chromedp.Void{}, err
-	})
-}
-
-// hasText reports whether the page shows the text.
-func (b *tab) hasText(text string) bool {
-	b.t.Helper()
-	var found bool
-	b.eval(&found, "document.body.innerText.includes("+quote(text)+")")
-	return found
-}
-
-// untilText waits until the page shows a text.
-func (b *tab) untilText(text string) {
-	b.t.Helper()
-	b.until("it says "+strconv.Quote(text), "document.body.innerText.includes("+quote(text)+")")
 }

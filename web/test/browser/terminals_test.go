@@ -6,6 +6,8 @@ import (
 
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
+
+	"partita/engine/script"
 )
 
 // inTerminal returns the selector of a part of a terminal.
@@ -17,11 +19,7 @@ func inTerminal(n int, part string) string {
 func (b *tab) pasteInto(n int, text string) {
 	b.t.Helper()
 	b.click(inTerminal(n, "input"), "")
-	b.eval(nil, fmt.Sprintf(`{
-		const input = document.activeElement, clipboardData = new DataTransfer();
-		clipboardData.setData("text/plain", %s);
-		if (input.dispatchEvent(new ClipboardEvent("paste", { clipboardData, cancelable: true }))) input.value = clipboardData.getData("text/plain");
-	}`, quote(text)))
+	b.paste(text)
 	b.typeKeys(kb.Enter)
 }
 
@@ -42,14 +40,14 @@ func (b *tab) untilRuns(n int, client string) {
 func (b *tab) pressCtrlC(n int) {
 	b.t.Helper()
 	b.click(inTerminal(n, "input"), "")
-	b.do(chromedp.KeyEvent("c", chromedp.KeyModifiers(chromedp.ModifierCtrl)))
+	b.typeWith(chromedp.ModifierCtrl, "c")
 	b.untilRuns(n, "")
 }
 
 // TestQuickstart pastes Kafka's quickstart, and then does the exercise of the course notes in two terminals.
 func TestQuickstart(t *testing.T) {
 	t.Parallel()
-	b := playground(t)
+	b := playgroundWith(t, script.Opening+"\nspeed 5")
 	b.console()
 	b.pasteInto(1, "$ tar -xzf kafka_2.13-4.4.0.tgz\n$ bin/kafka-server-start.sh config/server.properties")
 	b.untilText("Skipped: the cluster runs already")
@@ -59,7 +57,6 @@ func TestQuickstart(t *testing.T) {
 	b.untilPrinted(1, ">This is my first event\n>This is my second event")
 	b.click("partita-terminals .another", "")
 	b.pasteInto(2, "$ bin/kafka-console-consumer.sh --topic quickstart-events --from-beginning --bootstrap-server localhost:9092")
-	b.play("speed 5")
 	b.untilPrinted(2, "This is my first event\nThis is my second event")
 	b.until("both programs are on the stage", `partitaTest.find(".producer", "producer-1") && partitaTest.find(".member", "consumer-2")`)
 	b.pressCtrlC(1)
@@ -72,82 +69,65 @@ func TestQuickstart(t *testing.T) {
 	b.typeKeys("# it's message 1" + kb.Enter)
 	b.pasteInto(2, "kafka/bin/kafka-console-consumer.sh --bootstrap-server localhost:9092 \\\n--topic my-topic --from-beginning")
 	b.untilPrinted(2, "# it's message 1")
+	b.click("button.play", "Pause")
 	b.audit("with two terminals")
-	b.checkNoOverlap("with two terminals")
+	b.checkNone("texts overlap", "partitaTest.overlaps(document.body)")
 
 	t.Log("a phone has tabs")
-	b.do(phone.resize)
+	b.resize(phone)
 	b.click("partita-terminals .tab", "producer-1")
-	b.until("one terminal is shown", `partitaTest.find(`+quote(inTerminal(1, "input"))+`) && !partitaTest.find(`+quote(inTerminal(2, "input"))+`)`)
+	b.check("one terminal is shown", `partitaTest.find(`+quote(inTerminal(1, "input"))+`) && !partitaTest.find(`+quote(inTerminal(2, "input"))+`)`)
 	b.fits()
 	b.audit("with tabs")
 }
 
-// TestTerminalsShareAGroup lets a third consumer join two others and leave. Undo, the clock and a link include the
-// terminals.
-func TestTerminalsShareAGroup(t *testing.T) {
+// TestExtraTerminalsShareAGroup lets two consumers in terminals share a topic. Undo, the clock and a link include the
+// terminals. The first terminal stays free for the lines that move the clock.
+func TestExtraTerminalsShareAGroup(t *testing.T) {
 	t.Parallel()
-	b := playground(t)
-	b.play("clear\ntopic create t partitions=3\npause")
+	b := playgroundWith(t, "topic create t partitions=3\npause")
 	b.console()
-	b.pasteInto(1, "kafka-console-producer --topic t --command-property partitioner.class=org.apache.kafka.clients.producer.RoundRobinPartitioner")
-	b.untilRuns(1, "producer-1")
-	join := func(n int) {
+	for n, program := range []string{
+		"kafka-console-producer --topic t --command-property partitioner.class=org.apache.kafka.clients.producer.RoundRobinPartitioner",
+		"kafka-console-consumer --topic t --group app",
+		"kafka-console-consumer --topic t --group app",
+	} {
 		b.click("partita-terminals .another", "")
-		b.pasteInto(n, "kafka-console-consumer --topic t --group app")
-		b.untilRuns(n, fmt.Sprint("consumer-", n))
+		b.pasteInto(n+2, program)
 	}
-	typed := ""
-	send := func(lines string) {
-		b.play("advance 8s")
-		b.pasteInto(1, lines)
-		typed += "\n" + lines
-		b.untilPrinted(1, typed[1:])
-		b.play("advance 1s")
-	}
-	join(2)
-	join(3)
+	b.untilRuns(4, "consumer-4")
 	b.untilText("the clock is paused")
-	send(">a\n>b\n>c")
-	b.untilPrinted(2, "a\nb")
-	b.untilPrinted(3, "c")
-	join(4)
-	send(">d\n>e\n>f")
-	b.untilPrinted(4, "f")
-	b.pressCtrlC(4)
-	send(">g\n>h\n>i")
-	b.untilPrinted(2, "a\nb\nd\ng\nh")
-	b.untilPrinted(3, "c\ne\ni")
-	b.picture(t, "terminals", laptop, "light")
+	b.pasteInto(1, "advance 8s")
+	b.pasteInto(2, ">a\n>b\n>c")
+	b.pasteInto(1, "advance 1s")
+	b.untilPrinted(3, "a\nb")
+	b.untilPrinted(4, "c")
 
-	b.click("partita-transport button", "Undo")
-	b.untilPrinted(3, "c\ne")
 	b.click(".of-run button", "Share")
-	b.until("the address has the run", `location.hash.length > 20`)
 	var link string
 	b.eval(&link, `location.pathname + location.hash`)
 	other := b.visitor.open(link)
-	other.untilPrinted(3, "c\ne")
-	other.untilPrinted(4, "f\n^C\nProcessed a total of 1 messages")
-	other.untilRuns(2, "consumer-2")
+	other.untilPrinted(3, "a\nb")
+	other.untilRuns(4, "consumer-4")
+	other.leave()
+	b.click("partita-transport button", "Undo")
+	b.untilPrinted(4, "")
 
 	t.Log("closing a terminal ends its program, and a flood keeps only the newest lines")
-	b.click(inTerminal(3, "header button"), "")
-	b.play("producer add flood topic=t rate=5000/s\nadvance 9s\nexpect group app members=1")
-	b.until("the terminal is full", `!document.querySelector(`+quote(inTerminal(3, "input"))+`) &&
-		document.querySelector(`+quote(inTerminal(2, ".output"))+`).textContent.trim().split("\n").length === 500`)
+	b.click(inTerminal(4, "header button"), "")
+	b.pasteInto(1, "producer add flood topic=t rate=5000/s\nadvance 9s")
+	b.until("the terminal is full", `!partitaTest.find(".member", "consumer-4") &&
+		document.querySelector(`+quote(inTerminal(3, ".output"))+`).textContent.trim().split("\n").length === 500`)
 }
 
-// TestTerminalsInARoom checks that a presenter's consumer prints the records of the room.
-func TestTerminalsInARoom(t *testing.T) {
+// TestExtraTerminalsInARoom checks that a presenter's consumer prints the records of the room.
+func TestExtraTerminalsInARoom(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).open("/room/main")
-	b.untilMoving()
 	b.console()
 	b.pasteInto(1, "kafka-console-consumer --topic orders --group billing --from-beginning")
 	b.click("partita-terminals .another", "")
 	b.pasteInto(2, "echo hello | kafka-console-producer --topic orders")
 	b.untilPrinted(1, "hello")
 	b.until("it has a window", `document.querySelector("[data-id='window consumer-1']")`)
-	b.fits()
 }

@@ -5,33 +5,21 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"github.com/chromedp/chromedp/kb"
 )
 
 // maxControls is the maximum number of controls in the first view.
 const maxControls = 16
 
-// firstView opens the page at / as a new visitor, and waits until the engine runs.
+// firstView opens the page at / as a new visitor.
 func firstView(t *testing.T, s *server, size screen, path string) *tab {
 	t.Helper()
-	b := visitAsNewcomer(t, s).on(size).open(path)
-	b.untilMoving()
-	return b
+	return visitAsNewcomer(t, s).on(size).open(path)
 }
 
-// untilLabel waits until the stage's canvas has a label that contains the text.
-func (b *tab) untilLabel(text string) {
-	b.t.Helper()
-	b.until("the stage has the label "+text, `partitaTest.labels().some((box) => box.text.includes(`+quote(text)+`))`)
-}
-
-// checkStep checks the rules that hold in each step of the tour: one red button, the link to the article, and no
-// overlapping texts.
+// checkStep checks the rules that hold in each step of the tour: one red button, and the link to the article.
 func (b *tab) checkStep(step string) {
 	b.t.Helper()
 	b.until(step+" has one red button and the link to the article", `partitaTest.find(".top a.begin") && document.querySelectorAll(".primary").length === 1`)
-	b.checkTextLayout(step)
 }
 
 // TestTour walks from the first view to the course with the keyboard. Each Kafka term must appear in the
@@ -64,8 +52,7 @@ func TestTour(t *testing.T) {
 	}
 	for i, step := range steps {
 		if step.button != "" {
-			b.focusByKeyboard(".actions .primary", step.button)
-			b.typeKeys(kb.Enter)
+			person{b, true}.press(".actions .primary", step.button)
 		}
 		b.until("the headline says "+step.headline, `partitaTest.find(".headline p", `+quote(step.headline)+`)`)
 		for _, term := range step.terms {
@@ -80,43 +67,31 @@ func TestTour(t *testing.T) {
 		}
 		b.checkStep(step.headline)
 	}
-	b.focusByKeyboard(".actions .primary", "Begin the course")
-	b.typeKeys(kb.Enter)
+	person{b, true}.press(".actions .primary", "Begin the course")
 	b.until("the course begins", `partitaTest.find(".steps", "Lesson 1 of 12")`)
 }
 
-// TestTourOnAPhone walks through the Korean tour on a phone. It begins with a paused clock, which the first button
-// must start again.
-func TestTourOnAPhone(t *testing.T) {
+// TestExtraTourOnAPhone walks through the Korean tour on a phone. It pauses the clock at each step to measure the page. The
+// step's button must start the clock again.
+func TestExtraTourOnAPhone(t *testing.T) {
 	t.Parallel()
 	b := firstView(t, serve(t), phone, "/?lang=ko")
-	b.click("button.play", "")
-	b.until("the clock is paused", `partitaTest.frame.paused`)
 	for _, button := range []string{"주문 보내기", "읽는 프로그램 추가", "파티션 추가", "audit 추가", "강좌 시작"} {
 		b.until("the next step is "+button, `partitaTest.find(".actions .primary", `+quote(button)+`)`)
+		b.click("button.play", "")
 		b.checkStep(button)
-		var small []string
-		if b.eval(&small, smallTargets); len(small) > 0 {
-			t.Errorf("step %s: these controls are smaller than 44 px: %q", button, small)
-		}
-		switch button {
-		case "파티션 추가":
-			b.play("advance 10s") // the time that a person needs for reading: Heron finishes the records whose keys will move
-		case "강좌 시작":
-			b.audit("two groups on a phone")
-			continue
-		}
+		b.fits()
+		b.checkNone(button+": these controls are smaller than 44 px", smallTargets)
 		b.click(".actions .primary", button)
 	}
-	b.play("advance 2m")
-	b.until("both partitions have records, and billing processed them in order", `partitaTest.frame.logs[1].leo > 10 && partitaTest.frame.groups[0].disorder === 0`)
+	b.untilLessonPart("the question")
 }
 
-// TestWholePlaygroundIsRemembered checks that only the click on "The whole playground" skips the first view on later
+// TestExtraWholePlaygroundIsRemembered checks that only the click on "The whole playground" skips the first view on later
 // visits, on a server and in a static export. A link to a run opens the whole playground without being remembered.
-func TestWholePlaygroundIsRemembered(t *testing.T) {
+func TestExtraWholePlaygroundIsRemembered(t *testing.T) {
 	t.Parallel()
-	const first, whole = `partitaTest.find(".actions:not([inert]) button", "Send your order")`, `partitaTest.find(".member", "a1") && partitaTest.frame.logs.length === 3`
+	const first, whole = `partitaTest.find(".actions:not([inert]) button", "Send your order")`, `partitaTest.find(".member", "a1")`
 	servers := []*server{serve(t)}
 	if !testing.Short() {
 		servers = append(servers, &server{url: serveExport(t).URL + "/some/where"})

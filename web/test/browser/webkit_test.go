@@ -11,7 +11,6 @@ import (
 	"os"
 	"os/exec"
 	"testing"
-	"time"
 
 	"partita/web/test/testkit"
 )
@@ -38,12 +37,8 @@ func startWebKit(t testing.TB) remote {
 	w := &webkit{session: "http://127.0.0.1:" + port}
 	var made struct{ SessionID string }
 	want := object{"capabilities": object{"alwaysMatch": object{"timeouts": object{"script": (2 * patience).Milliseconds()}}}}
-	for end := time.After(patience); w.call("GET", "/status", nil, nil) != nil; {
-		select {
-		case <-time.After(50 * time.Millisecond):
-		case <-end:
-			t.Fatal("WebKitWebDriver does not answer")
-		}
+	if !poll(func() bool { return w.call("GET", "/status", nil, nil) == nil }) {
+		t.Fatal("WebKitWebDriver does not answer")
 	}
 	if err := w.call("POST", "/session", want, &made); err != nil {
 		t.Fatal(err)

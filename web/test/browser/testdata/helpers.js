@@ -1,6 +1,21 @@
 // Helper functions for the JavaScript expressions in tests. They find elements as a user does: by visibility and
-// by label.
+// by label. They read only the document, and never a field of the page's own objects.
+addEventListener("beforeunload", () => (partitaTest.isLeaving = true));
+addEventListener("pageshow", () => (partitaTest.isLeaving = false));
+
 globalThis.partitaTest = {
+  // Resolves when the browser has painted its next frame.
+  painted() {
+    return new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+  },
+
+  // Reports whether a document has drawn the result of every action; see web/ui/common/busy.ts. The browser tells a
+  // page of a new size only with its next frame, so this waits for that frame. A page that is leaving is never drawn.
+  async isDrawn(root = document) {
+    await this.painted();
+    return !this.isLeaving && root.readyState === "complete" && !root.documentElement.hasAttribute("data-busy");
+  },
+
   shown(element) {
     const box = element.getBoundingClientRect();
     return box.width > 0 && box.height > 0 && getComputedStyle(element).visibility === "visible"
@@ -17,51 +32,69 @@ globalThis.partitaTest = {
     return element?.textContent ?? "";
   },
 
-  find(selector, name = "") {
-    const all = [...document.querySelectorAll(selector)].filter((e) => this.shown(e));
+  find(selector, name = "", root = document) {
+    const all = [...root.querySelectorAll(selector)].filter((e) => this.shown(e));
     return all.find((e) => this.name(e) === name) ?? all.find((e) => this.name(e).includes(name)) ?? null;
   },
 
-  // Scrolls the element into view and returns its center. Returns null if the element moves during the next two
-  // frames, because a click could then miss it.
+  // Returns the document of the n-th iframe, which must have the page's origin.
+  inFrame(n) {
+    return document.querySelectorAll("iframe")[n].contentDocument;
+  },
+
+  // Scrolls the element into view and returns its center. Returns null if the element moves during the next frame.
   async still(element) {
     element.scrollIntoView({ block: "center", inline: "nearest", behavior: "instant" });
     const at = this.middle(element);
-    for (let i = 0; i < 2; i++) await new Promise(requestAnimationFrame);
+    await this.painted();
     return String(this.middle(element)) === String(at) ? at : null;
   },
 
-  // Returns a point at which a click hits the element, or null if the element cannot be clicked now.
-  async reach(selector, name) {
+  // Reports whether an element can be clicked now, and stores the point for the click. If the element has moved when
+  // the click arrives, the page does not get that click, and missed stays true.
+  async aim(selector, name) {
     const element = this.find(selector, name);
-    if (!element || element.disabled || getComputedStyle(element).pointerEvents === "none") return null;
-    const at = await this.still(element);
-    const hit = at && document.elementFromPoint(...at);
-    if (!hit || !(element.contains(hit) || hit.contains(element))) return null;
-    const aim = element.contains(hit) ? element : hit;
-    this.missed = "nothing";
-    const struck = ({ target }) => (this.missed = aim.contains(target) ? "" : target.outerHTML.slice(0, 200));
-    addEventListener("pointerdown", struck, { capture: true, once: true });
-    return at;
+    if (!element || element.disabled || getComputedStyle(element).pointerEvents === "none") return false;
+    this.point = await this.still(element);
+    const hit = this.point && document.elementFromPoint(...this.point);
+    if (!hit || !element.contains(hit)) return false;
+    this.missed = true;
+    const guard = (event) => {
+      this.missed = !element.contains(event.target);
+      if (!this.missed) return;
+      event.preventDefault();
+      event.stopImmediatePropagation();
+    };
+    addEventListener("click", guard, { capture: true, once: true });
+    return true;
   },
 
-  // Clicks the first visible element that matches the selector.
-  press(selector) {
-    this.find(selector).click();
+  // Pastes a text into the field that has the focus. A test cannot use the clipboard, which all tabs share.
+  paste(text) {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text/plain", text);
+    const event = new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true });
+    if (document.activeElement.dispatchEvent(event)) document.execCommand("insertText", false, text);
   },
 
-  // The flag that marks a log cell whose record was removed.
-  gap: 1 << 20,
-
-  // Reports whether a text box of the stage is completely inside the window and not covered.
-  inSight({ x, y, w, h }) {
-    return x >= 0 && y >= 0 && x + w <= innerWidth && y + h <= innerHeight
-      && document.elementFromPoint(x + w / 2, y + h / 2)?.closest("partita-stage") !== null;
+  isPaused() {
+    return document.querySelector(".transport.paused") !== null;
   },
 
-  // Reports whether the element exists and no other element covers its center.
-  bare(element) {
-    return element !== null && element.contains(document.elementFromPoint(...this.middle(element)));
+  // Returns the time of the run in ms, from the slider of the clock.
+  now() {
+    return Number(document.querySelector("partita-timeline input").value);
+  },
+
+  // Returns the console's elements that answer its last line.
+  lastAnswers() {
+    const all = [...document.querySelectorAll(".console .lines li")];
+    return all.slice(all.findLastIndex((e) => e.matches(".sent")) + 1);
+  },
+
+  // Returns the number of records that a seat has processed, from the button that saves them.
+  processed() {
+    return Number(document.querySelector("#seat-menu > button:last-child").textContent.replace(/\D/g, ""));
   },
 
   middle(element) {
@@ -128,25 +161,22 @@ globalThis.partitaTest = {
     return this.texts(document.querySelector("svg.picture")).map((t) => ({ ...t, w: t.right - t.x, h: t.bottom - t.y }));
   },
 
-  // Returns the window coordinates of a group's marker: "committed" (the triangle) or "position" (the diamond). If
-  // offset is given, returns where the marker would be at that offset. If beside is true, uses the stage of the
-  // comparison run.
-  mark(partition, group, what, offset, beside = false) {
-    const { frame, layout, scale, picture } = document.querySelectorAll("partita-stage")[beside ? 1 : 0];
-    const handle = layout.handles.find((h) => {
-      const mark = frame.marks[h.mark];
-      return frame.logs[mark.log].partition === partition && frame.groups[mark.group].name === group && h.position === (what === "position");
-    });
-    const strip = layout.strips.findLast((s) => s.log === frame.marks[handle.mark].log);
-    const room = picture.getBoundingClientRect();
-    const x = offset === undefined ? handle.x : strip.x + Math.max(0, offset - strip.first) * strip.pitch;
-    return [room.x + x * scale, room.y + handle.y * scale];
+  // Returns the place in the window at which an offset of the first partition begins.
+  xOf(offset) {
+    const [a, b] = document.querySelectorAll(".picture .record > rect:first-child");
+    const x = (rect) => rect.getBoundingClientRect().x;
+    return x(a) + (offset - a.parentNode.dataset.id) * (x(b) - x(a));
+  },
+
+  // Returns the offset of the first partition that begins nearest to a place in the window.
+  offsetAt(x) {
+    return Math.round((x - this.xOf(0)) / (this.xOf(1) - this.xOf(0)));
   },
 
   // Returns the owner of each partition in a group, as shown by the positions of the windows on the stage.
   owners(group) {
     const view = document.querySelector("partita-stage");
-    if (view.layout?.view === "group") {
+    if (view.querySelector(".paper").dataset.view === "group") {
       // Follow each wire to the window at its end.
       const windows = [...view.querySelectorAll(".picture .is-window")].map((e) => ({ name: e.dataset.id.slice("window ".length), box: e.getBBox() }));
       return [...view.querySelectorAll("[data-id^='label ']")].map((row) => {
@@ -156,50 +186,18 @@ globalThis.partitaTest = {
       });
     }
     const cards = [...view.querySelectorAll(`g[data-id^="owner ${group} "]:has(rect)`)]
-      .map((e) => ({ name: e.parentNode.querySelector(`[data-id="${e.dataset.id} name"]`)?.textContent, box: e.getBBox() })).filter((c) => c.name);
-    return (view.layout?.strips ?? []).map(({ y, h }) => cards.find(({ box }) => box.y < y + h / 2 && y + h / 2 < box.y + box.height)?.name ?? "");
+      .map((e) => ({ name: e.parentNode.querySelector(`[data-id="${e.dataset.id} name"]`)?.textContent, box: e.getBoundingClientRect() })).filter((c) => c.name);
+    const rows = [...view.querySelectorAll("button.log")].map((e) => this.middle(e)[1]);
+    return rows.map((y) => cards.find(({ box }) => box.top < y && y < box.bottom)?.name ?? "");
   },
 
-  // beside is the newest frame of the comparison run, and frame is the newest frame of the main run.
-  get beside() {
-    return document.querySelector("partita-app")?.session?.beside ?? null;
-  },
-  get frame() {
-    return document.querySelector("partita-app, partita-figure")?.session?.frame ?? null;
-  },
-
-  // Resolves when the page has drawn its state, and the room's reply to the stage's size. That reply can have another
-  // size than the stage asked for. Drawing it can change the stage's size again, so this follows up to three changes.
-  async drawn() {
-    const nextFrame = () => new Promise(requestAnimationFrame);
-    await nextFrame();
-    await nextFrame();
-    const session = document.querySelector("partita-app, partita-figure")?.session;
-    const stage = document.querySelector("partita-stage");
-    const end = performance.now() + 10_000; // a test can have stopped the room
-    const until = async (done) => {
-      while (!done() && session.state.kind === "open" && performance.now() < end) await new Promise((again) => setTimeout(again, 10));
-    };
-    const fits = () => stage.wanted.startsWith(`${stage.layout.width} ${stage.layout.height} `);
-    for (let asked, n = 0; n < 3 && session && stage?.layout && !fits() && asked !== stage.wanted; n++) {
-      asked = stage.wanted;
-      await until(() => session.subject === session.wanted);
-      const before = session.frame;
-      await until(() => !session.pulled || session.frame !== before);
-      await nextFrame();
-    }
-  },
-
-  // Returns by how many pixels the page scrolls horizontally, and the elements that cause the overflow.
-  wide() {
-    const width = document.documentElement.clientWidth;
-    const out = [];
-    for (const element of document.querySelectorAll("body *")) {
-      const box = element.getBoundingClientRect();
-      if (box.width > 0 && box.right > width + 1 && !this.clipped(element)) out.push(`${element.localName}.${element.className} to ${Math.round(box.right)}`);
-    }
-    const extra = document.documentElement.scrollWidth - width;
-    return { extra, out: extra > 0 ? out.slice(0, 8) : [] };
+  // Returns the elements that make the page scroll horizontally.
+  tooWide() {
+    const { clientWidth, scrollWidth } = document.documentElement;
+    if (scrollWidth <= clientWidth) return [];
+    const right = (e) => Math.round(e.getBoundingClientRect().right);
+    const wide = [...document.querySelectorAll("body *")].filter((e) => right(e) > clientWidth + 1 && !this.clipped(e));
+    return [`the page to ${scrollWidth}`, ...wide.map((e) => `${e.localName}.${e.className} to ${right(e)}`)];
   },
 
   // Reports whether an ancestor of the element clips or scrolls horizontal overflow.
