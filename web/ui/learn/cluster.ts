@@ -31,6 +31,8 @@ export interface Stage extends HTMLElement {
 const units = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
 /** The maximum real time for playing one line, in ms. A longer `advance` is played at a higher speed. */
 const seenMs = 8000;
+/** The shortest step in which an `advance` is skipped, in ms. */
+const minSkipMs = 30_000;
 const speeds = [1, 2, 5, 10, 50, 100];
 
 /** Returns the duration of an `advance` line in ms, or 0 for any other line. */
@@ -108,16 +110,24 @@ export class Cluster {
     const still = matchMedia("(prefers-reduced-motion: reduce)").matches;
     for (const [i, line] of lines.entries()) {
       await begins(i);
-      const ms = still ? 0 : advanceDuration(line);
-      if (ms === 0) {
-        await this.run(line);
-        continue;
-      }
-      const { time } = await this.look();
-      await this.do(`speed ${paceOf(ms)}`, `play for ${ms}ms`);
-      await this.waitUntil(time + ms);
-      await this.do("pause", "speed 1");
+      const ms = advanceDuration(line);
+      if (ms === 0) await this.run(line);
+      else if (still) await this.skip(ms);
+      else await this.animate(ms);
     }
+  }
+
+  private async animate(ms: number): Promise<void> {
+    const { time } = await this.look();
+    await this.do(`speed ${paceOf(ms)}`, `play for ${ms}ms`);
+    await this.waitUntil(time + ms);
+    await this.do("pause", "speed 1");
+  }
+
+  /** Advances the clock in up to ten steps, because the page stops an engine that works too long on one line. */
+  private async skip(ms: number): Promise<void> {
+    const step = Math.max(minSkipMs, Math.ceil(ms / 10));
+    for (let left = ms; left > 0; left -= step) await this.do(`advance ${Math.min(left, step)}ms`);
   }
 
   /** Runs a line. A tool in a terminal runs as if the user had typed it, so that the terminal shows its answer. */
