@@ -1,8 +1,8 @@
 import type { PartitaApp } from "./app/app.ts";
-import { busy } from "./common/busy.ts";
 import { loadWithRetry } from "./common/load-with-retry.ts";
 import { afterPicture } from "./page/first-paint.ts";
 import { topBar } from "./page/top-bar.ts";
+import { busy } from "./source/busy.ts";
 
 // This promise chain keeps the updates of the class screen in order. That screen is loaded on demand: when a
 // lesson replaces the room's stage, or when a presenter's phone becomes a remote control.

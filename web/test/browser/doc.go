@@ -7,7 +7,7 @@
 // # The signal
 //
 // The element <html> has the attribute data-busy until the page has painted the result of an action; see
-// web/ui/common/busy.ts. Each action of a tab (open, goTo, click, fill, typeKeys, resize, line, play) returns only when
+// web/ui/source/busy.ts. Each action of a tab (open, goTo, click, fill, typeKeys, resize, line, play) returns only when
 // that attribute is gone. So a test asserts the result of an action at once, with check or checkText.
 //
 // Other things come later: the work of a running room, of another tab or of the grader. A test waits for them with

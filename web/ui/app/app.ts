@@ -1,7 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { keyed } from "lit/directives/keyed.js";
-import { busy } from "../common/busy.ts";
 import { safely } from "../common/error-boundary.ts";
 import { Commands } from "../console/commands.ts";
 import type { DrawerName } from "../drawers/drawers.ts";
@@ -13,6 +12,7 @@ import type { PartitaCompare } from "../run/compare.ts";
 import { Runs } from "../run/runs.ts";
 import type { Wrong } from "../run/share-link.ts";
 import { Standing } from "../shared/constants.ts";
+import { busy } from "../source/busy.ts";
 import { EngineSource } from "../source/engine-source.ts";
 import { type Action, ActionKind, type Frame, type Note } from "../source/frame.ts";
 import { Session } from "../source/session.ts";

@@ -1,5 +1,4 @@
 import { html, type LitElement, nothing, type TemplateResult } from "lit";
-import { busy } from "../common/busy.ts";
 import type { Commands } from "../console/commands.ts";
 import type { DrawerName } from "../drawers/drawers.ts";
 import type { FormName } from "../drawers/form-lines.ts";
@@ -7,6 +6,7 @@ import type { PartitaForms } from "../drawers/forms.ts";
 import type { Setting } from "../drawers/why-answer.ts";
 import type { Helps } from "../helps/what-helps.ts";
 import { saveDrawer, savedDrawer } from "../page/preferences.ts";
+import { busy } from "../source/busy.ts";
 import type { Frame, Note } from "../source/frame.ts";
 import type { Session } from "../source/session.ts";
 import type { Thing } from "../stage/item.ts";

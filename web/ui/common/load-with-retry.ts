@@ -1,4 +1,4 @@
-import { busy } from "./busy.ts";
+import { busy } from "../source/busy.ts";
 
 /**
  * waitMs is the delay between retries. settledMs is the minimum time after page load before the page reloads

@@ -1,7 +1,7 @@
 import { html, render } from "lit";
 import { addStyles } from "../common/add-styles.ts";
-import { busy } from "../common/busy.ts";
 import { translate } from "../lang/sentences.ts";
+import { busy } from "../source/busy.ts";
 import type { Commands } from "./commands.ts";
 import css from "./completion.lazy.css";
 import { joinLines, lastOf } from "./paste.ts";

@@ -1,12 +1,12 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import { addStyles } from "../common/add-styles.ts";
-import { busy } from "../common/busy.ts";
 import { downloadFile } from "../common/download.ts";
 import { withCodes } from "../common/error-links.ts";
 import { LightElement } from "../common/light-element.ts";
 import { words } from "../lang/console.ts";
 import { translate } from "../lang/sentences.ts";
+import { busy } from "../source/busy.ts";
 import type { Terminal as Running } from "../source/frame.ts";
 import { SequelKind } from "../source/packets.ts";
 import { builtUrlIfAny } from "../source/source.ts";

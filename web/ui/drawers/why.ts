@@ -1,12 +1,12 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { addStyles } from "../common/add-styles.ts";
-import { busy } from "../common/busy.ts";
 import { withCodes } from "../common/error-links.ts";
 import { formatTime } from "../common/format.ts";
 import { LightElement } from "../common/light-element.ts";
 import type { Commands } from "../console/commands.ts";
 import { words } from "../lang/why.ts";
+import { busy } from "../source/busy.ts";
 import { tones } from "../source/cell.ts";
 import css from "./why.lazy.css";
 import { type Answer, type Cause, type Part, parseAnswer, type Setting } from "./why-answer.ts";

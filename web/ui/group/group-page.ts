@@ -1,9 +1,9 @@
 import { type LitElement, nothing, type TemplateResult } from "lit";
 import { addStyles } from "../common/add-styles.ts";
-import { busy } from "../common/busy.ts";
 import { forProjector, nameOfObject } from "../common/class-view.ts";
 import { words } from "../lang/group-view.ts";
 import { inTabs } from "../source/address.ts";
+import { busy } from "../source/busy.ts";
 import type { Frame } from "../source/frame.ts";
 import type { Session } from "../source/session.ts";
 import type { PartitaStage } from "../stage/stage.ts";

@@ -1,5 +1,5 @@
-import { busy } from "../common/busy.ts";
 import { words } from "../lang/lesson-list.ts";
+import { busy } from "../source/busy.ts";
 import { answered, mark, saveAnswered } from "./progress.ts";
 
 /** Returns a URL that contains the list of completed lessons. */

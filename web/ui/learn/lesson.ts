@@ -1,8 +1,8 @@
 import { html, LitElement, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import { busy } from "../common/busy.ts";
 import { alone, notifyEmbedder } from "../figure/embed-messaging.ts";
 import { words } from "../lang/lesson.ts";
+import { busy } from "../source/busy.ts";
 import type { Stage } from "./cluster.ts";
 import { mark as markAnswered } from "./progress.ts";
 import type { LessonPage, Phase, Sequel } from "./sequel.ts";

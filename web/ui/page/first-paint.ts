@@ -1,4 +1,4 @@
-import { beginBusy } from "../common/busy.ts";
+import { beginBusy } from "../source/busy.ts";
 
 /** The maximum wait for the first paint, in ms. A page in a background tab is never painted. */
 const patienceMs = 300;

@@ -1,4 +1,4 @@
-import { busy } from "../common/busy.ts";
+import { busy } from "../source/busy.ts";
 
 /**
  * Sets up the page /present. It moves the secret of a presenter's link into the form, so that the secret does not

@@ -1,7 +1,7 @@
 // Page-wide keyboard shortcuts, and tooltips for glossary terms (lang/term.ts). The definitions and the help
 // dialog are loaded on first use. The key "?" opens the help dialog.
 
-import { busy } from "../common/busy.ts";
+import { busy } from "../source/busy.ts";
 import { singleKeys } from "./preferences.ts";
 
 export const openHelp = async (): Promise<void> => (await busy(import("./help.ts"))).openHelp();

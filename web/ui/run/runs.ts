@@ -1,7 +1,7 @@
-import { busy } from "../common/busy.ts";
 import type { Commands } from "../console/commands.ts";
 import type { DrawerName } from "../drawers/drawers.ts";
 import { words } from "../lang/app.ts";
+import { busy } from "../source/busy.ts";
 import { EngineSource } from "../source/engine-source.ts";
 import { Session } from "../source/session.ts";
 import { load, save } from "../source/storage.ts";

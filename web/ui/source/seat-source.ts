@@ -1,6 +1,6 @@
-import { beginBusy, busy } from "../common/busy.ts";
 import { words } from "../lang/source.ts";
 import { To } from "../shared/constants.ts";
+import { beginBusy, busy } from "./busy.ts";
 import { type EngineWorker, startWorker } from "./engine-source.ts";
 import type { Seat } from "./frame.ts";
 import { FrameReader } from "./frame-reader.ts";

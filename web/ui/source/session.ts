@@ -1,6 +1,6 @@
-import { beginBusy, busy } from "../common/busy.ts";
 import { words } from "../lang/source.ts";
 import { From } from "../shared/constants.ts";
+import { beginBusy, busy } from "./busy.ts";
 import type { Frame, Note } from "./frame.ts";
 import { FrameReader } from "./frame-reader.ts";
 import {
@@ -95,7 +95,7 @@ export class Session {
     this.refresh();
   }
 
-  /** Whether a change has yet to be drawn; see common/busy.ts. */
+  /** Whether a change has yet to be drawn; see source/busy.ts. */
   get isBusy(): boolean {
     return this.endBusy !== null;
   }

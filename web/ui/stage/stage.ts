@@ -1,10 +1,10 @@
 import { html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { repeat } from "lit/directives/repeat.js";
-import { busy } from "../common/busy.ts";
 import { safely } from "../common/error-boundary.ts";
 import { LightElement } from "../common/light-element.ts";
 import { words } from "../lang/stage.ts";
+import { busy } from "../source/busy.ts";
 import { type Action, ActionKind, type Frame, type Shape, type Stage } from "../source/frame.ts";
 import { builtUrlIfAny } from "../source/source.ts";
 import { answer, empty, leftOut, type ShowTopic, sample } from "./around.ts";

@@ -9,7 +9,7 @@ globalThis.partitaTest = {
     return new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
   },
 
-  // Reports whether a document has drawn the result of every action; see web/ui/common/busy.ts. The browser tells a
+  // Reports whether a document has drawn the result of every action; see web/ui/source/busy.ts. The browser tells a
   // page of a new size only with its next frame, so this waits for that frame. A page that is leaving is never drawn.
   async isDrawn(root = document) {
     await this.painted();
