@@ -77,7 +77,7 @@ size: ## where the bytes of the WASM engine went, by package
 
 screenshots: site ## pictures of the pages and of every state of them, in screenshots/
 	mkdir -p screenshots
-	PARTITA_SCREENSHOTS=$(CURDIR)/screenshots $(GO) test -count=1 -v -run 'TestScreenshots|TestStates|TestCrowd|TestOneView|TestTroubles' ./web/test/browser
+	PARTITA_SCREENSHOTS=$(CURDIR)/screenshots $(GO) test -count=1 -v -run 'TestExtraScreenshots|TestStates|TestOneView' ./web/test/browser
 
 clean: ## remove everything that was built
 	rm -rf bin release screenshots web/ui/node_modules
@@ -91,7 +91,7 @@ STEPS ?= site types ui go
 FIRST := install packed
 IN_TURN := types style source generated vet ui bare race kafka e2e
 ASIDE := wasm
-SLOW := swarm fuzz next newest siege release smoke hosts slow-trials slow-judge slow-siege slow-kafka slow-applications slow-hosts
+SLOW := swarm fuzz next newest siege release smoke e2e-extra slow-trials slow-judge slow-siege slow-kafka slow-applications slow-hosts
 
 LOGS := bin/check
 SUBMAKE := env MAKEFLAGS= $(MAKE) --no-print-directory --silent
@@ -190,8 +190,12 @@ test-smoke: #: the pages in Firefox and WebKit
 	$(SUM) $(GOTEST) -tags=browsers -run=TestSmoke ./web/test/browser
 
 # With -short the tests take only the first and the last of each list of sizes, languages and other cases.
-test-e2e: #: end to end, in Chromium
-	$(SUM) $(GOTEST) $(WAITING) -short ./web/test/browser
+test-e2e: #: the journeys of users, in Chromium
+	$(SUM) $(GOTEST) $(WAITING) -short -skip='^TestExtra' ./web/test/browser
+
+test-e2e-extra: #: the rarer paths in Chromium, and figures in the pages of authors' tools
+	$(INSTALL) tools
+	$(SUM) $(GOTEST) $(WAITING) -timeout=35m -short -tags=hosts -run='^Test(Extra|Hosts)' ./web/test/browser
 
 test-slow-hosts: #: figures in pages of Docusaurus, Slidev and Quarto, which take minutes to install
 	$(INSTALL) slow-tools

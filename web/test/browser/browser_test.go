@@ -3,7 +3,6 @@ package browser
 import (
 	"cmp"
 	"context"
-	"flag"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -100,10 +99,6 @@ func TestMain(m *testing.M) {
 	// Tests restart servers on the same port. A kept connection would lead to the stopped server, and net/http does
 	// not repeat a POST that fails on such a connection.
 	http.DefaultTransport.(*http.Transport).DisableKeepAlives = true
-	flag.Parse()
-	if testing.Short() && flag.Lookup("test.skip").Value.String() == "" {
-		flag.Set("test.skip", "^TestExtra") // see the package's comment
-	}
 	code := m.Run()
 	os.RemoveAll(exported.dir)
 	if shared.stop != nil {

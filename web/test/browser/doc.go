@@ -26,7 +26,7 @@
 //
 // # What runs when
 //
-// With -short the suite must take at most four minutes on two cores. It then leaves out the tests named TestExtra...,
-// which follow the rarer paths, and takes fewer sizes, languages and lessons. Tests that need the tools of authors,
-// other browsers or a release have build tags.
+// Each change runs "make test-e2e", which must take at most four minutes on two cores. It leaves out the tests named
+// TestExtra..., which follow the rarer paths. It also sets -short, for fewer sizes, languages and lessons.
+// "make test-all" runs the rest. Tests that need the tools of authors, other browsers or a release have build tags.
 package browser
