@@ -88,10 +88,10 @@ STEPS ?= site types ui go
 # The order of the steps in "make test-change". The FIRST steps install and build in parallel. Then the IN_TURN
 # steps, which mostly wait, run one after another. The CPU-bound ASIDE steps run in parallel with them, at the
 # lowest priority. "make test-all" adds the SLOW steps.
-FIRST := install packed
+FIRST := install site
 IN_TURN := types style source generated vet ui bare race kafka e2e
 ASIDE := wasm
-SLOW := swarm fuzz next newest siege release smoke e2e-extra slow-trials slow-judge slow-siege slow-kafka slow-applications slow-hosts
+SLOW := swarm fuzz next newest siege packed release smoke e2e-extra slow-trials slow-judge slow-siege slow-kafka slow-applications slow-hosts
 
 LOGS := bin/check
 SUBMAKE := env MAKEFLAGS= $(MAKE) --no-print-directory --silent
@@ -147,11 +147,11 @@ test-bare: #: all Go tests, with only the programs that the README asks for in P
 	for name in go node npm git make sh env; do ln -s "$$(command -v $$name)" bin/bare/$$name || exit; done
 	$(SUM) env PATH="$(CURDIR)/bin/bare" $(GOTEST) $(WAITING) $$($(GO) list -e ./... | $(OWN_STEP))
 
-# Only the packages under web have goroutines. The race detector is ten times slower, hence -short.
-# The outage tests and the tests of translations have no goroutines, and would take two minutes.
+# Only the packages under web start goroutines, and web/site starts none. The race detector is ten times slower,
+# hence -short.
 test-race: #: live rooms under the race detector, with real Kafka clients
 	$(INSTALL) compiler
-	$(SUM) env CGO_ENABLED=1 $(GOTEST) $(WAITING) -race -short -skip='Budget|GroupsCatchUp|OpeningRecovers' -tags=clients $$($(GO) list -e ./web/... | $(OWN_STEP) -e partita/web/site/i18n)
+	$(SUM) env CGO_ENABLED=1 $(GOTEST) $(WAITING) -race -short -skip=Budget -tags=clients $$($(GO) list -e ./web/... | $(OWN_STEP) -e 'partita/web/site/.*')
 
 test-siege: #: a server is attacked on all its ports while honest visitors use it
 	$(SUM) $(GOTEST) -tags=siege -skip=TestDoorOfRealCluster ./web/test/abuse
