@@ -13,14 +13,13 @@ import (
 // TestEngineBudgets checks that the WebAssembly files of the packed site stay within their size budgets. It
 // measures the brotli-compressed bytes that a browser downloads.
 //
-// The design allows 2,100 kB for the full engine, and 1,550 kB for the engine of figures. They are about 70 and 130 kB
-// above that, mostly because they lay out all views. The budgets here stay close to today's sizes, so that growth is noticed.
+// The budgets stay close to today's sizes, so that growth is noticed.
 func TestEngineBudgets(t *testing.T) {
 	files, err := manifest.Read(os.DirFS(filepath.Join("..", "..", "static", "dist")))
 	if err != nil {
 		t.Fatal(err)
 	}
-	for name, limit := range map[string]int{"partita.wasm": 2_175_000, "figure.wasm": 1_690_000, "seat.wasm": 640_000} {
+	for name, limit := range map[string]int{"partita.wasm": 2_100_000, "figure.wasm": 1_690_000, "seat.wasm": 640_000} {
 		switch n := files[name].Br; {
 		case n == 0:
 			t.Errorf("%s is missing or not packed. Run: go run ./cmd/bundle -pack", name)
