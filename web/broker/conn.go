@@ -266,8 +266,7 @@ func (c *conn) release(q *request) {
 // answer handles one request and buffers its response. It returns errGone if the request was abandoned.
 func (c *conn) answer(q *request) (throttle time.Duration, err error) {
 	if q.api == nil {
-		c.out.respond(q.correlation, unsupportedApiVersions(), nil)
-		return 0, nil
+		return 0, c.out.respond(q.correlation, unsupportedApiVersions(), nil)
 	}
 	work := &c.call
 	*work = call{conn: c, clientID: q.clientID, version: q.version, request: q}
@@ -306,7 +305,7 @@ func (c *conn) answer(q *request) (throttle time.Duration, err error) {
 		c.out.respondBare(a.(*kmsg.SASLAuthenticateResponse).SASLAuthBytes)
 		return 0, nil
 	}
-	c.out.respond(q.correlation, a, c.fetching.more)
+	err = c.out.respond(q.correlation, a, c.fetching.more)
 	if work.weight > 0 {
 		work.weight = 0
 		work.updateAnswerMemory()
@@ -315,8 +314,11 @@ func (c *conn) answer(q *request) (throttle time.Duration, err error) {
 		c.fetching.releaseRecords()
 	}
 	if work.last {
-		c.flush()
-		return 0, errPassword
+		err = errPassword
+	}
+	if err != nil {
+		c.flush() // the connection closes, and the client must still get the buffered responses
+		return 0, err
 	}
 	return time.Duration(work.throttleMs) * time.Millisecond, nil
 }

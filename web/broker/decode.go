@@ -4,6 +4,8 @@ import (
 	"encoding/binary"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"partita/web/limit/lengths"
 )
 
 // This file decodes Produce and Fetch requests, which are nearly all of the traffic. It reuses the structs of an
@@ -97,6 +99,10 @@ func (d *decoder) text(mayBeNull bool) (s string, null bool) {
 	}
 	if n == -1 && mayBeNull {
 		return "", true
+	}
+	if n > lengths.MaxStringBytes {
+		d.odd, d.b = true, nil
+		return "", false
 	}
 	return d.names.intern(d.nextBytes(n)), false
 }

@@ -59,10 +59,12 @@ var usual = limits{idle: 10 * time.Minute, frame: 30 * time.Second, write: 30 * 
 
 // Errors that close a connection.
 var (
-	errLarge    = errors.New("the request is larger than this server takes")
-	errParts    = errors.New("the request names more things at once than this server answers")
-	errShort    = errors.New("the request has fewer bytes than its header needs")
-	errUnknown  = errors.New("the request is of an API or a version that is not served")
-	errGone     = errors.New("the client is gone")
-	errStranger = errors.New("the client has not authenticated")
+	errLarge      = errors.New("the request is larger than this server takes")
+	errParts      = errors.New("the request names more things at once than this server answers")
+	errShort      = errors.New("the request has fewer bytes than its header needs")
+	errLength     = errors.New("a length in the request is more than its bytes, or more than a string can have")
+	errLongString = errors.New("the response has a string of more than 32,767 bytes, which no client can read")
+	errUnknown    = errors.New("the request is of an API or a version that is not served")
+	errGone       = errors.New("the client is gone")
+	errStranger   = errors.New("the client has not authenticated")
 )

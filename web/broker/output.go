@@ -74,18 +74,25 @@ func (o *output) writeTo(to net.Conn) (err error) {
 
 // respond appends a response with its length and header. For a Fetch response, the parameter "more" holds
 // additional record batches for each partition. They are written after the partition's RecordBatches.
-func (o *output) respond(correlation int32, a kmsg.Response, more [][][]byte) {
+// If a string of the response is too long to encode, respond appends nothing and returns errLongString.
+func (o *output) respond(correlation int32, a kmsg.Response, more [][][]byte) error {
 	if f, ok := a.(*kmsg.FetchResponse); ok {
 		o.respondFetch(correlation, f, more)
-		return
+		return nil
 	}
 	if p, ok := a.(*kmsg.ProduceResponse); ok {
 		o.respondProduce(correlation, p)
-		return
+		return nil
 	}
 	start := o.begin(correlation, a.IsFlexible() && a.Key() != apiVersionsKey)
-	o.bytes = a.AppendTo(o.bytes)
+	encoded := a.AppendTo(o.bytes)
+	if encoded == nil {
+		o.bytes = o.bytes[:start]
+		return errLongString
+	}
+	o.bytes = encoded
 	o.end(start, o.size)
+	return nil
 }
 
 func (o *output) begin(correlation int32, flexible bool) (start int) {

@@ -154,7 +154,7 @@ func (q *request) parse(names *names) error {
 	}
 	_, size, ok := lengths.OfRequest(q.key, q.version).Walk(rest)
 	if q.weight += size.Bytes + size.Elements*answerEach; !ok {
-		return fmt.Errorf("%w: %s version %d", errShort, kmsg.NameForKey(q.key), q.version)
+		return fmt.Errorf("%w: %s version %d", errLength, kmsg.NameForKey(q.key), q.version)
 	}
 	q.rest = rest
 	return nil

@@ -31,11 +31,15 @@ const (
 	kindTags                 // the tagged fields at the end of a struct
 )
 
+// MaxStringBytes is the maximum length of a string in a request or a response. A compact length can express more, but
+// Kafka's generated readers and writers refuse such a string (MessageDataGenerator), and kmsg does not encode it.
+const MaxStringBytes = 1<<15 - 1
+
 // Size measures all arrays of a decoded message: the total number of elements, and their bytes in memory.
 type Size struct{ Elements, Bytes int }
 
 // Walk checks body against the shape. It returns the bytes after the body and the size of its arrays. ok is false
-// if the body is truncated or a length exceeds the available bytes.
+// if the body is truncated, a length exceeds the available bytes, or a string is longer than MaxStringBytes.
 func (s Shape) Walk(body []byte) (rest []byte, size Size, ok bool) {
 	w := walker{flexible: s.flexible}
 	rest, ok = w.walk(s.fields, body)
@@ -61,6 +65,7 @@ func (w *walker) walk(fields []field, b []byte) (rest []byte, ok bool) {
 			skip = f.size
 		case kindString:
 			skip, b, ok = w.length(b, 2)
+			ok = ok && skip <= MaxStringBytes
 		case kindBytes:
 			skip, b, ok = w.length(b, 4)
 		case kindArray:
