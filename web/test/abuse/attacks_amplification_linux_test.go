@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"encoding/binary"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"testing"
@@ -83,7 +84,7 @@ func (e *enemy) roundTrip(q kmsg.Request, a kmsg.Response) error {
 }
 
 func patterns(e *enemy, n int) error {
-	text := []string{strings.Repeat("x{1000}", 3000), strings.Repeat("(", 1<<20), "(" + strings.Repeat("(a?){30}", 100) + "){30}"}[n%3]
+	text := []string{strings.Repeat("x{1000}", 3000), strings.Repeat("(", math.MaxInt16), "(" + strings.Repeat("(a?){30}", 100) + "){30}"}[n%3]
 	list := &kmsg.ListTransactionsRequest{Version: 2, TransactionalIDPattern: &text}
 	listed := kmsg.NewPtrListTransactionsResponse()
 	if err := e.roundTrip(list, listed); err != nil || listed.ErrorCode == 0 && listed.TransactionStates != nil {

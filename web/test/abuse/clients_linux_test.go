@@ -120,7 +120,11 @@ func (p *person) login(ctx context.Context, user, password string) (*wire, error
 var errWrong = errors.New("the server does not believe who this is")
 
 func (w *wire) send(q kmsg.Request) error {
-	_, err := w.Write(kmsg.NewRequestFormatter(kmsg.FormatterClientID("siege")).AppendRequest(nil, q, 1))
+	request := kmsg.NewRequestFormatter(kmsg.FormatterClientID("siege")).AppendRequest(nil, q, 1)
+	if request == nil { // attacks ignore errors, so an error would hide that this attack sends nothing
+		panic("kmsg cannot encode this " + kmsg.NameForKey(q.Key()) + ": a string is too long")
+	}
+	_, err := w.Write(request)
 	return err
 }
 
