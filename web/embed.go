@@ -4,6 +4,7 @@ import (
 	"archive/zip"
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"net/http"
@@ -178,7 +179,7 @@ func zipOf(folder string, files map[string][]byte) ([]byte, error) {
 			return nil, err
 		}
 	}
-	err := z.Close()
+	err := errors.Join(z.SetComment(Signature), z.Close())
 	return archive.Bytes(), err
 }
 

@@ -2,12 +2,9 @@ package web
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io/fs"
 	"maps"
-	"os"
-	"path/filepath"
 	"strings"
 
 	"partita/static"
@@ -93,41 +90,38 @@ func fileOf(l i18n.Lang, name string) string {
 }
 
 // Export writes the playground to dir as static files, which any web server can serve under any path. In the
-// exported site, the tabs of one browser share a single live room. Export creates dir if needed, and does not
-// remove other files in it. The lessons in the folder own come before Partita's lessons; own may be nil.
+// exported site, the tabs of one browser share a single live room. WriteFiles says which files Export replaces. The
+// lessons in the folder own come before Partita's lessons; own may be nil.
 func Export(ctx context.Context, dir string, own fs.FS) error {
-	for _, file := range []string{editorFile, learnFile, errorsFile, manualFile, galleryFile} {
-		if err := os.MkdirAll(filepath.Join(dir, filepath.Dir(file)), 0o777); err != nil {
-			return fmt.Errorf("the folder for the site: %w", err)
-		}
-	}
+	files := map[string][]byte{}
 	for _, l := range i18n.All() {
-		if err := exportPages(ctx, dir, l, own); err != nil {
+		if err := exportPages(ctx, files, l, own); err != nil {
 			return err
 		}
 	}
-	if err := exportEmbeds(ctx, dir); err != nil {
+	if err := exportEmbeds(ctx, files); err != nil {
 		return err
 	}
-	return exportFiles(filepath.Join(dir, filepath.FromSlash(strings.Trim(static.Prefix, "/"))))
+	if err := exportFiles(files); err != nil {
+		return err
+	}
+	return WriteFiles(dir, files)
 }
 
-// exportEmbeds writes the files that other sites load to embed figures. They get the same paths as on a server.
-func exportEmbeds(ctx context.Context, dir string) error {
+// exportEmbeds adds the files that other sites load to embed figures. They get the same paths as on a server.
+func exportEmbeds(ctx context.Context, files map[string][]byte) error {
 	for path, content := range embedFiles(page.WithAddresses(ctx, relativeLinks(i18n.English, "index"))) {
 		text, err := content()
-		if err == nil {
-			err = os.WriteFile(filepath.Join(dir, filepath.FromSlash(path[1:])), text, 0o666)
-		}
 		if err != nil {
 			return fmt.Errorf("%s: %w", path, err)
 		}
+		files[path[1:]] = text
 	}
 	return nil
 }
 
-// exportPages writes the pages in one language.
-func exportPages(ctx context.Context, dir string, l i18n.Lang, own fs.FS) error {
+// exportPages adds the pages in one language.
+func exportPages(ctx context.Context, files map[string][]byte, l i18n.Lang, own fs.FS) error {
 	about, differences := page.About(l), page.DifferencesOf(l)
 	editor, article := page.Editor(l), page.Article(l)
 	about.Alone, differences.Alone, editor.Alone, article.Alone = true, true, true, true
@@ -165,36 +159,22 @@ func exportPages(ctx context.Context, dir string, l i18n.Lang, own fs.FS) error 
 		if err != nil {
 			return fmt.Errorf("%s: %w", name, err)
 		}
-		if err := os.WriteFile(filepath.Join(dir, filepath.FromSlash(fileOf(l, name))), text, 0o666); err != nil {
-			return err
-		}
+		files[fileOf(l, name)] = text
 	}
 	return nil
 }
 
-// exportFiles copies the built site to dir.
-func exportFiles(dir string) error {
+// exportFiles adds the built site.
+func exportFiles(files map[string][]byte) error {
 	if _, err := static.Embedded(); err != nil {
 		return err
 	}
-	files := map[string][]byte{}
 	for logical, file := range static.Manifest() {
 		content, err := static.ReadExported(logical)
 		if err != nil {
 			return fmt.Errorf("copying %s: %w", file.Name, err)
 		}
-		files[exportedName(file.Name)] = content
-	}
-	return WriteFiles(dir, files)
-}
-
-// WriteFiles writes files into dir, and creates the folders in their names. It removes no other file.
-func WriteFiles(dir string, files map[string][]byte) error {
-	for name, content := range files {
-		path := filepath.Join(dir, filepath.FromSlash(name))
-		if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o777), os.WriteFile(path, content, 0o666)); err != nil {
-			return err
-		}
+		files[strings.TrimPrefix(static.Prefix, "/")+exportedName(file.Name)] = content
 	}
 	return nil
 }

@@ -5,12 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"partita/engine/console"
 	"partita/engine/course/lesson"
@@ -43,6 +43,9 @@ func (p *program) export() *cobra.Command {
 		Args: cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			l := i18n.Lang(language)
+			if err := checkExportFile(cmd.Flags()); err != nil {
+				return err
+			}
 			switch {
 			case len(args) == 0 && taught == "":
 				return errors.New("an argument is missing. Name a FOLDER for the site, or a SCRIPT after --svg FILE, --single FILE or --scorm FILE")
@@ -82,6 +85,21 @@ func (p *program) export() *cobra.Command {
 	return cmd
 }
 
+// checkExportFile checks the flag that names the file to write, if the command line has such a flag.
+func checkExportFile(flags *pflag.FlagSet) error {
+	for _, name := range []string{"svg", "single", "scorm"} {
+		flag := flags.Lookup(name)
+		switch {
+		case !flag.Changed:
+		case flag.Value.String() == "":
+			return fmt.Errorf("--%s needs the name of a file", name)
+		default:
+			return checkOutput(name, flag.Value.String(), flags.Arg(0))
+		}
+	}
+	return nil
+}
+
 // writeSite exports the site to dir, with the own lessons of a folder.
 func (p *program) writeSite(ctx context.Context, dir, lessons string) error {
 	own, err := lessonFolder(lessons)
@@ -108,7 +126,7 @@ func (p *program) writeFigureFolder(dir string, full bool) error {
 
 // readScript returns the script in a file, in the standard input for "-", or in a link to a run.
 func readScript(in io.Reader, source string) (string, error) {
-	if strings.Contains(source, "#") {
+	if strings.Contains(source, "#") && !fileExists(source) {
 		return web.ScriptFromLink(source)
 	}
 	text, err := readFile(source, in)
@@ -132,7 +150,7 @@ func (p *program) figure(in io.Reader, l i18n.Lang, source string) (one *web.Sin
 func singleLesson(l i18n.Lang, name string) (*web.Single, error) {
 	from, own := lesson.Built(), strings.HasSuffix(name, ".md")
 	if own {
-		from = os.DirFS(filepath.Dir(name))
+		from = confinedFolder(filepath.Dir(name))
 		language := ""
 		if name, language, _ = strings.Cut(strings.TrimSuffix(filepath.Base(name), ".md"), "."); slices.Contains(i18n.All(), i18n.Lang(language)) {
 			l = i18n.Lang(language)
@@ -180,6 +198,9 @@ func (p *program) writeSingle(single, scorm string, one *web.Single, err error) 
 	content, err := pack()
 	if err != nil {
 		return err
+	}
+	if scorm == "" { // A zip file already has the signature as its comment.
+		content = append(content, markupSignature...)
 	}
 	if err := replaceFile(file, content); err != nil {
 		return err

@@ -66,7 +66,7 @@ func (p *program) writePicture(in io.Reader, l i18n.Lang, source string, f *pict
 	if err != nil {
 		return fmt.Errorf("%s: %s", source, l.Translate(texts.ErrorPhrase(err)))
 	}
-	if err := replaceFile(f.file, []byte(drawn.File)); err != nil {
+	if err := replaceFile(f.file, []byte(drawn.File+markupSignature)); err != nil {
 		return err
 	}
 	alt := strings.NewReplacer(`\`, `\\`, "[", `\[`, "]", `\]`).Replace(drawn.Alt)

@@ -63,7 +63,7 @@ func (p *program) lessonCheck() *cobra.Command {
 				return err
 			}
 			wrong, files := 0, 0
-			err := lesson.Prove(os.DirFS(folder), func(file string, problems []lesson.Problem) {
+			err := lesson.Prove(confinedFolder(folder), func(file string, problems []lesson.Problem) {
 				files++
 				if len(problems) == 0 {
 					fmt.Fprintf(p.out, "%s: good\n", file)

@@ -7,7 +7,7 @@ import "strings"
 func parseProperties(text string) map[string]string {
 	const space = " \t\f"
 	properties := map[string]string{}
-	lines := strings.Split(strings.ReplaceAll(text, "\r\n", "\n"), "\n")
+	lines := strings.Split(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(text), "\n")
 	for i := 0; i < len(lines); i++ {
 		line := strings.TrimLeft(lines[i], space)
 		if line == "" || line[0] == '#' || line[0] == '!' {

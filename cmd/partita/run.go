@@ -48,7 +48,7 @@ func (p *program) script() *cobra.Command {
 				return errors.New("--save needs seed 1, because the playground always uses that seed. Omit --seed")
 			}
 			if save != "" {
-				if err := checkSave(save, args[0]); err != nil {
+				if err := checkOutput("save", save, args[0]); err != nil {
 					return err
 				}
 			}
@@ -128,7 +128,7 @@ func saveRun(runner *script.Runner, file string) error {
 	if err != nil {
 		return err
 	}
-	return replaceFile(file, []byte(lines+"\n"))
+	return replaceFile(file, []byte(lines+"\n"+scriptSignature))
 }
 
 // formatVirtualTime formats a simulated time as the duration since the world's start.

@@ -7,31 +7,69 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
+
+	"partita/engine/room"
+	"partita/web"
 )
 
-// checkSave returns an error if --save could not write a file, or would replace the given input file. Call it before
-// the work whose result is saved.
-func checkSave(file, input string) error {
+// The last line of a file that Partita writes, in the syntax of a script and of SVG or HTML.
+const (
+	scriptSignature = "# " + web.Signature + "\n"
+	markupSignature = "\n<!-- " + web.Signature + " -->\n"
+)
+
+// checkOutput returns an error if a flag could not write its file, or would replace the input or another file of the
+// user. Call it before the work whose result is written.
+func checkOutput(flag, file, input string) error {
 	info, err := os.Stat(file)
 	if read, _ := os.Stat(input); err == nil && os.SameFile(info, read) {
-		return fmt.Errorf("--save would replace the script %s. Choose another file", input)
+		return fmt.Errorf("--%s would replace the script %s. Choose another file", flag, input)
 	} else if err == nil && info.IsDir() {
-		return fmt.Errorf("--save needs a file, and %s is a folder", file)
+		return fmt.Errorf("--%s needs a file, and %s is a folder", flag, file)
 	} else if err == nil && !info.Mode().IsRegular() {
 		return nil
 	}
+	if err := checkReplaceable(file); err != nil {
+		return fmt.Errorf("--%s: %w", flag, err)
+	}
 	temp, _, err := createBeside(file)
 	if err != nil {
-		return fmt.Errorf("--save: %w", err)
+		return fmt.Errorf("--%s: %w", flag, err)
 	}
 	return errors.Join(temp.Close(), os.Remove(temp.Name()))
 }
 
-// replaceFile writes a file whole or not at all, so that a failed write keeps the previous content.
+// checkReplaceable returns an error unless a file is missing, is empty, is a saved run, or ends with the signature.
+func checkReplaceable(file string) error {
+	content, err := os.ReadFile(file)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	text := string(content)
+	if text == "" || room.IsRecording(text) {
+		return nil
+	}
+	for _, end := range []string{scriptSignature, markupSignature, web.Signature} { // The last ends a zip file.
+		if strings.HasSuffix(text, end) {
+			return nil
+		}
+	}
+	return fmt.Errorf("%s is not from Partita, so it is not replaced. Move that file, or choose another name", file)
+}
+
+// replaceFile writes a file whole or not at all, so that a failed write keeps the previous content. It replaces
+// only a file that Partita wrote.
 func replaceFile(file string, content []byte) error {
 	info, err := os.Stat(file)
 	if err == nil && !info.Mode().IsRegular() { // such as /dev/stdout
 		return os.WriteFile(file, content, 0o666)
+	}
+	if err := checkReplaceable(file); err != nil {
+		return err
 	}
 	temp, target, err := createBeside(file)
 	if err != nil {
@@ -62,4 +100,10 @@ func createBeside(file string) (temp *os.File, target string, err error) {
 		err = fmt.Errorf("cannot write into the folder %s: %w", folder, cause.Err)
 	}
 	return temp, target, err
+}
+
+// fileExists reports whether an argument names a file. Such an argument is no link and no setting, even with # or =.
+func fileExists(name string) bool {
+	_, err := os.Stat(name)
+	return err == nil
 }

@@ -23,7 +23,7 @@ func TestSaveIsCheckedFirst(t *testing.T) {
 // TestReplaceFileNeverWritesInPlace checks that the old content stays whole until the new content is complete. A
 // second link to the old file shows that.
 func TestReplaceFileNeverWritesInPlace(t *testing.T) {
-	file := writeFile(t, "good")
+	file := writeFile(t, scriptSignature)
 	if err := os.Link(file, file+".old"); err != nil {
 		t.Fatal(err)
 	}
@@ -33,7 +33,7 @@ func TestReplaceFileNeverWritesInPlace(t *testing.T) {
 	now, _ := os.ReadFile(file)
 	old, _ := os.ReadFile(file + ".old")
 	info, _ := os.Stat(file)
-	if all, _ := os.ReadDir(filepath.Dir(file)); string(now) != "new" || string(old) != "good" || len(all) != 2 || info.Mode().Perm() != 0o600 {
+	if all, _ := os.ReadDir(filepath.Dir(file)); string(now) != "new" || string(old) != scriptSignature || len(all) != 2 || info.Mode().Perm() != 0o600 {
 		t.Errorf("got the new file %q with the mode %v, the old file %q, and the folder %v", now, info.Mode(), old, all)
 	}
 }

@@ -40,7 +40,7 @@ type serverProperties struct {
 func readServerProperties(flags []string) (*serverProperties, error) {
 	s := &serverProperties{values: map[string]string{}}
 	for _, text := range flags {
-		if name, value, ok := strings.Cut(text, "="); ok {
+		if name, value, ok := strings.Cut(text, "="); ok && !fileExists(text) {
 			s.values[strings.TrimSpace(name)] = strings.TrimSpace(value)
 			continue
 		}

@@ -4,7 +4,6 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
-	"io/fs"
 	"log/slog"
 	"os"
 	"strings"
@@ -189,15 +188,4 @@ func (f *budgetFlags) limits() *host.Limits {
 	l := f.Limits
 	l.RoomMemory, l.ServerMemory, l.RequestMemory, l.AnswerMemory = f.roomMiB<<20, f.serverMiB<<20, f.requestMiB<<20, f.answerMiB<<20
 	return &l
-}
-
-// lessonFolder returns the folder that the flag --lessons names, or nil if the flag is empty.
-func lessonFolder(name string) (fs.FS, error) {
-	if name == "" {
-		return nil, nil
-	}
-	if _, err := os.ReadDir(name); err != nil {
-		return nil, fmt.Errorf("--lessons: %w", err)
-	}
-	return os.DirFS(name), nil
 }

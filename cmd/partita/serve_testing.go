@@ -51,7 +51,7 @@ func (f *testFlags) prepare(flags *pflag.FlagSet) error {
 		}
 	}
 	if f.save != "" {
-		if err := checkSave(f.save, f.faults); err != nil {
+		if err := checkOutput("save", f.save, f.faults); err != nil {
 			return err
 		}
 	}
