@@ -5,8 +5,10 @@ import (
 	"strings"
 
 	"partita/engine/base/texts"
+	"partita/engine/cluster"
 	"partita/engine/explain/frame"
 	"partita/engine/kafka/batch"
+	brokerconfig "partita/engine/kafka/config"
 	"partita/engine/kafka/protocol"
 	"partita/engine/room/codec"
 	"partita/engine/script"
@@ -125,6 +127,12 @@ func parseReplay(config Config) (Config, error) {
 		}
 		run.head += s.Name + "=" + texts.DoubleQuote(s.Value) + " "
 	}
+	if config.Cluster.Brokers > cluster.MaxBrokers || max(config.latencyMs, config.Cluster.LatencyMs) > script.MaxLatencyMs {
+		return wrong(0)
+	}
+	if conflict := brokerconfig.CheckDefaults(config.Broker); conflict != "" {
+		return config, lineError(2, texts.Refusal(conflict))
+	}
 	for i, line := range lines[1:] {
 		after, what, ok := strings.Cut(line, " ")
 		ms, err := texts.ParseUpTo(after, 1<<40)
@@ -156,6 +164,10 @@ func parseReplay(config Config) (Config, error) {
 			if n, err := texts.ParseUpTo(what[1:], 1<<31); err != nil || n >= uint64(len(run.calls)) {
 				return wrong(i + 1)
 			}
+		default:
+			if script.IsUnrecorded(what) {
+				return wrong(i + 1)
+			}
 		}
 		run.lines = append(run.lines, replayLine{run.to, what})
 	}
@@ -183,6 +195,7 @@ func readCall(text string) (c call, ok bool) {
 // advances.
 func (r *Room) startReplay(run *replay) {
 	again, tokens := r.runner.ForWorld(r.world), protocol.Token(0)
+	again.InSavedRun = true
 	tape := timeline.New(r.world, timelineBytes, func(line string) {
 		if line[0] == '=' {
 			reading, _ := ledger.ParseReading(line[1:])

@@ -56,7 +56,7 @@ func setUpCluster(r *Runner, a *args) {
 		case "racks":
 			cfg.Racks = strings.Split(s.Value, ",")
 		case "latency":
-			if cfg.LatencyMs = r.duration(s.Value); cfg.LatencyMs > maxLatency {
+			if cfg.LatencyMs = r.duration(s.Value); cfg.LatencyMs > MaxLatencyMs {
 				r.Fail(texts.Say("The latency must be at most 1m."))
 			}
 		case "date":
@@ -94,7 +94,7 @@ func addBroker(r *Runner, a *args) {
 
 func slowBroker(r *Runner, a *args) {
 	ms := r.duration(a.words[1])
-	if ms > maxLatency {
+	if ms > MaxLatencyMs {
 		r.Fail(texts.Say("A broker can be slowed by at most 1m."))
 	}
 	r.brokerCall(&protocol.SlowBroker{Broker: a.broker, DelayMs: ms}, "be slow")

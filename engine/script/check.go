@@ -1,6 +1,8 @@
 package script
 
 import (
+	"strings"
+
 	"partita/engine/base/texts"
 )
 
@@ -22,4 +24,14 @@ func (r *Runner) checkClock(v *verb) {
 	if v != nil && v.time && r.Live {
 		r.Fail(texts.Say("This room follows the wall clock. {0} works only in a run with its own clock, such as the playground.", v.words))
 	}
+}
+
+// IsUnrecorded reports whether a line is a command that no saved run contains, such as "undo" or "show topics".
+func IsUnrecorded(line string) bool {
+	l, err := Parse(strings.TrimPrefix(line, "fails ")) // A tool that has failed in part is recorded with this word.
+	return err == nil && l.isUnrecorded()
+}
+
+func (l *Line) isUnrecorded() bool {
+	return len(l.Words) > 0 && strings.Contains(unrecordedNouns, " "+l.Words[0]+" ")
 }

@@ -111,7 +111,7 @@ func faultVerb(second string, set func(f *sim.Faults, n, by int64)) verb {
 			}
 			by := int64(500)
 			if text, ok := a.setting("by"); ok {
-				by = min(r.duration(text), maxLatency)
+				by = min(r.duration(text), MaxLatencyMs)
 			}
 			if chooses && (last[0] < '0' || last[0] > '9') {
 				if second == "drop" {
@@ -123,7 +123,7 @@ func faultVerb(second string, set func(f *sim.Faults, n, by int64)) verb {
 			n := int64(0)
 			switch _, times := a.setting("times"); {
 			case second == "jitter":
-				n = min(r.duration(last), maxLatency)
+				n = min(r.duration(last), MaxLatencyMs)
 			case times:
 				r.Fail(texts.Say("times= needs the name of a request. Example: {0} p1 Produce times=2", words))
 			default:

@@ -54,6 +54,9 @@ type Runner struct {
 	Console Console
 	// InTrial is true if the world is a copy in which a remedy is tried.
 	InTrial bool
+	// InSavedRun is true if the lines come from the file of a saved run. A command that is never recorded then fails,
+	// also inside another line. Such a command could move or clear the run that is being replayed.
+	InSavedRun bool
 	// Retry is called in a live room if the condition of an "expect" with within= does not hold yet. The owner then
 	// runs the line again until that many milliseconds have passed. If Retry is nil, a live room refuses within=.
 	Retry func(within protocol.Time)
@@ -168,7 +171,9 @@ func (r *Runner) RunCommand(line string) {
 		l.Settings[i].Value = r.World.ResolveName(l.Settings[i].Value)
 	}
 	switch {
-	case len(l.Words) > 0 && strings.Contains(unrecordedNouns, " "+l.Words[0]+" "):
+	case l.isUnrecorded() && r.InSavedRun:
+		r.Fail(texts.Say("This is not a run that Partita saved."))
+	case l.isUnrecorded():
 		r.looked = l.Words[0] == "show" || l.Words[0] == "help" || l.Words[0] == "what"
 		if r.do(&l); r.comparisonRun != nil && r.err == nil {
 			r.syncOtherOrFail()

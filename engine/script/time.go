@@ -19,9 +19,11 @@ var timeVerbs = []verb{
 	{words: "clear", time: true, run: func(r *Runner, _ *args) { r.World.Clear() }},
 }
 
+// MaxLatencyMs is the longest latency or delay that a script or a saved run can set.
+const MaxLatencyMs = 60_000
+
 const (
 	maxAdvance  = 30 * 24 * 3_600_000 // the longest time that one line may advance, in ms
-	maxLatency  = 60_000              // ms
 	defaultWork = 100_000_000
 )
 
@@ -134,7 +136,7 @@ func seconds(t protocol.Time) string {
 func link(r *Runner, a *args) {
 	text, _ := a.setting("latency")
 	ms := r.duration(text)
-	if ms > maxLatency {
+	if ms > MaxLatencyMs {
 		r.Fail(texts.Say("The latency must be at most 1m."))
 	}
 	if r.err == nil {
