@@ -19,60 +19,76 @@ type moveEntry struct {
 	replicas []int32
 }
 
-// readJSON returns the JSON of a flag without white space, which no valid value contains.
-func (r *runner) readJSON(o *options, flag string) string {
-	text := strings.TrimSpace(o.require(r, flag))
-	if r.err == nil && !strings.HasPrefix(text, "{") {
+// readJSONList parses the JSON object of a flag, and returns the elements of its array with the given name.
+func (r *runner) readJSONList(o *options, flag, name string) []jsonValue {
+	text := o.require(r, flag)
+	if r.err == nil && !strings.HasPrefix(strings.TrimSpace(text), "{") {
 		text = o.file(r, flag)
 	}
-	return strings.Join(strings.Fields(text), "")
+	root, wrongAt := parseJSON(text)
+	if wrongAt >= 0 {
+		r.fail(texts.Say("The input is not valid JSON. The error is near byte {0}.", itoa(int64(wrongAt+1))))
+	}
+	if version := root.field("version"); version.kind != jsonMissing && r.parseNumber("version", r.numberText(version), 0, math.MaxInt32) != 1 {
+		r.fail("Not supported version field value " + version.text)
+	}
+	list := root.field(name)
+	if list.kind != jsonArray || len(list.items) == 0 {
+		r.fail("The JSON has no \"" + name + "\".")
+		return nil
+	}
+	return list.items
+}
+
+// numberText returns a JSON number as it is written. Any other value fails the command.
+func (r *runner) numberText(v jsonValue) string {
+	if v.kind != jsonNumber {
+		r.fail(texts.Say("In the JSON, a version, a partition, an offset and a broker must be numbers without quotes."))
+	}
+	return v.text
 }
 
 // parseEntries parses the JSON of a flag: {"partitions":[{"topic":"orders","partition":0, …}],"version":1}. The
 // last argument names one more JSON field that each entry must have: "offset" or "replicas".
 func (r *runner) parseEntries(o *options, flag, required string) (list []moveEntry) {
-	_, text, _ := strings.Cut(r.readJSON(o, flag), `"partitions":`)
 	seen := map[protocol.TopicPartition]bool{}
-	for _, object := range strings.Split(text, "{")[1:] {
+	for _, object := range r.readJSONList(o, flag, "partitions") {
 		at := r.parseEntry(object, required)
 		if seen[at.TopicPartition] {
 			r.fail("The JSON contains duplicate topic partitions: " + texts.Excerpt(at.String()))
 		}
 		list, seen[at.TopicPartition] = append(list, at), true
 	}
-	if len(list) == 0 {
-		r.fail("The JSON has no \"partitions\".")
-	}
 	return list
 }
 
-func (r *runner) parseEntry(object, required string) (at moveEntry) {
-	at.Topic = strings.Trim(jsonField(object, "topic"), `"`)
-	value := jsonField(object, required)
-	if at.Topic == "" || jsonField(object, "partition") == "" || value == "" {
+func (r *runner) parseEntry(object jsonValue, required string) (at moveEntry) {
+	topic, partition, value := object.field("topic"), object.field("partition"), object.field(required)
+	if topic.kind != jsonString || partition.kind == jsonMissing || value.kind == jsonMissing {
 		r.fail("Each of the \"partitions\" needs \"topic\", \"partition\" and \"" + required + "\".")
 	}
-	at.Partition = protocol.Partition(r.parseNumber("a partition", jsonField(object, "partition"), 0, math.MaxInt32))
+	at.Topic = topic.text
+	at.Partition = protocol.Partition(r.parseNumber("a partition", r.numberText(partition), 0, math.MaxInt32))
 	if required == "offset" {
-		at.offset = r.parseNumber("an offset", value, -1, 1<<53)
+		at.offset = r.parseNumber("an offset", r.numberText(value), -1, 1<<53)
 		return at
 	}
-	for _, id := range strings.Split(value, ",") {
-		at.replicas = append(at.replicas, r.parseBroker(id))
+	if value.kind != jsonArray || len(value.items) == 0 {
+		r.fail("Partition replica list cannot be empty")
 	}
+	for _, id := range value.items {
+		at.replicas = append(at.replicas, r.parseBroker(r.numberText(id)))
+	}
+	r.checkLogDirs(object.field("log_dirs"), len(at.replicas))
 	return at
 }
 
-// jsonField returns the text of the named field in a flat JSON object. The object must contain no white space. An
-// array is returned without its brackets, and a missing field gives "".
-func jsonField(object, name string) string {
-	_, value, _ := strings.Cut(object, `"`+name+`":`)
-	value, isArray := strings.CutPrefix(value, "[")
-	end := strings.IndexAny(value, ",}")
-	if isArray {
-		end = strings.IndexByte(value, ']')
+// checkLogDirs fails the command unless the optional field "log_dirs" leaves each replica in its broker's only directory.
+func (r *runner) checkLogDirs(dirs jsonValue, replicas int) {
+	isOther := func(dir jsonValue) bool { return dir.text != "any" && dir.text != protocol.DefaultLogDir }
+	if dirs.kind != jsonMissing && (dirs.kind != jsonArray || len(dirs.items) != replicas || lists.Has(dirs.items, isOther)) {
+		r.fail(texts.Say("A broker has one log directory here. In log_dirs, write {0} once for each replica.", `"any"`))
 	}
-	return value[:max(0, end)]
 }
 
 // toolDeleteRecords implements kafka-delete-records.

@@ -11,14 +11,16 @@ import (
 // generateMoves implements kafka-reassign-partitions --generate. Kafka's tool begins each topic at a random broker.
 // This one continues where the previous topic has ended, so that the same cluster always gets the same proposal.
 func (r *runner) generateMoves(o *options) {
-	_, text, _ := strings.Cut(r.readJSON(o, "topics-to-move-json-file"), `"topics":`)
 	var topics []string
-	for _, object := range strings.Split(text, "{")[1:] {
-		topics = append(topics, strings.Trim(jsonField(object, "topic"), `"`))
+	for _, object := range r.readJSONList(o, "topics-to-move-json-file", "topics") {
+		if topic := object.field("topic"); topic.kind == jsonString {
+			topics = append(topics, topic.text)
+		} else {
+			r.fail(`The JSON needs "topics", as in {"version":1,"topics":[{"topic":"orders"}]}`)
+		}
 	}
-	if n := len(topics); r.err == nil && (n == 0 || slices.Contains(topics, "")) {
-		r.fail(`The JSON needs "topics", as in {"version":1,"topics":[{"topic":"orders"}]}`)
-	} else if topics = lists.SortUnique(topics); len(topics) < n {
+	given := len(topics)
+	if topics = lists.SortUnique(topics); len(topics) < given {
 		r.fail("List of topics to reassign contains duplicate entries")
 	}
 	c := r.admin()
