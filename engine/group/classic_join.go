@@ -94,7 +94,8 @@ func (co *Coordinator) refuseCreated(g *group, w *Write, code protocol.Code) {
 }
 
 // hasRoomFor reports whether group.max.size allows the named member to join. During a rebalance only the members
-// that have already rejoined count, so the last member to rejoin is rejected.
+// that have already rejoined count, so the last member to rejoin is rejected. Unlike in a consumer group, a known
+// group.instance.id does not help (GroupMetadataManager.acceptJoiningMember).
 func (co *Coordinator) hasRoomFor(g *group, name string) bool {
 	m := g.member(name)
 	switch g.state {

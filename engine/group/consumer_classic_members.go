@@ -17,10 +17,12 @@ func (co *Coordinator) joinConsumer(g *group, c *protocol.JoinGroup, req protoco
 	m, code := g.findJoinSender(c)
 	s, err := assignor.Subscription{}, error(nil)
 	switch {
-	case g.kind != protocol.GroupConsumer || co.settings.Value[config.Migration] == 0 || !g.supports(c.ProtocolType, c.Protocols):
+	case g.kind != protocol.GroupConsumer || co.settings.Value[config.Migration] == 0:
 		code = protocol.InconsistentGroupProtocol
-	case g.member(c.Member) == nil && int64(len(g.members)) >= co.settings.Value[config.ConsumerMaxSize]:
+	case co.isFullFor(g, g.kind, c.Member, c.Instance):
 		code = protocol.GroupMaxSizeReached
+	case !g.supports(c.ProtocolType, c.Protocols):
+		code = protocol.InconsistentGroupProtocol
 	case code == protocol.None:
 		if s, err = assignor.ParseSubscription(c.Protocols[0].Metadata); err != nil {
 			code = protocol.UnknownServerError

@@ -128,10 +128,16 @@ func (co *Coordinator) heartbeatModern(kind protocol.GroupKind, c *protocol.Cons
 	if code := co.canServe(g, kind, c.Epoch == joinEpoch); code != protocol.None {
 		return code
 	}
+	if co.isFullFor(g, kind, c.Member, c.Instance) {
+		return protocol.GroupMaxSizeReached
+	}
 	m, code := g.findSender(sender{c.Member, c.Instance, c.Epoch}, func(m *member) bool {
 		return kind == protocol.GroupShare || c.Owns && len(filterPartitions(partitionsOf(c.Owned), m.assigned, false)) == 0
 	})
-	if code = co.admitSender(g, m, kind, code, c.Epoch, from); code != protocol.None {
+	if code == protocol.FencedMemberEpoch {
+		co.emitGroup(protocol.KindMemberFenced, from, g, m.id, c.Epoch, 0, nil)
+	}
+	if code != protocol.None {
 		return code
 	}
 	co.writer.begin()

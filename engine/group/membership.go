@@ -70,16 +70,14 @@ func (g *group) findSender(c sender, ownsOnlyAssigned func(*member) bool) (*memb
 	return m, protocol.None
 }
 
-// admitSender completes the result of findSender. It emits an event for a fenced member, and returns
-// GroupMaxSizeReached if a new member does not fit into the group.
-func (co *Coordinator) admitSender(g *group, m *member, kind protocol.GroupKind, code protocol.Code, epoch int32, from protocol.Session) protocol.Code {
-	switch {
-	case code == protocol.FencedMemberEpoch:
-		co.emitGroup(protocol.KindMemberFenced, from, g, m.id, epoch, 0, nil)
-	case code == protocol.None && m == nil && g != nil && int64(len(g.members)) >= co.settings.Value[kindSettings[kind].maxSize]:
-		return protocol.GroupMaxSizeReached
+// isFullFor reports whether the size limit of a consumer group or a share group keeps a sender out. A known member id
+// or group.instance.id already has a place (KAFKA-20601). Kafka checks the limit before the member's epoch and
+// protocols (GroupMetadataManager.throwIfConsumerGroupIsFull). A classic group has another rule; see hasRoomFor.
+func (co *Coordinator) isFullFor(g *group, kind protocol.GroupKind, member, instance string) bool {
+	if g == nil || int64(len(g.members)) < co.settings.Value[kindSettings[kind].maxSize] {
+		return false
 	}
-	return code
+	return g.member(member) == nil && g.byInstance[instance] == nil
 }
 
 // groupOfKind returns a group of the requested kind. It creates the group if g is nil, converts an empty group, or
