@@ -39,13 +39,23 @@ const (
 // Commit commits the offsets of the records that the application has processed, like commitSync with explicit
 // offsets. The result is reported as FactCommitted or FactCommitFailed.
 func (c *Consumer) Commit(now protocol.Time) error {
+	return c.commitAsAsked(now, c.offsetsToCommit(commitAsked))
+}
+
+// CommitOffset is like Commit, but commits the given offset. As in Java, the consumer need not own the partition, and
+// its position does not change.
+func (c *Consumer) CommitOffset(now protocol.Time, topic string, partition protocol.Partition, offset protocol.Offset) error {
+	return c.commitAsAsked(now, []protocol.CommitOffset{{Topic: topic, Partition: partition, Offset: offset, LeaderEpoch: -1}})
+}
+
+func (c *Consumer) commitAsAsked(now protocol.Time, offsets []protocol.CommitOffset) error {
 	c.now = max(c.now, now)
 	switch {
 	case c.ended != 0:
 		return errEnded
 	case c.cfg.Share:
 		return errors.New("A share consumer cannot commit offsets. It acknowledges records instead.")
-	case c.commitPositions(commitAsked) == nil:
+	case c.startCommit(commitAsked, offsets) == nil:
 		return errors.New("Nothing can be committed, because no assigned partition has a position.")
 	}
 	c.due = 0
@@ -68,7 +78,12 @@ func (c *Consumer) autoCommit() {
 
 // commitPositions starts a commit and returns it, or nil if no position needs a commit.
 func (c *Consumer) commitPositions(why commitReason) *commit {
-	m := &commit{why: why, deadline: c.now.Plus(apiTimeout), offsets: c.offsetsToCommit(why)}
+	return c.startCommit(why, c.offsetsToCommit(why))
+}
+
+// startCommit starts a commit and returns it, or nil if the list of offsets is empty.
+func (c *Consumer) startCommit(why commitReason, offsets []protocol.CommitOffset) *commit {
+	m := &commit{why: why, deadline: c.now.Plus(apiTimeout), offsets: offsets}
 	switch {
 	case len(m.offsets) == 0:
 		return nil

@@ -32,9 +32,7 @@ func consumerVerbs() []verb {
 			m.StopPolling(false)
 			return nil
 		}),
-		applicationVerb("commit", "consumer.commitSync()", "c", func(m *client.Consumer, a *call) error {
-			return m.Commit(a.now)
-		}),
+		commitVerb(),
 		applicationVerb("seek", "consumer.seek($3, @4)", "cpo", func(m *client.Consumer, a *call) error {
 			return m.Seek(a.now, a.Topic, a.Partition, a.offset)
 		}),
@@ -138,6 +136,32 @@ func applicationVerb(second, text, form string, do func(m *client.Consumer, a *c
 				}
 			})
 		}}
+}
+
+// commitVerb returns "consumer commit", which commits the processed offsets, or one chosen offset.
+func commitVerb() verb {
+	v := applicationVerb("commit", "", "c|po", func(m *client.Consumer, a *call) error {
+		if a.Topic == "" {
+			return m.Commit(a.now)
+		}
+		return m.CommitOffset(a.now, a.Topic, a.Partition, a.offset)
+	})
+	commit := v.run
+	v.run = func(r *Runner, a *args) {
+		if len(a.words) == 2 {
+			r.Fail(texts.Say("{0} needs more words. Example: {1}", v.words, "consumer commit c1 orders-0 5"))
+			return
+		}
+		commit(r, a)
+	}
+	v.equivalent.write = func(l *Line) string {
+		if len(l.Words) < 5 {
+			return "consumer.commitSync()"
+		}
+		chosen := equivalent{text: "consumer.commitSync(Map.of($3, new OffsetAndMetadata(@4)))"}
+		return chosen.expand(l)
+	}
+	return v
 }
 
 const maxGroup = 255 // maximum length of a group name, in bytes

@@ -85,6 +85,8 @@
 //	    c1 polls again after consumer stop.
 //	consumer commit c1
 //	    c1 commits its offsets now.
+//	consumer commit c1 orders-0 5
+//	    c1 commits orders-0 at offset 5. The next owner of the partition starts at that offset.
 //	consumer seek c1 orders-0 5
 //	    c1 continues to read orders-0 at offset 5.
 //	consumer pause c1 orders-0

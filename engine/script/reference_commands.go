@@ -39,6 +39,7 @@ var commandMeanings = [...]commandSection{
 		{"consumer stop", "c1", "", "{0} stops polling, but keeps its partitions until max.poll.interval.ms has passed. To shut a consumer down, use consumer leave."},
 		{"consumer poll", "c1", "", "{0} polls again after consumer stop."},
 		{"consumer commit", "c1", "", "{0} commits its offsets now."},
+		{"consumer commit", "c1 orders-0 5", "", "{0} commits {1} at offset {2}. The next owner of the partition starts at that offset."},
 		{"consumer seek", "c1 orders-0 5", "", "{0} continues to read {1} at offset {2}."},
 		{"consumer pause", "c1 orders-0", "", "{0} gets no records of {1}, but keeps polling and keeps the partition."},
 		{"consumer resume", "c1 orders-0", "", "{0} gets the records of {1} again."},
