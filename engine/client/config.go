@@ -107,6 +107,7 @@ type AppConfig struct {
 
 	MaxRecords int64           // the application closes after this many records; 0: never
 	IdleMs     int64           // the application closes if no record arrives for this long; 0: never
+	Seeks      bool            // the application chooses the start with a seek, so the consumer fetches no committed offsets
 	SeekTo     protocol.Offset // the start in the one partition of Assigned; 0: as auto.offset.reset says
 
 	DeployMs     int64 // deploy.every: interval between restarts of the process; 0: never

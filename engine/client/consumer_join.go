@@ -238,6 +238,9 @@ func (c *Consumer) addPartition(topic string, index protocol.Partition) {
 		return
 	}
 	p := &part{topic: strings.Clone(topic), index: index, position: -1, processed: -1, began: -1, committed: -1, hw: -1, epoch: -1, lead: unknownLeader, seen: unknownLeader}
+	if c.cfg.App.Seeks {
+		p.state = fromReset
+	}
 	c.updatePartMetadata(p)
 	c.parts = lists.InsertAt(c.parts, i, p)
 	if ms := c.cfg.App.OnAssignedMs; ms > 0 {

@@ -11,10 +11,13 @@ import (
 // broker can serve as that coordinator now.
 func (e *Engine) coordinatorFor(broker int32, key string, transactional bool) (int32, protocol.Code) {
 	var p *partition
-	if transactional {
+	switch {
+	case transactional && !e.refuseInternalTopic(transactionsKind):
 		p = e.txnPartition(key)
-	} else {
+	case !transactional && !e.refuseInternalTopic(offsetsKind):
 		p = e.partitionOf(e.groups.PartitionFor(key))
+	default:
+		return -1, protocol.CoordinatorNotAvailable
 	}
 	if p.rep == nil {
 		if broker != 0 && broker != p.home {

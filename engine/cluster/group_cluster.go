@@ -5,7 +5,6 @@ import (
 
 	"partita/engine/group"
 	"partita/engine/kafka/batch"
-	"partita/engine/kafka/config"
 	"partita/engine/kafka/protocol"
 )
 
@@ -44,20 +43,13 @@ func (c *groupCluster) CreateTopic(cmd *protocol.CreateTopic, from protocol.Sess
 }
 
 func (c *groupCluster) CreateInternalTopic(name string) protocol.TopicID {
-	value := &c.e.settings.Value
 	if name == protocol.OffsetsTopic {
-		cfg := c.e.internalConfig(config.OffsetsSegmentBytes)
-		return c.e.makeTopic(0, name, int32(value[config.OffsetsPartitions]), value[config.OffsetsReplication], nil, cfg, true).id
+		return c.e.makeInternalTopic(offsetsKind).id
 	}
-	// ShareStateTopic is not compacted, because an update record holds only the changes. As in Kafka, the coordinator
-	// deletes old records when every share-partition has a newer snapshot.
-	cfg := c.e.internalConfig(config.ShareSegmentBytes)
-	cfg.Value[config.CleanupPolicy] = config.Delete
-	cfg.Set(config.MinISR, value[config.ShareMinISR])
-	cfg.Set(config.RetentionMs, -1)
-	cfg.Set(config.RetentionBytes, -1)
-	return c.e.makeTopic(0, name, int32(value[config.SharePartitions]), value[config.ShareReplication], nil, cfg, true).id
+	return c.e.makeInternalTopic(shareStateKind).id
 }
+
+func (c *groupCluster) RefuseShareState() bool { return c.e.refuseInternalTopic(shareStateKind) }
 
 func (c *groupCluster) Authorize(from protocol.Session, op, resource, name string, audit bool) protocol.Code {
 	switch {
@@ -82,7 +74,7 @@ func (c *groupCluster) Partition(id group.PartitionID) group.Partition {
 }
 
 func (c *groupCluster) CheckCoordinator(broker int32, name string) (code protocol.Code) {
-	if !c.e.isSingleBroker() {
+	if !c.e.isSingleBroker() || !c.e.CanHaveGroups() {
 		_, code = c.e.coordinatorFor(broker, name, false)
 	}
 	return code

@@ -44,7 +44,7 @@ func (e *Engine) answerIfRefused(req protocol.Request, cmd *protocol.Command) bo
 // handle passes a command to its handler. A command for a group coordinator fails at any other broker. Most
 // replies of a coordinator wait until its writes are replicated.
 func (e *Engine) handle(req protocol.Request, cmd protocol.Command) {
-	if e.isSingleBroker() {
+	if e.isSingleBroker() && e.CanHaveGroups() {
 		protocol.Dispatch(cmd, (*handler)(e), e.groups, req)
 		return
 	}
@@ -54,11 +54,10 @@ func (e *Engine) handle(req protocol.Request, cmd protocol.Command) {
 		return
 	}
 	_, req.Unserved = e.coordinatorFor(req.Broker, about.Group, false)
-	p := e.partitionOf(e.groups.PartitionFor(about.Group))
 	n := len(e.k.Ready.Replies)
 	protocol.Dispatch(cmd, (*handler)(e), e.groups, req)
-	if e.groups.WaitsForWrites(cmd, about.Group) {
-		e.delayReplyUntilReplicated(p, req, cmd, n)
+	if e.CanHaveGroups() && e.groups.WaitsForWrites(cmd, about.Group) {
+		e.delayReplyUntilReplicated(e.partitionOf(e.groups.PartitionFor(about.Group)), req, cmd, n)
 	}
 }
 

@@ -19,6 +19,8 @@ type topics struct {
 	serial uint64 // incremented when a topic is created, is deleted or gets more partitions
 	asked  bool   // true while a Metadata request auto-creates a topic
 
+	refusals [len(internalTopics)]topicRefusal
+
 	maximum, maxPartitions int // limits from Config.Topics and Config.Partitions
 
 	open   func(bytes []byte) []byte // the callback Config.Open

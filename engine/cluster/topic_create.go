@@ -38,15 +38,6 @@ func (e *Engine) makeTopic(from protocol.Session, name string, partitions int32,
 	return t
 }
 
-// internalConfig returns the settings for a coordinator's internal topic: compaction, and the segment size from
-// the broker setting segmentBytes.
-func (e *Engine) internalConfig(segmentBytes config.OfBroker) config.Topic {
-	c := *e.settings.TopicDefaults()
-	c.Set(config.CleanupPolicy, config.Compact)
-	c.Set(config.SegmentBytes, e.settings.Value[segmentBytes])
-	return c
-}
-
 // growTopic adds partitions until the topic has the given total. Each new partition gets the given replicas. If
 // that list is nil, the replicas are placed automatically, with the given replication factor.
 func (e *Engine) growTopic(t *topic, partitions int32, factor int, replicas []int32) {

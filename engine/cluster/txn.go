@@ -153,9 +153,7 @@ type txn struct {
 // transactionsTopic returns __transaction_state, and creates it on first use.
 func (e *Engine) transactionsTopic() *topic {
 	if e.txns.topic == 0 {
-		cfg := e.internalConfig(config.TxnSegmentBytes)
-		cfg.Set(config.MinISR, e.settings.Value[config.TxnMinISR])
-		e.txns.topic = e.makeTopic(0, protocol.TransactionsTopic, int32(e.settings.Value[config.TxnPartitions]), e.settings.Value[config.TxnReplication], nil, cfg, true).id
+		e.txns.topic = e.makeInternalTopic(transactionsKind).id
 	}
 	return e.topicAt(e.txns.topic)
 }

@@ -114,6 +114,9 @@ func (h *handler) AddOffsetsToTxn(c *protocol.AddOffsetsToTxn, req protocol.Requ
 	if c.TransactionalID != "" {
 		code = e.txnCoordinatorError(req.Broker, c.TransactionalID)
 	}
+	if code == protocol.None && e.refuseInternalTopic(offsetsKind) {
+		code = protocol.CoordinatorNotAvailable
+	}
 	if code == protocol.None {
 		tp := e.partitionOf(e.groups.PartitionFor(c.Group)).name()
 		code = e.addPartitions(req.From, c.TransactionalID, c.ProducerID, c.Epoch, []protocol.TopicPartition{tp}, false)

@@ -23,6 +23,8 @@ type Cluster interface {
 	CreateTopic(c *protocol.CreateTopic, from protocol.Session) (protocol.Code, string)
 	// CreateInternalTopic creates OffsetsTopic or ShareStateTopic. It cannot fail.
 	CreateInternalTopic(name string) protocol.TopicID
+	// RefuseShareState reports whether ShareStateTopic cannot be created. Call it only for a request that needs the topic.
+	RefuseShareState() bool
 	// Authorize returns None if the session may perform the operation. With audit, a denial emits an event.
 	Authorize(from protocol.Session, op, resource, name string, audit bool) protocol.Code
 

@@ -67,6 +67,8 @@ func (f *fakeCluster) grow(name string, count int32) {
 	}
 }
 
+func (f *fakeCluster) RefuseShareState() bool { return false }
+
 func (f *fakeCluster) CreateInternalTopic(name string) protocol.TopicID {
 	f.CreateTopic(&protocol.CreateTopic{Name: name}, 0)
 	return f.Topic(name).ID

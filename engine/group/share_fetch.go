@@ -62,6 +62,8 @@ func (co *Coordinator) shareSessionOf(req protocol.Request, groupName, name stri
 			return nil, nil, protocol.InvalidShareSessionEpoch
 		case m == nil:
 			return nil, nil, protocol.UnknownMemberID
+		case co.cluster.RefuseShareState():
+			return nil, nil, protocol.CoordinatorNotAvailable
 		case i < 0:
 			i = len(co.shares.sessions)
 			co.shares.sessions = append(co.shares.sessions, nil)

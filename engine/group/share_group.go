@@ -128,7 +128,7 @@ func (co *Coordinator) initializeShares(g *group, from protocol.Session) (added 
 		news = news || n > had
 		known = append(known, PartitionIDOf(t.Topic(), n))
 	}
-	if !news {
+	if !news || co.cluster.RefuseShareState() {
 		return nil
 	}
 	co.shareStateTopic()

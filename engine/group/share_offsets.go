@@ -33,6 +33,9 @@ func (co *Coordinator) AlterShareOffsets(c *protocol.AlterShareOffsets, req prot
 	if code == protocol.None && g != nil {
 		code = g.checkAlterShareOffsets()
 	}
+	if code == protocol.None && co.cluster.RefuseShareState() {
+		code = protocol.CoordinatorNotAvailable
+	}
 	if code != protocol.None {
 		co.k.Reply(req, code, nil)
 		return

@@ -107,6 +107,9 @@ func tabsTopic(config *Config) string {
 func (r *Room) openGroup(now protocol.Time) error {
 	r.submit(0, protocol.AdminSession, 0, &protocol.FindCoordinator{Key: TabsGroup}) // creates __consumer_offsets
 	r.Advance(now, 0)
+	if !r.world.Engine().CanHaveGroups() {
+		return nil // The room opens, and its diagnosis names the setting.
+	}
 	topic, _ := r.world.Engine().Topic(r.order.topics[0])
 	if _, there := r.world.Engine().Group(TabsGroup); there || topic.Partitions == 0 {
 		return nil // The room's script has created the group or deleted the topic.

@@ -1,6 +1,7 @@
 package script
 
 import (
+	"partita/engine/base/lists"
 	"partita/engine/base/texts"
 	"partita/engine/cluster"
 	"partita/engine/group"
@@ -64,7 +65,7 @@ func (r *Runner) resolveArgs(v *verb, l *Line) *args {
 		case isProducer:
 			a.producer = r.producer(word)
 		case isGroup:
-			a.group = r.group(word)
+			a.group = r.groupFor(v, word)
 		case isOffset:
 			a.offset = protocol.Offset(r.Number("an offset", word, 0, 1<<53))
 		case isBroker:
@@ -129,6 +130,16 @@ func (r *Runner) group(name string) *group.View {
 		return nil
 	}
 	return &g
+}
+
+// groupFor is like group. But in a cluster that cannot have groups, an expectation can name the group that a simulated
+// consumer waits for. That group has no members, and has processed nothing.
+func (r *Runner) groupFor(v *verb, name string) *group.View {
+	waits := func(c *sim.Consumer) bool { return c.Group == name }
+	if v.noun() == "expect" && !r.World.Engine().CanHaveGroups() && lists.Has(r.World.Consumers(), waits) {
+		return &group.View{Name: name, State: protocol.GroupDead}
+	}
+	return r.group(name)
 }
 
 // NoGroup returns the phrase for a missing group, with a similar name if one exists.

@@ -43,6 +43,7 @@ var concepts = []struct{ concept, goldens string }{
 	{"a dead letter topic, a retry topic, and what they do to the order", "dead_letter retry_topic"},
 	{"where a new group starts: auto.offset.reset; seek", "offset_reset by_duration seek skipped"},
 	{"what a coordinator writes counts when it is replicated", "committed_replicated offsets_topic_min_isr"},
+	{"an internal topic needs a broker for each replica", "internal_topics"},
 	{"at least once: commit after processing", "at_least_once late_commit output_at_least_once"},
 	{"at most once: commit before processing", "at_most_once compare_commit"},
 	{"exactly once inside the cluster", "exactly_once exactly_once_polled exactly_once_processed exactly_once_offsets exactly_once_committing exactly_once_committed"},

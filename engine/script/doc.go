@@ -982,7 +982,8 @@
 //	    The number of partitions of a coordinator's internal topic.
 //	offsets.topic.replication.factor transaction.state.log.replication.factor
 //	share.coordinator.state.topic.replication.factor
-//	    The number of replicas of a coordinator's internal topic.
+//	    The number of replicas of a coordinator's internal topic. With fewer brokers, the coordinator never starts.
+//	    If unset, it is at most the number of brokers.
 //	transaction.state.log.min.isr share.coordinator.state.topic.min.isr
 //	    The min.insync.replicas of a coordinator's internal topic.
 //	offsets.topic.segment.bytes transaction.state.log.segment.bytes share.coordinator.state.topic.segment.bytes

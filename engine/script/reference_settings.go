@@ -236,7 +236,7 @@ var settingMeanings = [...]settingSection{
 		{"offsets.retention.minutes", "", "How long the committed offsets of an empty group are kept."},
 		{"offsets.retention.check.interval.ms", "", "How often expired offsets are deleted."},
 		{"offsets.topic.num.partitions transaction.state.log.num.partitions share.coordinator.state.topic.num.partitions", "", "The number of partitions of a coordinator's internal topic."},
-		{"offsets.topic.replication.factor transaction.state.log.replication.factor share.coordinator.state.topic.replication.factor", "", "The number of replicas of a coordinator's internal topic."},
+		{"offsets.topic.replication.factor transaction.state.log.replication.factor share.coordinator.state.topic.replication.factor", "", "The number of replicas of a coordinator's internal topic. With fewer brokers, the coordinator never starts. If unset, it is at most the number of brokers."},
 		{"transaction.state.log.min.isr share.coordinator.state.topic.min.isr", "", "The min.insync.replicas of a coordinator's internal topic."},
 		{"offsets.topic.segment.bytes transaction.state.log.segment.bytes share.coordinator.state.topic.segment.bytes", "", "The segment size of a coordinator's internal topic."},
 		{"errors.deadletterqueue.auto.create.topics.enable", "", "Whether a missing dead letter topic is created."},

@@ -83,6 +83,21 @@ func (r *Runner) TopicLimitPhrase() string {
 	return texts.Say("The cluster can have at most {0} partitions, and already has {1}. To raise the limit, start partita serve with --max-partitions.", itoa(int64(maxPartitions)), itoa(partitions))
 }
 
+// MoreBrokersHint returns a phrase that says how to get the brokers for a command that asks for too many replicas.
+func (r *Runner) MoreBrokersHint(cmd protocol.Command) string {
+	brokers := int64(len(r.World.Engine().Brokers(nil))) + 1
+	if c, ok := cmd.(*protocol.CreateTopic); ok {
+		brokers = max(brokers, int64(c.ReplicationFactor))
+	}
+	switch {
+	case brokers > maxBrokers:
+		return texts.Say("A cluster can have at most 9 brokers here.")
+	case r.Live:
+		return texts.Say("For more brokers, start partita serve with --brokers {0}.", itoa(brokers))
+	}
+	return texts.Say("For more brokers, begin with the line {0}, or use: broker add", "cluster brokers="+itoa(brokers))
+}
+
 // topicCall sends a command about a topic, and fails the script line with an explanation if the cluster rejects
 // the command. The parameter partitions is the explanation to use for the error INVALID_PARTITIONS.
 func (r *Runner) topicCall(cmd protocol.Command, topic, partitions string) {
@@ -104,7 +119,7 @@ func (r *Runner) topicCall(cmd protocol.Command, topic, partitions string) {
 	case protocol.PolicyViolation:
 		text = r.TopicLimitPhrase()
 	case protocol.InvalidReplicationFactor:
-		text = texts.Say("A partition has at most one replica on each broker. Brokers that are down count, too.")
+		text = texts.Say("{0} {1}", texts.Say("A partition has at most one replica on each broker. Brokers that are down count, too."), r.MoreBrokersHint(cmd))
 	case protocol.InvalidReplicaAssignment:
 		text = texts.Say("Each partition needs the same number of different brokers, and one of them must be running. Example: replicas=101:102,102:103")
 	case protocol.InvalidConfig:

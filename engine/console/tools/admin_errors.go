@@ -8,6 +8,7 @@ import (
 	"partita/engine/script"
 
 	"partita/engine/base/texts"
+	"partita/engine/explain/diagnosis"
 	"partita/engine/kafka/protocol"
 )
 
@@ -76,7 +77,9 @@ func defaultErrorText(code protocol.Code) string {
 
 // explainCode returns a better explanation of an error code than Kafka's default text, or "".
 func (r *runner) explainCode(code protocol.Code) string {
-	switch {
+	switch missing := r.missingTopicsText(); {
+	case code == protocol.CoordinatorNotAvailable && missing != "":
+		return missing
 	case r.world.RefusedForMemory():
 		return texts.Fill(cluster.NoMemory)
 	case code == protocol.PolicyViolation:
@@ -85,6 +88,19 @@ func (r *runner) explainCode(code protocol.Code) string {
 		return script.NotNow
 	}
 	return ""
+}
+
+// missingTopicsText says which internal topics cannot be created, or returns "".
+func (r *runner) missingTopicsText() (text string) {
+	e := r.world.Engine()
+	for _, t := range e.MissingInternalTopics() {
+		if one := diagnosis.MissingTopicText(t, len(e.Brokers(nil))); text == "" {
+			text = one
+		} else {
+			text = texts.Say("{0} {1}", text, one)
+		}
+	}
+	return text
 }
 
 // failOnCode fails the command if the code is an error, and reports whether it did. The message starts with the

@@ -111,6 +111,7 @@ func (r *runner) follow(s *consumption) error {
 	}
 	offset, _ := s.Start()
 	cfg.App.MaxRecords, cfg.App.IdleMs, cfg.App.SeekTo = int64(s.MaxOutput), s.IdleMs, protocol.Offset(max(0, offset))
+	cfg.App.Seeks = s.Partition >= 0
 	format := func(w *sim.World, f *client.Fact, limit int) []string {
 		first, deliveries := max(f.Offset, f.End-protocol.Offset(limit)), int32(0)
 		if s.Ack != 0 {

@@ -171,11 +171,17 @@ func (r *runner) parseIsolation(level string) bool {
 
 // hasEnough reports whether a consumer without a group would reach --max-messages with the records that are there now.
 func (r *runner) hasEnough(s *consumption) bool {
-	if s.Group != "" || s.MaxOutput == 0 || s.Settings != nil {
+	if s.Group != "" || s.MaxOutput == 0 || s.Settings != nil || r.lacksGroupFor(s) {
 		return false
 	}
 	quiet := &runner{script: r.script, world: r.world, command: r.command, quiet: true}
 	return quiet.consume(s) == s.MaxOutput
+}
+
+// lacksGroupFor reports whether a console consumer can never join a group. Without --partition, Kafka's tool joins a
+// group even if the user names none.
+func (r *runner) lacksGroupFor(s *consumption) bool {
+	return s.Partition < 0 && !r.world.Engine().CanHaveGroups()
 }
 
 // runConsumer starts a consumer that waits for records, if it can and needs to. Otherwise it prints the records that
@@ -197,6 +203,8 @@ func (r *runner) runConsumer(s *consumption) {
 			r.check(r.follow(s))
 		}
 		return
+	case r.lacksGroupFor(s):
+		r.fail(texts.Say("{0}: {1}", protocol.CoordinatorNotAvailable.String(), r.explainCode(protocol.CoordinatorNotAvailable)))
 	case s.Group != "" && s.Ack == 0 && !hasLimit:
 		r.fail(texts.Say("A consumer in a group would never stop here. Add --timeout-ms 5000, or run it in a terminal without a pipe."))
 	}

@@ -138,6 +138,9 @@ func (r *runner) createTopic(c *admin, o *options) {
 		return
 	}
 	r.did.Sent = true
+	if code == protocol.InvalidReplicationFactor {
+		r.fail(texts.Say("{0} ({1})", topicFailed+reason, r.script.MoreBrokersHint(cmd)))
+	}
 	if !c.failOnCode(topicFailed, code, reason) {
 		r.say("Created topic " + cmd.Name + ".")
 	}

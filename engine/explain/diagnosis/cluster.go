@@ -22,6 +22,8 @@ type Cluster struct {
 	Links      []Link  // faulty networks of clients
 	Quotas     []Quota // quotas that throttle a client now
 
+	MissingTopics []cluster.MissingTopic // internal topics that cannot be created
+
 	Live bool // the cluster runs in real time, so no remedy can skip a wait
 }
 
@@ -162,6 +164,8 @@ type App struct {
 	User          string // the principal as which the consumer logs in
 	DeniedTopic   string // a subscribed topic that the ACLs hide from User; set only for a consumer without partitions
 	Assigns       bool   // the consumer uses assign()
+	Seeks         bool   // the consumer needs no committed offsets
+	Transactional bool   // the application writes its output in transactions
 	ReadCommitted bool
 	Static        bool  // the consumer has a group.instance.id
 	Modern        bool  // the consumer uses the protocol of KIP-848

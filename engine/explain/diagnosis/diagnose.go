@@ -33,6 +33,7 @@ type examination struct {
 
 	blocked       map[protocol.TopicPartition]*Cause // the fault that stops or delays the records of a partition
 	uncoordinated map[protocol.Partition]*Cause      // the fault that disables a partition of __consumer_offsets
+	unserved      map[string]bool                    // the groups that wait for an internal topic
 	links         map[string]*Cause                  // the network fault of each client
 	quotas        map[string]*Cause                  // the quota that throttles each client
 }
@@ -48,6 +49,7 @@ func Diagnose(c *Cluster) Report {
 	}
 	x.several = x.topicCount > 1
 	x.examineBrokers()
+	x.examineInternalTopics()
 	x.examineLinks()
 	x.examineQuotas()
 	x.examineRecreated()

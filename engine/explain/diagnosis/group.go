@@ -50,6 +50,10 @@ func (x *examination) examineGroup(group *Group) {
 		g.orphaned = true
 		g.explainAll()
 	}
+	if x.unserved[g.Name] {
+		g.orphaned = true
+		g.explainAll()
+	}
 	g.examineBadRecords()
 	g.examineLongBatches()
 	g.examineNetworks()

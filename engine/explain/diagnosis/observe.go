@@ -45,6 +45,7 @@ func (o *Observer) Observe(w *sim.World) *Cluster {
 	*c = Cluster{Now: w.Now(), Live: w.Config().LiveID != 0,
 		Brokers: c.Brokers[:0], Topics: c.Topics[:0], Partitions: c.Partitions[:0], Groups: c.Groups[:0], Producers: c.Producers[:0]}
 	o.apps = slices.Grow(o.apps[:0], len(w.Consumers()))
+	c.MissingTopics = w.Engine().MissingInternalTopics()
 	o.observeLimits()
 	healthy := o.observeBrokers() && len(c.Links) == 0
 	w.Engine().Topics(func(t cluster.TopicView) bool {

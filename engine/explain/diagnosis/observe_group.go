@@ -96,6 +96,7 @@ func (o *Observer) observeConsumer(m *Member, c *sim.Consumer) {
 		Modern: cfg.GroupProtocol == "consumer", MaxPollRecords: cfg.MaxPollRecords, MaxPollMs: cfg.MaxPollIntervalMs,
 		Overruns: overruns.Count, OverrunSince: overruns.First, OverrunBatch: overruns.Records})
 	app := &o.apps[len(o.apps)-1]
+	app.Seeks, app.Transactional = cfg.App.Seeks, cfg.App.ExactlyOnce
 	app.User, m.Topics, m.MissingTopic = c.User(), cfg.Topics, o.w.MissingTopic(cfg.Topics)
 	for i := 0; i < len(cfg.Topics) && len(view.Partitions) == 0; i++ {
 		right := protocol.ACL{Resource: protocol.OnTopic, Name: cfg.Topics[i], Principal: app.User, Host: strings.TrimPrefix(cfg.Host, "/"), Operation: protocol.OpDescribe}

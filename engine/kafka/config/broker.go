@@ -184,6 +184,12 @@ func (s OfBroker) rule() (*rule, string) {
 	return r, r.broker
 }
 
+// String returns Kafka's name for the setting.
+func (s OfBroker) String() string {
+	_, name := s.rule()
+	return name
+}
+
 // IsDynamic reports whether the setting can change while the brokers run. All defaults of topic settings can.
 func (s OfBroker) IsDynamic() bool {
 	return s >= ofBrokers || brokerRules[s].flags&ruleDynamic != 0

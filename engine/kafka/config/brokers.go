@@ -154,6 +154,9 @@ func (c *Brokers) At(broker int32, s OfBroker) (v int64, from Source) {
 	return v, from
 }
 
+// IsSet reports whether the brokers have started with a value for a setting, and not with its default.
+func (c *Brokers) IsSet(s OfBroker) bool { return c.source[s] != DefaultConfig }
+
 // Set sets a dynamic setting for one broker, or for all brokers if broker is 0. If unset is true, it removes the
 // dynamic setting.
 func (c *Brokers) Set(broker int32, s OfBroker, v int64, unset bool) {
