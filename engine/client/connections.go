@@ -26,6 +26,7 @@ type conn struct {
 	to       int32
 	at       protocol.Time // earliest time to use the connection again
 	failures int
+	closes   uint32         // how often the client has closed the connection, or has seen it break
 	open     bool           // whether the connection is established; tracked only for acks=0
 	opening  protocol.Token // token of the pending request that establishes the connection
 }
@@ -40,12 +41,36 @@ func (all *connections) conn(to int32) *conn {
 	return &all.conns[len(all.conns)-1]
 }
 
+// Connection identifies one TCP connection of a client. A client that reconnects gets a new Connection.
+type Connection struct {
+	to       int32 // see conn.to
+	closes   uint32
+	isOutput bool // the connection belongs to the producer of a consumer's application
+}
+
+// ConnectionOf returns the connection on which a request travels to a broker. A producer has one for each broker.
+func (p *Producer) ConnectionOf(_ *Request, broker int32) Connection {
+	return Connection{to: broker, closes: p.conn(broker).closes}
+}
+
+// ConnectionOf returns the connection on which a request travels to a broker.
+func (c *Consumer) ConnectionOf(r *Request, broker int32) Connection {
+	if r.Token&outTokens != 0 {
+		return Connection{to: broker, closes: c.out.conn(broker).closes, isOutput: true}
+	}
+	if protocol.About(r.Command).Coordinated {
+		broker = -broker
+	}
+	return Connection{to: broker, closes: c.conn(broker).closes}
+}
+
 // usableAt returns the earliest time at which a connection may be used again.
 func (all *connections) usableAt(to int32) protocol.Time { return all.conn(to).at }
 
 // markBroken records that a connection broke, and starts its reconnect backoff.
 func (all *connections) markBroken(to int32, now protocol.Time) {
 	c := all.conn(to)
+	c.closes++
 	c.at = now.Plus(all.backoff(reconnectMs, reconnectMaxMs, &c.failures))
 }
 

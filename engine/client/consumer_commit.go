@@ -233,6 +233,14 @@ func (c *Consumer) Close(now protocol.Time) {
 	}
 }
 
+// BypassJoin lets the next requests to the coordinator use a new connection if a JoinGroup waits on the old connection.
+// A LeaveGroup then takes effect at once. Java's consumer cannot do that.
+func (c *Consumer) BypassJoin() {
+	if c.hasPendingCall(callJoin) {
+		c.conn(-c.coordinator).closes++
+	}
+}
+
 // CommitsAtClose reports whether Close commits the processed offsets, as it does with enable.auto.commit.
 func (c *Consumer) CommitsAtClose() bool { return c.commitsInPoll() && !c.cfg.Share }
 

@@ -132,6 +132,7 @@ func (c *Consumer) handleFindCoordinatorReply(r *protocol.Reply) {
 func (c *Consumer) markCoordinatorUnknown() {
 	if to := c.coordinator; to >= 0 {
 		c.coordinator = -1
+		c.conn(-to).closes++
 		c.handleDisconnect(-to)
 	}
 }

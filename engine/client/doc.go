@@ -36,4 +36,7 @@ type Request struct {
 	Token   protocol.Token
 	Broker  int32 // id of the destination broker; 0 means any live broker
 	Command protocol.Command
+	// Round is the same for all Produce commands of one ProduceRequest, which has a command for each partition. It is 0
+	// for other commands.
+	Round uint64
 }

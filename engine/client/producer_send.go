@@ -154,7 +154,7 @@ func (p *Producer) dispatch(t *producerTopic, part *producerPart, r *round, now 
 	b.deadline = requestDeadline(now, p.cfg.RequestTimeoutMs)
 	b.cmd = protocol.Produce{Topic: t.id, Partition: b.part, Acks: p.cfg.Acks, Batch: b.bytes,
 		TimeoutMs: int32(p.cfg.RequestTimeoutMs), TransactionalID: p.cfg.TransactionalID}
-	p.requests = append(p.requests, Request{Token: b.token, Broker: b.broker, Command: &b.cmd})
+	p.requests = append(p.requests, Request{Token: b.token, Broker: b.broker, Command: &b.cmd, Round: b.round})
 	p.view.Queued -= b.records
 	if p.cfg.Acks == 0 {
 		p.completeBatch(b, now, -1)

@@ -27,6 +27,7 @@ var concepts = []struct{ concept, goldens string }{
 	{"a pattern matches the topics that the member is allowed to see", "pattern_rights"},
 	{"KIP-848: the coordinator matches patterns at most every 10 s", "pattern_new_topic"},
 	{"KIP-848: the migration policy decides whether the protocols mix", "migration_policy"},
+	{"a broker serves one request of a connection at a time", "connection_order"},
 	{"a consumer is closed while it joins", "closed_while_joining"},
 	{"assignors give a member the partitions in its rack (KIP-881)", "rack_assignors rack_moves"},
 	{"KIP-848: members vote for an assignor of the coordinator's", "assignor_votes"},

@@ -261,6 +261,9 @@ func (c *Consumer) end(state State) {
 // A consumer that has stopped polling cannot close, so its process is killed first. Any other consumer uses the new
 // settings at its next start.
 func (c *Consumer) Reconfigure(cfg client.ConsumerConfig, settings string) {
+	if settings != c.Settings {
+		c.machine.BypassJoin() // A learner who changes a setting must see its effect, and not the member of the old process.
+	}
 	cfg.App.MaxRecords, cfg.App.IdleMs = c.cfg.App.MaxRecords, c.cfg.App.IdleMs // no setting has them
 	c.cfg, c.Settings = cfg, settings
 	switch {

@@ -14,6 +14,7 @@ type machine interface {
 	Deadline() (protocol.Time, bool)
 	Requests() []client.Request
 	Sent()
+	ConnectionOf(r *client.Request, broker int32) client.Connection
 	Reply(now protocol.Time, r *protocol.Reply)
 	Facts() []client.Fact
 	ClearFacts()
@@ -33,6 +34,10 @@ type link struct {
 	open     bool            // false after the client's process has ended
 	frozen   bool
 	waiting  []*packet // responses that arrived while the client was frozen
+
+	serving        []requestID // requests that the brokers have read and not answered; see connection.go
+	unread         []*packet   // requests that wait behind these, in the order of arrival
+	isDisconnected bool        // the brokers have noticed the end of the process
 }
 
 func (w *World) newLink(m machine, c *network) *link {
@@ -60,13 +65,14 @@ func (l *link) close() {
 	l.waiting = nil
 	// The disconnect always reaches the brokers, even if the network is cut or drops packets.
 	p := l.newPacket()
-	p.route = int32(l.network.route(l.pickBroker()))
+	p.route = int32(l.network.route(l.pickBroker(nil)))
 	p.cmd, p.broker = &protocol.Disconnect{}, 0 // 0 means all brokers; a reused packet still has its old broker
 	y := &l.network.routes[p.route]
 	y.last[Out] = max(y.last[Out], l.world.now.Plus(l.network.latency))
 	p.arrives = y.last[Out]
 	l.world.eventQueue.add(due{at: p.arrives, kind: dueRequest, link: l, packet: p})
 	l.world.links[l.session-protocol.SimulatedSessions] = nil
+	l.world.closing = append(l.world.closing, l)
 	if l.producer != nil && l.producer.byHand {
 		l.world.consoles--
 	}
@@ -77,29 +83,32 @@ func (l *link) close() {
 const routeBits = 4
 
 // send sends a request to a broker. Broker 0 means any broker that is up.
-func (l *link) send(broker int32, tok protocol.Token, cmd protocol.Command) {
-	p := l.newPacket()
+func (l *link) send(r *client.Request) {
+	p, broker := l.newPacket(), r.Broker
 	p.broker = broker
 	if broker == 0 {
-		broker = l.pickBroker()
+		broker = l.pickBroker(r)
 	}
 	p.route = int32(l.network.route(broker))
-	p.token = tok<<routeBits | protocol.Token(p.route)
-	p.storeCommand(cmd)
-	if c, ok := cmd.(*protocol.Produce); ok {
+	p.requestID = requestID{l.machine.ConnectionOf(r, broker), r.Round, r.Token<<routeBits | protocol.Token(p.route)}
+	p.storeCommand(r.Command)
+	if c, ok := r.Command.(*protocol.Produce); ok {
 		p.out = l.world.Ledger.NoteProduce(l.sender(), c)
 	}
 	p.dispatch(Out)
 }
 
 // pickBroker chooses the broker for a request that any broker can answer. It rotates through the brokers that are
-// up and reachable.
-func (l *link) pickBroker() int32 {
+// up and reachable. Like Java's leastLoadedNode, it prefers an idle connection, unless r is nil.
+func (l *link) pickBroker(r *client.Request) int32 {
 	w, c := l.world, l.network
 	w.brokers = w.engine.Brokers(w.brokers[:0])
 	n := len(w.brokers)
-	for i := range n {
+	for i := range 2 * n { // the second pass also accepts a busy connection
 		b := &w.brokers[(int(c.turn)+i)%n]
+		if i < n && r != nil && l.isBusyWith(l.machine.ConnectionOf(r, b.ID)) {
+			continue
+		}
 		if y := &c.routes[c.route(b.ID)]; b.State != cluster.BrokerDown && !y.cut[Out] && !y.cut[In] || n == 1 {
 			c.turn = uint8((int(c.turn) + i + 1) % n)
 			return b.ID
@@ -127,8 +136,9 @@ func (l *link) drain() {
 		return
 	}
 	l.handleFacts()
-	for _, r := range l.machine.Requests() {
-		l.send(r.Broker, r.Token, r.Command)
+	requests := l.machine.Requests()
+	for i := range requests {
+		l.send(&requests[i])
 	}
 	l.machine.Sent()
 	if at, ok := l.machine.Deadline(); ok {

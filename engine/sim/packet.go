@@ -8,10 +8,10 @@ import (
 
 // packet is one request or one response in flight. Packets are reused, together with their batch buffer.
 type packet struct {
+	requestID
 	link    *link
-	route   int32 // the route to the broker, as an index into link.network.routes
-	broker  int32 // the broker that the client addressed; 0 means any
-	token   protocol.Token
+	route   int32            // the route to the broker, as an index into link.network.routes
+	broker  int32            // the broker that the client addressed; 0 means any
 	cmd     protocol.Command // the request; nil for a response
 	reply   protocol.Reply
 	produce protocol.Produce // storage for cmd if it is a Produce request
@@ -19,6 +19,8 @@ type packet struct {
 	sent    protocol.Time
 	arrives protocol.Time
 	index   int32 // position in World.underway
+
+	isUnread bool // the request has arrived, and waits in link.unread
 }
 
 func (l *link) newPacket() *packet {
@@ -79,7 +81,7 @@ func (p *packet) dispatch(direction int) {
 	w.eventQueue.add(due{at: p.arrives, kind: kind, link: p.link, packet: p})
 	if c.happens(f.Duplicate) {
 		q := p.link.newPacket()
-		q.route, q.broker, q.token, q.reply, q.arrives = p.route, p.broker, p.token, p.reply, p.arrives.Plus(1)
+		q.route, q.broker, q.requestID, q.reply, q.arrives = p.route, p.broker, p.requestID, p.reply, p.arrives.Plus(1)
 		if p.cmd != nil {
 			q.storeCommand(p.cmd)
 			q.out = p.out
@@ -145,7 +147,7 @@ type Flight struct {
 func (w *World) Flights(visit func(f *Flight)) {
 	f := Flight{}
 	for _, p := range w.underway {
-		if !p.link.open || p.link.frozen && p.cmd == nil {
+		if !p.link.open || p.isUnread || p.link.frozen && p.cmd == nil {
 			continue
 		}
 		f.Producer, f.Consumer, f.Sent, f.Arrives = p.link.producer, p.link.consumer, p.sent, p.arrives

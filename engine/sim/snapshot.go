@@ -57,6 +57,7 @@ func (w *World) copyTo(c *World) {
 		consumers: map[*Consumer]*Consumer{}, producers: map[*Producer]*Producer{}, networks: map[*network]*network{}}
 	c.underway = lists.CopyEach(w.underway, func(*packet) *packet { return &packet{} }) // filled later, because links point to packets
 	c.links, c.consumers, c.producers = lists.CopyEach(w.links, k.link), lists.CopyEach(w.consumers, k.consumer), lists.CopyEach(w.producers, k.producer)
+	c.closing = lists.CopyEach(w.closing, k.link)
 	c.kafkaClients = append(w.kafkaClients[:0:0], w.kafkaClients...)
 	for i := range c.kafkaClients {
 		c.kafkaClients[i].network = k.network(w.kafkaClients[i].network)
@@ -93,6 +94,7 @@ func (k *copier) link(l *link) *link {
 		c.machine = c.producer.machine
 	}
 	c.wakes, c.waiting = append(l.wakes[:0:0], l.wakes...), lists.CopyEach(l.waiting, k.packetOf)
+	c.serving, c.unread = append(l.serving[:0:0], l.serving...), lists.CopyEach(l.unread, k.packetOf)
 	return &c
 }
 

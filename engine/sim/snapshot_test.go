@@ -75,6 +75,7 @@ var worldFields = statetest.Fields{
 	"World.cfg.Memory":                      statetest.Buffer, // a function, not state
 	"World.eventQueue.heap":                 statetest.Copied,
 	"World.links":                           statetest.Copied,
+	"World.closing":                         statetest.Copied,
 	"World.underway":                        statetest.Copied,
 	"World.consumers":                       statetest.Copied,
 	"World.producers":                       statetest.Copied,
@@ -91,6 +92,8 @@ var worldFields = statetest.Fields{
 	"Producer.world":                        statetest.Copied,
 	"link.consumer":                         statetest.Copied,
 	"link.producer":                         statetest.Copied,
+	"link.serving":                          statetest.Copied,
+	"link.unread":                           statetest.Copied,
 	"link.waiting":                          statetest.Copied,
 	"link.wakes":                            statetest.Copied,
 	"link.network":                          statetest.Copied,

@@ -22,6 +22,7 @@ const (
 	dueWake                    // a client's timer expires
 	dueGenerate                // a producer generates its next record
 	dueDeploy                  // a consumer's process is replaced
+	dueRead                    // a broker reads a request that has waited behind another request
 )
 
 // eventQueue is the queue of scheduled actions: a binary min-heap ordered by (at, id).
@@ -182,11 +183,9 @@ func (w *World) Step(at protocol.Time) {
 func (w *World) handleDue(d due) {
 	switch d.kind {
 	case dueRequest:
-		w.applying = d.packet
-		w.apply(d.packet.broker, d.link.session, d.packet.token, d.packet.cmd)
-		w.applying = nil
-		w.Ledger.NoteArrival(&d.packet.out, d.link.network.routes[d.packet.route].broker)
-		d.packet.free()
+		d.link.receive(d.packet)
+	case dueRead:
+		d.link.readNext()
 	case dueReply:
 		d.packet.deliver()
 	case dueWake:

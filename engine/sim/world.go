@@ -113,6 +113,7 @@ type World struct {
 	burstMs    protocol.Time // the interval at which producers create records; 0: each record when it is due
 	eventQueue eventQueue
 	links      []*link // indexed by session minus protocol.SimulatedSessions; nil when closed
+	closing    []*link // closed links whose end the brokers have not noticed yet
 	underway   []*packet
 	spare      []*packet
 
@@ -158,7 +159,7 @@ func (w *World) reset(now protocol.Time, c Cluster) {
 	w.engine.Apply(now, protocol.AdminSession, 0, &protocol.Authenticate{Principal: Admin, Host: "127.0.0.1", Super: w.cfg.Super})
 	w.engine.Advance()
 	w.eventQueue = eventQueue{}
-	w.links, w.underway, w.spare = nil, nil, nil
+	w.links, w.closing, w.underway, w.spare = nil, nil, nil, nil
 	w.consumers, w.producers, w.console, w.consoles = nil, nil, nil, 0
 	w.Terminals.Programs, w.Terminals.Started = nil, 0
 	w.frozenClients, w.kafkaClients, w.Unfired, w.applying = nil, nil, nil, nil
@@ -330,10 +331,8 @@ func (w *World) handleReady() {
 			if w.called != nil {
 				w.called(r)
 			}
-		default:
-			if l := w.linkOf(r.To); l != nil && r.Token != 0 {
-				l.sendReply(r)
-			}
+		case r.Token != 0:
+			w.routeReply(r)
 		}
 	}
 	w.engine.Advance()

@@ -77,9 +77,9 @@ func TestWhyReadTwice(t *testing.T) {
 		"at 12000 ms › consumer crash c1", "at 12000 ms c1 crashes",
 		"at 20000 ms No heartbeat from c1 within its session timeout", "at 20000 ms billing rebalances: c1 was removed.", "at 20000 ms Generation 2",
 		"at 20000 ms c2 gets orders-0", "at 20000 ms orders-0 moves to c2, which starts again at offset 21.",
-		"at 20005 ms c2 polls offsets 21 to", "at 20205 ms c2 processes orders-0 again, from offset 21 on")
+		"at 20505 ms c2 polls offsets 21 to", "at 20905 ms c2 processes orders-0 again, from offset 21 on")
 	verdict := answerTo(t, w, "verdict duplicated orders-0 21 billing")
-	inOrder(t, verdict, "Why was it read twice?", "at 12000 ms › consumer crash c1", "at 20205 ms c2 processes orders-0 again")
+	inOrder(t, verdict, "Why was it read twice?", "at 12000 ms › consumer crash c1", "at 20905 ms c2 processes orders-0 again")
 }
 
 // TestWhoTookOver checks that the answer about a crashed member first says which member took over its partitions,

@@ -47,7 +47,7 @@ advance 6s
 broker crash 102
 broker crash 103
 advance 40s`,
-		Says: "Brokers 102, 103 are down.", Follows: "The last 6 records are not readable yet",
+		Says: "Brokers 102, 103 are down.", Follows: "The last 2 records are not readable yet",
 		Remedy: "Start brokers 102, 103"},
 	{Name: "consumer-cut-off", Begin: `topic create orders partitions=4
 producer add p1 topic=orders rate=4/s keys=truck-*
