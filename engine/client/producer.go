@@ -66,6 +66,7 @@ type producerTopic struct {
 	id    protocol.TopicID
 	known bool
 	fresh protocol.Time  // time when the topic's metadata last arrived
+	used  protocol.Time  // time of the last Send
 	count int32          // current number of partitions
 	parts []producerPart // never shrinks, because batches in flight may refer to any index
 	early []earlyRecord
@@ -192,15 +193,13 @@ func (p *Producer) SendEntry(now protocol.Time, topic string, partition int32, e
 		t = p.topic(topic)
 		p.recent = t
 	}
-	if !t.known {
+	t.used = now
+	if !t.known || partition >= t.count { // Java's send() also waits for a partition that its metadata lacks
 		p.memory += size
 		p.view.Queued++
 		kept := batch.Entry{Timestamp: e.Timestamp, Key: cloneBytes(e.Key), Value: cloneBytes(e.Value), Headers: cloneHeaders(e.Headers)}
 		t.early = append(t.early, earlyRecord{kept, partition, now})
 		return nil
-	}
-	if partition >= t.count {
-		return errors.New(topic + " has no such partition")
 	}
 	p.memory += size
 	p.view.Queued++

@@ -21,8 +21,16 @@ func (p *Producer) failEarlyRecords(t *producerTopic, n int, now protocol.Time, 
 		Offset: -1, End: protocol.Offset(n)})
 }
 
-// refreshMetadata requests metadata for topics whose metadata is stale, and for unknown topics that have waiting
-// records.
+// metadataMaxIdleMs is metadata.max.idle.ms: a producer forgets a topic to which it has sent nothing for this long.
+const metadataMaxIdleMs = 300_000
+
+// staleAt returns the time at which the metadata of a known topic is too old (metadata.max.age.ms).
+func (p *Producer) staleAt(t *producerTopic) protocol.Time {
+	return t.fresh.Plus(protocol.Time(p.cfg.MetadataMaxAgeMs))
+}
+
+// refreshMetadata requests metadata for topics whose metadata is stale, and for topics that have waiting records. It
+// forgets an idle topic instead (ProducerMetadata.retainTopic).
 func (p *Producer) refreshMetadata(now protocol.Time) {
 	a := &p.asked
 	if a.token != 0 && now >= a.deadline {
@@ -31,10 +39,13 @@ func (p *Producer) refreshMetadata(now protocol.Time) {
 	if a.token != 0 || now < a.notUntil {
 		return
 	}
-	stale := protocol.Time(p.cfg.MetadataMaxAgeMs)
 	a.cmd.Names, a.cmd.Create = a.cmd.Names[:0], true
 	for _, t := range p.topics {
-		if !t.known && len(t.early) > 0 || t.known && now-t.fresh >= stale {
+		isStale := t.known && now >= p.staleAt(t)
+		if isStale && len(t.busy) == 0 && now-t.used >= metadataMaxIdleMs {
+			t.known, isStale = false, false
+		}
+		if isStale || len(t.early) > 0 {
 			a.cmd.Names = append(a.cmd.Names, t.name)
 		}
 	}
@@ -54,7 +65,7 @@ func (p *Producer) handleMetadataReply(now protocol.Time, r *protocol.Reply) {
 		a.notUntil = now.Plus(p.backoff(p.cfg.RetryBackoffMs, retryMaxMs, &a.failures))
 		return
 	}
-	a.notUntil, a.failures = now.Plus(protocol.Time(p.cfg.RetryBackoffMs)), 0
+	a.notUntil, a.failures = now.Plus(protocol.Time(max(1, p.cfg.RetryBackoffMs))), 0
 	for i := range body.Topics {
 		m := &body.Topics[i]
 		t := p.topic(m.Name)
@@ -62,6 +73,7 @@ func (p *Producer) handleMetadataReply(now protocol.Time, r *protocol.Reply) {
 		case m.Code == protocol.None:
 			p.applyMetadata(t, m, now)
 		case reactionTo(callMetadata, m.Code) == givesUp:
+			t.fresh = now
 			p.failEarlyRecords(t, len(t.early), now, m.Code)
 		default:
 			t.fresh = now
@@ -71,7 +83,7 @@ func (p *Producer) handleMetadataReply(now protocol.Time, r *protocol.Reply) {
 
 // applyMetadata stores a topic's metadata and adds the records that waited for it to batches.
 func (p *Producer) applyMetadata(t *producerTopic, m *protocol.TopicMetadata, now protocol.Time) {
-	again := t.known && t.id != m.Topic // the topic was deleted and created again
+	again := t.id != 0 && t.id != m.Topic // the topic was deleted and created again
 	t.id, t.known, t.fresh, t.count = m.Topic, true, now, int32(len(m.Partitions))
 	for len(t.parts) < len(m.Partitions) {
 		t.parts = append(t.parts, producerPart{lead: unknownLeader, id: -1, epoch: -1, acked: -1})

@@ -33,6 +33,9 @@ func (p *Producer) Deadline() (at protocol.Time, ok bool) {
 		}
 	}
 	for _, t := range p.topics {
+		if t.known && !p.closing {
+			soonest(max(p.staleAt(t), p.asked.next()))
+		}
 		if len(t.early) > 0 {
 			soonest(p.asked.next())
 			soonest(t.early[0].accepted.Plus(protocol.Time(p.cfg.DeliveryTimeoutMs)))

@@ -170,7 +170,7 @@ func TestProducerLingerFillsBatches(t *testing.T) {
 func TestProducerClosesBatchesAtBatchSize(t *testing.T) {
 	cfg := producerConfig()
 	cfg.BatchSize, cfg.LingerMs, cfg.MaxInFlight = 200, 1_000_000, 100
-	cfg.DeliveryTimeoutMs = 10_000_000
+	cfg.DeliveryTimeoutMs, cfg.MetadataMaxAgeMs = 10_000_000, 10_000_000
 	b := newBench(t, cfg, 1)
 	for range 100 {
 		b.send(0, "k", "twenty bytes of text")
@@ -261,8 +261,12 @@ func TestProducerRefusals(t *testing.T) {
 	if err := b.p.Send(5, "orders", -1, nil, []byte("room again"), nil); err != nil {
 		t.Errorf("Send after the buffer was drained: got %v, want no error", err)
 	}
-	if err := b.p.Send(5, "orders", 9, nil, nil, nil); err == nil {
-		t.Error("Send accepted partition 9 of a topic with one partition, want an error")
+	if err := b.p.Send(5, "orders", 9, nil, nil, nil); err != nil {
+		t.Errorf("Send to an unknown partition: got %v, want a wait for metadata", err)
+	}
+	b.run(1000)
+	if failed := b.p.View().Failed; failed != 1 {
+		t.Errorf("got %d failed records, want 1: a topic with one partition has no partition 9", failed)
 	}
 }
 

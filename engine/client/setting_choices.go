@@ -101,7 +101,7 @@ func (c *ConsumerConfig) setAssignors(value string) error {
 // accept only Kafka's default value. This lets users paste a properties file that states the default.
 var fixedSettings = [...][2]string{{"auto.include.jmx.reporter", "true"}, {"check.crcs", "true"}, {"client.dns.lookup", "use_all_dns_ips"},
 	{"connections.max.idle.ms", "540000"}, {"default.api.timeout.ms", "60000"}, {"enable.metrics.push", "true"}, {"exclude.internal.topics", "true"},
-	{"metric.reporters", "org.apache.kafka.common.metrics.JmxReporter"}, {"metrics.num.samples", "2"}, {"metrics.recording.level", "INFO"},
+	{"metadata.max.idle.ms", "300000"}, {"metric.reporters", "org.apache.kafka.common.metrics.JmxReporter"}, {"metrics.num.samples", "2"}, {"metrics.recording.level", "INFO"},
 	{"metrics.sample.window.ms", "30000"}, {"reconnect.backoff.max.ms", "1000"}, {"reconnect.backoff.ms", "50"}, {"retry.backoff.max.ms", "1000"},
 	{"security.protocol", "PLAINTEXT"}, {"send.buffer.bytes", "131072"}}
 

@@ -15,7 +15,7 @@ var concepts = []struct{ concept, goldens string }{
 	{"a producer chooses the partition: by the hash of the key", "keys key_order"},
 	{"no key: the sticky partitioner spreads records", "null_keys"},
 	{"order holds within a partition, for a key", "key_order idempotence reordering threads"},
-	{"more partitions move keys elsewhere", "more_partitions"},
+	{"more partitions move keys elsewhere", "more_partitions idle_producer"},
 	{"a second consumer needs a second partition", "second_partition"},
 	{"a record is key, value, headers, timestamp: bytes", "show_record timestamps"},
 	{"reading does not destroy: several groups, each at its own offset", "two_groups committed"},

@@ -141,7 +141,8 @@ func (l *link) drain() {
 		l.send(&requests[i])
 	}
 	l.machine.Sent()
-	if at, ok := l.machine.Deadline(); ok {
+	// Between two lines, the producer of "send" stands for no process. So it must not refresh its metadata.
+	if at, ok := l.machine.Deadline(); ok && (l.producer == nil || !l.producer.byHand || !l.producer.machine.Idle()) {
 		l.scheduleWake(max(at, l.world.now))
 	}
 	switch {
