@@ -57,6 +57,7 @@ func (c *Console) RunShellLine(r *script.Runner, line string) (cmdline.Sequel, e
 				r.Between()
 			}
 			first = false
+			r.WaitForTool()
 			return r.RunPart(func() { kept = c.runCommand(r, command) && command.IsAlone() })
 		},
 	})

@@ -86,12 +86,17 @@ func TestQuotedNamesAreData(t *testing.T) {
 func TestProducersAreLimited(t *testing.T) {
 	r := NewRunner(1)
 	runAll(t, r, "topic create orders")
-	const many = "for i in {1..200}; do echo $i | kafka-console-producer --topic orders; done"
-	runAll(t, r, many)
-	if _, err := r.Run(many); err == nil || !strings.Contains(err.Error(), "Too many producers") {
+	r.Live = true // where the clock can advance, each producer ends before the next one starts
+	const many = "for i in {1..10}; do echo $i | kafka-console-producer --topic orders; done"
+	var err error
+	for i := 0; i < 40 && err == nil; i++ {
+		_, err = r.Run(many)
+	}
+	if err == nil || !strings.Contains(err.Error(), "Too many producers") {
 		t.Errorf("400 producers at once: got the error %v, want a refusal", err)
 	}
-	runAll(t, r, "advance 5s", many)
+	r.Live = false
+	runAll(t, r, "advance 5s", strings.Replace(many, "10", "400", 1))
 }
 
 // TestNamesForgeNothing checks that a group's name can add neither a line to a tool's output nor a key press to a

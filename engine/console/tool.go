@@ -6,6 +6,7 @@ import (
 	"partita/engine/base/texts"
 	"partita/engine/console/shell"
 	"partita/engine/console/tools"
+	"partita/engine/kafka/protocol"
 	"partita/engine/script"
 	"partita/engine/sim"
 )
@@ -36,12 +37,35 @@ func runTool(r *script.Runner, c *shell.Command, terminal int) (kept bool) {
 			r.World.Terminals.Add(sim.Program{Terminal: terminal, Command: line}, printed...)
 			ran.Line = script.InTerminal(terminal, line)
 		}
+		kept = ran.Line != "" && terminal > 0
+		if ran.Producer != nil && ran.Line == "" {
+			ran.Line = script.InTerminal(0, line) // this form does not wait, because the timeline has the wait as time
+		} else if ran.Sent && ran.Producer == nil {
+			r.World.EndAdminTool()
+		}
 		return ran.ToolEffect
 	})
 	if ran.Started && terminal == tools.NoTerminal {
 		waitForPipe(r, c, ran.IdleMs)
 	}
-	return ran.Line != "" && terminal > 0
+	if ran.Producer != nil && terminal == tools.NoTerminal {
+		r.WaitForTool()
+		reportFailedRecords(r, c, &ran)
+	}
+	return kept
+}
+
+// reportFailedRecords prints the error of a producer that has given up on records. Kafka's console producer only logs
+// such an error, but kcat also fails.
+func reportFailedRecords(r *script.Runner, c *shell.Command, ran *tools.Result) {
+	code := ran.Producer.LastFailure()
+	switch name, _ := tools.CutName(c.Args[0]); {
+	case code == protocol.None:
+	case name == "kcat":
+		r.Fail("% Delivery failed for message: " + code.String())
+	default:
+		c.Warn("ERROR Error when sending message to topic " + ran.Topic + ": " + code.String())
+	}
 }
 
 func itoa(n int64) string { return strconv.FormatInt(n, 10) }

@@ -58,7 +58,7 @@ var concepts = []struct{ concept, goldens string }{
 	{"the network breaks; one request, or the answer to it, is lost", "partition_network client_cut link_request lost_answers"},
 	{"controlled shutdown against crash; preferred leaders", "shutdown"},
 	{"the controller moves (KRaft; ZooKeeper before)", "controller"},
-	{"a console producer and console consumers run side by side, as in tutorials", "terminals tutorials"},
+	{"a console producer and console consumers run side by side, as in tutorials", "terminals tutorials tools_end"},
 	{"whoever runs a cluster looks after it with Kafka's tools", "tools_more share_tools tools_apart tools_shell tools_inspect tools_json"},
 	{"partitions move to other brokers", "reassignment reassignment_kept"},
 	{"a new broker starts empty", "broker_add"},

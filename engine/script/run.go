@@ -134,7 +134,11 @@ func (r *Runner) Run(line string) (output string, err error) {
 // runAny runs a line, which is either a script command or the line of a shell.
 func (r *Runner) runAny(line string) {
 	rest, fails := strings.CutPrefix(line, "fails ")
-	switch terminal, text, isTyped := CutTerminal(rest); {
+	terminal, text, isTyped := CutTerminal(rest)
+	if isTyped || strings.HasPrefix(rest, "expect ") || strings.HasPrefix(rest, "show ") {
+		r.WaitForTool()
+	}
+	switch {
 	case isTyped:
 		if r.runInTerminal(terminal, text); fails {
 			r.requireFailure(rest, "")

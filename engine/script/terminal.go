@@ -64,6 +64,29 @@ func (r *Runner) MayWait() bool {
 	return !r.Live && !r.InTrial && !r.Participant && !r.Untrusted && !timeline.Of(r.World).Replaying()
 }
 
+// maxToolEndMs is the longest time for which a line waits for the end of a tool.
+const maxToolEndMs = 600_000
+
+// WaitForTool advances the clock until a tool that has begun to end at this instant has done its work. A tool in a
+// terminal does not wait by itself, so that the page can show its work. Instead, the next line that looks at the cluster
+// or runs a tool waits, unless time has passed in between. Nothing waits where MayWait is false.
+func (r *Runner) WaitForTool() {
+	w := r.World
+	isEnding, since := w.IsToolEnding()
+	if !isEnding || since != w.Now() || r.aims || !r.MayWait() {
+		return
+	}
+	for worked := w.Worked(); isEnding && w.Now()-since < maxToolEndMs && w.Worked()-worked < int64(r.Budget()); {
+		if to := w.Now().Plus(1); w.Advance(to, r.Budget()) < to {
+			break
+		}
+		isEnding, _ = w.IsToolEnding()
+	}
+	err := r.RunPart(func() {}) // takes the tool's error, so that the next command runs
+	r.RunCommand("advance 0ms") // a second run catches up
+	r.Check(err)
+}
+
 // showTerminal prints the programs of a terminal with their output.
 func showTerminal(r *Runner, a *args) {
 	terminal := int(r.Number("a terminal", a.words[0], 1, sim.MaxTerminals))

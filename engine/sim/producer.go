@@ -42,8 +42,9 @@ type Producer struct {
 	key   []byte
 	value counting
 
-	rejection protocol.Code // the error that stops the producer or makes all its writes fail
-	troubled  protocol.Time // when the fatal error began or the producer was fenced; 0 if neither happened
+	lastFailure protocol.Code
+	rejection   protocol.Code // the error that stops the producer or makes all its writes fail
+	troubled    protocol.Time // when the fatal error began or the producer was fenced; 0 if neither happened
 }
 
 // Generator returns the description of the records that the producer creates.
@@ -224,6 +225,7 @@ func (p *Producer) handleFact(f *client.Fact) {
 		p.sent += int64(f.End - f.Offset)
 	case client.FactSendFailed:
 		p.failed += int64(f.End)
+		p.lastFailure = f.Code
 		if program := p.world.Terminals.programOf(p.Name, true); p.typed && program != nil {
 			p.world.Terminals.Print(program, "ERROR Error when sending message to topic "+p.gen.Topic+": "+f.Code.String())
 		}

@@ -122,7 +122,7 @@ func (w *World) Type(p *Program, line string) {
 	p = w.Terminals.Foreground(terminal)
 	if err := read(w, w.Producer(p.Client), line, n); err != nil {
 		w.Terminals.Print(w.Terminals.Foreground(terminal), texts.ErrorPhrase(err))
-		w.Producer(w.Terminals.Foreground(terminal).Client).Remove()
+		w.Producer(w.Terminals.Foreground(terminal).Client).EndTool()
 	}
 }
 
@@ -133,12 +133,12 @@ func (w *World) Interrupt(p *Program) {
 		w.Terminals.Print(p, "^C")
 	}
 	if isProducer {
-		w.Producer(name).Remove()
+		w.Producer(name).EndTool()
 		return
 	}
 	c := w.Consumer(name)
 	c.endProgram(Left)
-	c.Remove()
+	c.EndTool()
 }
 
 // CloseTerminal interrupts the program of a terminal, and forgets the terminal's lines.

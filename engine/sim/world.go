@@ -126,6 +126,7 @@ type World struct {
 	networks     uint64 // the number of networks so far, which seeds each new network
 	made         uint64 // the number of producers so far, which seeds each new producer
 
+	ending        endingTool
 	frozenClients []FrozenClient
 	kafkaClients  []kafkaClient        // real Kafka clients that were frozen or had network faults
 	brokers       []cluster.BrokerView // reusable buffer
@@ -161,7 +162,7 @@ func (w *World) reset(now protocol.Time, c Cluster) {
 	w.eventQueue = eventQueue{}
 	w.links, w.closing, w.underway, w.spare = nil, nil, nil, nil
 	w.consumers, w.producers, w.console, w.consoles = nil, nil, nil, 0
-	w.Terminals.Programs, w.Terminals.Started = nil, 0
+	w.Terminals.Programs, w.Terminals.Started, w.ending = nil, 0, endingTool{}
 	w.frozenClients, w.kafkaClients, w.Unfired, w.applying = nil, nil, nil, nil
 	w.History.Reset()
 	w.networks, w.made, w.StartTimes, w.stirred = 0, 0, StartTimes{}, true

@@ -67,6 +67,10 @@ func (r *runner) sendRecords(p *production, records []record) error {
 			r.script.Sent(rec.Key, rec.Value)
 		}
 	}
+	if r.did.Produced {
+		producer.EndTool()
+		r.did.Producer, r.did.Topic = producer, p.Topic
+	}
 	return r.script.Err()
 }
 

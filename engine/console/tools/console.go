@@ -29,6 +29,9 @@ type Result struct {
 	script.ToolEffect       // how the timeline must record the tool's line
 	Started           bool  // the tool has started a program that keeps running
 	IdleMs            int64 // the --timeout-ms of that program, or 0
+	// Producer is the tool's producer, which is closing and can still have records to send. It can be nil.
+	Producer *sim.Producer
+	Topic    string // the topic of Producer
 }
 
 // runner holds the state of one running tool.

@@ -55,7 +55,8 @@ func TestConsoleProducer(t *testing.T) {
 			then: later + "expect topic orders records=1"},
 		// The murmur2 hash of "foobar" is even, and the hash of "abc" is odd (Kafka: UtilsTest.testMurmur2).
 		{name: "the key selects the partition", run: `echo -e 'foobar:v\nabc:v'` + keyed, then: later + "expect key orders foobar 0\nexpect key orders abc 1"},
-		{name: "acks=all by default", given: oneLeft, run: "echo abc:v" + keyed, then: later + "expect partition orders-1 end=0"},
+		{name: "acks=all by default", given: oneLeft, run: "echo abc:v" + keyed, want: "ERROR Error when sending message to topic orders: REQUEST_TIMED_OUT",
+			then: later + "expect partition orders-1 end=0"},
 		{name: "acks=1 ignores min.insync.replicas", given: oneLeft, run: "echo abc:v" + keyed + "--request-required-acks 1",
 			then: later + "expect partition orders-1 end=1 hw=0"},
 		{name: "invalid acks", run: "echo v" + produce + "--request-required-acks 2", err: "String must be one of: all, -1, 0, 1"},

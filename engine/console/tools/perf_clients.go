@@ -46,6 +46,9 @@ func (m *measurement) do(words ...string) bool {
 func (m *measurement) finish(noun, name string) error {
 	err := m.RunPart(func() {}) // takes the test's error, so that the next command runs
 	m.do(noun, "remove", name)
+	for noun == "consumer" && m.World.Consumer(name) != nil && m.tick() { // the consumer commits and leaves its group
+	}
+	m.do("advance", "0ms") // a second run catches up
 	return cmp.Or(err, m.Err())
 }
 
