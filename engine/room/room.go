@@ -155,7 +155,7 @@ func New(config Config) (*Room, error) {
 	if config.Live {
 		start, config.liveID = config.Start, liveID(config.Seed, config.Start)
 	} else if config.run == nil {
-		config.latencyMs = script.LatencyMs
+		config.latencyMs, config.Cluster.Date = script.LatencyMs, script.Date
 	}
 	r := &Room{config: config, nextSession: protocol.ExternalSessions, formerTabs: map[Session]*tab{}, owners: map[protocol.MemberID][]*tab{},
 		clock: config.Start, speed: 1000, until: protocol.Forever}

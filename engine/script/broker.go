@@ -46,7 +46,7 @@ func brokerVerbs() []verb {
 // cluster configures a cluster that is still empty. The settings "brokers", "controllers", "racks", "latency" and
 // "date" describe the cluster itself. All other settings apply to every broker.
 func setUpCluster(r *Runner, a *args) {
-	cfg := sim.Cluster{Brokers: 1}
+	cfg := sim.Cluster{Brokers: 1, Date: r.World.Config().Cluster.Date}
 	for _, s := range a.Settings {
 		switch s.Name {
 		case "brokers":

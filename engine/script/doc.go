@@ -629,7 +629,7 @@
 //	latency
 //	    How long a request or a response travels between two brokers.
 //	date
-//	    The date at the start in UTC, as in 2026-12-18T09:30. The default is 1970.
+//	    The date at the start in UTC, as in 2026-12-18T09:30. The default is 2026-01-01.
 //
 // # Settings: A new broker
 //

@@ -59,7 +59,7 @@ var settingMeanings = [...]settingSection{
 		{"controllers", "", "The number of controllers on machines of their own, at most 5. They never fail. With 0, the brokers are the controllers."},
 		{"racks", "broker.rack", "The racks of the brokers, in order."},
 		{"latency", "", "How long a request or a response travels between two brokers."},
-		{"date", "", "The date at the start in UTC, as in 2026-12-18T09:30. The default is 1970."},
+		{"date", "", "The date at the start in UTC, as in 2026-12-18T09:30. The default is 2026-01-01."},
 	}},
 	{"A new broker", "broker add", false, []settingRow{
 		{"rack", "broker.rack", "The rack of the broker."},

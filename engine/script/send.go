@@ -57,7 +57,7 @@ func (r *Runner) timestamp(text string) int64 {
 		at = r.date(text)
 	}
 	if at < 0 {
-		r.Fail(texts.Say("timestamp={0} is before 1970, which Kafka refuses. Give the cluster a date first. Example: cluster date=2026-12-18", texts.Excerpt(text)))
+		r.Fail(texts.Say("timestamp={0} is before 1970, which Kafka refuses.", texts.Excerpt(text)))
 	}
 	return at
 }

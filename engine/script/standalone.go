@@ -13,9 +13,13 @@ const maxHistoryBytes = 8 << 20
 // is the same in a page, in "partita run" and in the checks of lessons, so that one script gives one run.
 const LatencyMs = 10
 
+// Date is the time at which a script begins unless it sets another date: 2026-01-01T00:00 UTC, in Unix milliseconds. It
+// is fixed, so that one script gives one run.
+const Date = 1_767_225_600_000
+
 // newWorld returns the empty world in which a script begins.
 func newWorld(seed uint64, c Console) *sim.World {
-	cfg := sim.Config{Seed: seed, LatencyMs: LatencyMs}
+	cfg := sim.Config{Seed: seed, LatencyMs: LatencyMs, Cluster: sim.Cluster{Date: Date}}
 	if c != nil {
 		cfg.Regex = c.Regex
 	}
