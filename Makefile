@@ -202,7 +202,7 @@ test-slow-hosts: #: figures in pages of Docusaurus, Slidev and Quarto, which tak
 	$(SUM) $(GOTEST) -tags=slowhosts -run='TestDocusaurus|TestSlidev|TestQuarto' ./web/test/browser
 
 # These tests are skipped in WebAssembly: they take minutes there and find nothing that the native run misses.
-NATIVE_ONLY := TestTraces|TestMemoryEstimateIsTrue|Test.*WithTheHeap|TestMixerDrawsEveryCommand|TestFramesOfACrowdedWorldAllocateLittle|TestTimersFire|TestNoClientSettingHoldsTimeStill|TestStepsBothWays|TestEditedPastForks|TestCausesAndRemedies|TestARemovedCause.*|TestCourse|TestFairAlternativesWin|TestCheatsAreTold|TestNightsCanBeTried|TestNamedThingsAreDrawn
+NATIVE_ONLY := TestTraces|TestMemoryEstimateIsTrue|Test.*WithTheHeap|TestMixerDrawsEveryCommand|TestFramesOfACrowdedWorldAllocateLittle|TestTimersFire|TestNoClientSettingHoldsTimeStill|TestNamedSettingsAreProved|TestStepsBothWays|TestEditedPastForks|TestCausesAndRemedies|TestARemovedCause.*|TestCourse|TestFairAlternativesWin|TestCheatsAreTold|TestNightsCanBeTried|TestNamedThingsAreDrawn
 # A WebAssembly program has 12 kB for its arguments and environment, so it gets only these variables.
 WASM_ENV := $(foreach v,PATH HOME TMPDIR GOGC GOPATH GOCACHE GOMODCACHE GOPROXY GOFLAGS GOTOOLCHAIN PARTITA_VECTORS,$${$v:+"$v=$$$v"})
 test-wasm: #: the engine's tests as WebAssembly: the same golden files and digests

@@ -143,6 +143,9 @@ func (s *serverProperties) brokerSettings(defaults map[string]string, bare bool,
 			s.refused = append(s.refused, wrong)
 		} else {
 			list = append(list, entry)
+			if config.HasNoEffect(entry) {
+				s.ignore(name)
+			}
 		}
 	}
 	if conflict := config.CheckDefaults(room.LiveSettings(bare, list)); conflict != "" {

@@ -115,6 +115,7 @@ func TestListeners(t *testing.T) {
 		{"--kafka 127.0.0.1:0", "127.0.0.1:0", "", "advertised.listeners,"},
 		{"--kafka-advertised kafka:1", "127.0.0.1:9092", "kafka:1", "advertised.listeners,"},
 		{"--kafka=", "", "", "listener.security.protocol.map, listeners,"},
+		{"--config compression.type=lz4", "127.0.0.1:9092", "localhost:9092", "compression.type"},
 		{"--config super.users=User:admin", "127.0.0.1:9092", "localhost:9092", "super.users"},
 	} {
 		var clients kafkaFlags
@@ -154,5 +155,13 @@ func TestSettingsOverrideEachOther(t *testing.T) {
 	createTopic(t, s.brokers[0], "orders", -1)
 	if got, err := s.run("expect topic orders partitions=4\nkafka-configs --describe --all --topic orders"); err != nil || !strings.Contains(got, " retention.ms=5000 ") {
 		t.Errorf("got the error %v and the settings %s, want 4 partitions and retention.ms=5000", err, got)
+	}
+}
+
+// TestRoomOpensWithoutGroups checks that a server starts although no group can, and that it names the setting.
+func TestRoomOpensWithoutGroups(t *testing.T) {
+	s := serveForTest(t, "--test=false", "--config", "offsets.topic.replication.factor=3")
+	if got, err := s.run("why broker 101"); err != nil || !strings.Contains(got, "offsets.topic.replication.factor is 3") {
+		t.Errorf("got %q and the error %v, want an answer that names the setting", got, err)
 	}
 }

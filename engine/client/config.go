@@ -46,9 +46,10 @@ type ConsumerConfig struct {
 	Share                bool     // share=true: the consumer joins a share group (KIP-932)
 	ShareExplicit        bool     // share.acknowledgement.mode=explicit
 	// Bit set of the settings in protocolOnly that the user has set explicitly.
-	given      uint8
-	ClientRack string // client.rack: allows fetching from a follower in this rack (KIP-392)
-	Seed       uint64 // seed for random values, such as backoff jitter
+	given       uint8
+	notForShare string // the last setting of the user that CheckShareSetting refuses
+	ClientRack  string // client.rack: allows fetching from a follower in this rack (KIP-392)
+	Seed        uint64 // seed for random values, such as backoff jitter
 
 	// Process is a number that differs for each start of a consumer. The member id of a KIP-848 or share consumer
 	// is derived from it. With 0, a KIP-848 consumer lets the coordinator choose its member id.

@@ -135,3 +135,15 @@ func checkSerializer(name, class, kind string) error {
 	}
 	return errors.New(name + " is always " + from + "String" + kind + " here. No other value is modelled.")
 }
+
+// CheckShareSetting returns an error if Kafka refuses a setting for a share consumer (ShareConsumerConfig).
+func CheckShareSetting(name string) error {
+	const refusal = " cannot be set when using a share group."
+	switch name {
+	case "auto.offset.reset", "isolation.level", "session.timeout.ms", "heartbeat.interval.ms":
+		return errors.New(name + refusal + " Set it for the group: group config GROUP share." + name + "=VALUE")
+	case "enable.auto.commit", "group.instance.id", "partition.assignment.strategy", "group.protocol", "group.remote.assignor":
+		return errors.New(name + refusal)
+	}
+	return nil
+}

@@ -205,6 +205,9 @@ func (c *ConsumerConfig) Set(name, value string) (err error) {
 		if at := slices.Index(protocolOnly, name); at >= 0 && err == nil {
 			c.given |= 1 << at
 		}
+		if err == nil && CheckShareSetting(name) != nil {
+			c.notForShare = name
+		}
 	}()
 	switch o.special {
 	case isAssignors:
@@ -319,6 +322,9 @@ func (c *ConsumerConfig) Has(name string) bool {
 
 // Check returns an error if the settings contradict each other. Call it after the last Set.
 func (c *ConsumerConfig) Check() error {
+	if c.Share && c.notForShare != "" {
+		return CheckShareSetting(c.notForShare)
+	}
 	modern := c.GroupProtocol == "consumer"
 	var wrong []string
 	for i, name := range protocolOnly {

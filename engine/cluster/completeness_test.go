@@ -107,8 +107,6 @@ func TestTimersFire(t *testing.T) {
 // TestSettingsAreObeyed checks that the engine reads every setting. A test in package config checks that every
 // setting has a validation rule.
 func TestSettingsAreObeyed(t *testing.T) {
-	// The engine does not model files or their compression, so these settings have no visible effect.
-	unseen := " CompressionGzip CompressionLz4 CompressionType CompressionZstd FileDeleteDelayMs MaxOpenedBytes Preallocate "
 	all := sources(t)
 	// Skip the files of the consistency checks, because reading a setting there does not give it an effect.
 	maps.DeleteFunc(all, func(name, _ string) bool { return strings.HasPrefix(filepath.Base(name), "check") })
@@ -118,13 +116,14 @@ func TestSettingsAreObeyed(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		rules := regexp.MustCompile(`(?m)^\t(\w+): +\{`).FindAllStringSubmatch(string(text), -1)
+		rules := regexp.MustCompile(`(?m)^\t(\w+): +\{.*`).FindAllStringSubmatch(string(text), -1)
 		if len(rules) < 5 {
 			t.Errorf("found only %d rules in config/%s, want at least 5; fix the pattern in this test", len(rules), file)
 		}
 		for _, r := range rules {
-			if !regexp.MustCompile(`config\.`+r[1]+`\b`).MatchString(whole) && !strings.Contains(unseen+obeyedByTheirRules, " "+r[1]+" ") {
-				t.Errorf("the engine never reads config.%s; implement the setting, or make package config reject it", r[1])
+			isLoud := strings.Contains(r[0], "ruleNoEffect") || strings.Contains(r[0], "min: noLimit, max: noLimit")
+			if !regexp.MustCompile(`config\.`+r[1]+`\b`).MatchString(whole) && !isLoud && !strings.Contains(obeyedByTheirRules, " "+r[1]+" ") {
+				t.Errorf("the engine never reads config.%s; implement the setting, make package config reject it, or give it ruleNoEffect", r[1])
 			}
 		}
 	}

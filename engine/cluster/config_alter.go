@@ -70,6 +70,8 @@ func (e *Engine) checkBrokerSetting(c *protocol.AlterBrokerConfig, entry *protoc
 		return protocol.InvalidConfig, "Broker-level min.insync.replicas cannot be altered while ELR is enabled."
 	case s == config.BrokerMinISR && !c.Static && entry.Unset:
 		return protocol.InvalidConfig, "Cluster-level min.insync.replicas cannot be removed while ELR is enabled."
+	case c.Broker != 0 && s.IsClusterWide() && !entry.Unset && e.onlyBroker() == 0:
+		return protocol.InvalidConfig, entry.Name + " is the same for all brokers here. Set it for all of them."
 	case c.Broker != 0 && c.Static:
 		return protocol.InvalidRequest, entry.Name + " in server.properties is the same for all brokers here: set it for all of them"
 	}

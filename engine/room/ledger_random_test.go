@@ -110,7 +110,11 @@ func (c *class) disturb() {
 		w.frozen = !w.frozen
 	case n == 4:
 		c.arrivals++
-		c.script(fmt.Sprintf("consumer add c%d group=billing topics=orders auto.offset.reset=earliest %s", c.arrivals, c.settings()))
+		reset := "auto.offset.reset=earliest "
+		if c.kind == "share=true" {
+			reset = "" // a share consumer refuses this setting
+		}
+		c.script(fmt.Sprintf("consumer add c%d group=billing topics=orders "+reset+"%s", c.arrivals, c.settings()))
 	case n == 5 && c.kind != "share=true":
 		c.reset()
 	case seat.gone:

@@ -55,8 +55,8 @@ func newHall(t *testing.T) *hall {
 func (h *hall) takeSeat(settings string) *chair {
 	h.t.Helper()
 	timeouts := "session.timeout.ms=10s\nheartbeat.interval.ms=3000\n"
-	if strings.Contains(settings, "group.protocol") {
-		timeouts = "" // With group.protocol=consumer, the coordinator sets the timeouts.
+	if strings.Contains(settings, "group.protocol") || strings.Contains(settings, "share=true") {
+		timeouts = "" // With group.protocol=consumer and in a share group, the coordinator sets the timeouts.
 	}
 	seat, err := room.NewSeat("room=main\ngroup.id=billing\ntopics=orders\n" + timeouts + settings)
 	if err != nil {

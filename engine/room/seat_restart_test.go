@@ -114,8 +114,11 @@ func playRestarts(t *testing.T, settings string, plan []string) {
 		h.must("kafka-configs --alter --entity-type groups --entity-name sharers --add-config share.auto.offset.reset=earliest")
 	}
 	begin()
+	if !strings.Contains(settings, "share=true") { // a share consumer refuses this setting
+		settings = "heartbeat.interval.ms=300\n" + settings
+	}
 	for _, name := range []string{"a", "b"} {
-		h.takeSeat("heartbeat.interval.ms=300\nname=" + name + "\n" + strings.ReplaceAll(settings, "#", name))
+		h.takeSeat("name=" + name + "\n" + strings.ReplaceAll(settings, "#", name))
 	}
 	h.must("broker stop 102") // This increases the leader epochs.
 	h.run(1000)

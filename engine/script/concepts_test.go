@@ -81,6 +81,7 @@ var concepts = []struct{ concept, goldens string }{
 	{"share groups: release, reject, lock timeout, limit of deliveries", "share_group share_release share_lock share_limit share_poison share_parts share_added share_trouble share_unsynced"},
 	{"groups of all kinds share their names", "group_names"},
 	{"several are missing at once", "several_in_trouble"},
+	{"a setting is obeyed, refused, or named in a note", "settings_obeyed settings_without_effect"},
 	{"access and quotas", "acl quota quota_fetch"},
 	{"what Kafka's own tools show", "tools tools_asked show_events next"},
 	{"a test waits for a condition: within=", "expect_within"},

@@ -927,6 +927,8 @@
 //	    The default number of partitions of a new topic.
 //	default.replication.factor
 //	    The default number of replicas of a new topic.
+//	log.retention.hours log.retention.minutes log.roll.hours log.roll.jitter.hours
+//	    The same as the setting in milliseconds, in a longer unit.
 //	log.retention.check.interval.ms
 //	    How often the broker looks for segments to delete.
 //	log.cleaner.backoff.ms

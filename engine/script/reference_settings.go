@@ -212,6 +212,7 @@ var settingMeanings = [...]settingSection{
 		{"auto.create.topics.enable", "", "Whether a client's request for a missing topic creates the topic."},
 		{"num.partitions", "", "The default number of partitions of a new topic."},
 		{"default.replication.factor", "", "The default number of replicas of a new topic."},
+		{"log.retention.hours log.retention.minutes log.roll.hours log.roll.jitter.hours", "", "The same as the setting in milliseconds, in a longer unit."},
 		{"log.retention.check.interval.ms", "", "How often the broker looks for segments to delete."},
 		{"log.cleaner.backoff.ms", "", "How often the broker looks for logs to compact."},
 		{"replica.lag.time.max.ms", "", "A follower that has not caught up for this long leaves the ISR."},

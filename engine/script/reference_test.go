@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"partita/engine/base/texts"
+	"partita/engine/kafka/config"
 	"partita/engine/sim"
 )
 
@@ -48,6 +49,9 @@ func acceptedSettings(v *verb) (names []string) {
 // of the table exists.
 func TestEverySettingHasAMeaning(t *testing.T) {
 	accepted := map[string]bool{"internal.segment.bytes": true} // as in Kafka, no list shows this setting
+	for _, alias := range []string{"log.retention.hours", "log.retention.minutes", "log.roll.hours", "log.roll.jitter.hours"} {
+		accepted[alias] = config.CheckDefaults([]config.Entry{{Name: alias, Value: "1"}}) == ""
+	}
 	for _, v := range allVerbs() {
 		for _, name := range acceptedSettings(&v) {
 			accepted[name] = true

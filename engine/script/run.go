@@ -236,6 +236,9 @@ func (r *Runner) do(l *Line) {
 	} else if a := r.resolveArgs(v, l); r.err == nil {
 		v.run(r, a)
 	}
+	if note := NoEffectNote(l.Settings); note != "" && r.err == nil && v.noun() != "expect" {
+		r.Print(note)
+	}
 }
 
 // Fail records an error for the current line, unless the line already has one. Lookup helpers call fail and return

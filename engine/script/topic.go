@@ -5,6 +5,7 @@ import (
 
 	"partita/engine/base/texts"
 	"partita/engine/cluster"
+	"partita/engine/kafka/config"
 	"partita/engine/kafka/protocol"
 )
 
@@ -60,6 +61,20 @@ func configTopic(r *Runner, a *args) {
 		r.Fail(texts.Say("topic config needs a setting. Example: topic config orders retention.ms=60000"))
 	}
 	r.topicCall(&cmd, cmd.Topic, "")
+}
+
+// NoEffectNote returns a phrase that names the settings that are accepted and change nothing, or "".
+func NoEffectNote(settings []Setting) string {
+	var names []string
+	for _, s := range settings {
+		if config.HasNoEffect(entry(s)) {
+			names = append(names, s.Name)
+		}
+	}
+	if names == nil {
+		return ""
+	}
+	return texts.Say("Note: these settings have no effect here: {0}", strings.Join(names, ", "))
 }
 
 // entry converts a script setting to a config entry. An empty value restores the default.

@@ -49,6 +49,8 @@ type runner struct {
 	failures []string // messages of the failed parts; see runPart
 	cells    []string // the cells of the table being built
 
+	settings []script.Setting // the settings of topics, brokers or groups that the command sets
+
 	patterns    map[string]*regex.Regex // the compiled regular expressions of the command
 	patternWork int
 }
@@ -67,6 +69,7 @@ func Run(s *script.Runner, command *shell.Command, terminal int, title string) R
 	}
 	if r.run(o, words); r.err == nil {
 		r.noteOtherServer(o)
+		r.noteSettingsWithoutEffect()
 	}
 	s.Check(r.result())
 	return r.did

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"partita/engine/base/texts"
+	"partita/engine/client"
 	"partita/engine/console/shell"
 	"partita/engine/kafka/protocol"
 	"partita/engine/script"
@@ -232,6 +233,7 @@ const shareConsole = "console-share-consumer"
 
 // toolShareConsumer implements kafka-console-share-consumer.
 func toolShareConsumer(r *runner, o *options) {
+	o.properties("command-property", "consumer-property", func(name, _ string) { r.check(client.CheckShareSetting(name)) })
 	s := r.parseConsumption(o)
 	s.Group, s.Ack = cmp.Or(s.Group, shareConsole), protocol.AckAccept
 	switch {

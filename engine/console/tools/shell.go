@@ -5,6 +5,7 @@ import (
 
 	"partita/engine/base/texts"
 	"partita/engine/console/shell"
+	"partita/engine/script"
 )
 
 // noteOtherServer warns if a command names a machine of another cluster, because a console has only one cluster.
@@ -13,6 +14,13 @@ func (r *runner) noteOtherServer(o *options) {
 		if host, _, _ := strings.Cut(servers, ":"); host != "localhost" && host != "127.0.0.1" {
 			r.warn(texts.Say("Note: this console always talks to its own cluster. It has not looked up {0}.", texts.Excerpt(servers)))
 		}
+	}
+}
+
+// noteSettingsWithoutEffect warns if a command has set something that changes nothing here.
+func (r *runner) noteSettingsWithoutEffect() {
+	if note := script.NoEffectNote(r.settings); note != "" {
+		r.warn(note)
 	}
 }
 

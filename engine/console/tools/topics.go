@@ -7,6 +7,7 @@ import (
 
 	"partita/engine/base/texts"
 	"partita/engine/kafka/protocol"
+	"partita/engine/script"
 )
 
 // topicFailed is the prefix of fatal errors of kafka-topics.
@@ -152,6 +153,7 @@ func (r *runner) configEntry(option, text string) protocol.ConfigEntry {
 	if !ok {
 		r.fail(texts.Say("{0} {1} is not name=value.", option, texts.Excerpt(text)))
 	}
+	r.settings = append(r.settings, script.Setting{Name: name, Value: value})
 	return protocol.ConfigEntry{Name: strings.TrimSpace(name), Value: strings.TrimSpace(value)}
 }
 

@@ -195,6 +195,11 @@ func (s OfBroker) IsDynamic() bool {
 	return s >= ofBrokers || brokerRules[s].flags&ruleDynamic != 0
 }
 
+// IsClusterWide reports whether the engine reads a dynamic setting only for the whole cluster, and not for each broker.
+func (s OfBroker) IsClusterWide() bool {
+	return s == DLQAutoCreate || s == DLQTopicPrefix || s == ofBrokers+OfBroker(UncleanElection)
+}
+
 // BrokerNamed returns the broker setting with the given Kafka name, and whether that setting exists.
 func BrokerNamed(name string) (OfBroker, bool) {
 	for s := range AllOfBrokers {

@@ -31,6 +31,7 @@ const (
 	ruleDuration                       // also accepts by_duration:PT20S, stored as -1 minus the milliseconds
 	ruleAnyCase                        // a word can be in upper case
 	ruleInternal                       // the setting is listed only if it has been set (ConfigDef.defineInternal)
+	ruleNoEffect                       // the setting is kept and shown, and changes nothing; see HasNoEffect
 )
 
 // listReversed is set in the value of a list if its two words were given in the opposite order of rule.words. Kafka

@@ -68,19 +68,18 @@ const (
 // defaults are those of Kafka 4.4. To get segments that are small enough to watch, set internal.segment.bytes, as
 // Kafka's own tests do.
 //
-// Some settings are accepted but have no effect. The engine has no files, so it ignores file.delete.delay.ms and
-// preallocate. It stores and shows compression.type and the compression levels, because real topic definitions
-// contain them, but it never compresses a batch. max.decompressed.message.bytes accepts only Kafka's default,
-// which means no limit.
+// The engine has no files and never compresses a batch, so the settings for that have ruleNoEffect. It accepts them
+// because real topic definitions contain them. max.decompressed.message.bytes accepts only Kafka's default, which
+// means no limit.
 var topicRules = [ofTopics]rule{
 	CleanupPolicy:        {name: "cleanup.policy", broker: "log.cleanup.policy", value: Delete, words: policyWords, flags: ruleList},
-	CompressionGzip:      {name: "compression.gzip.level", broker: "compression.gzip.level", value: -1, min: -1, max: 9},
-	CompressionLz4:       {name: "compression.lz4.level", broker: "compression.lz4.level", value: 9, min: 1, max: 17},
-	CompressionType:      {name: "compression.type", broker: "compression.type", words: compressionWords},
-	CompressionZstd:      {name: "compression.zstd.level", broker: "compression.zstd.level", value: 3, min: -131_072, max: 22},
+	CompressionGzip:      {name: "compression.gzip.level", broker: "compression.gzip.level", value: -1, min: -1, max: 9, flags: ruleNoEffect},
+	CompressionLz4:       {name: "compression.lz4.level", broker: "compression.lz4.level", value: 9, min: 1, max: 17, flags: ruleNoEffect},
+	CompressionType:      {name: "compression.type", broker: "compression.type", words: compressionWords, flags: ruleNoEffect},
+	CompressionZstd:      {name: "compression.zstd.level", broker: "compression.zstd.level", value: 3, min: -131_072, max: 22, flags: ruleNoEffect},
 	DeleteRetentionMs:    {name: "delete.retention.ms", broker: "log.cleaner.delete.retention.ms", value: dayMs, max: math.MaxInt64},
 	DLQEnabled:           {name: "errors.deadletterqueue.group.enable", words: boolWords}, // KIP-1191; has no broker-level default
-	FileDeleteDelayMs:    {name: "file.delete.delay.ms", broker: "log.segment.delete.delay.ms", value: 60_000, max: math.MaxInt64},
+	FileDeleteDelayMs:    {name: "file.delete.delay.ms", broker: "log.segment.delete.delay.ms", value: 60_000, max: math.MaxInt64, flags: ruleNoEffect},
 	FlushRecords:         {name: "flush.messages", broker: "log.flush.interval.messages", value: math.MaxInt64, min: 1, max: math.MaxInt64},
 	FlushMs:              {name: "flush.ms", broker: "log.flush.interval.ms", value: math.MaxInt64, max: math.MaxInt64},
 	IndexIntervalBytes:   {name: "index.interval.bytes", broker: "log.index.interval.bytes", value: 4096, max: math.MaxInt32},
@@ -94,7 +93,7 @@ var topicRules = [ofTopics]rule{
 	MinDirtyRatio:        {name: "min.cleanable.dirty.ratio", broker: "log.cleaner.min.cleanable.ratio", value: One / 2, max: One, flags: ruleFraction},
 	MinCompactionLagMs:   {name: "min.compaction.lag.ms", broker: "log.cleaner.min.compaction.lag.ms", max: math.MaxInt64},
 	MinISR:               {name: "min.insync.replicas", broker: "min.insync.replicas", value: 1, min: 1, max: math.MaxInt32},
-	Preallocate:          {name: "preallocate", broker: "log.preallocate", words: boolWords},
+	Preallocate:          {name: "preallocate", broker: "log.preallocate", words: boolWords, flags: ruleNoEffect},
 	RetentionBytes:       {name: "retention.bytes", broker: "log.retention.bytes", value: -1, min: math.MinInt64, max: math.MaxInt64},
 	RetentionMs:          {name: "retention.ms", broker: "log.retention.ms", value: weekMs, min: -1, max: math.MaxInt64},
 	SegmentBytes:         {name: "segment.bytes", broker: "log.segment.bytes", value: 1 << 30, min: 1 << 20, max: math.MaxInt32}, // KIP-1030
@@ -102,6 +101,18 @@ var topicRules = [ofTopics]rule{
 	SegmentJitterMs:      {name: "segment.jitter.ms", broker: "log.roll.jitter.ms", max: math.MaxInt64},
 	SegmentMs:            {name: "segment.ms", broker: "log.roll.ms", value: weekMs, min: 1, max: math.MaxInt64},
 	UncleanElection:      {name: "unclean.leader.election.enable", broker: "unclean.leader.election.enable", words: boolWords},
+}
+
+// HasNoEffect reports whether an entry gives a topic or the brokers a valid value that the engine accepts and does not
+// obey. Whatever takes settings from a user must name such entries in a warning.
+func HasNoEffect(entry Entry) bool {
+	return lists.Has(topicRules[:], func(r rule) bool {
+		if r.flags&ruleNoEffect == 0 || r.name != entry.Name && r.broker != entry.Name {
+			return false
+		}
+		v, wrong := r.parse(entry.Value)
+		return wrong == "" && v != r.value
+	})
 }
 
 // tieredDefault returns the default of a tiered storage setting, or "" for any other name. The engine does not

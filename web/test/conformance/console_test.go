@@ -148,6 +148,7 @@ var ignoredOutput = []struct {
 	{regexp.MustCompile(` Enable debug logging for additional detail\.`), "there is no such log"},
 	{regexp.MustCompile(` \(No (group|topic) is called .*\)`), "the console adds what there is instead"},
 	{regexp.MustCompile(` \(For more brokers, .*\)`), "the console adds how to get more brokers"},
+	{regexp.MustCompile(`(?m)^Note: these settings have no effect here: .*`), "the console says what it does not obey"},
 	{regexp.MustCompile(`(?m)^ClusterId: .*`), "the console is in the cluster that it speaks of"},
 	{regexp.MustCompile(`(?m)^GROUP +TOPIC +PARTITION +NEW-OFFSET *\n*\z`), "a table without rows says nothing"},
 	{regexp.MustCompile(`(?m)^The consumer rebalance protocol \(KIP-848\) is production-ready!.*`), "advice about the Java consumer"},

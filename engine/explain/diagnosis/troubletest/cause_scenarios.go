@@ -27,6 +27,12 @@ var Causes = []Row{
 advance 2s`,
 		Says: "Broker 102 is down.", Follows: "the partition leader does not answer",
 		Outlook: "The controller will elect", Remedy: "Start broker 102"},
+	{Name: "offsets-topic-missing", Begin: `cluster offsets.topic.replication.factor=3
+topic create orders
+consumer add c1 group=billing topics=orders
+advance 5s`,
+		Says: "__consumer_offsets cannot be created", Follows: "No group can start",
+		Outlook: "Clients retry", Remedy: "Add 2 brokers"},
 	{Name: "brokers-frozen", Begin: three + `broker pause 102
 broker pause 103
 advance 15s`,
