@@ -169,7 +169,7 @@ func (s *Server) forPresenters(next http.Handler) http.Handler {
 		if s.presenters.standing(r) == room.Participant {
 			s.rooms.Door().CountRefusal("rights")
 			w.Header().Set("WWW-Authenticate", "Bearer")
-			http.Error(w, "Only presenters can use this address. By default the server prints their key when it starts. Send the header: Authorization: Bearer KEY", http.StatusUnauthorized)
+			http.Error(w, "Only presenters can use this address. Start the server with PARTITA_PRESENTER_KEY=KEY, and send the header: Authorization: Bearer KEY", http.StatusUnauthorized)
 			return
 		}
 		next.ServeHTTP(w, r)

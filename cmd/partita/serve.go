@@ -133,8 +133,14 @@ func (p *program) announce(server *web.Server, demo *realkafka.Room, log *slog.L
 	}
 	if link := server.PresenterLink(); link != "" {
 		say("Others may look, take a seat and send records. Presenters may do everything; this link makes you one, and works once:", "link", link)
-		if key := server.PresenterKey(); key != "" {
+		// People read the text format, and their terminal may be on a projector. A link is worthless once it is used.
+		if key := server.PresenterKey(); key != "" && format == "json" {
 			say(fmt.Sprintf("So does this key, as often as you like, for programs and at %s/present. Both are secret:", server.URL()), "key", key)
+		} else if key != "" {
+			say("For a key that works many times, set " + keyVariable + " or --presenter-key-file.")
+		}
+		if strings.HasPrefix(server.URL(), "http:") {
+			say("This server uses plain HTTP, so others in the network can read its traffic and become presenters. To prevent that, use --tls-cert and --tls-key.")
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"log/slog"
 	"net"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -160,8 +161,16 @@ func TestSettingsOverrideEachOther(t *testing.T) {
 
 // TestRoomOpensWithoutGroups checks that a server starts although no group can, and that it names the setting.
 func TestRoomOpensWithoutGroups(t *testing.T) {
-	s := serveForTest(t, "--test=false", "--config", "offsets.topic.replication.factor=3")
+	s := serveForTest(t, "--test=false", "--addr", "127.0.0.1:0", "--kafka", "127.0.0.1:0", "--config", "offsets.topic.replication.factor=3")
 	if got, err := s.run("why broker 101"); err != nil || !strings.Contains(got, "offsets.topic.replication.factor is 3") {
 		t.Errorf("got %q and the error %v, want an answer that names the setting", got, err)
+	}
+}
+
+// TestBannerHasNoKey checks what a server for a network prints for people.
+func TestBannerHasNoKey(t *testing.T) {
+	s := serveForTest(t, "--test=false", "--addr", "127.0.0.1:0", "--kafka", "127.0.0.1:0", "--allowed-hosts", "class.example")
+	if secrets := regexp.MustCompile(`[A-Z2-7]{26}`).FindAllString(s.banner, -1); len(secrets) != 1 || !strings.Contains(s.banner, "#"+secrets[0]) || !strings.Contains(s.banner, "plain HTTP") {
+		t.Errorf("want the link as the only secret, and a warning about plain HTTP:\n%s", s.banner)
 	}
 }

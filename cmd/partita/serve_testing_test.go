@@ -25,6 +25,7 @@ import (
 
 // servedForTest is a running "partita serve --test".
 type servedForTest struct {
+	banner  string // the output before the ready line
 	brokers []string
 	url     string
 	log     bytes.Buffer // read it only after wait
@@ -46,7 +47,11 @@ func serveForTest(t *testing.T, flags ...string) *servedForTest {
 	}()
 	t.Cleanup(func() { s.stop() })
 	var brokers string
-	if _, err := fmt.Fscanf(bufio.NewReader(read), "ready bootstrap.servers=%s url=%s\n", &brokers, &s.url); err != nil {
+	lines := bufio.NewScanner(read)
+	for lines.Scan() && !strings.HasPrefix(lines.Text(), "ready ") {
+		s.banner += lines.Text() + "\n"
+	}
+	if _, err := fmt.Sscanf(lines.Text(), "ready bootstrap.servers=%s url=%s", &brokers, &s.url); err != nil {
 		t.Fatalf("cannot read the ready line: %v; the server returned %v", err, s.stop())
 	}
 	s.brokers = strings.Split(brokers, ",")
