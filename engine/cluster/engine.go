@@ -136,3 +136,9 @@ func (e *Engine) Ask(at protocol.Time, to int32, from protocol.Session, tok prot
 		e.receive(req, cmd)
 	}
 }
+
+// CheckCommit returns the error code with which a group would reject a member's commit now, or None.
+func (e *Engine) CheckCommit(c *protocol.OffsetCommit) protocol.Code { return e.groups.CheckCommit(c) }
+
+// SetDate replaces Config.Date. Timers are not affected.
+func (e *Engine) SetDate(date protocol.Time) { e.k.Date = date }

@@ -83,6 +83,16 @@ func (co *Coordinator) commitOffsets(c *protocol.OffsetCommit, req protocol.Requ
 	return code
 }
 
+// CheckCommit returns the error code with which the group would reject a commit now, or None. It changes nothing.
+func (co *Coordinator) CheckCommit(c *protocol.OffsetCommit) protocol.Code {
+	g := co.groupNamed(c.Group)
+	m, code := g.checkCommit(c, false)
+	if code == protocol.None && m != nil && g.kind == protocol.GroupConsumer {
+		return co.checkCommitEpoch(g, m, c, make([]protocol.Code, len(c.Offsets)), false)
+	}
+	return code
+}
+
 // checkCommit returns the member that commits, and an error code if the group rejects the commit. A member must
 // have the current generation. A client that is not a member can commit only while the group is empty. A
 // transactional commit does not depend on the group's state.

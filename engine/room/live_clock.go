@@ -3,6 +3,7 @@ package room
 import (
 	"partita/engine/base/texts"
 	"partita/engine/kafka/protocol"
+	"strconv"
 )
 
 // catchUp is the speed factor with which a live room catches up after its clock has fallen behind the caller's
@@ -32,6 +33,21 @@ func (r *Room) advanceLive(now protocol.Time, budget int) bool {
 	reached := r.world.Advance(r.goal, budget)
 	r.changed = true
 	return reached < r.goal
+}
+
+// maxShiftMs limits ShiftDate. It is some 70 years.
+const maxShiftMs = 1 << 41
+
+// ShiftDate moves the date of a live room's cluster forward by the time in which its caller did not run. The caller must
+// leave that time out of its own clock, so that no timeout expires.
+func (r *Room) ShiftDate(ms protocol.Time) {
+	ms = min(ms, maxShiftMs)
+	r.runDueWork()
+	if r.config.Recorder != nil {
+		r.config.Recorder.Line("+" + strconv.FormatInt(int64(ms), 10))
+	}
+	r.world.ShiftDate(ms)
+	r.changed = true
 }
 
 // callerTime takes a time on a live room's clock, and returns what the caller's clock will show at that moment.

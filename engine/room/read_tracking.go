@@ -91,6 +91,7 @@ func (r *Room) noteTabReply(s *session, reply *protocol.Reply) {
 		s.tab.assignment = body.Assignment
 	}
 	ledger.VisitDelivered(reply, func(span ledger.Offsets) {
+		s.tab.noteSent(&span)
 		o := r.readerOf(s, 0)
 		if n := len(s.tab.members); n > 0 {
 			o.group = s.tab.members[n-1].group
@@ -98,7 +99,6 @@ func (r *Room) noteTabReply(s *session, reply *protocol.Reply) {
 		if o.idle || o.session != s.id || o.group == "" {
 			return // No consumer reads this reply, or its group is not known.
 		}
-		s.tab.noteSent(&span)
 		r.noteReading(ledger.Reading{Kind: ledger.TabNamed, Reader: o.id, Group: o.group, Name: s.name})
 		r.noteReading(ledger.Reading{Kind: ledger.TabFetched, Reader: o.id, Offsets: span, Reply: replyNumber(s.id, s.replies)})
 	})

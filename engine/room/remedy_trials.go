@@ -33,10 +33,11 @@ const (
 
 // helps is the state of a room's trials.
 type helps struct {
-	set    Trials // nil if no trials have begun
-	at     protocol.Time
-	slices int
-	tooBig bool // true if LimitTrials has released the last set
+	set     Trials // nil if no trials have begun
+	at      protocol.Time
+	slices  int
+	isShown bool // true from a presenter's "helps begin" to a presenter's "helps end"
+	tooBig  bool // true if LimitTrials has released the last set
 }
 
 // askHelps answers a visitor's question about the trials. The question has no leading "helps".
@@ -51,6 +52,7 @@ func (r *Room) askHelps(who *Visitor, question string) (answer string, err error
 		if !r.config.Live { // in a live room, other viewers may still use the trials
 			*h = helps{}
 		}
+		h.isShown = h.isShown && who.Standing == Participant
 		return "", nil
 	case h.tooBig:
 		return "", texts.Refusal(texts.Say("The server has too little free memory for copies of this room. Try again later, or delete a topic."))
@@ -70,9 +72,10 @@ func (r *Room) askHelps(who *Visitor, question string) (answer string, err error
 	return "", errUnknownQuestion
 }
 
-// beginTrials copies the world for new trials, unless a participant can share recent trials.
+// beginTrials copies the world for new trials, unless a participant can share recent trials or those of a
+// presenter.
 func (r *Room) beginTrials(who *Visitor) error {
-	if h := &r.helps; who.Standing == Participant && h.set != nil && r.world.Now()-h.at < sharedMs {
+	if h := &r.helps; who.Standing == Participant && h.set != nil && (h.isShown || r.world.Now()-h.at < sharedMs) {
 		return nil
 	}
 	r.runDueWork()
@@ -80,7 +83,7 @@ func (r *Room) beginTrials(who *Visitor) error {
 	if set == nil {
 		return texts.Refusal(texts.Say("Nothing is wrong any more, so no remedy was tried."))
 	}
-	r.helps = helps{set: set, at: r.world.Now()}
+	r.helps = helps{set: set, at: r.world.Now(), isShown: who.Standing != Participant}
 	return nil
 }
 

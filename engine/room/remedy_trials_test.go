@@ -121,3 +121,17 @@ func TestHealthyRoomHasNoTrials(t *testing.T) {
 		}
 	}
 }
+
+// TestPresentersTrialsStay checks that a participant cannot replace the trials that a presenter has open.
+func TestPresentersTrialsStay(t *testing.T) {
+	h := troubledHall(t)
+	presenter, participant := h.openViewer(teacher), h.openViewer(student)
+	presenter.askHelps("begin")
+	began := h.now
+	h.run(40_000)
+	participant.askHelps("end")
+	participant.askHelps("begin")
+	if at, _ := presenter.finishTrials(); at != began {
+		t.Errorf("the presenter sees trials from %d, want those from %d", at, began)
+	}
+}

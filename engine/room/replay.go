@@ -160,6 +160,10 @@ func parseReplay(config Config) (Config, error) {
 			if _, ok := ledger.ParseReading(what[1:]); !ok {
 				return wrong(i + 1)
 			}
+		case '+':
+			if _, err := texts.ParseUpTo(what[1:], maxShiftMs); err != nil {
+				return wrong(i + 1)
+			}
 		case '#':
 			if n, err := texts.ParseUpTo(what[1:], 1<<31); err != nil || n >= uint64(len(run.calls)) {
 				return wrong(i + 1)
@@ -204,6 +208,11 @@ func (r *Room) startReplay(run *replay) {
 		}
 		if line[0] == '?' {
 			r.replayFault(line[1:])
+			return
+		}
+		if line[0] == '+' {
+			ms, _ := texts.ParseUpTo(line[1:], maxShiftMs)
+			r.world.ShiftDate(protocol.Time(ms))
 			return
 		}
 		if line[0] == '>' {

@@ -116,6 +116,7 @@ type Room struct {
 	openWires     int     // number of Kafka clients' sessions that are open
 	hasClientData bool    // true if a Kafka client has written records or created a topic
 	starts        int32   // how often "room start" has replaced the cluster
+	clears        uint32  // how often anything has replaced the cluster
 	suggested     int     // index of the next name that SuggestName tries
 	dirty, lent   []Session
 	memberScratch []group.MemberView
@@ -183,17 +184,16 @@ func New(config Config) (*Room, error) {
 	r.world.History.OnNote = r.addNote
 	r.world.OnFrozen = r.syncFrozenTabs
 	r.world.OnSent = r.builder.NoteSent
-	r.world.OnClear = r.builder.Clear
+	r.world.OnClear = r.noteClear
 	r.world.Called = func(id Session) string { name, _ := r.Tab(id); return name }
 	r.world.OnBegin = r.builder.ForgetAnswers
 	r.runner.Beside = r.openComparison
+	if config.Live {
+		r.world.Ledger.ShowsRebalance = r.showsRebalance
+	}
 	switch {
 	case config.Recorder != nil:
 		config.Recorder.Begin(r.world, config.Code)
-		r.world.OnClear = func() {
-			r.builder.Clear()
-			config.Recorder.Begin(r.world, config.Code)
-		}
 		r.runner.Edited = config.Recorder.Line
 	case config.Live:
 	case config.run != nil:
@@ -224,6 +224,15 @@ func (r *Room) Cluster() string {
 		return r.config.Code
 	}
 	return r.config.Code + "-" + strconv.FormatUint(uint64(r.config.liveID), 36)
+}
+
+// noteClear is called when the world has replaced its cluster.
+func (r *Room) noteClear() {
+	r.clears++
+	r.builder.Clear()
+	if r.config.Recorder != nil {
+		r.config.Recorder.Begin(r.world, r.config.Code)
+	}
 }
 
 func (r *Room) addNote(at protocol.Time, tone history.Tone, text string) {
@@ -398,7 +407,10 @@ func (r *Room) Picture(cells uint16, subject string) *frame.Frame {
 
 // fillHeader sets the fields of a frame that describe the room rather than the cluster.
 func (r *Room) fillHeader(f *frame.Frame) {
-	f.Room, f.Live = r.config.Code, r.config.Live
+	f.Room, f.Live, f.Run = r.config.Code, r.config.Live, r.config.liveID+r.clears
+	if r.config.Live {
+		f.Skipped = r.world.Wall() - int64(r.world.Now())
+	}
 	f.Paused, f.Speed, f.Trouble = r.paused, int32(r.speed), r.Trouble()
 	viewers, tabs := r.Visitors()
 	f.Viewers, f.Tabs = int32(viewers), int32(tabs)

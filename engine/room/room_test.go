@@ -2,6 +2,7 @@ package room_test
 
 import (
 	"encoding/binary"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -11,6 +12,7 @@ import (
 	"partita/engine/kafka/assignor"
 	"partita/engine/kafka/protocol"
 	"partita/engine/room"
+	"partita/engine/room/codec"
 	"partita/engine/room/full"
 	"partita/engine/room/recording"
 )
@@ -108,6 +110,9 @@ func (h *hall) exchange(c *chair) {
 	}
 	h.r.DrainOutbox(c.session, func(packet []byte) {
 		c.largest = max(c.largest, len(packet))
+		if reply, err := codec.DecodeReply(slices.Clone(packet[1:])); packet[0] == room.FromReply && err == nil && reply.Code == protocol.PolicyViolation && reply.Reason == "" {
+			h.t.Error("the room has refused the commit of an honest seat")
+		}
 		if err := c.seat.Receive(h.now, append([]byte(nil), packet...)); err != nil {
 			h.t.Fatal(err)
 		}

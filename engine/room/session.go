@@ -301,16 +301,18 @@ func (r *Room) handleCommand(s *session, body []byte) error {
 	}
 	switch c := cmd.(type) { // Do not trust the host, client id and size limit that the tab sent.
 	case *protocol.JoinGroup:
-		c.Host, c.ClientID = s.who.Host, s.name
+		c.Host, c.ClientID = s.who.Host, r.joinName(s)
 	case *protocol.ConsumerGroupHeartbeat:
-		c.Host, c.ClientID = s.who.Host, s.name
+		c.Host, c.ClientID = s.who.Host, r.joinName(s)
 	case *protocol.ShareGroupHeartbeat:
-		c.Host, c.ClientID = s.who.Host, s.name
+		c.Host, c.ClientID = s.who.Host, r.joinName(s)
 	case *protocol.Fetch:
 		c.MaxBytes = min(c.MaxBytes, maxFetchBytes)
 		s.recordPositions(c)
 	case *protocol.ShareFetch:
 		c.MaxBytes = min(c.MaxBytes, maxFetchBytes)
+	case *protocol.ListOffsets:
+		r.noteReset(s.tab, c)
 	}
 	r.submit(int32(body[8]), s.id, token, cmd)
 	if s.who.Standing == Participant {

@@ -30,6 +30,19 @@ func (r *Room) layOut(v stage.View) {
 	stage.Layout(from, v)
 }
 
+// showsRebalance implements ledger.Ledger.ShowsRebalance. Participants can cause any number of rebalances, and these
+// must not displace the rebalance that a presenter replays or compares.
+func (r *Room) showsRebalance(number int32) bool {
+	return lists.Has(r.sessions, func(s *session) bool {
+		if s.who.Standing == Participant {
+			return false
+		}
+		_, view, _ := stage.ParseSubject(s.topic)
+		kind, shown, _ := view.Parts()
+		return shown == number && (kind == stage.SceneReplay || kind == stage.SceneCompare)
+	})
+}
+
 // nextProtocol implements stage.Source.NextProtocol.
 func (r *Room) nextProtocol(group string) (p rebalance.Protocol, ok bool) {
 	for _, c := range r.world.Consumers() {

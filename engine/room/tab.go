@@ -243,6 +243,7 @@ func (r *Room) refusal(t *tab, cmd protocol.Command) protocol.Code {
 		if c.Member == "" && c.Instance == "" {
 			return protocol.GroupAuthorizationFailed
 		}
+		return r.commitRefusal(t, c)
 	case *protocol.Produce: // Tabs have no producer id, so any id here belongs to another client.
 		if h, err := batch.Parse(c.Batch); err == nil && h.ProducerID >= 0 || c.TransactionalID != "" {
 			return protocol.ClusterAuthorizationFailed

@@ -1,6 +1,10 @@
 package room
 
-import "partita/engine/script"
+import (
+	"slices"
+
+	"partita/engine/script"
+)
 
 // freeName returns an unused name for a tab, based on the requested name. If the session is not a tab, it returns
 // the requested name unchanged.
@@ -17,6 +21,16 @@ func (r *Room) setName(s *session, wanted string) {
 	s.nameKey = r.nameKey(s.name)
 }
 
+// joinName returns the name with which a tab joins a group. A real client may have taken the tab's name while the tab
+// was in no group. The tab then gets another name.
+func (r *Room) joinName(s *session) string {
+	if len(s.tab.members) == 0 && slices.Contains(r.world.Ledger.ClientNames(), s.name) {
+		r.setName(s, s.name)
+		r.sendOrder(s, orderName, s.name, "")
+	}
+	return s.name
+}
+
 // nameKey returns the same key for names that look alike; see Config.NameKey.
 func (r *Room) nameKey(name string) string {
 	if r.config.NameKey == nil {
@@ -25,8 +39,8 @@ func (r *Room) nameKey(name string) string {
 	return r.config.NameKey(name)
 }
 
-// takenNames returns a function that reports whether a name is unavailable to session s. Other tabs, presenters
-// and simulated clients can hold names. The function takes constant time, because FreeName can call it once for
+// takenNames returns a function that reports whether a name is unavailable to session s. Other tabs, presenters,
+// real clients and simulated clients can hold names. The function takes constant time, because FreeName can call it once for
 // each tab.
 func (r *Room) takenNames(s *session) func(name string) bool {
 	key, taken := r.nameKey, make(map[string]bool, len(r.sessions))
@@ -37,6 +51,9 @@ func (r *Room) takenNames(s *session) func(name string) bool {
 		if other.who.Standing == Presenter && s.who.Standing != Presenter {
 			taken[key(other.who.Name)] = true
 		}
+	}
+	for _, name := range r.world.Ledger.ClientNames() {
+		taken[key(name)] = true
 	}
 	return func(name string) bool {
 		return taken[key(name)] || r.world.Consumer(name) != nil || r.world.Producer(name) != nil

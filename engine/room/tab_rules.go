@@ -37,9 +37,34 @@ func (r *Room) MaxSubscription() int {
 	return size
 }
 
+// TabsPartitionCount returns the number of partitions in the topics of the tabs.
+func (r *Room) TabsPartitionCount() (n int) {
+	for _, name := range r.order.topics {
+		topic, _ := r.world.Engine().Topic(name)
+		n += int(topic.Partitions)
+	}
+	return n
+}
+
+// isTooLarge reports whether a participant's command is larger than any that a consumer needs. The room records such
+// commands, and a few large ones would fill the recording.
+func (r *Room) isTooLarge(cmd protocol.Command) bool {
+	switch c := cmd.(type) {
+	case *protocol.Fetch, *protocol.ListOffsets, *protocol.OffsetForLeaderEpoch: // These are not recorded.
+		return false
+	case *protocol.SyncGroup:
+		c.Assignments = nil // The room computes them.
+	}
+	const bytesPerPartition = 320 // an offset, and the longest name of a topic
+	return protocol.SizeOfCommand(cmd) > int64(4*r.MaxSubscription()+bytesPerPartition*r.TabsPartitionCount())
+}
+
 // restrict replaces the timeouts, topics and assignments in a participant's command with the room's values. It
 // returns an error code if the command would do something that only presenters are allowed to do.
 func (r *Room) restrict(t *tab, cmd protocol.Command) protocol.Code {
+	if r.isTooLarge(cmd) {
+		return protocol.MessageTooLarge
+	}
 	switch c := cmd.(type) {
 	case *protocol.Produce: // Participants send records through script lines, which have a rate limit.
 		return protocol.TopicAuthorizationFailed

@@ -35,7 +35,7 @@ func (r *Runner) groupOfExternalClient(clientID string) (groupName string) {
 	e := r.World.Engine()
 	e.Groups(func(g group.View) bool {
 		for _, m := range e.Members(g.ID, nil) {
-			if m.ClientID == clientID && r.World.MemberConsumer(m.ID) == nil {
+			if (m.ClientID == clientID || r.World.Ledger.MemberName(m.ID) == clientID) && r.World.MemberConsumer(m.ID) == nil {
 				groupName = g.Name
 			}
 		}
@@ -56,7 +56,7 @@ func (r *Runner) member(g *group.View, word string) *group.MemberView {
 		switch {
 		case m.Name == word || m.Instance != "" && m.Instance == word:
 			return m
-		case m.ClientID != word:
+		case m.ClientID != word && r.World.Ledger.MemberName(m.ID) != word:
 		case found != nil:
 			r.Fail(texts.Say("Several members of {0} are called {1}. Use a member id instead.", texts.Excerpt(g.Name), texts.Excerpt(word)))
 			return nil

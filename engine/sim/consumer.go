@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"slices"
 	"strings"
 
 	"partita/engine/base/lists"
@@ -170,6 +171,9 @@ func (w *World) AddConsumer(cfg client.ConsumerConfig, settings string) (*Consum
 
 // addConsumer starts a consumer. A local consumer logs in as Admin, and has a short latency.
 func (w *World) addConsumer(cfg client.ConsumerConfig, settings string, isLocal bool) (*Consumer, error) {
+	if slices.Contains(w.Ledger.ClientNames(), cfg.ClientID) {
+		return nil, texts.Refusal(texts.Say("A consumer called {0} already exists.", cfg.ClientID))
+	}
 	if old := w.Consumer(cfg.ClientID); old != nil {
 		if !old.Hidden() {
 			return nil, texts.Refusal(texts.Say("A consumer called {0} already exists.", cfg.ClientID))

@@ -41,7 +41,7 @@ func (w *World) BlocksRequest(s protocol.Session, member string) bool {
 // same client id and host. In that case it freezes only the connection on which the member joined, and the
 // requests with this member id. A tab has a single connection, and its room identifies the tab by that connection.
 func (w *World) FreezeExternalClient(group string, m *group.MemberView) {
-	o := FrozenClient{Group: group, Member: m.Name, Name: m.ClientID, Host: m.Host, Tab: m.Session < protocol.WireSessions, sessions: []protocol.Session{m.Session}}
+	o := FrozenClient{Group: group, Member: m.Name, Name: w.Ledger.MemberName(m.ID), Host: m.Host, Tab: m.Session < protocol.WireSessions, sessions: []protocol.Session{m.Session}}
 	if !o.Tab && !w.hasTwin(m) {
 		o.sessions = w.engine.SessionsLike(m.Session)
 	}

@@ -62,14 +62,9 @@ func (w *World) ResolveName(shown string) string {
 		if !strings.HasPrefix(name, begins) || name == found {
 			return
 		}
-		if n := texts.Name(name); n != shown && texts.Short(n) != shown {
-			called := texts.ClientName(name)
-			if called == name {
-				return
-			}
-			if n = texts.Name(called); n != shown && texts.Short(n) != shown {
-				return
-			}
+		n, called := texts.Name(name), texts.ClientName(name)
+		if n != shown && texts.Short(n) != shown && called != shown && texts.Short(called) != shown {
+			return
 		}
 		if found != "" {
 			name = shown // ambiguous: two names are displayed alike

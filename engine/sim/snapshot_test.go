@@ -23,6 +23,7 @@ var worldFields = statetest.Fields{
 	"World.Hooks.OnClear":                   statetest.Buffer,
 	"World.History.OnNote":                  statetest.Buffer,
 	"World.Ledger.OnViolation":              statetest.Buffer,
+	"World.Ledger.ShowsRebalance":           statetest.Buffer,
 	"World.Hooks.Permit":                    statetest.Buffer,
 	"World.Hooks.Called":                    statetest.Buffer,
 	"World.Hooks.Mask":                      statetest.Buffer,

@@ -94,6 +94,17 @@ func (w *World) Now() protocol.Time { return w.now }
 // based on this time.
 func (w *World) Wall() int64 { return int64(w.now.Plus(w.date)) }
 
+// ShiftDate moves the wall clocks of all brokers and simulated clients forward. No time passes, so no timeout expires.
+func (w *World) ShiftDate(ms protocol.Time) {
+	w.date = w.date.Plus(ms)
+	w.engine.SetDate(w.date)
+	for _, l := range w.links {
+		if l != nil {
+			l.machine.SetClock(w.date.Plus(l.network.skew))
+		}
+	}
+}
+
 // Worked returns the units of work done since the world began. Each simulation step, each created record and each
 // processed record is one unit. The number measures the cost of a replay.
 func (w *World) Worked() int64 { return int64(w.steps) + w.work }

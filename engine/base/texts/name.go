@@ -73,14 +73,9 @@ func IsInvisible(r rune) bool {
 	return false
 }
 
-// ClientName returns the display name of an external client, with parentheses replaced by square brackets.
-// Parentheses are reserved for the room's own labels, such as "Ada (presenter)".
-func ClientName(s string) string {
-	if strings.IndexByte(s, '(') < 0 && strings.IndexByte(s, ')') < 0 {
-		return s
-	}
-	return Replace(s, "(", "[", ")", "]")
-}
+// ClientName is Name for the client id of an external client. It also replaces parentheses by square brackets, because
+// they are reserved for the room's own labels, such as "Ada (presenter)".
+func ClientName(s string) string { return Replace(Name(s), "(", "[", ")", "]") }
 
 func itoa(n int64) string { return strconv.FormatInt(n, 10) }
 

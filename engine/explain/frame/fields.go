@@ -5,8 +5,8 @@ package frame
 // The version of an encoded picture follows from its definition, so that a page from before a
 // change is told to reload.
 const (
-	FrameVersion uint32 = 0xaa5c2a1e
-	SeatVersion  uint32 = 0x5386a450
+	FrameVersion uint32 = 0xea98880e
+	SeatVersion  uint32 = 0xf5698060
 )
 
 func (e *encoder) putBroker(b *Broker) {
@@ -379,6 +379,8 @@ func (e *encoder) putFrame(f *Frame) {
 	e.flag(f.Paused)
 	e.i32(f.Speed)
 	e.now(f.Time)
+	e.number(f.Skipped)
+	e.u32(f.Run)
 	e.i32(f.Viewers)
 	e.i32(f.Tabs)
 	e.text(f.Trouble)

@@ -36,7 +36,9 @@ type Frame struct {
 	Live    bool // the room follows the wall clock and cannot be paused
 	Paused  bool
 	Speed   int32  // playback speed in thousandths: 1000 is 1x
-	Time    Now    // simulated time; Unix time in a live room
+	Time    Now    // simulated time; Unix time in a live room, except for Skipped
+	Skipped int64  // the ms that a live room has skipped, because its server did not run
+	Run     uint32 // changes when the cluster begins anew, so that its rebalances are numbered from 1 again
 	Viewers int32  // number of pages that show this room
 	Tabs    int32  // number of browser tabs that are consumers
 	Trouble string // a problem of the room itself, such as full memory; may be empty

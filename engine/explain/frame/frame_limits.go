@@ -181,7 +181,7 @@ func (f *Frame) SanitizeNames() {
 		g.Name, g.Protocol = texts.Name(g.Name), texts.Name(g.Protocol)
 		for j := range g.Members {
 			m := &g.Members[j]
-			m.Name, m.ID, m.Instance = texts.Name(m.Name), texts.Name(m.ID), texts.Name(m.Instance)
+			m.Name, m.ID, m.Instance, m.Rack = texts.Name(m.Name), texts.Name(m.ID), texts.Name(m.Instance), texts.Name(m.Rack)
 		}
 	}
 	for i := range f.Marks {

@@ -157,7 +157,7 @@ func (b *Builder) isMember(c *sim.Consumer) bool {
 func (b *Builder) addMember(f *Frame, v Viewport, group *Group, mv *group.MemberView, leader protocol.MemberID) {
 	group.Members = extend(group.Members)
 	m := &group.Members[len(group.Members)-1]
-	*m = Member{Name: texts.ClientName(mv.ClientID), ID: mv.Name, Instance: mv.Instance, Host: mv.Host, Rack: mv.Rack, Leader: mv.ID == leader,
+	*m = Member{Name: b.world.Ledger.MemberName(mv.ID), ID: mv.Name, Instance: mv.Instance, Host: mv.Host, Rack: mv.Rack, Leader: mv.ID == leader,
 		Kind: MemberForeign, Chips: m.Chips[:0], Revoking: m.Revoking[:0], Awaiting: m.Awaiting[:0], Epoch: -1,
 		Session: b.countdown(mv.Deadline, int64(mv.SessionTimeoutMs))}
 	b.addChips(f, m, mv.Assignment)

@@ -183,7 +183,7 @@ func (q *query) putRelated(h *history.Entry) {
 	}
 	if h.Group != "" {
 		if _, ok := q.e.Group(h.Group); ok {
-			q.FollowUp(texts.Say("group {0}", h.Group), Question("group", h.Group))
+			q.FollowUp(texts.Say("group {0}", texts.Name(h.Group)), Question("group", h.Group))
 			if h.Who != "" {
 				q.FollowUp(texts.Say("member {0}", h.Who), Question("member", h.Group, h.Who))
 			}

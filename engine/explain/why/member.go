@@ -20,14 +20,14 @@ func (q *query) explainGroup(name string) {
 		return
 	}
 	members := q.e.Members(g.ID, nil)
-	q.Title(texts.Say("group {0}", name))
+	q.Title(texts.Say("group {0}", texts.Name(name)))
 	q.Fact(texts.Say("state"), g.State.String())
 	q.Fact(texts.Say("protocol"), g.Kind.String())
 	q.Heading(texts.Say("Who coordinates it?"))
 	hash := protocol.StringHash(name)
 	if topic, ok := q.e.Topic(protocol.OffsetsTopic); ok {
 		at := protocol.CoordinatorPartition(name, topic.Partitions)
-		q.Formula(texts.Fill("abs({0}.hashCode() = {1}) % {2} = {3}", `"`+name+`"`, itoa(hash), itoa(topic.Partitions), itoa(at)))
+		q.Formula(texts.Fill("abs({0}.hashCode() = {1}) % {2} = {3}", `"`+texts.Name(name)+`"`, itoa(hash), itoa(topic.Partitions), itoa(at)))
 		if v, ok := q.e.Partition(topic.ID, protocol.Partition(at)); ok && v.Leader >= 0 {
 			q.Sentence(texts.Say("The partition leader of {0} is its coordinator: broker {1}.", q.partitionName(topic.ID, protocol.Partition(at)), itoa(v.Leader)))
 			q.FollowUp(texts.Say("broker {0}", itoa(v.Leader)), Question("broker", itoa(v.Leader)))
@@ -116,7 +116,7 @@ func (q *query) explainMember(groupName, name string) {
 		q.consumerSettings(c, "session.timeout.ms", "heartbeat.interval.ms", "max.poll.interval.ms", "max.poll.records",
 			"partition.assignment.strategy", "group.protocol", "group.instance.id")
 	}
-	q.FollowUp(texts.Say("group {0}", groupName), Question("group", groupName))
+	q.FollowUp(texts.Say("group {0}", texts.Name(groupName)), Question("group", groupName))
 	h := q.last(nil, func(o *history.Entry) bool {
 		return o.Who == name && o.Group == groupName && o.What != history.ByLine && o.What != history.Breached && (m != nil || o.What != history.ByCluster || o.Event.Kind != protocol.KindRebalance)
 	})

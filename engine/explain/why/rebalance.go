@@ -24,9 +24,9 @@ func (q *query) explainRebalance(group string, number int32) {
 		r = h.Last()
 	}
 	if r == nil {
-		q.Title(texts.Say("group {0}", group))
+		q.Title(texts.Say("group {0}", texts.Name(group)))
 		q.Sentence(texts.Say("It is not remembered at this instant: it is yet to come, or too many came after it."))
-		q.FollowUp(texts.Say("group {0}", group), Question("group", group))
+		q.FollowUp(texts.Say("group {0}", texts.Name(group)), Question("group", group))
 		return
 	}
 	title, detail := h.Receipt(r)
@@ -49,7 +49,7 @@ func (q *query) explainRebalance(group string, number int32) {
 			break
 		}
 	}
-	q.FollowUp(texts.Say("group {0}", group), Question("group", group))
+	q.FollowUp(texts.Say("group {0}", texts.Name(group)), Question("group", group))
 	if began := q.last(nil, func(o *history.Entry) bool {
 		who := r.Causes[0].Reader
 		return who != nil && o.Group == group && o.Who == who.Name && o.Event.At <= max(r.Causes[0].At, r.Causes[0].TimedOut)

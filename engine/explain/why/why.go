@@ -127,9 +127,11 @@ func split(text string) (words []string) {
 // Question joins words into a question for Why. It quotes words that are empty or contain spaces or quotes.
 func Question(words ...string) string {
 	for i, w := range words {
+		w = texts.Name(w) // World.ResolveName finds the real name again.
 		if w == "" || strings.ContainsAny(w, ` "`) {
-			words[i] = texts.DoubleQuote(w)
+			w = texts.DoubleQuote(w)
 		}
+		words[i] = w
 	}
 	return strings.Join(words, " ")
 }

@@ -117,7 +117,11 @@ func (s *Set) begin(w *sim.World, group string, choice stage.CompareChoice) *com
 	} else {
 		c.describe()
 	}
-	s.kept = append(slices.Delete(s.kept, 0, max(0, len(s.kept)+1-maxKept)), c)
+	if len(s.kept) == maxKept {
+		oldest := slices.IndexFunc(s.kept, func(old *comparison) bool { return !w.Ledger.IsShown(old.choice.Record) })
+		s.kept = lists.RemoveAt(s.kept, max(0, oldest))
+	}
+	s.kept = append(s.kept, c)
 	return c
 }
 

@@ -28,6 +28,7 @@ import (
 //	0 ?16777216 101 Produce true         a network fault has hit this response; see room.Room.DecideFault
 //	300 #0                               a repeat of command number 0
 //	50 =p 3 1 4 120 2 0                  a tab has processed two records; see ledger.Reading
+//	0 +52000                             the server did not run for 52 s; see room.Room.ShiftDate
 //	0 >Later, at 07:36:52.123 UTC …      a sentence about the time after the last input; see Run.Note
 //	90000 .                              the end of the run
 
@@ -175,6 +176,9 @@ func (r *Run) File() (pieces [][]byte, from, to protocol.Time) {
 	}
 	return pieces, r.from, to
 }
+
+// Len returns the length of the recorded text, in bytes.
+func (r *Run) Len() int { return r.size }
 
 // Size returns the recording's memory use, in bytes.
 func (r *Run) Size() int64 {

@@ -38,6 +38,8 @@ type Listener interface {
 // Ledger is the account of all records of one world. Call Attach before any other method.
 type Ledger struct {
 	OnViolation func(b *Violation) // called for each new violation; can be nil; b is valid only during the call
+	// ShowsRebalance reports whether a presenter shows a rebalance with this number. It can be nil. A copy does not keep it.
+	ShowsRebalance func(number int32) bool
 	// Readings is true if NoteReading is called for every record that is sent to an external client.
 	Readings bool
 	// HasPromises is true if the run has conditions that must stay true. A copy without goals keeps this value.
@@ -78,7 +80,7 @@ func (l *Ledger) Attach(engine *cluster.Engine, world World, listener Listener, 
 
 // Reset forgets all records and clients, because the world has a new cluster. Call Attach afterwards.
 func (l *Ledger) Reset() {
-	*l = Ledger{OnViolation: l.OnViolation, HasPromises: l.HasPromises, handsOver: l.handsOver}
+	*l = Ledger{OnViolation: l.OnViolation, ShowsRebalance: l.ShowsRebalance, HasPromises: l.HasPromises, handsOver: l.handsOver}
 }
 
 // NoteEvent updates the ledger after an event of the cluster.
@@ -94,7 +96,6 @@ func (l *Ledger) NoteEvent(ev *protocol.Event) {
 			old.InGroup, old.MemberGone = false, ev.At
 		}
 		l.nameMember(ev)
-		l.findMember(ev.Member).joined = true
 		if c := l.MemberConsumer(ev.Member); c != nil {
 			c.InGroup, c.MemberGone = true, 0
 		}

@@ -2,6 +2,8 @@ package ledger
 
 import (
 	"slices"
+	"strconv"
+	"strings"
 
 	"partita/engine/base/lists"
 	"partita/engine/base/texts"
@@ -13,10 +15,12 @@ import (
 // memberName holds the display name of a group member.
 type memberName struct {
 	id        protocol.MemberID
+	group     protocol.GroupID
 	name      string
 	consumer  *Consumer        // nil for an external client
 	session   protocol.Session // session of the process that joined
 	joined    bool             // false while the member has only received its id
+	isInGroup bool             // true from its join until it leaves, or is removed or replaced
 	sessionMs int32            // session.timeout.ms at the member's last assignment
 	evictedBy string           // the timeout that ended the membership: PollTimeout, SessionTimeout or empty
 }
@@ -87,23 +91,14 @@ func (l *Ledger) nameMember(ev *protocol.Event) {
 			l.forgetMembers()
 		}
 		i, _ := lists.Search(len(l.members), func(i int) int { return int(l.members[i].id) - int(ev.Member) })
-		l.members = lists.InsertAt(l.members, i, memberName{id: ev.Member})
+		l.members = lists.InsertAt(l.members, i, memberName{id: ev.Member, group: ev.Group})
 		m = &l.members[i]
 	}
 	i := lists.Index(len(l.Consumers), func(i int) bool { return l.Consumers[i].Session == ev.Session })
 	if i >= 0 && !l.Consumers[i].Process.HasEnded() {
 		m.name, m.consumer, m.session = l.Consumers[i].Name, l.Consumers[i], ev.Session
-	} else if m.session = max(m.session, ev.Session); m.name == "" {
-		id := string(ev.Bytes)
-		if id == "" {
-			id = l.engine.MemberName(ev.Member)
-		}
-		name := clientIDOf(id)
-		// Only the classic protocol begins a member id with the client id.
-		if clientID := l.engine.ClientID(ev.Session); name == id && clientID != "" {
-			name = clientID
-		}
-		m.name = texts.ClientName(name)
+	} else if m.session = max(m.session, ev.Session); m.name == "" || kindOf(m.session) == rebalance.Client && !m.isInGroup {
+		m.name = l.externalName(ev)
 	}
 	if l.joiningTab.name != "" && ev.Session == l.joiningTab.id {
 		m.name = l.joiningTab.name
@@ -111,6 +106,60 @@ func (l *Ledger) nameMember(ev *protocol.Event) {
 	if m.consumer != nil {
 		m.consumer.Member = ev.Member
 	}
+	if old := l.findMember(protocol.MemberID(ev.Aux)); old != nil && ev.Kind == protocol.KindMemberReplaced {
+		old.isInGroup = false
+	}
+	if ev.Kind != protocol.KindMemberIDGiven {
+		m.joined, m.isInGroup = true, true
+	}
+}
+
+// externalName returns the display name for the new member of an external client. The name is safe to show.
+func (l *Ledger) externalName(ev *protocol.Event) string {
+	isClient := kindOf(ev.Session) == rebalance.Client
+	if old := l.findMember(protocol.MemberID(ev.Aux)); isClient && ev.Kind == protocol.KindMemberReplaced && old != nil && kindOf(old.session) == rebalance.Client {
+		return old.name // a static member has restarted
+	}
+	id := string(ev.Bytes)
+	if id == "" {
+		id = l.engine.MemberName(ev.Member)
+	}
+	name := clientIDOf(id)
+	// Only the classic protocol begins a member id with the client id.
+	if clientID := l.engine.ClientID(ev.Session); name == id && clientID != "" {
+		name = clientID
+	}
+	if !isClient {
+		return texts.ClientName(name) // The room has made the names of tabs unique.
+	}
+	return l.freeName(texts.ClientName(name), ev.Group)
+}
+
+// freeName adds a number to the name of a real client if the name is taken. Real clients often share one client id, and
+// those of different groups can keep it. The name of a tab or a simulated consumer stays taken, because they can return.
+func (l *Ledger) freeName(name string, group protocol.GroupID) string {
+	taken := map[string]bool{}
+	for i := range l.members {
+		m := &l.members[i]
+		if strings.HasPrefix(m.name, name) && (kindOf(m.session) != rebalance.Client || m.group == group && m.isInGroup) {
+			taken[m.name] = true
+		}
+	}
+	free := name
+	for n := 2; taken[free]; n++ {
+		free = name + " " + strconv.Itoa(n)
+	}
+	return free
+}
+
+// ClientNames returns the display names of the real clients that are members of a group.
+func (l *Ledger) ClientNames() (names []string) {
+	for i := range l.members {
+		if m := &l.members[i]; kindOf(m.session) == rebalance.Client && m.isInGroup {
+			names = append(names, m.name)
+		}
+	}
+	return names
 }
 
 // joiningTabName returns the name of the tab that asks to join with a request, or "". The room writes the name into the
@@ -192,6 +241,7 @@ func (l *Ledger) noteMemberGone(ev *protocol.Event, c *Consumer) {
 	if m == nil {
 		return
 	}
+	m.isInGroup = false
 	switch removal := protocol.Removal(ev.Aux); {
 	case m.evictedBy != "":
 	case ev.Kind == protocol.KindMemberRemoved && removal == protocol.RemovedSessionTimeout:

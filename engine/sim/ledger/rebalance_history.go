@@ -18,6 +18,11 @@ func (l *Ledger) GroupHistory(group string) *rebalance.History {
 	return nil
 }
 
+// IsShown reports whether a presenter shows a rebalance with this number; see Ledger.ShowsRebalance.
+func (l *Ledger) IsShown(number int32) bool {
+	return l.ShowsRebalance != nil && l.ShowsRebalance(number)
+}
+
 // NoteStop tells the history of a group what has happened to the process of a simulated consumer or a tab. See
 // rebalance.History.Stop.
 func (l *Ledger) NoteStop(group, name string, state rebalance.State) {
@@ -185,6 +190,8 @@ type historySource Ledger
 func (l *Ledger) source() *historySource { return (*historySource)(l) }
 
 func (s *historySource) Now() protocol.Time { return *s.now }
+
+func (s *historySource) IsShown(number int32) bool { return (*Ledger)(s).IsShown(number) }
 
 func (s *historySource) Group(name string) (settled bool, p rebalance.Protocol) {
 	view, _ := s.engine.Group(name)

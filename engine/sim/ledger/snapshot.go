@@ -8,7 +8,7 @@ import (
 // Unshare turns a shallow copy of a ledger into a deep copy. The function copyOf must return the same result of
 // Consumer.Clone for each call with one consumer. Call Attach afterwards.
 func (l *Ledger) Unshare(copyOf func(*Consumer) *Consumer) {
-	l.OnViolation, l.brokers, l.offsets, l.replicas = nil, nil, nil, nil
+	l.OnViolation, l.ShowsRebalance, l.brokers, l.offsets, l.replicas = nil, nil, nil, nil, nil
 	l.delivery.unshare()
 	l.awaited, l.closed = append(l.awaited[:0:0], l.awaited...), append(l.closed[:0:0], l.closed...)
 	o := &l.outside

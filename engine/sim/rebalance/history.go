@@ -19,6 +19,8 @@ type Cluster interface {
 	Offsets(group string, k Key) (committed, end protocol.Offset)
 	// Records counts the offsets from first up to end that hold a record which a consumer can get.
 	Records(k Key, first, end protocol.Offset) int64
+	// IsShown reports whether a presenter shows a rebalance with this number. The history then keeps its record.
+	IsShown(number int32) bool
 }
 
 // Protocol is the way in which a group hands partitions over.

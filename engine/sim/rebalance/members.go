@@ -3,7 +3,6 @@ package rebalance
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"partita/engine/base/lists"
@@ -26,11 +25,6 @@ func (h *History) Join(c Cluster, member protocol.MemberID, id, name string, kin
 		h.memberIDs, h.consumerAt = map[string]protocol.MemberID{}, map[string]int{}
 	}
 	old := h.member(replaces)
-	if old != nil && kind == Client {
-		name = old.reader.Name
-	} else if kind == Client {
-		name = h.freeName(name, member)
-	}
 	who := h.Consumer(name)
 	if who == nil {
 		who = h.addConsumer(now, name, kind)
@@ -62,19 +56,6 @@ func (h *History) Join(c Cluster, member protocol.MemberID, id, name string, kin
 	if step == StepReplace && len(m.keys) == 0 {
 		h.settle(c)
 	}
-}
-
-// freeName returns a name that no member has. Real clients often share one client id.
-func (h *History) freeName(name string, member protocol.MemberID) string {
-	const tries = 20
-	free := name
-	for n := 2; n < tries; n++ {
-		if who := h.Consumer(free); who == nil || who.Members == 0 {
-			return free
-		}
-		free = name + " " + strconv.Itoa(n)
-	}
-	return name + " #" + strconv.Itoa(int(member))
 }
 
 func (h *History) insertMember(id protocol.MemberID, name string, reader *Reader) *member {

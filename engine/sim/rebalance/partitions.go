@@ -100,6 +100,13 @@ func (h *History) Partition(k Key) *Partition {
 	return nil
 }
 
+// Holds reports whether a member owns a partition, or has not yet given it up. The parameter is Kafka's member id.
+func (h *History) Holds(memberID string, k Key) bool {
+	id, isMember := h.memberIDs[memberID]
+	p := h.Partition(k)
+	return isMember && p != nil && (p.Owner == id || p.Owner == 0 && p.holder == id)
+}
+
 // Reached returns the offset after the newest record of a partition that a consumer has read, or -1.
 func (h *History) Reached(k Key) protocol.Offset {
 	p := h.Partition(k)

@@ -3,6 +3,7 @@ package rebalance
 import (
 	"partita/engine/base/texts"
 	"partita/engine/kafka/protocol"
+	"strconv"
 )
 
 // This file keeps the history of a group in a real cluster. A client of that cluster can only ask for the members,
@@ -100,7 +101,7 @@ func (h *History) observeMembers(c pollCluster) {
 			continue
 		}
 		h.polledMembers++
-		name := h.freeName(m.Name, h.polledMembers)
+		name := h.freeName(texts.ClientName(m.Name), h.polledMembers)
 		who := h.Consumer(name)
 		if who == nil {
 			who = h.addConsumer(c.At, name, m.Kind)
@@ -109,6 +110,19 @@ func (h *History) observeMembers(c pollCluster) {
 		h.begin(c, Cause{Kind: Joined, Reader: who.Reader, At: c.At})
 		h.insertMember(who.Member, m.ID, who.Reader)
 	}
+}
+
+// freeName returns a name that no member has. Real clients often share one client id.
+func (h *History) freeName(name string, member protocol.MemberID) string {
+	const tries = 20
+	free := name
+	for n := 2; n < tries; n++ {
+		if who := h.Consumer(free); who == nil || who.Members == 0 {
+			return free
+		}
+		free = name + " " + strconv.Itoa(n)
+	}
+	return name + " #" + strconv.Itoa(int(member))
 }
 
 // observeCommit counts newly committed offsets for the partition's last reader. If the partition has a new owner as
@@ -154,6 +168,7 @@ type pollCluster struct{ *Poll }
 
 func (c pollCluster) Now() protocol.Time                                { return c.At }
 func (c pollCluster) Group(string) (bool, Protocol)                     { return !c.Rebalancing, c.Protocol }
+func (pollCluster) IsShown(int32) bool                                  { return false }
 func (pollCluster) SessionTimeoutMs(string, protocol.MemberID) int32    { return 0 }
 func (pollCluster) Offsets(string, Key) (_, _ protocol.Offset)          { return -1, -1 }
 func (pollCluster) Records(Key, protocol.Offset, protocol.Offset) int64 { return 0 }

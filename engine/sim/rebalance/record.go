@@ -261,7 +261,8 @@ func (h *History) addRecord(c Cluster, at protocol.Time) *Record {
 			break
 		}
 	}
-	h.Records = append(slices.Delete(h.Records, 0, from), r)
+	shown := lists.RemoveFunc(h.Records[:from], func(old Record) bool { return !c.IsShown(old.Number) })
+	h.Records = append(slices.Delete(h.Records, len(shown), from), r)
 	return h.Last()
 }
 

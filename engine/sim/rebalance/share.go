@@ -70,7 +70,8 @@ func (c *codec) word(written string) (read string) {
 
 // codeNumber handles a number from -1 to limit. An unsigned number begins at 0.
 func codeNumber[T ~uint8 | ~uint32 | ~int | ~int32 | ~int64](c *codec, v *T, limit int64) {
-	n, err := strconv.ParseInt(c.word(strconv.FormatInt(int64(*v), 10)), 10, 64)
+	written := max(-1, min(int64(*v), limit)) // A real client can commit any offset.
+	n, err := strconv.ParseInt(c.word(strconv.FormatInt(written, 10)), 10, 64)
 	if c.reading && (err != nil || n < -1 || n > limit || int64(T(n)) != n) {
 		c.failed = true
 	} else if c.reading {
@@ -80,7 +81,11 @@ func codeNumber[T ~uint8 | ~uint32 | ~int | ~int32 | ~int64](c *codec, v *T, lim
 
 func codeList[T any](c *codec, list *[]T, code func(item *T)) {
 	n := len(*list)
-	if codeNumber(c, &n, min(maxSharedList, int64(len(c.words)))); c.reading && !c.failed {
+	limit := int64(maxSharedList)
+	if c.reading {
+		limit = min(limit, int64(len(c.words)))
+	}
+	if codeNumber(c, &n, limit); c.reading && !c.failed {
 		*list = make([]T, max(0, n))
 	}
 	for i := 0; i < len(*list) && !c.failed; i++ {
