@@ -41,11 +41,59 @@ func BenchmarkPublish(b *testing.B) {
 					h.Receive(s, []byte{room.ToPull, 48, 0})
 				}
 				hold, _ := h.mu.lock()
-				h.published = time.Time{}
+				h.toPresenters.published = time.Time{}
 				h.mu.unlock(hold)
 				h.wakeLoop()
 				shown.Wait()
 			}
+		})
+	}
+}
+
+// signalPeer is a Peer that signals each frame.
+type signalPeer chan struct{}
+
+func (p signalPeer) Send([]byte) {}
+func (p signalPeer) Show([]byte) { p <- struct{}{} }
+func (p signalPeer) End(error)   { close(p) }
+
+// BenchmarkPresentersPicture measures how long a presenter waits for a picture of a busy room. Beside the presenter,
+// participants of different sizes ask for their next picture as soon as they have one. The budget is 100 ms.
+func BenchmarkPresentersPicture(b *testing.B) {
+	for _, viewers := range []int{0, 30, 900} {
+		b.Run(fmt.Sprintf("viewers=%d", viewers), func(b *testing.B) {
+			rooms, err := NewRooms(slog.New(slog.DiscardHandler))
+			if err != nil {
+				b.Fatal(err)
+			}
+			defer rooms.Stop(b.Context())
+			h, _ := rooms.Visit(MainCode)
+			h.Script("producer add p1 topic=orders rate=100/s\nconsumer add c1 group=billing topics=orders")
+			connect := func(standing room.Standing, size int) (pull func() bool) {
+				shown := make(signalPeer, 1)
+				s, _ := h.Open(shown, room.Visitor{Host: "/10.0.0.1", Standing: standing})
+				h.Receive(s, room.AppendHello(nil, room.Hello{}))
+				h.Receive(s, []byte{room.ToUnpack})
+				return func() bool {
+					h.Receive(s, pullSize(size))
+					_, isOpen := <-shown
+					return isOpen
+				}
+			}
+			for i := range viewers {
+				pull := connect(room.Participant, i)
+				go func() {
+					for pull() {
+					}
+				}()
+			}
+			pull, longest := connect(room.Presenter, 1000), time.Duration(0)
+			for b.Loop() {
+				began := time.Now()
+				pull()
+				longest = max(longest, time.Since(began))
+			}
+			b.ReportMetric(float64(longest.Milliseconds()), "max-ms")
 		})
 	}
 }

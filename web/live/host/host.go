@@ -61,8 +61,7 @@ type Host struct {
 	leave   func() // releases this room's slot in the room limit
 	rooms   *Rooms
 	log     *slog.Logger
-	start   time.Time     // when the room was created; base for the monotonic clock
-	zero    protocol.Time // the room's creation time, in Unix milliseconds
+	clock   clock
 	wake    chan struct{}
 	quit    chan struct{} // closed when the room has ended or was set aside
 	finish  func()        // closes quit; it can be called repeatedly
@@ -93,7 +92,9 @@ type Host struct {
 	planned protocol.Time // when the room's goroutine will wake up next
 
 	version uint64 // incremented on each change that viewers should see soon
-	publisher
+	// Presenters get their frames first, and never wait for a round of the participants.
+	toPresenters, toParticipants publisher
+	shown                        int64 // total frames sent
 
 	taught classState // state of the lesson that a presenter runs
 
@@ -115,6 +116,8 @@ type guest struct {
 	seating
 	peer    Peer
 	session room.Session
+	sender  limit.Guest
+	turn    int      // see sortFairly
 	waits   bool     // whether a frame request is pending
 	view    viewport // the viewport of the last frame request
 	// The viewport of the last frame, rounded to a standard size; see room.Room.Viewport.
@@ -130,7 +133,7 @@ func newHost(code string, rooms *Rooms) (*Host, error) {
 	start := time.Now()
 	h := &Host{
 		code: code, rooms: rooms, log: rooms.log.With("room", code),
-		start: start, zero: protocol.Time(start.UnixMilli()), used: start,
+		clock: clock{zero: protocol.Time(start.UnixMilli()), read: start}, used: start,
 		wake: make(chan struct{}, 1), quit: make(chan struct{}), connected: make(chan struct{}),
 		queue: limit.NewQueue(1), trials: limit.NewQueue(1), requests: limit.NewQueue(limit.RoomHandlers),
 		guests: map[room.Session]*guest{}, wires: map[room.Session]*wire{}, version: 1,
@@ -141,7 +144,7 @@ func newHost(code string, rooms *Rooms) (*Host, error) {
 		h.lines[presenter] = limit.NewLimiter(rooms.limits.RoomLines, rooms.limits.RoomLines*limit.LineBurst, nil)
 	}
 	config := room.Config{
-		Features: full.Features(), Code: code, Recorder: &h.record, OnNote: h.record.Note, Seed: rooms.seed(), Start: h.zero, Script: rooms.startScript(),
+		Features: full.Features(), Code: code, Recorder: &h.record, OnNote: h.record.Note, Seed: rooms.seed(), Start: h.clock.zero, Script: rooms.startScript(),
 		Broker: append(rooms.retention(), rooms.config...), Cluster: sim.Cluster{Brokers: rooms.brokers}, Open: h.unpack, Name: PlainName, NameKey: NameKey,
 		Topics: rooms.limits.Topics, Partitions: rooms.limits.Partitions, Memory: Memory, Bare: rooms.bare,
 		Buffer: rooms.limits.RoomMemory / 2 / sim.MaxProducers,
@@ -160,11 +163,6 @@ func newHost(code string, rooms *Rooms) (*Host, error) {
 	return h, nil
 }
 
-// now returns the room's time in Unix milliseconds. The time never goes backwards.
-func (h *Host) now() protocol.Time {
-	return h.zero + protocol.Time(time.Since(h.start).Milliseconds())
-}
-
 // Code returns the room's code, which identifies the room in URLs.
 func (h *Host) Code() string { return h.code }
 
@@ -177,7 +175,7 @@ func (h *Host) Open(peer Peer, who room.Visitor) (s room.Session, err error) {
 	err = h.doInTurn(sender, 0, func(r *room.Room) {
 		s = r.Open(who)
 		h.sessions.Store(s, &session{sender, peer.End})
-		h.guests[s], h.visited = &guest{seating: seating{who: who}, peer: peer, session: s}, true
+		h.guests[s], h.visited = &guest{seating: seating{who: who}, peer: peer, session: s, sender: sender}, true
 		h.markChanged()
 	})
 	return s, err
@@ -204,6 +202,9 @@ func (h *Host) Receive(s room.Session, packet []byte) error {
 	if room.IsTrialPacket(packet) {
 		return h.handleTrialPacket(s, packet)
 	}
+	if len(packet) > 0 && (packet[0] == room.ToCommand || packet[0] == room.ToReport) {
+		return h.receiveRecorded(s, packet)
+	}
 	var broken error
 	err := h.doFor(s, len(packet), func(r *room.Room) {
 		if len(packet) > 0 && packet[0] == room.ToHello {
@@ -216,9 +217,6 @@ func (h *Host) Receive(s room.Session, packet []byte) error {
 			h.notePull(r, s)
 		case len(packet) > 0 && packet[0] == room.ToAsk:
 			h.used = time.Now() // a query changes nothing, so viewers need no new frame
-		case len(packet) > 0 && packet[0] == room.ToCommand:
-			h.touched = true
-			h.markChanged()
 		default:
 			h.markChanged()
 		}
@@ -262,6 +260,7 @@ func (h *Host) Run() (file [][]byte, from, to protocol.Time, err error) {
 	err = h.do(func(r *room.Room) {
 		r.Advance(h.now(), maxLookWork)
 		file, from, to = h.record.File()
+		to += protocol.Time(r.World().Wall()) - r.World().Now()
 	})
 	return recording.AddDecompressed(file, h.rooms.open), from, to, err
 }

@@ -132,7 +132,7 @@ func (h *Host) forwardReply(reply *protocol.Reply) {
 func (h *Host) replan() {
 	due, ok := h.room.Deadline()
 	if len(h.guests) > 0 {
-		frame := h.now() + protocol.Time(max(0, frameInterval-time.Since(h.published)).Milliseconds())
+		frame := h.now() + protocol.Time(max(0, frameInterval-time.Since(h.lastPublished())).Milliseconds())
 		if !ok || frame < due {
 			due, ok = frame, true
 		}

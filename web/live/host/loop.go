@@ -46,6 +46,7 @@ func (h *Host) turn() (wait time.Duration) {
 			h.end(ErrIdle)
 			return
 		}
+		h.correctDate()
 		now := h.now()
 		at, ok := r.Deadline()
 		if ok && at <= now {

@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"strings"
 
+	"partita/engine/base/texts"
 	"partita/engine/room"
 	"partita/engine/script"
 	"partita/web/live/class"
@@ -95,7 +96,7 @@ func (h *Host) mustWait(who *room.Visitor) bool {
 // restart ends the room. The new room that replaces it will announce the restart.
 func (h *Host) restart() {
 	h.rooms.mu.Lock()
-	h.rooms.restarted[h.code] = true
+	h.rooms.restarted[h.code] = texts.Say("The presenter has started the room again. Its topics and groups begin anew.")
 	h.rooms.mu.Unlock()
 	h.stop(ErrAgain)
 	h.rooms.unregister(h) // A stuck room cannot stop.

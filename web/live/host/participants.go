@@ -2,6 +2,7 @@ package host
 
 import (
 	"cmp"
+	"partita/web/limit"
 	"slices"
 	"time"
 )
@@ -29,6 +30,8 @@ type person struct {
 	participant bool
 	// Whether the room is closed to newcomers, and the person can still take a seat and send records.
 	admitted bool
+
+	recorded *limit.Limiter // see recordingQuota; nil until the first request
 
 	pages     int       // number of open connections, including seats
 	reserved  int       // number of connections from limit.Door.Reserve

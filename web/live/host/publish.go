@@ -11,8 +11,8 @@ import (
 )
 
 // maxTopicViewports limits the frames built in one round of publishing. It counts only viewports that show a
-// specific topic. Viewers over the limit wait for a later round, and the viewer that has waited longest goes
-// first. Viewports without a topic have only a few fixed sizes and are always served.
+// specific topic. Viewers over the limit wait for a later round; see sortFairly. Viewports without a topic have
+// only a few fixed sizes and are always served.
 const maxTopicViewports = 8
 
 // viewport is the part of a room that a viewer requested. Viewers with the same viewport share a frame.
@@ -21,7 +21,7 @@ type viewport struct {
 	topic string
 }
 
-// publisher holds a room's state for sending frames. Frames are sent in rounds, at most one round in each
+// publisher sends a room's frames to one kind of viewers. Frames are sent in rounds, at most one round in each
 // frameInterval. If a round takes long, the room releases its lock and continues the round afterwards.
 type publisher struct {
 	waiting   []*guest            // viewers with a pending frame request, the longest waiting first
@@ -29,7 +29,6 @@ type publisher struct {
 	frames    map[viewport][]byte // frames of the current round; nil for a frame that is not built yet
 	drawn     uint64              // Host.version at the start of the current round
 	published time.Time           // start of the last round
-	shown     int64               // total frames sent
 	packer    packer
 }
 
@@ -42,7 +41,11 @@ func (h *Host) notePull(r *room.Room, s room.Session) {
 	}
 	if g.view = (viewport{cells, topic}); !g.waits {
 		g.waits = true
-		h.waiting = append(h.waiting, g)
+		p := &h.toPresenters
+		if g.who.Standing == room.Participant {
+			p = &h.toParticipants
+		}
+		p.waiting = append(p.waiting, g)
 	}
 	h.wakeLoop()
 }
@@ -50,38 +53,52 @@ func (h *Host) notePull(r *room.Room, s room.Session) {
 // publish sends frames to the viewers that have requested a frame, and returns the time until the next frames are
 // due.
 func (h *Host) publish(r *room.Room, moving bool) (next time.Duration) {
+	return min(h.publishTo(&h.toPresenters, r, moving), h.publishTo(&h.toParticipants, r, moving))
+}
+
+// lastPublished returns the start of the newest round.
+func (h *Host) lastPublished() time.Time {
+	if h.toPresenters.published.After(h.toParticipants.published) {
+		return h.toPresenters.published
+	}
+	return h.toParticipants.published
+}
+
+// publishTo is publish for one kind of viewers.
+func (h *Host) publishTo(p *publisher, r *room.Room, moving bool) (next time.Duration) {
 	began := time.Now()
-	if len(h.round) == 0 {
-		if next = h.beginRound(r, moving, began); len(h.round) == 0 {
+	if len(p.round) == 0 {
+		if next = h.beginRound(p, r, moving, began); len(p.round) == 0 {
 			return next
 		}
 	}
-	for i, g := range h.round {
+	for i, g := range p.round {
 		if time.Since(began) > maxLockHold {
-			h.round = slices.Delete(h.round, 0, i)
+			p.round = slices.Delete(p.round, 0, i)
 			return 0
 		}
-		h.sendFrame(r, g)
+		h.sendFrame(p, r, g)
 	}
-	h.round = slices.Delete(h.round, 0, len(h.round))
-	clear(h.frames)
-	clear(h.packer.round)
+	p.round = slices.Delete(p.round, 0, len(p.round))
+	clear(p.frames)
+	clear(p.packer.round)
 	return next
 }
 
-// beginRound starts a round of publishing. It moves each viewer whose frame is due into h.round, and returns the
+// beginRound starts a round of publishing. It moves each viewer whose frame is due into p.round, and returns the
 // time until the next of the other viewers is due. Even if nothing has changed, a frame is due after
 // stillInterval, because timers in the picture count down.
-func (h *Host) beginRound(r *room.Room, moving bool, now time.Time) (next time.Duration) {
-	if h.frames == nil {
-		h.frames = map[viewport][]byte{}
+func (h *Host) beginRound(p *publisher, r *room.Room, moving bool, now time.Time) (next time.Duration) {
+	if p.frames == nil {
+		p.frames = map[viewport][]byte{}
 	}
 	next = idleCheck
-	since, topicViewports := now.Sub(h.published), 0
-	if since < frameInterval && len(h.waiting) > 0 {
+	since, topicViewports := now.Sub(p.published), 0
+	if since < frameInterval && len(p.waiting) > 0 {
 		return frameInterval - since
 	}
-	h.waiting = slices.DeleteFunc(h.waiting, func(g *guest) bool {
+	sortFairly(p.waiting)
+	p.waiting = slices.DeleteFunc(p.waiting, func(g *guest) bool {
 		switch {
 		case h.guests[g.session] == nil:
 			return true
@@ -94,36 +111,51 @@ func (h *Host) beginRound(r *room.Room, moving bool, now time.Time) (next time.D
 			return false
 		}
 		g.served.cells, g.served.topic = r.Viewport(g.view.cells, g.view.topic)
-		if _, planned := h.frames[g.served]; !planned && g.served.topic != "" {
+		if _, planned := p.frames[g.served]; !planned && g.served.topic != "" {
 			if topicViewports++; topicViewports > maxTopicViewports {
 				next = min(next, frameInterval)
 				return false
 			}
 		}
-		h.frames[g.served], h.round = nil, append(h.round, g)
+		p.frames[g.served], p.round = nil, append(p.round, g)
 		return true
 	})
-	if len(h.round) > 0 {
-		h.published, h.drawn = now, h.version
+	if len(p.round) > 0 {
+		p.published, p.drawn = now, h.version
 	}
 	return next
 }
 
+// sortFairly lets the addresses take turns, and within an address its browsers. So a guest with many viewers delays
+// only those. Otherwise the order stays, and the viewer that has waited longest goes first.
+func sortFairly(waiting []*guest) {
+	takeTurns := func(key func(g *guest) string) {
+		seen := map[string]int{}
+		for _, g := range waiting {
+			g.turn = seen[key(g)]
+			seen[key(g)]++
+		}
+		slices.SortStableFunc(waiting, func(a, b *guest) int { return a.turn - b.turn })
+	}
+	takeTurns(func(g *guest) string { return g.sender.Person })
+	takeTurns(func(g *guest) string { return g.sender.Address })
+}
+
 // sendFrame sends a viewer the frame of the current round. A frame's buffer is never reused, because a slow socket
 // can hold it for a long time.
-func (h *Host) sendFrame(r *room.Room, g *guest) {
+func (h *Host) sendFrame(p *publisher, r *room.Room, g *guest) {
 	if h.guests[g.session] == nil {
 		return
 	}
-	packet := h.frames[g.served]
+	packet := p.frames[g.served]
 	if packet == nil {
 		packet = r.Frame(nil, g.served.cells, g.served.topic)
-		h.frames[g.served] = packet
+		p.frames[g.served] = packet
 	}
 	if g.unpacks {
-		packet, g.last = h.packer.pack(g.served, packet, g.last)
+		packet, g.last = p.packer.pack(g.served, packet, g.last)
 	}
-	g.waits, g.seen = false, h.drawn
+	g.waits, g.seen = false, p.drawn
 	h.shown++
 	g.peer.Show(packet)
 }

@@ -14,7 +14,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"partita/engine/base/texts"
 	"partita/engine/cluster"
 	"partita/engine/course/lesson"
 	"partita/engine/explain/frame"
@@ -125,8 +124,8 @@ type Rooms struct {
 
 	mu        sync.Mutex
 	hosts     map[string]*Host
-	restarted map[string]bool // codes of the rooms that a presenter has restarted, until they open again
-	stuck     []*Host         // the rooms that were set aside, until their work ends
+	restarted map[string]string // why a presenter has restarted a room, by its code, until it opens again
+	stuck     []*Host           // the rooms that were set aside, until their work ends
 	stopped   bool
 }
 
@@ -149,7 +148,7 @@ func NewRooms(log *slog.Logger) (*Rooms, error) { return NewRoomsOf(Config{Log: 
 // NewRoomsOf creates the registry with the given configuration, and opens the main room.
 func NewRoomsOf(config Config) (*Rooms, error) {
 	rs := &Rooms{
-		log: config.Log, brokers: min(max(config.Brokers, 1), cluster.MaxBrokers), hosts: map[string]*Host{}, restarted: map[string]bool{},
+		log: config.Log, brokers: min(max(config.Brokers, 1), cluster.MaxBrokers), hosts: map[string]*Host{}, restarted: map[string]string{},
 		config: config.Settings, bare: config.Bare, limits: Usual, lessons: lesson.WithBuilt(config.Lessons), scripts: config.Scripts, fresh: map[string]*Host{},
 	}
 	if config.Limits != nil {
@@ -197,7 +196,7 @@ func ParseCode(text string) (string, error) {
 func (rs *Rooms) Visit(code string) (*Host, error) { return rs.VisitBy(&room.Visitor{}, code) }
 
 // VisitBy is like Visit, but a new room also counts against Limits.AddressRooms for the visitor's address. Above
-// that limit it returns limit.ErrRooms. A presenter's visit replaces a room that is stuck.
+// that limit it returns limit.ErrRooms.
 func (rs *Rooms) VisitBy(who *room.Visitor, code string) (*Host, error) {
 	code, err := ParseCode(code)
 	if err != nil {
@@ -208,11 +207,8 @@ func (rs *Rooms) VisitBy(who *room.Visitor, code string) (*Host, error) {
 	if rs.stopped {
 		return nil, ErrStopping
 	}
-	old := rs.hosts[code]
-	if old != nil && !old.canReplace(who) {
-		return old, nil
-	} else if old != nil {
-		rs.remove(old)
+	if h := rs.hosts[code]; h != nil {
+		return h, nil
 	}
 	leave := func() {}
 	if code != MainCode {
@@ -226,11 +222,9 @@ func (rs *Rooms) VisitBy(who *room.Visitor, code string) (*Host, error) {
 		return nil, err
 	}
 	h.leave = leave
-	if old != nil {
-		h.room.Announce(texts.Say("The room got stuck because of a bug in Partita. Its topics and groups begin anew."))
-	} else if rs.restarted[code] {
+	if why := rs.restarted[code]; why != "" {
 		delete(rs.restarted, code)
-		h.room.Announce(texts.Say("The presenter has started the room again. Its topics and groups begin anew."))
+		h.room.Announce(why)
 	}
 	rs.hosts[code] = h
 	rs.opened.Store(int64(len(rs.hosts)))
@@ -239,13 +233,17 @@ func (rs *Rooms) VisitBy(who *room.Visitor, code string) (*Host, error) {
 }
 
 // Picture passes a frame of a whole room to the callback. If the room is not open, the frame shows the room's
-// initial state, and the room stays closed. Picture returns the same errors as VisitBy.
+// initial state, and the room stays closed. For a presenter, it replaces a room that is stuck. Picture returns the same
+// errors as VisitBy.
 func (rs *Rooms) Picture(who *room.Visitor, code string, cells uint16, look func(f *frame.Frame)) error {
 	code, err := ParseCode(code)
 	if err != nil {
 		return err
 	}
-	if h, ok := rs.Find(code); ok && !h.canReplace(who) {
+	if h := rs.lookUp(code); h != nil {
+		rs.replaceStuck(who, h)
+	}
+	if h, ok := rs.Find(code); ok {
 		return h.Picture(cells, look)
 	}
 	rs.mu.Lock()

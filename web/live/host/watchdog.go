@@ -9,6 +9,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"partita/engine/base/texts"
+	"partita/engine/kafka/protocol"
 	"partita/engine/room"
 	"partita/web/limit"
 )
@@ -60,15 +62,25 @@ func (l *roomLock) release(hold, next int64) bool {
 
 func (l *roomLock) isRevoked() bool { return l.hold.Load() < 0 }
 
-// watch is the room's watchdog. It sets the room aside if one hold of the lock lasts for Limits.Stuck.
+// watch is the room's watchdog. It sets the room aside if one hold of the lock lasts for Limits.Stuck. It also reads the
+// room's clock, which so can tell a pause of the server from a busy or an idle room.
 func (h *Host) watch() {
 	ticker := time.NewTicker(h.rooms.limits.Stuck / stuckChecks)
 	defer ticker.Stop()
+	readings := time.NewTicker(clockInterval)
+	defer readings.Stop()
 	var last, checks int64
+	var skipped protocol.Time
 	for {
 		select {
 		case <-h.quit:
 			return
+		case <-readings.C:
+			if ms := h.clock.skippedMs(); ms > skipped+protocol.Time(clockInterval.Milliseconds()) {
+				skipped = ms
+				h.wakeLoop() // The room's goroutine corrects the date.
+			}
+			continue
 		case <-ticker.C:
 		}
 		if hold := h.mu.hold.Load(); hold != last || hold%2 == 0 {
@@ -136,10 +148,18 @@ func (rs *Rooms) Stuck() (codes []string) {
 	return codes
 }
 
-// canReplace reports whether a visit replaces the room with a new one. A participant cannot replace a stuck room,
-// because the participant could then get any number of goroutines stuck.
-func (h *Host) canReplace(who *room.Visitor) bool {
-	return h.mu.isRevoked() && who.Standing != room.Participant
+// replaceStuck begins a stuck room again, because a presenter has opened its page. A reconnect must never do that: the
+// cause may repeat, and each stuck room keeps a processor busy.
+func (rs *Rooms) replaceStuck(who *room.Visitor, h *Host) {
+	if who.Standing == room.Participant || !h.mu.isRevoked() {
+		return
+	}
+	rs.mu.Lock()
+	defer rs.mu.Unlock()
+	if rs.hosts[h.code] == h {
+		rs.restarted[h.code] = texts.Say("The room got stuck because of a bug in Partita. Its topics and groups begin anew.")
+		rs.remove(h)
+	}
 }
 
 // RequestQueue returns the queue for the HTTP requests to a room, or nil if the room is not open. See limit.Door.Handler.

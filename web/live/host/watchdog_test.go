@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"partita/engine/explain/frame"
 	"partita/engine/room"
 	"partita/engine/sim"
 )
@@ -129,10 +130,13 @@ func TestStuckRoomIsSetAside(t *testing.T) {
 	}
 	log.Unlock()
 
-	if h, _ := rooms.VisitBy(&room.Visitor{Standing: room.Participant}, MainCode); h != stuck {
-		t.Error("a participant's visit has begun the room again")
+	presenter := &room.Visitor{Standing: room.Presenter}
+	rooms.Picture(&room.Visitor{Standing: room.Participant}, MainCode, 24, func(*frame.Frame) {})
+	if h, _ := rooms.VisitBy(presenter, MainCode); h != stuck {
+		t.Error("a participant's page or a presenter's reconnect has begun the room again")
 	}
-	again, _ := rooms.VisitBy(&room.Visitor{Standing: room.Presenter}, MainCode)
+	rooms.Picture(presenter, MainCode, 24, func(*frame.Frame) {})
+	again, _ := rooms.VisitBy(presenter, MainCode)
 	if results, err := again.Script("topic create fresh"); err != nil || results[0].Error != "" {
 		t.Fatalf("the presenter's new room answers %v, %v", results, err)
 	}

@@ -23,10 +23,13 @@ export function rate(thousandths: number): string {
   return words.every(Math.round(10 / perSecond) / 10);
 }
 
+/** The ms that the page's live room has skipped; see Frame.skipped. */
+export const liveClock = { skippedMs: 0 };
+
 /** Formats a point in time: as wall-clock time in a live room, otherwise as the time since the run started. */
 export function formatTime(ms: number, live: boolean): string {
   if (live) {
-    const d = new Date(ms);
+    const d = new Date(ms + liveClock.skippedMs);
     return [d.getHours(), d.getMinutes(), d.getSeconds()].map((n) => String(n).padStart(2, "0")).join(":");
   }
   const s = ms / 1000;

@@ -20,6 +20,6 @@ export const words = {
   ofPresenters: say("can do the rest"),
   alone: say("Phones cannot join yet: this address only works on this computer. For a class, start"),
   newKey: say(
-    "The server started again with a new key, so you are a participant now. Choose Participant above and type the key that it printed.",
+    "The server started again with a new key, so you are a participant now. Open the link that it printed.",
   ),
 };

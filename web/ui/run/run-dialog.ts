@@ -4,7 +4,7 @@
 import { html, nothing, render, type TemplateResult } from "lit";
 import { addDialog, dialogHeader } from "../common/dialog.ts";
 import { downloadFile } from "../common/download.ts";
-import { formatTime } from "../common/format.ts";
+import { formatTime, liveClock } from "../common/format.ts";
 import type { DrawerName } from "../drawers/drawers.ts";
 import { words } from "../lang/run.ts";
 import { rememberWholePlayground } from "../page/preferences.ts";
@@ -111,7 +111,7 @@ async function downloadRun(room: string, host: RunDialogHost): Promise<void> {
     number,
     number,
   ];
-  if (Date.now() - to > missingMs) host.trouble(words.runCut(formatTime(from, true), formatTime(to, true)));
+  if (Date.now() - to > missingMs) host.trouble(words.runCut(formatTime(from - liveClock.skippedMs, true), formatTime(to - liveClock.skippedMs, true)));
 }
 
 async function openFile(input: HTMLInputElement, host: RunDialogHost): Promise<void> {

@@ -333,6 +333,8 @@ export const readFrame = (r: FieldReader): frame.Frame => ({
   paused: r.flag(),
   speed: r.i32(),
   time: r.now(),
+  skipped: r.number(),
+  run: r.u32(),
   viewers: r.i32(),
   tabs: r.i32(),
   trouble: r.text(),

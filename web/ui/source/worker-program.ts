@@ -27,6 +27,8 @@ interface Exports extends Record<DeskFunction, (length: number) => number> {
 const faulted = -1000;
 /** The minimum delay of the timer between two ticks, in ms. */
 const shortestRestMs = 4;
+/** The shortest time between two readings of the clock that counts as a sleep of the machine, in ms. */
+const minSleepMs = 5000;
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
@@ -43,6 +45,8 @@ export class Program {
   private due = false;
   private heldAt = 0; // when the clock was paused; 0 while it runs
   private heldMs = 0; // the total length of the clock's earlier pauses
+  private readAt = 0; // the last reading of the clock; 0 if the program does not skip a sleep
+  private readings: ReturnType<typeof setInterval> | undefined;
 
   /** `drain` forwards the program's output. `fail` is called once, with the reason, when the program ends. */
   constructor(
@@ -88,6 +92,7 @@ export class Program {
       this.exports = instance.exports as unknown as Exports;
       if (message.start === "desk") return;
       const start = message.start === "tabs" ? "startLive" : "start";
+      if (start === "startLive") this.skipSleep();
       const { head } = message;
       const aheadMs = head ? Math.max(0, Math.min(clock() - head.since, head.maxMs)) : 0;
       this.check(this.exports[start](this.writeInput(encoder.encode(message.config)), this.now(), aheadMs));
@@ -102,11 +107,21 @@ export class Program {
     this.ended = true;
     this.exports = null;
     clearTimeout(this.timer);
+    clearInterval(this.readings);
     this.fail(why);
   }
 
   private now(): number {
-    return (this.heldAt || clock()) - this.heldMs;
+    const now = clock();
+    if (this.readAt && now - this.readAt > minSleepMs) this.heldMs += now - this.readAt;
+    this.readAt &&= now;
+    return (this.heldAt || now) - this.heldMs;
+  }
+
+  /** Makes a live room skip the time in which the machine sleeps, as web/live/host/clock.go does. */
+  private skipSleep(): void {
+    this.readAt = clock();
+    this.readings = setInterval(() => this.now(), minSleepMs / 5);
   }
 
   /** Copies bytes into the program's input buffer. Creates a new view each time: a call can invalidate old views. */

@@ -2,6 +2,7 @@ import { html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { repeat } from "lit/directives/repeat.js";
 import { safely } from "../common/error-boundary.ts";
+import { liveClock } from "../common/format.ts";
 import { LightElement } from "../common/light-element.ts";
 import { words } from "../lang/stage.ts";
 import { busy } from "../source/busy.ts";
@@ -147,6 +148,9 @@ export class PartitaStage extends LightElement {
     const { stage } = frame;
     this.curves.addSamples(frame);
     if (!stage.width) return false; // the room has not answered the request for a view yet
+    // The number of a replay or a comparison would mean another rebalance in the new cluster.
+    if (this.frame && this.frame.run !== frame.run && /^(replay|compare)/.test(this.scene)) this.show("group");
+    liveClock.skippedMs = frame.skipped;
     this.frame = frame;
     this.layout = stage;
     const viewBox = `0 0 ${stage.width} ${stage.height}`;
