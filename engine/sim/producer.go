@@ -161,7 +161,11 @@ func (p *Producer) Send(topic string, part protocol.Partition, key, value []byte
 	if at < 0 {
 		at = int64(p.machine.Wall(p.world.now))
 	}
-	err := p.machine.SendEntry(p.world.now, topic, int32(part), &batch.Entry{Timestamp: at, Key: key, Value: value})
+	entry := batch.Entry{Timestamp: at, Key: key, Value: value}
+	err := p.machine.SendEntry(p.world.now, topic, int32(part), &entry)
+	if err == nil {
+		p.world.History.NoteSend(protocol.TopicPartition{Topic: topic, Partition: part}, &entry)
+	}
 	p.link.drain()
 	return err
 }

@@ -47,6 +47,7 @@ var worldFields = statetest.Fields{
 	"FrozenClient.sessions":                 statetest.Shared,
 	"World.History.Entries":                 statetest.Shared,
 	"World.History.groupSteps":              statetest.Shared,
+	"World.History.sends":                   statetest.Shared,
 	"World.History.names":                   statetest.Shared,
 	"World.Ledger.awaited":                  statetest.Copied,
 	"groupLedger.history.Consumers":         statetest.Copied,

@@ -123,7 +123,7 @@ func (q *query) explainProduce(p place, who string) {
 		q.producerSettings(by, "acks", "linger.ms", "batch.size", "max.in.flight.requests.per.connection", "request.timeout.ms")
 		q.FollowUp(texts.Say("producer {0}", who), Question("producer", who))
 	}
-	q.explainOrigin(p, int64(q.w.Now()), who)
+	q.explainOrigin(q.streamLine(who, q.w.Now()))
 }
 
 // explainFetch explains what a consumer does with a fetch response after it arrives.

@@ -1,9 +1,8 @@
 package why
 
 import (
-	"slices"
+	"cmp"
 	"strconv"
-	"strings"
 
 	"partita/engine/base/lists"
 	"partita/engine/base/texts"
@@ -57,7 +56,7 @@ func (q *query) explainRecord(p place, o protocol.Offset) {
 	}
 	bytes = q.w.Masked(bytes[:h.Size()])
 	if h.IsControl() {
-		q.explainMarker(p, &h, bytes)
+		q.explainMarker(&h, bytes)
 		return
 	}
 	if h.Codec() != batch.None && q.open != nil {
@@ -81,7 +80,7 @@ func (q *query) explainRecord(p place, o protocol.Offset) {
 	if !q.explainIfDeadLetter(p, &r, life.Producer) {
 		q.explainPartitioning(p, &r, life.Producer)
 	}
-	q.explainOrigin(p, h.Timestamp(&r)-q.w.Wall()+int64(q.w.Now()), life.Producer)
+	q.explainOrigin(cmp.Or(q.w.History.LineOf(p.TopicPartition, &h, &r), q.streamLine(life.Producer, q.timeOf(h.Timestamp(&r)))))
 	q.explainVisibility(p, o, known && life.Aborted)
 	q.explainLost(p, o)
 	q.e.Groups(func(g group.View) bool {
@@ -152,24 +151,6 @@ func (q *query) putMetadata(h *batch.Header, r *batch.Record, producer string) {
 		q.Fact(texts.Say("producer id, epoch, sequence"), itoa(h.ProducerID)+", "+itoa(int32(h.ProducerEpoch))+", "+itoa(batch.AddSequence(h.BaseSequence, r.OffsetDelta)))
 	}
 	q.Fact(texts.Say("leader epoch"), itoa(h.LeaderEpoch))
-}
-
-// explainOrigin writes the script line that led to a record. It takes the newest line that names the producer, and
-// ignores lines after the given time. For a record from the console, it takes the newest line that sent to the
-// topic.
-func (q *query) explainOrigin(p place, at int64, producer string) {
-	h := q.last(nil, func(o *history.Entry) bool {
-		if o.What != history.ByLine || producer == "" || int64(o.Event.At) > at {
-			return false
-		}
-		words := strings.Fields(o.Text)
-		return slices.Contains(words, producer) || producer == "console" && slices.Contains(words, p.Topic) &&
-			(words[0] == "send" || strings.Contains(o.Text, "console-producer") || strings.Contains(o.Text, "kcat"))
-	})
-	if h != nil {
-		q.Heading(texts.Say("Where does it come from?"))
-		q.chain(h)
-	}
 }
 
 // explainPartitioning shows how the partitioner chose the record's partition.
@@ -336,25 +317,6 @@ func (q *query) explainCompacted(p place) {
 	q.Sentence(texts.Say("Compaction took it away: a later record has the same key, or it was a tombstone older than delete.retention.ms. Offsets never move, so the gap stays."))
 	q.topicSettings(p.Topic, "cleanup.policy", "min.cleanable.dirty.ratio", "min.compaction.lag.ms", "delete.retention.ms")
 	q.explainLatestEvent(p, protocol.KindLogCleaned)
-}
-
-// explainMarker explains a transaction marker, the control record that ends a transaction.
-func (q *query) explainMarker(p place, h *batch.Header, bytes []byte) {
-	var r batch.Record
-	end := "abort"
-	if it := batch.Records(bytes); it.Next(&r) {
-		if m, err := batch.ParseEndTxn(&r); err == nil && m.Commit {
-			end = "commit"
-		}
-	}
-	q.Heading(texts.Say("Why is there no record?"))
-	q.Sentence(texts.Say("It is a marker that the transaction coordinator wrote to {0} the transaction of producer id {1}. It takes an offset, and no application ever sees it: that is why lag can stay at 1.", end, itoa(h.ProducerID)))
-	q.Fact(texts.Say("producer id, epoch"), itoa(h.ProducerID)+", "+itoa(int32(h.ProducerEpoch)))
-	if by := q.last(nil, func(o *history.Entry) bool {
-		return o.What == history.ByCluster && o.Event.Aux == h.ProducerID && (o.Event.Kind == protocol.KindTxnPrepareCommit || o.Event.Kind == protocol.KindTxnPrepareAbort)
-	}); by != nil {
-		q.chain(by)
-	}
 }
 
 // explainLatestEvent writes the chain of causes for the partition's newest event of the given kinds.

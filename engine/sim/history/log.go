@@ -38,6 +38,7 @@ type Log struct {
 
 	groupSteps []groupStep // polls and commits, oldest first; append-only
 	names      []string    // the distinct client and group names that the polls and commits use; append-only
+	sends      []send      // the records that script lines have sent, oldest first; append-only
 	deferred   []Entry
 	texts      int64  // total bytes of text in the fields Entries and names; see the method trim
 	seq        int64  // sequence number of the newest entry
@@ -57,11 +58,12 @@ func (l *Log) Unshare() {
 	l.OnNote, l.Step, l.deferred = nil, nil, nil
 	e, s, n := len(l.Entries), len(l.groupSteps), len(l.names)
 	l.Entries, l.groupSteps, l.names = l.Entries[:e:e], l.groupSteps[:s:s], l.names[:n:n]
+	l.sends = slices.Clip(l.sends)
 }
 
 // Bytes returns the approximate memory of the log.
 func (l *Log) Bytes() int64 {
-	return size.HistoryEntry*int64(len(l.Entries)) + size.List(l.groupSteps) + l.texts
+	return size.HistoryEntry*int64(len(l.Entries)) + size.List(l.groupSteps) + size.List(l.sends) + l.texts
 }
 
 // Blocks calls visit for each array that the log can share with its copies.
@@ -71,6 +73,9 @@ func (l *Log) Blocks(visit func(id any, bytes int64)) {
 	}
 	if len(l.groupSteps) > 0 { // on average, append leaves an eighth of the array unused
 		visit(&l.groupSteps[0], size.List(l.groupSteps)*9/8)
+	}
+	if len(l.sends) > 0 {
+		visit(&l.sends[0], size.List(l.sends))
 	}
 }
 
@@ -237,7 +242,7 @@ func (l *Log) Reset() {
 	if l.line == 0 || n == 0 || l.Entries[n-1].Seq != l.line {
 		n++
 	}
-	l.Entries, l.groupSteps = l.Entries[min(n-1, len(l.Entries)):], nil
+	l.Entries, l.groupSteps, l.sends = l.Entries[min(n-1, len(l.Entries)):], nil, nil
 }
 
 // MaskLines replaces each script line in the history with text if match returns true for the line. It copies the

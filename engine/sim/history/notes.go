@@ -201,6 +201,7 @@ func (l *Log) BeginLine(line string) {
 
 // EndLine ends the running script line. If the line changed nothing and caused no event, EndLine removes its entry.
 func (l *Log) EndLine(changed bool) {
+	changed = changed || len(l.sends) > 0 && l.sends[len(l.sends)-1].line == l.line // a failed line can have sent records
 	if n := len(l.Entries) - 1; !changed && n >= 0 && l.Entries[n].Seq == l.line {
 		l.Entries = l.Entries[:n:n]
 		l.seq--
