@@ -148,13 +148,13 @@ func TestAKafkaClientStartsAtLatest(t *testing.T) {
 		app := a.wire("app", "auto.offset.reset=latest "+settings)
 		a.run(12_000)
 		a.send(later)
-		if f := a.r.Picture(24, ""); f.Ledger.Skipped != 4 || len(f.Troubles) == 0 || !strings.HasPrefix(texts.Plain(f.Troubles[0].Text), "billing has skipped 4 records") {
-			t.Errorf("%q: got %d skipped records and the troubles %+v, want 4", settings, f.Ledger.Skipped, f.Troubles)
+		if n, f := a.r.World().Ledger.HarmlessSkips(), a.r.Picture(24, ""); n != 4 || len(f.Troubles) > 0 {
+			t.Errorf("%q: got %d skipped records and the troubles %+v, want 4 and no trouble", settings, n, f.Troubles)
 		}
 		if err := app.consumer.Seek(a.now, "orders", truck, 0); err != nil {
 			t.Fatal(err)
 		}
-		if a.run(3_000); a.r.Picture(24, "").Ledger.Skipped != 0 {
+		if a.run(3_000); a.r.World().Ledger.Totals().Skipped != 0 || a.r.World().Ledger.HarmlessSkips() != 0 {
 			t.Errorf("%q: the records still count as skipped after the client has fetched them", settings)
 		}
 		a.wantSameInReplay()

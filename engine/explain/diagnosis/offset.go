@@ -35,7 +35,8 @@ func (g *groupExam) examineOffsets() {
 }
 
 // A group can skip records on purpose, and an observer cannot know the intent. So a skip is reported only if it is
-// recent and large. A new group that skips the older records is a common mistake, and is reported at any size.
+// recent and large. A new group that skips the older records is reported at any size, but only if the ledger counts
+// that as harm (see ledger.Ledger.FirstStart).
 const (
 	missedMs  = 10 * 60_000
 	minMissed = 10

@@ -139,6 +139,7 @@ func (b *Builder) buildShares(f *Frame) {
 
 func (b *Builder) buildLedger(f *Frame) {
 	t, d := b.world.Ledger.Totals(), b.world.Ledger.Uncertainty()
+	t.Skipped -= b.world.Ledger.HarmlessSkips() // the page shows skipped records as harm
 	f.Ledger = Ledger{Sent: t.Sent, Acked: t.Acked, Failed: t.Failed,
 		Lost: t.Lost, Skipped: t.Skipped, Duplicated: t.Duplicated, Disordered: t.Disordered, Alarms: f.Ledger.Alarms[:0],
 		Clean: ledger.Clean(&t, &d), Doubts: d.Sentences()}
@@ -151,6 +152,9 @@ func (b *Builder) buildLedger(f *Frame) {
 	}
 	list := b.world.Ledger.Violations()
 	for _, a := range list[max(0, len(list)-MaxNotes):] {
+		if a.Harmless {
+			continue
+		}
 		f.Ledger.Alarms = append(f.Ledger.Alarms, Alarm{At: int64(a.At), Verdict: a.Verdict.String(), Client: a.Client, Group: a.Group,
 			Partition: b.world.Ledger.PlaceOf(&a), Offset: int64(a.Offset), Records: a.Remaining(), Setting: a.Setting})
 	}

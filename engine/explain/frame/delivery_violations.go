@@ -23,9 +23,12 @@ func (b *Builder) buildMisprocessed(f *Frame) {
 		m := &f.Marks[i]
 		s := &f.Logs[m.Log]
 		list := b.world.Ledger.MisprocessedRanges(f.Groups[m.Group].Name, b.topicAt[s.Topic], protocol.Partition(s.Partition), protocol.Offset(s.First))
+		start := b.world.Ledger.FirstStart(f.Groups[m.Group].Name, b.topicAt[s.Topic], protocol.Partition(s.Partition))
 		for _, run := range list[max(0, len(list)-maxMisprocessedRanges):] {
 			r := Range{Kind: RangeRepeated, First: int64(run.First), End: int64(run.End), Group: m.Group, Member: -1, Count: int32(run.Times)}
-			if run.Skipped {
+			if run.Skipped && run.End <= start {
+				r.Kind = RangeBeforeStart
+			} else if run.Skipped {
 				r.Kind = RangeSkipped
 			} else if run.Times == 0 {
 				r.Kind = RangeMissed
@@ -99,6 +102,8 @@ func (b *Builder) markOutOfView(f *Frame, h *history.Entry) {
 		}
 		kind, ok := violationKind(a)
 		switch {
+		case a.Harmless:
+			kind, ok = RangeBeforeStart, true
 		case a.Verdict == ledger.Duplicated && a.Group != "":
 			kind, ok = RangeRepeated, true
 		case a.Verdict == ledger.Skipped:
@@ -208,6 +213,9 @@ func (b *Builder) nextOwnerOf(f *Frame, a *ledger.Violation) string {
 // causeText returns sentences that say why records were lost, duplicated or reordered, and which setting allowed
 // it. It returns "" if no setting is to blame.
 func causeText(a *ledger.Violation) string {
+	if a.Harmless {
+		return texts.Say("A new group has no committed offset, so {0} decides where it starts.", a.Setting)
+	}
 	if a.Setting == "" || a.Setting == ledger.ByHand || a.Setting == ledger.Retention {
 		return ""
 	}

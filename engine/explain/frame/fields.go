@@ -5,8 +5,8 @@ package frame
 // The version of an encoded picture follows from its definition, so that a page from before a
 // change is told to reload.
 const (
-	FrameVersion uint32 = 0xea98880e
-	SeatVersion  uint32 = 0xf5698060
+	FrameVersion uint32 = 0xcfed1219
+	SeatVersion  uint32 = 0x35aca273
 )
 
 func (e *encoder) putBroker(b *Broker) {

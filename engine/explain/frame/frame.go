@@ -258,6 +258,7 @@ const (
 	RangeArchiving                     // records whose dead letter is being written
 	RangeGivenUp                       // records that a share group gave up on, and whose dead letters could not be written
 	RangeSkipped                       // records that a group has not read, because it started at a later offset
+	RangeBeforeStart                   // records that were in the log when a new group started at its end; they are no harm
 )
 
 // A cell is a uint32 that describes one offset of a log. Bits 0-15 hold the label from the record's key, bits

@@ -132,8 +132,10 @@ func (b *Builder) headlinePriority(f *Frame, h *history.Entry) uint8 {
 		return 0 // The records have been processed since, or the entry for this problem was dropped.
 	case h.What == history.Breached && b.hasStoppedProcessing(h):
 		return 0
-	case h.What == history.Breached:
+	case h.What == history.Breached && !b.world.History.ViolationOf(h).Harmless:
 		return priorityHarm
+	case h.What == history.Breached:
+		return priorityShared
 	case h.What == history.Healed:
 		return priorityShared
 	case h.What == history.ByCluster:
@@ -209,6 +211,9 @@ func isDown(f *Frame, broker int32) bool {
 // events.
 func (b *Builder) headlineOf(f *Frame, h *history.Entry, before []history.Entry) (tone history.Tone, text string) {
 	switch {
+	case h.What == history.Breached && b.world.History.ViolationOf(h).Harmless:
+		records, where := b.countHarmed(f, h)
+		return history.TonePlain, texts.Say("{0} starts after the {1} in {2}, and reads only new records.", h.Group, texts.Count(records, "{0} record", "{0} records"), where)
 	case h.What == history.Breached:
 		text = b.withTotal(f, h, b.harmText(f, h))
 		// In a live room nobody can go back in time, so a consequence must not replace its cause.

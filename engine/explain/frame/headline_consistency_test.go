@@ -76,17 +76,33 @@ func TestOutlookHasTheCardsTime(t *testing.T) {
 	}
 }
 
-func TestSkippedRecordsAreShownEverywhere(t *testing.T) {
+// TestNewGroupAtTheEndIsNoHarm checks that the page marks and explains the records before a new group's start, and
+// raises no alarm.
+func TestNewGroupAtTheEndIsNoHarm(t *testing.T) {
 	for _, add := range []string{"consumer add", "share add"} {
-		s := newStageWithNotes(t, "topic create orders\nsend orders one\nsend orders two\n"+add+" c1 group=billing topics=orders\nadvance 12s")
-		marked := slices.ContainsFunc(s.f.Logs[0].Ranges, func(r frame.Range) bool { return r.Kind == frame.RangeSkipped && r.First == 0 && r.End == 2 })
+		s := newStageWithNotes(t, "topic create orders\nsend orders one\nsend orders two\nadvance 20s\n"+add+" c1 group=billing topics=orders\nadvance 12s")
+		marked := slices.ContainsFunc(s.f.Logs[0].Ranges, func(r frame.Range) bool { return r.Kind == frame.RangeBeforeStart && r.First == 0 && r.End == 2 })
 		answer, _ := (&why.Asker{World: s.w}).Why("record orders-0 1")
-		if text := why.Text(answer); s.f.Ledger.Skipped != 2 || !marked || !strings.Contains(text, "billing has skipped it") || !strings.Contains(text, "was new in this partition") {
-			t.Errorf("%s: got %d skipped records, the ranges %+v and the answer:\n%s", add, s.f.Ledger.Skipped, s.f.Logs[0].Ranges, text)
+		if text := why.Text(answer); !marked || !strings.Contains(text, "was new in this partition") {
+			t.Errorf("%s: got the ranges %+v and the answer:\n%s", add, s.f.Logs[0].Ranges, text)
 		}
-		if got := texts.Plain(s.f.Headline.Text); got != "billing has skipped 2 records of partition 0." {
+		if l := &s.f.Ledger; l.Skipped != 0 || len(l.Alarms) > 0 || len(s.f.Troubles) > 0 || s.f.Headline.Tone != history.TonePlain {
+			t.Errorf("%s: got the ledger %+v, the troubles %+v and the headline %+v, want no harm", add, l, s.f.Troubles, s.f.Headline)
+		}
+		if got := texts.Plain(s.f.Headline.Text); got != "billing starts after the 2 records in partition 0, and reads only new records." {
 			t.Errorf("%s: got the headline %q", add, got)
 		}
+	}
+}
+
+// TestSecondStartAtTheEndIsHarm lets a consumer crash before its first commit. Its successor skips records that the
+// group should have read.
+func TestSecondStartAtTheEndIsHarm(t *testing.T) {
+	s := newStageWithNotes(t, "topic create orders\nconsumer add c1 group=billing topics=orders\nadvance 4s\nconsumer crash c1\n"+
+		"send orders one\nsend orders two\nadvance 60s\nconsumer restart c1\nadvance 12s")
+	marked := slices.ContainsFunc(s.f.Logs[0].Ranges, func(r frame.Range) bool { return r.Kind == frame.RangeSkipped })
+	if got := texts.Plain(s.f.Headline.Text); got != "billing has skipped 2 records of partition 0." || !marked || s.f.Ledger.Skipped != 2 {
+		t.Errorf("got the headline %q, the ranges %+v and %d skipped records", got, s.f.Logs[0].Ranges, s.f.Ledger.Skipped)
 	}
 }
 

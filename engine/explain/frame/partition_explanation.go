@@ -122,7 +122,7 @@ func readers(f *Frame, a *Answer) (read, waits []string) {
 		switch m := &f.Marks[i]; {
 		case m.Log != a.Log:
 		case lists.Has(f.Logs[a.Log].Ranges, func(r Range) bool {
-			return (r.Kind == RangeSkipped || r.Kind == RangeMissed) && r.Group == m.Group && r.First <= a.Offset && a.Offset < r.End
+			return (r.Kind == RangeSkipped || r.Kind == RangeBeforeStart || r.Kind == RangeMissed) && r.Group == m.Group && r.First <= a.Offset && a.Offset < r.End
 		}):
 		case max(m.Processed, m.Committed) > a.Offset:
 			read = append(read, f.Groups[m.Group].Name)

@@ -161,6 +161,8 @@ func (c *closeUp) drawRecord(s *strip, log *frame.Log, read *row, offset int64) 
 	}
 	if harmAt(log, offset, len(c.scenes)) == frame.LookMissed { // the row knows only its last hand-over
 		look = frame.LookMissed
+	} else if len(c.scenes) == 1 && isBeforeStart(log, offset) {
+		look = frame.LookWaiting
 	}
 	if box.Size = min(box.Size, 24, max(smallFont, s.at.H*2/3)); c.byConsumer {
 		box.Look, box.Color, box.Under = look, color, under

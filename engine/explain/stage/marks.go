@@ -124,6 +124,8 @@ func rangeMark(f *frame.Frame, r *frame.Range) (look frame.Look, label string, o
 		return frame.LookMissed, texts.Say("never processed"), true
 	case frame.RangeSkipped:
 		return frame.LookMissed, texts.Say("skipped"), true
+	case frame.RangeBeforeStart:
+		return frame.LookSettled, texts.Say("before the group began"), true
 	case frame.RangeFailed:
 		return frame.LookHarm, texts.Count(n, "failed {0} time", "failed {0} times"), true
 	case frame.RangeHandedOver:

@@ -159,7 +159,7 @@ func (v *records) drawBoxes(r *recordRow, s *strip) {
 		case look == frame.LookNoRecord:
 		case harm == frame.LookTwice || harm == frame.LookMissed:
 			look = harm
-		case look == frame.LookKeyed && readers > 0 && o < reached:
+		case look == frame.LookKeyed && readers > 0 && o < reached && !isBeforeStart(log, o):
 			look = frame.LookPale
 		}
 		if text == "" && v.style.ruler > 0 && o >= source.First { // an unknown key is not the lack of a key
@@ -183,6 +183,13 @@ func shortWord(word string, pitch int32) string {
 		return string(letters[:n-1]) + "…"
 	}
 	return word
+}
+
+// isBeforeStart reports whether a new group has started behind a record, and so has not processed it.
+func isBeforeStart(log *frame.Log, offset int64) bool {
+	return slices.ContainsFunc(log.Ranges, func(x frame.Range) bool {
+		return x.Kind == frame.RangeBeforeStart && offset >= x.First && offset < x.End
+	})
 }
 
 // harmAt returns the look that a fault gives to a record's own box. With several groups, the group's line shows it.

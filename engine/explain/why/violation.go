@@ -79,7 +79,7 @@ func (q *query) explainViolationSetting(b *ledger.Violation) {
 		q.producerSettings(p, name, "acks", "enable.idempotence")
 	}
 	q.topicSettings(q.e.TopicName(b.Topic), name)
-	if skips, _ := q.w.Ledger.Missed(b.Group, b.Topic, b.Partition, 0); b.Verdict == ledger.Skipped && skips.AtStart {
+	if skips, _ := q.w.Ledger.Missed(b.Group, b.Topic, b.Partition, 0); b.Harmless || b.Verdict == ledger.Skipped && skips.AtStart {
 		q.Sentence(texts.Say("The group was new in this partition. By default, a new group reads only the records that come after its start."))
 		return
 	}

@@ -110,6 +110,8 @@ func (l *Log) NoteGoal(at protocol.Time, text string) {
 func (l *Log) Violated(b *ledger.Violation) {
 	template := lists.At(violationSentences[:], int64(b.Verdict))
 	switch {
+	case b.Harmless:
+		template = firstStartSentence
 	case b.Setting == ledger.ShareStart:
 		template = shareStartSentence
 	case b.Group != "" && (b.Setting == ledger.Retention || b.Setting == ledger.TopicDeleted):

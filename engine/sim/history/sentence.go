@@ -62,6 +62,8 @@ var movedPastSentence = sentence{ToneWarn, "{0} skips {1} of {2}, from offset {3
 
 var shareStartSentence = sentence{ToneBad, "{0} skips {1} of {2}: it starts after them ({3}).", fields{theGroup, nRecords, theParts, theText}}
 
+var firstStartSentence = sentence{TonePlain, "{0} is a new group, so it starts after the {1} in {2} ({3}).", fields{theGroup, nRecords, theParts, theText}}
+
 var healedSentence = sentence{ToneGood, "{0} has now processed all the records of {1} that it had missed.", fields{theGroup, theParts}}
 
 // These sentences report lost or duplicated records of tabs and Kafka clients. They name no setting, because the

@@ -14,6 +14,7 @@ const window = 65_536
 // account records what one consumer group has processed in one partition.
 type account struct {
 	opened    bool
+	wasReset  bool            // auto.offset.reset has chosen a position before
 	base      protocol.Offset // the oldest offset in the window
 	end       protocol.Offset // one past the newest offset in the window
 	counts    ring            // processing count per offset; empty while every offset was processed exactly once
@@ -43,7 +44,8 @@ type anomalies struct {
 	lost, skipped missed
 	// skippedAtStart is true if the group's first start in the partition was after the oldest record.
 	skippedAtStart bool
-	skippedAt      protocol.Time // when the group last skipped records
+	firstStart     protocol.Offset // the offset of that start if it does no harm, or 0; see noteFirstStart
+	skippedAt      protocol.Time   // when the group last skipped records
 	deleted        Deletions
 	// unreported counts the lost records that have left the offset window, but are not yet in the group's totals.
 	unreported int64

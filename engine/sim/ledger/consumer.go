@@ -162,6 +162,7 @@ func (l *Ledger) NoteFact(c *Consumer, f *client.Fact) {
 		if b.Offset = f.Offset; b.Setting == StartsAtLatest {
 			l.noteFirstStart(g, a, b)
 		}
+		a.wasReset = true
 		l.countPassedOver(g, a, f.Offset, &b)
 	}
 }

@@ -20,7 +20,8 @@ type groupLedger struct {
 	weight     int64         // memory in bytes; see updateGroupBytes
 	startTimes GroupStartTimes
 
-	externals externals
+	harmlessSkips int64 // the part of counts.Skipped that lies before the group's first start
+	externals     externals
 }
 
 // Tally holds the record counts of one group.

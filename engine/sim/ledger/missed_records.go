@@ -41,6 +41,9 @@ func (l *Ledger) healMissed(g *groupLedger, a *account, b *Violation, first, end
 	if m == nil || m.lost.records+m.skipped.records == 0 {
 		return
 	}
+	if first < m.firstStart {
+		g.harmlessSkips -= m.skipped.offsets.within(first, min(end, m.firstStart)).count()
+	}
 	skipped, lost := m.skipped.remove(first, end), int64(0)
 	if skipped < int64(end-first) {
 		lost = m.lost.remove(first, end)
@@ -150,20 +153,39 @@ func (l *Ledger) judgeMissed(g *groupLedger, a *account, first, end protocol.Off
 }
 
 // Missed returns the records of a partition that a group has passed over, and that its lag therefore leaves out.
-// The parameter start is the partition's log start offset.
+// It leaves out the records before FirstStart. The parameter start is the partition's log start offset.
 func (l *Ledger) Missed(group string, id protocol.TopicID, p protocol.Partition, start protocol.Offset) (s Skips, d Deletions) {
 	a := l.groupNamed(group).find(id, p)
 	if a == nil || a.anomalies == nil {
 		return s, d
 	}
 	m := a.anomalies
-	if list := m.skipped.offsets.within(start, math.MaxInt64); len(list) > 0 {
-		s = Skips{list[0].first, min(m.skipped.records, list.count()), m.skippedAt, m.skippedAtStart}
+	if list := m.skipped.offsets.within(max(start, m.firstStart), math.MaxInt64); len(list) > 0 {
+		s = Skips{list[0].first, min(m.skipped.records, list.count()), m.skippedAt, m.skippedAtStart && m.firstStart == 0}
 	}
 	if d = m.deleted; d.Since > 0 { // auto.offset.reset=latest counts deleted records as skipped
-		d.Records += m.skipped.records - s.Records
+		d.Records += m.skipped.records - s.Records - m.skipped.offsets.within(0, m.firstStart).count()
 	}
 	return s, d
+}
+
+// FirstStart returns the offset at which a new group has begun behind the older records of a partition, or 0. These
+// records count as skipped, but not as harm.
+func (l *Ledger) FirstStart(group string, id protocol.TopicID, p protocol.Partition) protocol.Offset {
+	if a := l.groupNamed(group).find(id, p); a != nil && a.anomalies != nil {
+		return a.anomalies.firstStart
+	}
+	return 0
+}
+
+// HarmlessSkips returns how many records of Totals.Skipped lie before a FirstStart.
+func (l *Ledger) HarmlessSkips() (records int64) {
+	for _, g := range l.groups {
+		if g != nil {
+			records += g.harmlessSkips
+		}
+	}
+	return records
 }
 
 // These values of Violation.Setting name the settings that choose where a group starts.
@@ -173,7 +195,8 @@ const (
 )
 
 // noteFirstStart is called when a group begins to read a partition at the offset b.Offset. If the group has
-// neither read nor committed there before, the older records of the log count as skipped.
+// neither read nor committed there before, the older records of the log count as skipped. That is the normal start
+// of a new group. It is harm only if an earlier consumer should have read the records, or if the run has promises.
 func (l *Ledger) noteFirstStart(g *groupLedger, a *account, b Violation) {
 	if a.opened || a.committed >= 0 {
 		return
@@ -183,7 +206,11 @@ func (l *Ledger) noteFirstStart(g *groupLedger, a *account, b Violation) {
 		a.ensureAnomalies().skippedAtStart = true
 		escaping := b // only this copy escapes to the heap, so a normal fetch allocates nothing
 		escaping.Verdict, escaping.Group = Skipped, g.name
+		if !a.wasReset && !l.HasPromises {
+			a.anomalies.firstStart, escaping.Harmless = b.Offset, true
+		}
 		l.countPassedOver(g, a, b.Offset, &escaping)
+		g.harmlessSkips += a.anomalies.skipped.offsets.within(0, a.anomalies.firstStart).count()
 	}
 }
 

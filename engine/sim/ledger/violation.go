@@ -40,6 +40,7 @@ type Violation struct {
 	// ByEvictedMember is true if the member that lost the partition processed the duplicates itself, before it joined
 	// again. The fields Client and EvictedMember are then equal.
 	ByEvictedMember bool
+	Harmless        bool // a new group has started behind the records; see Ledger.FirstStart
 
 	deleted string // the name of the topic, if the topic's deletion is the violation
 }
@@ -68,7 +69,7 @@ func (l *Ledger) reportViolation(b *Violation) {
 	list := l.delivery.violations
 	for i := max(0, len(list)-8); i < len(list); i++ {
 		if o := &list[i]; o.Verdict == b.Verdict && o.Group == b.Group && o.Topic == b.Topic && o.Partition == b.Partition &&
-			o.Client == b.Client && o.Setting == b.Setting && o.EvictedMember == b.EvictedMember && b.Offset >= 0 && b.Offset == o.Offset+protocol.Offset(o.Records) {
+			o.Client == b.Client && o.Setting == b.Setting && o.EvictedMember == b.EvictedMember && o.Harmless == b.Harmless && b.Offset >= 0 && b.Offset == o.Offset+protocol.Offset(o.Records) {
 			o.Records += b.Records
 			return
 		}

@@ -104,7 +104,8 @@ function recordStatus(frame: Frame, log: Log, mark: Mark, offset: number): strin
   const away = here.find((r) => r.kind === RangeKind.handedOver || r.kind === RangeKind.givenUp);
   if (away?.kind === RangeKind.givenUp) return words.isGivenUp;
   if (away) return words.isHandedOver(frame.topics[away.count]?.name ?? "");
-  if (here.some((r) => r.kind === RangeKind.skipped)) return words.isSkipped;
+  if (here.some((r) => r.kind === RangeKind.skipped || r.kind === RangeKind.beforeStart))
+    return words.isSkipped;
   const harm = here.find(
     (r) => r.kind === RangeKind.repeated || r.kind === RangeKind.missed || r.kind === RangeKind.overtaken,
   );

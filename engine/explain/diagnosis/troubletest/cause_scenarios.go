@@ -158,11 +158,13 @@ advance 60s`,
 		Says: "billing has skipped ", Follows: "They are still in the log",
 		Remedy: "Reset the offsets"},
 	{Name: "starts-at-latest", Begin: written + `producer pause p1
+promise "No order is lost" ledger lost=0
 consumer add c1 group=billing topics=orders
 advance 20s`,
 		Says: "billing has skipped 60 records", Follows: "They are still in the log",
 		Outlook: "auto.offset.reset=latest", Remedy: "Reset the offsets"},
-	{Name: "share-group-starts-at-latest", Begin: written + `share add s1 group=crew topics=orders
+	{Name: "share-group-starts-at-latest", Begin: written + `promise "No order is lost" ledger lost=0
+share add s1 group=crew topics=orders
 advance 20s`,
 		Says: "crew has skipped ", Outlook: "share.auto.offset.reset=latest", Remedy: "Reset the offsets"},
 	{Name: "group-left", Begin: two + `consumer leave c1
