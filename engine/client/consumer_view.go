@@ -27,6 +27,7 @@ func (c *Consumer) View(v *ConsumerView) {
 	}
 	*v = ConsumerView{State: c.viewState(), Member: c.memberID, Generation: c.generation, Protocol: c.protocol,
 		Polling: !c.stopped, InHand: int32(len(c.hand) - c.handAt + len(c.tasks) + len(c.working)), Committing: c.syncing != nil || c.activity >= flushes && c.activity < settles, Fatal: c.fatal, Partitions: parts}
+	v.NextCommit, v.NextMetadata = c.autoAt, c.learnedAt.Plus(protocol.Time(c.cfg.MetadataMaxAgeMs))
 	if c.inGroup() {
 		v.SessionDeadline = c.sessionFrom.Plus(protocol.Time(c.cfg.SessionTimeoutMs))
 	}

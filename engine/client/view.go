@@ -31,6 +31,8 @@ type ConsumerView struct {
 	Fatal           protocol.Code // the error that caused the state Fenced or Failed
 	SessionDeadline protocol.Time // the consumer's estimate of when its session expires
 	PollDeadline    protocol.Time // when max.poll.interval.ms expires; 0 before the first poll
+	NextCommit      protocol.Time // when auto.commit.interval.ms has passed
+	NextMetadata    protocol.Time // when metadata.max.age.ms has passed
 	Partitions      []PartitionView
 }
 

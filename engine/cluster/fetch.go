@@ -14,7 +14,8 @@ import (
 type delayedFetch struct {
 	id uint32
 	protocol.Request
-	cmd protocol.Fetch
+	cmd   protocol.Fetch
+	until protocol.Time // when MaxWaitMs has passed
 }
 
 // waitElsewhereMs limits the throttle time, in ms, when the broker has no memory to delay a fetch. The broker then
@@ -41,10 +42,10 @@ func (h *handler) Fetch(c *protocol.Fetch, req protocol.Request) {
 	}
 	req.ThrottleMs = 0 // the throttle time passes while the fetch waits
 	e.fetches.serial++
-	delayed := delayedFetch{id: e.fetches.serial, Request: req, cmd: *c}
+	delayed := delayedFetch{id: e.fetches.serial, Request: req, cmd: *c, until: e.k.Now.Plus(protocol.Time(c.MaxWaitMs))}
 	e.fetches.delayed = append(e.fetches.delayed, delayed)
 	e.countDelayed(c.Parts, 1)
-	e.k.Timers.Set(kernel.Timer{At: e.k.Now.Plus(protocol.Time(c.MaxWaitMs)), Kind: timerFetch, Owner: delayed.id})
+	e.k.Timers.Set(kernel.Timer{At: delayed.until, Kind: timerFetch, Owner: delayed.id})
 }
 
 func (e *Engine) countDelayed(parts []protocol.FetchPart, by int32) {

@@ -19,6 +19,7 @@ type View struct {
 	MemberCount  int
 
 	AssignmentEpoch int32 // the epoch of the target assignment in a consumer or share group
+	InInitialDelay  bool  // the coordinator waits for group.initial.rebalance.delay.ms
 }
 
 // MemberView describes the current state of a group member.
@@ -78,7 +79,7 @@ func (g *group) assignor() string {
 func (g *group) view() View {
 	v := View{ID: g.id, Name: g.name, State: g.state, ProtocolType: g.protocolType,
 		Protocol: g.assignor(), Generation: g.generation, MemberCount: len(g.members),
-		Kind: g.kind, AssignmentEpoch: g.assignmentEpoch}
+		Kind: g.kind, AssignmentEpoch: g.assignmentEpoch, InInitialDelay: g.initial && g.state == protocol.GroupPreparingRebalance}
 	if g.leader != nil {
 		v.Leader = g.leader.id
 	}

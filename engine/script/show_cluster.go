@@ -137,6 +137,9 @@ func showLedger(r *Runner, _ *args) {
 	for _, sentence := range doubts.Sentences() {
 		r.Print(sentence)
 	}
+	for _, u := range r.World.Ledger.Unsent() {
+		r.Print(u.Sentence())
+	}
 	list := r.World.Ledger.Violations()
 	if len(list) == 0 {
 		return

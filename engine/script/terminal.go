@@ -6,6 +6,8 @@ import (
 
 	"partita/engine/base/texts"
 	"partita/engine/client"
+	"partita/engine/explain/diagnosis"
+	"partita/engine/explain/wait"
 	"partita/engine/sim"
 	"partita/engine/sim/timeline"
 )
@@ -87,7 +89,7 @@ func (r *Runner) WaitForTool() {
 	r.Check(err)
 }
 
-// showTerminal prints the programs of a terminal with their output.
+// showTerminal prints the programs of a terminal with their output. If a consumer prints nothing, the last line says why.
 func showTerminal(r *Runner, a *args) {
 	terminal := int(r.Number("a terminal", a.words[0], 1, sim.MaxTerminals))
 	if r.Participant {
@@ -98,6 +100,10 @@ func showTerminal(r *Runner, a *args) {
 			r.Print("$ " + p.Command)
 			for _, line := range p.Lines {
 				r.Print(line)
+			}
+			if p.IsSilent(r.World.Now()) {
+				report := diagnosis.Of(r.World)
+				r.Print(texts.Fill("({0})", (&wait.Finder{World: r.World, Report: &report}).TerminalLine(&p)))
 			}
 		}
 	}

@@ -43,6 +43,7 @@ type Producer struct {
 	value counting
 
 	lastFailure protocol.Code
+	failedTopic string        // the topic of the last failure
 	rejection   protocol.Code // the error that stops the producer or makes all its writes fail
 	troubled    protocol.Time // when the fatal error began or the producer was fenced; 0 if neither happened
 }
@@ -67,6 +68,20 @@ func (p *Producer) Busy() bool { return !p.paused && p.gen.Rate > 0 && p.state =
 
 // Producers returns the simulated producers in the order of creation, without the console's producer.
 func (w *World) Producers() []*Producer { return w.producers }
+
+// SendingProducers returns all simulated producers whose process runs. Unlike Producers, it includes those of the
+// console, and removed producers that still send their last records.
+func (w *World) SendingProducers() (list []*Producer) {
+	for _, l := range w.links {
+		if l != nil && l.open && l.producer != nil {
+			list = append(list, l.producer)
+		}
+	}
+	return list
+}
+
+// Waits returns what the producer's unacknowledged records wait for.
+func (p *Producer) Waits() []client.Wait { return p.machine.Waits(p.world.now) }
 
 // Producer returns the producer with the given name, or nil.
 func (w *World) Producer(name string) *Producer {
@@ -187,6 +202,11 @@ func (p *Producer) Do(call func(m *client.Producer, now protocol.Time) error) er
 // it times out, or until another producer starts with the same transactional.id.
 func (p *Producer) Crash() {
 	p.world.History.NoteProcess(&history.ProducerCrashes, p.Name, "")
+	for _, w := range p.Waits() {
+		if w.For < client.ForRetry {
+			p.world.Ledger.NoteUnsent(ledger.Unsent{Producer: p.Name, Topic: w.Topic, Records: w.Records})
+		}
+	}
 	p.endProgram()
 	p.suspend(Crashed)
 	if p.link.open {
@@ -229,7 +249,7 @@ func (p *Producer) handleFact(f *client.Fact) {
 		p.sent += int64(f.End - f.Offset)
 	case client.FactSendFailed:
 		p.failed += int64(f.End)
-		p.lastFailure = f.Code
+		p.lastFailure, p.failedTopic = f.Code, f.Topic
 		if program := p.world.Terminals.programOf(p.Name, true); p.typed && program != nil {
 			p.world.Terminals.Print(program, "ERROR Error when sending message to topic "+p.gen.Topic+": "+f.Code.String())
 		}

@@ -35,6 +35,7 @@ var worldFields = statetest.Fields{
 	"World.History.deferred":                statetest.Buffer,
 	"Consumer.inTxn":                        statetest.Copied,
 	"World.StartTimes.throttles":            statetest.Copied,
+	"World.Ledger.unsent":                   statetest.Shared,
 	"World.Ledger.deletedTopics":            statetest.Shared,
 	"World.Hooks.OnFrozen":                  statetest.Buffer,
 	"World.Hooks.OnBegin":                   statetest.Buffer,

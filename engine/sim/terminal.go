@@ -29,19 +29,29 @@ const ConsoleGroup = "console-consumer-"
 type Program struct {
 	ID int64 // from 1, in the order of the programs' starts
 	// Terminal is from 1 to MaxTerminals. A program with 0 writes to a pipe: Terminals.OnPrint gets its output.
-	Terminal int
-	Command  string
-	Client   string   // the name of its consumer or producer; empty for a command that ends at once
-	Topic    string   // the first topic of the client
-	Running  bool     // the program has not ended
-	Lines    []string // the newest lines of its output and its input; a line can be a translatable phrase
-	Printed  int64    // the number of all its lines
-	Records  int64    // the number of records that it has printed or read from the keyboard
+	Terminal   int
+	Command    string
+	Client     string        // the name of its consumer or producer; empty for a command that ends at once
+	Topic      string        // the first topic of the client
+	Running    bool          // the program has not ended
+	Lines      []string      // the newest lines of its output and its input; a line can be a translatable phrase
+	Printed    int64         // the number of all its lines
+	Records    int64         // the number of records that it has printed or read from the keyboard
+	LastRecord protocol.Time // when a consumer last printed a record
 
 	// Format returns the lines for at most the last limit records of a FactProcessed. It is set for a consumer.
 	Format func(w *World, f *client.Fact, limit int) []string
 	// Read sends the n-th typed line, from 1, as a record. It is set for a producer.
 	Read func(w *World, p *Producer, line string, n int) error
+}
+
+// silentMs is how long a consumer must have printed nothing before its terminal says why. A shorter time would make that
+// line flicker between records.
+const silentMs = 5000
+
+// IsSilent reports whether a program is a running consumer that has printed no record, or none lately.
+func (p *Program) IsSilent(now protocol.Time) bool {
+	return p.Running && p.Format != nil && (p.Records == 0 || now-p.LastRecord >= silentMs)
 }
 
 // Terminals holds the programs of a world, with their output.
@@ -177,6 +187,7 @@ func (p *Producer) endProgram() {
 func (c *Consumer) printRecords(f *client.Fact) {
 	p := c.world.Terminals.programOf(c.Name, false)
 	n := int(f.End - f.Offset)
+	p.LastRecord = c.world.now
 	if p.Records += int64(n); p.Terminal != 0 {
 		p.Printed += int64(max(0, n-maxTerminalLines))
 		c.world.Terminals.Print(p, p.Format(c.world, f, maxTerminalLines)...)

@@ -63,3 +63,6 @@ func (w *World) hasUnreplicatedState() (has bool) {
 
 // LastFailure returns the error of the last record that the producer gave up on, or protocol.None.
 func (p *Producer) LastFailure() protocol.Code { return p.lastFailure }
+
+// FailedTopic returns the topic of the last record that the producer gave up on, or "".
+func (p *Producer) FailedTopic() string { return p.failedTopic }

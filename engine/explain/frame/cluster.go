@@ -150,6 +150,11 @@ func (b *Builder) buildLedger(f *Frame) {
 				g.Name, texts.Count(g.DeletedUnowned(), "{0} record", "{0} records")))
 		}
 	}
+	for _, u := range b.world.Ledger.Unsent() {
+		if f.Ledger.Clean = false; len(f.Ledger.Doubts) < MaxNotes {
+			f.Ledger.Doubts = append(f.Ledger.Doubts, u.Sentence())
+		}
+	}
 	list := b.world.Ledger.Violations()
 	for _, a := range list[max(0, len(list)-MaxNotes):] {
 		if a.Harmless {

@@ -1,9 +1,8 @@
 package frame
 
 import (
-	"partita/engine/base/lists"
 	"partita/engine/base/texts"
-	"partita/engine/client"
+	"partita/engine/explain/wait"
 	"partita/engine/sim"
 )
 
@@ -17,7 +16,7 @@ type Terminal struct {
 	Group  string `wire:"-"`
 	Color  uint8  // the colour of a consumer, from 1 to 6; 0 for a producer
 	Reads  bool   // it reads typed lines
-	Status string // why a consumer prints nothing yet, as a translatable phrase; may be empty
+	Status string // why a consumer prints nothing, as a translatable phrase; may be empty
 }
 
 func (b *Builder) buildTerminals(f *Frame) {
@@ -31,7 +30,7 @@ func (b *Builder) buildTerminals(f *Frame) {
 		}
 		if p := b.world.Terminals.Foreground(number); p != nil {
 			if t.Client, t.Topic, t.Reads = texts.Plain(texts.Excerpt(p.Client)), p.Topic, p.Read != nil; !t.Reads {
-				b.describeConsumer(f, &t, b.world.Consumer(p.Client))
+				b.describeConsumer(f, &t, p)
 			}
 		}
 		if t.Version != 0 {
@@ -40,22 +39,17 @@ func (b *Builder) buildTerminals(f *Frame) {
 	}
 }
 
-func (b *Builder) describeConsumer(f *Frame, t *Terminal, c *sim.Consumer) {
+func (b *Builder) describeConsumer(f *Frame, t *Terminal, p *sim.Program) {
+	c := b.world.Consumer(p.Client)
 	t.Group = c.Group
 	if h := b.world.Ledger.GroupHistory(c.Group); h != nil && h.Consumer(c.Name) != nil {
 		t.Color = h.Consumer(c.Name).Color
 	}
-	view := c.View()
-	switch _, exists := b.world.Engine().Topic(t.Topic); {
+	finder := wait.Finder{World: b.world, Report: &b.report}
+	switch t.Status = finder.TerminalLine(p); {
+	case f.Paused && t.Status != "":
+		t.Status = texts.Fill("{0} · {1}", texts.Say("the clock is paused"), t.Status)
 	case f.Paused:
 		t.Status = texts.Say("the clock is paused")
-	case c.State() == sim.Frozen:
-		t.Status = texts.Say("frozen")
-	case len(view.Partitions) == 0 && view.State == client.Stable && exists:
-		t.Status = texts.Say("idle: has no partition")
-	case len(view.Partitions) == 0 && view.State == client.Stable:
-		t.Status = texts.Say("waits for its topic")
-	case len(view.Partitions) == 0 || !c.Config().Share && lists.Has(view.Partitions, func(p client.PartitionView) bool { return p.Position < 0 }):
-		t.Status = texts.Say("joins its group")
 	}
 }

@@ -1,7 +1,10 @@
 package why
 
 import (
+	"slices"
+
 	"partita/engine/base/texts"
+	"partita/engine/client"
 	"partita/engine/cluster"
 	"partita/engine/kafka/protocol"
 	"partita/engine/sim/history"
@@ -22,6 +25,7 @@ func (q *query) explainTopic(name string) {
 			q.put(settingLine, c.Name, c.Value, c.Kafka, "topic "+name)
 		}
 	}
+	q.explainLog(q.waits.Places(name))
 	for p := range min(t.Partitions, 12) {
 		at := protocol.TopicPartition{Topic: name, Partition: protocol.Partition(p)}.String()
 		q.FollowUp(at, Question("partition", at))
@@ -37,15 +41,16 @@ func (q *query) explainTopic(name string) {
 func (q *query) explainProducer(name string) {
 	p := q.w.Producer(name)
 	if p == nil {
-		q.bad = texts.Say("The {0} {1} does not exist now.", texts.Say("producer"), name)
+		q.explainOtherProducer(name)
 		return
 	}
 	cfg := p.Config()
-	q.Title(texts.Say("producer {0}", name))
+	q.Title(texts.Say("producer {0}", texts.Name(name)))
 	q.Fact(texts.Say("sent"), itoa(p.Sent()))
 	if p.Failed() > 0 {
 		q.Fact(texts.Say("given up"), itoa(p.Failed()))
 	}
+	q.explainUnwritten("", name)
 	q.Heading(texts.Say("When does a record count as written?"))
 	switch cfg.Acks {
 	case 0:
@@ -66,9 +71,23 @@ func (q *query) explainProducer(name string) {
 	if cfg.TransactionalID != "" {
 		q.Fact(texts.Say("transaction"), v.State.String())
 	}
+	if v.State == client.InTransaction {
+		q.Sentence(texts.Say("Its transaction is open. Consumers with isolation.level=read_committed get its records only after the commit."))
+		q.producerSettings(p, "transaction.timeout.ms")
+	}
 	if h := newer(q.last(nil, func(o *history.Entry) bool { return o.Who == name && o.What != history.ByLine }), q.findLine(nil, name)); h != nil {
 		q.Heading(texts.Say("How did it come to this?"))
 		q.chain(h)
+	}
+}
+
+// explainOtherProducer explains a producer that has ended, that belongs to the console, or that is a real client.
+func (q *query) explainOtherProducer(name string) {
+	q.Title(texts.Say("producer {0}", texts.Name(name)))
+	if slices.Contains(q.e.ClientIDsFrom(protocol.WireSessions), name) {
+		q.Sentence(unseenBuffer)
+	} else if q.explainUnwritten("", name); len(q.lines) == 1 || name == "" {
+		q.bad = texts.Say("The {0} {1} does not exist now.", texts.Say("producer"), name)
 	}
 }
 

@@ -13,7 +13,7 @@ import (
 // then begins with the same statement as the page's headline. The parameter words holds the words of the question,
 // padded with empty strings.
 func (q *query) insertCauses(words []string) {
-	causes := lists.RemoveFunc(diagnosis.Of(q.w).Causes, func(c diagnosis.Cause) bool { return !concerns(&c, words) })
+	causes := lists.RemoveFunc(slices.Clone(q.waits.Report.Causes), func(c diagnosis.Cause) bool { return !concerns(&c, words) })
 	if len(causes) == 0 {
 		return
 	}

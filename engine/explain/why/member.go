@@ -15,14 +15,20 @@ import (
 // explainGroup explains a group's state, coordinator, generation and lag, and the events that led to them.
 func (q *query) explainGroup(name string) {
 	g, ok := q.e.Group(name)
-	if !ok {
+	if !ok && len(q.waits.Readers(name)) == 0 {
 		q.bad = texts.Say("The {0} {1} does not exist now.", texts.Say("group"), name)
 		return
 	}
 	members := q.e.Members(g.ID, nil)
 	q.Title(texts.Say("group {0}", texts.Name(name)))
+	if !ok {
+		q.Sentence(texts.Say("The coordinator does not know this group. A group begins with its first member or its first commit."))
+		q.explainGroupWaits(name)
+		return
+	}
 	q.Fact(texts.Say("state"), g.State.String())
 	q.Fact(texts.Say("protocol"), g.Kind.String())
+	q.explainGroupWaits(name)
 	q.Heading(texts.Say("Who coordinates it?"))
 	hash := protocol.StringHash(name)
 	if topic, ok := q.e.Topic(protocol.OffsetsTopic); ok {
@@ -90,6 +96,13 @@ func (q *query) explainMember(groupName, name string) {
 		return
 	}
 	q.Title(texts.Say("member {0}", name))
+	reader := name
+	if m != nil && c == nil {
+		reader = q.w.Ledger.MemberName(m.ID) // the question can name the client id or the member id
+	}
+	if r := q.waits.Reader(groupName, reader); r != nil {
+		q.explainReaders(texts.Say("Why does it get no record now?"), r)
+	}
 	silent := c != nil && (c.State() == sim.Crashed || c.State() == sim.Frozen)
 	if m == nil || silent {
 		q.explainTakeover(q.lastStop(groupName, name))
@@ -189,35 +202,13 @@ func (q *query) explainAssignment(g *group.View, members []group.MemberView, m *
 		q.Heading(texts.Say("Why does the group wait for it?"))
 		q.Sentence(texts.Say("The group rebalances, and this member does not join again. The coordinator counts on it until its session runs out: so long the others wait."))
 		return
-	case m.AwaitingJoin || m.AwaitingSync || g.State == protocol.GroupPreparingRebalance || g.State == protocol.GroupCompletingRebalance:
-		q.Heading(texts.Say("Why does it wait?"))
-		q.Sentence(texts.Say("The group rebalances. The coordinator answers nobody until every member has joined again, or its rebalance timeout (max.poll.interval.ms) has passed: all wait for the slowest."))
-		return
-	case total == 0 && g.Kind == protocol.GroupShare && g.AssignmentEpoch < g.Generation:
-		q.Heading(texts.Say("Why is it idle?"))
-		q.Sentence(texts.Say("The group has just begun: its coordinator first notes from where it reads each partition. Members get them with their next heartbeat."))
-		return
-	case own == 0 && g.Kind != protocol.GroupClassic && g.AssignmentEpoch < g.Generation:
-		name := "consumer.assignment.interval.ms"
-		if g.Kind == protocol.GroupShare {
-			name = "share.assignment.interval.ms"
-		}
-		q.Heading(texts.Say("Why is it idle?"))
-		q.Sentence(texts.Say("The group had an assignment just before it came. The next one is made with the first heartbeat after {0}, so that many who come at once do not cost one each.", name))
-		return
+	case m.AwaitingJoin || m.AwaitingSync || g.State == protocol.GroupPreparingRebalance || g.State == protocol.GroupCompletingRebalance,
+		own == 0 && (total == 0 || q.w.MissingTopic(q.e.SubscribedTopics(g.ID, m.Name)) != "" || g.Kind != protocol.GroupClassic && g.AssignmentEpoch < g.Generation):
+		return // no assignment can be explained, and package wait has said why
 	case own == 0:
 		q.Heading(texts.Say("Why is it idle?"))
-		if c := q.w.Consumer(q.w.Ledger.MemberName(m.ID)); c != nil {
-			if topic := q.w.MissingTopic(c.Config().Topics); topic != "" {
-				q.Sentence(texts.Say("It subscribes to {0}, and that topic does not exist.", topic))
-				return
-			}
-		}
-		// With enough partitions, the assignor is the reason why the member has none. The code below explains that
-		// case.
 		if total < len(members) {
 			q.Formula(texts.Say("{0} partitions < {1} members", itoa(total), itoa(len(members))))
-			q.Sentence(texts.Say("In one group a partition has at most one owner, so whoever comes last finds none. Add partitions, or take the place of somebody who leaves."))
 		}
 	default:
 		q.Heading(texts.Say("Why does it have {0}?", list[2:]))

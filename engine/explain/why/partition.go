@@ -3,6 +3,7 @@ package why
 import (
 	"partita/engine/base/texts"
 	"partita/engine/cluster"
+	"partita/engine/explain/wait"
 	"partita/engine/group"
 	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
@@ -29,6 +30,7 @@ func (q *query) explainPartition(p place, of string) {
 		q.Title(p.String())
 		q.explainLeader(p)
 		q.explainWatermark(p)
+		q.explainLog([]wait.Place{q.waits.Place(p.Topic, p.Partition)})
 		q.FollowUp(texts.Say("log end offset {0}", itoa(p.v.LogEnd)), Question("leo", p.String()))
 		q.FollowUp(texts.Say("high watermark {0}", itoa(p.v.HighWatermark)), Question("hw", p.String()))
 		q.FollowUp(texts.Say("last stable offset {0}", itoa(p.v.LastStable)), Question("lso", p.String()))
@@ -192,6 +194,9 @@ func (q *query) explainProgress(group string, p place) {
 		}
 	} else {
 		q.Sentence(texts.Say("Nothing yet: whoever owns the partition starts where auto.offset.reset says."))
+	}
+	if r := q.waits.Owner(group, p.TopicPartition); r != nil {
+		q.putReasons(texts.Say("Why is the position not committed yet?"), r.UncommittedIn(p.TopicPartition))
 	}
 	owner := q.owner(g.ID, p)
 	if owner == nil {

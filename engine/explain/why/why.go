@@ -22,6 +22,8 @@ import (
 
 	"partita/engine/base/texts"
 	"partita/engine/cluster"
+	"partita/engine/explain/diagnosis"
+	"partita/engine/explain/wait"
 	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
 	"partita/engine/sim/ledger"
@@ -38,16 +40,19 @@ type Asker struct {
 // query holds the answer to one question while the answer is being built.
 type query struct {
 	Answer
-	w    *sim.World
-	e    *cluster.Engine
-	open func([]byte) []byte
-	bad  string // the error message if the question cannot be answered
+	w     *sim.World
+	e     *cluster.Engine
+	open  func([]byte) []byte
+	waits wait.Finder
+	bad   string // the error message if the question cannot be answered
 }
 
 // Why answers a question, such as "group billing". The package comment lists all forms. The error says what is
 // wrong with the question.
 func (a *Asker) Why(thing string) (answer string, err error) {
 	q := &query{w: a.World, e: a.World.Engine(), open: a.Open}
+	report := diagnosis.Of(a.World)
+	q.waits = wait.Finder{World: a.World, Report: &report, Open: a.Open}
 	words := append(split(thing), "", "", "", "", "", "")
 	for i := range words {
 		words[i] = a.World.ResolveName(words[i])
@@ -70,10 +75,12 @@ func (a *Asker) Why(thing string) (answer string, err error) {
 	case "group":
 		q.explainGroup(words[1])
 	case "member":
-		if c := a.World.Consumer(words[1]); c != nil && words[2] == "" { // the group name can be omitted
-			words[1], words[2] = c.Group, c.Name
+		if name := words[1]; words[2] == "" { // the group name can be omitted
+			words[1], words[2] = q.explainNamed(name), name
 		}
-		q.explainMember(words[1], words[2])
+		if len(q.lines) == 0 {
+			q.explainMember(words[1], words[2])
+		}
 	case "producer":
 		q.explainProducer(words[1])
 	case "broker":

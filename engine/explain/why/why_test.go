@@ -111,7 +111,7 @@ func TestWhyTheGroupWaits(t *testing.T) {
 		w, run := world(t, strings.Replace(strings.TrimSuffix(crash, "\nadvance 10s"), "consumer crash", "consumer "+gone, 1))
 		run("consumer add c3 group=billing topics=orders\nadvance 4s")
 		inOrder(t, answerTo(t, w, "member billing c1"), "Why does the group wait for it?", "The group rebalances, and this member does not join again.", "When would the coordinator give up on it?")
-		inOrder(t, answerTo(t, w, "member billing c2"), "Why does it wait?", "The group rebalances. The coordinator answers nobody until every member has joined again")
+		inOrder(t, answerTo(t, w, "member billing c2"), "Why does it get no record now?", "billing rebalances, and waits until every member has joined again.")
 	}
 }
 
@@ -123,7 +123,7 @@ consumer add c1 group=billing topics=orders group.protocol=consumer
 advance 500ms
 consumer add c2 group=billing topics=orders group.protocol=consumer
 advance 500ms`)
-	inOrder(t, answerTo(t, w, "member billing c2"), "Why is it idle?", "The group had an assignment just before it came.")
+	inOrder(t, answerTo(t, w, "member billing c2"), "Why does it get no record now?", "The group had an assignment just before it came.")
 	run("advance 15s")
 	inOrder(t, answerTo(t, w, "member billing c2"), "Why does it have orders-2, orders-3?", "4 partitions / 2 members: 2 each")
 }
@@ -140,7 +140,7 @@ func TestWhyOneOfTooMany(t *testing.T) {
 // one heartbeat interval, even if the topic has enough partitions.
 func TestWhyAShareGroupBeginsLate(t *testing.T) {
 	w, run := world(t, "topic create jobs partitions=4\nshare add s1 group=crew topics=jobs\nadvance 2s")
-	inOrder(t, answerTo(t, w, "member crew s1"), "Why is it idle?", "The group has just begun: ")
+	inOrder(t, answerTo(t, w, "member crew s1"), "Why does it get no record now?", "The group has just begun: ")
 	run("advance 6s")
 	inOrder(t, answerTo(t, w, "member crew s1"), "Why does it have jobs-0, jobs-1, jobs-2, jobs-3?", "It is the only member of its group")
 	run("clear\ntopic create jobs partitions=2\nshare add s1 group=crew topics=jobs\nshare add s2 group=crew topics=jobs\nshare add s3 group=crew topics=jobs\nadvance 20s")
@@ -304,7 +304,7 @@ advance 5s`)
 func TestNothingToRead(t *testing.T) {
 	w, _ := world(t, "cluster auto.create.topics.enable=false\ntopic create orders\nconsumer add c1 group=billing topics=orders\nconsumer add c9 group=billing topics=ordres\nadvance 12s")
 	text := answerTo(t, w, "member c9")
-	inOrder(t, text, "Why is it idle?", "It subscribes to ordres, and that topic does not exist.")
+	inOrder(t, text, "Why does it get no record now?", "billing subscribes to ordres, but that topic does not exist.")
 	if strings.Contains(text, "so it gets") {
 		t.Errorf("the answer computes a share for a member whose topic does not exist:\n%s", text)
 	}

@@ -56,3 +56,18 @@ func (l *Log) deletable(next int, end Offset, size, newest int64, why Deletion, 
 	}
 	return c.Value[config.RetentionMs] >= 0 && now-newest > c.Value[config.RetentionMs]
 }
+
+// MeasureThrough returns what DeleteOld decides by for the segment that contains offset o: the largest timestamp in
+// that segment and in the older ones, and the size of the later segments in bytes.
+func (l *Log) MeasureThrough(o Offset) (newest, bytesAfter int64) {
+	bytesAfter = l.Bytes
+	for i := 0; i < len(l.segments) && l.segments[i].base <= o; {
+		next := l.nextSegment(i)
+		size, stamp := l.measure(i, next)
+		if stamp < 0 {
+			stamp = l.segments[next-1].modified
+		}
+		newest, bytesAfter, i = max(newest, stamp), bytesAfter-size, next
+	}
+	return newest, bytesAfter
+}

@@ -21,6 +21,15 @@ func (l *Ledger) LagStart(group string, id protocol.TopicID, p protocol.Partitio
 	return committed
 }
 
+// ResetOffset returns the position that auto.offset.reset last chose for a simulated consumer of a group. It returns 0
+// if the group has moved back since.
+func (l *Ledger) ResetOffset(group string, id protocol.TopicID, p protocol.Partition) protocol.Offset {
+	if a := l.groupNamed(group).find(id, p); a != nil {
+		return a.resumed
+	}
+	return 0
+}
+
 // Lag returns the number of records that a group still has to read and commit in a partition. The parameter
 // committed is -1 if the group has no committed offset. See LagStart.
 func (l *Ledger) Lag(group string, id protocol.TopicID, p protocol.Partition, committed protocol.Offset) int64 {

@@ -66,6 +66,7 @@ type Ledger struct {
 	groupBytes    int64              // the memory of all groups
 	closed        []protocol.GroupID // the most recently deleted groups
 	deletedTopics []deletedTopic     // oldest first; never changed in place, because snapshots share it
+	unsent        []Unsent           // oldest first; never changed in place either
 
 	// Reusable buffers.
 	brokers  []cluster.BrokerView

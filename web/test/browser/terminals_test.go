@@ -131,3 +131,14 @@ func TestExtraTerminalsInARoom(t *testing.T) {
 	b.untilPrinted(1, "hello")
 	b.until("it has a window", `document.querySelector("[data-id='window consumer-1']")`)
 }
+
+// TestExtraSilentTerminalSaysWhy checks the line of a consumer that prints nothing, and its way to the whole answer.
+func TestExtraSilentTerminalSaysWhy(t *testing.T) {
+	t.Parallel()
+	b := playgroundWith(t, "topic create t\nsend t a\nadvance 1s\nterminal 1 kafka-console-consumer --topic t\nadvance 8s")
+	b.console()
+	b.untilText("started it after the older records")
+	b.fits()
+	b.click(inTerminal(1, "header button"), "Why?")
+	b.untilText("Why does it get no record now?")
+}

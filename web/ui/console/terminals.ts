@@ -106,6 +106,7 @@ export class PartitaTerminals extends LightElement {
     const title = words.terminal(number);
     return html`<section class=${number === state.active ? "active" : ""} aria-label=${title} @focusin=${() => (state.active = number)}>
       <header><span>${title}</span> <b class="c${terminal?.color ?? 0}">${terminal?.client}</b> <small role="status">${terminal?.status}</small>
+        ${terminal?.status && !this.follows ? html`<button type="button" class="quiet" @click=${() => commands.onwhy(`member ${JSON.stringify(terminal.client)}`)}>${app.why}</button>` : nothing}
         <button type="button" class="quiet" aria-label=${state.open.length > 1 ? words.closeTerminal(number) : app.close}
           @click=${() => this.close(number)}>${panelIcons.close()}</button></header>
       <partita-console .commands=${commands} .number=${this.guest ? 0 : number} .version=${this.version} .running=${terminal?.client ? terminal : null}
