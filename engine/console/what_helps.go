@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"partita/engine/base/texts"
-	"partita/engine/explain/diagnosis"
 	"partita/engine/explain/remedy"
 	"partita/engine/explain/wait"
 	"partita/engine/script"
@@ -27,12 +26,12 @@ func (*Console) WhatHelps(r *script.Runner, words []string) {
 	set := Trials(r, remedy.Options{Promises: true})
 	if set == nil {
 		text := texts.Say("Nothing is wrong, so no remedy is needed.")
-		report := diagnosis.Of(r.World)
-		if causes := report.Causes; len(causes) > 0 {
+		finder := wait.New(r.World)
+		if causes := finder.Report.Causes; len(causes) > 0 {
 			text = texts.Say("{0} {1}", causes[0].Text, texts.Say("No record is lost or held up by that, so no remedy was tried."))
 		}
 		r.Print(text)
-		for _, reason := range (&wait.Finder{World: r.World, Report: &report}).Surprises() {
+		for _, reason := range finder.Surprises() {
 			r.PrintIndented(reason)
 		}
 		return

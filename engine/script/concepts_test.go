@@ -34,7 +34,7 @@ var concepts = []struct{ concept, goldens string }{
 	{"more consumers than partitions: some are idle", "idle"},
 	{"partitions chosen by hand, outside the group: assign()", "assign"},
 	{"a consumer joins, leaves, crashes: rebalance", "group_full group_full_static first_join leave crash client_cut cut_off"},
-	{"mistakes that cause no error: a mistyped group id, a start at latest, a deleted topic", "mistakes"},
+	{"mistakes why_healthy why_origin that cause no error: a mistyped group id, a start at latest, a deleted topic", "mistakes"},
 	{"remedies are tried on copies of the run", "what_helps what_helps_brokers"},
 	{"members need an assignor in common; who has none stops", "mended_settings"},
 	{"a static member comes back and keeps its partitions", "static_member static_members second_thoughts leaves_at_once"},

@@ -6,7 +6,6 @@ import (
 
 	"partita/engine/base/texts"
 	"partita/engine/client"
-	"partita/engine/explain/diagnosis"
 	"partita/engine/explain/wait"
 	"partita/engine/sim"
 	"partita/engine/sim/timeline"
@@ -102,8 +101,7 @@ func showTerminal(r *Runner, a *args) {
 				r.Print(line)
 			}
 			if p.IsSilent(r.World.Now()) {
-				report := diagnosis.Of(r.World)
-				r.Print(texts.Fill("({0})", (&wait.Finder{World: r.World, Report: &report}).TerminalLine(&p)))
+				r.Print(texts.Fill("({0})", wait.New(r.World).TerminalLine(&p)))
 			}
 		}
 	}

@@ -19,6 +19,7 @@ var worldFields = statetest.Fields{
 	"World.Terminals.Programs":              statetest.Copied,
 	"Program.Lines":                         statetest.Shared,
 	"Program.Format":                        statetest.Buffer, // a function, not state
+	"Program.Explain":                       statetest.Buffer,
 	"Program.Read":                          statetest.Buffer,
 	"World.Hooks.OnClear":                   statetest.Buffer,
 	"World.History.OnNote":                  statetest.Buffer,

@@ -41,6 +41,8 @@ type Program struct {
 
 	// Format returns the lines for at most the last limit records of a FactProcessed. It is set for a consumer.
 	Format func(w *World, f *client.Fact, limit int) []string
+	// Explain returns the line that says why a consumer has ended without a record, or "". It is set for a consumer.
+	Explain func(c *Consumer, w *World) string
 	// Read sends the n-th typed line, from 1, as a record. It is set for a producer.
 	Read func(w *World, p *Producer, line string, n int) error
 }
@@ -170,6 +172,11 @@ func (c *Consumer) endProgram(state State) {
 		last[0] = "Killed"
 	} else if code != 0 {
 		last = append([]string{"ERROR Error processing message, terminating consumer process: " + code.String()}, last...)
+	}
+	if p.Records == 0 && p.Terminal != 0 && p.Explain != nil {
+		if line := p.Explain(c, c.world); line != "" {
+			last = append(last, line)
+		}
 	}
 	if p.Running = false; p.Terminal != 0 {
 		c.world.Terminals.Print(p, last...)

@@ -3,6 +3,7 @@ package tools
 import (
 	"partita/engine/base/texts"
 	"partita/engine/client"
+	"partita/engine/explain/wait"
 	"partita/engine/kafka/protocol"
 	"partita/engine/script"
 	"partita/engine/sim"
@@ -123,7 +124,7 @@ func (r *runner) follow(s *consumption) error {
 		}
 		return s.Lines(protocol.TopicPartition{Topic: f.Topic, Partition: f.Partition}, w.BatchOf(f), int64(first), int64(f.End), deliveries)
 	}
-	r.did.Started = r.script.Check(r.world.RunConsumer(sim.Program{Terminal: terminal, Command: r.title, Topic: s.Topics[0], Format: format}, cfg, text))
+	r.did.Started = r.script.Check(r.world.RunConsumer(sim.Program{Terminal: terminal, Command: r.title, Topic: s.Topics[0], Format: format, Explain: wait.LastLine}, cfg, text))
 	r.did.IdleMs = s.IdleMs
 	return r.script.Err()
 }

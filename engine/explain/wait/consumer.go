@@ -246,13 +246,3 @@ func (r *Reader) ownedNames() (list string) {
 	}
 	return list[2:]
 }
-
-// TerminalLine returns the one line that says why the consumer of a terminal prints nothing. It returns "" for
-// any other program, and while the consumer prints.
-func (f *Finder) TerminalLine(p *sim.Program) string {
-	c := f.World.Consumer(p.Client)
-	if c == nil || !p.IsSilent(f.World.Now()) {
-		return ""
-	}
-	return f.Reader(c.Group, c.Name).Silence()[0].Text
-}

@@ -27,6 +27,12 @@ type Finder struct {
 	Open func(batches []byte) []byte
 }
 
+// New diagnoses a world, and returns a Finder for it.
+func New(w *sim.World) *Finder {
+	report := diagnosis.Of(w)
+	return &Finder{World: w, Report: &report}
+}
+
 // Reason is one cause of a wait. The zero value means that nothing waits.
 type Reason struct {
 	// Text is a phrase that is the whole answer in one line. It has no countdown, because a screen reader announces

@@ -39,6 +39,8 @@ var waits = []struct{ name, script, questions, text, setting string }{
 	{"initial delay", written + early + "; advance 1s", "why record t-0 0; why member c1; why group g; why topic t", "first waits for more members", "group.initial.rebalance.delay.ms=3000"},
 	{"latest", written + c1 + "; advance 20s", "why record t-0 0; why member c1; why group g; why topic t", "started it after the older records, at offset 2", "auto.offset.reset=latest"},
 	{"latest in a terminal", written + terminal + "; advance 8s", "show terminal 1; what helps; why record t-0 1", "started it after the older records", ""},
+	{"interrupted", written + terminal + "; advance 8s; terminal 1 ^C", "show terminal 1", "0 messages\n(console-consumer-", ""},
+	{"timed out", written + terminal + "--timeout-ms 6000; advance 20s", "show terminal 1", "started it after the older records", ""},
 	{"earliest after latest", written + c1 + "; advance 20s; consumer set c1 auto.offset.reset=earliest; advance 20s",
 		"why member c1; why record t-0 0", "A committed offset comes before auto.offset.reset", "auto.offset.reset=earliest"},
 	{"from the beginning twice", written + terminal + "--group g --from-beginning; advance 8s; terminal 1 ^C; advance 2s; " + terminal + "--group g --from-beginning; advance 8s",

@@ -35,7 +35,7 @@ func (q *query) streamLine(client string, at protocol.Time) *history.Entry {
 
 // timeOf converts a timestamp in Unix milliseconds to the time of the world.
 func (q *query) timeOf(timestamp int64) protocol.Time {
-	return protocol.Time(timestamp-q.w.Wall()) + q.w.Now()
+	return q.w.Now() - protocol.Time(q.w.Wall()-timestamp)
 }
 
 // explainMarker explains a transaction marker, the control record that ends a transaction.

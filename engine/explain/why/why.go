@@ -22,7 +22,6 @@ import (
 
 	"partita/engine/base/texts"
 	"partita/engine/cluster"
-	"partita/engine/explain/diagnosis"
 	"partita/engine/explain/wait"
 	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
@@ -43,16 +42,15 @@ type query struct {
 	w     *sim.World
 	e     *cluster.Engine
 	open  func([]byte) []byte
-	waits wait.Finder
+	waits *wait.Finder
 	bad   string // the error message if the question cannot be answered
 }
 
 // Why answers a question, such as "group billing". The package comment lists all forms. The error says what is
 // wrong with the question.
 func (a *Asker) Why(thing string) (answer string, err error) {
-	q := &query{w: a.World, e: a.World.Engine(), open: a.Open}
-	report := diagnosis.Of(a.World)
-	q.waits = wait.Finder{World: a.World, Report: &report, Open: a.Open}
+	q := &query{w: a.World, e: a.World.Engine(), open: a.Open, waits: wait.New(a.World)}
+	q.waits.Open = a.Open
 	words := append(split(thing), "", "", "", "", "", "")
 	for i := range words {
 		words[i] = a.World.ResolveName(words[i])

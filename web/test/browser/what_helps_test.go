@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
+
+	"partita/engine/script"
 )
 
 // longBatch is a script after which c1 needs 25 s for a batch, although max.poll.interval.ms allows only 10 s.
@@ -89,4 +91,18 @@ link cut p1`}})
 	presenter.until("all remedies are tried", triedAll)
 	presenter.click(".helps .primary", "Do it")
 	presenter.until("the trouble has ended, and a live room has no Undo", `!document.querySelector(".helps, .headline .help, .headline.grave")`)
+}
+
+// TestExtraWhatHelpsOutlastsWhy checks that a trouble does not end unseen while the user reads its explanation.
+func TestExtraWhatHelpsOutlastsWhy(t *testing.T) {
+	t.Parallel()
+	b := playgroundWith(t, script.Opening+"\nconsumer crash c1\nspeed 0.25\nplay")
+	b.until("the crash is a trouble", `partitaTest.find(".headline button", "What helps?") && !partitaTest.isPaused()`)
+	b.click(".headline button", "Why?")
+	b.until("the clock waits for the reader", `document.querySelector("partita-why") && partitaTest.isPaused()`)
+	b.click(".headline button", "What helps?")
+	b.until("all remedies are tried", triedAll)
+	b.typeKeys(kb.Escape)
+	b.click(".drawer header button", "")
+	b.until("the clock runs again", `!partitaTest.isPaused()`)
 }

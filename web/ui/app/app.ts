@@ -324,6 +324,7 @@ export class PartitaApp extends StageHost {
       ...(frame && this.helps?.headline(frame)),
       view: this.stage?.layout?.view ?? "",
       showView: this.showView,
+      kept: this.opened.keepsHelps,
       toggle: this.watching || (this.taught && !this.helps?.isOpen) ? null : toggle,
     };
   }
@@ -470,7 +471,7 @@ export class PartitaApp extends StageHost {
       tour?.headline() ??
       (frame && !this.helps?.isOpen ? this.group?.headline(frame) : null) ??
       safely(() =>
-        headline(frame, live, this.ask, this.runs.before ? this.runs.goBack : null, this.offerHelps(frame)),
+        headline(frame, live, opened.askAboutHeadline, this.runs.before ? this.runs.goBack : null, this.offerHelps(frame)),
       );
     return html`
       ${banner}

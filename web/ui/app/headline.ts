@@ -57,15 +57,17 @@ function consequences(text: string): TemplateResult {
 /** The state of the view "What helps?". `toggle` opens or closes the view, and is null if the page does not offer it. */
 export type HelpsOffer = HelpsHeadline & {
   toggle: (() => void) | null;
+  kept?: boolean; // the button stays although the trouble has ended
   view?: string; // the present view of the stage
   showView?: (view: ViewName) => unknown;
 };
 
 /** Renders the buttons "What helps?" and "Undo". A double click counts once, because the two swap places. */
-function helpsButtons(frame: Frame | null, { open, label, waits, undo, toggle }: HelpsOffer): TemplateResult {
+function helpsButtons(frame: Frame | null, offer: HelpsOffer): TemplateResult {
+  const { open, label, waits, undo, toggle, kept } = offer;
   const once = (press: () => void) => (event: MouseEvent) => event.detail < 2 && press();
   const helpsButton =
-    toggle && (open || (frame?.troubles[0]?.harms && !waits))
+    toggle && (open || ((kept || frame?.troubles[0]?.harms) && !waits))
       ? html`<button type="button" class="help primary" aria-expanded=${Boolean(open)} @click=${once(toggle)}>${label ?? words.helps}</button>`
       : nothing;
   return html`${helpsButton}

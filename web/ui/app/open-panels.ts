@@ -33,6 +33,9 @@ export class Opened {
   console = false;
   selected: Thing | null = null;
   elsewhere = false; // the selection is in the comparison run
+  /** True while "Why?" shows an answer that was asked for during a trouble. "What helps?" stays meanwhile. */
+  keepsHelps = false;
+  private resumes = false; // true if "Why?" has paused the clock
   private drawer: DrawerName | "" = "";
   private wanted: Pick<Setting, "owner" | "name"> | null = null; // the setting to show in the settings drawer
   private asked: string | Thing = ""; // the question or object that "Why?" explains
@@ -74,6 +77,7 @@ export class Opened {
     this.saveOpenPanel(name || (this.console ? "console" : ""));
     const wish = ++this.wishes;
     if (!name) return this.closeDrawer();
+    if (name !== "about") this.releaseTrouble();
     this.page.helps?.close();
     this.drawers = await busy(import("../drawers/drawers.ts"));
     if (!this.drawers.drawerNames.includes(name)) return; // an older version of the page may have saved this name
@@ -112,6 +116,7 @@ export class Opened {
     const { activeElement } = document;
     const within =
       activeElement === document.body || this.page.querySelector(".drawer")?.contains(activeElement);
+    this.releaseTrouble();
     this.drawer = "";
     this.asked = "";
     this.selected = null;
@@ -164,6 +169,27 @@ export class Opened {
   async ask(question: string, elsewhere = false, focus = true): Promise<void> {
     this.selected = null;
     await this.about(question, elsewhere, focus);
+  }
+
+  /**
+   * Opens the answer to the headline's "Why?". A trouble can end within seconds, so a private run pauses while the
+   * answer is open. The remedies can then still be tried.
+   */
+  askAboutHeadline = (question: string): void => {
+    const { live, taught, watching, session, commands } = this.page;
+    if (session?.frame?.troubles[0]?.harms && !taught && !watching) {
+      this.keepsHelps = true;
+      if (!live && !session.frame.paused) {
+        this.resumes = true;
+        void commands.quietly("pause");
+      }
+    }
+    void this.ask(question);
+  };
+
+  private releaseTrouble(): void {
+    if (this.resumes && !this.page.helps?.isOpen) void this.page.commands.quietly("play");
+    this.keepsHelps = this.resumes = false;
   }
 
   private async about(asked: string | Thing, elsewhere: boolean, focus: boolean): Promise<void> {
