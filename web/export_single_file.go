@@ -19,6 +19,7 @@ import (
 	"partita/engine/course/lesson"
 	"partita/engine/room/capture"
 	"partita/engine/script"
+	"partita/engine/sim"
 	"partita/static"
 	"partita/web/live/host"
 	"partita/web/site/i18n"
@@ -42,11 +43,11 @@ type Single struct {
 }
 
 // SingleFigure returns a figure that plays a script. It returns an error if the script fails.
-func SingleFigure(l i18n.Lang, text string) (*Single, error) {
-	if _, err := host.Play(script.WithoutStory(text)); err != nil {
+func SingleFigure(l i18n.Lang, text string, limits sim.Limits) (*Single, error) {
+	if _, err := host.Play(script.WithoutStory(text), limits); err != nil {
 		return nil, errors.New(l.Translate(texts.ErrorPhrase(err)))
 	}
-	drawn, _ := page.DrawScript(l, text, capture.Options{}, false) // a figure works without its first picture
+	drawn, _ := page.DrawScript(l, text, capture.Options{Limits: limits}, false) // a figure works without its first picture
 	return &Single{Title: cmp.Or(script.HeaderOf(text).Title, l.Text("Partita: a Kafka you can watch")), lang: l, startScript: text, picture: "data:image/svg+xml," + url.PathEscape(drawn.File)}, nil
 }
 
@@ -55,6 +56,9 @@ func SingleFigure(l i18n.Lang, text string) (*Single, error) {
 func SingleLesson(l i18n.Lang, one *lesson.Lesson) (*Single, error) {
 	v, err := page.Lesson(l, &lesson.Course{Parts: []lesson.Part{{Lessons: []*lesson.Lesson{one}}}}, one.Name, host.Play)
 	if err != nil {
+		if problems := one.Check(one.Name + ".md"); problems != nil { // They have the line numbers of the file.
+			return nil, lesson.Problems(problems)
+		}
 		return nil, errors.New(l.Translate(err.Error()))
 	}
 	v.Steps = nil
@@ -124,8 +128,8 @@ func ScriptFromLink(link string) (string, error) {
 		if err != nil {
 			return "", errLink
 		}
-		script, err := io.ReadAll(io.LimitReader(flate.NewReader(bytes.NewReader(packed)), maxScriptBytes))
-		if err != nil || summed && sum != scriptChecksum(string(script)) {
+		script, err := io.ReadAll(io.LimitReader(flate.NewReader(bytes.NewReader(packed)), maxScriptBytes+1))
+		if err != nil || len(script) > maxScriptBytes || summed && sum != scriptChecksum(string(script)) {
 			return "", errLink
 		}
 		return string(script), nil

@@ -16,6 +16,7 @@ import (
 	"partita/engine/explain/frame"
 	"partita/engine/room"
 	"partita/engine/script"
+	"partita/engine/sim"
 	"partita/static"
 	"partita/web/limit"
 	"partita/web/live/api"
@@ -167,7 +168,7 @@ func (p startPage) view() (view page.PlaygroundView, err error) {
 	if p.whole {
 		text, of = script.Opening, page.Playground
 	}
-	r, err := host.Play(text)
+	r, err := host.Play(text, sim.Limits{})
 	if err != nil {
 		return view, fmt.Errorf("the script of the first page: %w", err)
 	}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -8,12 +9,14 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"partita/engine/console"
 	"partita/engine/course/lesson"
+	"partita/engine/sim"
 	"partita/web"
 	"partita/web/site/i18n"
 )
@@ -22,6 +25,7 @@ func (p *program) export() *cobra.Command {
 	var single, scorm, taught, language, lessons string
 	var picture pictureFlags
 	var figures, full bool
+	var limits fileLimits
 	cmd := &cobra.Command{
 		Use:   "export FOLDER | export --svg FILE SCRIPT | export --single FILE SCRIPT",
 		Short: "Write a figure as an SVG or HTML file, or the whole site as static files",
@@ -43,7 +47,7 @@ func (p *program) export() *cobra.Command {
 		Args: cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			l := i18n.Lang(language)
-			if err := checkExportFile(cmd.Flags()); err != nil {
+			if err := cmp.Or(checkExportFile(cmd.Flags()), limits.check()); err != nil {
 				return err
 			}
 			switch {
@@ -53,24 +57,37 @@ func (p *program) export() *cobra.Command {
 				return fmt.Errorf("one file cannot show both the lesson %s and %s. Omit one of them", taught, args[0])
 			case !slices.Contains(i18n.All(), l):
 				return fmt.Errorf("--lang must be one of %v, not %q", i18n.All(), l)
-			case picture.file != "":
-				return p.writePicture(cmd.InOrStdin(), l, args[0], &picture)
 			case figures:
 				return p.writeFigureFolder(args[0], full)
-			case single+scorm == "":
-				return p.writeSite(cmd.Context(), args[0], lessons)
+			case picture.file+single+scorm == "":
+				return p.writeSite(cmd.Context(), args[0], lessons, limits)
 			case taught != "":
-				one, err := singleLesson(l, taught)
-				return p.writeSingle(single, scorm, one, err)
+				return p.guard(&limits, taught, func(j *job) error {
+					one, err := singleLesson(l, taught, limits.limits())
+					return j.writeSingle(single, scorm, one, err)
+				})
 			}
-			one, err := p.figure(cmd.InOrStdin(), l, args[0])
-			if err == nil && scorm != "" {
-				one.Title = strings.TrimSuffix(filepath.Base(scorm), filepath.Ext(scorm))
+			text, err := readScript(cmd.InOrStdin(), args[0], limits.limits())
+			if err != nil {
+				return err
 			}
-			return p.writeSingle(single, scorm, one, err)
+			return p.guard(&limits, args[0], func(j *job) error {
+				if picture.file != "" {
+					return j.writePicture(l, args[0], text, &picture)
+				}
+				one, err := web.SingleFigure(l, text, j.limits)
+				if err != nil {
+					return fmt.Errorf("%s: %w", args[0], err)
+				}
+				if scorm != "" {
+					one.Title = strings.TrimSuffix(filepath.Base(scorm), filepath.Ext(scorm))
+				}
+				return j.writeSingle(single, scorm, one, nil)
+			})
 		},
 	}
 	picture.add(cmd.Flags())
+	limits.register(cmd.Flags())
 	cmd.Flags().BoolVar(&figures, "figures", false, "write only the files that serve interactive figures into FOLDER")
 	cmd.Flags().BoolVar(&full, "full", false, "add the files for figures with real tabs or with Kafka's tools")
 	requireOneOf(cmd.Flags(), "full", "the site has these files anyway", "figures")
@@ -100,11 +117,17 @@ func checkExportFile(flags *pflag.FlagSet) error {
 	return nil
 }
 
+// siteTime is added to --max-time for the pages that are not the user's.
+const siteTime = time.Minute
+
 // writeSite exports the site to dir, with the own lessons of a folder.
-func (p *program) writeSite(ctx context.Context, dir, lessons string) error {
-	own, err := lessonFolder(lessons)
-	if err == nil {
-		err = web.Export(ctx, dir, own)
+func (p *program) writeSite(ctx context.Context, dir, lessons string, limits fileLimits) error {
+	own, err := lessonFolder(lessons, limits.limits())
+	if err == nil && own != nil {
+		limits.time += siteTime
+		err = p.guard(&limits, lessons, func(*job) error { return web.Export(ctx, dir, own) })
+	} else if err == nil {
+		err = web.Export(ctx, dir, nil)
 	}
 	if err == nil {
 		fmt.Fprintf(p.out, "The site is in %s: serve that folder as it is.\n", filepath.Clean(dir))
@@ -125,32 +148,20 @@ func (p *program) writeFigureFolder(dir string, full bool) error {
 }
 
 // readScript returns the script in a file, in the standard input for "-", or in a link to a run.
-func readScript(in io.Reader, source string) (string, error) {
+func readScript(in io.Reader, source string, limits sim.Limits) (string, error) {
 	if strings.Contains(source, "#") && !fileExists(source) {
 		return web.ScriptFromLink(source)
 	}
-	text, err := readFile(source, in)
+	text, err := readFile(source, in, limits)
 	return withoutRecordedOutput(text), err
-}
-
-// figure returns the figure of a script as a single file. See readScript for the source.
-func (p *program) figure(in io.Reader, l i18n.Lang, source string) (one *web.Single, err error) {
-	text, err := readScript(in, source)
-	if err != nil {
-		return nil, err
-	}
-	if one, err = web.SingleFigure(l, text); err != nil {
-		return nil, fmt.Errorf("%s: %w", source, err)
-	}
-	return one, nil
 }
 
 // singleLesson returns a lesson for export as one file. name is the name of a built-in lesson or the path of a
 // Markdown file. A language in the file name, as in who-decides.ko.md, overrides l.
-func singleLesson(l i18n.Lang, name string) (*web.Single, error) {
+func singleLesson(l i18n.Lang, name string, limits sim.Limits) (*web.Single, error) {
 	from, own := lesson.Built(), strings.HasSuffix(name, ".md")
 	if own {
-		from = confinedFolder(filepath.Dir(name))
+		from = confinedFolder{filepath.Dir(name), limits}
 		language := ""
 		if name, language, _ = strings.Cut(strings.TrimSuffix(filepath.Base(name), ".md"), "."); slices.Contains(i18n.All(), i18n.Lang(language)) {
 			l = i18n.Lang(language)

@@ -3,7 +3,6 @@ package main
 import (
 	"errors"
 	"fmt"
-	"io"
 	"path/filepath"
 	"strings"
 	"time"
@@ -53,15 +52,11 @@ func (f *pictureFlags) check() error {
 }
 
 // writePicture writes the SVG file of a script, and prints the Markdown that shows it.
-func (p *program) writePicture(in io.Reader, l i18n.Lang, source string, f *pictureFlags) error {
+func (j *job) writePicture(l i18n.Lang, source, text string, f *pictureFlags) error {
 	if err := f.check(); err != nil {
 		return err
 	}
-	text, err := readScript(in, source)
-	if err != nil {
-		return err
-	}
-	options := capture.Options{Width: f.width, Height: f.height, Scene: f.view, LengthMs: int(f.length.Milliseconds()), LastMs: int(f.last.Milliseconds())}
+	options := capture.Options{Limits: j.limits, Width: f.width, Height: f.height, Scene: f.view, LengthMs: int(f.length.Milliseconds()), LastMs: int(f.last.Milliseconds())}
 	drawn, err := page.DrawScript(l, text, options, f.still)
 	if err != nil {
 		return fmt.Errorf("%s: %s", source, l.Translate(texts.ErrorPhrase(err)))
@@ -70,6 +65,6 @@ func (p *program) writePicture(in io.Reader, l i18n.Lang, source string, f *pict
 		return err
 	}
 	alt := strings.NewReplacer(`\`, `\\`, "[", `\[`, "]", `\]`).Replace(drawn.Alt)
-	fmt.Fprintf(p.out, "It is in %s, with %d kB. In Markdown:\n\n![%s](%s)\n", filepath.Clean(f.file), (len(drawn.File)+999)/1000, alt, filepath.ToSlash(f.file))
+	fmt.Fprintf(j.out, "It is in %s, with %d kB. In Markdown:\n\n![%s](%s)\n", filepath.Clean(f.file), (len(drawn.File)+999)/1000, alt, filepath.ToSlash(f.file))
 	return nil
 }

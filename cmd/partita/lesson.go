@@ -51,7 +51,8 @@ func (p *program) lessonNew() *cobra.Command {
 }
 
 func (p *program) lessonCheck() *cobra.Command {
-	return &cobra.Command{
+	var limits fileLimits
+	cmd := &cobra.Command{
 		Use: "check [FOLDER]", Short: "Check that each lesson of a folder can be solved, is not solved by waiting, and has one right answer", Args: cobra.MaximumNArgs(1),
 		Example: "  partita lesson check lessons",
 		RunE: func(_ *cobra.Command, args []string) error {
@@ -62,24 +63,31 @@ func (p *program) lessonCheck() *cobra.Command {
 			if _, err := os.ReadDir(folder); err != nil {
 				return err
 			}
-			wrong, files := 0, 0
-			err := lesson.Prove(confinedFolder(folder), func(file string, problems []lesson.Problem) {
-				files++
-				if len(problems) == 0 {
-					fmt.Fprintf(p.out, "%s: good\n", file)
-				}
-				for _, problem := range problems {
-					fmt.Fprintln(p.out, problem)
-				}
-				wrong += min(1, len(problems))
-			})
-			if err != nil {
+			if err := limits.check(); err != nil {
 				return err
 			}
-			if wrong > 0 {
-				return fmt.Errorf("%d of %d files have problems", wrong, files)
-			}
-			return nil
+			return p.guard(&limits, folder, func(j *job) error { return j.checkLessons(folder) })
 		},
 	}
+	limits.register(cmd.Flags())
+	return cmd
+}
+
+// checkLessons prints the problems of each lesson in a folder.
+func (j *job) checkLessons(folder string) error {
+	wrong, files := 0, 0
+	err := lesson.Prove(confinedFolder{folder, j.limits}, j.beginFile, func(file string, problems []lesson.Problem) {
+		files++
+		if len(problems) == 0 {
+			fmt.Fprintf(j.out, "%s: good\n", file)
+		}
+		for _, problem := range problems {
+			fmt.Fprintln(j.out, problem)
+		}
+		wrong += min(1, len(problems))
+	})
+	if err == nil && wrong > 0 {
+		return fmt.Errorf("%d of %d files have problems", wrong, files)
+	}
+	return err
 }

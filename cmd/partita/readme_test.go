@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	partitascript "partita/engine/script"
+	"partita/engine/sim"
 	"partita/web/live/host"
 )
 
@@ -194,7 +195,7 @@ func TestFigures(t *testing.T) {
 		}
 		for _, f := range figures {
 			script := f[1] + f[2] + f[3]
-			if _, err := host.Play(partitascript.WithoutStory(script)); err != nil {
+			if _, err := host.Play(partitascript.WithoutStory(script), sim.Limits{}); err != nil {
 				t.Errorf("%s: a figure fails with %v. Fix its script:\n%s", page, err, script)
 			}
 		}

@@ -4,8 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
-	"os"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -22,6 +21,7 @@ func (p *program) script() *cobra.Command {
 	var seed uint64
 	var check bool
 	var save string
+	var limits fileLimits
 	cmd := &cobra.Command{
 		Use:   "run FILE",
 		Short: "Run a script on a simulated cluster, or print the events of a saved run",
@@ -35,14 +35,17 @@ func (p *program) script() *cobra.Command {
   partita run failed.partita`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			text, err := readFile(args[0], cmd.InOrStdin())
+			if err := limits.check(); err != nil {
+				return err
+			}
+			text, err := readFile(args[0], cmd.InOrStdin(), limits.limits())
 			if err != nil {
 				return err
 			}
-			if room.IsRecording(text) && cmd.Flags().NFlag() > 0 {
+			if room.IsRecording(text) && slices.ContainsFunc([]string{"seed", "save", "check"}, cmd.Flags().Changed) {
 				return errors.New("--seed, --save and --check work only for a script, and this file is a saved run. Omit them")
 			} else if room.IsRecording(text) {
-				return p.tellStory(cmd.Context(), args[0], text)
+				return p.guard(&limits, args[0], func(j *job) error { return j.tellStory(cmd.Context(), args[0], text) })
 			}
 			if save != "" && seed != 1 {
 				return errors.New("--save needs seed 1, because the playground always uses that seed. Omit --seed")
@@ -52,24 +55,26 @@ func (p *program) script() *cobra.Command {
 					return err
 				}
 			}
-			return p.play(cmd.Context(), args[0], text, seed, check, save)
+			return p.guard(&limits, args[0], func(j *job) error { return j.play(cmd.Context(), args[0], text, seed, check, save) })
 		},
 	}
 	cmd.Flags().Uint64Var(&seed, "seed", 1, "seed of all random choices")
 	cmd.Flags().StringVar(&save, "save", "", "save the run, up to the line that failed, to a `file` that the playground opens")
 	cmd.Flags().BoolVar(&check, "check", false, "print only the lines whose output differs from their recorded output")
+	limits.register(cmd.Flags())
 	return cmd
 }
 
 // play runs the lines of a script. If check is true, it compares their output with the recorded output instead of
 // printing it.
-func (p *program) play(ctx context.Context, file, text string, seed uint64, check bool, save string) (err error) {
-	runner, foot := console.NewRunner(seed), progress{screen: p.screen}
+func (j *job) play(ctx context.Context, file, text string, seed uint64, check bool, save string) (err error) {
+	runner, foot := script.NewStandalone(seed, console.New(), j.limits), progress{screen: j.screen}
 	lines, run := console.Entries(text), runner.Run
 	if replay := simtest.NewReplay(text); replay != nil {
 		if save != "" || seed != 1 {
 			return errors.New("a script of the swarm has its own seed. Omit --seed and --save")
 		}
+		replay.Runner().World.Budget = runner.World.Budget
 		runner, run = replay.Runner(), replay.Run
 	}
 	if save != "" {
@@ -89,6 +94,7 @@ func (p *program) play(ctx context.Context, file, text string, seed uint64, chec
 	}
 	differ := 0
 	for _, at = range lines {
+		j.limits.BeginLine(at.Number)
 		from, to = runner.World.Now(), 0
 		if end, leaps := runner.ParseAdvance(at.Line); leaps {
 			to = end
@@ -99,21 +105,21 @@ func (p *program) play(ctx context.Context, file, text string, seed uint64, chec
 			return fmt.Errorf("%s:%d: stopped at %s of virtual time", file, at.Number, formatVirtualTime(runner.World.Now()))
 		}
 		if now, had, differs := at.Differs(printed); check && differs {
-			fmt.Fprintf(p.out, "%s:%d: %s\n    prints: %s\n    file:   %s\n", file, at.Number, at.Line, now, had)
+			fmt.Fprintf(j.out, "%s:%d: %s\n    prints: %s\n    file:   %s\n", file, at.Number, at.Line, now, had)
 			differ++
 		} else if !check && printed != "" {
-			fmt.Fprintln(p.out, printed)
+			fmt.Fprintln(j.out, printed)
 			// Indented text counts as recorded output. Warn about it, because it may be commands that were indented by
 			// mistake.
 		} else if !check && at.Printed != "" {
-			fmt.Fprintf(p.errors, "%s:%d: the indented text below this line is treated as recorded output, and is not run\n", file, at.Number)
+			fmt.Fprintf(j.errors, "%s:%d: the indented text below this line is treated as recorded output, and is not run\n", file, at.Number)
 		}
 		if err != nil {
 			return fmt.Errorf("%s:%d: %w", file, at.Number, err)
 		}
 	}
 	if text := script.Unfired(runner.World); text != "" && !check {
-		fmt.Fprintf(p.errors, "%s: %s\n", file, texts.Plain(text))
+		fmt.Fprintf(j.errors, "%s: %s\n", file, texts.Plain(text))
 	}
 	if differ > 0 {
 		return fmt.Errorf("%s: %d of %d lines differ from their recorded output", file, differ, len(lines))
@@ -124,6 +130,7 @@ func (p *program) play(ctx context.Context, file, text string, seed uint64, chec
 // saveRun writes the simulation so far to a file, as a script with timestamps. The playground can replay that
 // script exactly.
 func saveRun(runner *script.Runner, file string) error {
+	runner.World.Budget = nil // The lines are also wanted after a limit has ended the run.
 	lines, err := runner.Run("show script")
 	if err != nil {
 		return err
@@ -133,12 +140,3 @@ func saveRun(runner *script.Runner, file string) error {
 
 // formatVirtualTime formats a simulated time as the duration since the world's start.
 func formatVirtualTime(t protocol.Time) string { return (time.Duration(t) * time.Millisecond).String() }
-
-func readFile(name string, in io.Reader) (string, error) {
-	if name == "-" {
-		text, err := io.ReadAll(in)
-		return string(text), err
-	}
-	text, err := os.ReadFile(name)
-	return string(text), err
-}

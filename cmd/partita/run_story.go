@@ -19,16 +19,16 @@ const storyWork = 100_000
 var openingTime = regexp.MustCompile(`\A(.*\n.*) at=\d+`)
 
 // tellStory replays the recording of a live room to its end, and prints one line for each event.
-func (p *program) tellStory(ctx context.Context, file, text string) error {
+func (j *job) tellStory(ctx context.Context, file, text string) error {
 	r, err := room.New(room.Config{
-		Features: full.Features(), Patience: storyWork,
+		Features: full.Features(), Patience: storyWork, Limits: j.limits,
 		Script: openingTime.ReplaceAllString(text, "$1"), // Going back to that moment would repeat events.
 		OnNote: func(at int64, phrase string) {
 			line, hasTime := strings.CutPrefix(texts.Plain(phrase), recording.Later)
 			if !hasTime {
 				line = texts.TimeOfDay(at) + " " + line
 			}
-			fmt.Fprintln(p.out, line)
+			fmt.Fprintln(j.out, line)
 		},
 	})
 	for err == nil {

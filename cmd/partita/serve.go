@@ -5,8 +5,10 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"maps"
 	"os"
 	"runtime/debug"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -47,10 +49,11 @@ func (p *program) serve() *cobra.Command {
 					err = logged{err}
 				}
 			}()
-			if err := errors.Join(test.prepare(cmd.Flags()), clients.check(cmd.Flags())); err != nil {
+			limits := budgets.fileLimits().limits()
+			if err := errors.Join(test.prepare(cmd.Flags(), limits), clients.check(cmd.Flags())); err != nil {
 				return err
 			}
-			config, err := pages.config()
+			config, err := pages.config(limits)
 			if err != nil {
 				return err
 			}
@@ -62,7 +65,7 @@ func (p *program) serve() *cobra.Command {
 				return err
 			}
 			var files map[string]string
-			if config.Scripts, files, err = rooms.scripts(); err != nil {
+			if config.Scripts, files, err = rooms.scripts(limits); err != nil {
 				return err
 			}
 			if cluster.isSet() && !clients.named {
@@ -72,7 +75,7 @@ func (p *program) serve() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			server, err := web.New(config)
+			server, err := p.newServer(config, budgets.fileLimits(), files)
 			var wrong *host.WrongScript
 			if errors.As(err, &wrong) {
 				return fmt.Errorf("%s:%d: %s", files[wrong.Room], wrong.Line, wrong.Why)
@@ -109,6 +112,23 @@ func (p *program) serve() *cobra.Command {
 	g.add("Log").StringVar(&format, "log-format", "text", "format of all server output: `text` for people, or json with one object on each line")
 	g.attach(cmd, "addr", "kafka", "brokers", "config", "test")
 	return cmd
+}
+
+// newServer is web.New, which runs the opening scripts of rooms. files has their names.
+func (p *program) newServer(config web.Config, limits *fileLimits, files map[string]string) (*web.Server, error) {
+	if len(files) == 0 {
+		return web.New(config)
+	}
+	made := make(chan *web.Server, 1)
+	err := p.guard(limits, strings.Join(slices.Sorted(maps.Values(files)), ", "), func(*job) error {
+		server, err := web.New(config)
+		made <- server
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	return <-made, nil
 }
 
 // announce prints the server's URLs and, if other users can reach the server, how to become a presenter. The

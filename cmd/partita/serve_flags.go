@@ -12,6 +12,7 @@ import (
 
 	"partita/engine/cluster"
 	"partita/engine/kafka/protocol"
+	"partita/engine/sim"
 	"partita/web"
 	"partita/web/live/host"
 )
@@ -42,14 +43,14 @@ func (f *pageFlags) register(flags *pflag.FlagSet) {
 	requireOneOf(flags, "tls-key", "a key needs its certificate", "tls-cert")
 }
 
-func (f *pageFlags) config() (c web.Config, err error) {
+func (f *pageFlags) config(limits sim.Limits) (c web.Config, err error) {
 	c = web.Config{Addr: f.addr, Reach: web.Reach{Hosts: f.hosts}, PresenterKey: os.Getenv(keyVariable)}
 	if f.public != "" {
 		if c.Reach.Public, err = web.ParsePublic(f.public); err != nil {
 			return c, fmt.Errorf("--public-url: %w", err)
 		}
 	}
-	if c.Lessons, err = lessonFolder(f.lessons); err != nil {
+	if c.Lessons, err = lessonFolder(f.lessons, limits); err != nil {
 		return c, err
 	}
 	for _, text := range f.proxies {
@@ -110,14 +111,14 @@ func (f *roomFlags) register(flags *pflag.FlagSet) {
 
 // scripts reads the start scripts of rooms, for host.Config.Scripts. It also returns their file names. Both maps
 // are keyed by room code, and the key "" is for all rooms.
-func (f *roomFlags) scripts() (scripts, files map[string]string, err error) {
+func (f *roomFlags) scripts(limits sim.Limits) (scripts, files map[string]string, err error) {
 	scripts, files = map[string]string{}, map[string]string{}
 	read := func(flag, code, file string) error {
-		text, err := os.ReadFile(file)
+		text, err := readFile(file, nil, limits)
 		if err != nil {
 			return fmt.Errorf("%s: %w", flag, err)
 		}
-		scripts[code], files[code] = string(text), file
+		scripts[code], files[code] = text, file
 		return nil
 	}
 	if f.script != "" {
@@ -163,6 +164,7 @@ func (f *roomFlags) settings(clients *kafkaFlags, bare bool, log *slog.Logger) (
 type budgetFlags struct {
 	host.Limits
 	roomMiB, serverMiB, requestMiB, answerMiB int64
+	files                                     fileLimits // the limits of scripts and lessons
 }
 
 func (f *budgetFlags) register(flags *pflag.FlagSet) {
@@ -182,10 +184,18 @@ func (f *budgetFlags) register(flags *pflag.FlagSet) {
 	flags.Int64Var(&f.answerMiB, "max-answer-memory", f.AnswerMemory>>20, "`MiB` of memory for all large answers that clients have not read yet")
 	flags.IntVar(&f.Lines, "max-lines", f.Lines, "lines of script a second from one address")
 	flags.IntVar(&f.RoomLines, "max-room-lines", f.RoomLines, "lines of script a second in one room")
+	f.files.registerWork(flags)
+}
+
+// fileLimits returns the limits of the server's scripts and lessons.
+func (f *budgetFlags) fileLimits() *fileLimits {
+	f.files.memoryMiB = f.roomMiB
+	return &f.files
 }
 
 func (f *budgetFlags) limits() *host.Limits {
 	l := f.Limits
 	l.RoomMemory, l.ServerMemory, l.RequestMemory, l.AnswerMemory = f.roomMiB<<20, f.serverMiB<<20, f.requestMiB<<20, f.answerMiB<<20
+	l.ScriptWork = f.files.limits().Work
 	return &l
 }

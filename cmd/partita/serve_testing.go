@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"os"
 	"time"
 
 	"github.com/spf13/pflag"
@@ -42,7 +41,7 @@ func (f *testFlags) register(flags *pflag.FlagSet) {
 }
 
 // prepare applies the defaults of --test to the other flags, and reads the file of faults.
-func (f *testFlags) prepare(flags *pflag.FlagSet) error {
+func (f *testFlags) prepare(flags *pflag.FlagSet, limits sim.Limits) error {
 	for name, value := range testDefaults {
 		if f.on && !flags.Changed(name) {
 			if err := flags.Lookup(name).Value.Set(value); err != nil {
@@ -58,11 +57,11 @@ func (f *testFlags) prepare(flags *pflag.FlagSet) error {
 	if f.faults == "" {
 		return nil
 	}
-	text, err := os.ReadFile(f.faults)
+	text, err := readFile(f.faults, nil, limits)
 	if err != nil {
 		return fmt.Errorf("--faults: %w", err)
 	}
-	f.lines, err = host.ParseTimed(string(text))
+	f.lines, err = host.ParseTimed(text)
 	return f.locate(err)
 }
 

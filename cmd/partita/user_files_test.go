@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"partita/engine/sim"
 )
 
 const shortFigure = "topic create orders\n# caption: A topic.\nadvance 1s\n"
@@ -94,7 +96,7 @@ func TestLessonFolderIsConfined(t *testing.T) {
 func TestFilesWithOddNames(t *testing.T) {
 	t.Chdir(t.TempDir())
 	putFiles(t, map[string]string{"C#/run.partita": shortFigure, "env=prod/server.properties": "num.partitions=3\rlog.retention.ms=5\r"})
-	if text, err := readScript(nil, "C#/run.partita"); err != nil || !strings.HasPrefix(text, "topic create") {
+	if text, err := readScript(nil, "C#/run.partita", sim.Limits{}); err != nil || !strings.HasPrefix(text, "topic create") {
 		t.Errorf("got the script %q and the error %v", text, err)
 	}
 	s, err := readServerProperties([]string{"env=prod/server.properties"})

@@ -10,6 +10,7 @@ import (
 	"partita/engine/explain/why"
 	"partita/engine/script"
 	"partita/engine/script/cmdline"
+	"partita/engine/sim"
 )
 
 // Console implements script.Console. It holds the variables and files of one user.
@@ -23,7 +24,7 @@ type Console struct {
 func New() script.Console { return &Console{} }
 
 // NewRunner returns a standalone runner that has a console. See script.NewStandalone.
-func NewRunner(seed uint64) *script.Runner { return script.NewStandalone(seed, New()) }
+func NewRunner(seed uint64) *script.Runner { return script.NewStandalone(seed, New(), sim.Limits{}) }
 
 // Fresh implements script.Console.
 func (*Console) Fresh() script.Console { return New() }

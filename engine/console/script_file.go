@@ -18,7 +18,7 @@ func Entries(text string) (list []Entry) {
 	if text == "" {
 		return nil
 	}
-	between := ""
+	var output []string // the recorded output of the last entry so far
 	text = strings.ReplaceAll(strings.TrimSuffix(text, "\n"), "\r\n", "\n")
 	for n, at, end := 1, 0, 0; at <= len(text); n, at = n+strings.Count(text[at:at+end], "\n")+1, at+end+1 {
 		line, _, _ := strings.Cut(text[at:], "\n")
@@ -26,14 +26,16 @@ func Entries(text string) (list []Entry) {
 		printed, below := strings.CutPrefix(line, indent)
 		if !below {
 			line, end = cutLine(text[at:])
-			list, between = append(list, Entry{Number: n, Line: line}), ""
+			list, output = append(list, Entry{Number: n, Line: line}), output[:0]
 			continue
 		}
 		if list == nil {
 			list = append(list, Entry{})
 		}
-		list[len(list)-1].Printed += between + printed
-		between = "\n"
+		output = append(output, printed)
+		if !strings.HasPrefix(text[at+end:], "\n"+indent) { // Joining at each line would take quadratic time.
+			list[len(list)-1].Printed = strings.Join(output, "\n")
+		}
 	}
 	return list
 }

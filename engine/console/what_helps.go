@@ -40,7 +40,8 @@ func (*Console) WhatHelps(r *script.Runner, words []string) {
 		r.Check(set.Add(strings.ReplaceAll(lines, ";", "\n")))
 	}
 	for r.Err() == nil && !set.Step(haltEvery) {
-		if r.World.Halt != nil && r.World.Halt() {
+		r.World.Spend(haltEvery)
+		if r.World.ShouldHalt() || r.World.Halt != nil && r.World.Halt() {
 			r.Fail(texts.Say("The trials were stopped before they ended."))
 		}
 	}

@@ -35,33 +35,40 @@ func (r *Room) OpeningError() error { return r.failed }
 func (r *Room) runOpening(budget int) error {
 	o := &r.opening
 	for left := int64(budget); o.next < len(o.lines); o.next++ {
-		if budget > 0 && left <= 0 || r.overBudget != "" || o.next%linesPerMemoryCheck == 0 && r.pauseIfOverBudget() {
+		if budget > 0 && left <= 0 || r.overBudget != "" {
 			return nil
 		}
+		r.beginScriptLine(o.next + 1)
 		before := r.world.Worked()
 		if line := o.lines[o.next]; budget > 0 && !o.leaping {
 			o.to, o.leaping = r.runner.ParseAdvance(line)
 		}
 		if o.leaping {
 			if r.world.Advance(o.to, int(left)) < o.to {
-				return nil
+				return r.overspent()
 			}
 			o.leaping = false
 		} else if _, err := r.runLine(o.lines[o.next]); err != nil && r.overBudget != "" {
 			return nil // The line was interrupted, and runs again after Play.
 		} else if err != nil {
-			return lineError(o.next+1, err)
+			return lineError(r.line, err)
 		}
 		left -= 1 + r.world.Worked() - before
 	}
 	// A replay pauses at its end, because the recording has no further client input.
-	if r.config.run != nil || !r.config.Live && slices.Contains(o.lines, script.PausedMark) {
+	if r.config.run != nil && !r.story.playing || !r.config.Live && slices.Contains(o.lines, script.PausedMark) {
 		clock{r}.Pause()
 	} else {
 		r.builder.ForgetSent() // The reader of a figure has not sent the script's records, which may still be on their way.
 		r.builder.IgnoresSent = true
 	}
+	if run := r.config.run; run != nil && run.lowered {
+		r.world.History.Announce(texts.Say("This run was saved with higher limits than a page has, so the replay can differ. partita run has flags that raise them."))
+	}
 	o.lines, o.next = nil, 0
+	if b := r.world.Budget; b != nil && b.Pause != nil {
+		b.Work = unlimitedWork
+	}
 	if t := timeline.Of(r.world); t != nil {
 		t.SetUndoLimit()
 	}

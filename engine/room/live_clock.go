@@ -74,6 +74,9 @@ func (r *Room) Trouble() string {
 	if r.overBudget != "" {
 		return r.overBudget
 	}
+	if err := r.overspent(); err != nil {
+		return texts.ErrorPhrase(err)
+	}
 	if line, lines, done := r.OpeningProgress(); !done {
 		return texts.Say("This run takes long to get to its end: it is at line {0} of {1}. Pause stops it there.", itoa(int32(line+1)), itoa(int32(lines)))
 	}

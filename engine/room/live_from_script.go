@@ -6,6 +6,7 @@ import (
 
 	"partita/engine/base/lists"
 	"partita/engine/kafka/protocol"
+	"partita/engine/sim"
 )
 
 // WrongLine is the error that NewPrepared returns when a line of its script fails.
@@ -25,6 +26,9 @@ func NewPrepared(config Config, lines string) (*Room, error) {
 		if !config.Bare && needsTabsTopic(lines) {
 			r.Script(now, tabsTopic(&config))
 		}
+		// The server measures a room's memory only after the room has opened.
+		r.world.Budget = sim.NewBudget(config.Limits)
+		defer func() { r.world.Budget = nil }()
 		for _, result := range r.Script(now, lines) {
 			if result.Error != "" {
 				return &WrongLine{result.Line, result.Error}

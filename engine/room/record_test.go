@@ -36,7 +36,7 @@ func describeWorld(w *sim.World, from protocol.Time) (text string) {
 }
 
 // opened loads the file of a recorded run into a new playground.
-func opened(t *testing.T, file []byte) *room.Room {
+func opened(t testing.TB, file []byte) *room.Room {
 	t.Helper()
 	r, err := room.New(room.Config{Features: full.Features(), Code: "playground", Seed: 99, Script: string(file)})
 	if err != nil {

@@ -52,18 +52,22 @@ func (r *Room) runDueWork() {
 type replay struct {
 	head  string
 	to    protocol.Time // the end time of the run
+	last  int           // the number of the file's last line
 	lines []replayLine
 	calls []call
 	// opened maps the compressed records of a batch to the decompressed records.
 	opened map[string][]byte
+	// lowered is true if the replay has lower limits than the header asks for.
+	lowered bool
 }
 
 // replayLine is one recorded input and its time. The field line has one of five forms: a script line, "#" plus
 // the index of a recorded command, "=" plus a ledger.Reading as text, "?" plus a request that a fault has hit, or ">"
 // plus a sentence.
 type replayLine struct {
-	at   protocol.Time
-	line string
+	at     protocol.Time
+	line   string
+	number int // the line's number in the file
 }
 
 // call is a recorded command of an external client. It holds both the text from the file and the parsed fields.
@@ -82,7 +86,7 @@ func parseReplay(config Config) (Config, error) {
 		return config, texts.Refusal(texts.Say("This run was saved by another version of Partita, and this version cannot play it. Open it with the version that saved it."))
 	}
 	lines := strings.Split(strings.TrimSpace(rest), "\n")
-	run, at := &replay{}, protocol.Time(-1)
+	run, at := &replay{last: len(lines) + 1}, protocol.Time(-1)
 	wrong := func(line int) (Config, error) {
 		return config, texts.Refusal(texts.Say("line {0} of the script: {1}", itoa(int32(line+2)), texts.Say("This is not a run that Partita saved.")))
 	}
@@ -127,7 +131,11 @@ func parseReplay(config Config) (Config, error) {
 		}
 		run.head += s.Name + "=" + texts.DoubleQuote(s.Value) + " "
 	}
-	if config.Cluster.Brokers > cluster.MaxBrokers || max(config.latencyMs, config.Cluster.LatencyMs) > script.MaxLatencyMs {
+	if err := run.limitHeader(&config); err != nil {
+		return config, lineError(2, err)
+	}
+	if len(config.Code) > texts.MaxNameBytes || config.Cluster.Brokers > cluster.MaxBrokers || at > script.MaxAdvanceMs ||
+		max(config.latencyMs, config.Cluster.LatencyMs) > script.MaxLatencyMs {
 		return wrong(0)
 	}
 	if conflict := brokerconfig.CheckDefaults(config.Broker); conflict != "" {
@@ -140,6 +148,10 @@ func parseReplay(config Config) (Config, error) {
 			return wrong(i + 1)
 		}
 		run.to = run.to.Plus(protocol.Time(ms))
+		isTooLong := len(what) > script.MaxLine && (what[0] == '>' || what[0] == '?')
+		if isTooLong || run.to > script.MaxAdvanceMs {
+			return wrong(i + 1)
+		}
 		switch what[0] {
 		case '.':
 			continue
@@ -173,10 +185,12 @@ func parseReplay(config Config) (Config, error) {
 				return wrong(i + 1)
 			}
 		}
-		run.lines = append(run.lines, replayLine{run.to, what})
+		run.lines = append(run.lines, replayLine{run.to, what, i + 3})
 	}
 	config.run, config.Script = run, "advance "+strconv.Itoa(int(run.to))+"ms"
-	if at >= 0 {
+	if at >= 0 && config.LastMs > 0 {
+		config.Script = "advance " + strconv.Itoa(int(at)) + "ms"
+	} else if at >= 0 {
 		config.Script += "\nseek " + strconv.Itoa(int(at)) + "ms"
 	}
 	return config, nil
@@ -200,7 +214,7 @@ func readCall(text string) (c call, ok bool) {
 func (r *Room) startReplay(run *replay) {
 	again, tokens := r.runner.ForWorld(r.world), protocol.Token(0)
 	again.InSavedRun = true
-	tape := timeline.New(r.world, timelineBytes, func(line string) {
+	apply := func(line string) {
 		if line[0] == '=' {
 			reading, _ := ledger.ParseReading(line[1:])
 			r.world.Ledger.NoteReading(&reading)
@@ -232,11 +246,26 @@ func (r *Room) startReplay(run *replay) {
 		// Decode a copy, because the engine keeps references to the command's bytes.
 		cmd, _ := codec.DecodeRecorded(append([]byte(nil), c.cmd...))
 		r.world.SubmitTo(c.broker, c.from, tok, cmd)
+	}
+	tape := timeline.New(r.world, timelineBytes, func(line string) {
+		apply(line)
+		if r.world.CheckBudget(); r.world.Budget.Overspent() == "" { // The time that passes from now on is the delay of the next line.
+			r.beginLine(run.lineNumber(timeline.Of(r.world).Done() + 1))
+		}
 	}, func() any { return r.builder.Snapshot() }, func(kept any) { r.builder.Restore(kept.(frame.Kept)) })
 	for _, l := range run.lines {
 		tape.ScheduleLine(l.at, l.line)
 	}
+	r.beginLine(run.lineNumber(0))
 	r.runner.Whole = func() string { return run.file(r.world) }
+}
+
+// lineNumber returns the number in the file of the input with the given index.
+func (run *replay) lineNumber(index int) int {
+	if index < len(run.lines) {
+		return run.lines[index].number
+	}
+	return run.last
 }
 
 // file returns the text of the recording's file, including the user's later edits. When the file is loaded, the

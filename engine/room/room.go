@@ -1,6 +1,7 @@
 package room
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -36,8 +37,13 @@ type Config struct {
 	Patience int
 	// NoControls is passed to stage.Source.NoControls.
 	NoControls bool
-	// MemoryBudget is the memory use, in bytes, at which the room pauses. Live rooms ignore it. 0 means no limit.
+	// Limits bound a room that is not live, and the script of NewPrepared. A line that exceeds them fails.
+	Limits sim.Limits
+	// MemoryBudget is for a page, which has no flags. If it is not 0, it replaces Limits.Memory, and the room pauses at
+	// a limit until the user presses Play. Live rooms ignore it.
 	MemoryBudget int64
+	// LastMs, if it is not 0, makes the last part of a script or a saved run play as a story. See script.WithStory.
+	LastMs int64
 
 	Broker  []protocol.ConfigEntry // broker settings, by Kafka's names
 	Cluster sim.Cluster            // the number of brokers and the network between them
@@ -99,6 +105,7 @@ type Room struct {
 	news       announcement
 	overBudget string // why the room paused itself, as translatable text; empty after the next Play
 	failed     error  // the error of the opening script
+	line       int    // the number of the file's line that has begun last
 
 	placeholder protocol.TopicID // the id of the unchanged TabsTopic that NewLive created, or 0
 
@@ -143,6 +150,9 @@ type cachedFrame struct {
 
 // New creates a room and runs config.Script in it.
 func New(config Config) (*Room, error) {
+	if line, why := script.CheckFile(config.Script, config.Limits); why != "" && !config.Live {
+		return nil, lineError(line, texts.Refusal(why))
+	}
 	if !config.Live && strings.HasPrefix(config.Script, rebalance.SharedMark) {
 		return newShared(config)
 	}
@@ -157,6 +167,10 @@ func New(config Config) (*Room, error) {
 		start, config.liveID = config.Start, liveID(config.Seed, config.Start)
 	} else if config.run == nil {
 		config.latencyMs, config.Cluster.Date = script.LatencyMs, script.Date
+		config.Topics, config.Partitions = cmp.Or(config.Topics, config.Limits.Topics), cmp.Or(config.Partitions, config.Limits.Partitions)
+	}
+	if config.LastMs > 0 {
+		config.Script = script.WithStory(config.Script, config.LastMs)
 	}
 	r := &Room{config: config, nextSession: protocol.ExternalSessions, formerTabs: map[Session]*tab{}, owners: map[protocol.MemberID][]*tab{},
 		clock: config.Start, speed: 1000, until: protocol.Forever}
@@ -176,8 +190,8 @@ func New(config Config) (*Room, error) {
 	}
 	r.builder = frame.NewBuilder(r.world)
 	r.builder.Open = config.Open
-	if config.MemoryBudget > 0 {
-		r.world.Halt = r.pauseIfOverBudget
+	if !config.Live {
+		r.limitWorld()
 	}
 	r.world.OnReply = r.deliver
 	r.world.OnEvent = r.handleEvent
@@ -271,6 +285,9 @@ func (r *Room) Advance(now protocol.Time, budget int) bool {
 	if len(r.opening.lines) > 0 {
 		return r.advanceOpening(now, budget)
 	}
+	if r.world.Budget.Overspent() != "" {
+		return false
+	}
 	if r.story.playing && !r.paused {
 		if more := r.advanceStory(now, budget); r.story.playing {
 			return more
@@ -343,7 +360,7 @@ func (r *Room) Deadline() (protocol.Time, bool) {
 	if len(r.opening.lines) > 0 && !r.opening.halted && r.failed == nil {
 		return r.clock, true
 	}
-	if r.paused || r.speed == 0 {
+	if r.paused || r.speed == 0 || r.world.Budget.Overspent() != "" {
 		return 0, false
 	}
 	left := int64(at-r.world.Now())*1000 - r.credit

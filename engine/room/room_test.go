@@ -20,7 +20,7 @@ import (
 // hall is a test fixture: a live room and its seats, connected without latency and driven by a fake clock.
 type hall struct {
 	record recording.Run
-	t      *testing.T
+	t      testing.TB
 	r      *room.Room
 	now    protocol.Time
 	seats  []*chair
@@ -41,7 +41,7 @@ type chair struct {
 
 const mainScript = "topic create orders partitions=6\n"
 
-func newHall(t *testing.T) *hall {
+func newHall(t testing.TB) *hall {
 	t.Helper()
 	h := &hall{t: t, now: 1_000_000}
 	r, err := room.New(room.Config{Features: full.Features(), Code: "main", Live: true, Recorder: &h.record, Seed: 1, Start: 1_000_000, Script: mainScript,

@@ -78,7 +78,7 @@ func newShared(config Config) (*Room, error) {
 	if h == nil {
 		return nil, texts.Refusal(texts.Say("This saved rebalance is damaged. Ask for a new link."))
 	}
-	config.Script = "pause"
+	config.Script, config.LastMs = "pause", 0
 	r, err := New(config)
 	if err == nil {
 		r.shared = h

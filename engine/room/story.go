@@ -77,6 +77,7 @@ func (r *Room) nextStoryLine() {
 		return
 	}
 	line := s.lines[0]
+	r.beginScriptLine(s.number)
 	if caption, ok := script.Caption(line); ok {
 		s.caption, s.unread = caption, protocol.Time(min(len(caption)*readingMsPerByte, maxReadingMs))
 	} else if to, ok := r.runner.ParseAdvance(line); ok {

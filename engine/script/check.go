@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"partita/engine/base/texts"
+	"partita/engine/sim"
 )
 
 // CheckLive returns the error that a script command would get in any live room: a wrong syntax, an unknown command, or a
@@ -14,7 +15,7 @@ func CheckLive(line string) error {
 		return err
 	}
 	verbsOnce.Do(loadVerbs)
-	r := &Runner{World: newWorld(1, nil), Live: true}
+	r := &Runner{World: newWorld(1, nil, sim.Limits{}), Live: true}
 	r.checkClock(r.find(&l))
 	return r.err
 }

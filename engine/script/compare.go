@@ -102,8 +102,7 @@ func (r *Runner) compare(b *comparisonRun, branch int) {
 	if t == nil {
 		return
 	}
-	w := sim.New(r.World.Config())
-	w.Halt = r.World.Halt
+	w := r.World.NewBeside()
 	b.run = r.ForWorld(w)
 	b.run.MaxWork = r.MaxWork
 	save, load := func() any { return nil }, func(any) {}

@@ -144,7 +144,10 @@ func (r *Runner) CheckLength(line string) bool {
 func (r *Runner) RunPart(run func()) error {
 	looked := r.looked
 	r.looked = true
-	run()
+	r.World.Spend(lineWork)
+	if r.checkBudget() {
+		run()
+	}
 	err := r.err
 	r.looked, r.err = looked && r.looked, nil
 	return err

@@ -20,7 +20,7 @@ func showEvents(r *Runner, _ *args) {
 	if t == nil {
 		return
 	}
-	w := sim.New(r.World.Config())
+	w := r.World.NewBeside()
 	again := r.ForWorld(w)
 	again.MaxWork = r.MaxWork
 	r.Print("ms\tevent\tcode\ttopic\tpartition\tgroup\tmember\tepoch\toffset\tend\tnumber\ttext")

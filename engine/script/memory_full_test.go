@@ -39,7 +39,7 @@ func TestFull(t *testing.T) {
 // TestKeysAreBounded checks that a short line cannot create long keys, that the keys count as the world's memory,
 // and that a removed producer releases its keys.
 func TestKeysAreBounded(t *testing.T) {
-	r := NewStandalone(1, NewTestConsole())
+	r := NewStandalone(1, NewTestConsole(), sim.Limits{})
 	run := func(line string) {
 		t.Helper()
 		if _, err := r.Run(line); err != nil {
@@ -69,7 +69,7 @@ func TestKeysAreBounded(t *testing.T) {
 // of a line. For 3,000 partitions, the search tries more than 20,000 keys.
 func TestGeneratedKeysAreWork(t *testing.T) {
 	worked := func(keys string) int64 {
-		r := NewStandalone(1, NewTestConsole())
+		r := NewStandalone(1, NewTestConsole(), sim.Limits{})
 		for _, line := range []string{"topic create wide partitions=3000", "producer add p topic=wide rate=1/s keys=" + keys, "advance 1s"} {
 			if _, err := r.Run(line); err != nil {
 				t.Fatal(err)

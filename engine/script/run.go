@@ -120,6 +120,9 @@ func (r *Runner) Run(line string) (output string, err error) {
 	verbsOnce.Do(loadVerbs)
 	r.out, r.cells, r.err, r.looked, r.cut, r.phrased = r.out[:0], r.cells[:0], nil, false, false, false
 	r.sequel, r.inShell = cmdline.Sequel{}, false
+	if !r.checkBudget() {
+		return "", r.err
+	}
 	if r.Participant {
 		defer r.restrictCommands()()
 	}
@@ -128,6 +131,7 @@ func (r *Runner) Run(line string) (output string, err error) {
 	} else {
 		r.runAny(line)
 	}
+	r.checkBudget()
 	return texts.Plain(r.Said()), r.err
 }
 
@@ -155,6 +159,7 @@ func (r *Runner) runAny(line string) {
 
 // RunCommand runs a line that holds one command of the script language.
 func (r *Runner) RunCommand(line string) {
+	r.World.Spend(lineWork + int64(len(line))/textBytesPerWork)
 	if strings.HasSuffix(line, ` \`) && !strings.Contains(line, "#") {
 		r.sequel = cmdline.Sequel{Kind: cmdline.Unfinished, Text: line}
 		r.Fail(texts.Say("The line is not finished: {0} is missing.", texts.Say("the line after the backslash")))
@@ -279,6 +284,7 @@ func (r *Runner) failWithCode(code protocol.Code, text string) bool {
 
 // Print appends one line to the output, unless that would exceed MaxOutput. The text is plain or a translatable phrase.
 func (r *Runner) Print(text string) {
+	r.World.Spend(int64(len(text)) / textBytesPerWork)
 	if strings.HasPrefix(text, texts.Words) {
 		text, r.phrased = texts.Enclose(text), true
 	}

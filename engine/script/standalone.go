@@ -18,8 +18,8 @@ const LatencyMs = 10
 const Date = 1_767_225_600_000
 
 // newWorld returns the empty world in which a script begins.
-func newWorld(seed uint64, c Console) *sim.World {
-	cfg := sim.Config{Seed: seed, LatencyMs: LatencyMs, Cluster: sim.Cluster{Date: Date}}
+func newWorld(seed uint64, c Console, l sim.Limits) *sim.World {
+	cfg := sim.Config{Seed: seed, LatencyMs: LatencyMs, Cluster: sim.Cluster{Date: Date}, Topics: l.Topics, Partitions: l.Partitions}
 	if c != nil {
 		cfg.Regex = c.Regex
 	}
@@ -27,9 +27,10 @@ func newWorld(seed uint64, c Console) *sim.World {
 }
 
 // NewStandalone returns a runner with an empty world. The world records its timeline and generates event
-// sentences. The console can be nil.
-func NewStandalone(seed uint64, c Console) *Runner {
-	r := &Runner{World: newWorld(seed, c), Console: c}
+// sentences, within the given limits. The console can be nil.
+func NewStandalone(seed uint64, c Console, l sim.Limits) *Runner {
+	r := &Runner{World: newWorld(seed, c, l), Console: c}
+	r.World.Budget = sim.NewBudget(l)
 	r.World.History.OnNote = func(protocol.Time, history.Tone, string) {}
 	r.Record(maxHistoryBytes, func() any { return nil }, func(any) {})
 	return r
@@ -38,7 +39,7 @@ func NewStandalone(seed uint64, c Console) *Runner {
 // NewCopy returns a runner with a new world in the state of a snapshot, including its goals and metrics. For a nil
 // snapshot, the world is the empty world of a lesson's page. The world keeps no timeline.
 func NewCopy(s *sim.Snapshot, c Console) *Runner {
-	w := newWorld(1, c)
+	w := newWorld(1, c, sim.Limits{})
 	if s != nil {
 		w.Restore(s)
 	}

@@ -22,10 +22,10 @@ var timeVerbs = []verb{
 // MaxLatencyMs is the longest latency or delay that a script or a saved run can set.
 const MaxLatencyMs = 60_000
 
-const (
-	maxAdvance  = 30 * 24 * 3_600_000 // the longest time that one line may advance, in ms
-	defaultWork = 100_000_000
-)
+// MaxAdvanceMs is the longest time that one line can advance, and the length of the longest saved run.
+const MaxAdvanceMs = 30 * 24 * 3_600_000
+
+const defaultWork = 100_000_000
 
 // Budget returns the work that one line may do, in the units of World.Advance.
 func (r *Runner) Budget() int {
@@ -38,7 +38,7 @@ func (r *Runner) Budget() int {
 // advance moves simulated time forward by the given duration.
 func advance(r *Runner, a *args) {
 	ms := r.duration(a.words[0])
-	if ms > maxAdvance {
+	if ms > MaxAdvanceMs {
 		r.Fail(texts.Say("One line can advance time by at most 30 days."))
 	}
 	if r.err != nil {
@@ -63,7 +63,7 @@ func (r *Runner) ParseAdvance(line string) (to protocol.Time, ok bool) {
 		return 0, false
 	}
 	ms, ok := milliseconds(words[1])
-	return r.World.Now().Plus(protocol.Time(ms)), ok && ms >= 0 && ms <= maxAdvance
+	return r.World.Now().Plus(protocol.Time(ms)), ok && ms >= 0 && ms <= MaxAdvanceMs
 }
 
 // settle advances time until only heartbeats are left to happen.
@@ -87,7 +87,7 @@ func (r *Runner) clock(do func(Clock)) {
 // command "advance" jumps ahead.
 func playFor(r *Runner, a *args) {
 	ms := r.duration(a.words[0])
-	if ms > maxAdvance {
+	if ms > MaxAdvanceMs {
 		r.Fail(texts.Say("One line can advance time by at most 30 days."))
 	}
 	r.clock(func(c Clock) { c.PlayFor(protocol.Time(ms)) })

@@ -110,7 +110,7 @@ func (r *Runner) moveWithoutTrace(move func() error) {
 func seek(r *Runner, a *args) {
 	to := protocol.Time(r.duration(a.words[0]))
 	t := r.tape()
-	if to > r.World.Now().Plus(maxAdvance) {
+	if to > r.World.Now().Plus(MaxAdvanceMs) {
 		r.Fail(texts.Say("One line can advance time by at most 30 days."))
 	}
 	if r.err == nil {

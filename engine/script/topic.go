@@ -93,9 +93,9 @@ func (r *Runner) TopicLimitPhrase() string {
 	})
 	maxTopics, maxPartitions := r.World.Engine().TopicLimits()
 	if topics >= maxTopics {
-		return texts.Say("The cluster can have at most {0} topics. Delete one first. To raise the limit, start partita serve with --max-topics.", itoa(int64(maxTopics)))
+		return texts.Say("The cluster can have at most {0} topics. Delete one first. To raise the limit, start partita with --max-topics.", itoa(int64(maxTopics)))
 	}
-	return texts.Say("The cluster can have at most {0} partitions, and already has {1}. To raise the limit, start partita serve with --max-partitions.", itoa(int64(maxPartitions)), itoa(partitions))
+	return texts.Say("The cluster can have at most {0} partitions, and already has {1}. To raise the limit, start partita with --max-partitions.", itoa(int64(maxPartitions)), itoa(partitions))
 }
 
 // MoreBrokersHint returns a phrase that says how to get the brokers for a command that asks for too many replicas.

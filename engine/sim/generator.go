@@ -85,6 +85,7 @@ func (p *Producer) makeRecord() {
 		p.key = append(p.key[:0], p.gen.Keys[p.chance.Uint64()%uint64(n)]...)
 		e.Key = p.key
 	}
+	p.world.Spend(int64(len(e.Key)+len(e.Value)) / bytesPerWork)
 	if p.machine.SendEntry(now, p.gen.Topic, -1, &e) != nil {
 		p.failed++
 	}

@@ -29,6 +29,8 @@ var worldFields = statetest.Fields{
 	"World.Hooks.Called":                    statetest.Buffer,
 	"World.Hooks.Mask":                      statetest.Buffer,
 	"World.Hooks.Halt":                      statetest.Buffer,
+	"World.Hooks.Budget":                    statetest.Buffer,
+	"World.Hooks.Beside":                    statetest.Buffer,
 	"World.brokers":                         statetest.Buffer,
 	"World.Ledger.offsets":                  statetest.Buffer,
 	"World.Ledger.replicas":                 statetest.Buffer,

@@ -157,8 +157,12 @@ func (w *World) Advance(to protocol.Time, budget int) protocol.Time {
 // milliseconds.
 const haltWork = 20_000
 
-// ShouldHalt polls Hooks.Halt if enough work has passed since the last poll.
+// ShouldHalt checks the budget. It also polls Hooks.Halt if enough work has passed since the last poll.
 func (w *World) ShouldHalt() bool {
+	if w.CheckBudget() {
+		w.Budget.mustHalt = false
+		return true
+	}
 	if since := w.Worked() - w.haltedAt; w.Halt == nil || since >= 0 && since < haltWork { // negative after a seek backwards
 		return false
 	}
@@ -169,6 +173,12 @@ func (w *World) ShouldHalt() bool {
 // Step runs the next scheduled action; at must be the result of Next. Before the time advances, it checks the user's
 // goals. If a goal is reached, Step returns without running the action.
 func (w *World) Step(at protocol.Time) {
+	before := w.work
+	w.step(at)
+	w.Spend(1 + max(0, w.work-before))
+}
+
+func (w *World) step(at protocol.Time) {
 	if at > w.now && w.Goals.JudgeIfDue() {
 		return
 	}
@@ -220,6 +230,7 @@ func (w *World) checkMetricsAndPromises(before protocol.Time) {
 			continue
 		}
 		w.watched = at
+		w.Spend(int64(len(w.Metrics.List) + len(w.Goals.List)))
 		w.Goals.CheckPromises(at)
 		if at%metric.IntervalMs == 0 {
 			w.Metrics.Sample(at)

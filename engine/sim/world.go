@@ -60,7 +60,8 @@ type Cluster struct {
 	Settings    []protocol.ConfigEntry // initial settings of every broker, as in server.properties
 }
 
-// Hooks holds the callbacks of a World. Each may be nil. Pointer arguments are valid only during the call.
+// Hooks holds the callbacks and the budget of a World, which are no part of a snapshot. Each may be nil. Pointer
+// arguments are valid only during the call.
 type Hooks struct {
 	OnEvent func(ev *protocol.Event) // receives every event of the cluster
 	OnReply func(r *protocol.Reply)  // receives the responses to external clients
@@ -79,6 +80,10 @@ type Hooks struct {
 	// Halt is polled while time advances. If it returns true, the world stops early, as if the work budget were
 	// used up.
 	Halt func() bool
+	// Budget limits the memory and the work of a world that comes from a file. It is nil in other worlds.
+	Budget *Budget
+	// Beside is the world whose memory counts together with this world's, or nil. See NewBeside.
+	Beside *World
 	// Called returns the display name of an external client, or "" to use its client id.
 	Called func(s protocol.Session) string
 }
@@ -341,6 +346,9 @@ func (w *World) handleReady() {
 
 // apply lets a broker handle a client's request, and passes on the events and the replies.
 func (w *World) apply(broker int32, from protocol.Session, token protocol.Token, cmd protocol.Command) {
+	if w.Budget != nil {
+		w.Spend(protocol.SizeOfCommand(cmd) / bytesPerWork)
+	}
 	w.Ledger.BeginRequest(from, token, cmd)
 	w.engine.ApplyTo(w.now, broker, from, token, cmd)
 	w.handleReady()

@@ -177,6 +177,9 @@ func (r *run) advance(ms int64) error {
 		if err := r.check(); err != nil || now == to {
 			return err
 		}
+		if why := r.world.Budget.Overspent(); why != "" {
+			return texts.Refusal(why)
+		}
 		if r.world.Steps() > from+maxSteps {
 			return errors.New("livelock: time does not get beyond " + itoa(int64(now)) + " ms")
 		}

@@ -9,8 +9,10 @@ import (
 	"partita/engine/base/texts"
 	"partita/engine/explain/frame"
 	"partita/engine/explain/svg"
+	"partita/engine/room"
 	"partita/engine/room/capture"
 	"partita/engine/room/full"
+	"partita/engine/sim"
 	"partita/wasm/port"
 )
 
@@ -35,7 +37,7 @@ func record(n int32) (code int32) {
 		picture = readStage(rest)
 	} else {
 		f := strings.SplitN(rest, fieldEnd, 4)
-		picture, err = capture.Script(f[3], capture.Options{Features: full.Features(), Width: whole(f[0]), Scene: f[1], LastMs: int(whole(f[2]))})
+		picture, err = capture.Script(f[3], capture.Options{Features: full.Features(), Limits: sim.Limits{Memory: room.LinkMemory}, Width: whole(f[0]), Scene: f[1], LastMs: int(whole(f[2]))})
 	}
 	if err != nil {
 		return port.Put([]byte(texts.ErrorPhrase(err)))

@@ -42,7 +42,7 @@ func Stop() { local = nil }
 func Start(features room.Features, text string, at, aheadMs protocol.Time) int32 {
 	memory := int64(room.LinkMemory)
 	if text == "" {
-		text, memory = script.Opening, 0
+		text, memory = script.Opening, 1<<50 // The built-in script is trusted, and collect guards the memory.
 	}
 	made, err := room.New(room.Config{Features: features, Code: "playground", Seed: 1, Start: at, Script: text, Patience: patience, MemoryBudget: memory})
 	if err == nil {

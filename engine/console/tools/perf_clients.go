@@ -25,7 +25,7 @@ type measurement struct {
 const measurementMs = 30 * 60_000
 
 func (r *runner) beginMeasurement() *measurement {
-	if r.script.Live || r.script.InTrial {
+	if !r.script.MayWait() {
 		r.script.Fail(texts.Say("A performance test needs a clock that it can advance, as in the playground. To put load on this cluster, use: {0}", "producer add p9 topic=orders rate=1000/s"))
 	}
 	r.did.Scripted = true

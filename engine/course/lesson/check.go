@@ -11,6 +11,7 @@ import (
 	"partita/engine/course/lint"
 	"partita/engine/kafka/protocol"
 	"partita/engine/script"
+	"partita/engine/sim"
 	"partita/engine/sim/goal"
 )
 
@@ -28,7 +29,7 @@ const goalTimeout protocol.Time = 5 * 60_000
 //   - No cheat wins (see package grader).
 //   - Inline code that looks like a script line runs without an error.
 func (l *Lesson) Check(file string) (problems []Problem) {
-	c := checker{lesson: l, file: file}
+	c := checker{lesson: l, file: file, limits: l.Limits, budget: sim.NewBudget(l.Limits)}
 	c.checkMarkup()
 	if l.Recall != nil {
 		if world, well := c.run(l.Recall.Lines); well {
@@ -64,19 +65,27 @@ type checker struct {
 	lesson   *Lesson
 	file     string
 	problems []Problem
+	limits   sim.Limits
+	budget   *sim.Budget // shared by all worlds of the check, because a lesson decides how many there are
+	stopped  bool        // true once a problem says that the budget is spent
 }
 
 // addProblem records a problem unless it is a duplicate. Duplicates occur because the same lines run in several
 // worlds.
 func (c *checker) addProblem(line int, what string) {
-	if one := (Problem{c.file, line, what}); !slices.Contains(c.problems, one) {
+	if why := c.budget.Overspent(); why != "" {
+		what = texts.Plain(why)
+	}
+	if one := (Problem{c.file, line, what}); !c.stopped && !slices.Contains(c.problems, one) {
 		c.problems = append(c.problems, one)
 	}
+	c.stopped = c.budget.Overspent() != "" // Every later line fails for the same reason.
 }
 
 // run runs script lines in a new world and reports whether all of them succeeded.
 func (c *checker) run(blocks ...[]Line) (r *script.Runner, well bool) {
-	r = console.NewRunner(1)
+	r = script.NewStandalone(1, console.New(), c.limits)
+	r.World.Budget = c.budget
 	return r, c.runIn(r, slices.Concat(blocks...))
 }
 
@@ -84,6 +93,7 @@ func (c *checker) run(blocks ...[]Line) (r *script.Runner, well bool) {
 func (c *checker) runIn(r *script.Runner, lines []Line) (well bool) {
 	well = true
 	for _, line := range lines {
+		c.limits.BeginLine(line.Number)
 		if _, err := r.Run(line.Text); err != nil {
 			c.addProblem(line.Number, err.Error())
 			well = false
@@ -258,7 +268,7 @@ func (c *checker) checkInlineCode(start, solution []Line) {
 	l := c.lesson
 	for _, text := range l.Texts() {
 		for i, part := range strings.Split(text.Markdown, "`") {
-			if i%2 == 0 || !console.LooksLikeCommand(part) {
+			if i%2 == 0 || c.stopped || !console.LooksLikeCommand(part) {
 				continue
 			}
 			before, _ := c.run(start)

@@ -20,8 +20,8 @@ var FirstNight []byte
 
 // Prove checks all lessons and on-call exercises of a folder. It also checks that each translation (NAME.ko.md)
 // has the same script lines as its original. It calls the function "each" once per file, with nil problems for a
-// valid file. It returns an error only if the folder cannot be read.
-func Prove(dir fs.FS, each func(file string, problems []Problem)) error {
+// valid file. It calls begin before it plays a file. It returns an error only if the folder cannot be read.
+func Prove(dir fs.FS, begin func(file string), each func(file string, problems []Problem)) error {
 	course, err := Load(dir, "")
 	if err != nil {
 		return err
@@ -33,12 +33,14 @@ func Prove(dir fs.FS, each func(file string, problems []Problem)) error {
 		}
 	}
 	for _, n := range course.Nights() {
+		begin(n.Name + ".md")
 		each(n.Name+".md", n.Check(n.Name+".md"))
 		if err := checkTranslations(dir, n.Name, n, each); err != nil {
 			return err
 		}
 	}
 	for _, l := range course.Lessons() {
+		begin(l.Name + ".md")
 		each(l.Name+".md", l.Check(l.Name+".md"))
 		if err := checkTranslations(dir, l.Name, l, each); err != nil {
 			return err

@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"partita/engine/base/lists"
+	"partita/engine/base/texts"
+	"partita/engine/script"
 )
 
 //go:embed course
@@ -90,7 +92,7 @@ func Load(dir fs.FS, language string) (*Course, error) {
 			return nil, err
 		}
 	}
-	c, extra := &Course{}, false
+	c, extra, listed := &Course{}, false, map[string]bool{}
 	for i, line := range strings.Split(string(order), "\n") {
 		line = strings.TrimSpace(line)
 		switch title, isTitle := strings.CutPrefix(line, "# "); {
@@ -105,7 +107,10 @@ func Load(dir fs.FS, language string) (*Course, error) {
 			c.Parts = append(c.Parts, Part{Title: title, Extra: extra})
 		default:
 			names := strings.Fields(line)
-			line = names[0]
+			if line = names[0]; listed[line] { // A small ORDER file could load a large lesson a million times.
+				continue
+			}
+			listed[line] = true
 			for _, former := range names[1:] {
 				if _, err := fs.Stat(dir, former+".md"); err != nil { // an author's lesson can have that name
 					c.Moved = append(c.Moved, Moved{former, line})
@@ -157,8 +162,10 @@ func (c *Course) add(dir fs.FS, name, language string) error {
 		c.Parts = []Part{{}}
 	}
 	if last := &c.Parts[len(c.Parts)-1]; n != nil {
+		n.Limits = limitsOf(dir)
 		last.Nights = append(last.Nights, n)
 	} else {
+		l.Limits = limitsOf(dir)
 		last.Lessons = append(last.Lessons, l)
 	}
 	return nil
@@ -178,6 +185,7 @@ func Read(dir fs.FS, name, language string) (*Lesson, error) {
 	if err = f.mergeProblems(err); err != nil {
 		return nil, err
 	}
+	l.Limits = limitsOf(dir)
 	return l, nil
 }
 
@@ -192,6 +200,7 @@ func ReadNight(dir fs.FS, name, language string) (*Night, error) {
 	if err = f.mergeProblems(err); err != nil {
 		return nil, err
 	}
+	n.Limits = limitsOf(dir)
 	return n, nil
 }
 
@@ -205,11 +214,15 @@ type file struct {
 func read(dir fs.FS, name, language string) (f file, err error) {
 	f.name = name + "." + language + ".md"
 	text, err := fs.ReadFile(dir, f.name)
-	if err != nil {
+	if _, isRefused := err.(Problems); err != nil && !isRefused {
 		f.name = name + ".md"
-		if text, err = fs.ReadFile(dir, f.name); err != nil {
-			return f, err
-		}
+		text, err = fs.ReadFile(dir, f.name)
+	}
+	if err != nil {
+		return f, err
+	}
+	if line, why := script.CheckFile(string(text), limitsOf(dir)); why != "" {
+		return f, Problems{{f.name, line, texts.Plain(why)}}
 	}
 	f.text, f.problems = embedPictures(dir, f.name, string(text))
 	return f, nil

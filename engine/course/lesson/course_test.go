@@ -9,7 +9,7 @@ import (
 
 // TestCourse checks every built-in lesson, and that each translation has the same script lines as its original.
 func TestCourse(t *testing.T) {
-	err := Prove(Built(), func(file string, problems []Problem) {
+	err := Prove(Built(), func(string) {}, func(file string, problems []Problem) {
 		for _, problem := range problems {
 			t.Error(problem)
 		}
@@ -29,7 +29,7 @@ func broken(pairs ...string) []byte {
 func proved(t *testing.T, dir fstest.MapFS) string {
 	t.Helper()
 	text := ""
-	err := Prove(dir, func(file string, problems []Problem) { text += Problems(problems).Error() + "\n" })
+	err := Prove(dir, func(string) {}, func(file string, problems []Problem) { text += Problems(problems).Error() + "\n" })
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -104,7 +104,7 @@ func TestPictures(t *testing.T) {
 // TestFirst checks that the starter lesson for authors is valid.
 func TestFirst(t *testing.T) {
 	files := 0
-	err := Prove(fstest.MapFS{"first.md": {Data: First}}, func(file string, problems []Problem) {
+	err := Prove(fstest.MapFS{"first.md": {Data: First}}, func(string) {}, func(file string, problems []Problem) {
 		files++
 		for _, problem := range problems {
 			t.Error(problem)

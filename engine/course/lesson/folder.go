@@ -7,6 +7,8 @@ import (
 	"io/fs"
 	"slices"
 	"strings"
+
+	"partita/engine/sim"
 )
 
 // ownTitle is the title of the part with an author's lessons, if their folder has no ORDER file.
@@ -23,7 +25,20 @@ func WithBuilt(own fs.FS) fs.FS {
 	return joinedFolder{own}
 }
 
+// Limited is a folder whose lessons have other limits than the usual ones.
+type Limited interface{ Limits() sim.Limits }
+
+func limitsOf(dir fs.FS) sim.Limits {
+	if limited, ok := dir.(Limited); ok {
+		return limited.Limits()
+	}
+	return sim.Limits{}
+}
+
 type joinedFolder struct{ own fs.FS }
+
+// Limits implements Limited.
+func (j joinedFolder) Limits() sim.Limits { return limitsOf(j.own) }
 
 // Open opens an own file, or else a built-in file. Read the joined ORDER file with fs.ReadFile.
 func (j joinedFolder) Open(name string) (fs.File, error) {

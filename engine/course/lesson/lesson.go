@@ -3,6 +3,8 @@ package lesson
 import (
 	"strconv"
 	"strings"
+
+	"partita/engine/sim"
 )
 
 // Lesson is one lesson in one language.
@@ -30,6 +32,8 @@ type Lesson struct {
 	Ways     []TaskWay
 	After    Text
 	Recall   *Choice // optional question about an earlier lesson
+
+	Limits sim.Limits // the limits of the lesson's folder; see Limited
 }
 
 // Text is a piece of Markdown with its position in the file.

@@ -2,6 +2,8 @@ package lesson
 
 import (
 	"strings"
+
+	"partita/engine/sim"
 )
 
 // Night is an on-call exercise in one language. A service has a fault, and the learner sees only what an engineer
@@ -39,6 +41,8 @@ type Night struct {
 	Ways  []Way
 	Traps []Way
 	After Text
+
+	Limits sim.Limits // the limits of the night's folder; see Limited
 }
 
 // Way is a titled list of script lines that an engineer might try: a fix or a trap.

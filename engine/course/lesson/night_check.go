@@ -7,6 +7,7 @@ import (
 	"partita/engine/base/texts"
 	"partita/engine/course/grader"
 	"partita/engine/course/lint"
+	"partita/engine/sim"
 	"partita/engine/sim/goal"
 )
 
@@ -14,7 +15,7 @@ import (
 // (promises) must be broken, and it must stay broken without intervention. Each listed fix must win. No listed trap
 // (a wrong fix) and no cheat is allowed to win. Package grader decides what wins.
 func (n *Night) Check(file string) []Problem {
-	c := checker{file: file}
+	c := checker{file: file, limits: n.Limits, budget: sim.NewBudget(n.Limits)}
 	begin, well := c.run(n.Start)
 	if !well {
 		return c.problems

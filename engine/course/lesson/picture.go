@@ -8,6 +8,9 @@ import (
 	"path"
 	"strconv"
 	"strings"
+
+	"partita/engine/base/texts"
+	"partita/engine/script"
 )
 
 // Pictures are files in the lesson's folder, and are embedded in the text as data URLs. That keeps an exported
@@ -22,15 +25,17 @@ var pictureKinds = map[string]string{".png": "png", ".jpg": "jpeg", ".jpeg": "jp
 func embedPictures(dir fs.FS, file, text string) (string, Problems) {
 	var problems Problems
 	lines := strings.Split(text, "\n")
-	head, script := 0, false
+	limits := limitsOf(dir)
+	left := limits.FileBytes() - int64(len(text)) // A short text can name one picture many times.
+	head, inBlock := 0, false
 	for i, line := range lines {
 		if strings.TrimSpace(line) == "---" && head < 2 {
 			head++
 		}
 		if strings.HasPrefix(line, "```") {
-			script = !script
+			inBlock = !inBlock
 		}
-		if head < 2 || script {
+		if head < 2 || inBlock {
 			continue
 		}
 		parts := strings.Split(line, "`")
@@ -45,6 +50,9 @@ func embedPictures(dir fs.FS, file, text string) (string, Problems) {
 				data, what := pictureDataURL(dir, address)
 				if what != "" {
 					problems = append(problems, Problem{file, i + 1, what})
+				}
+				if left -= int64(len(data)); left < 0 {
+					return text, append(problems, Problem{file, i + 1, texts.Plain(script.FileTooLarge(limits))})
 				}
 				shown[k] = alt + "](" + data + ")" + after
 			}
@@ -65,10 +73,11 @@ func pictureDataURL(dir fs.FS, address string) (data, wrong string) {
 		return "", "a picture must be a file that ends in .png, .jpg, .gif, .webp or .svg, not " + strconv.Quote(address)
 	}
 	content, err := fs.ReadFile(dir, path.Clean(address))
+	_, isRefused := err.(Problems) // The folder refuses a file that is far too large.
 	switch {
-	case err != nil:
+	case err != nil && !isRefused:
 		return "", "the picture " + strconv.Quote(address) + " is missing: put it beside this file"
-	case len(content) > maxPictureBytes:
+	case isRefused || len(content) > maxPictureBytes:
 		return "", strconv.Quote(address) + " has more than " + strconv.Itoa(maxPictureBytes>>20) + " MB: make it smaller"
 	}
 	return "data:image/" + kind + ";base64," + base64.StdEncoding.EncodeToString(content), ""

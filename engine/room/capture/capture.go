@@ -13,12 +13,14 @@ import (
 	"partita/engine/explain/svg"
 	"partita/engine/room"
 	"partita/engine/script"
+	"partita/engine/sim"
 	"partita/engine/sim/rebalance"
 )
 
 // Options say what to capture. The zero value gives the picture of a figure for a laptop.
 type Options struct {
 	Features room.Features
+	Limits   sim.Limits
 	// Width and Height are the size of the stage in CSS pixels. The defaults are 768, and the height that the stage needs.
 	Width, Height int32
 	// Scene and Group are those of stage.View. The default scene is the script's "# view:".
@@ -49,9 +51,6 @@ const cells = 24
 func Script(text string, o Options) (*svg.Picture, error) {
 	header := script.HeaderOf(text)
 	o.Width, o.Scene = cmp.Or(o.Width, usualWidth), cmp.Or(o.Scene, header.View, stage.SceneAuto)
-	if o.LastMs > 0 && !strings.HasPrefix(text, rebalance.SharedMark) {
-		text = script.WithStory(text, int64(o.LastMs))
-	}
 	if o.Height == 0 {
 		o.Height = 480
 		liked := int32(0)
@@ -101,7 +100,7 @@ func sentenceOf(f *frame.Frame) string {
 
 // play calls see with the frame of each tick, until that returns false.
 func (o *Options) play(text string, see func(f *frame.Frame) bool) error {
-	r, err := room.New(room.Config{Features: o.Features, Code: "playground", Seed: 1, Script: text, MemoryBudget: room.LinkMemory, NoControls: true})
+	r, err := room.New(room.Config{Features: o.Features, Code: "playground", Seed: 1, Script: text, Limits: o.Limits, LastMs: int64(o.LastMs), NoControls: true})
 	if err != nil {
 		return err
 	}

@@ -118,6 +118,9 @@ func Of(w *sim.World) *Timeline {
 // Replaying reports whether a recorded line is running. The timeline can be nil.
 func (t *Timeline) Replaying() bool { return t != nil && t.replaying }
 
+// Done returns the number of recorded lines that have run.
+func (t *Timeline) Done() int { return t.done }
+
 func (t *Timeline) place() place {
 	return place{t.world.Steps(), t.done, t.world.Now()}
 }

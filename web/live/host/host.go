@@ -143,11 +143,12 @@ func newHost(code string, rooms *Rooms) (*Host, error) {
 	for _, presenter := range []bool{false, true} {
 		h.lines[presenter] = limit.NewLimiter(rooms.limits.RoomLines, rooms.limits.RoomLines*limit.LineBurst, nil)
 	}
+	limits := sim.Limits{Memory: rooms.limits.RoomMemory, Work: rooms.limits.ScriptWork}
 	config := room.Config{
 		Features: full.Features(), Code: code, Recorder: &h.record, OnNote: h.record.Note, Seed: rooms.seed(), Start: h.clock.zero, Script: rooms.startScript(),
 		Broker: append(rooms.retention(), rooms.config...), Cluster: sim.Cluster{Brokers: rooms.brokers}, Open: h.unpack, Name: PlainName, NameKey: NameKey,
 		Topics: rooms.limits.Topics, Partitions: rooms.limits.Partitions, Memory: Memory, Bare: rooms.bare,
-		Buffer: rooms.limits.RoomMemory / 2 / sim.MaxProducers,
+		Buffer: limits.Buffer(), Limits: limits,
 	}
 	begin := room.NewLive
 	if script := rooms.initialScript(code); script != "" {

@@ -357,7 +357,7 @@ func TestMemoryIsBounded(t *testing.T) {
 }
 
 func TestOpening(t *testing.T) {
-	r, err := Play(script.Opening)
+	r, err := Play(script.Opening, sim.Limits{})
 	if err != nil {
 		t.Fatal(err)
 	}

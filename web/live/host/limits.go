@@ -7,6 +7,7 @@ import (
 	"partita/engine/base/size"
 	"partita/engine/kafka/protocol"
 	"partita/engine/room"
+	"partita/engine/sim"
 	"partita/web/limit"
 )
 
@@ -31,14 +32,16 @@ type Limits struct {
 	Unpacked int
 	// Stuck is how long one piece of work can hold a room's lock. The room is then set aside; see ErrStuck.
 	Stuck time.Duration
+	// ScriptWork is the sim.Limits.Work of a room's opening script.
+	ScriptWork int64
 }
 
 // Usual holds the default limits. They are sized for a class of 200 on a machine with two CPUs and 4 GB of memory.
 var Usual = Limits{
 	Budgets:      limit.Usual,
-	RoomMemory:   512 << 20,
+	RoomMemory:   sim.UsualMemory,
 	ServerMemory: 1 << 30,
-	Topics:       1000, // One Kafka Streams application can need dozens.
+	Topics:       sim.UsualTopics,
 	Partitions:   protocol.MaxPartitions,
 	Unpacked:     16 << 20,
 	Stuck:        10 * time.Second,

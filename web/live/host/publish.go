@@ -8,6 +8,7 @@ import (
 	"partita/engine/kafka/protocol"
 	"partita/engine/room"
 	"partita/engine/room/full"
+	"partita/engine/sim"
 )
 
 // maxTopicViewports limits the frames built in one round of publishing. It counts only viewports that show a
@@ -161,8 +162,8 @@ func (h *Host) sendFrame(p *publisher, r *room.Room, g *guest) {
 }
 
 // Play runs a script in a new playground world.
-func Play(script string) (*room.Room, error) {
-	return room.New(room.Config{Features: full.Features(), Code: "playground", Seed: OpeningSeed, Script: script})
+func Play(script string, limits sim.Limits) (*room.Room, error) {
+	return room.New(room.Config{Features: full.Features(), Code: "playground", Seed: OpeningSeed, Script: script, Limits: limits})
 }
 
 // LiveOpening creates a live room without visitors and passes its first frame to the callback.

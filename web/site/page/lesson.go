@@ -11,6 +11,7 @@ import (
 	"partita/engine/course/lesson"
 	"partita/engine/room"
 	"partita/engine/room/capture"
+	"partita/engine/sim"
 	"partita/web/site/i18n"
 	"partita/web/site/markdown"
 )
@@ -114,7 +115,7 @@ func wordsOf(l *lesson.Lesson) string {
 
 // Lesson returns the view model of a lesson's page, or nil if the course has no lesson with that name. The
 // parameter "play" must run a script in a new room.
-func Lesson(l i18n.Lang, course *lesson.Course, name string, play func(script string) (*room.Room, error)) (*LessonView, error) {
+func Lesson(l i18n.Lang, course *lesson.Course, name string, play func(script string, limits sim.Limits) (*room.Room, error)) (*LessonView, error) {
 	all := Learn(l, course)
 	for p, part := range course.Parts {
 		for i, one := range part.Lessons {
@@ -130,7 +131,7 @@ func Lesson(l i18n.Lang, course *lesson.Course, name string, play func(script st
 			case p+1 < len(course.Parts) && len(course.Parts[p+1].Lessons) > 0 && course.Parts[p+1].Extra == part.Extra:
 				v.Next = &all.Parts[p+1].Lessons[0]
 			}
-			r, err := play(v.Start())
+			r, err := play(v.Start(), one.Limits)
 			if err == nil {
 				err = v.draw(r)
 			}
@@ -146,7 +147,7 @@ func (v *LessonView) draw(r *room.Room) (err error) {
 	if v.First, v.Frame = NewFirst(v.Lang, f), encodeInitialFrame(f); v.Lesson.IsChoice() {
 		v.First.Sentence, v.First.About, sizes = lastCaption(v.Lesson.Start), "", choiceSizes
 	}
-	v.First.Pictures, err = firstPictures(v.Lang, joined(v.Lesson.Start), capture.Options{Scene: v.Lesson.View, LastMs: introMs}, sizes)
+	v.First.Pictures, err = firstPictures(v.Lang, joined(v.Lesson.Start), capture.Options{Scene: v.Lesson.View, LastMs: introMs, Limits: v.Lesson.Limits}, sizes)
 	return err
 }
 

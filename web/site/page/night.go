@@ -3,6 +3,7 @@ package page
 import (
 	"partita/engine/course/lesson"
 	"partita/engine/room"
+	"partita/engine/sim"
 	"partita/static"
 	"partita/web/site/i18n"
 )
@@ -19,7 +20,7 @@ type NightView struct {
 // Night returns the view model of an on-call exercise's page, or nil if the course has no exercise with that name.
 // It runs the exercise's start script with the function parameter "play", and returns an error if the script
 // fails.
-func Night(l i18n.Lang, course *lesson.Course, name string, play func(script string) (*room.Room, error)) (*NightView, error) {
+func Night(l i18n.Lang, course *lesson.Course, name string, play func(script string, limits sim.Limits) (*room.Room, error)) (*NightView, error) {
 	var nights []LearnEntry
 	all := Learn(l, course)
 	for p, part := range course.Parts {
@@ -36,7 +37,7 @@ func Night(l i18n.Lang, course *lesson.Course, name string, play func(script str
 		if i+1 < len(nights) {
 			v.Next = &nights[i+1]
 		}
-		_, err := play(v.Start()) // the page hides the cluster at the start
+		_, err := play(v.Start(), one.Limits) // the page hides the cluster at the start
 		return v, err
 	}
 	return nil, nil

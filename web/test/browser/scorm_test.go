@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"partita/engine/course/lesson"
+	"partita/engine/sim"
 	"partita/web"
 	"partita/web/site/i18n"
 )
@@ -34,7 +35,7 @@ visit();
 // singleFigure returns a single-file figure for the script, with a title that needs XML escaping.
 func singleFigure(t *testing.T, script string) *web.Single {
 	t.Helper()
-	one, err := web.SingleFigure(i18n.English, script)
+	one, err := web.SingleFigure(i18n.English, script, sim.Limits{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"partita/engine/course/lesson"
+	"partita/engine/sim"
 	"partita/web"
 	"partita/web/site/i18n"
 )
@@ -28,10 +29,10 @@ func TestSingleFigure(t *testing.T) {
 	if _, err := web.ScriptFromLink(link[:len(link)-20]); err == nil {
 		t.Error("ScriptOf accepted a truncated link, want an error")
 	}
-	if _, err := web.SingleFigure(i18n.English, "nonsense"); err == nil || !strings.Contains(err.Error(), "line 1") {
+	if _, err := web.SingleFigure(i18n.English, "nonsense", sim.Limits{}); err == nil || !strings.Contains(err.Error(), "line 1") {
 		t.Errorf("SingleFigure with an invalid script: got error %v, want an error that names line 1", err)
 	}
-	one, err := web.SingleFigure(i18n.English, script+"\nsend mine \"</script>\"")
+	one, err := web.SingleFigure(i18n.English, script+"\nsend mine \"</script>\"", sim.Limits{})
 	if err != nil {
 		t.Fatal(err)
 	}
