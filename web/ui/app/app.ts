@@ -471,7 +471,13 @@ export class PartitaApp extends StageHost {
       tour?.headline() ??
       (frame && !this.helps?.isOpen ? this.group?.headline(frame) : null) ??
       safely(() =>
-        headline(frame, live, opened.askAboutHeadline, this.runs.before ? this.runs.goBack : null, this.offerHelps(frame)),
+        headline(
+          frame,
+          live,
+          opened.askAboutHeadline,
+          this.runs.before ? this.runs.goBack : null,
+          this.offerHelps(frame),
+        ),
       );
     return html`
       ${banner}

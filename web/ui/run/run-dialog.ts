@@ -111,7 +111,10 @@ async function downloadRun(room: string, host: RunDialogHost): Promise<void> {
     number,
     number,
   ];
-  if (Date.now() - to > missingMs) host.trouble(words.runCut(formatTime(from - liveClock.skippedMs, true), formatTime(to - liveClock.skippedMs, true)));
+  if (Date.now() - to > missingMs)
+    host.trouble(
+      words.runCut(formatTime(from - liveClock.skippedMs, true), formatTime(to - liveClock.skippedMs, true)),
+    );
 }
 
 async function openFile(input: HTMLInputElement, host: RunDialogHost): Promise<void> {

@@ -674,7 +674,7 @@ export interface Terminal {
   color: number;
   /** it reads typed lines */
   reads: boolean;
-  /** why a consumer prints nothing yet, as a translatable phrase; may be empty */
+  /** why a consumer prints nothing, as a translatable phrase; may be empty */
   status: string;
 }
 

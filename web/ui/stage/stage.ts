@@ -149,7 +149,8 @@ export class PartitaStage extends LightElement {
     this.curves.addSamples(frame);
     if (!stage.width) return false; // the room has not answered the request for a view yet
     // The number of a replay or a comparison would mean another rebalance in the new cluster.
-    if (this.frame && this.frame.run !== frame.run && /^(replay|compare)/.test(this.scene)) this.show("group");
+    if (this.frame && this.frame.run !== frame.run && /^(replay|compare)/.test(this.scene))
+      this.show("group");
     liveClock.skippedMs = frame.skipped;
     this.frame = frame;
     this.layout = stage;
