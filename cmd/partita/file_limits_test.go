@@ -113,10 +113,10 @@ func TestGuard(t *testing.T) {
 
 func TestLastPartOfASavedRun(t *testing.T) {
 	out := filepath.Join(t.TempDir(), "last.svg")
-	if _, err := output(t, "export", "--svg", out, "--last", "2s", saveRunWith(t, 1)); err != nil {
+	if _, err := output(t, "export", "--svg", out, "--last", "2s", writeFile(t, savedRun("", "0 producer add p topic=orders rate=2/s\n9000 ."))); err != nil {
 		t.Fatal(err)
 	}
-	if picture, _ := os.ReadFile(out); !strings.Contains(string(picture), "@keyframes") {
+	if picture, _ := os.ReadFile(out); !strings.Contains(string(picture), "<animate") {
 		t.Error("the picture does not move")
 	}
 }

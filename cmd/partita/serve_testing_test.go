@@ -180,7 +180,7 @@ func TestRefusalsNameTheirFlag(t *testing.T) {
 func TestEveryBudgetIsNamed(t *testing.T) {
 	waitOnly := []string{"max-processors", "max-answer-memory"} // These limits delay work and refuse none.
 	var refusals []byte
-	for _, file := range []string{"web/limit/limit_kinds.go", "engine/cluster/topic_admin.go", "engine/cluster/memory.go"} {
+	for _, file := range []string{"web/limit/limit_kinds.go", "engine/cluster/topic_admin.go", "engine/cluster/memory.go", "engine/sim/budget.go", "cmd/partita/file_limits.go"} {
 		text, err := os.ReadFile("../../" + file)
 		if err != nil {
 			t.Fatal(err)

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"partita/engine/base/texts"
 	"partita/engine/kafka/config"
 	"partita/engine/kafka/protocol"
 	"partita/engine/kernel"
@@ -9,6 +10,9 @@ import (
 // initTxn assigns a producer id and an epoch to the producer of a transactional id
 // (TransactionCoordinator.handleInitProducerId).
 func (e *Engine) initTxn(c *protocol.InitProducerID, req protocol.Request) (*txn, protocol.Code) {
+	if texts.IsPhrase(c.TransactionalID) { // Kafka accepts it; see isRefusedID in package group
+		return nil, protocol.InvalidRequest
+	}
 	if c.TimeoutMs <= 0 || int64(c.TimeoutMs) > e.settings.Value[config.TxnMaxTimeoutMs] {
 		return nil, protocol.InvalidTransactionTimeout
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"partita/engine/base/lists"
+	"partita/engine/base/texts"
 	"partita/engine/kafka/protocol"
 )
 
@@ -119,11 +120,15 @@ const maxName = 1<<15 - 1
 // groupError returns the error code with which the coordinator rejects a request for a group, or None. In a
 // cluster of one broker that is always up, only an invalid group id is rejected.
 func groupError(r *protocol.Request, group string) protocol.Code {
-	if group == "" || len(group) > maxName {
+	if group == "" || isRefusedID(group) {
 		return protocol.InvalidGroupID
 	}
 	return r.Unserved
 }
+
+// isRefusedID reports whether no group can have an id. Kafka accepts an id that begins like a phrase. Here such an id
+// would pass for Partita's own words in every sentence about its group.
+func isRefusedID(group string) bool { return len(group) > maxName || texts.IsPhrase(group) }
 
 // member returns the member with the given member id, or nil if the id is unknown or pending.
 func (g *group) member(name string) *member {

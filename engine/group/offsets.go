@@ -39,7 +39,7 @@ func (co *Coordinator) commitOffsets(c *protocol.OffsetCommit, req protocol.Requ
 		return protocol.None // no offset is left to pass to the coordinator
 	}
 	code, g, m := req.Unserved, co.groupNamed(c.Group), (*member)(nil)
-	if len(c.Group) > maxName { // Kafka accepts an empty group id here, for old clients
+	if isRefusedID(c.Group) { // Kafka accepts an empty group id here, for old clients
 		code = protocol.InvalidGroupID
 	}
 	if code == protocol.None {

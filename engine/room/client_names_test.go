@@ -24,8 +24,10 @@ func (h *hall) joinClient(group, clientID string) {
 // TestClientsTextsAreCleaned looks for a real client's text in all that a page gets.
 func TestClientsTextsAreCleaned(t *testing.T) {
 	for _, name := range []string{"evil\u202eevil", "\x01" + strings.Repeat("evil", 500)} {
-		for _, group := range []string{"billing", name} {
+		for _, group := range []string{"billing", strings.TrimPrefix(name, "\x01")} {
 			h := newHall(t)
+			h.joinClient("\x01evil", name) // refused
+			h.r.Submit(h.now, 0, h.r.OpenWire(), 1, &protocol.OffsetCommit{Group: "\x01evil", Generation: -1, Offsets: []protocol.CommitOffset{{Topic: "orders"}}})
 			h.joinClient(group, name)
 			h.r.Submit(h.now, 0, h.r.OpenWire(), 1, &protocol.InitProducerID{TransactionalID: name, TimeoutMs: 1000, ProducerID: -1, Epoch: -1})
 			h.script("producer add p1 topic=orders rate=5/s")

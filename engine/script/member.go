@@ -1,6 +1,7 @@
 package script
 
 import (
+	"partita/engine/base/lists"
 	"partita/engine/base/texts"
 	"partita/engine/group"
 )
@@ -44,11 +45,13 @@ func (r *Runner) groupOfExternalClient(clientID string) (groupName string) {
 	return groupName
 }
 
-// member finds a group member by its member id, group.instance.id or client id. A client id must be unique in the
-// group. If the lookup fails, member fails the line and returns nil.
+// member finds a group member by its member id, group.instance.id, display name or client id. A name must be unique in
+// the group. If the lookup fails, member fails the line and returns nil.
 func (r *Runner) member(g *group.View, word string) *group.MemberView {
 	all := r.World.Engine().Members(g.ID, nil)
 	missing := missing{what: texts.Say("member"), name: word}
+	isShown := func(m group.MemberView) bool { return r.World.Ledger.MemberName(m.ID) == word }
+	byClientID := !lists.Has(all, isShown) // Real clients often share a client id, and the picture numbers them.
 	var found *group.MemberView
 	for i := range all {
 		m := &all[i]
@@ -56,7 +59,7 @@ func (r *Runner) member(g *group.View, word string) *group.MemberView {
 		switch {
 		case m.Name == word || m.Instance != "" && m.Instance == word:
 			return m
-		case m.ClientID != word && r.World.Ledger.MemberName(m.ID) != word:
+		case !isShown(*m) && !(byClientID && m.ClientID == word):
 		case found != nil:
 			r.Fail(texts.Say("Several members of {0} are called {1}. Use a member id instead.", texts.Excerpt(g.Name), texts.Excerpt(word)))
 			return nil

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -66,20 +65,17 @@ func TestFreeze(t *testing.T) {
 	p.main().Look(func(w *sim.World) {
 		g, _ := w.Engine().Group("g")
 		for _, m := range w.Engine().Members(g.ID, nil) {
-			if m.ClientID == "kgo" {
+			if w.Ledger.MemberName(m.ID) == "kgo 2" {
 				twin = m
 			}
 		}
 	})
-	if got := p.refusal("member freeze g kgo"); !strings.Contains(got, "Several members of g are called kgo") {
-		t.Errorf("freezing by a name that two members share: got %q, want an error about the ambiguous name", got)
-	}
 	if got := p.refusal("consumer freeze alone"); got != "alone is run from elsewhere: what works on it is member freeze g alone, and member thaw" {
 		t.Errorf("consumer freeze on a real client: got %q, want a hint to use member freeze", got)
 	}
 	p.script("member freeze g " + twin.Name)
 	p.script("member freeze g alone")
-	for _, name := range []string{"alone", "kgo"} {
+	for _, name := range []string{"alone", "kgo 2"} {
 		want := fmt.Sprint(name, " ", frame.MemberFrozen, " frozen: no heartbeat leaves it")
 		if shown := p.membersShown(); !slices.Contains(shown, want) {
 			t.Errorf("the stage shows %q, want it to include %q", shown, want)
@@ -95,7 +91,7 @@ func TestFreeze(t *testing.T) {
 		t.Errorf("the stage shows %q, want 3 members, with the member alone shown as timed out", shown)
 	}
 	p.script("member thaw g alone")
-	p.script("member thaw g kgo")
+	p.script(`member thaw g "kgo 2"`)
 	p.waitForOwners("cold", 4, 3)
 	if got := p.refusal("member thaw g alone"); got != "No frozen member is called alone. None exists yet." {
 		t.Errorf("thawing a member twice: got %q, want an error that no such member is frozen", got)

@@ -215,7 +215,8 @@ func (c *testCluster) waitForShares(want string, rooms ...*Room) {
 func shares(members []frame.Member) string {
 	var list []string
 	for _, m := range members {
-		list = append(list, fmt.Sprint(strings.TrimSuffix(m.Name, tabSuffix), " ", len(m.Chips)))
+		name, _, _ := strings.Cut(m.Name, tabSuffix) // The cluster adds a number while the tab's old member exists.
+		list = append(list, fmt.Sprint(name, " ", len(m.Chips)))
 	}
 	slices.Sort(list)
 	return strings.Join(list, ", ")

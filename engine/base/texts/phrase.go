@@ -19,6 +19,10 @@ const (
 	argEnd  = "\x03"
 )
 
+// IsPhrase reports whether a text begins like a phrase. Say does not clean such an argument, so a name from a client must
+// be refused, or must pass through Name.
+func IsPhrase(text string) bool { return strings.HasPrefix(text, Words) }
+
 // Say returns the phrase for an English template in which {0} to {9} stand for the arguments:
 // Say("Nobody in {0} reads {1}.", group, topic). The template is also the key of its translation,
 // so it must be a string literal whose numbers count up from {0}. Long arguments are shortened.
@@ -52,7 +56,7 @@ func fillTemplate(template string, args []string, shorten bool) string {
 // unchanged. From other text it removes the markers, so that untrusted text cannot end the argument. If the
 // parameter shorten is true, it also sanitizes and shortens that text.
 func cleanArgument(text string, shorten bool) string {
-	if strings.HasPrefix(text, Words) {
+	if IsPhrase(text) {
 		return text
 	}
 	if text = Plain(text); !shorten {
