@@ -103,6 +103,8 @@ func (co *Coordinator) checkHeartbeat(c *protocol.ConsumerGroupHeartbeat, kind p
 		return protocol.InvalidRequest, "MemberId can't be empty."
 	case c.Group == "":
 		return protocol.InvalidRequest, "GroupId can't be empty."
+	case isRefusedID(c.Group):
+		return protocol.InvalidGroupID, ""
 	case c.Epoch < leaveStaticEpoch, isShare && c.Epoch == leaveStaticEpoch:
 		return protocol.InvalidRequest, "MemberEpoch is invalid."
 	case c.Epoch == leaveStaticEpoch && c.Instance == "":

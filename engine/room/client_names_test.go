@@ -24,7 +24,7 @@ func (h *hall) joinClient(group, clientID string) {
 // TestClientsTextsAreCleaned looks for a real client's text in all that a page gets.
 func TestClientsTextsAreCleaned(t *testing.T) {
 	for _, name := range []string{"evil\u202eevil", "\x01" + strings.Repeat("evil", 500)} {
-		for _, group := range []string{"billing", strings.TrimPrefix(name, "\x01")} {
+		for _, group := range []string{"billing", "g" + name} {
 			h := newHall(t)
 			h.joinClient("\x01evil", name) // refused
 			h.r.Submit(h.now, 0, h.r.OpenWire(), 1, &protocol.OffsetCommit{Group: "\x01evil", Generation: -1, Offsets: []protocol.CommitOffset{{Topic: "orders"}}})
