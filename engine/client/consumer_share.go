@@ -331,7 +331,8 @@ func (c *Consumer) reportAcknowledgements(k *call, code func(i int) protocol.Cod
 			if a.Types[0] == protocol.AckGap {
 				continue
 			}
-			c.addFact(Fact{Kind: FactAcknowledged, Code: code(i), Topic: p.topic, ID: p.id, Partition: p.index,
+			// The topic can have been created again since the request was sent, so p.id can be another id.
+			c.addFact(Fact{Kind: FactAcknowledged, Code: code(i), Topic: p.topic, ID: k.acks[i].Topic, Partition: p.index,
 				Offset: a.First, End: a.Last + 1, Epoch: int32(a.Types[0])})
 		}
 	}
