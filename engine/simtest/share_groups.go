@@ -24,6 +24,8 @@ type shareWatch struct {
 	// were already delivered.
 	truncated map[partitionID]protocol.Offset
 	crashed   map[int64]bool // ids of the brokers that have crashed
+	// The groups that were deleted, and have acquired nothing since. A late confirmation is for the former group.
+	deleted   map[string]bool
 	powerLost bool
 	err       error
 }
@@ -47,7 +49,7 @@ func (r *run) drawShareFaults(chance *rand.Rand) {
 		return
 	}
 	r.shares = &shareWatch{minISR: min(2, p.stateReplicas), confirmed: map[sharedRecord]bool{}, delivered: map[partitionID]protocol.Offset{},
-		truncated: map[partitionID]protocol.Offset{}, crashed: map[int64]bool{}}
+		truncated: map[partitionID]protocol.Offset{}, crashed: map[int64]bool{}, deleted: map[string]bool{}}
 	if p.brokers == 1 || chance.IntN(10) < 3 {
 		return
 	}
@@ -119,7 +121,7 @@ func (s *shareWatch) noteFact(c *sim.Consumer, f *client.Fact) {
 	if f.Kind != client.FactAcknowledged || f.Code != protocol.None || f.Epoch != int32(protocol.AckAccept) && f.Epoch != int32(protocol.AckReject) {
 		return
 	}
-	for o := f.Offset; o < f.End; o++ {
+	for o := f.Offset; o < f.End && !s.deleted[c.Group]; o++ {
 		s.confirmed[sharedRecord{c.Group, partitionID{f.ID, f.Partition}, o}] = true
 	}
 }
@@ -141,7 +143,9 @@ func (s *shareWatch) noteEvent(w *sim.World, ev *protocol.Event) {
 		}
 	case protocol.KindGroupDeleted: // the group coordinator lost the group, which starts from scratch
 		maps.DeleteFunc(s.confirmed, func(r sharedRecord, _ bool) bool { return r.group == string(ev.Bytes) })
+		s.deleted[string(ev.Bytes)] = true
 	case protocol.KindShareAcquired:
+		delete(s.deleted, w.Ledger.GroupName(ev.Group))
 		s.delivered[at] = max(s.delivered[at], ev.End)
 		if s.powerLost && int64(len(s.crashed)) >= s.minISR {
 			return

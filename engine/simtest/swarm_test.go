@@ -54,6 +54,7 @@ func TestSeedsThatFoundFaults(t *testing.T) {
 		{910595, "the ledger kept batches that an unclean leader had replaced with its own"},
 		{7000639, "the swarm held no election for a partition whose eligible leader replicas were cleared"},
 		{7701300, "a share consumer reported an acknowledgement with the id of the topic that had replaced its own"},
+		{7904034, "the swarm counted a late confirmation for a share group that was deleted"},
 		{52014344, "the swarm did not allow a transaction to hang after an unclean election took its marker"},
 	} {
 		if err := Run(c.seed, Options{}).Err; err != nil {
