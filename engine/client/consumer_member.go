@@ -124,6 +124,7 @@ func (c *Consumer) handleFindCoordinatorReply(r *protocol.Reply) {
 	case reactionTo(callFind, r.Code).isRetry():
 		c.findAt = c.retryAt(&c.findFail)
 	default:
+		c.findAt = c.retryAt(&c.findFail) // A consumer that closes asks again, to commit and to leave.
 		c.fail(Fact{Code: r.Code})
 	}
 }
