@@ -192,6 +192,9 @@ func (co *Coordinator) finishLoadModern(g *group) {
 	}
 	_, session := g.timingSettings()
 	for _, m := range g.members {
+		// A log that was compacted and has then lost its end can lack the newest epoch records.
+		g.assignmentEpoch = max(g.assignmentEpoch, m.epoch)
+		g.generation = max(g.generation, g.assignmentEpoch)
 		g.setOwner(m, m.assigned)
 		g.setOwner(m, m.revoking)
 		m.assignment = co.assignmentOf(m.assigned)

@@ -104,8 +104,12 @@ func (l *Ledger) noteAppended(ev *protocol.Event) {
 			n.again = true
 			l.trackBatch(k, n)
 			l.delivery.totals.Duplicated += int64(n.end - n.base)
+			setting := "enable.idempotence=false"
+			if n.pid >= 0 && k.unclean { // A leader had lost the producer's sequence, so the producer began a new epoch.
+				setting = l.uncleanSetting(ev.Topic)
+			}
 			l.reportViolation(&Violation{Verdict: Duplicated, Client: l.world.SenderName(n.producer), Topic: ev.Topic, Partition: ev.Partition,
-				Offset: n.base, Records: int64(n.end - n.base), Setting: "enable.idempotence=false"})
+				Offset: n.base, Records: int64(n.end - n.base), Setting: setting})
 			return
 		}
 	}
@@ -279,7 +283,7 @@ func (l *Ledger) restoreIfInLog(id protocol.TopicID, part protocol.Partition, k 
 	for i > 0 && k.held.at(i-1).base > o.base {
 		i--
 	}
-	o.acked = true
+	o.acked, o.epoch = true, h.LeaderEpoch // The producer can have sent the batch to several leaders.
 	k.held.insert(i, o)
 	l.delivery.held++
 	return true
@@ -379,15 +383,20 @@ func (l *Ledger) settingBehindLoss(id protocol.TopicID, part protocol.Partition,
 	case len(l.replicas) == 1:
 		return "replication.factor=1"
 	case k.unclean && o.base < k.hw:
-		const setting = "unclean.leader.election.enable"
-		for _, c := range l.engine.TopicConfigs(l.engine.TopicName(id)) {
-			if c.Name == setting && c.Value != "true" {
-				return "--election-type=unclean" // an operator requested the unclean election
-			}
-		}
-		return setting + "=true"
+		return l.uncleanSetting(id)
 	case o.acks == 1:
 		return "acks=1"
 	}
 	return "min.insync.replicas=1"
+}
+
+// uncleanSetting returns what has allowed an unclean election in a topic.
+func (l *Ledger) uncleanSetting(id protocol.TopicID) string {
+	const setting = "unclean.leader.election.enable"
+	for _, c := range l.engine.TopicConfigs(l.engine.TopicName(id)) {
+		if c.Name == setting && c.Value != "true" {
+			return "--election-type=unclean" // an operator requested the unclean election
+		}
+	}
+	return setting + "=true"
 }
