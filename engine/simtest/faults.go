@@ -24,7 +24,7 @@ func (r *run) trouble() []string {
 		return r.producerTrouble()
 	case n < 42:
 		return []string{"topic partitions " + r.grownTopic()}
-	case n < 54:
+	case n < 54 && len(r.world.Consumers())+len(r.world.Producers()) > 0:
 		return []string{r.linkTrouble()}
 	case n < 74 && r.plan.brokers > 1:
 		return r.brokerTrouble()
@@ -81,7 +81,7 @@ func (r *run) linkTrouble() string {
 	return "link cut " + at + r.pick("", " direction=out", " direction=in")
 }
 
-// client returns the name of a random consumer or producer. At least one always exists.
+// client returns the name of a random consumer or producer. At least one must exist.
 func (r *run) client() string {
 	consumers, producers := r.world.Consumers(), r.world.Producers()
 	if len(consumers) > 0 && (r.chanceOf(500) || len(producers) == 0) {

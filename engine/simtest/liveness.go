@@ -66,7 +66,7 @@ func (r *run) rest() error {
 			r.monitor.Excused[r.markerLoss()]++
 			return r.check()
 		}
-		if !done && r.hasStuckConsumerGroup() {
+		if !done && (r.hasStuckConsumerGroup() || strings.HasSuffix(why, unnoticed) && r.hasLostRebalance()) {
 			r.monitor.Excused["group.consumer.migration.policy"]++
 			return r.check()
 		}
@@ -152,6 +152,17 @@ func (r *run) hasStuckConsumerGroup() (found bool) {
 	r.world.Engine().Groups(func(g group.View) bool {
 		found = found || g.Kind == protocol.GroupConsumer && g.State == protocol.GroupAssigning &&
 			!slices.ContainsFunc(r.world.Engine().Members(g.ID, nil), func(m group.MemberView) bool { return m.Modern })
+		return !found
+	})
+	return found
+}
+
+// hasLostRebalance reports whether a group went back to the classic protocol, and then lost its coordinator during the
+// rebalance that follows. The stored group is Stable, with the old assignments, so no member joins again
+// (GroupMetadataManager.convertToClassicGroup).
+func (r *run) hasLostRebalance() (found bool) {
+	r.world.Engine().Groups(func(g group.View) bool {
+		found = g.Kind == protocol.GroupClassic && g.State == protocol.GroupStable && r.monitor.converted[g.ID] && r.monitor.failedOver
 		return !found
 	})
 	return found

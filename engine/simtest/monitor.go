@@ -43,6 +43,9 @@ type Monitor struct {
 	parts   map[topicPart]*monitoredPartition
 	owners  map[ownership]string
 	groups  map[protocol.GroupID]int32 // the current generation of each group
+
+	failedOver bool                      // a partition of the offsets topic has changed its leader
+	converted  map[protocol.GroupID]bool // the groups that have had no generation since they changed their protocol
 }
 
 // monitoredPartition is the monitor's state for one partition.
@@ -78,7 +81,7 @@ type ownership struct {
 // It replaces OnSent and OnViolation.
 func NewMonitor(w *sim.World) *Monitor {
 	m := &Monitor{world: w, Excused: map[string]int64{}, parts: map[topicPart]*monitoredPartition{},
-		owners: map[ownership]string{}, groups: map[protocol.GroupID]int32{}}
+		owners: map[ownership]string{}, groups: map[protocol.GroupID]int32{}, converted: map[protocol.GroupID]bool{}}
 	onEvent, onFact := w.OnEvent, w.OnFact
 	w.OnEvent = func(ev *protocol.Event) {
 		if onEvent != nil {

@@ -22,6 +22,7 @@ func (m *Monitor) handleEvent(ev *protocol.Event) {
 	case protocol.KindLeaderChanged:
 		if m.world.Engine().TopicName(ev.Topic) == protocol.OffsetsTopic {
 			m.forgetGroups()
+			m.failedOver = true
 		}
 		s := m.stateOf(ev.Topic, ev.Partition)
 		s.elected = ev.Epoch
@@ -37,6 +38,7 @@ func (m *Monitor) handleEvent(ev *protocol.Event) {
 		m.checkCommit(ev)
 	case protocol.KindGroupDeleted, protocol.KindGroupConverted: // a new group may reuse the name of an Empty group
 		delete(m.groups, ev.Group)
+		m.converted[ev.Group] = ev.Kind == protocol.KindGroupConverted
 		name := m.world.Ledger.GroupName(ev.Group)
 		if ev.Kind == protocol.KindGroupDeleted {
 			name = string(ev.Bytes)
@@ -51,7 +53,7 @@ func (m *Monitor) handleEvent(ev *protocol.Event) {
 		if was, ok := m.groups[ev.Group]; ok && ev.Epoch <= was {
 			m.recordViolation(GenerationsRise, "group "+m.world.Ledger.GroupName(ev.Group), "from "+itoa(int64(was))+" to "+itoa(int64(ev.Epoch)))
 		}
-		m.groups[ev.Group] = ev.Epoch
+		m.groups[ev.Group], m.converted[ev.Group] = ev.Epoch, false
 		if m.coordinatorIsMoving(m.world.Ledger.GroupName(ev.Group)) {
 			delete(m.groups, ev.Group)
 		}
@@ -210,6 +212,9 @@ func (m *Monitor) checkProcessed(c *sim.Consumer, f *client.Fact) {
 	if code != protocol.None || err != nil || !h.IsTransactional() || h.BaseOffset > int64(f.Offset) {
 		return // not transactional, or already removed by compaction
 	}
+	if (s.unclean || s.unsynced) && !hasRecord(bytes, f) {
+		return // The consumer had fetched a record that the log has lost. Another record has its offset now.
+	}
 	if first, open := s.open[h.ProducerID]; open && f.Offset >= first {
 		m.recordViolation(ReadCommitted, at.String(), c.Name+" has offset "+itoa(int64(f.Offset))+" of a transaction that is open")
 	}
@@ -218,6 +223,21 @@ func (m *Monitor) checkProcessed(c *sim.Consumer, f *client.Fact) {
 			m.recordViolation(ReadCommitted, at.String(), c.Name+" has offset "+itoa(int64(f.Offset))+" of a transaction that was aborted")
 		}
 	}
+}
+
+// hasRecord reports whether a batch has the record that a consumer has processed.
+func hasRecord(bytes []byte, f *client.Fact) bool {
+	h, _ := batch.Parse(bytes)
+	if own, err := batch.Parse(f.Batch); err == nil {
+		return own.CRC == h.CRC
+	}
+	var r batch.Record
+	for it := batch.Records(bytes); it.Next(&r); {
+		if h.BaseOffset+int64(r.OffsetDelta) == int64(f.Offset) {
+			return slices.Equal(r.Value, f.Value)
+		}
+	}
+	return false
 }
 
 // Check verifies all high watermarks and all newly reported losses, duplicates and reorderings. It returns the
@@ -257,6 +277,7 @@ func (m *Monitor) checkViolation(b *ledger.Violation) {
 		if p := m.world.Producer(b.Client); p != nil && p.Failed() > 0 {
 			permitted, setting = true, "delivery.timeout.ms" // the producer gave up on records and restarted its sequence
 		}
+		permitted = permitted || s.unclean // so it does if a leader has lost its sequence
 	case b.Verdict == ledger.Disordered:
 		rule, permitted = KeysInOrder, !idempotent
 	case acks >= 0 && acks <= 1:

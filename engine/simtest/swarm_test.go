@@ -55,6 +55,13 @@ func TestSeedsThatFoundFaults(t *testing.T) {
 		{7000639, "the swarm held no election for a partition whose eligible leader replicas were cleared"},
 		{7701300, "a share consumer reported an acknowledgement with the id of the topic that had replaced its own"},
 		{7904034, "the swarm counted a late confirmation for a share group that was deleted"},
+		{8003157, "the ledger kept a batch with the epoch of another leader that had written it too"},
+		{8007464, "the swarm took a new record for the lost record that a consumer had fetched"},
+		{8100212, "the swarm did not allow an idempotent producer a duplicate after an unclean election"},
+		{8103828, "the swarm did not allow a downgraded group to lose its rebalance with its coordinator"},
+		{8104735, "a coordinator loaded members whose epochs were above the group's epoch"},
+		{8108020, "the swarm chose a client when none was left"},
+		{8109755, "a closing consumer asked for its coordinator again without a pause"},
 		{52014344, "the swarm did not allow a transaction to hang after an unclean election took its marker"},
 	} {
 		if err := Run(c.seed, Options{}).Err; err != nil {
