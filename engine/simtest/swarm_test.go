@@ -62,6 +62,7 @@ func TestSeedsThatFoundFaults(t *testing.T) {
 		{8104735, "a coordinator loaded members whose epochs were above the group's epoch"},
 		{8108020, "the swarm chose a client when none was left"},
 		{8109755, "a closing consumer asked for its coordinator again without a pause"},
+		{8301340, "the ledger expected an order between the old and the new process of a producer"},
 		{52014344, "the swarm did not allow a transaction to hang after an unclean election took its marker"},
 	} {
 		if err := Run(c.seed, Options{}).Err; err != nil {

@@ -173,7 +173,8 @@ func (l *Ledger) countLateRecords(ev *protocol.Event, k *partitionDelivery, n *t
 	later := map[string]bool{}
 	var r batch.Record
 	for i := range k.held.n {
-		if o := k.held.at(i); o.producer == n.producer && o.n > n.n {
+		// A late request of a crashed process has another producer id. Kafka promises no order between two ids.
+		if o := k.held.at(i); o.producer == n.producer && o.pid == n.pid && o.n > n.n {
 			bytes := l.engine.Peek(ev.Topic, ev.Partition, o.base, 1)
 			for it := batch.Records(bytes); it.Next(&r); {
 				if r.Key != nil {
