@@ -114,7 +114,7 @@ func TestExtraTerminalsShareAGroup(t *testing.T) {
 	b.untilPrinted(4, "")
 
 	t.Log("closing a terminal ends its program, and a flood keeps only the newest lines")
-	b.click(inTerminal(4, "header button"), "")
+	b.click(inTerminal(4, "header button:last-child"), "")
 	b.pasteInto(1, "producer add flood topic=t rate=5000/s\nadvance 9s")
 	b.until("the terminal is full", `!partitaTest.find(".member", "consumer-4") &&
 		document.querySelector(`+quote(inTerminal(3, ".output"))+`).textContent.trim().split("\n").length === 500`)
@@ -135,7 +135,7 @@ func TestExtraTerminalsInARoom(t *testing.T) {
 // TestExtraSilentTerminalSaysWhy checks the line of a consumer that prints nothing, and its way to the whole answer.
 func TestExtraSilentTerminalSaysWhy(t *testing.T) {
 	t.Parallel()
-	b := playgroundWith(t, "topic create t\nsend t a\nadvance 1s\nterminal 1 kafka-console-consumer --topic t\nadvance 8s")
+	b := playgroundWith(t, "topic create t\nsend t a\nadvance 1s\nterminal 1 kafka-console-consumer --topic t\nadvance 8s\npause")
 	b.console()
 	b.untilText("started it after the older records")
 	b.fits()
