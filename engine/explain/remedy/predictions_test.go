@@ -110,7 +110,7 @@ func brokenPromises(t *testing.T, r *script.Runner, report *remedy.Report, resul
 	if end := lagOf(w); end > max(lag, normalLag) || result.CaughtUpMs >= 0 && end > normalLag {
 		broken = append(broken, fmt.Sprintf("the lag was %d when it worked, and is %d after ten minutes", lag, end))
 	}
-	if harm := lastingHarm(w); harm != "" {
+	if harm := lastingHarm(w); harm != "" && (result.Remains == "" || !strings.HasPrefix(harm, texts.Plain(result.Remains))) {
 		broken = append(broken, "after ten minutes: "+harm)
 	}
 	return broken

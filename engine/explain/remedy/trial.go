@@ -159,7 +159,8 @@ func (t *trial) noteOtherTrouble(h series) {
 	switch {
 	case t.meter.otherAt <= max(0, h.now()-proofSeconds) || t.unsure:
 	case t.WorksMs >= 0:
-		if other.Kind == diagnosis.Namesake && !h.existedBefore(other) { // the remedy has left a mistyped group running
+		// The remedy has left a mistyped group running, or retention still deletes records before they are read.
+		if other.Kind == diagnosis.Namesake && !h.existedBefore(other) || other.Kind == diagnosis.Deleted {
 			t.Remains = other.Text
 		}
 	case isSlowness(&h.cause) || second > h.now()/2 || !other.Kind.Harms():
