@@ -113,6 +113,18 @@ func TestExtraReceiptMatchesThePicture(t *testing.T) {
 	}
 }
 
+// TestExtraReplayEndsWithItsCluster checks that a page does not jump to a new cluster's rebalance with the same number.
+func TestExtraReplayEndsWithItsCluster(t *testing.T) {
+	t.Parallel()
+	story := rebalances("range") + "\nconsumer leave c2\nadvance 6s"
+	b := visit(t, serve(t)).on(laptop).open(runLink("en", story))
+	b.showGroup()
+	b.click("button[data-id='replay 3']", "")
+	b.check("the rebalance is replayed", `document.querySelector(".picture .is-step")`)
+	b.line(story)
+	b.until("the picture shows the present", `document.querySelector(".picture .is-reads")`)
+}
+
 // TestExtraGroupViewInKorean checks the Group view with Why, and a consumer's menu on a phone.
 func TestExtraGroupViewInKorean(t *testing.T) {
 	t.Parallel()
