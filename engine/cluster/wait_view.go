@@ -21,8 +21,11 @@ type WaitingFetch struct {
 func (e *Engine) WaitingFetches(id protocol.TopicID, index protocol.Partition, accepts func(protocol.Session) bool) (list []WaitingFetch) {
 	for i := range e.fetches.delayed {
 		f := &e.fetches.delayed[i]
+		if !accepts(f.From) {
+			continue
+		}
 		for _, p := range f.cmd.Parts {
-			if p.Topic == id && p.Partition == index && accepts(f.From) {
+			if p.Topic == id && p.Partition == index {
 				list = append(list, WaitingFetch{f.From, p.Offset, f.cmd.MinBytes, f.cmd.MaxWaitMs, f.cmd.Committed, f.until})
 			}
 		}

@@ -21,7 +21,7 @@ func (r *Reader) Silence() (list []Reason) {
 	}
 	// Each kind of reason is told once, for the first partition that has it.
 	var held, start Reason
-	for _, tp := range r.owns {
+	for _, tp := range r.examined() {
 		p := r.progressIn(r.Place(tp.Topic, tp.Partition))
 		if reason := r.held(&p, p.position); reason.Text == "" && start.Text == "" {
 			start = r.startedAtEnd(&p)
@@ -181,12 +181,12 @@ func (r *Reader) otherPartitions() (unassigned, taken Reason, isNew bool) {
 			if unassigned.Text == "" && ownerOf(readers, at) == nil && (r.cfg.Assigned == nil || at.LogEnd > 0) {
 				unassigned = r.unassigned(at)
 			}
-			if h, _ := r.lastBatch(at); h.MaxTimestamp > newestAt || h.MaxTimestamp == newestAt && slices.Contains(r.owns, at.TopicPartition) {
+			if h, _ := r.lastBatch(at); h.MaxTimestamp > newestAt || h.MaxTimestamp == newestAt && r.isOwner(at.TopicPartition) {
 				newest, newestAt = at, h.MaxTimestamp
 			}
 		}
 	}
-	if owner := ownerOf(readers, newest); owner != nil && newestAt > 0 && !slices.Contains(r.owns, newest.TopicPartition) {
+	if owner := ownerOf(readers, newest); owner != nil && newestAt > 0 && !r.isOwner(newest.TopicPartition) {
 		placement := r.placement(newest)
 		taken = because(texts.Say("The newest record is in {0}, which {1} owns. In a group, only one member gets each record.", newest.String(), owner.Name)).with(placement.Text)
 		taken.Routine = r.sim == nil || r.sim.Batch() > 0

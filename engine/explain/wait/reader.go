@@ -22,6 +22,38 @@ type Reader struct {
 	cfg    client.ConsumerConfig
 	view   client.ConsumerView
 	owns   []protocol.TopicPartition
+	owned  map[protocol.TopicPartition]bool // see isOwner
+}
+
+// isOwner reports whether a reader owns a partition. It uses a set, because callers ask for each of 10,000 partitions.
+func (r *Reader) isOwner(tp protocol.TopicPartition) bool {
+	if r.owned == nil {
+		r.owned = make(map[protocol.TopicPartition]bool, len(r.owns))
+		for _, own := range r.owns {
+			r.owned[own] = true
+		}
+	}
+	return r.owned[tp]
+}
+
+// maxExamined limits the partitions of one reader that an answer examines. Each costs a walk over the reader's fetch,
+// and a terminal asks in every frame.
+const maxExamined = 64
+
+// examined returns the reader's partitions. If they are too many, those with uncommitted records come first.
+func (r *Reader) examined() []protocol.TopicPartition {
+	if len(r.owns) <= maxExamined {
+		return r.owns
+	}
+	var behind, others []protocol.TopicPartition
+	for _, tp := range r.owns {
+		if at := r.Place(tp.Topic, tp.Partition); at.LogEnd > max(0, r.committed(r.group.ID, at)) {
+			behind = append(behind, tp)
+		} else {
+			others = append(others, tp)
+		}
+	}
+	return append(behind, others...)[:maxExamined]
 }
 
 // Readers returns the members of a group, and then its simulated consumers that are not members now.
@@ -188,7 +220,7 @@ func (r *Reader) hasTwin(at Place) (found bool) {
 	if r.sim == nil && r.member.Session >= protocol.WireSessions {
 		r.World.Engine().Groups(func(g group.View) bool {
 			found = g.ID != r.group.ID && lists.Has(r.Readers(g.Name), func(o *Reader) bool {
-				return o.member != nil && r.hasSession(o.member.Session) && slices.Contains(o.owns, at.TopicPartition)
+				return o.member != nil && r.hasSession(o.member.Session) && o.isOwner(at.TopicPartition)
 			})
 			return !found
 		})
@@ -204,7 +236,7 @@ func (f *Finder) Owner(group string, tp protocol.TopicPartition) *Reader {
 // ownerOf returns the reader that owns a partition, or nil.
 func ownerOf(readers []*Reader, at Place) *Reader {
 	for _, r := range readers {
-		if slices.Contains(r.owns, at.TopicPartition) {
+		if r.isOwner(at.TopicPartition) {
 			return r
 		}
 	}

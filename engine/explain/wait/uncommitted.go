@@ -27,8 +27,10 @@ func (f *Finder) Uncommitted(name string, at Place, o protocol.Offset) Reason {
 
 // Uncommitted returns the reason why a position of the reader is not committed. It returns no reason if all are.
 func (r *Reader) Uncommitted() (reason Reason) {
-	for i := 0; i < len(r.owns) && reason.Text == ""; i++ {
-		reason = r.UncommittedIn(r.owns[i])
+	for _, tp := range r.examined() {
+		if reason = r.UncommittedIn(tp); reason.Text != "" {
+			break
+		}
 	}
 	return reason
 }
@@ -55,7 +57,7 @@ func (r *Reader) commitRule() Reason {
 	case stopped.Text != "":
 		return stopped
 	case r.sim == nil:
-		return because(texts.Say("The coordinator has got no such commit from {0}. Partita cannot see the enable.auto.commit and auto.commit.interval.ms of that client.", r.Name))
+		return because(texts.Say("The coordinator has not got the commit from {0} yet. Partita cannot see the enable.auto.commit and auto.commit.interval.ms of that client.", r.Name))
 	case app.ExactlyOnce:
 		return because(texts.Say("{0} commits its offsets in a transaction. They count only when the transaction commits.", r.Name), "processing.guarantee")
 	case app.Commit == client.CommitAfter || app.Commit == client.CommitBefore || app.Output != "":

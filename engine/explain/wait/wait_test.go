@@ -48,6 +48,8 @@ var waits = []struct{ name, script, questions, text, setting string }{
 	{"group has left", written + early + "; advance 9s; consumer leave c1; advance 1s; send t c; advance 1s", "why record t-0 2; why topic t", "starts at the committed offset 2", ""},
 	{"min bytes", one + early + "fetch.min.bytes=1000000 fetch.max.wait.ms=10s; advance 4s; send t a; advance 6s",
 		"why record t-0 0; why member c1; why group g; why partition t-0", "until 1000000 bytes are ready", "fetch.max.wait.ms=10000"},
+	{"one of many partitions", "topic create t partitions=200; " + early + "fetch.min.bytes=1000000 fetch.max.wait.ms=10s; advance 4s; send t a partition=199; advance 6s",
+		"why member c1", "until 1000000 bytes are ready", "fetch.max.wait.ms=10000"},
 	{"high watermark", "cluster brokers=2; topic create t replicas=101:102; " + early + "; advance 9s; broker slow 102 2s; send t a; advance 500ms",
 		"why record t-0 0; why member c1", "is not below the high watermark. Consumers", "replica.lag.time.max.ms"},
 	{"open transaction", inTxn, "why record t-0 0; why member c1; why topic t", "a transaction is open at offset 0", "transaction.timeout.ms=60000"},

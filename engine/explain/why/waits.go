@@ -80,7 +80,12 @@ func (q *query) explainReaders(heading string, readers ...*wait.Reader) {
 	var silence, uncommitted []wait.Reason
 	// Members without a partition are the last to join, and the most likely subject of the question.
 	for _, r := range readers[max(0, len(readers)-maxReasons):] {
-		silence = append(silence, r.Silence()...)
+		reasons := r.Silence()
+		if len(readers) > 1 { // Routine steps of one member must not displace the other members.
+			last := reasons[len(reasons)-1]
+			reasons = append(lists.RemoveFunc(reasons, func(reason wait.Reason) bool { return reason.Routine }), last)
+		}
+		silence = append(silence, reasons...)
 		uncommitted = append(uncommitted, r.Uncommitted())
 	}
 	q.putReasons(heading, silence...)
@@ -118,7 +123,9 @@ func (q *query) explainLog(places []wait.Place) {
 func (q *query) explainGroupless(places []wait.Place, clientID string) {
 	var list []wait.Reason
 	for _, at := range places {
-		list = append(list, q.waits.Groupless(at, clientID)...)
+		if list = append(list, q.waits.Groupless(at, clientID)...); len(list) >= maxReasons {
+			break
+		}
 	}
 	q.putReasons(texts.Say("What do consumers without a group wait for?"), list...)
 }
