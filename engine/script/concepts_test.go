@@ -17,7 +17,7 @@ var concepts = []struct{ concept, goldens string }{
 	{"order holds within a partition, for a key", "key_order idempotence reordering threads"},
 	{"more partitions move keys elsewhere", "more_partitions idle_producer"},
 	{"a second consumer needs a second partition", "second_partition"},
-	{"a record is key, value, headers, timestamp: bytes", "show_record timestamps"},
+	{"a record is key, value, headers, timestamp: bytes", "show_record timestamps values"},
 	{"reading does not destroy: several groups, each at its own offset", "two_groups committed"},
 	{"a broker sees that records are fetched again; a fault that never fires is reported", "refetched"},
 	{"a rebalance has a cause, and hands partitions over at the committed offsets", "rebalance_eager rebalance_cooperative rebalance_kip848"},

@@ -547,6 +547,8 @@
 //	    sends no key.
 //	value
 //	    The value of each record. {n} stands for a running number.
+//	values
+//	    The values, drawn at random from a list such as tea,pie,egg.
 //	transaction
 //	    The number of records in each transaction. The producer needs a transactional.id.
 //

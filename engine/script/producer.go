@@ -98,7 +98,10 @@ func (r *Runner) applyGeneratorSetting(gen *sim.Generator, s Setting) bool {
 		gen.PerTxn = r.Number("transaction, in records,", s.Value, 0, 1<<31)
 	case "value":
 		r.checkLength(s)
-		gen.Value = s.Value
+		gen.Value, gen.Values = s.Value, nil
+	case "values":
+		r.checkLength(s)
+		gen.Values = strings.Split(s.Value, ",")
 	default:
 		return false
 	}
@@ -112,7 +115,7 @@ func (r *Runner) checkLength(s Setting) {
 	}
 }
 
-// addProducer runs "producer add". The settings topic=, rate=, keys=, value= and transaction= control the
+// addProducer runs "producer add". The settings topic=, rate=, keys=, value=, values= and transaction= control the
 // generated records. The other settings go to the Kafka producer.
 func addProducer(r *Runner, a *args) {
 	cfg, gen := r.producerConfig(a.words[0], a.Settings)
@@ -203,7 +206,7 @@ func mergeSettings(text string, changed []Setting) string {
 	old, _ := Parse(text)
 	for _, s := range changed {
 		i := 0
-		for i < len(old.Settings) && old.Settings[i].Name != s.Name {
+		for i < len(old.Settings) && !isSameSetting(old.Settings[i].Name, s.Name) {
 			i++
 		}
 		rest := old.Settings[min(i+1, len(old.Settings)):]
@@ -213,4 +216,9 @@ func mergeSettings(text string, changed []Setting) string {
 		old.Settings = append(old.Settings[:i], rest...)
 	}
 	return settingsText(old.Settings)
+}
+
+// isSameSetting reports whether one setting replaces another. A producer has either value= or values=.
+func isSameSetting(a, b string) bool {
+	return a == b || a == "value" && b == "values" || a == "values" && b == "value"
 }

@@ -18,6 +18,7 @@ var settingMeanings = [...]settingSection{
 		{"rate", "", "Records per second, as in 5/s."},
 		{"keys", "ProducerRecord.key", "The keys, drawn at random from a,b,c or truck-1..truck-6. truck-* serves all partitions in turn, and null sends no key."},
 		{"value", "ProducerRecord.value", "The value of each record. {n} stands for a running number."},
+		{"values", "ProducerRecord.value", "The values, drawn at random from a list such as tea,pie,egg."},
 		{"transaction", "commitTransaction()", "The number of records in each transaction. The producer needs a transactional.id."},
 	}},
 	{"The program around a consumer", "consumer,share,seat set,compare", false, []settingRow{

@@ -20,6 +20,7 @@ type Generator struct {
 	Stem   string   // if set, the prefix of generated keys that rotate through all partitions
 	PerTxn int64    // records per transaction; 0 if the caller begins and commits transactions
 	Value  string   // template for the value; "{n}" becomes the record number, from 1
+	Values []string // if not empty, each record gets a random value from this list (seeded), and Value is not used
 }
 
 // restartPacing restarts a producer's record schedule from the current time.
@@ -74,7 +75,9 @@ func (p *Producer) generate(at protocol.Time) {
 func (p *Producer) makeRecord() {
 	now := p.world.now
 	p.made++
-	if !p.value.increment(p.made) {
+	if n := len(p.gen.Values); n > 0 {
+		p.value.format(p.gen.Values[p.valueChance.Uint64()%uint64(n)], p.made)
+	} else if !p.value.increment(p.made) {
 		p.value.format(p.gen.Value, p.made)
 	}
 	e := batch.Entry{Timestamp: int64(p.machine.Wall(now)), Value: p.value.bytes}

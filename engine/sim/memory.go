@@ -46,7 +46,7 @@ func (w *World) bytesOutsideCluster() int64 {
 func (w *World) unsharedBytes() int64 {
 	bytes := size.Producer*int64(len(w.producers)) + size.Of[link]()*int64(len(w.links)) + size.List(w.eventQueue.heap)
 	for _, p := range w.producers {
-		bytes += size.SimilarTexts(p.gen.Keys) // Snapshots share the keys, but each snapshot can keep another list alive.
+		bytes += size.SimilarTexts(p.gen.Keys) + size.SimilarTexts(p.gen.Values) // Snapshots share the lists, but each snapshot can keep another list alive.
 	}
 	for _, l := range w.links {
 		if l != nil && l.machine != nil {

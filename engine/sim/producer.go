@@ -34,6 +34,8 @@ type Producer struct {
 	link    *link
 	network *network
 	chance  rand.PCG
+	// Values have their own random numbers, so that a list of values does not change the keys of a run.
+	valueChance rand.PCG
 	// The time at which the current rate took effect, and the number of records due since then. Both are reset
 	// when the rate changes.
 	began protocol.Time
@@ -122,6 +124,7 @@ func (w *World) newProducer(cfg client.ProducerConfig, host *network, isAdmin bo
 	p := &Producer{Name: cfg.ClientID, world: w, next: -1}
 	p.sender = w.Ledger.NewSender()
 	p.chance.Seed(w.cfg.Seed, w.made)
+	p.valueChance.Seed(w.made, ^w.cfg.Seed)
 	p.machine = client.NewProducer(cfg, w.cfg.Seed^w.made*0x9e3779b97f4a7c15)
 	if p.network = w.newNetwork(); host != nil {
 		p.network.copyHost(host)
@@ -164,7 +167,7 @@ func (p *Producer) SetPaused(paused bool) {
 
 // Remove deletes a producer from the world. Records that it has already sent still arrive.
 func (p *Producer) Remove() {
-	p.paused, p.gen.Keys = true, nil // The link can outlive the producer, and MeasureMemory no longer counts the keys.
+	p.paused, p.gen.Keys, p.gen.Values = true, nil, nil // The link can outlive the producer, and MeasureMemory no longer counts the lists.
 	p.endProgram()
 	p.restartPacing()
 	p.retire()

@@ -119,6 +119,7 @@ var worldFields = statetest.Fields{
 	"Consumer.view.Partitions":              statetest.Buffer,
 	"Consumer.link":                         statetest.Copied,
 	"Consumer.group":                        statetest.Copied,
+	"Producer.gen.Values":                   statetest.Shared,
 	"Producer.gen.Keys":                     statetest.Shared,
 	"Producer.machine":                      statetest.Buffer,
 	"Producer.link":                         statetest.Copied,
