@@ -56,7 +56,7 @@ func TestWholeCourse(t *testing.T) {
 		l.check("it has no other controls", `!document.querySelector(".of-run, partita-transport, partita-app button")`)
 		l.click(".bets button", "")
 		if one.Drawer == "terminals" {
-			for _, command := range []string{"--create", "--list", "kafka-console-producer", "tea:1", "kafka-console-consumer"} {
+			for _, command := range []string{"--create", "--list", "kafka-console-producer", "ann:1", "kafka-console-consumer"} {
 				l.until("the step is shown", `partitaTest.find(".solution", `+quote(command)+`)`)
 				l.click(redButton, "Type it")
 			}
@@ -71,7 +71,7 @@ func TestWholeCourse(t *testing.T) {
 		l.click(redButton, "Go on")
 		l.untilPhase("done")
 		if one.Drawer == "terminals" {
-			l.fill("partita-terminals section:first-child input", "", "jam:5 jam"+kb.Enter)
+			l.fill("partita-terminals section:first-child input", "", "sam:5 jam"+kb.Enter)
 			l.until("the learner's own line arrives", `/4 rice\s+5 jam/.test(document.querySelector("partita-terminals section:last-child").innerText)`)
 		}
 		l.click(".onward", "")

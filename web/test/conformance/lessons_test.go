@@ -63,11 +63,11 @@ var claims = []struct {
 }{
 	{"read-again", "reading takes nothing away, and each group reads all", readTwice, "billing 0 1 2 3 4 5, audit 0 1 2 3 4 5, left 0 to 6"},
 	{"which-partition", "Java's producer finds the partition by the hash of the key", func(c *claimant) string {
-		return c.keysIn(3, "pie", "bun", "tea", "fig")
-	}, "0: pie, 1: bun fig, 2: tea"},
+		return c.keysIn(3, "bob", "mia", "ann", "sam")
+	}, "0: bob, 1: mia sam, 2: ann"},
 	{"in-order", "each partition keeps the order in which records were sent", func(c *claimant) string {
-		return c.keysIn(2, "tea", "egg", "pie", "rice", "bun", "cake", "stop", "tea")
-	}, "0: tea pie bun tea, 1: egg rice cake stop"},
+		return c.keysIn(2, "ann", "dan", "bob", "kim", "mia", "dan", "stop", "ann")
+	}, "0: ann bob mia ann, 1: dan kim dan stop"},
 	{"without-a-key", "small records without a key stay in one partition, until there are many", keyless, "12 small ones: 1 partition, 160 kB more: several"},
 	{"more-partitions", "a new partition moves a key, and old records stay", morePartitions, "1: oat, 3: oat"},
 	{"more-partitions", "among six partitions the key has one, too", func(c *claimant) string { return c.keysIn(6, "oat") }, "1: oat"},
