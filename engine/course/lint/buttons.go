@@ -239,7 +239,7 @@ func Offers(w *sim.World) (offers []Offer) {
 		offers = append(offers,
 			Offer{texts.Say("Add a consumer"), "consumer add", false},
 			Offer{texts.Say("Add a partition"), "topic partitions " + topic + " " + strconv.Itoa(partitions+1), true},
-			Offer{texts.Say("Send a record"), "send " + topic + " hello key=fig", true})
+			Offer{texts.Say("Send a record"), "send " + topic + " cake key=ann", true})
 	}
 	for _, c := range w.Consumers()[:min(offersEach, len(w.Consumers()))] {
 		offers = append(offers,

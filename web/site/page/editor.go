@@ -55,25 +55,25 @@ var frontComment = regexp.MustCompile(`(?m)^#.*\n`)
 // The scripts of the examples. GOAL stands for the translated sentence of the goal.
 const (
 	sharingFigure = `topic create orders partitions=3
-producer add p1 topic=orders rate=2/s keys=truck-*
-consumer add c1 group=billing topics=orders
-consumer add c2 group=billing topics=orders
+producer add shop topic=orders rate=2/s ` + customersAndGoods + `
+consumer add Heron group=billing topics=orders
+consumer add Lynx group=billing topics=orders
 advance 12s
 goal GOAL group billing members=3
 # button: consumer add
-# button: consumer crash c1
+# button: consumer crash Heron
 `
 	laggingFigure = `topic create orders partitions=3
-producer add p1 topic=orders rate=3/s keys=truck-*
-consumer add c1 group=billing topics=orders process=500ms max.poll.records=1 commit=after
+producer add shop topic=orders rate=3/s ` + customersAndGoods + `
+consumer add Heron group=billing topics=orders process=500ms max.poll.records=1 commit=after
 advance 20s
 goal GOAL group billing lag<=3
 # button: consumer add
 `
 	brokerFigure = `cluster brokers=3
 topic create orders replicas=101:102:103
-producer add p1 topic=orders rate=1/s keys=truck-*
-consumer add c1 group=billing topics=orders
+producer add shop topic=orders rate=1/s ` + customersAndGoods + `
+consumer add Heron group=billing topics=orders
 advance 8s
 goal GOAL leader orders-0 102
 # button: broker crash 101

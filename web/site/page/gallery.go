@@ -30,10 +30,13 @@ const tabsElement = "<partita-embed>room</partita-embed>"
 // rebalanceLesson is the lesson for which the gallery has RebalanceFigure.
 const rebalanceLesson = "silent-crash"
 
+// customersAndGoods holds the settings with which the shop sends the orders of all its customers.
+const customersAndGoods = "keys=" + script.Customers + " values=" + script.Goods
+
 // rebalanceScript has the cluster of the live room, with three partitions.
 const rebalanceScript = `# view: group
 topic create orders partitions=3
-producer add shop topic=orders rate=2/s keys=pie,bun,tea,egg,fig,jam
+producer add shop topic=orders rate=2/s ` + customersAndGoods + `
 consumer add Heron group=billing topics=orders process=200ms auto.offset.reset=earliest partition.assignment.strategy=cooperative-sticky
 consumer add Lynx group=billing topics=orders process=200ms auto.offset.reset=earliest partition.assignment.strategy=cooperative-sticky
 consumer add Otter group=billing topics=orders process=200ms auto.offset.reset=earliest partition.assignment.strategy=cooperative-sticky
@@ -150,7 +153,7 @@ func galleryPictures(l i18n.Lang) (list []*Picture) {
 // deliveryPictures returns the two figures of the lesson on delivery semantics. With their buttons, a reader gives
 // the consumer new work, and crashes it again.
 func deliveryPictures(l i18n.Lang, one *lesson.Lesson) []*Picture {
-	buttons := "# button: " + strconv.Quote(l.Text("More orders")) + " producer set shop rate=2/s keys=tea,pie,egg\n# button: consumer crash Heron\n"
+	buttons := "# button: " + strconv.Quote(l.Text("More orders")) + " producer set shop rate=2/s " + customersAndGoods + "\n# button: consumer crash Heron\n"
 	way := &one.Ways[0]
 	_, why, _ := strings.Cut(way.Result.Markdown, "\n\n")
 	return []*Picture{

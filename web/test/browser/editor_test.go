@@ -85,8 +85,8 @@ func TestEditorFromNothing(t *testing.T) {
 func TestExtraEditorInAnExport(t *testing.T) {
 	t.Parallel()
 	b := visit(t, &server{url: serveExport(t).URL + "/some/where"}).on(phone).open("/embed/")
-	b.until("the selected line is explained", `partitaTest.find(".gloss h2", "c1") && partitaTest.find(".gloss code", "kafka-console-consumer")`)
-	b.until("its consumer has a ring", `partitaTest.find(".member[data-lit]", "c1") && !partitaTest.find(".member[data-lit]", "c2")`)
+	b.until("the selected line is explained", `partitaTest.find(".gloss h2", "Heron") && partitaTest.find(".gloss code", "kafka-console-consumer")`)
+	b.until("its consumer has a ring", `partitaTest.find(".member[data-lit]", "Heron") && !partitaTest.find(".member[data-lit]", "Lynx")`)
 	b.click(".formats button", "Markdown")
 	b.until("the code names the folder", editorCode+`.includes('<script src="partita/embed.js"')`)
 	b.click(".row button", "Pause")

@@ -74,7 +74,7 @@ export function nextLines(before: string[]): { label: string; line: string }[] {
   return [
     {
       label: words.aProducer,
-      line: `producer add ${freeName("p", names)} topic=${topic} rate=2/s keys=truck-*`,
+      line: `producer add ${freeName("p", names)} topic=${topic} rate=2/s keys=ann,bob,dan,kim,mia,sam values=tea,pie,egg,jam,bun,rice`,
     },
     { label: words.aConsumer, line: `consumer add ${freeName("c", names)} group=${group} topics=${topic}` },
     { label: words.timePasses, line: "advance 12s" },
