@@ -15,7 +15,7 @@ func TestBadLessonSpoilsNothing(t *testing.T) {
 	half, _, _ := strings.Cut(first, "? In the same")
 	s, err := New(Config{Lessons: fstest.MapFS{
 		"good.md": {Data: lesson.First}, "half.md": {Data: []byte(half)}, "README.md": {Data: []byte("About these.")},
-		"stuck.md": {Data: []byte(strings.Replace(first, "send orders \"order 1\"", "send sales \"order 1\"", 1))},
+		"stuck.md": {Data: []byte(strings.Replace(first, "send orders pie", "send sales pie", 1))},
 	}})
 	if err != nil {
 		t.Fatal(err)

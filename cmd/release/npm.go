@@ -20,7 +20,7 @@ Copy this folder into your site, for example as ` + "`partita`" + `. Then write:
 
     <partita-embed><pre>
     topic create orders partitions=3
-    producer add shop topic=orders rate=2/s keys=tea,pie,egg
+    producer add shop topic=orders rate=2/s keys=ann,bob,mia values=tea,pie,egg
     consumer add Heron group=billing topics=orders
     advance 8s
     </pre></partita-embed>

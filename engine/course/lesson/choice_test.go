@@ -29,11 +29,11 @@ func TestChoiceProblems(t *testing.T) {
 		"log end offset of orders-2: 0, exp": {"orders-2 end=0", "orders-2 end=1"},
 		"none of the ways reaches all goals": {"record\" partition orders-2 end>=1", "record\" partition orders-2 end>=2"},
 		"more than one way reaches all":      {"record\" partition orders-2 end>=1", "record\" partition orders-2 end>=0"},
-		"this way has no expect line":        {"expect key orders tea 2\n", ""},
-		"a way must begin with its label":    {"? Send tea\n", ""},
+		"this way has no expect line":        {"expect key orders ann 2\n", ""},
+		"a way must begin with its label":    {"? Send an order of ann\n", ""},
 		"the result of this way is missing":  {"still empty\n\nThe same key goes to the same partition.", ""},
 		"needs a part ```partita task":       {"```partita task\n# Partition 2 is still empty.\n```", ""},
-		"two or three parts":                 {"```partita way\n? Send tea", "```partita solution\n"},
+		"two or three parts":                 {"```partita way\n? Send an order of ann", "```partita solution\n"},
 		"leaves HTML out":                    {"Another key has", "<b>Another</b> key has"},
 	} {
 		got := proved(t, fstest.MapFS{"x.md": {Data: []byte(strings.NewReplacer(change...).Replace(valid))}})
@@ -46,7 +46,7 @@ func TestChoiceProblems(t *testing.T) {
 // TestChoiceTranslation checks that a translation can change a choice's captions, but not its lines.
 func TestChoiceTranslation(t *testing.T) {
 	valid := manualChoice(t)
-	for want, change := range map[string][]string{"": {"# Partition 2 is still empty.", "# 비어 있습니다."}, "a different line": {"key=tea", "key=egg"}} {
+	for want, change := range map[string][]string{"": {"# Partition 2 is still empty.", "# 비어 있습니다."}, "a different line": {"key=ann", "key=egg"}} {
 		got := proved(t, fstest.MapFS{"x.md": {Data: []byte(valid)}, "x.ko.md": {Data: []byte(strings.NewReplacer(change...).Replace(valid))}})
 		if want == "" && got != "\n\n" || !strings.Contains(got, want) {
 			t.Errorf("after the change %q\n got %q\nwant %q", change, got, want)

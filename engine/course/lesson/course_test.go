@@ -49,18 +49,18 @@ func TestAllIsTold(t *testing.T) {
 	got := proved(t, fstest.MapFS{
 		"a.md": {Data: broken("minutes: 3", "minutes: 99", "? In the next partition.", "", "> Other keys go to other partitions. Try some.", "")},
 		"b.md": {Data: broken("orders-0 end=2", "orders-0 end=3")},
-		"c.md": {Data: broken("send orders \"order 1\" key=pie", "send sales x", "key=pie\nadvance 2s", "key=pie\nadvance soon")},
+		"c.md": {Data: broken("send orders pie key=bob", "send sales x", "key=bob\nadvance 2s", "key=bob\nadvance soon")},
 		"d.md": {Data: broken("Write here", "![a map](map.png) ![x](https://a.example/x.png) Write here", "The producer puts", "With $h^2$ the producer <b>puts</b>")},
-		"e.md": {Data: broken(`orders "order 3" key=tea`+"\n```", `orders "order 3" key=pie`+"\n```")},
+		"e.md": {Data: broken(`orders tea key=ann`+"\n```", `orders tea key=bob`+"\n```")},
 	})
 	for _, want := range []string{
 		"a.md" + line("minutes: 3") + "minutes must be a number from 1 to 15",
-		"a.md" + line("send orders \"order 2\"") + "a question needs at least two answers",
+		"a.md" + line("send orders egg") + "a question needs at least two answers",
 		"a.md" + line("> [!TIP]\n> Other") + "this hint is empty",
 		"b.md" + line("? In the next") + "none of these answers is right",
 		"b.md" + line("expect partition orders-0") + "log end offset of orders-0: 2, expected 3",
 		"b.md" + line("expect partition orders-1") + "log end offset of orders-1: 0, expected 1",
-		"c.md" + line("send orders \"order 1\"") + "No topic is called sales",
+		"c.md" + line("send orders pie") + "No topic is called sales",
 		"c.md" + line("advance 2s") + "soon is not a duration",
 		"d.md" + line("Write here") + `the picture "map.png" is missing`,
 		"d.md" + line("Write here") + "a page loads no pictures from other hosts",

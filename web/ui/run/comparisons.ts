@@ -30,7 +30,7 @@ cluster group.consumer.heartbeat.interval.ms=1s
 link latency=200ms
 compare set group.protocol=consumer
 topic create orders partitions=4
-producer add p1 topic=orders rate=8/s keys=truck-10..truck-21
+producer add p1 topic=orders rate=8/s keys=truck-10..truck-21 values=tea,pie,egg,jam
 consumer add c1 group=billing topics=orders ${quick}
 consumer add c2 group=billing topics=orders ${slow}
 advance 12s
@@ -46,7 +46,7 @@ cluster brokers=3 latency=60ms
 link latency=300ms
 topic create orders partitions=1 replication=3
 compare set acks=all
-producer add p1 topic=orders rate=4/s keys=truck-10..truck-15 acks=1 max.in.flight.requests.per.connection=1
+producer add p1 topic=orders rate=4/s keys=ann,dan,mia,ray,gus,bob values=tea,pie,egg,jam acks=1 max.in.flight.requests.per.connection=1
 consumer add c1 group=billing topics=orders ${consumer}
 advance 6s
 link cut 101 102
@@ -64,7 +64,7 @@ cluster group.consumer.session.timeout.ms=6s group.consumer.heartbeat.interval.m
 link latency=200ms
 compare set commit=after
 topic create orders partitions=2
-producer add p1 topic=orders rate=5/s keys=truck-10..truck-15
+producer add p1 topic=orders rate=5/s keys=ann,dan,mia,ray,gus,bob values=tea,pie,egg,jam
 consumer add c1 group=billing topics=orders ${consumer.replace("150ms", "400ms")} max.poll.records=10 commit=before
 consumer add c2 group=billing topics=orders ${consumer.replace("150ms", "400ms")} max.poll.records=10 commit=before
 advance 9s
@@ -79,7 +79,7 @@ play`,
 link latency=200ms
 compare set session.timeout.ms=30s
 topic create orders partitions=4
-producer add p1 topic=orders rate=4/s keys=truck-10..truck-15
+producer add p1 topic=orders rate=4/s keys=ann,dan,mia,ray,gus,bob values=tea,pie,egg,jam
 consumer add c1 group=billing topics=orders ${classic}
 consumer add c2 group=billing topics=orders ${classic}
 advance 8s
