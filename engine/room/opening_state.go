@@ -14,8 +14,8 @@ import (
 // that the ribbon shows.
 const openingAgeMs = 36_000
 
-// openingProducer has three keys for each of the six partitions.
-const openingProducer = "producer add shop topic=" + TabsTopic + " rate=6/s keys=tea,pie,egg,milk,bun,plum,jam,nut,rice,soup,fig,oat,ham,cod,cake,pear,pea,beef"
+// openingProducer has three customers for each of the six partitions.
+const openingProducer = "producer add shop topic=" + TabsTopic + " rate=6/s keys=" + script.Customers + ",eva,amy,ben,gus,flo,leo,sue,tom,lea,joe,zoe,max values=" + script.Goods
 
 // Open implements script.Seats. It starts the room if nobody uses it.
 func (o *order) Open() string {
