@@ -101,8 +101,8 @@ export class PartitaForms extends LightElement {
     switch (name) {
       case "send":
         return html`${topicField}
-          <label>${words.key}<input name="key" value="my-key" autocomplete="off" maxlength="200" placeholder=${words.emptyNoKey}></label>
-          <label>${words.value}<input name="value" value="hello" autocomplete="off"></label>
+          <label>${words.key}<input name="key" value="ann" autocomplete="off" maxlength="200" placeholder=${words.emptyNoKey}></label>
+          <label>${words.value}<input name="value" value="cake" autocomplete="off"></label>
           <label>${words.partition}<input name="partition" inputmode="numeric" pattern="[0-9]{1,5}" placeholder=${words.byKey} autocomplete="off"></label>
           <label class="check whole"><input type="checkbox" name="tombstone">${words.tombstone}</label>`;
       case "consumer":
@@ -136,7 +136,8 @@ export class PartitaForms extends LightElement {
           value=${freeName("p", frame?.producers.map((p) => p.name) ?? [])} autocomplete="off"></label>
           ${topicField}
           <label>${words.rate}<input name="rate" required value="2/s" autocomplete="off"></label>
-          <label>${words.keys}<input name="keys" value="tea,pie,egg" placeholder=${words.nullNoKey} autocomplete="off"></label>
+          <label>${words.keys}<input name="keys" value="ann,bob,mia" placeholder=${words.nullNoKey} autocomplete="off"></label>
+          <label>${words.values}<input name="values" value="tea,pie,egg" autocomplete="off"></label>
           <label>acks<select name="acks"><option>all</option><option>1</option><option>0</option></select></label>
           <label>linger.ms<input name="linger.ms" placeholder="5" autocomplete="off"></label>`;
       case "topic":

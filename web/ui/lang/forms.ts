@@ -40,6 +40,7 @@ export const words = {
   dynamicMember: say("empty: a dynamic member"),
   rate: say("Rate"),
   keys: say("Keys"),
+  values: say("Values"),
   nullNoKey: say("null: no key"),
   replication: say("Replication factor"),
   partitions: say("Partitions|how many"),
