@@ -177,7 +177,7 @@ func TestFirstStates(t *testing.T) {
 		}
 	}
 	_, body = request(t, h, "GET", "/", "Cookie", "partita-whole=1")
-	for _, want := range []string{"Topic orders", "Group billing: Stable", "Group audit: Stable", ">c1<", `<svg class="first-stage shapes wide"`, `class="is-pale c1 record"`} {
+	for _, want := range []string{"Topic orders", "Group billing: Stable", ">Heron<", `<svg class="first-stage shapes wide"`, `class="is-pale c1 record"`} {
 		if !strings.Contains(body, want) {
 			t.Errorf("the playground's initial HTML does not contain %s", want)
 		}

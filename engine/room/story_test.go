@@ -29,7 +29,7 @@ func openRun(t *testing.T, text string) (p *tape, frame []byte) {
 // TestSharedRunKeepsItsStory checks that a saved run opens with its event sentences, its headline and its pause.
 func TestSharedRunKeepsItsStory(t *testing.T) {
 	p, _ := openRun(t, script.Opening)
-	for _, line := range []string{"consumer crash c1", "advance 20s", "consumer restart c1", "advance 10s", "broker add", "advance 1s"} {
+	for _, line := range []string{"consumer crash Heron", "advance 20s", "consumer restart Heron", "advance 10s", "broker add", "advance 1s"} {
 		p.do(line)
 	}
 	if playing, _ := openRun(t, p.do("show script")); playing.r.Picture(40, "").Paused {
@@ -52,7 +52,7 @@ func TestSharedRunKeepsItsStory(t *testing.T) {
 // TestScriptBeginsAtClear checks that "show script" leaves out the lines before "clear", and still gives the same run.
 func TestScriptBeginsAtClear(t *testing.T) {
 	p, _ := openRun(t, script.Opening)
-	for _, line := range []string{"clear", "topic create fresh", "producer add p topic=fresh rate=5/s", "consumer add c group=g topics=fresh", "advance 9s", "clear", "seek 22s"} {
+	for _, line := range []string{"clear", "topic create fresh", "producer add p topic=fresh rate=5/s", "consumer add c group=g topics=fresh", "advance 9s", "clear", "seek 34s"} {
 		p.do(line)
 	}
 	text := p.do("show script")

@@ -1,18 +1,21 @@
 package script
 
-// Opening is the script that sets up the playground for a new visitor. It has a topic with three active
-// partitions, one group that shares the work, and one group that lags a little.
+// Opening is the script that sets up the playground for a new visitor. It has a topic with three active partitions,
+// one producer, and one group whose two members share the work.
 //
-// Latency is high, so that records are visible in transit. Timeouts are short, so that visitors need not wait for
-// them. The six keys spread evenly over three partitions, and also over six. A poll returns at most ten records,
-// so that a consumer with a backlog still polls within max.poll.interval.ms. The last line advances the clock past
-// the first rebalances.
-const Opening = `cluster brokers=3 latency=250ms group.consumer.session.timeout.ms=8s group.consumer.heartbeat.interval.ms=2s
+//   - Latency is high, so that records are visible in transit.
+//   - Timeouts are short, so that visitors need not wait for them.
+//   - Heartbeats are frequent, so that a partition moves to a new member before the diagnosis calls the move slow.
+//   - A record takes half a second, so that a consumer is often seen at work. One consumer alone still keeps up.
+//   - Commits are frequent, so that the committed offset stays among the few records that a row shows.
+//   - A poll returns at most ten records, so that a consumer with a backlog still polls within max.poll.interval.ms.
+//   - The last line advances the clock past the first rebalances, until each row is full of records.
+const Opening = `cluster brokers=3 latency=200ms group.consumer.session.timeout.ms=8s group.consumer.heartbeat.interval.ms=1s
 link latency=400ms
 topic create orders partitions=3 replication=3 min.insync.replicas=2
-producer add p1 topic=orders rate=3/s keys=tea,pie,egg,ale,fig,oat value="order {n}" acks=all metadata.max.age.ms=5s
-producer add p2 topic=orders rate=1/s keys=null value="ping {n}" acks=1 batch.size=80 metadata.max.age.ms=5s
-consumer add c1 group=billing topics=orders group.protocol=consumer process=150ms auto.commit.interval.ms=3s max.poll.interval.ms=20s max.poll.records=10 auto.offset.reset=earliest
-consumer add c2 group=billing topics=orders group.protocol=consumer process=150ms auto.commit.interval.ms=3s max.poll.interval.ms=20s max.poll.records=10 auto.offset.reset=earliest
-consumer add a1 group=audit topics=orders group.protocol=consumer process=200ms auto.commit.interval.ms=3s max.poll.interval.ms=20s max.poll.records=10 auto.offset.reset=earliest
-advance 14s`
+producer add shop topic=orders rate=1.5/s keys=` + Customers + ` values=` + Goods + ` acks=all metadata.max.age.ms=5s
+consumer add Heron ` + openingConsumer + `
+consumer add Lynx ` + openingConsumer + `
+advance 26s`
+
+const openingConsumer = "group=billing topics=orders group.protocol=consumer process=500ms auto.commit.interval.ms=2s max.poll.interval.ms=20s max.poll.records=10 auto.offset.reset=earliest"

@@ -113,7 +113,6 @@ func TestOpening(t *testing.T) {
 	}
 	for _, line := range []string{
 		"expect group billing state=Stable members=2",
-		"expect group audit state=Stable members=1",
 		"expect order billing",
 		"expect duplicates billing 0",
 	} {
@@ -122,7 +121,7 @@ func TestOpening(t *testing.T) {
 		}
 	}
 	flights := 0
-	for at := r.World.Now(); at < 20_000; at += 50 {
+	for at, end := r.World.Now(), r.World.Now()+6000; at < end; at += 50 {
 		r.World.Advance(at, 0)
 		r.World.Flights(func(*sim.Flight) { flights++ })
 	}

@@ -137,10 +137,10 @@ func TestSinceIsStored(t *testing.T) {
 // partitions that are moving from one owner to another.
 func TestHandOverIsNotIdleness(t *testing.T) {
 	w := newWorld(t, script.Opening+`
-consumer add c3 group=billing topics=orders group.protocol=consumer
-consumer add c4 group=billing topics=orders group.protocol=consumer
+consumer add Otter group=billing topics=orders group.protocol=consumer
+consumer add Wren group=billing topics=orders group.protocol=consumer
 advance 10s
-consumer crash c1`)
+consumer crash Heron`)
 	for range 150 {
 		if text := describe(w.run("advance 100ms")); strings.Contains(text, "2 partitions, ") {
 			t.Fatalf("orders has 3 partitions, but the diagnosis is:\n%s", text)

@@ -416,9 +416,9 @@ func TestGhostsOfMembers(t *testing.T) {
 // TestHandedOver checks that a partition's previous owner (Mark.From) is shown for 6 s after the new owner
 // receives the partition. In a KIP-848 group, the handover comes some time after the epoch begins.
 func TestHandedOver(t *testing.T) {
-	s := newStage(t, script.Opening+"\nconsumer add c3 group=billing topics=orders group.protocol=consumer")
+	s := newStage(t, script.Opening+"\nconsumer add Otter group=billing topics=orders group.protocol=consumer")
 	for range 150 {
-		if s.run("advance 100ms"); len(s.member("billing", "c3").Chips) > 0 {
+		if s.run("advance 100ms"); len(s.member("billing", "Otter").Chips) > 0 {
 			break
 		}
 	}
@@ -432,11 +432,11 @@ func TestHandedOver(t *testing.T) {
 		}
 		return from
 	}
-	if got := told(); got != "c1" {
-		t.Errorf("5.5 s after c3 got its partition: got former owner %q, want c1", got)
+	if got := told(); got != "Heron" {
+		t.Errorf("5.5 s after Otter got its partition: got former owner %q, want Heron", got)
 	}
-	if s.run("advance 3s"); told() != "" { // c3 began to read some round trips after it got the partition
-		t.Errorf("8.5 s after c3 got its partition: got former owner %q, want none", told())
+	if s.run("advance 3s"); told() != "" { // Otter began to read some round trips after it got the partition
+		t.Errorf("8.5 s after Otter got its partition: got former owner %q, want none", told())
 	}
 }
 

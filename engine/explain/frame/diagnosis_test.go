@@ -150,7 +150,7 @@ func TestOpeningIsCalm(t *testing.T) {
 			t.Fatalf("after %d s: got troubles %+v, want none", second+1, s.f.Troubles)
 		}
 		if second == 300 {
-			s.run("consumer add c3 group=billing topics=orders")
+			s.run("consumer add Otter group=billing topics=orders")
 		}
 	}
 }

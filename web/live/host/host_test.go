@@ -362,8 +362,8 @@ func TestOpening(t *testing.T) {
 		t.Fatal(err)
 	}
 	f := r.Picture(24, "")
-	if len(f.Logs) != 3 || len(f.Groups) != 2 || len(f.Producers) == 0 || f.Live {
-		t.Errorf("the opening frame has %d logs, %d groups, %d producers, live %v; want 3 logs, 2 groups, a producer, live false", len(f.Logs), len(f.Groups), len(f.Producers), f.Live)
+	if len(f.Logs) != 3 || len(f.Groups) != 1 || len(f.Producers) != 1 || f.Live {
+		t.Errorf("the opening frame has %d logs, %d groups, %d producers, live %v; want 3 logs, a group, a producer, live false", len(f.Logs), len(f.Groups), len(f.Producers), f.Live)
 	}
 	for _, s := range f.Logs {
 		if s.LEO == 0 {

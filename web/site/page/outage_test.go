@@ -56,12 +56,12 @@ func TestGroupsCatchUp(t *testing.T) {
 // minutes.
 func TestOpeningRecovers(t *testing.T) {
 	for _, lines := range [][2]string{
-		{"consumer freeze c1\nconsumer freeze c2\nconsumer freeze a1", "consumer thaw c1\nconsumer thaw c2\nconsumer thaw a1"},
-		{"consumer stop c1\nconsumer stop c2", "consumer poll c1\nconsumer poll c2"},
-		{"consumer crash c1\nconsumer crash c2", "consumer restart c2"},
-		{"link cut c1\nlink cut c2", "link heal"},
+		{"consumer freeze Heron\nconsumer freeze Lynx", "consumer thaw Heron\nconsumer thaw Lynx"},
+		{"consumer stop Heron\nconsumer stop Lynx", "consumer poll Heron\nconsumer poll Lynx"},
+		{"consumer crash Heron\nconsumer crash Lynx", "consumer restart Lynx"},
+		{"link cut Heron\nlink cut Lynx", "link heal"},
 		{"broker crash 101", "broker start 101"},
-		{"producer set p1 rate=30/s", "producer set p1 rate=3/s"},
+		{"producer set shop rate=15/s", "producer set shop rate=1.5/s"},
 	} {
 		r := console.NewRunner(1)
 		for _, line := range strings.Split(script.Opening+"\n"+lines[0]+"\nadvance 10m\n"+lines[1]+"\nadvance 90m\nexpect lag billing <=30", "\n") {

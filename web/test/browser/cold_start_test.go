@@ -84,8 +84,8 @@ func TestPanelsAreLight(t *testing.T) {
 	const maxPanelsBytes = 40_000
 	b := playground(t)
 	b.eval(nil, `performance.clearResourceTimings()`)
-	b.click(".member", "c1")
-	b.check("the member is explained", drawerExplains("c1"))
+	b.click(".member", "Heron")
+	b.check("the member is explained", drawerExplains("Heron"))
 	var loaded []string
 	b.eval(&loaded, `performance.getEntriesByType("resource").map((r) => r.name)`)
 	size := 0

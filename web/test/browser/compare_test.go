@@ -16,8 +16,8 @@ func TestCompare(t *testing.T) {
 	b.drawer("settings")
 	b.click("#setting-acks-about button", "Compare with 0")
 	b.check("both runs are in sight", `partitaTest.find(".versus code", "acks=0") && !document.querySelector(".drawer")`)
-	b.play("other consumer crash c1")
-	b.check("only the other c1 has crashed", stopped+`"false,true"`)
+	b.play("other consumer crash Heron")
+	b.check("only the other Heron has crashed", stopped+`"false,true"`)
 	b.click(".versus button", "End the comparison")
 	b.check("one stage is left", stopped+`"false"`)
 

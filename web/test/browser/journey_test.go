@@ -44,13 +44,13 @@ var journeys = []journey{
 	{"a consumer more, and a record of one's own", func(p person) {
 		p.activate(".add summary", ".add .menu > :first-child")
 		p.typeLine("advance 8s")
-		p.check("the headline says who joined", `partitaTest.find(".headline p", "c3")`)
+		p.check("the headline says who joined", `partitaTest.find(".headline p", "Otter")`)
 		p.activate(".actions .primary")
 		p.typeLine("advance 3s")
 		p.check("the stage says where the record went", `partitaTest.find("partita-stage .answer", "→")`)
 	}},
 	{"time steps and goes back, and another future begins", func(p person) {
-		p.typeLine("consumer crash c2")
+		p.typeLine("consumer crash Lynx")
 		end := p.now()
 		p.repeatUntil("time has stepped on", fmt.Sprint("partitaTest.now() > ", end), func() { p.activate(".transport [data-line=step]") })
 		if p.byKeys {

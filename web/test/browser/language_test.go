@@ -63,7 +63,7 @@ func TestExtraHelp(t *testing.T) {
 	b.check("Escape closes it", `!document.querySelector("dialog[open]")`)
 
 	t.Log("a word says what it means, to the pointer and to the keyboard")
-	b.click(".member", "c1")
+	b.click(".member", "Heron")
 	b.check("there are words to ask about", `document.querySelector("[data-term=lag]")`)
 	b.focus("[data-term=lag]")
 	b.check("it is told", `partitaTest.find("#meaning", "the newest that can be read") && document.activeElement.getAttribute("aria-describedby") === "meaning"`)
@@ -94,7 +94,7 @@ func TestKoreanConsole(t *testing.T) {
 	}
 	for _, c := range [][2]string{
 		{"show group billing", "담당 멤버"},
-		{"show consumer c1", "하이 워터마크"},
+		{"show consumer Heron", "하이 워터마크"},
 		{"show replicas orders", "갈라진 곳"},
 		{"help kafka-topics", "토픽을 만들고, 바꾸고"},
 		{"why partition orders-0", "하이 워터마크는 왜"},

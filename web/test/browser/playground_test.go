@@ -45,22 +45,22 @@ func TestPlaygroundConsumerCrashes(t *testing.T) {
 	b.add("Add a consumer")
 	b.play("advance 8s")
 	b.check("each member stands at a partition", shares(1, 1, 1))
-	b.checkText("c3 joined billing: each member now has one partition.")
+	b.checkText("Otter joined billing: each member now has one partition.")
 
 	crash := func() {
-		b.click(".member", "c3")
+		b.click(".member", "Otter")
 		b.click(".choices-row button", "Crash")
 		b.checkText("crashed: its session runs out")
 		b.click(".drawer > header button", "Close")
 	}
 	crash()
 	b.typeWith(chromedp.ModifierCtrl, "z")
-	b.check("Ctrl+Z has taken the crash back", `partitaTest.find(".member", "c3") && !document.querySelector(".picture .is-stopped")`)
+	b.check("Ctrl+Z has taken the crash back", `partitaTest.find(".member", "Otter") && !document.querySelector(".picture .is-stopped")`)
 	crash()
 	b.play("advance 15s")
 	b.check("the others own everything", shares(1, 2))
 	b.drawer("sentences")
-	b.checkText("No heartbeat from c3 within its session timeout: the coordinator removes it from billing.")
+	b.checkText("No heartbeat from Otter within its session timeout: the coordinator removes it from billing.")
 }
 
 // TestExtraRunOutlivesItsPage checks that a reloaded page continues its simulation. If the user opens the page again in

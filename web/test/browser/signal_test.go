@@ -21,12 +21,12 @@ func TestSignal(t *testing.T) {
 	})()`
 	const isNarrow = `document.querySelector("svg.picture").viewBox.baseVal.width <= 1000`
 	b := playground(t)
-	b.check("the page has started", `partitaTest.find(".member", "c1") && `+isPaused)
+	b.check("the page has started", `partitaTest.find(".member", "Heron") && `+isPaused)
 	for _, c := range []struct {
 		name, result string
 		act          func()
 	}{
-		{"a line", `partitaTest.find(".actions button", "Start c1 again")`, func() { b.pressMouse(".actions button", "Crash c1") }},
+		{"a line", `partitaTest.find(".actions button", "Start Heron again")`, func() { b.pressMouse(".actions button", "Crash Heron") }},
 		{"a view", `document.querySelector(".paper[data-view=brokers]")`, func() { b.pressMouse(".views button", "Brokers") }},
 		{"a resize", isNarrow, func() { b.do(screen{1000, 700}.resize) }},
 	} {

@@ -36,7 +36,7 @@ func TestSmoke(t *testing.T) {
 			b.click(".actions button", "Send your order")
 			b.untilText("Add a second reader")
 			b.click("button", "The whole playground")
-			b.until("the whole playground is drawn", `partitaTest.find(".member", "a1")`)
+			b.until("the whole playground is drawn", `partitaTest.find(".member", "Lynx")`)
 
 			t.Log("the playground moves, and answers what is typed")
 			b.eval(nil, `globalThis.picture = document.querySelector("svg.picture").innerHTML`)

@@ -91,7 +91,7 @@ func TestExtraTourOnAPhone(t *testing.T) {
 // visits, on a server and in a static export. A link to a run opens the whole playground without being remembered.
 func TestExtraWholePlaygroundIsRemembered(t *testing.T) {
 	t.Parallel()
-	const first, whole = `partitaTest.find(".actions:not([inert]) button", "Send your order")`, `partitaTest.find(".member", "a1")`
+	const first, whole = `partitaTest.find(".actions:not([inert]) button", "Send your order")`, `partitaTest.find(".member", "Lynx")`
 	servers := []*server{serve(t)}
 	if !testing.Short() {
 		servers = append(servers, &server{url: serveExport(t).URL + "/some/where"})

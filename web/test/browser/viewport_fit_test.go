@@ -75,7 +75,7 @@ func TestOneView(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
 	for language, scheme := range map[string]string{"en": "light", "ko": "dark"} {
-		b := visit(t, s).open(runLink(language, pausedOpening+"\nconsumer crash c1\nadvance 1s"))
+		b := visit(t, s).open(runLink(language, pausedOpening+"\nconsumer crash Heron\nadvance 1s"))
 		for _, size := range selectCases(windows...) {
 			where := fmt.Sprintf("%s, %dx%d", language, size.width, size.height)
 			b.picture(t, "window-"+language, size, scheme)

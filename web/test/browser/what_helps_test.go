@@ -96,7 +96,7 @@ link cut p1`}})
 // TestExtraWhatHelpsOutlastsWhy checks that a trouble does not end unseen while the user reads its explanation.
 func TestExtraWhatHelpsOutlastsWhy(t *testing.T) {
 	t.Parallel()
-	b := playgroundWith(t, script.Opening+"\nconsumer crash c1\nspeed 0.25\nplay")
+	b := playgroundWith(t, script.Opening+"\nconsumer crash Heron\nspeed 0.25\nplay")
 	b.until("the crash is a trouble", `partitaTest.find(".headline button", "What helps?") && !partitaTest.isPaused()`)
 	b.click(".headline button", "Why?")
 	b.until("the clock waits for the reader", `document.querySelector("partita-why") && partitaTest.isPaused()`)
