@@ -63,7 +63,12 @@ func (q *query) explainRecord(p place, o protocol.Offset) {
 	}
 	var r batch.Record
 	found := false
-	for it := batch.Records(bytes); !found && it.Next(&r); {
+	var encoded []byte // begins with the bytes of r
+	for it := batch.Records(bytes); !found; {
+		encoded = it.Rest()
+		if !it.Next(&r) {
+			break
+		}
 		found = protocol.Offset(h.BaseOffset)+protocol.Offset(r.OffsetDelta) == o
 	}
 	if !found {
@@ -77,7 +82,7 @@ func (q *query) explainRecord(p place, o protocol.Offset) {
 		return
 	}
 	life, known := q.w.Ledger.Delivery(p.id, p.Partition, o)
-	q.putContent(&r)
+	q.putContent(&h, &r)
 	if !q.explainIfDeadLetter(p, &r, life.Producer) {
 		q.explainPartitioning(p, &r, life.Producer)
 	}
@@ -88,12 +93,18 @@ func (q *query) explainRecord(p place, o protocol.Offset) {
 	q.explainUndeleted(q.waits.Place(p.Topic, p.Partition), o)
 	q.Heading(texts.Say("What else does it carry?"))
 	q.putMetadata(&h, &r, life.Producer)
+	q.putBytes(&h, &r, encoded)
 }
 
-// putContent writes a record's key, value and headers.
-func (q *query) putContent(r *batch.Record) {
+// putContent writes a record's offset, key, value, timestamp and headers.
+func (q *query) putContent(h *batch.Header, r *batch.Record) {
+	q.Fact(texts.Say("offset"), itoa(protocol.Offset(h.BaseOffset)+protocol.Offset(r.OffsetDelta)))
 	q.Fact(texts.Say("key"), displayText(r.Key))
 	q.Fact(texts.Say("value"), displayText(r.Value))
+	q.Fact(texts.Say("timestamp"), h.TimestampType()+":"+itoa(h.Timestamp(r)))
+	if r.HeaderCount == 0 {
+		q.Fact(texts.Say("headers"), "0")
+	}
 	var header batch.RecordHeader
 	for it := r.Headers(); it.Next(&header); {
 		q.Fact(texts.Say("header"), string([]rune(string(header.Key)))+": "+displayText(header.Value))
@@ -136,9 +147,8 @@ func (q *query) explainIfDeadLetter(p place, r *batch.Record, producer string) (
 	return true
 }
 
-// putMetadata writes a record's timestamp, batch, producer and leader epoch.
+// putMetadata writes a record's batch, producer and leader epoch.
 func (q *query) putMetadata(h *batch.Header, r *batch.Record, producer string) {
-	q.Fact(texts.Say("timestamp"), h.TimestampType()+":"+itoa(h.Timestamp(r)))
 	q.Fact(texts.Say("batch"), itoa(h.BaseOffset)+"–"+itoa(h.LastOffset()))
 	if producer != "" {
 		q.Fact(texts.Say("producer"), producer)

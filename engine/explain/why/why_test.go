@@ -1,6 +1,7 @@
 package why_test
 
 import (
+	"bytes"
 	"slices"
 	"strconv"
 	"strings"
@@ -80,6 +81,16 @@ func TestWhyReadTwice(t *testing.T) {
 		"at 20505 ms c2 polls offsets 21 to", "at 20905 ms c2 processes orders-0 again, from offset 21 on")
 	verdict := answerTo(t, w, "verdict duplicated orders-0 21 billing")
 	inOrder(t, verdict, "Why was it read twice?", "at 12000 ms › consumer crash c1", "at 20905 ms c2 processes orders-0 again")
+}
+
+// TestRecordShowsItsBytes checks a record's fields, and that its bytes are labelled, bounded and masked.
+func TestRecordShowsItsBytes(t *testing.T) {
+	w, _ := world(t, "topic create orders partitions=1\nsend orders tea key=ann\nsend orders "+strings.Repeat("a", 100)+"\nadvance 1s")
+	inOrder(t, answerTo(t, w, "record orders-0 0"), "offset: 0", "key: ann", "value: tea", "timestamp: CreateTime:", "headers: 0",
+		"What are its bytes?", "length (12): 18\n", "attributes: 00\n", "key length (3): 06\n", "key: 61 6e 6e\n", "value: 74 65 61\n", "number of headers (0): 00\n")
+	inOrder(t, answerTo(t, w, "record orders-0 1"), "key length (-1): 01\n", "value length (100): c8 01\n", "value: "+strings.Repeat("61 ", 32)+"…\n")
+	w.Mask = func(batches []byte) []byte { return bytes.ReplaceAll(batches, []byte("tea"), []byte("***")) }
+	inOrder(t, answerTo(t, w, "record orders-0 0"), "value: ***", "value: 2a 2a 2a\n")
 }
 
 // TestWhoTookOver checks that the answer about a crashed member first says which member took over its partitions,

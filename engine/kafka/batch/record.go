@@ -62,6 +62,9 @@ func Records(b []byte) Iterator {
 // Err returns the error that ended the iteration, or nil if all records were read and no bytes are left.
 func (it *Iterator) Err() error { return it.f.err }
 
+// Rest returns the bytes of the records that Next has not read yet.
+func (it *Iterator) Rest() []byte { return it.f.b[it.f.at:] }
+
 // Next stores the next record in r. It returns false at the end of the batch or at a malformed record; check Err
 // to distinguish the two.
 func (it *Iterator) Next(r *Record) bool {

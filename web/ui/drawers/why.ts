@@ -161,7 +161,7 @@ export class PartitaWhy extends LightElement {
     const changed = s.value !== s.standard;
     const pick = (): boolean => this.dispatchEvent(new CustomEvent("setting", { detail: s, bubbles: true }));
     return html`<li class=${changed ? "changed" : ""}><button type="button" class="quiet"
-      @click=${pick}><code>${s.name}=${s.value || words.empty}</code></button>
+      @click=${pick}><code>${breakable(`${s.name}=${s.value || words.empty}`)}</code></button>
       <small>${changed ? words.standard(s.standard || words.empty) : words.isStandard}</small></li>`;
   }
 
@@ -177,7 +177,7 @@ export class PartitaWhy extends LightElement {
         }
         ${
           c.line
-            ? html`<code><span class="unseen">${words.youWrote}: </span>${c.text}</code>`
+            ? html`<code><span class="unseen">${words.youWrote}: </span>${breakable(c.text)}</code>`
             : html`<span
               class="tone ${tones[c.tone] ?? ""}">${withCodes(c.text)}</span>`
         }</li>`,
@@ -185,6 +185,9 @@ export class PartitaWhy extends LightElement {
       ${this.live ? html`<p class="hint">${words.cannotGo}</p>` : nothing}`;
   }
 }
+
+/** Lets a long setting break behind its equals sign, and not inside its value. */
+const breakable = (text: string): unknown[] => text.split(/(?<==)/).map((part) => html`${part}<wbr>`);
 
 /** Renders sentences and formulas. A calculation of three or more steps is collapsed below the first sentence. */
 function renderSentences(says: Part["says"]): TemplateResult {
