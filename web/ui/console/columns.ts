@@ -1,6 +1,9 @@
 /** Matches output that has columns. */
 export const hasColumns = /\t|\S {2}/;
 
+/** Reports whether spaces align the columns of a line. */
+export const isAligned = (line: string): boolean => / {2}/.test(line) && !line.includes("\t");
+
 /** A column of this width, such as CONSUMER-ID, can wrap if its table is too wide. */
 const wideColumn = 24;
 
@@ -19,8 +22,7 @@ export function narrowColumns(text: string): string[][] {
 }
 
 function narrowTable(lines: string[]): string[][] {
-  const isRow = (line: string): boolean => / {2}/.test(line) && !line.includes("\t");
-  const rows = lines.filter(isRow);
+  const rows = lines.filter(isAligned);
   if (rows.length < 2) return lines.map((line) => [line]);
   const width = Math.max(...rows.map((row) => row.length));
   // The outline has an x wherever a row has text.
@@ -33,7 +35,7 @@ function narrowTable(lines: string[]): string[][] {
   const from = columns[0]?.index ?? 0;
   const to = from + (columns[0]?.[0].length ?? 0);
   return lines.map((line) => {
-    if (!isRow(line)) return [line];
+    if (!isAligned(line)) return [line];
     const row = narrow(line);
     return to - from < wideColumn
       ? [row.trimEnd()]

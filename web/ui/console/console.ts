@@ -10,7 +10,7 @@ import { busy } from "../source/busy.ts";
 import type { Terminal as Running } from "../source/frame.ts";
 import { SequelKind } from "../source/packets.ts";
 import { builtUrlIfAny } from "../source/source.ts";
-import { hasColumns, narrowColumns, widthOf } from "./columns.ts";
+import { hasColumns, isAligned, narrowColumns, widthOf } from "./columns.ts";
 import type { Commands, Entry } from "./commands.ts";
 import type { Typing } from "./completion.ts";
 import css from "./console.lazy.css";
@@ -77,6 +77,10 @@ export class PartitaConsole extends LightElement {
 
   protected override updated(changed: Map<string, unknown>): void {
     const list = this.querySelector(".lines")!;
+    for (const title of list.querySelectorAll(".lag:not([data-revealed])")) {
+      title.toggleAttribute("data-revealed");
+      revealLag(title);
+    }
     if (this.running ? this.atEnd : changed.has("version") || changed.has("programs"))
       list.scrollTop = list.scrollHeight;
     if (!changed.has("version") || list.querySelector(".output:last-child")) return;
@@ -209,12 +213,28 @@ function answer(text: string, asked: string): TemplateResult {
   const row = ([first = "", wide, rest]: string[]): TemplateResult => {
     const line = first + (wide ?? "") + (rest ?? "");
     if (hasColumns.test(line)) width = Math.max(width, widthOf(line));
-    if (wide === undefined) return html`<span class="text-row">${withCodes(line)}${"\n"}</span>`;
-    return html`<span class="cells"><span>${first}</span><span class="wide"
-      .style=${`--length: ${wide.length}`}>${withCodes(wide)}</span><span>${rest}${"\n"}</span></span>`;
+    // A row with aligned columns never wraps as a whole, because its values would stand below wrong titles.
+    if (wide === undefined)
+      return html`<span class=${isAligned(line.trim()) ? "cells" : "text-row"}>${withLag(line)}${"\n"}</span>`;
+    return html`<span class="cells"><span>${withLag(first)}</span><span class="wide"
+      .style=${`--length: ${wide.length}`}>${withCodes(wide)}</span><span>${withLag(rest ?? "")}${"\n"}</span></span>`;
   };
   const shown = parts.map((part) => (typeof part === "string" ? narrowColumns(part).map(row) : table(part)));
-  return html`<li class="answer table" .style=${`--width: ${width}`}>${shown}</li>`;
+  return html`<li class="answer table" tabindex="0" .style=${`--width: ${width}`}>${shown}</li>`;
+}
+
+/** Marks the title of the column LAG, which a reader of a group's table looks for first. */
+const withLag = (text: string): unknown[] =>
+  text
+    .split(/(?<= )(LAG)(?= |$)/)
+    .map((part, i) => (i % 2 ? html`<span class="lag">${part}</span>` : withCodes(part)));
+
+/** Scrolls a table that is too wide, until its column LAG is visible. */
+function revealLag(title: Element): void {
+  const table = title.closest(".table")!;
+  const { right, width } = title.getBoundingClientRect();
+  const hidden = right + width - table.getBoundingClientRect().right; // the values can be twice as wide as the title
+  if (hidden > 0) table.scrollLeft += hidden;
 }
 
 /** Renders the notice above a shortened answer. */
