@@ -78,3 +78,8 @@ test("below what is wrong stands for how long, what happens next, what else is w
   assert.equal(small?.querySelector("b")?.textContent, "Nobody reads.");
   assert.equal(shown(t, says({ text: "c3 joins." })).querySelector("small"), null);
 });
+
+test("the sentences after the first are set apart, for a projector", (t) => {
+  const place = shown(t, says({ text: "c1 paused for 1.5 s. c2 took over. Nothing is lost." }));
+  assert.equal(place.querySelector(".later")?.textContent, " c2 took over. Nothing is lost.");
+});

@@ -1,4 +1,5 @@
 import { html, nothing, type TemplateResult } from "lit";
+import { bySentence } from "../common/by-sentence.ts";
 import { duration } from "../common/format.ts";
 import { withShortNames } from "../common/short-names.ts";
 import type { HelpsHeadline } from "../helps/what-helps.ts";
@@ -7,13 +8,6 @@ import { inTabs } from "../source/address.ts";
 import { type Frame, Tone } from "../source/frame.ts";
 import { allNames } from "../stage/names.ts";
 import type { ViewName } from "../stage/view-switch.ts";
-
-/** On a phone, a headline with more characters than these limits gets a smaller font, in two steps. */
-const longFrom = 80;
-const longestFrom = 100;
-/** The length limits for smaller fonts when the headline has a second line below it. */
-const longWrongFrom = 60;
-const longestWrongFrom = 90;
 
 /**
  * The text about a problem's consequences ends with a line break up to this many characters. A longer text shares
@@ -87,12 +81,9 @@ export function headline(
   const short = (sentence: string): string => withShortNames(sentence, () => allNames(frame));
   const whole = helps.says?.text || news?.text || welcome;
   const text = short(whole);
-  const letters = text.length + (goBack ? words.goBack.length : 0); // the "go back" button takes space from the text
   const { follows = "", outlook = "", more = "" } = frame ? headlineDetails(frame) : {};
   const begins = helps.says?.below || (text === words.welcome && words.about);
   const below = begins || follows || outlook || more;
-  const long = letters > (below ? longWrongFrom : longFrom);
-  const longest = letters > (below ? longestWrongFrom : longestFrom);
   const secondLine = below
     ? html`<small>${begins || html`${consequences(short(follows))} ${short(helps.note || outlook)} <i>${short(more)}</i>`}</small>`
     : nothing;
@@ -101,8 +92,8 @@ export function headline(
     words.showView[better] && helps.showView && better !== helps.view && !helps.open
       ? html`<button type="button" class="plain why to-view" @click=${() => helps.showView!(better as ViewName)}>${words.showView[better]}</button>`
       : nothing;
-  return html`<section class="headline ${news?.tone === Tone.bad ? "grave" : ""} ${below ? "wrong" : ""}">
-    <div><p title=${text === whole ? nothing : whole} class=${longest ? "longest" : long ? "long" : ""}>${text}</p>${secondLine}</div>
+  return html`<section class="headline ${news?.tone === Tone.bad ? "grave" : ""}">
+    <div><p title=${text === whole ? nothing : whole}>${bySentence(text)}</p>${secondLine}</div>
     ${goBack ? html`<button type="button" class="plain why" @click=${goBack}>${words.goBack}</button>` : nothing}
     ${viewButton}
     ${news?.why ? html`<button type="button" class="plain why" @click=${() => ask(news.why)}>${words.why}</button>` : nothing}

@@ -38,7 +38,7 @@ const pointed = (): string => nameOfObject(forProjector.lookAt);
 export function join({ room, others, standing }: Projected): TemplateResult | typeof nothing {
   if (!showsCode(others)) return nothing;
   const base = others || location.origin;
-  const { host } = new URL(base);
+  const { hostname, port } = new URL(base);
   const seat = new URL(at(`/room/${room}/seat?name=`), base).href;
   const column = (title: string, content: TemplateResult): TemplateResult =>
     html`<aside class="join" aria-label=${words.join}><h2>${title}</h2>${content}</aside>`;
@@ -52,7 +52,7 @@ export function join({ room, others, standing }: Projected): TemplateResult | ty
   return column(
     words.join,
     html`<a class="qr" href=${seat} target="_blank" aria-label=${words.code}>${unsafeSVG(codeOf(seat))}</a>
-    <p class="address">${host}<b>${at(`/room/${room}`)}</b></p>${rights(standing)}`,
+    <p class="address">${hostname}<wbr>${port && `:${port}`}<b>${at(`/room/${room}`)}</b></p>${rights(standing)}`,
   );
 }
 
@@ -66,12 +66,11 @@ const rights = (standing: number): TemplateResult =>
         ]
   ).map(([who, what]) => html`<dt>${who}</dt><dd>${what}</dd>`)}</dl>`;
 
-/** Renders the right part of the buttons: the room's address, and the ways to show the QR code and to leave. */
-export function footer({ room, others }: Projected, asks: boolean): TemplateResult {
-  const address = html`<span class="address">${new URL(others || location.origin).host}${at("/room/")}<b>${room}</b></span>`;
+/** Renders the right part of the buttons: the ways to show the room's address with its QR code, and to leave. */
+export function footer({ others }: Projected, asks: boolean): TemplateResult {
   const toggle = showsCode(others)
     ? html`<a class="button" href=${withoutCode}>${words.hideCode}</a>`
-    : html`${address}<a class="button" href=${withCode}>${words.showCode}</a>`;
+    : html`<a class="button" href=${withCode}>${words.showCode}</a>`;
   return html`<div class="aside">${pointed() ? html`<mark>${words.lookAt(pointed())}</mark>` : nothing}
     ${asks ? html`<button type="button" @click=${() => dispatchEvent(new Event("partita-choose"))}>${words.askClass}</button>` : nothing}
     ${inTabs() ? nothing : toggle}<a class="button" href="#">${words.back}</a></div>`;
