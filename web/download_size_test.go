@@ -30,10 +30,10 @@ const (
 	maxFigureBytes  = 60_000
 )
 
-// TestShellBudget checks the download size of the playground and of the lessons. The size is the HTML plus every
+// TestShellBudget checks the download size of the home page and of the lessons. The size is the HTML plus every
 // script, style sheet and image that the page references or imports.
 func TestShellBudget(t *testing.T) {
-	t.Run("playground", func(t *testing.T) { checkPageBudget(t, "/", maxShellBytes, "style.css", "tour.js", "worker.js") })
+	t.Run("home", func(t *testing.T) { checkPageBudget(t, "/", maxShellBytes, "style.css", "tour.js", "worker.js") })
 	t.Run("lesson", func(t *testing.T) {
 		parts := checkPageBudget(t, "/learn/next-offset", maxLessonBytes, "style.css", "lesson.js", "lesson.css")
 		h := serve(t).Handler()

@@ -43,7 +43,7 @@ func relativeLinks(l i18n.Lang, name string) func(path string) string {
 		case page.ManualPath:
 			return up + fileOf(to, manualFile)
 		}
-		if path == "/about" || path == "/differences" || path == page.ScriptPath || path == page.ArticlePath ||
+		if path == page.PlaygroundPath || path == "/about" || path == "/differences" || path == page.ScriptPath || path == page.ArticlePath ||
 			strings.HasPrefix(path, page.ManualPath+"/") || strings.HasPrefix(path, page.LearnPath+"/") || strings.HasPrefix(path, page.ErrorsPath+"/") {
 			return up + fileOf(to, path[1:])
 		}
@@ -131,18 +131,20 @@ func exportPages(ctx context.Context, files map[string][]byte, l i18n.Lang, own 
 		pages["docs/"+name] = page.ManualPage(page.Manual(l, name))
 	}
 	pages["testing"] = pages["docs/"+page.TestingChapter] // the chapter's older address
-	index, err := startPages[startPage{l, false}]()
-	index.Alone = true
-	pages["index"] = page.PlaygroundPage(index)
-	pages[galleryFile] = page.GalleryPage(page.Gallery(l))
-	if err == nil {
-		var tabs map[string]component
-		tabs, err = tabPages(l, false)
-		maps.Copy(pages, tabs)
+	for name, isPlayground := range map[string]bool{"index": false, "playground": true} {
+		view, err := startPages[startPage{l, isPlayground}]()
+		if err != nil {
+			return err
+		}
+		view.Alone = true
+		pages[name] = page.PlaygroundPage(view)
 	}
+	pages[galleryFile] = page.GalleryPage(page.Gallery(l))
+	tabs, err := tabPages(l, false)
 	if err != nil {
 		return fmt.Errorf("the opening script: %w", err)
 	}
+	maps.Copy(pages, tabs)
 	if err := addLearnPages(l, own, pages); err != nil {
 		return err
 	}

@@ -38,7 +38,8 @@ func (s *Server) Handler() http.Handler {
 	mux.Handle("GET /metrics", s.forPresenters(metrics.Handler(s.rooms)))
 	mux.Handle("GET /room/{code}/socket", s.sockets)
 	mux.HandleFunc("POST /room/{code}/socket", s.sockets.Goodbye)
-	mux.HandleFunc("GET /{$}", s.playground)
+	mux.HandleFunc("GET /{$}", s.startPage(false))
+	mux.HandleFunc("GET "+page.PlaygroundPath, s.startPage(true))
 	mux.HandleFunc("GET /room/{code}", s.room)
 	mux.HandleFunc("GET /room/{code}/seat", s.seat)
 	mux.Handle("GET /room/{$}", http.RedirectHandler(s.reach.base+s.liveRoom(), http.StatusSeeOther))
@@ -80,7 +81,7 @@ func (s *Server) roomQueue(r *http.Request) *limit.Queue {
 }
 
 // reservedPaths lists the first path segments of the server's routes.
-var reservedPaths = []string{"static", "api", "healthz", "metrics", "room", "learn", "about", "differences", "script", "docs", "testing", "article", "errors", "present", "embed", "embed.html", "embed.js", "embed.d.ts", "embed-engine.js", "figures"}
+var reservedPaths = []string{"static", "api", "healthz", "metrics", "playground", "room", "learn", "about", "differences", "script", "docs", "testing", "article", "errors", "present", "embed", "embed.html", "embed.js", "embed.d.ts", "embed-engine.js", "figures"}
 
 // mainRoom is the path of the main room, which is always open.
 const mainRoom = "/room/" + host.MainCode
@@ -136,23 +137,24 @@ func compressPage(h http.Header, r *http.Request, body []byte) []byte {
 	return packed.Bytes()
 }
 
-// playground serves the first view, or the whole playground if the visitor has chosen it before.
-func (s *Server) playground(w http.ResponseWriter, r *http.Request) {
-	c, err := r.Cookie(page.WholeCookie)
-	view, err := startPages[startPage{i18n.Of(r), err == nil && c.Value == "1"}]()
-	if err != nil {
-		panic(err) // the scripts are built in, and tests play them
+// startPage returns the handler for the playground, or else for the home page.
+func (s *Server) startPage(isPlayground bool) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		view, err := startPages[startPage{i18n.Of(r), isPlayground}]()
+		if err != nil {
+			panic(err) // the scripts are built in, and tests play them
+		}
+		s.render(w, r, http.StatusOK, page.PlaygroundPage(view))
 	}
-	s.render(w, r, http.StatusOK, page.PlaygroundPage(view))
 }
 
-// startPage selects the page at /.
+// startPage selects the home page or the playground.
 type startPage struct {
-	lang  i18n.Lang
-	whole bool // the whole playground instead of the tour
+	lang         i18n.Lang
+	isPlayground bool
 }
 
-// startPages has the view models of the page at /. Each is made when it is first asked for.
+// startPages has the view models of the home page and the playground. Each is made when it is first asked for.
 var startPages = func() map[startPage]func() (page.PlaygroundView, error) {
 	pages := map[startPage]func() (page.PlaygroundView, error){}
 	for _, l := range i18n.All() {
@@ -164,8 +166,8 @@ var startPages = func() map[startPage]func() (page.PlaygroundView, error) {
 }()
 
 func (p startPage) view() (view page.PlaygroundView, err error) {
-	text, of := page.TourScript(p.lang), page.FirstView
-	if p.whole {
+	text, of := page.TourScript, page.Home
+	if p.isPlayground {
 		text, of = script.Opening, page.Playground
 	}
 	r, err := host.Play(text, sim.Limits{})

@@ -171,15 +171,25 @@ func TestFirstStates(t *testing.T) {
 	s := serve(t)
 	h := s.Handler()
 	_, body := request(t, h, "GET", "/")
-	for _, want := range []string{"Group billing: Stable", ">tea<", ">reads this<", ">3 still waiting<", "Send your order"} {
+	for _, want := range []string{"Group billing: Stable", ">mia<", "A Kafka you can watch.", "Your name", `href="/playground"`, "Send your order"} {
 		if !strings.Contains(body, want) {
 			t.Errorf("the first view's initial HTML does not contain %s", want)
 		}
 	}
-	_, body = request(t, h, "GET", "/", "Cookie", "partita-whole=1")
+	_, body = request(t, h, "GET", "/playground")
 	for _, want := range []string{"Topic orders", "Group billing: Stable", ">Heron<", `<svg class="first-stage shapes wide"`, `class="is-pale c1 record"`} {
 		if !strings.Contains(body, want) {
 			t.Errorf("the playground's initial HTML does not contain %s", want)
+		}
+	}
+	for path, want := range map[string]string{
+		"/learn":               `<svg class="first-stage shapes wide"`,
+		"/learn/read-again":    "Lesson 1 of 12",
+		"/learn/hot-key":       "Extra 2 of",
+		"/learn/late-receipts": "Night 1 of",
+	} {
+		if _, body = request(t, h, "GET", path); !strings.Contains(body, want) {
+			t.Errorf("the initial HTML of %s does not contain %s", path, want)
 		}
 	}
 	main, ok := s.rooms.Find("main")

@@ -7,14 +7,14 @@ import { load } from "./source/storage.ts";
 const theme = load("browser", "partita-theme");
 if (theme === "light" || theme === "dark") document.documentElement.dataset["theme"] = theme;
 
-// The server cannot see a link to a run, and a static export cannot see the cookie. In both cases this attribute
-// hides the picture of the first view, and the page opens the whole playground.
-try {
-  if (/^#(run|script)/.test(location.hash) || document.cookie.includes("partita-whole=1"))
-    document.documentElement.dataset["whole"] = "";
-} catch {
-  // A sandboxed page has no cookies.
+// Older links to a run lead to the home page. The server cannot see the fragment, so this script forwards them.
+const playground = document.querySelector<HTMLMetaElement>("meta[name=partita-playground]")?.content;
+function forwardRun(): void {
+  if (playground && /^#(run|script)/.test(location.hash))
+    location.replace(playground + location.search + location.hash);
 }
+forwardRun();
+addEventListener("hashchange", forwardRun);
 
 // Browsers do not load modules from file: URLs. This attribute makes the page show an explanation.
 if (location.protocol === "file:") document.documentElement.dataset["file"] = "";

@@ -1,5 +1,4 @@
-// The script of the start page for a new visitor. It loads the tour instead of the playground's buttons, which the
-// app loads after the first frame.
+// The script of the home page. It loads the tour instead of the playground's buttons.
 
 import { afterPicture } from "./page/first-paint.ts";
 import { topBar } from "./page/top-bar.ts";

@@ -28,7 +28,7 @@ func Editor(l i18n.Lang) EditorView {
 		l.Text("Figures in your own text · Partita"), l.Text("Put a small live Kafka between two paragraphs, as you would put a picture there."))}
 	v.Wear = static.URL("editor.css")
 	v.Addresses = append(v.Addresses, Address{"partita-figure", FigurePath}, Address{"partita-folder", FolderPath}, Address{"partita-folder-full", FullFolderPath},
-		Address{"partita-single", TemplatePath(l)}, Address{"partita-carried", CarriedPath}, Address{"partita-carried-full", FullCarriedPath}, Address{"partita-gallery", GalleryPath})
+		Address{"partita-single", TemplatePath(l)}, Address{"partita-carried", CarriedPath}, Address{"partita-carried-full", FullCarriedPath})
 	return v
 }
 

@@ -55,13 +55,13 @@ func Figure() FigureView {
 	return v
 }
 
-// homeOf returns the playground's path with a parameter that selects the language l. The path for English has no
-// parameter.
-func homeOf(l i18n.Lang) string {
+// playgroundOf returns the playground's path with a parameter that selects the language l. The path for English has
+// no parameter.
+func playgroundOf(l i18n.Lang) string {
 	if l == i18n.English {
-		return "/"
+		return PlaygroundPath
 	}
-	return "/?" + i18n.Param + "=" + string(l)
+	return PlaygroundPath + "?" + i18n.Param + "=" + string(l)
 }
 
 // attributes converts a list of named URLs to the attributes of an HTML element.

@@ -22,7 +22,7 @@ type firstSizes [2]struct{ width, height int32 }
 
 var (
 	usualSizes  = firstSizes{{1224, 408}, {360, 456}}
-	tourSizes   = firstSizes{{1224, 384}, {360, 408}}
+	tourSizes   = firstSizes{{1224, 348}, {360, 368}}
 	choiceSizes = firstSizes{{825, 584}, {358, 286}}
 
 	sizeClasses = [2]string{"wide", "narrow"}

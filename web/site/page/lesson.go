@@ -125,6 +125,11 @@ func Lesson(l i18n.Lang, course *lesson.Course, name string, play func(script st
 			v := &LessonView{LearnEntry: all.Parts[p].Lessons[i], Lesson: one,
 				Chrome: chrome(l, "lesson", "lesson.js", one.Question+" · Partita", one.Question)}
 			v.Steps, v.Step = all.Parts[p].Lessons[:len(part.Lessons)], v.Number
+			number, of := strconv.Itoa(v.Number), strconv.Itoa(len(v.Steps))
+			v.Place = l.Text("Lesson {0} of {1}", number, of)
+			if part.Extra {
+				v.Place = l.Text("Extra {0} of {1}", number, of)
+			}
 			switch {
 			case i+1 < len(part.Lessons):
 				v.Next = &all.Parts[p].Lessons[i+1]

@@ -36,7 +36,8 @@ type Chrome struct {
 	Errors      string // names of the errors that have a page, so that scripts can link them
 	// Steps lists the lessons of the present part, for the header. It is nil outside lesson pages.
 	Steps []LearnEntry
-	Step  int // the number of the current lesson
+	Step  int    // the number of the current lesson
+	Place string // the current lesson's place among the Steps, such as "Lesson 9 of 12"
 }
 
 // Address is a named URL that the page passes to its scripts in a meta element.
@@ -122,18 +123,22 @@ func engineOf(kind string) string {
 // plainEntry is the JavaScript module of the pages that have only text.
 const plainEntry = "about.js"
 
-// PlaygroundView is the view model of the playground page at /.
+// PlaygroundPath is the URL path of the playground.
+const PlaygroundPath = "/playground"
+
+// PlaygroundView is the view model of the playground and of the home page.
 type PlaygroundView struct {
 	Chrome
 	First First
 	Frame string // the initial frame in base64, drawn while the engine loads
-	Tour  *Tour  // nil if the page opens the whole playground
+	Tour  *Tour  // nil in the playground
 }
 
-// Playground returns the view model of the whole playground at /. frame is the result of script.Opening. Its picture
-// moves only for a moment: a visitor who has chosen this page already has the engine.
+// Playground returns the view model of the playground. frame is the result of script.Opening. Its picture moves only
+// for a moment, because most visitors already have the engine from the home page.
 func Playground(l i18n.Lang, frame *frame.Frame) (v PlaygroundView, err error) {
 	v = playground(l, "playground.js", frame)
+	v.Title = l.Text("Playground") + " · Partita"
 	v.First.Pictures, err = firstPictures(l, script.Opening, capture.Options{Scene: stage.SceneRecords, LengthMs: introMs}, usualSizes)
 	return v, err
 }
@@ -279,6 +284,6 @@ func Error(l i18n.Lang, heading, text string, ways ...Way) ErrorView {
 	return ErrorView{
 		Chrome:  chrome(l, "error", plainEntry, heading+" · Partita", text),
 		Heading: heading, Text: text,
-		Ways: append(ways, Way{"/", l.Text("To the playground")}),
+		Ways: append(ways, Way{PlaygroundPath, l.Text("To the playground")}),
 	}
 }

@@ -1,6 +1,8 @@
 package page
 
 import (
+	"strconv"
+
 	"partita/engine/course/lesson"
 	"partita/engine/room"
 	"partita/engine/sim"
@@ -34,6 +36,7 @@ func Night(l i18n.Lang, course *lesson.Course, name string, play func(script str
 			Chrome: chrome(l, "lesson", "night.js", one.Complaint+" · Partita", one.Complaint)}
 		v.Kind, v.Wear = "lesson night", static.URL("night.css")
 		v.Steps, v.Step = nights, v.Number
+		v.Place = l.Text("Night {0} of {1}", strconv.Itoa(v.Number), strconv.Itoa(v.Of))
 		if i+1 < len(nights) {
 			v.Next = &nights[i+1]
 		}

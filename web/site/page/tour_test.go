@@ -7,27 +7,17 @@ import (
 	"strings"
 	"testing"
 
-	"partita/engine/explain/frame"
 	"partita/engine/kafka/protocol"
 	"partita/engine/room"
 	"partita/engine/room/full"
-	"partita/web/site/i18n"
+	"partita/engine/script"
 )
 
-// TestTourKeys checks the rules for the shop's keys in each language.
+// TestTourKeys checks that the customers go where the tour's text says, once the topic has two partitions.
 func TestTourKeys(t *testing.T) {
-	const blue = 1
-	for _, l := range i18n.All() {
-		hues := map[uint32]bool{blue: true}
-		for i, key := range append(strings.Split(l.Text("tea,egg,pie,rice"), ","), l.Text("cake")) {
-			hue := frame.Cell([]byte(key), nil) >> frame.CellHueShift & frame.CellHueMask
-			if hues[hue] {
-				t.Errorf("%s: the key %s is blue or has the colour of another key. Choose a word with another first letter", l, key)
-			}
-			hues[hue] = true
-			if key != l.Text("cake") && protocol.PartitionForKey([]byte(key), 2) != int32(i%2) {
-				t.Errorf("%s: the key %s is not in partition %d of 2, as the tour says. Choose another word", l, key, i%2)
-			}
+	for key, want := range map[string]int32{"ann": 0, "bob": 0, "dan": 1, "kim": 1} {
+		if protocol.PartitionForKey([]byte(key), 2) != want || !strings.Contains(script.Customers, key) {
+			t.Errorf("%s is not a customer in partition %d of 2. Change the keys in web/ui/app/tour.ts and in its texts", key, want)
 		}
 	}
 }
@@ -36,13 +26,16 @@ func TestTourKeys(t *testing.T) {
 // records, the consumer would leave the picture on a phone.
 func TestTourKeepsItsShape(t *testing.T) {
 	for _, later := range []string{"", "\nadvance 1s", "\nadvance 10m"} {
-		r, err := room.New(room.Config{Features: full.Features(), Code: "playground", Seed: 1, Script: TourScript(i18n.English) + later})
+		r, err := room.New(room.Config{Features: full.Features(), Code: "playground", Seed: 1, Script: TourScript + later})
 		if err != nil {
 			t.Fatal(err)
 		}
 		f := r.Picture(MaxCells, "")
-		if lag := f.Groups[0].Lag; lag < 3 || lag > 4 || len(f.Troubles) > 0 {
-			t.Errorf("after %q: got lag %d and the troubles %v, want a lag of 3 or 4 and no trouble. Adjust process= in TourScript", later, lag, f.Troubles)
+		if lag := f.Groups[0].Lag; lag < 2 || lag > 3 || len(f.Troubles) > 0 {
+			t.Errorf("after %q: got lag %d and the troubles %v, want a lag of 2 or 3 and no trouble. Adjust process= in TourScript", later, lag, f.Troubles)
+		}
+		if len(f.Answers) > 0 {
+			t.Errorf("after %q: the tour would take the script's record for the visitor's order. Advance further in TourScript", later)
 		}
 	}
 }

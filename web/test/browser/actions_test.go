@@ -124,7 +124,7 @@ func (b *tab) paste(text string) {
 func (b *tab) openFile(name string, content []byte) {
 	b.t.Helper()
 	b.eval(nil, fmt.Sprintf(`(() => {
-		const input = document.querySelector("dialog[open] input[type=file]"), chosen = new DataTransfer();
+		const input = document.querySelector("#site-menu input[type=file]"), chosen = new DataTransfer();
 		chosen.items.add(new File([Uint8Array.fromBase64(%s)], %s));
 		input.files = chosen.files;
 		input.dispatchEvent(new Event("change"));

@@ -34,7 +34,7 @@ func TestExtraHeaderOfAPhone(t *testing.T) {
 			b.resize(size)
 			b.check(fmt.Sprintf("the header is one row of %d px", size.width), `(() => {
 				const boxes = [...document.querySelectorAll("header.top :is(a, button)")].filter((e) => partitaTest.shown(e)).map((e) => e.getBoundingClientRect());
-				return boxes.length >= 5 && boxes.every((a) => boxes.every((b) => a.top < b.bottom && a.right <= innerWidth));
+				return boxes.length >= 2 && boxes.every((a) => boxes.every((b) => a.top < b.bottom && a.right <= innerWidth));
 			})()`)
 			b.fits()
 		}
@@ -46,7 +46,8 @@ func TestExtraHeaderOfAPhone(t *testing.T) {
 			b.fits()
 		}
 		b.goTo("/learn/uneven-range?lang=" + language)
-		b.check("a lesson's header has its buttons", `partitaTest.find("header .of-run button:last-child")`)
+		b.click(menuButton, "")
+		b.check("a lesson's menu has its buttons", `partitaTest.find(".run-items button:last-child")`)
 		b.fits()
 	}
 }

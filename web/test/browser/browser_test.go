@@ -1,11 +1,9 @@
 package browser
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"net/http"
-	"net/url"
 	"os"
 	"os/exec"
 	"sync"
@@ -13,12 +11,8 @@ import (
 
 	"github.com/chromedp/cdproto/browser"
 	"github.com/chromedp/cdproto/cdp"
-	"github.com/chromedp/cdproto/network"
-	"github.com/chromedp/cdproto/storage"
 	"github.com/chromedp/cdproto/target"
 	"github.com/chromedp/chromedp"
-
-	"partita/web/site/page"
 )
 
 // browsers lists the executable names under which Chromium can be installed.
@@ -117,28 +111,8 @@ type visitor struct {
 	setupActions []chromedp.Action[chromedp.Void] // actions that run in each new tab before it navigates
 }
 
-// visit returns a new visitor of the server, in the shared browser. The visitor has chosen the whole playground, so
-// the page at / skips the first view.
+// visit returns a visitor with an empty profile, in the shared browser.
 func visit(t testing.TB, s *server) *visitor {
-	t.Helper()
-	v := visitAsNewcomer(t, s)
-	address, err := url.Parse(s.url)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if address.Host == "" {
-		return v // a file: URL has no cookies
-	}
-	whole := &network.CookieParam{Name: page.WholeCookie, Value: "1", URL: s.url, Path: cmp.Or(address.Path, "/")}
-	params := storage.SetCookiesParams{BrowserContextID: v.profile, Cookies: []*network.CookieParam{whole}}
-	if _, err := chromedp.CallBrowser(v.ctx, storage.SetCookies, params); err != nil {
-		t.Fatal("choosing the whole playground:", err)
-	}
-	return v
-}
-
-// visitAsNewcomer returns a visitor with an empty profile, in the shared browser.
-func visitAsNewcomer(t testing.TB, s *server) *visitor {
 	t.Helper()
 	shared.once.Do(func() { shared.ctx, shared.stop, shared.err = launch() })
 	if shared.err != nil {

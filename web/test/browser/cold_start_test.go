@@ -52,7 +52,7 @@ func benchmarkColdStart(b *testing.B, path string, slower float64) {
 
 // coldStart makes one first visit and returns its timings, in milliseconds since the start of the navigation.
 func coldStart(b *testing.B, s *server, path string, slower float64) (measured map[string]float64) {
-	v := visitAsNewcomer(b, s)
+	v := visit(b, s)
 	v.setupActions = append(v.setupActions, func(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
 		_, err := cdp.Call(ctx, t, emulation.SetCPUThrottlingRate, emulation.SetCPUThrottlingRateParams{Rate: slower})
 		return chromedp.Void{}, err

@@ -23,8 +23,8 @@ func TestCompare(t *testing.T) {
 
 	t.Log("a comparison that is ready to watch takes nobody's run away")
 	b.play("topic create mine")
-	b.click("header button", "More")
-	b.click("dialog[open] button", "Compare two runs")
+	b.click(menuButton, "")
+	b.click("#site-menu button", "Compare two runs")
 	b.fill("dialog[open] input", "Setting", "nonsense=1 acks"+kb.Enter)
 	b.checkText("Words must come before settings")
 	b.click("dialog[open] [data-pair=protocol]", "")
@@ -52,8 +52,8 @@ func TestExtraComparisonsKeepTheirPromise(t *testing.T) {
 		{"commit", comparedValue(lost, "here") + " > 0 && " + comparedValue(lost, "there") + " === 0 && " + comparedValue(twice, "there") + " > 0"},
 		{"session", comparedValue(unread, "there") + " > 2 * " + comparedValue(unread, "here")},
 	} {
-		b.click("header button", "More")
-		b.click("dialog[open] button", "Compare two runs")
+		b.click(menuButton, "")
+		b.click("#site-menu button", "Compare two runs")
 		b.click("dialog[open] [data-pair="+pair.id+"]", "")
 		b.play("pause\nadvance 40s")
 		b.check(pair.id+" shows what it promises", pair.shows)

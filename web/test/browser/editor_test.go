@@ -129,9 +129,9 @@ func TestExtraEditorLesson(t *testing.T) {
 func TestExtraEditorFromPlayground(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
-	b := visit(t, s).open("/#script=" + url.PathEscape(sharingScript(1, 1)))
-	b.click(".of-run button[aria-haspopup=dialog]", "")
-	editor := b.followNewTab("the editor", func() { b.click("dialog.run button", "Make a figure") })
+	b := visit(t, s).open("/playground#script=" + url.PathEscape(sharingScript(1, 1)))
+	b.click(".site-menu-button", "")
+	editor := b.followNewTab("the editor", func() { b.click("#site-menu button", "Make a figure") })
 	editor.untilReviewed("topic create orders partitions=1")
 	editor.untilReviewed("# view: records")
 	editor.click(".formats button", "iframe")

@@ -94,7 +94,7 @@ func TestPastedLogs(t *testing.T) {
 // the error. Other upper-case names must not become links.
 func TestExtraErrorIsExplained(t *testing.T) {
 	t.Parallel()
-	b := visit(t, &server{url: serveExport(t).URL + "/some/where"}).open("/#script=topic%20create%20orders%20max.message.bytes%3D100%0Aproducer%20add%20p1%20topic%3Dorders%20rate%3D0%20transactional.id%3Dt1")
+	b := visit(t, &server{url: serveExport(t).URL + "/some/where"}).open("/playground.html#script=topic%20create%20orders%20max.message.bytes%3D100%0Aproducer%20add%20p1%20topic%3Dorders%20rate%3D0%20transactional.id%3Dt1")
 	b.line("topic create orders")
 	b.line("producer commit p1") // its error names a state: COMMITTING_TRANSACTION
 	b.check("only one of the two names is a link", `document.querySelectorAll(".console .wrong").length === 2 && document.querySelectorAll(".console .wrong a").length === 1`)

@@ -83,7 +83,7 @@ func TestExtraExportedLinksOfScripts(t *testing.T) {
 	for _, page := range [][2]string{
 		{"/embed.html#script=topic%20create%20orders", drawn}, {"/embed/", `partitaTest.find("h1")`}, {"/learn/idle-consumer.ko.html", drawn},
 		{"/learn/late-receipts.html", `partitaTest.find("button", "A hint")`}, {"/room.html", `document.querySelector("partita-stage .is-coordinator")`}, {"/", drawn},
-		{"/index.html?#script=topic%20create%20orders", drawn},
+		{"/playground.html?#script=topic%20create%20orders", drawn},
 	} {
 		b.goTo(page[0])
 		b.until(page[0]+" has started", page[1])
@@ -95,9 +95,8 @@ func TestExtraExportedLinksOfScripts(t *testing.T) {
 	b.typeKeys("?")
 	b.check("the help is open", `document.querySelector("dialog.help[open] a")`)
 	check("the console and the help")
-	b.eval(nil, `document.cookie = "partita-whole=; path=/; max-age=0"`)
 	b.goTo("/")
-	b.check("the first view has started", drawn+` && partitaTest.find("a", "New to Kafka")`)
+	b.check("the first view has started", drawn+` && partitaTest.find(".doors a", "Learn Kafka")`)
 	check("the first view")
 	b.goTo("/learn/")
 	b.fill("search input", "", "shut down a consumer")
@@ -121,9 +120,9 @@ func TestExport(t *testing.T) {
 		b.eval(&digest, `document.querySelector(".console .answer").innerText.trim()`)
 		return digest
 	}
-	want := digest(v.open("/" + run))
+	want := digest(v.open("/playground" + run))
 	elsewhere := &server{url: files.URL + "/some/where"}
-	alone := visit(t, elsewhere).open("/" + run)
+	alone := visit(t, elsewhere).open("/playground.html" + run)
 	if got := digest(alone); got != want {
 		t.Errorf("got digest %s from the exported files, want %s as on the server", got, want)
 	}

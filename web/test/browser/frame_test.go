@@ -40,7 +40,7 @@ func BenchmarkFrame(b *testing.B) {
 		partitions, rate int
 	}{{"ordinary", 3, 6}, {"dense", 12, 400}, {"64-partitions", 64, 400}} {
 		for _, view := range []string{"records", "group", "brokers"} {
-			b.Run(c.name+"/"+view, func(b *testing.B) { benchmarkFrame(b, view, busyScript(c.partitions, c.rate)) })
+			b.Run(c.name+"/playground"+view, func(b *testing.B) { benchmarkFrame(b, view, busyScript(c.partitions, c.rate)) })
 		}
 	}
 	b.Run("million", func(b *testing.B) {
@@ -56,7 +56,7 @@ func benchmarkFrame(b *testing.B, view, lines string) {
 	var m measured
 	var busy float64
 	for b.Loop() {
-		tab := visit(b, serve(b)).on(laptop).open("/?view=" + view)
+		tab := visit(b, serve(b)).on(laptop).open("/playground?view=" + view)
 		tab.play(strings.TrimSpace(lines))
 		before := tab.mainThreadMs()
 		tab.eval(&m, watchFrames)
@@ -160,7 +160,7 @@ func BenchmarkFramesByConsoleText(b *testing.B) {
 	for b.Loop() {
 		var lastMs, lastLength float64
 		for _, run := range []string{"1m", "10m", "120m"} {
-			tab := visit(b, serve(b)).open("/")
+			tab := visit(b, serve(b)).open("/playground")
 			for _, line := range []string{"advance " + run, "show events", "help", "show events", "help", "show events"} {
 				tab.line(line)
 			}

@@ -25,14 +25,14 @@ func (p person) activate(selectors ...string) {
 // openDrawer opens a side panel from the menu.
 func (p person) openDrawer(name string) {
 	p.t.Helper()
-	p.activate(runMenu, "dialog[open] [data-do=look]", ".closer [data-do="+name+"]")
+	p.activate(menuButton, "#site-menu [data-do=look]", ".closer [data-do="+name+"]")
 }
 
 // typeLine enters a line in the console.
 func (p person) typeLine(line string) {
 	p.t.Helper()
 	if !p.is(consoleIsOpen) {
-		p.activate(".of-run [aria-expanded]")
+		p.activate(menuButton, ".run-items > button")
 		p.check("the cursor is in the console", `document.activeElement.matches(".console input")`)
 	}
 	p.put(".console input", "", "")
@@ -117,7 +117,7 @@ var journeys = []journey{
 		p.typeKeys(kb.Escape)
 	}},
 	{"the run is a link", func(p person) {
-		p.activate(runMenu, "dialog[open] [data-do=link]")
+		p.activate(menuButton, "#site-menu [data-do=link]")
 		p.check("the address has the run", `/^#(run|script)/.test(location.hash) && decodeURIComponent(location.hash) !== `+quote("#script="+pausedOpening))
 	}},
 	{"the stage is a table, and the news are sentences", func(p person) {
@@ -127,7 +127,7 @@ var journeys = []journey{
 		p.openDrawer("sentences")
 		p.check("all sentences are there", `document.querySelectorAll(".sentences li").length > 3`)
 		p.typeKeys(kb.Escape)
-		p.check("the focus is back", `document.activeElement.matches(`+quote(runMenu)+`)`)
+		p.check("the focus is back", `document.activeElement.matches(`+quote(menuButton)+`)`)
 		p.until("a screen reader hears the news", `document.querySelector("partita-transport [role=log]").textContent.length > 10`)
 	}},
 	{"nothing is left, and one begins again", func(p person) {

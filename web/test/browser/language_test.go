@@ -40,7 +40,7 @@ func (b *tab) checkKorean(when string) {
 // pages remember the language.
 func TestExtraLanguageSwitch(t *testing.T) {
 	t.Parallel()
-	b := visit(t, serve(t)).open("/#script=" + "topic%20create%20payments%20partitions%3D2")
+	b := visit(t, serve(t)).open("/playground#script=" + "topic%20create%20payments%20partitions%3D2")
 	b.check("the run plays", `partitaTest.find("button.topic", "payments")`)
 	b.chooseInMenu("한국어")
 	b.check("the page is Korean, with the same run", `document.documentElement.lang === "ko" && partitaTest.find("button.topic", "payments")`)

@@ -91,10 +91,10 @@ func TestExtraEngineGoesOnFromThePicture(t *testing.T) {
 		site.ServeHTTP(w, r)
 	}))
 	t.Cleanup(slow.Close)
-	b := visitAsNewcomer(t, &server{url: slow.URL + "/some/where"}).on(laptop).withMotion().attachFor(t, "a slow site")
+	b := visit(t, &server{url: slow.URL + "/some/where"}).on(laptop).withMotion().attachFor(t, "a slow site")
 	b.load("/")
 	b.until("the picture has moved for 4 s", `partitaTest.find("button.play") && document.querySelector(".first-stage.wide").getCurrentTime() > 4`)
-	b.pressMouse(".actions button", "Send your order")
+	b.pressMouse(".order button", "Send your order")
 	b.until("the click is acknowledged", `partitaTest.find(".loading[role=status]", "Your click waits")`)
 	// Note the first time that the engine shows.
 	b.eval(nil, `(() => {

@@ -32,7 +32,7 @@ func playgroundWith(t *testing.T, lines string) *tab {
 
 // runLink returns the path of the playground with a script, in a language.
 func runLink(language, lines string) string {
-	return "/?lang=" + language + "#script=" + url.PathEscape(lines)
+	return "/playground?lang=" + language + "#script=" + url.PathEscape(lines)
 }
 
 // now returns the time of the run in ms, as the slider of the clock shows it.
@@ -85,8 +85,8 @@ func (b *tab) drawer(name string) {
 		b.click(".add .menu > :last-child", "")
 		b.eval(nil, `document.querySelector("#tab-send")?.click()`) // a guest has only this form
 	} else {
-		b.click(".of-run button[aria-haspopup=dialog]", "")
-		b.click("dialog[open] [data-do=look]", "")
+		b.click(".site-menu-button", "")
+		b.click("#site-menu [data-do=look]", "")
 		b.click(".closer [data-do="+name+"]", "")
 	}
 	b.check("the drawer is open", `document.querySelector(".drawer.`+name+` .drawer-body")?.childElementCount > 0`)

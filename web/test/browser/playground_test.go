@@ -13,7 +13,7 @@ import (
 // reduced motion its data must still change, but nothing may be animated.
 func TestPlaygroundMovesByItself(t *testing.T) {
 	t.Parallel()
-	b := visit(t, serve(t)).withMotion().open("/")
+	b := visit(t, serve(t)).withMotion().open("/playground")
 	const dots = `[...document.querySelectorAll("[data-id^=flight]")]`
 	untilRecordsCome := func() {
 		t.Helper()
@@ -25,7 +25,7 @@ func TestPlaygroundMovesByItself(t *testing.T) {
 	b.until("a record flies", dots+`.some((e) => e.getAnimations().length > 0)`)
 	for _, address := range b.watch.requestedURLs() {
 		path := strings.TrimPrefix(address, b.visitor.server.url)
-		if path != "/" && !strings.HasPrefix(path, "/static/") && !strings.HasPrefix(path, "data:") {
+		if path != "/playground" && !strings.HasPrefix(path, "/static/") && !strings.HasPrefix(path, "data:") {
 			t.Errorf("the playground requested %s, want only static files", address)
 		}
 	}
@@ -67,15 +67,15 @@ func TestPlaygroundConsumerCrashes(t *testing.T) {
 // the same tab, a button offers to continue the simulation.
 func TestExtraRunOutlivesItsPage(t *testing.T) {
 	t.Parallel()
-	b := visit(t, serve(t)).open("/")
+	b := visit(t, serve(t)).open("/playground")
 	b.line("consumer add mine group=own topics=orders\nadvance 5s")
 	b.reload()
 	b.check("it goes on by itself", `partitaTest.find("button.group", "own") && !document.querySelector(".banner")`)
-	b.goTo("/")
+	b.goTo("/playground")
 	b.check("it is offered", `partitaTest.find(".headline button", "Back to your run")`)
 	b.click(".headline button", "Back to your run")
 	b.check("it goes on", `partitaTest.find("button.group", "own")`)
-	b.goTo("/")
+	b.goTo("/playground")
 	b.check("it is offered again", `partitaTest.find(".headline button", "Back to your run")`)
 	b.check("the console is open again", `document.querySelector(".console input")`)
 	b.line("consumer add other group=new topics=orders")

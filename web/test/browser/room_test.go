@@ -172,12 +172,12 @@ func TestExtraTakenHome(t *testing.T) {
 	hana.untilText("You own 6 of 6 partitions.")
 
 	room.bringToFront()
-	room.click("header button", "More")
+	room.click(menuButton, "")
 	room.audit("with the way to take it home")
-	file := room.savedFile("dialog button", "Recording")
+	file := room.savedFile("#site-menu button", "Recording")
 
 	home := visit(t, s).open(runLink("en", "pause"))
-	home.click("header button", "More")
+	home.click(menuButton, "")
 	home.openFile("main.partita", file)
 	home.until("the recording stands at its end", isPaused+` && partitaTest.owners("billing").join() === "Hana,Hana,Hana,Hana,Hana,Hana"`)
 	home.repeatUntil("Bo has his half again", shares(3, 3)+` && !partitaTest.find(".headline p", "closed")`, func() { home.click(".transport [data-line='next back']", "") })

@@ -71,7 +71,7 @@ func TestExtraRoomOnAProjector(t *testing.T) {
 	room.audit("with the way into it")
 	room.click(".projector a", "Hide the code")
 	s.script("main", "consumer crash member-0")
-	room.untilText("member-0 crashed. Nobody reads partition")
+	room.untilText("member-0 crashed.\nNobody reads partition")
 	room.click("a", "Back to the room")
 	room.until("the room is back", `!document.querySelector(".projector") && document.querySelector(".headline").checkVisibility({ visibilityProperty: true })`)
 }

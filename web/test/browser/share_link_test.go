@@ -13,9 +13,10 @@ func TestPlaygroundShares(t *testing.T) {
 	b := playground(t)
 	b.play("kafka-topics --create --topic shared --partitions 2\nadvance 3s")
 	b.click("header button", "Share")
+	b.check("a notice confirms it, and takes no clicks", `getComputedStyle(document.querySelector(".short-notice")).pointerEvents === "none"`)
 	var hash string
 	b.eval(&hash, `location.hash`)
-	other := b.visitor.open("/" + hash)
+	other := b.visitor.open("/playground" + hash)
 	other.check("the other tab has the topic", `partitaTest.find("button.topic", "shared")`)
 	if other.now() < b.now() {
 		t.Errorf("the shared run begins at %d ms, want %d ms or later", other.now(), b.now())
@@ -26,7 +27,7 @@ func TestPlaygroundShares(t *testing.T) {
 // of share-link.ts have the other kinds of damage.
 func TestExtraPlaygroundBadLink(t *testing.T) {
 	t.Parallel()
-	b := visit(t, serve(t)).open("/#run=AAAA")
+	b := visit(t, serve(t)).open("/playground#run=AAAA")
 	b.checkText("the end of the link is missing")
 	b.check("the opening plays", `partitaTest.find("button.topic", "orders") && !`+isPaused)
 }
@@ -35,7 +36,7 @@ func TestExtraPlaygroundBadLink(t *testing.T) {
 // highlighted. The corrected script then plays and is stored in the URL.
 func TestExtraPlaygroundMends(t *testing.T) {
 	t.Parallel()
-	b := visit(t, serve(t)).open("/#script=" + "topic%20create%20mended%20partitions%3D2%0Anonsense%20here%0Asend%20mended%20hello")
+	b := visit(t, serve(t)).open("/playground#script=" + "topic%20create%20mended%20partitions%3D2%0Anonsense%20here%0Asend%20mended%20hello")
 	b.click(".banner button", "Show the script")
 	b.check("its line is marked", `(() => {
 		const area = document.activeElement;
@@ -60,15 +61,15 @@ func TestExtraRunFiles(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
 	b.line("topic create kept partitions=2")
-	b.click("header button", "More")
-	script := string(b.savedFile("dialog[open] button", "Script"))
-	b.click("header button", "More")
-	events := string(b.savedFile("dialog[open] button", "Events"))
+	b.click(menuButton, "")
+	script := string(b.savedFile("#site-menu button", "Script"))
+	b.click(menuButton, "")
+	events := string(b.savedFile("#site-menu button", "Events"))
 	if !strings.Contains(script, "topic create kept partitions=2") || !strings.Contains(events, "TopicCreated\t\tkept") {
 		t.Errorf("a saved file does not mention the topic kept; script:\n%.300s\nevents:\n%.300s", script, events)
 	}
-	b.click("header button", "More")
-	b.click("dialog[open] button", "Picture")
+	b.click(menuButton, "")
+	b.click("#site-menu button", "Picture")
 	if svg := string(b.savedPicture("svg")); !strings.Contains(svg, `class="moving"`) || !strings.Contains(svg, "billing") {
 		t.Errorf("the saved SVG does not move, or lacks the group billing: %.300s", svg)
 	}
@@ -80,7 +81,7 @@ func TestExtraRunFiles(t *testing.T) {
 	checkScreenshot(t, "saved as PNG", picture, screen{width: int64(size.Width), height: int64(size.Height)}, "light")
 	b.click(".save-picture header button", "")
 	open := func(name string, bytes []byte) {
-		b.click("header button", "More")
+		b.click(menuButton, "")
 		b.openFile(name, bytes)
 	}
 	for text, want := range map[string]string{"\xff\xfe": "is not text", "topic create a\nnonsense": "line 2 of the script: No command is called nonsense",

@@ -29,7 +29,7 @@ func BenchmarkSlowLink(b *testing.B) {
 				for b.Loop() {
 					host, path, _ := strings.Cut(strings.TrimPrefix(page.url, "http://"), "/")
 					shaped := &shapedLink{link: speed}
-					tab := visitAsNewcomer(b, &server{url: "http://" + shaped.start(b, host)}).on(laptop).attachFor(b, page.name)
+					tab := visit(b, &server{url: "http://" + shaped.start(b, host)}).on(laptop).attachFor(b, page.name)
 					tab.load("/" + path)
 					tab.until("the engine runs", `globalThis.ranAt = `+page.runs)
 					var ms [2]float64

@@ -31,12 +31,12 @@ func TestSmoke(t *testing.T) {
 			s := serve(t)
 			g := &guest{t, name, start(t), startFaultProxy(t, s)}
 
-			t.Log("the first view takes an order, and leads to the whole playground")
+			t.Log("the first view takes an order, and leads to the playground")
 			b := g.open("/")
 			b.click(".actions button", "Send your order")
 			b.untilText("Add a second reader")
-			b.click("button", "The whole playground")
-			b.until("the whole playground is drawn", `partitaTest.find(".member", "Lynx")`)
+			b.click("header a", "Playground")
+			b.until("the playground is drawn", `partitaTest.find(".member", "Lynx")`)
 
 			t.Log("the playground moves, and answers what is typed")
 			b.eval(nil, `globalThis.picture = document.querySelector("svg.picture").innerHTML`)

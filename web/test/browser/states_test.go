@@ -52,7 +52,7 @@ func typing(selector, keys string) func(*tab) {
 }
 
 const (
-	runMenu     = ".of-run button[aria-haspopup=dialog]"
+	menuButton  = ".site-menu-button"
 	closeDrawer = ".drawer > header button"
 )
 
@@ -92,8 +92,8 @@ var states = map[string][]state{
 			b.drawer("ledger")
 		}, ".ledger.alarmed .alarms li"},
 		{"verdict", clicking(".alarms .ask"), ".why-panel .chain li"},
-		{"menu", clicking(closeDrawer, runMenu), "dialog.run[open]"},
-		{"comparisons", clicking("dialog[open] [data-do=compare]"), "dialog[open] [data-pair=protocol]"},
+		{"menu", clicking(closeDrawer, menuButton), "#site-menu:popover-open [data-do=compare]"},
+		{"comparisons", clicking("#site-menu [data-do=compare]"), "dialog[open] [data-pair=protocol]"},
 		{"crowd", func(b *tab) {
 			b.typeKeys(kb.Escape)
 			b.play(crowd(9, 64, 50))

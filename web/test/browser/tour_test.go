@@ -13,13 +13,17 @@ const maxControls = 16
 // firstView opens the page at / as a new visitor.
 func firstView(t *testing.T, s *server, size screen, path string) *tab {
 	t.Helper()
-	return visitAsNewcomer(t, s).on(size).open(path)
+	return visit(t, s).on(size).open(path)
 }
 
-// checkStep checks the rules that hold in each step of the tour: one red button, and the link to the article.
+// checkStep checks the rules that hold in each step of the tour: one red button, and a stage that keeps its place.
 func (b *tab) checkStep(step string) {
 	b.t.Helper()
-	b.until(step+" has one red button and the link to the article", `partitaTest.find(".top a.begin") && document.querySelectorAll(".primary").length === 1`)
+	b.until(step+" has one red button", `document.querySelectorAll(".primary").length === 1`)
+	b.check(step+": the stage has not moved, and is high enough", `(() => {
+		const { offsetTop, offsetHeight } = document.querySelector(".stages");
+		return (globalThis.place ??= [offsetTop, offsetHeight].join()) === [offsetTop, offsetHeight].join() && offsetHeight >= 300;
+	})()`)
 }
 
 // TestTour walks from the first view to the course with the keyboard. Each Kafka term must appear in the
@@ -33,9 +37,10 @@ func TestTour(t *testing.T) {
 		t.Errorf("the first view has %d controls, want at most %d. Move some to a later step or into the menu: %q", len(controls), maxControls, controls)
 	}
 	b.audit("the first view")
-	b.fill(".actions input", "Your order", "pizza") // the cell has the same first letter and colour as pie
-	// In a wide font such as DejaVu Sans, only the short label fits below the cell.
-	b.until("the free cell has its label", `partitaTest.labels().some((box) => ["your pizza", "yours"].includes(box.text))`)
+	b.check("the page says what it is, and all four doors are in the window", `partitaTest.find("h1", "A Kafka you can watch.") &&
+		[...document.querySelectorAll(".doors a")].filter((a) => a.getBoundingClientRect().bottom <= innerHeight).length === 4`)
+	b.fill(".order input", "Your name", "eve")
+	b.fill(".order input", "Your order", "pizza")
 	// Collect the announcements, because each one replaces the previous one.
 	b.eval(nil, `globalThis.heard = ""; new MutationObserver(() => (heard += document.querySelector("[role=log]").textContent))
 		.observe(document.querySelector("[role=log]"), { subtree: true, childList: true, characterData: true })`)
@@ -44,22 +49,23 @@ func TestTour(t *testing.T) {
 		button, headline string
 		terms            []string
 	}{
-		{"", "New orders arrive on the right.", nil},
+		{"", "The shop adds each order to a list.", nil},
 		{"Send your order", "pizza", []string{"record"}},
-		{"Add a second reader", "Your second reader, Lynx, is idle", []string{"consumer", "partition"}},
+		{"Add a second reader", "Lynx is idle", []string{"consumer", "partition"}},
 		{"Add a partition", "Heron and Lynx share the work now", []string{"key"}},
-		{"Add audit", "audit reads all orders again", []string{"group", "topic"}},
+		{"Add audit", "Otter reads all orders again", []string{"group", "topic"}},
 	}
 	for i, step := range steps {
 		if step.button != "" {
-			person{b, true}.press(".actions .primary", step.button)
+			person{b, true}.press(".order .primary", step.button)
 		}
-		b.until("the headline says "+step.headline, `partitaTest.find(".headline p", `+quote(step.headline)+`)`)
+		b.until("the headline says "+step.headline, `partitaTest.find(".of-tour p", `+quote(step.headline)+`)`)
 		for _, term := range step.terms {
 			b.until("the headline and the screen reader introduce "+term,
-				fmt.Sprintf(`partitaTest.find(".headline small b", %s) && heard.includes(%[1]s)`, quote(term)))
+				fmt.Sprintf(`partitaTest.find(".of-tour small b", %s) && heard.includes(%[1]s)`, quote(term)))
 		}
-		text := b.text()
+		var text string
+		b.eval(&text, `document.querySelector("partita-app").innerText`)
 		for _, later := range steps[i+1:] {
 			if j := slices.IndexFunc(later.terms, func(term string) bool { return strings.Contains(text, term) }); j >= 0 {
 				t.Errorf("step %d uses the term %q before the tour introduces it. Use a plain word in web/ui/lang/tour.ts", i+1, later.terms[j])
@@ -67,7 +73,7 @@ func TestTour(t *testing.T) {
 		}
 		b.checkStep(step.headline)
 	}
-	person{b, true}.press(".actions .primary", "Begin the course")
+	person{b, true}.press(".order .primary", "Begin the course")
 	b.until("the course begins", `partitaTest.find(".steps", "Lesson 1 of 12")`)
 }
 
@@ -77,37 +83,34 @@ func TestExtraTourOnAPhone(t *testing.T) {
 	t.Parallel()
 	b := firstView(t, serve(t), phone, "/?lang=ko")
 	for _, button := range []string{"주문 보내기", "읽는 프로그램 추가", "파티션 추가", "audit 추가", "강좌 시작"} {
-		b.until("the next step is "+button, `partitaTest.find(".actions .primary", `+quote(button)+`)`)
+		b.until("the next step is "+button, `partitaTest.find(".order .primary", `+quote(button)+`)`)
 		b.click("button.play", "")
 		b.checkStep(button)
 		b.fits()
 		b.checkNone(button+": these controls are smaller than 44 px", smallTargets)
-		b.click(".actions .primary", button)
+		b.click(".order .primary", button)
 	}
 	b.untilLessonPart("the question")
 }
 
-// TestExtraWholePlaygroundIsRemembered checks that only the click on "The whole playground" skips the first view on later
-// visits, on a server and in a static export. A link to a run opens the whole playground without being remembered.
-func TestExtraWholePlaygroundIsRemembered(t *testing.T) {
+// TestWaysToThePlayground checks the ways from the home page to the playground, on a server and in a static export:
+// an older link to a run, the bar, and the menu's link to the terminal.
+func TestWaysToThePlayground(t *testing.T) {
 	t.Parallel()
-	const first, whole = `partitaTest.find(".actions:not([inert]) button", "Send your order")`, `partitaTest.find(".member", "Lynx")`
-	servers := []*server{serve(t)}
-	if !testing.Short() {
-		servers = append(servers, &server{url: serveExport(t).URL + "/some/where"})
-	}
-	for _, s := range servers {
-		b := visitAsNewcomer(t, s).on(laptop).open("/?link#script=topic%20create%20payments")
-		b.until("the link's run is in the whole playground", `partitaTest.find("button.topic", "payments") && partitaTest.find("header button", "Terminal")`)
+	for _, s := range []*server{serve(t), {url: serveExport(t).URL + "/some/where"}} {
+		b := firstView(t, s, laptop, "/?link#script=topic%20create%20payments")
+		b.until("the link's run is in the playground", `partitaTest.find("button.topic", "payments") && partitaTest.find("header button", "Terminal")`)
+		b.line("topic create mine")
 		b.goTo("/")
-		b.until("the first view is there", first)
-		b.click("button:not([inert])", "The whole playground")
-		b.until("the whole playground is there", whole)
+		b.reload()
+		b.check("the saved run does not replace the tour", `partitaTest.find(".order:not([inert]) button", "Send your order")`)
+		b.click("header a", "Playground")
+		b.until("the playground is there", `partitaTest.find("button.topic", "orders") && partitaTest.find("header button", "Share")`)
+		b.click(".of-run button", "Terminal")
+		b.check("the terminal is closed", `!document.querySelector("partita-terminals")`)
 		b.goTo("/")
-		b.until("the choice is remembered", whole)
-		b.click("header button", "More")
-		b.click("dialog button", "Begin again with one consumer")
-		b.until("the first view is back", first)
+		b.chooseInMenu("Terminal")
+		b.until("the terminal is open", consoleIsOpen)
 		b.leave()
 	}
 }

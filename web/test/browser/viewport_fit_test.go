@@ -40,7 +40,7 @@ const oneView = `(() => {
 	const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
 	while (walker.nextNode()) {
 		const e = walker.currentNode.parentElement;
-		if (!walker.currentNode.data.trim() || !e.checkVisibility() || e.closest(".unseen, noscript, script, .brand")) continue;
+		if (!walker.currentNode.data.trim() || !e.checkVisibility() || e.closest(".unseen, noscript, script")) continue;
 		const size = parseFloat(getComputedStyle(e).fontSize);
 		if (size < 13) sizes.set(walker.currentNode.data.trim(), size);
 	}
@@ -50,7 +50,7 @@ const oneView = `(() => {
 
 // smallTargets is a JavaScript expression that lists the controls whose touch area is less than 44 px wide or
 // high.
-const smallTargets = `[...document.querySelectorAll("button, a, input, select, summary")].filter((e) => partitaTest.shown(e) && !e.closest(".skip, .unseen")).filter((e) => {
+const smallTargets = `[...document.querySelectorAll("button, a, input, select, summary")].filter((e) => partitaTest.shown(e) && !e.closest(".skip, .unseen") && e.getBoundingClientRect().bottom <= innerHeight).filter((e) => {
 	const [x, y] = partitaTest.middle(e);
 	const meets = (dx, dy) => { const hit = document.elementFromPoint(x + dx, y + dy); return hit !== null && e.contains(hit); };
 	const reach = (dx, dy) => { let n = 0; while (n < 44 && meets(dx * n, dy * n)) n++; return n; };

@@ -25,8 +25,8 @@ const triedAll = `document.querySelector(".helps tr.idle") && !document.querySel
 // changes returns the lines that have changed the page's run so far, from the script that its menu saves.
 func (b *tab) changes() (lines []string) {
 	b.t.Helper()
-	b.click("header button", "More")
-	for line := range strings.Lines(string(b.savedFile("dialog[open] button", "Script"))) {
+	b.click(menuButton, "")
+	for line := range strings.Lines(string(b.savedFile("#site-menu button", "Script"))) {
 		if !regexp.MustCompile(`^(advance|pause|play|#)`).MatchString(line) {
 			lines = append(lines, strings.TrimSpace(line))
 		}

@@ -23,6 +23,7 @@ import { StageHost } from "../stage/stage-host.ts";
 import { type ViewName, viewSwitch, views } from "../stage/view-switch.ts";
 import type { actions } from "./actions.ts";
 import { Banner } from "./error-banner.ts";
+import { fitHeadline } from "./fit-headline.ts";
 import { type HelpsOffer, headline } from "./headline.ts";
 import { Opened } from "./open-panels.ts";
 import type { ofRoom } from "./room-bar.ts";
@@ -153,8 +154,9 @@ export class PartitaApp extends StageHost {
     super.connectedCallback();
     addEventListener("unhandledrejection", this.banner.handleFailedImport);
     addEventListener("keydown", this.escape);
+    const own = !this.live && !this.taught && !this.hasAttribute("tour"); // the run is saved and can be replaced
     // The user can open another link in the same tab. A link must not replace the cluster of a lesson or a night.
-    if (!this.taught) addEventListener("hashchange", this.live ? this.followHash : this.openShared);
+    if (own || this.live) addEventListener("hashchange", this.live ? this.followHash : this.openShared);
     const asked = views.find((view) => view === new URLSearchParams(location.search).get("view"));
     const usual = this.live ? "group" : "records";
     const view = this.taught ? this.view : this.watching ? usual : (asked ?? usual);
@@ -165,8 +167,7 @@ export class PartitaApp extends StageHost {
       this.helps?.noteLines();
       this.requestUpdate();
     };
-    const own = !this.live && !this.taught;
-    if (own) this.commands.ondone = this.noteChange;
+    if (own) this.commands.ondone = this.runs.saveRun;
     if (own && location.hash.length > 1) void this.openShared();
     else if (own) void this.openOwn();
     else this.open();
@@ -180,9 +181,6 @@ export class PartitaApp extends StageHost {
     this.session?.close();
     this.session = null;
   }
-
-  /** Handles a change that the user made to the run. The run of a tour is not saved, so a reload begins anew. */
-  private noteChange = (): void => void (this.tour || this.runs.saveRun());
 
   /** Plays the simulation run that is encoded in the URL hash. Plays the default run if the hash has no valid run. */
   private openShared = async (): Promise<void> => {
@@ -203,25 +201,20 @@ export class PartitaApp extends StageHost {
       void busy(Promise.all([import("../source/socket-source.ts"), this.loading])).then(
         ([{ SocketSource }]) => this.begin(() => new SocketSource(this.room)),
       );
-    else if (toured && !("whole" in document.documentElement.dataset))
+    else if (toured)
       void busy(import("./tour.ts")).then(({ Tour }) =>
-        this.begin(() => new EngineSource(toured, headStart(this)), new Tour(this, this.runs)),
+        this.begin(() => new EngineSource(toured, headStart(this)), new Tour(this)),
       );
     else
       this.begin(
-        () =>
-          new EngineSource(
-            this.getAttribute("script") ?? "",
-            this.taught || toured ? undefined : headStart(this),
-          ),
+        () => new EngineSource(this.getAttribute("script") ?? "", this.taught ? undefined : headStart(this)),
       );
   }
 
   private begin(source: () => Source, tour: Tour | null = null): void {
     if (!this.isConnected) return; // the element was removed while loading
     try {
-      // The server's frame belongs to the page's tour if the page has a tour.
-      const isOtherRun = this.hasAttribute("tour") ? !tour : this.hasAttribute("script") && !this.taught;
+      const isOtherRun = this.hasAttribute("script") && !this.taught;
       this.follow(new Session(source(), isOtherRun ? null : firstFrame(this.getAttribute("frame"))), tour);
     } catch (error) {
       this.banner.setLinkState({
@@ -275,8 +268,6 @@ export class PartitaApp extends StageHost {
       moving?.setCurrentTime(moment); // some browsers restart an element that has moved in the document
       this.stage.measure();
       if (!this.tour) this.opened.restore();
-      if (this.hasAttribute("tour"))
-        void busy(import("./actions.ts")).then((m) => (this.actions = m.actions));
     }
     if (frame.terminals.length > 0 && !this.hadTerminals && !this.guest) this.hearAnswer(); // as in a shared link
     this.hadTerminals ||= frame.terminals.length > 0;
@@ -341,7 +332,12 @@ export class PartitaApp extends StageHost {
   };
 
   private escape = (event: KeyboardEvent): void => {
-    if (event.key !== "Escape" || event.defaultPrevented || document.querySelector("dialog[open]")) return;
+    if (
+      event.key !== "Escape" ||
+      event.defaultPrevented ||
+      document.querySelector("dialog[open], :popover-open")
+    )
+      return;
     if (this.isProjected) location.hash = "";
     else if (this.helps?.isOpen) this.helps.close();
     else this.opened.escape(event);
@@ -351,7 +347,6 @@ export class PartitaApp extends StageHost {
     if (this.frame) this.tour?.update(this.frame);
     if (this.frame?.logs.length === 0) this.showTopic(""); // the chosen topic was deleted
     this.classList.toggle("live", this.live);
-    if (this.session) this.classList.toggle("touring", this.tour !== null);
   }
 
   protected override updated(): void {
@@ -362,7 +357,8 @@ export class PartitaApp extends StageHost {
       const isBelow = !drawer || stage.clientWidth - covered < minBesideDrawer; // measuring forces a layout
       stage.style.setProperty("--covered", `${isBelow ? 0 : covered}px`);
     }
-    if (this.caption !== null) return;
+    fitHeadline(this.querySelector(".headline"));
+    if (this.caption !== null || this.hasAttribute("tour")) return;
     drawRunBar({
       live: this.live,
       ofRoom: this.ofRoom,
@@ -373,15 +369,14 @@ export class PartitaApp extends StageHost {
       standing: this.standing,
       showGroup: this.group ? null : () => void this.showView("group"),
       console: this.opened.console,
-      copied: this.runs.copied,
       turnConsole: this.opened.turnConsole,
       share: this.runs.share,
-      more: this.more,
+      menu: this.menu,
       settings: () => void this.settings(),
     });
   }
 
-  private more = (): Promise<void> => this.runs.more((name) => void this.opened.show(name));
+  private menu = (): Promise<() => TemplateResult> => this.runs.menu((name) => void this.opened.show(name));
 
   /** Opens the form that adds a thing. */
   form = (name: FormName): void => void this.opened.form(name);
@@ -498,7 +493,6 @@ export class PartitaApp extends StageHost {
           ? nothing
           : html`<partita-transport .commands=${this.commands} .spot=${this.spot || (tour?.spoken ?? "")} .notes=${tour ? noNotes : this.notes}
         @undo=${() => this.run("undo")} .undoes=${!live && !this.taught} .live=${live} .paused=${frame?.paused ?? false} .speed=${frame?.speed ?? 1000} .time=${frame?.time ?? 0}></partita-transport>`,
-      )}
-      ${tour?.exit()}`;
+      )}`;
   }
 }

@@ -147,7 +147,9 @@ export class Opened {
     if (!line) return void (this.drawer && this.show(""));
     if (line.value) return;
     void this.turnConsole();
-    document.querySelector<HTMLElement>(".of-run [aria-expanded]")?.focus();
+    // A phone has the terminal's button only in the menu.
+    const openers = document.querySelectorAll<HTMLElement>(".of-run [aria-expanded], .site-menu-button");
+    [...openers].find((button) => button.checkVisibility())?.focus();
   }
 
   /** Opens or closes the console. */

@@ -3,22 +3,17 @@
 
 import { html, type LitElement, nothing, type TemplateResult } from "lit";
 import { lineOf } from "../common/script-lines.ts";
-import { words as appWords } from "../lang/app.ts";
 import { words } from "../lang/tour.ts";
-import { rememberWholePlayground } from "../page/preferences.ts";
-import type { Runs } from "../run/runs.ts";
 import type { Answer, Frame } from "../source/frame.ts";
 
 /** The parts of the page element that the tour uses. */
 interface TourPage extends LitElement {
   run(line: string): Promise<void>;
-  replay(script: string): Promise<void>;
 }
 
-/** The order that the visitor is typing, and the place of the record that the visitor sent last. */
-interface Visit {
-  draft: string;
-  own: Pick<Answer, "log" | "offset"> | null;
+/** The record that the visitor sent last: its place and its value. */
+interface Order extends Pick<Answer, "log" | "offset"> {
+  value: string;
 }
 
 /** The texts of one step, and the button that leads to the next step. */
@@ -29,43 +24,38 @@ interface Step {
 }
 
 const consumerLine = (name: string, group: string, process: string): string =>
-  `consumer add ${name} group=${group} topics=orders group.protocol=consumer process=${process} commit=after max.poll.records=1 auto.offset.reset=earliest`;
+  `consumer add ${name} group=${group} topics=orders group.protocol=consumer process=${process} auto.commit.interval.ms=100ms max.poll.records=1 auto.offset.reset=earliest`;
 
-// A second partition moves two of the shop's keys. A new record with such a key could overtake an older record that
+// A second partition moves the keys dan and kim. A new record with such a key could overtake an older record that
 // still waits, and that trouble is too early for the first minute. So the shop does not send these keys between
 // the next two scripts.
 
 /** Sets a rate that is too high for one consumer, and low enough for two consumers. */
-const busierShop = `producer set shop rate=0.9/s keys=${words.stayingKeys}`;
+const busierShop = "producer set shop rate=0.8/s keys=ann,bob";
 /** Adds a partition, and waits until the shop's metadata has the partition. */
-const secondPartition = `topic partitions orders 2\nadvance 2s\nproducer set shop keys=${words.stayingKeys},${words.movingKeys}`;
+const secondPartition = "topic partitions orders 2\nadvance 2s\nproducer set shop keys=dan,ann,kim,bob";
+
+/** The consumers in the order in which they join, which is the order of their colours. */
+const cast = ["Heron", "Lynx", "Otter"];
 
 export class Tour {
-  /** The content of the simple stage. */
-  private view: Visit = { draft: words.example, own: null };
+  /** The scene that the stage shows; see SceneTour in Go. */
+  readonly scene = "tour";
   /** The current step as text for a screen reader. It changes once per step, not with each number. */
   spoken = "";
   private step: Step = { headline: words.arrive, detail: words.aboutKafka };
   private frame: Frame | null = null;
-  private ordered = ""; // the key of the visitor's last record
+  private own: Order | null = null;
+  private sentValue = ""; // the value of the visitor's last record, which can still be on its way
   private pressed = ""; // the line of the last button, until a frame shows its effect
 
-  constructor(
-    private page: TourPage,
-    private runs: Runs,
-  ) {}
-
-  /** The scene of the simple stage; see SceneTour in Go. */
-  get scene(): string {
-    const { view } = this;
-    return `tour:${view.own ? `${view.own.log + 1}:${view.own.offset}` : "0"} ${view.draft}`;
-  }
+  constructor(private page: TourPage) {}
 
   /** Derives the step from a frame, so that Undo also returns to the previous step. */
   update(frame: Frame): void {
     this.frame = frame;
-    this.findOwnRecord(frame, this.view);
-    this.showStep(this.stepOf(frame, this.view.own));
+    this.findOwnRecord(frame);
+    this.showStep(this.stepOf(frame));
   }
 
   private showStep(step: Step): void {
@@ -76,17 +66,16 @@ export class Tour {
     this.step = step;
   }
 
-  private findOwnRecord(frame: Frame, { draft, own }: Visit): void {
+  private findOwnRecord(frame: Frame): void {
+    const { own } = this;
     const sent = frame.answers.at(-1);
-    if (sent && (sent.log !== own?.log || sent.offset !== own.offset)) {
-      this.view = { draft, own: sent };
-      this.ordered = frame.logs[sent.log]!.words[sent.offset - frame.logs[sent.log]!.first] ?? draft;
-    } else if (own && own.offset >= (frame.logs[own.log]?.leo ?? 0)) {
-      this.view = { draft, own: null }; // the visitor has undone the order
-    }
+    if (sent && (sent.log !== own?.log || sent.offset !== own.offset))
+      this.own = { log: sent.log, offset: sent.offset, value: this.sentValue };
+    else if (own && own.offset >= (frame.logs[own.log]?.leo ?? 0)) this.own = null; // the visitor has undone the order
   }
 
-  private stepOf(frame: Frame, own: Visit["own"]): Step {
+  private stepOf(frame: Frame): Step {
+    const { own } = this;
     const members = frame.groups[0]?.members ?? [];
     if (frame.groups.length > 1)
       return {
@@ -111,14 +100,14 @@ export class Tour {
         next: { reason: words.needsPartition, label: words.addPartition, line: secondPartition },
       };
     if (!own) return { headline: words.arrive, detail: words.aboutKafka };
-    const before = own.offset - (frame.marks[0]?.committed ?? 0);
+    const before = own.offset - (frame.marks[0]?.reached ?? 0);
     return {
-      headline: (before > 0 ? words.isIn : before === 0 ? words.isBeingRead : words.wasRead)(this.ordered),
+      headline: (before > 0 ? words.isIn : before === 0 ? words.isBeingRead : words.wasRead)(own.value),
       detail: words.aboutRecord,
       next: {
         reason: words.tooSlow,
         label: words.addReader,
-        line: consumerLine("Lynx", "billing", "1580ms"),
+        line: consumerLine("Lynx", "billing", "1600ms"),
       },
     };
   }
@@ -131,14 +120,11 @@ export class Tour {
 
   private sendOrder = (event: SubmitEvent): void => {
     event.preventDefault();
-    const { draft, own } = this.view;
-    const line = lineOf(["send", "orders", draft], { key: draft });
-    void this.run(own ? line : `${busierShop}\n${line}`);
-  };
-
-  private editDraft = (event: InputEvent): void => {
-    this.view = { draft: (event.target as HTMLInputElement).value.trim(), own: this.view.own };
-    this.page.requestUpdate();
+    const fields = (event.target as HTMLFormElement).querySelectorAll("input");
+    const [key = "", value = ""] = [...fields].map((field) => field.value.trim());
+    const line = lineOf(["send", "orders", value], { key });
+    this.sentValue = value;
+    void this.run(this.own ? line : `${busierShop}\n${line}`);
   };
 
   /** Runs the line of the next step once. The second click of a double click must not skip a step. */
@@ -149,25 +135,13 @@ export class Tour {
     else if (next.line !== this.pressed) void this.run((this.pressed = next.line));
   };
 
-  private openWhole = async (): Promise<void> => {
-    rememberWholePlayground(true);
-    await this.page.replay("");
-    await this.focusStage();
-  };
-
-  /** Moves the focus to the stage, because the button that had the focus is gone. */
-  private async focusStage(): Promise<void> {
-    await this.page.updateComplete;
-    await new Promise(requestAnimationFrame);
-    this.page.querySelector<SVGElement>("svg.picture")?.focus();
-  }
-
-  /** Renders the step's headline, with billing in its colour on the stage. */
+  /** Renders the step's headline, with each consumer's name in its colour, and new terms in bold. */
   headline(): TemplateResult {
-    const { step, runs } = this;
-    return html`<section class="headline of-tour">
-      <div><p>${emphasize(step.headline, /(billing)/)}</p><small>${emphasize(step.detail, /\*(.+?)\*/)}</small></div>
-      ${runs.before ? html`<button type="button" class="plain why" @click=${runs.goBack}>${appWords.goBack}</button>` : nothing}</section>`;
+    const headline = this.step.headline
+      .split(new RegExp(`(${cast.join("|")})`))
+      .map((part, i) => (i % 2 ? html`<span class="c${cast.indexOf(part) + 1}">${part}</span>` : part));
+    const detail = this.step.detail.split("*").map((part, i) => (i % 2 ? html`<b>${part}</b>` : part));
+    return html`<section class="of-tour"><p>${headline}</p><small>${detail}</small></section>`;
   }
 
   /** Renders the form for an order, and the button for the next step. Only one of the two buttons is red. */
@@ -177,19 +151,13 @@ export class Tour {
       ? html`<p class="next-step"><span id="next-reason">${next.reason}</span> <button type="button"
         class="primary" aria-describedby="next-reason" @click=${this.advance}>${next.label}</button></p>`
       : nothing;
-    return html`<section class="actions">
-      <form @submit=${this.sendOrder}><label>${words.order} <input value=${words.example} required
-        pattern=".*\\S.*" maxlength="12" autocomplete="off" spellcheck="false" @input=${this.editDraft}></label>
+    return html`<section class="order">
+      <form @submit=${this.sendOrder}>${field(words.name, "zoe")}${field(words.order, "cake")}
         <button class=${next ? "" : "primary"}>${words.send}</button></form>
       ${nextStep}</section>`;
   }
-
-  /** Renders the button that leaves the tour for the whole playground. */
-  exit(): TemplateResult {
-    return html`<button type="button" class="bare exit" @click=${this.openWhole}>${words.whole}</button>`;
-  }
 }
 
-/** Splits a text at a pattern with one capture group, and renders the captured parts in bold. */
-const emphasize = (text: string, pattern: RegExp): unknown[] =>
-  text.split(pattern).map((part, i) => (i % 2 ? html`<b>${part}</b>` : part));
+const field = (label: string, example: string): TemplateResult =>
+  html`<label>${label} <input value=${example} required pattern=".*\\S.*" maxlength="12" autocomplete="off"
+    autocapitalize="off" spellcheck="false"></label>`;

@@ -19,6 +19,4 @@ export const icons = {
   next: () => icon(svg`${fill("M2 3.5v9L7.5 8zM7.5 3.5v9L13 8z")}${stroke("M14 3.5v9")}`),
   theme: () =>
     icon(svg`${stroke("M8 2.5a5.5 5.5 0 010 11a5.5 5.5 0 010-11")}${fill("M8 2.5a5.5 5.5 0 010 11z")}`),
-  console: () => icon(stroke("M3 4l4 4-4 4M8.5 12.5H13")),
-  more: () => icon(stroke("M3.5 8h0M8 8h0M12.5 8h0", 3)),
 };

@@ -7,7 +7,6 @@ import type { PartitaFigure } from "../figure/figure.ts";
 import { words } from "../lang/editor.ts";
 import { Lights } from "../learn/highlight.ts";
 import { type BadLink, scriptOf } from "../run/share-link.ts";
-import { builtUrl } from "../source/source.ts";
 import { expectedHeight } from "../stage/figure-height.ts";
 import { buttonFor, renderButtons } from "./buttons.ts";
 import { load, loadDraft, store, storeDraft } from "./drafts.ts";
@@ -77,8 +76,7 @@ export class PartitaEditor extends LitElement implements PanelActions {
     tools.className = "tools";
     document.querySelector(".top nav")!.after(tools);
     render(
-      html`<a class="button bare when-wide" href=${builtUrl("gallery")}>${words.gallery}</a>
-        <button type="button" class="bare" popovertarget="examples">${words.examples}</button>
+      html`<button type="button" class="bare" popovertarget="examples">${words.examples}</button>
         <button type="button" class="bare" popovertarget="help">${words.help}</button>`,
       tools,
     );

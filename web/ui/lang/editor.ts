@@ -24,7 +24,6 @@ export const words = {
   },
   switchFrom: { figure: say("Write a lesson"), lesson: say("Write a figure") },
   examples: say("Examples"),
-  gallery: say("Ready figures"),
   help: say("Help|editor"),
   empty: say("An empty page"),
   emptyAbout: say("Begin with nothing, line by line."),

@@ -2,8 +2,6 @@ import { say } from "./lang.ts";
 
 /** Texts for the menu that acts on a whole run, for example to share it as a link, a file or a picture. */
 export const words = {
-  title: say("This run"),
-  close: say("Close"),
   look: say("Look closer"),
   lookHint: say("Events, lost records, tables and settings."),
   save: say("Save as"),
@@ -24,8 +22,6 @@ export const words = {
   askClassHint: say("A lesson for everybody in the room, with votes"),
   compare: say("Compare two runs"),
   compareHint: say("Side by side, with one setting changed."),
-  first: say("Begin again with one consumer"),
-  firstHint: say("The first view, for a person who is new to Kafka."),
   notText: (name: string) => say("{0} is not a script: it is not text.", name),
   tooLarge: (name: string) => say("{0} is too large for a script: 32 MB at most.", name),
 };

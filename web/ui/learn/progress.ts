@@ -17,6 +17,6 @@ export const answer = (name: string): void => saveAnswered([...new Set([...answe
 /** Marks the completed lessons in the list of all lessons and in a lesson's progress bar. */
 export function mark(): void {
   const done = answered();
-  for (const of of document.querySelectorAll<HTMLElement>(".shelf li, .steps .step"))
+  for (const of of document.querySelectorAll<HTMLElement>(".shelf li, .steps i"))
     of.classList.toggle("answered", done.includes(of.dataset["name"]!));
 }

@@ -16,11 +16,8 @@ export const saveDrawer = (name: string): void => void save("browser", "partita-
 
 const yearS = 365 * 24 * 3600;
 
-/** Stores a choice that the server needs for rendering a page. An empty value removes the choice. */
+/** Stores a choice that the server needs for rendering a page. */
 export function setCookie(name: string, value: string): void {
   // biome-ignore lint/suspicious/noDocumentCookie: not every browser has the Cookie Store.
-  document.cookie = `${name}=${value}; path=${at("/")}; max-age=${value ? yearS : 0}; samesite=lax`;
+  document.cookie = `${name}=${value}; path=${at("/")}; max-age=${yearS}; samesite=lax`;
 }
-
-/** Stores whether the start page opens the whole playground instead of the first view. */
-export const rememberWholePlayground = (on: boolean): void => setCookie("partita-whole", on ? "1" : "");

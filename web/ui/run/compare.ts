@@ -12,8 +12,8 @@ import "../stage/stage.ts";
 import { addStyles } from "../common/add-styles.ts";
 import { lineOf } from "../common/script-lines.ts";
 import css from "./compare.lazy.css";
+import dialogCss from "./compare-dialog.lazy.css";
 import { keyFigures, type Pair, pairs } from "./comparisons.ts";
-import dialogCss from "./run-dialog.lazy.css";
 
 addStyles(css);
 

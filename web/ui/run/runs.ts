@@ -1,3 +1,4 @@
+import type { TemplateResult } from "lit";
 import type { Commands } from "../console/commands.ts";
 import type { DrawerName } from "../drawers/drawers.ts";
 import { words } from "../lang/app.ts";
@@ -23,7 +24,6 @@ const keptIn = "partita-run";
 
 /** Manages the page's run as a whole: saving, sharing, replacing it with another run, and comparing. */
 export class Runs {
-  copied = false; // true after a link was copied to the clipboard
   // The script of the tab's previous run, from before a reload or a replacement. The page offers to restore it.
   before = "";
   // The script that the page has played or saved last. It outlives a failure of the engine.
@@ -74,36 +74,32 @@ export class Runs {
       this.page.warn(error instanceof Error ? error.message : String(error));
       return;
     }
-    await this.copy(location.href, words.noCopyShared);
-  };
-
-  private async copy(link: string, refused: string): Promise<void> {
     try {
-      await navigator.clipboard.writeText(link);
-      this.copied = true;
-      this.page.requestUpdate();
+      await navigator.clipboard.writeText(location.href);
     } catch {
-      this.page.warn(refused);
+      return this.page.warn(words.noCopyShared);
     }
-  }
-
-  /** Opens the dialog with more actions for the run. */
-  more = async (show: (part: DrawerName) => void): Promise<void> => {
-    const { openRun } = await busy(import("./run-dialog.ts"));
-    openRun({
-      show,
-      live: this.page.live,
-      guest: this.page.guest,
-      view: this.page.session?.frame?.stage.view ?? "",
-      picture: this.savePicture,
-      ask: this.outputOf,
-      share: this.share,
-      play: this.replace,
-      wrong: (wrong) => this.page.warn(wrong.why, wrong),
-      compare: () => void this.compare(),
-      trouble: (text) => this.page.warn(text),
-    });
+    (await busy(import("../common/notice.ts"))).showNotice(words.linkCopied);
   };
+
+  /** Loads the menu's items for the run, and returns the function that renders them. */
+  async menu(show: (part: DrawerName) => void): Promise<() => TemplateResult> {
+    const { runItems } = await busy(import("./run-menu.ts"));
+    return () =>
+      runItems({
+        show,
+        live: this.page.live,
+        guest: this.page.guest,
+        view: this.page.session?.frame?.stage.view ?? "",
+        picture: this.savePicture,
+        ask: this.outputOf,
+        share: this.share,
+        play: this.replace,
+        wrong: (wrong) => this.page.warn(wrong.why, wrong),
+        compare: () => void this.compare(),
+        trouble: (text) => this.page.warn(text),
+      });
+  }
 
   /** Opens the dialog that saves the run as a picture. */
   savePicture = async (): Promise<void> =>
