@@ -16,9 +16,8 @@ import (
 // with brotli. The HTML is measured with gzip, because it is rendered for each visit. The engine's budgets are in
 // cmd/bundle.
 //
-// The design goal is at most 60 kB. The budget here is higher, because the first page also contains the tour, and
-// the stage shortens long names.
-const maxShellBytes = 64_000
+// The design goal is 55 kB, and its gate is 66 kB. The first page also contains the tour and its moving picture.
+const maxShellBytes = 65_000
 
 // maxLessonBytes is the download budget in bytes for a lesson of average length. Such a lesson loads about as
 // much as the playground. Longer lessons must still stay within maxShellBytes.
