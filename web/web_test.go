@@ -177,7 +177,7 @@ func TestFirstStates(t *testing.T) {
 		}
 	}
 	_, body = request(t, h, "GET", "/playground")
-	for _, want := range []string{"Topic orders", "Group billing: Stable", ">Heron<", `<svg class="first-stage shapes wide"`, `class="is-pale c1 record"`} {
+	for _, want := range []string{"Topic orders", "Group billing: Stable", ">Heron<", `<svg class="first-stage shapes wide"`, `class="is-processed c1 record large"`} {
 		if !strings.Contains(body, want) {
 			t.Errorf("the playground's initial HTML does not contain %s", want)
 		}

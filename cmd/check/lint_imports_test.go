@@ -47,7 +47,7 @@ func isInside(name, folder string) bool { return name == folder || strings.HasPr
 
 // testSupport lists the packages that only tests may import. They may import any package of the project.
 var testSupport = []string{
-	"engine/base/statetest", "engine/kafka/vectortest", "engine/explain/diagnosis/troubletest", "static/statictest",
+	"engine/base/statetest", "engine/kafka/vectortest", "engine/explain/diagnosis/troubletest", "engine/explain/stage/stagetest", "static/statictest",
 	"web/site/i18n/extract", "web/test/testkit", "web/test/browser", "web/test/conformance", "web/test/abuse",
 }
 

@@ -17,7 +17,6 @@ type layout struct {
 	roots   []string
 	structs []structure
 	enums   []enum
-	cell    []value // the constants for the bit fields of a record cell in a frame
 }
 
 // structure is one struct of package frame.
@@ -62,11 +61,7 @@ func readLayout(l *loader, roots ...string) (*layout, error) {
 			return nil, err
 		}
 	}
-	out.cell, err = l.constants(framePath, func(c *types.Const) bool {
-		return withPrefix("Cell")(c) && types.Identical(c.Type(), types.Typ[types.Uint32])
-	})
-	trimCommon(out.cell)
-	return out, err
+	return out, nil
 }
 
 // add adds a struct to the layout, after the structs that it contains.
@@ -96,9 +91,6 @@ func (out *layout) add(l *loader, object types.Object) error {
 		}
 		if err := out.resolve(l, &f, t); err != nil {
 			return fmt.Errorf("%s.%s: %w", s.name, f.name, err)
-		}
-		if f.list && f.kind == "u32" { // the page reads []uint32 without copying; see package frame
-			f.kind, f.list = "cells", false
 		}
 		s.fields = append(s.fields, f)
 	}
@@ -169,7 +161,7 @@ func (out *layout) version(root string) uint32 {
 			fmt.Fprintln(h, f.name, f.kind, f.of, f.list)
 		}
 	}
-	for _, e := range append(out.enums[:len(out.enums):len(out.enums)], enum{name: "Cell", values: out.cell}) {
+	for _, e := range out.enums {
 		fmt.Fprintln(h, "enum", e.name)
 		for _, v := range e.values {
 			fmt.Fprintln(h, v.name, v.text)

@@ -45,11 +45,6 @@ const (
 type Kind string
 
 const KindShare Kind = "Share"
-
-const (
-	CellGap uint32 = 1 << 20
-	CellMost = 7 // no bit of a cell
-)
 `
 
 func layoutOf(t *testing.T, text string) (*layout, error) {
@@ -75,12 +70,12 @@ func TestWhatIsMadeOfADefinition(t *testing.T) {
 		t.Fatal(err)
 	}
 	for text, lines := range map[string][]string{
-		string(encoder): {"e.now(f.Time)", "e.putMember(&f.Members[i])", "e.cells(f.Cells)", "e.text(f.Words[i])",
+		string(encoder): {"e.now(f.Time)", "e.putMember(&f.Members[i])", "e.u32(f.Cells[i])", "e.text(f.Words[i])",
 			"e.u8(uint8(m.State))", "e.text(string(m.Kind))", "e.countdown(m.Poll)"},
-		string(l.types()): {"export const Cell = {\n  gap: 1048576,\n} as const;", "  active: 0,\n  /** left */\n  gone: 1,\n",
+		string(l.types()): {"  active: 0,\n  /** left */\n  gone: 1,\n",
 			"  share: \"Share\",", "/** Member is one member. */\nexport interface Member {\n  id: string;\n  state: State;\n",
-			"  /** by name */\n  members: Member[];", "  poll: Countdown;", "  cells: Uint32Array;", "  words: string[];"},
-		string(l.decoder()): {"  time: r.now(),\n  members: r.list(readMember),\n  cells: r.cells(),\n  words: r.list(() => r.text()),\n",
+			"  /** by name */\n  members: Member[];", "  poll: Countdown;", "  cells: number[];", "  words: string[];"},
+		string(l.decoder()): {"  time: r.now(),\n  members: r.list(readMember),\n  cells: r.list(() => r.u32()),\n  words: r.list(() => r.text()),\n",
 			"r.u8() as frame.State", "r.text() as frame.Kind", "r.countdown()"},
 	} {
 		for _, line := range lines {
@@ -111,7 +106,6 @@ func TestVersionFollowsTheDefinition(t *testing.T) {
 	for old, new := range map[string]string{
 		"\tStateActive State = iota\n\tStateGone // left\n": "\tStateGone State = iota\n\tStateActive\n",
 		"\tID    string\n": "\tID    string\n\tHost  string\n",
-		"1 << 20":          "1 << 21",
 		"[]uint32":         "[]uint8",
 		`"Share"`:          `"share"`,
 		"\tCells   []uint32\n\tWords   []string\n": "\tWords   []string\n\tCells   []uint32\n",

@@ -18,10 +18,10 @@ var (
 	cssComment = regexp.MustCompile(`(?s)/\*.*?\*/`)
 	cssRule    = regexp.MustCompile(`([^{}]+)\{([^{}]*)\}`)
 	cssIs      = regexp.MustCompile(`:is\(((?:[^()]|\([^()]*\))*)\)`)
-	// cssWord matches one condition of a selector: a view, a class that is absent, a class, or an element.
-	cssWord = regexp.MustCompile(`^\s*(?:\[data-view="(\w+)"\]|:not\(\.(\w+)\)|\.([\w-]+)|(rect|text|path|circle))`)
+	// cssWord matches one condition of a selector: a class that is absent, a class, or an element.
+	cssWord = regexp.MustCompile(`^\s*(?::not\(\.(\w+)\)|\.([\w-]+)|(rect|text|path|circle))`)
 	// onlyOnPage matches the selectors of things that a file does not have.
-	onlyOnPage = regexp.MustCompile(`\.pointed|\.glides|\.stage-caption|#no-reader`)
+	onlyOnPage = regexp.MustCompile(`\.pointed|\.glides|\.same-key|#no-reader`)
 )
 
 // styleRule is svg.rule with the specificity of its selector.
@@ -97,15 +97,13 @@ func parseSelector(selector string) (r styleRule, err error) {
 		case word == nil:
 			return r, fmt.Errorf("a file cannot use the selector %q. Use classes and one element, or add it to onlyOnPage", selector)
 		case word[1] != "":
-			r.classes = append(r.classes, "view-"+word[1])
+			r.without = word[1]
+		case word[2] == "under" || word[2] == "head" || word[2] == "key":
+			r.part = "." + word[2]
 		case word[2] != "":
-			r.without = word[2]
-		case word[3] == "under" || word[3] == "head":
-			r.part = "." + word[3]
-		case word[3] != "":
-			r.classes = append(r.classes, word[3])
+			r.classes = append(r.classes, word[2])
 		default:
-			r.part, r.specificity = word[4], r.specificity-9
+			r.part, r.specificity = word[3], r.specificity-9
 		}
 		rest = rest[len(word[0]):]
 	}

@@ -38,7 +38,6 @@ func (out *layout) types() []byte {
 	for _, root := range out.roots {
 		t.line("export const %sVersion = %#08x;", strings.ToLower(root), out.version(root))
 	}
-	t.object("Cell", "What the bits of a cell mean.", out.cell)
 	for _, e := range out.enums {
 		t.object(e.name, e.comment, e.values)
 		t.line("export type %s = (typeof %s)[keyof typeof %[1]s];", e.name, e.name)
@@ -63,8 +62,6 @@ func (f *field) typeScript() string {
 		name = "boolean"
 	case "text":
 		name = "string"
-	case "cells":
-		name = "Uint32Array"
 	case "countdown":
 		name = "Countdown"
 	case "struct", "enum":

@@ -27,7 +27,7 @@ type pictureFlags struct {
 func (f *pictureFlags) add(flags *pflag.FlagSet) {
 	flags.StringVar(&f.file, "svg", "", "write a picture that moves by itself to this `file`")
 	flags.BoolVar(&f.still, "still", false, "write only the last moment of the picture")
-	flags.StringVar(&f.view, "view", "", "`view` of the picture: records, group or brokers (default: the script's \"# view:\")")
+	flags.StringVar(&f.view, "view", "", "`view` of the picture: topic or brokers (default: the script's \"# view:\")")
 	flags.DurationVar(&f.length, "for", 0, "how long the picture moves (default: to the script's end, or 20s without captions)")
 	flags.DurationVar(&f.last, "last", 0, "show this last part of a script without captions, such as a saved run, instead of what follows it")
 	flags.Int32Var(&f.width, "width", 0, "width of the stage in `pixels`, from 288 to 1600; below 720 it has the layout for phones (default 768)")
@@ -40,7 +40,7 @@ func (f *pictureFlags) add(flags *pflag.FlagSet) {
 func (f *pictureFlags) check() error {
 	switch {
 	case f.view != "" && !script.IsView(f.view):
-		return fmt.Errorf("--view must be records, group or brokers, not %q", f.view)
+		return fmt.Errorf("--view must be topic or brokers, not %q", f.view)
 	case f.width != 0 && (f.width < 288 || f.width > 1600):
 		return errors.New("--width must be from 288 to 1600")
 	case f.height != 0 && (f.height < 72 || f.height > 1000):

@@ -67,6 +67,32 @@ func (c *Consumer) Processing() (id protocol.TopicID, index protocol.Partition, 
 	return h.part.id, h.part.index, h.offset, true
 }
 
+// HeldRecord is a record that poll has returned, and that the application has not finished.
+type HeldRecord struct {
+	Partition  int // index into ConsumerView.Partitions
+	Offset     protocol.Offset
+	Key, Value []byte // valid only during the call
+	Working    bool   // the application processes the record right now
+}
+
+// EachHeld calls visit with each held record of the assigned partitions. It does not support ConsumerConfig.Runs.
+func (c *Consumer) EachHeld(visit func(HeldRecord)) {
+	report := func(h *polledRecord, working bool) {
+		if i, ok := c.find(h.part.topic, h.part.index); ok && c.parts[i] == h.part {
+			visit(HeldRecord{Partition: i, Offset: h.offset, Key: h.key, Value: h.value, Working: working})
+		}
+	}
+	for i := range c.working {
+		report(&c.working[i].polledRecord, true)
+	}
+	for i := range c.tasks {
+		report(&c.tasks[i], false)
+	}
+	for i := c.handAt; i < len(c.hand); i++ {
+		report(&c.hand[i], i == c.handAt && c.activity == processes)
+	}
+}
+
 // Config returns the consumer's current settings.
 func (c *Consumer) Config() *ConsumerConfig { return &c.cfg }
 

@@ -49,8 +49,23 @@ type ProducerView struct {
 	Epoch      int16
 	Fault      protocol.Code // the error that caused the state AbortableError or FatalError
 
-	Retry Retry // the last retried batch
+	Retry  Retry  // the last retried batch
+	Choice Choice // the partition of a recent record
 }
+
+// Choice says to which partition a producer has given a record. Topic is 0 before the first record.
+type Choice struct {
+	At        protocol.Time
+	Topic     protocol.TopicID
+	Partition protocol.Partition
+	Of        int32  // the partitions among which the partitioner chose; 0 if the application chose
+	Key       string // at most maxChoiceKey bytes from the end of the key; empty without a key
+}
+
+// choiceMs is the least time for which a Choice stays, so that a viewer can follow a fast producer.
+const choiceMs = 400
+
+const maxChoiceKey = 40
 
 // Retry describes a batch that failed with a retriable error. Code is None if the producer has retried no batch.
 type Retry struct {
@@ -263,6 +278,12 @@ func (p *Producer) add(t *producerTopic, now protocol.Time, partition int32, e *
 	b.memory += bufferBytes(e)
 	if partition < 0 {
 		p.parts.Wrote(t.id, protocol.Partition(chosen), grown, !b.open, t.count)
+	}
+	if c := &p.view.Choice; c.Topic == 0 || now-c.At >= choiceMs {
+		*c = Choice{At: now, Topic: t.id, Partition: protocol.Partition(chosen), Key: string(e.Key[max(0, len(e.Key)-maxChoiceKey):])}
+		if partition < 0 {
+			c.Of = t.count
+		}
 	}
 }
 

@@ -14,6 +14,7 @@ type TopicView struct {
 	Name           string
 	Partitions     int32
 	Internal       bool
+	Compacted      bool  // cleanup.policy has compact
 	MinISR         int64 // min.insync.replicas
 	RetentionMs    int64 // retention.ms; -1: no limit
 	RetentionBytes int64 // retention.bytes; -1: no limit
@@ -76,7 +77,7 @@ func (e *Engine) TopicName(id protocol.TopicID) string {
 }
 
 func (t *topic) view() TopicView {
-	return TopicView{ID: t.id, Name: t.name, Partitions: int32(len(t.partitions)), Internal: t.internal,
+	return TopicView{ID: t.id, Name: t.name, Partitions: int32(len(t.partitions)), Internal: t.internal, Compacted: t.config.Has(config.Compact),
 		MinISR: t.config.Value[config.MinISR], RetentionMs: t.config.Value[config.RetentionMs],
 		RetentionBytes: t.config.Value[config.RetentionBytes], LastWrite: t.lastWrite}
 }

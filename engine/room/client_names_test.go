@@ -33,7 +33,7 @@ func TestClientsTextsAreCleaned(t *testing.T) {
 			h.script("producer add p1 topic=orders rate=5/s")
 			for _, ms := range []int64{1000, 12_000} { // while the client is a member, and after its session timeout
 				h.run(ms)
-				for _, scene := range []string{"group", "records", "brokers", "replay:1:1"} {
+				for _, scene := range []string{"topic", "brokers", "replay:1:1"} {
 					f := h.r.Picture(24, "\n1200 480 "+scene+" ")
 					packet := string(frame.AppendFrame(nil, f))
 					for _, question := range []string{"why group " + texts.DoubleQuote(f.Groups[0].Name), "why topic orders", "why record orders-0 0", "why rebalance " + texts.DoubleQuote(f.Groups[0].Name) + " 1"} {

@@ -5,6 +5,7 @@ import (
 	"partita/engine/cluster"
 	"partita/engine/kafka/protocol"
 	"partita/engine/script"
+	"partita/engine/sim/picture"
 )
 
 // The line "room start" gives a live room a new cluster in which records flow and three consumers read. A live room
@@ -48,6 +49,7 @@ func (o *order) Start() string {
 	w.History.SetAuthor("")
 	defer w.History.SetAuthor(o.by)
 	w.ClearAt(start)
+	w.Picture = picture.Choice{}
 	r.builder.ClearNotes()
 	if len(acls) > 0 {
 		r.submit(0, protocol.AdminSession, 0, &protocol.CreateACLs{Rules: acls})

@@ -15,6 +15,7 @@ import (
 	"partita/engine/sim"
 	"partita/engine/sim/history"
 	"partita/engine/sim/ledger"
+	"partita/engine/sim/picture"
 	"partita/engine/sim/rebalance"
 )
 
@@ -94,7 +95,7 @@ type Room struct {
 	runner     *script.Runner
 	builder    *frame.Builder
 	frame      frame.Frame
-	shared     *rebalance.History // the rebalance from a link that the Group view shows; nil: none
+	shared     *rebalance.History // the rebalance from a link that the stage shows; nil: none
 	comparison comparisonView
 	order      order
 	opening    opening
@@ -119,12 +120,13 @@ type Room struct {
 	readers       []*reader
 	reading       ledger.Reading // a reused buffer, so that a fetch allocates nothing
 	nextSession   Session
-	wires         Session // number of sessions opened for Kafka clients so far
-	openWires     int     // number of Kafka clients' sessions that are open
-	hasClientData bool    // true if a Kafka client has written records or created a topic
-	starts        int32   // how often "room start" has replaced the cluster
-	clears        uint32  // how often anything has replaced the cluster
-	suggested     int     // index of the next name that SuggestName tries
+	wires         Session       // number of sessions opened for Kafka clients so far
+	openWires     int           // number of Kafka clients' sessions that are open
+	hasClientData bool          // true if a Kafka client has written records or created a topic
+	starts        int32         // how often "room start" has replaced the cluster
+	needed        picture.Parts // the parts of the picture that the run has needed so far
+	clears        uint32        // how often anything has replaced the cluster
+	suggested     int           // index of the next name that SuggestName tries
 	dirty, lent   []Session
 	memberScratch []group.MemberView
 
@@ -243,6 +245,7 @@ func (r *Room) Cluster() string {
 // noteClear is called when the world has replaced its cluster.
 func (r *Room) noteClear() {
 	r.clears++
+	r.needed = 0
 	r.builder.Clear()
 	if r.config.Recorder != nil {
 		r.config.Recorder.Begin(r.world, r.config.Code)

@@ -86,15 +86,16 @@ type Seat struct {
 
 	reporter reporter
 
-	color       uint8  // the colour that the room has told; 0: none yet
-	story       string // translatable text about what the last rebalance did to this consumer
-	warning     announcement
-	warningTone history.Tone
-	rows        []row
-	history     seatHistory
-	view        client.ConsumerView
-	picture     frame.Seat
-	drawn       protocol.Time
+	color         uint8  // the colour that the room has told; 0: none yet
+	story         string // translatable text about what the last rebalance did to this consumer
+	warning       announcement
+	warningTone   history.Tone
+	rows          []row // sorted by topic id and partition
+	width, height int32 // the page's place for the picture, in CSS pixels; 0: not known yet
+	history       seatHistory
+	view          client.ConsumerView
+	picture       frame.Seat
+	drawn         protocol.Time
 }
 
 // NewSeat creates a seat from name=value lines. The valid names are "room", "name", "topics", "key" (see Hello),
@@ -153,10 +154,14 @@ func NewSeat(settings string) (*Seat, error) {
 }
 
 // Order executes one command from the page: online, offline, commit, stop, poll, freeze, thaw, crash, restart, leave or close.
-// The line can also be an answer to a class question ("class vote 3 2") or a setting ("process=200ms").
+// The line can also be an answer to a class question ("class vote 3 2"), a setting ("process=200ms"), or the size of
+// the place for the picture ("size 400 300").
 func (s *Seat) Order(now protocol.Time, line string) error {
 	name, value, setting := strings.Cut(line, "=")
 	switch {
+	case strings.HasPrefix(line, "size "):
+		s.setSize(line[len("size "):])
+		return nil // A window that is dragged sends many sizes, so the picture waits for its turn.
 	case s.pause.by != "" && !s.pause.own && line != "online" && line != "offline" && !strings.HasPrefix(line, "class "):
 		return texts.Refusal(texts.Say("Your consumer is frozen. Ask a presenter to let it go on."))
 	case strings.HasPrefix(line, "class "):
@@ -361,6 +366,9 @@ func (s *Seat) Tick(now protocol.Time) protocol.Time {
 	if s.online {
 		s.probeRoom(now)
 		next = now.Plus(quietMs)
+	}
+	if due := s.drawn.Plus(drawEvery); s.drawn != 0 && now < due {
+		next = min(next, due) // Draw skips this picture.
 	}
 	if s.replaceIfOutdated(now); s.consumer != nil && s.pause.by == "" {
 		s.consumer.Tick(now)

@@ -24,7 +24,11 @@ func (s *Seat) handleFact(now protocol.Time, f *client.Fact) {
 	case client.FactProcessed:
 		s.history.add(f)
 		s.reporter.addProcessed(f)
-		s.rowOf(f.ID, f.Partition).addProcessed(f.Offset)
+		r := s.rowOf(f.ID, f.Partition)
+		if !s.config.Share { // Its members get records in any order.
+			r.beginAt(f.Offset)
+		}
+		r.addProcessed(f)
 	case client.FactJoined:
 		s.looked, s.overslept, s.expelled = 0, false, false
 	case client.FactAssigned:
@@ -42,6 +46,7 @@ func (s *Seat) handleFact(now protocol.Time, f *client.Fact) {
 			s.warn(now, history.ToneBad, texts.Say("The commit failed: {0}.", f.Code.String()))
 		}
 	case client.FactTruncated:
+		s.rowOf(f.ID, f.Partition).revoked = true // other records get the offsets, so the row begins again
 		s.warn(now, history.ToneWarn, texts.Say("{0} was truncated: the new partition leader's log ends before offset {1}.", at.String(),
 			strconv.FormatInt(int64(f.Offset), 10)))
 	case client.FactAcknowledged:

@@ -5,28 +5,24 @@ import (
 	"strconv"
 	"strings"
 
+	"partita/engine/base/lists"
 	"partita/engine/base/texts"
 	"partita/engine/client"
 	"partita/engine/explain/frame"
+	"partita/engine/explain/stage"
 	"partita/engine/kafka/protocol"
+	"partita/engine/sim/rebalance"
 )
 
-// A seat shows each of its partitions as a row of boxes: the records that it has processed, a few that wait, and
-// before its first record those of the previous reader.
-
-// The limits of the rows. Partitions beyond maxDrawnPartitions have no boxes.
-const (
-	boxesKept          = 20 // processed records of one partition
-	maxWaitingBoxes    = 3
-	maxDrawnPartitions = 256
-)
+// A seat remembers the newest records that it has processed in each partition. Package stage draws them.
 
 // row is what a seat remembers of one partition.
 type row struct {
-	id        protocol.TopicID
-	partition protocol.Partition
-	start     protocol.Offset   // the offset at which the seat took the partition over; -1: not known yet
-	offsets   []protocol.Offset // the newest processed records
+	id         protocol.TopicID
+	partition  protocol.Partition
+	start      protocol.Offset    // the offset at which the seat took the partition over; -1: not known yet
+	fromCommit bool               // start has been seen as the committed offset
+	done       []stage.SeatRecord // the newest processed records, sorted by offset
 	// A row outlives its assignment, because an eager rebalance often returns a partition to the same consumer.
 	revoked bool
 
@@ -35,10 +31,16 @@ type row struct {
 	earlierColor             uint8
 }
 
+// rowOf returns the row of a partition, and adds it if it is new. The pointer is valid until the next call.
 func (s *Seat) rowOf(id protocol.TopicID, p protocol.Partition) *row {
-	i := slices.IndexFunc(s.rows, func(r row) bool { return r.id == id && r.partition == p })
-	if i < 0 {
-		i, s.rows = len(s.rows), append(s.rows, row{id: id, partition: p, start: -1})
+	i, found := lists.Search(len(s.rows), func(i int) int {
+		if r := &s.rows[i]; r.id != id {
+			return int(r.id) - int(id)
+		}
+		return int(s.rows[i].partition) - int(p)
+	})
+	if !found {
+		s.rows = slices.Insert(s.rows, i, row{id: id, partition: p, start: -1})
 	}
 	return &s.rows[i]
 }
@@ -47,21 +49,28 @@ func (s *Seat) rowOf(id protocol.TopicID, p protocol.Partition) *row {
 // consumer continues where it stopped.
 func (r *row) beginAt(offset protocol.Offset) {
 	next := r.start
-	if n := len(r.offsets); n > 0 {
-		next = r.offsets[n-1] + 1
+	if n := len(r.done); n > 0 {
+		next = protocol.Offset(r.done[n-1].Offset + 1)
 	}
-	switch {
-	case r.start < 0:
-		r.start = offset
-	case r.revoked && offset != next:
-		r.start, r.offsets = offset, nil
+	if r.start < 0 || r.revoked && offset != next {
+		r.start, r.fromCommit, r.done = offset, false, nil
 	}
 	r.revoked = false
 }
 
-func (r *row) addProcessed(offset protocol.Offset) {
-	r.beginAt(offset)
-	r.offsets = append(slices.Delete(r.offsets, 0, max(0, len(r.offsets)+1-boxesKept)), offset)
+// addProcessed remembers a record. Threads and share groups can process records out of order, or again.
+func (r *row) addProcessed(f *client.Fact) {
+	record := stage.SeatRecord{Offset: int64(f.Offset), Cell: frame.NewCell(f.Key, f.Value)}
+	i := len(r.done)
+	for i > 0 && r.done[i-1].Offset >= record.Offset {
+		i--
+	}
+	if i < len(r.done) && r.done[i].Offset == record.Offset {
+		r.done[i] = record
+		return
+	}
+	r.done = slices.Insert(r.done, i, record)
+	r.done = r.done[max(0, len(r.done)-stage.SeatRecords):]
 }
 
 // setEarlier stores a line of Room.tabStory about the previous reader of a partition.
@@ -74,45 +83,56 @@ func (s *Seat) setEarlier(line string) {
 	r.earlierFirst, r.earlierEnd, r.earlierColor = protocol.Offset(n[2]), protocol.Offset(n[3]), uint8(n[4])
 }
 
-// part returns the display data of one partition. It includes the boxes only if the parameter drawn is true.
-func (s *Seat) part(v *client.PartitionView, drawn bool) frame.SeatPart {
-	part := frame.SeatPart{Label: protocol.TopicPartition{Topic: v.Topic, Partition: v.Partition}.String()}
-	if part.Name = part.Label; len(s.config.Topics) == 1 {
-		part.Name = texts.Say("partition {0}", itoa(int32(v.Partition)))
-	}
-	if v.HighWatermark >= 0 && v.Committed >= 0 {
-		lag, waiting := max(0, v.HighWatermark-v.Committed), max(0, v.HighWatermark-max(v.Processed, v.Committed))
-		part.Lag = texts.Say("lag {0}", strconv.FormatInt(int64(lag), 10))
-		part.Detail = texts.Say("{0} to process, {1} to commit", strconv.FormatInt(int64(waiting), 10), strconv.FormatInt(int64(lag-waiting), 10))
-	}
-	if drawn {
-		part.Boxes = s.boxes(v)
-	}
-	return part
+// setSize stores the size of the page's place for the picture, from the text "WIDTH HEIGHT".
+func (s *Seat) setSize(text string) {
+	const maxSize = 1 << 15
+	first, second, _ := strings.Cut(text, " ")
+	width, _ := texts.ParseUpTo(first, maxSize)
+	height, _ := texts.ParseUpTo(second, maxSize)
+	s.width, s.height = int32(width), int32(height)
 }
 
-func (s *Seat) boxes(v *client.PartitionView) (list []frame.SeatBox) {
+// paintPartitions adds the tab's partitions to the picture, in words and as shapes.
+func (s *Seat) paintPartitions() {
+	p := &s.picture
+	seat := stage.Seat{Reader: rebalance.Reader{Name: p.Name, Color: p.Color}, Share: s.config.Share}
+	for i := 0; s.consumer != nil && i < len(s.view.Partitions); i++ {
+		r := s.seatRow(&s.view.Partitions[i])
+		text := r.TopicPartition.String()
+		if lag := r.Lag(); lag >= 0 {
+			text = texts.Say("{0}, {1}", text, texts.Say("lag {0}", strconv.FormatInt(lag, 10)))
+		}
+		seat.Rows, p.Partitions = append(seat.Rows, r), append(p.Partitions, text)
+	}
+	if s.width == 0 {
+		return
+	}
+	if s.consumer != nil {
+		s.consumer.EachHeld(func(h client.HeldRecord) {
+			r := &seat.Rows[h.Partition]
+			r.Held = append(r.Held, stage.SeatRecord{Offset: int64(h.Offset), Cell: frame.NewCell(h.Key, h.Value), Working: h.Working})
+		})
+	}
+	stage.LayoutSeat(&p.Stage, &seat, s.width, s.height)
+}
+
+// seatRow returns what the tab knows about a partition, without the records that it holds.
+func (s *Seat) seatRow(v *client.PartitionView) stage.SeatRow {
 	r := s.rowOf(v.ID, v.Partition)
+	known := stage.SeatRow{TopicPartition: protocol.TopicPartition{Topic: v.Topic, Partition: v.Partition},
+		Start: -1, Committed: -1, Processed: -1, Position: -1, HighWatermark: -1, Done: r.done}
+	if s.config.Share { // its members have no offsets of their own
+		return known
+	}
 	if v.Processed >= 0 {
 		r.beginAt(v.Processed)
 	}
-	add := func(o protocol.Offset, color uint8, future bool) {
-		list = append(list, frame.SeatBox{Offset: int64(o), Color: color, Start: o == r.start && o > 0 && !s.config.Share, Future: future})
+	if r.earlierEnd == r.start {
+		known.Earlier, known.EarlierColor = int64(r.earlierFirst), r.earlierColor
 	}
-	for o := max(r.earlierFirst, r.start-protocol.Offset(boxesKept-len(r.offsets))); r.earlierEnd == r.start && o < r.start; o++ {
-		add(o, r.earlierColor, false)
-	}
-	for _, o := range r.offsets {
-		add(o, max(1, s.ownColor()), false)
-	}
-	if v.Processed < 0 || s.config.Share {
-		return list
-	}
-	for o := v.Processed; o < min(v.HighWatermark, v.Processed+maxWaitingBoxes); o++ {
-		add(o, 0, false)
-	}
-	if len(r.offsets) == 0 && r.start > 0 && v.HighWatermark <= v.Processed {
-		add(v.Processed, 0, true) // The mark of the start needs a box.
-	}
-	return list
+	r.fromCommit = r.fromCommit || r.start >= 0 && (v.Committed == r.start || r.earlierEnd == r.start)
+	known.Start, known.FromCommit, known.Done = int64(r.start), r.fromCommit, r.done
+	known.Committed, known.HighWatermark = int64(v.Committed), int64(v.HighWatermark)
+	known.Processed, known.Position = int64(v.Processed), int64(v.Position)
+	return known
 }

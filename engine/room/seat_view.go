@@ -14,7 +14,7 @@ import (
 )
 
 // drawEvery is the minimum interval between two pictures of a seat, in milliseconds.
-const drawEvery = 33
+const drawEvery = 100
 
 // maxNamedPartitions is the maximum number of partitions that a seat's heading lists.
 const maxNamedPartitions = 4
@@ -50,12 +50,11 @@ func (s *Seat) paint(now protocol.Time) {
 		Room: s.room, Group: s.config.GroupID, Name: s.config.ClientID, Color: s.ownColor(), State: s.state(),
 		Online: s.isRoomReachable(now), Waiting: s.unadmitted, Polling: s.polling, CanThaw: s.pause.own,
 		CanChange: s.roomTopics != nil && !s.config.Share, Static: s.config.GroupInstanceID != "",
-		ProcessMs: int32(s.config.App.ProcessMs), Processed: int64(len(s.history.rows)), Parts: p.Parts[:0],
+		ProcessMs: int32(s.config.App.ProcessMs), Processed: int64(len(s.history.rows)),
+		Partitions: p.Partitions[:0], Stage: p.Stage,
 	}
-	for i := 0; s.consumer != nil && i < len(s.view.Partitions); i++ {
-		p.Parts = append(p.Parts, s.part(&s.view.Partitions[i], i < maxDrawnPartitions))
-	}
-	p.Heading, p.Title = texts.Say("{0} {1}", texts.Say("You are {0}.", p.Name), s.activity()), s.title(now, int32(len(p.Parts)))
+	s.paintPartitions()
+	p.Heading, p.Title = texts.Say("{0} {1}", texts.Say("You are {0}.", p.Name), s.activity()), s.title(now, int32(len(p.Partitions)))
 	if now < s.warning.until {
 		p.News, p.NewsTone = s.warning.text, s.warningTone
 	} else if s.consumer != nil && s.pause.by == "" {
@@ -99,7 +98,7 @@ func (s *Seat) state() frame.MemberState {
 
 // activity returns the second sentence of the heading. It uses the picture's state and partitions.
 func (s *Seat) activity() string {
-	parts := s.picture.Parts
+	parts := s.picture.Partitions
 	switch state := s.picture.State; {
 	case state == frame.MemberFrozen:
 		return texts.Say("You are frozen.")
@@ -109,8 +108,11 @@ func (s *Seat) activity() string {
 		return texts.Say("You have no partition now.")
 	case !s.polling:
 		return texts.Say("You do not poll.")
+	case len(parts) == 1 && len(s.config.Topics) == 1:
+		return texts.Say("You read {0}.", texts.Say("partition {0}", itoa(int32(s.view.Partitions[0].Partition))))
 	case len(parts) == 1:
-		return texts.Say("You read {0}.", parts[0].Name)
+		only := &s.view.Partitions[0]
+		return texts.Say("You read {0}.", protocol.TopicPartition{Topic: only.Topic, Partition: only.Partition}.String())
 	case len(parts) > maxNamedPartitions || len(s.config.Topics) > 1:
 		return texts.Say("You read {0}.", texts.Count(int64(len(parts)), "{0} partition", "{0} partitions"))
 	}

@@ -16,7 +16,8 @@ func (r *Room) layOut(v stage.View) {
 		stage.LayoutShared(&r.frame.Stage, r.shared, v)
 		return
 	}
-	from := stage.Source{Frame: &r.frame, History: r.world.Ledger.GroupHistory, ReadCells: r.builder.ReadCells,
+	r.needed |= stage.Needs(&r.frame)
+	from := stage.Source{Frame: &r.frame, Needed: r.needed, History: r.world.Ledger.GroupHistory, ReadCells: r.builder.ReadCells,
 		Announced: r.world.Now() < r.news.until || r.story.caption != "", Waits: r.storyWaits(), NoControls: r.config.NoControls,
 		HasConsumer: func(name string) bool { return r.world.Consumer(name) != nil }}
 	if from.NextProtocol = r.nextProtocol; r.config.Features.NewComparisons != nil {

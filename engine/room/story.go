@@ -93,7 +93,7 @@ func (r *Room) nextStoryLine() {
 // endStory ends a story when the reader changes the run, because its lines and captions may no longer be true. From
 // then on, a record that is sent by hand is the reader's own.
 func (r *Room) endStory(line string) {
-	if word, _, _ := strings.Cut(line, " "); !r.runner.Looked() && word != "play" && word != "pause" && word != "speed" {
+	if word, _, _ := strings.Cut(line, " "); !r.runner.Looked() && word != "play" && word != "pause" && word != "speed" && word != "picture" {
 		if r.story.playing {
 			r.speed = 1000
 		}

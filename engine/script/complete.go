@@ -10,6 +10,7 @@ import (
 	"partita/engine/kafka/config"
 	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
+	"partita/engine/sim/picture"
 )
 
 // Candidate is one possible completion of the last word of a line.
@@ -324,6 +325,10 @@ func (c *Completion) AddValues(noun, name, before string) {
 		c.AddAll("", []string{"plain", "idempotent"})
 	case "direction":
 		c.AddAll("", []string{"out", "in"})
+	case "show", "hide":
+		c.AddAll("", picture.Names[:])
+	case "boxes":
+		c.AddAll("", []string{"large", "auto"})
 	case "keys", "value":
 		c.Add("null", "")
 	}

@@ -204,6 +204,11 @@
 //	quota p1 producer_byte_rate=1000
 //	    The brokers throttle a client or a user above a limit. An empty value removes the quota.
 //
+// # The picture
+//
+//	picture show=lag,hash hide=legend
+//	    The picture shows or hides some of its parts. Without settings, it decides everything itself again.
+//
 // # Time
 //
 //	advance 500ms
@@ -535,6 +540,18 @@
 //	    The partition, whatever the key is.
 //	timestamp
 //	    The record's time: -7d, 2026-12-01T09:30 or Unix milliseconds.
+//
+// # Settings: The picture
+//
+//	show hide
+//	    A list of parts: producers, hash, commits, fetched, lag, keys, heartbeats, requests, coordinator, ribbon,
+//	    segments, effects, legend.
+//	key
+//	    The records with this key get an outline.
+//	group
+//	    The boxes have the colours of this group's consumers.
+//	boxes
+//	    large shows key and value, also where the boxes get very little room. auto lets the space decide.
 //
 // # Settings: The program around a producer
 //

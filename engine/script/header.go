@@ -40,7 +40,7 @@ func HeaderOf(script string) (h Header) {
 
 // IsView reports whether a text names a view of the stage, as "# view:" and a lesson's "view:" do.
 func IsView(text string) bool {
-	return slices.Contains([]string{"records", "group", "brokers", "close-records", "close-group"}, text)
+	return text == "topic" || text == "brokers"
 }
 
 // Caption returns the sentence of a line "# caption: Heron crashes.", which can be empty. From its first caption on, a
@@ -93,7 +93,7 @@ func WithStory(script string, ms int64) string {
 func HeaderTypo(line string) string {
 	name, value := headerField(line)
 	if name == "view" && !IsView(value) {
-		return texts.Say("{0} is not a view. Use: records, group or brokers", texts.DoubleQuote(value))
+		return texts.Say("{0} is not a view. Use: topic or brokers", texts.DoubleQuote(value))
 	}
 	if intended := spellingSuggestion(name, "title, view, button, caption"); intended != "" {
 		return texts.Say("{0} is only a comment. Did you mean {1}?", "# "+name+":", "# "+intended+":")

@@ -98,6 +98,9 @@ var commandMeanings = [...]commandSection{
 		{"acl remove", "alice Read topic:orders", "", "The matching ACLs are removed. An omitted word matches everything."},
 		{"quota", "p1 producer_byte_rate=1000", "", "The brokers throttle a client or a user above a limit. An empty value removes the quota."},
 	}},
+	{"The picture", []commandRow{
+		{"picture", "show=lag,hash hide=legend", "", "The picture shows or hides some of its parts. Without settings, it decides everything itself again."},
+	}},
 	{"Time", []commandRow{
 		{"advance", "500ms", "", "Time jumps ahead by {0}. Everything that is due in between happens."},
 		{"settle", "", "", "Time jumps ahead until only heartbeats are left, by at most 10 minutes."},

@@ -13,6 +13,12 @@ var settingMeanings = [...]settingSection{
 		{"partition", "ProducerRecord.partition", "The partition, whatever the key is."},
 		{"timestamp", "ProducerRecord.timestamp", "The record's time: -7d, 2026-12-01T09:30 or Unix milliseconds."},
 	}},
+	{"The picture", "picture", false, []settingRow{
+		{"show hide", "", "A list of parts: producers, hash, commits, fetched, lag, keys, heartbeats, requests, coordinator, ribbon, segments, effects, legend."},
+		{"key", "", "The records with this key get an outline."},
+		{"group", "", "The boxes have the colours of this group's consumers."},
+		{"boxes", "", "large shows key and value, also where the boxes get very little room. auto lets the space decide."},
+	}},
 	{"The program around a producer", "producer add,producer set,compare", false, []settingRow{
 		{"topic", "ProducerRecord.topic", "The topic that gets the records."},
 		{"rate", "", "Records per second, as in 5/s."},

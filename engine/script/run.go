@@ -109,7 +109,7 @@ var (
 // loadVerbs fills the table of script commands (verbs). It is not an init function, so that a program that runs no
 // script does not link all the commands.
 func loadVerbs() {
-	for _, list := range [...][]verb{topicVerbs, sendVerbs, producerVerbs(), consumerVerbs(), groupVerbs(), memberVerbs(), enabledSeatVerbs(), brokerVerbs(), linkVerbs(), accessVerbs(), timeVerbs, timelineVerbs, compareVerbs(), trialVerbs(), goalVerbs, metricVerbs(), clusterShows, showVerbs, terminalVerbs, helpVerbs(), expectVerbs(), countExpectations(), clusterExpectations(), failVerbs} {
+	for _, list := range [...][]verb{topicVerbs, sendVerbs, producerVerbs(), consumerVerbs(), groupVerbs(), memberVerbs(), enabledSeatVerbs(), brokerVerbs(), linkVerbs(), accessVerbs(), timeVerbs, timelineVerbs, compareVerbs(), trialVerbs(), pictureVerbs, goalVerbs, metricVerbs(), clusterShows, showVerbs, terminalVerbs, helpVerbs(), expectVerbs(), countExpectations(), clusterExpectations(), failVerbs} {
 		verbs = append(verbs, list...)
 	}
 }

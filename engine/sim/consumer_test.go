@@ -162,7 +162,7 @@ func TestFlightsOfFetches(t *testing.T) {
 				return
 			}
 			seen = true
-			if f.Consumer != c || f.Partition != 2 || f.Offset != 0 || f.Records != 1 || !f.Tombstone || string(f.Key) != "truck-10" {
+			if f.Consumer != c || f.Partition != 2 || f.Offset != 0 || f.Records != 1 || f.Value != nil || string(f.Key) != "truck-10" {
 				t.Errorf("got flight %+v, want one tombstone with key truck-10 at offset 0 of partition 2, to c1", *f)
 			}
 		})

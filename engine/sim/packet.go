@@ -134,7 +134,7 @@ type Flight struct {
 	Records   int
 	Offset    protocol.Offset // offset of the first record; -1 if not assigned yet
 	Key       []byte          // key of the first record, valid only during visit; nil is a null key
-	Tombstone bool            // the first record's value is null
+	Value     []byte          // value of the first record, like Key
 	Broker    int32           // the destination or source broker
 	Sent      protocol.Time
 	Arrives   protocol.Time
@@ -190,10 +190,10 @@ func (w *World) ProduceReplies(visit func(f *Flight)) {
 // readBatches fills f with the number of records (at most 65,535) and with the offset and key of the first record.
 // It reports whether bytes contains any record.
 func (f *Flight) readBatches(bytes []byte) bool {
-	f.Records, f.Key, f.Tombstone = 0, nil, false
+	f.Records, f.Key, f.Value = 0, nil, nil
 	var r batch.Record
 	if it := batch.Records(bytes); it.Next(&r) {
-		f.Key, f.Tombstone = r.Key, r.Value == nil
+		f.Key, f.Value = r.Key, r.Value
 	}
 	for len(bytes) > 0 && f.Records < 1<<16-1 {
 		h, err := batch.Parse(bytes)

@@ -71,6 +71,9 @@ func (p *Producer) Busy() bool { return !p.paused && p.gen.Rate > 0 && p.state =
 // Producers returns the simulated producers in the order of creation, without the console's producer.
 func (w *World) Producers() []*Producer { return w.producers }
 
+// Console returns the newest process of the console's producer, or nil.
+func (w *World) Console() *Producer { return w.console }
+
 // SendingProducers returns all simulated producers whose process runs. Unlike Producers, it includes those of the
 // console, and removed producers that still send their last records.
 func (w *World) SendingProducers() (list []*Producer) {

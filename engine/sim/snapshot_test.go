@@ -54,6 +54,7 @@ var worldFields = statetest.Fields{
 	"World.History.sends":                   statetest.Shared,
 	"World.History.names":                   statetest.Shared,
 	"World.Ledger.awaited":                  statetest.Copied,
+	"groupLedger.history.OutsideRuns":       statetest.Copied,
 	"groupLedger.history.Consumers":         statetest.Copied,
 	"groupLedger.history.Topics":            statetest.Copied,
 	"groupLedger.history.Records":           statetest.Copied,

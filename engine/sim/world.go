@@ -10,6 +10,7 @@ import (
 	"partita/engine/sim/history"
 	"partita/engine/sim/ledger"
 	"partita/engine/sim/metric"
+	"partita/engine/sim/picture"
 )
 
 // Admin is the principal of protocol.AdminSession and of the console. If an authorizer is enabled, the setting super.users
@@ -105,6 +106,7 @@ type World struct {
 	History    history.Log   // the recent events, and their sentences
 	Goals      goal.Tracker
 	Metrics    metric.Sampler
+	Picture    picture.Choice // stays when the cluster is cleared
 	StartTimes StartTimes
 	Terminals  Terminals
 	Unfired    UnfiredFaults // read-only

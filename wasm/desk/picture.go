@@ -72,23 +72,17 @@ func paint(n int32) (code int32) {
 	return port.Put([]byte(strings.Join(append(rows, picture.Frames()...), rowEnd)))
 }
 
-// readStage reads the stage that a page shows. The first row has its texts and its size. Each other row is a shape,
-// with "legend" as the layer of a mark in the legend.
+// readStage reads the stage that a page shows. The first row has its texts and its size. Each other row is a shape.
 func readStage(text string) *svg.Picture {
 	rows := strings.Split(text, rowEnd)
 	head := strings.Split(rows[0], fieldEnd)
-	s := frame.Stage{View: head[2], Topic: head[3], Summary: head[4], Width: whole(head[5]), Height: whole(head[6])}
+	s := frame.Stage{View: head[2], Summary: head[3], Width: whole(head[4]), Height: whole(head[5])}
 	for _, row := range rows[1:] {
 		f := strings.Split(row, fieldEnd)
 		offset, _ := strconv.ParseInt(f[3], 10, 64)
 		shape := frame.Shape{ID: f[0], Layer: f[1], Text: f[2], Offset: offset, Form: frame.Form(whole(f[4])), Look: frame.Look(whole(f[5])),
-			Color: uint8(whole(f[6])), Under: uint8(whole(f[7])), X: whole(f[8]), Y: whole(f[9]), W: whole(f[10]), H: whole(f[11]), Shift: whole(f[12]), Size: whole(f[13])}
-		if shape.Layer == "legend" {
-			shape.Layer = ""
-			s.Legend = append(s.Legend, shape)
-		} else {
-			s.Shapes = append(s.Shapes, shape)
-		}
+			Color: uint8(whole(f[6])), Under: uint8(whole(f[7])), X: whole(f[8]), Y: whole(f[9]), W: whole(f[10]), H: whole(f[11]), Shift: whole(f[12]), Size: whole(f[13]), Key: f[14]}
+		s.Shapes = append(s.Shapes, shape)
 	}
 	p := &svg.Picture{}
 	p.Add(&s, head[0], head[1])

@@ -2,8 +2,8 @@
 
 // Command seat runs the Kafka consumer of one browser tab (a seat) inside a web worker. The consumer reads from a live
 // room, which is a shared simulated cluster. The program exchanges packets with its page and with that room. It is
-// separate from the main WebAssembly program because it needs no code to simulate a cluster, run scripts or draw the
-// cluster. Package port describes how byte data is passed.
+// separate from the main WebAssembly program because it needs no code to simulate a cluster, run scripts or build a
+// frame. Package port describes how byte data is passed.
 package main
 
 import (

@@ -33,11 +33,11 @@ func TestStageShowsRecords(t *testing.T) {
 			if f.Topics[s.Topic].Name != "shown" {
 				continue
 			}
-			if len(s.Cells) != 200 || s.LEO != 201 {
-				t.Fatalf("got %d cells and log end offset %d, want 200 and 201", len(s.Cells), s.LEO)
+			if len(s.Cells) != 64 || s.LEO != 201 {
+				t.Fatalf("got %d cells and log end offset %d, want 64 and 201", len(s.Cells), s.LEO)
 			}
 			for j, cell := range s.Cells {
-				if cell == frame.CellGap {
+				if cell.Kind == frame.CellGap {
 					t.Errorf("cell %d is a gap, want a record", j)
 				}
 			}

@@ -12,7 +12,7 @@ import (
 // maxDrawnPartitions limits a frame, because an operator can give the topic any number of partitions.
 const maxDrawnPartitions = 1000
 
-// draw returns the frame for a viewer, with the Group view. The caller holds mu.
+// draw returns the frame for a viewer, with the Topic view. The caller holds mu.
 func (r *Room) draw(v stage.View) *frame.Frame {
 	f := r.buildFrame(int64(v.Cells()))
 	if v.Width > 0 {
@@ -43,7 +43,6 @@ func (r *Room) buildFrame(cells int64) *frame.Frame {
 	}
 	f.Topics = []frame.Topic{topic}
 	addGroup(f, s)
-	f.AddHues()
 	f.Fit(0)
 	f.SanitizeNames()
 	f.AddColors(r.historyOf)

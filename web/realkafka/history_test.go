@@ -41,7 +41,7 @@ func pollStates(kind frame.GroupKind, states ...seenState) *Room {
 }
 
 func groupView(r *Room) *frame.Stage {
-	return &r.draw(stage.View{Width: 1224, Height: 480, Scene: stage.SceneGroup}).Stage
+	return &r.draw(stage.View{Width: 1224, Height: 480, Scene: stage.SceneTopic}).Stage
 }
 
 // TestReceiptOfARealCluster checks that a receipt says what the polls have seen, and no more.
@@ -81,7 +81,7 @@ func TestCommitsColourRecords(t *testing.T) {
 	p := pollStates("Classic", seenState{"Stable", "a-1:0 b-1:1", 2}, seenState{"Stable", "a-1:0 b-1:1", 4}, seenState{"Stable", "a-1:01", 6}, seenState{"Stable", "a-1:01", 9})
 	got := ""
 	for _, s := range groupView(p).Shapes {
-		if strings.Contains(s.Layer, "orders-1") && s.Form == frame.FormBox {
+		if strings.Contains(s.Layer, "orders-1") && (s.Form == frame.FormBox || s.Form == frame.FormRecord) {
 			got += map[frame.Look]string{frame.LookEarlier: "?", frame.LookWaiting: ".", frame.LookProcessed: " ab"[s.Color : s.Color+1]}[s.Look]
 		}
 	}

@@ -118,9 +118,9 @@ func TestUnmarkedRecordsAreHidden(t *testing.T) {
 		t.Errorf("the tab got %q, want only the marked record's contents", got)
 	}
 
-	testkit.Until(t, "the picture has the marked record", func() bool { return r.tail.cells(0, public.Offset, public.Offset+1)[0] != 0 })
-	if cell := r.tail.cells(0, secret.Offset, secret.Offset+1)[0]; cell != 0 {
-		t.Errorf("the unmarked record has the cell %#x, which can show a letter of its key", cell)
+	testkit.Until(t, "the picture has the marked record", func() bool { return r.tail.cells(0, public.Offset, public.Offset+1)[0].Kind != frame.CellUnknown })
+	if cell := r.tail.cells(0, secret.Offset, secret.Offset+1)[0]; cell != (frame.Cell{}) {
+		t.Errorf("the unmarked record has the cell %v, which shows its content", cell)
 	}
 }
 

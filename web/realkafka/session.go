@@ -127,14 +127,17 @@ func (s *session) welcome(id room.Session, name string) {
 	s.peer.Send(append(append(packet, byte(s.standing)), name...))
 }
 
-// handlePull handles a request for a frame. The room has only the Group view, so it takes only the size.
+// handlePull handles a request for a frame. The room has only the present of the Topic view.
 func (r *Room) handlePull(s *session, body []byte) error {
 	if len(body) < 2 {
 		return errors.New("the pull packet is too short")
 	}
 	view := stage.View{}
 	if _, asked, ok := stage.ParseSubject(string(body[2:])); ok {
-		view = stage.View{Width: asked.Width, Height: asked.Height, Scene: stage.SceneGroup}
+		view = stage.View{Width: asked.Width, Height: asked.Height, Scene: stage.SceneTopic}
+		if kind, partition, _ := asked.Parts(); kind == stage.SceneTopic && partition > 0 {
+			view.Scene += ":" + strconv.Itoa(int(min(partition, maxDrawnPartitions)))
+		}
 	}
 	if view != s.view {
 		s.view, s.seen = view, nil

@@ -28,7 +28,7 @@ type tail struct {
 
 type tailRecord struct {
 	offset int64
-	cell   uint32 // see frame.Cell
+	cell   frame.Cell
 }
 
 // readTail reads the topic until ctx ends.
@@ -47,11 +47,11 @@ func (t *tail) add(from *kgo.Record) {
 	r := tailRecord{offset: from.Offset}
 	switch {
 	case from.Attrs.IsControl() && slices.Equal(from.Key, []byte{0, 0, 0, 0}): // version 0 and the type ABORT
-		r.cell = frame.CellAbort
+		r.cell.Kind = frame.CellAbort
 	case from.Attrs.IsControl():
-		r.cell = frame.CellCommit
+		r.cell.Kind = frame.CellCommit
 	case markOf(from) != nil:
-		r.cell = frame.Cell(from.Key, from.Value)
+		r.cell = frame.NewCell(from.Key, from.Value)
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -62,10 +62,10 @@ func (t *tail) add(from *kgo.Record) {
 }
 
 // cells returns the cells of the offsets from first to end, without end. An offset that the tail lacks is blank.
-func (t *tail) cells(partition int32, first, end int64) []uint32 {
+func (t *tail) cells(partition int32, first, end int64) []frame.Cell {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	cells := make([]uint32, end-first)
+	cells := make([]frame.Cell, end-first)
 	for _, r := range t.partitions[partition] {
 		if r.offset >= first && r.offset < end {
 			cells[r.offset-first] = r.cell

@@ -9,7 +9,7 @@
 //	claim: A slow group gets faster with every consumer.   optional: a common but wrong belief
 //	learned: Partitions bound how many members can work.   one sentence, shown at the end
 //	minutes: 4
-//	view: brokers                                          optional: records, group, brokers, close-records or close-group
+//	view: brokers                                          optional: topic or brokers
 //	drawer: settings                                       optional: the drawer to open on the learner's turn
 //	fixed: process                                         optional: consumer settings that must not change
 //	---

@@ -14,7 +14,7 @@ type Lesson struct {
 	Claim    string // a common but wrong belief; may be empty
 	Learned  string
 	Minutes  int
-	View     string   // the view of the stage: records, group, brokers, close-records or close-group; empty: Brokers if a partition has several replicas
+	View     string   // the view of the stage: topic or brokers; empty: Brokers if a partition has several replicas
 	Drawer   string   // the panel to open when the learner's task begins; may be empty
 	Fixed    []string // consumer settings that the learner must not change; see grader.Task
 

@@ -9,6 +9,8 @@ import (
 	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
 	"partita/engine/sim/history"
+	"partita/engine/sim/picture"
+	"partita/engine/sim/rebalance"
 )
 
 // Builder builds the frames of one world. It stores the event sentences (notes). It also caches the decoded record
@@ -33,6 +35,7 @@ type Builder struct {
 	brokers  []cluster.BrokerView
 	replicas []cluster.ReplicaView
 	reading  []reading
+	working  []working
 	topics   []rankedTopic      // in the order of Frame.Topics
 	ranks    map[string]int     // see emptyRanks
 	topicAt  []protocol.TopicID // the id of each topic in Frame.Topics
@@ -61,7 +64,7 @@ type Tabs interface {
 
 // Viewport selects the part of a world that a frame shows.
 type Viewport struct {
-	Cells int    // maximum number of record cells per log
+	Cells int    // maximum number of record cells per log; a frame has at most 64
 	Topic string // the only topic to show; empty: all topics that are not internal
 	Tabs  Tabs   // nil if no client is a browser tab
 }
@@ -110,13 +113,14 @@ func (b *Builder) Note(at protocol.Time, tone history.Tone, text string) *Note {
 // Viewers and Tabs.
 func (b *Builder) Build(f *Frame, v Viewport) {
 	w := b.world
-	f.Time = int64(w.Now())
+	f.Time, f.Picture = int64(w.Now()), w.Picture
 	b.cluster = b.observer.Observe(w)
 	b.cluster.Live = f.Live
 	b.report = diagnosis.Diagnose(b.cluster)
 	b.buildBrokers(f)
 	b.buildTopics(f, v)
 	b.buildProducers(f)
+	b.buildChoices(f)
 	more := b.buildGroups(f, v)
 	b.buildFlights(f)
 	b.addReplicaFlights(f)
@@ -130,8 +134,6 @@ func (b *Builder) Build(f *Frame, v Viewport) {
 	f.Notes, f.LastNote = b.notes, b.noted
 	b.buildTerminals(f)
 	b.buildAnswers(f)
-	b.buildKey(f)
-	b.buildWords(f)
 	b.buildTroubles(f)
 	b.buildHeadline(f)
 	if f.Goals = f.Goals[:0]; len(b.world.Goals.List) > 0 {
@@ -156,11 +158,15 @@ func (b *Builder) buildTopics(f *Frame, v Viewport) {
 	f.Partitions = 0
 	for _, t := range b.orderTopics(f, v) {
 		b.replicas = e.Replicas(t.ID, 0, b.replicas[:0])
-		topic := Topic{Name: t.Name, Partitions: t.Partitions, Records: t.records, Replicas: int32(len(b.replicas)), MinISR: int32(t.MinISR)}
+		topic := Topic{ID: t.ID, Compacted: t.Compacted, Name: t.Name, Partitions: t.Partitions, Records: t.records, Replicas: int32(len(b.replicas)), MinISR: int32(t.MinISR)}
 		topic.InView = v.Topic == t.Name || v.Topic == "" && (len(f.Logs) == 0 || len(f.Logs)+int(t.Partitions) <= MaxLogs)
 		for p := protocol.Partition(0); topic.InView && int32(p) < t.Partitions && len(f.Logs) < MaxLogs; p++ {
 			part, _ := e.Partition(t.ID, p)
-			b.addLog(f, t.ID, p, &part, v.Cells)
+			b.addLog(f, t.ID, p, &part, min(v.Cells, tapeCells))
+			if (t.Compacted || f.Picture.Shown.Has(picture.Segments)) && len(f.Logs) <= rebalance.MaxRows {
+				bases := e.Segments(t.ID, p)
+				f.Logs[len(f.Logs)-1].Segments = bases[max(0, len(bases)-tapeCells):]
+			}
 		}
 		f.Topics, f.Partitions = append(f.Topics, topic), f.Partitions+t.Partitions
 		b.topicAt = append(b.topicAt, t.ID)
@@ -174,7 +180,7 @@ func (b *Builder) addLog(f *Frame, id protocol.TopicID, p protocol.Partition, pa
 	*s = Log{
 		Topic: uint16(len(f.Topics)), Partition: uint16(p), Leader: part.Leader, LeaderEpoch: part.LeaderEpoch, Led: b.formerLeader(id, p),
 		LogStart: int64(part.LogStart), HW: int64(part.HighWatermark), LSO: int64(part.LastStable),
-		LEO: int64(part.LogEnd), First: int64(first), Cells: s.Cells[:0], Words: s.Words[:0],
+		LEO: int64(part.LogEnd), First: int64(first), Cells: s.Cells[:0], Cleaned: int64(part.Cleaned),
 		Replicas: s.Replicas[:0], Ranges: s.Ranges[:0],
 	}
 	b.buildReplicas(s, id, p)

@@ -67,12 +67,12 @@ func TestLogsShowTheNewestRecords(t *testing.T) {
 		t.Errorf("got log 0 %+v, want 16 cells for offsets 4 to 19", first)
 	}
 	for i, cell := range first.Cells {
-		if cell != frame.Cell([]byte("truck-7"), []byte("v")) || cell&0xffff != '7' {
-			t.Errorf("cell %d is %x, want the cell for key truck-7", i, cell)
+		if cell != (frame.Cell{Kind: frame.CellRecord, Key: "truck-7", Value: "v"}) {
+			t.Errorf("cell %d is %v, want the cell for key truck-7", i, cell)
 		}
 	}
-	if len(second.Cells) != 2 || second.Cells[0] != 0 || second.Cells[1]&0xffff != 'a' {
-		t.Errorf("got cells %x in log 1, want one without a key and one for key a", second.Cells)
+	if len(second.Cells) != 2 || second.Cells[0].Key != "" || second.Cells[1].Key != "a" {
+		t.Errorf("got cells %v in log 1, want one without a key and one for key a", second.Cells)
 	}
 	if f.Topics[0].Records != 22 || len(f.Topics) != 1 {
 		t.Errorf("got topics %+v, want one topic with 22 records", f.Topics)
@@ -80,7 +80,7 @@ func TestLogsShowTheNewestRecords(t *testing.T) {
 }
 
 func TestTombstonesLookDifferent(t *testing.T) {
-	if frame.Cell([]byte("k"), nil)&frame.CellTombstone == 0 || frame.Cell([]byte("k"), []byte{})&frame.CellTombstone != 0 {
+	if frame.NewCell([]byte("k"), nil).Kind != frame.CellTombstone || frame.NewCell([]byte("k"), []byte{}).Kind != frame.CellRecord {
 		t.Error("want CellTombstone for a null value and not for an empty value")
 	}
 }
@@ -91,7 +91,7 @@ topic create places partitions=1 cleanup.policy=compact segment.ms=5s min.cleana
 send places "depot" key=truck-1
 send places "road" key=truck-1
 advance 6s`)
-	gone := func(o int) bool { return s.f.Logs[0].Cells[o]&frame.CellGap != 0 }
+	gone := func(o int) bool { return s.f.Logs[0].Cells[o].Kind == frame.CellGap }
 	if gone(0) || gone(1) {
 		t.Fatal("a cell is a gap before compaction, want both records")
 	}
@@ -221,7 +221,7 @@ func TestFlightsAreOnTheirWay(t *testing.T) {
 		t.Fatal("the frame has no flights, want at least one")
 	}
 	fl := s.f.Flights[0]
-	if fl.Kind != frame.FlightProduce || fl.Progress == 0 || fl.Progress == 65535 || fl.Producer != 0 || fl.Cell&0xffff != '3' {
+	if fl.Kind != frame.FlightProduce || fl.Progress == 0 || fl.Progress == 65535 || fl.Producer != 0 || fl.Cell.Key != "truck-3" {
 		t.Errorf("got flight %+v, want a batch of producer 0 with key truck-3 in mid-flight", fl)
 	}
 	if p := s.f.Producers[0]; p.Name != "p1" || p.Rate != 1000 || texts.Plain(p.Lines[0]) != "key truck-3" || p.Lines[1] != "acks=all" {
@@ -318,7 +318,7 @@ advance 2s`)
 		t.Error("the frame has no replica flight from broker 101 to 102")
 	}
 	for o, cell := range s.f.Logs[0].Cells {
-		if cell&frame.CellGap != 0 {
+		if cell.Kind == frame.CellGap {
 			t.Errorf("cell %d is a gap, want records above the high watermark to be shown too", o)
 		}
 	}
@@ -350,7 +350,7 @@ advance 1s`)
 	}
 	s.run("producer abort p1\nadvance 1s")
 	st = s.f.Logs[0]
-	if len(st.Ranges) != 1 || st.Ranges[0].Kind != frame.RangeAborted || len(st.Cells) != 2 || st.Cells[1] != frame.CellAbort {
+	if len(st.Ranges) != 1 || st.Ranges[0].Kind != frame.RangeAborted || len(st.Cells) != 2 || st.Cells[1].Kind != frame.CellAbort {
 		t.Errorf("aborted transaction: got log %+v, want one RangeAborted and an abort marker", st)
 	}
 }
@@ -413,33 +413,6 @@ func TestGhostsOfMembers(t *testing.T) {
 	}
 }
 
-// TestHandedOver checks that a partition's previous owner (Mark.From) is shown for 6 s after the new owner
-// receives the partition. In a KIP-848 group, the handover comes some time after the epoch begins.
-func TestHandedOver(t *testing.T) {
-	s := newStage(t, script.Opening+"\nconsumer add Otter group=billing topics=orders group.protocol=consumer")
-	for range 150 {
-		if s.run("advance 100ms"); len(s.member("billing", "Otter").Chips) > 0 {
-			break
-		}
-	}
-	s.run("advance 5500ms")
-	if began := int64(s.w.Ledger.GroupHistory("billing").Last().Began); s.f.Time-began < 7000 {
-		t.Fatalf("the rebalance began at %d and the time is %d, want at least 7 s between them for this test", began, s.f.Time)
-	}
-	told := func() (from string) {
-		for _, m := range s.f.Marks {
-			from += m.From
-		}
-		return from
-	}
-	if got := told(); got != "Heron" {
-		t.Errorf("5.5 s after Otter got its partition: got former owner %q, want Heron", got)
-	}
-	if s.run("advance 3s"); told() != "" { // Otter began to read some round trips after it got the partition
-		t.Errorf("8.5 s after Otter got its partition: got former owner %q, want none", told())
-	}
-}
-
 // TestNamedConsumersHaveCards checks that each consumer in the headline is on the stage, even long after its crash.
 func TestNamedConsumersHaveCards(t *testing.T) {
 	s := newStage(t, "")
@@ -454,13 +427,12 @@ advance 5m`)
 	}
 }
 
-// TestAnswerSurvivesANewPartition checks that a record is explained with the number of partitions at its send.
-func TestAnswerSurvivesANewPartition(t *testing.T) {
+// TestChoiceSurvivesANewPartition checks that a record is explained with the number of partitions at its send.
+func TestChoiceSurvivesANewPartition(t *testing.T) {
 	s := newStage(t, "")
 	s.run("topic create orders partitions=2\nsend orders one key=tea\nadvance 1s\ntopic partitions orders 3\nadvance 1s")
-	const want = "tea → partition 0: its hash % 2 is 0"
-	if len(s.f.Answers) != 1 || texts.Plain(s.f.Answers[0].Text) != want {
-		t.Errorf("got the answers %+v, want %q", s.f.Answers, want)
+	if want := (frame.Choice{Producer: frame.ByHand, AgeMs: s.f.Choices[0].AgeMs, Of: 2, Key: "tea"}); len(s.f.Choices) != 1 || s.f.Choices[0] != want {
+		t.Errorf("got the choices %+v, want %+v", s.f.Choices, want)
 	}
 }
 

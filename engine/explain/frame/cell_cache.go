@@ -4,11 +4,12 @@ import (
 	"partita/engine/cluster"
 	"partita/engine/kafka/batch"
 	"partita/engine/kafka/protocol"
+	"slices"
 )
 
 // tapeCells is the number of record cells that are cached per partition. A log cannot show more records than this.
 // It must be a power of two.
-const tapeCells = 256
+const tapeCells = 64
 
 // readBytes is the maximum size of one read from a log.
 const readBytes = 256 << 10
@@ -21,7 +22,7 @@ type tape struct {
 	next  protocol.Offset // the offset after the newest cell
 	clean protocol.Offset // the partition's compaction progress when the cells were read
 	epoch int32           // the leader epoch in which the cells were read
-	cells [tapeCells]uint32
+	cells [tapeCells]Cell
 	open  []span // open transactions in this partition
 	done  []span // the newest committed transactions; at most maxSpans
 }
@@ -36,9 +37,9 @@ func (b *Builder) tapeOf(id protocol.TopicID, p protocol.Partition) *tape {
 	return &b.tapes[len(b.tapes)-1]
 }
 
-func (t *tape) at(o protocol.Offset) uint32 {
+func (t *tape) at(o protocol.Offset) Cell {
 	if o >= t.next || o < t.drawn || o < t.next-tapeCells {
-		return CellGap
+		return Cell{Kind: CellGap}
 	}
 	return t.cells[o&(tapeCells-1)]
 }
@@ -119,7 +120,7 @@ func (t *tape) draw(h *batch.Header, bytes []byte, from protocol.Offset, open fu
 	end := protocol.Offset(h.NextOffset())
 	from = max(from, end-tapeCells)
 	for o := from; o < end; o++ {
-		t.cells[o&(tapeCells-1)] = CellGap
+		t.cells[o&(tapeCells-1)] = Cell{Kind: CellGap}
 	}
 	if h.IsControl() {
 		if protocol.Offset(h.BaseOffset) >= from {
@@ -134,10 +135,30 @@ func (t *tape) draw(h *batch.Header, bytes []byte, from protocol.Offset, open fu
 	}
 	for it.Next(&r) {
 		if o := protocol.Offset(h.BaseOffset) + protocol.Offset(r.OffsetDelta); o >= from {
-			t.cells[o&(tapeCells-1)] = Cell(r.Key, r.Value)
+			t.cells[o&(tapeCells-1)] = NewCell(r.Key, r.Value)
 		}
 	}
 	return max(from, end)
+}
+
+// ReadCells returns the cells of n offsets of a partition in the last frame. They can be older than those of the frame.
+func (b *Builder) ReadCells(log *Log, first int64, n int) []Cell {
+	cells := slices.Repeat([]Cell{{Kind: CellGap}}, n)
+	t := b.tapeOf(b.topicAt[log.Topic], protocol.Partition(log.Partition))
+	t.walk(b.world.Engine(), protocol.Offset(max(first, log.LogStart)), protocol.Offset(min(first+int64(n), log.LEO)), func(h *batch.Header, bytes []byte) {
+		var r batch.Record
+		for it := batch.Records(b.readable(h, bytes)); it.Next(&r); {
+			switch i := h.BaseOffset + int64(r.OffsetDelta) - first; {
+			case i >= int64(n):
+				return
+			case i >= 0 && h.IsControl():
+				cells[i] = markerCell(h, bytes)
+			case i >= 0:
+				cells[i] = NewCell(r.Key, r.Value)
+			}
+		}
+	})
+	return cells
 }
 
 // readable returns a batch as users see it: decompressed if possible, and with hidden content masked.
@@ -149,14 +170,14 @@ func (b *Builder) readable(h *batch.Header, bytes []byte) []byte {
 }
 
 // markerCell returns the cell of a control batch.
-func markerCell(h *batch.Header, bytes []byte) uint32 {
+func markerCell(h *batch.Header, bytes []byte) Cell {
 	switch commit, ok := parseMarker(h, bytes); {
 	case !ok:
-		return CellGap
+		return Cell{Kind: CellGap}
 	case commit:
-		return CellCommit
+		return Cell{Kind: CellCommit}
 	}
-	return CellAbort
+	return Cell{Kind: CellAbort}
 }
 
 // parseMarker reports whether a batch is a transaction marker (ok), and whether the marker is a commit.

@@ -52,13 +52,10 @@ func (f *Frame) showDiagnosis(r *diagnosis.Report) {
 
 // viewOf returns the view of the stage that shows a kind of cause best.
 func viewOf(k diagnosis.Kind) string {
-	switch {
-	case k <= diagnosis.Late || k == diagnosis.Moving:
+	if k <= diagnosis.Late || k == diagnosis.Moving {
 		return "brokers"
-	case k >= diagnosis.LongBatch && k <= diagnosis.Waiting:
-		return "group"
 	}
-	return "records"
+	return "topic"
 }
 
 // markBlockedMembers finds the members that have no partition with a working leader. It changes their status from

@@ -184,20 +184,6 @@ func (e *encoder) number(v int64) {
 	e.u32(uint32(bits >> 32))
 }
 
-// cells writes the number of cells, zero padding up to a multiple of four bytes, and then the cells.
-func (e *encoder) cells(cells []uint32) {
-	if !e.writing {
-		return
-	}
-	cells = cells[:e.list(len(cells))]
-	for (len(e.out)-e.start)%4 != 0 {
-		e.out = append(e.out, 0)
-	}
-	for _, v := range cells {
-		e.out = appendU32(e.out, v)
-	}
-}
-
 // now writes the frame's time. It also stores that time, because the encoding of countdowns needs it.
 func (e *encoder) now(v Now) {
 	e.time = v

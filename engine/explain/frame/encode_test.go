@@ -198,15 +198,15 @@ func TestAppendFrameAllocatesNothing(t *testing.T) {
 	}
 }
 
-// BenchmarkAppendFrame encodes a frame with 64 logs of 200 cells and 50 members.
+// BenchmarkAppendFrame encodes a frame with 64 logs of 64 cells and 50 members.
 func BenchmarkAppendFrame(b *testing.B) {
 	f := sampleFrame("crowd", 3)
 	for i := range f.Logs {
 		s := &f.Logs[i]
-		for len(s.Cells) < 200 {
+		for len(s.Cells) < 64 {
 			s.Cells = append(s.Cells, s.Cells...)
 		}
-		s.Cells = s.Cells[:200]
+		s.Cells = s.Cells[:64]
 	}
 	buf := AppendFrame(nil, f)
 	b.SetBytes(int64(len(buf)))

@@ -5,8 +5,8 @@ package frame
 // The version of an encoded picture follows from its definition, so that a page from before a
 // change is told to reload.
 const (
-	FrameVersion uint32 = 0xcfed1219
-	SeatVersion  uint32 = 0x35aca273
+	FrameVersion uint32 = 0xa13cb6be
+	SeatVersion  uint32 = 0x3900c328
 )
 
 func (e *encoder) putBroker(b *Broker) {
@@ -47,6 +47,10 @@ func (e *encoder) putProducer(p *Producer) {
 	e.u8(uint8(p.State))
 }
 
+func (e *encoder) putCell(c *Cell) {
+	e.u8(uint8(c.Kind))
+}
+
 func (e *encoder) putReplica(r *Replica) {
 	e.i32(r.Broker)
 	e.number(r.LEO)
@@ -73,9 +77,8 @@ func (e *encoder) putLog(l *Log) {
 	e.number(l.LSO)
 	e.number(l.LEO)
 	e.number(l.First)
-	e.cells(l.Cells)
-	for i := range e.list(len(l.Words)) {
-		e.text(l.Words[i])
+	for i := range e.list(len(l.Cells)) {
+		e.putCell(&l.Cells[i])
 	}
 	for i := range e.list(len(l.Replicas)) {
 		e.putReplica(&l.Replicas[i])
@@ -126,7 +129,6 @@ func (e *encoder) putGroup(g *Group) {
 	e.text(g.State)
 	e.i32(g.Generation)
 	e.text(g.Protocol)
-	e.u8(g.Hue)
 	e.number(g.Lag)
 	e.text(g.Detail)
 	for i := range e.list(len(g.Members)) {
@@ -225,11 +227,6 @@ func (e *encoder) putTrouble(t *Trouble) {
 func (e *encoder) putAnswer(a *Answer) {
 	e.u16(a.Log)
 	e.number(a.Offset)
-	e.text(a.Text)
-}
-
-func (e *encoder) putKey(k *Key) {
-	e.text(k.Text)
 }
 
 func (e *encoder) putGoal(g *Goal) {
@@ -277,6 +274,7 @@ func (e *encoder) putShape(s *Shape) {
 	e.i32(s.H)
 	e.i32(s.Shift)
 	e.text(s.Text)
+	e.text(s.Key)
 	e.i32(s.Size)
 }
 
@@ -338,11 +336,6 @@ func (e *encoder) putStage(s *Stage) {
 	for i := range e.list(len(s.Names)) {
 		e.putNamed(&s.Names[i])
 	}
-	e.text(s.Topic)
-	e.text(s.Caption)
-	for i := range e.list(len(s.Legend)) {
-		e.putShape(&s.Legend[i])
-	}
 	e.text(s.Summary)
 	for i := range e.list(len(s.Shapes)) {
 		e.putShape(&s.Shapes[i])
@@ -364,6 +357,9 @@ func (e *encoder) putStage(s *Stage) {
 	}
 	for i := range e.list(len(s.Switch)) {
 		e.putAction(&s.Switch[i])
+	}
+	for i := range e.list(len(s.Parts)) {
+		e.putAction(&s.Parts[i])
 	}
 	e.text(s.SwitchLabel)
 	e.i32(s.Rebalance)
@@ -422,7 +418,6 @@ func (e *encoder) putFrame(f *Frame) {
 	for i := range e.list(len(f.Answers)) {
 		e.putAnswer(&f.Answers[i])
 	}
-	e.putKey(&f.Key)
 	for i := range e.list(len(f.Goals)) {
 		e.putGoal(&f.Goals[i])
 	}
@@ -434,23 +429,6 @@ func (e *encoder) putFrame(f *Frame) {
 	}
 	e.number(f.Well)
 	e.putStage(&f.Stage)
-}
-
-func (e *encoder) putSeatBox(s *SeatBox) {
-	e.number(s.Offset)
-	e.u8(s.Color)
-	e.flag(s.Start)
-	e.flag(s.Future)
-}
-
-func (e *encoder) putSeatPart(s *SeatPart) {
-	e.text(s.Label)
-	e.text(s.Name)
-	e.text(s.Lag)
-	e.text(s.Detail)
-	for i := range e.list(len(s.Boxes)) {
-		e.putSeatBox(&s.Boxes[i])
-	}
 }
 
 func (e *encoder) putSeat(s *Seat) {
@@ -471,7 +449,8 @@ func (e *encoder) putSeat(s *Seat) {
 	e.flag(s.Static)
 	e.i32(s.ProcessMs)
 	e.number(s.Processed)
-	for i := range e.list(len(s.Parts)) {
-		e.putSeatPart(&s.Parts[i])
+	for i := range e.list(len(s.Partitions)) {
+		e.text(s.Partitions[i])
 	}
+	e.putStage(&s.Stage)
 }

@@ -13,8 +13,7 @@
 //   - a field with the tag wire:"-" is left out, because only package stage and other Go code read it.
 //
 // A frame starts with FrameVersion, a uint32. The string table follows: a uint16 count, and for each string a
-// uint16 length and its UTF-8 bytes. The fields of Frame come last. The cells of a log ([]uint32) are aligned to 4
-// bytes from the start of the frame with zero padding, so that a page can read them in place.
+// uint16 length and its UTF-8 bytes. The fields of Frame come last.
 //
 // This file, stage.go and seat.go are the only definition of the format. go generate derives the encoder (fields.go), the
 // versions, and the page's types and decoder (web/ui/source) from them.
@@ -22,7 +21,9 @@ package frame
 
 import (
 	"partita/engine/cluster"
+	"partita/engine/kafka/protocol"
 	"partita/engine/sim/history"
+	"partita/engine/sim/picture"
 )
 
 //go:generate go run partita/cmd/generate
@@ -51,8 +52,9 @@ type Frame struct {
 	Groups     []Group
 	Marks      []Mark
 	Flights    []Flight
-	Notes      []Note // newest last; at most MaxNotes, except while a shared run opens
-	LastNote   int64  // Seq of the newest note
+	Choices    []Choice `wire:"-"` // at most one for each producer
+	Notes      []Note   // newest last; at most MaxNotes, except while a shared run opens
+	LastNote   int64    // Seq of the newest note
 	Ledger     Ledger
 
 	Compared string       // how the comparison run differs from this run; empty without one
@@ -60,8 +62,7 @@ type Frame struct {
 
 	Headline  Headline   // the main message, written for a user who is new to Kafka
 	Troubles  []Trouble  // current problems of the whole cluster, most severe first; at most MaxTroubles
-	Answers   []Answer   // explanations of records that a user sent, newest last
-	Key       Key        // a visible record's key, used as an example to explain the cell labels
+	Answers   []Answer   // the record that a user has just sent, if any
 	Goals     []Goal     // the conditions that users must reach, in the order in which they were set
 	Terminals []Terminal // the terminals that have a program, by number
 	Metrics   []Metric   // the tracked metrics, in the order in which they were added
@@ -69,7 +70,8 @@ type Frame struct {
 	// service has not recovered.
 	Well int64
 
-	Stage Stage
+	Picture picture.Choice `wire:"-"`
+	Stage   Stage
 }
 
 // Metric is a time series with one value every 5 s. Name is Kafka's name for the metric.
@@ -112,17 +114,19 @@ type Trouble struct {
 
 const MaxTroubles = 16 // maximum number of troubles in a frame
 
-// Answer explains why a record that a user sent is in its partition.
+// Answer says where a record is that a user sent.
 type Answer struct {
 	Log    uint16 // index into Logs
 	Offset int64
-	Text   string // the explanation, such as "alice → partition 0: its hash % 3 is 0"
 }
 
-// Key is an example of a record's key and the cell that is drawn for it.
-type Key struct {
-	Cell uint32 `wire:"-"`
-	Text string // the key; empty if no record in view has a key
+// Choice is the partition to which a producer has given a recent record. See client.Choice.
+type Choice struct {
+	Producer uint16 // index into Producers, or ByHand
+	Log      uint16 // index into Logs
+	AgeMs    int64
+	Of       int32  // the partitions among which the partitioner chose; 0 if the application chose
+	Key      string // see Cell.Key
 }
 
 // Difference is one statistic with two values. The field Here is its value in the main simulation, and the field
@@ -150,6 +154,8 @@ type Broker struct {
 
 // Topic is one topic, whether in view or not. An internal topic is included only if the viewport selects it.
 type Topic struct {
+	ID         protocol.TopicID `wire:"-"` // 0 if it is not known
+	Compacted  bool             `wire:"-"`
 	Name       string
 	Partitions int32
 	InView     bool
@@ -187,12 +193,13 @@ type Log struct {
 	LeaderEpoch int32
 	Led         int32 `wire:"-"` // the previous leader, for a few seconds after a change; otherwise -1
 	LogStart    int64
-	HW          int64 // high watermark
-	LSO         int64 // last stable offset
-	LEO         int64 // log end offset
-	First       int64 // offset of the first record that is drawn
-	Cells       []uint32
-	Words       []string  // the whole key of each cell, if the run's keys are short words; otherwise empty
+	HW          int64     // high watermark
+	LSO         int64     // last stable offset
+	LEO         int64     // log end offset
+	First       int64     // offset of the first record that is drawn
+	Cells       []Cell    // from First on
+	Segments    []int64   `wire:"-"` // the base offsets of the newest segments, if the picture can show them
+	Cleaned     int64     `wire:"-"` // the offset up to which the log is compacted
 	Replicas    []Replica // all replicas, with the preferred leader first
 	Ranges      []Range   // marked offset ranges, such as transactions or lost records
 	Problem     string    `wire:"-"` // a few words that name the problem here, such as "no leader"; may be empty
@@ -261,23 +268,25 @@ const (
 	RangeBeforeStart                   // records that were in the log when a new group started at its end; they are no harm
 )
 
-// A cell is a uint32 that describes one offset of a log. Bits 0-15 hold the label from the record's key, bits
-// 16-19 the hue (1-6, or 0 without a key), and bits 20-26 the flags. The label is a UTF-16 code unit (0 for none),
-// or CellNumber plus a two-digit number. CellNumber is in the surrogate range, so it is never a character. If the
-// label is a number, bits 27-31 hold the key's first letter, from 1 for a.
+// Cell is one offset of a log.
+type Cell struct {
+	Kind CellKind
+	// Key and Value are short, and safe to show; see CellText. Key is empty if the record has none.
+	Key, Value string `wire:"-"`
+}
+
+// CellKind says what an offset holds.
+type CellKind uint8
+
+// Kinds of cell.
 const (
-	CellLetter   uint32 = 0xffff // mask for the label
-	CellNumber   uint32 = 0xd800 // a label of CellNumber+n is the number n, from 0 to 99
-	CellHueShift uint32 = 16
-	CellHueMask  uint32 = 0xf // mask for the hue, after shifting by CellHueShift
-
-	CellGap       uint32 = 1 << 20 // the offset no longer has a record
-	CellBusy      uint32 = 1 << 21 // a consumer is processing the record now
-	CellTombstone uint32 = 1 << 24 // the record's value is null
-	CellCommit    uint32 = 1 << 25 // the offset holds a transaction's commit marker
-	CellAbort     uint32 = 1 << 26 // the offset holds a transaction's abort marker
-
-	cellInitialShift = 27 // see Label
+	CellUnknown CellKind = iota // a record that Partita has not read
+	CellRecord
+	CellTombstone // a record whose value is null
+	CellGap       // the offset no longer has a record
+	CellCommit    // a transaction's commit marker
+	CellAbort     // a transaction's abort marker
+	CellPassed    // a consumer has passed the offset without a record, and does not know why
 )
 
 // Group is one consumer group.
@@ -286,7 +295,6 @@ type Group struct {
 	State      string // Kafka's name for the group's state, such as "Stable"
 	Generation int32
 	Protocol   string // the assignor; empty unless Stable
-	Hue        uint8  // the group's colour, from 1 to 6
 	Lag        int64
 	Detail     string // one line that explains the group's state; may be empty
 	Members    []Member
@@ -317,7 +325,7 @@ type Member struct {
 	Host     string
 	Rack     string // client.rack, may be empty
 	Leader   bool   // the member is the group leader
-	Color    uint8  // the consumer's colour, from 1 to 6
+	Color    uint8  // the consumer's colour, from 1 to 8
 	Kind     MemberKind
 	State    MemberState
 	Status   string // such as "reading", "caught up", "idle: 6 partitions for 7 members", "timed out"
@@ -337,6 +345,10 @@ type Member struct {
 
 	Processed int64 // number of records processed, including repeats; 0 unless simulated
 	Muted     bool  // a presenter has forbidden this tab's user to send records
+
+	// Output is the topic to which the application writes its results or else its failed records; may be empty.
+	Output  string `wire:"-"`
+	HasSink bool   `wire:"-"` // each record has an effect outside the cluster
 
 	Running bool   // a simulated consumer's process is running, even if it is not a member now
 	Problem string `wire:"-"` // a few words about the fault of this member, such as "over its quota"; may be empty
@@ -399,7 +411,13 @@ type Mark struct {
 	Lag       int64  // see ledger.Ledger.Lag
 	Processed int64  // the offset after the last record that the owner processed; -1: not known
 	Reached   int64  // the offset after the newest record that the group has processed; if that is not known, Committed
-	From      string `wire:"-"` // the previous owner, for a few seconds after a change; otherwise empty
+	Work      []Work `wire:"-"` // the records that members process right now
+}
+
+// Work is a record that a member processes right now.
+type Work struct {
+	Offset int64
+	Name   string // of the member
 }
 
 // Flight is one record batch in transit between a client and a broker, or between two brokers.
@@ -411,7 +429,7 @@ type Flight struct {
 	Member   uint16 // FlightFetch: index into the group's Members
 	Progress uint16 // from 0 at the sender to 65535 at the receiver
 	Records  uint16 // number of records in the batch
-	Cell     uint32 `wire:"-"` // label and colour of the batch's first record; see the function Cell
+	Cell     Cell   `wire:"-"` // the batch's first record
 	Broker   int32  // the broker that sends or receives the batch (FlightReplica: the leader); 0: not known
 	To       int32  // FlightReplica: the follower's broker id
 	Lasts    uint32 // total transit time in ms, so that a page can animate between two frames
@@ -428,7 +446,7 @@ const (
 	FlightProduce FlightKind = iota
 	FlightFetch
 	FlightReplica // from the partition leader to a follower
-	FlightReply   // from the partition leader to a producer; Cell is CellCommit, or CellAbort for an error
+	FlightReply   // from the partition leader to a producer; Cell has the kind CellCommit, or CellAbort for an error
 )
 
 // Ledger holds the record counts (sent, lost, duplicated and so on) over all logs and groups.

@@ -184,9 +184,6 @@ func (f *Frame) SanitizeNames() {
 			m.Name, m.ID, m.Instance, m.Rack = texts.Name(m.Name), texts.Name(m.ID), texts.Name(m.Instance), texts.Name(m.Rack)
 		}
 	}
-	for i := range f.Marks {
-		f.Marks[i].From = texts.Name(f.Marks[i].From)
-	}
 	for i := range f.Ledger.Alarms {
 		a := &f.Ledger.Alarms[i]
 		a.Client, a.Group = texts.Name(a.Client), texts.Name(a.Group)

@@ -139,9 +139,9 @@ func TestLargestFrame(t *testing.T) {
 		f.Topics = append(f.Topics, frame.Topic{Name: text(245)})
 	}
 	for i := range f.Logs {
-		f.Logs[i] = frame.Log{Cells: make([]uint32, 256), Ranges: make([]frame.Range, 5000), Replicas: make([]frame.Replica, 9)}
+		f.Logs[i] = frame.Log{Cells: make([]frame.Cell, 64), Ranges: make([]frame.Range, 5000), Replicas: make([]frame.Replica, 9)}
 		for g := range f.Groups {
-			f.Marks = append(f.Marks, frame.Mark{Log: uint16(i), Group: uint16(g), Member: 299, From: text(30_000)})
+			f.Marks = append(f.Marks, frame.Mark{Log: uint16(i), Group: uint16(g), Member: 299})
 		}
 	}
 	for g := range f.Groups {

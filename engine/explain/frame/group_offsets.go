@@ -24,35 +24,20 @@ func (b *Builder) buildMarks(f *Frame) {
 				mark.Committed = int64(o.Offset)
 			}
 		}
+		for _, w := range b.working {
+			if w.group == gi && w.log >= 0 {
+				mark := b.markOf(f, gi, w.log)
+				mark.Work = append(mark.Work, w.Work)
+			}
+		}
 		b.addLeftMarks(f, gi)
 		b.addLags(f, gi, group)
-		b.addFormer(f, gi)
 		b.addReached(f, gi)
 	}
 }
 
-// formerMs is how long a frame shows the previous owner or leader of a partition after a change.
+// formerMs is how long a frame shows the previous leader of a partition after a change.
 const formerMs = 6000
-
-// addFormer sets the previous owner (Mark.From) of partitions that got a new reader within the last formerMs.
-func (b *Builder) addFormer(f *Frame, gi int) {
-	h := b.world.Ledger.GroupHistory(f.Groups[gi].Name)
-	if h == nil || h.Last() == nil {
-		return
-	}
-	for i := range h.Last().Handovers {
-		x := &h.Last().Handovers[i]
-		if !x.Moved() || x.From == nil || f.Time-int64(x.Resumed) > formerMs {
-			continue
-		}
-		log := b.logIndex(f, b.topicIndex(x.TopicName, f), x.Partition)
-		for mi := 0; log >= 0 && mi < len(f.Marks); mi++ {
-			if m := &f.Marks[mi]; int(m.Group) == gi && int(m.Log) == log {
-				m.From = x.From.Name
-			}
-		}
-	}
-}
 
 // addReached sets how far a group has processed each partition. The group's history also knows what a consumer
 // processed before it crashed.

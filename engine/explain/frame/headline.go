@@ -56,8 +56,8 @@ func (b *Builder) setEventHeadline(f *Frame, since protocol.Time) {
 	}
 	list := b.world.History.Entries
 	n := len(list) - 1
-	for n >= 0 && list[n].What == history.ByLine && strings.HasPrefix(list[n].Text, "goal ") {
-		n-- // Skip script lines that only set a goal: they have no effect to report.
+	for n >= 0 && list[n].What == history.ByLine && (strings.HasPrefix(list[n].Text, "goal ") || strings.HasPrefix(list[n].Text, "picture")) {
+		n-- // Skip script lines that only set a goal or change the picture: they have no effect to report.
 	}
 	if f.Paused && n >= 0 && list[n].What == history.ByLine && list[n].Event.At == b.world.Now() && list[n].Seq > max(b.seen, b.theirs) {
 		f.Headline = Headline{Seq: list[n].Seq, Tone: history.TonePlain, Text: b.pausedText()}

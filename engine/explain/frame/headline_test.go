@@ -140,6 +140,6 @@ func TestAnswerGoesWithItsRecord(t *testing.T) {
 		s.run("advance 500ms")
 	}
 	if len(s.f.Answers) != 0 {
-		t.Errorf("got answer %q for a record that compaction removed, want none", s.f.Answers[0].Text)
+		t.Errorf("got answer %v for a record that compaction removed, want none", s.f.Answers[0])
 	}
 }

@@ -1,6 +1,7 @@
 package frame
 
 import (
+	"slices"
 	"strconv"
 
 	"partita/engine/base/texts"
@@ -27,6 +28,26 @@ func (b *Builder) buildProducers(f *Frame) {
 		if p.State() == sim.Frozen {
 			out.State = MemberFrozen
 		}
+	}
+}
+
+// buildChoices notes to which partition each producer has given a recent record.
+func (b *Builder) buildChoices(f *Frame) {
+	f.Choices = f.Choices[:0]
+	add := func(index uint16, p *sim.Producer) {
+		c := p.View().Choice
+		if index == ByHand && b.world.Mask != nil {
+			c.Of, c.Key = 0, "" // the record may be one of the hidden ones
+		}
+		if log := b.logIndex(f, slices.Index(b.topicAt, c.Topic), c.Partition); log >= 0 {
+			f.Choices = append(f.Choices, Choice{Producer: index, Log: uint16(log), AgeMs: int64(b.world.Now() - c.At), Of: c.Of, Key: CellText([]byte(c.Key))})
+		}
+	}
+	for i, p := range b.world.Producers() {
+		add(uint16(i), p)
+	}
+	if p := b.world.Console(); p != nil {
+		add(ByHand, p)
 	}
 }
 
@@ -75,15 +96,14 @@ func (b *Builder) buildFlights(f *Frame) {
 
 func (b *Builder) addFlight(f *Frame, fl *sim.Flight, log int, now protocol.Time) {
 	progress := int64(now-fl.Sent) * 65535 / int64(fl.Arrives-fl.Sent)
-	value := []byte{}
-	if fl.Tombstone {
-		value = nil
-	}
 	out := Flight{Log: uint16(log), Producer: ByHand, Progress: uint16(max(0, min(progress, 65535))),
-		Records: uint16(min(fl.Records, 65535)), Cell: Cell(fl.Key, value), Broker: fl.Broker, Lasts: uint32(fl.Arrives - fl.Sent)}
+		Records: uint16(min(fl.Records, 65535)), Cell: NewCell(fl.Key, fl.Value), Broker: fl.Broker, Lasts: uint32(fl.Arrives - fl.Sent)}
+	if b.world.Mask != nil {
+		out.Cell = Cell{Kind: CellUnknown} // the record may be one of the hidden ones
+	}
 	if fl.IsReply {
-		if out.Kind, out.Cell = FlightReply, CellCommit; fl.Code != protocol.None {
-			out.Cell = CellAbort
+		if out.Kind, out.Cell = FlightReply, (Cell{Kind: CellCommit}); fl.Code != protocol.None {
+			out.Cell.Kind = CellAbort
 		}
 	}
 	if fl.Consumer == nil {

@@ -1,6 +1,7 @@
 package frame
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -27,11 +28,17 @@ type reading struct {
 	done   protocol.Offset // the offset after the last processed record; -1: not known
 }
 
+// working is the record that one consumer processes right now.
+type working struct {
+	group, log int // indexes into Frame.Groups and Frame.Logs; log is -1 if the partition is not in view
+	Work
+}
+
 // buildGroups adds the groups to a frame and returns the number of groups that did not fit.
 func (b *Builder) buildGroups(f *Frame, v Viewport) (more int) {
 	e := b.world.Engine()
 	f.Groups, f.Marks = f.Groups[:0], f.Marks[:0]
-	b.groupAt, b.reading = b.groupAt[:0], b.reading[:0]
+	b.groupAt, b.reading, b.working = b.groupAt[:0], b.reading[:0], b.working[:0]
 	list, more := b.visibleGroups(f)
 	for _, g := range list {
 		b.addGroup(f, v, g.Name, g.State.String(), g)
@@ -48,7 +55,6 @@ func (b *Builder) buildGroups(f *Frame, v Viewport) (more int) {
 		}
 	}
 	b.buildMarks(f)
-	f.AddHues()
 	return more
 }
 
@@ -250,7 +256,8 @@ func (b *Builder) addFrozenClient(group *Group, o *sim.FrozenClient) {
 // fillSimulated completes a member with the state of its simulated consumer.
 func (b *Builder) fillSimulated(f *Frame, group *Group, m *Member, c *sim.Consumer) {
 	m.Name, m.Kind, m.Settings = c.Name, MemberSim, c.Settings
-	m.Processed = c.Processed()
+	m.Processed, m.HasSink = c.Processed(), c.Sink() != ledger.NoSink
+	m.Output = cmp.Or(c.Config().App.Output, c.Config().App.ErrorTopic)
 	switch c.State() {
 	case sim.Frozen:
 		m.State, m.Status = MemberFrozen, texts.Say("frozen: no heartbeat leaves it")
@@ -270,32 +277,15 @@ func (b *Builder) fillSimulated(f *Frame, group *Group, m *Member, c *sim.Consum
 	if !b.view.Polling && m.State != MemberJoining {
 		m.Status = texts.Say("stopped polling")
 	}
-	b.markBusy(f, c)
+	if id, p, o, ok := c.Processing(); ok {
+		b.working = append(b.working, working{len(f.Groups) - 1, b.logIndex(f, slices.Index(b.topicAt, id), p), Work{int64(o), texts.Name(c.Name)}})
+	}
 	for i := range b.view.Partitions {
 		p := &b.view.Partitions[i]
 		b.reading = append(b.reading, reading{len(f.Groups) - 1, len(group.Members) - 1, p.ID, p.Partition, p.Position, p.Processed})
 		for j := 0; p.Paused && j < len(m.Chips); j++ {
 			if chip := &m.Chips[j]; b.topicAt[chip.Topic] == p.ID && chip.Partition == uint16(p.Partition) {
 				chip.Paused = true
-			}
-		}
-	}
-}
-
-// markBusy sets CellBusy on the record that a consumer is processing.
-func (b *Builder) markBusy(f *Frame, c *sim.Consumer) {
-	id, p, o, ok := c.Processing()
-	if !ok {
-		return
-	}
-	for ti := range b.topicAt {
-		if b.topicAt[ti] != id {
-			continue
-		}
-		if i := b.logIndex(f, ti, p); i >= 0 {
-			s := &f.Logs[i]
-			if at := int64(o) - s.First; at >= 0 && at < int64(len(s.Cells)) {
-				s.Cells[at] |= CellBusy
 			}
 		}
 	}

@@ -54,27 +54,27 @@ func sampleFrame(kind string, step int) *Frame {
 			{Name: "p2", Topic: "orders", Lines: []string{"no key", "acks=1"}, Rate: 500, Sent: 31, Failed: 2, Paused: true},
 		}
 		f.Groups = []Group{
-			{Name: "billing", State: "Stable", Generation: 5, Protocol: "cooperative-sticky", Hue: 1, Lag: 5, Members: []Member{
+			{Name: "billing", State: "Stable", Generation: 5, Protocol: "cooperative-sticky", Lag: 5, Members: []Member{
 				sampleMember("c1", MemberActive, "reading", 4, 0, 1),
 				sampleMember("c2", MemberCrashed, "crashed: its session runs out", 0),
 				sampleMember("c3", MemberActive, "caught up", 0, 2),
 			}},
-			{Name: "audit", State: "Stable", Generation: 1, Protocol: "range", Hue: 2, Lag: 16, Members: []Member{
+			{Name: "audit", State: "Stable", Generation: 1, Protocol: "range", Lag: 16, Members: []Member{
 				sampleMember("a1", MemberActive, "reading", 16, 0, 1, 2),
 			}},
 		}
 		f.Groups[0].Members[0].Leader = true
 		sampleMarks(f, step)
 		f.Flights = []Flight{
-			{Kind: FlightProduce, Producer: 0, Log: 1, Progress: uint16(step * 900), Records: 1, Cell: 1<<16 | '7', Lasts: 300},
-			{Kind: FlightFetch, Log: 2, Group: 0, Member: 2, Progress: uint16(step * 1300), Records: 3, Cell: 3<<16 | '9'},
+			{Kind: FlightProduce, Producer: 0, Log: 1, Progress: uint16(step * 900), Records: 1, Lasts: 300},
+			{Kind: FlightFetch, Log: 2, Group: 0, Member: 2, Progress: uint16(step * 1300), Records: 3},
 		}
 		sampleNotes(f, "p1 writes a record to orders-1 every second.", "c2 crashed. The coordinator notices when its session times out.",
 			"c2 missed its session timeout. orders-1 moves to c1, which starts again at offset 40.")
 	case "tabs":
 		f.Live, f.Tabs, f.Viewers, f.Time = true, 4, 3, 1760000000000+int64(step)*16
 		sampleTopic(f, "orders", 6, 40, step)
-		g := Group{Name: "tabs", State: "Stable", Generation: 9, Protocol: "cooperative-sticky", Hue: 1, Lag: 9}
+		g := Group{Name: "tabs", State: "Stable", Generation: 9, Protocol: "cooperative-sticky", Lag: 9}
 		for i := range 4 {
 			m := sampleMember("c"+strconv.Itoa(i+1), MemberActive, "reading", int64(i))
 			m.Kind, m.Host = MemberTab, "/127.0.0.1"
@@ -89,7 +89,7 @@ func sampleFrame(kind string, step int) *Frame {
 		sampleNotes(f, "c4 took a seat: the group rebalances.", "c4 does not answer any more. Its session ends in 20 s.")
 	case "crowd":
 		sampleTopic(f, "orders", 64, 200, step)
-		g := Group{Name: "billing", State: "Stable", Generation: 12, Protocol: "range", Hue: 3, Lag: 4000}
+		g := Group{Name: "billing", State: "Stable", Generation: 12, Protocol: "range", Lag: 4000}
 		for i := range 50 {
 			m := sampleMember("worker-"+strconv.Itoa(i+1), MemberActive, "reading", int64(i*3))
 			for p := i; p < 64; p += 50 {
@@ -100,12 +100,12 @@ func sampleFrame(kind string, step int) *Frame {
 		f.Groups = []Group{g}
 		sampleMarks(f, step)
 		for i := range 500 {
-			f.Flights = append(f.Flights, Flight{Producer: 65535, Log: uint16(i % 64), Progress: uint16(i*997 + step*500), Records: 1, Cell: uint32(1+i%6)<<16 | 'a'})
+			f.Flights = append(f.Flights, Flight{Producer: 65535, Log: uint16(i % 64), Progress: uint16(i*997 + step*500), Records: 1})
 		}
 	case "words":
 		sampleTopic(f, "<script>alert(1)</script>", 2, 9, step)
 		f.Topics = append(f.Topics, Topic{Name: "später-Ελλάδα-주문", Partitions: 1})
-		f.Groups = []Group{{Name: "<b>bold</b>", State: "PreparingRebalance", Generation: 2, Hue: 4,
+		f.Groups = []Group{{Name: "<b>bold</b>", State: "PreparingRebalance", Generation: 2,
 			Detail: "Waits for all members to join again.", Members: []Member{
 				sampleMember("a-consumer-with-a-name-that-goes-on-and-on", MemberJoining, "waits for the rebalance", 0),
 				sampleMember("c2", MemberIdle, "idle: 2 partitions for 3 members", 0),
@@ -113,9 +113,8 @@ func sampleFrame(kind string, step int) *Frame {
 			}}}
 		f.Groups[0].Members[2].Session = Countdown{}
 		f.Logs[1].Ranges = []Range{{Kind: RangeRepeated, First: f.Logs[1].First + 2, End: f.Logs[1].First + 3, Member: -1, Count: 2}}
-		f.Logs[1].Cells[3] |= CellBusy
-		f.Logs[1].Cells[4] = CellGap
-		f.Logs[1].Cells[5] |= CellTombstone
+		f.Logs[1].Cells[4].Kind = CellGap
+		f.Logs[1].Cells[5].Kind = CellTombstone
 		sampleMarks(f, step)
 		f.Marks[1].Committed, f.Marks[1].Position, f.Marks[1].Member = -1, -1, -1
 		f.Brokers[0].State, f.Brokers[0].Controller, f.Brokers[0].Rack = cluster.BrokerSuspended, true, "a"
@@ -150,12 +149,7 @@ func sampleTopic(f *Frame, name string, partitions, cells, step int) {
 		}
 		s.First = max(s.LogStart, leo-int64(cells))
 		for o := s.First; o < leo; o++ {
-			k := uint32(o*7+int64(p)*3) % 6
-			cell := (k+1)<<16 | uint32("729413"[k])
-			if o%11 == 3 {
-				cell = 0 // no key
-			}
-			s.Cells = append(s.Cells, cell)
+			s.Cells = append(s.Cells, Cell{Kind: CellRecord})
 		}
 		t.Records += leo - s.LogStart
 		f.Logs = append(f.Logs, s)
@@ -206,9 +200,10 @@ func sampleSeat(step int) *Seat {
 	s := &Seat{Room: "7F3K", Group: "billing", Name: "c2", Color: 1, Heading: "You are c2. You read partitions 1 and 4.",
 		Title: "You own 2 of 6 partitions. 4 other tabs share the rest.", Online: true, Polling: true, CanChange: true,
 		News: "c5 closed. You took over partition 4 from c5, at offset 40.", ProcessMs: 200, Processed: int64(412 + step)}
-	for _, number := range []string{"1", "4"} {
-		s.Parts = append(s.Parts, SeatPart{Label: "orders-" + number, Name: "partition " + number, Lag: "lag 2", Detail: "1 to process, 1 to commit",
-			Boxes: []SeatBox{{Offset: 39, Color: 2}, {Offset: 40, Color: 1, Start: true}, {Offset: 41}}})
-	}
+	s.Partitions = []string{"orders-1, lag 2", "orders-4, lag 2"}
+	s.Stage = Stage{Width: 400, Height: 120, Shapes: []Shape{
+		{ID: "label orders-1", Form: FormText, Look: LookStrong, Y: 20, Text: "partition 1"},
+		{Offset: 40, Form: FormBox, Look: LookProcessed, Color: 1, X: 100, Y: 8, W: 36, H: 24},
+	}}
 	return s
 }

@@ -38,7 +38,7 @@ func TestNamesFromOutside(t *testing.T) {
 			t.Errorf("%q contains the control bytes of a texts.Say phrase, want them removed", text)
 		}
 	}
-	if c := frame.Cell([]byte("\u202ek"), nil); rune(c&0xffff) != '?' {
-		t.Errorf("a key that begins with a text direction character has the label %q, want '?'", rune(c&0xffff))
+	if c := frame.NewCell([]byte("\u202ek"), []byte("\x01v")); c.Key != "\ufffdk" || c.Value != "\ufffdv" {
+		t.Errorf("got the cell %q with control characters, want them replaced", c)
 	}
 }

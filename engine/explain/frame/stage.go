@@ -4,16 +4,13 @@ package frame
 // Positions are in CSS pixels from the top left corner. The page chooses colours and fonts, and places nothing.
 type Stage struct {
 	Width, Height int32
-	View          string // "records", "group" or "brokers"
+	View          string // "topic" or "brokers"
 	Liked         int32  // the height at which the picture shows everything well, for a figure
-	Group         string // the group that the Group view shows; empty if the cluster has none
+	Group         string // the group whose colours the boxes have; empty if the cluster has none
 	// Title and Detail are the headline. Title is empty if Frame.Headline has more important news.
 	Title, Detail string
 	Why           string  // the argument of a "why" question about the headline; may be empty
 	Names         []Named // the consumers that the headline can mention
-	Topic         string  // the heading above the picture
-	Caption       string  // the sentence that says how to read the picture
-	Legend        []Shape // the marks that the picture uses now, each with its meaning as Text
 	Summary       string  // the picture in words, for a screen reader
 	Shapes        []Shape // in painting order
 	Controls      []Control
@@ -22,6 +19,7 @@ type Stage struct {
 	Actions       []Action // the buttons below the picture; the first is the next step
 	More          []Action // the menu behind those buttons
 	Switch        []Action // the buttons of the switch at the right
+	Parts         []Action // the entries of the menu "Show"; Chosen is true for a part that is drawn
 	SwitchLabel   string
 	Rebalance     int32 // the number of the rebalance that is replayed or compared; 0: the picture shows the present
 	Shared        bool  // the replay comes from a link, so the picture has no present
@@ -52,7 +50,7 @@ type Handle struct {
 // Named is a consumer's name with its colour.
 type Named struct {
 	Name  string
-	Color uint8 // from 1 to 6
+	Color uint8 // from 1 to 8
 }
 
 // Shape is one element of a Stage.
@@ -67,13 +65,14 @@ type Shape struct {
 	Layer string // the ID of the FormLayer that holds the shape; empty: none
 	Form  Form
 	Look  Look
-	Color uint8 // the colour of a consumer or of a key, from 1 to 6; 0: none
+	Color uint8 // the colour of a consumer, from 1 to 8; 0: none
 	Under uint8 // for LookTwice, the colour of the consumer that processed the record first
 	X, Y  int32
 	W, H  int32
 	Shift int32 // for FormLayer, how far its shapes are moved to the right
 	Text  string
-	Size  int32 // the size of the font; 0: the usual size
+	Key   string // the key of a record, which only FormRecord and FormFlight show
+	Size  int32  // the size of the font; 0: the usual size
 }
 
 // Form is the geometry of a Shape.
@@ -82,16 +81,19 @@ type Form uint8
 // The values of Form.
 const (
 	FormBox      Form = iota // a rectangle, with Text in its centre
-	FormText                 // Text begins at X, is centred on Y, and is at most W wide
+	FormRecord               // a large box of a record, with Key above Text
+	FormText                 // Text begins at X, is centred on Y, and is at most W wide; if H is not 0, it wraps within that height
 	FormCentered             // like FormText, and centred on X
 	FormRight                // like FormText, and ends at X
 	FormLine                 // a line from X, Y to X+W, Y+H
 	FormCurve                // like FormLine, and horizontal at both ends
-	FormArrow                // like FormLine, with a head at its end
+	FormArrow                // like FormLine, with a head at its end, which points to the side only if H is 0
+	FormHook                 // an arrow that runs to the right by W, and then down by H
+	FormBracket              // a line from X, Y to X+W, Y, whose ends turn up by H
 	FormPointer              // a triangle with its tip at X, Y and the height H
 	FormLayer                // a rectangle that clips its shapes; their X and Y count from its corner
 	FormDiamond              // a diamond with its centre at X, Y and the height H
-	FormFlight               // a dot with Text at X, Y, which moves by W, H in the next FlightMs
+	FormFlight               // a dot with Text at X, Y, or with a Size a record's box; it moves by W, H in the next FlightMs
 )
 
 // FlightMs is the wall-clock time for which a FormFlight says where it goes. It is longer than the time between two
@@ -104,62 +106,65 @@ type Look uint8
 // The values of Look.
 const (
 	LookPlain       Look = iota // ordinary text, or a layer
-	LookStrong                  // a heading or a caption
+	LookStrong                  // a heading or a label
 	LookFaint                   // less important text, or the line of a lane
 	LookAlert                   // text about something that is wrong
 	LookName                    // a consumer's name in its colour
 	LookOnColor                 // text on a consumer's colour
+	LookCode                    // a computation, such as a hash
+	LookTray                    // the background of a partition's records
+	LookTrack                   // the background of a group's line
 	LookWaiting                 // a record that is not processed yet
+	LookWorking                 // a record that a consumer processes right now
 	LookProcessed               // a record in the colour of the consumer that processed or fetched it
 	LookEarlier                 // a record that the group has passed, by a consumer that is not known
 	LookTwice                   // a record that was processed twice
 	LookMissed                  // a record that was skipped, or committed and never processed
-	LookNoRecord                // an offset without a record for consumers
-	LookCommitted               // the committed offset
-	LookStart                   // the committed offset at which a new reader began
-	LookWire                    // joins a program to a partition that it writes or reads
-	LookWindow                  // a producer or a consumer
-	LookTitleBar                // the head of a window
-	LookBar                     // the head of a window that has nothing below it
-	LookStopped                 // a program or a broker that has closed, crashed or frozen
-	LookIdle                    // a consumer without partitions, in a list
-	LookCoordinator             // the group coordinator
-	LookReads                   // a time in which a consumer read a partition
-	LookBusy                    // a time in which a partition's consumer did not poll
-	LookNoReader                // a time in which a partition had no reader
-	LookEvent                   // the time of an event
-	LookLag                     // records that wait in a partition
-	LookRequest                 // a request or a reply
-	LookLater                   // a request or a reply of another step of a replay
-	LookStep                    // the present step of a replay
-	LookKeyed                   // a record in the colour of its key
-	LookPale                    // a record in the colour of its key, which each of its groups has processed
-	LookTombstone               // a record without a value
+	LookMarker                  // the marker that ends a transaction
+	LookRemoved                 // an offset whose record was compacted or deleted
 	LookUnreadable              // a record at or above the high watermark
 	LookOffline                 // a record on a broker that does not answer
 	LookDiverged                // a follower's record that the leader does not have
 	LookLost                    // a record that the log has lost, or that was deleted before a group read it
 	LookNext                    // the place of the next record
-	LookOwn                     // the outline of the record that the user sent
+	LookOutline                 // the outline of the user's record, or of the records with a chosen key
+	LookCommitted               // the committed offset
+	LookStart                   // the committed offset at which a new reader began
 	LookWatermark               // the high watermark
 	LookPosition                // the offset that a consumer fetches next
-	LookUncommitted             // records that are processed and not committed
 	LookTaken                   // records that a consumer has fetched and not processed
-	LookUnread                  // records that a group has not fetched, and the log start offset
 	LookPending                 // records whose fate is open, such as those of an open transaction
 	LookSettled                 // records of a committed transaction, or acknowledged records
 	LookHarm                    // records with another fault, which a label names
+	LookLag                     // records that wait in a partition
+	LookWire                    // joins a program to a partition that it writes or reads
+	LookBlocked                 // a wire to a partition leader that does not answer
+	LookWindow                  // a producer or a consumer
+	LookTitleBar                // the head of a window
+	LookBar                     // a window that has only its head
+	LookStopped                 // a program or a broker that has closed, crashed or frozen
+	LookFrame                   // the frame around the consumers of a group
+	LookChosenFrame             // the frame of the group whose colours the boxes have, among several
+	LookSlip                    // an effect outside the cluster, such as a bill
+	LookExtraSlip               // an effect that was repeated
+	LookPanel                   // the group coordinator, or the effects of a group
+	LookCountdown               // the rest of the time for which a group waits for a member
+	LookReads                   // a time in which a consumer read a partition
+	LookBusy                    // a time in which a partition's consumer did not poll
+	LookNoReader                // a time in which a partition had no reader
+	LookPaper                   // the background of a label on the ribbon
+	LookEvent                   // the time of an event
+	LookRequest                 // a request or a reply
+	LookLater                   // a request or a reply of another step of a replay
+	LookStep                    // the present step of a replay
 	LookBroker                  // a broker that runs
 	LookLeader                  // the replica that leads a partition
 	LookFollower                // any other replica
-	LookBlocked                 // a wire to a partition leader that does not answer
-	LookCountdown               // the rest of the time for which a group waits for a member
 	LookReply                   // a broker's reply to a producer
-	LookPrompt                  // what the user is asked to do
 )
 
 // Looks is the number of looks.
-const Looks = int(LookPrompt) + 1
+const Looks = int(LookReply) + 1
 
 // Control is a place on a Stage that can be pressed. With several actions it opens a menu. Without an action it opens
 // the details of the thing that it is about.

@@ -14,7 +14,7 @@ type Terminal struct {
 	Client string // the name of its consumer or producer
 	Topic  string
 	Group  string `wire:"-"`
-	Color  uint8  // the colour of a consumer, from 1 to 6; 0 for a producer
+	Color  uint8  // the colour of a consumer, from 1 to 8; 0 for a producer
 	Reads  bool   // it reads typed lines
 	Status string // why a consumer prints nothing, as a translatable phrase; may be empty
 }

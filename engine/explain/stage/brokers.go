@@ -6,6 +6,7 @@ import (
 	"partita/engine/base/lists"
 	"partita/engine/base/texts"
 	"partita/engine/explain/frame"
+	"partita/engine/sim/picture"
 )
 
 // The Brokers view: a broker is a column, and a partition is a row. Producers stand at the left and consumers at the
@@ -24,43 +25,37 @@ type brokers struct {
 	foot      int32           // the height of the sentence below the picture
 	producers []card
 	consumers []card
+	rows      []*row    // of each log, with the colours of one group
 	places    [2][]Rect // of the producers and of the consumers
 }
 
 // Sizes of the Brokers view, in CSS pixels.
 const (
-	programWidth, programWires = 136, 30
+	programWidth, programWires = 140, 26
 	minColumn, maxColumn       = 32, 520
+	programGap                 = 12 // for the wires of programs above and below the brokers
 	brokerGap                  = 8
 	// The least distances of rows that show the role of a replica, and also a sentence about it.
 	rolePitch, notePitch = 58, 92
-	maxReplicaPitch      = 170
+	maxReplicaPitch      = 190
 	minReplicaPitch      = 32
 )
 
 func (l *layout) layoutBrokers() {
 	f, v := l.Frame, brokers{layout: l}
-	l.View, l.Group = SceneBrokers, ""
+	l.View = SceneBrokers
 	if len(f.Brokers) == 0 {
 		return
 	}
-	v.producers = l.producerCards(func(string) bool { return true })
-	for i := range f.Groups {
-		for j := range f.Groups[i].Members {
-			if g, m := &f.Groups[i], &f.Groups[i].Members[j]; m.State != frame.MemberGone || m.Problem != "" {
-				c := memberCard(g, m)
-				if c.id, c.list, c.aside = c.id+" "+number(j), "consumers", g.Name; len(m.Chips) > 0 {
-					if c.lines = append(c.lines, lagText(m.Lag)); len(c.lines) == 1 && !l.Narrow() {
-						c.lines[0] = texts.Say("{0}, {1}", texts.Say("consumer"), c.lines[0])
-					}
-				}
-				v.consumers = append(v.consumers, c)
-			}
-		}
-	}
+	v.addPrograms()
 	if l.Height < 120 && l.Narrow() { // the brokers come first
 		v.producers, v.consumers = nil, nil
 	}
+	legend := Rect{W: l.Width}
+	if l.Height >= twoPartsFrom && !f.Picture.Hidden.Has(picture.Legend) {
+		legend.H = l.legendHeight()
+	}
+	l.Height -= legend.H
 	v.place()
 	for i, b := range v.shown {
 		v.drawBroker(b, Rect{v.table.X + int32(i)*v.column, v.table.Y, v.column - v.gap(), v.table.H})
@@ -71,10 +66,65 @@ func (l *layout) layoutBrokers() {
 		for i := range f.Logs {
 			v.drawPartition(i)
 		}
-		l.drawFlights(v.wayOf)
+		l.drawFlights(false, v.wayOf)
 	}
 	v.drawLesson()
-	v.describe()
+	legend.Y, l.Height, l.Liked = min(l.Height, v.bottom()+v.foot+8), l.Height+legend.H, min(maxLiked, l.Liked+2*legendLine)
+	v.describe(legend)
+}
+
+// addPrograms makes the cards of the producers and the consumers, and takes the colours of the Topic view.
+func (v *brokers) addPrograms() {
+	f, t := v.Frame, topicView{layout: v.layout}
+	t.addScenes()
+	t.addPartitions()
+	for i := range t.partitions {
+		v.rows = append(v.rows, t.partitions[i].row)
+	}
+	for i := range f.Producers {
+		v.producers = append(v.producers, v.waitingProducerCard(&f.Producers[i]))
+	}
+	for _, s := range t.scenes {
+		for i := range s.windows {
+			w := &s.windows[i]
+			if w.member == nil || w.member.State == frame.MemberGone && !w.faulty {
+				continue
+			}
+			c := v.windowCard(s, w)
+			if c.list, c.kind = "consumers", s.group.Name; w.reads() && !w.faulty {
+				c.status = []string{texts.Say("{0}, {1}", texts.Say("consumer"), lagText(w.member.Lag)), lagText(w.member.Lag)}
+			}
+			v.consumers = append(v.consumers, c)
+		}
+	}
+}
+
+// waitingProducerCard returns the card of a producer, which says what it waits for.
+func (v *brokers) waitingProducerCard(p *frame.Producer) card {
+	c, hasCopies := producerCard(p), hasFollowers(v.Frame)
+	if c.kind = "acks=" + number(p.Acks); p.Acks < 0 {
+		c.kind = "acks=all"
+	}
+	switch {
+	case c.faulty || c.stopped || p.Paused:
+	case p.InFlight > 0 && p.Acks < 0 && hasCopies:
+		c.status = []string{texts.Say("waits for copies"), texts.Say("waits")}
+	case p.InFlight > 0 && p.Acks > 0 && hasCopies:
+		c.status = []string{texts.Say("waits for leader"), texts.Say("waits")}
+	case p.InFlight > 0 && p.Acks != 0:
+		c.status = []string{texts.Say("waits for a reply"), texts.Say("waits")}
+	case p.Queued <= 2 && p.Txn != "IN_TRANSACTION":
+		c.status = []string{texts.Say("producer")}
+	}
+	return c
+}
+
+// bottom returns the lower edge of the table and of the programs.
+func (v *brokers) bottom() int32 {
+	if v.sideways || len(v.consumers) == 0 {
+		return v.table.bottom()
+	}
+	return v.table.bottom() + programGap + v.programHeight()
 }
 
 func (v *brokers) gap() int32 { return min(brokerGap, v.column/10) }
@@ -90,17 +140,19 @@ func (v *brokers) place() {
 		v.labels = 66
 	}
 	sides := [2]int32{int32(min(1, len(v.producers))), int32(min(1, len(v.consumers)))}
-	strips := (sides[0] + sides[1]) * (v.programHeight() + 8)
+	strips := (sides[0] + sides[1]) * (v.programHeight() + programGap)
 	if hasFollowers(f) && v.Height >= twoPartsFrom+60 {
 		v.foot = 2*cardLine + 6
 	}
 	v.table = Rect{v.labels, 1, v.Width - v.labels, v.Height - 2 - v.foot}
-	if v.sideways = !v.Narrow() && (v.table.W-(sides[0]+sides[1])*(programWidth+programWires))/n >= 84; v.sideways {
+	beside := (v.table.W - (sides[0]+sides[1])*(programWidth+programWires)) / n // the width of a column between the programs
+	isTall := v.table.H-strips >= 50+rows*130
+	if v.sideways = !v.Narrow() && beside >= 84 && (beside >= 220 || !isTall); v.sideways {
 		v.table.X += sides[0] * (programWidth + programWires)
 		v.table.W -= (sides[0] + sides[1]) * (programWidth + programWires)
 		strips = 0
 	} else {
-		v.table.Y += sides[0] * (v.programHeight() + 8)
+		v.table.Y += sides[0] * (v.programHeight() + programGap)
 		v.table.H -= strips
 	}
 	for i := range f.Brokers {
@@ -151,26 +203,26 @@ func (v *brokers) drawBroker(b *frame.Broker, at Rect) {
 	if !b.Up {
 		a, icon = run(texts.Say("Start broker {0}", number(b.ID)), "", "broker start", number(b.ID)), texts.Say("Start")
 	}
-	const buttonWidth = 66
+	const powerWidth = 66
 	hasButton := at.W >= 190 && v.head > touchSize && !b.DiskFull
 	if hasButton {
-		head.W -= buttonWidth + 10
+		head.W -= powerWidth + 10
 	}
 	v.inspect(id, "brokers", about("broker", number(b.ID)), label, head)
 	if hasButton {
-		v.control("power "+id, icon, a.Label, Rect{head.right() + 2, at.Y + 8, buttonWidth, 30}, a)
+		v.control("power "+id, icon, a.Label, Rect{head.right() + 2, at.Y + 8, powerWidth, 30}, a)
 		v.Controls[len(v.Controls)-1].List = "brokers"
 	}
 	x, size := at.X+min(12, at.W/12), int32(18)
-	if head.W < 118 {
-		name, size = number(b.ID), min(17, at.W/3+3)
+	if head.right()-x < TextWidth(name, size) {
+		name, size = number(b.ID), max(SmallFont, min(17, at.W/3+3))
 	}
-	y, width := at.Y+15, TextWidth(name, size)*9/10
+	y, width := at.Y+15, NeededWidth(frame.LookStrong, name, size)
 	v.Text(id+" name", frame.FormText, frame.LookStrong, x, y, head.right()-x, name).Size = size
 	if state != "" && v.head > touchSize && at.W >= 44 {
-		v.small(id+" state", frame.FormText, ink, x, y+19, head.right()-x-2, state)
+		v.say(id+" state", frame.FormText, ink, Rect{x, y + 19, head.right() - x - 2, 0}, SmallFont, state)
 	} else if state != "" && head.right()-x-width > 40 {
-		v.small(id+" state", frame.FormText, ink, x+width+4, y+1, head.right()-x-width-6, state)
+		v.say(id+" state", frame.FormText, ink, Rect{x + width + 4, y + 1, head.right() - x - width - 6, 0}, SmallFont, state)
 	}
 }
 
@@ -191,24 +243,22 @@ func (v *brokers) rolesOf(b *frame.Broker) string {
 func (v *brokers) drawPrograms() {
 	for side, cards := range [...]*[]card{&v.producers, &v.consumers} {
 		if !v.sideways {
-			area := Rect{1, 1 + int32(side)*(v.table.bottom()+8), v.Width - 2, v.programHeight()}
+			area := Rect{1, 1 + int32(side)*(v.table.bottom()+programGap), v.Width - 2, v.programHeight()}
 			*cards = faultyFirst(*cards, area.W/82)
-			v.places[side] = v.drawCards(*cards, area, 76, 180, false)
+			v.places[side] = v.drawCards(*cards, area, 76, 180)
 			continue
 		}
 		*cards = faultyFirst(*cards, v.table.H/30)
 		n := min(int32(len(*cards)), v.table.H/30)
 		pitch := min(v.table.H/max(1, n), 96)
-		height := min(pitch-6, 62)
+		height := min(pitch-4, mediumWindow)
 		for i := range n {
 			at, c := Rect{1, v.table.middle() + (2*i-n+1)*pitch/2 - height/2, programWidth, height}, (*cards)[i]
-			if kind := texts.Say("producer"); side == 0 && !c.faulty && c.lines[0] != kind && height >= twoLineCard+cardLine {
-				c.lines = []string{kind, c.lines[0]}
-			} else if side == 1 {
+			if side == 1 {
 				at.X = min(v.table.right()+programWires, v.Width-programWidth-1)
 			}
 			if i == n-1 && len(*cards) > int(n) {
-				c = moreCard((*cards)[i:])
+				c = moreCard(&c, len(*cards)-int(i))
 			}
 			v.drawCard(&c, at)
 			v.places[side] = append(v.places[side], at)
@@ -219,7 +269,7 @@ func (v *brokers) drawPrograms() {
 // replicaAt returns the place of a partition's replica on a broker.
 func (v *brokers) replicaAt(log int, broker int32) (at Rect, ok bool) {
 	i := slices.IndexFunc(v.shown, func(b *frame.Broker) bool { return b.ID == broker })
-	pad, height := min(6, v.column/24), min(max(v.pitch-14, 48), max(84, v.pitch*2/3))
+	pad, height := min(6, v.column/24), min(max(v.pitch-14, 48), max(84, min(v.pitch-20, 134)))
 	if v.pitch < rolePitch {
 		height = min(v.pitch-6, 38)
 	}
@@ -239,7 +289,8 @@ func (v *brokers) produceWay(producer string, at Rect) path {
 	case v.sideways:
 		return path{{to: point{from.right(), from.middle()}}, {point{from.right() + programWires, y}, true}, {to: point{end.x, y}}, {to: end}}
 	}
-	return path{{to: point{from.X + from.W/2, from.bottom()}}, {to: end}}
+	x, bus := at.X-v.gap()/2-min(6, v.column/24), from.bottom()+programGap/2 // the way down runs between two brokers
+	return path{{to: point{from.X + from.W/2, from.bottom()}}, {to: point{from.X + from.W/2, bus}}, {to: point{x, bus}}, {to: point{x, at.middle()}}, {to: point{at.X, at.middle()}}}
 }
 
 // fetchWay returns the path from a replica to a member, or nil.
@@ -252,7 +303,8 @@ func (v *brokers) fetchWay(at Rect, m *frame.Member) path {
 	case v.sideways:
 		return path{{to: start}, {to: point{start.x, y}}, {to: point{to.X - programWires, y}}, {point{to.X, to.middle()}, true}}
 	}
-	return path{{to: start}, {to: point{to.X + to.W/2, to.Y}}}
+	x, y, bus := at.right()+min(6, v.column/24)+v.gap()/2-1, at.bottom()-8, to.Y-programGap/2
+	return path{{to: point{at.right(), y}}, {to: point{x, y}}, {to: point{x, bus}}, {to: point{to.X + to.W/2, bus}}, {to: point{to.X + to.W/2, to.Y}}}
 }
 
 // wayOf returns the path of a flight. A copy passes above the other replicas.
@@ -274,22 +326,27 @@ func (v *brokers) wayOf(f *frame.Flight) path {
 	return path{{to: point{from, at.middle()}}, {to: point{from, y}}, {to: point{x, y}}, {to: point{x, to.middle()}}}
 }
 
-// describe sets the caption, the marks that the legend always has, and the headline of a quiet cluster.
-func (v *brokers) describe() {
+// describe draws the legend, and sets the headline of a quiet cluster.
+func (v *brokers) describe(legend Rect) {
 	f := v.Frame
+	caption, marks := []string{texts.Say("P0 is a copy of partition 0. A red copy is not in sync.")}, []mark{newMark(frame.LookLeader, texts.Say("partition leader"))}
+	if v.pitch >= minReplicaPitch {
+		caption, marks = []string{texts.Say("A box is a record.")}, append(v.usedMarks(), v.recordMarks()...)
+		if hasFollowers(f) {
+			marks = append(marks, newMark(frame.LookWatermark, texts.Say("high watermark")), newMark(frame.LookUnreadable, texts.Say("not readable yet")))
+		}
+		if len(v.producers) > 0 {
+			marks = append(marks, newMark(frame.LookReply, texts.Say("reply (✕: error)")))
+		}
+	}
 	if len(f.Logs) > 0 && f.Logs[0].Topic == f.Logs[len(f.Logs)-1].Topic {
-		v.Topic = f.Topics[f.Logs[0].Topic].Name
-	}
-	if v.pitch < minReplicaPitch {
-		v.Caption = texts.Say("P0 is a copy of partition 0. A red copy is not in sync.")
-	} else if v.Caption = texts.Say("Each box is a record with its offset, in the colour of its key."); hasFollowers(f) {
-		v.explain(frame.LookUnreadable, frame.LookWatermark)
-	}
-	if len(v.producers) > 0 && v.pitch >= minReplicaPitch {
-		v.explain(frame.LookReply)
+		caption = append([]string{texts.Say("Topic {0}. {1}", f.Topics[f.Logs[0].Topic].Name, caption[0])}, caption...)
 	}
 	if hidden := len(f.Brokers) - len(v.shown); hidden > 0 {
-		v.Caption = join(texts.Say("{0} of {1} brokers.", number(len(v.shown)), number(len(f.Brokers))), v.Caption)
+		caption = []string{texts.Say("{0} of {1} brokers.", number(len(v.shown)), number(len(f.Brokers)))}
+	}
+	if legend.H > 0 {
+		v.drawLegend(legend, caption, marks)
 	}
 	switch h := &f.Headline; {
 	case h.Text != "" || len(f.Logs) == 0:

@@ -14,15 +14,10 @@ func (v *brokers) drawLesson() {
 	if v.foot == 0 {
 		return
 	}
-	y := v.table.bottom() + 14
-	if !v.sideways && len(v.consumers) > 0 {
-		y += v.programHeight() + 8
-	}
+	y := v.bottom() + 14
 	first, second := v.lesson()
 	for i, line := range [...]string{first, second} {
-		if line != "" && TextWidth(line, smallFont)*8/10 <= v.Width {
-			v.Text("lesson "+number(i), frame.FormCentered, frame.LookPlain, v.Width/2, y+int32(i)*cardLine, v.Width, line).Size = min(15, v.Width/30+1)
-		}
+		v.say("lesson "+number(i), frame.FormCentered, frame.LookPlain, Rect{v.Width / 2, y + int32(i)*cardLine, v.Width, 0}, min(UsualFont, max(SmallFont, v.Width/30+1)), line)
 	}
 }
 

@@ -34,7 +34,7 @@ func (v *brokers) drawPartition(index int) {
 		above = topic
 	}
 	switch look := lineOrStrong(log.Problem != ""); {
-	case v.labels > 30 && row.H >= twoLineCard:
+	case v.labels > 30 && row.H >= 2*cardLine+4:
 		v.small("word "+id, frame.FormText, frame.LookFaint, x+2, y-10, v.labels-4, above)
 		v.Text("label "+id, frame.FormText, look, x+2, y+9, v.labels-4, number(log.Partition)).Size = 18
 	case above == topic:
@@ -46,7 +46,7 @@ func (v *brokers) drawPartition(index int) {
 	for i := range log.Replicas {
 		r := &log.Replicas[i]
 		if at, ok := v.replicaAt(index, r.Broker); ok {
-			if r.Broker == log.Leader && v.sideways {
+			if r.Broker == log.Leader {
 				v.drawWires(index, id, at, v.isStopped(r))
 			}
 			v.drawReplica(index, r, id+" "+number(r.Broker), at)
@@ -60,22 +60,15 @@ func (v *brokers) drawWires(index int, id string, at Rect, blocked bool) {
 	if blocked {
 		look = frame.LookBlocked
 	}
-	legs := 4 // the producers share the last legs
 	for i := range f.Producers[:min(len(f.Producers), 4)] {
-		if p := &f.Producers[i]; p.Topic == f.Topics[f.Logs[index].Topic].Name {
-			way := v.produceWay(p.Name, at)
-			v.drawPath("wire "+id+" "+p.Name, look, 0, way[:min(legs, len(way))])
-			legs = 2
+		if p := &f.Producers[i]; p.Topic == f.Topics[f.Logs[index].Topic].Name && len(v.producers) > 0 {
+			v.drawPath("wire "+id+" "+p.Name, look, 0, v.produceWay(p.Name, at))
 		}
 	}
-	from := 0
 	for i := range f.Marks {
 		if m := &f.Marks[i]; int(m.Log) == index && m.Member >= 0 {
 			member := &f.Groups[m.Group].Members[m.Member]
-			if way := v.fetchWay(at, member); way != nil {
-				v.drawPath("wire "+id+" to "+f.Groups[m.Group].Name, look, member.Color, way[from:])
-				from = 2
-			}
+			v.drawPath("wire "+id+" to "+f.Groups[m.Group].Name, look, member.Color, v.fetchWay(at, member))
 		}
 	}
 }
@@ -90,72 +83,78 @@ func (v *brokers) drawReplica(index int, r *frame.Replica, id string, at Rect) {
 	}
 	v.Add("replica "+id, frame.FormBox, outline, at).About = aboutLog(f, "log", log)
 	boxes := Rect{at.X + pad - boxGap, at.Y + 4, at.W - 2*pad + boxGap, at.H - 8}
-	role, faulty := v.roleOf(log, r, at.W < 150)
+	role, faulty := v.roleOf(log, r, false)
+	short, _ := v.roleOf(log, r, true)
+	large := at.H >= 72+minLargeHeight && boxes.W >= 3*(minLargePitch+4)
 	if v.pitch >= rolePitch {
-		boxes.Y, boxes.H = at.Y+24, min(max(30, at.H-68), at.H-28)
+		boxes.Y, boxes.H = at.Y+24, min(30, at.H-28)
 		look := lineLook(faulty)
 		if leads && !faulty {
 			look = frame.LookStrong
 		}
-		if at.W >= 48 {
-			v.small("role "+id, frame.FormText, look, at.X+pad, at.Y+12, at.W-pad-2, role)
-		}
-	} else if faulty && at.W >= 150 {
-		role, _ = v.roleOf(log, r, true)
-		v.small("role "+id, frame.FormRight, frame.LookAlert, at.right()-4, at.middle(), 70, role)
-		boxes.W -= 70
+		v.say("role "+id, frame.FormText, look, Rect{at.X + pad, at.Y + 12, at.W - pad - 2, 0}, SmallFont, role, short)
+	} else if faulty && at.W >= 170 {
+		v.say("role "+id, frame.FormRight, frame.LookAlert, Rect{at.right() - 4, at.middle(), 90, 0}, SmallFont, short)
+		boxes.W -= 90
 	}
-	if note, faulty := v.noteOf(log, r, stopped); note != "" && v.pitch >= notePitch && (at.W >= 150 || faulty && at.W >= 90) {
-		v.small("note "+id, frame.FormText, lineLook(faulty), at.X+pad, boxes.bottom()+13, at.W-pad-2, note)
+	if large {
+		boxes.Y, boxes.H = boxes.Y+offsetsHeight-2, min(52, at.H-64-cardLine/2)
 	}
-	v.drawCopy(index, r, id, boxes, stopped)
+	if note, faulty := v.noteOf(log, r, stopped); v.pitch >= notePitch {
+		below := at.bottom() - boxes.bottom() - 2
+		v.say("note "+id, frame.FormText, lineLook(faulty), Rect{at.X + pad, boxes.bottom() + below/2 + 1, at.W - pad - 2, below}, SmallFont, note)
+	}
+	v.drawCopy(index, r, id, boxes, stopped, large)
 }
 
 // drawCopy draws the newest records of a replica. All replicas of a partition show the same offsets, unless one is so
 // far behind that it would show none.
-func (v *brokers) drawCopy(index int, r *frame.Replica, id string, at Rect, stopped bool) {
-	log, end, last := &v.Frame.Logs[index], r.LEO, int64(0)
+func (v *brokers) drawCopy(index int, r *frame.Replica, id string, at Rect, stopped, large bool) {
+	log, end, last := &v.Frame.Logs[index], r.LEO, lostEnd(&v.Frame.Logs[index])
 	if r.Broker == log.Leader {
-		end = max(end, min(lostEnd(log), log.LEO+maxLostShown))
+		end = max(end, last)
 	}
 	for _, o := range log.Replicas {
-		last = max(last, o.LEO, min(lostEnd(log), log.LEO+maxLostShown))
+		last = max(last, o.LEO)
 	}
-	pitch := min(at.W, max(min(at.H+3, 45, max(33, v.column/8), v.column/4), int32(len(number(last)))*digitWidth+3*boxGap))
+	pitch, top := min(at.W, int32(max(2, len(number(last))))*digitWidth+smallPadding), at.Y-6
+	if large {
+		pitch, top = at.W/max(2, at.W/(at.H+6)), at.Y-offsetsHeight
+	}
 	n := int64(at.W / pitch)
 	first := max(last-n, log.LogStart)
 	if end <= first {
 		first = max(end-(n+1)/2, 0)
 	}
 	at.W = int32(n) * pitch
-	s := v.newStrip("copy "+id, index, at, at.Y-6, at.bottom()+3, pitch, stripMargin, first)
+	s := v.newStrip("copy "+id, index, at, top, at.bottom()+3, pitch, first, large)
 	if r.Broker != log.Leader {
 		v.Strips = v.Strips[:len(v.Strips)-1] // the keyboard walks over the leader's records
 	}
-	for o := max(first-1, r.LogStart); o < end; o++ {
-		cell, _ := cellAt(log, o)
-		look, text := cellLook(log, o, cell)
+	from := max(first-1, r.LogStart)
+	cells := v.cellsOf(log, from, end)
+	for o := from; o < end; o++ {
+		cell := &cells[o-from]
+		look, color, under := v.rows[index].lookOf(o, cell)
 		switch {
 		case o >= r.LEO:
-			look, cell = frame.LookLost, 0
-		case r.Diverged >= 0 && o >= r.Diverged:
-			look, cell, text = frame.LookDiverged, 0, ""
+			look, color, under = frame.LookLost, 0, 0
+		case r.Diverged >= 0 && o >= r.Diverged || o >= log.LEO: // the frame has only the leader's records
+			look, color, under, cell = frame.LookDiverged, 0, 0, &frame.Cell{}
 		case stopped:
-			look, cell = frame.LookOffline, 0
-		case log.Leader < 0:
-			look, text = frame.LookKeyed, ""
+			look, color, under = frame.LookOffline, 0, 0
 		}
-		s.addRecord(o, look, cell, text)
-		s.markOwn(v.Frame, log, o)
+		v.addRecord(&s, v.rows[index], o, cell, look, color, under)
 	}
 	switch {
 	case r.Broker != log.Leader || len(log.Replicas) == 1:
 	case s.has(log.HW):
-		s.drawWatermark(v.Frame, log)
-	case v.pitch >= rolePitch && at.W >= 200: // it is left of the records
+		wider := s.wider(Rect{at.X - 6, at.Y - 8, at.W + 15, 16})
+		wider.drawWatermark(v.Frame, log)
+	case v.pitch >= rolePitch && at.W >= 260: // it is left of the records
 		text := texts.Say("back at offset {0}", number(log.HW))
-		v.small("early "+id, frame.FormRight, frame.LookPrompt, at.right(), at.Y-12, at.W*2/3, text)
-		v.Add(id+" watermark", frame.FormPointer, frame.LookWatermark, Rect{X: at.right() - TextWidth(text, smallFont) - 8, Y: at.Y - 8, H: -8}).About = aboutLog(v.Frame, "edge", log, "hw")
+		v.small("early "+id, frame.FormRight, frame.LookPending, at.right(), top-6, at.W*2/3, text)
+		v.Add(id+" watermark", frame.FormPointer, frame.LookWatermark, Rect{X: at.right() - TextWidth(text, SmallFont) - 8, Y: top - 2, H: -8}).About = aboutLog(v.Frame, "edge", log, "hw")
 	}
 }
 

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"partita/engine/base/texts"
 	"partita/engine/explain/frame"
 	"partita/engine/sim/rebalance"
 )
@@ -21,16 +20,13 @@ type Canvas struct{ *frame.Stage }
 
 // NewCanvas empties a stage, and gives it the size of a view. It keeps the stage's buffers.
 func NewCanvas(s *frame.Stage, v View) Canvas {
-	*s = frame.Stage{Width: v.Width, Height: v.Height, View: SceneGroup, Liked: maxLiked,
-		Shapes: s.Shapes[:0], Controls: s.Controls[:0], Legend: s.Legend[:0], Names: s.Names[:0], Strips: s.Strips[:0], Handles: s.Handles[:0]}
+	*s = frame.Stage{Width: v.Width, Height: v.Height, View: SceneTopic, Liked: maxLiked,
+		Shapes: s.Shapes[:0], Controls: s.Controls[:0], Names: s.Names[:0], Strips: s.Strips[:0], Handles: s.Handles[:0]}
 	return Canvas{s}
 }
 
 // maxLiked is the greatest height that a picture asks for.
 const maxLiked = 480
-
-// smallFont is the size of the least important texts.
-const smallFont = 13
 
 // narrowBelow is the width below which a stage has the layout for a phone.
 const narrowBelow = 700
@@ -38,25 +34,10 @@ const narrowBelow = 700
 // Narrow reports whether the stage has the layout for a phone.
 func (c Canvas) Narrow() bool { return c.Width < narrowBelow }
 
-// Add adds a shape, and its mark to the legend. The pointer is valid until the next shape is added.
+// Add adds a shape. The pointer is valid until the next shape is added.
 func (c Canvas) Add(id string, form frame.Form, look frame.Look, r Rect) *frame.Shape {
-	c.explain(look)
 	c.Shapes = append(c.Shapes, frame.Shape{ID: id, Form: form, Look: look, X: r.X, Y: r.Y, W: r.W, H: r.H})
 	return &c.Shapes[len(c.Shapes)-1]
-}
-
-// Text adds a text that is at most width wide. The form says which of its ends is at x.
-func (c Canvas) Text(id string, form frame.Form, look frame.Look, x, y, width int32, text string) *frame.Shape {
-	s := c.Add(id, form, look, Rect{X: x, Y: y, W: width})
-	s.Text = text
-	return s
-}
-
-// small adds a text in the small font.
-func (c Canvas) small(id string, form frame.Form, look frame.Look, x, y, width int32, text string) *frame.Shape {
-	s := c.Text(id, form, look, x, y, width, text)
-	s.Size = smallFont
-	return s
 }
 
 // inspect lets a place open the details of a thing.
@@ -88,21 +69,8 @@ func (c Canvas) control(id, icon, label string, r Rect, actions ...frame.Action)
 	}
 }
 
-// TextWidth estimates the width of a phrase in a font of the given size, with 25 % to spare for bold and wide fonts,
-// and other languages. The page shortens a text that is still too wide.
-func TextWidth(phrase string, size int32) int32 {
-	hundredths := int32(0) // of the font's size
-	for _, r := range texts.Plain(phrase) {
-		switch {
-		case r >= 0x1100:
-			hundredths += 100
-		case r == ' ' || r == 'i' || r == 'l' || r == '.' || r == ',' || r == 't' || r == 'r':
-			hundredths += 32
-		case r >= 'A' && r <= 'Z' || r == 'm' || r == 'w':
-			hundredths += 72
-		default:
-			hundredths += 57
-		}
-	}
-	return hundredths * size * 125 / 10_000
+// lastControlIs says which thing the newest control stands for, so that a lesson can light it up.
+func (c Canvas) lastControlIs(list, about string) {
+	last := &c.Controls[len(c.Controls)-1]
+	last.List, last.About = list, about
 }

@@ -34,13 +34,15 @@ func (l *layout) layoutComparison(choice CompareChoice) {
 	if len(c.Runs) == 0 {
 		return
 	}
-	if l.Caption = texts.Say("Each row is a partition, in the colour of its reader."); choice.WhatIf == OneBusy {
-		l.Caption = texts.Say("The time in which {0} does not poll is no pause of the rebalance, and is not counted.", c.Busy)
+	caption := []string{texts.Say("Each row is a partition, in the colour of its reader.")}
+	if choice.WhatIf == OneBusy {
+		caption = append([]string{texts.Say("The time in which {0} does not poll is no pause of the rebalance, and is not counted.", c.Busy)}, caption...)
 	}
 	end := protocol.Time(max(c.EndMs, 500))
 	ribbon, lines := Ribbon{From: -end / 4, To: end * 5 / 4}, Rect{}
-	l.Height = max(l.Height, twoPartsFrom) // the page scales the picture down
-	height := min((l.Height-axisHeight)/int32(len(c.Runs)), 70+int32(len(c.Rows))*maxRunPitch)
+	l.Height = max(l.Height, twoPartsFrom+40) // the page scales the picture down
+	legend := Rect{W: l.Width, H: l.legendHeight()}
+	height := min((l.Height-axisHeight-legend.H)/int32(len(c.Runs)), 70+int32(len(c.Rows))*maxRunPitch)
 	for i := range c.Runs {
 		run := &c.Runs[i]
 		ribbon.ID, ribbon.Lines = "run "+number(i), nil
@@ -54,6 +56,8 @@ func (l *layout) layoutComparison(choice CompareChoice) {
 		l.Summary = join(l.Summary, join(texts.Say("{0}: {1}.", run.Protocol.Name(), run.Title), run.Sum))
 	}
 	l.drawAxis(c, &ribbon, lines)
+	legend.Y = lines.bottom() + axisHeight
+	l.drawLegend(legend, caption, l.usedMarks())
 }
 
 // drawRunTexts draws the name and the results of a run, and returns the place that is left for its ribbon.
@@ -68,7 +72,7 @@ func (l *layout) drawRunTexts(run *ComparedRun, id string, area Rect) Rect {
 	if l.Narrow() {
 		width := min(TextWidth(name, 16), area.W/3)
 		text("name", frame.FormText, frame.LookStrong, 0, 10, width, 16, name)
-		text("meaning", frame.FormText, frame.LookFaint, 0, 27, area.W, 12, shortMeaning(run.Protocol))
+		text("meaning", frame.FormText, frame.LookFaint, 0, 27, area.W, SmallFont, shortMeaning(run.Protocol))
 		text("sum", frame.FormRight, frame.LookPlain, area.W, 11, area.W-width, 13, run.Sum)
 		text("title", frame.FormText, look, 0, 43, area.W, 13, run.Title)
 		return Rect{0, area.Y + 55, area.W, area.H - 55 - 6}

@@ -4,11 +4,12 @@
 //
 // A shape keeps its id from frame to frame, so the page can glide it. A row of records scrolls by moving one layer.
 //
-// Read view.go (what a viewer asks for), layout.go and marks.go (the meaning of each mark) first. The views:
+// Read view.go (what a viewer asks for), layout.go and record.go (the meaning of a box) first. There are two views:
 //
-//   - Records: where a record goes, and how far each group is. See records*.go, and tour.go for its simple form.
-//   - Group: who reads what, and what happened in a rebalance. See group_*.go and comparison*.go.
+//   - Topic: producers, partitions and consumers, from left to right. See topic*.go. The replay of a rebalance and
+//     the comparison of protocols belong to it. See group*.go and comparison*.go. A tab that is a consumer shows its own
+//     rows. See seat.go.
 //   - Brokers: where the copies are. See brokers*.go.
 //
-// Several views use programs.go (producers and consumers as windows) and flights.go (records on their way).
+// Both use scene.go (what a group has done), record.go, card.go (windows), flights.go and legend.go.
 package stage

@@ -61,8 +61,9 @@ func (l *layout) drawPath(id string, look frame.Look, color uint8, p path) {
 const maxFlights = 24
 
 // drawFlights draws the records and the replies that are on their way. The function way returns the path of a flight,
-// or nil. For a reply it returns the path of the request.
-func (l *layout) drawFlights(way func(f *frame.Flight) path) {
+// or nil. For a reply it returns the path of the request. If boxes is true, a produced record is a large box.
+// Anything else is a dot.
+func (l *layout) drawFlights(boxes bool, way func(f *frame.Flight) path) {
 	f, drawn := l.Frame, map[string]bool{}
 	for i := 0; i < len(f.Flights) && len(drawn) < maxFlights; i++ {
 		flight := &f.Flights[i]
@@ -76,21 +77,29 @@ func (l *layout) drawFlights(way func(f *frame.Flight) path) {
 			soon += frame.FlightMs * int64(f.Speed) / 1000 * whole / lasts
 		}
 		kind, who := l.nameOfFlight(flight)
-		id, look, text := aboutLog(f, "flight", &f.Logs[flight.Log], kind, who, number(sent), number(sent+lasts)), frame.LookKeyed, ""
+		id, look, text := aboutLog(f, "flight", &f.Logs[flight.Log], kind, who, number(sent), number(sent+lasts)), frame.LookWaiting, ""
 		if flight.Kind == frame.FlightReply {
-			if now, soon, look, text = whole-now, whole-soon, frame.LookReply, "✓"; flight.Cell == frame.CellAbort {
+			if now, soon, look, text = whole-now, whole-soon, frame.LookReply, "✓"; flight.Cell.Kind == frame.CellAbort {
 				text = "✕"
 			}
 		}
 		if from, to := p.at(now), p.at(soon); !drawn[id] {
 			drawn[id] = true
 			dot := l.Add(id, frame.FormFlight, look, Rect{from.x, from.y, to.x - from.x, to.y - from.y})
-			if dot.Color, dot.Text = frame.Hue(flight.Cell), text; flight.Kind != frame.FlightReply {
+			if dot.Text = text; flight.Kind != frame.FlightReply {
 				dot.About = id
+			}
+			if flight.Kind == frame.FlightProduce && boxes {
+				setRecordTexts(dot, &flight.Cell, FlightWidth, UsualFont)
+				dot.X, dot.Y = max(from.x, FlightWidth/2), max(from.y, FlightHeight/2)
+				dot.W, dot.H = max(to.x, FlightWidth/2)-dot.X, max(to.y, FlightHeight/2)-dot.Y
 			}
 		}
 	}
 }
+
+// The size of the box of a record on its way, in CSS pixels.
+const FlightWidth, FlightHeight = 56, 40
 
 // nameOfFlight returns the words with which a "why" question names a flight.
 func (l *layout) nameOfFlight(f *frame.Flight) (kind, who string) {

@@ -51,16 +51,16 @@ func crashAction(w *window) frame.Action {
 }
 
 // reviveAction returns the action that makes a stopped or slow consumer run again.
-func (l *layout) reviveAction(w *window) (a frame.Action, ok bool) {
+func (l *layout) reviveAction(s *scene, w *window) (a frame.Action, ok bool) {
 	if w.who == nil || l.Polled {
 		return a, false
 	}
 	name := w.reader.Name
-	if i := slices.IndexFunc(l.group.Members, func(m frame.Member) bool { return m.Name == name && m.State == frame.MemberFrozen }); i >= 0 || w.who.State == rebalance.Frozen {
+	if i := slices.IndexFunc(s.group.Members, func(m frame.Member) bool { return m.Name == name && m.State == frame.MemberFrozen }); i >= 0 || w.who.State == rebalance.Frozen {
 		if w.reader.Kind == rebalance.Simulated {
 			return run(texts.Say("Let {0} go on", name), "", line("thaw", w.reader)), l.canCommand(w)
 		}
-		return run(texts.Say("Let {0} go on", name), "", "member thaw", texts.Quote(l.Group), texts.Quote(name)), true
+		return run(texts.Say("Let {0} go on", name), "", "member thaw", texts.Quote(s.group.Name), texts.Quote(name)), true
 	}
 	switch w.who.State {
 	case rebalance.Busy:
@@ -72,9 +72,9 @@ func (l *layout) reviveAction(w *window) (a frame.Action, ok bool) {
 }
 
 // consumerActions returns the menu of a consumer.
-func (l *layout) consumerActions(w *window) (list []frame.Action) {
-	name, member := w.reader.Name, l.memberOf(w.who)
-	revive, stopped := l.reviveAction(w)
+func (l *layout) consumerActions(s *scene, w *window) (list []frame.Action) {
+	name, member := w.reader.Name, s.memberOf(w.who)
+	revive, stopped := l.reviveAction(s, w)
 	if stopped {
 		list = append(list, revive)
 	}
@@ -83,7 +83,7 @@ func (l *layout) consumerActions(w *window) (list []frame.Action) {
 	}
 	if freeze := run(texts.Say("Freeze {0}", name), texts.Say("Its process stands still, as in a long garbage collection. It can go on later."), line("freeze", w.reader)); !stopped && w.isRunning() && member != nil && !l.Polled {
 		if w.reader.Kind != rebalance.Simulated {
-			freeze.Value = "member freeze " + texts.Quote(l.Group) + " " + texts.Quote(member.ID)
+			freeze.Value = "member freeze " + texts.Quote(s.group.Name) + " " + texts.Quote(member.ID)
 		}
 		list = append(list, freeze)
 	}
@@ -100,8 +100,8 @@ func (l *layout) consumerActions(w *window) (list []frame.Action) {
 			list = append(list, run(texts.Say("Make {0} static", name), texts.Say("It keeps its name (group.instance.id), so a quick restart needs no rebalance."), line("set", w.reader), texts.Quote("group.instance.id="+strings.ReplaceAll(name, " ", "-"))))
 		}
 	}
-	if member != nil {
-		list = append(list, frame.Action{Kind: frame.ActionInspect, Label: texts.Say("About {0}", name), Value: aboutMember(l.group, member)})
+	if w.member != nil {
+		list = append(list, frame.Action{Kind: frame.ActionInspect, Label: texts.Say("About {0}", name), Value: aboutMember(s.group, w.member)})
 	}
 	return list
 }
@@ -112,7 +112,7 @@ func (l *layout) victim(s *scene) *window {
 	var readers []*window
 	count := 0
 	for i := range s.windows {
-		if w := &s.windows[i]; w.reads {
+		if w := &s.windows[i]; w.reads() {
 			if count++; w.isRunning() && l.canCommand(w) {
 				readers = append(readers, w)
 			}
@@ -130,16 +130,13 @@ func (l *layout) victim(s *scene) *window {
 // nextStory returns the action that follows the newest rebalance best.
 func (l *layout) nextStory(s *scene) (a frame.Action, ok bool) {
 	victim, cause := l.victim(s), l.record.Causes[0].Kind
-	if by := l.record.Causes[0].Reader; cause == rebalance.Joined && by.Kind == rebalance.Tab && l.HasTab != nil {
-		return frame.Action{Kind: frame.ActionTab, Label: texts.Say("Open another tab")}, true
-	}
 	if cause == rebalance.Left && victim != nil && l.record.Causes[0].TimeoutMs == 0 {
 		a = crashAction(victim)
 		a.Label = texts.Say("Now crash {0}", victim.reader.Name)
 		return a, true
 	}
 	for i := range s.windows {
-		if a, ok = l.reviveAction(&s.windows[i]); ok {
+		if a, ok = l.reviveAction(s, &s.windows[i]); ok {
 			return a, true
 		}
 	}
@@ -156,7 +153,7 @@ func (l *layout) addActions(s *scene) {
 	if l.HasTab != nil {
 		joins = append(joins, frame.Action{Kind: frame.ActionTab, Label: texts.Say("Open a tab as a consumer"), Hint: texts.Say("A new browser tab joins the group. Close that tab to see a rebalance.")})
 	}
-	if !l.Polled && l.index >= 0 {
+	if !l.Polled && l.index >= 0 && !s.isShare() {
 		joins = append(joins, run(texts.Say("Add a consumer"), texts.Say("A simulated consumer joins the group."), "group add", group))
 	}
 	start := run(texts.Say("Start again"), texts.Say("A new cluster, with one producer and three consumers."), "room start")
@@ -170,7 +167,9 @@ func (l *layout) addActions(s *scene) {
 		if next, ok := l.nextStory(s); ok {
 			l.Actions = append(l.Actions, next)
 		}
-		l.More = joins
+		// The first way to join stays among the buttons, where it was before the rebalance.
+		l.Actions = append(l.Actions, joins[:min(1, len(joins))]...)
+		l.More = slices.Clone(joins[min(1, len(joins)):])
 	case unused:
 		start.Label = texts.Say("Start with three consumers")
 		l.Actions = append([]frame.Action{start}, joins...)
@@ -180,8 +179,7 @@ func (l *layout) addActions(s *scene) {
 	default:
 		l.Actions = joins
 	}
-	l.addGroupChoices()
-	if l.Polled || l.index < 0 {
+	if l.Polled || l.index < 0 || s.isShare() {
 		return
 	}
 	l.addStories(s)
@@ -190,17 +188,6 @@ func (l *layout) addActions(s *scene) {
 		l.More = append(l.More, start)
 	}
 	l.addProtocols()
-}
-
-// addGroupChoices lets the menu show the other groups.
-func (l *layout) addGroupChoices() {
-	const maxChoices = 8
-	for i := range l.Frame.Groups {
-		if g := &l.Frame.Groups[i]; i != l.index && g.Kind != frame.KindShare && i < maxChoices {
-			l.More = append(l.More, frame.Action{Kind: frame.ActionShow, Label: texts.Say("Show the group {0}", g.Name), Value: SceneGroup + " " + g.Name,
-				Hint: texts.Say("Each group reads all records, and has offsets of its own.")})
-		}
-	}
 }
 
 // addStories adds the stories about the whole group to the menu.
@@ -222,7 +209,7 @@ func (l *layout) addStories(s *scene) {
 	const second = "shipping"
 	if len(s.rows) > 0 && !lists.Has(l.Frame.Groups, func(g frame.Group) bool { return g.Name == second }) {
 		a := run(texts.Say("Add a second group"), texts.Say("Each group reads all records, and has offsets of its own."), "group add", second)
-		a.Next = SceneGroup + " " + second
+		a.Next = SceneTopic + " " + second
 		l.More = append(l.More, a)
 	}
 }
@@ -233,7 +220,7 @@ func (l *layout) offerRecords(s *scene) {
 		return
 	}
 	a := run(texts.Say("Keep records coming"), "", "producer add shop", texts.Quote("topic="+l.Frame.Topics[s.rows[0].log.Topic].Name),
-		"rate="+number(len(s.rows))+"/s keys=order-* metadata.max.age.ms=3s")
+		"rate="+number(len(s.rows))+"/s keys=user-* values=tea,pie,egg metadata.max.age.ms=3s")
 	if len(s.windows) > 0 && !s.hasRecords() {
 		l.Actions = lists.InsertAt(l.Actions, 0, a)
 	} else {

@@ -20,7 +20,6 @@ const (
 	requestsFoot = 12
 	laneLabels   = 100
 	arrowPitch   = 9
-	labelSize    = 13
 )
 
 // lanesOf returns the readers that get a lane, from top to bottom. The coordinator's lane is nil, in the middle. If
@@ -55,12 +54,13 @@ func requestsHeight(lanes int, limit int32) int32 {
 // column is the drawing of one moment.
 type column struct {
 	labels []string // by lane
+	firsts []string // the first request of each label, which is enough where space is short
 	arrows int32
 	width  int32
 }
 
 func (l *layout) columnOf(m *rebalance.Moment, lanes []*rebalance.Reader) (c column) {
-	c.labels = make([]string, len(lanes))
+	c.labels, c.firsts = make([]string, len(lanes)), make([]string, len(lanes))
 	for i := range m.Steps {
 		s := &m.Steps[i]
 		at := slices.Index(lanes, s.Reader)
@@ -68,7 +68,7 @@ func (l *layout) columnOf(m *rebalance.Moment, lanes []*rebalance.Reader) (c col
 			continue
 		}
 		if label := l.history.Request(l.record, s); c.labels[at] == "" {
-			c.labels[at] = label
+			c.labels[at], c.firsts[at] = label, label
 		} else {
 			c.labels[at] = texts.Say("{0} → {1}", c.labels[at], label)
 		}
@@ -77,7 +77,7 @@ func (l *layout) columnOf(m *rebalance.Moment, lanes []*rebalance.Reader) (c col
 		}
 	}
 	for _, label := range c.labels {
-		c.width = max(c.width, TextWidth(label, labelSize)*100/112)
+		c.width = max(c.width, TextWidth(label, SmallFont))
 	}
 	c.width = max(c.width+c.arrows*arrowPitch+22, 84)
 	return c
@@ -109,8 +109,8 @@ func (l *layout) drawRequests(moments []rebalance.Moment, present int, lanes []*
 		if i == present {
 			l.Add("step", frame.FormBox, frame.LookStep, at)
 		}
-		l.Text(id, frame.FormText, frame.LookStrong, x+8, area.Y+13, 22, number(i+1)).Size = labelSize
-		l.Text(id+" time", frame.FormText, frame.LookFaint, x+28, area.Y+13, at.W-30, rebalance.Duration(int64(moments[i].Steps[0].At-l.record.Began))).Size = labelSize
+		l.Text(id, frame.FormText, frame.LookStrong, x+8, area.Y+13, 22, number(i+1)).Size = SmallFont
+		l.Text(id+" time", frame.FormText, frame.LookFaint, x+28, area.Y+13, at.W-30, rebalance.Duration(int64(moments[i].Steps[0].At-l.record.Began))).Size = SmallFont
 		label := texts.Say("Step {0}", number(i+1))
 		l.control(id, "", label, at, frame.Action{Kind: frame.ActionShow, Label: label, Value: replayScene(l.record.Number, i+1)})
 		x += at.W
@@ -170,9 +170,7 @@ func (l *layout) drawColumn(m *rebalance.Moment, c *column, id string, left int3
 		if lane < center {
 			y = laneY(lane) + 10
 		}
-		if label != "" {
-			l.Text(id+"label "+number(lane), frame.FormText, text, x+4, y, left+c.width-x-4, label).Size = labelSize
-		}
+		l.say(id+"label "+number(lane), frame.FormText, text, Rect{x + 4, y, left + c.width - x - 4, 0}, SmallFont, label, c.firsts[lane])
 	}
 }
 

@@ -24,16 +24,15 @@ type RibbonLine struct {
 // Sizes of a ribbon, in CSS pixels.
 const (
 	maxLinePitch   = 17
-	minLabeledLine = 12 // the least pitch of lines that have labels
+	minLabeledLine = 14 // the least pitch of lines that have labels
 	lineLabelWidth = 18
 	ribbonHead     = 38 // for the heading and the names of events
-	ribbonFoot     = 18 // for the times
 )
 
-// RibbonHeight returns the height of a ribbon with its heading and its times. It is at most about limit.
-func RibbonHeight(lines int, limit int32) int32 {
+// ribbonHeight returns the height of a ribbon with its heading. It is at most about limit.
+func ribbonHeight(lines int, limit int32) int32 {
 	n := int32(max(1, lines))
-	return ribbonHead + ribbonFoot + n*min(max((limit-ribbonHead-ribbonFoot)/n, 1), maxLinePitch)
+	return ribbonHead + n*min(max((limit-ribbonHead)/n, 1), maxLinePitch)
 }
 
 // X returns the position of a time, if the ribbon's lines fill an area.
@@ -49,7 +48,7 @@ func (c Canvas) Ribbon(r *Ribbon, area Rect) {
 	for i, line := range r.Lines {
 		y, id := area.Y+int32(i)*pitch, r.ID+" "+number(i)+" "
 		if pitch >= minLabeledLine && len(line.Label) <= 2 {
-			c.Text(id, frame.FormText, frame.LookFaint, area.X, y+height/2, lineLabelWidth, line.Label).Size = 11
+			c.Text(id, frame.FormText, frame.LookFaint, area.X, y+height/2, lineLabelWidth, line.Label).Size = SmallFont
 		}
 		above := named
 		named = nil
@@ -77,13 +76,10 @@ func (c Canvas) Ribbon(r *Ribbon, area Rect) {
 				look = frame.LookBusy
 			}
 			c.Add(key, frame.FormBox, look, at).Color = span.Reader.Color
-			if span.Busy {
-				c.legendEntry(look).Color = span.Reader.Color
-			}
 			if lists.Has(above, func(n ribbonName) bool { return n.reader == span.Reader && max(n.x-x, x-n.x) < 80 }) {
 				named = append(named, ribbonName{span.Reader, x})
-			} else if width := TextWidth(span.Reader.Name, 12); pitch >= minLabeledLine && at.W > width+8 && !span.Busy && (j == 0 || span.At <= r.From || !continues(line.Spans[:j], span.Reader)) {
-				c.Text(key+" name", frame.FormText, frame.LookOnColor, at.X+5, y+height/2, width, span.Reader.Name).Size = 12
+			} else if width := TextWidth(span.Reader.Name, SmallFont); pitch >= minLabeledLine && at.W > width+8 && !span.Busy && (j == 0 || span.At <= r.From || !continues(line.Spans[:j], span.Reader)) {
+				c.Text(key+" name", frame.FormText, frame.LookOnColor, at.X+5, y+height/2, width, span.Reader.Name).Size = SmallFont
 				named = append(named, ribbonName{span.Reader, x})
 			}
 		}
@@ -129,29 +125,55 @@ func (l *layout) drawHistory(s *scene, area Rect) {
 			r.Lines[i].Spans = s.rows[i].history.Spans
 		}
 	}
-	lines := Rect{area.X, area.Y + ribbonHead, area.W, area.H - ribbonHead - ribbonFoot}
+	lines := Rect{area.X, area.Y + ribbonHead, area.W, area.H - ribbonHead}
 	title := texts.Say("Who read each partition")
 	if l.Polled {
 		title = texts.Say("Who owned each partition, at each poll")
 	}
-	l.Text("ribbon title", frame.FormText, frame.LookStrong, area.X, area.Y+9, area.W, title)
-	l.Text("ribbon from", frame.FormText, frame.LookFaint, area.X+lineLabelWidth, area.bottom()-8, 120, texts.Say("{0} ago", texts.Span(int64(length)))).Size = 13
-	l.Text("ribbon to", frame.FormRight, frame.LookFaint, area.right(), area.bottom()-8, 120, texts.Say("now")).Size = 13
+	now := TextWidth(texts.Say("now"), SmallFont) + 8
+	l.say("ribbon title", frame.FormText, frame.LookStrong, Rect{area.X, area.Y + 9, area.W - now, 0}, 14, texts.Say("{0}, in the last {1}", title, texts.Span(int64(length))), title)
+	l.small("ribbon to", frame.FormRight, frame.LookFaint, area.right(), area.Y+9, now, texts.Say("now"))
 	l.Ribbon(&r, lines)
+	l.labelLongestPause(&r, lines)
 	l.drawCauses(&r, lines)
+}
+
+// labelLongestPause writes on the longest time without a reader how long it was, if the text has room there.
+func (l *layout) labelLongestPause(r *Ribbon, area Rect) {
+	const height = 18
+	var longest Rect
+	pitch, ms := area.H/int32(len(r.Lines)), protocol.Time(0)
+	for i, line := range r.Lines {
+		for j, span := range line.Spans {
+			until := min(r.To, l.now)
+			if j+1 < len(line.Spans) {
+				until = line.Spans[j+1].At
+			}
+			x := r.X(area, span.At)
+			if at := (Rect{x, area.Y + int32(i)*pitch, r.X(area, until) - x, pitch}); span.Reader == nil && at.W > longest.W {
+				longest, ms = at, until-span.At
+			}
+		}
+	}
+	text := texts.Say("nobody read for {0}", texts.Span(max(1000, (int64(ms)+500)/1000*1000)))
+	if width := labelWidth(frame.LookAlert, text); width+24 <= longest.W && area.H >= height && ms >= 1000 {
+		at := Rect{longest.X + (longest.W-width)/2, min(longest.Y+2, area.bottom()-height), width, height}
+		l.Add("pause paper", frame.FormBox, frame.LookPaper, at)
+		l.small("pause", frame.FormCentered, frame.LookAlert, at.X+at.W/2, at.middle(), at.W, text)
+	}
 }
 
 // drawCauses marks what began each rebalance, newest first, and lets a click replay it.
 func (l *layout) drawCauses(r *Ribbon, lines Rect) {
 	free, freeControl := lines.right()+8, lines.right() // labels and controls so far begin here
-	mark := func(id string, at protocol.Time, label string) {
+	mark := func(id string, at protocol.Time, label string, spare int32) {
 		if at < r.From {
 			return
 		}
-		x, width := r.X(lines, at), min(TextWidth(label, 13), lines.W/2)
+		x, width := r.X(lines, at), TextWidth(label, SmallFont)+spare
 		l.Add("event "+id, frame.FormLine, frame.LookEvent, Rect{x, lines.Y - 5, 0, lines.H + 5})
 		if left := max(min(x-width/2, free-8-width), 0); left+width+8 <= free && left+width >= x-4 {
-			l.Text("cause "+id, frame.FormCentered, frame.LookStrong, left+width/2, lines.Y-13, width, label).Size = 13
+			l.Text("cause "+id, frame.FormCentered, frame.LookStrong, left+width/2, lines.Y-12, width, label).Size = SmallFont
 			free = left
 		}
 	}
@@ -165,9 +187,9 @@ func (l *layout) drawCauses(r *Ribbon, lines Rect) {
 			continue
 		}
 		if cause.TimedOut != 0 {
-			mark(id+" timeout", cause.TimedOut, texts.Say("its session timed out"))
+			mark(id+" timeout", cause.TimedOut, texts.Say("its session timed out"), 0)
 		}
-		mark(id, cause.At, record.Label())
+		mark(id, cause.At, record.Label(), 88) // it is a whole sentence in Korean
 		right := min(r.X(lines, end)+pointerSize/2, freeControl)
 		if x := min(r.X(lines, record.Began)-pointerSize/2, right-pointerSize); record.Done && len(record.Steps) > 0 && x >= 0 {
 			label := texts.Say("Replay: {0}", record.Label())

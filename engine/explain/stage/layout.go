@@ -1,10 +1,13 @@
 package stage
 
 import (
+	"cmp"
+
 	"partita/engine/base/lists"
 	"partita/engine/base/texts"
 	"partita/engine/explain/frame"
 	"partita/engine/kafka/protocol"
+	"partita/engine/sim/picture"
 	"partita/engine/sim/rebalance"
 )
 
@@ -13,8 +16,8 @@ type Source struct {
 	Frame *frame.Frame
 	// History returns the history of a group, or nil.
 	History func(group string) *rebalance.History
-	// ReadCells returns the cells and the keys of older records than the frame has. It may be nil.
-	ReadCells func(log *frame.Log, first int64, n int) (cells []uint32, keys []string)
+	// ReadCells returns older cells than the frame has. It may be nil.
+	ReadCells func(log *frame.Log, first int64, n int) []frame.Cell
 	// HasTab and HasConsumer report whether a tab or a simulated consumer of that name exists. HasTab is nil if no
 	// tab can join.
 	HasTab, HasConsumer func(name string) bool
@@ -24,6 +27,8 @@ type Source struct {
 	// NextProtocol returns the protocol that all simulated consumers of a group are set to use, which they may not use
 	// yet. The field may be nil.
 	NextProtocol func(group string) (p rebalance.Protocol, ok bool)
+	// Needed has the parts that earlier frames of the run have needed. They stay. See Needs.
+	Needed picture.Parts
 	// Polled is true for a real cluster, which runs no script lines. Only its owners and committed offsets are known.
 	Polled bool
 	// Announced is true if the frame's headline is news about the room, which comes before any receipt.
@@ -38,28 +43,65 @@ type Source struct {
 type layout struct {
 	Canvas
 	Source
-	now     protocol.Time
-	group   *frame.Group // never nil
-	index   int          // of the group in the frame; -1: the cluster has no group
-	history *rebalance.History
-	record  *rebalance.Record // the rebalance that the picture explains; nil: none
+	*scene // of the group whose colours the boxes have
+	now    protocol.Time
 }
 
 // Layout fills the stage of a frame that is otherwise complete.
 func Layout(from Source, v View) {
 	f := from.Frame
-	l := layout{Canvas: NewCanvas(&f.Stage, v), Source: from, now: protocol.Time(f.Time), group: &frame.Group{}, index: ChooseGroup(f, v.Group)}
-	switch kind, first, second := v.Parts(); {
-	case kind == SceneTour:
-		l.layoutTour(v.Group, int(first)-1, int64(second))
-	case (kind == SceneCloseRecords || kind == SceneCloseGroup) && l.layoutCloseUp(kind == SceneCloseGroup):
+	l := layout{Canvas: NewCanvas(&f.Stage, v), Source: from, now: protocol.Time(f.Time)}
+	l.scene = l.newScene(chooseGroup(f, cmp.Or(v.Group, f.Picture.Group)))
+	l.Group = l.group.Name
+	kind, first, second := v.Parts()
+	record := l.history.Record(first)
+	switch choice, compares := v.CompareChoice(); {
+	case kind == SceneReplay && record != nil && len(record.Steps) > 0:
+		l.record = record
+		l.layoutReplay(int(second))
+	case compares && record != nil && from.Comparison != nil:
+		l.record = record
+		l.layoutComparison(choice)
 	case kind == SceneBrokers || kind == SceneAuto && hasFollowers(f):
 		l.layoutBrokers()
-	case kind == SceneRecords || kind == SceneAuto || kind == SceneCloseRecords:
-		l.layoutRecords(v.Group, int(first)-1)
+	case kind == SceneTopic:
+		l.layoutTopic(int(first)-1, false)
 	default:
-		l.layoutGroup(v)
+		l.layoutTopic(-1, kind == SceneTour)
 	}
+}
+
+// chooseGroup returns the index of the named group in a frame. For any other name it returns the first group that
+// reads the partitions in view, or -1. A live room prefers the consumer group with the most members.
+func chooseGroup(f *frame.Frame, name string) (best int) {
+	weight := func(i int) int {
+		switch g := &f.Groups[i]; {
+		case !isInView(f, i):
+			return -1
+		case f.Live && g.Kind != frame.KindShare:
+			return 2 * len(g.Members)
+		case f.Live:
+			return min(1, len(g.Members))
+		}
+		return 0
+	}
+	best = -1
+	for i := range f.Groups {
+		if f.Groups[i].Name == name {
+			return i
+		}
+		if best < 0 || weight(i) > weight(best) {
+			best = i
+		}
+	}
+	return best
+}
+
+// isInView reports whether a group may read the partitions in view. If a terminal has chosen the topic, the groups of
+// other topics do not.
+func isInView(f *frame.Frame, group int) bool {
+	return len(f.Logs) == int(f.Partitions) || lists.Has(f.Marks, func(m frame.Mark) bool { return int(m.Group) == group }) ||
+		lists.Has(f.Terminals, func(t frame.Terminal) bool { return t.Group == f.Groups[group].Name })
 }
 
 func hasFollowers(f *frame.Frame) bool {

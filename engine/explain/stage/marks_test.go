@@ -20,13 +20,13 @@ func pictureOf(t *testing.T, scene, lines string) []frame.Shape {
 	return r.Picture(24, "\n900 190 "+scene+" ").Stage.Shapes
 }
 
-// TestCloseUpKeepsEarlierLosses checks that each crash leaves its missed records struck out, with a bar below them.
-func TestCloseUpKeepsEarlierLosses(t *testing.T) {
+// TestRowKeepsEarlierLosses checks that each crash leaves its missed records struck out, with a bar below them.
+func TestRowKeepsEarlierLosses(t *testing.T) {
 	const crash = "advance 1500ms\nconsumer crash c1\nconsumer restart c1\nadvance 3s\n"
 	sends := strings.Repeat("send orders x\n", 3)
 	var missed []int64
 	bars := 0
-	for _, s := range pictureOf(t, "close-group", "cluster group.initial.rebalance.delay.ms=0\ntopic create orders partitions=1\n"+sends+"advance 1s\n"+
+	for _, s := range pictureOf(t, "topic", "cluster group.initial.rebalance.delay.ms=0\ntopic create orders partitions=1\n"+sends+"advance 1s\n"+
 		"consumer add c1 group=billing topics=orders group.instance.id=a auto.offset.reset=earliest process=1s commit=before\n"+crash+
 		"consumer crash c1\n"+sends+"advance 1s\nconsumer restart c1\n"+crash) {
 		if s.Look == frame.LookMissed {
@@ -47,9 +47,9 @@ func TestOwnRecordIsMarked(t *testing.T) {
 		t.Fatal(err)
 	}
 	(&demo{t: t, r: r}).run("send orders mine\nadvance 2s")
-	for scene, want := range map[string]int{"records": 1, "close-group": 1, "brokers": 3} {
+	for scene, want := range map[string]int{"topic": 1, "brokers": 3} {
 		shapes := slices.Clone(r.Picture(24, "\n1224 480 "+scene+" ").Stage.Shapes)
-		if got := len(slices.DeleteFunc(shapes, func(s frame.Shape) bool { return s.Look != frame.LookOwn })); got != want {
+		if got := len(slices.DeleteFunc(shapes, func(s frame.Shape) bool { return s.Look != frame.LookOutline })); got != want {
 			t.Errorf("%s: got %d outlines, want %d", scene, got, want)
 		}
 	}

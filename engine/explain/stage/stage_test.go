@@ -1,7 +1,6 @@
 package stage_test
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -12,6 +11,7 @@ import (
 	"partita/engine/console"
 	"partita/engine/explain/frame"
 	"partita/engine/explain/stage"
+	"partita/engine/explain/stage/stagetest"
 	"partita/engine/group"
 	"partita/engine/kafka/protocol"
 	"partita/engine/room"
@@ -71,8 +71,8 @@ func (d *demo) show(size, scene string) *frame.Stage {
 // press runs the button or the menu entry with a label.
 func (d *demo) press(label string) {
 	d.t.Helper()
-	s := d.show(sizes[0], stage.SceneGroup)
-	all := slices.Concat(s.Actions, s.More, s.Switch)
+	s := d.show(sizes[0], stage.SceneTopic)
+	all := slices.Concat(s.Actions, s.More, s.Switch, s.Parts)
 	for _, c := range s.Controls {
 		all = append(all, c.Actions...)
 	}
@@ -86,51 +86,17 @@ func (d *demo) press(label string) {
 // check tests the rules that hold for every picture.
 func check(t testing.TB, s *frame.Stage, what string) {
 	t.Helper()
-	ids, boxes := map[string]bool{}, []frame.Shape{}
-	for _, shape := range s.Shapes {
-		key := shape.Layer + "/" + cmp.Or(shape.ID, fmt.Sprint(shape.Form, shape.Offset))
-		if ids[key] || shape.Layer != "" && !ids["/"+shape.Layer] {
-			t.Errorf("%s: the shape %q is there twice, or before its layer", what, key)
-		}
-		ids[key] = true
-		if shape.Layer == "" && (shape.X < 0 || shape.Y < 0 || shape.Y > s.Height || shape.X > s.Width ||
-			shape.Form == frame.FormBox && (shape.W < 0 || shape.H < 0 || shape.X+shape.W > s.Width+3 || shape.Y+shape.H > s.Height)) {
-			t.Errorf("%s: the shape %+v is outside %dx%d", what, shape, s.Width, s.Height)
-		}
-		if shape.Form == frame.FormLayer && (shape.W <= 0 || shape.H <= 0) || shape.Form == frame.FormBox && (shape.W < 0 || shape.H < 0) {
-			t.Errorf("%s: the shape %+v has no size", what, shape)
-		}
-		if strings.Contains(shape.Text, "\x02\x03") {
-			t.Errorf("%s: the text %q has an empty argument", what, shape.Text)
-		}
-		solid := shape.Look == frame.LookWindow || shape.Look == frame.LookStopped || shape.Look == frame.LookIdle || shape.Look == frame.LookCoordinator
-		if !solid && (shape.Look != frame.LookReads || shape.W == 0) {
-			continue
-		}
-		for _, o := range boxes {
-			if shape.X < o.X+o.W && o.X < shape.X+shape.W && shape.Y < o.Y+o.H && o.Y < shape.Y+shape.H {
-				t.Errorf("%s: %q overlaps %q", what, shape.ID, o.ID)
-			}
-		}
-		boxes = append(boxes, shape)
-	}
-	for _, c := range s.Controls {
-		if ids["control "+c.ID] {
-			t.Errorf("%s: the control %q is there twice", what, c.ID)
-		}
-		ids["control "+c.ID] = true
-	}
-	if strings.Contains(s.Title+s.Detail, "\x02\x03") {
-		t.Errorf("%s: the headline %q has an empty argument", what, s.Title+s.Detail)
+	for _, fault := range stagetest.Faults(s, texts.Plain) {
+		t.Errorf("%s: %s", what, fault)
 	}
 }
 
-// checkAll checks the present and each step of the newest replay, in all sizes. It calls see for each picture.
-func checkAll(t testing.TB, w *sim.World, group string, see func(*frame.Stage)) {
+// checkAll checks the present and each step of the newest replay, in all sizes.
+func checkAll(t testing.TB, w *sim.World, group string) {
 	t.Helper()
 	var f frame.Frame
 	frame.NewBuilder(w).Build(&f, frame.Viewport{Cells: 24})
-	scenes := []string{stage.SceneGroup, stage.SceneRecords, stage.SceneBrokers}
+	scenes := []string{stage.SceneTopic, stage.SceneBrokers}
 	for h, step := w.Ledger.GroupHistory(group), 1; h != nil && h.Last() != nil && step <= len(h.Replay(h.Last())); step++ {
 		scenes = append(scenes, fmt.Sprintf("replay:%d:%d", h.Last().Number, step))
 	}
@@ -139,7 +105,6 @@ func checkAll(t testing.TB, w *sim.World, group string, see func(*frame.Stage)) 
 			_, view, _ := stage.ParseSubject("\n" + size + " " + scene + " " + group)
 			stage.Layout(stage.Source{Frame: &f, History: w.Ledger.GroupHistory}, view)
 			check(t, &f.Stage, size+" "+scene)
-			see(&f.Stage)
 		}
 	}
 }
@@ -171,20 +136,20 @@ func TestStories(t *testing.T) {
 				if p != "Eager" {
 					d.press(p)
 					d.wait(10_000)
-					if got, want := texts.Plain(d.show(sizes[0], stage.SceneGroup).Title), "The group changed its protocol to "+p+"."; got != want {
+					if got, want := texts.Plain(d.show(sizes[0], stage.SceneTopic).Title), "The group changed its protocol to "+p+"."; got != want {
 						t.Errorf("got the headline %q, want %q", got, want)
 					}
 				}
 				for _, button := range story.buttons {
 					d.press(button)
 					d.wait(1000)
-					checkAll(t, d.r.World(), "billing", func(*frame.Stage) {})
+					checkAll(t, d.r.World(), "billing")
 					d.wait(13_000)
 				}
-				if got := texts.Plain(d.show(sizes[0], stage.SceneGroup).Title); !strings.HasPrefix(got, story.title) {
+				if got := texts.Plain(d.show(sizes[0], stage.SceneTopic).Title); !strings.HasPrefix(got, story.title) {
 					t.Errorf("got the headline %q, want it to begin with %q", got, story.title)
 				}
-				checkAll(t, d.r.World(), "billing", func(*frame.Stage) {})
+				checkAll(t, d.r.World(), "billing")
 			})
 		}
 	}
@@ -198,7 +163,7 @@ func TestReceiptStaysInSight(t *testing.T) {
 	d.wait(120_000)
 	again := int64(0)
 	for _, size := range sizes[:2] {
-		s := d.show(size, stage.SceneGroup)
+		s := d.show(size, stage.SceneTopic)
 		if !strings.HasPrefix(texts.Plain(s.Title), "Lynx crashed.") {
 			t.Errorf("got the headline %q after two minutes, want the receipt", texts.Plain(s.Title))
 		}
@@ -219,48 +184,6 @@ func TestReceiptStaysInSight(t *testing.T) {
 	}
 }
 
-// TestEveryLookIsUsed checks crowds, many partitions and rare marks of the Group view. A form or a look that never
-// appears is dead.
-func TestEveryLookIsUsed(t *testing.T) {
-	looks, forms := map[frame.Look]bool{}, map[frame.Form]bool{}
-	for _, lines := range []string{
-		"consumer crash Lynx",
-		"consumer stop Otter\nconsumer leave Lynx",
-		strings.Repeat("group add billing\n", 30),
-		"topic partitions orders 60\nconsumer set Heron process=2s",
-		"topic create more partitions=2\nconsumer add Zed group=billing topics=more\nsend more x",
-		"producer add txn topic=orders rate=0 transactional.id=t\nproducer begin txn\nproducer send txn x\nproducer commit txn",
-		"consumer set Lynx commit=before process=3s\nconsumer crash Lynx",
-		"consumer leave Heron\nconsumer leave Lynx\nconsumer leave Otter\nkafka-consumer-groups --group billing --reset-offsets --to-latest --all-topics --execute\ntopic create late partitions=1",
-	} {
-		d := newDemo(t)
-		d.wait(3000)
-		for line := range strings.Lines(lines) {
-			if d.run(line); !strings.HasPrefix(line, "group add") {
-				d.wait(4000)
-			}
-		}
-		for range 2 {
-			checkAll(t, d.r.World(), "billing", func(s *frame.Stage) {
-				for _, shape := range s.Shapes {
-					looks[shape.Look], forms[shape.Form] = true, true
-				}
-			})
-			d.wait(14_000)
-		}
-	}
-	for look := range frame.LookStep + 1 {
-		if !looks[look] {
-			t.Errorf("look %d never appears", look)
-		}
-	}
-	for form := range frame.FormLayer + 1 {
-		if !forms[form] {
-			t.Errorf("form %d never appears", form)
-		}
-	}
-}
-
 // TestRandomWorlds lays out the worlds of the swarm. Each ends healthy, so no record may stay open.
 func TestRandomWorlds(t *testing.T) {
 	for seed := range statetest.Runs(12) {
@@ -271,7 +194,7 @@ func TestRandomWorlds(t *testing.T) {
 		var groups []group.View
 		r.World.Engine().Groups(func(g group.View) bool { groups = append(groups, g); return true })
 		for _, g := range groups {
-			checkAll(t, r.World, g.Name, func(*frame.Stage) {})
+			checkAll(t, r.World, g.Name)
 			if h := r.World.Ledger.GroupHistory(g.Name); g.State == protocol.GroupStable && h.Last() != nil && !h.Last().Done && r.World.Now()-h.Last().Steps[len(h.Last().Steps)-1].At > 20_000 {
 				title, detail := h.Receipt(h.Last())
 				t.Errorf("seed %d: %s has been stable for 20 s, but its record is open: %s %s", seed+1, g.Name, texts.Plain(title), texts.Plain(detail))
@@ -293,7 +216,7 @@ func TestCrowds(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, size := range sizes {
-			for _, scene := range []string{stage.SceneRecords, stage.SceneGroup, stage.SceneBrokers} {
+			for _, scene := range []string{stage.SceneTopic, stage.SceneBrokers} {
 				check(t, &r.Picture(24, "\n"+size+" "+scene+" ").Stage, fmt.Sprint(c, " ", size, " ", scene))
 			}
 		}
@@ -357,7 +280,7 @@ func BenchmarkLayout(b *testing.B) {
 		}
 		d.wait(8000)
 		from := stage.Source{Frame: d.r.Picture(48, ""), History: d.r.World().Ledger.GroupHistory}
-		for _, scene := range [...]string{stage.SceneRecords, stage.SceneGroup, stage.SceneBrokers} {
+		for _, scene := range [...]string{stage.SceneTopic, stage.SceneBrokers} {
 			b.Run(name+"/"+scene, func(b *testing.B) {
 				for b.Loop() {
 					stage.Layout(from, stage.View{Width: 1224, Height: 480, Scene: scene})

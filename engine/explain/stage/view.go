@@ -12,22 +12,18 @@ type View struct {
 	Width, Height int32
 	// Scene is one of the constants below, with up to two numbers, joined by colons.
 	Scene string
-	// Group is the group that comes first. If it is empty or unknown, the Group view shows the group with the most
-	// members. For SceneTour it is the order that the visitor is typing.
+	// Group is the group whose colours the boxes have. If it is empty or unknown, the picture chooses one.
 	Group string
 }
 
 // The first parts of View.Scene.
 const (
-	SceneRecords = "records" // the Records view; a number, from 1, chooses the partition above a list of partitions
-	SceneGroup   = "group"   // the Group view
+	SceneTopic   = "topic"   // the Topic view; a number, from 1, chooses the partition above a list of partitions
 	SceneBrokers = "brokers" // the Brokers view
-	SceneAuto    = "auto"    // the Brokers view if a partition has several replicas, and otherwise the Records view
-	// The close-ups of the Records view and the Group view, for lessons.
-	SceneCloseRecords, SceneCloseGroup = "close-records", "close-group"
-	SceneReplay                        = "replay"  // with the numbers of a rebalance and of a step
-	SceneCompare                       = "compare" // with the numbers of a rebalance and of a variant
-	SceneTour                          = "tour"    // the first minute; with the partition, from 1, and the offset of the visitor's record
+	SceneAuto    = "auto"    // the Brokers view if a partition has several replicas, and otherwise the Topic view
+	SceneTour    = "tour"    // the Topic view without Kafka's terms, for the first minute
+	SceneReplay  = "replay"  // with the numbers of a rebalance and of a step
+	SceneCompare = "compare" // with the numbers of a rebalance and of a variant
 )
 
 // Limits of a view's size, in CSS pixels. A page scales the picture to any other size. Sizes are rounded down to
@@ -60,15 +56,7 @@ func ParseSubject(subject string) (topic string, v View, ok bool) {
 }
 
 // Cells returns how many of the newest records of each partition a frame needs for the view.
-func (v View) Cells() uint16 {
-	switch kind, _, _ := v.Parts(); {
-	case kind == SceneCloseRecords || kind == SceneCloseGroup:
-		return 32 // the records that wait are older than the newest that fit
-	case kind != SceneRecords && kind != SceneAuto:
-		return uint16(v.Width / 48)
-	}
-	return uint16(v.Width / rowStyles[len(rowStyles)-1].cell)
-}
+func (v View) Cells() uint16 { return uint16(v.Width / (minDigits*digitWidth + smallPadding)) }
 
 // String returns the text of a view.
 func (v View) String() string {

@@ -29,15 +29,18 @@ func keyOf(s frame.Shape, parent *track) trackKey {
 	if s.Form == frame.FormFlight {
 		s.W, s.H = 0, 0
 	}
-	if s.Form == frame.FormBox && s.ID != "" && s.Text == "" && slices.Contains(bars, s.Look) || s.Form == frame.FormText {
+	if s.Form == frame.FormBox && s.ID != "" && s.Text == "" && slices.Contains(bars, s.Look) || s.Form == frame.FormText && s.H == 0 {
 		s.W = 0
+	}
+	if s.Form == frame.FormBox {
+		s.Key = "" // a small box does not show it
 	}
 	s.Shift, s.About = 0, ""
 	return trackKey{parent, s}
 }
 
 // bars are the looks of boxes that grow with time.
-var bars = []frame.Look{frame.LookReads, frame.LookBusy, frame.LookNoReader, frame.LookLag, frame.LookCountdown}
+var bars = []frame.Look{frame.LookReads, frame.LookBusy, frame.LookNoReader, frame.LookLag, frame.LookCountdown, frame.LookProcessed, frame.LookTrack}
 
 // tracksOf joins the shapes of consecutive stills to tracks. It returns a track without shapes, which they follow.
 func tracksOf(stills [][]frame.Shape) *track {

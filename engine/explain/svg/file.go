@@ -11,7 +11,6 @@ const (
 	Margin = 16 // on each side of a file
 
 	titleSize, titleLine       = 18, 26
-	legendSize, legendLine     = 13, 24
 	sentenceSize, sentenceLine = 16, 22
 	detailSize, detailLine     = 14, 19
 )
@@ -21,8 +20,8 @@ const RestMs = 4000
 
 // layout says where the parts of a file are. It is the same for all stills, so that nothing jumps.
 type layout struct {
-	width, height              int32
-	legendY, stageY, sentenceY int32
+	width, height     int32
+	stageY, sentenceY int32
 }
 
 // File returns the picture as an SVG file that needs no script and no other file. It follows the reader's colour
@@ -58,7 +57,7 @@ func (p *Picture) Size() (width, height int32) {
 }
 
 func (p *Picture) write(lists [][]frame.Shape, l layout, followsScheme bool) string {
-	body := writer{sheet: &sheet{view: p.Stills[0].Stage.View, byClasses: map[string]*style{}}}
+	body := writer{sheet: &sheet{byClasses: map[string]*style{}}}
 	body.animate(lists, lists[len(lists)-1])
 	var w writer
 	w.open("svg", "xmlns", "http://www.w3.org/2000/svg", "id", "still", "width", number(l.width), "height", number(l.height),
@@ -79,26 +78,22 @@ func (p *Picture) write(lists [][]frame.Shape, l layout, followsScheme bool) str
 
 func (p *Picture) measure() (l layout) {
 	stage := &p.Stills[0].Stage
-	legend, sentence := int32(0), int32(0)
+	sentence := int32(0)
 	for i := range p.Stills {
-		_, height := legendShapes(&p.Stills[i].Stage, 0)
-		legend = max(legend, height)
-		_, height = sentenceShapes(&p.Stills[i], 0)
+		_, height := sentenceShapes(&p.Stills[i], 0)
 		sentence = max(sentence, height)
 	}
-	l.legendY = Margin/2 + int32(len(wrap(p.Title, titleSize+2, stage.Width)))*titleLine
-	l.stageY = l.legendY + legend + Margin/4
+	l.stageY = Margin*3/4 + int32(len(wrap(p.Title, titleSize+2, stage.Width)))*titleLine
 	l.sentenceY = l.stageY + stage.Height + Margin/2
 	l.width, l.height = stage.Width+2*Margin, l.sentenceY+sentence+Margin/2
 	return l
 }
 
-// compose returns the shapes of a still in a file: the title, the legend, the stage and the sentence.
+// compose returns the shapes of a still in a file: the title, the stage and the sentence.
 func (p *Picture) compose(s *Still, l layout) []frame.Shape {
 	shapes := textLines("title", frame.LookStrong, wrap(p.Title, titleSize+2, s.Stage.Width), titleSize, titleLine, Margin/2)
-	legend, _ := legendShapes(&s.Stage, l.legendY)
 	sentence, _ := sentenceShapes(s, l.sentenceY)
-	shapes = append(append(shapes, legend...), sentence...)
+	shapes = append(shapes, sentence...)
 	for _, shape := range s.Stage.Shapes {
 		if shape.Layer == "" {
 			shape.X, shape.Y = shape.X+Margin, shape.Y+l.stageY
@@ -106,34 +101,6 @@ func (p *Picture) compose(s *Still, l layout) []frame.Shape {
 		shapes = append(shapes, shape)
 	}
 	return shapes
-}
-
-// legendShapes lays out the topic's name and the marks from the height top on.
-func legendShapes(s *frame.Stage, top int32) (shapes []frame.Shape, height int32) {
-	const sample, gap = 24, 14
-	x, y := int32(0), top
-	label := func(id string, look frame.Look, text string, size, indent int32) {
-		width := indent + textWidth(text, size)
-		if x > 0 && x+width > s.Width {
-			x, y = 0, y+legendLine
-		}
-		shapes = append(shapes, frame.Shape{ID: id, Form: frame.FormText, Look: look, X: Margin + x + indent, Y: y + legendLine/2, W: s.Width, Text: text, Size: size})
-		x, height = x+width+gap, y+legendLine-top
-	}
-	if s.Topic != "" {
-		label("legend topic", frame.LookStrong, s.Topic, sentenceSize, 0)
-	}
-	for look := range frame.Looks {
-		for _, mark := range s.Legend {
-			if int(mark.Look) == look {
-				label("legend "+number(look), frame.LookFaint, mark.Text, legendSize, sample)
-				mark.ID, mark.Text = "sample "+number(look), ""
-				mark.X, mark.Y = mark.X+shapes[len(shapes)-1].X-sample, mark.Y+y+(legendLine-16)/2
-				shapes = append(shapes, mark)
-			}
-		}
-	}
-	return shapes, height
 }
 
 func sentenceShapes(s *Still, top int32) (shapes []frame.Shape, height int32) {

@@ -27,7 +27,7 @@ type Picture struct {
 // Add appends a still. It copies what it needs of the stage.
 func (p *Picture) Add(s *frame.Stage, sentence, detail string) {
 	p.Stills = append(p.Stills, Still{Sentence: sentence, Detail: detail, Stage: frame.Stage{Width: s.Width, Height: s.Height, View: s.View,
-		Topic: s.Topic, Summary: s.Summary, Shapes: slices.Clone(s.Shapes), Legend: slices.Clone(s.Legend)}})
+		Summary: s.Summary, Shapes: slices.Clone(s.Shapes)}})
 }
 
 // Translate replaces each text of the picture. Call it before the picture is written.
@@ -35,11 +35,9 @@ func (p *Picture) Translate(translate func(phrase string) string) {
 	for i := range p.Stills {
 		s := &p.Stills[i]
 		s.Sentence, s.Detail = translate(s.Sentence), translate(s.Detail)
-		s.Stage.Topic, s.Stage.Summary = translate(s.Stage.Topic), translate(s.Stage.Summary)
-		for _, shapes := range [...][]frame.Shape{s.Stage.Shapes, s.Stage.Legend} {
-			for j := range shapes {
-				shapes[j].Text = translate(shapes[j].Text)
-			}
+		s.Stage.Summary = translate(s.Stage.Summary)
+		for j := range s.Stage.Shapes {
+			s.Stage.Shapes[j].Text = translate(s.Stage.Shapes[j].Text)
 		}
 	}
 }

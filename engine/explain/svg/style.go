@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"partita/engine/explain/frame"
+	"partita/engine/explain/stage"
 )
 
 // rule is a rule of the page's style sheet. It applies to a shape that has all its classes and not the class without.
@@ -19,21 +20,21 @@ type rule struct {
 // sheet is the style sheet of a file. It has one short class for each kind of shape, and its colours are plain values,
 // because many programs know no CSS variables.
 type sheet struct {
-	view      string // see frame.Stage.View
 	byClasses map[string]*style
 	styles    []*style
 }
 
 // style is one class of a sheet.
 type style struct {
-	name, radius string
-	rules        []rule
-	parts        []string // the parts that its shapes have
-	font         string   // more declarations for their text
+	name, radius  string
+	rules         []rule
+	parts         []string // the parts that its shapes have
+	font, keyFont string   // more declarations for their text and their key
 }
 
 // partsOf lists the parts of the forms that are neither a text nor one path.
-var partsOf = map[frame.Form][]string{frame.FormBox: {"rect", "path", ".under"}, frame.FormArrow: {"path", ".head"}, frame.FormFlight: {"circle"},
+var partsOf = map[frame.Form][]string{frame.FormBox: {"rect", "path", ".under"}, frame.FormRecord: {"rect", "path", ".under", ".key"},
+	frame.FormArrow: {"path", ".head"}, frame.FormHook: {"path", ".head"}, frame.FormFlight: {"circle", "rect", ".key"},
 	frame.FormText: {}, frame.FormCentered: {}, frame.FormRight: {}}
 
 // styleOf returns the style for the classes that a shape has in a page. The size is 0 for a shape without text.
@@ -42,12 +43,13 @@ func (sh *sheet) styleOf(classes string, form frame.Form, size int32, anchor str
 	if s := sh.byClasses[key]; s != nil {
 		return s
 	}
-	s, has := &style{name: "s" + strconv.FormatInt(int64(len(sh.styles)), 36), parts: []string{"", "path"}}, strings.Fields("shapes view-"+sh.view+" "+classes)
+	s, has := &style{name: "s" + strconv.FormatInt(int64(len(sh.styles)), 36), parts: []string{"", "path"}}, strings.Fields("shapes "+classes)
 	if parts, ok := partsOf[form]; ok {
 		s.parts = append([]string{""}, parts...)
 	}
 	if size > 0 {
 		s.parts, s.font = append(s.parts, "text"), "font-size:"+number(size)+"px;"
+		s.keyFont = "font-size:" + number(stage.KeyFont(size)) + "px;"
 	}
 	if anchor != "" {
 		s.font += "text-anchor:" + anchor + ";"
@@ -100,6 +102,8 @@ func (sh *sheet) css(dark bool) string {
 			pairs, body := s.declarations(part), ""
 			if part == "text" && !dark {
 				body = s.font
+			} else if part == ".key" && !dark {
+				body = s.keyFont
 			}
 			for i := 0; i < len(pairs); i += 2 {
 				name, value := pairs[i], resolve(pairs[i+1], now)

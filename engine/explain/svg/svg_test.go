@@ -41,8 +41,8 @@ func TestFilesHavePlainColours(t *testing.T) {
 		t.Errorf("the file has %q, want plain values", wrong)
 	}
 	light, dark, _ := strings.Cut(file, "prefers-color-scheme:dark")
-	if !strings.Contains(light, "{fill:#d3e4ec}") || !strings.Contains(dark, "{fill:#3a4b55}") { // 34 % of colour 1 on each paper
-		t.Error("the file lacks the pale colour of a processed record, in the light or the dark theme")
+	if !strings.Contains(light, "{fill:#bfd8e7}") || !strings.Contains(dark, "{fill:#4b6574}") { // 50 % of colour 1 on each paper
+		t.Error("the file lacks the colour of a record in work, in the light or the dark theme")
 	}
 }
 

@@ -95,7 +95,7 @@ func sentenceOf(f *frame.Frame) string {
 	case len(f.Groups) == 0:
 		return texts.Say("New records arrive on the right.")
 	}
-	return texts.Say("New records arrive on the right. Each consumer reads the partitions next to it.")
+	return texts.Say("New records arrive on the right. The consumers of a group share the partitions.")
 }
 
 // play calls see with the frame of each tick, until that returns false.

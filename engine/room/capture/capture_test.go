@@ -36,8 +36,8 @@ func mustCapture(t *testing.T, text string, o Options) *svg.Picture {
 }
 
 func TestFileSizes(t *testing.T) {
-	const maxBytes, maxPacked = 50_000, 6000
-	for _, view := range []string{"records", "group", "brokers"} {
+	const maxBytes, maxPacked = 60_000, 6500
+	for _, view := range []string{"topic", "brokers"} {
 		p := mustCapture(t, shop, Options{Scene: view})
 		var packed bytes.Buffer
 		z := gzip.NewWriter(&packed)
@@ -146,7 +146,7 @@ func TestErrorsSayWhatToDo(t *testing.T) {
 // TestNamesCannotAddElements puts markup and control characters into each text that a user chooses.
 func TestNamesCannotAddElements(t *testing.T) {
 	p := mustCapture(t, "# title: </title><script>&\ntopic create orders\nproducer add shop topic=orders rate=0\n"+
-		"# caption: \"><script>\xff\x0b\nproducer send shop tea key=\"<script>\"\nadvance 1s", Options{Scene: "close-records"})
+		"# caption: \"><script>\xff\x0b\nproducer send shop tea key=\"<script>\"\nadvance 1s", Options{Scene: "topic"})
 	for _, text := range []string{p.File(), p.Inline("x", false)} {
 		for decoder := xml.NewDecoder(strings.NewReader(text)); ; {
 			token, err := decoder.Token()

@@ -36,8 +36,8 @@ func TestRandomGroupsFit(t *testing.T) {
 				}
 				seen[shape.ID] = true
 			}
-			for _, mark := range f.Stage.Legend {
-				if mark.Look == frame.LookBusy && !slices.ContainsFunc(f.Stage.Shapes, func(s frame.Shape) bool { return s.Look == mark.Look && s.Color == mark.Color }) {
+			for _, mark := range f.Stage.Shapes {
+				if mark.Look == frame.LookBusy && strings.HasPrefix(mark.ID, "sample") && !slices.ContainsFunc(f.Stage.Shapes, func(s frame.Shape) bool { return s.ID != mark.ID && s.Look == mark.Look && s.Color == mark.Color }) {
 					wrong = "the legend's colour for a busy member"
 				}
 			}

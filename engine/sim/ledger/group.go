@@ -123,7 +123,7 @@ func (l *Ledger) openGroup(id protocol.GroupID, name string) {
 		g, l.groups[i] = l.groups[i], nil
 	}
 	earlier := max(0, int(id)-1)
-	l.groups[id], g.history.Group, g.history.FirstColor = g, name, 3*earlier+earlier/2
+	l.groups[id], g.history.Group, g.history.FirstColor = g, name, 3*earlier
 	l.updateGroupBytes(g)
 	for _, c := range l.Consumers {
 		if c.Config.Assigned != nil && c.Group == name {

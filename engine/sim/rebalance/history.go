@@ -55,7 +55,7 @@ const (
 )
 
 // Colors is the number of colours for readers.
-const Colors = 6
+const Colors = 8
 
 // Reader identifies a consumer across its restarts. It never changes, so pointers to it can be compared.
 type Reader struct {
@@ -112,6 +112,8 @@ type History struct {
 	Consumers  []Consumer // in the order in which they first joined; includes some that have gone
 	Topics     []Topic    // the topics that the group has been assigned, sorted by id
 	Records    []Record   // the newest rebalances, oldest first
+	// OutsideRuns has what consumers outside the rebalances have processed, oldest first.
+	OutsideRuns []OutsideRun
 
 	members    []member                     // sorted by id
 	memberIDs  map[string]protocol.MemberID // by Kafka's member id
@@ -133,6 +135,7 @@ type History struct {
 func (h *History) Clone() History {
 	c := *h
 	c.Consumers, c.members = append(h.Consumers[:0:0], h.Consumers...), append(h.members[:0:0], h.members...)
+	c.OutsideRuns = append(h.OutsideRuns[:0:0], h.OutsideRuns...)
 	c.memberIDs, c.consumerAt = maps.Clone(h.memberIDs), maps.Clone(h.consumerAt)
 	c.Topics, c.Records = append(h.Topics[:0:0], h.Topics...), append(h.Records[:0:0], h.Records...)
 	for i := range c.Topics {
@@ -152,7 +155,7 @@ func (h *History) Clone() History {
 
 // Bytes estimates the memory that the history holds.
 func (h *History) Bytes() int64 {
-	n := size.List(h.Consumers) + size.List(h.members) + size.List(h.Topics) + size.List(h.Records)
+	n := size.List(h.Consumers) + size.List(h.members) + size.List(h.Topics) + size.List(h.Records) + size.List(h.OutsideRuns)
 	n += int64(len(h.Consumers)) * (size.Of[Reader]() + 2*size.Of[string]())
 	n += int64(len(h.members)) * 4 * size.Of[string]() // the member id and its entry in memberIDs
 	n += int64(h.partitions)*size.Of[Partition]() + int64(h.entries)*size.Of[Run]() + int64(h.keys)*size.Of[Key]()
@@ -185,6 +188,11 @@ func (h *History) Consumer(name string) *Consumer {
 		return &h.Consumers[i]
 	}
 	return nil
+}
+
+// HistoryOf returns a history that knows only the name and the colour of one consumer.
+func HistoryOf(r *Reader) *History {
+	return &History{Consumers: []Consumer{{Reader: r}}, consumerAt: map[string]int{r.Name: 0}}
 }
 
 // MemberID returns Kafka's member id of a consumer's newest member, or "" if that member has gone.

@@ -65,12 +65,15 @@ func (h *History) insertMember(id protocol.MemberID, name string, reader *Reader
 	return &h.members[i]
 }
 
-// addConsumer adds a consumer with the colour that the fewest consumers have.
+// addConsumer adds a consumer with the colour that the fewest consumers have. It prefers the colour of the name.
 func (h *History) addConsumer(now protocol.Time, name string, kind Kind) *Consumer {
 	if crowded := len(h.Consumers) > 2*len(h.members)+4*MaxReaders; crowded || len(h.Consumers) < 4*MaxReaders {
 		h.forgetConsumers(now, crowded)
 	}
-	color := h.FirstColor % Colors
+	color := slices.Index(namedColors[:], name)
+	if color < 0 {
+		color = h.FirstColor % Colors
+	}
 	for h.colors[color] > slices.Min(h.colors[:]) {
 		color = (color + 1) % Colors
 	}

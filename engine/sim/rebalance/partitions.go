@@ -258,19 +258,14 @@ func (h *History) start(c Cluster, k Key, p *Partition, offset protocol.Offset) 
 
 // Processed notes that a simulated consumer or a tab has processed a range of offsets. End is exclusive.
 func (h *History) Processed(c Cluster, name string, k Key, first, end protocol.Offset) {
-	p := h.Partition(k)
-	if p == nil {
-		return
+	switch p := h.Partition(k); {
+	case p != nil && p.run.Reader != nil && p.run.Reader.Name == name:
+		h.addRun(c, k, p, Run{first, end, p.run.Reader})
+	case p != nil && h.Consumer(name) != nil:
+		h.addRun(c, k, p, Run{first, end, h.Consumer(name).Reader})
+	default:
+		h.addOutsideRun(OutsideRun{k, first, end, name})
 	}
-	reader := p.run.Reader
-	if reader == nil || reader.Name != name {
-		who := h.Consumer(name)
-		if who == nil {
-			return
-		}
-		reader = who.Reader
-	}
-	h.addRun(c, k, p, Run{first, end, reader})
 }
 
 // Fetched notes that a broker has sent a range of offsets to a real client of the group.
@@ -314,6 +309,11 @@ func (h *History) addRun(c Cluster, k Key, p *Partition, run Run) {
 
 // Truncated notes that a partition's log now ends at an offset. New records will have the offsets behind it.
 func (h *History) Truncated(k Key, end protocol.Offset) {
+	for i := range h.OutsideRuns {
+		if run := &h.OutsideRuns[i]; run.Key == k {
+			run.End = min(run.End, end)
+		}
+	}
 	if p := h.Partition(k); p != nil && p.processed > end {
 		p.processed, p.run.End, p.runs = end, min(p.run.End, end), append(p.runs[:0:0], p.runs...)
 		for i := range p.runs {

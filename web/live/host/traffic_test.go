@@ -47,8 +47,8 @@ func TestViewerOfSmallRoom(t *testing.T) {
 	}
 }
 
-// TestTrafficOfTheGroupView checks the budget of 4 MB/s for 200 viewers, in a room with 200 tabs and a rebalance.
-func TestTrafficOfTheGroupView(t *testing.T) {
+// TestTrafficOfTheTopicView checks the budget of 4 MB/s for 200 viewers, in a room with 200 tabs and a rebalance.
+func TestTrafficOfTheTopicView(t *testing.T) {
 	perSecond := func(subject string, interval time.Duration) (sent int) {
 		const seconds = 8
 		synctest.Test(t, func(t *testing.T) {
@@ -74,11 +74,11 @@ func TestTrafficOfTheGroupView(t *testing.T) {
 		})
 		return sent / seconds
 	}
-	// A page asks for the Group view about ten times a second, and glides in between.
-	records, group := perSecond("\n1224 480 records ", 90*time.Millisecond), perSecond("\n1224 480 group ", 90*time.Millisecond)
-	t.Logf("one viewer gets %d B/s in the Records view, and %d B/s in the Group view", records, group)
-	if group == 0 || group > 4_000_000/200 {
-		t.Errorf("one viewer of the Group view gets %d B/s, want at most 20,000", group)
+	// A page asks for a picture about ten times a second, and glides in between.
+	topic := perSecond("\n1224 480 topic ", 90*time.Millisecond)
+	t.Logf("one viewer gets %d B/s", topic)
+	if topic == 0 || topic > 4_000_000/200 {
+		t.Errorf("one viewer gets %d B/s, want at most 20,000", topic)
 	}
 }
 

@@ -21,9 +21,9 @@ const MaxCells = 40
 type firstSizes [2]struct{ width, height int32 }
 
 var (
-	usualSizes  = firstSizes{{1224, 408}, {360, 456}}
-	tourSizes   = firstSizes{{1224, 348}, {360, 368}}
-	choiceSizes = firstSizes{{825, 584}, {358, 286}}
+	usualSizes  = firstSizes{{1224, 432}, {360, 480}}
+	tourSizes   = firstSizes{{1008, 288}, {360, 360}} // a laptop enlarges it by 1.2
+	choiceSizes = firstSizes{{816, 576}, {360, 264}}
 
 	sizeClasses = [2]string{"wide", "narrow"}
 )
@@ -54,7 +54,7 @@ func stillPictures(l i18n.Lang, f *frame.Frame) (pictures []string) {
 		shown, p := *f, svg.Picture{}
 		shown.Stage = frame.Stage{}
 		stage.Layout(stage.Source{Frame: &shown, History: func(string) *rebalance.History { return nil }},
-			stage.View{Width: size.width, Height: size.height, Scene: stage.SceneRecords})
+			stage.View{Width: size.width, Height: size.height, Scene: stage.SceneTopic})
 		p.Add(&shown.Stage, l.Text("No topic yet."), "")
 		p.Translate(l.Translate)
 		pictures = append(pictures, p.Inline(sizeClasses[i], false))

@@ -34,7 +34,7 @@ const rebalanceLesson = "silent-crash"
 const customersAndGoods = "keys=" + script.Customers + " values=" + script.Goods
 
 // rebalanceScript has the cluster of the live room, with three partitions.
-const rebalanceScript = `# view: group
+const rebalanceScript = `picture show=coordinator,ribbon
 topic create orders partitions=3
 producer add shop topic=orders rate=2/s ` + customersAndGoods + `
 consumer add Heron group=billing topics=orders process=200ms auto.offset.reset=earliest partition.assignment.strategy=cooperative-sticky
@@ -165,7 +165,7 @@ func deliveryPictures(l i18n.Lang, one *lesson.Lesson) []*Picture {
 
 // figureOf returns the script of a figure that begins after the lines start of a lesson, and plays its lines played.
 func figureOf(title string, one *lesson.Lesson, start, played []lesson.Line) string {
-	lines := []string{"# title: " + title, "# view: " + cmp.Or(one.View, "records")}
+	lines := []string{"# title: " + title, "# view: " + cmp.Or(one.View, "topic")}
 	lines = append(lines, slices.DeleteFunc(lesson.Texts(start), func(line string) bool { return strings.HasPrefix(line, "#") })...)
 	lines = append(lines, "# caption: "+lastCaption(start))
 	for _, line := range lesson.Texts(played) {

@@ -44,7 +44,7 @@ type MemberRow struct{ Name, Partitions, Lag, Status string }
 
 // NewFirst builds a page's initial state from a frame, without its pictures. It keeps no reference to the frame.
 func NewFirst(l i18n.Lang, f *frame.Frame) First {
-	first := First{Lang: l, Sentence: l.Text("New records arrive on the right. Each consumer reads the partitions next to it.")}
+	first := First{Lang: l, Sentence: l.Text("New records arrive on the right. The consumers of a group share the partitions.")}
 	for t := range f.Topics {
 		if f.Topics[t].InView {
 			first.Topics = append(first.Topics, tabulateTopic(l, f, t))

@@ -139,7 +139,7 @@ type PlaygroundView struct {
 func Playground(l i18n.Lang, frame *frame.Frame) (v PlaygroundView, err error) {
 	v = playground(l, "playground.js", frame)
 	v.Title = l.Text("Playground") + " · Partita"
-	v.First.Pictures, err = firstPictures(l, script.Opening, capture.Options{Scene: stage.SceneRecords, LengthMs: introMs}, usualSizes)
+	v.First.Pictures, err = firstPictures(l, script.Opening, capture.Options{Scene: stage.SceneTopic, LengthMs: introMs}, usualSizes)
 	return v, err
 }
 
@@ -159,10 +159,6 @@ func playground(l i18n.Lang, entry string, frame *frame.Frame) PlaygroundView {
 func encodeInitialFrame(fr *frame.Frame) string {
 	f := *fr
 	f.Notes, f.LastNote, f.Flights = nil, 0, nil
-	f.Logs = slices.Clone(f.Logs)
-	for i := range f.Logs {
-		f.Logs[i].Cells = nil
-	}
 	f.Producers = slices.Clone(f.Producers)
 	for i := range f.Producers {
 		f.Producers[i].Lines = nil

@@ -23,23 +23,23 @@ const hostile = `<script>alert("x")</script>`
 // sampleFrame returns the frame of a small cluster whose topic, producer, group and member have the hostile text as
 // their name.
 func sampleFrame() *frame.Frame {
-	cell := func(letter rune, hue uint32) uint32 { return uint32(letter) | hue<<16 }
+	cell := frame.NewCell([]byte(hostile), []byte(hostile))
 	return &frame.Frame{
 		Room: "main", Time: 8000,
 		Topics:    []frame.Topic{{Name: hostile, Partitions: 2, InView: true}},
 		Producers: []frame.Producer{{Name: hostile, Topic: hostile, Lines: []string{"key truck-*", "acks=1"}}},
 		Logs: []frame.Log{
-			{Partition: 0, Leader: 101, HW: 42, LSO: 42, LEO: 43, First: 40, Cells: []uint32{cell('<', 1), cell('7', 2), cell('9', 3)}},
-			{Partition: 1, Leader: 101, HW: 1, LSO: 1, LEO: 1, Cells: []uint32{frame.CellGap}},
+			{Partition: 0, Leader: 101, HW: 42, LSO: 42, LEO: 43, First: 40, Cells: []frame.Cell{cell, cell, cell}},
+			{Partition: 1, Leader: 101, HW: 1, LSO: 1, LEO: 1, Cells: []frame.Cell{{Kind: frame.CellGap}}},
 		},
-		Groups: []frame.Group{{Name: hostile, State: "Stable", Generation: 5, Protocol: "range", Hue: 1, Lag: 3, Members: []frame.Member{
+		Groups: []frame.Group{{Name: hostile, State: "Stable", Generation: 5, Protocol: "range", Lag: 3, Members: []frame.Member{
 			{Name: hostile, Status: "reading", Lag: 3, Chips: []frame.Chip{{Partition: 0}}},
 			{Name: "c2", Status: "timed out", State: frame.MemberGone},
 		}}},
 		Marks: []frame.Mark{{Log: 0, Group: 0, Member: 0, Committed: 40, Position: 42, Lag: 3}, {Log: 1, Member: -1, Committed: -1, Position: -1, Lag: 1}},
 		Notes: []frame.Note{{Seq: 1, Text: hostile}},
 		Speed: 1000, Flights: []frame.Flight{
-			{Kind: frame.FlightProduce, Log: 0, Progress: 32768, Records: 3, Cell: cell('<', 2), Lasts: 400},
+			{Kind: frame.FlightProduce, Log: 0, Progress: 32768, Records: 3, Cell: cell, Lasts: 400},
 			{Kind: frame.FlightFetch, Log: 1, Progress: 65535, Records: 1, Lasts: 20},
 		},
 	}
@@ -146,8 +146,7 @@ func TestFirstStateSaysTheSameTwice(t *testing.T) {
 	for _, want := range []string{
 		`<partita-app mode="room" room="main"`, "</partita-app>",
 		"40 committed, lag 3, &lt;script&gt;", "nothing committed, lag 1", "Stable · generation 5 · range",
-		`Stable, 2 members, lag 3."`,
-		">&lt;</text>", `class="is-keyed c2 record"`, `<noscript>`,
+		`class="is-waiting c0 record large"`, `<noscript>`,
 	} {
 		if !strings.Contains(text, want) {
 			t.Errorf("the page does not contain %s", want)
@@ -176,20 +175,15 @@ func TestElements(t *testing.T) {
 	}
 }
 
-// TestUnreadableCellsAreNotColoured checks that records at or above the high watermark are drawn without the
-// colour of their key.
-func TestUnreadableCellsAreNotColoured(t *testing.T) {
+// TestUnreadableCells checks that only the records at or above the high watermark are drawn as not readable.
+func TestUnreadableCells(t *testing.T) {
 	f := sampleFrame()
 	f.Flights = nil
-	coloured := func() int {
-		return len(regexp.MustCompile(`is-keyed c[1-6]`).FindAllString(stillPictures(i18n.English, f)[0], -1))
-	}
-	if got := coloured(); got != 2 {
-		t.Errorf("got %d coloured cells with a high watermark of 42, want 2", got)
-	}
-	f.Logs[0].HW = 43
-	if got := coloured(); got != 3 {
-		t.Errorf("got %d coloured cells with a high watermark of 43, want 3", got)
+	unreadable := func() int { return strings.Count(stillPictures(i18n.English, f)[0], `class="is-unreadable c0 record`) }
+	before := unreadable()
+	f.Logs[0].HW++
+	if after := unreadable(); after != before-1 {
+		t.Errorf("got %d unreadable records, and %d after the high watermark rose by one", before, after)
 	}
 }
 
@@ -197,7 +191,7 @@ func TestUnreadableCellsAreNotColoured(t *testing.T) {
 func TestBrokenFrames(t *testing.T) {
 	f := sampleFrame()
 	f.Groups[0].Members[0].Chips = append(f.Groups[0].Members[0].Chips, frame.Chip{Topic: 9})
-	f.Groups[0].Hue = 9
+	f.Groups[0].Members[0].Color = 9
 	html(t, RoomPage(Room(i18n.English, "main", f)))
 }
 

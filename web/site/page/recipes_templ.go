@@ -103,7 +103,7 @@ func editorHelp(v EditorView) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = marked(v.Lang.Text("To tell a story, add lines such as `# caption: Heron crashes.` From the first caption on, the lines play while your reader watches. A line `# view: close-group` shows a few records large, as in the lessons.")).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = marked(v.Lang.Text("To tell a story, add lines such as `# caption: Heron crashes.` From the first caption on, the lines play while your reader watches. A line such as `picture show=lag key=ann` chooses what the picture shows.")).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

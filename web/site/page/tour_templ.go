@@ -86,7 +86,7 @@ func tourStart(l i18n.Lang, t *Tour) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = firstPicture(t.Pictures, false).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = firstPicture(t.Pictures).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -51,8 +51,8 @@ func TestExtraDoorOfAClass(t *testing.T) {
 	remote.click("button", "Everybody looks at this. Stop")
 
 	s.floodWithSeats(70)
-	wall.until("the names leave room for the partitions", `/\d+ more/.test(document.querySelector("[data-id=others]")?.textContent) &&
-		document.querySelectorAll(".picture :is([data-id^=owner], [data-id^=unread])").length === 6`)
+	wall.until("the names leave room for the partitions", `/^\+\d+$/.test(document.querySelector("[data-id^='name more']")?.textContent) &&
+		document.querySelectorAll(".picture :is([data-id^='name owner'], [data-id^=unread])").length === 6`)
 	remote.click("button", "Close the door")
 	wall.untilText("The door is closed")
 	late := visit(t, s).on(phone).open("/room/main/seat?name=Late")
@@ -61,7 +61,7 @@ func TestExtraDoorOfAClass(t *testing.T) {
 
 	s.script("main", "class remove 1h") // the button removes only those of the last minute, and the test can be slower
 	zoe.untilText("Please wait at the door.")
-	wall.until("nobody is left", `!document.querySelector(".is-idle")`)
+	wall.until("nobody is left", `!document.querySelector(".picture [data-id^='name more']")`)
 	remote.click("button", "Open the door")
 	late.untilText("You own 3 of 6 partitions.")
 	zoe.untilText("You own 3 of 6 partitions.")

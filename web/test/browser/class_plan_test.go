@@ -46,7 +46,7 @@ func TestExtraClassPlan(t *testing.T) {
 		seat.until("the seat is taken", `document.querySelector(".seat-bar")`)
 	}
 	press(remote, "button", "Keep records coming")
-	zoe.until("records come", `document.querySelectorAll(".part").length >= 3`)
+	zoe.until("records come", `document.querySelectorAll(".partitions li").length >= 3`)
 	remote.click(".people button", "Bo")
 	press(remote, ".people .choices-row button", "Crash")
 	laptop.until("the wall says who is missed", `document.querySelector(".receipt")?.innerText.includes("Bo")`)
@@ -71,7 +71,7 @@ func TestExtraClassPlan(t *testing.T) {
 	nextRound()
 	zoe.until("the ways have their results", `partitaTest.find(".ballot .yes", "six orders, six bills")`)
 	press(remote, "button", "Play way 2")
-	laptop.until("the wall shows the second way", `document.querySelector("partita-class .picture").textContent.includes("started at offset 2")`)
+	laptop.until("the wall shows the second way", `document.querySelector("partita-class .picture").textContent.includes("1 twice")`)
 	nextRound()
 	press(remote, "button", "Who can repair it?")
 	zoe.until("she has a cluster of her own", `document.querySelector(".repair iframe")`)

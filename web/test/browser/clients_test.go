@@ -89,7 +89,7 @@ func (b *tab) untilLeads(name string) {
 func TestTabAndRealClients(t *testing.T) {
 	t.Parallel()
 	s := serveKafka(t, 3)
-	stage := visit(t, s).open("/room/main?view=records")
+	stage := visit(t, s).open("/room/main")
 
 	t.Log("kcat leads the group; a tab and franz-go join it")
 	kill := s.kcat("kcat")

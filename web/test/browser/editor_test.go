@@ -133,7 +133,7 @@ func TestExtraEditorFromPlayground(t *testing.T) {
 	b.click(".site-menu-button", "")
 	editor := b.followNewTab("the editor", func() { b.click("#site-menu button", "Make a figure") })
 	editor.untilReviewed("topic create orders partitions=1")
-	editor.untilReviewed("# view: records")
+	editor.untilReviewed("# view: topic")
 	editor.click(".formats button", "iframe")
 	editor.until("the iframe is lower than usual", `Number(/^<iframe .* height="(\d+)"/.exec(`+editorCode+`)?.[1]) < 400`)
 	var code string

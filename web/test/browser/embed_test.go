@@ -111,8 +111,8 @@ func TestEmbed(t *testing.T) {
 	b.until("the figure is there", `told.some(([name, { height }]) => name === "ready" && height > 200)`)
 	var frame struct{ X, Y, Width, Height float64 }
 	b.eval(&frame, `(() => { const { x, y, width, height } = document.querySelector("partita-embed").getBoundingClientRect(); return { x, y, width, height } })()`)
-	if frame.Height != 400 || frame.Width < 600 {
-		t.Errorf("the figure has %v x %v pixels, want a width of at least 600 and a height of 400", frame.Width, frame.Height)
+	if frame.Height != 470 || frame.Width < 600 {
+		t.Errorf("the figure has %v x %v pixels, want a width of at least 600 and a height of 470", frame.Width, frame.Height)
 	}
 	b.check("the figure has replaced the code block", `!partitaTest.find("pre")`)
 

@@ -82,7 +82,7 @@ func TestExtraExportedLinksOfScripts(t *testing.T) {
 	const drawn = `document.querySelector("svg.picture > *")`
 	for _, page := range [][2]string{
 		{"/embed.html#script=topic%20create%20orders", drawn}, {"/embed/", `partitaTest.find("h1")`}, {"/learn/idle-consumer.ko.html", drawn},
-		{"/learn/late-receipts.html", `partitaTest.find("button", "A hint")`}, {"/room.html", `document.querySelector("partita-stage .is-coordinator")`}, {"/", drawn},
+		{"/learn/late-receipts.html", `partitaTest.find("button", "A hint")`}, {"/room.html", `document.querySelector("partita-stage [data-id=coordinator]")`}, {"/", drawn},
 		{"/playground.html?#script=topic%20create%20orders", drawn},
 	} {
 		b.goTo(page[0])

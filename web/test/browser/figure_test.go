@@ -27,7 +27,7 @@ const threeShare = "\ngoal \"Three consumers share the partitions\" group billin
 // hides them. The test crashes the consumer, and then continues the same run in the playground.
 func TestFigureIsPlayed(t *testing.T) {
 	t.Parallel()
-	b := visit(t, serve(t)).on(screen{700, 400}).open(figure("start=click&lang=ko", sharingScript(3, 2)+threeShare))
+	b := visit(t, serve(t)).on(screen{760, 400}).open(figure("start=click&lang=ko", sharingScript(3, 2)+threeShare))
 	b.check("it stands still, in Korean", `document.documentElement.lang === "ko" && partitaTest.find(".row button", "재생")`)
 	b.checkTextLayout("a figure")
 	b.audit("a figure")

@@ -39,8 +39,8 @@ func BenchmarkFrame(b *testing.B) {
 		name             string
 		partitions, rate int
 	}{{"ordinary", 3, 6}, {"dense", 12, 400}, {"64-partitions", 64, 400}} {
-		for _, view := range []string{"records", "group", "brokers"} {
-			b.Run(c.name+"/playground"+view, func(b *testing.B) { benchmarkFrame(b, view, busyScript(c.partitions, c.rate)) })
+		for _, view := range []string{"topic", "brokers"} {
+			b.Run(c.name+"/"+view, func(b *testing.B) { benchmarkFrame(b, view, busyScript(c.partitions, c.rate)) })
 		}
 	}
 	b.Run("million", func(b *testing.B) {
@@ -48,7 +48,7 @@ func BenchmarkFrame(b *testing.B) {
 		for i := range 10 {
 			lines += fmt.Sprintf("producer add p%d topic=orders rate=100000/s acks=1\n", i+1)
 		}
-		benchmarkFrame(b, "records", lines+"consumer add c1 group=billing topics=orders process=0ms max.poll.records=10000 auto.offset.reset=latest\nadvance 4s")
+		benchmarkFrame(b, "topic", lines+"consumer add c1 group=billing topics=orders process=0ms max.poll.records=10000 auto.offset.reset=latest\nadvance 4s")
 	})
 }
 

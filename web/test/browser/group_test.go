@@ -75,7 +75,7 @@ func (s *server) untilMembers(names ...string) {
 func shares(counts ...int) string {
 	return fmt.Sprintf(`(() => {
 		const count = {};
-		for (const name of partitaTest.owners("billing")) count[name] = (count[name] ?? 0) + 1;
+		for (const name of partitaTest.owners()) count[name] = (count[name] ?? 0) + 1;
 		return !count[""] && Object.values(count).sort().join(" ") === %q;
 	})()`, strings.Trim(fmt.Sprint(counts), "[]"))
 }
@@ -96,6 +96,6 @@ func (b *tab) untilProcessed(n int) {
 // partitions returns the names of the partitions that the seat page shows.
 func (b *tab) partitions() (labels []string) {
 	b.t.Helper()
-	b.eval(&labels, `[...document.querySelectorAll(".parts .part")].map((p) => p.ariaLabel)`)
+	b.eval(&labels, `[...document.querySelectorAll(".partitions li")].map((p) => p.textContent.split(",")[0])`)
 	return labels
 }

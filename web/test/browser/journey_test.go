@@ -47,7 +47,7 @@ var journeys = []journey{
 		p.check("the headline says who joined", `partitaTest.find(".headline p", "Otter")`)
 		p.activate(".actions .primary")
 		p.typeLine("advance 3s")
-		p.check("the stage says where the record went", `partitaTest.find("partita-stage .answer", "→")`)
+		p.check("the stage says where the record went", `partitaTest.find("[data-id=own]") && partitaTest.find(".headline p", " 2")`)
 	}},
 	{"time steps and goes back, and another future begins", func(p person) {
 		p.typeLine("consumer crash Lynx")
@@ -68,21 +68,22 @@ var journeys = []journey{
 	}},
 	{"a member says why, and the chain leads back", func(p person) {
 		p.play("clear\n" + pausedOpening)
-		p.activate(".member", ".why-panel .chain button")
+		p.activate(".member")
+		if p.is(`document.querySelector(".control .menu")`) { // a small card has only its menu
+			p.activate(".control .menu > :last-child")
+		}
+		p.activate(".why-panel .chain button")
 		p.check("the clock is at that step", `document.querySelector(".why-panel .chain [aria-current=step], .kept")`)
 		p.typeKeys(kb.Escape)
 		p.check("the panel is closed", `!document.querySelector(".drawer")`)
 	}},
 	{"a rebalance is replayed", func(p person) {
-		p.play(rebalances("cooperative-sticky"))
-		p.activate(".views [data-view=group]")
+		p.play(rebalances("cooperative-sticky") + "\npicture show=ribbon")
 		p.check("the receipt is there", receiptIs("^c3"))
-		p.activate(".group-actions .primary", ".group-actions.replay .primary")
+		p.activate(".actions .more summary", ".actions .more .menu > :first-child", ".group-actions.replay .primary")
 		p.check("the second step is there", receiptIs("REBALANCE_IN_PROGRESS"))
 		p.typeKeys(kb.Escape)
-		p.check("the replay has ended", `document.querySelector(".group-actions:not(.replay)")`)
-		p.activate(".views [data-view=records]")
-		p.check("the records are back", `document.querySelector(".paper[data-view=records]")`)
+		p.check("the replay has ended", `document.querySelector(".actions") && !document.querySelector(".replay")`)
 	}},
 	{"a mark is moved", func(p person) {
 		p.play(pausedGroupScript)

@@ -78,7 +78,7 @@ func (b *tab) checkFocusVisible() {
 // partitions, and the members of each group. Arrow keys must reach the items within a list.
 func TestExtraOwnersAreOneStop(t *testing.T) {
 	t.Parallel()
-	b := playgroundWith(t, crowd(1, 12, 50)+"\nproducer add p3 topic=orders\nconsumer add solo group=audit topics=orders\nadvance 8s")
+	b := playgroundWith(t, crowd(1, 4, 3)+"\nproducer add p3 topic=orders\nconsumer add solo group=audit topics=orders\nadvance 8s")
 	b.typeKeys(kb.Tab)
 	b.check("the first stop is a link past the navigation", `document.activeElement.innerText === "Skip to the content"`)
 	b.checkFocusVisible()
@@ -89,26 +89,24 @@ func TestExtraOwnersAreOneStop(t *testing.T) {
 	}
 	var stops []string
 	b.eval(&stops, `[...document.querySelectorAll("partita-stage button")].filter((e) => e.tabIndex === 0).map((e) => partitaTest.name(e))`)
-	if len(stops) != 5 {
-		t.Errorf("got the tab stops %q, want 5: topic, partitions, two groups, and members without a partition", stops)
+	if len(stops) != 4 {
+		t.Errorf("got the tab stops %q, want 4: partitions, topic, and two groups", stops)
 	}
 
 	t.Log("arrows lead through a list, and on to the next one")
 	b.tabTo("The stage. Arrow keys walk over the records")
 	b.typeKeys(kb.Tab)
-	at("button.topic", "orders")
-	b.typeKeys(kb.ArrowRight + kb.ArrowRight + kb.ArrowLeft)
-	at(".producer", "p1")
-	b.typeKeys(kb.Tab)
 	at("button.log", "Partition 0")
 	b.typeKeys(kb.End)
-	at("button.log", "Partition 11")
+	at("button.log", "Partition 3")
+	b.typeKeys(kb.Tab)
+	at(".producer", "p1")
+	b.typeKeys(kb.ArrowRight + kb.ArrowRight + kb.ArrowLeft + kb.End)
+	at("button.topic", "orders")
 	b.typeKeys(kb.ArrowDown)
 	at("button.group", "billing")
 	b.typeKeys(kb.ArrowDown)
 	at(".member", "c1")
-	b.typeKeys(kb.End)
-	b.check("it is the last owner", `document.activeElement === partitaTest.find("button.group", "billing").closest(".list").lastElementChild.firstElementChild && document.activeElement.matches(".member")`)
 
 	t.Log("Tab leaves the group, and leads back to the owner that one was at")
 	b.eval(nil, `globalThis.left = document.activeElement`)
@@ -119,10 +117,17 @@ func TestExtraOwnersAreOneStop(t *testing.T) {
 	b.typeKeys(kb.Enter)
 	b.check("Enter selects it", `left.getAttribute("aria-pressed") === "true" && document.querySelector(".drawer .choices-row")`)
 
-	t.Log("members that find no place stand in what tells of their group")
+	t.Log("Enter on the button that closes a member keeps the focus on the stage")
 	b.typeKeys(kb.Escape)
-	b.check("the stage has its whole width again", `partitaTest.find("button.group", "more")`)
-	b.focusByKeyboard("button.group", "more")
+	b.focusByKeyboard("[data-id='close c2']", "")
+	b.typeKeys(kb.Enter)
+	b.eval(nil, `document.querySelector("button.play").click()`) // this does not move the focus
+	b.until("the button is gone", `!partitaTest.find("[data-id='close c2']")`)
+	b.check("the group has the focus", `document.activeElement.closest("partita-stage .list")`)
+
+	t.Log("members that find no place stand in what tells of their group")
+	b.play("clear\n" + crowd(1, 12, 50))
+	b.focusByKeyboard("button.group", "+")
 	b.typeKeys(kb.Enter)
 	b.check("all 50 are there", `document.querySelectorAll(".drawer .related button").length === 50`)
 	b.focusByKeyboard(".drawer .related button", "c3")

@@ -109,7 +109,7 @@ var solved = []struct {
 	{"min-insync", false, []step{sets("min.insync.replicas", "2"), tries}},
 	{"wait-or-lose", true, []step{
 		// A third replica does not help, because it has no leader to copy from.
-		clicks("button", "Records"), clicks("button.topic", "orders"), clicks(".drawer button", "Add a replica"),
+		clicks("button", "Topic"), clicks("button.topic", "orders"), clicks(".drawer button", "Add a replica"),
 		clicks(".drawer button", "Close"), clicks(".actions button", "Start broker 102"),
 	}},
 	{"retry", false, []step{sets("enable.idempotence", "true"), tries}},

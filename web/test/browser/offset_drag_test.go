@@ -27,12 +27,14 @@ producer resume p1
 advance 1s
 producer pause p1
 advance 1s
+picture show=fetched
 pause`
 
 // markOf returns a JavaScript expression for the point of a group's marker in the first partition: "committed" or
 // "position".
 func markOf(group, what string) string {
-	return fmt.Sprintf(`partitaTest.middle(document.querySelector(".picture [data-id='%s %s']"))`, group, what)
+	id := map[string]string{"committed": "committed " + group, "position": "fetched " + group + " position"}[what]
+	return fmt.Sprintf(`partitaTest.middle(document.querySelector(".picture [data-id='%s']"))`, id)
 }
 
 // markedOffset returns the offset at which the stage shows a marker.

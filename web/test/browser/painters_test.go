@@ -15,10 +15,10 @@ import (
 // element, its place, its colours and its text. Dots in flight are left out, because they move between two stills.
 const describeShapes = `(root, dx, dy) => [...root.querySelectorAll("rect, path, text")].flatMap((e) => {
 	const style = e.ownerDocument.defaultView.getComputedStyle(e), box = e.getBoundingClientRect();
-	if (style.visibility !== "visible" || e.closest("clipPath") || e.parentNode.querySelector(":scope > circle") || box.width + box.height === 0) return [];
+	if (style.visibility !== "visible" || e.closest("clipPath") || e.parentNode.querySelector(":scope > circle") || box.width + box.height === 0 || e.localName === "text" && !e.textContent.trim()) return [];
 	const pen = document.createElement("canvas").getContext("2d", { willReadFrequently: true });
 	const rgb = (paint) => { if (!/^(rgb|color)/.test(paint)) return paint.slice(0, 4); pen.fillStyle = paint; pen.fillRect(0, 0, 1, 1); return pen.getImageData(0, 0, 1, 1).data.join() };
-	return { Name: e.localName, Look: [rgb(style.fill), rgb(style.stroke), style.strokeWidth, style.fontWeight].join(" "), Text: e.textContent,
+	return { Name: e.localName, Look: [rgb(style.fill), rgb(style.stroke), style.strokeWidth, style.fontWeight].join(" "), Text: e.textContent.trim(),
 		X: box.x + box.width / 2 - dx, Y: box.y + box.height / 2 - dy, W: box.width };
 })`
 
@@ -45,7 +45,7 @@ func (p part) matches(q part) bool {
 func TestExtraFileEqualsTheStage(t *testing.T) {
 	t.Parallel()
 	v := visit(t, serve(t)).on(screen{1000, 1400}).withMotion()
-	for _, view := range []string{"records", "group", "brokers", "close-group"} {
+	for _, view := range []string{"topic", "brokers"} {
 		script := "# view: " + view + "\ncluster brokers=2\n" + sharingScript(3, 2) + "\nconsumer crash c2\nadvance 1s"
 		drawn, _ := page.DrawScript("en", script, capture.Options{}, false)
 		stills, _ := capture.Script(script, capture.Options{Features: full.Features()})

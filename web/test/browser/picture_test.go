@@ -25,7 +25,7 @@ func (b *tab) savedPicture(kind string) []byte {
 	return b.savedFile(".save-picture [data-do="+kind+"]", "")
 }
 
-const shortStory = "# title: Tea\n# view: close-group\ntopic create orders\nproducer add shop topic=orders rate=1/s keys=tea\n# caption: The shop sends tea.\nadvance 3s"
+const shortStory = "# title: Tea\n# view: topic\ntopic create orders\nproducer add shop topic=orders rate=1/s keys=tea\n# caption: The shop sends tea.\nadvance 3s"
 
 // TestExtraDeskPublishes saves a figure at the desk of a static site, as SVG, GIF and HTML file.
 func TestExtraDeskPublishes(t *testing.T) {

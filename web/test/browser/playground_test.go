@@ -17,7 +17,7 @@ func TestPlaygroundMovesByItself(t *testing.T) {
 	const dots = `[...document.querySelectorAll("[data-id^=flight]")]`
 	untilRecordsCome := func() {
 		t.Helper()
-		const newest = `Math.max(...[...document.querySelectorAll(".picture .record")].map((e) => e.dataset.id))`
+		const newest = `Math.max(...[...document.querySelectorAll(".picture .record:not([data-id^=flight])")].map((e) => e.dataset.id))`
 		b.eval(nil, `globalThis.before = `+newest)
 		b.until("records are appended", newest+` > before`)
 	}
@@ -113,7 +113,7 @@ advance 20s
 consumer crash %[2]s3-consumer
 advance 10s
 pause`, topic, thread))
-	const cards = `[...document.querySelectorAll("[data-id^=owner][data-id$=name]")]`
+	const cards = `[...document.querySelectorAll("[data-id^=name]:is([data-id*=Thread], [data-id*=owner])")]`
 	for _, size := range []screen{phone, editor} {
 		b.resize(size)
 		b.check("the hidden partitions are counted", `document.querySelector(".left-out option")?.textContent === "3 of 66 partitions"`)

@@ -52,7 +52,7 @@ func TestExtraRemote(t *testing.T) {
 
 	remote.click("button", "Start the room again")
 	remote.click("button", "Really?")
-	zoe.until("she is in the new room", `document.querySelector(".say").textContent.includes("You joined the group.") && document.querySelectorAll(".part").length === 6`)
+	zoe.until("she is in the new room", `document.querySelector(".say").textContent.includes("You joined the group.") && document.querySelectorAll(".partitions li").length === 6`)
 	remote.click("button", "Show the room")
 	remote.until("the room has its own page, too", `!document.querySelector("partita-class") && document.querySelector("partita-stage .is-reads")`)
 	remote.click(".of-run button", "Remote")
@@ -71,7 +71,7 @@ func TestExtraOrderInTheRoom(t *testing.T) {
 	he := visit(t, s).on(phone)
 	seat := he.open("/room/main/seat?name=Donkey")
 	seat.untilText("You own 6 of 6 partitions.")
-	page := he.open("/room/main?view=records")
+	page := he.open("/room/main")
 	page.until("he finds nothing to keep order with", `partitaTest.find("button", "Send a record") && !partitaTest.find("button", "Mute")`)
 
 	her.bringToFront()
@@ -90,6 +90,7 @@ func TestExtraOrderInTheRoom(t *testing.T) {
 	her.audit("whom she muted")
 	page.bringToFront()
 	page.click("button", "Send a record")
+	page.click("partita-forms button", "Send the record")
 	page.untilText("Weber (presenter) does not let you send records now. Any presenter can allow it again")
 
 	her.bringToFront()

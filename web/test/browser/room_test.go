@@ -179,8 +179,8 @@ func TestExtraTakenHome(t *testing.T) {
 	home := visit(t, s).open(runLink("en", "pause"))
 	home.click(menuButton, "")
 	home.openFile("main.partita", file)
-	home.until("the recording stands at its end", isPaused+` && partitaTest.owners("billing").join() === "Hana,Hana,Hana,Hana,Hana,Hana"`)
-	home.repeatUntil("Bo has his half again", shares(3, 3)+` && !partitaTest.find(".headline p", "closed")`, func() { home.click(".transport [data-line='next back']", "") })
+	home.until("the recording stands at its end", isPaused+` && partitaTest.owners().join() === "Hana,Hana,Hana,Hana,Hana,Hana"`)
+	home.repeatUntil("Bo is in the group again", `partitaTest.find(".member", "Bo") && !partitaTest.find(".headline p", "closed")`, func() { home.click(".transport [data-line='next back']", "") })
 	home.click(".headline button", "Why?")
 	home.until("it says why", `document.querySelectorAll(".chain li").length > 2 && document.querySelector(".chain").innerText.includes("Bo")`)
 }
@@ -212,7 +212,8 @@ func TestClosedTabHandsOver(t *testing.T) {
 			bo.close()
 			ann.bringToFront()
 			ann.untilText("Bo closed. You took over partitions")
-			ann.until("Bo's records stand before the mark", `[...document.querySelectorAll(".boxes span:has(b) + span")].some((box) => !box.matches(".c0, ." + document.querySelector(".seat-band").classList[1]))`)
+			ann.until("Bo's records stand before the mark", `!!document.querySelector(".shapes .is-start") &&
+				!!document.querySelector(".shapes .layer .is-processed:not(." + document.querySelector(".seat-band").classList[1] + ")")`)
 			s.script("main", "expect duplicates billing 0", "expect lost billing 0")
 		})
 	}

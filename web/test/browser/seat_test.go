@@ -13,9 +13,9 @@ func hasTitle(title string) string { return `document.title === ` + quote(title)
 func TestExtraSeatTellsTheTruth(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
-	room := visit(t, s).open("/room/main?view=records")
+	room := visit(t, s).open("/room/main")
 	t.Log("nobody has a seat: the room says so in full, and invites")
-	room.untilText("Take a seat, and your tab becomes a consumer.")
+	room.untilText("A browser tab can be such a consumer")
 
 	seat := room.visitor.open("/room/main/seat?name=")
 	seat.untilText("What is your name?")
@@ -62,7 +62,8 @@ func TestExtraRoomOnAProjector(t *testing.T) {
 	room := visit(t, s).on(screen{1920, 1080}).open("/room/main")
 	room.eval(nil, `document.activeElement.blur()`)
 	room.typeKeys("p")
-	room.until("every partition has its owner, and six members have none", `document.querySelectorAll(".projector .is-processed").length === 24 && document.querySelectorAll(".projector .is-idle").length === 6`)
+	room.until("every partition has its owner, and six members have none", `document.querySelectorAll(".projector [data-id^=cell].is-bar").length === 24 &&
+		[...document.querySelectorAll(".projector [data-id^=kind]")].filter((e) => e.textContent === "idle").length === 6`)
 	room.click(".projector a", "QR code")
 	room.until("no code leads to an address that phones cannot reach", `!document.querySelector(".join .qr") && document.querySelector(".join").innerText.includes("--addr")`)
 	room.eval(nil, `document.querySelector("partita-app").setAttribute("others", "http://192.0.2.7:8080")`)

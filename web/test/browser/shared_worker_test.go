@@ -107,7 +107,7 @@ func TestExtraSharedRoomOutlivesTabs(t *testing.T) {
 	v := visit(t, files)
 	first := v.open("/room.html")
 	first.play("topic create mine")
-	second := v.open("/room.html?view=records")
+	second := v.open("/room.html")
 	const same = `partitaTest.find("button.topic", "mine")`
 	second.until("it is the same room", same)
 	first.close()

@@ -88,7 +88,7 @@ var states = map[string][]state{
 		{"compared", playing("compare set acks=1"), ".versus.there"},
 		{"ledger", func(b *tab) {
 			b.play("compare end\n" + uncleanElection)
-			b.click(".views [data-view=records]", "")
+			b.click(".views [data-view=topic]", "")
 			b.drawer("ledger")
 		}, ".ledger.alarmed .alarms li"},
 		{"verdict", clicking(".alarms .ask"), ".why-panel .chain li"},

@@ -32,8 +32,8 @@ const oneView = `(() => {
 	};
 	all("button.log", 3);
 	all(".headline p", 1);
-	all(".member", 3);
-	all("button.group", 2);
+	all(".member", 2);
+	all("button.group", innerWidth > 700 ? 1 : 0);
 	all(".actions button", 2);
 	all("partita-transport .play", 1);
 	const sizes = new Map();

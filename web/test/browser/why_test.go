@@ -46,7 +46,7 @@ func TestWhyReadTwice(t *testing.T) {
 func TestExtraWhyInARoom(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
-	b := visit(t, s).open("/room/main?view=records")
+	b := visit(t, s).open("/room/main")
 	b.click("button.topic", "orders")
 	b.click(".related button", "Broker 101")
 	b.checkText("it is the active controller")

@@ -20,7 +20,7 @@ function roomy(): Frame {
   return frame;
 }
 
-const others = { view: "records", views: html``, form: () => {} };
+const others = { view: "topic", stage: null, views: html``, form: () => {} };
 
 test("a new consumer is like those that are there, under a name of its own, and one that reads may be crashed", () => {
   const frame = roomy();
@@ -93,7 +93,7 @@ test("in a room records are made to come, to rest, and to come again, by the sam
     frame.producers = producers;
     return actionsFor(frame)[0]!.line;
   };
-  assert.match(first(), /^producer add p1 /);
+  assert.match(first(), /^producer add shop /);
   assert.equal(
     first({ ...p1!, name: "p1", paused: false }, { ...p1!, name: "p2", paused: true }),
     "producer pause p1",

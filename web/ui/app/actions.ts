@@ -15,8 +15,10 @@ import {
   Tone,
   type Topic,
 } from "../source/frame.ts";
-import { entry } from "../stage/controls.ts";
+import { pullDown, showMenu, switchEntries } from "../stage/bar-menus.ts";
+import { entries, entry } from "../stage/controls.ts";
 import { allNames } from "../stage/names.ts";
+import type { StageState } from "../stage/stage-state.ts";
 
 /** A button, and the script that the button runs. */
 export interface Action {
@@ -69,10 +71,11 @@ function consumerAction(frame: Frame, group: Group | undefined): Action | null {
  */
 export const letFlow = ({ name, partitions }: Topic): Action => ({
   label: words.letFlow,
-  line: lineOf(["producer", "add", "p1"], {
+  line: lineOf(["producer", "add", "shop"], {
     topic: name,
     rate: `${partitions}/s`,
-    keys: "truck-*",
+    keys: "user-*",
+    values: "tea,pie,egg",
     "metadata.max.age.ms": "3s",
   }),
 });
@@ -120,15 +123,18 @@ interface Person {
   guest: boolean;
   taught: boolean;
   view: string;
+  stage: StageState | null;
   views: TemplateResult; // the buttons that choose the view
   form(name: FormName): void; // opens a form
 }
 
 let example = ""; // cached, so that the example key does not change once it is shown
 
-/** Returns the initial value of the key field. In a lesson or a run of words, it resembles the keys of the records. */
+/** Returns the initial value of the key field. In a lesson, it is a key of the records. */
 const exampleOf = ({ frame, taught }: Person): string =>
-  (example ||= ((taught || frame?.logs[0]?.words.length) && frame?.key.text) || "alice");
+  taught
+    ? (example ||= frame?.stage.shapes.find((s) => s.key && !s.key.includes("…"))?.key ?? "") || "ann"
+    : "ann";
 
 /** Returns the one action that suits a view best: the end of a fault, or else the crash that the view shows well. */
 function nextStep(frame: Frame, view: string): Action[] {
@@ -137,32 +143,51 @@ function nextStep(frame: Frame, view: string): Action[] {
   return [first ?? (view === "brokers" ? list[0] : list.at(-1))].filter((a) => a !== undefined);
 }
 
-/** Closes the menu Add, unless the event happened inside it. */
-function closeAddMenu(event: Event): void {
-  const menu = document.querySelector<HTMLDetailsElement>("details.add[open]");
-  const inside = menu?.contains(event.target as Node);
-  if (
-    !menu ||
-    (event.type === "keydown" ? (event as KeyboardEvent).key !== "Escape" : inside && event.type !== "click")
-  )
-    return;
-  menu.open = false;
-  if (inside) menu.querySelector("summary")!.focus();
-}
-addEventListener("pointerdown", closeAddMenu);
-addEventListener("keydown", closeAddMenu);
-
 /** Renders the menu Add. */
 function addMenu(person: Person, frame: Frame, run: (line: string) => void): TemplateResult {
   const item = (label: string, hint: string, press: () => void): TemplateResult =>
-    html`<button type="button" @click=${(e: Event) => [closeAddMenu(e), press()]}>${entry(label, hint)}</button>`;
+    html`<button type="button" @click=${press}>${entry(label, hint)}</button>`;
   const consumer = !person.guest && actionsFor(frame).find((a) => a.label === words.addConsumer);
   const forms: FormName[] = person.guest ? ["send"] : ["producer", "topic", "consumer"];
-  return html`<details class="add"><summary class="button">${words.add}</summary><div class="menu up from-left">
+  return pullDown(
+    "add",
+    words.add,
+    html`
     ${consumer ? item(consumer.label, words.consumerHint, () => run(lineNow(person.frame, consumer))) : nothing}
     ${person.guest ? nothing : item(words.addBroker, words.brokerHint, () => run("broker add"))}
-    ${forms.map((name) => item(words.forms[name], "", () => person.form(name)))}
-  </div></details>`;
+    ${forms.map((name) => item(words.forms[name], "", () => person.form(name)))}`,
+  );
+}
+
+/** Renders the menus of the Topic view: the stories about the group, and the parts of the picture. */
+function pictureMenus(host: StageState | null): unknown {
+  const stage = host?.layout;
+  if (!stage) return nothing;
+  const stories = [...stage.actions, ...stage.more, ...switchEntries(stage)].filter(host.allows);
+  return [
+    stories.length > 0 ? pullDown("more", "•••", entries(host, stories), words.more) : nothing,
+    showMenu(host, stage),
+  ];
+}
+
+/** Renders the form that sends a record. */
+function sendForm(
+  person: Person,
+  topic: string,
+  isPrimary: boolean,
+  run: (line: string) => void,
+): TemplateResult {
+  const send = (event: SubmitEvent): void => {
+    event.preventDefault();
+    const data = new FormData(event.target as HTMLFormElement);
+    const key = String(data.get("key")).trim();
+    run(lineOf(["send", topic, String(data.get("value"))], key ? { key } : {}));
+  };
+  const field = (name: string, label: string, value: string): TemplateResult =>
+    html`<label><span>${label}</span> <input name=${name} value=${value} placeholder=${label} autocomplete="off" spellcheck="false"
+      maxlength="200" @focus=${(e: FocusEvent) => (e.target as HTMLInputElement).select()}></label>`;
+  return html`<form @submit=${send}>${field("key", words.key, exampleOf(person))}${field("value", words.value, "cake")}
+    <button class=${isPrimary ? "primary" : ""}>${words.send}</button></form>`;
 }
 
 /**
@@ -174,19 +199,8 @@ export function actions(person: Person, run: (line: string) => void): TemplateRe
   const helps = !taught && frame?.troubles[0]?.harms; // "What helps?" is then the primary button
   const grave = frame?.headline.tone === Tone.bad; // during a serious problem, "Send" is not the primary button
   const topic = frame?.topics.find((t) => t.inView)?.name ?? frame?.topics[0]?.name;
-  const send = (event: SubmitEvent): void => {
-    event.preventDefault();
-    const key = String(new FormData(event.target as HTMLFormElement).get("key")).trim();
-    run(lineOf(["send", topic!, words.hello], key ? { key } : {}));
-  };
   return html`<section class="actions ${taught ? "" : "with-views"}" aria-label=${words.title}>
-    ${
-      topic
-        ? html`<form @submit=${send}><label>${words.key} <input name="key" value=${exampleOf(person)}
-          @focus=${(e: FocusEvent) => (e.target as HTMLInputElement).select()} autocomplete="off" spellcheck="false" maxlength="200"></label>
-      <button class=${grave || helps ? "" : "primary"}>${words.send}</button></form>`
-        : html`<span></span>`
-    }
+    ${topic ? sendForm(person, topic, !grave && !helps, run) : html`<span></span>`}
     ${frame && !taught ? addMenu(person, frame, run) : nothing}
     ${
       frame && !guest
@@ -197,5 +211,5 @@ export function actions(person: Person, run: (line: string) => void): TemplateRe
           )
         : nothing
     }
-    ${taught ? nothing : person.views}</section>`;
+    ${taught ? nothing : [pictureMenus(person.stage), person.views]}</section>`;
 }

@@ -79,10 +79,10 @@ export class PartitaApp extends StageHost {
   @state() private drawn = false;
   @state() private spot = ""; // describes the keyboard focus on the stage, for screen readers
   @state() standing: number = Standing.owner;
-  @state() private group: GroupPage | null = null; // null unless the stage shows the Group view
+  @state() private group: GroupPage | null = null; // null until the page needs it
   private isProjected = false;
   helps: Helps | null = null; // the view "What helps?"; null until the view first opens
-  private loading: Promise<void> | null = null; // the Group view, if the page begins with it
+  private loading: Promise<void> | null = null; // the buttons of a live room
   private version = 0;
   private hadTerminals = false;
   private start = new StartMarks();
@@ -103,7 +103,7 @@ export class PartitaApp extends StageHost {
     return this.standing === Standing.participant;
   }
 
-  /** Whether the room is in a real cluster. It then has only the Group view, and runs no script lines. */
+  /** Whether the room is in a real cluster. It then has only the Topic view, and runs no script lines. */
   get watching(): boolean {
     return this.cluster !== "";
   }
@@ -123,13 +123,16 @@ export class PartitaApp extends StageHost {
   }
 
   /** Shows a view of the stage. The address keeps the choice, unless the page began with it. */
-  showView = async (view: ViewName, keeps = !this.taught): Promise<void> => {
-    const loaded = view === "group" ? await busy(import("../group/group-page.ts")) : null;
-    this.group = loaded && (this.group ?? new loaded.GroupPage(this));
+  showView = (view: ViewName, keeps = !this.taught): void => {
     this.view = view;
-    this.classList.toggle("by-group", view === "group");
     if (keeps) history.replaceState(history.state, "", `?view=${view}${location.hash}`);
   };
+
+  private async loadGroupPage(): Promise<void> {
+    const { GroupPage } = await busy(import("../group/group-page.ts"));
+    this.group ??= new GroupPage(this);
+    if (this.drawn) void this.group.follow();
+  }
 
   /** The buttons that choose the view. */
   get views(): TemplateResult {
@@ -138,12 +141,12 @@ export class PartitaApp extends StageHost {
   }
 
   /**
-   * Follows the URL hash of a live room. #projector fills the screen with the Group view. #start asks for records and
+   * Follows the URL hash of a live room. #projector fills the screen with the Topic view. #start asks for records and
    * consumers, which the room adds only if nobody uses it.
    */
   private followHash = async (): Promise<void> => {
     this.isProjected = location.hash.startsWith("#projector");
-    if (this.isProjected) await this.showView("group", false);
+    if (this.isProjected) this.showView("topic", false);
     await this.group?.project(this.isProjected);
     if (location.hash !== "#start" || this.session?.state.kind !== "open") return;
     history.replaceState(history.state, "", location.pathname + location.search);
@@ -158,9 +161,8 @@ export class PartitaApp extends StageHost {
     // The user can open another link in the same tab. A link must not replace the cluster of a lesson or a night.
     if (own || this.live) addEventListener("hashchange", this.live ? this.followHash : this.openShared);
     const asked = views.find((view) => view === new URLSearchParams(location.search).get("view"));
-    const usual = this.live ? "group" : "records";
-    const view = this.taught ? this.view : this.watching ? usual : (asked ?? usual);
-    if (view) this.loading = this.showView(view, false);
+    if (!this.taught) this.showView((!this.watching && asked) || "topic", false);
+    if (this.live) this.loading = this.loadGroupPage();
     this.commands.onwhy = (question) => void this.opened.ask(question, false, false);
     this.commands.onchange = () => {
       this.version++;
@@ -278,6 +280,7 @@ export class PartitaApp extends StageHost {
     }
     // Render together with the stage's texts, so that the headline and the cards show the numbers of one frame.
     const stageWrote = this.stage.draw(frame);
+    if (frame.stage.title) this.loading ??= this.loadGroupPage();
     void this.group?.follow();
     this.start.note(frame);
     if (this.textThrottle.due(stageWrote)) {
@@ -347,6 +350,7 @@ export class PartitaApp extends StageHost {
     if (this.frame) this.tour?.update(this.frame);
     if (this.frame?.logs.length === 0) this.showTopic(""); // the chosen topic was deleted
     this.classList.toggle("live", this.live);
+    this.classList.toggle("by-group", this.hasGroupBar);
   }
 
   protected override updated(): void {
@@ -367,7 +371,7 @@ export class PartitaApp extends StageHost {
       cluster: this.cluster,
       frame: this.frame,
       standing: this.standing,
-      showGroup: this.group ? null : () => void this.showView("group"),
+      showGroup: this.hasGroupBar ? null : () => this.showView("topic"),
       console: this.opened.console,
       turnConsole: this.opened.turnConsole,
       share: this.runs.share,
@@ -429,9 +433,10 @@ export class PartitaApp extends StageHost {
     return html`${this.actions?.(this, (line) => void this.run(line)) ?? html`<section class="actions"></section>`}${console}`;
   }
 
-  /** Whether the buttons of the Group view replace the action row. A lesson keeps the buttons that its task needs. */
+  /** Whether the buttons for rebalances replace the action row. A lesson keeps the buttons that its task needs. */
   private get hasGroupBar(): boolean {
-    return this.group !== null && !this.taught;
+    const isAboutGroup = this.live ? this.view === "topic" : Boolean(this.frame?.stage.rebalance);
+    return this.group !== null && !this.taught && isAboutGroup;
   }
 
   private answer = ({ kind, value }: Action): unknown =>
@@ -441,16 +446,21 @@ export class PartitaApp extends StageHost {
         ? this.runs.savePicture()
         : this.ask(value);
 
-  private picture(frame: Frame | null): TemplateResult {
+  /** The least enlargement of the picture. On a projector, its smallest text has 18 px instead of 13. */
+  private get zoom(): number {
+    if (this.isProjected) return 1.4;
+    return this.tour && this.frame?.logs.length === 1 ? 1.2 : 1;
+  }
+
+  private picture(): TemplateResult {
     const { opened, group, hasGroupBar } = this;
     if (this.caption !== null)
-      return html`<partita-stage .view=${this.view || "auto"} .legend=${!this.view.startsWith("close")} still></partita-stage>`;
+      return html`<partita-stage .view=${this.view || "auto"} still></partita-stage>`;
     const scene = this.tour?.scene;
-    const hasRow = hasGroupBar ? group!.barHasViews(this.stage) : !this.taught; // a row below has the views
-    return html`<partita-stage .view=${scene || this.view || "auto"} .legend=${!scene && !frame?.compared} .selected=${opened.selectionIn(false)}
+    return html`<partita-stage .view=${scene || this.view || "auto"} .zoom=${this.zoom} .selected=${opened.selectionIn(false)}
       .run=${this.guest ? null : this.run} .act=${this.act} .same=${this.same} .ask=${this.answer}
-      .showTopic=${this.showTopic} .aside=${hasRow ? nothing : this.views}
-      .bar=${hasGroupBar ? (stage: PartitaStage) => group!.bar(stage) : null}
+      .showTopic=${this.showTopic} .aside=${this.taught ? this.views : nothing}
+      .bar=${this.taught ? null : (stage: PartitaStage) => (hasGroupBar ? group!.bar(stage) : html``)}
       @pick=${(e: CustomEvent<Thing>) => this.pick(e.detail)} @say=${this.say} @toggle-play=${this.toggle}
       @refused=${(e: CustomEvent<string>) => this.warn(e.detail)} @arranged=${() => this.requestUpdate()}></partita-stage>`;
   }
@@ -479,10 +489,10 @@ export class PartitaApp extends StageHost {
       ${topLine}
       ${this.helps?.render()}
       ${this.taught ? nothing : goals(frame)}
-      <div class="stages ${frame?.compared && !this.group ? "two" : ""}">
-        ${this.picture(frame)}
+      <div class="stages ${frame?.compared && !this.hasGroupBar ? "two" : ""}">
+        ${this.picture()}
         ${this.placeholder}
-        ${this.group ? nothing : this.beside(frame)}
+        ${this.hasGroupBar ? nothing : this.beside(frame)}
         ${safely(() => opened.content(frame))}
       </div>
       ${safely(() => this.below(frame))}

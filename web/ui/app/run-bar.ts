@@ -11,7 +11,7 @@ export interface BarOfRun {
   cluster: string; // the name of a real cluster; empty for a simulated cluster
   frame: Frame | null;
   standing: number;
-  showGroup: (() => void) | null; // null while the Group view is shown
+  showGroup: (() => void) | null; // null while the page shows the group
   console: boolean; // the console is open
   turnConsole(): void;
   share(): void;

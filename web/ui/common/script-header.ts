@@ -2,7 +2,7 @@
 
 export interface Header {
   title: string;
-  view: string; // records, group or brokers; empty: the cluster decides
+  view: string; // topic or brokers; empty: the cluster decides
   buttons: string[] | null; // each an optional label in quotes, and a line; null selects the default buttons
 }
 

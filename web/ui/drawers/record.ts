@@ -42,7 +42,7 @@ export function aboutRecord(
     ${
       readers.length > 0
         ? html`<h4>${words.whoRead}</h4><ul>${readers.map(
-            (r) => html`<li class="g${r.hue}"><b>${r.group}</b> ${r.done}
+            (r) => html`<li><b>${r.group}</b> ${r.done}
           ${
             run && thing.kind === "cell"
               ? html`<button type="button" class="plain"

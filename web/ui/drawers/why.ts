@@ -7,7 +7,7 @@ import { LightElement } from "../common/light-element.ts";
 import type { Commands } from "../console/commands.ts";
 import { words } from "../lang/why.ts";
 import { busy } from "../source/busy.ts";
-import { tones } from "../source/cell.ts";
+import { tones } from "../source/tones.ts";
 import css from "./why.lazy.css";
 import { type Answer, type Cause, type Part, parseAnswer, type Setting } from "./why-answer.ts";
 

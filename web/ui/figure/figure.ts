@@ -343,7 +343,7 @@ export class PartitaFigure extends StageHost {
         @partita-solved=${() => notifyEmbedder({ partita: "solved", goals: frame.goals.length })}></partita-goals>`
       : nothing;
     return html`${frame && this.header.title ? html`<p class="title">${this.header.title}</p>` : nothing}
-      <partita-stage .view=${this.header.view || "auto"} .selected=${this.chosen} .legend=${this.clientHeight >= 360 && !this.header.view.startsWith("close")} .run=${showsTransport ? this.act : null}
+      <partita-stage .view=${this.header.view || "auto"} .selected=${this.chosen} .run=${showsTransport ? this.act : null}
         @pick=${this.pick} @arranged=${this.arranged} @toggle-play=${this.toggle}></partita-stage>
       <p class="news ${bad ? "grave" : ""}" role="status">${newsText}</p>
       ${goalsElement}

@@ -1,19 +1,20 @@
 import { type LitElement, nothing, type TemplateResult } from "lit";
 import { addStyles } from "../common/add-styles.ts";
 import { forProjector, nameOfObject } from "../common/class-view.ts";
+import { showNotice } from "../common/notice.ts";
 import { words } from "../lang/group-view.ts";
 import { inTabs } from "../source/address.ts";
 import { busy } from "../source/busy.ts";
 import type { Frame } from "../source/frame.ts";
 import type { Session } from "../source/session.ts";
 import type { PartitaStage } from "../stage/stage.ts";
-import { actionBar, hasRoomForViews } from "./actions.ts";
+import { actionBar } from "./actions.ts";
 import css from "./group-page.lazy.css";
 import { receipt } from "./receipt.ts";
 
 addStyles(css);
 
-/** The parts of the page that the Group view uses. */
+/** The parts of the page that GroupPage uses. */
 export interface GroupHost extends LitElement {
   readonly session: Session | null;
   readonly guest: boolean;
@@ -23,11 +24,12 @@ export interface GroupHost extends LitElement {
   readonly standing: number;
   readonly stage: PartitaStage;
   readonly views: TemplateResult;
+  form(name: "send"): void;
   warn(text: string): void;
   ask(question: string): void;
 }
 
-/** The headline and the buttons of the Group view. The page loads them when that view is first shown. */
+/** The headline and the buttons for rebalances. The page loads them for a live room, a replay or a comparison. */
 export class GroupPage {
   private projector: typeof import("./projector.ts") | null = null;
   private working = false;
@@ -77,10 +79,10 @@ export class GroupPage {
     try {
       const { fragmentOf } = await busy(import("../run/share-link.ts"));
       const home = document.querySelector<HTMLAnchorElement>("a.brand")!.href;
-      const link = `${home}?view=group${await fragmentOf(answer.text)}`;
+      const link = `${home}${await fragmentOf(answer.text)}`;
       // Without a clipboard, as on a server without TLS, the new tab's address is the link.
       await (navigator.clipboard?.writeText(link) ?? Promise.reject()).then(
-        () => page.warn(words.copied),
+        () => showNotice(words.copied),
         () => open(link),
       );
     } catch (error) {
@@ -92,11 +94,7 @@ export class GroupPage {
   bar(stage: PartitaStage): TemplateResult {
     const { page } = this;
     const asks = page.live && !page.guest && !page.watching && !inTabs();
-    return actionBar(stage, page.views, this.projector?.footer(this.projected, asks) ?? null);
-  }
-
-  /** Whether the bar shows the switch of the views, or the page shows no such switch now. */
-  barHasViews(stage: PartitaStage | null): boolean {
-    return hasRoomForViews(stage) || Boolean(this.projector) || Boolean(stage?.layout?.rebalance);
+    const send = page.watching ? null : () => page.form("send");
+    return actionBar(stage, page.views, this.projector?.footer(this.projected, asks) ?? null, send);
   }
 }

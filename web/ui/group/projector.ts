@@ -8,7 +8,7 @@ import { Standing } from "../shared/constants.ts";
 import { at, inTabs } from "../source/address.ts";
 import css from "./projector.lazy.css";
 
-// On a projector, the Group view fills the screen. This file adds what a class needs: the room's URL as a QR code and
+// On a projector, the Topic view fills the screen. This file adds what a class needs: the room's URL as a QR code and
 // as text, and what participants are allowed to do.
 
 addStyles(css);

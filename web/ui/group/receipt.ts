@@ -15,7 +15,7 @@ function withColors(text: string, names: Named[]): unknown[] {
   });
 }
 
-/** Renders the headline of the Group view: the receipt of a rebalance, or a step of its replay. */
+/** Renders the headline about a rebalance: the receipt of a rebalance, or a step of its replay. */
 export function receipt(stage: Stage, ask: (question: string) => void): TemplateResult {
   return html`<section class="headline receipt">
     <div aria-live=${stage.steps ? "polite" : "off"}><p>${bySentence(stage.title, (part) => withColors(part, stage.names))}</p>

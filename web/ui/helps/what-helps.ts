@@ -176,7 +176,7 @@ export class Helps {
       report.rows = mergeWays(report.rows, this.ways);
       if (report.at !== this.report?.at || !this.report.rows.length) {
         this.finished = null; // in a live room, another viewer can replace the trials
-        this.past = this.mode === "now" ? (this.page.stage?.curves.samplesOf(report.group) ?? []) : [];
+        this.past = this.mode === "now" ? (this.page.stage?.lags.of(report.group) ?? []) : [];
       }
       this.report = report;
       this.page.requestUpdate();

@@ -4,12 +4,13 @@ import { say } from "./lang.ts";
 export const words = {
   title: say("What you can do"),
   key: say("Key"),
-  send: say("Send a record"),
-  hello: say("hello"),
+  value: say("Value"),
+  send: say("Send|record"),
+  show: say("Show|menu"),
+  more: say("More to try"),
   view: say("View"),
   views: {
-    records: [say("Records|view"), say("Where does a record go, and how far is each group?")],
-    group: [say("Group|view"), say("Who reads what, and what happened in a rebalance?")],
+    topic: [say("Topic|view"), say("Where does a record go, and who reads it?")],
     brokers: [say("Brokers|view"), say("Where are the copies, and what happens when a broker dies?")],
   } as const,
   add: say("Add|menu"),
@@ -17,7 +18,7 @@ export const words = {
   brokerHint: say("It starts empty. New topics and reassignments give it partitions."),
   consumerHint: say("It joins the group, like the other members."),
   forms: {
-    send: say("Send a record with a value…"),
+    send: say("Send a record…"),
     producer: say("Add a producer…"),
     topic: say("Add a topic…"),
     consumer: say("Add a consumer with other settings…"),

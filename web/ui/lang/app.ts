@@ -3,7 +3,7 @@ import { say } from "./lang.ts";
 /** Texts for the playground and the live room, outside the stage. */
 export const words = {
   arrive: say("New records arrive on the right."),
-  welcome: say("New records arrive on the right. Each consumer reads the partitions next to it."),
+  welcome: say("New records arrive on the right. The consumers of a group share the partitions."),
   about: say("This is a small Kafka cluster: it keeps records, for every program that wants to read them."),
   welcomeLive: say("Everybody here sees the same cluster. Take a seat, and your tab becomes a consumer."),
   welcomeTabs: say(
@@ -12,7 +12,7 @@ export const words = {
   why: say("Why?"),
   helps: say("What helps?"),
   undo: say("Undo"),
-  showView: { group: say("Show the group"), brokers: say("Show the brokers") } as Record<string, string>,
+  showView: { topic: say("Show the topic"), brokers: say("Show the brokers") } as Record<string, string>,
   lasts: (time: string) => say("The trouble began {0} ago.", time),
   console: say("Terminal"),
   settings: say("Settings"),

@@ -1,9 +1,8 @@
 import { say } from "./lang.ts";
 
-/** Texts around the Group view. The texts in its picture come from Go. */
+/** Texts around the picture of a live room. The texts in its picture come from Go. */
 export const words = {
   actions: say("What to try"),
-  more: say("More to try"),
   step: (step: number, steps: number) => say("Step {0} of {1}.", step, steps),
   isReplay: say("This is a replay: the group goes on meanwhile."),
   copied: say("The link to this replay is in the clipboard."),

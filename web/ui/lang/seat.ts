@@ -21,7 +21,6 @@ export const words = {
   comes: say("Your consumer starts."),
   wait: say("Please wait at the door."),
   partitions: say("Partitions of this tab"),
-  startHere: say("you start here"),
   download: (records: string) => say("Download {0} (CSV)", records),
   watch: say("Watch the room"),
   another: say("One more seat"),

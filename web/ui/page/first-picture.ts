@@ -1,7 +1,6 @@
 // A page has a picture that moves before the engine has loaded (web/site/page/first_picture.go).
 
 import type { Head } from "../source/messages.ts";
-import { aligned } from "../source/packets.ts";
 
 /** Returns the visible picture of a page, unless it stands still. */
 export function movingPicture(root: Element): SVGSVGElement | undefined {
@@ -18,5 +17,5 @@ export function headStart(root: Element): Head | undefined {
 
 /** Decodes the base64 frame that the server put into the page. Returns null if the page has none. */
 export function firstFrame(text: string | null): Uint8Array | null {
-  return text ? aligned(Uint8Array.from(`\0${atob(text)}`, (c) => c.charCodeAt(0))).subarray(1) : null;
+  return text ? Uint8Array.from(atob(text), (c) => c.charCodeAt(0)) : null;
 }

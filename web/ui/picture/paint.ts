@@ -22,19 +22,31 @@ export interface Painted {
 const clean = (value: unknown): string => String(value).replace(/[\x1e\x1f]/g, " ");
 const row = (...fields: unknown[]): string => fields.map(clean).join(fieldEnd);
 
-const shapeRow = (s: Shape, layer = s.layer): string =>
-  row(s.id, layer, s.text, s.offset, s.form, s.look, s.color, s.under, s.x, s.y, s.w, s.h, s.shift, s.size);
+const shapeRow = (s: Shape): string =>
+  row(
+    s.id,
+    s.layer,
+    s.text,
+    s.offset,
+    s.form,
+    s.look,
+    s.color,
+    s.under,
+    s.x,
+    s.y,
+    s.w,
+    s.h,
+    s.shift,
+    s.size,
+    s.key,
+  );
 
 function encode(subject: Subject, width: number): string {
   if ("script" in subject)
     return row("script", width, subject.scene ?? "", subject.lastMs ?? 0, subject.script);
   const { stage: s, sentence } = subject;
-  const detail = `${s.detail} ${s.caption}`; // the caption says what Partita cannot know of a real client
-  return [
-    row("stage", sentence, detail, s.view, s.topic, s.summary, s.width, s.height),
-    ...s.shapes.map((shape) => shapeRow(shape)),
-    ...s.legend.map((mark) => shapeRow(mark, "legend")),
-  ].join(rowEnd);
+  const head = row("stage", sentence, s.detail, s.view, s.summary, s.width, s.height);
+  return [head, ...s.shapes.map(shapeRow)].join(rowEnd);
 }
 
 /** Splits an answer into its rows. Its first row is an error, or empty. */

@@ -51,7 +51,7 @@ export class PartitaCompare extends LightElement {
       <header class="versus there"><h2>${words.there} <code>${this.frame.compared}</code></h2>
         <button type="button" class="quiet" aria-label=${words.end} title="compare end"
           @click=${() => this.end()}>${panelIcons.close()}</button>${sums("there")}</header>
-      <partita-stage .legend=${false} .selected=${this.selected} .whose=${otherRun}
+      <partita-stage .selected=${this.selected} .whose=${otherRun}
         .act=${this.act} .same=${(line: string) => this.same(line.slice(otherRun.length))}
         .run=${async (line: string) => void (await this.act(otherRun + line))} @pick=${(e: CustomEvent<Thing>) => this.pick(e.detail)}></partita-stage>`;
   }

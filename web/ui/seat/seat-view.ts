@@ -1,13 +1,14 @@
-// The parts of a seat's page: the band with its name, the rows of its partitions, and the bar with its buttons.
+// The parts of a seat's page: the band with its name, the picture of its partitions, and the bar with its buttons.
 
 import { html, nothing, type TemplateResult } from "lit";
 import { words as numbers } from "../lang/numbers.ts";
 import { words } from "../lang/seat.ts";
 import { quickMs, slowMs } from "../shared/constants.ts";
 import { roomPage } from "../source/address.ts";
-import { tones } from "../source/cell.ts";
-import { MemberState, type Seat, type SeatBox, type SeatPart } from "../source/frame.ts";
+import { MemberState, type Seat } from "../source/frame.ts";
+import { tones } from "../source/tones.ts";
 import { seatAddress } from "./seat-name.ts";
+import "./seat-picture.ts";
 
 /** The steps of the slider that sets the time for one record, in ms. */
 const paces = [0, 20, 50, quickMs, 200, 500, 1000, 2000, 3000, 5000, 10_000, slowMs];
@@ -19,30 +20,21 @@ export interface Controls {
   home: string;
   wrong: string; // why the last order was refused
   order(line: string): void;
+  resize(width: number, height: number): void;
   download(): void;
 }
 
 export function seatView(seat: Seat, controls: Controls): TemplateResult {
   return html`<div class="seat-band c${seat.color}"><h1>${seat.heading}</h1><p class="lead">${seat.title}</p></div>
     <p class="say ${tones[seat.newsTone]}" role="status">${seat.news}</p>
-    <div class="parts" role="group" tabindex="0" aria-label=${words.partitions}>${seat.parts.map(row)}</div>
+    <partita-seat-picture .stage=${seat.stage} .resize=${controls.resize}></partita-seat-picture>
+    <ul class="partitions unseen" aria-label=${words.partitions}>${seat.partitions.map((text) => html`<li>${text}</li>`)}</ul>
     <div class="seat-bar" role="group" aria-label=${words.actions}>
       ${controls.wrong ? html`<p class="bad" role="alert">${controls.wrong}</p>` : nothing}
       ${buttons(seat, controls)}
     </div>
     ${menu(seat, controls)}`;
 }
-
-/** Renders a partition. The newest box comes first, so that the styles can hide the oldest boxes that do not fit. */
-function row(part: SeatPart): TemplateResult {
-  return html`<section class="part" aria-label=${part.label}>
-    <h2>${part.name} <small title=${part.detail}>${part.lag}</small></h2>
-    <div class="boxes" aria-hidden="true">${[...part.boxes].reverse().map(box)}</div>
-  </section>`;
-}
-
-const box = ({ offset, color, start, future }: SeatBox): TemplateResult =>
-  html`<span class="c${color} ${future ? "future" : ""}">${offset}${start ? html`<b><i>↑ <bdi>${words.startHere}</bdi></i></b>` : nothing}</span>`;
 
 const isOut = (seat: Seat): boolean => seat.state === MemberState.crashed || seat.state === MemberState.gone;
 

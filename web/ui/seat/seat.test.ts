@@ -7,6 +7,7 @@ import type { SourceState } from "../source/source.ts";
 import { seat } from "../testing/cluster.ts";
 import { buttonsIn, press, show, textOf } from "../testing/page.ts";
 import { PartitaSeat } from "./seat.ts";
+import type { SeatPicture } from "./seat-picture.ts";
 
 /**
  * A fake SeatSource without a worker. It records the commands in the field `orders`, and responds to each command
@@ -41,12 +42,14 @@ async function sit(t: TestContext, picture?: Seat): Promise<{ element: PartitaSe
   show(t, element);
   if (picture) source.onseat(picture);
   await element.updateComplete;
+  await element.querySelector<SeatPicture>("partita-seat-picture")?.updateComplete;
   return { element, source };
 }
 
 test("a tab says what it has, and its buttons are orders to its consumer", async (t) => {
   const { element, source } = await sit(t, seat());
-  assert.match(textOf(element), /c5 closed\..*partition 1.*you start here/);
+  assert.match(textOf(element), /c5 closed\..*orders-1, lag 2/);
+  assert.equal(element.querySelector(".shapes .is-processed.c1")?.textContent, "40");
   assert.match(document.title, /^mia/);
   assert.equal(source.pulled, 1, "the next picture is asked for when this one is there");
   press(element, "Commit");
@@ -71,7 +74,7 @@ test("an order that is refused says why, until the next one is carried out", asy
 });
 
 test("who is out of the group can only come back", async (t) => {
-  const { element, source } = await sit(t, seat({ state: MemberState.gone, parts: [] }));
+  const { element, source } = await sit(t, seat({ state: MemberState.gone, partitions: [] }));
   assert.ok(!buttonsIn(element).includes("Leave"));
   press(element, "Start again");
   assert.deepEqual(source.orders, ["restart"]);
@@ -81,10 +84,10 @@ test("a connection that breaks leaves the last picture, and a page that goes lea
   const { element, source } = await sit(t, seat());
   source.onstate({ kind: "reconnecting", why: "The server does not answer.", inMs: 1000 });
   await element.updateComplete;
-  assert.match(textOf(element), /The server does not answer\..*partition 1/);
+  assert.match(textOf(element), /The server does not answer\..*orders-1/);
   source.onstate({ kind: "failed", why: "This room is full." });
   await element.updateComplete;
-  assert.match(textOf(element), /This room is full\..*partition 1/);
+  assert.match(textOf(element), /This room is full\..*orders-1/);
   dispatchEvent(new Event("pagehide"));
   assert.ok(source.left);
 });

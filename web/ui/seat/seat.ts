@@ -131,7 +131,7 @@ export class PartitaSeat extends LitElement {
       seat.state === MemberState.frozen
         ? words.isFrozen
         : seat.online
-          ? String(seat.parts.length)
+          ? String(seat.partitions.length)
           : words.isAway;
     const title = words.title(seat.name || words.seat, what, seat.room);
     if (document.title !== title) document.title = title;
@@ -143,6 +143,10 @@ export class PartitaSeat extends LitElement {
 
   private order = async (line: string): Promise<void> => {
     this.wrong = (await this.source?.order(line)) ?? "";
+  };
+
+  private resize = (width: number, height: number): void => {
+    void this.source?.order(`size ${width} ${height}`);
   };
 
   private download = async (): Promise<void> => {
@@ -192,6 +196,7 @@ export class PartitaSeat extends LitElement {
       home: this.group,
       wrong: this.wrong,
       order: this.order,
+      resize: this.resize,
       download: this.download,
     });
   }

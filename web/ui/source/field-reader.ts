@@ -18,10 +18,7 @@ export class FieldReader {
   private spans: Uint8Array[] = [];
   private decoder = new TextDecoder();
 
-  /**
-   * Decodes the bytes by calling the function `read`. If the bytes are aligned, the record cell arrays in the
-   * result share their memory.
-   */
+  /** Decodes the bytes by calling the function `read`. */
   decode<T>(bytes: Uint8Array, version: number, read: (r: FieldReader) => T): T {
     this.bytes = bytes;
     this.view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
@@ -97,17 +94,6 @@ export class FieldReader {
     const items = new Array<T>(this.u16());
     for (let i = 0; i < items.length; i++) items[i] = read(this);
     return items;
-  }
-
-  cells(): Uint32Array {
-    const count = this.u16();
-    this.at += (4 - (this.at % 4)) % 4;
-    const from = this.bytes.byteOffset + this.at;
-    if (this.at + 4 * count > this.bytes.length) throw new RangeError("cells");
-    this.at += 4 * count;
-    return from % 4 === 0
-      ? new Uint32Array(this.bytes.buffer, from, count)
-      : new Uint32Array(this.bytes.buffer.slice(from, from + 4 * count));
   }
 }
 

@@ -39,6 +39,10 @@ export const readProducer = (r: FieldReader): frame.Producer => ({
   state: r.u8() as frame.MemberState,
 });
 
+export const readCell = (r: FieldReader): frame.Cell => ({
+  kind: r.u8() as frame.CellKind,
+});
+
 export const readReplica = (r: FieldReader): frame.Replica => ({
   broker: r.i32(),
   leo: r.number(),
@@ -65,8 +69,7 @@ export const readLog = (r: FieldReader): frame.Log => ({
   lso: r.number(),
   leo: r.number(),
   first: r.number(),
-  cells: r.cells(),
-  words: r.list(() => r.text()),
+  cells: r.list(readCell),
   replicas: r.list(readReplica),
   ranges: r.list(readRange),
 });
@@ -108,7 +111,6 @@ export const readGroup = (r: FieldReader): frame.Group => ({
   state: r.text(),
   generation: r.i32(),
   protocol: r.text(),
-  hue: r.u8(),
   lag: r.number(),
   detail: r.text(),
   members: r.list(readMember),
@@ -201,11 +203,6 @@ export const readTrouble = (r: FieldReader): frame.Trouble => ({
 export const readAnswer = (r: FieldReader): frame.Answer => ({
   log: r.u16(),
   offset: r.number(),
-  text: r.text(),
-});
-
-export const readKey = (r: FieldReader): frame.Key => ({
-  text: r.text(),
 });
 
 export const readGoal = (r: FieldReader): frame.Goal => ({
@@ -251,6 +248,7 @@ export const readShape = (r: FieldReader): frame.Shape => ({
   h: r.i32(),
   shift: r.i32(),
   text: r.text(),
+  key: r.text(),
   size: r.i32(),
 });
 
@@ -308,9 +306,6 @@ export const readStage = (r: FieldReader): frame.Stage => ({
   detail: r.text(),
   why: r.text(),
   names: r.list(readNamed),
-  topic: r.text(),
-  caption: r.text(),
-  legend: r.list(readShape),
   summary: r.text(),
   shapes: r.list(readShape),
   controls: r.list(readControl),
@@ -319,6 +314,7 @@ export const readStage = (r: FieldReader): frame.Stage => ({
   actions: r.list(readAction),
   more: r.list(readAction),
   switch: r.list(readAction),
+  parts: r.list(readAction),
   switchLabel: r.text(),
   rebalance: r.i32(),
   shared: r.flag(),
@@ -354,27 +350,11 @@ export const readFrame = (r: FieldReader): frame.Frame => ({
   headline: readHeadline(r),
   troubles: r.list(readTrouble),
   answers: r.list(readAnswer),
-  key: readKey(r),
   goals: r.list(readGoal),
   terminals: r.list(readTerminal),
   metrics: r.list(readMetric),
   well: r.number(),
   stage: readStage(r),
-});
-
-export const readSeatBox = (r: FieldReader): frame.SeatBox => ({
-  offset: r.number(),
-  color: r.u8(),
-  start: r.flag(),
-  future: r.flag(),
-});
-
-export const readSeatPart = (r: FieldReader): frame.SeatPart => ({
-  label: r.text(),
-  name: r.text(),
-  lag: r.text(),
-  detail: r.text(),
-  boxes: r.list(readSeatBox),
 });
 
 export const readSeat = (r: FieldReader): frame.Seat => ({
@@ -395,5 +375,6 @@ export const readSeat = (r: FieldReader): frame.Seat => ({
   static: r.flag(),
   processMs: r.i32(),
   processed: r.number(),
-  parts: r.list(readSeatPart),
+  partitions: r.list(() => r.text()),
+  stage: readStage(r),
 });

@@ -2,11 +2,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import frameBytes from "../../../engine/explain/frame/testdata/frame.bin";
 import seatBytes from "../../../engine/explain/frame/testdata/seat.bin";
-import { letterOf } from "./cell.ts";
 import { FrameError } from "./field-reader.ts";
-import { BrokerState, Cell, RangeKind, ReplicaState } from "./frame.ts";
+import { BrokerState, CellKind, RangeKind, ReplicaState } from "./frame.ts";
 import { FrameReader } from "./frame-reader.ts";
-import { aligned } from "./packets.ts";
 
 /** Returns a copy of bytes that starts at the given offset in its buffer. */
 function shifted(bytes: Uint8Array, by: number): Uint8Array {
@@ -57,8 +55,7 @@ test("a frame that Go encoded", () => {
     log.ranges.map((r) => [r.kind, r.first - log.first, r.count]),
     [[RangeKind.repeated, 2, 2]],
   );
-  assert.equal(log.cells[4], Cell.gap);
-  assert.equal(letterOf(log.cells[0]!).length, 1);
+  assert.equal(log.cells[4]!.kind, CellKind.gap);
   const group = frame.groups[0]!;
   assert.equal(group.name, "<b>bold</b>");
   assert.equal(group.members[1]?.status, "idle: 2 partitions for 3 members");
@@ -76,26 +73,8 @@ test("a seat that Go encoded", () => {
   const seat = new FrameReader().seat(seatBytes);
   assert.equal(seat.name, "c2");
   assert.equal(seat.title, "You own 2 of 6 partitions. 4 other tabs share the rest.");
-  assert.deepEqual(
-    seat.parts.map((part) => [part.label, part.boxes.find((box) => box.start)?.offset]),
-    [
-      ["orders-1", 40],
-      ["orders-4", 40],
-    ],
-  );
-});
-
-test("cells are read in place, or copied when they are not aligned", () => {
-  const reader = new FrameReader();
-  const straight = reader.frame(shifted(frameBytes, 4));
-  for (const by of [1, 2, 3]) {
-    const frame = new FrameReader().frame(shifted(frameBytes, by));
-    assert.deepEqual(frame.logs, straight.logs);
-  }
-  const packet = aligned(shifted(frameBytes, 1));
-  const bytes = packet.subarray(0);
-  assert.equal(bytes.byteOffset % 4, 3, "the byte after the packet's type is aligned");
-  assert.equal(reader.frame(shifted(frameBytes, 8)).logs[0]!.cells.buffer.byteLength, frameBytes.length + 8);
+  assert.deepEqual(seat.partitions, ["orders-1, lag 2", "orders-4, lag 2"]);
+  assert.equal(seat.stage.shapes[1]!.offset, 40);
 });
 
 test("strings are kept from frame to frame, and still right when they move", () => {

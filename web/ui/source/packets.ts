@@ -101,13 +101,3 @@ export function readAnswer(bytes: Uint8Array): { number: number; failed: boolean
 export function readError(bytes: Uint8Array): string {
   return decoder.decode(bytes.subarray(1));
 }
-
-/**
- * Copies a packet so that its payload, after the type byte, starts at a multiple of four. The cells of a frame can
- * then be read in place as a Uint32Array.
- */
-export function aligned(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
-  const copy = new Uint8Array(new ArrayBuffer(bytes.length + 3), 3);
-  copy.set(bytes);
-  return copy;
-}

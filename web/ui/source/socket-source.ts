@@ -3,7 +3,7 @@ import { From, Standing, To } from "../shared/constants.ts";
 import { saveClassState, savedClassState } from "./class-backup.ts";
 import { portLine, socketLine } from "./connection.ts";
 import { unpack } from "./decompress.ts";
-import { aligned, readWelcome } from "./packets.ts";
+import { readWelcome } from "./packets.ts";
 import { Socket } from "./socket.ts";
 import { socketUrl } from "./socket-url.ts";
 import type { Source, SourceState } from "./source.ts";
@@ -85,7 +85,7 @@ export class SocketSource implements Source {
     if (bytes[0] === From.class) this.dispatchClassState((this.asked = bytes));
     else if (bytes[0] === From.frame && !this.asked)
       this.dispatchClassState((this.asked = new Uint8Array(1)));
-    this.onpacket(aligned(bytes));
+    this.onpacket(bytes.slice());
     if (bytes[0] === From.welcome) this.handleStanding(readWelcome(bytes).standing);
   }
 

@@ -5,7 +5,6 @@ import { To } from "../shared/constants.ts";
 import { portLine, socketLine } from "./connection.ts";
 import { compileFrom } from "./download.ts";
 import type { FromWorker, Start, ToWorker } from "./messages.ts";
-import { aligned } from "./packets.ts";
 import { Socket } from "./socket.ts";
 import { Program } from "./worker-program.ts";
 
@@ -56,8 +55,8 @@ const order = (line: string): string => program!.order(line);
 /** Forwards all output packets of the engine to the page or to the socket. */
 function drain(): void {
   program!.output((packet) => {
-    if (!seat || packet[0] === To.asked) say(aligned(packet));
-    else if (packet[0] === To.page) picture = aligned(packet);
+    if (!seat || packet[0] === To.asked) say(packet.slice());
+    else if (packet[0] === To.page) picture = packet.slice();
     else if (packet[0] === To.socket) socket?.reconnect();
     else socket?.send(packet.slice());
   }, session);

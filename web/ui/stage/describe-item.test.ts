@@ -74,7 +74,7 @@ test("things are told in words", () => {
   assert.match(tell(log.first + 4), /record at this offset no longer exists/);
   assert.match(tell(log.first + 5), /tombstone/);
   assert.match(tell(log.first + 2), /processed twice/);
-  assert.match(tell(log.first), /key .*<b>bold<\/b>: still to read/);
+  assert.match(tell(log.first), /<b>bold<\/b>: still to read/);
   assert.match(
     describe(frame, { kind: "mark", topic, partition: 1, group: "<b>bold</b>" }).join("; "),
     /nothing committed yet; lag .*; nobody in the group owns it/,

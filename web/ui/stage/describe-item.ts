@@ -1,11 +1,11 @@
 import { words } from "../lang/hover.ts";
 import { words as numbers } from "../lang/numbers.ts";
 import { byHand } from "../shared/constants.ts";
-import { letterOf } from "../source/cell.ts";
 import {
-  Cell,
+  CellKind,
   type Flight,
   FlightKind,
+  Form,
   type Frame,
   type Log,
   type Mark,
@@ -13,7 +13,7 @@ import {
   type Replica,
   ReplicaState,
 } from "../source/frame.ts";
-import { logOf, type Thing } from "./item.ts";
+import { logOf, recordOf, type Thing } from "./item.ts";
 
 // Keyboard navigation and text descriptions for the items on the stage.
 
@@ -84,16 +84,16 @@ const offsetOf = (s: Log, edge: "hw" | "lso" | "start" | "leo"): number =>
   ({ start: s.logStart, lso: s.lso, hw: s.hw, leo: s.leo })[edge];
 
 /** Returns how far each group has got with one record. The list is empty if the offset has no record. */
-export function readersOf(frame: Frame, thing: Thing): { group: string; hue: number; done: string }[] {
+export function readersOf(frame: Frame, thing: Thing): { group: string; done: string }[] {
   const index = logOf(frame, thing);
   const log = frame.logs[index];
   if (!log || thing.kind !== "cell" || thing.offset >= log.leo) return [];
-  if ((log.cells[thing.offset - log.first] ?? Cell.gap) & Cell.gap) return [];
+  if (thing.offset < log.logStart || (log.cells[thing.offset - log.first]?.kind ?? 0) >= CellKind.gap)
+    return [];
   return frame.marks
     .filter((mark) => mark.log === index)
     .map((mark) => ({
       group: frame.groups[mark.group]?.name ?? "",
-      hue: frame.groups[mark.group]?.hue ?? 1,
       done: recordStatus(frame, log, mark, thing.offset),
     }));
 }
@@ -119,6 +119,15 @@ function recordStatus(frame: Frame, log: Log, mark: Mark, offset: number): strin
 /** The last line of a record's tooltip: a hint that a click shows details. */
 export const forMore = words.forMore;
 
+/** Says what the picture knows of a record's key and value. */
+function contentOf(frame: Frame, thing: Thing, kind: number | undefined): string {
+  if (kind === CellKind.commit || kind === CellKind.abort) return words.marker;
+  const box = recordOf(frame, thing);
+  if (!box || kind === CellKind.unknown) return words.aRecord;
+  const key = box.key ? words.key(box.key) : words.noKey;
+  return box.form === Form.record && kind !== CellKind.tombstone ? words.withValue(key, box.text) : key;
+}
+
 /** Returns lines of text that describe an item on the stage. The first line is the item's name. */
 export function describe(frame: Frame, thing: Thing): string[] {
   if (!("topic" in thing) || !("partition" in thing)) return [];
@@ -129,12 +138,11 @@ export function describe(frame: Frame, thing: Thing): string[] {
   const marks = frame.marks.filter((mark) => mark.log === index);
   if (thing.kind === "cell") {
     if (thing.offset === log.leo) return [words.at(name, log.leo), words.nextHere];
-    const cell = log.cells[thing.offset - log.first];
+    const kind = log.cells[thing.offset - log.first]?.kind;
     const lines = [words.at(name, thing.offset)];
-    if (cell === undefined) return lines;
-    if (cell & Cell.gap) return [...lines, words.recordGone];
-    lines.push(letterOf(cell) ? words.keyEnds(letterOf(cell)) : words.noKey);
-    if (cell & Cell.tombstone) lines.push(words.tombstone);
+    if (kind === CellKind.gap || thing.offset < log.logStart) return [...lines, words.recordGone];
+    lines.push(contentOf(frame, thing, kind));
+    if (kind === CellKind.tombstone) lines.push(words.tombstone);
     if (thing.offset >= log.hw) lines.push(words.notReadable(log.hw));
     for (const { group, done } of readersOf(frame, thing)) lines.push(words.ofGroup(group, done));
     return lines;

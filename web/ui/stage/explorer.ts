@@ -137,7 +137,7 @@ export class Explorer {
         strip.x + Math.max(0, offset - strip.first) * strip.pitch,
         strip.y + strip.h - 10,
       );
-    if (!strip && stage.layout!.view === "records") stage.show(`records:${index + 1}`);
+    if (!strip && stage.layout!.view === "topic") stage.show(`topic:${index + 1}`);
     stage.send("say", describe(frame, cursor).join(", "));
   }
 }

@@ -1,7 +1,7 @@
 import { headerOf } from "../common/script-header.ts";
 
 /** The usual limit for the height of a figure, in CSS pixels. More content is drawn smaller. */
-export const usualHeight = 400;
+export const usualHeight = 470;
 
 /**
  * Heights that are added to the stage's height. `around` is for the headline and buttons. `goals` is for the
@@ -15,8 +15,8 @@ const phone = 480;
  * for a second row of the author's buttons.
  */
 const extra = { title: 28, brokers: 140, buttons: 52 };
-/** Typical heights on the stage: the headings with the last line, a row, and each group's line in a row. */
-const typical = { frame: 94, row: 70, line: 22 };
+/** Typical heights on the stage: the heading with the legend, a row, and the line of each of several groups in a row. */
+const typical = { frame: 80, row: 104, line: 25, least: 220 };
 
 /**
  * Returns the height of a figure that specifies none, for its script and its width. The page knows it before the
@@ -30,7 +30,10 @@ export function expectedHeight(script: string, width: number): number {
   );
   const hasCopies = / replica(tion|s)=/.test(script);
   const groups = hasCopies ? 1 : new Set(script.match(/ group=\S+/g)).size;
-  const stage = typical.frame + rows * (typical.row + typical.line * groups);
+  const stage = Math.max(
+    typical.least,
+    typical.frame + rows * (typical.row + (groups > 1 ? typical.line * groups : 0)),
+  );
   const below = lines("goal").length === 0 ? 0 : width < phone ? goals.phone : goals.wide;
   const { title, buttons } = headerOf(script);
   return (

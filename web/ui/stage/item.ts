@@ -1,4 +1,5 @@
-import type { Frame } from "../source/frame.ts";
+import type { Frame, Shape } from "../source/frame.ts";
+import { isRecord } from "./shape-parts.ts";
 
 /** An item on the stage that the user points at or selects. It uses names, because indexes change between frames. */
 export type Thing =
@@ -57,3 +58,11 @@ export const logOf = (frame: Frame, thing: Thing | null): number =>
         (s) => s.partition === thing.partition && frame.topics[s.topic]?.name === thing.topic,
       )
     : -1;
+
+/** Returns the box of a record in the picture, or undefined if the thing is no record in sight. */
+export function recordOf({ stage: { shapes } }: Frame, thing: Thing | null): Shape | undefined {
+  if (thing?.kind !== "cell") return undefined;
+  const about = `log\t${thing.topic}\t${thing.partition}`;
+  const layers = shapes.filter((s) => s.about === about).map((s) => s.id);
+  return shapes.find((s) => s.offset === thing.offset && isRecord(s) && layers.includes(s.layer));
+}

@@ -126,7 +126,7 @@ export class MarkDrag {
       this.dragged = true;
       const [x] = this.explorer.pointOf(e);
       const strip = this.held && this.strips.reduce((best, s) => (s.x <= x ? s : best), this.strips[0]!);
-      if (strip) this.move(strip.first + Math.round(Math.max(0, x - strip.x) / strip.pitch));
+      if (strip) this.move(strip.first + Math.round((x - strip.x) / strip.pitch)); // also left of the visible records
     };
     const end = (e: PointerEvent): void => {
       until.abort();

@@ -3,16 +3,9 @@
 // the same elements as text.
 
 import { flightMs } from "../shared/constants.ts";
-import { Form, Look, type Shape } from "../source/frame.ts";
+import { Form, type Shape } from "../source/frame.ts";
 import { maxGliding } from "../source/session.ts";
-
-const svgSpace = "http://www.w3.org/2000/svg";
-
-/** The CSS class of each look; see style/shapes.css. */
-const lookNames = new Map<number, string>(Object.entries(Look).map(([name, look]) => [look, name]));
-
-/** The size of a text without a size, and of a record's offset, in px. */
-const [textSize, offsetSize] = [15, 13];
+import { classOf, element, isText, partsOf, smallFont } from "./shape-parts.ts";
 
 /** A narrower layer shows one record, which could not be read while it glides. In px. */
 const minGlidingWidth = 56;
@@ -24,74 +17,41 @@ export interface Painted {
   motion?: Animation | undefined;
 }
 
-function element(name: string, attributes: Record<string, string | number>): SVGElement {
-  const node = document.createElementNS(svgSpace, name);
-  for (const key in attributes) node.setAttribute(key, String(attributes[key]));
-  return node;
-}
-
-function label(text: string, x: number, y: number, anchor: string, size: number): SVGElement {
-  const node = element("text", { x, y, "text-anchor": anchor, "font-size": size });
-  node.textContent = text;
-  return node;
-}
-
-const path = (d: string, name = ""): SVGElement => element("path", name ? { d, class: name } : { d });
-
-/** Returns the parts of a box: its rectangle, the decoration of its look, and its text. */
-function box({ look, x, y, w, h, text, size, under, layer }: Shape): SVGElement[] {
-  const parts = [element("rect", { x, y, width: w, height: h })];
-  if (under) parts.push(path(`M${x + 1} ${y + h - 3}V${y + 6}q0 -5 5 -5H${x + w - 3}z`, "under"));
-  if (look === Look.titleBar) parts.push(path(`M${x} ${y + h / 2}h${w}v${h / 2}h${-w}z`));
-  if (look === Look.missed || look === Look.lost)
-    parts.push(path(`M${x + 3} ${y + h - 2}L${x + w - 3} ${y + 2}`));
-  if (look === Look.lost) parts.push(path(`M${x + 3} ${y + 2}L${x + w - 3} ${y + h - 2}`));
-  if (text.trim())
-    parts.push(label(text, x + w / 2, y + h / 2, "middle", size || (layer ? offsetSize : textSize)));
-  return parts;
-}
-
-/** Returns the SVG elements of a shape that is not a layer. */
-export function partsOf(shape: Shape): SVGElement[] {
-  const { x, y, w, h, text } = shape;
-  const back = -Math.sign(h) * 8;
-  switch (shape.form) {
-    case Form.box:
-      return box(shape);
-    case Form.line:
-      return [path(`M${x} ${y}l${w} ${h}`)];
-    case Form.curve:
-      return [path(`M${x} ${y}c${w / 2} 0 ${w / 2} ${h} ${w} ${h}`)];
-    case Form.arrow:
-      return [path(`M${x} ${y}l${w} ${h + back / 2}`), path(`M${x + w} ${y + h}l-4 ${back}h7z`, "head")];
-    case Form.pointer:
-      return [path(`M${x} ${y}l${h * 0.75} ${h}h${-h * 1.5}z`)];
-    case Form.diamond:
-      return [path(`M${x - h / 2} ${y}l${h / 2} ${-h / 2} ${h / 2} ${h / 2} ${-h / 2} ${h / 2}z`)];
-    case Form.flight:
-      return [element("circle", { cx: x, cy: y, r: 7 }), ...(text ? [label(text, x, y, "middle", 13)] : [])];
-  }
-  const anchor = shape.form === Form.centered ? "middle" : shape.form === Form.right ? "end" : "start";
-  return [label(text, x, y, anchor, shape.size || textSize)];
-}
-
-/** Returns the CSS classes of a shape: its look and its colours. */
-export const classOf = ({ look, color, under }: Shape): string =>
-  `is-${lookNames.get(look)} c${color}${under ? ` u${under}` : ""}`;
-
 /** Shortens a text to some characters. */
 export type Shorten = (text: string, letters: number) => string;
 
-/** Shrinks and shortens a text until it fits its shape. A text never gets smaller than an offset. */
+/** Breaks a text into lines that fit its shape, around the same middle. */
+function wrap({ shape, node }: Painted, first: SVGTextElement, size: number): void {
+  const lines = [first];
+  first.textContent = "";
+  for (const word of shape.text.split(" ")) {
+    const line = lines.at(-1)!;
+    const before = line.textContent;
+    line.textContent = before ? `${before} ${word}` : word;
+    if (!before || line.getComputedTextLength() <= shape.w) continue;
+    line.textContent = `${before} `;
+    const next = node.appendChild(line.cloneNode() as SVGTextElement);
+    next.textContent = word;
+    lines.push(next);
+  }
+  for (const [i, line] of lines.entries())
+    line.setAttribute("y", String(shape.y + (i - (lines.length - 1) / 2) * (size + 3)));
+}
+
+/** Wraps a text if its shape has a height. Otherwise it shrinks and shortens the text until it fits. */
 function fit({ shape, node }: Painted, shorten: Shorten): void {
   const text = node.lastElementChild as SVGTextElement;
-  const width = shape.form === Form.box ? shape.w - 4 : shape.w;
+  const width = shape.w;
   const size = Number(text.getAttribute("font-size"));
   // Measuring makes the browser lay out the page, so a text that surely fits is not measured.
   if (shape.text.length * size * (/[^ -~]/.test(shape.text) ? 1 : 0.7) <= width) return;
   const shrink = width / text.getComputedTextLength();
   if (shrink >= 1) return;
-  text.setAttribute("font-size", String(Math.max(size * Math.max(shrink, 0.8), Math.min(size, offsetSize))));
+  if (shape.h) {
+    wrap({ shape, node }, text, size);
+    return;
+  }
+  text.setAttribute("font-size", String(Math.max(size * Math.max(shrink, 0.8), smallFont)));
   for (let n = shape.text.length, is = text.getComputedTextLength(); n > 2 && is > width + 1; ) {
     n = Math.max(2, Math.min(n - 1, Math.ceil((n * width) / is)));
     text.textContent = shorten(shape.text, n);
@@ -99,18 +59,14 @@ function fit({ shape, node }: Painted, shorten: Shorten): void {
   }
 }
 
-const compared = ["x", "y", "w", "h", "text", "size", "form", "look", "color", "under"] as const;
+const compared = ["x", "y", "w", "h", "text", "key", "size", "form", "look", "color", "under"] as const;
 const isSame = (a: Shape, b: Shape): boolean => compared.every((key) => a[key] === b[key]);
-
-/** Reports whether a record has only become pale, which is the most frequent change. Its class alone shows that. */
-const hasSameParts = (a: Shape, b: Shape): boolean =>
-  a.look === Look.keyed && b.look === Look.pale && isSame(a, { ...b, look: a.look });
 
 /** Keeps an <svg> element equal to the newest list of shapes. */
 export class Painter {
   /** The shapes on the screen, by layer and id. */
   painted = new Map<string, Painted>();
-  private pointed: Painted[] = [];
+  private marked = { pointed: [] as Painted[], "same-key": [] as Painted[] };
   private calm = matchMedia("(prefers-reduced-motion: reduce)");
 
   constructor(
@@ -133,7 +89,6 @@ export class Painter {
     this.painted = new Map();
     this.svg.classList.toggle("glides", glides);
     for (const [i, shape] of shapes.entries()) {
-      const isRecord = !shape.id && shape.form === Form.box;
       if (!shape.id) shape.text ||= String(shape.offset);
       const key = keys[i]!;
       const old = was.get(key);
@@ -147,10 +102,10 @@ export class Painter {
       this.painted.set(key, one);
       if (shape.form === Form.layer) this.moveLayer(one, old?.shape);
       else if (!old || !isSame(old.shape, shape)) {
-        one.node.setAttribute("class", classOf(shape) + (isRecord ? " record" : ""));
-        if (!old || !hasSameParts(old.shape, shape)) one.node.replaceChildren(...partsOf(shape));
+        one.node.setAttribute("class", classOf(shape));
+        one.node.replaceChildren(...partsOf(shape));
         if (shape.form === Form.flight) this.moveFlight(one, glides);
-        else if (shape.text.trim() && shape.w && !isRecord) texts.push(one);
+        else if (shape.text.trim() && shape.w && isText(shape)) texts.push(one);
       }
       const parent = layer?.node.firstElementChild ?? this.svg;
       const before = last.get(parent);
@@ -161,11 +116,11 @@ export class Painter {
     for (const one of texts) fit(one, this.shorten); // after all changes, so that the browser lays out once
   }
 
-  /** Outlines the shapes that pass a test, or none. */
-  point(test: ((one: Painted) => boolean) | null): void {
-    for (const { node } of this.pointed) node.classList.remove("pointed");
-    this.pointed = test ? [...this.painted.values()].filter(test) : [];
-    for (const { node } of this.pointed) node.classList.add("pointed");
+  /** Gives one kind of outline to the shapes that pass a test, or to none. */
+  mark(name: "pointed" | "same-key", test: ((one: Painted) => boolean) | null): void {
+    for (const { node } of this.marked[name]) node.classList.remove(name);
+    this.marked[name] = test ? [...this.painted.values()].filter(test) : [];
+    for (const { node } of this.marked[name]) node.classList.add(name);
   }
 
   private create({ form, id, offset }: Shape): SVGElement {

@@ -1,6 +1,5 @@
 import type { Action, Frame, Stage } from "../source/frame.ts";
 import type { Thing } from "./item.ts";
-import type { LagCurves } from "./lag-curve.ts";
 import type { Painter } from "./painter.ts";
 
 /** The members of <partita-stage> that its parts use. PartitaStage describes them. */
@@ -10,7 +9,6 @@ export interface StageState extends HTMLElement {
   readonly picture: SVGSVGElement;
   readonly painter: Painter;
   readonly scale: number;
-  readonly curves: LagCurves;
   readonly selected: Thing | null;
   readonly open: string;
   readonly whose: string;

@@ -1,31 +1,33 @@
 import { html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import { repeat } from "lit/directives/repeat.js";
 import { safely } from "../common/error-boundary.ts";
 import { liveClock } from "../common/format.ts";
 import { LightElement } from "../common/light-element.ts";
 import { words } from "../lang/stage.ts";
 import { busy } from "../source/busy.ts";
-import { type Action, ActionKind, type Frame, type Shape, type Stage } from "../source/frame.ts";
+import { type Action, ActionKind, type Frame, type Stage } from "../source/frame.ts";
 import { builtUrlIfAny } from "../source/source.ts";
-import { answer, empty, leftOut, type ShowTopic, sample } from "./around.ts";
+import { empty, leftOut, type ShowTopic } from "./around.ts";
 import { controls } from "./controls.ts";
 import type { Explorer } from "./explorer.ts";
-import { logOf, nameOf, type Thing, thingOf } from "./item.ts";
-import { LagCurves } from "./lag-curve.ts";
+import { logOf, recordOf, type Thing, thingOf } from "./item.ts";
+import { LagSamples } from "./lag-samples.ts";
 import { shorten } from "./names.ts";
 import { type Painted, Painter } from "./painter.ts";
 import { type Beside, besideRow } from "./record-popover.ts";
 import { moveFocusByKey, oneStop, rememberTabStop, saveFocus } from "./roving-tabindex.ts";
 
 /** The largest size that Go lays out for, in px. A larger place shows that picture enlarged, as a larger font does. */
-const ordinary = { width: 1400, height: 600 };
+const ordinary = { width: 1280, height: 540 };
+
+/** The least size that an enlarged picture is laid out for, in px. */
+const minEnlarged = { width: 720, height: 240 };
 
 /** A picture that is scaled down more, while a new one is on its way, has no controls: they would be too small. */
 const minControlScale = 0.8;
 
 /**
- * The picture that Go has laid out (engine/explain/stage), with its legend and the buttons on it.
+ * The picture that Go has laid out (engine/explain/stage), with the buttons on it.
  *
  * Events: pick (detail: Thing), say (detail: text for a screen reader), refused (detail: an error), toggle-play,
  * resized (the stage wants another picture), and arranged (the size of the picture, or the height that it likes, has changed).
@@ -37,7 +39,9 @@ export class PartitaStage extends LightElement {
   @property({ attribute: false }) selected: Thing | null = null;
   /** The name of the consumer or the partition that a presenter points at. */
   @property() pointed = "";
-  @property({ type: Boolean }) legend = true;
+
+  /** The least enlargement of the picture, as far as the place is wide enough for the layout of a laptop. */
+  @property({ type: Number }) zoom = 1;
 
   /** Runs the script lines of a button. It is null if the user is not allowed to. */
   @property({ attribute: false }) run: ((lines: string) => Promise<void>) | null = null;
@@ -52,7 +56,7 @@ export class PartitaStage extends LightElement {
   @property() whose = "";
   /** Renders the buttons below the picture. Without them the stage opens no replay, because nothing leads back. */
   @property({ attribute: false }) bar: ((stage: PartitaStage) => TemplateResult) | null = null;
-  /** A part of the page that stands at the end of the caption. */
+  /** A part of the page that stands above the picture. */
   @property({ attribute: false }) aside: unknown = nothing;
   /** If true, the picture has no controls. */
   @property({ type: Boolean }) still = false;
@@ -63,13 +67,13 @@ export class PartitaStage extends LightElement {
   /** The picture on the screen; null until the room has laid one out. */
   layout: Stage | null = null;
   painter!: Painter;
-  readonly curves = new LagCurves();
+  readonly lags = new LagSamples();
   private scene = ""; // the scene that the user has chosen within the view
   private place = { width: 0, height: 0, zoom: 1 };
   private rendered = ""; // the parts of the picture that the HTML shows, as text
   private arranged = "";
+  private selectedKey = ""; // the key of the selected record
   private asked = ""; // the value of wanted at the last update
-  private samples = new Map<number, SVGElement>();
   private explorer: Promise<Explorer> | null = null;
   private resizes = new ResizeObserver(([entry]) => this.followResize(entry!.target));
 
@@ -135,22 +139,24 @@ export class PartitaStage extends LightElement {
   measure(): void {
     const { clientWidth: width, clientHeight: height } = this.querySelector(".place")!;
     const font = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
-    this.place = {
-      width,
-      height,
-      zoom: Math.max(font, Math.min(width / ordinary.width, height / ordinary.height)),
-    };
+    const fills = Math.min(width / ordinary.width, height / ordinary.height);
+    const asked = Math.min(
+      this.zoom * Math.max(1, fills),
+      width / minEnlarged.width,
+      height / minEnlarged.height,
+    );
+    this.place = { width, height, zoom: Math.max(font, fills, asked) };
     this.requestUpdate();
   }
 
   /** Paints a new frame. It returns true if a text around the picture has changed. */
   draw(frame: Frame): boolean {
     const { stage } = frame;
-    this.curves.addSamples(frame);
+    this.lags.add(frame);
     if (!stage.width) return false; // the room has not answered the request for a view yet
     // The number of a replay or a comparison would mean another rebalance in the new cluster.
     if (this.frame && this.frame.run !== frame.run && /^(replay|compare)/.test(this.scene))
-      this.show("group");
+      this.show("topic");
     liveClock.skippedMs = frame.skipped;
     this.frame = frame;
     this.layout = stage;
@@ -159,11 +165,7 @@ export class PartitaStage extends LightElement {
     safely(() => this.painter.paint(stage.shapes));
     this.point();
     void this.explorer?.then((explorer) => explorer.follow());
-    const around = [
-      frame.answers.length > 0 && [frame.answers, stage.strips],
-      frame.logs.length,
-      frame.partitions,
-    ];
+    const around = [frame.logs.length, frame.partitions, this.selectedKey];
     const text = JSON.stringify([{ ...stage, shapes: 0, strips: 0, handles: 0 }, around]);
     if (text === this.rendered) return false;
     this.rendered = text;
@@ -174,19 +176,17 @@ export class PartitaStage extends LightElement {
     return true;
   }
 
-  /** Outlines the selected record, or else what a presenter points at. */
+  /** Outlines the selected record and the others with its key, or else what a presenter points at. */
   private point(): void {
-    const { selected, pointed } = this;
-    const isSelected = ({ shape, layer }: Painted): boolean =>
-      !shape.id &&
-      selected?.kind === "cell" &&
-      shape.offset === selected.offset &&
-      !!layer?.about &&
-      nameOf(thingOf(layer.about)) === nameOf(selected);
+    const { selected, pointed, frame, painter } = this;
+    const record = frame && recordOf(frame, selected);
     const isPointed = ({ shape: { id, text, layer } }: Painted): boolean =>
       !layer &&
-      (text === pointed ? /^(owner|chip) /.test(id) : /^(window|label|cell) (.*)/.exec(id)?.[2] === pointed);
-    this.painter.point(selected?.kind === "cell" ? isSelected : pointed ? isPointed : null);
+      (text === pointed ? /^name owner /.test(id) : /^(window|label|cell) (.*)/.exec(id)?.[2] === pointed);
+    if (record || selected?.kind !== "cell") this.selectedKey = record?.key ?? ""; // it stays when the record glides away
+    const { selectedKey } = this;
+    painter.mark("same-key", selectedKey ? ({ shape }) => shape.key === selectedKey : null);
+    painter.mark("pointed", record ? ({ shape }) => shape === record : pointed ? isPointed : null);
   }
 
   /** Dispatches one of the stage's events. */
@@ -202,7 +202,7 @@ export class PartitaStage extends LightElement {
   /** Returns the area beside a record's partition for the panel that explains the record, or null. */
   beside(thing: Thing | null): Beside | null {
     const { frame, layout, scale } = this;
-    if (!frame || layout?.view !== "records" || thing?.kind !== "cell") return null;
+    if (!frame || layout?.view !== "topic" || thing?.kind !== "cell") return null;
     const row = layout.strips.filter((s) => s.log === logOf(frame, thing)).at(-1);
     const area = row && besideRow(row, layout.height);
     if (!area) return null;
@@ -216,14 +216,14 @@ export class PartitaStage extends LightElement {
 
   /** Shows a scene, which may be followed by the name of a group. A replay stays with its group. */
   show(value: string): void {
-    const group = value.startsWith("group") ? this.scene.replace(/^\S* ?/, "") : this.layout?.group;
+    const group = value.startsWith("topic") ? this.scene.replace(/^\S* ?/, "") : this.layout?.group;
     this.scene = value.includes(" ") || !group ? value : `${value} ${group}`;
     this.requestUpdate();
   }
 
   allows = ({ kind, value }: Action): boolean => {
     if (kind === ActionKind.run) return this.run !== null;
-    if (kind === ActionKind.show) return this.bar !== null || value.startsWith("records");
+    if (kind === ActionKind.show) return this.bar !== null || value.startsWith("topic");
     // A room in another site has neither the playground nor the program that paints files.
     if ((kind === ActionKind.share || kind === ActionKind.save) && !builtUrlIfAny("desk-wasm")) return false;
     return kind === ActionKind.tab || this.ask !== null;
@@ -241,9 +241,10 @@ export class PartitaStage extends LightElement {
   /** Opens the menu of a control, or closes the open menu. The focus follows. */
   setMenu(id: string): void {
     const from = this.querySelector<HTMLElement>("[aria-expanded=true]");
-    const within = this.querySelector(".menu")?.contains(document.activeElement);
+    const within = this.querySelector(".control .menu")?.contains(document.activeElement);
     this.open = id;
-    if (id) void this.updateComplete.then(() => this.querySelector<HTMLElement>(".menu > *")?.focus());
+    if (id)
+      void this.updateComplete.then(() => this.querySelector<HTMLElement>(".control .menu > *")?.focus());
     else if (within) from?.focus();
   }
 
@@ -257,7 +258,7 @@ export class PartitaStage extends LightElement {
     if ((event.target as Element).closest?.("input, textarea, select, dialog, .drawer")) return;
     const step = ["ArrowRight", "PageDown", "ArrowLeft", "PageUp"].indexOf(event.key) >> 1;
     if (event.key === "Escape" && this.open) this.setMenu("");
-    else if (event.key === "Escape" && stage?.rebalance && !stage.shared) this.show("group");
+    else if (event.key === "Escape" && stage?.rebalance && !stage.shared) this.show("topic");
     else if (step >= 0 && stage?.steps && !this.open) {
       if (step > 0 || stage.step < stage.steps) void this.press(stage.actions[step]!); // a clicker stops at the end
     } else return;
@@ -276,7 +277,7 @@ export class PartitaStage extends LightElement {
   }
 
   private get isExplorable(): boolean {
-    return !this.still && this.layout?.view !== "group" && !this.view.startsWith("tour");
+    return !this.still && !this.layout?.rebalance && this.view !== "tour";
   }
 
   private forward = (event: Event): void => {
@@ -290,18 +291,14 @@ export class PartitaStage extends LightElement {
 
   protected override update(changed: PropertyValues): void {
     if (changed.has("view")) this.scene = "";
+    if (changed.has("selected") && this.painter) this.point();
     const giveBack = saveFocus(this);
     super.update(changed);
     oneStop(this);
     giveBack();
     if (this.asked !== this.wanted) this.send("resized");
     this.asked = this.wanted;
-    if (changed.has("selected") && this.painter) this.point();
-  }
-
-  private mark(mark: Shape): TemplateResult {
-    if (!this.samples.has(mark.look)) this.samples.set(mark.look, sample(mark));
-    return html`<li><svg class="shapes" width="20" height="16" aria-hidden="true">${this.samples.get(mark.look)}</svg>${mark.text}</li>`;
+    if (changed.has("zoom") && this.place.width) this.measure();
   }
 
   protected override render(): TemplateResult {
@@ -309,17 +306,10 @@ export class PartitaStage extends LightElement {
     const size = stage
       ? `width:${stage.width * scale}px;height:${stage.height * scale}px;--scale:${scale}`
       : "";
-    const marks = repeat(
-      [...(stage?.legend ?? [])].sort((a, b) => a.look - b.look),
-      (m) => m.look,
-      (m) => this.mark(m),
-    );
     const summary = stage ? stage.summary || words.noTopicYet : words.loading;
     const isEmpty =
-      !this.still && frame?.topics.length === 0 && (stage?.view === "records" || frame.brokers.length === 0);
-    return html`<div class="stage-caption" ?hidden=${!this.legend}>${frame && leftOut(frame, this.showTopic)}
-        <p>${stage?.topic ? html`<b>${stage.topic}</b>` : nothing} <span>${stage?.caption}</span></p>
-        <ul aria-label=${words.legend}>${marks}</ul>${this.aside}</div>
+      !this.still && frame?.topics.length === 0 && (stage?.view === "topic" || frame.brokers.length === 0);
+    return html`<div class="stage-caption">${frame && leftOut(frame, this.showTopic)}${this.aside}</div>
       <div class="place"><div class="paper" data-view=${stage?.view ?? nothing} .style=${size}>
         <svg class="pattern" aria-hidden="true">
           <pattern id="no-reader" width="7" height="7" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><path d="M3.5 0v7"></path></pattern></svg>
@@ -327,7 +317,7 @@ export class PartitaStage extends LightElement {
           aria-label=${isExplorable ? `${words.label} ${summary}` : summary} @keydown=${forward} @blur=${forward} @click=${forward}
           @pointerdown=${forward} @pointermove=${forward} @pointerleave=${forward}></svg>
         ${stage && !this.still && scale > minControlScale ? safely(() => controls(this, stage)) : nothing}
-        ${frame && stage && isExplorable ? answer(frame, stage, scale) : nothing}
+        ${this.selectedKey ? html`<p class="outlined">${words.outlined(this.selectedKey)}</p>` : nothing}
         <div class="tip" hidden></div>
       </div>${isEmpty ? empty(frame, this.run) : nothing}</div>
       ${this.bar?.(this)}`;

@@ -1,7 +1,7 @@
 import { html, type TemplateResult } from "lit";
 import { words } from "../lang/actions.ts";
 
-export const views = ["records", "group", "brokers"] as const;
+export const views = ["topic", "brokers"] as const;
 export type ViewName = (typeof views)[number];
 
 /** Renders the buttons that choose the view of the stage. */

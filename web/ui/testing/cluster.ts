@@ -1,6 +1,7 @@
 import frameBytes from "../../../engine/explain/frame/testdata/frame.bin";
 import seatBytes from "../../../engine/explain/frame/testdata/seat.bin";
 import {
+  CellKind,
   type Frame,
   type Member,
   MemberKind,
@@ -35,7 +36,7 @@ export function member(change: Partial<Member> = {}): Member {
 export function trouble(change: Partial<Trouble> = {}): Trouble {
   return {
     since: 0,
-    view: "records",
+    view: "topic",
     text: "",
     follows: "",
     outlook: "",
@@ -63,7 +64,7 @@ export function cluster(): Frame {
     first: 0,
     replicas: [{ ...leader!, ...end, broker: 101, state: ReplicaState.leads, inSync: true, diverged: -1 }],
   };
-  const cells = (): Uint32Array => new Uint32Array(10).fill("a".charCodeAt(0) + (1 << 16));
+  const cells = () => Array.from({ length: 10 }, () => ({ kind: CellKind.record }));
   return {
     ...frame,
     topics: [{ ...frame.topics[0]!, name: "orders", partitions: 2, inView: true }],
@@ -102,7 +103,7 @@ export function seat(change: Partial<Seat> = {}): Seat {
     online: true,
     waiting: false,
     polling: true,
-    parts: [{ ...sample.parts[0]!, label: "orders-1" }],
+    partitions: ["orders-1, lag 2"],
     ...change,
   };
 }

@@ -143,7 +143,7 @@ globalThis.partitaTest = {
 
   // Returns the pairs of texts that overlap.
   overlaps(root) {
-    const all = this.texts(root);
+    const all = this.texts(root).filter((t) => !t.node.parentElement.closest("[data-id^=flight]")); // a flight passes over texts
     const bad = [];
     for (let i = 0; i < all.length; i++) {
       for (let j = i + 1; j < all.length; j++) {
@@ -163,7 +163,7 @@ globalThis.partitaTest = {
 
   // Returns the place in the window at which an offset of the first partition begins.
   xOf(offset) {
-    const [a, b] = document.querySelectorAll(".picture .record > rect:first-child");
+    const [a, b] = document.querySelectorAll(".picture .record:not([data-id^=flight]) > rect:first-child");
     const x = (rect) => rect.getBoundingClientRect().x;
     return x(a) + (offset - a.parentNode.dataset.id) * (x(b) - x(a));
   },
@@ -173,22 +173,17 @@ globalThis.partitaTest = {
     return Math.round((x - this.xOf(0)) / (this.xOf(1) - this.xOf(0)));
   },
 
-  // Returns the owner of each partition in a group, as shown by the positions of the windows on the stage.
-  owners(group) {
-    const view = document.querySelector("partita-stage");
-    if (view.querySelector(".paper").dataset.view === "group") {
-      // Follow each wire to the window at its end.
-      const windows = [...view.querySelectorAll(".picture .is-window")].map((e) => ({ name: e.dataset.id.slice("window ".length), box: e.getBBox() }));
-      return [...view.querySelectorAll("[data-id^='label ']")].map((row) => {
-        const wire = view.querySelector(`[data-id='wire ${row.dataset.id.slice("label ".length)}'] path`);
-        const y = wire?.getPointAtLength(wire.getTotalLength()).y;
-        return windows.find(({ box }) => box.y < y && y < box.y + box.height)?.name ?? "";
-      });
-    }
-    const cards = [...view.querySelectorAll(`g[data-id^="owner ${group} "]:has(rect)`)]
-      .map((e) => ({ name: e.parentNode.querySelector(`[data-id="${e.dataset.id} name"]`)?.textContent, box: e.getBoundingClientRect() })).filter((c) => c.name);
-    const rows = [...view.querySelectorAll("button.log")].map((e) => this.middle(e)[1]);
-    return rows.map((y) => cards.find(({ box }) => box.top < y && y < box.bottom)?.name ?? "");
+  // Returns the reader of each partition: the window at the end of its wire, or else the name at its row.
+  owners() {
+    const picture = document.querySelector("partita-stage .picture");
+    const windows = [...picture.querySelectorAll("[data-id^='window ']")].map((e) => ({ name: e.dataset.id.slice("window ".length), box: e.getBBox() }));
+    return [...picture.querySelectorAll("[data-id^='tray ']")].map((tray) => {
+      const row = tray.dataset.id.slice("tray ".length);
+      const wire = picture.querySelector(`[data-id^='wire ${row} '] path`);
+      if (!wire) return this.text(picture.querySelector(`[data-id='name owner ${row}']`));
+      const { x, y } = wire.getPointAtLength(wire.getTotalLength());
+      return windows.find(({ box }) => Math.abs(box.x - x) < 2 && box.y < y && y < box.y + box.height)?.name ?? "";
+    });
   },
 
   // Returns the elements that make the page scroll horizontally.

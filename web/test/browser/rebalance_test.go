@@ -15,14 +15,16 @@ func rebalances(strategy string) string {
 		"consumer add c1" + settings + "\nconsumer add c2" + settings + "\nadvance 20s\nconsumer add c3" + settings + "\nadvance 15s\npause"
 }
 
-// showGroup switches the playground to the Group view.
-func (b *tab) showGroup() {
+// showRebalances adds the ribbon to the playground's picture. The headline then is the receipt of the last rebalance.
+func (b *tab) showRebalances() {
 	b.t.Helper()
-	b.click(".views [data-view=group]", "")
+	b.click(".show > summary", "")
+	b.click(".show [title='picture show=ribbon']", "")
+	b.typeKeys(kb.Escape)
 	b.check("the picture is there", `document.querySelector("partita-stage .is-reads")`)
 }
 
-// inspectMember opens the details of the first running consumer in the Group view.
+// inspectMember opens the details of the first running consumer.
 func (b *tab) inspectMember() {
 	b.t.Helper()
 	b.click("button.on-color[data-id^=menu]", "")
@@ -55,15 +57,12 @@ func TestCloseATab(t *testing.T) {
 	v := visit(t, s)
 	room := v.on(laptop).withMotion().open("/")
 	room.click("header a", "Live room")
-	room.until("three consumers read", receiptIs("3 consumers share 6 partitions")+` && document.querySelectorAll(".is-wire").length === 6 && document.querySelectorAll(".is-processed").length > 60`)
+	room.until("three consumers read", receiptIs("3 consumers share 6 partitions")+` && partitaTest.owners().join() === "Heron,Heron,Lynx,Lynx,Otter,Otter" && document.querySelectorAll(".is-processed").length > 60`)
 
 	room.click("button", "Close Lynx")
 	room.until("the receipt names the offsets", receiptIs(`^Lynx closed\. Heron took partition 2 from offset \d+\. Otter took partition 3 [^]*no record was processed twice`))
 
-	seat := room.followNewTab("seat", func() {
-		room.click(".more > button", "")
-		room.click(".menu a", "Open a tab as a consumer")
-	})
+	seat := room.followNewTab("seat", func() { room.click(".group-actions > a", "Open a tab as a consumer") })
 	seat.untilText("You read partitions")
 	name := seat.seatName()
 	room.bringToFront()
@@ -79,7 +78,7 @@ func TestCloseATab(t *testing.T) {
 	room.check("the others hear of it", receiptIs("learned of the rebalance"))
 	room.audit("in a replay")
 	room.eval(nil, `navigator.clipboard.writeText = async (text) => { globalThis.copied = text; }`)
-	room.click(".more > button", "")
+	room.click(".more > summary", "")
 	room.click(".menu button", "Copy a link")
 	room.untilText("is in the clipboard")
 	var link string
@@ -98,15 +97,15 @@ func TestCloseATab(t *testing.T) {
 func TestExtraReceiptMatchesThePicture(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).on(laptop).open(runLink("en", rebalances("range")+"\nconsumer leave c2\nadvance 6s"))
-	b.showGroup()
+	b.showRebalances()
 	b.check("the picture shows the takeovers", takeoversAreDrawn)
 	b.check("the ribbon shows the pause", `document.querySelectorAll(".picture .is-noReader").length >= 6`)
-	b.checkTextLayout("the Group view")
-	b.audit("the Group view")
+	b.checkTextLayout("with the ribbon")
+	b.audit("with the ribbon")
 	b.click("button[data-id='replay 3']", "")
 	b.check("the rebalance is replayed", receiptIs("^c2 left the group"))
 	b.audit("a replay")
-	b.click(".group-actions .more > button", "")
+	b.click(".group-actions .more > summary", "")
 	b.click(".menu button", "Save as a picture")
 	if file := string(b.savedPicture("svg")); !strings.Contains(file, "LeaveGroup") || !strings.Contains(file, `class="moving"`) {
 		t.Errorf("the picture of the replay does not move through its requests: %.400s", file)
@@ -118,29 +117,29 @@ func TestExtraReplayEndsWithItsCluster(t *testing.T) {
 	t.Parallel()
 	story := rebalances("range") + "\nconsumer leave c2\nadvance 6s"
 	b := visit(t, serve(t)).on(laptop).open(runLink("en", story))
-	b.showGroup()
+	b.showRebalances()
 	b.click("button[data-id='replay 3']", "")
 	b.check("the rebalance is replayed", `document.querySelector(".picture .is-step")`)
 	b.line(story)
 	b.until("the picture shows the present", `document.querySelector(".picture .is-reads")`)
 }
 
-// TestExtraGroupViewInKorean checks the Group view with Why, and a consumer's menu on a phone.
-func TestExtraGroupViewInKorean(t *testing.T) {
+// TestExtraRebalanceInKorean checks a rebalance with Why, and a consumer's menu on a phone.
+func TestExtraRebalanceInKorean(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).open(runLink("ko", rebalances("cooperative-sticky")))
-	b.showGroup()
-	b.check("only the moved partitions paused", `document.querySelectorAll(".picture .is-noReader").length === 2`)
+	b.showRebalances()
+	b.check("only the moved partitions paused", `document.querySelectorAll(".picture .is-noReader").length === 2 + 1 /* the legend's */`)
 	b.click(".receipt .why", "")
 	b.check("Why tells the steps", `partitaTest.find(".why-panel", "orders-5")`)
 	b.checkKorean("with Why")
 	b.typeKeys(kb.Escape)
 	b.resize(phone)
-	b.click("button[data-id='owner orders-0']", "")
-	b.check("a consumer has its menu", `document.querySelectorAll(".menu button").length >= 6`)
+	b.click("button[data-id='menu owner orders-0']", "")
+	b.check("a consumer has its menu", `document.querySelectorAll(".control .menu button").length >= 6`)
 	b.checkKorean("in the menu")
 	b.audit("with a menu on a phone")
 	b.typeKeys(kb.Escape)
-	b.check("the focus is back", `!document.querySelector(".menu") && document.activeElement.dataset.id === "owner orders-0"`)
-	b.checkTextLayout("the Group view on a phone")
+	b.check("the focus is back", `!document.querySelector(".control .menu") && document.activeElement.dataset.id === "menu owner orders-0"`)
+	b.checkTextLayout("on a phone")
 }

@@ -4,15 +4,13 @@ import (
 	"partita/engine/base/lists"
 	"partita/engine/base/texts"
 	"partita/engine/client"
-	"partita/engine/kafka/batch"
 	"partita/engine/kafka/protocol"
 	"partita/engine/sim"
 )
 
-// When a user sends a record, the page explains why the record went to its partition. This file builds that
-// explanation.
+// When a user sends a record, the page shows where it is, and who has read it.
 
-// answerMs is how long the explanation of a user's record is shown. maxAnswers is the maximum number of such
+// answerMs is how long a user's record is marked. maxAnswers is the maximum number of such
 // records that a Builder remembers.
 const (
 	answerMs   = 12_000
@@ -25,8 +23,6 @@ type sentRecord struct {
 	topic  protocol.TopicID
 	part   protocol.Partition
 	offset protocol.Offset
-
-	partitions int64 // the topic's number of partitions at that time
 }
 
 // NoteSent is the callback for sim.Hooks.OnSent. It remembers the records of the console producer, because only
@@ -38,9 +34,7 @@ func (b *Builder) NoteSent(p *sim.Producer, f *client.Fact) {
 	if len(b.sentRecord) == maxAnswers {
 		b.sentRecord = append(b.sentRecord[:0], b.sentRecord[1:]...)
 	}
-	e := b.world.Engine()
-	topic, _ := e.Topic(e.TopicName(f.ID))
-	b.sentRecord = append(b.sentRecord, sentRecord{at: b.world.Now(), topic: f.ID, part: f.Partition, offset: f.End - 1, partitions: int64(topic.Partitions)})
+	b.sentRecord = append(b.sentRecord, sentRecord{at: b.world.Now(), topic: f.ID, part: f.Partition, offset: f.End - 1})
 }
 
 // ForgetSent drops the remembered user records.
@@ -55,8 +49,7 @@ func (b *Builder) ForgetAnswers() {
 	}
 }
 
-// buildAnswers sets f.Answers for the newest visible record that a user sent. The answer explains the record's
-// partition.
+// buildAnswers sets f.Answers for the newest visible record that a user sent.
 func (b *Builder) buildAnswers(f *Frame) {
 	f.Answers = f.Answers[:0]
 	for i := range b.sentRecord {
@@ -69,12 +62,11 @@ func (b *Builder) buildAnswers(f *Frame) {
 		if log < 0 {
 			continue
 		}
-		key, there := b.keyAt(l.topic, l.part, l.offset)
-		if !there || isHandedOver(&f.Logs[log], int64(l.offset)) {
+		if cell := b.ReadCells(&f.Logs[log], int64(l.offset), 1)[0]; !cell.IsRecord() || isHandedOver(&f.Logs[log], int64(l.offset)) {
 			continue // The record was deleted, or is already marked as one that a group could not process.
 		}
 		// Show only one answer at a time: the newest.
-		f.Answers = append(f.Answers[:0], Answer{Log: uint16(log), Offset: int64(l.offset), Text: explainPartition(l, key)})
+		f.Answers = append(f.Answers[:0], Answer{Log: uint16(log), Offset: int64(l.offset)})
 	}
 }
 
@@ -131,55 +123,4 @@ func readers(f *Frame, a *Answer) (read, waits []string) {
 		}
 	}
 	return read, waits
-}
-
-// explainPartition returns text that says why a record is in its partition. The reason is the hash of its key, as
-// in Kafka's clients, or the choice of the user or the producer.
-func explainPartition(l *sentRecord, key []byte) string {
-	part, partitions := itoa(int64(l.part)), max(1, l.partitions)
-	switch {
-	case partitions == 1:
-		return "" // there was no choice
-	case key == nil:
-		return texts.Say("No key, so the producer chose partition {0}.", part)
-	case int64(protocol.PartitionForKey(key, int32(partitions))) != int64(l.part):
-		return texts.Say("{0} → partition {1}, as you said", string(key), part)
-	}
-	return texts.Say("{0} → partition {1}: its hash % {2} is {3}", string(key), part, itoa(partitions), part)
-}
-
-// keyAt returns the key of the record at an offset, or nil for a null key. It returns false if the record does not
-// exist or cannot be read.
-func (b *Builder) keyAt(topic protocol.TopicID, part protocol.Partition, offset protocol.Offset) ([]byte, bool) {
-	bytes := b.world.Engine().Peek(topic, part, offset, 1)
-	h, err := batch.Parse(bytes)
-	if err != nil {
-		return nil, false
-	}
-	var r batch.Record
-	for it := batch.Records(b.readable(&h, bytes[:h.Size()])); it.Next(&r); {
-		if protocol.Offset(h.BaseOffset)+protocol.Offset(r.OffsetDelta) == offset {
-			return r.Key, true
-		}
-	}
-	return nil, false
-}
-
-// buildKey sets f.Key to the key of one visible record. The page uses this example to explain the labels on record
-// cells. buildKey picks the cell with the lowest hue and label, so that the example rarely changes.
-func (b *Builder) buildKey(f *Frame) {
-	f.Key = Key{}
-	log, at := -1, 0
-	for i := range f.Logs {
-		for j, c := range f.Logs[i].Cells {
-			if c&CellLetter != 0 && (log < 0 || c&0xfffff < f.Key.Cell&0xfffff) {
-				log, at, f.Key.Cell = i, j, c
-			}
-		}
-	}
-	if log >= 0 {
-		s := &f.Logs[log]
-		key, _ := b.keyAt(b.topicAt[s.Topic], protocol.Partition(s.Partition), protocol.Offset(s.First)+protocol.Offset(at))
-		f.Key.Text = texts.Name(string(key))
-	}
 }
