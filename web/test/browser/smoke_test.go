@@ -33,7 +33,7 @@ func TestSmoke(t *testing.T) {
 
 			t.Log("the first view takes an order, and leads to the playground")
 			b := g.open("/")
-			b.click(".actions button", "Send your order")
+			b.click(".order:not([inert]) button", "Send your order")
 			b.untilText("Add a second reader")
 			b.click("header a", "Playground")
 			b.until("the playground is drawn", `partitaTest.find(".member", "Lynx")`)
