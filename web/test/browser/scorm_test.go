@@ -153,7 +153,7 @@ func lessonOnPlatform(t *testing.T, dir string) {
 	window.click("partita-lesson .bets button", "")
 	window.untilPhase("seen")
 	window.click(redButton, "Your turn")
-	window.click(".ways button", "Use the product")
+	window.click(".ways button", "Use the customer")
 	b.until("the right way passes", `core().lesson_status === "passed" && core().score.raw === "100"`)
 	window.close()
 
