@@ -226,7 +226,11 @@ func (t *topicView) drawOwnLegend() {
 	}
 	marks = append(marks, t.usedMarks()...)
 	if len(marks) > 0 && t.parts.Has(picture.Commits) && !t.isShare() {
-		marks = append(marks, newMark(frame.LookCommitted, texts.Say("committed offset")))
+		wordings := []string{texts.Say("committed offset: saved only now and then"), texts.Say("committed offset")}
+		if t.Width < wideFrom || t.parts.Has(picture.Fetched) || t.parts.Has(picture.Heartbeats) {
+			wordings = wordings[1:] // later marks need the room
+		}
+		marks = append(marks, newMark(frame.LookCommitted, wordings...))
 	}
 	if simulated && t.parts.Has(picture.Fetched) {
 		marks = append(marks, newMark(frame.LookPosition, texts.Say("position")))
