@@ -181,6 +181,8 @@ func TestExtraTakenHome(t *testing.T) {
 	home.openFile("main.partita", file)
 	home.until("the recording stands at its end", isPaused+` && partitaTest.owners().join() === "Hana,Hana,Hana,Hana,Hana,Hana"`)
 	home.repeatUntil("Bo is in the group again", `partitaTest.find(".member", "Bo") && !partitaTest.find(".headline p", "closed")`, func() { home.click(".transport [data-line='next back']", "") })
+	// At the moment of that event, the assignments are still on their way to the tabs.
+	home.repeatUntil("Bo has his half again", shares(3, 3), func() { home.click(".transport [data-line=step]", "") })
 	home.click(".headline button", "Why?")
 	home.until("it says why", `document.querySelectorAll(".chain li").length > 2 && document.querySelector(".chain").innerText.includes("Bo")`)
 }
