@@ -229,6 +229,21 @@ func TestFlightsAreOnTheirWay(t *testing.T) {
 	}
 }
 
+// TestMaskHidesRecordsOnTheirWay checks that a room with hidden records shows no content outside its logs.
+func TestMaskHidesRecordsOnTheirWay(t *testing.T) {
+	s := newStage(t, "link latency=1s\ntopic create orders partitions=1\nproducer add p1 topic=orders rate=1/s keys=ann values=tea linger.ms=0 enable.idempotence=false\nadvance 4500ms")
+	s.w.Mask = func(batches []byte) []byte { return batches }
+	flights := s.run("advance 1ms").Flights
+	if len(flights) == 0 {
+		t.Fatal("the frame has no flights, want at least one")
+	}
+	for _, fl := range flights {
+		if fl.Cell.Key+fl.Cell.Value != "" {
+			t.Errorf("got the flight %+v, want no key and no value", fl)
+		}
+	}
+}
+
 func TestTopicsOutOfView(t *testing.T) {
 	s := newStage(t, "topic create big partitions=60\ntopic create small partitions=10")
 	if len(s.f.Logs) != 60 || !s.f.Topics[0].InView || s.f.Topics[1].InView {
