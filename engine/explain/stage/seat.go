@@ -236,7 +236,7 @@ func (t *seatView) drawSeatRows(headless bool) {
 		}
 		t.drawRow(p)
 		if own.HighWatermark < 0 { // the tab does not know where the log ends
-			t.Shapes = lists.RemoveFunc(t.Shapes, func(s frame.Shape) bool { return s.Look == frame.LookNext && s.Layer == p.strips[len(p.strips)-1].id })
+			t.Shapes = lists.RemoveFunc(t.Shapes, func(s frame.Shape) bool { return s.ID == "next "+p.id })
 		}
 		if lagBeside && own.Lag() >= 0 {
 			t.say("lag "+p.id, frame.FormText, frame.LookPlain, Rect{t.right + 6, p.tray.middle(), lagWidth - 6, 0}, SmallFont, lagText(own.Lag()), counter(own.Lag()))

@@ -54,7 +54,6 @@ func (t *topicView) drawRow(p *partition) {
 	}
 	at.W = n * pitch
 	t.drawStrip(p, "new ", at, pitch, first)
-	t.drawNext(p)
 	for i := range p.strips {
 		p.marks = append(p.marks, p.strips[i].wider(Rect{max(0, p.tray.X-6), p.top, p.tray.W + 6, min(p.bottom+2, t.Height) - p.top}))
 	}
@@ -81,6 +80,11 @@ func (t *topicView) drawStrip(p *partition, name string, at Rect, pitch int32, f
 	if t.large {
 		top -= offsetsHeight
 	}
+	slot := len(t.Shapes)
+	isNewest := name == "new "
+	if isNewest { // below the layer, so that a new record glides out of this place
+		t.Add("next "+p.id, frame.FormBox, frame.LookNext, Rect{})
+	}
 	s := t.newStrip(name+p.id, p.logIndex, at, top, min(p.tray.bottom()+2, t.Height), pitch, first, t.large)
 	t.Strips[len(t.Strips)-1].Bottom = p.bottom
 	from, end := max(0, first-glidingOut), min(s.end, p.end)
@@ -94,21 +98,16 @@ func (t *topicView) drawStrip(p *partition, name string, at Rect, pitch int32, f
 			t.addRecord(&s, p.row, o, &cells[o-from], look, color, under)
 		}
 	}
-	p.strips = append(p.strips, s)
-}
-
-// drawNext draws the place of the next record. Its id has the offset, so that it scrolls in with the row, and no record
-// covers a part of it.
-func (t *topicView) drawNext(p *partition) {
-	s := &p.strips[len(p.strips)-1]
-	p.next = s.box(p.end)
-	if !t.past && lostEnd(p.log) > p.end {
-		return // a lost record lies here
-	}
-	next := s.add("next "+number(p.end), frame.FormBox, frame.LookNext, p.next)
-	next.Text, next.Size = firstFitting(frame.LookNext, SmallFont, p.next.W, texts.Say("next"), "+"), SmallFont
-	if !t.past {
-		next.About = aboutLog(t.Frame, "cell", p.log, number(p.end))
+	if p.strips = append(p.strips, s); isNewest {
+		p.next = s.box(p.end)
+		next := &t.Shapes[slot]
+		next.X, next.Y, next.W, next.H, next.Size = p.next.X, p.next.Y, p.next.W, p.next.H, SmallFont
+		if end <= p.end { // no lost record lies here
+			next.Text = firstFitting(frame.LookNext, SmallFont, p.next.W, texts.Say("next"), "+")
+		}
+		if !t.past {
+			next.About = aboutLog(t.Frame, "cell", p.log, number(p.end))
+		}
 	}
 }
 

@@ -110,9 +110,7 @@ func TestArrowEndsAtTheNextRecord(t *testing.T) {
 	for _, view := range []string{laptop, "360 480 topic "} {
 		shapes := stageOf(t, view, "topic create orders partitions=3\nproducer add shop topic=orders rate=0\nproducer send shop tea key=bob\nadvance 1s\n"+
 			"producer send shop tea key=ann\nadvance 1s").Shapes
-		next := shapes[slices.IndexFunc(shapes, func(s frame.Shape) bool { return s.Look == frame.LookNext && strings.Contains(s.Layer, "orders-2") })]
-		layer := shapes[slices.IndexFunc(shapes, func(s frame.Shape) bool { return s.ID == next.Layer })]
-		next.X, next.Y = next.X+layer.X+layer.Shift, next.Y+layer.Y
+		next := shapes[slices.IndexFunc(shapes, func(s frame.Shape) bool { return s.ID == "next orders-2" })]
 		hooks := slices.DeleteFunc(shapes, func(s frame.Shape) bool { return s.Form != frame.FormHook })
 		if len(hooks) != 1 || hooks[0].X+hooks[0].W != next.X+next.W/2 || hooks[0].Y+hooks[0].H != next.Y {
 			t.Errorf("%s: got the arrows %+v, want one that ends at %+v", view, hooks, next)
