@@ -75,8 +75,14 @@ func TestTrafficOfTheTopicView(t *testing.T) {
 		return sent / seconds
 	}
 	// A page asks for a picture about ten times a second, and glides in between.
-	topic := perSecond("\n1224 480 topic ", 90*time.Millisecond)
-	t.Logf("one viewer gets %d B/s", topic)
+	// Runs differ by a tenth, so the budget applies to their median.
+	var runs []int
+	for range 5 {
+		runs = append(runs, perSecond("\n1224 480 topic ", 90*time.Millisecond))
+	}
+	slices.Sort(runs)
+	topic := runs[len(runs)/2]
+	t.Logf("one viewer gets %d B/s, the median of %v", topic, runs)
 	if topic == 0 || topic > 4_000_000/200 {
 		t.Errorf("one viewer gets %d B/s, want at most 20,000", topic)
 	}
