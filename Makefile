@@ -91,7 +91,7 @@ STEPS ?= site types ui go
 FIRST := install site
 IN_TURN := types style source generated vet ui bare race kafka e2e
 ASIDE := wasm
-SLOW := swarm fuzz next newest siege packed release smoke e2e-extra slow-trials slow-judge slow-siege slow-kafka slow-applications slow-hosts
+SLOW := swarm fuzz next newest siege packed release smoke e2e-extra slow-trials slow-stories slow-judge slow-siege slow-kafka slow-applications slow-hosts
 
 LOGS := bin/check
 SUBMAKE := env MAKEFLAGS= $(MAKE) --no-print-directory --silent
@@ -158,6 +158,9 @@ test-siege: #: a server is attacked on all its ports while honest visitors use i
 
 test-slow-trials: #: "What helps?" for every cause on 20 seeds: each remedy that works is done for real
 	$(SUM) env PARTITA_SEEDS=20 $(GOTEST) -timeout=30m -run='^TestPromisesHold$$' ./engine/explain/remedy
+
+test-slow-stories: #: 3,000 random rebalances: each headline agrees with its picture, and with what the consumers did
+	$(SUM) $(GOTEST) -timeout=30m -run='^TestRandomStories$$' ./engine/room -story-rooms=300
 
 test-slow-judge: #: all cheats against lessons and nights lose; all fair alternatives win, also with slow players
 	$(SUM) env PARTITA_ALL_ATTEMPTS=1 $(GOTEST) -timeout=30m ./engine/course/grader

@@ -73,7 +73,7 @@ func (c *ConsumerConfig) Subscribes(topic string) bool {
 
 // QuickProcessMs and SlowProcessMs are the times for one record of a live room's consumers and tabs: normally, and
 // after a user has made them slow. The slow time exceeds the room's max.poll.interval.ms.
-const QuickProcessMs, SlowProcessMs = 100, 20_000
+const QuickProcessMs, SlowProcessMs = 100, 40_000
 
 // AppConfig configures the simulated application that runs the consumer's poll loop.
 type AppConfig struct {

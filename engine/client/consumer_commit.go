@@ -244,6 +244,9 @@ func (c *Consumer) BypassJoin() {
 // CommitsAtClose reports whether Close commits the processed offsets, as it does with enable.auto.commit.
 func (c *Consumer) CommitsAtClose() bool { return c.commitsInPoll() && !c.cfg.Share }
 
+// IsClosing reports whether a shutdown has begun and has not finished.
+func (c *Consumer) IsClosing() bool { return c.ended == Closing }
+
 // Closed reports whether a graceful Close has finished.
 func (c *Consumer) Closed() bool { return c.ended == Closed }
 

@@ -110,15 +110,29 @@ func (st *Store) SessionTimeoutMs(group protocol.GroupID, id protocol.MemberID) 
 func (st *Store) Members(id protocol.GroupID, dst []MemberView) []MemberView {
 	if g := st.groupAt(id); g != nil {
 		for _, m := range g.members {
-			timeout, beats := st.memberTiming(g, m)
-			dst = append(dst, MemberView{ID: m.id, Name: m.name, Instance: m.instance, ClientID: m.clientID,
-				Host: m.host, Rack: m.rack, Session: m.session, Assignment: m.assignment, SessionTimeoutMs: timeout,
-				RebalanceTimeoutMs: m.rebalanceTimeoutMs, HeartbeatMs: beats, Deadline: m.deadline,
-				AwaitingJoin: m.join.delayed, AwaitingSync: m.sync.delayed,
-				Modern: m.modern, Epoch: m.epoch, Previous: m.previousEpoch, Target: ownedTopics(m.target), Revoking: ownedTopics(m.revoking)})
+			dst = append(dst, st.memberView(g, m))
 		}
 	}
 	return dst
+}
+
+// Member returns one member of a group. The view is zero if the group has no such member.
+func (st *Store) Member(group protocol.GroupID, id protocol.MemberID) MemberView {
+	if g := st.groupAt(group); g != nil {
+		if m := g.member(st.MemberName(id)); m != nil {
+			return st.memberView(g, m)
+		}
+	}
+	return MemberView{}
+}
+
+func (st *Store) memberView(g *group, m *member) MemberView {
+	timeout, beats := st.memberTiming(g, m)
+	return MemberView{ID: m.id, Name: m.name, Instance: m.instance, ClientID: m.clientID,
+		Host: m.host, Rack: m.rack, Session: m.session, Assignment: m.assignment, SessionTimeoutMs: timeout,
+		RebalanceTimeoutMs: m.rebalanceTimeoutMs, HeartbeatMs: beats, Deadline: m.deadline,
+		AwaitingJoin: m.join.delayed, AwaitingSync: m.sync.delayed,
+		Modern: m.modern, Epoch: m.epoch, Previous: m.previousEpoch, Target: ownedTopics(m.target), Revoking: ownedTopics(m.revoking)}
 }
 
 // Subscriptions returns the members of a classic group as its group leader sees them in the JoinGroup reply.

@@ -84,7 +84,7 @@ func (o *order) Start() string {
 // forgetMembers drops all that the room knows about the members and positions of its tabs.
 func (r *Room) forgetMembers() {
 	for _, t := range r.tabs {
-		t.members = nil
+		t.members, t.protocol = nil, groupProtocol{}
 		if t.freeze.member != "" {
 			t.freeze = freeze{}
 			t.eachSession(func(s *session) { r.sendOrder(s, orderThaw, "", "") })

@@ -9,7 +9,6 @@ import (
 	"partita/engine/explain/diagnosis"
 	"partita/engine/explain/frame"
 	"partita/engine/explain/stage"
-	"partita/engine/group"
 	"partita/engine/kafka/protocol"
 	"partita/engine/script"
 	"partita/engine/sim"
@@ -128,7 +127,6 @@ type Room struct {
 	clears        uint32        // how often anything has replaced the cluster
 	suggested     int           // index of the next name that SuggestName tries
 	dirty, lent   []Session
-	memberScratch []group.MemberView
 
 	clock   protocol.Time // the caller's time at the last Advance
 	goal    protocol.Time // the target time of a live room's last Advance; see advanceLive

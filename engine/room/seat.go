@@ -44,6 +44,7 @@ type Seat struct {
 	consumer  *client.Consumer
 	crashed   bool
 	polling   bool
+	hangs     bool // freeze the consumer as soon as a poll returns records
 	online    bool
 	greeted   bool
 	overslept bool // the consumer exceeded max.poll.interval.ms and has not joined again

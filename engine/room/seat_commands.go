@@ -46,6 +46,8 @@ func (s *Seat) handleOrder(now protocol.Time, order string) {
 		s.config.ClientID = rest
 	case orderClose:
 		s.leave(now)
+	case orderHang:
+		s.hangs = true
 	case orderRestart:
 		s.restart(now)
 	case orderSet:
@@ -120,6 +122,7 @@ type pause struct {
 	since   protocol.Time
 	old     bool              // true after a reconnect, until the room confirms that the seat is still frozen
 	replies []*protocol.Reply // replies received while frozen, for the few requests that were in flight
+	heard   uint32            // reporter.replies before the first of these replies
 }
 
 // freeze stops the consumer. ms is how long the tab has already been frozen, which matters after a page reload.
@@ -142,6 +145,9 @@ func (s *Seat) thaw(now protocol.Time) {
 func (s *Seat) deliverReply(now protocol.Time, reply *protocol.Reply) {
 	switch {
 	case s.pause.by != "":
+		if len(s.pause.replies) == 0 {
+			s.pause.heard = max(s.reporter.replies, 1) - 1
+		}
 		s.pause.replies = append(s.pause.replies, reply)
 	case s.consumer != nil && reply.Token&startBits == s.starts:
 		reply.Token &^= startBits

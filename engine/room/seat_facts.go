@@ -29,6 +29,10 @@ func (s *Seat) handleFact(now protocol.Time, f *client.Fact) {
 			r.beginAt(f.Offset)
 		}
 		r.addProcessed(f)
+	case client.FactPolled:
+		if s.hangs {
+			s.hangs, s.pause.by, s.pause.own, s.drawn = false, s.config.ClientID, true, 0
+		}
 	case client.FactJoined:
 		s.looked, s.overslept, s.expelled = 0, false, false
 	case client.FactAssigned:

@@ -60,6 +60,9 @@ func (s *Seat) sendReport() {
 		return
 	}
 	next := report{page: p.page, commit: uint8(s.config.App.Commit), state: s.processState(), replies: p.replies, before: p.total, holds: p.holds[:0]}
+	if len(s.pause.replies) > 0 { // The room must not think that the consumer has dropped the records in these replies.
+		next.replies = min(next.replies, s.pause.heard)
+	}
 	if s.config.GroupID == TabsGroup {
 		next.flags = reportTabs
 	}
@@ -108,6 +111,8 @@ func (s *Seat) processState() rebalance.State {
 		return rebalance.Closed
 	case s.pause.own:
 		return rebalance.Frozen
+	case s.consumer.IsClosing():
+		return rebalance.Closing
 	case s.overslept:
 		return rebalance.Slow
 	case !s.polling:

@@ -28,7 +28,7 @@ func (s *Seat) start() {
 	for i := range s.rows {
 		s.rows[i].revoked = true
 	}
-	s.waiting, s.story, s.overslept = s.waiting[:0], "", false
+	s.waiting, s.story, s.overslept, s.hangs = s.waiting[:0], "", false, false
 	s.crashed, s.polling, s.evicted, s.outdated = false, true, "", false
 }
 

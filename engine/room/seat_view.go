@@ -49,7 +49,7 @@ func (s *Seat) paint(now protocol.Time) {
 	*p = frame.Seat{
 		Room: s.room, Group: s.config.GroupID, Name: s.config.ClientID, Color: s.ownColor(), State: s.state(),
 		Online: s.isRoomReachable(now), Waiting: s.unadmitted, Polling: s.polling, CanThaw: s.pause.own,
-		CanChange: s.roomTopics != nil && !s.config.Share, Static: s.config.GroupInstanceID != "",
+		CanChange: s.roomTopics != nil && !s.config.Share, Instance: s.config.GroupInstanceID,
 		ProcessMs: int32(s.config.App.ProcessMs), Processed: int64(len(s.history.rows)),
 		Partitions: p.Partitions[:0], Stage: p.Stage,
 	}

@@ -236,6 +236,7 @@ const (
 	orderCrash   = "crash"   // stop without leaving the group
 	orderClose   = "close"   // commit and leave the group
 	orderRestart = "restart" // close, if the consumer is running, and start a new consumer
+	orderHang    = "hang"    // freeze as soon as a poll has returned records
 	orderSet     = "set"     // apply the name=value setting in the order's argument
 )
 
@@ -255,7 +256,12 @@ func (o *order) Close(name string) string { return o.sendUnlessFrozen(name, orde
 // Restart implements script.Seats. It orders the named tab to replace its consumer.
 func (o *order) Restart(name string) string { return o.sendUnlessFrozen(name, orderRestart, "") }
 
-// Thaw implements script.Seats. It resumes the named tab's consumer if its own user has frozen it.
+// FreezeAtNextRecords implements script.Seats.
+func (o *order) FreezeAtNextRecords(name string) string {
+	return o.sendUnlessFrozen(name, orderHang, "")
+}
+
+// Thaw implements script.Seats. It resumes the named tab's consumer if the tab itself has frozen it.
 func (o *order) Thaw(name string) bool {
 	s, _ := o.findTab(name)
 	if s == nil || s.tab.state != rebalance.Frozen {

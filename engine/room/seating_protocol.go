@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"partita/engine/base/lists"
+	"partita/engine/base/texts"
 	"partita/engine/client"
 	"partita/engine/script"
 )
@@ -34,7 +35,26 @@ func (o *order) Protocol(group string, to client.RebalanceProtocol) {
 		return g.group == group || !exists
 	})
 	o.groups = append(o.groups, groupProtocol{group, to})
+	for _, t := range o.r.tabs {
+		if t.protocol.group == group {
+			t.protocol = groupProtocol{}
+		}
+	}
 	o.r.eachTab(o.r.sendRoomSettings)
+}
+
+// TabProtocol implements script.Seats. The tab keeps its protocol until Protocol sets that of the whole group.
+func (o *order) TabProtocol(name, group string, to client.RebalanceProtocol) string {
+	s, wrong := o.findTab(name)
+	switch {
+	case s == nil:
+		return wrong
+	case s.tab.group != group:
+		return texts.Say("{0} has no consumer called {1}.", texts.Excerpt(group), s.name)
+	}
+	s.tab.protocol = groupProtocol{group, to}
+	s.tab.eachSession(o.r.sendRoomSettings)
+	return ""
 }
 
 // sendRoomSettings tells a tab the settings that the room decides for its consumer.
@@ -44,6 +64,9 @@ func (r *Room) sendRoomSettings(s *session) {
 		cluster += "/" + itoa(r.starts)
 		r.sendOrder(s, orderSet, script.RoomPollTimeout, "")
 		r.sendOrder(s, orderSet, script.RoomHeartbeat, "") // A quicker rebalance would be over before anybody sees it.
+	}
+	if own := s.tab.protocol; own.group != "" { // The first entry of a group counts.
+		list = "\t" + string(own.protocol) + "\t" + own.group
 	}
 	for _, g := range r.order.groups {
 		list += "\t" + string(g.protocol) + "\t" + g.group

@@ -6,7 +6,6 @@ import (
 
 	"partita/engine/base/lists"
 	"partita/engine/cluster"
-	"partita/engine/group"
 	"partita/engine/kafka/batch"
 	"partita/engine/kafka/protocol"
 	"partita/engine/room/codec"
@@ -434,15 +433,4 @@ func hasCompressedBatch(records []byte) bool {
 		}
 		records = records[h.Size():]
 	}
-}
-
-// memberView returns the state of a group member, or the zero value if the group has no such member.
-func (r *Room) memberView(groupID protocol.GroupID, id protocol.MemberID) group.MemberView {
-	r.memberScratch = r.world.Engine().Members(groupID, r.memberScratch[:0])
-	for i := range r.memberScratch {
-		if r.memberScratch[i].ID == id {
-			return r.memberScratch[i]
-		}
-	}
-	return group.MemberView{}
 }

@@ -219,8 +219,8 @@ func TestStories(t *testing.T) {
 				play("restart", "", 6000, all)
 				play("freeze", "", 13_000, others)
 				play("thaw", "", 8000, all)
-				play("set", " process=20s", 15_000, others)
-				play("set", " process=200ms", 15_000, all)
+				play("set", " process=40s", 35_000, others)
+				play("set", " process=200ms", 25_000, all)
 				a.wantSameInReplay()
 			})
 		}

@@ -32,12 +32,13 @@ const maxAssignmentBytes = 256 << 10
 // tab is the room's state for a browser tab that is a consumer. It survives reconnects. The tab generates its own
 // key and sends it only to the room.
 type tab struct {
-	key     string // empty: the tab cannot be recognized after a reconnect
-	person  string // Guest.Person of the newest session
-	members []membership
-	open    []*session // the open sessions, oldest first; more than one only around a reconnect
-	closed  []Session  // the closed sessions that are keys of Room.formerTabs
-	freeze  freeze
+	key      string // empty: the tab cannot be recognized after a reconnect
+	person   string // Guest.Person of the newest session
+	members  []membership
+	open     []*session // the open sessions, oldest first; more than one only around a reconnect
+	closed   []Session  // the closed sessions that are keys of Room.formerTabs
+	freeze   freeze
+	protocol groupProtocol // what a presenter has chosen for this tab alone; zero: nothing
 
 	group          string          // the group that the tab joined last
 	state          rebalance.State // the last reported condition of the consumer's process
@@ -147,7 +148,7 @@ func (r *Room) addMembership(ev *protocol.Event) {
 	}
 	m := membership{group: r.world.Ledger.GroupName(ev.Group), id: ev.Member, member: string(ev.Bytes), session: s.id, joined: ev.Kind != protocol.KindMemberIDGiven}
 	if m.joined {
-		m.instance = r.memberView(ev.Group, ev.Member).Instance
+		m.instance = r.world.Engine().Member(ev.Group, ev.Member).Instance
 	}
 	if !s.tab.has(m.member) {
 		s.tab.progress, s.tab.assignment, s.tab.group, s.tab.state = nil, nil, m.group, rebalance.Running

@@ -67,14 +67,17 @@ func (t *tab) noteProcessed(span *ledger.Offsets) {
 }
 
 // commitRefusal returns the error code for a commit that a tab must not make, or None. A stale member gets the code
-// that the coordinator would give it, so that its consumer reacts as it does in Kafka.
+// that the coordinator would give it, so that its consumer reacts as it does in Kafka. The coordinator itself refuses
+// the commit of an expelled member, so that the group's history sees it.
 func (r *Room) commitRefusal(t *tab, c *protocol.OffsetCommit) protocol.Code {
-	for i := range c.Offsets {
-		if !r.canCommit(t, c, &c.Offsets[i]) {
-			return cmp.Or(r.world.Engine().CheckCommit(c), protocol.PolicyViolation)
-		}
+	if !lists.Any(len(c.Offsets), func(i int) bool { return !r.canCommit(t, c, &c.Offsets[i]) }) {
+		return protocol.None
 	}
-	return protocol.None
+	code := r.world.Engine().CheckCommit(c)
+	if h := r.world.Ledger.GroupHistory(c.Group); code == protocol.UnknownMemberID && h != nil && h.ExpelledID(c.Member) != "" {
+		return protocol.None
+	}
+	return cmp.Or(code, protocol.PolicyViolation)
 }
 
 // canCommit reports whether a tab can commit one offset of a request.
@@ -127,7 +130,7 @@ func (r *Room) closeConsumer(s *session) {
 func (r *Room) closeMember(s *session, m membership) {
 	e := r.world.Engine()
 	g, _ := e.Group(m.group)
-	view := r.memberView(g.ID, m.id)
+	view := e.Member(g.ID, m.id)
 	commit := &protocol.OffsetCommit{Group: m.group, Member: m.member, Instance: m.instance, Generation: g.Generation}
 	if g.Kind == protocol.GroupConsumer {
 		commit.Generation = view.Epoch

@@ -38,6 +38,7 @@ func (r *Room) tabStory(s *session, group string) string {
 		switch {
 		case x.To == me && x.From != me:
 			taken = append(taken, x)
+		case x.To == me && x.UnreadMs == 0: // only a zombie has touched it
 		case x.To == me:
 			paused = append(paused, x)
 		case x.From == me:
@@ -52,7 +53,11 @@ func (r *Room) tabStory(s *session, group string) string {
 	default:
 		return text + "+\n" + texts.Say("{0} {1}", causeFor(last, me), texts.Say("The group rebalances."))
 	}
-	text += "\n" + texts.Say("{0} {1}", causeFor(last, me), effectText(h, taken, given, paused))
+	effect := effectText(h, taken, given, paused)
+	if !last.Rebalanced && last.Causes[0].Kind == rebalance.Restarted && last.Causes[0].Reader == me {
+		effect = texts.Say("You are a static member, so you have your partitions again, without a rebalance.")
+	}
+	text += "\n" + texts.Say("{0} {1}", causeFor(last, me), effect)
 	for _, x := range taken[:min(len(taken), maxToldPartitions)] {
 		text += earlierRun(h, &x)
 	}
@@ -72,6 +77,8 @@ func causeFor(r *rebalance.Record, me *rebalance.Reader) string {
 		return r.CauseText()
 	}
 	switch r.Causes[0].Kind {
+	case rebalance.Woke:
+		return texts.Say("You came back as a zombie.")
 	case rebalance.Joined:
 		return texts.Say("You joined the group.")
 	case rebalance.Restarted:

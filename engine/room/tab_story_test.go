@@ -30,7 +30,9 @@ func TestTabsTellWhyTheyStopped(t *testing.T) {
 				} else if err := a.seats[1].seat.Order(a.now, order); err != nil {
 					t.Fatal(err)
 				}
-				a.run(14_000)
+				if a.run(14_000); order == "stop" {
+					a.run(20_000) // until max.poll.interval.ms has passed
+				}
 				live := receipt(a.r.World())
 				if !strings.HasPrefix(live, cause+" Ann ") {
 					t.Errorf("got the receipt %q, want the cause %q and Ann", live, cause)

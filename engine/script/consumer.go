@@ -21,7 +21,7 @@ func consumerVerbs() []verb {
 		processVerb("leave", "consumer.close()", (*sim.Consumer).Close, sim.Running),
 		processVerb("crash", texts.Say("{0}, of the process of {1}", "kill -9", "@2"), (*sim.Consumer).Crash, sim.Running, sim.Frozen),
 		{words: "consumer restart", form: "c|w", run: restartConsumer, equivalent: equivalent{text: texts.Say("a new process of {0}", "@2")}},
-		processVerb("freeze", texts.Say("{0}, of the process of {1}", "kill -STOP", "@2"), (*sim.Consumer).Freeze, sim.Running),
+		{words: "consumer freeze", form: "c|w", run: freezeConsumer, equivalent: equivalent{text: texts.Say("{0}, of the process of {1}", "kill -STOP", "@2")}},
 		processVerb("thaw", texts.Say("{0}, of the process of {1}", "kill -CONT", "@2"), (*sim.Consumer).Thaw, sim.Frozen),
 		processVerb("remove", "consumer.close()", (*sim.Consumer).Remove, sim.Running, sim.Frozen, sim.Crashed, sim.Left),
 		applicationVerb("stop", "no consumer.poll() for a while", "c", func(m *client.Consumer, _ *call) error {
@@ -90,6 +90,19 @@ func restartConsumer(r *Runner, a *args) {
 		c.Reconfigure(c.Config(), c.Settings)
 	default:
 		c.Restart()
+	}
+}
+
+// freezeConsumer runs "consumer freeze". With the word "working", the consumer freezes when a poll has returned records.
+func freezeConsumer(r *Runner, a *args) {
+	switch {
+	case a.word(1) != "" && a.word(1) != "working":
+		r.Fail(texts.Say("{0} does not expect the word {1}. Example: {2}", "consumer freeze", texts.Excerpt(a.word(1)), "consumer freeze c1 working"))
+	case !r.checkState(a.consumer, "freeze", []sim.State{sim.Running}):
+	case a.word(1) == "":
+		a.consumer.Freeze()
+	default:
+		a.consumer.FreezeAtNextRecords()
 	}
 }
 

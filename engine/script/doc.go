@@ -75,7 +75,8 @@
 //	consumer restart c1 clean
 //	    c1 is shut down cleanly, and a new process starts. A static member keeps its partitions without a rebalance.
 //	consumer freeze c1
-//	    The process of c1 hangs until it is thawed. It sends no heartbeats, so its session times out.
+//	    The process of c1 hangs until it is thawed. It sends no heartbeats, so its session times out. With the word
+//	    working, it first waits for a poll that returns records.
 //	consumer thaw c1
 //	    The frozen process of c1 continues.
 //	consumer stop c1
@@ -103,7 +104,7 @@
 //	    earliest offset.
 //	group protocol billing cooperative
 //	    The simulated consumers and tabs of billing restart with the protocol cooperative. Protocols: eager,
-//	    cooperative, and consumer for KIP-848.
+//	    cooperative, and consumer for KIP-848. With the name of a member at the end, only that member restarts.
 //	group delete billing
 //	    The group billing is deleted with its committed offsets. The group must have no members.
 //	group reset billing orders-0 5
@@ -462,6 +463,8 @@
 //	    The consumer of Hana commits and leaves its group. The tab stays open.
 //	seat restart Hana
 //	    The consumer of Hana is shut down cleanly, and a new consumer starts in the tab.
+//	seat freeze Hana
+//	    The consumer of Hana hangs as soon as a poll has returned records. Use member thaw to let it go on.
 //	seat set Hana process=2s group.instance.id=Hana
 //	    The settings of Hana change. Every setting but process restarts the consumer, and an empty value restores the
 //	    default.

@@ -11,7 +11,7 @@ import (
 func groupVerbs() []verb {
 	return []verb{
 		{words: "group add", form: "w", run: addToGroup, equivalent: equivalent{text: texts.Say("one more process of the application, with group.id={0}", "@2")}},
-		{words: "group protocol", form: "ww", run: switchProtocol,
+		{words: "group protocol", form: "ww|w", run: switchProtocol,
 			equivalent: equivalent{text: texts.Say("consumer.properties: {0}, and a new process", "group.protocol, partition.assignment.strategy")}},
 		{words: "group delete", form: "w", run: deleteGroup,
 			equivalent: equivalent{text: kafkaGroups + " --delete --group @2"}},

@@ -14,8 +14,9 @@ import (
 
 // This file has the lines that change the members of a whole group: "group add" and "group protocol".
 
-// RoomPollTimeout and RoomHeartbeat are settings of the consumers and tabs in a live room's opening state.
-const RoomPollTimeout, RoomHeartbeat = "max.poll.interval.ms=10s", "heartbeat.interval.ms=1s"
+// RoomPollTimeout and RoomHeartbeat are settings of the consumers and tabs in a live room's opening state. As in
+// Kafka, the poll timeout is longer than the session. Otherwise a frozen consumer would never wake up as a zombie.
+const RoomPollTimeout, RoomHeartbeat = "max.poll.interval.ms=30s", "heartbeat.interval.ms=1s"
 
 // RoomConsumer holds the settings of the consumers in a live room's opening state. The timeouts are short, so that
 // a story ends while people watch. A poll returns few records, because a consumer can rejoin only at its next poll.
@@ -113,6 +114,7 @@ func withProtocol(settings, classic string, to client.RebalanceProtocol) (_, _ s
 }
 
 // switchProtocol runs "group protocol". It restarts the group's simulated consumers and tabs with new settings.
+// With the name of a member, it restarts only that member.
 func switchProtocol(r *Runner, a *args) {
 	name, to := a.words[0], client.RebalanceProtocol(a.words[1])
 	g, exists := r.World.Engine().Group(name)
@@ -124,6 +126,10 @@ func switchProtocol(r *Runner, a *args) {
 		r.failUnmet(r.NoGroup(name))
 	case g.Kind == protocol.GroupShare || consumers != nil && consumers[0].Config().Share:
 		r.Fail(texts.Say("{0} is not a consumer group, so it has only one protocol.", texts.Excerpt(name)))
+	}
+	if a.word(2) != "" && r.err == nil {
+		r.migrateMember(&g, name, a.word(2), to)
+		return
 	}
 	members := r.World.Engine().Members(g.ID, nil)
 	for i := range members {
@@ -142,6 +148,33 @@ func switchProtocol(r *Runner, a *args) {
 	}
 	if r.Seats != nil {
 		r.Seats.Protocol(name, to)
+	}
+}
+
+// migrateMember restarts one simulated consumer or tab with a protocol. This is one step of a rolling restart.
+func (r *Runner) migrateMember(g *group.View, groupName, name string, to client.RebalanceProtocol) {
+	e := r.World.Engine()
+	for _, m := range e.Members(g.ID, nil) {
+		other := r.World.Ledger.MemberName(m.ID)
+		switch {
+		case other == name && m.Session >= protocol.WireSessions:
+			r.Fail(texts.Say("{0} is a real client. Restart it yourself, with the new settings.", name))
+		case other != name && g.Kind == protocol.GroupClassic && !sharesAssignor(e.Assignors(g.ID, m.Name), to):
+			r.Fail(texts.Say("{0} has no assignor for this protocol, so {1} could not join. First restart all members with partition.assignment.strategy={2}.",
+				other, texts.Excerpt(name), strings.Join(client.Eager.Assignors(), ",")))
+		}
+	}
+	switch c := r.World.Consumer(name); {
+	case r.err != nil:
+	case slices.Contains(r.subscribers(groupName), c):
+		r.restartWith(c, g, to, true)
+	case r.Seats == nil:
+		r.Fail(texts.Say("{0} has no consumer called {1}.", texts.Excerpt(groupName), texts.Excerpt(name)))
+	default:
+		// A replay has no tabs. It gets the requests of the restarted tab instead.
+		if wrong := r.Seats.TabProtocol(name, groupName, to); wrong != "" {
+			r.Fail(wrong)
+		}
 	}
 }
 

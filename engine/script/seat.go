@@ -27,12 +27,16 @@ type Seats interface {
 	Close(name string) (wrong string)
 	// Restart closes a tab's consumer if it is running, and starts a new one.
 	Restart(name string) (wrong string)
-	// Thaw resumes a consumer that the tab's own user has frozen. It reports whether such a tab exists.
+	// FreezeAtNextRecords freezes a tab's consumer as soon as a poll has returned records.
+	FreezeAtNextRecords(name string) (wrong string)
+	// Thaw resumes a consumer that has frozen in this way, or that the tab's own user has frozen. It reports whether such a tab exists.
 	Thaw(name string) bool
 	// Set changes a setting of a tab's consumer. Every setting but process restarts the consumer.
 	Set(name, setting, value string) (wrong string)
 	// Protocol sets the rebalance protocol of all current and future tabs in a group.
 	Protocol(group string, to client.RebalanceProtocol)
+	// TabProtocol sets the rebalance protocol of one tab in a group.
+	TabProtocol(name, group string, to client.RebalanceProtocol) (wrong string)
 	// Topics sets the topics that all current and future tabs read. The topics must exist.
 	Topics(names []string) (wrong string)
 	// ReadTopics returns the topics that tabs read.
@@ -66,6 +70,7 @@ func seatVerbs() []verb {
 		onSeat("seat crash", "w", func(s Seats, a *args) string { return s.Crash(a.words[0]) }),
 		onSeat("seat close", "w", func(s Seats, a *args) string { return s.Close(a.words[0]) }),
 		onSeat("seat restart", "w", func(s Seats, a *args) string { return s.Restart(a.words[0]) }),
+		onSeat("seat freeze", "w", func(s Seats, a *args) string { return s.FreezeAtNextRecords(a.words[0]) }),
 		set,
 		onSeat("room start", "", func(s Seats, _ *args) string { return s.Start() }),
 		onSeat("room open", "", func(s Seats, _ *args) string { return s.Open() }),

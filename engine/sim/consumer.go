@@ -55,6 +55,7 @@ type Consumer struct {
 	overruns Overruns
 	removing bool // remove the consumer as soon as it has left its group
 	prints   bool // the consumer is the client of a running Program
+	freezes  bool // freeze the consumer as soon as a poll returns records
 	again    bool // restart the consumer as soon as it has left its group
 }
 
@@ -209,7 +210,7 @@ func (c *Consumer) start() {
 	c.link.consumer, c.record.Session = c, c.link.session
 	c.link.authenticate()
 	c.state, c.since, c.removing, c.record.Moving = Running, c.world.now, false, 0
-	c.batch, c.overruns = 0, Overruns{}
+	c.batch, c.overruns, c.freezes = 0, Overruns{}, false
 	c.machine.Tick(c.world.now)
 	c.link.drain()
 	if every := c.cfg.App.DeployMs; every > 0 {
@@ -226,6 +227,7 @@ func (c *Consumer) Close() {
 
 func (c *Consumer) leave() {
 	c.machine.Close(c.world.now)
+	c.world.Ledger.NoteStop(c.Group, c.Name, rebalance.Closing)
 	c.link.drain()
 }
 
@@ -292,7 +294,7 @@ func (c *Consumer) Restart() {
 
 // Freeze suspends a consumer's process, as a long pause of its host would.
 func (c *Consumer) Freeze() {
-	c.state, c.since, c.link.frozen = Frozen, c.world.now, true
+	c.state, c.since, c.link.frozen, c.freezes = Frozen, c.world.now, true, false
 	c.world.Ledger.NoteStop(c.Group, c.Name, rebalance.Frozen)
 	change := &history.MemberFreezes
 	if c.cfg.Assigned != nil {
@@ -300,6 +302,9 @@ func (c *Consumer) Freeze() {
 	}
 	c.world.History.NoteProcess(change, c.Name, c.Group)
 }
+
+// FreezeAtNextRecords freezes the consumer as soon as a poll has returned records, so that it holds them while it is frozen.
+func (c *Consumer) FreezeAtNextRecords() { c.freezes = true }
 
 // Thaw resumes a frozen consumer. The consumer then receives the responses that arrived while it was frozen.
 func (c *Consumer) Thaw() {
@@ -382,5 +387,8 @@ func (c *Consumer) handleFacts(facts []client.Fact) {
 		c.noteBatch(facts[i:end])
 		c.world.History.NoteConsumerFacts(c.record, facts[i:end])
 		i = end
+	}
+	if c.freezes && lists.Has(facts, func(f client.Fact) bool { return f.Kind == client.FactPolled }) {
+		c.Freeze()
 	}
 }

@@ -59,6 +59,7 @@ var worldFields = statetest.Fields{
 	"groupLedger.history.Topics":            statetest.Copied,
 	"groupLedger.history.Records":           statetest.Copied,
 	"groupLedger.history.members":           statetest.Copied,
+	"groupLedger.history.expelled":          statetest.Copied,
 	"groupLedger.history.memberIDs":         statetest.Copied,
 	"groupLedger.history.consumerAt":        statetest.Copied,
 	"World.applying":                        statetest.Buffer, // nil between two requests

@@ -61,7 +61,7 @@ func TestReceiptOfARealCluster(t *testing.T) {
 			"The coordinator began a rebalance. b took partition 0. a took partition 1 from offset 5."},
 		{"Classic", []seenState{start, {"Stable", "a-1:0 b-2:1", 5}}, "b restarted. No partition moved."},
 		{"Classic", []seenState{start, {"Empty", "", 5}}, "b and a went away. Nobody reads now."},
-		{"Classic", []seenState{start, {"Stable", "a-1:0 b-1:19 c-1", 5}}, "c joined. No partition is free."},
+		{"Classic", []seenState{start, {"Stable", "a-1:0 b-1:19 c-1", 5}}, "c joined. c stays idle."},
 		{"Consumer", []seenState{{"Stable", "a-1:01", 5}, {"Reconciling", "a-1:01 c-1", 6}, {"Reconciling", "a-1:0 c-1", 7}, {"Stable", "a-1:0 c-1:1", 7}},
 			"c joined. c took partition 1 from offset 7."},
 	} {

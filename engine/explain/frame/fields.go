@@ -5,8 +5,8 @@ package frame
 // The version of an encoded picture follows from its definition, so that a page from before a
 // change is told to reload.
 const (
-	FrameVersion uint32 = 0xa13cb6be
-	SeatVersion  uint32 = 0x3900c328
+	FrameVersion uint32 = 0x024ea4e4
+	SeatVersion  uint32 = 0x7ee32d26
 )
 
 func (e *encoder) putBroker(b *Broker) {
@@ -446,7 +446,7 @@ func (e *encoder) putSeat(s *Seat) {
 	e.flag(s.Polling)
 	e.flag(s.CanThaw)
 	e.flag(s.CanChange)
-	e.flag(s.Static)
+	e.text(s.Instance)
 	e.i32(s.ProcessMs)
 	e.number(s.Processed)
 	for i := range e.list(len(s.Partitions)) {

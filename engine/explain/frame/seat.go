@@ -19,7 +19,7 @@ type Seat struct {
 	CanThaw  bool // the tab's own user has frozen the consumer
 	// CanChange is true if the user can change the group and the group.instance.id. A real cluster allows neither.
 	CanChange bool
-	Static    bool // the consumer has a group.instance.id
+	Instance  string // group.instance.id; empty for a dynamic member
 	ProcessMs int32
 	Processed int64 // total number of records processed
 	// Partitions has the tab's partitions in words, for a screen reader: "orders-1, lag 5".

@@ -88,16 +88,15 @@ func (l *layout) consumerActions(s *scene, w *window) (list []frame.Action) {
 		list = append(list, freeze)
 	}
 	if l.canCommand(w) && w.isRunning() {
-		restart, static := line("restart", w.reader), member != nil && member.Instance != ""
-		if w.reader.Kind == rebalance.Simulated {
-			restart += " clean"
+		if len(l.Frame.Producers) > 0 && w.reads() {
+			list = append(list, zombieAction(w))
 		}
-		list = append(list, run(texts.Say("Make {0} slow", name), texts.Say("A record takes 20 s. Heartbeats go on, but the next poll comes too late."), line("set", w.reader), slowProcess),
-			run(texts.Say("Restart {0}", name), texts.Say("It closes, and a new process starts at once."), restart))
-		if static {
+		list = append(list, run(texts.Say("Make {0} slow", name), texts.Say("A record takes 40 s. Heartbeats go on, but the next poll comes too late."), line("set", w.reader), slowProcess),
+			restartAction(w))
+		if w.who.Static {
 			list = append(list, run(texts.Say("Make {0} dynamic", name), texts.Say("After a restart it is a new member again."), line("set", w.reader), "group.instance.id="))
 		} else {
-			list = append(list, run(texts.Say("Make {0} static", name), texts.Say("It keeps its name (group.instance.id), so a quick restart needs no rebalance."), line("set", w.reader), texts.Quote("group.instance.id="+strings.ReplaceAll(name, " ", "-"))))
+			list = append(list, staticAction(w))
 		}
 	}
 	if w.member != nil {
@@ -160,11 +159,15 @@ func (l *layout) addActions(s *scene) {
 	unused := l.Frame.Live && !l.Polled && len(l.Frame.Producers) == 0 && len(s.windows) == 0
 	switch victim := l.victim(s); {
 	case l.record != nil && len(l.record.Steps) > 0:
+		story, inStory := l.storyInProgress(s)
+		if inStory {
+			l.Actions = append(l.Actions, story)
+		}
 		l.Actions = append(l.Actions, frame.Action{Kind: frame.ActionShow, Label: texts.Say("Replay it slowly"), Value: replayScene(l.record.Number, 1)})
 		if l.Comparison != nil && len(l.record.Readers) > 1 && l.record.MemberCause() != nil {
 			l.Actions = append(l.Actions, frame.Action{Kind: frame.ActionShow, Label: texts.Say("Compare the protocols"), Value: CompareChoice{Record: l.record.Number}.scene()})
 		}
-		if next, ok := l.nextStory(s); ok {
+		if next, ok := l.nextStory(s); ok && !inStory {
 			l.Actions = append(l.Actions, next)
 		}
 		// The first way to join stays among the buttons, where it was before the rebalance.
@@ -188,30 +191,6 @@ func (l *layout) addActions(s *scene) {
 		l.More = append(l.More, start)
 	}
 	l.addProtocols()
-}
-
-// addStories adds the stories about the whole group to the menu.
-func (l *layout) addStories(s *scene) {
-	running := len(lists.RemoveFunc(slices.Clone(s.windows), func(w window) bool { return w.stopped }))
-	if n := len(s.rows) + 1 - running; n > 0 && n <= maxAdded && len(s.rows) > 0 {
-		l.More = append(l.More, run(texts.Say("Add more members than partitions"), texts.Say("A partition has one reader in a group, so one member stays idle."),
-			strings.TrimSpace(strings.Repeat("group add "+texts.Quote(l.Group)+"\n", n))))
-	}
-	var closings []string
-	for i := range s.windows {
-		if closing, ok := l.closeAction(&s.windows[i]); ok && s.windows[i].reader.Kind == rebalance.Simulated {
-			closings = append(closings, closing.Value)
-		}
-	}
-	if n := len(closings); n > 0 && n < running && n <= maxAdded {
-		l.More = append(l.More, run(texts.Say("Close the simulated consumers"), texts.Say("Only tabs and real clients stay in the group."), strings.Join(closings, "\n")))
-	}
-	const second = "shipping"
-	if len(s.rows) > 0 && !lists.Has(l.Frame.Groups, func(g frame.Group) bool { return g.Name == second }) {
-		a := run(texts.Say("Add a second group"), texts.Say("Each group reads all records, and has offsets of its own."), "group add", second)
-		a.Next = SceneTopic + " " + second
-		l.More = append(l.More, a)
-	}
 }
 
 // offerRecords offers a producer if a live room has none. It is the next step if consumers wait for their first record.
@@ -239,9 +218,9 @@ func (l *layout) addProtocols() {
 			present = next
 		}
 	}
-	for i, word := range [...]string{rebalance.Eager: "eager", rebalance.Cooperative: "cooperative", rebalance.Incremental: "consumer"} {
+	for i, word := range protocolWords {
 		p := rebalance.Protocol(i)
-		a := run(p.Name(), p.Meaning(), "group protocol", texts.Quote(l.Group), word)
+		a := run(p.Name(), join(p.Meaning(), rebalance.ShortCutText()), "group protocol", texts.Quote(l.Group), word)
 		a.Chosen = p == present
 		l.Switch = append(l.Switch, a)
 	}

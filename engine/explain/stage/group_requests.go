@@ -67,12 +67,12 @@ func (l *layout) columnOf(m *rebalance.Moment, lanes []*rebalance.Reader) (c col
 		if at < 0 {
 			continue
 		}
-		if label := l.history.Request(l.record, s); c.labels[at] == "" {
+		if label := l.history.Request(s); c.labels[at] == "" {
 			c.labels[at], c.firsts[at] = label, label
 		} else {
 			c.labels[at] = texts.Say("{0} → {1}", c.labels[at], label)
 		}
-		if c.arrows++; isAnswered(s, l.record) {
+		if c.arrows++; isAnswered(s) {
 			c.arrows++
 		}
 	}
@@ -84,9 +84,9 @@ func (l *layout) columnOf(m *rebalance.Moment, lanes []*rebalance.Reader) (c col
 }
 
 // isAnswered reports whether a step is a request together with its reply.
-func isAnswered(s *rebalance.Step, r *rebalance.Record) bool {
-	return s.Kind == rebalance.StepTold || s.Kind == rebalance.StepRevoke || s.Kind == rebalance.StepOffsets ||
-		s.Kind == rebalance.StepAssigned && r.Protocol == rebalance.Incremental
+func isAnswered(s *rebalance.Step) bool {
+	return s.Kind == rebalance.StepTold || s.Kind == rebalance.StepRevoke || s.Kind == rebalance.StepOffsets || s.Kind == rebalance.StepRefused ||
+		s.Kind == rebalance.StepAssigned && s.Protocol == rebalance.Incremental
 }
 
 // drawRequests draws as many moments around the present one as fit.
@@ -154,9 +154,9 @@ func (l *layout) drawColumn(m *rebalance.Moment, c *column, id string, left int3
 					arrow(to, false)
 				}
 			}
-		case lane == center || s.Kind <= rebalance.StepRemoved: // no request
+		case lane == center || !s.Kind.IsRequest():
 			l.Add(id+number(x), frame.FormLine, frame.LookEvent, Rect{x + 2, laneY(lane) - 7, 0, 14})
-		case isAnswered(s, l.record):
+		case isAnswered(s):
 			arrow(lane, true)
 			x += arrowPitch
 			arrow(lane, false)

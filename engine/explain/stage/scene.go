@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"partita/engine/base/lists"
+	"partita/engine/base/texts"
 	"partita/engine/explain/frame"
 	"partita/engine/kafka/protocol"
 	"partita/engine/sim/rebalance"
@@ -41,6 +42,7 @@ type row struct {
 	committed, end int64
 	reader         *rebalance.Reader   // nil: nobody
 	handover       *rebalance.Handover // where a new reader began, in the rebalance that the picture explains
+	repeats        []rebalance.Run     // the records that this rebalance repeats
 }
 
 // processed is a range of offsets that one consumer has processed, or that a real client has fetched.
@@ -151,10 +153,12 @@ func (r *row) setRuns(runs []rebalance.Run) {
 func (s *scene) addHandovers(by protocol.Time) {
 	for i := 0; s.record != nil && i < len(s.record.Handovers); i++ {
 		x := &s.record.Handovers[i]
-		if x.From == nil || x.To == nil || x.Offset < 0 || x.Resumed > by || !x.Moved() && x.Again+x.Missed == 0 {
+		at := slices.IndexFunc(s.rows, func(r row) bool { return r.key == x.Key })
+		if at < 0 {
 			continue
 		}
-		if at := slices.IndexFunc(s.rows, func(r row) bool { return r.key == x.Key }); at >= 0 && s.rows[at].reader == x.To {
+		s.rows[at].repeats = x.Repeats
+		if x.From != nil && x.To != nil && x.Offset >= 0 && x.Resumed <= by && (x.Moved() || x.Again+x.Missed > 0) && s.rows[at].reader == x.To {
 			s.rows[at].handover = x
 		}
 	}
@@ -207,6 +211,32 @@ func (s *scene) showMoment(f *frame.Frame, moments []rebalance.Moment) {
 	}
 	sortWindows(s.windows)
 	s.coordinator = coordinatorAt(moments, s.record)
+}
+
+// firstReadOnce returns the first offset from the given one on that at most one run covers.
+func (r *row) firstReadOnce(offset int64) int64 {
+	for {
+		last, second := offset, offset // the two highest ends of the runs that cover the offset
+		for _, run := range r.runs {
+			if run.first <= offset {
+				last, second = max(last, run.end), max(second, min(last, run.end))
+			}
+		}
+		if second == offset {
+			return offset
+		}
+		offset = second
+	}
+}
+
+// unreadText says why a row has no reader. A new owner needs a moment to learn of its partition.
+func (r *row) unreadText() string {
+	if r.history != nil && !r.scene.past {
+		if owner := r.scene.history.NextReader(r.history); owner != nil {
+			return texts.Say("goes to {0}", owner.Name)
+		}
+	}
+	return texts.Say("nobody reads")
 }
 
 // progress returns the offset up to which the group has read a row, or -1.

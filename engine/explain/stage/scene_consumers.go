@@ -102,7 +102,11 @@ func sortWindows(windows []window) {
 func (s *scene) setStatus(w *window, now protocol.Time) {
 	who, m, state := w.who, w.member, stateText(w.who.State)
 	w.stopped = who.Members == 0 || state != ""
-	switch last := s.history.Last(); {
+	switch last, given := s.history.Last(), s.history.Owned(who); {
+	case who.State == rebalance.Zombified:
+		w.status, w.faulty = []string{texts.Say("zombie: runs, but is no member"), state}, true
+	case who.State == rebalance.Closing:
+		w.status = []string{texts.Say("closes when its JoinGroup is answered"), state}
 	case state != "" && m != nil && m.Session.Total > 0:
 		left := texts.Span(max(1000, int64(m.Session.Left)/1000*1000))
 		w.status = []string{texts.Say("{0}: session ends in {1}", state, left), texts.Say("{0}, {1}", state, left), state}
@@ -113,6 +117,8 @@ func (s *scene) setStatus(w *window, now protocol.Time) {
 	case who.State == rebalance.Busy:
 		w.status = []string{texts.Say("does not poll")}
 	case w.reads():
+	case len(given) > 0:
+		w.status = []string{texts.Say("will read {0}", s.history.Partitions(given, 0)), texts.Say("starts")}
 	case m != nil && m.Awaited.Total > 0:
 		w.status = []string{texts.Say("late")}
 	case last != nil && !last.Done:
@@ -170,6 +176,10 @@ func stateText(s rebalance.State) string {
 		return texts.Say("gone")
 	case rebalance.Silent:
 		return texts.Say("silent")
+	case rebalance.Closing:
+		return texts.Say("closing")
+	case rebalance.Zombified:
+		return texts.Say("zombie")
 	}
 	return ""
 }
@@ -214,6 +224,8 @@ func statusAt(moments []rebalance.Moment, reader *rebalance.Reader) (status stri
 			case s.Reader != reader || s.Kind == rebalance.StepGeneration || s.Kind == rebalance.StepRemoved && stopped:
 			case s.Kind == rebalance.StepStopped || s.Kind == rebalance.StepLeave || s.Kind == rebalance.StepRemoved:
 				status, stopped = stateText(s.State), true
+			case s.Kind == rebalance.StepWoke || s.Kind == rebalance.StepStale || s.Kind == rebalance.StepRefused:
+				status, stopped = stateText(rebalance.Zombified), true
 			case s.Kind == rebalance.StepJoin || s.Kind == rebalance.StepReplace || s.Kind == rebalance.StepSync:
 				status, stopped = texts.Say("has joined, and waits"), false
 			case s.Kind == rebalance.StepAssigned && s.KeyCount > 0:
@@ -231,8 +243,12 @@ func coordinatorAt(moments []rebalance.Moment, r *rebalance.Record) string {
 	switch s := moments[len(moments)-1].Last(); {
 	case s.Members > 0:
 		return joinedText(s)
-	case s.Kind == rebalance.StepStopped || s.Kind == rebalance.StepResumed:
+	case s.Kind == rebalance.StepStopped || s.Kind == rebalance.StepResumed || s.Kind == rebalance.StepWoke || s.Kind == rebalance.StepStale:
 		return texts.Say("has noticed nothing")
+	case s.Kind == rebalance.StepRefused:
+		return texts.Say("does not know this member")
+	case !r.Rebalanced:
+		return texts.Say("does not rebalance")
 	case s.Kind == rebalance.StepLeave || s.Kind == rebalance.StepRemoved:
 		return texts.Say("begins a rebalance")
 	case s.Kind == rebalance.StepGeneration:

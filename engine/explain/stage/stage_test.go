@@ -118,12 +118,12 @@ var stories = []struct {
 	{[]string{"Crash Lynx"}, "Lynx crashed. "},
 	{[]string{"Crash Lynx", "Start Lynx again"}, "Lynx joined. Lynx took partitions"},
 	{[]string{"Freeze Lynx"}, "Lynx froze. "},
-	{[]string{"Freeze Lynx", "Let Lynx go on"}, "Lynx joined. "},
+	{[]string{"Freeze Lynx", "Let Lynx go on"}, "Lynx came back as a zombie. "},
 	{[]string{"Make Lynx slow"}, "Lynx did not poll in time. "},
 	{[]string{"Make Lynx slow", "Make Lynx quick again"}, "Lynx joined. "},
 	{[]string{"Restart Lynx"}, "Lynx restarted. "},
 	{[]string{"Make Lynx static", "Restart Lynx"}, "Lynx restarted. It has its partitions again, without a rebalance."},
-	{[]string{"Add more members than partitions"}, "Wren, Badger, Puffin and Koala joined. 7 members share 6 partitions."},
+	{[]string{"Add more members than partitions"}, "Wren, Badger, Puffin and Koala joined. "},
 	{[]string{"Close Lynx", "Start again"}, "3 consumers share 6 partitions."},
 }
 
@@ -136,7 +136,7 @@ func TestStories(t *testing.T) {
 				if p != "Eager" {
 					d.press(p)
 					d.wait(10_000)
-					if got, want := texts.Plain(d.show(sizes[0], stage.SceneTopic).Title), "The group changed its protocol to "+p+"."; got != want {
+					if got, want := texts.Plain(d.show(sizes[0], stage.SceneTopic).Title), "Heron, Lynx and Otter restarted with "+p+"."; got != want {
 						t.Errorf("got the headline %q, want %q", got, want)
 					}
 				}
@@ -144,7 +144,9 @@ func TestStories(t *testing.T) {
 					d.press(button)
 					d.wait(1000)
 					checkAll(t, d.r.World(), "billing")
-					d.wait(13_000)
+					if d.wait(13_000); strings.HasSuffix(button, "slow") {
+						d.wait(20_000) // until max.poll.interval.ms has passed
+					}
 				}
 				if got := texts.Plain(d.show(sizes[0], stage.SceneTopic).Title); !strings.HasPrefix(got, story.title) {
 					t.Errorf("got the headline %q, want it to begin with %q", got, story.title)

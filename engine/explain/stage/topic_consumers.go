@@ -218,6 +218,12 @@ func (l *layout) windowCard(s *scene, w *window) card {
 	if s.past || l.NoControls {
 		c.kind = ""
 	}
+	if w.who != nil && w.who.Static {
+		c.kind = texts.Say("static")
+	}
+	if _, migrating := s.history.Migration(); migrating && w.who != nil {
+		c.kind = w.who.Protocol.Name()
+	}
 	return c
 }
 

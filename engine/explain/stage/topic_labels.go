@@ -24,6 +24,7 @@ func (t *topicView) drawMarks() {
 			t.drawTroubles(p)
 		}
 		t.drawHandover(p)
+		t.drawDueRepeats(p)
 		if own, ok := ownOffset(t.Frame, p.log); ok && !t.past {
 			p.noteRecords("own", frame.LookStrong, own, own+1, t.ownWordings(p)...)
 		}
@@ -103,7 +104,7 @@ func (t *topicView) drawTroubles(p *partition) {
 		anywhere("problem", p.log.Problem)
 	}
 	if p.reader == nil && p.scene.index >= 0 && t.readers == readersBeside && p.log.Problem == "" {
-		anywhere("unread", texts.Say("nobody reads"))
+		anywhere("unread", p.unreadText())
 	}
 	if log := p.log; log.HW < log.LEO && newest.has(log.HW) && len(t.Frame.Troubles) > 0 {
 		newest.drawWatermark(t.Frame, log)
@@ -177,6 +178,23 @@ func (t *topicView) drawHandover(p *partition) {
 		}
 	}
 	s.add("start", frame.FormBox, frame.LookStart, Rect{x - 1, p.tray.Y, 2, bottom - p.tray.Y})
+}
+
+// drawDueRepeats marks the records that a receipt counts as repeated, and that have been processed only once so far.
+func (t *topicView) drawDueRepeats(p *partition) {
+	if !t.tellsRebalance || t.past {
+		return
+	}
+	for _, run := range p.repeats {
+		first, end := p.firstReadOnce(int64(run.First)), int64(run.End)
+		id := "due " + number(run.First)
+		for i := range p.marks {
+			if left, width := p.marks[i].span(first, end); width > 0 {
+				p.marks[i].add(id, frame.FormLine, frame.LookPending, Rect{left, p.tray.bottom() - max(1, t.pad/2), width, 0})
+			}
+		}
+		p.noteRecords(id+" label", frame.LookPending, first, end, texts.Say("to be repeated"))
+	}
 }
 
 // drawSegments brackets the records of each segment.

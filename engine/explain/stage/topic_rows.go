@@ -141,7 +141,7 @@ func (t *topicView) drawPartitionName(p *partition) {
 func (t *topicView) drawReaderName(p *partition, at Rect) {
 	switch {
 	case p.reader == nil && p.scene.index >= 0:
-		t.say("unread "+p.id, frame.FormRight, frame.LookAlert, at, 14, texts.Say("nobody reads"))
+		t.say("unread "+p.id, frame.FormRight, frame.LookAlert, at, 14, p.unreadText(), texts.Say("nobody reads"))
 	case p.reader != nil && !p.scene.isShare():
 		if s := t.say("reader "+p.id, frame.FormRight, frame.LookName, at, 14, texts.Say("read by {0}", p.reader.Name)); s != nil {
 			s.Color = p.reader.Color

@@ -1,6 +1,7 @@
 package why
 
 import (
+	"partita/engine/base/lists"
 	"partita/engine/base/texts"
 	"partita/engine/kafka/protocol"
 	"partita/engine/sim/history"
@@ -9,6 +10,9 @@ import (
 
 // maxHandovers is the number of partitions that the answer about a rebalance lists.
 const maxHandovers = 16
+
+// noticedLatencyMs is the network latency from which the answer about a rebalance names it.
+const noticedLatencyMs = 50
 
 // explainRebalance shows a record of a group's history. The number 0 means the newest record.
 func (q *query) explainRebalance(group string, number int32) {
@@ -35,6 +39,9 @@ func (q *query) explainRebalance(group string, number int32) {
 		q.Sentence(detail)
 	}
 	q.Sentence(r.Protocol.Explained())
+	if ms := q.w.Latency(); ms >= noticedLatencyMs && lists.Has(r.Readers, func(reader *rebalance.Reader) bool { return reader.Kind == rebalance.Simulated }) {
+		q.Sentence(texts.Say("Each request and each reply of a simulated consumer takes {0} here, so that you can see it. That lengthens its pauses.", rebalance.Duration(ms)))
+	}
 	q.explainHandovers(r)
 	if g, _ := q.e.Group(group); r == h.Last() && r.Done && g.Protocol != "" && len(r.Takers()) > 0 {
 		q.Sentence(texts.Say("The assignor {0} decided which member gets which partition.", g.Protocol))
@@ -76,6 +83,8 @@ func (q *query) explainHandovers(r *rebalance.Record) {
 			text = texts.Say("{0} took it from {1} at offset {2}, after {3} without a reader.", x.To.Name, x.From.Name, itoa(x.Offset), pause)
 		case x.Moved():
 			text = texts.Say("{0} took it from {1}, after {2} without a reader.", x.To.Name, x.From.Name, pause)
+		case x.UnreadMs == 0:
+			text = texts.Say("{0} kept it.", x.To.Name)
 		default:
 			text = texts.Say("{0} kept it, and paused for {1}.", x.To.Name, pause)
 		}

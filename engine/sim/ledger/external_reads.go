@@ -70,7 +70,7 @@ func (l *Ledger) NoteReading(r *Reading) bool {
 	case TabNamed:
 		return l.nameTab(r)
 	case TabStopped:
-		if r.State > rebalance.Slow {
+		if r.State > rebalance.Slow && r.State != rebalance.Closing {
 			return false
 		}
 		l.NoteStop(r.Group, r.Name, r.State)

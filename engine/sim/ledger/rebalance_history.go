@@ -1,6 +1,8 @@
 package ledger
 
 import (
+	"cmp"
+
 	"partita/engine/base/lists"
 	"partita/engine/kafka/assignor"
 	"partita/engine/kafka/protocol"
@@ -41,12 +43,13 @@ func (l *Ledger) RenameTab(name, to string) {
 	}
 }
 
-// awaitedReply is a Heartbeat or an OffsetFetch during a rebalance. Its reply matters to the group's history. A slow
-// broker replies later.
+// awaitedReply is a Heartbeat or an OffsetFetch during a rebalance, or a request of an expelled member. Its reply
+// matters to the group's history. A slow broker replies later.
 type awaitedReply struct {
-	to            protocol.Session
-	token         protocol.Token
-	group, member string
+	to                   protocol.Session
+	token                protocol.Token
+	group, member        string
+	isExpelled, isCommit bool
 }
 
 // maxAwaitedReplies limits Ledger.awaited. A broker that crashes never replies, so the oldest entry is dropped.
@@ -58,14 +61,23 @@ func (l *Ledger) BeginRequest(from protocol.Session, token protocol.Token, cmd p
 	case *protocol.Produce:
 		l.outside.producers = l.outside.producers || from >= protocol.ExternalSessions
 	case *protocol.SyncGroup:
-		if view, ok := l.engine.Group(cmd.Group); ok && view.Generation == cmd.Generation && view.State != protocol.GroupPreparingRebalance {
+		if view, ok := l.engine.Group(cmd.Group); ok && (view.Kind == protocol.GroupConsumer || view.Generation == cmd.Generation && view.State != protocol.GroupPreparingRebalance) {
 			l.groupAt(view.ID).history.Sync(l.source(), cmd.Member)
 		}
+	case *protocol.JoinGroup: // A KIP-848 group has no event for the request of a classic member.
+		if view, _ := l.engine.Group(cmd.Group); view.Kind == protocol.GroupConsumer && len(cmd.Protocols) > 0 {
+			s, _ := assignor.ParseSubscription(cmd.Protocols[0].Metadata)
+			l.groupAt(view.ID).history.RejoinClassic(l.source(), cmd.Member, l.keysOf(nil, s.Owned))
+		}
 	case *protocol.Heartbeat:
-		l.await(awaitedReply{from, token, cmd.Group, cmd.Member})
+		l.await(awaitedReply{to: from, token: token, group: cmd.Group, member: cmd.Member}, true)
+	case *protocol.ConsumerGroupHeartbeat:
+		l.await(awaitedReply{to: from, token: token, group: cmd.Group, member: cmd.Member}, false)
+	case *protocol.OffsetCommit:
+		l.await(awaitedReply{to: from, token: token, group: cmd.Group, member: cmd.Member, isCommit: true}, false)
 	case *protocol.OffsetFetch:
 		if !cmd.All { // tools ask for all partitions
-			l.await(awaitedReply{from, token, cmd.Group, ""})
+			l.await(awaitedReply{to: from, token: token, group: cmd.Group}, true)
 		}
 	}
 	l.outside.producers = l.outside.producers || from >= protocol.WireSessions
@@ -75,12 +87,30 @@ func (l *Ledger) BeginRequest(from protocol.Session, token protocol.Token, cmd p
 // EndRequest must be called after the ledger has got the events of a request.
 func (l *Ledger) EndRequest() { l.joiningTab = tabReader{} }
 
-func (l *Ledger) await(a awaitedReply) {
-	if h := l.GroupHistory(a.group); h != nil && h.IsOpen() {
-		a.group = h.Group // Do not keep the request's memory.
-		a.member = h.KnownID(a.member)
+// await notes a request of an expelled member. If inRebalance is true, it also notes any other request during a rebalance.
+func (l *Ledger) await(a awaitedReply, inRebalance bool) {
+	h := l.GroupHistory(a.group)
+	if h == nil {
+		return
+	}
+	expelled := h.ExpelledID(a.member)
+	if a.isExpelled = expelled != ""; a.isExpelled || inRebalance && h.IsOpen() {
+		a.group, a.member = h.Group, cmp.Or(expelled, h.KnownID(a.member)) // Do not keep the request's memory.
 		l.awaited = append(l.awaited[max(0, len(l.awaited)+1-maxAwaitedReplies):], a)
 	}
+}
+
+// refusalOf returns the error with which a reply tells a consumer that it is no member, or None.
+func refusalOf(r *protocol.Reply) protocol.Code {
+	code := r.Code
+	if body, ok := r.Body.(*protocol.OffsetCommitReply); ok && code == protocol.None && len(body.Codes) > 0 {
+		code = body.Codes[0]
+	}
+	switch code {
+	case protocol.UnknownMemberID, protocol.IllegalGeneration, protocol.FencedMemberEpoch, protocol.StaleMemberEpoch:
+		return code
+	}
+	return protocol.None
 }
 
 // NoteReply passes a reply to its group's history, if that history awaits it.
@@ -95,7 +125,9 @@ func (l *Ledger) NoteReply(r *protocol.Reply) {
 	if g == nil {
 		return
 	}
-	if r.Code == protocol.RebalanceInProgress {
+	if code := refusalOf(r); a.isExpelled && code != protocol.None {
+		g.history.Refused(l.source(), a.member, code, a.isCommit)
+	} else if r.Code == protocol.RebalanceInProgress {
 		g.history.Told(l.source(), a.member)
 	} else if body, ok := r.Body.(*protocol.OffsetFetchReply); ok && r.Code == protocol.None {
 		var offsets []rebalance.Committed
@@ -140,7 +172,9 @@ func (l *Ledger) noteGroupEvent(ev *protocol.Event) {
 	switch ev.Kind {
 	case protocol.KindMemberJoined, protocol.KindMemberReplaced:
 		m := l.findMember(ev.Member)
+		state := stateAtJoin(m, h.Consumer(m.name))
 		h.Join(c, ev.Member, string(ev.Bytes), m.name, kindOf(m.session), protocol.MemberID(ev.Aux))
+		h.Stop(c, m.name, state)
 	case protocol.KindMemberRejoined:
 		s, _ := assignor.ParseSubscription(l.engine.Subscription(ev.Group, ev.Member)) // a malformed subscription keeps nothing
 		h.Rejoin(c, ev.Member, l.keysOf(nil, s.Owned))                                 // KIP-429
@@ -158,6 +192,23 @@ func (l *Ledger) noteGroupEvent(ev *protocol.Event) {
 		h.Event(c, ev)
 	}
 	l.updateGroupBytes(g)
+}
+
+// stateAtJoin returns the state of the process whose request to join has just arrived. A simulated process can have
+// stopped while the request was on its way.
+func stateAtJoin(m *memberName, known *rebalance.Consumer) rebalance.State {
+	switch {
+	case kindOf(m.session) != rebalance.Simulated:
+		return rebalance.Running
+	case m.consumer == nil || m.consumer.Session != m.session || m.consumer.Process.HasEnded():
+		if known != nil && known.Static && known.State == rebalance.Closed {
+			return rebalance.Closed
+		}
+		return rebalance.Crashed
+	case !m.consumer.Process.IsRunning():
+		return rebalance.Frozen
+	}
+	return rebalance.Running
 }
 
 // forgetLagOfNewOwner restarts the lag trend of the partitions that a member gains. Lag that built up without a
@@ -198,9 +249,11 @@ func (s *historySource) Group(name string) (settled bool, p rebalance.Protocol) 
 	return view.State == protocol.GroupStable || view.State == protocol.GroupEmpty, rebalance.ProtocolOf(view.Kind == protocol.GroupClassic, view.Protocol)
 }
 
-func (s *historySource) SessionTimeoutMs(group string, member protocol.MemberID) int32 {
+func (s *historySource) Settings(group string, member protocol.MemberID) rebalance.Settings {
 	view, _ := s.engine.Group(group)
-	return s.engine.SessionTimeoutMs(view.ID, member)
+	m := s.engine.Member(view.ID, member)
+	return rebalance.Settings{SessionTimeoutMs: m.SessionTimeoutMs, Static: m.Instance != "",
+		Protocol: rebalance.MemberProtocol(!m.Modern, s.engine.Assignors(view.ID, m.Name))}
 }
 
 func (s *historySource) Offsets(group string, k rebalance.Key) (committed, end protocol.Offset) {

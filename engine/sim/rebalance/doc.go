@@ -18,5 +18,6 @@
 // Share groups have no history, because their members do not own partitions.
 //
 // The files, in reading order: history.go (the data), members.go and requests.go (what changes it), partitions.go
-// (readers and hand-overs), record.go (a rebalance), receipt.go and replay.go (its sentences), share.go (links).
+// (readers and hand-overs), record.go and steps.go (a rebalance), repeats.go, zombies.go and migration.go (three of its
+// subjects), causes.go, progress.go, receipt.go and replay.go (its sentences), share.go (links).
 package rebalance

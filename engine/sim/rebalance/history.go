@@ -13,8 +13,8 @@ type Cluster interface {
 	Now() protocol.Time
 	// Group reports whether a group is Stable or Empty, and returns its protocol.
 	Group(name string) (settled bool, p Protocol)
-	// SessionTimeoutMs returns the session timeout of a member, or 0 if it is not known.
-	SessionTimeoutMs(group string, member protocol.MemberID) int32
+	// Settings returns the settings of a member. They are zero if the member is not known.
+	Settings(group string, member protocol.MemberID) Settings
 	// Offsets returns a group's committed offset (-1: none) and the high watermark of a partition.
 	Offsets(group string, k Key) (committed, end protocol.Offset)
 	// Records counts the offsets from first up to end that hold a record which a consumer can get.
@@ -42,6 +42,25 @@ func ProtocolOf(classic bool, assignor string) Protocol {
 		return Cooperative
 	}
 	return Eager
+}
+
+// Settings is what the coordinator knows about the configuration of a member.
+type Settings struct {
+	SessionTimeoutMs int32
+	Protocol         Protocol
+	Static           bool // the member has a group.instance.id
+}
+
+// MemberProtocol returns the protocol of a member that offers some assignors. As in Java's ConsumerCoordinator, a classic
+// member is cooperative only if all its assignors are.
+func MemberProtocol(classic bool, assignors []string) Protocol {
+	p := ProtocolOf(classic, "")
+	for _, name := range assignors {
+		if p = ProtocolOf(classic, name); p == Eager {
+			break
+		}
+	}
+	return p
 }
 
 // Kind says where a consumer runs.
@@ -74,18 +93,23 @@ const (
 	Frozen
 	Crashed
 	Closed
-	Slow   // the consumer exceeded max.poll.interval.ms
-	Silent // the coordinator removed the member, and the reason is not known
-	Gone   // a poll of a real cluster has not found the member any more
+	Slow      // the consumer exceeded max.poll.interval.ms
+	Silent    // the coordinator removed the member, and the reason is not known
+	Gone      // a poll of a real cluster has not found the member any more
+	Closing   // the consumer has begun to close
+	Zombified // the consumer runs, but the coordinator has removed its member
 )
 
 // Consumer is the present state of a reader.
 type Consumer struct {
 	*Reader
-	State   State
-	Since   protocol.Time     // when State began
-	Member  protocol.MemberID // the newest member of this consumer
-	Members int               // its members in the group: 2 after a restart, until the old session times out
+	State    State
+	Since    protocol.Time     // when State began
+	Member   protocol.MemberID // the newest member of this consumer
+	Members  int               // its members in the group: 2 after a restart, until the old session times out
+	Settings                   // of the newest member
+
+	expelledID string // Kafka's id of the newest member, if a timeout has removed it
 }
 
 // member is a member of the group.
@@ -95,7 +119,10 @@ type member struct {
 	reader *Reader
 	// The partitions that the member owns or holds, and possibly some that it has lost. Never changed in place.
 	keys        []Key
-	stopped     bool          // its process has crashed, frozen or closed, and the coordinator still waits for it
+	stopped     bool  // its process has crashed, frozen or closed, and the coordinator still waits for it
+	stop        Cause // why it has stopped
+	protocol    Protocol
+	closes      bool          // its process has begun to close
 	committedAt protocol.Time // its last commit; -1: none
 	toldAt      protocol.Time // when it learned of the present round of a rebalance; -1: not yet
 	joined      bool          // it has sent JoinGroup in this round
@@ -118,6 +145,7 @@ type History struct {
 	members    []member                     // sorted by id
 	memberIDs  map[string]protocol.MemberID // by Kafka's member id
 	consumerAt map[string]int               // index into Consumers, by name
+	expelled   map[string]string            // the names of consumers, by Consumer.expelledID
 	colors     [Colors]int                  // how many of Consumers have each colour
 	leader     protocol.MemberID
 	joined     int // members that have sent JoinGroup in this round
@@ -126,6 +154,10 @@ type History struct {
 	entries    int // spans and runs of all partitions, for Bytes
 	keys       int // keys of all members, for Bytes
 	partitions int
+
+	mix         Mix
+	migratesTo  Protocol
+	isMigrating bool // a member has restarted with migratesTo, and the group has not settled on one protocol since
 
 	polledMembers protocol.MemberID // the members that polls have found so far
 	unreadMs      int64             // the finished pauses of all partitions
@@ -136,7 +168,7 @@ func (h *History) Clone() History {
 	c := *h
 	c.Consumers, c.members = append(h.Consumers[:0:0], h.Consumers...), append(h.members[:0:0], h.members...)
 	c.OutsideRuns = append(h.OutsideRuns[:0:0], h.OutsideRuns...)
-	c.memberIDs, c.consumerAt = maps.Clone(h.memberIDs), maps.Clone(h.consumerAt)
+	c.memberIDs, c.consumerAt, c.expelled = maps.Clone(h.memberIDs), maps.Clone(h.consumerAt), maps.Clone(h.expelled)
 	c.Topics, c.Records = append(h.Topics[:0:0], h.Topics...), append(h.Records[:0:0], h.Records...)
 	for i := range c.Topics {
 		parts := append(c.Topics[i].Partitions[:0:0], c.Topics[i].Partitions...)
@@ -149,6 +181,7 @@ func (h *History) Clone() History {
 	if r := c.Last(); r != nil { // older records never change
 		r.Causes, r.Readers = append(r.Causes[:0:0], r.Causes...), append(r.Readers[:0:0], r.Readers...)
 		r.Steps, r.Handovers = append(r.Steps[:0:0], r.Steps...), append(r.Handovers[:0:0], r.Handovers...)
+		r.Zombies = append(r.Zombies[:0:0], r.Zombies...)
 	}
 	return c
 }
@@ -157,11 +190,11 @@ func (h *History) Clone() History {
 func (h *History) Bytes() int64 {
 	n := size.List(h.Consumers) + size.List(h.members) + size.List(h.Topics) + size.List(h.Records) + size.List(h.OutsideRuns)
 	n += int64(len(h.Consumers)) * (size.Of[Reader]() + 2*size.Of[string]())
-	n += int64(len(h.members)) * 4 * size.Of[string]() // the member id and its entry in memberIDs
+	n += int64(len(h.members)+len(h.expelled)) * 4 * size.Of[string]() // the member id and its entry in memberIDs
 	n += int64(h.partitions)*size.Of[Partition]() + int64(h.entries)*size.Of[Run]() + int64(h.keys)*size.Of[Key]()
 	for i := range h.Records {
 		r := &h.Records[i]
-		n += size.List(r.Causes) + size.List(r.Readers) + size.List(r.Steps) + size.List(r.Handovers) + r.stepBytes
+		n += size.List(r.Causes) + size.List(r.Readers) + size.List(r.Steps) + size.List(r.Handovers) + size.List(r.Zombies) + size.List(r.Idle) + r.stepBytes
 	}
 	return n
 }
@@ -188,6 +221,14 @@ func (h *History) Consumer(name string) *Consumer {
 		return &h.Consumers[i]
 	}
 	return nil
+}
+
+// stateOf returns the state of a reader's process. It is Gone if the history has forgotten the consumer.
+func (h *History) stateOf(reader *Reader) State {
+	if who := h.Consumer(reader.Name); who != nil {
+		return who.State
+	}
+	return Gone
 }
 
 // HistoryOf returns a history that knows only the name and the colour of one consumer.

@@ -1,7 +1,6 @@
 package rebalance
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -22,45 +21,48 @@ const commitBeforeMs = 1000
 func (h *History) Join(c Cluster, member protocol.MemberID, id, name string, kind Kind, replaces protocol.MemberID) {
 	now := c.Now()
 	if h.memberIDs == nil {
-		h.memberIDs, h.consumerAt = map[string]protocol.MemberID{}, map[string]int{}
+		h.memberIDs, h.consumerAt, h.expelled = map[string]protocol.MemberID{}, map[string]int{}, map[string]string{}
 	}
-	old := h.member(replaces)
-	who := h.Consumer(name)
+	who, settings := h.Consumer(name), c.Settings(h.Group, member)
 	if who == nil {
 		who = h.addConsumer(now, name, kind)
+		who.Settings = settings
 	} else if who.Kind != kind { // another program has taken a free name
-		who.Reader = &Reader{Name: name, Kind: kind, Color: who.Color}
+		who.Reader, who.Settings = &Reader{Name: name, Kind: kind, Color: who.Color}, settings
 	}
-	who.State, who.Since, who.Member, who.Members = Running, now, member, who.Members+1
-	reader, cause, step := who.Reader, Joined, StepJoin
-	if old != nil {
-		cause, step = Restarted, StepReplace
+	was, step := *who, Step{Kind: StepJoin, Reader: who.Reader, New: true}
+	who.State, who.Since, who.Member, who.Members, who.Settings = Running, now, member, who.Members+1, settings
+	h.setExpelled(who, "")
+	r := h.begin(c, Cause{Kind: Joined, Reader: who.Reader, At: now})
+	if z := r.zombie(who.Reader); z != nil && was.State == Zombified {
+		z.Rejoined = true
 	}
-	r := h.begin(c, Cause{Kind: cause, Reader: reader, At: now})
-	m := h.insertMember(member, id, reader)
-	if old = h.member(replaces); old != nil {
-		if known := r.causeOf(reader); known != nil {
-			known.Kind, known.TimeoutMs = Restarted, 0
+	m := h.insertMember(member, id, who)
+	if old := h.member(replaces); old != nil {
+		if known := r.causeOf(who.Reader); known != nil {
+			known.Kind = Restarted
 		}
 		keys := h.owned(old)
 		h.remove(old, now)
 		m = h.member(member)
 		h.own(m, keys)
-		m.planned = true
+		m.planned, step.Kind = true, StepReplace
 	} else if _, p := c.Group(h.Group); p == Incremental {
 		h.noteProtocol(c)
 	} else {
 		m.joined, h.joined = true, h.joined+1
 	}
-	h.addStep(c, Step{Kind: step, Reader: reader, New: true})
-	if step == StepReplace && len(m.keys) == 0 {
+	h.noteChange(r, who, was.Settings)
+	h.addStep(c, step)
+	if step.Kind == StepReplace && len(m.keys) == 0 {
 		h.settle(c)
 	}
 }
 
-func (h *History) insertMember(id protocol.MemberID, name string, reader *Reader) *member {
+func (h *History) insertMember(id protocol.MemberID, name string, who *Consumer) *member {
 	i, _ := h.findMember(id)
-	h.members = lists.InsertAt(h.members, i, member{id: id, name: name, reader: reader, committedAt: -1, toldAt: -1})
+	h.members = lists.InsertAt(h.members, i, member{id: id, name: name, reader: who.Reader, protocol: who.Protocol, committedAt: -1, toldAt: -1})
+	h.mix[who.Protocol]++
 	h.memberIDs[name] = id
 	return &h.members[i]
 }
@@ -86,10 +88,11 @@ func (h *History) addConsumer(now protocol.Time, name string, kind Kind) *Consum
 // forgetConsumers drops the consumers that have had no member for goneKeptMs, or all that have no member.
 func (h *History) forgetConsumers(now protocol.Time, all bool) {
 	h.Consumers = lists.RemoveFunc(h.Consumers, func(who Consumer) bool {
-		gone := who.Members == 0 && (all || who.State != Frozen && now-who.Since > goneKeptMs)
+		gone := who.Members == 0 && (all || who.State != Frozen && who.State != Slow && now-who.Since > goneKeptMs)
 		if gone {
 			h.colors[who.Color-1]--
 			delete(h.consumerAt, who.Name)
+			delete(h.expelled, who.expelledID)
 		}
 		return gone
 	})
@@ -103,6 +106,7 @@ func (h *History) remove(m *member, since protocol.Time) {
 	h.eachHeld(m, func(k Key, p *Partition) { h.release(k, p, since) })
 	h.own(m, nil)
 	h.setStopped(m, false)
+	h.mix[m.protocol]--
 	if m.joined {
 		h.joined--
 	}
@@ -119,6 +123,7 @@ func (h *History) setStopped(m *member, stopped bool) {
 		h.stopped++
 	} else if m.stopped && !stopped {
 		h.stopped--
+		m.stop = Cause{}
 	}
 	m.stopped = stopped
 }
@@ -134,7 +139,9 @@ func (h *History) Leave(c Cluster, member protocol.MemberID, reason string) {
 	if who.State == Slow || strings.Contains(reason, "poll timeout") || strings.Contains(reason, "max.poll.interval") {
 		cause, state = TooSlow, Slow
 	}
-	h.begin(c, Cause{Kind: cause, Reader: m.reader, At: now})
+	if !m.stopped || !h.IsOpen() { // A tool can remove a stopped member. The stop is then still the cause.
+		h.begin(c, Cause{Kind: cause, Reader: m.reader, At: now})
+	}
 	if who.Member == member && !m.stopped {
 		who.State, who.Since = state, now
 	}
@@ -167,6 +174,12 @@ func (h *History) Expel(c Cluster, member protocol.MemberID, why protocol.Remova
 	if who.Member == member && !m.stopped && who.State != Slow {
 		who.State, who.Since = state, cause.At
 	}
+	if h.joined > 0 && !m.joined && int64(now-r.roundAt) >= longWaitMs {
+		r.HeldUpBy = m.reader
+	}
+	if who.Member == member {
+		h.setExpelled(who, m.name)
+	}
 	step := Step{Kind: StepRemoved, Reader: m.reader, State: state, Keys: h.owned(m)}
 	h.remove(m, cause.At)
 	h.addStep(c, step)
@@ -176,17 +189,30 @@ func (h *History) Expel(c Cluster, member protocol.MemberID, why protocol.Remova
 // partitions have no reader from now on. Running ends Frozen and Busy. Stop ignores an unknown name.
 func (h *History) Stop(c Cluster, name string, state State) {
 	who := h.Consumer(name)
-	if who == nil || who.State == state || state == Closed && who.Members == 0 && who.State != Running && who.State != Busy {
+	if who == nil || who.State == state || state == Closed && who.Members == 0 && who.State != Running && who.State != Busy && who.State != Zombified {
 		return
 	}
 	was, now := who.State, c.Now()
 	if (state == Running || state == Busy) && was != Running && was != Busy && was != Frozen {
 		return // only a new member makes such a consumer run again
 	}
-	who.State, who.Since = state, now
 	m := h.member(who.Member)
+	if state == Closing {
+		h.beginClose(c, m)
+		return
+	}
+	if was == Crashed && m != nil {
+		return // A new process has ended before it could join, and the coordinator still waits for the crashed one.
+	}
+	who.State, who.Since = state, now
 	switch {
-	case m == nil || state == Slow || m.stopped && state != Running && state != Busy:
+	case m == nil && was == Frozen && (state == Running || state == Busy):
+		h.wake(c, who)
+	case m == nil && was == Zombified && state == Slow:
+		h.oversleep(c, who)
+	case m == nil && was == Zombified: // It will not join now, so nothing else would end its record.
+		h.settle(c)
+	case m == nil || state == Slow || m.stopped && state != Running && state != Busy && was != Frozen:
 	case state == Frozen || state == Crashed || state == Closed:
 		h.stopMember(c, m, state)
 	case was == Frozen:
@@ -196,6 +222,20 @@ func (h *History) Stop(c Cluster, name string, state State) {
 		h.settle(c)
 	default:
 		h.eachHeld(m, func(_ Key, p *Partition) { h.addSpan(p, Span{At: now, Reader: m.reader, Busy: state == Busy}) })
+	}
+}
+
+// beginClose notes that a member's process has begun to close. That is no news, because its LeaveGroup follows at once.
+// But a pending JoinGroup holds that request up, and a cooperative member has stopped reading by then.
+func (h *History) beginClose(c Cluster, m *member) {
+	if m == nil || m.stopped {
+		return
+	}
+	if m.closes = true; m.joined {
+		who := h.Consumer(m.reader.Name)
+		who.State, who.Since = Closing, c.Now()
+		h.begin(c, Cause{Kind: Left, Reader: m.reader, At: c.Now()})
+		h.eachHeld(m, func(k Key, p *Partition) { h.release(k, p, c.Now()) })
 	}
 }
 
@@ -211,7 +251,7 @@ func (h *History) Away(c Cluster, member protocol.MemberID) {
 
 // stopMember notes that a member's process has stopped, while the coordinator keeps the member.
 func (h *History) stopMember(c Cluster, m *member, state State) {
-	cause := Cause{Kind: Left, Reader: m.reader, At: c.Now(), TimeoutMs: c.SessionTimeoutMs(h.Group, m.id)}
+	cause := Cause{Kind: Left, Reader: m.reader, At: c.Now(), TimeoutMs: c.Settings(h.Group, m.id).SessionTimeoutMs}
 	switch state {
 	case Frozen:
 		cause.Kind = Freeze
@@ -222,8 +262,34 @@ func (h *History) stopMember(c Cluster, m *member, state State) {
 	}
 	h.begin(c, cause)
 	h.setStopped(m, true)
+	m.stop = cause
 	h.eachHeld(m, func(k Key, p *Partition) { h.pause(k, p, cause.At) })
 	h.addStep(c, Step{Kind: StepStopped, Reader: m.reader, State: state, Keys: h.owned(m)})
+}
+
+// state returns the state of a process that has stopped for this cause. It is Running for any other cause.
+func (c *Cause) state() State {
+	switch c.Kind {
+	case Left:
+		return Closed
+	case Crash:
+		return Crashed
+	case Freeze:
+		return Frozen
+	case TooSlow:
+		return Slow
+	}
+	return Running
+}
+
+// Owned returns the partitions that the coordinator has assigned to a consumer's newest member, sorted. The consumer
+// may not read them yet. A member that has joined again has none until its next assignment.
+func (h *History) Owned(who *Consumer) (keys []Key) {
+	if m := h.member(who.Member); m != nil && m.planned && !m.joined {
+		keys = h.owned(m)
+	}
+	sortKeys(keys)
+	return keys
 }
 
 // owned returns the partitions that the coordinator has assigned to a member.
@@ -256,52 +322,4 @@ func (h *History) own(m *member, keys []Key) {
 		}
 	})
 	m.keys, h.keys = all, h.keys+len(all)-len(m.keys)
-}
-
-// Rename replaces the name of a tab in the present and in the past, because a name can be offensive. It adds a
-// number if another consumer has the new name. Clones keep the old name.
-func (h *History) Rename(name, to string) {
-	for n, wanted := 2, to; h.Consumer(to) != nil; n++ {
-		to = wanted + " " + number(n)
-	}
-	var renamed *Reader
-	swap := func(r **Reader) {
-		if *r != nil && (*r).Name == name && (*r).Kind == Tab {
-			*r = cmp.Or(renamed, &Reader{Name: to, Kind: Tab, Color: (*r).Color})
-			renamed = *r
-		}
-	}
-	if who := h.Consumer(name); who != nil && who.Kind == Tab {
-		swap(&who.Reader)
-		h.consumerAt[to] = h.consumerAt[name]
-		delete(h.consumerAt, name)
-	}
-	editCopy(&h.members, func(m *member) { swap(&m.reader) })
-	editCopy(&h.Topics, func(t *Topic) {
-		editCopy(&t.Partitions, func(p *Partition) {
-			swap(&p.last)
-			swap(&p.run.Reader)
-			editCopy(&p.Spans, func(s *Span) { swap(&s.Reader) })
-			editCopy(&p.runs, func(r *Run) { swap(&r.Reader) })
-		})
-	})
-	editCopy(&h.Records, func(r *Record) {
-		swap(&r.WaitedFor)
-		editCopy(&r.Readers, swap)
-		editCopy(&r.Causes, func(c *Cause) { swap(&c.Reader) })
-		editCopy(&r.Handovers, func(x *Handover) { swap(&x.From); swap(&x.To) })
-		editCopy(&r.Steps, func(s *Step) {
-			swap(&s.Reader)
-			swap(&s.Missing)
-			editCopy(&s.Rows, func(row *Row) { swap(&row.Reader) })
-		})
-	})
-}
-
-// editCopy replaces a list with an edited copy, because clones of a history share their lists.
-func editCopy[T any](list *[]T, edit func(*T)) {
-	*list = append((*list)[:0:0], *list...)
-	for i := range *list {
-		edit(&(*list)[i])
-	}
 }

@@ -107,6 +107,14 @@ func (h *History) Holds(memberID string, k Key) bool {
 	return isMember && p != nil && (p.Owner == id || p.Owner == 0 && p.holder == id)
 }
 
+// NextReader returns the running member that has just been assigned a partition and does not read it yet, or nil.
+func (h *History) NextReader(p *Partition) *Reader {
+	if m := h.member(p.Owner); m != nil && !m.stopped && m.planned && !m.joined && p.Span().Reader == nil {
+		return m.reader
+	}
+	return nil
+}
+
 // Reached returns the offset after the newest record of a partition that a consumer has read, or -1.
 func (h *History) Reached(k Key) protocol.Offset {
 	p := h.Partition(k)
@@ -248,7 +256,7 @@ func (h *History) start(c Cluster, k Key, p *Partition, offset protocol.Offset) 
 		switch {
 		case offset < 0 || p.runCount == 0:
 		case offset < p.processed:
-			x.Again += c.Records(k, offset, p.processed)
+			h.Last().addRepeats(c, x, p.processedParts(offset, p.processed))
 		case before != nil && before.Kind != Client:
 			x.Missed += c.Records(k, p.processed, offset)
 		}
@@ -258,13 +266,18 @@ func (h *History) start(c Cluster, k Key, p *Partition, offset protocol.Offset) 
 
 // Processed notes that a simulated consumer or a tab has processed a range of offsets. End is exclusive.
 func (h *History) Processed(c Cluster, name string, k Key, first, end protocol.Offset) {
-	switch p := h.Partition(k); {
-	case p != nil && p.run.Reader != nil && p.run.Reader.Name == name:
-		h.addRun(c, k, p, Run{first, end, p.run.Reader})
-	case p != nil && h.Consumer(name) != nil:
-		h.addRun(c, k, p, Run{first, end, h.Consumer(name).Reader})
-	default:
+	p := h.Partition(k)
+	if p != nil && p.Span().Reader != nil && p.Span().Reader.Name == name { // the usual case
+		h.addRun(c, k, p, Run{first, end, p.Span().Reader})
+		return
+	}
+	switch who := h.Consumer(name); {
+	case p == nil || who == nil:
 		h.addOutsideRun(OutsideRun{k, first, end, name})
+	case who.isRemoved() || p.Span().Reader != nil && p.Owner != who.Member:
+		h.addStaleRun(c, who, k, p, Run{first, end, who.Reader})
+	default:
+		h.addRun(c, k, p, Run{first, end, who.Reader})
 	}
 }
 
@@ -287,11 +300,8 @@ func (h *History) addRun(c Cluster, k Key, p *Partition, run Run) {
 			h.settle(c)
 		}
 	}
-	if run.First < p.processed && len(h.Records) > 0 && p.record == h.Last().Number {
-		// The function start has counted the repeats of the new reader, unless auto.offset.reset chose its offset.
-		if x := &h.Last().Handovers[p.handover]; run.Reader != p.last || x.Asked && x.Offset < 0 {
-			x.Again += c.Records(k, run.First, min(run.End, p.processed))
-		}
+	if run.First < p.processed {
+		h.noteRepeats(c, k, p, run)
 	}
 	p.processed = max(p.processed, run.End)
 	if p.run.Reader == run.Reader && p.run.End == run.First {

@@ -63,9 +63,8 @@ func (h *History) Observe(poll *Poll) {
 	}
 	if r := h.open(); r != nil {
 		r.Rebalanced, r.Protocol = true, poll.Protocol
-		r.Done, r.Members = !poll.Rebalancing, len(h.members)
-		if r.Done {
-			r.Ended = poll.At
+		if !poll.Rebalancing {
+			h.end(r, poll.At)
 		}
 	}
 	if first {
@@ -108,7 +107,7 @@ func (h *History) observeMembers(c pollCluster) {
 		}
 		who.State, who.Since, who.Member, who.Members = Running, c.At, h.polledMembers, 1
 		h.begin(c, Cause{Kind: Joined, Reader: who.Reader, At: c.At})
-		h.insertMember(who.Member, m.ID, who.Reader)
+		h.insertMember(who.Member, m.ID, who)
 	}
 }
 
@@ -169,6 +168,6 @@ type pollCluster struct{ *Poll }
 func (c pollCluster) Now() protocol.Time                                { return c.At }
 func (c pollCluster) Group(string) (bool, Protocol)                     { return !c.Rebalancing, c.Protocol }
 func (pollCluster) IsShown(int32) bool                                  { return false }
-func (pollCluster) SessionTimeoutMs(string, protocol.MemberID) int32    { return 0 }
+func (pollCluster) Settings(string, protocol.MemberID) Settings         { return Settings{} }
 func (pollCluster) Offsets(string, Key) (_, _ protocol.Offset)          { return -1, -1 }
 func (pollCluster) Records(Key, protocol.Offset, protocol.Offset) int64 { return 0 }

@@ -1,8 +1,6 @@
 package rebalance
 
 import (
-	"slices"
-
 	"partita/engine/base/lists"
 	"partita/engine/base/texts"
 )
@@ -17,159 +15,32 @@ func (h *History) Receipt(r *Record) (title, detail string) {
 	if h.Polled {
 		return h.polledReceipt(r)
 	}
+	stale, refusal := h.zombieReceipt(r)
 	if !r.Done {
-		title, detail = h.progress(r)
-		return sentences(r.CauseText(), title), detail
+		title, detail = h.progress(r, stale+refusal != "")
+		return sentences(r.CauseText(), stale, title), sentences(refusal, detail)
 	}
 	title, more := h.outcome(r)
-	if r.isSwitch() {
-		return r.CauseText(), r.Protocol.Meaning()
-	}
-	return sentences(r.CauseText(), title), sentences(more, r.repeats(), h.pauses(r))
-}
-
-// CauseText returns the sentences that say what began a rebalance, such as "Lynx closed."
-func (r *Record) CauseText() (text string) {
-	if r.Switched {
-		text = texts.Say("The group changed its protocol to {0}.", r.Protocol.Name())
-	}
-	if r.isSwitch() {
-		return text
-	}
-	const maxSentences = 2
-	var kinds []CauseKind
-	for _, c := range r.Causes {
-		if !slices.Contains(kinds, c.Kind) {
-			kinds = append(kinds, c.Kind)
+	repeats, pauses := h.repeats(r), h.pauses(r)
+	if r.Causes[0].Kind == Woke {
+		if r.Again() == 0 {
+			repeats = ""
 		}
+		return sentences(r.CauseText(), stale), sentences(repeats, refusal, title, more)
 	}
-	if len(kinds) > maxSentences || len(kinds) > 1 && r.MoreCauses > 0 {
-		return sentences(text, texts.Say("{0} consumers came or went.", number(len(r.Causes)+r.MoreCauses)))
-	}
-	for _, kind := range kinds {
-		text = sentences(text, texts.Say("{0}.", causeLabel(kind, r.readersOf(kind), r.MoreCauses)))
-	}
-	return text
-}
-
-// Label returns what began a rebalance in a few words, such as "Lynx closed".
-func (r *Record) Label() string {
-	if r.isSwitch() {
-		return r.Protocol.Name()
-	}
-	return causeLabel(r.Causes[0].Kind, r.readersOf(r.Causes[0].Kind), r.MoreCauses)
-}
-
-// readersOf returns the readers of all causes of one kind.
-func (r *Record) readersOf(kind CauseKind) (readers []*Reader) {
-	for _, c := range r.Causes {
-		if c.Kind == kind && c.Reader != nil {
-			readers = append(readers, c.Reader)
+	if progress, meaning := r.migrationReceipt(); meaning != "" {
+		if r.Again() == 0 {
+			repeats = ""
 		}
-	}
-	return readers
-}
-
-// isSwitch reports whether the members only restarted to change the protocol.
-func (r *Record) isSwitch() bool {
-	return r.Switched && !lists.Any(len(r.Causes), func(i int) bool { return r.Causes[i].Kind != Restarted })
-}
-
-// Label returns a cause in a few words, such as "Lynx closed".
-func (c *Cause) Label() string {
-	if c.Reader == nil {
-		return causeLabel(c.Kind, nil, 0)
-	}
-	return causeLabel(c.Kind, []*Reader{c.Reader}, 0)
-}
-
-func causeLabel(kind CauseKind, readers []*Reader, more int) string {
-	switch who := names(readers, more); {
-	case kind == TopicsChanged:
-		return texts.Say("The topics changed")
-	case len(readers) == 0:
-		return texts.Say("The coordinator began a rebalance")
-	case kind == Joined:
-		return texts.Say("{0} joined", who)
-	case kind == Left && readers[0].Kind == Client:
-		return texts.Say("{0} left the group", who)
-	case kind == Left:
-		return texts.Say("{0} closed", who)
-	case kind == Crash:
-		return texts.Say("{0} crashed", who)
-	case kind == Freeze:
-		return texts.Say("{0} froze", who)
-	case kind == WentSilent:
-		return texts.Say("{0} went silent", who)
-	case kind == Vanished:
-		return texts.Say("{0} went away", who)
-	case kind == TooSlow:
-		return texts.Say("{0} did not poll in time", who)
-	case kind == Restarted:
-		return texts.Say("{0} restarted", who)
-	default:
-		return texts.Say("{0} asked for a rebalance", who)
-	}
-}
-
-// defaultSessionMs is Kafka's default for session.timeout.ms and group.consumer.session.timeout.ms.
-const defaultSessionMs = 45_000
-
-// progress returns what an open record waits for.
-func (h *History) progress(r *Record) (title, detail string) {
-	for i := range r.Causes {
-		c := &r.Causes[i]
-		if c.TimeoutMs == 0 || c.TimedOut != 0 || h.stopped == 0 {
-			continue
+		if r.isSwitch() {
+			pauses = ""
 		}
-		var keys []Key
-		for j := range r.Handovers {
-			if x := &r.Handovers[j]; x.From == c.Reader && x.To == nil {
-				keys = append(keys, x.Key)
-			}
-		}
-		if sortKeys(keys); len(keys) > 0 {
-			title = texts.Say("Nobody reads {0}.", h.Partitions(keys, 0))
-		}
-		return title, c.waitText()
+		return sentences(r.CauseText(), progress), sentences(meaning, r.idleText(), repeats, pauses)
 	}
-	title, detail = texts.Say("The group rebalances."), texts.Say("The other members learn of it from the reply to their next heartbeat.")
-	switch n := len(r.Steps) - 1; {
-	case !lists.Any(len(r.Causes), func(i int) bool { return r.Causes[i].Kind != Restarted }) && len(r.Causes) > 1:
-		detail = texts.Say("All stop here because they restart together, whatever the protocol. A change of protocol costs this once.")
-	case !r.Rebalanced:
-		return "", texts.Say("It is a static member, so it gets its partitions back without a rebalance.")
-	case n >= 0 && r.Steps[n].Kind >= StepGeneration && r.Protocol != Incremental:
-		detail = texts.Say("All members have joined. The group leader sends the new plan.")
-	case r.Protocol == Incremental:
-		detail = r.Protocol.Meaning()
-	case n >= 0 && r.Steps[n].Members > 0 && r.Steps[n].Joined == r.Steps[n].Members && r.Steps[n].New:
-		detail = texts.Say("The coordinator waits a moment for more members, before it hands out the partitions.")
-	case n >= 0 && r.Steps[n].Missing != nil && h.isBusy(r.Steps[n].Missing):
-		detail = texts.Say("The coordinator waits for {0}, which can only join again when it polls.", r.Steps[n].Missing.Name)
+	if r.Causes[0].Change == NowStatic {
+		return r.CauseText(), sentences(texts.Say("The coordinator did not know its group.instance.id yet, so the group rebalanced. Its next restart needs no rebalance."), title, more, repeats)
 	}
-	return title, detail
-}
-
-func (h *History) isBusy(reader *Reader) bool {
-	who := h.Consumer(reader.Name)
-	return who != nil && who.State == Busy
-}
-
-// waitText says why the coordinator keeps a member whose process has stopped.
-func (c *Cause) waitText() string {
-	timeout := Duration(int64(c.TimeoutMs))
-	text := texts.Say("The coordinator does not know that. It waits for a heartbeat until the session times out, after {0}.", timeout)
-	switch c.Kind {
-	case Left, TooSlow:
-		text = texts.Say("It is a static member, so the coordinator keeps its partitions for it for {0}.", timeout)
-	case Restarted:
-		text = texts.Say("The coordinator takes it for a new member, and waits for the old one until its session times out, after {0}.", timeout)
-	}
-	if c.TimeoutMs != defaultSessionMs {
-		text = sentences(text, texts.Say("Kafka's default is 45 s."))
-	}
-	return text
+	return sentences(r.CauseText(), title), sentences(more, stale, refusal, repeats, pauses)
 }
 
 // Takers returns the readers that took a partition over. A consumer that has just joined comes first.
@@ -186,24 +57,47 @@ func (r *Record) Takers() (takers []*Reader) {
 	return takers
 }
 
-// outcome says who took which partitions. The result more is about what does not fit into the title.
+// outcome says who took which partitions, and who got none. The result more is about what does not fit into the title.
 func (h *History) outcome(r *Record) (title, more string) {
-	takers, first := r.Takers(), r.Causes[0]
+	takers := r.Takers()
 	switch {
 	case r.Members == 0:
 		return texts.Say("Nobody reads now."), texts.Say("The committed offsets stay, so the next member goes on from there.")
 	case len(takers) > 0 && r.Members > 1 && (r.Switched || len(r.Causes) > maxTakers):
-		return texts.Say("{0} share {1}.", texts.Count(int64(r.Members), "{0} member", "{0} members"), texts.Count(int64(h.partitions), "{0} partition", "{0} partitions")), ""
+		title = texts.Say("{0} share {1}.", texts.Count(int64(r.Members), "{0} member", "{0} members"), texts.Count(int64(h.partitions), "{0} partition", "{0} partitions"))
 	case len(takers) > 0:
-	case !r.Rebalanced && first.Kind == Freeze:
-		return texts.Say("It went on before its session timed out."), texts.Say("The coordinator noticed nothing, and the group did not rebalance.")
+		title, more = h.takeovers(r, takers)
 	case !r.Rebalanced:
-		return texts.Say("It has its partitions again, without a rebalance."), texts.Say("It is a static member: the coordinator knows it by its group.instance.id.")
-	case first.Kind == Joined && r.Members > h.partitions && h.partitions > 0:
-		return texts.Say("No partition is free."), h.idleText(r)
+		return r.calmOutcome()
 	default:
-		return texts.Say("No partition moved."), ""
+		title = texts.Say("No partition moved.")
 	}
+	switch idle, why := r.idleText(), h.idleReason(r); {
+	case idle == "":
+		return title, more
+	case r.Causes[0].Kind == Joined:
+		if len(r.Causes) > maxTakers {
+			title = "" // It would count the members again.
+		}
+		return idle, sentences(why, title, more)
+	default:
+		return title, sentences(more, idle)
+	}
+}
+
+// calmOutcome is the outcome of a record without a rebalance.
+func (r *Record) calmOutcome() (title, more string) {
+	switch {
+	case len(r.Causes) == 1 && r.Causes[0].Kind == Freeze:
+		return texts.Say("It went on before its session timed out."), texts.Say("The coordinator noticed nothing, and the group did not rebalance.")
+	case len(r.Causes) == 1 && r.Causes[0].Kind == Restarted && len(r.Idle) == 0:
+		return texts.Say("It has its partitions again, without a rebalance."), texts.Say("It is a static member: the coordinator knows it by its group.instance.id.")
+	}
+	return texts.Say("The group did not rebalance."), ""
+}
+
+// takeovers names the first readers that took partitions over, and counts the other partitions that moved.
+func (h *History) takeovers(r *Record, takers []*Reader) (title, more string) {
 	named := 0
 	for _, taker := range takers[:min(len(takers), maxTakers)] {
 		text, n := h.TookText(r, taker)
@@ -218,18 +112,30 @@ func (h *History) outcome(r *Record) (title, more string) {
 	if others > 0 {
 		more = texts.Count(int64(others), "{0} more partition moved.", "{0} more partitions moved.")
 	}
-	if r.Protocol == Eager && first.Kind != Joined && lists.Any(len(r.Handovers), func(i int) bool {
+	if r.Protocol == Eager && r.Causes[0].Kind != Joined && r.Causes[0].Kind != Woke && lists.Any(len(r.Handovers), func(i int) bool {
 		return r.Handovers[i].Moved() && r.Handovers[i].From != nil && r.causeOf(r.Handovers[i].From) == nil
 	}) {
 		more = sentences(more, texts.Say("The assignor divided all partitions anew."))
 	}
-	if first.Kind == Joined && r.Members > h.partitions {
-		more = sentences(more, h.idleText(r))
-	}
 	return title, more
 }
 
-func (h *History) idleText(r *Record) string {
+// idleText names the members without a partition. It is empty if the record has none.
+func (r *Record) idleText() string {
+	switch len(r.Idle) {
+	case 0:
+		return ""
+	case 1:
+		return texts.Say("{0} stays idle.", r.Idle[0].Name)
+	}
+	return texts.Say("{0} stay idle.", names(r.Idle, r.MoreIdle))
+}
+
+// idleReason says why members are idle.
+func (h *History) idleReason(r *Record) string {
+	if r.Members <= h.partitions {
+		return texts.Say("A member gets only partitions of the topics that it reads, as the assignor divides them.")
+	}
 	return texts.Say("A partition has one reader in a group, and this group has {0} for {1}.",
 		texts.Count(int64(r.Members), "{0} member", "{0} members"), texts.Count(int64(h.partitions), "{0} partition", "{0} partitions"))
 }
@@ -258,38 +164,54 @@ func (h *History) TookText(r *Record, taker *Reader) (text string, n int) {
 	return text, len(keys)
 }
 
-// repeats says which records were processed twice or never. It says nothing if no reader began at an offset of
+// repeats says which records are processed twice or never. It says nothing if no reader began at an offset of
 // another process.
-func (r *Record) repeats() string {
-	var again, missed int64
-	var by *Handover // the hand-over with the most repeated or missed records
+func (h *History) repeats(r *Record) string {
+	var missed int64
+	var by *Handover // the hand-over with the most missed records
 	known, handed := true, false
 	for i := range r.Handovers {
 		x := &r.Handovers[i]
 		if x.From == nil || x.To == nil || !x.Asked || !x.Moved() && x.Again+x.Missed == 0 && r.causeOf(x.From) == nil {
 			continue
 		}
-		again, missed, handed, known = again+x.Again, missed+x.Missed, true, known && x.From.Kind != Client
+		missed, handed, known = missed+x.Missed, true, known && x.From.Kind != Client
 		if x.Offset < 0 {
 			return texts.Say("The group had no committed offset, so auto.offset.reset decided where to start.")
 		}
-		if by == nil || x.Again+x.Missed > by.Again+by.Missed {
+		if by == nil || x.Missed > by.Missed {
 			by = x
 		}
 	}
-	switch records := texts.Count(max(again, missed), "{0} record", "{0} records"); {
-	case !handed:
-		return ""
-	case again > 0 && by.From.Kind == Client:
-		return texts.Say("{0} had fetched more than it had committed, so the group fetches {1} again.", by.From.Name, records)
+	switch again, records := r.Again(), texts.Count(missed, "{0} record", "{0} records"); {
 	case again > 0 && again >= missed:
-		return texts.Say("{0} had processed more than it had committed, so the group processes {1} twice.", by.From.Name, records)
+		return r.againText()
+	case missed > 0 && (h.stateOf(by.From) == Frozen || h.stateOf(by.From) == Slow): // It may still process them.
+		return texts.Say("{0} had committed more than it had processed, so the new readers skip {1}.", by.From.Name, records)
 	case missed > 0:
 		return texts.Say("{0} had committed more than it had processed, so the group never processes {1}.", by.From.Name, records)
+	case !handed || r.hasRepeats:
+		return ""
 	case !known:
-		return texts.Say("No record was fetched again. A broker cannot see what a real client has processed.")
+		return sentences(texts.Say("No record was fetched again."), texts.Say("A broker cannot see what a real client has processed."))
 	}
 	return texts.Say("All work had been committed, so no record was processed twice.")
+}
+
+// againText says how many records are repeated, and whose work they were.
+func (r *Record) againText() string {
+	readers, records := r.repeaters(), texts.Count(r.Again(), "{0} record", "{0} records")
+	switch {
+	case lists.Has(readers, func(reader *Reader) bool { return reader.Kind == Client }) && len(readers) > 1:
+		return texts.Say("{0} had read more than they had committed, so the group fetches {1} again.", names(readers, 0), records)
+	case readers[0].Kind == Client:
+		return texts.Say("{0} had fetched more than it had committed, so the group fetches {1} again.", readers[0].Name, records)
+	case lists.Has(r.Zombies, func(z Zombie) bool { return z.Records > 0 }):
+		return texts.Say("The group processes {0} twice.", records)
+	case len(readers) > 1:
+		return texts.Say("{0} had processed more than they had committed, so the group processes {1} twice.", names(readers, 0), records)
+	}
+	return texts.Say("{0} had processed more than it had committed, so the group processes {1} twice.", readers[0].Name, records)
 }
 
 // Unread returns how many partitions had no reader, their longest pause, and the sum of their pauses, in ms.
@@ -305,7 +227,7 @@ func (r *Record) Unread() (partitions int, longestMs, sumMs int64) {
 // pauses says how long partitions had no reader, and why.
 func (h *History) pauses(r *Record) string {
 	n, longest, _ := r.Unread()
-	if n == 0 || r.Number > 1 && h.Record(r.Number-1) != nil && h.Record(r.Number-1).Members == 0 {
+	if n == 0 || r.Members == 0 || r.Number > 1 && h.Record(r.Number-1) != nil && h.Record(r.Number-1).Members == 0 {
 		return "" // after an empty group, the pause is not that of a rebalance
 	}
 	stayed := int64(0) // the longest short pause of a partition that did not move
@@ -336,9 +258,11 @@ func (h *History) pauses(r *Record) string {
 		text = texts.Say("Nobody read {0} for {1}: the group had become empty, so the coordinator waited for more members (group.initial.rebalance.delay.ms).", parts, time)
 	}
 	switch {
-	case !r.Rebalanced || r.Switched:
+	case !r.Rebalanced:
+	case others > 0 && r.HeldUpBy != nil:
+		text = sentences(text, texts.Say("The other partitions paused for up to {0}, because the rebalance waited for {1}.", Duration(others), r.HeldUpBy.Name))
 	case others > 0:
-		text = sentences(text, texts.Say("The other partitions paused for {0}.", Duration(others)))
+		text = sentences(text, texts.Say("The other partitions paused for up to {0}.", Duration(others)))
 	case n < h.partitions:
 		text = sentences(text, texts.Say("The other partitions did not pause."))
 	}

@@ -1,10 +1,10 @@
 package rebalance
 
 import (
+	"cmp"
 	"slices"
 
 	"partita/engine/base/lists"
-	"partita/engine/base/size"
 	"partita/engine/kafka/protocol"
 )
 
@@ -14,7 +14,7 @@ const (
 	maxHandovers = 4096 // of all records but the newest
 	maxCauses    = 8
 	maxSteps     = 120
-	maxSameSteps = 6 // steps of one kind in one round; Step.More counts the others
+	maxSameSteps = 8 // steps of one kind in one round; Step.More counts the others
 	// MaxRows is the number of partitions whose state a step keeps, and that a step names.
 	MaxRows = 16
 	// MaxReaders is the number of consumers that a record lists.
@@ -34,23 +34,31 @@ type Record struct {
 	Began      protocol.Time
 	Ended      protocol.Time // 0 until Done
 	Members    int           // members of the group at the end
+	Mix        Mix           // their protocols
+	Idle       []*Reader     // members without a partition at the end; at most MaxReaders
+	MoreIdle   int
 
 	Causes     []Cause // in order; never empty
 	MoreCauses int     // causes that are not listed
 	Readers    []*Reader
 	Steps      []Step
 	Handovers  []Handover
+	Zombies    []Zombie
 
 	// WaitedFor is the member whose JoinGroup ended the longest round of a classic group. WaitedMs is the length of
 	// that round. WaitedFor is nil if no member had to be waited for.
 	WaitedFor *Reader
 	WaitedMs  int64
+	// HeldUpBy is a member that a round waited for, until the coordinator removed it. It can be nil.
+	HeldUpBy *Reader
 
-	roundAt   protocol.Time // when the present round began
-	fromEmpty bool          // the present round began in a group without members
-	delayed   bool          // the coordinator has waited for group.initial.rebalance.delay.ms
-	round     int           // index of the first step of the present round
-	stepBytes int64
+	roundAt       protocol.Time // when the present round began
+	fromEmpty     bool          // the present round began in a group without members
+	delayed       bool          // the coordinator has waited for group.initial.rebalance.delay.ms
+	round         int           // index of the first step of the present round
+	hasGeneration bool          // all members of a classic group have joined in the present round
+	hasRepeats    bool          // the group has repeated a record since this record began, for any reason
+	stepBytes     int64
 }
 
 // CauseKind says what began a rebalance.
@@ -69,6 +77,7 @@ const (
 	TopicsChanged           // subscribed topics or their partitions changed
 	Other
 	Vanished // a poll of a real cluster has not found the member any more
+	Woke     // it ran again after the coordinator had removed it
 )
 
 // Cause is one reason for a rebalance.
@@ -79,6 +88,8 @@ type Cause struct {
 	// TimeoutMs is the session timeout, if the coordinator had to wait for it or still waits. Otherwise it is 0.
 	TimeoutMs int32
 	TimedOut  protocol.Time // when the session timed out; 0: it has not
+	Change    Change
+	Protocol  Protocol // the consumer's protocol after the Change
 }
 
 // Handover describes what happened to one partition. From and To are equal if the partition only paused.
@@ -91,7 +102,10 @@ type Handover struct {
 	Asked            bool          // To began at Offset; if false, it went on where it had stopped
 	Offset           protocol.Offset
 	Again            int64 // records that are processed again, or fetched again by a real client
-	Missed           int64 // records before Offset that From committed and did not process
+	// Repeats has the offsets of these records, sorted, each with the consumer that had processed them without a commit.
+	// It is never changed in place.
+	Repeats []Run
+	Missed  int64 // records before Offset that From committed and did not process
 }
 
 // Moved reports whether the partition has a new reader.
@@ -112,59 +126,6 @@ func (r *Record) SortedHandovers() []Handover {
 	return list
 }
 
-// StepKind is the kind of a Step.
-type StepKind uint8
-
-// The values of StepKind. The first three are no requests.
-const (
-	StepStopped    StepKind = iota // the consumer's process stopped; see Step.State
-	StepResumed                    // a frozen consumer went on
-	StepRemoved                    // the coordinator removed the member; see Step.State
-	StepLeave                      // LeaveGroup, or a heartbeat with epoch -1 or -2
-	StepTold                       // a Heartbeat was answered with REBALANCE_IN_PROGRESS
-	StepJoin                       // JoinGroup, or a first heartbeat; Keys has the partitions that it gave up
-	StepReplace                    // a static member took the place of its former process
-	StepGeneration                 // the replies to JoinGroup; Reader is the group leader
-	StepSync                       // SyncGroup
-	StepAssigned                   // the reply to SyncGroup with all the member's Keys, or to a heartbeat with new Keys
-	StepTarget                     // the coordinator computed a target assignment (KIP-848)
-	StepRevoke                     // the reply to a heartbeat asked for the partitions in Keys
-	StepRevoked                    // a heartbeat confirmed that the member gave up the partitions in Keys
-	StepOffsets                    // OffsetFetch for the partitions in Keys
-)
-
-// Step is one request of a rebalance, or one decision of the coordinator.
-type Step struct {
-	Kind       StepKind
-	At         protocol.Time
-	Reader     *Reader
-	State      State
-	New        bool  // StepJoin: the member is new
-	Leader     bool  // the member is the group leader
-	Committed  bool  // the member committed just before this request
-	Generation int32 // the generation or epoch, for StepGeneration and StepTarget
-	Keys       []Key // at most MaxRows
-	KeyCount   int
-	More       int // further steps of this kind in this round that are not listed
-
-	// While a classic group waits for JoinGroup requests: how many members have joined, of how many, and the first
-	// that has not.
-	Joined, Members int
-	Missing         *Reader
-
-	Rows []Row // the first MaxRows partitions after this step
-}
-
-// Row is the state of a partition at a step.
-type Row struct {
-	Key
-	Reader         *Reader // nil: nobody reads
-	Committed, End protocol.Offset
-
-	runCount int
-	runEnd   protocol.Offset
-}
-
 // open returns the record that has not ended, or nil.
 func (h *History) open() *Record {
 	if r := h.Last(); r != nil && !r.Done {
@@ -177,10 +138,11 @@ func (h *History) open() *Record {
 func (h *History) begin(c Cluster, cause Cause) *Record {
 	r := h.open()
 	if r != nil && r.isStale(c.Now()) && h.stopped == 0 {
-		r.Done, r.Ended, r = true, r.Steps[len(r.Steps)-1].At, nil
+		h.end(r, r.Steps[len(r.Steps)-1].At)
+		r = nil
 	}
 	if last := h.Last(); r == nil && last != nil && cause.Kind == Joined {
-		if left := last.causeOf(cause.Reader); left != nil && left.Kind == Left && c.Now()-left.At < restartMs {
+		if left := last.causeOf(cause.Reader); left != nil && (left.Kind == Left || left.Kind == Woke) && c.Now()-left.At < restartMs {
 			r, last.Done, last.Ended = last, false, 0
 		}
 	}
@@ -192,10 +154,13 @@ func (h *History) begin(c Cluster, cause Cause) *Record {
 		r.Readers = append(r.Readers, cause.Reader)
 	}
 	switch known := r.causeOf(cause.Reader); {
-	case known != nil && cause.Kind == Joined && (known.Kind == Left || known.Kind == Crash || known.Kind == Vanished):
+	case known != nil && cause.Kind == Joined && (known.Kind == Woke || known.Kind == Restarted):
+	case known != nil && cause.Kind == Joined && known.Kind != Joined && known.Kind != Requested && known.Kind != WentSilent && known.Kind != TooSlow:
 		known.Kind = Restarted
-	case known != nil && known.Kind != Joined && known.Kind != Restarted && known.Kind != Requested:
+	case known != nil && (known.Kind == Left || known.Kind == Crash || known.Kind == TooSlow) && cause.Kind != Joined && cause.Kind != Woke:
 		// The first cause stays: a crash, and not the timeout that follows it.
+	case known != nil && cause.Kind == Woke:
+		known.Kind = Woke
 	case known != nil:
 		*known = cause
 	case len(r.Causes) < maxCauses:
@@ -211,12 +176,12 @@ func (h *History) begin(c Cluster, cause Cause) *Record {
 const restartMs = 3000
 
 // staleMs is how long a record waits for the owners of partitions to start reading, before a new cause begins a new
-// record. A client can own a partition and never read it.
+// record. A client can own a partition and never read it, and a zombie may never join again.
 const staleMs = 30_000
 
 func (r *Record) isStale(now protocol.Time) bool {
 	n := len(r.Steps) - 1
-	return n >= 0 && (r.Steps[n].Kind == StepAssigned || r.Steps[n].Kind == StepOffsets) && now-r.Steps[n].At > staleMs
+	return n >= 0 && (r.Steps[n].Kind == StepAssigned || r.Steps[n].Kind >= StepOffsets) && now-r.Steps[n].At > staleMs
 }
 
 // MemberCause returns the cause of the first member that went, or else of the last member that joined. It returns nil
@@ -225,12 +190,13 @@ func (r *Record) MemberCause() (found *Cause) {
 	for i := range r.Causes {
 		switch c := &r.Causes[i]; c.Kind {
 		case Requested, TopicsChanged, Other:
-		case Joined:
+		case Joined, Woke:
 			found = c
 		case Restarted:
-			if !r.Switched || r.isSwitch() {
+			if c.Change != NewProtocol {
 				return c
 			}
+			found = cmp.Or(found, c)
 		default:
 			return c
 		}
@@ -269,64 +235,36 @@ func (h *History) addRecord(c Cluster, at protocol.Time) *Record {
 // settle ends the open record if the group is stable and each assigned partition has its reader.
 func (h *History) settle(c Cluster) {
 	r := h.open()
-	if r == nil || h.unsettled > 0 || h.stopped > 0 {
+	if r == nil || h.unsettled > 0 || h.stopped > 0 || h.awaitsZombie(r) {
 		return
 	}
 	if settled, _ := c.Group(h.Group); settled {
-		r.Done, r.Ended, r.Members = true, c.Now(), len(h.members)
+		h.end(r, c.Now())
+	}
+}
+
+// end ends a record, and notes the members at that time.
+func (h *History) end(r *Record, at protocol.Time) {
+	r.Done, r.Ended, r.Members, r.Mix = true, at, len(h.members), h.mix
+	h.isMigrating = h.isMigrating && (h.mix.IsMixed() || r.Causes[0].Kind == Left)
+	r.Idle, r.MoreIdle = nil, 0
+	for i := range h.members {
+		switch m := &h.members[i]; {
+		case len(h.owned(m)) > 0 || h.partitions == 0:
+		case len(r.Idle) < MaxReaders:
+			r.Idle = append(r.Idle, m.reader)
+		default:
+			r.MoreIdle++
+		}
 	}
 }
 
 // noteProtocol sets the protocol of the open record, once the members have agreed on it.
 func (h *History) noteProtocol(c Cluster) {
 	if r := h.open(); r != nil {
-		_, r.Protocol = c.Group(h.Group)
+		if _, r.Protocol = c.Group(h.Group); r.Protocol == Cooperative && h.mix[Eager] > 0 {
+			r.Protocol = Eager // The assignor is cooperative, but some members still give up all partitions.
+		}
 		r.Switched = len(h.Records) > 1 && h.Records[len(h.Records)-2].Protocol != r.Protocol
 	}
-}
-
-// addStep adds a step to the open record, if there is one.
-func (h *History) addStep(c Cluster, s Step) {
-	r := h.open()
-	if r == nil {
-		return
-	}
-	same, last := 0, 0
-	for i := r.round; i < len(r.Steps); i++ {
-		if r.Steps[i].Kind == s.Kind {
-			same, last = same+1, i
-		}
-	}
-	switch {
-	case same >= maxSameSteps:
-		r.Steps[last].More++
-		r.Steps[last].Rows = h.rows(c)
-		return
-	case len(r.Steps) == maxSteps:
-		return
-	}
-	sortKeys(s.Keys)
-	s.At, s.Rows, s.KeyCount, s.Keys = c.Now(), h.rows(c), len(s.Keys), append(s.Keys[:0:0], s.Keys[:min(len(s.Keys), MaxRows)]...)
-	if r.Protocol != Incremental && (s.Kind == StepJoin || s.Kind == StepTold) {
-		s.Joined, s.Members = h.joined, len(h.members)
-		if i := lists.Index(len(h.members), func(i int) bool { return !h.members[i].joined }); i >= 0 {
-			s.Missing = h.members[i].reader
-		}
-	}
-	r.Steps, r.stepBytes = append(r.Steps, s), r.stepBytes+size.List(s.Rows)+size.List(s.Keys)
-}
-
-// rows returns the present state of the first MaxRows partitions.
-func (h *History) rows(c Cluster) []Row {
-	rows := make([]Row, 0, min(h.partitions, MaxRows))
-	for i := 0; i < len(h.Topics) && len(rows) < MaxRows; i++ {
-		t := &h.Topics[i]
-		for j := 0; j < len(t.Partitions) && len(rows) < MaxRows; j++ {
-			p := &t.Partitions[j]
-			row := Row{Key: Key{t.ID, protocol.Partition(j)}, Reader: p.Span().Reader, runCount: p.runCount, runEnd: p.run.End}
-			row.Committed, row.End = c.Offsets(h.Group, row.Key)
-			rows = append(rows, row)
-		}
-	}
-	return rows
 }

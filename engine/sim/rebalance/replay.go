@@ -33,6 +33,10 @@ func (h *History) Replay(r *Record) (moments []Moment) {
 	for i := range moments {
 		moments[i].Title, moments[i].Detail = h.describe(r, &moments[i])
 	}
+	if idle := r.idleText(); idle != "" && len(moments) > 0 && r.Rebalanced {
+		last := &moments[len(moments)-1]
+		last.Title, last.Detail = sentences(last.Title, idle), h.idleReason(r)
+	}
 	return moments
 }
 
@@ -86,6 +90,18 @@ func (h *History) describe(r *Record, m *Moment) (title, detail string) {
 	switch s.Kind {
 	case StepStopped, StepResumed, StepRemoved, StepLeave, StepReplace:
 		return r.describeChange(s, who, parts)
+	case StepWoke:
+		if s.State == Slow {
+			return oversleptText(s.Reader), texts.Say("The coordinator would have refused the commit too, with UNKNOWN_MEMBER_ID.")
+		}
+		return texts.Say("{0} went on.", who), texts.Say("The group had removed it and moved its partitions, but it did not know that.")
+	case StepStale:
+		return h.staleText(s.Reader, s.Records, s.Keys), texts.Say("Nothing stops a zombie from processing records. Kafka can only refuse its commit.")
+	case StepRefused:
+		if detail = texts.Say("Its member id is no longer valid. It must join as a new member."); s.Committed {
+			detail = texts.Say("So a zombie cannot overwrite the offsets of the new reader.")
+		}
+		return refusalText(s.Reader, s.Code, s.Committed), detail
 	case StepTold:
 		return texts.Say("{0} learned of the rebalance.", who), texts.Say("The coordinator cannot call a member. It can only answer the member's next heartbeat, with REBALANCE_IN_PROGRESS.")
 	case StepJoin:
@@ -96,7 +112,11 @@ func (h *History) describe(r *Record, m *Moment) (title, detail string) {
 	case StepSync, StepAssigned:
 		return h.describePlan(r, m)
 	case StepTarget:
-		return texts.Say("The coordinator computed a new plan, for epoch {0}.", number(s.Generation)), texts.Say("No member has to join again. Each member learns its part from the reply to its next heartbeat.")
+		detail = texts.Say("No member has to join again. Each member learns its part from the reply to its next heartbeat.")
+		if r.Mix.IsMixed() {
+			detail = texts.Say("A classic member must join again to learn its part, but it waits for no other member.")
+		}
+		return texts.Say("The coordinator computed a new plan, for epoch {0}.", number(s.Generation)), detail
 	case StepRevoke:
 		return texts.Say("The coordinator asked {0} to give up {1}.", who, parts), texts.Say("A partition gets its new reader only after the old reader has let go.")
 	case StepRevoked:
@@ -121,6 +141,8 @@ func (r *Record) describeChange(s *Step, who, parts string) (title, detail strin
 	switch {
 	case s.Kind == StepResumed:
 		return texts.Say("{0} went on.", who), texts.Say("Its session had not timed out, so it still had its partitions.")
+	case s.Kind == StepReplace && !r.Rebalanced:
+		return texts.Say("{0} came back with the same group.instance.id.", who), texts.Say("The coordinator gave it the place of its former process. The group did not rebalance.")
 	case s.Kind == StepReplace:
 		return texts.Say("{0} came back with the same group.instance.id.", who), texts.Say("The coordinator gave it the place of its former process.")
 	case s.Kind == StepStopped:
@@ -151,27 +173,32 @@ func (r *Record) describeChange(s *Step, who, parts string) (title, detail strin
 }
 
 func (r *Record) describeJoin(s *Step, who, parts string) (title, detail string) {
-	switch {
+	switch cause := r.causeOf(s.Reader); {
+	case s.New && cause != nil && cause.Change == NewProtocol:
+		title, detail = texts.Say("{0} asked to join the group, with {1}.", who, s.Protocol.Name()), r.migrationText()
 	case s.New:
 		title, detail = texts.Say("{0} asked to join the group.", who), texts.Say("A new member has no partitions, so the group must share them out again.")
-	case r.Protocol == Eager && parts != "":
-		title, detail = texts.Say("{0} gave up {1}, and joined again.", who, parts), sentences(s.commitText(), r.Protocol.Explained())
+	case s.Protocol == Eager && parts != "":
+		title, detail = texts.Say("{0} gave up {1}, and joined again.", who, parts), sentences(s.commitText(), s.Protocol.Explained())
 	case parts != "":
 		title, detail = texts.Say("{0} gave up {1}, and joined again.", who, parts), texts.Say("Round 2 hands out the partitions that are free now. An automatic commit covers only the partitions that a member keeps.")
-	case r.Protocol == Eager || !lists.Any(len(s.Rows), func(i int) bool { return s.Rows[i].Reader == s.Reader }):
+	case s.Protocol == Eager || !lists.Any(len(s.Rows), func(i int) bool { return s.Rows[i].Reader == s.Reader }):
 		title = texts.Say("{0} joined again.", who)
 	default:
-		title, detail = texts.Say("{0} joined again, and kept reading.", who), r.Protocol.Explained()
+		title, detail = texts.Say("{0} joined again, and kept reading.", who), s.Protocol.Explained()
 	}
-	if s.Missing != nil && s.Members-s.Joined == 1 {
+	if s.Missing != nil && (s.Members-s.Joined == 1 || s.State != Running) {
 		title = sentences(title, texts.Say("The coordinator waited for {0}.", s.Missing.Name))
+	}
+	if s.Missing != nil && s.State != Running {
+		detail = sentences(needsAllText(), texts.Say("{0} had stopped, so the others had to wait for it.", s.Missing.Name))
 	}
 	return title, detail
 }
 
 // describePlan describes SyncGroup requests and their replies, or the reply to a heartbeat that assigns partitions.
 func (h *History) describePlan(r *Record, m *Moment) (title, detail string) {
-	const maxNamed = maxSameSteps
+	const maxNamed = maxListed
 	parts, named := "", 0
 	for i := range m.Steps {
 		switch s := &m.Steps[i]; {
@@ -184,28 +211,40 @@ func (h *History) describePlan(r *Record, m *Moment) (title, detail string) {
 			parts, named = sentences(parts, texts.Say("{0} got no partition.", s.Reader.Name)), named+1
 		}
 	}
-	if r.Protocol == Cooperative && lists.Any(len(r.Steps), func(i int) bool { return r.Steps[i].Kind == StepGeneration && r.Steps[i].At > m.Last().At }) {
+	if r.Protocol == Cooperative && len(r.Causes) == 1 && lists.Any(len(r.Steps), func(i int) bool { return r.Steps[i].Kind == StepGeneration && r.Steps[i].At > m.Last().At }) {
 		detail = texts.Say("A partition that must move is in nobody's part yet. Its old reader has to give it up first.")
 	}
 	switch who, _ := h.actors(m); {
 	case title != "":
 		return title, sentences(texts.Say("The group leader computes the plan, and not the coordinator."), parts, detail)
+	case parts == "" && r.Protocol == Incremental:
+		return texts.Say("{0} asked for the plan.", who), ""
 	case parts == "":
 		return texts.Say("{0} asked for the plan.", who), texts.Say("The group leader computes the plan, and not the coordinator.")
-	case m.Steps[0].Kind == StepAssigned && r.Protocol == Incremental:
+	case m.Steps[0].Kind == StepAssigned && m.Steps[0].Protocol == Incremental:
 		return parts, texts.Say("The coordinator names a partition in the reply to a heartbeat, as soon as the partition is free.")
 	}
 	return parts, sentences(texts.Say("Each member asks for its part of the plan with SyncGroup."), detail)
 }
 
 // Request returns the name of a step's request or reply, for a label at its arrow.
-func (h *History) Request(r *Record, s *Step) string {
+func (h *History) Request(s *Step) string {
 	name := ""
-	switch modern := r.Protocol == Incremental; {
+	switch modern := s.Protocol == Incremental; {
 	case s.Kind == StepStopped || s.Kind == StepResumed:
 		return [...]string{Running: texts.Say("goes on"), Frozen: texts.Say("frozen"), Crashed: texts.Say("crashed"), Closed: texts.Say("closed"), Slow: texts.Say("too slow"), Silent: ""}[s.State]
 	case s.Kind == StepRemoved:
 		return texts.Say("timed out")
+	case s.Kind == StepWoke && s.State == Slow:
+		return texts.Say("too slow")
+	case s.Kind == StepWoke:
+		return texts.Say("goes on")
+	case s.Kind == StepStale:
+		return texts.Say("processes {0}", texts.Count(s.Records, "{0} record", "{0} records"))
+	case s.Kind == StepRefused && s.Committed:
+		return texts.Say("{0} → {1}", "OffsetCommit", s.Code.String())
+	case s.Kind == StepRefused:
+		return texts.Say("{0} → {1}", "Heartbeat", s.Code.String())
 	case s.Kind == StepTold:
 		return texts.Say("Heartbeat → rebalance")
 	case s.Kind == StepGeneration:

@@ -15,6 +15,9 @@ func (h *History) Event(c Cluster, ev *protocol.Event) {
 	case protocol.KindGeneration:
 		h.endRound(c, ev)
 	case protocol.KindTargetAssigned:
+		if h.joined > 0 || h.leader != 0 { // A classic group has become a KIP-848 group.
+			h.forgetJoins()
+		}
 		h.noteProtocol(c)
 		if r := h.open(); r != nil {
 			r.round = len(r.Steps)
@@ -46,20 +49,28 @@ func (h *History) beginRound(c Cluster, why protocol.Cause, by protocol.MemberID
 		r = h.begin(c, cause)
 	}
 	r.Rebalanced, r.roundAt, r.fromEmpty = true, c.Now(), h.joined == len(h.members)
+	r.hasGeneration = false
 }
 
-// endRound notes that all members of a classic group have joined.
-func (h *History) endRound(c Cluster, ev *protocol.Event) {
-	h.leader, h.joined = ev.Member, 0
+// forgetJoins resets what the members of a classic group have done in a round.
+func (h *History) forgetJoins() {
+	h.leader, h.joined = 0, 0
 	for i := range h.members {
 		m := &h.members[i]
 		m.joined, m.synced, m.planned, m.toldAt = false, false, false, -1
 	}
+}
+
+// endRound notes that all members of a classic group have joined.
+func (h *History) endRound(c Cluster, ev *protocol.Event) {
+	h.forgetJoins()
+	h.leader = ev.Member
 	r := h.open()
 	if r == nil {
 		return
 	}
 	h.noteProtocol(c)
+	r.hasGeneration = true
 	r.Rounds, r.round, r.delayed = r.Rounds+1, len(r.Steps), r.delayed || r.fromEmpty && c.Now()-r.roundAt >= 1000
 	h.addStep(c, Step{Kind: StepGeneration, Reader: h.ReaderOf(ev.Member), Leader: true, Generation: ev.Epoch})
 }
@@ -71,9 +82,40 @@ func (h *History) Rejoin(c Cluster, member protocol.MemberID, keeps []Key) {
 	if m == nil || r == nil || m.joined {
 		return
 	}
+	step := h.giveUp(c, m, keeps)
+	m.joined, h.joined = true, h.joined+1
+	if waited := int64(c.Now() - r.roundAt); h.joined == len(h.members) && waited > r.WaitedMs {
+		r.WaitedFor, r.WaitedMs = m.reader, waited
+	}
+	if h.addStep(c, step); m.closes {
+		h.beginClose(c, m)
+	}
+}
+
+// RejoinClassic notes the JoinGroup request of a classic member in a KIP-848 group. The coordinator answers it at once,
+// without the other members. The parameter id is Kafka's member id.
+func (h *History) RejoinClassic(c Cluster, id string, keeps []Key) {
+	m := h.member(h.memberIDs[id])
+	if m == nil || m.stopped {
+		return
+	}
+	if h.open() == nil {
+		h.begin(c, Cause{Kind: Requested, Reader: m.reader, At: c.Now()})
+	}
+	h.addStep(c, h.giveUp(c, m, keeps))
+	m.synced, m.planned, m.toldAt = false, true, -1
+}
+
+// giveUp releases the partitions that a member's JoinGroup does not keep, and returns the step of that request.
+func (h *History) giveUp(c Cluster, m *member, keeps []Key) Step {
 	kept := make(map[Key]bool, len(keeps))
 	for _, k := range keeps {
 		kept[k] = true
+	}
+	if len(keeps) > 0 && m.protocol == Eager { // Some clients follow the assignor that the group has chosen.
+		h.mix[Eager]--
+		h.mix[Cooperative]++
+		m.protocol, h.Consumer(m.reader.Name).Protocol = Cooperative, Cooperative
 	}
 	// A cooperative member begins the second round by itself, without being told.
 	since := m.toldAt
@@ -88,11 +130,7 @@ func (h *History) Rejoin(c Cluster, member protocol.MemberID, keeps []Key) {
 			step.Keys = append(step.Keys, k)
 		}
 	})
-	m.joined, h.joined = true, h.joined+1
-	if waited := int64(c.Now() - r.roundAt); h.joined == len(h.members) && waited > r.WaitedMs {
-		r.WaitedFor, r.WaitedMs = m.reader, waited
-	}
-	h.addStep(c, step)
+	return step
 }
 
 // Told notes that a member's Heartbeat was answered with REBALANCE_IN_PROGRESS. The parameter id is Kafka's member id.
@@ -114,6 +152,9 @@ func (h *History) Sync(c Cluster, id string) {
 	if m.planned {
 		h.addStep(c, Step{Kind: StepAssigned, Reader: m.reader, Keys: h.owned(m)})
 	}
+	if h.mix[Incremental] > 0 { // The JoinGroup of this member may have changed nothing.
+		h.settle(c)
+	}
 }
 
 // Assign notes the partitions that the coordinator has assigned to a member. AddTopic must have added them.
@@ -123,7 +164,11 @@ func (h *History) Assign(c Cluster, member protocol.MemberID, keys []Key) {
 		return
 	}
 	gains := lists.RemoveFunc(append(keys[:0:0], keys...), func(k Key) bool { return h.Partition(k).Owner == member })
-	if len(gains) > 0 && h.open() == nil {
+	switch r := h.Last(); {
+	case len(gains) == 0 || h.IsOpen():
+	case r != nil && r.Members > 0 && r.Ended == c.Now(): // A static member has returned, and now gets its new partitions.
+		r.Done, r.Ended = false, 0
+	default:
 		h.begin(c, Cause{Kind: Other, At: c.Now()})
 	}
 	for _, k := range gains {
@@ -133,7 +178,7 @@ func (h *History) Assign(c Cluster, member protocol.MemberID, keys []Key) {
 	// A member of a classic group gets its partitions with the reply to its own SyncGroup.
 	if m.planned = true; m.synced {
 		h.addStep(c, Step{Kind: StepAssigned, Reader: m.reader, Keys: h.owned(m)})
-	} else if len(gains) > 0 && h.Last().Protocol == Incremental {
+	} else if len(gains) > 0 && m.protocol == Incremental {
 		h.addStep(c, Step{Kind: StepAssigned, Reader: m.reader, Keys: gains})
 	}
 }

@@ -23,7 +23,7 @@ const (
 
 // Share returns the text of a record.
 func (h *History) Share(r *Record) string {
-	record, short := *r, History{Group: h.Group}
+	record, short := *r, History{Group: h.Group, partitions: h.partitions}
 	record.Handovers = lists.RemoveFunc(append(r.Handovers[:0:0], r.Handovers...), func(x Handover) bool { return x.Partition >= MaxRows })
 	record.Handovers = record.Handovers[:min(len(record.Handovers), maxSharedList)]
 	for i, left := 0, MaxRows; i < len(h.Topics) && left > 0; i++ {
@@ -69,7 +69,7 @@ func (c *codec) word(written string) (read string) {
 }
 
 // codeNumber handles a number from -1 to limit. An unsigned number begins at 0.
-func codeNumber[T ~uint8 | ~uint32 | ~int | ~int32 | ~int64](c *codec, v *T, limit int64) {
+func codeNumber[T ~uint8 | ~uint32 | ~int16 | ~int | ~int32 | ~int64](c *codec, v *T, limit int64) {
 	written := max(-1, min(int64(*v), limit)) // A real client can commit any offset.
 	n, err := strconv.ParseInt(c.word(strconv.FormatInt(written, 10)), 10, 64)
 	if c.reading && (err != nil || n < -1 || n > limit || int64(T(n)) != n) {
@@ -161,12 +161,37 @@ func (c *codec) history(h *History, r *Record) {
 	codeNumber(c, &r.Began, maxSharedNumber)
 	codeList(c, &r.Readers, func(reader **Reader) { c.reader(reader, true) })
 	codeList(c, &r.Causes, func(cause *Cause) {
-		codeNumber(c, &cause.Kind, int64(Other))
+		codeNumber(c, &cause.Kind, int64(Woke))
 		c.reader(&cause.Reader, false)
 		codeNumber(c, &cause.TimeoutMs, 1<<31-1)
 	})
 	codeList(c, &r.Handovers, c.handover)
 	codeList(c, &r.Steps, c.step)
+	if !c.reading || len(c.words) > 0 {
+		c.stories(h, r)
+		return
+	}
+	for i := range r.Steps {
+		r.Steps[i].Protocol = r.Protocol
+	}
+}
+
+// stories handles what the replay says about zombies, idle members and migrations. Older links end before this part.
+func (c *codec) stories(h *History, r *Record) {
+	for _, count := range [...]*int{&h.partitions, &r.Members, &r.MoreIdle, &r.Mix[Eager], &r.Mix[Cooperative], &r.Mix[Incremental]} {
+		codeNumber(c, count, 1<<28)
+	}
+	codeList(c, &r.Idle, func(reader **Reader) { c.reader(reader, true) })
+	for i := range r.Causes {
+		codeNumber(c, &r.Causes[i].Change, int64(NowDynamic))
+		codeNumber(c, &r.Causes[i].Protocol, int64(Incremental))
+		c.failed = c.failed || r.Causes[i].Change != NoChange && r.Causes[i].Reader == nil
+	}
+	for i := range r.Steps {
+		codeNumber(c, &r.Steps[i].Protocol, int64(Incremental))
+		codeNumber(c, &r.Steps[i].Code, 1<<15-1)
+		codeNumber(c, &r.Steps[i].Records, maxSharedNumber)
+	}
 }
 
 func (c *codec) handover(x *Handover) {
@@ -180,7 +205,7 @@ func (c *codec) handover(x *Handover) {
 }
 
 func (c *codec) step(s *Step) {
-	codeNumber(c, &s.Kind, int64(StepOffsets))
+	codeNumber(c, &s.Kind, int64(StepRefused))
 	codeNumber(c, &s.At, maxSharedNumber)
 	c.reader(&s.Reader, s.Kind != StepTarget)
 	c.reader(&s.Missing, false)

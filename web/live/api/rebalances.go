@@ -56,7 +56,7 @@ var (
 	protocolNames = [...]string{rebalance.Eager: "eager", rebalance.Cooperative: "cooperative", rebalance.Incremental: "consumer"}
 	causeNames    = [...]string{rebalance.Joined: "joined", rebalance.Left: "left", rebalance.Crash: "crashed", rebalance.Freeze: "frozen",
 		rebalance.WentSilent: "silent", rebalance.TooSlow: "slow", rebalance.Restarted: "restarted", rebalance.Requested: "requested",
-		rebalance.TopicsChanged: "topics", rebalance.Other: "other"}
+		rebalance.TopicsChanged: "topics", rebalance.Other: "other", rebalance.Woke: "zombie"}
 )
 
 func (h *handler) rebalances(r *http.Request) (any, error) {

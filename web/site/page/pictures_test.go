@@ -37,8 +37,10 @@ type moment struct {
 
 // roomStories has the stories of the live room, and the rare states of its picture.
 var roomStories = []string{"", "group add billing", "consumer leave Lynx", "consumer crash Lynx", "consumer crash Lynx\n\n\nconsumer restart Lynx",
-	"consumer freeze Lynx\n\n\nconsumer thaw Lynx", "consumer set Lynx process=20s\n\n", "consumer restart Lynx clean", "consumer stop Otter\nconsumer leave Lynx",
+	"consumer freeze Lynx\n\n\nconsumer thaw Lynx", "consumer set Lynx process=40s" + strings.Repeat("\n", 8), "consumer restart Lynx clean", "consumer stop Otter\nconsumer leave Lynx",
 	"group protocol billing cooperative\n\nconsumer crash Lynx\n\n", "group protocol billing consumer\n\nconsumer leave Lynx",
+	"consumer freeze Lynx working\n\n\n\nconsumer thaw Lynx", "consumer crash Lynx;group add billing", "consumer set Lynx group.instance.id=Lynx",
+	"group protocol billing cooperative Heron", "group protocol billing consumer Heron",
 	"group add shipping", strings.Repeat("group add billing;", 4), strings.Repeat("group add billing;", 30), "topic partitions orders 60\nconsumer set Heron process=2s",
 	"topic create more partitions=2\nconsumer add Zed group=billing topics=more\nsend more x",
 	"producer add txn topic=orders rate=0 transactional.id=t\nproducer begin txn;producer send txn x\nproducer commit txn",

@@ -92,6 +92,25 @@ func TestCloseATab(t *testing.T) {
 	later.until("with its records", receiptIs("learned of the rebalance")+` && document.querySelectorAll(".is-processed").length > 60`)
 }
 
+// TestReloadAStaticTab checks that a static tab is the same member after a reload, so that the group does not rebalance.
+func TestReloadAStaticTab(t *testing.T) {
+	t.Parallel()
+	room := visit(t, serve(t)).on(laptop).open("/room/main#start")
+	room.until("three consumers read", receiptIs("3 consumers share 6 partitions"))
+	seat := room.followNewTab("seat", func() { room.click(".group-actions > a", "Open a tab as a consumer") })
+	seat.untilText("You read partitions")
+	name := seat.seatName()
+	room.bringToFront()
+	room.click("button[data-id='menu "+name+"']", "")
+	room.click(".menu button", "Make "+name+" static")
+	room.until("the tab is static", receiptIs("^"+name+` restarted as a static member\.[^]*next restart needs no rebalance`))
+	seat.bringToFront()
+	seat.reload()
+	seat.untilText("without a rebalance")
+	room.bringToFront()
+	room.until("the room says the same", receiptIs("^"+name+` restarted\.\s+It has its partitions again, without a rebalance`))
+}
+
 // TestExtraReceiptMatchesThePicture closes a consumer in a paused run. The picture must show the takeovers that the receipt
 // names, and a click on the pause must replay the rebalance.
 func TestExtraReceiptMatchesThePicture(t *testing.T) {

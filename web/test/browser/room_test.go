@@ -152,7 +152,7 @@ func (b *tab) slowDown() {
 	b.click(".seat-bar .more", "")
 	b.focus(".pace input")
 	b.typeKeys(kb.End)
-	b.checkText("Time to process a record: 20 s")
+	b.checkText("Time to process a record: 40 s")
 	b.typeKeys(kb.Escape)
 }
 

@@ -22,6 +22,17 @@ export async function acquireKey(room: string): Promise<string> {
   return key;
 }
 
+const instanceSlot = (key: string): string => `partita-instance-${key}`;
+
+/**
+ * Returns the group.instance.id that the tab with this key had before a reload, or "". A duplicated tab has another
+ * key, so it does not fence the original.
+ */
+export const savedInstance = (key: string): string => load("tab", instanceSlot(key)) ?? "";
+
+export const saveInstance = (key: string, id: string): void =>
+  void save("tab", instanceSlot(key), id || null);
+
 /** Reports whether the page was reloaded. In that case the storage was not copied from another tab. */
 const reloaded = (): boolean =>
   (performance.getEntriesByType("navigation")[0] as PerformanceNavigationTiming | undefined)?.type ===

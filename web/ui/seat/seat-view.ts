@@ -11,7 +11,7 @@ import { seatAddress } from "./seat-name.ts";
 import "./seat-picture.ts";
 
 /** The steps of the slider that sets the time for one record, in ms. */
-const paces = [0, 20, 50, quickMs, 200, 500, 1000, 2000, 3000, 5000, 10_000, slowMs];
+const paces = [0, 20, 50, quickMs, 200, 500, 1000, 2000, 3000, 5000, 10_000, 20_000, slowMs];
 /** The group that the menu suggests to a tab that is in the room's own group. */
 const secondGroup = "audit";
 
@@ -81,7 +81,7 @@ function membership(seat: Seat, controls: Controls): TemplateResult {
     controls.order("restart");
   };
   return html`${isOut(seat) ? nothing : orderButton(controls, words.restartNow, "restart")}
-    ${orderButton(controls, seat.static ? words.beDynamic : words.beStatic, `group.instance.id=${seat.static ? "" : seat.name}`)}
+    ${orderButton(controls, seat.instance ? words.beDynamic : words.beStatic, `group.instance.id=${seat.instance ? "" : seat.name}`)}
     <form @submit=${join}><input name="group" required aria-label=${words.group}
       .value=${seat.group === controls.home ? secondGroup : controls.home}><button>${words.joinGroup}</button></form>`;
 }

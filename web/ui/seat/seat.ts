@@ -9,7 +9,7 @@ import { MemberState, type Seat } from "../source/frame.ts";
 import { SeatSource } from "../source/seat-source.ts";
 import type { SourceState } from "../source/source.ts";
 import { showIcon } from "./seat-icon.ts";
-import { acquireKey } from "./seat-key.ts";
+import { acquireKey, savedInstance, saveInstance } from "./seat-key.ts";
 import { asksName, joinAs, nameForm, savedName, saveName } from "./seat-name.ts";
 import { seatView } from "./seat-view.ts";
 
@@ -37,6 +37,7 @@ export class PartitaSeat extends LitElement {
   private source: SeatSource | null = null;
   private heard = Promise.resolve(); // resolves when all quiz updates so far are applied
   private first: Element[] = [];
+  private key = "";
 
   protected override createRenderRoot(): HTMLElement {
     this.first = [...this.children];
@@ -98,12 +99,14 @@ export class PartitaSeat extends LitElement {
   }
 
   private config(key: string): string {
+    this.key = key;
     const settings: Record<string, string> = {
       ...defaults,
       room: this.room,
       "group.id": this.group,
       topics: this.topics,
       name: savedName(this.room),
+      "group.instance.id": savedInstance(key),
     };
     for (const [name, value] of new URLSearchParams(location.search))
       if (name !== "lang") settings[name] = value; // lang is for the server and is not a consumer setting
@@ -124,6 +127,7 @@ export class PartitaSeat extends LitElement {
   };
 
   private applySeat(seat: Seat): void {
+    if (seat.instance !== this.seat?.instance) saveInstance(this.key, seat.instance);
     this.seat = seat;
     saveName(this.room, seat.name);
     // The title and the icon tell the tabs apart in the browser's tab bar.

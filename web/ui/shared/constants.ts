@@ -74,6 +74,6 @@ export const friendlyNames =
 export const maxTerminals = 6;
 /** The time for one record after "Be quick" and after "Be slow", in ms. */
 export const quickMs = 100;
-export const slowMs = 20000;
+export const slowMs = 40000;
 /** The longest name that a room takes, in characters. */
 export const maxNameLength = 40;

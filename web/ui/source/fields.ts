@@ -372,7 +372,7 @@ export const readSeat = (r: FieldReader): frame.Seat => ({
   polling: r.flag(),
   canThaw: r.flag(),
   canChange: r.flag(),
-  static: r.flag(),
+  instance: r.text(),
   processMs: r.i32(),
   processed: r.number(),
   partitions: r.list(() => r.text()),
