@@ -23,8 +23,8 @@ type story struct {
 	err     error // why the story has ended early
 }
 
-// The time for reading a caption, in ms. A Korean syllable has three bytes, and takes as long as three letters.
-const readingMsPerByte, maxReadingMs = 45, 4000
+// maxReadingMs is the longest time for which a caption holds up the lines of a story.
+const maxReadingMs = 4000
 
 // storyTickMs is the longest time between two calls of Advance while a story plays.
 const storyTickMs = 50
@@ -79,7 +79,7 @@ func (r *Room) nextStoryLine() {
 	line := s.lines[0]
 	r.beginScriptLine(s.number)
 	if caption, ok := script.Caption(line); ok {
-		s.caption, s.unread = caption, protocol.Time(min(len(caption)*readingMsPerByte, maxReadingMs))
+		s.caption, s.unread = caption, protocol.Time(min(texts.ReadingMs(caption), maxReadingMs))
 	} else if to, ok := r.runner.ParseAdvance(line); ok {
 		s.to = to
 	} else if _, err := r.runLine(line); err != nil {
