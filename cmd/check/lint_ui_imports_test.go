@@ -25,7 +25,8 @@ var uiLayers = map[string][]string{
 	"picture": {"common"},
 	"run":     {"drawers", "page", "picture"},
 	"helps":   {"stage", "console"},
-	"group":   {"run"},
+	"player":  {"page"},
+	"group":   {"run", "player"},
 	"app":     {"run", "helps", "group"},
 	"seat":    {"stage"},
 	"embed":   {"stage"}, // needs the height of a figure from stage
