@@ -24,6 +24,7 @@ func (r *Room) layOut(v stage.View) {
 		from.Comparison = r.comparedProtocols
 	}
 	if r.config.Live {
+		from.KeepsCluster = r.openWires > 0 || r.hasClientData
 		from.HasTab = func(name string) bool {
 			return lists.Has(r.sessions, func(s *session) bool { return s.tab != nil && s.name == name })
 		}

@@ -5,8 +5,8 @@ package frame
 // The version of an encoded picture follows from its definition, so that a page from before a
 // change is told to reload.
 const (
-	FrameVersion uint32 = 0xa13cb6be
-	SeatVersion  uint32 = 0x3900c328
+	FrameVersion uint32 = 0xbe4f6721
+	SeatVersion  uint32 = 0x47a304cb
 )
 
 func (e *encoder) putBroker(b *Broker) {
@@ -324,6 +324,15 @@ func (e *encoder) putHandle(h *Handle) {
 	e.text(h.Warning)
 }
 
+func (e *encoder) putTalk(t *Talk) {
+	for i := range e.list(len(t.Stops)) {
+		e.putAction(&t.Stops[i])
+	}
+	e.i32(t.Stop)
+	e.putAction(&t.Back)
+	e.putAction(&t.Next)
+}
+
 func (e *encoder) putStage(s *Stage) {
 	e.i32(s.Width)
 	e.i32(s.Height)
@@ -367,6 +376,8 @@ func (e *encoder) putStage(s *Stage) {
 	e.text(s.Work)
 	e.i32(s.Step)
 	e.i32(s.Steps)
+	e.i32(s.StepMs)
+	e.putTalk(&s.Talk)
 }
 
 func (e *encoder) putFrame(f *Frame) {

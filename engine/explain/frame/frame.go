@@ -351,6 +351,7 @@ type Member struct {
 	HasSink bool   `wire:"-"` // each record has an effect outside the cluster
 
 	Running bool   // a simulated consumer's process is running, even if it is not a member now
+	Closing bool   `wire:"-"` // a simulated member closes, and its LeaveGroup has not arrived yet
 	Problem string `wire:"-"` // a few words about the fault of this member, such as "over its quota"; may be empty
 }
 

@@ -272,6 +272,7 @@ func (b *Builder) fillSimulated(f *Frame, group *Group, m *Member, c *sim.Consum
 	b.view = c.View()
 	cfg := c.ProcessConfig()
 	m.InHand = b.view.InHand
+	m.Closing = b.view.State == client.Closing
 	m.Pending = countUncommitted(&b.view)
 	m.Poll = b.countdown(b.view.PollDeadline, cfg.MaxPollIntervalMs)
 	if !b.view.Polling && m.State != MemberJoining {

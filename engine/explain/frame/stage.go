@@ -27,6 +27,16 @@ type Stage struct {
 	// completes the picture. It is empty if the picture is complete.
 	Work        string
 	Step, Steps int32 // the step of a replay, from 1, and their number
+	StepMs      int32 // the time that a reader needs for the headline of that step, in ms
+	Talk        Talk
+}
+
+// Talk leads a speaker through the demo of a live room. It has no stops in any other picture.
+type Talk struct {
+	Stops []Action // the parts of the talk; a stop whose picture cannot be shown now has no Value
+	Stop  int32    // the present stop, as an index into Stops
+	Back  Action   // shows the picture before this one, and never runs a line; without a Value, no such picture exists
+	Next  Action   // without a Value, its label says what the talk waits for
 }
 
 // Strip says where consecutive records of a partition are drawn. A row with a gap has two strips.

@@ -7,8 +7,8 @@
 // Read view.go (what a viewer asks for), layout.go and record.go (the meaning of a box) first. There are two views:
 //
 //   - Topic: producers, partitions and consumers, from left to right. See topic*.go. The replay of a rebalance and
-//     the comparison of protocols belong to it. See group*.go and comparison*.go. A tab that is a consumer shows its own
-//     rows. See seat.go.
+//     the comparison of protocols belong to it. See group*.go and comparison*.go; group_talk.go has the steps of a
+//     talk. A tab that is a consumer shows its own rows. See seat.go.
 //   - Brokers: where the copies are. See brokers*.go.
 //
 // Both use scene.go (what a group has done), record.go, card.go (windows), flights.go and legend.go.

@@ -33,6 +33,7 @@ func (l *layout) layoutReplay(step int) {
 	}
 	l.drawRequests(moments, step-1, lanes, Rect{Y: min(used+2*sectionGap, l.Height-height), W: l.Width, H: height})
 	l.Title, l.Detail, l.Rebalance, l.Step, l.Steps = m.Title, m.Detail, l.record.Number, int32(step), int32(len(moments))
+	l.StepMs = int32(texts.ReadingMs(m.Title) + texts.ReadingMs(m.Detail))
 	for _, r := range l.record.Readers {
 		l.Name(r)
 	}

@@ -146,6 +146,11 @@ func (l *layout) nextStory(s *scene) (a frame.Action, ok bool) {
 	return l.closeAction(victim)
 }
 
+// canCompare reports whether the room can play the event of a rebalance under the three protocols.
+func (l *layout) canCompare(r *rebalance.Record) bool {
+	return l.Comparison != nil && len(r.Readers) > 1 && r.MemberCause() != nil
+}
+
 // addActions chooses the buttons below the picture of the present.
 func (l *layout) addActions(s *scene) {
 	group := texts.Quote(l.Group)
@@ -161,7 +166,7 @@ func (l *layout) addActions(s *scene) {
 	switch victim := l.victim(s); {
 	case l.record != nil && len(l.record.Steps) > 0:
 		l.Actions = append(l.Actions, frame.Action{Kind: frame.ActionShow, Label: texts.Say("Replay it slowly"), Value: replayScene(l.record.Number, 1)})
-		if l.Comparison != nil && len(l.record.Readers) > 1 && l.record.MemberCause() != nil {
+		if l.canCompare(l.record) {
 			l.Actions = append(l.Actions, frame.Action{Kind: frame.ActionShow, Label: texts.Say("Compare the protocols"), Value: CompareChoice{Record: l.record.Number}.scene()})
 		}
 		if next, ok := l.nextStory(s); ok {
@@ -214,13 +219,18 @@ func (l *layout) addStories(s *scene) {
 	}
 }
 
+// producerLine returns the script line that adds a producer for the first topic of a scene.
+func (l *layout) producerLine(s *scene) string {
+	topic := texts.Quote("topic=" + l.Frame.Topics[s.rows[0].log.Topic].Name)
+	return "producer add shop " + topic + " rate=" + number(len(s.rows)) + "/s keys=user-* values=tea,pie,egg metadata.max.age.ms=3s"
+}
+
 // offerRecords offers a producer if a live room has none. It is the next step if consumers wait for their first record.
 func (l *layout) offerRecords(s *scene) {
 	if !l.Frame.Live || len(l.Frame.Producers) > 0 || len(s.rows) == 0 {
 		return
 	}
-	a := run(texts.Say("Keep records coming"), "", "producer add shop", texts.Quote("topic="+l.Frame.Topics[s.rows[0].log.Topic].Name),
-		"rate="+number(len(s.rows))+"/s keys=user-* values=tea,pie,egg metadata.max.age.ms=3s")
+	a := run(texts.Say("Keep records coming"), "", l.producerLine(s))
 	if len(s.windows) > 0 && !s.hasRecords() {
 		l.Actions = lists.InsertAt(l.Actions, 0, a)
 	} else {
@@ -249,14 +259,6 @@ func (l *layout) addProtocols() {
 }
 
 func (l *layout) addReplayActions() {
-	show := func(label string, step int32) frame.Action {
-		return frame.Action{Kind: frame.ActionShow, Label: label, Value: replayScene(l.record.Number, int(step))}
-	}
-	next := show(texts.Say("Next step"), l.Step+1)
-	if l.Step == l.Steps {
-		next = show(texts.Say("From the start"), 1)
-	}
-	l.Actions = []frame.Action{next, show(texts.Say("Previous step"), max(1, l.Step-1))}
 	l.More = []frame.Action{{Kind: frame.ActionShare, Label: texts.Say("Copy a link to this replay"), Value: "share " + number(l.record.Number) + " " + l.Group,
 		Hint: texts.Say("The link holds the whole replay, so it works after the room has ended.")}, saveAction()}
 }

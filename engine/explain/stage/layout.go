@@ -31,6 +31,8 @@ type Source struct {
 	Needed picture.Parts
 	// Polled is true for a real cluster, which runs no script lines. Only its owners and committed offsets are known.
 	Polled bool
+	// KeepsCluster is true if the room refuses the line "room start", because a real client would lose its topics.
+	KeepsCluster bool
 	// Announced is true if the frame's headline is news about the room, which comes before any receipt.
 	Announced bool
 	// NoControls is true for a picture in a file, whose reader can press nothing.
@@ -69,6 +71,7 @@ func Layout(from Source, v View) {
 	default:
 		l.layoutTopic(-1, kind == SceneTour)
 	}
+	l.addTalk(v)
 }
 
 // chooseGroup returns the index of the named group in a frame. For any other name it returns the first group that

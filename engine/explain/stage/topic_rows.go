@@ -18,6 +18,10 @@ func (t *topicView) drawHeading(topic *frame.Topic, at Rect) {
 	if topic.Compacted {
 		kinds = append([]string{texts.Say("compacted topic, {0}", count), texts.Say("compacted topic")}, kinds...)
 	}
+	if t.legend.H == 0 && t.parts.Has(picture.Legend) && t.hasClient() && !t.Polled { // the legend has had no room
+		note := texts.Say("A real client's colour means “fetched”.")
+		kinds = append([]string{texts.Say("{0}. {1}", kinds[0], note), note, texts.Say("real client: fetched")}, kinds...)
+	}
 	if t.plain {
 		kinds = []string{texts.Say("a list that Kafka keeps")}
 	}

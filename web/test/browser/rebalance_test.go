@@ -73,7 +73,9 @@ func TestCloseATab(t *testing.T) {
 	room.until("the others take over from the tab", receiptIs("^"+name+` closed\. .* from offset[^]*no record was processed twice`))
 
 	room.click("button", "Replay it slowly")
-	room.check("the replay begins with the cause", receiptIs("^"+name+" left the group"))
+	room.until("the replay plays by itself", `document.querySelector(".dots .passed")`)
+	room.click(".dots button", "Step 1 of")
+	room.check("the replay begins with the cause, and has paused", receiptIs("^"+name+" left the group")+` && partitaTest.find(".player button", "Play")`)
 	room.typeKeys(kb.ArrowRight)
 	room.check("the others hear of it", receiptIs("learned of the rebalance"))
 	room.audit("in a replay")

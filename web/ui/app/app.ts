@@ -80,7 +80,6 @@ export class PartitaApp extends StageHost {
   @state() private spot = ""; // describes the keyboard focus on the stage, for screen readers
   @state() standing: number = Standing.owner;
   @state() private group: GroupPage | null = null; // null until the page needs it
-  private isProjected = false;
   helps: Helps | null = null; // the view "What helps?"; null until the view first opens
   private loading: Promise<void> | null = null; // the buttons of a live room
   private version = 0;
@@ -140,18 +139,7 @@ export class PartitaApp extends StageHost {
     return viewSwitch(this.view || (this.stage?.layout?.view ?? ""), this.showView);
   }
 
-  /**
-   * Follows the URL hash of a live room. #projector fills the screen with the Topic view. #start asks for records and
-   * consumers, which the room adds only if nobody uses it.
-   */
-  private followHash = async (): Promise<void> => {
-    this.isProjected = location.hash.startsWith("#projector");
-    if (this.isProjected) this.showView("topic", false);
-    await this.group?.project(this.isProjected);
-    if (location.hash !== "#start" || this.session?.state.kind !== "open") return;
-    history.replaceState(history.state, "", location.pathname + location.search);
-    if (!this.guest && !this.watching) await this.commands.quietly("room open");
-  };
+  private followHash = (): unknown => this.group?.followHash();
 
   override connectedCallback(): void {
     super.connectedCallback();
@@ -179,6 +167,7 @@ export class PartitaApp extends StageHost {
     super.disconnectedCallback();
     removeEventListener("unhandledrejection", this.banner.handleFailedImport);
     removeEventListener("keydown", this.escape);
+    this.group?.close();
     removeEventListener("hashchange", this.live ? this.followHash : this.openShared);
     this.session?.close();
     this.session = null;
@@ -257,6 +246,7 @@ export class PartitaApp extends StageHost {
   }
 
   protected override draw(frame: Frame): void {
+    if (this.group?.isHeld) return;
     this.frame = frame;
     this.helps?.noteFrame(frame);
     if (!this.drawn) {
@@ -341,9 +331,8 @@ export class PartitaApp extends StageHost {
       document.querySelector("dialog[open], :popover-open")
     )
       return;
-    if (this.isProjected) location.hash = "";
-    else if (this.helps?.isOpen) this.helps.close();
-    else this.opened.escape(event);
+    if (this.helps?.isOpen) this.helps.close();
+    else if (!this.opened.escape(event)) this.group?.escape();
   };
 
   protected override willUpdate(): void {
@@ -448,7 +437,7 @@ export class PartitaApp extends StageHost {
 
   /** The least enlargement of the picture. On a projector, its smallest text has 18 px instead of 13. */
   private get zoom(): number {
-    if (this.isProjected) return 1.4;
+    if (this.group?.isProjected) return 1.4;
     return this.tour && this.frame?.logs.length === 1 ? 1.2 : 1;
   }
 

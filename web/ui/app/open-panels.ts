@@ -138,14 +138,22 @@ export class Opened {
     return this.page.updateComplete;
   }
 
-  /** Handles Escape. In the console, it closes the console if the input is empty. Elsewhere it closes the drawer. */
-  escape(event: KeyboardEvent): void {
+  /**
+   * Handles Escape, and reports whether a panel has used the key. In the console, it closes the console if the input is
+   * empty. Elsewhere it closes the drawer.
+   */
+  escape(event: KeyboardEvent): boolean {
     const line =
       event.target instanceof Element
         ? event.target.closest("partita-console")?.querySelector("input")
         : null;
-    if (!line) return void (this.drawer && this.show(""));
-    if (line.value) return;
+    if (!line && !this.drawer) return false;
+    if (!line) void this.show("");
+    else if (!line.value) this.leaveConsole();
+    return true;
+  }
+
+  private leaveConsole(): void {
     void this.turnConsole();
     // A phone has the terminal's button only in the menu.
     const openers = document.querySelectorAll<HTMLElement>(".of-run [aria-expanded], .site-menu-button");

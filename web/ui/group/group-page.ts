@@ -1,15 +1,19 @@
-import { type LitElement, nothing, type TemplateResult } from "lit";
+import { html, type LitElement, nothing, type TemplateResult } from "lit";
 import { addStyles } from "../common/add-styles.ts";
 import { forProjector, nameOfObject } from "../common/class-view.ts";
 import { showNotice } from "../common/notice.ts";
+import type { Commands } from "../console/commands.ts";
 import { words } from "../lang/group-view.ts";
+import type { PartitaPlayer } from "../player/player.ts";
 import { inTabs } from "../source/address.ts";
 import { busy } from "../source/busy.ts";
 import type { Frame } from "../source/frame.ts";
 import type { Session } from "../source/session.ts";
 import type { PartitaStage } from "../stage/stage.ts";
+import type { ViewName } from "../stage/view-switch.ts";
 import { actionBar } from "./actions.ts";
 import css from "./group-page.lazy.css";
+import { Playback } from "./playback.ts";
 import { receipt } from "./receipt.ts";
 
 addStyles(css);
@@ -24,6 +28,9 @@ export interface GroupHost extends LitElement {
   readonly standing: number;
   readonly stage: PartitaStage;
   readonly views: TemplateResult;
+  readonly commands: Commands;
+  showView(view: ViewName, keeps: boolean): void;
+  hearAnswer(open: boolean): unknown;
   form(name: "send"): void;
   warn(text: string): void;
   ask(question: string): void;
@@ -33,14 +40,54 @@ export interface GroupHost extends LitElement {
 export class GroupPage {
   private projector: typeof import("./projector.ts") | null = null;
   private working = false;
+  private playback: Playback | null = null; // null until the stage has rendered its buttons
+  isProjected = false;
 
-  constructor(private page: GroupHost) {}
+  constructor(private page: GroupHost) {
+    addEventListener("keydown", this.passKey, true);
+    page.addEventListener("pressed", () => this.playback?.pauseReplay());
+  }
 
-  /** Turns the parts for a projector on or off. */
-  async project(on: boolean): Promise<void> {
-    this.projector = on ? await busy(import("./projector.ts")) : null;
-    this.page.classList.toggle("projector", on);
-    this.page.requestUpdate();
+  close(): void {
+    removeEventListener("keydown", this.passKey, true);
+  }
+
+  /** Whether the page must keep its picture and its headline, and draw no new frame. */
+  get isHeld(): boolean {
+    return this.playback?.isHeld ?? false;
+  }
+
+  /**
+   * Follows the URL hash of a live room. #projector fills the screen with the Topic view. #start asks for records and
+   * consumers, which the room adds only if nobody uses it.
+   */
+  async followHash(): Promise<void> {
+    const { page } = this;
+    this.isProjected = location.hash.startsWith("#projector");
+    if (this.isProjected) page.showView("topic", false);
+    else this.playback?.hold(false);
+    this.projector = this.isProjected ? await busy(import("./projector.ts")) : null;
+    page.classList.toggle("projector", this.isProjected);
+    page.requestUpdate();
+    if (location.hash !== "#start" || page.session?.state.kind !== "open") return;
+    history.replaceState(history.state, "", location.pathname + location.search);
+    if (!page.guest && !page.watching) await page.commands.quietly("room open");
+  }
+
+  /** Gives the player the keys of the whole page. A drawer and the screen of a class keep theirs. */
+  private passKey = (event: KeyboardEvent): void => {
+    if ((event.target as Element).closest?.(".drawer") || document.querySelector("partita-class")) return;
+    this.page.querySelector<PartitaPlayer>("partita-player")?.handleKey(event);
+  };
+
+  /** Handles Escape if no menu and no drawer is open. It leaves the projector view last. */
+  escape(): void {
+    const { page } = this;
+    const stage = page.stage?.layout;
+    if (this.isHeld) this.playback?.hold(false);
+    else if (stage?.rebalance && !stage.shared) page.stage.show("topic");
+    else if (this.isProjected && page.querySelector("partita-terminals")) page.hearAnswer(false);
+    else if (this.isProjected) location.hash = "";
   }
 
   /** Lets the room complete the picture in short slices, between which it sends frames. See Stage.work. */
@@ -93,8 +140,13 @@ export class GroupPage {
   /** Renders the buttons below the picture. */
   bar(stage: PartitaStage): TemplateResult {
     const { page } = this;
-    const asks = page.live && !page.guest && !page.watching && !inTabs();
+    const { layout } = stage;
+    if (layout?.view !== "topic") return html`<section class="group-actions"></section>`;
+    this.playback ??= new Playback(stage, page);
+    const player = this.playback.render(layout, this.projector !== null);
     const send = page.watching ? null : () => page.form("send");
-    return actionBar(stage, page.views, this.projector?.footer(this.projected, asks) ?? null, send);
+    if (!this.projector) return actionBar(stage, layout, { player, send, views: page.views });
+    const asks = !page.guest && !page.watching && !inTabs();
+    return this.projector.bar(stage, layout, { ...this.projected, player, send, asks, isHeld: this.isHeld });
   }
 }

@@ -3,6 +3,7 @@ import { say } from "./lang.ts";
 /** Texts for the projector view of a live room. */
 export const words = {
   back: say("Back to the room"),
+  paused: say("Paused. The room goes on."),
   askClass: say("Ask the class a question"),
   lookAt: (name: string) => say("Look here: {0}", name),
   doorClosed: say("The door is closed"),

@@ -68,6 +68,14 @@ function keys(): TemplateResult {
       ],
     ],
     [
+      groups.player,
+      [
+        [["→", "PageDown"], does.next],
+        [["←", "PageUp"], does.previous],
+        [[space, ".", "B"], does.pause],
+      ],
+    ],
+    [
       groups.cards,
       [
         [["Tab"], does.list],

@@ -296,6 +296,13 @@ export const readHandle = (r: FieldReader): frame.Handle => ({
   warning: r.text(),
 });
 
+export const readTalk = (r: FieldReader): frame.Talk => ({
+  stops: r.list(readAction),
+  stop: r.i32(),
+  back: readAction(r),
+  next: readAction(r),
+});
+
 export const readStage = (r: FieldReader): frame.Stage => ({
   width: r.i32(),
   height: r.i32(),
@@ -321,6 +328,8 @@ export const readStage = (r: FieldReader): frame.Stage => ({
   work: r.text(),
   step: r.i32(),
   steps: r.i32(),
+  stepMs: r.i32(),
+  talk: readTalk(r),
 });
 
 export const readFrame = (r: FieldReader): frame.Frame => ({

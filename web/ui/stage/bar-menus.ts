@@ -15,10 +15,11 @@ function closeMenu(event: Event): void {
     event.type === "keydown" ? (event as KeyboardEvent).key !== "Escape" : inside && event.type !== "click";
   if (stays) return;
   menu.open = false;
+  if (event.type === "keydown") event.preventDefault(); // Escape closes one thing
   if (inside) menu.querySelector("summary")!.focus();
 }
 addEventListener("pointerdown", closeMenu);
-addEventListener("keydown", closeMenu);
+addEventListener("keydown", closeMenu, true);
 
 /** Renders a button that opens a menu. `kind` is its class. */
 export const pullDown = (kind: string, label: string, entries: unknown, title = ""): TemplateResult =>

@@ -30,7 +30,8 @@ const minControlScale = 0.8;
  * The picture that Go has laid out (engine/explain/stage), with the buttons on it.
  *
  * Events: pick (detail: Thing), say (detail: text for a screen reader), refused (detail: an error), toggle-play,
- * resized (the stage wants another picture), and arranged (the size of the picture, or the height that it likes, has changed).
+ * pressed (a button of Go's), resized (the stage wants another picture), and arranged (the size of the picture, or the
+ * height that it likes, has changed).
  */
 @customElement("partita-stage")
 export class PartitaStage extends LightElement {
@@ -231,6 +232,7 @@ export class PartitaStage extends LightElement {
 
   press = async (action: Action): Promise<void> => {
     this.setMenu("");
+    this.send("pressed");
     if (action.kind === ActionKind.show) this.show(action.value);
     else if (action.kind === ActionKind.inspect) this.pick(thingOf(action.value));
     else if (action.kind === ActionKind.run) await this.run?.(action.value);
@@ -252,16 +254,10 @@ export class PartitaStage extends LightElement {
     if (!(event.target as Element).closest?.(".menu, [aria-expanded=true]")) this.open = "";
   };
 
-  /** Escape closes a menu or a replay. The arrow keys, and the keys of a presenter's clicker, step through a replay. */
+  /** Escape closes the menu of a control, and then nothing else. */
   private key = (event: KeyboardEvent): void => {
-    const { layout: stage } = this;
-    if ((event.target as Element).closest?.("input, textarea, select, dialog, .drawer")) return;
-    const step = ["ArrowRight", "PageDown", "ArrowLeft", "PageUp"].indexOf(event.key) >> 1;
-    if (event.key === "Escape" && this.open) this.setMenu("");
-    else if (event.key === "Escape" && stage?.rebalance && !stage.shared) this.show("topic");
-    else if (step >= 0 && stage?.steps && !this.open) {
-      if (step > 0 || stage.step < stage.steps) void this.press(stage.actions[step]!); // a clicker stops at the end
-    } else return;
+    if (event.key !== "Escape" || !this.open) return;
+    this.setMenu("");
     event.preventDefault();
   };
 
