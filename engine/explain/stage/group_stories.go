@@ -108,23 +108,24 @@ func (l *layout) migrationStep(s *scene, to rebalance.Protocol) (a frame.Action,
 	return a, true
 }
 
-// storyInProgress returns the next step of a story that has several steps, if its previous step has ended.
-func (l *layout) storyInProgress(s *scene) (a frame.Action, ok bool) {
+// storyInProgress returns the next step of a story that has several steps, if its previous step has ended. It looks
+// only at the consumers that pass a test.
+func (l *layout) storyInProgress(s *scene, counts func(w *window) bool) (a frame.Action, ok bool) {
 	r := s.history.Last()
 	if r == nil || l.Polled {
 		return a, false
 	}
-	for i := range s.windows {
+	for i := 0; i < len(s.windows) && !ok; i++ {
 		switch w := &s.windows[i]; {
-		case w.who == nil:
+		case w.who == nil || !counts(w):
 		case w.who.State == rebalance.Frozen && r.Done, w.who.State == rebalance.Closed && w.who.Static && w.who.Members > 0:
-			return l.reviveAction(s, w)
+			a, ok = l.reviveAction(s, w)
 		case r.Done && r.Causes[0].Reader == w.reader && r.Causes[0].Change == rebalance.NowStatic && w.isRunning():
-			return restartAction(w), l.canCommand(w)
+			a, ok = restartAction(w), l.canCommand(w)
 		}
 	}
-	if to, migrating := s.history.Migration(); migrating && r.Done {
+	if to, migrating := s.history.Migration(); migrating && r.Done && !ok {
 		return l.migrationStep(s, to)
 	}
-	return a, false
+	return a, ok
 }

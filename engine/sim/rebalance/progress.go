@@ -1,7 +1,6 @@
 package rebalance
 
 import (
-	"partita/engine/base/lists"
 	"partita/engine/base/texts"
 	"partita/engine/kafka/protocol"
 )
@@ -13,11 +12,11 @@ const defaultSessionMs = 45_000
 
 // progress returns what an open record waits for. If isTold is true, the receipt already tells what a zombie does.
 func (h *History) progress(r *Record, isTold bool) (title, detail string) {
-	if i := lists.Index(len(h.members), func(i int) bool { return h.members[i].stopped }); i >= 0 {
+	if m := h.firstStopped(); m != nil {
 		if keys := h.unread(); len(keys) > 0 {
 			title = texts.Say("Nobody reads {0}.", h.Partitions(keys, 0))
 		}
-		return h.waitForStopped(r, &h.members[i], title)
+		return h.waitForStopped(r, m, title)
 	}
 	switch {
 	case r.isSwitch():
@@ -30,6 +29,23 @@ func (h *History) progress(r *Record, isTold bool) (title, detail string) {
 		return "", ""
 	}
 	return texts.Say("The group rebalances."), h.phaseText(r)
+}
+
+func (h *History) firstStopped() *member {
+	for i := 0; i < len(h.members) && h.stopped > 0; i++ {
+		if h.members[i].stopped {
+			return &h.members[i]
+		}
+	}
+	return nil
+}
+
+// Awaited returns a consumer whose process has stopped, and whose session has not timed out yet, or nil.
+func (h *History) Awaited() *Consumer {
+	if m := h.firstStopped(); m != nil {
+		return h.Consumer(m.reader.Name)
+	}
+	return nil
 }
 
 // unread returns the partitions that have no reader now, sorted.

@@ -40,7 +40,11 @@ func (h *History) Receipt(r *Record) (title, detail string) {
 	if r.Causes[0].Change == NowStatic {
 		return r.CauseText(), sentences(texts.Say("The coordinator did not know its group.instance.id yet, so the group rebalanced. Its next restart needs no rebalance."), title, more, repeats)
 	}
-	return sentences(r.CauseText(), title), sentences(more, stale, refusal, repeats, pauses)
+	why := ""
+	if r.Members == 0 || !r.Rebalanced || len(r.Idle) > 0 { // A projector may show only the first sentence, so the point comes first.
+		why, more = more, ""
+	}
+	return sentences(r.CauseText(), title), sentences(why, repeats, stale, refusal, pauses, more)
 }
 
 // Takers returns the readers that took a partition over. A consumer that has just joined comes first.
