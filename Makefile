@@ -18,7 +18,7 @@ build site test-packed test-vet test-go test-bare test-wasm test-swarm test-newe
 # Without a target, make prints the help and does not start the server.
 .DEFAULT_GOAL := help
 
-.PHONY: help run dev build site npm-tools release generate test test-change test-all steps swarm soak lint fmt bench bench-wire size screenshots clean
+.PHONY: help run dev build site npm-tools release generate test test-change test-all steps swarm soak lint fmt bench bench-wire bench-pauses size screenshots clean
 
 help: ## this list
 	@sed -n 's/^\([a-z-]*\):.*## /  make \1\t/p' Makefile | expand -t 20
@@ -71,6 +71,10 @@ bench: site ## figures, native, and WASM built as the page's engine is
 
 bench-wire: ## the wire protocol with real clients, against kfake: throughput, processor, memory, latency
 	$(GO) test -tags bench -count=1 -timeout 4h -v -run TestBenchWire ./web/broker | grep -v -e '^=== ' -e '^ *---'
+
+bench-pauses: ## the pauses of a rebalance at Apache Kafka, beside those of "Compare the protocols"
+	$(INSTALL) kafka
+	$(GO) test -tags bench -timeout 15m -run '^$$' -bench Pauses -benchtime 1x ./web/test/conformance
 
 size: ## where the bytes of the WASM engine went, by package
 	$(GO) run ./cmd/bundle -size
@@ -248,7 +252,7 @@ in-turn:
 define finish
 @echo; echo "Not run:"
 @for step in $(filter-out $1,$(FIRST) $(IN_TURN) $(ASIDE) $(SLOW)); do $(SUBMAKE) steps | grep "^  make test-$$step "; done
-@echo "  by hand only: make bench, make bench-wire, make swarm, make soak, and go test ./web/test/browser for every size, theme and language"
+@echo "  by hand only: make bench, make bench-wire, make bench-pauses, make swarm, make soak, and go test ./web/test/browser for every size, theme and language"
 @$(GO) run ./cmd/check $(1:%=$(LOGS)/%.log)
 endef
 

@@ -70,7 +70,7 @@ type apache struct {
 const farAway = "broker.invalid:9092"
 
 // startApache starts a new Apache Kafka cluster with one broker, and waits until the broker accepts connections.
-func startApache(ctx context.Context) (*apache, error) {
+func startApache(ctx context.Context, settings []protocol.ConfigEntry) (*apache, error) {
 	port, err := testkit.ReservePort()
 	if err != nil {
 		return nil, err
@@ -83,7 +83,7 @@ func startApache(ctx context.Context) (*apache, error) {
 	if err != nil {
 		return nil, err
 	}
-	a, err := newApache(ctx, firstBroker, port, away, control, fmt.Sprintf("%d@127.0.0.1:%d", firstBroker, control))
+	a, err := newApache(ctx, firstBroker, port, away, control, fmt.Sprintf("%d@127.0.0.1:%d", firstBroker, control), settings)
 	if err != nil {
 		return nil, err
 	}
@@ -92,7 +92,7 @@ func startApache(ctx context.Context) (*apache, error) {
 
 // newApache writes a broker's config and formats its log directory, but does not start the broker. The parameter
 // away is the port of the second listener. If that listener is not needed, pass 0 to use any free port.
-func newApache(ctx context.Context, id, port, away, control int, voters string) (*apache, error) {
+func newApache(ctx context.Context, id, port, away, control int, voters string, settings []protocol.ConfigEntry) (*apache, error) {
 	dir, err := os.MkdirTemp("", "partita-referee")
 	if err != nil {
 		return nil, err
@@ -100,7 +100,7 @@ func newApache(ctx context.Context, id, port, away, control int, voters string) 
 	a := &apache{addr: fmt.Sprintf("127.0.0.1:%d", port), away: fmt.Sprintf("127.0.0.1:%d", away),
 		log: new(bytes.Buffer), dir: dir, config: filepath.Join(dir, "server.properties")}
 	a.stop = func() { os.RemoveAll(dir) }
-	if err := os.WriteFile(a.config, properties(id, port, away, control, voters, filepath.Join(dir, "data")), 0o600); err != nil {
+	if err := os.WriteFile(a.config, properties(id, port, away, control, voters, filepath.Join(dir, "data"), settings), 0o600); err != nil {
 		return nil, err
 	}
 	// Partita has no streams groups, so the referee turns them off too.
@@ -115,7 +115,7 @@ func newApache(ctx context.Context, id, port, away, control int, voters string) 
 }
 
 // properties returns the contents of a broker's server.properties file.
-func properties(id, port, away, control int, voters, data string) []byte {
+func properties(id, port, away, control int, voters, data string, settings []protocol.ConfigEntry) []byte {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, "process.roles=broker,controller\nnode.id=%d\ncontroller.quorum.voters=%s\n", id, voters)
 	fmt.Fprintf(&b, "listeners=PLAINTEXT://127.0.0.1:%d,AWAY://127.0.0.1:%d,CONTROLLER://127.0.0.1:%d\ncontroller.listener.names=CONTROLLER\n", port, away, control)

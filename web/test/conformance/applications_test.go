@@ -252,7 +252,7 @@ func servePartita(t *testing.T) *target {
 
 // serveApache starts an Apache Kafka cluster for one test.
 func serveApache(t *testing.T) *target {
-	a, err := startApache(timeoutContext(t))
+	a, err := startApache(timeoutContext(t), settings)
 	if a != nil {
 		t.Cleanup(a.stop)
 	}

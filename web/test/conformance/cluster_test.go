@@ -59,7 +59,7 @@ func apacheTrio(t *testing.T) *trio {
 	var wait sync.WaitGroup
 	for i := range brokers {
 		wait.Go(func() {
-			brokers[i], errs[i] = newApache(ctx, firstBroker+i, ports[i], 0, controls[i], strings.Join(voters, ","))
+			brokers[i], errs[i] = newApache(ctx, firstBroker+i, ports[i], 0, controls[i], strings.Join(voters, ","), settings)
 			if errs[i] == nil {
 				errs[i] = brokers[i].serve(ctx)
 				t.Cleanup(func() { brokers[i].stop() })

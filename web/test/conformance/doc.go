@@ -5,6 +5,7 @@
 //   - The Java clients can share groups with tabs and with kcat. They get the same results and exceptions from
 //     both, in steps that range from creating a topic to misusing a transaction.
 //   - The replay of a rebalance has its requests in the order in which Java consumers send them to Apache Kafka.
+//   - The pauses of "Compare the protocols" equal those of Java consumers at Apache Kafka. "make bench-pauses" measures them.
 //   - The statements about Kafka in the course's lessons are true. The tests try them on Apache Kafka or look them
 //     up in its classes.
 //   - A Kafka Streams, a Connect and a Spring application are killed and restarted, and give the same output at both.

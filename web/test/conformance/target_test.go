@@ -59,7 +59,7 @@ func addFinalCleanup(clean func()) {
 func startReferee() (*apache, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 	defer cancel()
-	a, err := startApache(ctx)
+	a, err := startApache(ctx, settings)
 	if a != nil {
 		addFinalCleanup(a.stop)
 	}
