@@ -39,7 +39,7 @@ type Trials interface {
 // compare. Work is in the units of World.Advance.
 type Comparisons interface {
 	Step(w *sim.World, group string, choice stage.CompareChoice, work int) (done bool)
-	Picture(w *sim.World, group string, choice stage.CompareChoice) *stage.Comparison // nil before the first Step
+	Picture(w *sim.World, group string, choice stage.CompareChoice) *stage.Comparison // nil if the rebalance is open or gone
 }
 
 // Grader decides whether a run wins a task. Work is in the units of World.Advance.

@@ -5,8 +5,8 @@ package frame
 // The version of an encoded picture follows from its definition, so that a page from before a
 // change is told to reload.
 const (
-	FrameVersion uint32 = 0xa13cb6be
-	SeatVersion  uint32 = 0x3900c328
+	FrameVersion uint32 = 0xfa18586c
+	SeatVersion  uint32 = 0xc76843fe
 )
 
 func (e *encoder) putBroker(b *Broker) {
@@ -324,6 +324,14 @@ func (e *encoder) putHandle(h *Handle) {
 	e.text(h.Warning)
 }
 
+func (e *encoder) putCondition(c *Condition) {
+	e.text(c.Label)
+	e.text(c.Hint)
+	for i := range e.list(len(c.Values)) {
+		e.putAction(&c.Values[i])
+	}
+}
+
 func (e *encoder) putStage(s *Stage) {
 	e.i32(s.Width)
 	e.i32(s.Height)
@@ -348,6 +356,9 @@ func (e *encoder) putStage(s *Stage) {
 	}
 	for i := range e.list(len(s.Handles)) {
 		e.putHandle(&s.Handles[i])
+	}
+	for i := range e.list(len(s.Conditions)) {
+		e.putCondition(&s.Conditions[i])
 	}
 	for i := range e.list(len(s.Actions)) {
 		e.putAction(&s.Actions[i])

@@ -16,17 +16,26 @@ type Stage struct {
 	Controls      []Control
 	Strips        []Strip
 	Handles       []Handle
-	Actions       []Action // the buttons below the picture; the first is the next step
-	More          []Action // the menu behind those buttons
-	Switch        []Action // the buttons of the switch at the right
-	Parts         []Action // the entries of the menu "Show"; Chosen is true for a part that is drawn
-	SwitchLabel   string
-	Rebalance     int32 // the number of the rebalance that is replayed or compared; 0: the picture shows the present
-	Shared        bool  // the replay comes from a link, so the picture has no present
+	Conditions    []Condition // what a user can change in a comparison of the protocols
+
+	Actions     []Action // the buttons below the picture; the first is the next step
+	More        []Action // the menu behind those buttons
+	Switch      []Action // the buttons of the switch at the right
+	Parts       []Action // the entries of the menu "Show"; Chosen is true for a part that is drawn
+	SwitchLabel string
+	Rebalance   int32 // the number of the rebalance that is replayed or compared; 0: the picture shows the present
+	Shared      bool  // the replay comes from a link, so the picture has no present
 	// Work is a question that the page must ask its room again and again, until the answer is empty. The room then
 	// completes the picture. It is empty if the picture is complete.
 	Work        string
 	Step, Steps int32 // the step of a replay, from 1, and their number
+}
+
+// Condition is a list from which a user chooses one value.
+type Condition struct {
+	Label  string
+	Hint   string // one sentence that explains the condition; may be empty
+	Values []Action
 }
 
 // Strip says where consecutive records of a partition are drawn. A row with a gap has two strips.

@@ -1,6 +1,8 @@
 package stage
 
 import (
+	"slices"
+
 	"partita/engine/base/texts"
 	"partita/engine/explain/frame"
 	"partita/engine/kafka/protocol"
@@ -12,6 +14,9 @@ const (
 	resultsWidth = 310 // the column of texts beside the ribbons
 	axisHeight   = 22
 	maxRunPitch  = 26 // from one line of a ribbon to the next
+	runHead      = 25 // above a ribbon, for the protocol's name
+	// The least heights of the picture. In a wide one, six lines of a ribbon have room for names.
+	minWideComparison, minNarrowComparison = 432, 480
 )
 
 // layoutComparison draws one ribbon for each protocol, over the same time.
@@ -27,22 +32,36 @@ func (l *layout) layoutComparison(choice CompareChoice) {
 		return
 	}
 	l.Title, l.Detail = c.Title, c.Detail
-	for _, r := range l.record.Readers {
-		l.Name(r)
-	}
-	l.addWhatIfs(c, choice)
-	if len(c.Runs) == 0 {
+	if len(c.Members) == 0 {
 		return
 	}
+	for _, r := range c.Members {
+		l.Name(r)
+	}
+	l.addConditions(c, choice)
+	l.Actions = append(l.Actions, saveAction())
+	if len(c.Runs) > 0 {
+		l.drawRuns(c, choice.Busy)
+	}
+}
+
+// drawRuns draws the ribbons, and below them the axis, the legend and the method.
+func (l *layout) drawRuns(c *Comparison, busy bool) {
 	caption := []string{texts.Say("Each row is a partition, in the colour of its reader.")}
-	if choice.WhatIf == OneBusy {
+	if busy {
 		caption = append([]string{texts.Say("The time in which {0} does not poll is no pause of the rebalance, and is not counted.", c.Busy)}, caption...)
 	}
 	end := protocol.Time(max(c.EndMs, 500))
-	ribbon, lines := Ribbon{From: -end / 4, To: end * 5 / 4}, Rect{}
-	l.Height = max(l.Height, twoPartsFrom+40) // the page scales the picture down
+	ribbon, lines := Ribbon{From: -end / 6, To: end * 7 / 6}, Rect{}
+	if l.Narrow() {
+		l.Height = max(l.Height, minNarrowComparison) // the page scales the picture down
+	} else if l.Height < minWideComparison {
+		l.Width, l.Height = min(l.Width*minWideComparison/l.Height, maxWidth), minWideComparison
+	}
+	// A line that wraps is not full.
+	method := Rect{W: l.Width, H: (NeededWidth(frame.LookFaint, c.Method, SmallFont)*10/9/l.Width + 1) * LineHeight(SmallFont)}
 	legend := Rect{W: l.Width, H: l.legendHeight()}
-	height := min((l.Height-axisHeight-legend.H)/int32(len(c.Runs)), 70+int32(len(c.Rows))*maxRunPitch)
+	height := min((l.Height-axisHeight-legend.H-method.H)/int32(len(c.Runs)), 70+int32(len(c.Rows))*maxRunPitch)
 	for i := range c.Runs {
 		run := &c.Runs[i]
 		ribbon.ID, ribbon.Lines = "run "+number(i), nil
@@ -53,11 +72,33 @@ func (l *layout) layoutComparison(choice CompareChoice) {
 		lines.H -= lines.H % int32(len(c.Rows))
 		l.Ribbon(&ribbon, lines)
 		l.Add(ribbon.ID+" event", frame.FormLine, frame.LookEvent, Rect{ribbon.X(lines, 0), lines.Y - 3, 0, lines.H + 4})
+		l.drawTimeout(run, &ribbon, lines)
 		l.Summary = join(l.Summary, join(texts.Say("{0}: {1}.", run.Protocol.Name(), run.Title), run.Sum))
 	}
-	l.drawAxis(c, &ribbon, lines)
+	l.Summary = join(l.Summary, c.Method)
+	l.drawAxis(c.Events[c.Event], &ribbon, lines)
 	legend.Y = lines.bottom() + axisHeight
 	l.drawLegend(legend, caption, l.usedMarks())
+	l.small("method", frame.FormText, frame.LookFaint, 0, legend.bottom()+method.H/2, method.W, c.Method).H = method.H
+}
+
+// drawTimeout marks when a timeout removed the member of the event, and names that timeout on the longest pause.
+func (l *layout) drawTimeout(run *ComparedRun, r *Ribbon, lines Rect) {
+	const height = 18
+	if run.TimeoutMs == 0 {
+		return
+	}
+	left, right := r.X(lines, 0), r.X(lines, protocol.Time(run.TimeoutMs))
+	l.Add(r.ID+" timeout", frame.FormLine, frame.LookEvent, Rect{right, lines.Y - 3, 0, lines.H + 4})
+	row := slices.IndexFunc(run.Rows, func(spans []rebalance.Span) bool {
+		return len(spans) > 2 && spans[1].Reader == nil && int64(spans[1].At) < run.TimeoutMs/2 && int64(spans[2].At) >= run.TimeoutMs
+	})
+	if width := labelWidth(frame.LookAlert, run.Timeout); row >= 0 && width+8 <= right-left && lines.H >= height {
+		y := lines.Y + int32(row)*lines.H/int32(len(run.Rows)) + 3
+		at := Rect{(left + right - width) / 2, min(y, lines.bottom()-height), width, height}
+		l.Add(r.ID+" paper", frame.FormBox, frame.LookPaper, at)
+		l.small(r.ID+" wait", frame.FormCentered, frame.LookAlert, at.X+at.W/2, at.middle(), at.W, run.Timeout)
+	}
 }
 
 // drawRunTexts draws the name and the results of a run, and returns the place that is left for its ribbon.
@@ -77,15 +118,14 @@ func (l *layout) drawRunTexts(run *ComparedRun, id string, area Rect) Rect {
 		text("title", frame.FormText, look, 0, 43, area.W, 13, run.Title)
 		return Rect{0, area.Y + 55, area.W, area.H - 55 - 6}
 	}
-	const head = 32
 	results := min(resultsWidth, area.W/3)
-	width, x, middle := TextWidth(name, 19), area.W-results+20, (head+area.H)/2-4
-	text("name", frame.FormText, frame.LookStrong, 0, 15, width, 19, name)
-	text("meaning", frame.FormText, frame.LookFaint, width+4, 17, area.W-width-4, 15, run.Protocol.Meaning())
+	width, x, middle := TextWidth(name, 19), area.W-results+20, (runHead+area.H)/2-2
+	text("name", frame.FormText, frame.LookStrong, 0, 11, width, 19, name)
+	text("meaning", frame.FormText, frame.LookFaint, width+4, 13, area.W-width-4, 15, run.Protocol.Meaning())
 	text("title", frame.FormText, look, x, middle-22, results-20, 16, run.Title)
 	text("detail", frame.FormText, frame.LookPlain, x, middle, results-20, 14, run.Detail)
 	text("sum", frame.FormText, frame.LookPlain, x, middle+20, results-20, 14, run.Sum)
-	return Rect{0, area.Y + head, area.W - results, area.H - head - 4}
+	return Rect{0, area.Y + runHead, area.W - results, area.H - runHead - 4}
 }
 
 // shortMeaning is Protocol.Meaning in one line of a phone.
@@ -95,12 +135,12 @@ func shortMeaning(p rebalance.Protocol) string {
 }
 
 // drawAxis writes the event and round times below the last ribbon.
-func (l *layout) drawAxis(c *Comparison, r *Ribbon, lines Rect) {
+func (l *layout) drawAxis(event string, r *Ribbon, lines Rect) {
 	const tickWidth = 84
 	y, zero := lines.bottom()+axisHeight/2+2, r.X(lines, 0)
-	width := min(TextWidth(c.Event, 13), lines.W/2)
+	width := min(TextWidth(event, 13)+40, lines.W/2) // it is a whole sentence in Korean
 	left := max(0, zero-width/2)
-	l.Text("event", frame.FormCentered, frame.LookStrong, left+width/2, y, width, c.Event).Size = 13
+	l.Text("event", frame.FormCentered, frame.LookStrong, left+width/2, y, width, event).Size = 13
 	step := protocol.Time(100)
 	for i := 0; r.X(lines, step)-zero < tickWidth+16 && step < r.To; i++ {
 		step = step * [...]protocol.Time{4, 5, 4}[i%3] / 2 // 100, 200, 500, 1000
@@ -111,27 +151,4 @@ func (l *layout) drawAxis(c *Comparison, r *Ribbon, lines Rect) {
 			l.Text("time "+number(at), frame.FormCentered, frame.LookFaint, x, y, tickWidth, texts.Say("after {0}", rebalance.Duration(int64(at)))).Size = 13
 		}
 	}
-}
-
-// addWhatIfs fills the switch, and offers the other event.
-func (l *layout) addWhatIfs(c *Comparison, choice CompareChoice) {
-	if c.Busy == "" {
-		return // the event cannot be played
-	}
-	l.SwitchLabel = texts.Say("What if")
-	for i, label := range [...]string{texts.Say("All are quick"), texts.Say("{0} is busy", c.Busy), texts.Say("Taking is slow")} {
-		other := choice
-		other.WhatIf = WhatIf(i)
-		l.Switch = append(l.Switch, frame.Action{Kind: frame.ActionShow, Label: label, Value: other.scene(), Chosen: other == choice})
-	}
-	l.Switch[SlowTake].Hint = texts.Say("A program often loads state when it takes a partition, in onPartitionsAssigned.")
-	other := frame.Action{Kind: frame.ActionShow, Label: texts.Say("Compare a join"), Hint: texts.Say("A join needs two rounds under the cooperative protocol.")}
-	if choice.AsJoin {
-		other.Label, other.Hint = texts.Say("Compare the real event"), ""
-	}
-	if choice.AsJoin = !choice.AsJoin; c.OffersJoin {
-		other.Value = choice.scene()
-		l.Actions = append(l.Actions, other)
-	}
-	l.Actions = append(l.Actions, saveAction())
 }

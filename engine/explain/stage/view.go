@@ -23,7 +23,7 @@ const (
 	SceneAuto    = "auto"    // the Brokers view if a partition has several replicas, and otherwise the Topic view
 	SceneTour    = "tour"    // the Topic view without Kafka's terms, for the first minute
 	SceneReplay  = "replay"  // with the numbers of a rebalance and of a step
-	SceneCompare = "compare" // with the numbers of a rebalance and of a variant
+	SceneCompare = "compare" // with the number of a rebalance, and the digits of a CompareChoice
 )
 
 // Limits of a view's size, in CSS pixels. A page scales the picture to any other size. Sizes are rounded down to

@@ -3,11 +3,15 @@
 // Tabs and real clients cannot be copied. So the package takes a scenario from the record of the rebalance
 // (scenario.go), and writes a script for simulated consumers (run.go). The comparison must be fair:
 //
-//   - All runs have the same partitions, members, traffic, heartbeat interval and timeouts, and the same assignment at
-//     the start. Each protocol uses its usual assignor.
+//   - All runs have the same partitions and members, and the same assignment at the start. Each protocol uses its
+//     usual assignor.
+//   - The times are Kafka's defaults, unless the user chooses others. No time is taken from the room, and the copy has
+//     no records, so nothing else delays a member.
 //   - The time until the next heartbeat decides much. So each protocol is played nine times, with the event at nine
-//     points between two heartbeats. The run with the median time without a reader is shown.
+//     points between two heartbeats. The run with the median of the longest pause is shown.
 //   - The sentences (words.go) come from the results. They favour no protocol.
+//
+// BenchmarkPauses in web/test/conformance measures the same events at Apache Kafka.
 package compare
 
 import (
@@ -23,8 +27,9 @@ import (
 
 const protocols = len(protocolSettings)
 
-// maxKept is the number of comparisons that a Set keeps: all variants of four rebalances. Each has some 30 kB.
-const maxKept = 24
+// maxKept is the number of comparisons that a Set keeps, so that each viewer in a class can have another one. Each
+// has at most some 30 kB.
+const maxKept = 64
 
 // Set holds the comparisons of one room. The zero value is ready to use. It plays one run at a time, so it holds at
 // most one small world, however many viewers ask.
@@ -36,18 +41,18 @@ type Set struct {
 
 // key identifies a comparison. The time tells a record from one with the same number on another branch of a timeline.
 type key struct {
-	group  string
-	began  protocol.Time
-	cause  rebalance.Cause
-	choice stage.CompareChoice
+	group string
+	began protocol.Time
+	cause rebalance.Cause
+	asked stage.CompareChoice
 }
 
-// comparison is the 27 runs of one scenario and one what-if.
+// comparison is the 27 runs of one scenario.
 type comparison struct {
 	key
 	*scenario
 	played   int
-	outcomes [protocols][]outcome // sorted by their time without a reader; released when all are played
+	outcomes [protocols][]outcome // sorted by their longest pause; released when all are played
 	picture  stage.Comparison
 }
 
@@ -58,7 +63,7 @@ func (s *Set) Step(w *sim.World, group string, choice stage.CompareChoice, work 
 	for c != nil && !c.picture.Done && work > 0 {
 		if s.run == nil {
 			// The first round has the middle phase, so that the first picture is close to the last.
-			s.playing, s.run = c, newRun(c.scenario, choice.WhatIf, rebalance.Protocol(c.played%protocols), int64(c.played/protocols+phases/2)%phases)
+			s.playing, s.run = c, newRun(c.scenario, rebalance.Protocol(c.played%protocols), int64(c.played/protocols+phases/2)%phases)
 		}
 		var err error
 		switch work, done, err = s.run.step(work); {
@@ -69,19 +74,36 @@ func (s *Set) Step(w *sim.World, group string, choice stage.CompareChoice, work 
 		default:
 			continue
 		}
+		if s.playing.played == protocols {
+			work = 0 // the first picture does not wait for the rest of the slice
+		}
 		s.playing, s.run = nil, nil
 	}
 	return c == nil || c.picture.Done
 }
 
-// Picture returns the results so far, or nil if Step has not begun that comparison. They are valid until the next Step.
+// Picture returns the results so far, or nil if the record is open or gone. They are valid until the next Step.
 func (s *Set) Picture(w *sim.World, group string, choice stage.CompareChoice) *stage.Comparison {
-	if _, r := findRecord(w, group, choice.Record); r != nil {
-		if i := s.find(keyOf(group, r, choice)); i >= 0 {
-			return &s.kept[i].picture
-		}
+	h, r := findRecord(w, group, choice.Record)
+	if r == nil || !r.Done {
+		return nil
 	}
-	return nil
+	if i := s.find(keyOf(group, r, choice)); i >= 0 {
+		return &s.kept[i].picture
+	}
+	return &newComparison(w, h, r, choice).picture
+}
+
+// newComparison returns a comparison without runs.
+func newComparison(w *sim.World, h *rebalance.History, r *rebalance.Record, choice stage.CompareChoice) *comparison {
+	c := &comparison{key: keyOf(h.Group, r, choice)}
+	var err error
+	if c.scenario, err = newScenario(w, h, r, choice); err != nil {
+		c.fail(err)
+	} else {
+		c.describe()
+	}
+	return c
 }
 
 func findRecord(w *sim.World, group string, number int32) (*rebalance.History, *rebalance.Record) {
@@ -105,20 +127,14 @@ func (s *Set) begin(w *sim.World, group string, choice stage.CompareChoice) *com
 	if r == nil || !r.Done {
 		return nil
 	}
-	c := &comparison{key: keyOf(group, r, choice)}
-	if i := s.find(c.key); i >= 0 {
-		c = s.kept[i]
+	if i := s.find(keyOf(group, r, choice)); i >= 0 {
+		c := s.kept[i]
 		s.kept = append(lists.RemoveAt(s.kept, i), c)
 		return c
 	}
-	var err error
-	if c.scenario, err = newScenario(w, h, r, choice.AsJoin); err != nil {
-		c.fail(err)
-	} else {
-		c.describe()
-	}
+	c := newComparison(w, h, r, choice)
 	if len(s.kept) == maxKept {
-		oldest := slices.IndexFunc(s.kept, func(old *comparison) bool { return !w.Ledger.IsShown(old.choice.Record) })
+		oldest := slices.IndexFunc(s.kept, func(old *comparison) bool { return !w.Ledger.IsShown(old.asked.Record) })
 		s.kept = lists.RemoveAt(s.kept, max(0, oldest))
 	}
 	s.kept = append(s.kept, c)
@@ -132,7 +148,7 @@ func (c *comparison) fail(err error) {
 // add adds the outcome of a run. The picture changes when all protocols have had the same number of runs.
 func (c *comparison) add(p rebalance.Protocol, o outcome) {
 	at := 0
-	for at < len(c.outcomes[p]) && c.outcomes[p][at].sumMs <= o.sumMs {
+	for at < len(c.outcomes[p]) && c.outcomes[p][at].longestMs <= o.longestMs {
 		at++
 	}
 	c.outcomes[p] = lists.InsertAt(c.outcomes[p], at, o)

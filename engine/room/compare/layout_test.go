@@ -21,14 +21,16 @@ func TestRandomGroupsFit(t *testing.T) {
 		names := []string{"a", "a group.instance.id=a"}[chance.IntN(2)] + ",b,c,d,e,f,g"[:2+2*chance.IntN(6)]
 		partitions, event := 1+chance.IntN(14), events[i%len(events)]
 		w, choice := play(t, partitions, names, event)
-		choice.WhatIf = stage.WhatIf(i / len(events))
+		// Guests send scenes, so some digits are out of range.
+		view := stage.View{Scene: "compare:" + itoa(int(choice.Record)) + ":" + itoa(chance.IntN(100_000))}
+		choice, _ = view.CompareChoice()
 		var s Set
 		for !s.Step(w, "billing", choice, 500) && len(s.Picture(w, "billing", choice).Runs) == 0 {
 		}
-		for _, size := range [][2]int32{{1224, 480}, {360, 432}} {
+		for _, size := range [][2]int32{{1224, 480}, {360, 576}} {
+			view.Width, view.Height = size[0], size[1]
 			f := &frame.Frame{Groups: []frame.Group{{Name: "billing"}}}
-			stage.Layout(stage.Source{Frame: f, History: w.Ledger.GroupHistory, Comparison: func(group string, c stage.CompareChoice) *stage.Comparison { return s.Picture(w, group, c) }},
-				stage.View{Width: size[0], Height: size[1], Scene: "compare:" + itoa(int(choice.Record)) + ":" + itoa(int(choice.WhatIf))})
+			stage.Layout(stage.Source{Frame: f, History: w.Ledger.GroupHistory, Comparison: func(group string, c stage.CompareChoice) *stage.Comparison { return s.Picture(w, group, c) }}, view)
 			wrong, seen := "", map[string]bool{}
 			for _, shape := range f.Stage.Shapes {
 				if isBox := shape.Form == frame.FormBox; seen[shape.ID] || shape.X < 0 || shape.Y > size[1] || isBox && (shape.W < 0 || shape.X+shape.W > size[0]) {
@@ -43,6 +45,40 @@ func TestRandomGroupsFit(t *testing.T) {
 			}
 			if wrong != "" || !seen["run 2 event"] || !strings.HasPrefix(f.Stage.Work, stage.CompareQuestion) {
 				t.Errorf("%d partitions, %s, %s, at %v: got %q with the wrong shape %q", partitions, names, event, size, texts.Plain(f.Stage.Title), wrong)
+			}
+		}
+	}
+}
+
+// TestConditionsLeadToTheirChoice follows each value of each condition. The new picture must have that value, and must
+// keep the other conditions. It must have its conditions before any run is played, so that the lists keep the focus.
+func TestConditionsLeadToTheirChoice(t *testing.T) {
+	w, choice := play(t, 6, three, "consumer freeze Lynx")
+	var s Set
+	look := func(scene string) (all []frame.Condition, chosen []string) {
+		f := &frame.Frame{Groups: []frame.Group{{Name: "billing"}}}
+		source := stage.Source{Frame: f, History: w.Ledger.GroupHistory, Comparison: func(group string, c stage.CompareChoice) *stage.Comparison { return s.Picture(w, group, c) }}
+		stage.Layout(source, stage.View{Width: 1224, Height: 480, Scene: scene})
+		for _, c := range f.Stage.Conditions {
+			for _, value := range c.Values {
+				if value.Chosen {
+					chosen = append(chosen, texts.Plain(value.Label))
+				}
+			}
+		}
+		return f.Stage.Conditions, chosen
+	}
+	scene := "compare:" + itoa(int(choice.Record))
+	_, want := look(scene)
+	if got := strings.Join(want, "; "); got != "Lynx froze; 3; Kafka's defaults; No time; Nobody" {
+		t.Fatalf("got the defaults %q", got)
+	}
+	for i := range want {
+		all, _ := look(scene)
+		for _, value := range all[i].Values {
+			scene, want[i] = value.Value, texts.Plain(value.Label)
+			if _, got := look(scene); !slices.Equal(got, want) {
+				t.Errorf("%s: got %q, want %q", scene, got, want)
 			}
 		}
 	}

@@ -1,7 +1,6 @@
 package compare
 
 import (
-	"slices"
 	"strconv"
 
 	"partita/engine/base/lists"
@@ -15,13 +14,22 @@ import (
 )
 
 const (
-	phases     = 9     // runs for each protocol
-	busyMs     = 8_000 // for which a member does not poll in the what-if OneBusy
-	slowTakeMs = 1_000 // on.assigned in the what-if SlowTake
-	lookMs     = 250   // between two checks whether the group is at rest
-	maxRunMs   = 240_000
-	groupName  = "g"
+	phases    = 9   // runs for each protocol
+	lookMs    = 500 // between two checks whether the group is at rest
+	maxRunMs  = 600_000
+	groupName = "g"
+	// busyLeadMs is how long the busy member has been busy when the rebalance begins. With 0, its end would coincide
+	// with a heartbeat of a member that joins.
+	busyLeadMs = 250
+	// assignmentIntervalMs is Kafka's default for group.consumer.assignment.interval.ms. The event comes after that time.
+	assignmentIntervalMs = 1_000
 )
+
+// heartbeatWaits says, for each member and phase, in which ninth of the interval after the event the member's next
+// heartbeat comes. That applies to KIP-848, whose members keep the rhythm of their start. Each member has each ninth
+// once, and any two to five members have about the median of the longest wait that independent rhythms would have.
+// A classic rebalance puts all heartbeats in step, so classic groups follow the first row.
+var heartbeatWaits = [stage.MaxCompared]string{"012345678", "538172064", "862305417", "287416350", "618743052", "854237610"}
 
 // protocolSettings has the consumer settings that select each rebalance.Protocol.
 var protocolSettings = [...]string{
@@ -33,7 +41,6 @@ var protocolSettings = [...]string{
 // run plays a scenario once. It writes its script in two parts: the event follows when the group has come to rest.
 type run struct {
 	*scenario
-	whatIf   stage.WhatIf
 	protocol rebalance.Protocol
 	phase    int64 // from 0 to phases-1
 
@@ -41,6 +48,7 @@ type run struct {
 	lines  []timedLine // the lines that have not run yet, by time
 
 	eventAt protocol.Time // 0 until the group has come to rest
+	busyAt  protocol.Time // when the busy member ceases to poll; 0 until that is known
 	before  int32         // the number of the last record before the event
 	// Assignors hand out other partitions, and give the odd ones to other members. All partitions are alike, and so
 	// are all consumers, so each plays the part that gives every run the same start.
@@ -55,7 +63,7 @@ type timedLine struct {
 	text string
 }
 
-// callback is one call of onPartitionsAssigned.
+// callback is one call of onPartitionsAssigned or onPartitionsRevoked.
 type callback struct {
 	consumer string
 	from, to protocol.Time
@@ -63,26 +71,38 @@ type callback struct {
 
 func itoa[T ~int | ~int64](n T) string { return strconv.FormatInt(int64(n), 10) }
 
-func newRun(s *scenario, whatIf stage.WhatIf, p rebalance.Protocol, phase int64) *run {
-	r := &run{scenario: s, whatIf: whatIf, protocol: p, phase: phase}
-	r.runner = &script.Runner{World: sim.New(sim.Config{Seed: uint64(phase), LatencyMs: s.latencyMs})}
-	r.add(0, "cluster offsets.topic.num.partitions=1 group.min.session.timeout.ms="+itoa(minTimeoutMs)+
-		" group.consumer.heartbeat.interval.ms="+itoa(s.heartbeatMs)+" group.consumer.session.timeout.ms="+itoa(s.sessionMs))
+func newRun(s *scenario, p rebalance.Protocol, phase int64) *run {
+	r := &run{scenario: s, protocol: p, phase: phase}
+	r.runner = &script.Runner{World: sim.New(sim.Config{Seed: 1, LatencyMs: latencyMs})}
+	r.add(0, "cluster offsets.topic.num.partitions=1 group.consumer.heartbeat.interval.ms="+itoa(s.heartbeatMs(rebalance.Incremental)))
 	r.add(0, "topic create t partitions="+itoa(len(s.rows)))
-	if s.rate > 0 {
-		r.add(0, "producer add p topic=t keys=k-* rate="+itoa(s.rate)+"/s")
-	}
 	for i := range s.members {
 		r.consumers = append(r.consumers, "c"+itoa(i))
 		if s.startsWith(i) {
-			// A KIP-848 member keeps the rhythm of its start, so each phase spaces the members in another way.
-			r.add(protocol.Time(int64(i)*(4*phase+1)%phases*s.heartbeatMs/phases), r.addLine(i))
+			r.add(r.startTime(i), r.addLine(i))
 		}
 	}
-	if whatIf == stage.SlowTake {
+	if s.choice.CallbackMs() > 0 {
 		r.runner.World.OnFact = r.noteCallback
 	}
 	return r
+}
+
+// startTime returns when a member starts. KIP-848 members start one after the other, each with an assignment of its
+// own, so that the assignor chooses the same members in each phase.
+func (r *run) startTime(member int) protocol.Time {
+	if r.protocol != rebalance.Incremental {
+		return 0
+	}
+	interval := r.heartbeatMs(r.protocol)
+	apart := (assignmentIntervalMs/interval + 2) * interval
+	return r.heartbeatWait(member).Plus(protocol.Time(int64(member) * apart))
+}
+
+// heartbeatWait returns the time from the event to a member's next heartbeat. See heartbeatWaits.
+func (r *run) heartbeatWait(member int) protocol.Time {
+	ninth := int64(heartbeatWaits[member][r.phase] - '0')
+	return protocol.Time((2*ninth + 1) * r.heartbeatMs(r.protocol) / (2 * phases))
 }
 
 // add schedules a line, behind all lines that are not later.
@@ -94,35 +114,29 @@ func (r *run) add(at protocol.Time, text string) {
 	r.lines = lists.InsertAt(r.lines, i, timedLine{at, text})
 }
 
-// addLine returns the line that starts the consumer of a member. A quick member polls again after each record.
+// addLine returns the line that starts the consumer of a member. The topic has no records, so rare fetches save work
+// and change no result.
 func (r *run) addLine(member int) string {
-	line := "consumer add " + r.consumers[member] + " group=" + groupName + " topics=t max.poll.records=1 process=" + itoa(r.processMs) +
-		" max.poll.interval.ms=" + itoa(r.pollIntervalMs) + " " + protocolSettings[r.protocol]
+	line := "consumer add " + r.consumers[member] + " group=" + groupName + " topics=t fetch.max.wait.ms=20s " + protocolSettings[r.protocol]
 	if r.protocol != rebalance.Incremental {
-		line += " heartbeat.interval.ms=" + itoa(r.heartbeatMs) + " session.timeout.ms=" + itoa(r.sessionMs)
+		line += " heartbeat.interval.ms=" + itoa(r.heartbeatMs(r.protocol))
 	}
 	if r.static {
 		line += " group.instance.id=" + r.consumers[member]
 	}
-	if r.whatIf == stage.SlowTake {
-		line += " on.assigned=" + itoa(r.takeMs())
-	}
-	return line
+	ms := itoa(r.choice.CallbackMs())
+	return line + " on.assigned=" + ms + " on.revoked=" + ms
 }
 
-// takeMs returns on.assigned for the what-if SlowTake. Taking all partitions must fit into the poll interval.
-func (s *scenario) takeMs() int64 {
-	return min(slowTakeMs, s.pollIntervalMs*2/3/int64(len(s.rows))/100*100)
-}
-
+// noteCallback collects the callbacks. A consumer reports each partition of a callback when that callback returns.
 func (r *run) noteCallback(c *sim.Consumer, f *client.Fact) {
-	if f.Kind != client.FactAssigned {
+	if f.Kind != client.FactAssigned && f.Kind != client.FactRevoked && f.Kind != client.FactLost {
 		return
 	}
 	if n := len(r.callbacks); n == 0 || r.callbacks[n-1].consumer != c.Name || r.callbacks[n-1].to != f.At {
 		r.callbacks = append(r.callbacks, callback{c.Name, f.At, f.At})
 	}
-	r.callbacks[len(r.callbacks)-1].from -= protocol.Time(r.takeMs())
+	r.callbacks[len(r.callbacks)-1].from -= protocol.Time(r.choice.CallbackMs())
 }
 
 // step does about the given work, in the units of World.Advance. It returns the work that is left.
@@ -135,6 +149,7 @@ func (r *run) step(work int) (left int, done bool, err error) {
 			work -= lineWork
 		}
 		r.restartIfRefused()
+		r.addBusyTime()
 		to := (w.Now() / lookMs * lookMs).Plus(lookMs)
 		if len(r.lines) > 0 {
 			to = min(to, r.lines[0].at)
@@ -208,98 +223,61 @@ func (r *run) cast() {
 
 // addEvent schedules the event, at a point between two heartbeats that depends on the phase.
 func (r *run) addEvent() {
-	last := r.history().Last()
-	r.before, r.eventAt = last.Number, last.Ended.Plus(protocol.Time(2*r.heartbeatMs+lookMs+r.phase*r.heartbeatMs/phases))
-	subject, unnoticedMs := r.consumers[r.subject], int64(0)
-	switch r.event {
-	case joins:
+	last, interval := r.history().Last(), protocol.Time(r.heartbeatMs(r.protocol))
+	rest := r.runner.World.Now().Plus(assignmentIntervalMs)
+	r.before, r.eventAt = last.Number, (rest / interval * interval).Plus(interval)
+	if r.protocol != rebalance.Incremental {
+		r.eventAt = r.eventAt.Plus(last.Ended.Plus(interval-r.heartbeatWait(0)) % interval)
+	}
+	verb := [...]string{closes: "leave", crashes: "crash", freezes: "freeze", stopsPolling: "stop"}[r.event]
+	subject := r.consumers[r.subject]
+	if r.event == stopsPolling {
+		// An idle consumer notes the time of its last poll only when something wakes it.
+		r.add(r.eventAt-1, "consumer poll "+subject)
+	}
+	if r.event == joins {
 		r.add(r.eventAt, r.addLine(r.subject))
-	case closes:
-		r.add(r.eventAt, "consumer leave "+subject)
-	case crashes:
-		r.add(r.eventAt, "consumer crash "+subject)
-	case freezes:
-		r.add(r.eventAt, "consumer freeze "+subject)
-	case stopsPolling:
-		r.add(r.eventAt, "consumer stop "+subject)
-		unnoticedMs = r.pollIntervalMs
+	} else {
+		r.add(r.eventAt, "consumer "+verb+" "+subject)
 	}
-	if r.event == crashes || r.event == freezes || r.static {
-		unnoticedMs += r.sessionMs - r.heartbeatMs
-	}
-	if back := r.eventAt.Plus(protocol.Time(r.downMs)); r.downMs > 0 && r.event == freezes {
-		r.add(back, "consumer thaw "+subject)
+	if r.downMs > 0 && r.event == freezes {
+		r.add(r.backAt(), "consumer thaw "+subject)
 	} else if r.downMs > 0 {
-		r.add(back, "consumer restart "+subject)
-	}
-	if r.downMs > 0 && (r.static || r.event == freezes) {
-		unnoticedMs = min(unnoticedMs, r.downMs)
-	}
-	// The member is busy when the coordinator can first notice the event. An earlier pause would show nothing.
-	if busy := r.consumers[r.busyMember()]; r.whatIf == stage.OneBusy {
-		r.add(r.eventAt.Plus(protocol.Time(unnoticedMs)), "consumer stop "+busy)
-		r.add(r.eventAt.Plus(protocol.Time(unnoticedMs+busyMs)), "consumer poll "+busy)
+		r.add(r.backAt(), "consumer restart "+subject)
 	}
 }
 
-// outcome is the result of a run. Its times count from the event.
-type outcome struct {
-	rows      [][]rebalance.Span
-	refused   bool  // the coordinator refused the restarted member
-	endMs     int64 // the last change
-	paused    int   // partitions that had no reader for some time
-	returned  int   // paused partitions that went on with the member that had them
-	longestMs int64 // of one partition, in all
-	sumMs     int64 // of all partitions
+// backAt returns when the subject has been away for downMs. A member that closes first gives up its partitions.
+func (r *run) backAt() protocol.Time {
+	ms := r.downMs
+	if r.event == closes {
+		ms += r.choice.CallbackMs() * int64(count(r.startOwners(), r.subject))
+	}
+	return r.eventAt.Plus(protocol.Time(ms))
 }
 
-func (r *run) outcome() (o outcome) {
-	o.refused = r.refused
-	for _, p := range r.partitions {
-		row, unread := r.row(r.history().Topics[0].Partitions[p].Spans), int64(0)
-		for i := 1; i < len(row); i++ {
-			if row[i-1].Reader == nil {
-				unread += int64(row[i].At - row[i-1].At)
-			}
-		}
-		last := row[len(row)-1]
-		o.rows, o.endMs = append(o.rows, row), max(o.endMs, int64(last.At))
-		if o.longestMs, o.sumMs = max(o.longestMs, unread), o.sumMs+unread; unread > 0 {
-			o.paused++
-			if last.Reader == row[0].Reader {
-				o.returned++
-			}
-		}
+// addBusyTime lets a member be busy when the coordinator learns of the event. An earlier time would show nothing.
+// It does nothing until that moment is known.
+func (r *run) addBusyTime() {
+	if !r.choice.Busy || r.eventAt == 0 || r.busyAt != 0 {
+		return
 	}
-	return o
-}
-
-// row converts the spans of a partition from the event on. A member reads none of its partitions while it takes
-// another one. A broker cannot see that pause, but a fair comparison must count it.
-func (r *run) row(spans []rebalance.Span) (row []rebalance.Span) {
-	zero := r.eventAt
-	if r.event == joins || r.event == closes { // As in the room's ribbon, the event is where the coordinator sees it.
-		zero = r.history().Record(r.before + 1).Began
+	w, at := r.runner.World, r.backAt()
+	if r.event == stopsPolling {
+		at = at.Plus(pollIntervalMs)
 	}
-	for i, s := range spans {
-		end := protocol.Time(maxRunMs)
-		if i+1 < len(spans) {
-			end = spans[i+1].At
+	if r.downMs == 0 && (r.event == crashes || r.event == freezes || r.static) {
+		if w.Now() < at.Plus(lookMs) { // the subject's last request may be on its way
+			return
 		}
-		if end < r.eventAt {
-			continue
-		}
-		at, name := s.At-zero, ""
-		if s.Reader != nil {
-			name = s.Reader.Name
-			s.Reader = r.members[slices.Index(r.consumers, name)]
-		}
-		row = append(row, rebalance.Span{At: at, Reader: s.Reader, Busy: s.Busy})
-		for _, c := range r.callbacks {
-			if c.consumer == name && c.from >= max(s.At, r.eventAt) && c.from < end {
-				row = append(row, rebalance.Span{At: c.from - zero}, rebalance.Span{At: min(c.to, end) - zero, Reader: s.Reader})
+		g, _ := w.Engine().Group(groupName)
+		for _, m := range w.Engine().Members(g.ID, nil) {
+			if m.ClientID == r.consumers[r.subject] {
+				at = m.Deadline
 			}
 		}
 	}
-	return row
+	r.busyAt = at - busyLeadMs
+	r.add(r.busyAt, "consumer stop "+r.consumers[r.busyMember()])
+	r.add(r.busyAt.Plus(stage.BusyMs), "consumer poll "+r.consumers[r.busyMember()])
 }

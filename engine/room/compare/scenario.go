@@ -1,29 +1,38 @@
 package compare
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"partita/engine/base/lists"
 	"partita/engine/base/texts"
+	"partita/engine/explain/stage"
 	"partita/engine/group"
 	"partita/engine/kafka/protocol"
+	"partita/engine/script"
 	"partita/engine/sim"
 	"partita/engine/sim/rebalance"
 )
 
 // Limits of a copy. They bound the work of a run, and three ribbons with more rows would not fit on a screen.
 const (
-	maxMembers    = 6
+	usualMembers  = 3 // a smaller group gets this many members, unless the user chooses a number
 	maxPartitions = 12
-	maxRate       = 12  // records per second
-	maxProcessMs  = 200 // per record; a slower member would not be quick
-	maxLatencyMs  = 300
 	maxDownMs     = 60_000 // for which a member is away before it comes back
-
-	minHeartbeatMs, maxHeartbeatMs = 200, 5_000
-	minTimeoutMs, maxTimeoutMs     = 3_000, 45_000
 )
+
+// Kafka's defaults, which the simulated consumers and brokers have too.
+const (
+	classicHeartbeatMs = 3_000   // heartbeat.interval.ms
+	modernHeartbeatMs  = 5_000   // group.consumer.heartbeat.interval.ms
+	sessionMs          = 45_000  // session.timeout.ms and group.consumer.session.timeout.ms
+	pollIntervalMs     = 300_000 // max.poll.interval.ms
+)
+
+// latencyMs is the one-way latency of the copy, as within a data centre.
+const latencyMs = 1
 
 // event is what happens to the subject of a scenario.
 type event uint8
@@ -36,44 +45,57 @@ const (
 	stopsPolling
 )
 
-// scenario is all that a comparison takes from a room. Names stay out of the scripts, so a name cannot change a run.
+// scenario is all that a comparison takes from a room and its user. Names stay out of the scripts, so a name cannot
+// change a run.
 type scenario struct {
-	members []*rebalance.Reader // including the subject
-	subject int                 // index into members
+	choice  stage.CompareChoice          // its Event is RealEvent only if no other value means the same
+	labels  [stage.CrashEvent + 1]string // see stage.Comparison.Events
+	members []*rebalance.Reader          // including the subject
+	subject int                          // index into members
 	event   event
-	label   string // the event in a few words
-	downMs  int64  // the subject restarts or thaws after this time; 0: never
-	static  bool   // the subject has a group.instance.id
+	downMs  int64 // the subject restarts or thaws after this time; 0: never
+	static  bool  // the subject has a group.instance.id
 
 	rows   []string // the names of the partitions
 	owners []int    // for each partition, the index of its owner before the event; -1: not known
 
-	rate, processMs, latencyMs             int64
-	heartbeatMs, sessionMs, pollIntervalMs int64
-
-	offersJoin        bool // the real event is no join
-	scaled, shortened bool // the copy is smaller than the group; it has other times
+	hasShortTimes bool // the room's group has a shorter session timeout than the copy
 }
 
-// newScenario describes the event of a record. If asJoin is true, the member of that event joins the others instead.
-func newScenario(w *sim.World, h *rebalance.History, r *rebalance.Record, asJoin bool) (*scenario, error) {
+// plainCauses has the cause that each stage.CompareEvent but the first stands for.
+var plainCauses = [...]rebalance.CauseKind{stage.JoinEvent: rebalance.Joined, stage.CloseEvent: rebalance.Left, stage.CrashEvent: rebalance.Crash}
+
+// newScenario describes the event of a record, with the user's changes.
+func newScenario(w *sim.World, h *rebalance.History, r *rebalance.Record, choice stage.CompareChoice) (*scenario, error) {
 	cause := r.MemberCause()
 	if cause == nil {
 		return nil, texts.Refusal(texts.Say("No member came or went in this rebalance, so it cannot be played again. Close a consumer, and then compare."))
 	}
-	s := &scenario{offersJoin: cause.Kind != rebalance.Joined}
-	if asJoin {
-		cause = &rebalance.Cause{Kind: rebalance.Joined, Reader: cause.Reader}
+	s := &scenario{choice: choice}
+	s.labels[stage.RealEvent] = cause.Label()
+	for e := stage.JoinEvent; e <= stage.CrashEvent; e++ {
+		plain := &rebalance.Cause{Kind: plainCauses[e], Reader: cause.Reader}
+		s.labels[e] = plain.Label()
+		switch isStaticClose := cause.Kind == rebalance.Left && cause.TimeoutMs > 0; {
+		case cause.Kind != plain.Kind:
+		case isStaticClose:
+			s.labels[stage.RealEvent] = texts.Say("{0} closed as a static member", cause.Reader.Name)
+		default:
+			s.labels[stage.RealEvent] = ""
+			s.choice.Event = cmp.Or(choice.Event, e)
+		}
 	}
-	s.label = cause.Label()
+	if s.choice.Event != stage.RealEvent {
+		cause = &rebalance.Cause{Kind: plainCauses[s.choice.Event], Reader: cause.Reader}
+	}
 	s.setEvent(r, cause)
-	s.setMembers(r, cause.Reader)
+	s.setMembers(h, r, cause.Reader)
 	s.setPartitions(h, r)
-	if len(s.members) < 2 || len(s.rows) == 0 {
-		return nil, texts.Refusal(texts.Say("The protocols differ only in a group with two or more members. Add a consumer, and then compare."))
+	if len(s.rows) == 0 {
+		return nil, texts.Refusal(texts.Say("This group has no partitions, so the protocols cannot be compared."))
 	}
-	s.setTraffic(w, h, r)
-	s.setTimes(w, h.Group, cause)
+	g, _ := w.Engine().Group(h.Group)
+	s.hasShortTimes = lists.Has(w.Engine().Members(g.ID, nil), func(m group.MemberView) bool { return m.SessionTimeoutMs < sessionMs })
 	return s, nil
 }
 
@@ -98,22 +120,34 @@ func (s *scenario) setEvent(r *rebalance.Record, cause *rebalance.Cause) {
 		case step.Reader != cause.Reader:
 		case cause.Kind == rebalance.Restarted && step.State == rebalance.Closed:
 			s.event = closes
-		case step.Kind == rebalance.StepResumed, cause.Kind == rebalance.Restarted && step.New:
-			s.downMs, s.static = s.clamp(max(1, int64(step.At-r.Began)), 1, maxDownMs), step.Kind == rebalance.StepReplace
+		case cause.Kind == rebalance.Freeze && step.Kind == rebalance.StepResumed, cause.Kind == rebalance.Restarted && step.New:
+			s.downMs, s.static = min(max(1, int64(step.At-r.Began)), maxDownMs), step.Kind == rebalance.StepReplace
 		}
 	}
 }
 
-func (s *scenario) setMembers(r *rebalance.Record, subject *rebalance.Reader) {
+// setMembers takes the members of the rebalance. It leaves some out or invents more, to reach the chosen number.
+func (s *scenario) setMembers(h *rebalance.History, r *rebalance.Record, subject *rebalance.Reader) {
+	s.members = []*rebalance.Reader{subject}
 	for _, reader := range r.Readers {
-		if reader != subject && len(s.members) == maxMembers-1 && !slices.Contains(s.members, subject) || len(s.members) == maxMembers {
-			s.scaled = true
-		} else {
+		if reader != subject {
 			s.members = append(s.members, reader)
 		}
 	}
-	if !slices.Contains(s.members, subject) {
-		s.members = append(s.members, subject)
+	n := cmp.Or(int(s.choice.Members), min(max(len(s.members), usualMembers), stage.MaxCompared))
+	s.members = s.members[:min(n, len(s.members))]
+	for name := range strings.SplitSeq(script.FriendlyNamesText, ",") {
+		if len(s.members) == n {
+			break
+		}
+		if lists.Has(s.members, func(m *rebalance.Reader) bool { return m.Name == name }) {
+			continue
+		}
+		added := &rebalance.Reader{Name: name, Kind: rebalance.Simulated, Color: h.ColorOf(name)}
+		for lists.Has(s.members, func(m *rebalance.Reader) bool { return m.Color == added.Color }) {
+			added.Color = added.Color%rebalance.Colors + 1
+		}
+		s.members = append(s.members, added)
 	}
 	// The range assignor orders members by their ids, which begin with their names.
 	lists.SortBy(len(s.members), func(i, j int) bool { return s.members[i].Name < s.members[j].Name },
@@ -126,7 +160,6 @@ func (s *scenario) setPartitions(h *rebalance.History, r *rebalance.Record) {
 		t := &h.Topics[i]
 		for j := range t.Partitions {
 			if len(s.rows) == maxPartitions {
-				s.scaled = true
 				return
 			}
 			name := strconv.Itoa(j)
@@ -146,63 +179,18 @@ func readerAt(spans []rebalance.Span, at protocol.Time) (reader *rebalance.Reade
 	return reader
 }
 
-// setTraffic takes the rate of the simulated producers. Without them, it counts the records since the event.
-func (s *scenario) setTraffic(w *sim.World, h *rebalance.History, r *rebalance.Record) {
-	var thousandths int64
-	for _, p := range w.Producers() {
-		if gen := p.Generator(); p.Busy() && lists.Has(h.Topics, func(t rebalance.Topic) bool { return t.Name == gen.Topic }) {
-			thousandths += gen.Rate
-		}
+// heartbeatMs returns the heartbeat interval under a protocol.
+func (s *scenario) heartbeatMs(p rebalance.Protocol) int64 {
+	if p == rebalance.Incremental {
+		return cmp.Or(s.choice.HeartbeatMs(), modernHeartbeatMs)
 	}
-	if thousandths == 0 && len(r.Steps) > 0 {
-		for _, row := range r.Steps[0].Rows {
-			now, _ := w.Engine().Partition(row.Topic, row.Partition)
-			thousandths += max(0, int64(now.HighWatermark-row.End)) * 1_000_000 / max(1000, int64(w.Now()-r.Steps[0].At))
-		}
-	}
-	s.rate, s.latencyMs = min((thousandths+999)/1000, maxRate), 1
-	for _, m := range s.members {
-		if c := w.Consumer(m.Name); c != nil && m.Kind == rebalance.Simulated {
-			s.processMs, s.latencyMs = min(c.Config().App.ProcessMs, maxProcessMs), max(1, min(w.Latency(), maxLatencyMs))
-		}
-	}
-}
-
-// setTimes takes the heartbeat interval and the timeouts of one member, or else Kafka's defaults.
-func (s *scenario) setTimes(w *sim.World, groupName string, cause *rebalance.Cause) {
-	m := group.MemberView{HeartbeatMs: 3_000, SessionTimeoutMs: 45_000, RebalanceTimeoutMs: 300_000}
-	g, _ := w.Engine().Group(groupName)
-	members := w.Engine().Members(g.ID, nil)
-	if i := slices.IndexFunc(members, func(m group.MemberView) bool { return m.HeartbeatMs > 0 }); i >= 0 {
-		m = members[i]
-	} else if len(members) > 0 {
-		m.SessionTimeoutMs, m.RebalanceTimeoutMs = members[0].SessionTimeoutMs, members[0].RebalanceTimeoutMs
-	}
-	heartbeat, session, poll := (int64(m.HeartbeatMs)+50)/100*100, int64(m.SessionTimeoutMs), int64(m.RebalanceTimeoutMs)
-	if cause.TimeoutMs > 0 {
-		session = int64(cause.TimeoutMs)
-	}
-	if c := w.Consumer(cause.Reader.Name); c != nil {
-		poll = c.Config().MaxPollIntervalMs
-	}
-	s.sessionMs = s.clamp(session, minTimeoutMs, maxTimeoutMs)
-	s.heartbeatMs = s.clamp(heartbeat, minHeartbeatMs, min(maxHeartbeatMs, s.sessionMs/3))
-	// The poll interval is the event itself if a member stops polling. Otherwise it must not remove the busy member.
-	if s.pollIntervalMs = maxTimeoutMs; s.event == stopsPolling {
-		s.pollIntervalMs = s.clamp(poll, busyMs+2_000, maxTimeoutMs)
-	}
-}
-
-// clamp limits a time, and notes if that has changed it.
-func (s *scenario) clamp(ms, low, high int64) int64 {
-	s.shortened = s.shortened || ms < low || ms > high
-	return min(max(ms, low), high)
+	return cmp.Or(s.choice.HeartbeatMs(), classicHeartbeatMs)
 }
 
 // startsWith reports whether a member is in the group before the event.
 func (s *scenario) startsWith(member int) bool { return member != s.subject || s.event != joins }
 
-// busyMember returns the index of the member that does not poll in the what-if OneBusy.
+// busyMember returns the index of the member that CompareChoice.Busy means.
 func (s *scenario) busyMember() int {
 	if last := len(s.members) - 1; last != s.subject {
 		return last

@@ -8,65 +8,69 @@ import (
 
 // describe sets the picture from the runs so far.
 func (c *comparison) describe() {
-	busy := c.members[c.busyMember()].Name
-	p := stage.Comparison{Done: c.played == protocols*phases, Rows: c.rows, Event: c.label, Detail: c.method(), Busy: busy, OffersJoin: c.offersJoin}
-	condition := texts.Say("All members are quick.")
-	switch c.choice.WhatIf {
-	case stage.OneBusy:
-		condition = texts.Say("{0} does not poll for {1}.", busy, rebalance.Duration(busyMs))
-	case stage.SlowTake:
-		condition = texts.Say("Taking a partition takes {0}.", rebalance.Duration(c.takeMs()))
-	}
-	verdict := texts.Say("Partita has played {0} of {1} runs.", itoa(c.played), itoa(protocols*phases))
+	p := stage.Comparison{Done: c.played == protocols*phases, Method: c.method(), Events: c.labels, Event: c.choice.Event,
+		Members: c.members, Busy: c.members[c.busyMember()].Name, Rows: c.rows}
+	p.Title = texts.Say("{0}: Partita plays this event under three protocols.", c.labels[c.choice.Event])
+	p.Detail = texts.Say("Partita has played {0} of {1} runs.", itoa(c.played), itoa(protocols*phases))
 	if p.Done {
-		verdict = c.verdict()
+		p.Title, p.Detail = c.verdict(), c.reason()
 	}
-	p.Title = join(texts.Say("{0}.", c.label), condition, verdict)
 	for i := 0; i < protocols && c.played > 0; i++ {
 		o := c.median(i)
-		run := stage.ComparedRun{Protocol: rebalance.Protocol(i), Rows: o.rows, Paused: o.paused, LongestMs: o.longestMs, SumMs: o.sumMs}
+		run := stage.ComparedRun{Protocol: rebalance.Protocol(i), Rows: o.rows, Paused: o.paused, LongestMs: o.longestMs, SumMs: o.sumMs,
+			TimeoutMs: o.timeoutMs, Timeout: texts.Say("until the session times out")}
+		if c.event == stopsPolling && !c.static {
+			run.Timeout = texts.Say("until the poll interval ends")
+		}
 		run.Title, run.Detail, run.Sum = o.words()
 		p.Runs, p.EndMs = append(p.Runs, run), max(p.EndMs, o.endMs)
 	}
 	c.picture = p
 }
 
-func join(first string, more ...string) string {
-	for _, s := range more {
-		first = texts.Say("{0} {1}", first, s)
-	}
-	return first
-}
-
-// method says how the runs were made.
-func (s *scenario) method() string {
-	text := texts.Say("Each picture is the middle one of nine simulated runs with different heartbeat times. All have heartbeats every {0}, and a session timeout of {1}.",
-		rebalance.Duration(s.heartbeatMs), rebalance.Duration(s.sessionMs))
-	if s.scaled {
-		text = join(text, texts.Say("The group is scaled down to {0} and {1}.", texts.Count(int64(len(s.members)), "{0} member", "{0} members"),
-			texts.Count(int64(len(s.rows)), "{0} partition", "{0} partitions")))
-	}
-	if len(s.members) == 2 {
-		text = join(text, texts.Say("The protocols differ more with three members."))
-	}
-	if s.shortened {
-		text = join(text, texts.Say("Very long or very short times were changed."))
+// join joins the sentences that are not empty.
+func join(sentences ...string) (text string) {
+	for _, s := range sentences {
+		if text == "" {
+			text = s
+		} else if s != "" {
+			text = texts.Say("{0} {1}", text, s)
+		}
 	}
 	return text
 }
 
+// method says how the runs were made, and names each time that they assume.
+func (s *scenario) method() string {
+	size := texts.Say("Each picture is the median of nine simulated runs with {0} and {1}.", texts.Count(int64(len(s.members)), "{0} member", "{0} members"),
+		texts.Count(int64(len(s.rows)), "{0} partition", "{0} partitions"))
+	times := texts.Say("They have Kafka's defaults: heartbeats every {0} (KIP-848: {1}), and a session timeout of {2}.",
+		rebalance.Duration(classicHeartbeatMs), rebalance.Duration(modernHeartbeatMs), rebalance.Duration(sessionMs))
+	if ms := s.choice.HeartbeatMs(); ms > 0 {
+		times = texts.Say("They have heartbeats every {0}, and Kafka's default session timeout of {1}.", rebalance.Duration(ms), rebalance.Duration(sessionMs))
+	}
+	if s.hasShortTimes {
+		times = join(times, texts.Say("The group that you watched has shorter times."))
+	}
+	costs := texts.Say("The network takes {0}. Processing, and taking or giving up a partition, take no time.", rebalance.Duration(latencyMs))
+	if ms := s.choice.CallbackMs(); ms > 0 {
+		costs = texts.Say("The network takes {0}, processing no time, and taking or giving up a partition {1}.", rebalance.Duration(latencyMs), rebalance.Duration(ms))
+	}
+	return join(size, times, costs, texts.Say("Classic heartbeats are in step, as after any rebalance."))
+}
+
 // verdict names the protocols with the shortest pause, and those with the least time without a reader in all.
 func (c *comparison) verdict() string {
-	shortest := c.best(func(o *outcome) int64 { return o.longestMs })
+	event, shortest := c.labels[c.choice.Event], c.best(func(o *outcome) int64 { return o.longestMs })
 	switch least := c.best(func(o *outcome) int64 { return o.sumMs }); {
 	case shortest == "" && least == "":
-		return texts.Say("The three protocols pause about equally long.")
+		return texts.Say("{0}: the three protocols pause about equally long.", event)
 	case shortest == "":
-		return texts.Say("Least pause in sum: {0}.", least)
+		return texts.Say("{0}: the sum of all pauses is least with {1}.", event, least)
 	case least == shortest || least == "":
-		return texts.Say("Shortest pause: {0}.", shortest)
+		return texts.Say("{0}: the pause is shortest with {1}.", event, shortest)
 	default:
-		return texts.Say("Shortest pause: {0}. Least pause in sum: {1}.", shortest, least)
+		return join(texts.Say("{0}: the pause is shortest with {1}.", event, shortest), texts.Say("The sum of all pauses is least with {0}.", least))
 	}
 }
 

@@ -69,19 +69,33 @@ func TestExtraCompareProtocols(t *testing.T) {
 		b.click(".group-actions button.primary", "Close")
 		b.until("the rebalance is over, so that the buttons stay", receiptIs("from offset"))
 		b.click(".group-actions button", "Compare the protocols")
-		b.untilCompared("All members are quick.")
-		b.click(".group-actions .choice", "Otter is busy")
-		b.untilCompared("Lynx closed. Otter does not poll for 8 s. Least pause in sum: KIP-848.")
+		b.untilCompared("Lynx closed: the pause is shortest with Eager and Cooperative.")
+		b.chooseCondition("Busy member", "Otter, for 8 s")
+		b.untilCompared("Lynx closed: the sum of all pauses is least with KIP-848.")
+		b.chooseCondition("Members", "6")
+		b.untilCompared("Lynx closed: the pause is shortest with KIP-848.")
+		b.check("the list has kept the focus", `document.activeElement.value === "6"`)
 		b.audit("a comparison of the protocols")
 		b.click(".group-actions button", "Save as a picture")
-		if file := string(b.savedPicture("svg")); !strings.Contains(file, "Cooperative") || !strings.Contains(file, `url("#no-reader")`) {
-			t.Errorf("the picture of the comparison lacks a protocol or its pauses: %.400s", file)
+		if file := string(b.savedPicture("svg")); !strings.Contains(file, "Cooperative") || !strings.Contains(file, `url("#no-reader")`) || !strings.Contains(file, "nine simulated runs") {
+			t.Errorf("the picture of the comparison lacks a protocol, its pauses or its method: %.400s", file)
 		}
 		b.click(".save-picture header button", "")
 		b.click(".group-actions button", "Back to now")
 		b.check("the receipt is back", receiptIs("from offset"))
 		b.leave()
 	}
+}
+
+// chooseCondition chooses a value in a list below a comparison.
+func (b *tab) chooseCondition(label, value string) {
+	b.t.Helper()
+	b.check("the list "+label+" has the value "+value, `(() => {
+		const list = [...document.querySelectorAll(".conditions label")].find((l) => l.firstChild.innerText === `+quote(label)+`).control;
+		list.focus();
+		list.value = `+quote(value)+`;
+		return list.selectedIndex >= 0 && list.dispatchEvent(new Event("change"));
+	})()`)
 }
 
 // untilCompared waits until all runs of a comparison are played, and its headline has a text.

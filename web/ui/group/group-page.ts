@@ -1,4 +1,4 @@
-import { type LitElement, nothing, type TemplateResult } from "lit";
+import { html, type LitElement, nothing, type TemplateResult } from "lit";
 import { addStyles } from "../common/add-styles.ts";
 import { forProjector, nameOfObject } from "../common/class-view.ts";
 import { showNotice } from "../common/notice.ts";
@@ -9,6 +9,7 @@ import type { Frame } from "../source/frame.ts";
 import type { Session } from "../source/session.ts";
 import type { PartitaStage } from "../stage/stage.ts";
 import { actionBar } from "./actions.ts";
+import { conditions } from "./conditions.ts";
 import css from "./group-page.lazy.css";
 import { receipt } from "./receipt.ts";
 
@@ -49,9 +50,10 @@ export class GroupPage {
     page.stage.pointed = nameOfObject(forProjector.lookAt);
     if (this.working) return;
     this.working = true;
-    for (let more = true; more && page.isConnected && page.stage.layout?.work; ) {
+    for (let more = true, slices = 0; more && page.isConnected && page.stage.layout?.work; slices++) {
       const { failed, text } = await page.session!.ask(page.stage.layout.work);
       more = !failed && text !== "";
+      if (slices === 0) page.session!.refresh(); // the first picture must not wait behind further slices
     }
     this.working = false;
   }
@@ -95,6 +97,7 @@ export class GroupPage {
     const { page } = this;
     const asks = page.live && !page.guest && !page.watching && !inTabs();
     const send = page.watching ? null : () => page.form("send");
-    return actionBar(stage, page.views, this.projector?.footer(this.projected, asks) ?? null, send);
+    const footer = this.projector?.footer(this.projected, asks) ?? null;
+    return html`${conditions(stage)}${actionBar(stage, page.views, footer, send)}`;
   }
 }

@@ -296,6 +296,12 @@ export const readHandle = (r: FieldReader): frame.Handle => ({
   warning: r.text(),
 });
 
+export const readCondition = (r: FieldReader): frame.Condition => ({
+  label: r.text(),
+  hint: r.text(),
+  values: r.list(readAction),
+});
+
 export const readStage = (r: FieldReader): frame.Stage => ({
   width: r.i32(),
   height: r.i32(),
@@ -311,6 +317,7 @@ export const readStage = (r: FieldReader): frame.Stage => ({
   controls: r.list(readControl),
   strips: r.list(readStrip),
   handles: r.list(readHandle),
+  conditions: r.list(readCondition),
   actions: r.list(readAction),
   more: r.list(readAction),
   switch: r.list(readAction),
