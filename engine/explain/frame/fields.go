@@ -5,8 +5,8 @@ package frame
 // The version of an encoded picture follows from its definition, so that a page from before a
 // change is told to reload.
 const (
-	FrameVersion uint32 = 0xad97f4fb
-	SeatVersion  uint32 = 0xf2eacf7d
+	FrameVersion uint32 = 0x4d84ff0d
+	SeatVersion  uint32 = 0x5820a6ff
 )
 
 func (e *encoder) putBroker(b *Broker) {
@@ -324,6 +324,14 @@ func (e *encoder) putHandle(h *Handle) {
 	e.text(h.Warning)
 }
 
+func (e *encoder) putCondition(c *Condition) {
+	e.text(c.Label)
+	e.text(c.Hint)
+	for i := range e.list(len(c.Values)) {
+		e.putAction(&c.Values[i])
+	}
+}
+
 func (e *encoder) putTalk(t *Talk) {
 	for i := range e.list(len(t.Stops)) {
 		e.putAction(&t.Stops[i])
@@ -357,6 +365,9 @@ func (e *encoder) putStage(s *Stage) {
 	}
 	for i := range e.list(len(s.Handles)) {
 		e.putHandle(&s.Handles[i])
+	}
+	for i := range e.list(len(s.Conditions)) {
+		e.putCondition(&s.Conditions[i])
 	}
 	for i := range e.list(len(s.Actions)) {
 		e.putAction(&s.Actions[i])

@@ -159,11 +159,11 @@ func (t *talk) inReplay() frame.Talk {
 
 func (t *talk) inComparison(choice CompareChoice) frame.Talk {
 	other := choice
-	if choice.WhatIf != OneBusy {
-		other.WhatIf = OneBusy
+	if !choice.Busy {
+		other.Busy = true
 		return frame.Talk{Stop: stopCompared, Back: showAction("", SceneTopic), Next: asNext(showAction(texts.Say("compare with a busy member"), other.scene()))}
 	}
-	other.WhatIf = AllQuick
+	other.Busy = false
 	step := frame.Talk{Stop: stopBusy, Back: showAction("", other.scene()), Next: backToNow()}
 	if t.record == t.compared() {
 		step.Next = t.restart()
@@ -288,7 +288,7 @@ func (t *talk) stops() []frame.Action {
 	}
 	if r := t.compared(); r != nil && r.Done {
 		stops[stopCompared].Value = CompareChoice{Record: r.Number}.scene()
-		stops[stopBusy].Value = CompareChoice{Record: r.Number, WhatIf: OneBusy}.scene()
+		stops[stopBusy].Value = CompareChoice{Record: r.Number, Busy: true}.scene()
 	}
 	return stops
 }

@@ -12,6 +12,7 @@ import type { Session } from "../source/session.ts";
 import type { PartitaStage } from "../stage/stage.ts";
 import type { ViewName } from "../stage/view-switch.ts";
 import { actionBar } from "./actions.ts";
+import { conditions } from "./conditions.ts";
 import css from "./group-page.lazy.css";
 import { Playback } from "./playback.ts";
 import { receipt } from "./receipt.ts";
@@ -96,9 +97,10 @@ export class GroupPage {
     page.stage.pointed = nameOfObject(forProjector.lookAt);
     if (this.working) return;
     this.working = true;
-    for (let more = true; more && page.isConnected && page.stage.layout?.work; ) {
+    for (let more = true, slices = 0; more && page.isConnected && page.stage.layout?.work; slices++) {
       const { failed, text } = await page.session!.ask(page.stage.layout.work);
       more = !failed && text !== "";
+      if (slices === 0) page.session!.refresh(); // the first picture must not wait behind further slices
     }
     this.working = false;
   }
@@ -145,8 +147,10 @@ export class GroupPage {
     this.playback ??= new Playback(stage, page);
     const player = this.playback.render(layout, this.projector !== null);
     const send = page.watching ? null : () => page.form("send");
-    if (!this.projector) return actionBar(stage, layout, { player, send, views: page.views });
     const asks = !page.guest && !page.watching && !inTabs();
-    return this.projector.bar(stage, layout, { ...this.projected, player, send, asks, isHeld: this.isHeld });
+    const buttons = this.projector
+      ? this.projector.bar(stage, layout, { ...this.projected, player, send, asks, isHeld: this.isHeld })
+      : actionBar(stage, layout, { player, send, views: page.views });
+    return html`${conditions(stage)}${buttons}`;
   }
 }
