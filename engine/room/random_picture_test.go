@@ -62,6 +62,8 @@ func (p *play) start() {
 
 var wireID, layerID = regexp.MustCompile(`^wire orders-(\d) (\w+)`), regexp.MustCompile(`orders-(\d)`)
 
+var statusTag = regexp.MustCompile(`^(static|Eager|Cooperative|KIP-848), `)
+
 func atoi(text string) int {
 	n, _ := strconv.Atoi(text)
 	return n
@@ -85,7 +87,7 @@ func readPicture(s *frame.Stage) picture {
 		case kind == "name":
 			p.colors[name] = shape.Color
 		case kind == "status":
-			p.status[name] = texts.Plain(shape.Text)
+			p.status[name] = statusTag.ReplaceAllString(texts.Plain(shape.Text), "")
 		case shape.ID == "" && (shape.Form == frame.FormBox || shape.Form == frame.FormRecord):
 			if shape.X >= layers[shape.Layer].X { // The others have glided out of sight.
 				boxes = append(boxes, shape)

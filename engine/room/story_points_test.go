@@ -99,10 +99,17 @@ func eachCast(t *testing.T, names []string, story func(a *audit, protocol string
 
 func TestZombieStory(t *testing.T) {
 	eachCast(t, protocols, func(a *audit, _ string, _ bool) {
-		a.press("Make Lynx a zombie", 16_000)
-		a.pressNext("Let Lynx go on", 6000)
+		a.press("Make Lynx a zombie", 11_000)
+		for a.r.World().Ledger.GroupHistory("billing").IsOpen() {
+			a.run(50)
+		}
+		a.pressNext("Let Lynx go on", 6000) // at once, while the others still repeat what Lynx had not committed
+		if r := a.r.World().Ledger.GroupHistory("billing").Last(); r.Protocol == rebalance.Eager && r.Again() != r.Zombies[0].Records {
+			a.t.Errorf("the receipt counts %d repeats, and the zombie has processed %d records", r.Again(), r.Zombies[0].Records)
+		}
 		a.wantHeadline("Lynx came back as a zombie. Lynx processed ", "which it no longer owned. |", "The group processes ", " twice.",
 			"The coordinator refused the commit of Lynx with UNKNOWN_MEMBER_ID. Then it joined again.")
+		a.wantShape("zombie", "also processed by the zombie Lynx")
 		a.wantReplay("Lynx went on.", "which it no longer owned.", "refused the commit of Lynx with UNKNOWN_MEMBER_ID", "Lynx asked to join")
 
 		a.t.Log("after max.poll.interval.ms, the zombie's own client ends the membership")
@@ -130,7 +137,7 @@ func TestStaticMemberStory(t *testing.T) {
 	eachCast(t, protocols, func(a *audit, _ string, tabs bool) {
 		a.press("Make Lynx static", 6000)
 		a.wantHeadline("Lynx restarted as a static member. |", "Its next restart needs no rebalance.")
-		a.wantShape("kind Lynx", "static")
+		a.wantShape("status Lynx", "static")
 		generation := a.generation()
 		a.pressNext("Restart Lynx", 4000)
 		a.wantHeadline("Lynx restarted. It has its partitions again, without a rebalance.")
@@ -183,8 +190,8 @@ func TestRollingRestartStory(t *testing.T) {
 			a.press("Migrate to "+to, 6000)
 			a.wantHeadline("Heron restarted with " + to + ". " + to + " runs on 1 of 3 members.")
 			a.wantReplay("Heron asked to join the group, with "+to, "gave up partitions", "Eager: ")
-			a.wantShape("kind Heron", to)
-			a.wantShape("kind Lynx", "Eager")
+			a.wantShape("status Heron", to)
+			a.wantShape("status Lynx", "Eager")
 			a.pressNext("Restart Lynx with "+to, 6000)
 			a.wantHeadline(to + " runs on 2 of 3 members.")
 			a.pressNext("Restart Otter with "+to, 6000)

@@ -43,6 +43,7 @@ type row struct {
 	reader         *rebalance.Reader   // nil: nobody
 	handover       *rebalance.Handover // where a new reader began, in the rebalance that the picture explains
 	repeats        []rebalance.Run     // the records that this rebalance repeats
+	zombie         *rebalance.Zombie   // a consumer that processed records of this row without owning it; nil: none
 }
 
 // processed is a range of offsets that one consumer has processed, or that a real client has fetched.
@@ -158,6 +159,11 @@ func (s *scene) addHandovers(by protocol.Time) {
 			continue
 		}
 		s.rows[at].repeats = x.Repeats
+		for j := range s.record.Zombies {
+			if z := &s.record.Zombies[j]; slices.Contains(z.Keys, x.Key) {
+				s.rows[at].zombie = z
+			}
+		}
 		if x.From != nil && x.To != nil && x.Offset >= 0 && x.Resumed <= by && (x.Moved() || x.Again+x.Missed > 0) && s.rows[at].reader == x.To {
 			s.rows[at].handover = x
 		}

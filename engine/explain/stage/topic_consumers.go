@@ -218,13 +218,29 @@ func (l *layout) windowCard(s *scene, w *window) card {
 	if s.past || l.NoControls {
 		c.kind = ""
 	}
-	if w.who != nil && w.who.Static {
-		c.kind = texts.Say("static")
-	}
-	if _, migrating := s.history.Migration(); migrating && w.who != nil {
-		c.kind = w.who.Protocol.Name()
+	if tag := s.tagOf(w); tag != "" {
+		c.status = nil
+		for _, status := range w.status {
+			c.status = append(c.status, texts.Say("{0}, {1}", tag, status))
+		}
+		if w.reads() { // The wires show its partitions.
+			c.status = append(c.status, tag)
+		}
+		c.status = append(c.status, w.status...)
 	}
 	return c
+}
+
+// tagOf returns the setting that makes a running consumer differ from the others in a story, or "".
+func (s *scene) tagOf(w *window) string {
+	switch _, migrating := s.history.Migration(); {
+	case w.who == nil || w.stopped || w.faulty:
+	case migrating:
+		return w.who.Protocol.Name()
+	case w.who.Static:
+		return texts.Say("static")
+	}
+	return ""
 }
 
 // addMenu gives a consumer's card the buttons that act on the consumer.

@@ -58,6 +58,7 @@ type Partition struct {
 	run       Run               // the newest run
 	runCount  int               // all runs so far, including the newest
 	processed protocol.Offset   // the offset after the highest processed record; 0: none
+	due       Run               // the repeats that the newest reader has still to process, since it began at a committed offset
 	record    int32             // the number of the record that has a hand-over for this partition
 	handover  int               // the index of that hand-over
 }
@@ -252,7 +253,7 @@ func (h *History) start(c Cluster, k Key, p *Partition, offset protocol.Offset) 
 	}
 	before := p.last
 	if x := h.resume(c.Now(), m, k, p); x != nil {
-		x.Offset, x.Asked = offset, true
+		x.Offset, x.Asked, p.due = offset, true, Run{offset, p.processed, m.reader}
 		switch {
 		case offset < 0 || p.runCount == 0:
 		case offset < p.processed:

@@ -126,11 +126,14 @@ func (h *History) takeovers(r *Record, takers []*Reader) (title, more string) {
 
 // idleText names the members without a partition. It is empty if the record has none.
 func (r *Record) idleText() string {
-	switch len(r.Idle) {
-	case 0:
+	const maxNamed = 3
+	switch n := len(r.Idle) + r.MoreIdle; {
+	case n == 0:
 		return ""
-	case 1:
+	case n == 1 && r.MoreIdle == 0:
 		return texts.Say("{0} stays idle.", r.Idle[0].Name)
+	case n > maxNamed:
+		return texts.Say("{0} stay idle.", texts.Count(int64(n), "{0} member", "{0} members"))
 	}
 	return texts.Say("{0} stay idle.", names(r.Idle, r.MoreIdle))
 }

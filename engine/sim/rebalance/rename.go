@@ -28,6 +28,7 @@ func (h *History) Rename(name, to string) {
 	editCopy(&h.Topics, func(t *Topic) {
 		editCopy(&t.Partitions, func(p *Partition) {
 			swap(&p.last)
+			swap(&p.due.Reader)
 			swap(&p.run.Reader)
 			editCopy(&p.Spans, func(s *Span) { swap(&s.Reader) })
 			editCopy(&p.runs, func(r *Run) { swap(&r.Reader) })

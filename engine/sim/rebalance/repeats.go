@@ -88,7 +88,12 @@ func (h *History) noteRepeats(c Cluster, k Key, p *Partition, run Run) {
 	if r == nil || len(parts) == 0 {
 		return
 	}
-	if r.hasRepeats = true; p.record != r.Number && r.Done {
+	r.hasRepeats = true
+	if due := &p.due; run.Reader == due.Reader && due.First >= 0 && due.First <= run.First && run.First < due.End {
+		due.First = run.End // These belong to the rebalance in which the reader began, which can be an earlier one.
+		parts = p.processedParts(max(due.End, run.First), run.End)
+	}
+	if len(parts) == 0 || p.record != r.Number && r.Done {
 		return
 	}
 	x := h.repeatsOf(r, k, p)

@@ -26,8 +26,12 @@ export function fitHeadline(headline: Element | null): void {
   if (wanted === fitted) return;
   fitted = wanted;
   const reserved = Number.parseFloat(getComputedStyle(headline).minHeight);
+  const fits = (): boolean => headline.clientHeight <= reserved + 1;
+  const spare = [...headline.querySelectorAll(".sentence + .sentence")];
+  for (const sentence of spare) sentence.classList.remove("spare");
   for (let count = 0; count <= looks.length; count++) {
     headline.setAttribute("data-look", looks.slice(0, count).join(" "));
-    if (headline.clientHeight <= reserved + 1) return;
+    if (fits()) return;
   }
+  while (spare.length > 0 && !fits()) spare.pop()!.classList.add("spare"); // only a projector hides these
 }

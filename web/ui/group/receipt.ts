@@ -19,6 +19,6 @@ function withColors(text: string, names: Named[]): unknown[] {
 export function receipt(stage: Stage, ask: (question: string) => void): TemplateResult {
   return html`<section class="headline receipt">
     <div aria-live=${stage.steps ? "polite" : "off"}><p>${bySentence(stage.title, (part) => withColors(part, stage.names))}</p>
-      <small>${bySentence(stage.detail)}</small></div>
+      <small>${stage.detail.split(/(?<=[.?!] )/).map((text) => html`<span class="sentence">${text}</span>`)}</small></div>
     ${stage.why ? html`<button type="button" class="plain why" @click=${() => ask(stage.why)}>${words.why}</button>` : nothing}</section>`;
 }

@@ -21,6 +21,7 @@ export class SocketSource implements Source {
   private socket: Socket;
   private frame: Uint8Array = new Uint8Array(); // the last frame packet, needed to decompress the next one
 
+  private handled = Promise.resolve(); // resolves when all packets so far are passed on
   private url: string | null;
   private asked: Uint8Array | null = null; // the last quiz packet on this connection; null before the first
   private told = ""; // the quiz state that was last dispatched to the page
@@ -39,7 +40,8 @@ export class SocketSource implements Source {
         this.askedAt = 0;
         this.onstate({ kind: "open" });
       },
-      packet: (bytes) => void this.handlePacket(bytes),
+      packet: (bytes) =>
+        void (this.handled = this.handled.then(() => this.handlePacket(bytes)).catch(reportError)),
       lost: (why, inMs) => this.onstate({ kind: "reconnecting", why, inMs }),
       refused: failed,
     });
@@ -72,10 +74,7 @@ export class SocketSource implements Source {
     if (lesson) this.socket.send(new Uint8Array([To.class, ...new TextEncoder().encode(`back\n${lesson}`)]));
   }
 
-  /**
-   * Decompresses a packet and passes it on. Frames stay in order, because the page requests the next frame only
-   * after it has received the current frame.
-   */
+  /** Decompresses a packet and passes it on. Packets must take turns, because each frame needs the one before it. */
   private async handlePacket(bytes: Uint8Array): Promise<void> {
     this.askedAt = this.silences = 0;
     if (bytes[0] === From.packed) bytes = await unpack(bytes, this.frame);
