@@ -32,14 +32,15 @@ var claims = []claimCheck{
 	{"nobody reads", regexp.MustCompile(`^Nobody reads (?:now|` + somePartitions + `)$`), (*play).checkUnread},
 	{"waits for", regexp.MustCompile(`^The (?:rebalance waits for|coordinator cannot see that) (\w+)`), (*play).checkAwaited},
 	{"took", regexp.MustCompile(`^(\w+) took ` + somePartitions + `(?: from offsets? (.*))?$`), (*play).checkTakeover},
+	{"unmoved", regexp.MustCompile(`^(?:No partition moved|` + someNames + ` read ` + somePartitions + ` in between)$`), (*play).checkUnmoved},
 	{"members", regexp.MustCompile(`(\d+) (?:members|consumers) (?:share|for) (\d+) partitions`), (*play).checkMembers},
 	{"idle", regexp.MustCompile(`^` + someNames + ` stays? idle$`), (*play).checkIdle},
 	{"migrated", regexp.MustCompile(`^(\S+) runs on (\d+) of (\d+) members$`), (*play).checkMigrated},
-	{"twice", regexp.MustCompile(`^(?:` + someNames + ` had processed more.*so the|The) group processes (\d+) records? twice$`), (*play).checkRepeats},
+	{"twice", regexp.MustCompile(`^(?:` + someNames + ` had processed more.*so the|The|Because of that, the) group processes (\d+) records? twice$`), (*play).checkRepeats},
 	{"not twice", regexp.MustCompile(`no record was processed twice$`), (*play).checkNoRepeats},
 	{"zombie", regexp.MustCompile(`^(\w+) processed (\d+) records? of ` + somePartitions + `, which it no longer owned$`), (*play).checkZombie},
 	{"pause", regexp.MustCompile(`^Nobody read ` + somePartitions + ` for (up to )?([\d.]+) s`), (*play).checkPause},
-	{"no pause", regexp.MustCompile(`^The other partitions did not pause$`), (*play).checkNoPause},
+	{"no pause", regexp.MustCompile(`^The others did not pause$`), (*play).checkNoPause},
 	{"no rebalance", regexp.MustCompile(`without a rebalance$|did not rebalance$`), (*play).checkNoRebalance},
 }
 
@@ -133,6 +134,15 @@ func (p *play) checkTakeover(now *picture, words []string) {
 		later := p.workSince(x.Resumed + 1)
 		if at := slices.IndexFunc(later, func(w work) bool { return w.name == name && w.partition == start.partition }); at >= 0 && later[at].place != start {
 			p.fail("%s began at %v", name, later[at].place)
+		}
+	}
+}
+
+// checkUnmoved checks that no other consumer has processed records of a partition, unless the sentence names that partition.
+func (p *play) checkUnmoved(now *picture, words []string) {
+	for _, w := range p.workSince(p.record().Began + storyFrameMs) {
+		if w.name != now.readers[w.partition] && !w.isUnwired && !slices.Contains(numbers(words[1]), int(w.partition)) {
+			p.fail("%s processed %v in between", w.name, w.place)
 		}
 	}
 }

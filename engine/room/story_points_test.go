@@ -107,7 +107,7 @@ func TestZombieStory(t *testing.T) {
 		if r := a.r.World().Ledger.GroupHistory("billing").Last(); r.Protocol == rebalance.Eager && r.Again() != r.Zombies[0].Records {
 			a.t.Errorf("the receipt counts %d repeats, and the zombie has processed %d records", r.Again(), r.Zombies[0].Records)
 		}
-		a.wantHeadline("Lynx came back as a zombie. Lynx processed ", "which it no longer owned. |", "The group processes ", " twice.",
+		a.wantHeadline("Lynx came back as a zombie. Lynx processed ", "which it no longer owned. |", "Because of that, the group processes ", " twice.",
 			"The coordinator refused the commit of Lynx with UNKNOWN_MEMBER_ID. Then it joined again.")
 		a.wantShape("zombie", "also processed by the zombie Lynx")
 		a.wantReplay("Lynx went on.", "which it no longer owned.", "refused the commit of Lynx with UNKNOWN_MEMBER_ID", "Lynx asked to join")
@@ -154,6 +154,34 @@ func TestStaticMemberStory(t *testing.T) {
 			a.t.Error("the group has rebalanced")
 		}
 	})
+}
+
+// TestReloadOfADynamicTab checks that the receipt does not hide the cost that static membership saves.
+func TestReloadOfADynamicTab(t *testing.T) {
+	a := startedRoom(t, "eager")
+	a.must("consumer remove Heron", "consumer remove Lynx", "consumer remove Otter")
+	ann, bo := a.openSeat("Ann", ""), a.openSeat("Bo", "")
+	a.run(10_000)
+	a.closeTab(bo)
+	a.run(2000)
+	a.openSeat("Bo", "")
+	a.run(5000)
+	a.wantHeadline("Bo restarted. Ann read partitions ", " in between. | Bo is no static member, so its restart made the group rebalance.")
+	if !ann.showsPlainText("in between") {
+		t.Errorf("Ann's page says %q", texts.Plain(ann.page))
+	}
+}
+
+func TestSlowMemberStory(t *testing.T) {
+	a := startedRoom(t, "eager")
+	a.must("consumer set Lynx process=40s")
+	a.run(34_000)
+	a.wantHeadline("Lynx did not poll in time.", "| Lynx had kept its partitions for 30 s without a poll")
+	if !slices.ContainsFunc(a.stage().Shapes, func(s frame.Shape) bool { return s.Look == frame.LookBusy && s.W > 100 }) {
+		t.Error("the ribbon does not show that Lynx did not poll")
+	}
+	a.run(11_000)
+	a.wantHeadline("Lynx joined.", "If its next poll is late too, all this repeats.")
 }
 
 func TestIdleMemberStory(t *testing.T) {

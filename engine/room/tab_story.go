@@ -33,7 +33,7 @@ func (r *Room) tabStory(s *session, group string) string {
 	if last == nil || s.told == (told{me, last.Number, last.Ended}) {
 		return text
 	}
-	var taken, given, paused []rebalance.Handover
+	var taken, given, paused, lent []rebalance.Handover
 	for _, x := range last.SortedHandovers() {
 		switch {
 		case x.To == me && x.From != me:
@@ -43,6 +43,8 @@ func (r *Room) tabStory(s *session, group string) string {
 			paused = append(paused, x)
 		case x.From == me:
 			given = append(given, x)
+		case x.Via == me:
+			lent = append(lent, x)
 		}
 	}
 	switch {
@@ -54,6 +56,9 @@ func (r *Room) tabStory(s *session, group string) string {
 		return text + "+\n" + texts.Say("{0} {1}", causeFor(last, me), texts.Say("The group rebalances."))
 	}
 	effect := effectText(h, taken, given, paused)
+	if len(lent) > 0 && len(taken)+len(given) == 0 {
+		effect = texts.Say("You read {0} in between.", h.Partitions(keysOf(lent), 0))
+	}
 	if !last.Rebalanced && last.Causes[0].Kind == rebalance.Restarted && last.Causes[0].Reader == me {
 		effect = texts.Say("You are a static member, so you have your partitions again, without a rebalance.")
 	}
@@ -87,15 +92,16 @@ func causeFor(r *rebalance.Record, me *rebalance.Reader) string {
 	return r.CauseText()
 }
 
+func keysOf(list []rebalance.Handover) (keys []rebalance.Key) {
+	for i := range list {
+		keys = append(keys, list[i].Key)
+	}
+	return keys
+}
+
 // effectText says what a finished rebalance did to one consumer.
 func effectText(h *rebalance.History, taken, given, paused []rebalance.Handover) string {
-	keys := func(list []rebalance.Handover) string {
-		all := make([]rebalance.Key, len(list))
-		for i := range list {
-			all[i] = list[i].Key
-		}
-		return h.Partitions(all, 0)
-	}
+	keys := func(list []rebalance.Handover) string { return h.Partitions(keysOf(list), 0) }
 	var again, unreadMs int64
 	var offsets []string
 	for i := range taken {

@@ -73,7 +73,11 @@ func (l *layout) drawRuns(c *Comparison, busy bool) {
 		l.Ribbon(&ribbon, lines)
 		l.Add(ribbon.ID+" event", frame.FormLine, frame.LookEvent, Rect{ribbon.X(lines, 0), lines.Y - 3, 0, lines.H + 4})
 		l.drawTimeout(run, &ribbon, lines)
-		l.Summary = join(l.Summary, join(texts.Say("{0}: {1}.", run.Protocol.Name(), run.Title), run.Sum))
+		figures := run.Title
+		if run.Sum != "" {
+			figures = texts.Say("{0}. {1}", run.Title, run.Sum)
+		}
+		l.Summary = join(l.Summary, texts.Say("{0}: {1}.", run.Protocol.Name(), figures))
 	}
 	l.Summary = join(l.Summary, c.Method)
 	l.drawAxis(c.Events[c.Event], &ribbon, lines)
@@ -122,9 +126,10 @@ func (l *layout) drawRunTexts(run *ComparedRun, id string, area Rect) Rect {
 	width, x, middle := TextWidth(name, 19), area.W-results+20, (runHead+area.H)/2-2
 	text("name", frame.FormText, frame.LookStrong, 0, 11, width, 19, name)
 	text("meaning", frame.FormText, frame.LookFaint, width+4, 13, area.W-width-4, 15, run.Protocol.Meaning())
-	text("title", frame.FormText, look, x, middle-22, results-20, 16, run.Title)
-	text("detail", frame.FormText, frame.LookPlain, x, middle, results-20, 14, run.Detail)
-	text("sum", frame.FormText, frame.LookPlain, x, middle+20, results-20, 14, run.Sum)
+	size := min(21, results/14)
+	text("title", frame.FormText, look, x, middle-24, results-20, size, run.Title)
+	text("sum", frame.FormText, look, x, middle+2, results-20, size, run.Sum)
+	text("detail", frame.FormText, frame.LookPlain, x, middle+26, results-20, 14, run.Detail)
 	return Rect{0, area.Y + runHead, area.W - results, area.H - runHead - 4}
 }
 

@@ -75,6 +75,12 @@ func (l *layout) setHeadline() {
 	case harmed && (down || r == nil && members > 0 || r != nil && r.Done && r.Members > 0 && f.Troubles[0].Since > int64(r.Ended)):
 	case r != nil:
 		l.Title, l.Detail = l.history.Receipt(r)
+		if len(f.Groups) > 1 {
+			l.Title = texts.Say("In {0}: {1}", l.Group, l.Title)
+		}
+		if len(f.Groups) > 1 && r.Number == 1 {
+			l.Detail = join(texts.Say("Each group reads all records, and has offsets of its own."), l.Detail)
+		}
 		if !l.Polled {
 			l.Why = "rebalance " + texts.DoubleQuote(l.Group) + " " + number(r.Number)
 		}
@@ -86,6 +92,9 @@ func (l *layout) setHeadline() {
 	case members == 0:
 		l.Title = texts.Say("Nobody reads {0} yet.", s.topics)
 		l.Detail = texts.Say("Consumers that join one group share its partitions. A browser tab can be such a consumer, and so can a real Kafka client.")
+	case members == 1:
+		l.Title = texts.Say("One consumer reads {0}.", s.topics)
+		l.Detail = texts.Say("It is the only member of the consumer group {0}.", l.Group)
 	default:
 		l.Title = texts.Say("{0} share {1}.", texts.Count(int64(members), "{0} consumer", "{0} consumers"), partitions)
 		l.Detail = texts.Say("They form the consumer group {0}, in which each partition has one reader.", l.Group)

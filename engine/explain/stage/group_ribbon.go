@@ -130,6 +130,9 @@ func (l *layout) drawHistory(s *scene, area Rect) {
 	if l.Polled {
 		title = texts.Say("Who owned each partition, at each poll")
 	}
+	if len(l.Frame.Groups) > 1 {
+		title = texts.Say("In {0}: {1}", l.Group, title)
+	}
 	now := TextWidth(texts.Say("now"), SmallFont) + 8
 	l.say("ribbon title", frame.FormText, frame.LookStrong, Rect{area.X, area.Y + 9, area.W - now, 0}, 14, texts.Say("{0}, in the last {1}", title, texts.Span(int64(length))), title)
 	l.small("ribbon to", frame.FormRight, frame.LookFaint, area.right(), area.Y+9, now, texts.Say("now"))

@@ -92,7 +92,11 @@ func (t *topicView) drawCommit(line *progressLine) {
 	x := p.marks[0].at.X
 	if s := p.stripAt(line.committed); s != nil && line.committed >= 0 {
 		x = s.edge(line.committed)
-		pointer := s.add("committed "+g.Name, frame.FormPointer, frame.LookCommitted, Rect{X: x, Y: line.y, H: line.size})
+		add, id := s.add, "committed "+g.Name
+		if len(p.lines) > 0 && line.lane == nil { // It stands on its group's line, which would cover the layer.
+			add, id = t.Add, id+" "+p.id
+		}
+		pointer := add(id, frame.FormPointer, frame.LookCommitted, Rect{X: x, Y: line.y, H: line.size})
 		if line.mark != nil {
 			pointer.About = aboutLog(t.Frame, "mark", line.log, g.Name)
 		}

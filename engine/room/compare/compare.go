@@ -148,7 +148,7 @@ func (c *comparison) fail(err error) {
 // add adds the outcome of a run. The picture changes when all protocols have had the same number of runs.
 func (c *comparison) add(p rebalance.Protocol, o outcome) {
 	at := 0
-	for at < len(c.outcomes[p]) && c.outcomes[p][at].longestMs <= o.longestMs {
+	for at < len(c.outcomes[p]) && !o.isShorter(&c.outcomes[p][at]) {
 		at++
 	}
 	c.outcomes[p] = lists.InsertAt(c.outcomes[p], at, o)

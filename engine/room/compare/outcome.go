@@ -52,6 +52,26 @@ func (r *run) outcome() (o outcome) {
 	return o
 }
 
+// isShorter orders runs by their longest pause. A busy member makes that pause about the same in all runs, so the
+// sum then decides.
+func (o *outcome) isShorter(other *outcome) bool {
+	const sameMs = 100
+	if a, b := (o.longestMs+sameMs/2)/sameMs, (other.longestMs+sameMs/2)/sameMs; a != b {
+		return a < b
+	}
+	return o.sumMs < other.sumMs
+}
+
+// firstReadMs returns when a member first reads a partition, or 0 if it gets none.
+func (o *outcome) firstReadMs(member *rebalance.Reader) (ms int64) {
+	for _, row := range o.rows {
+		if i := slices.IndexFunc(row, func(s rebalance.Span) bool { return s.Reader == member }); i >= 0 && (ms == 0 || int64(row[i].At) < ms) {
+			ms = int64(row[i].At)
+		}
+	}
+	return ms
+}
+
 // row converts the spans of a partition from the event on. It counts two pauses that a broker cannot see: a member
 // reads none of its partitions during a callback, and the subject reads nothing after it has ceased to poll.
 func (r *run) row(spans []rebalance.Span) (row []rebalance.Span) {

@@ -62,6 +62,9 @@ func (s *scenario) method() string {
 // verdict names the protocols with the shortest pause, and those with the least time without a reader in all.
 func (c *comparison) verdict() string {
 	event, shortest := c.labels[c.choice.Event], c.best(func(o *outcome) int64 { return o.longestMs })
+	if head := c.headStart(); head != "" {
+		return texts.Say("{0}: {1}", event, head)
+	}
 	switch least := c.best(func(o *outcome) int64 { return o.sumMs }); {
 	case shortest == "" && least == "":
 		return texts.Say("{0}: the three protocols pause about equally long.", event)
@@ -72,6 +75,20 @@ func (c *comparison) verdict() string {
 	default:
 		return join(texts.Say("{0}: the pause is shortest with {1}.", event, shortest), texts.Say("The sum of all pauses is least with {0}.", least))
 	}
+}
+
+// headStart returns the verdict for a join beside a busy member, if KIP-848 lets the new member begin clearly earlier.
+// Otherwise it returns "". The pauses would hide that gain: a partition that waits for the busy member still has a reader.
+func (c *comparison) headStart() string {
+	if !c.choice.Busy || c.event != joins {
+		return ""
+	}
+	first := func(p rebalance.Protocol) int64 { return c.median(int(p)).firstReadMs(c.members[c.subject]) }
+	modern, classic := first(rebalance.Incremental), min(first(rebalance.Eager), first(rebalance.Cooperative))
+	if modern == 0 || classic-modern < 1000 {
+		return ""
+	}
+	return texts.Say("with KIP-848 it reads after {0}, otherwise after {1} or more.", rebalance.Duration(modern), rebalance.Duration(classic))
 }
 
 // best names the protocols whose figure is within a tenth of the lowest. It returns "" if that is true of all three.
@@ -93,19 +110,17 @@ func (c *comparison) best(figure func(o *outcome) int64) string {
 	return ""
 }
 
-// words returns what stands beside the ribbon of a run.
+// words returns what stands beside the ribbon of a run: two figures, and a sentence about the partitions.
 func (o *outcome) words() (title, detail, sum string) {
-	if o.paused == 0 {
-		return texts.Say("No partition pauses"), "", ""
-	}
-	title = texts.Say("{0} for up to {1}", texts.Count(int64(o.paused), "{0} partition pauses", "{0} partitions pause"), rebalance.Duration(o.longestMs))
 	switch {
+	case o.paused == 0:
+		return texts.Say("No partition pauses"), "", ""
 	case o.refused:
 		detail = texts.Say("The new process must wait for the old session's end.")
 	case o.returned > 0:
-		detail = texts.Count(int64(o.returned), "{0} of them stays with its consumer.", "{0} of them stay with their consumers.")
+		detail = texts.Count(int64(o.returned), "{0} partition pauses and does not move.", "{0} partitions pause and do not move.")
 	default:
 		detail = texts.Say("Only partitions that move pause.")
 	}
-	return title, detail, texts.Say("All pauses add up to {0}.", rebalance.Duration(o.sumMs))
+	return texts.Say("Longest pause: {0}", rebalance.Duration(o.longestMs)), detail, texts.Say("Sum of pauses: {0}", rebalance.Duration(o.sumMs))
 }

@@ -252,7 +252,7 @@ func (s *historySource) Group(name string) (settled bool, p rebalance.Protocol) 
 func (s *historySource) Settings(group string, member protocol.MemberID) rebalance.Settings {
 	view, _ := s.engine.Group(group)
 	m := s.engine.Member(view.ID, member)
-	return rebalance.Settings{SessionTimeoutMs: m.SessionTimeoutMs, Static: m.Instance != "",
+	return rebalance.Settings{SessionTimeoutMs: m.SessionTimeoutMs, PollIntervalMs: m.RebalanceTimeoutMs, Static: m.Instance != "",
 		Protocol: rebalance.MemberProtocol(!m.Modern, s.engine.Assignors(view.ID, m.Name))}
 }
 

@@ -47,6 +47,7 @@ func ProtocolOf(classic bool, assignor string) Protocol {
 // Settings is what the coordinator knows about the configuration of a member.
 type Settings struct {
 	SessionTimeoutMs int32
+	PollIntervalMs   int32 // max.poll.interval.ms, which clients send as their rebalance timeout
 	Protocol         Protocol
 	Static           bool // the member has a group.instance.id
 }

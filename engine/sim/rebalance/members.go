@@ -33,7 +33,11 @@ func (h *History) Join(c Cluster, member protocol.MemberID, id, name string, kin
 	was, step := *who, Step{Kind: StepJoin, Reader: who.Reader, New: true}
 	who.State, who.Since, who.Member, who.Members, who.Settings = Running, now, member, who.Members+1, settings
 	h.setExpelled(who, "")
-	r := h.begin(c, Cause{Kind: Joined, Reader: who.Reader, At: now})
+	cause := Cause{Kind: Joined, Reader: who.Reader, At: now}
+	if was.State == Slow {
+		cause.SlowMs = was.PollIntervalMs
+	}
+	r := h.begin(c, cause)
 	if z := r.zombie(who.Reader); z != nil && was.State == Zombified {
 		z.Rejoined = true
 	}
@@ -135,12 +139,18 @@ func (h *History) Leave(c Cluster, member protocol.MemberID, reason string) {
 		return
 	}
 	now, who := c.Now(), h.Consumer(m.reader.Name)
-	cause, state := Left, Closed
+	cause, state := Cause{Kind: Left, Reader: m.reader, At: now}, Closed
 	if who.State == Slow || strings.Contains(reason, "poll timeout") || strings.Contains(reason, "max.poll.interval") {
-		cause, state = TooSlow, Slow
+		cause.Kind, cause.SlowMs, state = TooSlow, who.PollIntervalMs, Slow
+		busy := Span{At: now - protocol.Time(who.PollIntervalMs), Reader: m.reader, Busy: true}
+		h.eachHeld(m, func(_ Key, p *Partition) {
+			if last := p.Span(); last.Reader != nil && !last.Busy {
+				h.addSpan(p, busy)
+			}
+		})
 	}
 	if !m.stopped || !h.IsOpen() { // A tool can remove a stopped member. The stop is then still the cause.
-		h.begin(c, Cause{Kind: cause, Reader: m.reader, At: now})
+		h.begin(c, cause)
 	}
 	if who.Member == member && !m.stopped {
 		who.State, who.Since = state, now

@@ -44,7 +44,10 @@ func changeOf(was, is Settings) Change {
 // has changed its protocol is no part of a migration.
 func (h *History) noteChange(r *Record, who *Consumer, was Settings) {
 	cause, change := r.causeOf(who.Reader), changeOf(was, who.Settings)
-	if cause == nil || change == NoChange || cause.Kind != Restarted && !h.isMigrating && !h.mix.IsMixed() {
+	if cause == nil {
+		return
+	}
+	if cause.isStatic = who.Static; change == NoChange || cause.Kind != Restarted && !h.isMigrating && !h.mix.IsMixed() {
 		return
 	}
 	cause.Change, cause.Protocol = change, who.Protocol

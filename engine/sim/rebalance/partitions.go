@@ -235,6 +235,9 @@ func (h *History) resume(now protocol.Time, m *member, k Key, p *Partition) *Han
 		if s := p.Span(); s.Reader == nil && len(p.Spans) > 0 {
 			x.Stopped, x.UnreadMs = s.At, x.UnreadMs+int64(now-s.At)
 		}
+		if p.last != x.From && p.last != m.reader {
+			x.Via = p.last
+		}
 		x.To, x.Resumed = m.reader, now
 	}
 	h.change(p, func() {

@@ -87,6 +87,8 @@ func (h *History) phaseText(r *Record) string {
 	switch m := h.missing(); {
 	case r.hasGeneration:
 		return texts.Say("All members have joined. The group leader sends the new plan.")
+	case m == nil && !r.fromEmpty: // A new member has its id, and has not joined with it yet.
+		return needsAllText()
 	case m == nil:
 		return texts.Say("The coordinator waits a moment for more members, before it hands out the partitions.")
 	case h.stateOf(m.reader) == Busy:

@@ -3,6 +3,7 @@ package rebalance
 import (
 	"partita/engine/base/lists"
 	"partita/engine/base/texts"
+	"slices"
 )
 
 // maxTakers is the number of new readers that the title of a receipt names.
@@ -26,7 +27,7 @@ func (h *History) Receipt(r *Record) (title, detail string) {
 		if r.Again() == 0 {
 			repeats = ""
 		}
-		return sentences(r.CauseText(), stale), sentences(repeats, refusal, title, more)
+		return sentences(r.CauseText(), stale), sentences(repeats, refusal, h.earlierRepeats(r), title, more)
 	}
 	if progress, meaning := r.migrationReceipt(); meaning != "" {
 		if r.Again() == 0 {
@@ -40,11 +41,24 @@ func (h *History) Receipt(r *Record) (title, detail string) {
 	if r.Causes[0].Change == NowStatic {
 		return r.CauseText(), sentences(texts.Say("The coordinator did not know its group.instance.id yet, so the group rebalanced. Its next restart needs no rebalance."), title, more, repeats)
 	}
-	why := ""
+	why := r.Causes[0].point(r)
 	if r.Members == 0 || !r.Rebalanced || len(r.Idle) > 0 { // A projector may show only the first sentence, so the point comes first.
-		why, more = more, ""
+		why, more = sentences(why, more), ""
 	}
 	return sentences(r.CauseText(), title), sentences(why, repeats, stale, refusal, pauses, more)
+}
+
+// point returns what an audience must know about the first cause of a finished record, or "".
+func (c *Cause) point(r *Record) string {
+	switch {
+	case c.Kind == TooSlow && c.SlowMs > 0:
+		return texts.Say("{0} had kept its partitions for {1} without a poll (max.poll.interval.ms).", c.Reader.Name, Duration(int64(c.SlowMs)))
+	case c.Kind == Joined && c.SlowMs > 0:
+		return texts.Say("{0} had been too slow. If its next poll is late too, all this repeats.", c.Reader.Name)
+	case c.Kind == Restarted && c.Change == NoChange && !c.isStatic && r.Rebalanced && len(r.Causes) == 1:
+		return texts.Say("{0} is no static member, so its restart made the group rebalance.", c.Reader.Name)
+	}
+	return ""
 }
 
 // Takers returns the readers that took a partition over. A consumer that has just joined comes first.
@@ -74,7 +88,7 @@ func (h *History) outcome(r *Record) (title, more string) {
 	case !r.Rebalanced:
 		return r.calmOutcome()
 	default:
-		title = texts.Say("No partition moved.")
+		title = h.unmovedOutcome(r)
 	}
 	switch idle, why := r.idleText(), h.idleReason(r); {
 	case idle == "":
@@ -87,6 +101,24 @@ func (h *History) outcome(r *Record) (title, more string) {
 	default:
 		return title, sentences(more, idle)
 	}
+}
+
+// unmovedOutcome is the outcome of a rebalance after which each partition has the reader that it had before.
+func (h *History) unmovedOutcome(r *Record) string {
+	var readers []*Reader
+	var keys []Key
+	for _, x := range r.SortedHandovers() {
+		if x.Via == nil {
+			continue
+		}
+		if keys = append(keys, x.Key); !slices.Contains(readers, x.Via) {
+			readers = append(readers, x.Via)
+		}
+	}
+	if len(keys) == 0 {
+		return texts.Say("No partition moved.")
+	}
+	return texts.Say("{0} read {1} in between.", names(readers, 0), h.Partitions(keys, 0))
 }
 
 // calmOutcome is the outcome of a record without a rebalance.
@@ -202,7 +234,7 @@ func (h *History) repeats(r *Record) string {
 	case !known:
 		return sentences(texts.Say("No record was fetched again."), texts.Say("A broker cannot see what a real client has processed."))
 	}
-	return texts.Say("All work had been committed, so no record was processed twice.")
+	return texts.Say("All was committed, so no record was processed twice.")
 }
 
 // againText says how many records are repeated, and whose work they were.
@@ -214,6 +246,9 @@ func (r *Record) againText() string {
 	case readers[0].Kind == Client:
 		return texts.Say("{0} had fetched more than it had committed, so the group fetches {1} again.", readers[0].Name, records)
 	case lists.Has(r.Zombies, func(z Zombie) bool { return z.Records > 0 }):
+		if r.Causes[0].Kind == Woke {
+			return texts.Say("Because of that, the group processes {0} twice.", records)
+		}
 		return texts.Say("The group processes {0} twice.", records)
 	case len(readers) > 1:
 		return texts.Say("{0} had processed more than they had committed, so the group processes {1} twice.", names(readers, 0), records)
@@ -267,11 +302,11 @@ func (h *History) pauses(r *Record) string {
 	switch {
 	case !r.Rebalanced:
 	case others > 0 && r.HeldUpBy != nil:
-		text = sentences(text, texts.Say("The other partitions paused for up to {0}, because the rebalance waited for {1}.", Duration(others), r.HeldUpBy.Name))
+		text = sentences(text, texts.Say("The others paused for up to {0}, because the rebalance waited for {1}.", Duration(others), r.HeldUpBy.Name))
 	case others > 0:
-		text = sentences(text, texts.Say("The other partitions paused for up to {0}.", Duration(others)))
+		text = sentences(text, texts.Say("The others paused for up to {0}.", Duration(others)))
 	case n < h.partitions:
-		text = sentences(text, texts.Say("The other partitions did not pause."))
+		text = sentences(text, texts.Say("The others did not pause."))
 	}
 	return text
 }

@@ -90,6 +90,10 @@ type Cause struct {
 	TimedOut  protocol.Time // when the session timed out; 0: it has not
 	Change    Change
 	Protocol  Protocol // the consumer's protocol after the Change
+	// SlowMs is the consumer's max.poll.interval.ms, if it has just exceeded that time or joins after that. Otherwise it is 0.
+	SlowMs int32
+
+	isStatic bool // the consumer has joined with a group.instance.id
 }
 
 // Handover describes what happened to one partition. From and To are equal if the partition only paused.
@@ -97,6 +101,7 @@ type Handover struct {
 	Key
 	TopicName        string
 	From, To         *Reader       // nil: nobody
+	Via              *Reader       // another consumer that read the partition in between; nil: none
 	Stopped, Resumed protocol.Time // the newest time without a reader; Resumed counts only if To is set
 	UnreadMs         int64         // the time without a reader, not counting a pause that still lasts
 	Asked            bool          // To began at Offset; if false, it went on where it had stopped

@@ -42,6 +42,7 @@ func (h *History) Rename(name, to string) {
 		editCopy(&r.Handovers, func(x *Handover) {
 			swap(&x.From)
 			swap(&x.To)
+			swap(&x.Via)
 			editCopy(&x.Repeats, func(run *Run) { swap(&run.Reader) })
 		})
 		editCopy(&r.Idle, swap)

@@ -169,7 +169,10 @@ func (r *Record) describeChange(s *Step, who, parts string) (title, detail strin
 	case s.State == Slow:
 		return sentences(texts.Say("{0} did not poll in time, and left the group.", who), unread), texts.Say("Its heartbeat thread left for it, because max.poll.interval.ms had passed.")
 	}
-	return sentences(texts.Say("{0} left the group.", who), unread), sentences(s.commitText(), texts.Say("The other members did not know yet that it had left."))
+	if detail = s.commitText(); lists.Has(s.Rows, func(row Row) bool { return row.Reader != nil }) {
+		detail = sentences(detail, texts.Say("The other members had not learned of the leave yet."))
+	}
+	return sentences(texts.Say("{0} left the group.", who), unread), detail
 }
 
 func (r *Record) describeJoin(s *Step, who, parts string) (title, detail string) {

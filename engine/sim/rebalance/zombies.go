@@ -170,6 +170,15 @@ func (h *History) zombieReceipt(r *Record) (title, detail string) {
 	return title, detail
 }
 
+// earlierRepeats says how many records were repeated when the group took over from the zombie that began a record.
+func (h *History) earlierRepeats(r *Record) string {
+	before := h.Record(r.Number - 1)
+	if before == nil || before.Again() == 0 || before.causeOf(r.Causes[0].Reader) == nil {
+		return ""
+	}
+	return texts.Say("The takeover before had already repeated {0}.", texts.Count(before.Again(), "{0} record", "{0} records"))
+}
+
 // endText says how far a zombie has come on its way back into the group.
 func (h *History) endText(r *Record, z *Zombie) (text string) {
 	switch {

@@ -100,7 +100,7 @@ func TestReloadAStaticTab(t *testing.T) {
 	room := visit(t, serve(t)).on(laptop).open("/room/main#start")
 	room.until("three consumers read", receiptIs("3 consumers share 6 partitions"))
 	seat := room.followNewTab("seat", func() { room.click(".group-actions > a", "Open a tab as a consumer") })
-	seat.untilText("You read partitions")
+	seat.untilText("You read partition")
 	name := seat.seatName()
 	room.bringToFront()
 	room.click("button[data-id='menu "+name+"']", "")
