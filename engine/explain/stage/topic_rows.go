@@ -163,8 +163,8 @@ func (t *topicView) oldRecords(p *partition, first int64, n int32) (from int64, 
 	}
 	anchor, found := t.namedOffset(p, first)
 	if t.tellsRebalance && p.zombie != nil && len(p.repeats) > 0 {
-		anchor, found = int64(p.repeats[0].First), true
-		kept = max(kept, int32(min(int64(n)*3/4-1, before+p.zombie.Records+1)))
+		anchor, found, before = int64(p.repeats[0].First), true, 0 // The repeats before it have another cause.
+		kept = max(kept, int32(min(int64(n)*3/4-1, p.zombie.Records+1)))
 	}
 	if h := p.handover; !found && h != nil && t.tellsRebalance { // keep the repeated records in sight too
 		anchor, found = int64(h.Offset), true

@@ -75,7 +75,7 @@ func newScenario(w *sim.World, h *rebalance.History, r *rebalance.Record, choice
 		cause = &rebalance.Cause{Kind: rebalance.Joined, Reader: cause.Reader}
 	}
 	s := &scenario{choice: choice}
-	s.labels[stage.RealEvent] = cause.Label()
+	s.labels[stage.RealEvent] = (&rebalance.Cause{Kind: cause.Kind, Reader: cause.Reader}).Label() // The copy changes no setting at a restart.
 	for e := stage.JoinEvent; e <= stage.CrashEvent; e++ {
 		plain := &rebalance.Cause{Kind: plainCauses[e], Reader: cause.Reader}
 		s.labels[e] = plain.Label()
