@@ -40,7 +40,7 @@ var claims = []claimCheck{
 	{"not twice", regexp.MustCompile(`no record was processed twice$`), (*play).checkNoRepeats},
 	{"zombie", regexp.MustCompile(`^(\w+) processed (\d+) records? of ` + somePartitions + `, which it no longer owned$`), (*play).checkZombie},
 	{"pause", regexp.MustCompile(`^Nobody read ` + somePartitions + ` for (up to )?([\d.]+) s`), (*play).checkPause},
-	{"no pause", regexp.MustCompile(`^The others did not pause$`), (*play).checkNoPause},
+	{"no pause", regexp.MustCompile(`^No other partition paused$`), (*play).checkNoPause},
 	{"no rebalance", regexp.MustCompile(`without a rebalance$|did not rebalance$`), (*play).checkNoRebalance},
 }
 
@@ -251,6 +251,9 @@ func (p *play) checkZombie(_ *picture, words []string) {
 // unreadMs returns for how long the frames of the rebalance have shown a partition without a wire.
 func (p *play) unreadMs(partition int) int {
 	i, _ := slices.BinarySearch(p.unread[partition], p.record().Began+1)
+	for frames := p.unread[partition]; i > 0 && i < len(frames) && frames[i]-frames[i-1] == storyFrameMs; {
+		i-- // The pause had begun before the rebalance.
+	}
 	return (len(p.unread[partition]) - i) * storyFrameMs
 }
 

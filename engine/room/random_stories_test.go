@@ -24,7 +24,7 @@ const storiesPerRoom, storyFrameMs = 10, 100
 // TestRandomStories plays overlapping events with simulated consumers and tabs, under all protocols. At each frame it
 // compares three things: the sentences of the headline, the shapes of the picture, and what the consumers really did.
 func TestRandomStories(t *testing.T) {
-	rooms, checked := *storyRooms, map[string]int{}
+	rooms, played, checked := *storyRooms, 0, map[string]int{}
 	if rooms == 0 {
 		if rooms = 24; testing.Short() {
 			rooms = 6
@@ -37,11 +37,12 @@ func TestRandomStories(t *testing.T) {
 				p.playStory()
 			}
 			p.finish()
+			played++
 		})
 	}
-	t.Logf("%d stories; frames with each claim: %v", rooms*storiesPerRoom, checked)
+	t.Logf("%d stories; frames with each claim: %v", played*storiesPerRoom, checked)
 	for _, c := range claims {
-		if checked[c.name] == 0 && rooms >= 24 && !t.Failed() {
+		if checked[c.name] == 0 && played >= 24 {
 			t.Errorf("no headline had the claim %q, so the test has not checked it", c.name)
 		}
 	}

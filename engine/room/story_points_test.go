@@ -121,10 +121,15 @@ func TestZombieStory(t *testing.T) {
 
 func TestRealClientAsZombie(t *testing.T) {
 	a := startedRoom(t, "eager")
+	a.must("consumer crash Otter")
+	a.run(13_000)
 	kcat := a.wire("kcat", "")
 	a.run(6000)
 	kcat.frozen = true
-	a.run(14_000)
+	a.run(7000)
+	a.wantHeadline("No heartbeat comes from kcat. | The coordinator cannot tell") // and nothing of the old crash
+	a.wantShape("status kcat", "silent")
+	a.run(7000)
 	kcat.frozen = false
 	a.run(5000)
 	a.wantHeadline("kcat came back as a zombie. |", "UNKNOWN_MEMBER_ID", "A broker cannot see what a real client has processed.")
@@ -231,6 +236,21 @@ func TestRollingRestartStory(t *testing.T) {
 			a.wantSameInReplay()
 		})
 	}
+}
+
+// TestCooperativeRepeatsHaveACause joins until a member gives up records that it has not committed.
+func TestCooperativeRepeatsHaveACause(t *testing.T) {
+	a := startedRoom(t, "cooperative")
+	for range 10 {
+		a.must("group add billing")
+		if a.run(6100); a.r.World().Ledger.GroupHistory("billing").Last().Again() > 0 {
+			a.wantHeadline(" twice. A cooperative member reads on after its automatic commit")
+			return
+		}
+		a.must("consumer remove Wren")
+		a.run(4000)
+	}
+	t.Error("no join has repeated a record")
 }
 
 func TestRollingRestartNeedsACommonAssignor(t *testing.T) {

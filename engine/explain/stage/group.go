@@ -6,6 +6,7 @@ import (
 	"partita/engine/explain/frame"
 	"partita/engine/sim/picture"
 	"partita/engine/sim/rebalance"
+	"slices"
 )
 
 // sectionGap is the space between the rows and the part below them.
@@ -70,8 +71,13 @@ func (l *layout) setHeadline() {
 			members++
 		}
 	}
+	silent := slices.IndexFunc(s.windows, func(w window) bool { return w.isSilent() })
 	switch partitions := texts.Count(int64(len(s.rows)), "{0} partition", "{0} partitions"); {
 	case l.Announced || len(s.rows) == 0 || s.isShare() || len(f.Answers) > 0 && f.Viewers <= 1:
+	case silent >= 0 && !down && (r == nil || r.Done):
+		l.Title = texts.Say("No heartbeat comes from {0}.", s.windows[silent].reader.Name)
+		l.Detail = texts.Say("The coordinator cannot tell a crash from a freeze or a broken network. The member keeps its partitions until its session times out.")
+		l.Name(s.windows[silent].reader)
 	case harmed && (down || r == nil && members > 0 || r != nil && r.Done && r.Members > 0 && f.Troubles[0].Since > int64(r.Ended)):
 	case r != nil:
 		l.Title, l.Detail = l.history.Receipt(r)

@@ -166,6 +166,9 @@ func (l *layout) labelLongestPause(r *Ribbon, area Rect) {
 	}
 }
 
+// laterCauseMs is the least time between two causes of one rebalance that get a mark each.
+const laterCauseMs = 1500
+
 // drawCauses marks what began each rebalance, newest first, and lets a click replay it.
 func (l *layout) drawCauses(r *Ribbon, lines Rect) {
 	free, freeControl := lines.right()+8, lines.right() // labels and controls so far begin here
@@ -191,6 +194,11 @@ func (l *layout) drawCauses(r *Ribbon, lines Rect) {
 		}
 		if cause.TimedOut != 0 {
 			mark(id+" timeout", cause.TimedOut, texts.Say("its session timed out"), 0)
+		}
+		for j := len(record.Causes) - 1; j > 0; j-- { // The record's label names the causes of the first kind.
+			if other := &record.Causes[j]; other.Kind != cause.Kind && other.At-record.Causes[j-1].At >= laterCauseMs {
+				mark(id+" "+number(j), other.At, other.Label(), 88)
+			}
 		}
 		mark(id, cause.At, record.Label(), 88) // it is a whole sentence in Korean
 		right := min(r.X(lines, end)+pointerSize/2, freeControl)

@@ -25,6 +25,12 @@ type window struct {
 
 func (w *window) reads() bool { return len(w.rows) > 0 }
 
+// isSilent reports whether a member's heartbeats are overdue, and nothing else is known. Its session has not timed out.
+func (w *window) isSilent() bool {
+	return w.who != nil && w.who.State == rebalance.Running && w.who.Members > 0 && w.member != nil &&
+		w.member.Kind != frame.MemberSim && w.member.State == frame.MemberCrashed
+}
+
 // isRunning reports whether a window's consumer is a member whose process runs.
 func (w *window) isRunning() bool {
 	return !w.stopped && w.who != nil && w.who.State == rebalance.Running
@@ -101,6 +107,9 @@ func sortWindows(windows []window) {
 // setStatus says what a consumer of the history does, unless it simply reads.
 func (s *scene) setStatus(w *window, now protocol.Time) {
 	who, m, state := w.who, w.member, stateText(w.who.State)
+	if w.isSilent() {
+		state = stateText(rebalance.Silent)
+	}
 	w.stopped = who.Members == 0 || state != ""
 	switch last, given := s.history.Last(), s.history.Owned(who); {
 	case who.State == rebalance.Zombified:

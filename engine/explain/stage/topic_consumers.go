@@ -304,7 +304,11 @@ func (t *topicView) drawCoordinator(at Rect) {
 	name, state := texts.Say("Group coordinator"), t.coordinator
 	t.Add("coordinator", frame.FormBox, frame.LookPanel, at)
 	if at.H < panelHeight {
-		t.say("coordinator state", frame.FormText, frame.LookPlain, Rect{at.X + 9, at.middle(), at.W - 12, 0}, 14, texts.Say("{0}: {1}", texts.Say("Coordinator"), state), state)
+		owner := texts.Say("Coordinator")
+		if len(t.Frame.Groups) > 1 { // This bar stands in no group's frame.
+			owner = texts.Say("Coordinator of {0}", t.Group)
+		}
+		t.say("coordinator state", frame.FormText, frame.LookPlain, Rect{at.X + 9, at.middle(), at.W - 12, 0}, 14, texts.Say("{0}: {1}", owner, state), state)
 	} else if NeededWidth(frame.LookPlain, state, SmallFont) > at.W-12 {
 		t.say("coordinator state", frame.FormText, frame.LookPlain, Rect{at.X + 9, at.middle(), at.W - 12, at.H}, SmallFont, state)
 	} else {

@@ -51,6 +51,14 @@ func (t *topicView) labelZombie(p *partition) {
 	if !t.tellsRebalance || p.zombie == nil || len(p.repeats) == 0 {
 		return
 	}
-	first, end := int64(p.repeats[0].First), int64(p.repeats[0].End)
-	p.noteRecords("zombie", frame.LookAlert, first, end, texts.Say("also processed by the zombie {0}", p.zombie.Reader.Name), texts.Say("zombie"))
+	first := int64(p.repeats[0].First)
+	s := p.stripAt(first)
+	if s == nil || len(p.lanes) == 0 {
+		return
+	}
+	for _, text := range [...]string{texts.Say("also processed by the zombie {0}", p.zombie.Reader.Name), texts.Say("zombie")} {
+		if s.label(&p.lanes[0], "zombie", frame.LookAlert, s.x(first), labelWidth(frame.LookAlert, text), text) != nil {
+			return
+		}
+	}
 }

@@ -79,12 +79,12 @@ func (q *query) explainHandovers(r *rebalance.Record) {
 			text = texts.Say("Nobody has read it for {0}.", pause)
 		case x.From == nil:
 			text = texts.Say("{0} is its first reader.", x.To.Name)
+		case x.Via != nil:
+			text = texts.Say("It went from {0} to {1}, and then to {2}. Its pauses add up to {3}.", x.From.Name, x.Via.Name, x.To.Name, pause)
 		case x.Moved() && x.Offset >= 0:
 			text = texts.Say("{0} took it from {1} at offset {2}, after {3} without a reader.", x.To.Name, x.From.Name, itoa(x.Offset), pause)
 		case x.Moved():
 			text = texts.Say("{0} took it from {1}, after {2} without a reader.", x.To.Name, x.From.Name, pause)
-		case x.Via != nil:
-			text = texts.Say("{0} has it again. {1} read it in between, and it paused for {2}.", x.To.Name, x.Via.Name, pause)
 		case x.UnreadMs == 0:
 			text = texts.Say("{0} kept it.", x.To.Name)
 		default:

@@ -23,6 +23,9 @@ func (c *comparison) describe() {
 			run.Timeout = texts.Say("until the poll interval ends")
 		}
 		run.Title, run.Detail, run.Sum = o.words()
+		if ms := o.firstReadMs(c.members[c.subject]); ms > 0 && c.choice.Busy && c.event == joins {
+			run.Detail = texts.Say("{0} first reads after {1}.", c.members[c.subject].Name, rebalance.Duration(ms))
+		}
 		p.Runs, p.EndMs = append(p.Runs, run), max(p.EndMs, o.endMs)
 	}
 	c.picture = p

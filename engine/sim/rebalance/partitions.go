@@ -233,7 +233,7 @@ func (h *History) resume(now protocol.Time, m *member, k Key, p *Partition) *Han
 	if r := h.open(); r != nil {
 		x = h.handoverOf(r, k, p)
 		if s := p.Span(); s.Reader == nil && len(p.Spans) > 0 {
-			x.Stopped, x.UnreadMs = s.At, x.UnreadMs+int64(now-s.At)
+			x.Stopped, x.UnreadMs, x.Pauses = s.At, x.UnreadMs+int64(now-s.At), x.Pauses+1
 		}
 		if p.last != x.From && p.last != m.reader {
 			x.Via = p.last

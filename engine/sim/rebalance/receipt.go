@@ -224,7 +224,7 @@ func (h *History) repeats(r *Record) string {
 	}
 	switch again, records := r.Again(), texts.Count(missed, "{0} record", "{0} records"); {
 	case again > 0 && again >= missed:
-		return r.againText()
+		return sentences(r.againText(), r.uncoveredText())
 	case missed > 0 && (h.stateOf(by.From) == Frozen || h.stateOf(by.From) == Slow): // It may still process them.
 		return texts.Say("{0} had committed more than it had processed, so the new readers skip {1}.", by.From.Name, records)
 	case missed > 0:
@@ -254,6 +254,20 @@ func (r *Record) againText() string {
 		return texts.Say("{0} had processed more than they had committed, so the group processes {1} twice.", names(readers, 0), records)
 	}
 	return texts.Say("{0} had processed more than it had committed, so the group processes {1} twice.", readers[0].Name, records)
+}
+
+// uncoveredText explains repeats without a crash. Java's ConsumerCoordinator commits before each JoinGroup, and a
+// cooperative member learns only afterwards which partitions it must give up.
+func (r *Record) uncoveredText() string {
+	for _, reader := range r.repeaters() {
+		gaveUp := func(s Step) bool {
+			return s.Kind == StepJoin && s.Reader == reader && s.Protocol == Cooperative && s.KeyCount > 0
+		}
+		if r.causeOf(reader) == nil && lists.Has(r.Steps, gaveUp) {
+			return texts.Say("A cooperative member reads on after its automatic commit, so it should commit again in onPartitionsRevoked.")
+		}
+	}
+	return ""
 }
 
 // Unread returns how many partitions had no reader, their longest pause, and the sum of their pauses, in ms.
@@ -297,16 +311,19 @@ func (h *History) pauses(r *Record) string {
 	} else if r.WaitedFor != nil && r.WaitedMs >= longWaitMs {
 		text = texts.Say("Nobody read {0} for {1}: the coordinator waited for {2} to join again.", parts, time, r.WaitedFor.Name)
 	} else if r.delayed {
-		text = texts.Say("Nobody read {0} for {1}: the group had become empty, so the coordinator waited for more members (group.initial.rebalance.delay.ms).", parts, time)
+		text = sentences(text, texts.Say("The group had become empty, so at first the coordinator waited for more members (group.initial.rebalance.delay.ms)."))
 	}
 	switch {
 	case !r.Rebalanced:
 	case others > 0 && r.HeldUpBy != nil:
-		text = sentences(text, texts.Say("The others paused for up to {0}, because the rebalance waited for {1}.", Duration(others), r.HeldUpBy.Name))
+		text = sentences(text, texts.Say("Other partitions paused for up to {0}, because the rebalance waited for {1}.", Duration(others), r.HeldUpBy.Name))
 	case others > 0:
-		text = sentences(text, texts.Say("The others paused for up to {0}.", Duration(others)))
+		text = sentences(text, texts.Say("Other partitions paused for up to {0}.", Duration(others)))
 	case n < h.partitions:
-		text = sentences(text, texts.Say("The others did not pause."))
+		text = sentences(text, texts.Say("No other partition paused."))
+	}
+	if lists.Has(r.Handovers, func(x Handover) bool { return x.Pauses > 1 }) {
+		text = sentences(text, texts.Say("If a partition paused more than once, its pauses are added."))
 	}
 	return text
 }

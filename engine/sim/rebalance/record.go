@@ -104,6 +104,7 @@ type Handover struct {
 	Via              *Reader       // another consumer that read the partition in between; nil: none
 	Stopped, Resumed protocol.Time // the newest time without a reader; Resumed counts only if To is set
 	UnreadMs         int64         // the time without a reader, not counting a pause that still lasts
+	Pauses           int           // the pauses that UnreadMs sums up
 	Asked            bool          // To began at Offset; if false, it went on where it had stopped
 	Offset           protocol.Offset
 	Again            int64 // records that are processed again, or fetched again by a real client

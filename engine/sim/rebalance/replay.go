@@ -105,7 +105,7 @@ func (h *History) describe(r *Record, m *Moment) (title, detail string) {
 	case StepTold:
 		return texts.Say("{0} learned of the rebalance.", who), texts.Say("The coordinator cannot call a member. It can only answer the member's next heartbeat, with REBALANCE_IN_PROGRESS.")
 	case StepJoin:
-		return r.describeJoin(s, who, parts)
+		return r.describeJoin(m, s, who, parts)
 	case StepGeneration:
 		return texts.Say("All members had joined. The coordinator made {0} the group leader.", who),
 			texts.Say("Generation {0} began. A generation is one list of members, and requests from an older generation are refused.", number(s.Generation))
@@ -175,7 +175,12 @@ func (r *Record) describeChange(s *Step, who, parts string) (title, detail strin
 	return sentences(texts.Say("{0} left the group.", who), unread), detail
 }
 
-func (r *Record) describeJoin(s *Step, who, parts string) (title, detail string) {
+// readsNothing reports whether the member of a step reads no partition after that step.
+func readsNothing(s Step) bool {
+	return !lists.Has(s.Rows, func(row Row) bool { return row.Reader == s.Reader })
+}
+
+func (r *Record) describeJoin(m *Moment, s *Step, who, parts string) (title, detail string) {
 	switch cause := r.causeOf(s.Reader); {
 	case s.New && cause != nil && cause.Change == NewProtocol:
 		title, detail = texts.Say("{0} asked to join the group, with {1}.", who, s.Protocol.Name()), r.migrationText()
@@ -185,7 +190,7 @@ func (r *Record) describeJoin(s *Step, who, parts string) (title, detail string)
 		title, detail = texts.Say("{0} gave up {1}, and joined again.", who, parts), sentences(s.commitText(), s.Protocol.Explained())
 	case parts != "":
 		title, detail = texts.Say("{0} gave up {1}, and joined again.", who, parts), texts.Say("Round 2 hands out the partitions that are free now. An automatic commit covers only the partitions that a member keeps.")
-	case s.Protocol == Eager || !lists.Any(len(s.Rows), func(i int) bool { return s.Rows[i].Reader == s.Reader }):
+	case s.Protocol == Eager || lists.Has(m.Steps, readsNothing):
 		title = texts.Say("{0} joined again.", who)
 	default:
 		title, detail = texts.Say("{0} joined again, and kept reading.", who), s.Protocol.Explained()

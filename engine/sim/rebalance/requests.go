@@ -185,7 +185,7 @@ func (h *History) Assign(c Cluster, member protocol.MemberID, keys []Key) {
 
 // Revoke notes that the reply to a heartbeat asks a member to give up partitions (KIP-848).
 func (h *History) Revoke(c Cluster, member protocol.MemberID, keys []Key) {
-	if m := h.member(member); m != nil && len(keys) > 0 {
+	if m := h.member(member); m != nil && len(keys) > 0 && m.protocol == Incremental { // A classic member has other requests.
 		m.toldAt = c.Now()
 		h.addStep(c, Step{Kind: StepRevoke, Reader: m.reader, Keys: keys})
 	}
@@ -202,7 +202,9 @@ func (h *History) Revoked(c Cluster, member protocol.MemberID, keys []Key) {
 			h.release(k, p, c.Now())
 		}
 	}
-	h.addStep(c, Step{Kind: StepRevoked, Reader: m.reader, Keys: keys, Committed: m.toldAt >= 0 && m.committedAt >= m.toldAt})
+	if m.protocol == Incremental {
+		h.addStep(c, Step{Kind: StepRevoked, Reader: m.reader, Keys: keys, Committed: m.toldAt >= 0 && m.committedAt >= m.toldAt})
+	}
 }
 
 // Committed is the answer to an OffsetFetch request for one partition. Offset is -1 if the group has none.
