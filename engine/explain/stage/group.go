@@ -1,12 +1,13 @@
 package stage
 
 import (
+	"slices"
+
 	"partita/engine/base/lists"
 	"partita/engine/base/texts"
 	"partita/engine/explain/frame"
 	"partita/engine/sim/picture"
 	"partita/engine/sim/rebalance"
-	"slices"
 )
 
 // sectionGap is the space between the rows and the part below them.

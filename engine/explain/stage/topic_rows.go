@@ -1,11 +1,12 @@
 package stage
 
 import (
+	"slices"
+
 	"partita/engine/base/texts"
 	"partita/engine/explain/frame"
 	"partita/engine/sim/history"
 	"partita/engine/sim/picture"
-	"slices"
 )
 
 // drawHeading draws the name of a topic, and what it is.

@@ -274,7 +274,7 @@ func (h *History) stopMember(c Cluster, m *member, state State) {
 	h.setStopped(m, true)
 	m.stop = cause
 	h.eachHeld(m, func(k Key, p *Partition) { h.pause(k, p, cause.At) })
-	h.addStep(c, Step{Kind: StepStopped, Reader: m.reader, State: state, Keys: h.owned(m)})
+	h.addStep(c, Step{Kind: StepStopped, Reader: m.reader, State: cause.state(), Keys: h.owned(m)})
 }
 
 // state returns the state of a process that has stopped for this cause. It is Running for any other cause.

@@ -1,9 +1,10 @@
 package rebalance
 
 import (
+	"strconv"
+
 	"partita/engine/base/texts"
 	"partita/engine/kafka/protocol"
-	"strconv"
 )
 
 // This file keeps the history of a group in a real cluster. A client of that cluster can only ask for the members,

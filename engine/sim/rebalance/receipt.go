@@ -1,9 +1,10 @@
 package rebalance
 
 import (
+	"slices"
+
 	"partita/engine/base/lists"
 	"partita/engine/base/texts"
-	"slices"
 )
 
 // maxTakers is the number of new readers that the title of a receipt names.
@@ -246,7 +247,7 @@ func (r *Record) againText() string {
 	case readers[0].Kind == Client:
 		return texts.Say("{0} had fetched more than it had committed, so the group fetches {1} again.", readers[0].Name, records)
 	case lists.Has(r.Zombies, func(z Zombie) bool { return z.Records > 0 }):
-		if r.Causes[0].Kind == Woke {
+		if c := &r.Causes[0]; c.Kind == Woke && c.TimedOut == 0 { // Otherwise the record has the takeover too.
 			return texts.Say("Because of that, the group processes {0} twice.", records)
 		}
 		return texts.Say("The group processes {0} twice.", records)

@@ -160,21 +160,31 @@ func (h *History) begin(c Cluster, cause Cause) *Record {
 		r.Readers = append(r.Readers, cause.Reader)
 	}
 	switch known := r.causeOf(cause.Reader); {
-	case known != nil && cause.Kind == Joined && (known.Kind == Woke || known.Kind == Restarted):
-	case known != nil && cause.Kind == Joined && known.Kind != Joined && known.Kind != Requested && known.Kind != WentSilent && known.Kind != TooSlow:
-		known.Kind = Restarted
-	case known != nil && (known.Kind == Left || known.Kind == Crash || known.Kind == TooSlow) && cause.Kind != Joined && cause.Kind != Woke:
-		// The first cause stays: a crash, and not the timeout that follows it.
-	case known != nil && cause.Kind == Woke:
-		known.Kind = Woke
 	case known != nil:
-		*known = cause
+		known.follow(cause)
 	case len(r.Causes) < maxCauses:
 		r.Causes = append(r.Causes, cause)
 	default:
 		r.MoreCauses++
 	}
 	return r
+}
+
+// follow updates a consumer's cause with its next cause in the same record.
+func (c *Cause) follow(next Cause) {
+	hasEnded := c.Kind == Left || c.Kind == Crash
+	switch {
+	case next.Kind == Woke:
+		c.Kind = Woke
+	case next.Kind == Joined && (c.Kind == Woke || c.Kind == Restarted):
+		// The join is a part of that cause.
+	case next.Kind == Joined && (hasEnded || c.Kind == Freeze || c.Kind == Vanished):
+		c.Kind = Restarted
+	case next.Kind != Joined && (hasEnded || c.Kind == TooSlow):
+		// The first cause stays: a crash, and not the timeout that follows it.
+	default:
+		*c = next
+	}
 }
 
 // restartMs is the longest time between a consumer's leave and its join for which both belong to one record, even if

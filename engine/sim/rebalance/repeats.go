@@ -84,8 +84,11 @@ func (r *Record) listRepeat(x *Handover, run Run) {
 // owner that is still at work, from a real client that fetches ahead, or from auto.offset.reset.
 func (h *History) noteRepeats(c Cluster, k Key, p *Partition, run Run) {
 	r := h.Last()
+	if r == nil || r.hasRepeats && r.Done && p.record != r.Number {
+		return
+	}
 	parts := p.processedParts(run.First, run.End)
-	if r == nil || len(parts) == 0 {
+	if len(parts) == 0 {
 		return
 	}
 	r.hasRepeats = true

@@ -1,9 +1,10 @@
 package rebalance
 
 import (
+	"slices"
+
 	"partita/engine/base/size"
 	"partita/engine/kafka/protocol"
-	"slices"
 )
 
 // StepKind is the kind of a Step.
