@@ -131,8 +131,11 @@ func (p *play) checkTakeover(now *picture, words []string) {
 			}
 		}
 		x := p.record().Handovers[slices.IndexFunc(p.record().Handovers, func(x rebalance.Handover) bool { return x.Partition == start.partition })]
-		later := p.workSince(x.Resumed + 1)
-		if at := slices.IndexFunc(later, func(w work) bool { return w.name == name && w.partition == start.partition }); at >= 0 && later[at].place != start {
+		later := p.workSince(p.record().Began + storyFrameMs)
+		if x.Via != nil { // The taker can have had the partition before that other reader, too.
+			continue
+		}
+		if at := slices.IndexFunc(later, func(w work) bool { return w.name == name && w.partition == start.partition && !w.isUnwired }); at >= 0 && later[at].place != start {
 			p.fail("%s began at %v", name, later[at].place)
 		}
 	}
@@ -248,13 +251,16 @@ func (p *play) checkZombie(_ *picture, words []string) {
 	}
 }
 
-// unreadMs returns for how long the frames of the rebalance have shown a partition without a wire.
-func (p *play) unreadMs(partition int) int {
-	i, _ := slices.BinarySearch(p.unread[partition], p.record().Began+1)
-	for frames := p.unread[partition]; i > 0 && i < len(frames) && frames[i]-frames[i-1] == storyFrameMs; {
-		i-- // The pause had begun before the rebalance.
+// unreadMs returns for how long the frames of the rebalance have shown a partition without a wire. The result most
+// includes frames just before the rebalance: that is the same pause, unless a wire came and went between two frames.
+func (p *play) unreadMs(partition int) (least, most int) {
+	frames := p.unread[partition]
+	i, _ := slices.BinarySearch(frames, p.record().Began+1)
+	least = (len(frames) - i) * storyFrameMs
+	for i > 0 && i < len(frames) && frames[i]-frames[i-1] == storyFrameMs {
+		i--
 	}
-	return (len(p.unread[partition]) - i) * storyFrameMs
+	return least, (len(frames) - i) * storyFrameMs
 }
 
 func (p *play) checkPause(_ *picture, words []string) {
@@ -262,12 +268,13 @@ func (p *play) checkPause(_ *picture, words []string) {
 	said, longest := int(seconds*1000), 0
 	slack := 3*storyFrameMs + said/10
 	for _, partition := range numbers(words[0]) {
-		ms := p.unreadMs(partition)
-		if longest = max(longest, ms); words[1] == "" && ms < said-slack-said/10 {
-			p.fail("partition %d had no wire for %d ms", partition, ms)
+		least, most := p.unreadMs(partition)
+		if least > said+slack || words[1] == "" && most < said-slack {
+			p.fail("partition %d had no wire for %d to %d ms", partition, least, most)
 		}
+		longest = max(longest, most)
 	}
-	if longest < said-slack || longest > said+slack {
+	if longest < said-slack {
 		p.fail("the longest time without a wire was %d ms", longest)
 	}
 }
@@ -277,7 +284,7 @@ var pausedPartitions = regexp.MustCompile(`Nobody read ` + somePartitions)
 func (p *play) checkNoPause(*picture, []string) {
 	paused := numbers(pausedPartitions.FindStringSubmatch(p.headline)[1])
 	for partition := range room.TabsPartitions {
-		if ms := p.unreadMs(partition); ms > storyFrameMs && !slices.Contains(paused, partition) {
+		if ms, _ := p.unreadMs(partition); ms > storyFrameMs && !slices.Contains(paused, partition) {
 			p.fail("partition %d had no wire for %d ms", partition, ms)
 		}
 	}

@@ -102,7 +102,11 @@ func (s *speaker) wantWait(labels ...string) {
 // replay opens the replay of a consumer's close, and presses Next until its last step.
 func (s *speaker) replay(name string) {
 	s.t.Helper()
-	s.next("Next: replay it slowly")
+	if strings.HasPrefix(texts.Plain(s.look().Title), name+" closed.") {
+		s.next("Next: replay it slowly")
+	} else { // The headline is about something else.
+		s.next("Next: replay the close of " + name)
+	}
 	if got := texts.Plain(s.look().Title); !strings.HasPrefix(got, name+" left the group") {
 		s.t.Fatalf("the replay begins with %q, want the close of %s", got, name)
 	}

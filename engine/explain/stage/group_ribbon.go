@@ -145,6 +145,7 @@ func (l *layout) drawHistory(s *scene, area Rect) {
 func (l *layout) labelLongestPause(r *Ribbon, area Rect) {
 	const height = 18
 	var longest Rect
+	hasEnded := false
 	pitch, ms := area.H/int32(len(r.Lines)), protocol.Time(0)
 	for i, line := range r.Lines {
 		for j, span := range line.Spans {
@@ -154,11 +155,15 @@ func (l *layout) labelLongestPause(r *Ribbon, area Rect) {
 			}
 			x := r.X(area, span.At)
 			if at := (Rect{x, area.Y + int32(i)*pitch, r.X(area, until) - x, pitch}); span.Reader == nil && at.W > longest.W {
-				longest, ms = at, until-span.At
+				longest, ms, hasEnded = at, until-span.At, j+1 < len(line.Spans)
 			}
 		}
 	}
-	text := texts.Say("nobody read for {0}", texts.Span(max(1000, (int64(ms)+500)/1000*1000)))
+	time := texts.Span(max(1000, (int64(ms)+500)/1000*1000))
+	if hasEnded { // as in the receipt
+		time = rebalance.Duration(int64(ms))
+	}
+	text := texts.Say("nobody read for {0}", time)
 	if width := labelWidth(frame.LookAlert, text); width+24 <= longest.W && area.H >= height && ms >= 1000 {
 		at := Rect{longest.X + (longest.W-width)/2, min(longest.Y+2, area.bottom()-height), width, height}
 		l.Add("pause paper", frame.FormBox, frame.LookPaper, at)

@@ -111,7 +111,14 @@ func (t *talk) inPresent() (step frame.Talk) {
 		}
 	case t.closed.record != nil:
 		step.Stop = stopClosed
-		step.Next = t.after(t.closed.record, asNext(showAction(texts.Say("replay it slowly"), replayScene(t.closed.record.Number, 1))))
+		replay := showAction(texts.Say("replay it slowly"), replayScene(t.closed.record.Number, 1))
+		if t.closed.record != t.history.Last() { // The headline is about another event.
+			replay.Label = texts.Say("replay the close of {0}", t.closed.reader.Name)
+		}
+		step.Next = t.after(t.closed.record, asNext(replay))
+		if _, migrating := t.history.Migration(); migrating {
+			step.Next = t.whenStable(step.Next)
+		}
 	case t.closed.happened():
 		step.Stop = stopClosed
 		step.Next = t.crashOrCompare()

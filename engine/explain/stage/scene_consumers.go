@@ -221,6 +221,9 @@ func (s *scene) coordinatorNow() string {
 }
 
 func joinedText(s *rebalance.Step) string {
+	if s.Joined+s.More >= s.Members {
+		return texts.Say("all have joined")
+	}
 	return texts.Say("waits: {0} of {1} have joined", number(s.Joined+s.More), number(s.Members))
 }
 

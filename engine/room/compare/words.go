@@ -94,13 +94,13 @@ func (c *comparison) headStart() string {
 	return texts.Say("with KIP-848 it reads after {0}, otherwise after {1} or more.", rebalance.Duration(modern), rebalance.Duration(classic))
 }
 
-// best names the protocols whose figure is within a tenth of the lowest. It returns "" if that is true of all three.
+// best names the protocols whose figure is within a twentieth of the lowest. It returns "" if that is true of all three.
 func (c *comparison) best(figure func(o *outcome) int64) string {
 	const noticeableMs = 200
 	lowest := min(figure(c.median(0)), figure(c.median(1)), figure(c.median(2)))
 	var names []string
 	for p := range protocols {
-		if figure(c.median(p)) <= lowest+max(lowest/10, noticeableMs) {
+		if figure(c.median(p)) <= lowest+max(lowest/20, noticeableMs) {
 			names = append(names, rebalance.Protocol(p).Name())
 		}
 	}

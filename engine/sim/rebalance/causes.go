@@ -18,7 +18,7 @@ func (r *Record) CauseText() (text string) {
 	if len(r.Causes) == 1 {
 		return sentences(text, texts.Say("{0}.", r.Causes[0].Label()))
 	}
-	const maxSentences = 2
+	const maxSentences = 3
 	var kinds []CauseKind
 	for _, c := range r.Causes {
 		if !slices.Contains(kinds, c.Kind) {

@@ -256,7 +256,10 @@ func (h *History) start(c Cluster, k Key, p *Partition, offset protocol.Offset) 
 	}
 	before := p.last
 	if x := h.resume(c.Now(), m, k, p); x != nil {
-		x.Offset, x.Asked, p.due = offset, true, Run{offset, p.processed, m.reader}
+		if !x.Asked || before != m.reader || x.From == m.reader { // A new reader that pauses again has begun earlier.
+			x.Offset = offset
+		}
+		x.Asked, p.due = true, Run{offset, p.processed, m.reader}
 		switch {
 		case offset < 0 || p.runCount == 0:
 		case offset < p.processed:

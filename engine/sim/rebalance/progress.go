@@ -19,6 +19,8 @@ func (h *History) progress(r *Record, isTold bool) (title, detail string) {
 		return h.waitForStopped(r, m, title)
 	}
 	switch {
+	case r.isSwitch() && r.fromEmpty && h.joined == len(h.members):
+		return "", sentences(ShortCutText(), h.phaseText(r))
 	case r.isSwitch():
 		return "", ShortCutText()
 	case isTold && r.Causes[0].Kind == Woke:
@@ -81,6 +83,9 @@ func needsAllText() string { return texts.Say("A rebalance needs a JoinGroup fro
 
 // phaseText says which part of a rebalance is under way.
 func (h *History) phaseText(r *Record) string {
+	if r.Protocol == Incremental && h.mix.IsMixed() {
+		return h.mix.text()
+	}
 	if r.Protocol == Incremental {
 		return r.Protocol.Meaning()
 	}

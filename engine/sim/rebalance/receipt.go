@@ -30,7 +30,8 @@ func (h *History) Receipt(r *Record) (title, detail string) {
 		}
 		return sentences(r.CauseText(), stale), sentences(repeats, refusal, h.earlierRepeats(r), title, more)
 	}
-	if progress, meaning := r.migrationReceipt(); meaning != "" {
+	migrants, _ := r.migrants()
+	if progress, meaning := r.migrationReceipt(); meaning != "" && len(migrants) == len(r.Causes) {
 		if r.Again() == 0 {
 			repeats = ""
 		}
@@ -303,7 +304,7 @@ func (h *History) pauses(r *Record) string {
 		}
 	}
 	parts, time := h.Partitions(keys, 0), Duration(longest)
-	if !isAbout(shortest, longest) {
+	if Duration(shortest) != time {
 		time = texts.Say("up to {0}", time)
 	}
 	text := texts.Say("Nobody read {0} for {1}.", parts, time)
@@ -311,7 +312,8 @@ func (h *History) pauses(r *Record) string {
 		text = texts.Say("Nobody read {0} for {1}: the session had to time out, and then the group had to rebalance.", parts, time)
 	} else if r.WaitedFor != nil && r.WaitedMs >= longWaitMs {
 		text = texts.Say("Nobody read {0} for {1}: the coordinator waited for {2} to join again.", parts, time, r.WaitedFor.Name)
-	} else if r.delayed {
+	}
+	if r.delayed {
 		text = sentences(text, texts.Say("The group had become empty, so at first the coordinator waited for more members (group.initial.rebalance.delay.ms)."))
 	}
 	switch {

@@ -1,4 +1,5 @@
 import { html, nothing, type TemplateResult } from "lit";
+import { live } from "lit/directives/live.js";
 import { addStyles } from "../common/add-styles.ts";
 import type { Condition } from "../source/frame.ts";
 import type { PartitaStage } from "../stage/stage.ts";
@@ -10,7 +11,7 @@ function list(host: PartitaStage, { label, hint, values }: Condition): TemplateR
   const choose = (event: Event): void =>
     void host.press(values[(event.target as HTMLSelectElement).selectedIndex]!);
   return html`<label title=${hint || nothing}><span>${label}</span>
-    <select @change=${choose}>${values.map((a) => html`<option .selected=${a.chosen}>${a.label}</option>`)}</select></label>`;
+    <select @change=${choose}>${values.map((a) => html`<option .selected=${live(a.chosen)}>${a.label}</option>`)}</select></label>`;
 }
 
 /** Renders what a user can change in a comparison. Go chooses it; see engine/explain/stage/comparison.go. */
