@@ -118,7 +118,7 @@ func (s *scene) setStatus(w *window, now protocol.Time) {
 		w.status = []string{texts.Say("closes when its JoinGroup is answered"), state}
 	case state != "" && m != nil && m.Session.Total > 0:
 		left := texts.Span(max(1000, int64(m.Session.Left)/1000*1000))
-		w.status = []string{texts.Say("{0}: session ends in {1}", state, left), texts.Say("{0}, {1}", state, left), state}
+		w.status = []string{texts.Say("{0}: session ends in {1}", state, left), texts.Say("{0}, {1} left", state, left), state}
 	case m != nil && m.Problem != "":
 		w.status, w.faulty = []string{m.Problem, state, texts.Say("has a problem")}, true
 	case state != "":

@@ -24,11 +24,11 @@ func (h *History) Receipt(r *Record) (title, detail string) {
 	}
 	title, more := h.outcome(r)
 	repeats, pauses := h.repeats(r), h.pauses(r)
-	if r.Causes[0].Kind == Woke {
+	if r.Causes[0].Kind == Woke && len(r.Causes) == 1 {
 		if r.Again() == 0 {
 			repeats = ""
 		}
-		return sentences(r.CauseText(), stale), sentences(repeats, refusal, h.earlierRepeats(r), title, more)
+		return sentences(r.CauseText(), stale), sentences(repeats, refusal, h.earlierRepeats(r), r.idleText())
 	}
 	migrants, _ := r.migrants()
 	if progress, meaning := r.migrationReceipt(); meaning != "" && len(migrants) == len(r.Causes) {
