@@ -44,7 +44,7 @@ type Single struct {
 
 // SingleFigure returns a figure that plays a script. It returns an error if the script fails.
 func SingleFigure(l i18n.Lang, text string, limits sim.Limits) (*Single, error) {
-	if _, err := host.Play(script.WithoutStory(text), limits); err != nil {
+	if _, err := host.Play(text, limits); err != nil {
 		return nil, errors.New(l.Translate(texts.ErrorPhrase(err)))
 	}
 	drawn, _ := page.DrawScript(l, text, capture.Options{Limits: limits}, false) // a figure works without its first picture

@@ -12,7 +12,6 @@ import (
 	"strings"
 	"testing"
 
-	partitascript "partita/engine/script"
 	"partita/engine/sim"
 	"partita/web/live/host"
 )
@@ -195,7 +194,7 @@ func TestFigures(t *testing.T) {
 		}
 		for _, f := range figures {
 			script := f[1] + f[2] + f[3]
-			if _, err := host.Play(partitascript.WithoutStory(script), sim.Limits{}); err != nil {
+			if _, err := host.Play(script, sim.Limits{}); err != nil {
 				t.Errorf("%s: a figure fails with %v. Fix its script:\n%s", page, err, script)
 			}
 		}

@@ -5,6 +5,7 @@ import (
 
 	"partita/engine/base/lists"
 	"partita/engine/base/texts"
+	"partita/engine/script"
 )
 
 // This file has the parts of Room that the server uses to run a lesson with a class (web/live/class).
@@ -80,4 +81,4 @@ func (s *Script) Answer(said string, err error) {
 }
 
 // IsAtLastLine reports whether only blank lines and comments follow the next line.
-func (s *Script) IsAtLastLine() bool { return !lists.Has(s.lines[s.next+1:], isCommand) }
+func (s *Script) IsAtLastLine() bool { return !lists.Has(s.lines[s.next+1:], script.IsCommand) }

@@ -54,9 +54,10 @@ func (r *Room) runOpening(budget int) error {
 			return lineError(r.line, err)
 		}
 		left -= 1 + r.world.Worked() - before
+		r.planLine()
 	}
 	// A replay pauses at its end, because the recording has no further client input.
-	if r.config.run != nil && !r.story.playing || !r.config.Live && slices.Contains(o.lines, script.PausedMark) {
+	if r.config.run != nil || !r.config.Live && slices.Contains(o.lines, script.PausedMark) {
 		clock{r}.Pause()
 	} else {
 		r.builder.ForgetSent() // The reader of a figure has not sent the script's records, which may still be on their way.
@@ -65,14 +66,18 @@ func (r *Room) runOpening(budget int) error {
 	if run := r.config.run; run != nil && run.lowered {
 		r.world.History.Announce(texts.Say("This run was saved with higher limits than a page has, so the replay can differ. partita run has flags that raise them."))
 	}
-	o.lines, o.next = nil, 0
 	if b := r.world.Budget; b != nil && b.Pause != nil {
 		b.Work = unlimitedWork
+	} else if b != nil && (len(r.story.steps) > 0 || r.config.LastMs > 0) {
+		b.Work *= 2 // The lines run a second time while the reader watches.
 	}
+	var err error
 	if t := timeline.Of(r.world); t != nil {
 		t.SetUndoLimit()
+		err = r.endPlan()
 	}
-	return nil
+	o.lines, o.next = nil, 0
+	return err
 }
 
 func lineError(number int, err error) error {

@@ -13,7 +13,7 @@
 //	ToHello    version uint8, role uint8 (RoleViewer, RoleTab), for RoleTab codec.TabVersion uint32,
 //	           length uint8, key (length bytes), name text. The key is empty or has MinKeyLength to MaxKeyLength
 //	           random bytes. With the same key, a tab keeps its group members after a reconnect
-//	ToScript   number uint32, script text (lines)
+//	ToScript   number uint32, script text (lines). If the first line is script.StartMark, the lines play as a story
 //	ToCommand  token uint64, broker uint8 (0: any), command (codec.AppendCommand). RoleTab only
 //	ToPull     cells uint16 (how many fit on a log), subject text: a topic (empty: the room chooses), and
 //	           for a picture a newline and a stage.View. Requests one frame

@@ -188,9 +188,7 @@ func parseReplay(config Config) (Config, error) {
 		run.lines = append(run.lines, replayLine{run.to, what, i + 3})
 	}
 	config.run, config.Script = run, "advance "+strconv.Itoa(int(run.to))+"ms"
-	if at >= 0 && config.LastMs > 0 {
-		config.Script = "advance " + strconv.Itoa(int(at)) + "ms"
-	} else if at >= 0 {
+	if at >= 0 {
 		config.Script += "\nseek " + strconv.Itoa(int(at)) + "ms"
 	}
 	return config, nil

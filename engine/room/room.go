@@ -8,7 +8,6 @@ import (
 	"partita/engine/base/texts"
 	"partita/engine/explain/diagnosis"
 	"partita/engine/explain/frame"
-	"partita/engine/explain/stage"
 	"partita/engine/kafka/protocol"
 	"partita/engine/script"
 	"partita/engine/sim"
@@ -42,7 +41,7 @@ type Config struct {
 	// MemoryBudget is for a page, which has no flags. If it is not 0, it replaces Limits.Memory, and the room pauses at
 	// a limit until the user presses Play. Live rooms ignore it.
 	MemoryBudget int64
-	// LastMs, if it is not 0, makes the last part of a script or a saved run play as a story. See script.WithStory.
+	// LastMs, if it is not 0, makes the last part of a script or a saved run play as a story of one step.
 	LastMs int64
 
 	Broker  []protocol.ConfigEntry // broker settings, by Kafka's names
@@ -142,12 +141,6 @@ type Room struct {
 	reportAt protocol.Time
 }
 
-type cachedFrame struct {
-	cells uint16
-	topic string
-	bytes []byte
-}
-
 // New creates a room and runs config.Script in it.
 func New(config Config) (*Room, error) {
 	if line, why := script.CheckFile(config.Script, config.Limits); why != "" && !config.Live {
@@ -169,9 +162,6 @@ func New(config Config) (*Room, error) {
 		config.latencyMs, config.Cluster.Date = script.LatencyMs, script.Date
 		config.Topics, config.Partitions = cmp.Or(config.Topics, config.Limits.Topics), cmp.Or(config.Partitions, config.Limits.Partitions)
 	}
-	if config.LastMs > 0 {
-		config.Script = script.WithStory(config.Script, config.LastMs)
-	}
 	r := &Room{config: config, nextSession: protocol.ExternalSessions, formerTabs: map[Session]*tab{}, owners: map[protocol.MemberID][]*tab{},
 		clock: config.Start, speed: 1000, until: protocol.Forever}
 	var regex func(string) func(string) bool
@@ -181,7 +171,7 @@ func New(config Config) (*Room, error) {
 	r.world = sim.New(sim.Config{Seed: config.Seed, LiveID: config.liveID, Start: start, LatencyMs: config.latencyMs, Broker: config.Broker, Cluster: config.Cluster,
 		Buffer: config.Buffer, Super: config.Live || config.run != nil, Readings: true, AnyClient: config.Bare,
 		Topics: config.Topics, Partitions: config.Partitions, Open: config.Open, Regex: regex, Memory: config.Memory})
-	r.runner = &script.Runner{World: r.world, Live: config.Live, Clock: clock{r}, Console: config.Features.newConsole()}
+	r.runner = &script.Runner{World: r.world, Live: config.Live, Clock: clock{r}, Story: storyControl{r}, Console: config.Features.newConsole()}
 	if r.runner.Open = config.Open; config.Live || config.run != nil {
 		r.runner.Cluster = r.Cluster() // Other rooms print the same ids as "partita run".
 	}
@@ -216,7 +206,9 @@ func New(config Config) (*Room, error) {
 		r.runner.Record(timelineBytes, func() any { return r.builder.Snapshot() }, func(kept any) { r.builder.Restore(kept.(frame.Kept)) })
 	}
 	r.opening.lines = script.SplitLines(config.Script, len(config.Script)+1, r.runner.Console)
-	r.cutStory()
+	if err := r.beginPlan(r.opening.lines, script.HeaderOf(config.Script).View); err != nil {
+		return nil, err
+	}
 	welcomes := config.Live || config.Script == script.Opening
 	r.opening.tells = !welcomes && config.Script != ""
 	if err := r.runOpening(config.Patience); err != nil {
@@ -289,8 +281,8 @@ func (r *Room) Advance(now protocol.Time, budget int) bool {
 	if r.world.Budget.Overspent() != "" {
 		return false
 	}
-	if r.story.playing && !r.paused {
-		if more := r.advanceStory(now, budget); r.story.playing {
+	if r.story.isPlayed() && !r.paused {
+		if more := r.advanceStory(now, budget); r.story.isPlayed() && !r.paused {
 			return more
 		}
 	}
@@ -349,7 +341,7 @@ func (r *Room) Deadline() (protocol.Time, bool) {
 			at, ok = its, true
 		}
 	}
-	if r.story.playing && !r.paused && len(r.opening.lines) == 0 {
+	if r.story.isPlayed() && !r.paused {
 		return r.clock.Plus(storyTickMs), true
 	}
 	if r.until < protocol.Forever && (!ok || r.until < at) {
@@ -366,100 +358,6 @@ func (r *Room) Deadline() (protocol.Time, bool) {
 	}
 	left := int64(at-r.world.Now())*1000 - r.credit
 	return r.clock.Plus(protocol.Time(max(0, left+r.speed-1) / r.speed)), true
-}
-
-// buckets lists the widths for which frames are built, in record cells per log. A requested width is rounded down
-// to one of these, so that many viewers share one frame.
-var buckets = [...]uint16{8, 12, 16, 20, 24, 32, 40, 48, 64, 96, 128, 200}
-
-// Viewport normalizes a requested width and subject (see ToPull). Requests with the same normalized values get the
-// same frame. The width becomes one of a few fixed sizes, and every unknown topic becomes "?".
-func (r *Room) Viewport(cells uint16, subject string) (uint16, string) {
-	topic, view, laidOut := stage.ParseSubject(subject)
-	if _, exists := r.world.Engine().Topic(topic); !exists && topic != "" {
-		topic = "?" // not a valid topic name
-	}
-	if laidOut {
-		topic += "\n" + view.String()
-	}
-	return cellBucket(cells), topic
-}
-
-// Frame appends a FromFrame packet to dst. The frame shows the given subject (see ToPull).
-// The parameter cells limits the records shown per log. The packet is cached for each viewport until
-// the world changes.
-func (r *Room) Frame(dst []byte, cells uint16, subject string) []byte {
-	cells = cellBucket(cells)
-	if r.changed {
-		r.changed = false
-		for i := range r.cached {
-			r.cached[i].bytes = r.cached[i].bytes[:0]
-		}
-	}
-	c := r.cacheFor(cells, subject)
-	if len(c.bytes) == 0 {
-		f := r.Picture(cells, subject)
-		r.opening.tellNotes(f)
-		c.bytes = frame.AppendFrame(append(c.bytes, FromFrame), f)
-	}
-	return append(dst, c.bytes...)
-}
-
-// Picture is like Frame, but returns the frame without encoding it. The server uses it to render a page's initial
-// state. The frame is valid until the next call of Picture or Frame.
-func (r *Room) Picture(cells uint16, subject string) *frame.Frame {
-	topic, view, laidOut := stage.ParseSubject(subject)
-	r.fillHeader(&r.frame)
-	r.builder.Build(&r.frame, frame.Viewport{Cells: int(max(cells, view.Cells())), Topic: topic, Tabs: r})
-	other, what := r.runner.Other()
-	r.builder.Compare(&r.frame, other, what)
-	r.showCaption(&r.frame)
-	r.showAnnouncement(&r.frame)
-	if laidOut {
-		r.layOut(view)
-	} else {
-		r.frame.Stage = frame.Stage{}
-	}
-	return &r.frame
-}
-
-// fillHeader sets the fields of a frame that describe the room rather than the cluster.
-func (r *Room) fillHeader(f *frame.Frame) {
-	f.Room, f.Live, f.Run = r.config.Code, r.config.Live, r.config.liveID+r.clears
-	if r.config.Live {
-		f.Skipped = r.world.Wall() - int64(r.world.Now())
-	}
-	f.Paused, f.Speed, f.Trouble = r.paused, int32(r.speed), r.Trouble()
-	viewers, tabs := r.Visitors()
-	f.Viewers, f.Tabs = int32(viewers), int32(tabs)
-}
-
-// cellBucket rounds a requested log width down to one of the widths in the list buckets. The result is at least
-// the smallest width.
-func cellBucket(cells uint16) uint16 {
-	best := buckets[0]
-	for _, b := range buckets {
-		if b <= cells {
-			best = b
-		}
-	}
-	return best
-}
-
-// maxCachedViewports is the maximum number of viewports for which frames are cached.
-const maxCachedViewports = 16
-
-func (r *Room) cacheFor(cells uint16, topic string) *cachedFrame {
-	for i := range r.cached {
-		if r.cached[i].cells == cells && r.cached[i].topic == topic {
-			return &r.cached[i]
-		}
-	}
-	if len(r.cached) == maxCachedViewports {
-		r.cached = append(r.cached[:0], r.cached[1:]...)
-	}
-	r.cached = append(r.cached, cachedFrame{cells: cells, topic: topic})
-	return &r.cached[len(r.cached)-1]
 }
 
 // Visitors returns the number of connected viewers and the number of connected seats.

@@ -8,6 +8,7 @@ import (
 	"partita/engine/kafka/protocol"
 	"partita/engine/script"
 	"partita/engine/script/cmdline"
+	"partita/engine/sim/timeline"
 )
 
 // Result is the outcome of one script line.
@@ -117,7 +118,7 @@ func (r *Room) Run(now protocol.Time, who *Visitor, s *Script, enough func() boo
 		r.changed = r.changed || !r.looked
 	}()
 	for s.next < len(s.lines) {
-		if line := strings.TrimSpace(s.lines[s.next]); isCommand(line) {
+		if line := strings.TrimSpace(s.lines[s.next]); script.IsCommand(line) {
 			if s.terminal > 0 {
 				line = script.InTerminal(s.terminal, line)
 			}
@@ -134,10 +135,14 @@ func (r *Room) Run(now protocol.Time, who *Visitor, s *Script, enough func() boo
 				s.Denied++
 			}
 			s.looked = s.looked && r.runner.Looked()
-			r.endStory(line)
+			r.followUser()
 			if r.config.Live {
 				s.countOutput(&result, r.runner.Cut())
 			}
+		} else if script.EndsStep(line) && !r.runner.Live {
+			r.runScriptLine(s.next+1, line, 0)
+			r.followUser()
+			s.looked = false
 		}
 		if s.next++; enough != nil && enough() {
 			return false
@@ -149,12 +154,6 @@ func (r *Room) Run(now protocol.Time, who *Visitor, s *Script, enough func() boo
 		s.cut = false
 	}
 	return true
-}
-
-// isCommand reports whether a line is neither blank nor a comment.
-func isCommand(line string) bool {
-	line = strings.TrimSpace(line)
-	return line != "" && line[0] != '#'
 }
 
 // countOutput adds the size of a line's output to the script's total. The parameter cut says whether that output
@@ -202,7 +201,11 @@ func (r *Room) runScript(now protocol.Time, s *session, body []byte) error {
 		return errors.New("the script packet is too short")
 	}
 	lines := r.sessionScript(s, body[4:])
-	r.Run(now, &s.who, lines, nil)
+	if len(lines.lines) > 0 && script.IsStart(lines.lines[0]) && timeline.Of(r.world) != nil {
+		r.tellStory(now, &s.who, lines)
+	} else {
+		r.Run(now, &s.who, lines, nil)
+	}
 	r.queueResults(s, body[:4], lines.Results)
 	return nil
 }
@@ -265,11 +268,17 @@ func AppendResult(packet []byte, line int, text string, failed bool, sequel cmdl
 // clock lets the script commands play, pause and speed control the room's time.
 type clock struct{ r *Room }
 
+// Play starts the clock. After the last step of a story, the run goes on without the story.
 func (c clock) Play() {
+	if c.r.story.isAtEnd() {
+		c.r.leaveStory()
+	}
+	c.r.story.holds = false
 	c.r.paused, c.r.until, c.r.changed, c.r.overBudget = false, protocol.Forever, true, ""
 }
 
 func (c clock) PlayFor(ms protocol.Time) {
+	c.r.leaveStory()
 	c.Play()
 	c.r.until, c.r.paused = c.r.world.Now().Plus(ms), ms <= 0
 }

@@ -17,10 +17,19 @@ func (r *Room) layOut(v stage.View) {
 		return
 	}
 	r.needed |= stage.Needs(&r.frame)
+	stage.Layout(r.stageSource(), v)
+}
+
+// stageSource returns what the picture of the room's frame shows.
+func (r *Room) stageSource() stage.Source {
 	from := stage.Source{Frame: &r.frame, Needed: r.needed, History: r.world.Ledger.GroupHistory, ReadCells: r.builder.ReadCells,
-		Announced: r.world.Now() < r.news.until || r.story.caption != "", Waits: r.storyWaits(), NoControls: r.config.NoControls,
+		Announced: r.world.Now() < r.news.until, Waits: r.story.isPlayed() && !r.story.moves, NoControls: r.config.NoControls,
 		HasConsumer: func(name string) bool { return r.world.Consumer(name) != nil }}
-	if from.NextProtocol = r.nextProtocol; r.config.Features.NewComparisons != nil {
+	if len(r.story.captions) > 0 {
+		from.Space, from.Captioned = &r.story.space, r.story.hasCaptions && !r.story.isLeft
+	}
+	from.NextProtocol = r.nextProtocol
+	if r.config.Features.NewComparisons != nil {
 		from.Comparison = r.comparedProtocols
 	}
 	if r.config.Live {
@@ -29,7 +38,7 @@ func (r *Room) layOut(v stage.View) {
 			return lists.Has(r.sessions, func(s *session) bool { return s.tab != nil && s.name == name })
 		}
 	}
-	stage.Layout(from, v)
+	return from
 }
 
 // showsRebalance implements ledger.Ledger.ShowsRebalance. Participants can cause any number of rebalances, and these

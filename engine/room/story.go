@@ -1,111 +1,212 @@
 package room
 
 import (
-	"slices"
-	"strings"
-
 	"partita/engine/base/texts"
 	"partita/engine/explain/frame"
 	"partita/engine/kafka/protocol"
 	"partita/engine/script"
-	"partita/engine/sim/history"
+	"partita/engine/sim/timeline"
 )
 
-// story is the part of a script from its first "# caption:" on. These lines play while the reader watches, and
-// "advance" takes its time. Any other line waits until the caption has stood long enough to be read.
+// This file plays a story (see script.Step). All its lines have run once before the reader sees it (story_plan.go).
+// So playing, and going back, only move the world along its timeline.
+
+// story is a list of steps, and the reader's place in it.
 type story struct {
-	lines   []string // the lines that are left
-	number  int      // the number of the first of them in the script
-	to      protocol.Time
-	caption string        // empty: the frame has its own headline
-	unread  protocol.Time // the caller's time for which the caption must still stand
-	playing bool
-	err     error // why the story has ended early
+	plan
+	shown  int           // the step that plays or stands, from 1; 0: the start
+	moves  bool          // the lines of that step play
+	spent  protocol.Time // the caller's time since that step began to play, or to stand
+	holds  bool          // the story pauses at the next still
+	isOff  bool          // the world shows the result of a line, on a branch of its own
+	isLeft bool          // the world is no longer where the story has put it
+	here   timeline.Mark // where the story has put the world
 }
 
-// maxReadingMs is the longest time for which a caption holds up the lines of a story.
-const maxReadingMs = 4000
+// Times of a story, in ms of the caller's time.
+const (
+	minMotionMs, maxMotionMs = 1000, 4000 // the lines of a step, unless the script sets a speed
+	fadeMs                   = 250        // a step in which no time passes
+	glanceMs                 = 1000       // a still, besides the time to read its caption
+	startMs                  = 500        // the scene before the first step
+	storyTickMs              = 50         // the longest time between two calls of Advance
+)
 
-// storyTickMs is the longest time between two calls of Advance while a story plays.
-const storyTickMs = 50
+// isPlayed reports whether the story decides how the world's time passes.
+func (s *story) isPlayed() bool { return len(s.steps) > 0 && !s.isLeft }
 
-// cutStory moves the lines from the first caption on out of the opening script.
-func (r *Room) cutStory() {
-	lines := r.opening.lines
-	if i := slices.IndexFunc(lines, script.IsCaption); i >= 0 && !r.config.Live {
-		r.opening.lines, r.story = lines[:i], story{lines: lines[i:], number: i + 1, playing: true}
-		r.nextStoryLine()
+func (s *story) isAtEnd() bool { return s.shown == len(s.steps) && !s.moves }
+
+// markOf returns the position of a step's still, or of the start for step 0.
+func (s *story) markOf(step int) timeline.Mark {
+	if step == 0 {
+		return s.start
 	}
+	return s.steps[step-1].end
 }
 
-// Story reports whether lines of the script are still to play, and why they have ended early.
-func (r *Room) Story() (playing bool, err error) { return r.story.playing, r.story.err }
-
-// storyWaits reports whether the clock stands until a caption is read.
-func (r *Room) storyWaits() bool {
-	s := &r.story
-	return s.playing && s.unread > 0 && r.world.Now() >= s.to && len(s.lines) > 0 && isCommand(s.lines[0]) != script.IsCaption(s.lines[0]) &&
-		!strings.HasPrefix(s.lines[0], "advance ") && !strings.HasPrefix(s.lines[0], "speed ")
+// lengthMs returns the caller's time for which the present step plays or stands.
+func (s *story) lengthMs() protocol.Time {
+	if s.shown == 0 && s.hasCaptions {
+		return startMs
+	}
+	if s.shown == 0 {
+		return 0
+	}
+	step := &s.steps[s.shown-1]
+	span := step.end.Time() - s.markOf(s.shown-1).Time()
+	switch {
+	case !s.moves && step.caption == "":
+		return 0
+	case !s.moves:
+		return glanceMs + protocol.Time(texts.ReadingMs(step.caption))
+	case span == 0:
+		return fadeMs
+	case step.speed > 0:
+		return max(1, span*1000/protocol.Time(step.speed))
+	}
+	return min(max(span, minMotionMs), maxMotionMs)
 }
 
 // advanceStory does the job of Advance while a story plays. The result does not depend on how often it is called.
 func (r *Room) advanceStory(now protocol.Time, budget int) (more bool) {
 	s := &r.story
 	r.clock = max(r.clock, now-maxStepMs)
-	for s.playing && !r.paused && !more {
-		left, was := now-r.clock, r.world.Now()
-		spent := min(left, s.unread)
-		if was < s.to {
-			to := min(s.to, was.Plus(left*protocol.Time(r.speed)/1000))
-			reached := r.world.Advance(to, budget)
-			spent, more = protocol.Time((int64(reached-was)*1000+r.speed-1)/max(1, r.speed)), reached < to
-		} else if !r.storyWaits() {
-			r.nextStoryLine()
-			continue
+	for s.isPlayed() && !r.paused {
+		length := s.lengthMs()
+		spent := min(length, s.spent+max(0, now-r.clock))
+		if s.moves && !r.playStep(spent, length, budget) {
+			return true
 		}
-		if spent <= 0 {
-			break
+		r.clock, s.spent = r.clock.Plus(spent-s.spent), spent
+		switch {
+		case spent < length:
+			return false
+		case s.moves:
+			r.stopAt(s.shown, s.holds)
+		case s.isAtEnd():
+			r.leaveStory()
+		default:
+			r.beginStep(s.shown + 1)
 		}
-		r.clock, s.unread, r.changed = r.clock.Plus(spent), max(0, s.unread-spent), true
 	}
-	return more
+	return false
 }
 
-func (r *Room) nextStoryLine() {
+// playStep moves the world to a moment of the present step, and reports whether the budget was enough.
+func (r *Room) playStep(spent, length protocol.Time, budget int) bool {
+	s, t := &r.story, timeline.Of(r.world)
+	if s.isOff {
+		s.isOff = storyControl{r}.goTo(s.markOf(s.shown-1)) != nil
+	}
+	from, to := s.markOf(s.shown-1).Time(), s.markOf(s.shown)
+	const whole = 1 << 20 // a product of two long times could overflow
+	done := t.PlayTo(to, from+(to.Time()-from)*(spent*whole/length)/whole, budget)
+	s.here, r.changed = t.Mark(), true
+	return done
+}
+
+// beginStep lets the lines of a step play.
+func (r *Room) beginStep(step int) {
 	s := &r.story
-	if s.playing, r.changed = len(s.lines) > 0, true; !s.playing {
-		return
-	}
-	line := s.lines[0]
-	r.beginScriptLine(s.number)
-	if caption, ok := script.Caption(line); ok {
-		s.caption, s.unread = caption, protocol.Time(min(texts.ReadingMs(caption), maxReadingMs))
-	} else if to, ok := r.runner.ParseAdvance(line); ok {
-		s.to = to
-	} else if _, err := r.runLine(line); err != nil {
-		*s = story{err: lineError(s.number, err)}
-		s.caption = texts.ErrorPhrase(s.err)
-		return
-	}
-	s.lines, s.number = s.lines[1:], s.number+1
+	s.shown, s.moves, s.spent, r.changed = step, true, 0, true
+	span := s.markOf(step).Time() - s.markOf(step-1).Time()
+	r.speed = min(max(1, int64(span*1000/s.lengthMs())), 1<<30)
 }
 
-// endStory ends a story when the reader changes the run, because its lines and captions may no longer be true. From
-// then on, a record that is sent by hand is the reader's own.
-func (r *Room) endStory(line string) {
-	if word, _, _ := strings.Cut(line, " "); !r.runner.Looked() && word != "play" && word != "pause" && word != "speed" && word != "picture" {
-		if r.story.playing {
-			r.speed = 1000
-		}
-		r.story, r.builder.IgnoresSent = story{}, false
+// stopAt notes that the world has reached the still of a step. The last still stays.
+func (r *Room) stopAt(step int, pauses bool) {
+	s := &r.story
+	s.shown, s.moves, s.spent, s.holds = step, false, 0, false
+	s.isOff, s.isLeft = false, false
+	s.here = timeline.Of(r.world).Mark()
+	r.paused, r.until, r.speed, r.changed = pauses || s.isAtEnd() && !s.runsOn, protocol.Forever, 1000, true
+}
+
+// leaveStory gives the world back to the room's usual clock. The steps stay, so that the reader can return.
+func (r *Room) leaveStory() {
+	if r.story.isPlayed() {
+		r.story.isLeft, r.speed, r.changed = true, 1000, true
 	}
 }
 
-func (r *Room) showCaption(f *frame.Frame) {
-	if s := &r.story; s.caption != "" {
-		if f.Headline = (frame.Headline{Seq: int64(s.number), Text: s.caption}); s.err != nil {
-			f.Headline.Tone = history.ToneBad
-		}
+// followUser is called after each line of a user. A line that moves or changes the world leaves the story, because
+// its captions may no longer be true. From then on, a record that is sent by hand is the user's own.
+func (r *Room) followUser() {
+	s, t := &r.story, timeline.Of(r.world)
+	if s.isPlayed() && t.Mark() != s.here {
+		r.leaveStory()
+	}
+	if len(s.ahead) == 0 && len(s.steps) > 0 && !t.Has(s.start) {
+		*s = story{}
+	}
+	r.builder.IgnoresSent = s.isPlayed() || len(s.ahead) > 0
+}
+
+// storyControl implements script.Story.
+type storyControl struct{ r *Room }
+
+func (c storyControl) GoToStep(step int) error {
+	s := &c.r.story
+	if len(s.steps) == 0 {
+		return texts.Refusal(script.NoSteps)
+	}
+	if step > len(s.steps) {
+		return texts.Refusal(texts.Say("The last step has the number {0}.", itoa(int32(len(s.steps)))))
+	}
+	err := c.goTo(s.markOf(step))
+	if err == nil {
+		c.r.stopAt(step, true)
+	}
+	return err
+}
+
+func (c storyControl) PlayStep() error {
+	s := &c.r.story
+	if !s.isPlayed() || s.moves || s.isAtEnd() {
+		return c.GoToStep(s.shown)
+	}
+	c.r.beginStep(s.shown + 1)
+	s.holds, c.r.paused = true, false
+	return nil
+}
+
+func (c storyControl) GoToLine(line int) error {
+	s, t := &c.r.story, timeline.Of(c.r.world)
+	i := min(line, len(s.lines)) - 1
+	if i < 0 || !t.Has(s.lines[i]) {
+		return texts.Refusal(texts.Say("The timeline starts here."))
+	}
+	step := s.stepOfLine(i)
+	if step > 0 && s.lines[i] == s.markOf(step) {
+		return c.GoToStep(step)
+	}
+	err := c.goTo(s.lines[i])
+	if err == nil {
+		t.DropFuture()
+		c.r.world.Arrive(c.r.runner.Budget())
+		c.r.stopAt(step, true)
+		s.isOff, s.moves = true, step > 0
+	}
+	return err
+}
+
+func (c storyControl) goTo(m timeline.Mark) error {
+	c.r.builder.IgnoresSent = true
+	err := timeline.Of(c.r.world).GoTo(m)
+	c.r.builder.ForgetSent()
+	return err
+}
+
+// showStory adds the story to a frame. In a story with captions, the caption is the only headline.
+func (r *Room) showStory(f *frame.Frame) {
+	s := &r.story
+	f.Story = frame.Story{Captions: s.captions, Step: int32(s.shown), Moves: s.moves && s.isPlayed(), Left: s.isLeft}
+	if s.isPlayed() && s.shown > 0 && !s.moves {
+		f.Story.Caption = s.captions[s.shown-1]
+	}
+	if s.isPlayed() && s.hasCaptions {
+		f.Headline = frame.Headline{Seq: int64(s.shown), Text: f.Story.Caption}
 	}
 }
 

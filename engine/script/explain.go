@@ -27,8 +27,10 @@ func (r *Runner) Explain(line string) Explanation {
 		return Explanation{Text: commandMeaning("# button:", &Line{Words: []string{value}})}
 	case name == "button":
 		return r.explainButton(value)
-	case name == "title":
-		return Explanation{Text: commandMeaning("# title:", &Line{})}
+	case name == "title" || name == "caption" || name == "view":
+		return Explanation{Text: commandMeaning("# "+name+":", &Line{}), Problem: HeaderTypo(line)}
+	case IsStart(line):
+		return Explanation{Text: commandMeaning(StartMark, &Line{})}
 	case strings.HasPrefix(line, "#"):
 		return Explanation{Text: commandMeaning("#", &Line{}), Problem: HeaderTypo(line)}
 	}

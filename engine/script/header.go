@@ -1,10 +1,8 @@
 package script
 
 import (
-	"slices"
 	"strings"
 
-	"partita/engine/base/lists"
 	"partita/engine/base/texts"
 )
 
@@ -41,51 +39,6 @@ func HeaderOf(script string) (h Header) {
 // IsView reports whether a text names a view of the stage, as "# view:" and a lesson's "view:" do.
 func IsView(text string) bool {
 	return text == "topic" || text == "brokers"
-}
-
-// Caption returns the sentence of a line "# caption: Heron crashes.", which can be empty. From its first caption on, a
-// script plays while the reader watches.
-func Caption(line string) (sentence string, ok bool) {
-	name, value := headerField(line)
-	return value, name == "caption"
-}
-
-// IsCaption reports whether a line is a caption.
-func IsCaption(line string) bool {
-	_, ok := Caption(line)
-	return ok
-}
-
-// WithoutStory returns a script whose lines all run at once. They keep their numbers.
-func WithoutStory(script string) string {
-	lines := strings.Split(script, "\n")
-	for i, line := range lines {
-		if IsCaption(line) {
-			lines[i] = ""
-		}
-	}
-	return strings.Join(lines, "\n")
-}
-
-// WithStory returns a script whose last ms play while the reader watches. It adds an empty caption, and leaves out the
-// lines that control the clock. A script that has a caption stays as it is.
-func WithStory(script string, ms int64) string {
-	lines := strings.Split(script, "\n")
-	if lists.Has(lines, IsCaption) {
-		return script
-	}
-	lines = lists.RemoveFunc(lines, func(line string) bool { return line == PausedMark || line == "pause" })
-	at, parts := len(lines), []string{"# caption:"}
-	for i := len(lines) - 1; i >= 0 && ms > 0; i-- {
-		word, rest, _ := strings.Cut(strings.TrimSpace(lines[i]), " ")
-		if length, ok := milliseconds(rest); word == "advance" && ok {
-			if at = i; length > ms {
-				lines[i], parts = "advance "+itoa(ms)+"ms", []string{"advance " + itoa(length-ms) + "ms", parts[0]}
-			}
-			ms -= length
-		}
-	}
-	return strings.Join(slices.Insert(lines, at, parts...), "\n")
 }
 
 // HeaderTypo returns a phrase that corrects an unknown view, or a comment which is one typo away from "# title:",

@@ -16,7 +16,7 @@ import (
 const (
 	participantsLines = " digest expect help send show why "
 	presentersLines   = " acl advance broker clear cluster compare consumer elect fails fork goal group link member metric next oncall other pause" +
-		" picture play producer promise quota reassign records room seat seek settle share skew speed step terminal topic trace undo user well what "
+		" picture play producer promise quota reassign records room seat seek settle share skew speed step story terminal topic trace undo user well what "
 )
 
 // PresenterAction names the action of a request that only presenters may send. The name is the beginning of the

@@ -104,6 +104,7 @@ var commandMeanings = [...]commandSection{
 	{"Time", []commandRow{
 		{"advance", "500ms", "", "Time jumps ahead by {0}. Everything that is due in between happens."},
 		{"settle", "", "", "Time jumps ahead until only heartbeats are left, by at most 10 minutes."},
+		{"settle owners", "", "", "Time jumps ahead until Kafka has noticed each failure, and all rebalances have ended. Producers can go on meanwhile."},
 		{"play", "", "", "The clock runs."},
 		{"play for", "6s", "", "The clock runs for {0} and then pauses, so that the reader can watch."},
 		{"pause", "", "", "The clock stops."},
@@ -130,6 +131,12 @@ var commandMeanings = [...]commandSection{
 	}},
 	{"Figures and goals", []commandRow{
 		{"# title:", "Two consumers share three partitions", "", "The figure shows this title."},
+		{"# view:", "brokers", "", "The figure shows this view: topic or brokers."},
+		{"# start", "", "", "The lines above prepare the scene. The reader watches the lines below."},
+		{"# caption:", "Heron has crashed.", "", "A step ends here. What is on its way arrives, the clock stops, and the reader reads this sentence. Without a sentence, Partita chooses one."},
+		{"story go", "2", "", "The run shows the picture of step {0}, and pauses. Step 0 is the start."},
+		{"story next", "", "", "The run plays the next step, and pauses."},
+		{"story line", "7", "", "The run shows the result of line {0} of its script, and pauses."},
 		{"# button:", "\"Send a ride\" send orders hello", "", "The figure gets a button that runs a line. The label in quotes is optional."},
 		{"# button:", "none", "~none", "The figure has no buttons."},
 		{"#", "a note", "", "A comment does nothing."},

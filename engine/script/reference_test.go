@@ -18,7 +18,7 @@ func allVerbs() []verb {
 
 // TestEveryCommandHasAMeaning checks that the verbs and the table of meanings list the same commands.
 func TestEveryCommandHasAMeaning(t *testing.T) {
-	known := map[string]bool{"#": true, "# title:": true, "# button:": true, "class": true} // these have no verb
+	known := map[string]bool{"#": true, "# title:": true, "# view:": true, StartMark: true, "# caption:": true, "# button:": true, "class": true} // these have no verb
 	for _, v := range allVerbs() {
 		known[v.words] = true
 		if firstRow(v.words) == nil {

@@ -30,6 +30,7 @@ type Runner struct {
 	Open  func(batches []byte) []byte
 	Live  bool  // if true, the world follows the wall clock, and verbs that move time fail
 	Clock Clock // used by play, pause and speed; if nil, these verbs fail
+	Story Story // used by the verb story; if nil, that verb fails
 	// Participant restricts the following lines to the permissions of a participant (see permissions.go).
 	Participant bool
 	// Untrusted is true if a server runs the following lines for a guest, with all permissions, in a world of their
@@ -109,13 +110,13 @@ var (
 // loadVerbs fills the table of script commands (verbs). It is not an init function, so that a program that runs no
 // script does not link all the commands.
 func loadVerbs() {
-	for _, list := range [...][]verb{topicVerbs, sendVerbs, producerVerbs(), consumerVerbs(), groupVerbs(), memberVerbs(), enabledSeatVerbs(), brokerVerbs(), linkVerbs(), accessVerbs(), timeVerbs, timelineVerbs, compareVerbs(), trialVerbs(), pictureVerbs, goalVerbs, metricVerbs(), clusterShows, showVerbs, terminalVerbs, helpVerbs(), expectVerbs(), countExpectations(), clusterExpectations(), failVerbs} {
+	for _, list := range [...][]verb{topicVerbs, sendVerbs, producerVerbs(), consumerVerbs(), groupVerbs(), memberVerbs(), enabledSeatVerbs(), brokerVerbs(), linkVerbs(), accessVerbs(), timeVerbs, timelineVerbs, storyVerbs, compareVerbs(), trialVerbs(), pictureVerbs, goalVerbs, metricVerbs(), clusterShows, showVerbs, terminalVerbs, helpVerbs(), expectVerbs(), countExpectations(), clusterExpectations(), failVerbs} {
 		verbs = append(verbs, list...)
 	}
 }
 
 // Run runs one script line. The output is meant for users and may have several lines. The error is a sentence that
-// says what is wrong and what to do. A blank line or a comment does nothing.
+// says what is wrong and what to do. A blank line or a comment does nothing, but see EndsStep.
 func (r *Runner) Run(line string) (output string, err error) {
 	verbsOnce.Do(loadVerbs)
 	r.out, r.cells, r.err, r.looked, r.cut, r.phrased = r.out[:0], r.cells[:0], nil, false, false, false
@@ -143,6 +144,10 @@ func (r *Runner) runAny(line string) {
 		r.WaitForTool()
 	}
 	switch {
+	case EndsStep(line):
+		if !r.Live {
+			r.World.Arrive(r.Budget())
+		}
 	case isTyped:
 		if r.runInTerminal(terminal, text); fails {
 			r.requireFailure(rest, "")

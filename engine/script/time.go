@@ -10,6 +10,7 @@ import (
 
 var timeVerbs = []verb{
 	{words: "advance", form: "w", time: true, run: advance},
+	{words: "settle owners", time: true, run: settleOwners},
 	{words: "settle", time: true, run: settle},
 	{words: "play for", form: "w", time: true, run: playFor},
 	{words: "play", time: true, run: func(r *Runner, _ *args) { r.clock(Clock.Play) }},
@@ -69,6 +70,13 @@ func (r *Runner) ParseAdvance(line string) (to protocol.Time, ok bool) {
 // settle advances time until only heartbeats are left to happen.
 func settle(r *Runner, _ *args) {
 	if done, why := r.World.Settle(r.Budget()); !done {
+		r.Fail(texts.Say("The cluster does not settle: {0}", why))
+	}
+}
+
+// settleOwners advances time until each partition has its leader and its consumer again.
+func settleOwners(r *Runner, _ *args) {
+	if why := r.World.SettleOwners(r.Budget()); why != "" {
 		r.Fail(texts.Say("The cluster does not settle: {0}", why))
 	}
 }

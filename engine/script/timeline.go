@@ -27,10 +27,10 @@ var timelineVerbs = []verb{
 
 // unrecordedNouns lists the first words of the lines that the timeline does not record for replay. These lines
 // only read the world or move time, except "room", which records the lines that it runs.
-const unrecordedNouns = " show why what expect digest help fails trace advance settle play pause speed seek step next undo fork compare oncall room "
+const unrecordedNouns = " show why what expect digest help fails trace advance settle play pause speed seek step story next undo fork compare oncall room "
 
 // notOnCall lists the commands that go back in time, discard the past, or replace or double the run.
-const notOnCall = ",clear,cluster,undo,seek,step back,next back,fork go,fork forget,compare set,compare begin,compare fork,"
+const notOnCall = ",clear,cluster,undo,seek,story go,story line,story next,step back,next back,fork go,fork forget,compare set,compare begin,compare fork,"
 
 // setOnCall runs "oncall on" and "oncall off".
 func setOnCall(r *Runner, a *args) {

@@ -36,9 +36,7 @@ func (w *World) Settle(budget int) (done bool, why string) {
 		}
 		if !ok || at > end || budget > 0 && left <= 0 || w.ShouldHalt() {
 			if at > end {
-				w.Goals.JudgeIfDue()
-				w.checkMetricsAndPromises(end)
-				w.now = end
+				w.Idle(end)
 			}
 			return false, why
 		}

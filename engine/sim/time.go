@@ -145,12 +145,17 @@ func (w *World) Advance(to protocol.Time, budget int) protocol.Time {
 		w.Step(at)
 		left -= 1 + w.work - before
 	}
+	w.Idle(to)
+	return w.now
+}
+
+// Idle moves the time forward without running an action. No action may be due before that time.
+func (w *World) Idle(to protocol.Time) {
 	if to >= w.now {
 		w.Goals.JudgeIfDue()
 		w.checkMetricsAndPromises(to)
 		w.now = to
 	}
-	return w.now
 }
 
 // haltWork is the number of work units between two calls of the Halt hook. That much work takes a few

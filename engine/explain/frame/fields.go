@@ -5,8 +5,8 @@ package frame
 // The version of an encoded picture follows from its definition, so that a page from before a
 // change is told to reload.
 const (
-	FrameVersion uint32 = 0x4d84ff0d
-	SeatVersion  uint32 = 0x5820a6ff
+	FrameVersion uint32 = 0x1eb29e8d
+	SeatVersion  uint32 = 0xd4707d07
 )
 
 func (e *encoder) putBroker(b *Broker) {
@@ -254,6 +254,16 @@ func (e *encoder) putMetric(m *Metric) {
 	}
 }
 
+func (e *encoder) putStory(s *Story) {
+	for i := range e.list(len(s.Captions)) {
+		e.text(s.Captions[i])
+	}
+	e.i32(s.Step)
+	e.text(s.Caption)
+	e.flag(s.Moves)
+	e.flag(s.Left)
+}
+
 func (e *encoder) putNamed(n *Named) {
 	e.text(n.Name)
 	e.u8(n.Color)
@@ -450,6 +460,7 @@ func (e *encoder) putFrame(f *Frame) {
 		e.putMetric(&f.Metrics[i])
 	}
 	e.number(f.Well)
+	e.putStory(&f.Story)
 	e.putStage(&f.Stage)
 }
 

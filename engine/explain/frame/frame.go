@@ -70,8 +70,19 @@ type Frame struct {
 	// service has not recovered.
 	Well int64
 
+	Story Story
+
 	Picture picture.Choice `wire:"-"`
 	Stage   Stage
+}
+
+// Story is the reader's place among the steps of a script. See script.Step.
+type Story struct {
+	Captions []string // of each step; empty for a step without a caption. A run without steps has none
+	Step     int32    // the step that plays or stands, from 1; 0: the start
+	Caption  string   // the caption of the picture; empty while lines play
+	Moves    bool     // the lines of the step play
+	Left     bool     // the run has gone on without the story
 }
 
 // Metric is a time series with one value every 5 s. Name is Kafka's name for the metric.
@@ -175,7 +186,8 @@ type Producer struct {
 	Paused bool
 	Acks   int32 `wire:"-"` // 0, 1, or -1 for all
 	// Queued counts the records that are not sent yet. InFlight counts the sent records that have no reply yet.
-	Queued, InFlight int64 `wire:"-"`
+	Queued, InFlight int64  `wire:"-"`
+	Refusal          string `wire:"-"` // the error with which a broker keeps refusing its records; may be empty
 
 	TransactionalID string      // empty if the producer is not transactional
 	Txn             string      // the transaction state, named as in the Java client; empty if not transactional

@@ -9,6 +9,9 @@ import (
 	"partita/engine/sim"
 )
 
+// refusalMs is how long a refusal is shown. It is a little longer than the default of retry.backoff.max.ms.
+const refusalMs = 1500
+
 func (b *Builder) buildProducers(f *Frame) {
 	f.Producers = f.Producers[:0]
 	for _, p := range b.world.Producers() {
@@ -18,6 +21,9 @@ func (b *Builder) buildProducers(f *Frame) {
 		*out = Producer{Name: p.Name, Topic: gen.Topic, Lines: append(out.Lines[:0], keysLine(&gen), "acks="+acksText(p.Config().Acks)),
 			Rate: int32(gen.Rate), Sent: p.Sent(), Failed: p.Failed(), Paused: p.Paused(), ProducerID: -1,
 			Acks: int32(p.Config().Acks), Queued: view.Queued, InFlight: view.InFlight}
+		if retry := &view.Retry; view.Queued+view.InFlight > 0 && retry.Code == protocol.NotEnoughReplicas && b.world.Now()-retry.At <= refusalMs {
+			out.Refusal = retry.Code.String()
+		}
 		if view.ProducerID >= 0 {
 			out.ProducerID, out.Epoch = view.ProducerID, int32(view.Epoch)
 			out.TransactionalID = p.Config().TransactionalID

@@ -52,7 +52,7 @@ func (l *layout) layoutBrokers() {
 		v.producers, v.consumers = nil, nil
 	}
 	legend := Rect{W: l.Width}
-	if l.Height >= twoPartsFrom && !f.Picture.Hidden.Has(picture.Legend) {
+	if l.Height >= twoPartsFrom && !f.Picture.Hidden.Has(picture.Legend) && !l.isBare() {
 		legend.H = l.legendHeight()
 	}
 	l.Height -= legend.H
@@ -141,7 +141,7 @@ func (v *brokers) place() {
 	}
 	sides := [2]int32{int32(min(1, len(v.producers))), int32(min(1, len(v.consumers)))}
 	strips := (sides[0] + sides[1]) * (v.programHeight() + programGap)
-	if hasFollowers(f) && v.Height >= twoPartsFrom+60 {
+	if hasFollowers(f) && v.Height >= twoPartsFrom+60 && !v.Captioned && !v.space.IsBare {
 		v.foot = 2*cardLine + 6
 	}
 	v.table = Rect{v.labels, 1, v.Width - v.labels, v.Height - 2 - v.foot}

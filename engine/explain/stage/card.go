@@ -197,12 +197,14 @@ func faultyFirst(cards []card, places int32) []card {
 // producerCard returns the window of a producer.
 func producerCard(p *frame.Producer) card {
 	c := card{id: "producer " + p.Name, list: "topics", about: about("producer", p.Name), name: p.Name, kind: texts.Say("producer"),
-		stopped: p.State != frame.MemberActive, faulty: p.Problem != ""}
+		stopped: p.State != frame.MemberActive, faulty: p.Problem != "" || p.Refusal != ""}
 	switch {
 	case p.Problem != "":
 		c.status = []string{p.Problem, texts.Say("has a problem")}
 	case c.stopped:
 		c.status = []string{texts.Say("frozen")}
+	case p.Refusal != "":
+		c.status = []string{texts.Say("refused: {0}", p.Refusal), p.Refusal, texts.Say("is refused")}
 	case p.Queued > 2:
 		c.status = []string{texts.Say("{0} to send", number(p.Queued))}
 	case p.Txn == "IN_TRANSACTION":

@@ -39,6 +39,9 @@ type Source struct {
 	NoControls bool
 	// Waits is true while the clock stands although the run is not paused.
 	Waits bool
+	// Space is what the steps of a story need, or nil. Captioned is true while that story has the headline for its captions.
+	Space     *Space
+	Captioned bool
 }
 
 // layout holds the state of one call of Layout.
@@ -47,12 +50,16 @@ type layout struct {
 	Source
 	*scene // of the group whose colours the boxes have
 	now    protocol.Time
+	space  Space // a copy of Source.Space, or the zero value
 }
 
 // Layout fills the stage of a frame that is otherwise complete.
 func Layout(from Source, v View) {
 	f := from.Frame
 	l := layout{Canvas: NewCanvas(&f.Stage, v), Source: from, now: protocol.Time(f.Time)}
+	if from.Space != nil {
+		l.space = *from.Space
+	}
 	l.scene = l.newScene(chooseGroup(f, cmp.Or(v.Group, f.Picture.Group)))
 	l.Group = l.group.Name
 	kind, first, second := v.Parts()
@@ -64,7 +71,7 @@ func Layout(from Source, v View) {
 	case compares && record != nil && from.Comparison != nil:
 		l.record = record
 		l.layoutComparison(choice)
-	case kind == SceneBrokers || kind == SceneAuto && hasFollowers(f):
+	case kind == SceneBrokers || kind == SceneAuto && (hasFollowers(f) || l.space.hasFollowers):
 		l.layoutBrokers()
 	case kind == SceneTopic:
 		l.layoutTopic(int(first)-1, false)
@@ -72,6 +79,7 @@ func Layout(from Source, v View) {
 		l.layoutTopic(-1, kind == SceneTour)
 	}
 	l.addTalk(v)
+	l.fitIntoStory()
 }
 
 // chooseGroup returns the index of the named group in a frame. For any other name it returns the first group that

@@ -52,7 +52,10 @@ func hasHotPartition(f *frame.Frame) bool {
 // usualParts returns the parts that the Topic view draws without a choice. Some of them need large boxes.
 func (t *topicView) usualParts() picture.Parts {
 	f := t.Frame
-	parts := picture.Producers | picture.Commits | picture.Legend | t.Needed | Needs(f)
+	parts := picture.Producers | picture.Commits | picture.Legend | t.Needed | t.space.parts | Needs(f)
+	if t.isBare() {
+		parts &^= picture.Legend
+	}
 	if f.Live && t.index >= 0 && !t.isShare() {
 		parts |= picture.Ribbon | picture.Coordinator
 	}

@@ -238,7 +238,7 @@ func (t *topicView) drawOwnLegend() {
 	if len(t.windows) > 0 && t.parts.Has(picture.Heartbeats) {
 		marks = append(marks, newMark(frame.LookOnColor, texts.Say("heartbeat")))
 	}
-	if f := t.Frame; hasFollowers(f) && !t.past && (f.Paused || len(f.Troubles) > 0) { // otherwise it passes too fast
+	if f := t.Frame; hasFollowers(f) && !t.past && (f.Paused || t.Space != nil || len(f.Troubles) > 0) { // otherwise it passes too fast
 		marks = append(marks, newMark(frame.LookUnreadable, texts.Say("not readable yet")))
 	}
 	t.drawLegend(t.legend, caption, marks)

@@ -106,11 +106,11 @@ func (t *topicView) planRows(large bool) bool {
 
 // heightPerRow returns the height that each row has, besides the lines of its groups.
 func (t *topicView) heightPerRow() int32 {
-	free := t.area.H - t.foot
+	free := t.area.H - t.foot - int32(max(0, t.space.topics-len(t.Frame.Topics)))*t.head
 	t.eachTopic(func(_ *frame.Topic, partitions []partition) {
 		free -= t.head + int32(len(partitions)*len(partitions[0].lines))*t.linePitch
 	})
-	return free / int32(len(t.partitions))
+	return free / int32(max(len(t.partitions), min(t.space.rows, rebalance.MaxRows)))
 }
 
 // planLarge chooses the heights of rows with large boxes, and reports whether they fit.
@@ -123,7 +123,7 @@ func (t *topicView) planLarge() bool {
 		t.laneCount++
 	}
 	needed := func() int32 { return t.above + t.boxHeight + 2*t.pad + t.laneCount*labelHeight }
-	if len(t.scenes) == 0 && t.heightPerRow() < needed() {
+	if len(t.scenes) == 0 && !t.space.hasGroup && t.heightPerRow() < needed() {
 		t.laneCount-- // nobody commits
 	}
 	if t.Frame.Picture.Large && t.heightPerRow() < needed() {
@@ -132,7 +132,7 @@ func (t *topicView) planLarge() bool {
 	if t.Narrow() && !t.plain && t.head == headHeight && (t.heightPerRow()-needed())*int32(len(t.partitions)) >= touchSize-headHeight {
 		t.head = touchSize // its controls are then large enough for a finger
 	}
-	if len(t.partitions) == 1 && t.Width < wideFrom && !t.plain && t.heightPerRow() >= needed()+120 && t.hasProducers() {
+	if max(len(t.partitions), t.space.rows) == 1 && t.Width < wideFrom && !t.plain && t.heightPerRow() >= needed()+120 && t.hasProducers() {
 		t.head = tallHead // a single row needs the width more than the height
 	}
 	height := t.heightPerRow()
@@ -174,7 +174,7 @@ func (t *topicView) planSmall() bool {
 }
 
 func (t *topicView) hasProducers() bool {
-	return t.parts.Has(picture.Producers) && len(t.Frame.Producers)+len(t.Frame.Choices) > 0
+	return t.parts.Has(picture.Producers) && (len(t.Frame.Producers)+len(t.Frame.Choices) > 0 || t.space.hasProducer)
 }
 
 // planWidths divides the width. Large boxes have the size that leaves room for consumers, even before any has come.
@@ -188,7 +188,7 @@ func (t *topicView) planWidths() {
 	}
 	beside := t.Width - t.frameWidth() - t.wiresWidth()
 	switch {
-	case len(t.scenes) > 0 && t.readers == readersBeside:
+	case (len(t.scenes) > 0 || t.space.hasGroup) && t.readers == readersBeside:
 		t.right = beside
 	case len(t.scenes) > 0 && t.readers == readersAtRows:
 		t.right = t.Width - t.ownerWidth() - 6
@@ -237,7 +237,7 @@ func (t *topicView) textPitch() int32 {
 // placeRows gives each partition its place. A picture with much spare height stands a little lower.
 func (t *topicView) placeRows() {
 	y := t.area.Y
-	if !t.Frame.Live && !t.past {
+	if !t.Frame.Live && !t.past && t.Space == nil {
 		y += (t.heightPerRow() - t.rowPitch) * int32(len(t.partitions)) / 4
 	}
 	t.eachTopic(func(_ *frame.Topic, partitions []partition) {
@@ -274,6 +274,9 @@ func (t *topicView) likedHeight() int32 {
 	}
 	if t.parts.Has(picture.Ribbon) {
 		height += ribbonHeight(len(t.rows), maxLiked/4) + sectionGap
+	}
+	if t.isBare() {
+		return min(maxLiked, height)
 	}
 	return min(maxLiked, height+2*legendLine+4)
 }

@@ -42,7 +42,7 @@ func (t *topicView) sendersOf(topic *frame.Topic) (senders []sender) {
 		if &f.Topics[f.Logs[c.Log].Topic] != topic {
 			continue
 		}
-		isOld := c.Producer == frame.ByHand && c.AgeMs >= handShownMs
+		isOld := c.Producer == frame.ByHand && (c.AgeMs >= handShownMs || c.Of > 0 && c.Of < topic.Partitions)
 		if c.Producer == frame.ByHand && (!isOld || len(senders) == 0) {
 			senders = append(senders, sender{card: t.handCard(), index: frame.ByHand})
 		}
@@ -56,6 +56,9 @@ func (t *topicView) sendersOf(topic *frame.Topic) (senders []sender) {
 func (t *topicView) handCard() card {
 	if t.plain {
 		return card{id: "producer by hand", name: texts.Say("you")}
+	}
+	if t.Captioned { // the reader has sent nothing
+		return card{id: "producer by hand", name: texts.Say("producer")}
 	}
 	return card{id: "producer by hand", name: texts.Say("by hand"), status: []string{texts.Say("producer")}}
 }

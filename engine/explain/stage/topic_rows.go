@@ -217,7 +217,7 @@ func (t *topicView) namedOffset(p *partition, first int64) (offset int64, ok boo
 	if own, ok := ownOffset(f, p.log); ok {
 		return own, true
 	}
-	if f.Headline.Tone != history.ToneBad && len(f.Troubles) == 0 && !f.Paused || t.tellsRebalance && p.handover != nil {
+	if f.Headline.Tone != history.ToneBad && len(f.Troubles) == 0 && !f.Paused && t.Space == nil || t.tellsRebalance && p.handover != nil {
 		return 0, false
 	}
 	for i := range p.log.Ranges {

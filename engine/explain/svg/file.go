@@ -10,10 +10,26 @@ import (
 const (
 	Margin = 16 // on each side of a file
 
-	titleSize, titleLine       = 18, 26
-	sentenceSize, sentenceLine = 16, 22
-	detailSize, detailLine     = 14, 19
+	detailSize, detailLine = 14, 19
+	narrowBelow            = 480 // the width of a stage below which captions are smaller
 )
+
+// font is the look, the size and the line height of a text.
+type font struct {
+	look       frame.Look
+	size, line int32
+}
+
+// fonts returns the fonts of the title and of the sentence. The caption of a step matters more than the title.
+func (p *Picture) fonts() (title, sentence font) {
+	switch {
+	case p.Steps == nil:
+		return font{frame.LookStrong, 18, 26}, font{frame.LookPlain, 16, 22}
+	case p.Stills[0].Stage.Width < narrowBelow:
+		return font{frame.LookFaint, 14, 20}, font{frame.LookStrong, 17, 23}
+	}
+	return font{frame.LookFaint, 16, 24}, font{frame.LookStrong, 22, 28}
+}
 
 // RestMs is the time for which a moving file shows its last still, before it begins again.
 const RestMs = 4000
@@ -35,10 +51,18 @@ func (p *Picture) File() string {
 	return p.write(lists, l, true)
 }
 
-// StillFile returns the last still as an SVG file.
+// StillFile returns the still of the last step as an SVG file.
 func (p *Picture) StillFile() string {
-	last := Picture{Title: p.Title, Stills: p.Stills[len(p.Stills)-1:]}
-	return last.File()
+	l := p.measure()
+	return p.write([][]frame.Shape{p.compose(&p.Stills[p.lastStep()], l)}, l, true)
+}
+
+// lastStep returns the index of the last step's still, or of the last still in a picture without steps.
+func (p *Picture) lastStep() int {
+	if n := len(p.Steps); n > 0 {
+		return p.Steps[n-1]
+	}
+	return len(p.Stills) - 1
 }
 
 // Frames returns each still as a file in light colours. All files have the same size.
@@ -58,7 +82,7 @@ func (p *Picture) Size() (width, height int32) {
 
 func (p *Picture) write(lists [][]frame.Shape, l layout, followsScheme bool) string {
 	body := writer{sheet: &sheet{byClasses: map[string]*style{}}}
-	body.animate(lists, lists[len(lists)-1])
+	body.animate(lists, lists[min(p.lastStep(), len(lists)-1)])
 	var w writer
 	w.open("svg", "xmlns", "http://www.w3.org/2000/svg", "id", "still", "width", number(l.width), "height", number(l.height),
 		"viewBox", numbers(0, 0, l.width, l.height), "role", "img", "fill", "none")
@@ -78,21 +102,21 @@ func (p *Picture) write(lists [][]frame.Shape, l layout, followsScheme bool) str
 
 func (p *Picture) measure() (l layout) {
 	stage := &p.Stills[0].Stage
-	sentence := int32(0)
+	title, _ := p.fonts()
+	_, l.sentenceY = title.shapes("title", p.Title, stage.Width, Margin*3/4)
 	for i := range p.Stills {
-		_, height := sentenceShapes(&p.Stills[i], 0)
-		sentence = max(sentence, height)
+		_, bottom := p.sentenceShapes(&p.Stills[i], l.sentenceY)
+		l.stageY = max(l.stageY, bottom+Margin/2)
 	}
-	l.stageY = Margin*3/4 + int32(len(wrap(p.Title, titleSize+2, stage.Width)))*titleLine
-	l.sentenceY = l.stageY + stage.Height + Margin/2
-	l.width, l.height = stage.Width+2*Margin, l.sentenceY+sentence+Margin/2
+	l.width, l.height = stage.Width+2*Margin, l.stageY+stage.Height+Margin/2
 	return l
 }
 
-// compose returns the shapes of a still in a file: the title, the stage and the sentence.
+// compose returns the shapes of a still in a file: the title, the sentence and the stage.
 func (p *Picture) compose(s *Still, l layout) []frame.Shape {
-	shapes := textLines("title", frame.LookStrong, wrap(p.Title, titleSize+2, s.Stage.Width), titleSize, titleLine, Margin/2)
-	sentence, _ := sentenceShapes(s, l.sentenceY)
+	title, _ := p.fonts()
+	shapes, _ := title.shapes("title", p.Title, s.Stage.Width, Margin*3/4)
+	sentence, _ := p.sentenceShapes(s, l.sentenceY)
 	shapes = append(shapes, sentence...)
 	for _, shape := range s.Stage.Shapes {
 		if shape.Layer == "" {
@@ -103,18 +127,24 @@ func (p *Picture) compose(s *Still, l layout) []frame.Shape {
 	return shapes
 }
 
-func sentenceShapes(s *Still, top int32) (shapes []frame.Shape, height int32) {
-	shapes = textLines("sentence", frame.LookPlain, wrap(s.Sentence, sentenceSize, s.Stage.Width), sentenceSize, sentenceLine, top)
-	height = int32(len(shapes)) * sentenceLine
-	detail := textLines("detail", frame.LookFaint, wrap(s.Detail, detailSize, s.Stage.Width), detailSize, detailLine, top+height)
-	return append(shapes, detail...), height + int32(len(detail))*detailLine
+func (p *Picture) sentenceShapes(s *Still, top int32) (shapes []frame.Shape, bottom int32) {
+	_, sentence := p.fonts()
+	shapes, top = sentence.shapes("sentence", s.Sentence, s.Stage.Width, top)
+	detail, bottom := font{frame.LookFaint, detailSize, detailLine}.shapes("detail", s.Detail, s.Stage.Width, top)
+	return append(shapes, detail...), bottom
 }
 
-func textLines(id string, look frame.Look, lines []string, size, pitch, top int32) (shapes []frame.Shape) {
-	for i, line := range lines {
-		shapes = append(shapes, frame.Shape{ID: id + " line " + number(i), Form: frame.FormText, Look: look, X: Margin, Y: top + int32(i)*pitch + pitch/2, Text: line, Size: size})
+// shapes returns the lines of a text, and their lower edge.
+func (f font) shapes(id, text string, width, top int32) (shapes []frame.Shape, bottom int32) {
+	measured := f.size
+	if f.look == frame.LookStrong {
+		measured += f.size / 9 // bold letters are wider
 	}
-	return shapes
+	for i, line := range wrap(text, measured, width) {
+		shapes = append(shapes, frame.Shape{ID: id + " line " + number(i), Form: frame.FormText, Look: f.look, X: Margin, Y: top + f.line/2, Text: line, Size: f.size})
+		top += f.line
+	}
+	return shapes, top
 }
 
 // wrap breaks a text into lines, because SVG does not. It leaves room for the widest fonts.

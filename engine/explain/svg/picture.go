@@ -22,6 +22,7 @@ type Still struct {
 type Picture struct {
 	Title  string // may be empty
 	Stills []Still
+	Steps  []int // for each step of a story, the index of its still; nil without captions
 }
 
 // Add appends a still. It copies what it needs of the stage.
@@ -61,7 +62,7 @@ func (p *Picture) Alt() string {
 		if !isLast && words(sentence) == words(p.Stills[i+1].Sentence) {
 			continue
 		}
-		if isLast || (i+1-since)*TickMs >= 1000 {
+		if sentence != "" && (isLast || (i+1-since)*TickMs >= 1000) {
 			said = append(slices.DeleteFunc(said, func(s string) bool { return s == sentence }), sentence)
 		}
 		since = i + 1

@@ -25,10 +25,10 @@ type Options struct {
 	Width, Height int32
 	// Scene and Group are those of stage.View. The default scene is the script's "# view:".
 	Scene, Group string
-	// LengthMs is the time to capture. The default is until the script's last line has played, or UsualMs for a script
-	// without captions. A paused run gives one still.
+	// LengthMs is the time to capture. The default is up to the last step, or UsualMs for a script without
+	// steps. A paused run gives one still.
 	LengthMs int
-	// LastMs, if it is not 0, shows the last part of a script without captions, instead of what follows it.
+	// LastMs, if it is not 0, shows the last part of a script, instead of its steps or of what follows it.
 	LastMs int
 }
 
@@ -41,26 +41,30 @@ const maxShapes = 200_000
 // MaxBytes is the size of the largest file.
 const MaxBytes = 1_000_000
 
-// usualWidth has the layout for a laptop, and fits into the column of a README.
-const usualWidth = 768
-
 // cells is the number of records of each partition that a page asks for. A view can need more.
 const cells = 24
 
 // Script returns the picture of a script, or the replay of a shared rebalance. Its errors are texts.Refusal.
 func Script(text string, o Options) (*svg.Picture, error) {
 	header := script.HeaderOf(text)
-	o.Width, o.Scene = cmp.Or(o.Width, usualWidth), cmp.Or(o.Scene, header.View, stage.SceneAuto)
+	o.Width, o.Scene = cmp.Or(o.Width, stage.UsualWidth), cmp.Or(o.Scene, header.View, stage.SceneAuto)
 	if o.Height == 0 {
 		o.Height = 480
 		liked := int32(0)
-		if err := o.play(text, func(f *frame.Frame) bool { liked = max(liked, f.Stage.Liked); return true }); err != nil {
+		if err := o.play(text, func(f *frame.Frame, _ int) bool {
+			liked = max(liked, f.Stage.Liked)
+			return !hasCaptions(f) // each picture of such a story likes the same height
+		}); err != nil {
 			return nil, err
 		}
 		o.Height = liked + 23 // a view rounds its height down
 	}
 	p, shapes := &svg.Picture{Title: header.Title}, 0
-	err := o.play(text, func(f *frame.Frame) bool {
+	lastStep := 0
+	err := o.play(text, func(f *frame.Frame, step int) bool {
+		if step > lastStep {
+			p.Steps, lastStep = append(p.Steps, len(p.Stills)), step
+		}
 		p.Add(&f.Stage, sentenceOf(f), f.Stage.Detail)
 		shapes += len(f.Stage.Shapes)
 		return shapes <= maxShapes
@@ -88,7 +92,7 @@ func errTooLarge(p *svg.Picture) error {
 func sentenceOf(f *frame.Frame) string {
 	sentence := cmp.Or(f.Stage.Title, f.Headline.Text)
 	switch {
-	case sentence != "":
+	case sentence != "" || hasCaptions(f):
 		return sentence
 	case len(f.Topics) == 0:
 		return texts.Say("No topic yet.")
@@ -98,8 +102,14 @@ func sentenceOf(f *frame.Frame) string {
 	return texts.Say("New records arrive on the right. The consumers of a group share the partitions.")
 }
 
-// play calls see with the frame of each tick, until that returns false.
-func (o *Options) play(text string, see func(f *frame.Frame) bool) error {
+func hasCaptions(f *frame.Frame) bool { return strings.Join(f.Story.Captions, "") != "" }
+
+// seeFunc gets the frame of a tick, and the number of the step if the frame is its still, or else 0. It reports whether
+// to go on.
+type seeFunc func(f *frame.Frame, step int) bool
+
+// play calls see for each tick.
+func (o *Options) play(text string, see seeFunc) error {
 	r, err := room.New(room.Config{Features: o.Features, Code: "playground", Seed: 1, Script: text, Limits: o.Limits, LastMs: int64(o.LastMs), NoControls: true})
 	if err != nil {
 		return err
@@ -111,33 +121,34 @@ func (o *Options) play(text string, see func(f *frame.Frame) bool) error {
 		replay(look, see)
 		return nil
 	}
-	hasStory, _ := r.Story()
 	for ms := 0; ; ms += svg.TickMs {
-		f := look(o.Scene)
-		playing, err := r.Story()
+		f, step := look(o.Scene), 0
+		if f.Story.Caption != "" {
+			step = int(f.Story.Step)
+		}
+		hasSteps := len(f.Story.Captions) > 0
+		isOver := ms >= cmp.Or(o.LengthMs, UsualMs)
+		if o.LengthMs == 0 && hasSteps {
+			isOver = int(f.Story.Step) == len(f.Story.Captions) && !f.Story.Moves
+		}
 		switch {
-		case err != nil:
-			return err
 		case r.Trouble() != "":
 			return texts.Refusal(r.Trouble())
-		case !see(f) || f.Paused || o.LengthMs == 0 && hasStory && !playing || (o.LengthMs > 0 || !hasStory) && ms >= cmp.Or(o.LengthMs, UsualMs):
+		case !see(f, step) || f.Paused || isOver:
 			return nil
 		case ms >= maxMs:
-			return texts.Refusal(texts.Say("A picture can move for two minutes. Put the first caption later, or add a line such as speed 5 before a long wait."))
+			return texts.Refusal(texts.Say("A picture can move for two minutes. Use fewer steps, or a higher speed."))
 		}
 		r.CatchUp(svg.TickMs)
 	}
 }
 
-// stepMs is the time for which a picture shows one step of a replay.
-const stepMs = 4000
-
-func replay(look func(scene string) *frame.Frame, see func(f *frame.Frame) bool) {
+func replay(look func(scene string) *frame.Frame, see seeFunc) {
 	for step, steps := 1, 1; step <= steps; step++ {
 		f := look(stage.SceneReplay + ":1:" + strconv.Itoa(step))
 		steps = int(f.Stage.Steps)
-		for range stepMs / svg.TickMs {
-			if !see(f) {
+		for range max(1, f.Stage.StepMs/svg.TickMs) {
+			if !see(f, step) {
 				return
 			}
 		}

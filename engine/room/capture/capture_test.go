@@ -11,7 +11,6 @@ import (
 
 	"partita/engine/base/texts"
 	"partita/engine/explain/svg"
-	"partita/engine/kafka/protocol"
 	"partita/engine/room"
 	"partita/engine/script"
 )
@@ -23,7 +22,7 @@ consumer add Lynx group=billing topics=orders auto.offset.reset=earliest
 advance 8s
 `
 
-const story = shop + "# caption: Both read.\nadvance 1s\n# caption: Lynx closes.\nconsumer leave Lynx\n# caption:\nspeed 2\nadvance 8s\n"
+const story = shop + "# caption: Both read.\nconsumer leave Lynx\n# caption: Lynx has closed.\nadvance 8s\n# caption:\n"
 
 func mustCapture(t *testing.T, text string, o Options) *svg.Picture {
 	t.Helper()
@@ -50,42 +49,24 @@ func TestFileSizes(t *testing.T) {
 }
 
 func TestStory(t *testing.T) {
-	p := mustCapture(t, story, Options{Scene: "group"})
-	// The second caption takes 540 ms to read, and 8 s at twice the speed take 4 s.
-	for ms, want := range map[int]string{0: "Both read.", 750: "Both read.", 1000: "Lynx closes.", 1500: "Lynx closes.", 5750: "Lynx closed. Heron took partition 2"} {
-		if got := p.Stills[ms/svg.TickMs].Sentence; !strings.HasPrefix(got, want) {
-			t.Errorf("at %d ms the sentence is %q, want %q", ms, got, want)
+	p := mustCapture(t, story, Options{})
+	want := []string{"Both read.", "Lynx has closed.", "Lynx closed. Heron took partition 2"}
+	if len(p.Steps) != len(want) {
+		t.Fatalf("the picture has %d steps, want %d", len(p.Steps), len(want))
+	}
+	for i, at := range p.Steps {
+		if got := p.Stills[at].Sentence; !strings.HasPrefix(got, want[i]) {
+			t.Errorf("step %d says %q, want %q", i+1, got, want[i])
 		}
 	}
-	if alt := p.Alt(); p.LengthMs() != 5750 || !strings.HasPrefix(alt, "Both read. ") || !strings.Contains(alt, "Heron took") {
-		t.Errorf("the picture lasts %d ms and says %q, want 5750 ms, its first caption and its result", p.LengthMs(), alt)
-	}
-}
-
-// TestStoryIsTheSameRun checks that a story ends as its plain script does, however often the page calls the room.
-func TestStoryIsTheSameRun(t *testing.T) {
-	plain, err := room.New(room.Config{Seed: 1, Script: script.WithoutStory(story)})
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, step := range []protocol.Time{5, 20, 277} { // each divides the story's 5540 ms
-		r, _ := room.New(room.Config{Seed: 1, Script: story})
-		for now := step; now <= 5540; now += step {
-			r.Advance(now, 0)
-		}
-		if w := r.World(); w.Now() != plain.World().Now() || w.Engine().Digest() != plain.World().Engine().Digest() {
-			t.Errorf("in steps of %d ms the story ends at %d ms, want %d ms and the same digest", step, w.Now(), plain.World().Now())
+	for i := 1; i < len(p.Stills); i++ {
+		still, before := &p.Stills[i], &p.Stills[i-1]
+		if still.Sentence != "" && still.Sentence == before.Sentence && !reflect.DeepEqual(still.Stage, before.Stage) {
+			t.Errorf("the picture moves below the caption %q", still.Sentence)
 		}
 	}
-}
-
-func TestReaderEndsTheStory(t *testing.T) {
-	for line, plays := range map[string]bool{"pause": true, "show groups": true, "consumer crash Lynx": false} {
-		r, _ := room.New(room.Config{Seed: 1, Script: story})
-		r.Script(0, line)
-		if playing, _ := r.Story(); playing != plays || (r.Picture(cells, "").Headline.Text == "Both read.") != plays {
-			t.Errorf("after %q the story plays: %v, want %v, and its caption only if it plays", line, playing, plays)
-		}
+	if alt := p.Alt(); !strings.HasPrefix(alt, "Both read. Lynx has closed. ") || !strings.Contains(alt, "Heron took") {
+		t.Errorf("the text alternative is %q, want all captions", alt)
 	}
 }
 
@@ -98,7 +79,7 @@ func TestAuthorsRecordIsNotTheReaders(t *testing.T) {
 				t.Fatalf("after %q the frame explains the record %v as the reader's own", lines, f.Answers)
 			}
 		}
-		r.Script(0, "send orders pie")
+		r.Script(0, "send orders pie\nplay")
 		if r.CatchUp(1000); len(r.Picture(cells, "").Answers) != 1 {
 			t.Errorf("after %q the frame does not explain the reader's own record", lines)
 		}
@@ -117,7 +98,7 @@ func TestLastPartOfARun(t *testing.T) {
 }
 
 func TestReplay(t *testing.T) {
-	r, _ := room.New(room.Config{Seed: 1, Script: script.WithoutStory(story)})
+	r, _ := room.New(room.Config{Seed: 1, Script: story + "fork forget"})
 	shared, err := r.Ask("share 2 billing")
 	if err != nil {
 		t.Fatal(err)
@@ -130,8 +111,8 @@ func TestReplay(t *testing.T) {
 func TestErrorsSayWhatToDo(t *testing.T) {
 	for text, want := range map[string]string{
 		shop + "# caption:\nconsumer crash Nobody": "line 7 of the script",
-		shop + "# caption:\nadvance 3m":            "speed 5",
-		"topic create orders partitions=8\nproducer add shop topic=orders rate=300/s\n# caption:\nadvance 100s": "fewer records a second",
+		shop + "# start\nspeed 1\nadvance 3m":      "a higher speed",
+		"topic create orders partitions=8\nproducer add shop topic=orders rate=300/s\n# start\nspeed 1\nadvance 100s": "fewer records a second",
 	} {
 		p, err := Script(text, Options{Width: 1200, Height: 400})
 		if err == nil {

@@ -33,6 +33,7 @@ type Timeline struct {
 	footprint      footprint    // memory use of the checkpoints
 	lastWork       int64        // World.Worked when the last checkpoint was taken or restored
 	lastCheckpoint protocol.Time
+	begun          int // how often the timeline has discarded its past
 	replaying      bool
 	step           history.Step // the last call of Step
 	stepEnd        place        // where that call has ended
@@ -105,6 +106,7 @@ func (t *Timeline) begin(done []entry) {
 	t.branches, t.branch, t.done, t.checkpoints = []branch{{parent: -1, entries: done}}, 0, len(done), nil
 	t.given, t.footprint, t.stepEnd = len(done), footprint{}, place{entries: -1}
 	t.step, t.world.History.Step = history.Step{}, nil
+	t.begun++
 	t.addCheckpoint()
 	t.branches[0].end = t.place()
 }
@@ -120,6 +122,9 @@ func (t *Timeline) Replaying() bool { return t != nil && t.replaying }
 
 // Done returns the number of recorded lines that have run.
 func (t *Timeline) Done() int { return t.done }
+
+// Start returns the earliest time that the world can go back to.
+func (t *Timeline) Start() protocol.Time { return t.checkpoints[0].at }
 
 func (t *Timeline) place() place {
 	return place{t.world.Steps(), t.done, t.world.Now()}
@@ -172,14 +177,8 @@ func (t *Timeline) RecordLine(line string) {
 	if t == nil || t.replaying {
 		return
 	}
+	t.DropFuture()
 	b := &t.branches[t.branch]
-	t.updateBranchEnd()
-	here := t.place()
-	if t.done < len(b.entries) || !b.end.notAfter(&here) {
-		t.branches = append(t.branches, branch{parent: t.branch, fork: here, entries: b.entries[:t.done:t.done]})
-		t.branch = len(t.branches) - 1
-		b = &t.branches[t.branch]
-	}
 	b.entries = append(b.entries, entry{t.world.Steps(), t.world.Now(), line})
 	t.done++
 	t.world.History.Moments++

@@ -42,10 +42,10 @@ consumer add Lynx group=billing topics=orders process=200ms auto.offset.reset=ea
 consumer add Otter group=billing topics=orders process=200ms auto.offset.reset=earliest partition.assignment.strategy=cooperative-sticky
 advance 31s
 # caption: CAPTION
-advance 4s
-# caption:
 consumer leave Lynx
-advance 12s
+settle owners
+advance 3s
+# caption:
 `
 
 // Picture is a script that the site serves as an SVG file.
@@ -103,11 +103,13 @@ func DrawScript(l i18n.Lang, text string, o capture.Options, still bool) (d Draw
 	if err != nil {
 		return d, err
 	}
-	if p.Translate(l.Translate); still {
-		p.Stills = p.Stills[len(p.Stills)-1:]
-	}
+	p.Translate(l.Translate)
 	d.Alt = p.Alt()
 	d.Width, d.Height = p.Size()
+	if still {
+		d.File = p.StillFile()
+		return d, nil
+	}
 	d.File, err = capture.File(p)
 	return d, err
 }

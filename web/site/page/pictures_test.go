@@ -29,6 +29,7 @@ func init() { script.EnableSeatVerbs() }
 
 // moment is a state that users see, with the sentences that stand beside it.
 type moment struct {
+	step               int // the step of a story, from 1; 0: the script has no steps
 	name, script, view string
 	text               string   // beside the headline
 	sees               []string // the "see" lines of a lesson
@@ -82,20 +83,16 @@ func moments(t *testing.T) (all []moment) {
 // viewOfTrouble stands for the view to which the headline of a trouble leads.
 const viewOfTrouble = "trouble"
 
-// figureMoments returns the end of each caption of each figure: those of the gallery, the article and the error pages.
+// figureMoments returns each step of each figure: those of the gallery, the article and the error pages.
 func figureMoments(t *testing.T) (all []moment) {
 	add := func(name, text string) {
-		lines, caption := strings.Split(text, "\n"), ""
-		for i := range len(lines) + 1 {
-			if i < len(lines) && !script.IsCaption(lines[i]) {
-				continue
-			}
-			if caption != "" || i == len(lines) {
-				all = append(all, moment{name: fmt.Sprint(name, ", line ", i), script: script.WithoutStory(strings.Join(lines[:i], "\n")), view: script.HeaderOf(text).View, text: caption})
-			}
-			if i < len(lines) {
-				caption, _ = script.Caption(lines[i])
-			}
+		lines, view := strings.Split(text, "\n"), script.HeaderOf(text).View
+		steps := script.StepsOf(lines)
+		for i, step := range steps {
+			all = append(all, moment{name: fmt.Sprint(name, ", step ", i+1), script: text, step: i + 1, view: view, text: step.Caption})
+		}
+		if steps == nil {
+			all = append(all, moment{name: name, script: text, view: view})
 		}
 	}
 	for _, p := range Pictures() {
@@ -123,6 +120,9 @@ func (m *moment) open(t *testing.T) *room.Room {
 		r, err := room.New(room.Config{Features: full.Features(), Seed: 1, Script: m.script})
 		if err != nil {
 			t.Fatalf("%s: %v", m.name, err)
+		}
+		if m.step > 0 {
+			r.Script(0, fmt.Sprint("story go ", m.step))
 		}
 		return r
 	}

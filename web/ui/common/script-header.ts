@@ -16,3 +16,9 @@ export function headerOf(script: string): Header {
   }
   return header;
 }
+
+/** Matches a caption, and the line that ends the preparation. See engine/script/story.go. */
+export const captionLine = /^\s*#\s*caption\s*:(.*)$/m;
+export const startLine = /^\s*#\s*start\s*$/m;
+
+export const hasSteps = (script: string): boolean => captionLine.test(script) || startLine.test(script);

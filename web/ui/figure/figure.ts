@@ -11,7 +11,9 @@ import { StageHost } from "../stage/stage-host.ts";
 import "../app/goals.ts";
 import { icons } from "../common/icons.ts";
 import { panelIcons } from "../common/panel-icons.ts";
-import { type Header, headerOf } from "../common/script-header.ts";
+import { type Header, hasSteps, headerOf } from "../common/script-header.ts";
+import { type PartitaPlayer, playsByItself } from "../player/player.ts";
+import { hasEnded, storyPlayer } from "../player/story.ts";
 import { fragmentOf, scriptOf } from "../run/share-link.ts";
 import { usualMs } from "../shared/constants.ts";
 import { EngineSource } from "../source/engine-source.ts";
@@ -38,14 +40,8 @@ import {
 /** The fraction of a figure that must be visible before it starts. It then runs until it is out of view. */
 const seenFrom = 0.3;
 
-/** Returns the lines that play while the reader watches: those from the first caption on. */
-const playedLines = (script: string): string => /^\s*#\s*caption\s*:.*/ms.exec(script)?.[0] ?? "";
-
-/** Returns a script that is paused when the reader arrives: before its first caption, or else at its end. */
-function pausedAtStart(script: string): string {
-  const played = playedLines(script);
-  return played ? `${script.slice(0, -played.length)}pause\n${played}` : `${script}\npause`;
-}
+/** Reports whether a frame has steps that the reader has not seen to their end. */
+const isTelling = (frame: Frame | null): boolean => !!frame?.story.captions.length && !hasEnded(frame);
 
 /**
  * A figure that is embedded in another site. It shows the stage, the latest event, and a row of playback and
@@ -86,7 +82,8 @@ export class PartitaFigure extends StageHost {
     const end = document.createElement("span");
     end.tabIndex = -1;
     this.after(end);
-    forwardPageKeys(makeSingleTabStop(this, end));
+    forwardPageKeys(makeSingleTabStop(this, end), this.turnsStep);
+    this.addEventListener("keydown", (event) => event.target === this && this.player?.handleKey(event));
     listen((message) => void this.handleMessage(message));
     new IntersectionObserver((entries) => this.handleVisibility(entries.at(-1)!), {
       threshold: [0, 0.01, seenFrom],
@@ -98,6 +95,17 @@ export class PartitaFigure extends StageHost {
       this.followPicture(performance.timeOrigin + painted.startTime);
     this.opened = this.open();
   }
+
+  private get player(): PartitaPlayer | null {
+    return this.querySelector("partita-player");
+  }
+
+  /** Reports whether a key goes to another step. At the first and the last step, the key turns the host's slide. */
+  private turnsStep = ({ key, target }: KeyboardEvent): boolean => {
+    const { frame, player } = this;
+    if (!frame || !player || (target !== this && !player.contains(target as Node))) return false;
+    return /Right|PageDown/.test(key) ? isTelling(frame) : /Left|PageUp/.test(key) && frame.story.step > 1;
+  };
 
   /** Starts the script from the URL fragment or, without a fragment, from the script attribute. */
   private async open(): Promise<void> {
@@ -139,8 +147,14 @@ export class PartitaFigure extends StageHost {
       this.head = { since, maxMs: usualMs };
   }
 
+  /** The figure's script, with a pause if the reader must start it. Steps then show their first picture. */
+  private get opening(): string {
+    const waits = startsByClick || (hasSteps(this.script) && !playsByItself());
+    return waits ? `${this.script}\npause` : this.script;
+  }
+
   /** Starts the figure's script, or another script that has the same header. */
-  private async begin(script = startsByClick ? pausedAtStart(this.script) : this.script): Promise<void> {
+  private async begin(script = this.opening): Promise<void> {
     const { title, buttons, view } = headerOf(this.script);
     this.header = { title, buttons: namedButtons ?? buttons, view };
     this.requestUpdate();
@@ -179,7 +193,11 @@ export class PartitaFigure extends StageHost {
 
   /** Shows a mistake in a button as soon as the figure starts, so that the author sees it before a reader does. */
   private async reportWrongButton(session: Session): Promise<void> {
-    const wrong = await checkButtons(session, this.header.buttons ?? [], playedLines(this.script));
+    const wrong = await checkButtons(
+      session,
+      this.header.buttons ?? [],
+      hasSteps(this.script) ? this.script : "",
+    );
     if (wrong && session === this.session) this.fail(wrong);
   }
 
@@ -201,7 +219,7 @@ export class PartitaFigure extends StageHost {
     if (!first) return;
     document.querySelector("img.first-picture")?.remove();
     void this.reportWrongButton(this.session!);
-    if (this.early !== null) void this.act(buttonsOf(frame, [this.early])[0]!.line);
+    if (this.early !== null && !isTelling(frame)) void this.act(buttonsOf(frame, [this.early])[0]!.line);
     this.early = null;
     this.pauseIfHidden();
   }
@@ -286,6 +304,7 @@ export class PartitaFigure extends StageHost {
 
   /** Handles a click on a consumer: offers its actions, or withdraws them on a second click. */
   private pick = ({ detail }: CustomEvent<Thing>): void => {
+    if (isTelling(this.frame)) return;
     const member = choosable(this.frame, detail);
     if (member && !showsTransport) return void this.act(choices(member)[0]!.line);
     this.chosen = member && member !== choosable(this.frame, this.chosen) ? detail : null;
@@ -309,7 +328,10 @@ export class PartitaFigure extends StageHost {
     }
   }
 
-  private toggle = (): void => void this.run((this.frame?.paused ?? startsByClick) ? "play" : "pause");
+  private toggle = (): void => {
+    if (this.player) this.player.toggle();
+    else void this.run((this.frame?.paused ?? startsByClick) ? "play" : "pause");
+  };
 
   private step = async (): Promise<void> => {
     if (!this.frame?.paused) await this.run("pause");
@@ -325,44 +347,48 @@ export class PartitaFigure extends StageHost {
 
   protected override render(): TemplateResult {
     const { frame } = this;
-    const chosen = choosable(frame, this.chosen);
-    const trouble = chosen
-      ? words.choose(chosen.name)
-      : frame
-        ? this.trouble
-        : withLine(this.trouble, this.script);
-    const news = frame?.headline;
-    const bad = this.trouble || (!chosen && news?.tone === Tone.bad);
-    const newsText =
-      trouble ||
-      frame?.stage.title ||
-      news?.text ||
-      (frame?.topics.length ? (frame.groups.length > 0 ? app.welcome : words.arrive) : nothing);
     const goalsElement = frame?.goals.length
       ? html`<partita-goals .goals=${this.goals(frame)} @partita-goal=${this.reach}
         @partita-solved=${() => notifyEmbedder({ partita: "solved", goals: frame.goals.length })}></partita-goals>`
       : nothing;
     return html`${frame && this.header.title ? html`<p class="title">${this.header.title}</p>` : nothing}
-      <partita-stage .view=${this.header.view || "auto"} .selected=${this.chosen} .run=${showsTransport ? this.act : null}
+      ${this.news(frame)}
+      <partita-stage .view=${this.header.view || "auto"} .selected=${this.chosen} .run=${showsTransport && !isTelling(frame) ? this.act : null}
         @pick=${this.pick} @arranged=${this.arranged} @toggle-play=${this.toggle}></partita-stage>
-      <p class="news ${bad ? "grave" : ""}" role="status">${newsText}</p>
       ${goalsElement}
       ${showsTransport ? this.row(frame) : nothing}`;
   }
 
+  /** Renders the sentence above the picture. The unseen captions give it the height of the longest one. */
+  private news(frame: Frame | null): TemplateResult {
+    const chosen = choosable(frame, this.chosen);
+    const trouble = frame ? this.trouble : withLine(this.trouble, this.script);
+    const captions = frame?.story.captions.filter(Boolean) ?? [];
+    const isCaption = captions.length > 0 && !frame!.story.left;
+    let text = frame?.stage.title || frame?.headline.text;
+    if (!text && !isCaption && frame?.topics.length)
+      text = frame.groups.length > 0 ? app.welcome : words.arrive;
+    const bad = trouble || (!chosen && frame?.headline.tone === Tone.bad);
+    return html`<div class="news ${bad ? "grave" : ""} ${captions.length > 0 ? "captions" : ""}">
+      <p role="status" class=${isCaption && !trouble ? "caption" : ""}>${chosen ? words.choose(chosen.name) : trouble || text || nothing}</p>
+      ${captions.map((caption) => html`<i aria-hidden="true" data-text=${caption}></i>`)}</div>`;
+  }
+
   /**
    * Returns the action buttons. A clicked consumer's buttons have priority, then the author's buttons, then the
-   * defaults for the current state.
+   * defaults for the current state. A figure with steps has no defaults, because its author leads the reader.
    */
   private offers(frame: Frame): Action[] {
     const member = choosable(frame, this.chosen);
     if (member) return choices(member);
-    return this.header.buttons ? buttonsOf(frame, this.header.buttons) : actionsFor(frame);
+    if (this.header.buttons) return buttonsOf(frame, this.header.buttons);
+    return frame.story.captions.length > 0 ? [] : actionsFor(frame);
   }
 
   private row(frame: Frame | null): TemplateResult {
     const paused = frame?.paused ?? startsByClick;
-    const named = this.header.buttons !== null;
+    const named = this.header.buttons !== null || hasSteps(this.script);
+    const waits = frame ? isTelling(frame) : hasSteps(this.script);
     const press = (action: Action): void => {
       if (frame) void this.act(named ? action.line : lineNow(this.frame, action));
       else this.early = action.line;
@@ -373,16 +399,19 @@ export class PartitaFigure extends StageHost {
       editable ||
       actions.map(
         (a) =>
-          html`<button type="button" class="act" title=${a.line} @click=${(e: MouseEvent) => e.detail < 2 && press(a)}>${a.label}</button>`,
+          html`<button type="button" class="act" ?disabled=${waits} title=${waits ? words.afterSteps : a.line} @click=${(e: MouseEvent) => e.detail < 2 && press(a)}>${a.label}</button>`,
       );
     const playgroundLink = this.playground
       ? html`<a href="${this.playground}${location.hash}" target="_blank" rel="noopener" @pointerenter=${this.updatePlaygroundLink}
         @focus=${this.updatePlaygroundLink}><span class=${named ? "unseen" : ""}>${words.open}</span> ${panelIcons.out()}</a>`
       : nothing;
-    return html`<div class="row ${choosable(frame, this.chosen) ? "asks" : named ? "named" : ""}">
-      <button type="button" aria-label=${paused ? words.play : words.pause} @click=${this.toggle}>${paused ? icons.play() : icons.pause()}</button>
+    const transport = frame?.story.captions.length
+      ? storyPlayer(frame, (lines) => this.run(lines))
+      : html`<button type="button" aria-label=${paused ? words.play : words.pause} @click=${this.toggle}>${paused ? icons.play() : icons.pause()}</button>
       ${named ? nothing : html`<button type="button" aria-label=${words.on} @click=${this.step}>${icons.on()}</button>`}
-      <button type="button" class="again" aria-label=${words.again} title=${words.again} @click=${this.startAgain}>↺</button>
+      <button type="button" class="again" aria-label=${words.again} title=${words.again} @click=${this.startAgain}>↺</button>`;
+    return html`<div class="row ${choosable(frame, this.chosen) ? "asks" : named ? "named" : ""}">
+      ${transport}
       ${actionButtons}
       ${playgroundLink}
     </div>`;

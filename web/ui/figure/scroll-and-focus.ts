@@ -1,6 +1,6 @@
 // A figure must not trap a reader who only wants to move past it. The mouse wheel scrolls the embedding page until
 // the figure is clicked. For the keyboard, the figure is a single tab stop until Enter moves the focus into it.
-// PageUp and PageDown always go to the embedding page or slide deck.
+// PageUp and PageDown go to the embedding page or slide deck, once the figure has no further step.
 
 import { alone, notifyEmbedder } from "./embed-messaging.ts";
 
@@ -54,12 +54,13 @@ export function makeSingleTabStop(stop: HTMLElement, end: HTMLElement): () => bo
   return () => keyed;
 }
 
-/** Forwards navigation keys to the embedding page before the figure can handle them. */
-export function forwardPageKeys(keyed: () => boolean): void {
+/** Forwards navigation keys to the embedding page before the figure can handle them, unless the figure needs them. */
+export function forwardPageKeys(keyed: () => boolean, isNeeded: (event: KeyboardEvent) => boolean): void {
   if (alone) return;
   const pass = (event: KeyboardEvent): void => {
     const { key, code, keyCode, shiftKey } = event;
     if (event.ctrlKey || event.metaKey || event.altKey || !(keyed() ? always : pageKeys).test(key)) return;
+    if (isNeeded(event)) return;
     event.stopPropagation();
     notifyEmbedder({ partita: "key", key, code, keyCode, shiftKey });
   };

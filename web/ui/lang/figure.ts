@@ -8,6 +8,7 @@ export const words = {
   pause: say("Pause"),
   again: say("Start again"),
   on: say("Forward by one event"),
+  afterSteps: say("This button works after the last step."),
   choose: (name: string) => say("What should happen to {0}?", name),
   leave: (name: string) => say("Let {0} leave", name),
   arrive: say("New records arrive on the right.|figure"),

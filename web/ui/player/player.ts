@@ -112,7 +112,7 @@ export class PartitaPlayer extends LightElement {
   }
 
   /** Pauses or plays. After the last step, Play begins with the first. */
-  private toggle = (): void => {
+  toggle = (): void => {
     const { steps, current, stayMs } = this.story;
     this.setPlaying(!this.playing);
     if (this.playing && stayMs > 0 && current === steps.length - 1) steps[0]?.go?.();

@@ -228,6 +228,14 @@ export const readMetric = (r: FieldReader): frame.Metric => ({
   values: r.list(() => r.number()),
 });
 
+export const readStory = (r: FieldReader): frame.Story => ({
+  captions: r.list(() => r.text()),
+  step: r.i32(),
+  caption: r.text(),
+  moves: r.flag(),
+  left: r.flag(),
+});
+
 export const readNamed = (r: FieldReader): frame.Named => ({
   name: r.text(),
   color: r.u8(),
@@ -370,6 +378,7 @@ export const readFrame = (r: FieldReader): frame.Frame => ({
   terminals: r.list(readTerminal),
   metrics: r.list(readMetric),
   well: r.number(),
+  story: readStory(r),
   stage: readStage(r),
 });
 

@@ -1,0 +1,55 @@
+package stage
+
+import (
+	"cmp"
+
+	"partita/engine/explain/frame"
+	"partita/engine/sim/picture"
+)
+
+// Space is what the pictures of all steps of a story need. Each picture reserves it, so that nothing jumps.
+type Space struct {
+	// IsBare is true for a figure with captions. It has no legend, unless its script asks for one.
+	IsBare bool
+
+	parts                 picture.Parts
+	rows, topics          int
+	hasProducer, hasGroup bool
+	hasFollowers          bool
+	liked                 [2]int32 // for a wide and for a narrow picture
+}
+
+// The widths of the stage in the files for a laptop and for a phone, in CSS pixels.
+const UsualWidth, NarrowWidth = 768, 360
+
+// Reserve adds what a picture needs. The scene is that of the script's "# view:", and can be empty.
+func (s *Space) Reserve(from Source, scene string) {
+	f := from.Frame
+	s.parts |= Needs(f)
+	s.rows, s.topics = max(s.rows, len(f.Logs)), max(s.topics, len(f.Topics))
+	s.hasProducer = s.hasProducer || len(f.Producers)+len(f.Choices) > 0
+	s.hasGroup = s.hasGroup || len(f.Groups) > 0
+	s.hasFollowers = s.hasFollowers || hasFollowers(f)
+	from.Space, from.Captioned = &Space{IsBare: s.IsBare}, false
+	for i, width := range [...]int32{UsualWidth, NarrowWidth} {
+		Layout(from, View{Width: width, Height: maxLiked, Scene: cmp.Or(scene, SceneAuto)})
+		s.liked[i] = max(s.liked[i], f.Stage.Liked)
+	}
+}
+
+// isBare reports whether the picture leaves out its legend.
+func (l *layout) isBare() bool {
+	return l.space.IsBare && !l.Frame.Picture.Shown.Has(picture.Legend)
+}
+
+// fitIntoStory makes each picture of a story ask for the same height. A caption replaces the picture's own headline.
+func (l *layout) fitIntoStory() {
+	if l.Narrow() {
+		l.Liked = max(l.Liked, l.space.liked[1])
+	} else {
+		l.Liked = max(l.Liked, l.space.liked[0])
+	}
+	if l.Captioned {
+		l.Title, l.Detail, l.Frame.Headline = "", "", frame.Headline{Seq: l.Frame.Headline.Seq, Text: l.Frame.Story.Caption}
+	}
+}
