@@ -14,7 +14,7 @@
 //	script    the language in which every action is one line
 //	console   what a terminal adds to the language: a shell and Kafka's command-line tools
 //	course    lessons, their grader, and the checks for their authors
-//	room      the sessions of pages that share one world, and saved runs
+//	room      the sessions of pages that share one world, saved runs, and the editor's checks
 //	simtest   the search for random runs in which the cluster breaks a guarantee
 //
 // Begin with package cluster. Its documentation, and that of package group, follows requests through the code.
@@ -26,6 +26,7 @@
 //   - A seat is a browser tab that is a consumer.
 //   - A frame is the data for one picture. The stage is that picture.
 //   - A figure is a world that is embedded in somebody's text.
+//   - A story is a list of steps. A step is some lines of script, and the caption that describes their result.
 //   - A night is an incident that a learner must solve.
 //   - A trouble is an ongoing problem that harms a user of the cluster.
 //   - The ledger counts the records that were processed, lost, skipped or processed twice.

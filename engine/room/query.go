@@ -24,6 +24,7 @@ const MaxQuestion = 8192
 //	means LINE         four lines: the meaning of LINE, its equivalent in Kafka, why LINE is malformed, and a
 //	                   name that the world lacks. Then one line per setting: name and meaning
 //	share NUMBER GROUP a rebalance of the group as a script for a link; see rebalance.History.Share
+//	actions            what the users of a live room have done, as a script; only for presenters
 //	waits GROUP        the members that the group's rebalance waits for, and the longest wait; may be empty
 //	members GROUP      the number of members; 0 if the group does not exist. A seat gets more lines:
 //	                   see tabStory
@@ -55,6 +56,8 @@ func (r *Room) Ask(question string) (answer string, err error) {
 		return meaningAnswer(r.runner.ForWorld(world).Explain(rest)), nil
 	case "share":
 		return shareRebalance(world.Ledger.GroupHistory, rest)
+	case "actions":
+		return r.actionScript()
 	case "waits":
 		return r.recentReport().RebalanceWait(rest), nil
 	case "members":
@@ -132,6 +135,12 @@ func settings(w *sim.World, of string) (answer string, err error) {
 	return answer, err
 }
 
+// isForPresenters reports whether the answer to a question can hold a presenter's lines.
+func isForPresenters(question string) bool {
+	verb, _, _ := strings.Cut(strings.TrimPrefix(question, "other "), " ")
+	return verb == "terminal" || verb == "actions"
+}
+
 func (r *Room) answer(s *session, body []byte) error {
 	if len(body) < 4 {
 		return errors.New("the question packet is too short")
@@ -143,7 +152,7 @@ func (r *Room) answer(s *session, body []byte) error {
 		text, err = r.askProtocols(rest)
 	} else if rest, ok := strings.CutPrefix(string(body[4:]), "judge "); ok && !r.config.Live { // a task can exceed MaxQuestion
 		text, err = r.askJudge(rest)
-	} else if strings.HasPrefix(strings.TrimPrefix(string(body[4:]), "other "), "terminal ") && s.who.Standing == Participant {
+	} else if isForPresenters(string(body[4:])) && s.who.Standing == Participant {
 		err = texts.Refusal(script.ForPresenters)
 	} else if len(body) <= MaxQuestion {
 		text, err = r.Ask(string(body[4:]))

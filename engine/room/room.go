@@ -98,6 +98,7 @@ type Room struct {
 	order      order
 	opening    opening
 	story      story
+	actions    actionLog
 	helps      helps
 	protocols  Comparisons // nil until a viewer compares the protocols
 	judging    judging
@@ -195,11 +196,12 @@ func New(config Config) (*Room, error) {
 	if config.Live {
 		r.world.Ledger.ShowsRebalance = r.showsRebalance
 	}
-	switch {
-	case config.Recorder != nil:
+	if config.Recorder != nil {
 		config.Recorder.Begin(r.world, config.Code)
-		r.runner.Edited = config.Recorder.Line
+	}
+	switch {
 	case config.Live:
+		r.runner.Edited = r.noteLine
 	case config.run != nil:
 		r.startReplay(config.run)
 	default:
@@ -235,7 +237,7 @@ func (r *Room) Cluster() string {
 // noteClear is called when the world has replaced its cluster.
 func (r *Room) noteClear() {
 	r.clears++
-	r.needed = 0
+	r.needed, r.actions = 0, actionLog{}
 	r.builder.Clear()
 	if r.config.Recorder != nil {
 		r.config.Recorder.Begin(r.world, r.config.Code)
@@ -255,8 +257,10 @@ func (r *Room) handleEvent(ev *protocol.Event) {
 	switch ev.Kind {
 	case protocol.KindMemberIDGiven, protocol.KindMemberJoined, protocol.KindMemberReplaced:
 		r.addMembership(ev)
+		r.noteMember(ev)
 	case protocol.KindMemberLeft, protocol.KindMemberRemoved:
 		r.announceIntruder(ev)
+		r.noteMember(ev)
 		r.removeMembership(ev.Member)
 	case protocol.KindTopicCreated:
 		r.order.followNewTopic(string(ev.Bytes))

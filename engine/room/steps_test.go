@@ -112,7 +112,7 @@ func TestOwnCaptions(t *testing.T) {
 	for lines, want := range map[string]string{
 		"send orders tea key=ann":            "A record with the key ann goes to partition 0.",
 		"topic partitions orders 3":          "orders has 3 partitions now.",
-		"consumer leave Lynx\nsettle owners": "Lynx closed.",
+		"consumer leave Lynx\nsettle owners": "Lynx closed. Heron took partition 1",
 		"consumer pause Heron orders-0":      "Heron gets no records of orders-0",
 		"advance 5s":                         "5 s later.",
 	} {

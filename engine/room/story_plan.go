@@ -105,9 +105,12 @@ func (r *Room) measureStill() *frame.Frame {
 // ownCaption returns Partita's sentence about a step that has just ended.
 func (r *Room) ownCaption(f *frame.Frame, s script.Step) string {
 	p := &r.story.plan
-	lines := p.text[s.First:s.End]
-	if len(p.steps) == 0 && !lists.Has(lines, script.IsCommand) {
-		lines = p.text[:s.End]
+	lines := p.text[s.First:s.CaptionAt]
+	if len(p.steps) == 0 && len(f.Topics) > 0 && !lists.Has(lines, script.IsCommand) {
+		if len(f.Groups) > 0 {
+			return texts.Say("The group {0} reads the topic {1}.", f.Groups[0].Name, f.Topics[0].Name)
+		}
+		return texts.Say("The topic {0} has {1}.", f.Topics[0].Name, texts.Count(int64(f.Topics[0].Partitions), "{0} partition", "{0} partitions"))
 	}
 	last := ""
 	for _, line := range lines {
@@ -118,13 +121,21 @@ func (r *Room) ownCaption(f *frame.Frame, s script.Step) string {
 	if sent := frame.SentByHand(f); sent != "" && strings.HasPrefix(last, "send ") {
 		return sent
 	}
+	began := r.story.markOf(len(p.steps)).Time()
+	for i := range f.Groups {
+		h := r.world.Ledger.GroupHistory(f.Groups[i].Name)
+		if h != nil && h.Last() != nil && h.Last().Done && h.Last().Ended > began {
+			receipt, _ := h.Receipt(h.Last())
+			return receipt
+		}
+	}
 	if text := f.Headline.Text; text != "" && text != p.headline {
 		return text
 	}
 	if last != "" {
 		return r.runner.Explain(last).Text
 	}
-	if span := r.world.Now() - r.story.markOf(len(p.steps)).Time(); span >= 1000 {
+	if span := r.world.Now() - began; span >= 1000 {
 		return texts.Say("{0} later.", texts.Span(int64(span-span%1000)))
 	}
 	return texts.Say("Watch what happens next.")

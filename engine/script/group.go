@@ -10,7 +10,7 @@ import (
 // groupVerbs is a function, because a variable whose value needs calls would link these commands into every program.
 func groupVerbs() []verb {
 	return []verb{
-		{words: "group add", form: "w", run: addToGroup, equivalent: equivalent{text: texts.Say("one more process of the application, with group.id={0}", "@2")}},
+		{words: "group add", form: "w|w", run: addToGroup, equivalent: equivalent{text: texts.Say("one more process of the application, with group.id={0}", "@2")}},
 		{words: "group protocol", form: "ww|w", run: switchProtocol,
 			equivalent: equivalent{text: texts.Say("consumer.properties: {0}, and a new process", "group.protocol, partition.assignment.strategy")}},
 		{words: "group delete", form: "w", run: deleteGroup,

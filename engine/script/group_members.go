@@ -47,7 +47,7 @@ func addToGroup(r *Runner, a *args) {
 		taken = r.Seats.TakenNames()
 	}
 	l, _ := Parse(settings)
-	a.words, a.Settings = []string{FreeConsumerName("", taken)}, l.Settings
+	a.words, a.Settings = []string{or(a.word(1), FreeConsumerName("", taken))}, l.Settings
 	if addConsumer(r, a); r.err == nil {
 		r.World.Consumer(a.words[0]).ClassicSettings = classic
 		r.recordAs = "consumer add " + texts.Quote(a.words[0]) + " " + settings

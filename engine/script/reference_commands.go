@@ -47,6 +47,7 @@ var commandMeanings = [...]commandSection{
 	}},
 	{"Groups", []commandRow{
 		{"group add", "billing", "", "One more consumer joins {0}, with a free name and the settings of the others. A new group reads from the earliest offset."},
+		{"group add", "billing Otter", "1 0", "{0} joins {1}, with the settings of the others."},
 		{"group protocol", "billing cooperative", "", "The simulated consumers and tabs of {0} restart with the protocol {1}. Protocols: eager, cooperative, and consumer for KIP-848. With the name of a member at the end, only that member restarts."},
 		{"group delete", "billing", "", "The group {0} is deleted with its committed offsets. The group must have no members."},
 		{"group reset", "billing orders-0 5", "", "The committed offset of {0} in {1} is set to {2}. \"earliest\" and \"latest\" work too. The group must have no members."},

@@ -17,6 +17,7 @@ const StartMark = "# start"
 type Step struct {
 	First, End int    // the indexes of its first line, and of the line after its last one
 	Caption    string // empty: Partita chooses a sentence
+	CaptionAt  int    // the index of the caption's line
 	HasCaption bool   // false for the commands after the last caption
 }
 
@@ -31,7 +32,7 @@ func StepsOf(lines []string) (steps []Step) {
 			if first < 0 {
 				first = i
 			}
-			steps = append(steps, Step{First: first, End: i + 1, Caption: caption, HasCaption: true})
+			steps = append(steps, Step{First: first, End: i + 1, Caption: caption, CaptionAt: i, HasCaption: true})
 			first = i + 1
 		}
 	}

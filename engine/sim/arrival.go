@@ -33,7 +33,7 @@ func (w *World) hasTraffic(all bool) bool {
 		case l == nil || !l.open || l.frozen:
 		case l.producer != nil && !l.producer.machine.Idle() && (all || !l.producer.Busy()):
 			return true
-		case l.consumer != nil && (l.consumer.View().State == client.Closing || l.consumer.View().State == client.Starting):
+		case l.consumer != nil && l.consumer.isBeginning():
 			return true
 		}
 	}
@@ -47,6 +47,13 @@ func (w *World) hasTraffic(all bool) bool {
 	return all && (fetching || w.pendingReplication() != "")
 }
 
+// isBeginning reports whether a consumer starts, closes, or looks up the offset at which it begins to read.
+func (c *Consumer) isBeginning() bool {
+	v := c.View()
+	lacksOffset := func(i int) bool { return v.Partitions[i].Position < 0 }
+	return v.State == client.Starting || v.State == client.Closing || v.State == client.Stable && v.Polling && !c.cfg.Share && lists.Any(len(v.Partitions), lacksOffset)
+}
+
 // SettleOwners advances time until each partition has its leader and its consumer again: failures are noticed, and
 // rebalances have ended. It gives up as Settle does, and then returns what is still pending.
 func (w *World) SettleOwners(budget int) (why string) {
@@ -55,6 +62,10 @@ func (w *World) SettleOwners(budget int) (why string) {
 		why = w.pendingOwners()
 		return why != ""
 	})
+	if why == "" && len(w.consumers) > 0 {
+		w.Arrive(budget)
+		w.Advance(w.now.Plus(w.latency), budget) // A partition has its reader when the first fetch has reached the broker.
+	}
 	return why
 }
 

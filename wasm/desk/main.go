@@ -5,7 +5,8 @@
 package main
 
 import (
-	"partita/engine/course/editor"
+	"partita/engine/base/texts"
+	"partita/engine/room/editor"
 	"partita/engine/script"
 	"partita/wasm/port"
 )
@@ -25,6 +26,18 @@ func read(n int32) (code int32) {
 func try(n int32) (code int32) {
 	defer port.Guard(&code, func() {})
 	return port.Put([]byte(editor.Try(string(port.In(n)))))
+}
+
+// fromRun turns a run into a figure. The output is an error, the character U+001E, and the figure's script.
+//
+//go:wasmexport fromRun
+func fromRun(n int32) (code int32) {
+	defer port.Guard(&code, func() {})
+	figure, err := editor.FromRun(string(port.In(n)))
+	if err != nil {
+		return port.Put([]byte(texts.ErrorPhrase(err)))
+	}
+	return port.Put([]byte(rowEnd + figure))
 }
 
 // needsConsole returns "1" if a figure of the script needs the full engine, and otherwise nothing.

@@ -13,6 +13,7 @@ type Space struct {
 	IsBare bool
 
 	parts                 picture.Parts
+	records               int64 // the most offsets of a row
 	rows, topics          int
 	hasProducer, hasGroup bool
 	hasFollowers          bool
@@ -22,11 +23,17 @@ type Space struct {
 // The widths of the stage in the files for a laptop and for a phone, in CSS pixels.
 const UsualWidth, NarrowWidth = 768, 360
 
+// HeightFor returns the height of a view that has at least the height that a picture likes.
+func HeightFor(liked int32) int32 { return liked + sizeStep - 1 }
+
 // Reserve adds what a picture needs. The scene is that of the script's "# view:", and can be empty.
 func (s *Space) Reserve(from Source, scene string) {
 	f := from.Frame
 	s.parts |= Needs(f)
 	s.rows, s.topics = max(s.rows, len(f.Logs)), max(s.topics, len(f.Topics))
+	for i := range f.Logs {
+		s.records = max(s.records, f.Logs[i].LEO)
+	}
 	s.hasProducer = s.hasProducer || len(f.Producers)+len(f.Choices) > 0
 	s.hasGroup = s.hasGroup || len(f.Groups) > 0
 	s.hasFollowers = s.hasFollowers || hasFollowers(f)
@@ -44,12 +51,13 @@ func (l *layout) isBare() bool {
 
 // fitIntoStory makes each picture of a story ask for the same height. A caption replaces the picture's own headline.
 func (l *layout) fitIntoStory() {
+	liked := l.space.liked[0]
 	if l.Narrow() {
-		l.Liked = max(l.Liked, l.space.liked[1])
-	} else {
-		l.Liked = max(l.Liked, l.space.liked[0])
+		liked = l.space.liked[1]
 	}
+	l.Liked = max(l.Liked, liked)
 	if l.Captioned {
+		l.Liked = cmp.Or(liked, l.Liked)
 		l.Title, l.Detail, l.Frame.Headline = "", "", frame.Headline{Seq: l.Frame.Headline.Seq, Text: l.Frame.Story.Caption}
 	}
 }

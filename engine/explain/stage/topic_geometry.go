@@ -206,8 +206,12 @@ func (t *topicView) planWidths() {
 		t.inset = 98
 	}
 	width -= t.inset + 12
-	t.pitch = min(max(width/fewPlaces, minLargePitch), 88)
-	if !t.plain && lists.Has(t.partitions, func(p partition) bool { return p.end >= fewPlaces }) {
+	places := int32(fewPlaces)
+	if t.space.IsBare { // a figure knows its longest row
+		places = int32(min(fewPlaces, max(4, t.space.records+1)))
+	}
+	t.pitch = min(max(width/places, minLargePitch), 88)
+	if !t.plain && (t.space.records >= fewPlaces || lists.Has(t.partitions, func(p partition) bool { return p.end >= fewPlaces })) {
 		t.pitch = min(t.pitch, max(t.Width/17, 52)) // more boxes, once a row has filled up
 	}
 	t.pitch = max(t.pitch, min(width/5, t.textPitch()))

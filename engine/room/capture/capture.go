@@ -57,7 +57,7 @@ func Script(text string, o Options) (*svg.Picture, error) {
 		}); err != nil {
 			return nil, err
 		}
-		o.Height = liked + 23 // a view rounds its height down
+		o.Height = stage.HeightFor(liked)
 	}
 	p, shapes := &svg.Picture{Title: header.Title}, 0
 	lastStep := 0

@@ -1,6 +1,7 @@
 package page
 
 import (
+	"fmt"
 	"regexp"
 	"strings"
 
@@ -38,6 +39,10 @@ func examplesIn(l i18n.Lang) []Example {
 		return "# title: " + title + "\n" + strings.Replace(script, "GOAL", `"`+goal+`"`, 1)
 	}
 	return []Example{
+		{l.Text("Adding a partition breaks the order"), l.Text("Four steps with captions, for a README, slides or paper."),
+			"# title: " + l.Text("Adding a partition breaks the order") + "\n" + fmt.Sprintf(stepsFigure,
+				l.Text("hash(ann) % 2 is 0: all her records go to partition 0."), l.Text("We add a third partition. Old records stay where they are."),
+				l.Text("Now hash(ann) % 3 is 2: her next record goes there."), l.Text("Lynx closes the account before Heron has booked the money."))},
 		{l.Text("Consumers share partitions"), l.Text("The reader adds a consumer, and the group rebalances."),
 			figure(l.Text("Consumers share partitions"), sharingFigure, l.Text("Three share the work"))},
 		{l.Text("A slow consumer falls behind"), l.Text("The lag grows until the reader adds consumers."),
@@ -52,8 +57,23 @@ func examplesIn(l i18n.Lang) []Example {
 // frontComment matches the comments of the starter lesson. The editor explains each part itself.
 var frontComment = regexp.MustCompile(`(?m)^#.*\n`)
 
-// The scripts of the examples. GOAL stands for the translated sentence of the goal.
+// The scripts of the examples. GOAL stands for the translated sentence of the goal, and %s for a caption.
 const (
+	stepsFigure = `topic create accounts partitions=2
+# start
+send accounts open key=ann
+send accounts +50 key=ann
+# caption: %s
+topic partitions accounts 3
+# caption: %s
+send accounts close key=ann
+# caption: %s
+consumer add Heron group=bank topics=accounts auto.offset.reset=earliest process=2s
+consumer add Lynx group=bank topics=accounts auto.offset.reset=earliest process=2s
+settle owners
+advance 3s
+# caption: %s
+`
 	sharingFigure = `topic create orders partitions=3
 producer add shop topic=orders rate=2/s ` + customersAndGoods + `
 consumer add Heron group=billing topics=orders

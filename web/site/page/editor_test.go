@@ -17,7 +17,7 @@ func TestExamples(t *testing.T) {
 	var scripts []string
 	for _, l := range i18n.All() {
 		for _, e := range examplesIn(l) {
-			if !strings.HasPrefix(e.Text, "---") { // package lesson tests the lessons
+			if strings.Contains(e.Text, "\ngoal ") && !strings.HasPrefix(e.Text, "---") { // package lesson tests the lessons
 				scripts = append(scripts, e.Text)
 			}
 		}

@@ -13,7 +13,7 @@ import (
 
 // JavaScript expressions about the editor.
 const (
-	editorText     = `document.querySelector(".editor textarea").value`
+	editorText     = `document.querySelector("partita-take").text`
 	editorReviewed = `document.querySelector("partita-desk").ariaBusy === "false"`
 	editorCode     = `document.querySelector("partita-take pre").textContent`
 )
@@ -34,6 +34,7 @@ func TestEditorFromNothing(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
 	b := visit(t, s).on(laptop).open("/embed")
+	b.click(".segments button", "Script")
 	b.click(".tools button", "Examples")
 	b.click("#examples button", "An empty page")
 	for _, next := range [][2]string{{"A topic", "topic create"}, {"A producer", "producer add"}, {"A consumer", "consumer add c1"}} {
@@ -85,15 +86,19 @@ func TestEditorFromNothing(t *testing.T) {
 func TestExtraEditorInAnExport(t *testing.T) {
 	t.Parallel()
 	b := visit(t, &server{url: serveExport(t).URL + "/some/where"}).on(phone).open("/embed/")
+	b.click(".step .said", "Heron starts")
+	b.click(".segments button", "Script")
 	b.until("the selected line is explained", `partitaTest.find(".gloss h2", "Heron") && partitaTest.find(".gloss code", "kafka-console-consumer")`)
 	b.until("its consumer has a ring", `partitaTest.find(".member[data-lit]", "Heron") && !partitaTest.find(".member[data-lit]", "Lynx")`)
 	b.click(".formats button", "Markdown")
 	b.until("the code names the folder", editorCode+`.includes('<script src="partita/embed.js"')`)
-	b.click(".row button", "Pause")
 	b.fits()
-	b.audit("the editor")
+	b.audit("the script")
+	b.click(".segments button", "Steps")
+	b.fits()
+	b.audit("the steps")
 	b.chooseInMenu("한국어")
-	b.until("the editor and its example are Korean", `partitaTest.find("h1", "그림") && partitaTest.find(".gloss h2", "그룹") && partitaTest.find("partita-figure .title", "컨슈머")`)
+	b.until("the editor and its example are Korean", `partitaTest.find(".step .said", "키 ann") && partitaTest.find("partita-figure .title", "파티션")`)
 }
 
 // TestExtraEditorLesson checks that the editor shows a lesson's scenes and problems, and keeps the figure's draft meanwhile.
@@ -101,7 +106,8 @@ func TestExtraEditorLesson(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).on(laptop).open("/embed#script=" + url.PathEscape("topic create mine"))
 	b.untilReviewed("topic create mine")
-	b.click(".write button", "Write a lesson")
+	b.click(".tools button", "Examples")
+	b.click("#examples button", "A lesson")
 	b.untilReviewed("partita solution")
 	b.until("the lesson is checked", `partitaTest.find(".others .good") && partitaTest.find(".scene", "Where will it be?")`)
 	b.eval(nil, `(() => {
@@ -130,10 +136,12 @@ func TestExtraEditorFromPlayground(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
 	b := visit(t, s).open("/playground#script=" + url.PathEscape(sharingScript(1, 1)))
+	b.click(".actions button", "Send")
 	b.click(".site-menu-button", "")
 	editor := b.followNewTab("the editor", func() { b.click("#site-menu button", "Make a figure") })
-	editor.untilReviewed("topic create orders partitions=1")
+	editor.untilReviewed("topic create orders")
 	editor.untilReviewed("# view: topic")
+	editor.until("the record is a step", `partitaTest.find(".step:nth-child(3) .said", "Send cake with the key ann")`)
 	editor.click(".formats button", "iframe")
 	editor.until("the iframe is lower than usual", `Number(/^<iframe .* height="(\d+)"/.exec(`+editorCode+`)?.[1]) < 400`)
 	var code string

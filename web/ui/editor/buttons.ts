@@ -5,6 +5,8 @@ import { html, type TemplateResult } from "lit";
 import type { Action } from "../app/actions.ts";
 import { panelIcons } from "../common/panel-icons.ts";
 import { words } from "../lang/editor.ts";
+import type { Entry } from "./menu.ts";
+import type { Offer } from "./review.ts";
 
 /** Returns the text after "# button:" for one of a figure's default buttons. */
 export function buttonFor({ line }: Action): string {
@@ -25,4 +27,22 @@ export function renderButtons(
       @click=${() => remove(i)}>${panelIcons.close()}</button></span>`,
   )}<button type="button" class="add" popovertarget="offers"
     aria-label=${words.addButton}>${panelIcons.plus()}<span class="when-wide">${words.button}</span></button>`;
+}
+
+/** Returns the entries of the menu that adds a button to those that the figure has. */
+export function offerEntries(
+  offers: Offer[],
+  buttons: string[],
+  set: (buttons: string[]) => void,
+  addOwn: () => void,
+): Entry[] {
+  const offered = offers.filter(({ button }) => !buttons.includes(button));
+  return [
+    ...offered.map(({ label, button }) => ({
+      label,
+      detail: button.replace(/^"[^"]*" /, ""),
+      choose: () => set([...buttons, button]),
+    })),
+    { label: words.ownButton, detail: words.ownDetail, choose: addOwn },
+  ];
 }

@@ -1,13 +1,20 @@
 // The drafts are kept in localStorage, so that they survive a reload. They never leave the browser.
 
+import { words } from "../lang/editor.ts";
+import { translate } from "../lang/sentences.ts";
+import { scriptOf } from "../run/share-link.ts";
+import { busy } from "../source/busy.ts";
+import { Desk } from "../source/desk.ts";
 import * as storage from "../source/storage.ts";
+import type { Entry } from "./menu.ts";
 import { type Kind, kindOf } from "./text.ts";
 
 /**
  * The name of a stored value. "figure" and "lesson" are the two drafts, and "open" is the kind that was edited
- * last. An earlier draft is the author's draft that another text has replaced. "left" lists the dismissed warnings.
+ * last. An earlier draft is the author's draft that another text has replaced. "left" lists the dismissed warnings,
+ * and "view" is "steps" or "script".
  */
-type Slot = Kind | "open" | `earlier-${Kind}` | "left";
+type Slot = Kind | "open" | `earlier-${Kind}` | "left" | "view";
 
 const inMemory = new Map<Slot, string>(); // used if the browser refuses storage
 
@@ -26,5 +33,72 @@ export function storeDraft(text: string): boolean {
   return store(kindOf(text), text);
 }
 
-/** Returns the draft that was edited last, or null on the first visit. */
-export const loadDraft = (): string | null => load(load("open") === "lesson" ? "lesson" : "figure");
+interface Example {
+  name: string;
+  about: string;
+  text: string;
+}
+
+/** The texts that an author can begin with: stored drafts, examples and links. */
+export class Drafts {
+  readonly blank = "topic create orders partitions=2\n# start\n# caption:\n";
+  private examples: Example[];
+
+  /** Reads the examples from the children of an element. */
+  constructor(page: HTMLElement) {
+    this.examples = [...page.querySelectorAll<HTMLElement>("[data-example]")].map(
+      ({ dataset, textContent }) => ({
+        name: dataset["example"]!,
+        about: dataset["about"]!,
+        text: textContent!,
+      }),
+    );
+  }
+
+  /** Returns the stored draft of a kind, or else its first example. */
+  stored(kind: Kind): string {
+    return load(kind) ?? this.examples.find(({ text }) => kindOf(text) === kind)!.text;
+  }
+
+  /** Returns the draft that was edited last. */
+  last(): string {
+    return this.stored(load("open") === "lesson" ? "lesson" : "figure");
+  }
+
+  /** Keeps the author's stored draft as the earlier draft, if the given text is about to replace it. */
+  backUp(text: string): void {
+    const old = load(kindOf(text));
+    if (old?.trim() && old !== text && old !== this.blank && !this.examples.some((e) => e.text === old))
+      store(`earlier-${kindOf(text)}`, old);
+  }
+
+  /** Returns the script in the page's address, or null. With the parameter "run", a run is turned into steps. */
+  async ofLink(): Promise<string | null> {
+    const { hash } = location;
+    const query = new URLSearchParams(location.search);
+    const isRun = query.has("run");
+    query.delete("run");
+    // Remove a script from the address, so that a reload keeps the author's later changes.
+    if (/^#(?:script[.=]|run=)/.test(hash))
+      history.replaceState(null, "", location.pathname + (query.size > 0 ? `?${query}` : ""));
+    const script = await scriptOf(hash);
+    if (script === null || !isRun) return script && `${script.trim()}\n`;
+    const desk = new Desk();
+    const [error = "", figure = ""] = (
+      await busy(desk.call("fromRun", script)).finally(() => desk.close())
+    ).split("\x1e");
+    if (error) throw new Error(translate(error));
+    return figure;
+  }
+
+  /** Returns the entries of the menu "Examples". */
+  entries(open: (text: string) => void): Entry[] {
+    const all = [...this.examples, { name: words.empty, about: words.emptyAbout, text: "" }];
+    for (const kind of ["figure", "lesson"] as const) {
+      const [own, earlier] = [load(kind), load(`earlier-${kind}`)];
+      if (own && load("open") !== kind) all.push({ name: words.own[kind], about: words.ownAbout, text: own });
+      if (earlier) all.push({ name: words.earlier[kind], about: words.earlierAbout, text: earlier });
+    }
+    return all.map(({ name, about, text }) => ({ label: name, detail: about, choose: () => open(text) }));
+  }
+}

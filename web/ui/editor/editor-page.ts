@@ -1,71 +1,61 @@
 import { html, LitElement, nothing, render, type TemplateResult } from "lit";
 import { customElement, state } from "lit/decorators.js";
-import type { Action } from "../app/actions.ts";
-import "../figure/figure.ts";
+import { live } from "lit/directives/live.js";
 import { headerOf } from "../common/script-header.ts";
-import type { PartitaFigure } from "../figure/figure.ts";
 import { words } from "../lang/editor.ts";
-import { Lights } from "../learn/highlight.ts";
-import { type BadLink, scriptOf } from "../run/share-link.ts";
-import { expectedHeight } from "../stage/figure-height.ts";
-import { buttonFor, renderButtons } from "./buttons.ts";
-import { load, loadDraft, store, storeDraft } from "./drafts.ts";
+import type { Frame } from "../source/frame.ts";
+import type { Answer } from "../source/session.ts";
+import { buttonFor, offerEntries } from "./buttons.ts";
+import type { Choice } from "./choices.ts";
+import { Drafts, load, store, storeDraft } from "./drafts.ts";
 import { explain } from "./explain.ts";
-import { renderScene } from "./lesson-preview.ts";
-import { type Entry, renderMenu } from "./menu.ts";
-import { type Panel, type PanelActions, plainMeaning, renderPanel } from "./panel.ts";
-import { emptyReview, type Finding, type Offer, type Review, Reviewer, type Scene } from "./review.ts";
-import { Editor } from "./text-editor.ts";
 import "./export.ts";
-import { isNight, type Kind, kindOf, replaceButtons, replaceLine, subjectOf } from "./text.ts";
+import { renderScene } from "./lesson-preview.ts";
+import { renderMenu } from "./menu.ts";
+import { type Panel, plainMeaning, renderLinks, renderPanel } from "./panel.ts";
+import { Preview, type PreviewHost } from "./preview.ts";
+import { emptyReview, type Finding, type Review, Reviewer, type Scene, type Sentence } from "./review.ts";
+import { renderSteps, type StepListHost } from "./step-list.ts";
+import { addLine, format, lineOfStep, parse, rowsOf, type Story, setHeader } from "./steps.ts";
+import { isNight, type Kind, kindOf, replaceButtons, replaceLine } from "./text.ts";
+import { Editor } from "./text-editor.ts";
+import "./tools.ts";
+import type { PartitaTools, ToolsHost } from "./tools.ts";
+import { type Version, Versions } from "./versions.ts";
 
 /** How long the author must stop typing before the draft is reviewed, in ms. */
 const quietMs = 350;
-/** The script of a figure that shows nothing yet. */
-const emptyScript = "#";
-/** The number of a draft's first lines that every screen shows. */
-const linesInSight = 6;
 /** The maximum number of dismissed warnings that are remembered. */
 const maxDismissed = 50;
 
-interface Example {
-  name: string;
-  about: string;
-  text: string;
-}
-
 /**
- * The editor. The author edits a draft on the left, and sees the reader's figure on the right. The engine
- * reviews each version of the draft. The figure keeps the last version whose lines all ran.
+ * The editor. The author edits a draft on the left, as steps or as a script, and sees the reader's figure on the right.
+ * The engine reviews each version of the draft.
  */
 @customElement("partita-desk")
-export class PartitaEditor extends LitElement implements PanelActions {
+export class PartitaEditor extends LitElement implements StepListHost, PreviewHost, ToolsHost {
   @state() private text = "";
-  @state() private line = 1; // the number of the selected line
+  @state() line = 1; // the number of the selected line
+  @state() ownCaptions: string[] = [];
+  @state() private showsScript = load("view") === "script";
   @state() private review: Review = emptyReview(""); // the latest review; its text can be older than the draft
   @state() private scenes: Scene[] = []; // the scenes of the last lesson that could be parsed
   @state() private panel: Panel = { meaning: plainMeaning(""), suggestions: [] };
   @state() private notice = ""; // a problem with a link or with the browser's storage
-  @state() private outdated = false; // true if a line fails, so the figure shows an older version of the draft
-  private examples: Example[] = [];
-  private offers: Offer[] = [];
-  private shownButtons: Action[] = []; // the buttons that the figure has drawn last
-  private played = ""; // the script that the figure plays
+  readonly sentences = new Map<string, Sentence>();
+  private drafts!: Drafts;
+  private versions = new Versions();
   private explained = ""; // identifies the cursor that the panel was last requested for
   private timer = 0;
-  private editor = new Editor(() => this.handleEdit());
+  /** The last choice, until its review has come. */
+  private trial: { old: string[]; finish(error: string): void } | null = null;
+  private editor = new Editor(() => this.change(this.editor, true));
   private reviewer = new Reviewer((review) => this.handleReview(review));
-  private figure = document.createElement("partita-figure") as PartitaFigure;
-  private lights = new Lights(this.figure);
+  private tools = Object.assign(document.createElement("partita-tools") as PartitaTools, { host: this });
+  private preview = new Preview(this, this.tools);
 
   protected override createRenderRoot(): HTMLElement {
-    this.examples = [...this.querySelectorAll<HTMLElement>("[data-example]")].map(
-      ({ dataset, textContent }) => ({
-        name: dataset["example"]!,
-        about: dataset["about"]!,
-        text: textContent!,
-      }),
-    );
+    this.drafts = new Drafts(this);
     this.replaceChildren();
     return this;
   }
@@ -80,75 +70,101 @@ export class PartitaEditor extends LitElement implements PanelActions {
         <button type="button" class="bare" popovertarget="help">${words.help}</button>`,
       tools,
     );
-    // The stage creates and reuses its elements while it runs.
-    new MutationObserver(() => this.lights.draw()).observe(this.figure, {
-      subtree: true,
-      childList: true,
-      attributeFilter: ["data-thing", "data-name"],
-    });
-    const link = location.hash;
-    // Remove a script from the URL, so that a reload keeps the author's later changes.
-    if (/^#(?:script[.=]|run=)/.test(link))
-      history.replaceState(null, "", location.pathname + location.search);
-    this.text = loadDraft() ?? this.exampleOf("figure"); // an untouched example is not stored
+    addEventListener("keydown", this.handleKey);
+    this.text = this.drafts.last(); // an untouched example is not stored
     this.open(this.text);
-    this.figure.setAttribute("script", emptyScript);
-    void this.openLink(link);
+    this.drafts.ofLink().then(
+      (text) => text !== null && this.open(text),
+      (error: Error) => (this.notice = error.message),
+    );
   }
 
   private get kind(): Kind {
     return kindOf(this.text);
   }
 
-  private exampleOf(kind: Kind): string {
-    return this.examples.find(({ text }) => kindOf(text) === kind)!.text;
+  get story(): Story {
+    return parse(this.text);
   }
 
-  /** Shows a draft. The cursor begins at the first consumer, whose line shows best what the editor can do. */
-  private open(text: string): void {
-    const consumer =
-      kindOf(text) === "figure" ? text.split("\n").findIndex((l) => l.startsWith("consumer add")) : 0;
-    this.editor.open(text, (consumer > 0 && consumer < linesInSight ? consumer : 0) + 1);
-    this.editor.element.parentElement?.scrollTo(0, 0);
+  /** Shows another draft. A figure begins at its first step. */
+  private open = (text: string): void => {
+    this.drafts.backUp(text);
+    this.change({ text, line: kindOf(text) === "figure" ? lineOfStep(parse(text), 1) : 1 });
+    this.querySelector(".sheet")?.scrollTo(0, 0);
     this.startReview();
+  };
+
+  /** Takes a new version of the draft, which the author can undo. */
+  private change({ text, line }: Version, isTyping = false): void {
+    if (text !== this.text) this.versions.keep({ text: this.text, line: this.line }, isTyping);
+    // Pasting a lesson over a figure, or the reverse, replaces the stored draft of the other kind.
+    if (kindOf(text) !== this.kind) this.drafts.backUp(text);
+    this.show({ text, line }, isTyping ? quietMs : 0);
   }
 
-  /** Shows an example or a linked run. */
-  private replaceDraft(text: string): void {
-    this.backUpDraft(text);
-    this.open(text);
-  }
-
-  /** Keeps the author's stored draft as the earlier draft, if the given text is about to replace it. */
-  private backUpDraft(text: string): void {
-    const old = load(kindOf(text));
-    if (old?.trim() && old !== text && !this.examples.some((e) => e.text === old))
-      store(`earlier-${kindOf(text)}`, old);
-  }
-
-  private async openLink(fragment: string): Promise<void> {
-    try {
-      const script = await scriptOf(fragment);
-      if (script !== null) this.replaceDraft(`${script.trim()}\n`);
-    } catch (error) {
-      this.notice = (error as BadLink).message;
-    }
-  }
-
-  private handleEdit(): void {
-    const { text, line } = this.editor;
+  private show({ text, line }: Version, reviewMs = 0): void {
     if (text !== this.text) {
-      // Pasting a lesson over a figure, or the reverse, replaces the stored draft of the other kind.
-      if (kindOf(text) !== this.kind) this.backUpDraft(text);
       this.text = text;
       this.notice = storeDraft(text) ? "" : words.notKept;
+      this.trial?.finish("");
       this.reviewer.stop();
       clearTimeout(this.timer);
-      this.timer = window.setTimeout(this.startReview, quietMs);
+      this.timer = window.setTimeout(this.startReview, reviewMs);
     }
     this.line = line;
-    void this.updatePanel();
+    this.editor.show(text, line);
+    void this.updatePreview();
   }
+
+  select(line: number): void {
+    this.show({ text: this.text, line: Math.max(1, line) });
+    this.requestUpdate();
+  }
+
+  edit(change: (story: Story) => number, isTyping = false): void {
+    const { story } = this;
+    const step = change(story);
+    this.change({ text: format(story), line: lineOfStep(story, step) }, isTyping);
+  }
+
+  choose({ lines, prepare }: Omit<Choice, "label">): Promise<string> {
+    const old = this.text;
+    this.edit((story) => {
+      const { step, index } = rowsOf(story)[this.line - 1] ?? { step: story.steps.length - 1, index: -1 };
+      for (const [i, line] of lines?.split("\n").entries() ?? [])
+        addLine(story, step, index < 0 ? -1 : index + i, line);
+      prepare?.(story);
+      return step;
+    });
+    if (old === this.text) return Promise.resolve("");
+    return new Promise((resolve) => {
+      const finish = (error: string): void => {
+        this.trial = null;
+        resolve(error);
+      };
+      this.trial = { old: old.split("\n"), finish };
+    });
+  }
+
+  ask = (question: string): Promise<Answer> => this.preview.figure.ask(question);
+
+  follow({ story: { captions } }: Frame, step: number): void {
+    if (captions.join("\n") !== this.ownCaptions.join("\n")) this.ownCaptions = [...captions];
+    if (step < 0) return;
+    this.line = lineOfStep(this.story, step);
+    this.editor.show(this.text, this.line);
+  }
+
+  private undo = (): void => this.show(this.versions.undo({ text: this.text, line: this.line }));
+  private redo = (): void => this.show(this.versions.redo({ text: this.text, line: this.line }));
+
+  private handleKey = (event: KeyboardEvent): void => {
+    const isOwn = (event.target as Element).closest?.("input, textarea, dialog");
+    if (isOwn || event.key.toLowerCase() !== "z" || !(event.ctrlKey || event.metaKey)) return;
+    event.preventDefault();
+    (event.shiftKey ? this.redo : this.undo)();
+  };
 
   private startReview = (): void => {
     clearTimeout(this.timer);
@@ -156,44 +172,38 @@ export class PartitaEditor extends LitElement implements PanelActions {
   };
 
   private handleReview(review: Review): void {
+    const error = review.findings.find((f) => f.kind === "error");
+    // Only a script whose lines all ran has offers. An empty cluster has none either, and has no error.
+    const runs = review.offers.length > 0 || !error;
+    if (this.trial && !runs && !this.trial.old.includes(this.text.split("\n")[error.line - 1]!)) {
+      this.trial.finish(error.headline);
+      this.show(this.versions.drop());
+      return;
+    }
     this.review = review;
     if (review.scenes.length > 0) this.scenes = review.scenes;
-    // Only a script whose lines all ran has offers. An empty cluster has none either, and has no error.
-    const runs = review.offers.length > 0 || !review.findings.some((f) => f.kind === "error");
-    this.offers = review.offers;
-    this.setOutdated(this.kind === "figure" && !runs);
-    if (this.kind === "figure" && runs) void this.play(review.text.trim() || emptyScript);
+    for (const sentence of review.sentences) this.sentences.set(sentence.line, sentence);
+    this.preview.setOutdated(this.kind === "figure" && !runs);
+    void this.updatePreview();
+    this.trial?.finish("");
   }
 
-  /** Stops an outdated figure and disables its buttons. The figure starts again with the next script that runs. */
-  private setOutdated(outdated: boolean): void {
-    if (outdated === this.outdated) return;
-    this.outdated = this.figure.inert = outdated;
-    if (outdated) void this.figure.pause();
-    else this.played = "";
-  }
-
-  private async play(script: string): Promise<void> {
-    if (script === this.played) return;
-    this.played = script;
-    this.figure.renderButtons = this.kind === "lesson" ? null : this.renderButtons;
-    this.figure.style.height = `${expectedHeight(script, this.figure.clientWidth)}px`;
-    await this.figure.play(script);
-    this.explained = ""; // completions depend on the figure's world
-    await this.updatePanel();
-  }
-
-  private async updatePanel(): Promise<void> {
-    const { text, line, typed } = this.editor;
-    const cursor = JSON.stringify([text, line, typed]);
-    if (cursor === this.explained) return;
+  /** Shows the picture and the meaning of the selected line. */
+  private async updatePreview(): Promise<void> {
+    const { preview, scene, text, line } = this;
+    if (scene) await preview.showScene(scene.script);
+    else if (this.kind === "figure" && this.review.text === text && !preview.figure.inert)
+      await preview.showFigure(text, line);
+    const { typed } = this.editor;
+    const cursor = JSON.stringify([text, line, typed, this.review.text]); // completions depend on the figure's world
+    if (cursor === this.explained || text !== this.text || line !== this.line) return;
     this.explained = cursor;
-    const panel = await explain((question) => this.figure.ask(question), { text, line, typed });
+    const panel = await explain(this.ask, { text, line, typed });
     if (cursor === this.explained) this.panel = panel;
   }
 
   private get scene(): Scene | undefined {
-    return this.kind === "lesson" ? this.scenes.filter((scene) => scene.line <= this.line).at(-1) : undefined;
+    return this.kind === "lesson" ? this.scenes.findLast((scene) => scene.line <= this.line) : undefined;
   }
 
   /** Returns a key that identifies a warning even if its line moves. */
@@ -202,7 +212,7 @@ export class PartitaEditor extends LitElement implements PanelActions {
   }
 
   /** The findings whose lines have not changed since the review, without the dismissed warnings. */
-  private get findings(): Finding[] {
+  get findings(): Finding[] {
     const [now, then] = [this.text.split("\n"), this.review.text.split("\n")];
     const dismissed = load("left")?.split("\n") ?? [];
     return this.review.findings.filter(
@@ -210,20 +220,23 @@ export class PartitaEditor extends LitElement implements PanelActions {
     );
   }
 
+  /** Changes the text. In the script, the browser's undo can take that back too. */
+  private rewrite(text: string, line = this.line): void {
+    if (this.editor.element.isConnected) this.editor.edit(text, line);
+    else this.change({ text, line });
+    this.startReview();
+  }
+
   accept({ line }: { line: string }): void {
-    const lines = this.text.split("\n");
-    const whole = !lines[this.line - 1]!.trim(); // a whole line was chosen, so the author goes on in the next line
-    this.editor.edit(
-      replaceLine(this.text, this.line, whole ? `${line}\n` : line),
-      this.line + Number(whole),
-    );
+    const whole = !this.text.split("\n")[this.line - 1]!.trim(); // the author then goes on in the next line
+    this.rewrite(replaceLine(this.text, this.line, whole ? `${line}\n` : line), this.line + Number(whole));
     this.editor.element.querySelector(".on")?.scrollIntoView({ block: "nearest" });
   }
 
   repair({ line, repair }: Finding): void {
     const text = replaceLine(this.text, line, repair!.lines);
     const changed = repair!.button ? replaceButtons(text, [...this.buttons, repair!.button]) : text;
-    this.editor.edit(changed, changed.split("\n").indexOf(repair!.lines.split("\n").at(-1)!) + 1);
+    this.rewrite(changed, changed.split("\n").indexOf(repair!.lines.split("\n").at(-1)!) + 1);
   }
 
   dismiss(finding: Finding): void {
@@ -233,122 +246,95 @@ export class PartitaEditor extends LitElement implements PanelActions {
   }
 
   /** The figure's buttons, each as the text after "# button:". */
-  private get buttons(): string[] {
-    return headerOf(this.text).buttons ?? this.shownButtons.map(buttonFor);
+  get buttons(): string[] {
+    return headerOf(this.text).buttons ?? this.preview.shownButtons.map(buttonFor);
   }
 
-  private setButtons(buttons: string[]): void {
-    this.editor.edit(replaceButtons(this.text, buttons));
-    this.startReview();
-  }
-
-  private renderButtons = (actions: Action[], press: (action: Action) => void): TemplateResult => {
-    this.shownButtons = actions;
-    // Remove a button by its text, because the figure can show an older version of the draft.
-    const shown = headerOf(this.played).buttons ?? actions.map(buttonFor);
-    return renderButtons(actions, press, (i) => this.setButtons(this.buttons.filter((b) => b !== shown[i])));
-  };
+  setButtons = (buttons: string[]): void => this.rewrite(replaceButtons(this.text, buttons));
 
   /** Adds a button whose line the author still has to write, and puts the cursor there. */
-  private addOwnButton(): void {
+  private addOwnButton = async (): Promise<void> => {
+    await this.setView(true);
     const text = replaceButtons(this.text, [...this.buttons, `"${words.ownLabel}" `]);
-    this.editor.edit(text, text.split("\n").indexOf(`# button: "${words.ownLabel}" `) + 1);
+    this.rewrite(text, text.split("\n").indexOf(`# button: "${words.ownLabel}" `) + 1);
     this.editor.reveal();
-  }
-
-  private offerEntries(): Entry[] {
-    const { buttons } = this;
-    const offered = this.offers.filter(({ button }) => !buttons.includes(button));
-    return [
-      ...offered.map(({ label, button }) => ({
-        label,
-        detail: button.replace(/^"[^"]*" /, ""),
-        choose: () => this.setButtons([...this.buttons, button]),
-      })),
-      { label: words.ownButton, detail: words.ownDetail, choose: () => this.addOwnButton() },
-    ];
-  }
-
-  private exampleEntries(): Entry[] {
-    const all = [...this.examples, { name: words.empty, about: words.emptyAbout, text: "" }];
-    for (const kind of ["figure", "lesson"] as const) {
-      const text = load(`earlier-${kind}`);
-      if (text) all.push({ name: words.earlier[kind], about: words.earlierAbout, text });
-    }
-    return all.map(({ name, about, text }) => ({
-      label: name,
-      detail: about,
-      choose: () => this.replaceDraft(text),
-    }));
-  }
-
-  private switchKind = (): void => {
-    const other = this.kind === "figure" ? "lesson" : "figure";
-    this.open(load(other) ?? this.exampleOf(other));
   };
 
-  private goTo(line: number): void {
-    this.editor.select(Math.max(1, line));
+  private async setView(showsScript: boolean): Promise<void> {
+    this.showsScript = showsScript;
+    store("view", showsScript ? "script" : "steps");
+    await this.updateComplete;
+  }
+
+  private goTo = (line: number): void => {
+    this.select(line);
     this.editor.reveal();
-  }
+  };
 
-  protected override updated(): void {
-    const { findings, scene } = this;
-    this.editor.setMarks(new Map(findings.filter((f) => f.kind !== "good").map((f) => [f.line, f.kind])));
-    this.lights.point(subjectOf(this.text.split("\n")[this.line - 1]?.trim() ?? ""));
-    if (scene) void this.play(scene.script);
+  protected override updated(changed: Map<string, unknown>): void {
+    this.editor.setMarks(
+      new Map(this.findings.filter((f) => f.kind !== "good").map((f) => [f.line, f.kind])),
+    );
+    const isWhole = this.kind === "figure" && !this.showsScript && this.line === lineOfStep(this.story, 0);
+    this.preview.point(isWhole ? "" : (this.text.split("\n")[this.line - 1] ?? ""));
     this.ariaBusy = String(!this.review.done || this.review.text !== this.text);
+    if (changed.has("line")) this.querySelector(".step.on")?.scrollIntoView({ block: "nearest" });
   }
 
-  /** Renders the findings that are not about the selected line. A click selects a finding's line. */
-  private renderLinks(findings: Finding[]): TemplateResult[] {
-    return findings
-      .filter((f) => f.line !== this.line)
-      .map(({ kind, line, headline, evidence }) => {
-        const text = kind === "good" ? evidence : headline;
-        return html`<button type="button" class=${kind} @click=${() => this.goTo(line)}>${line > 0 ? words.inLine(line, text) : text}</button>`;
+  private renderHeader(): TemplateResult {
+    const { kind, versions } = this;
+    const button = (label: string, press: () => unknown, enabled = true): TemplateResult =>
+      html`<button type="button" class="bare" ?disabled=${!enabled} @click=${press}>${label}</button>`;
+    const other = button(words.writeFigure, () => this.open(this.drafts.stored("figure")));
+    if (kind === "lesson") return html`<h1>${words.title.lesson}</h1><p>${words.lessonLead} ${other}</p>`;
+    const retitle = ({ target }: Event): void =>
+      this.edit((story) => {
+        const step = rowsOf(story)[this.line - 1]?.step ?? 0;
+        setHeader(story, "title", (target as HTMLInputElement).value.trim());
+        return step;
       });
+    const view = (label: string, isScript: boolean): TemplateResult =>
+      html`<button type="button" class="choice" aria-pressed=${this.showsScript === isScript} @click=${() => this.setView(isScript)}>${label}</button>`;
+    const title = this.querySelector(".figure-title:focus")
+      ? headerOf(this.text).title
+      : live(headerOf(this.text).title);
+    return html`<h1 class="unseen">${words.title.figure}</h1>
+      <input class="figure-title" aria-label=${words.aTitle} placeholder=${words.noTitle} maxlength="200" .value=${title} @change=${retitle}>
+      <div><div class="segments">${view(words.steps, false)}${view(words.script, true)}</div>
+        ${button(words.undo, this.undo, versions.canUndo)}${button(words.redo, this.redo, versions.canRedo)}
+        ${button(words.newFigure, () => this.open(this.drafts.blank))}</div>`;
   }
 
-  /** Renders a button for each example of the draft's kind. */
-  private renderExamples(): TemplateResult {
-    const examples = this.examples.filter(({ text }) => kindOf(text) === this.kind);
-    const own = this.text.trim() !== "" && !examples.some(({ text }) => text === this.text);
-    return html`<div class="starters ${own ? "own-draft" : ""}" role="group"
-      aria-label=${words.examples}><span aria-hidden="true">${words.examples}</span>${examples.map(
-        ({ name, about, text }) =>
-          html`<button type="button" title=${about} aria-pressed=${text === this.text} @click=${() => this.replaceDraft(text)}>${name}</button>`,
-      )}</div>`;
-  }
-
-  /** Renders the state of the review, and the findings about other lines. The open findings come first. */
-  private renderOthers(open: Finding[]): TemplateResult {
-    const passed = this.findings.filter((f) => f.kind === "good");
-    const checked = this.kind === "lesson" && this.review.done && open.length === 0;
+  /** Renders the state of the review, and the findings about other lines. */
+  private renderOthers(links: Finding[], isGood: boolean): TemplateResult {
+    const checked = this.kind === "lesson" && this.review.done && isGood;
     const trying = !this.review.done && (this.kind === "lesson" || /^goal /m.test(this.text));
     return html`<div class="others" role="status">${this.notice ? html`<p class="error">${this.notice}</p>` : nothing}
-      ${this.renderLinks([...open, ...passed])}
+      ${renderLinks(links, this.goTo)}
       ${trying ? html`<p aria-hidden="true">${words.trying}</p>` : nothing}
       ${checked ? html`<p class="good">${isNight(this.text) ? words.nightGood : words.lessonGood}</p>` : nothing}</div>`;
   }
 
   protected override render(): TemplateResult {
-    const { kind, findings, scene } = this;
-    const open = findings.filter((f) => f.kind !== "good");
-    const here = findings.filter((f) => f.line === this.line);
-    const outdatedNote = this.outdated ? html`<p class="outdated">${words.outdated}</p>` : nothing;
-    return html`<section class="write">
-        <header><h1>${words.title[kind]}</h1>
-          <p><span>${words.lead[kind]}</span> <button type="button" @click=${this.switchKind}>${words.switchFrom[kind]}</button></p></header>
-        ${this.renderExamples()}
-        <div class="sheet">${this.editor.element}</div>
-        <div id="meaning" class="gloss" tabindex="0" role="region" aria-label=${words.meaning}>
-        <div class="elsewhere" role="status">${this.renderLinks(open)}</div>${renderPanel(this.panel, here, this)}</div>
-      </section>
-      <section class="see figure" aria-label=${words.preview}>${scene ? renderScene(scene) : nothing}${outdatedNote}${this.figure}</section>
-      ${this.renderOthers(open)}
-      <partita-take .text=${this.text} .full=${this.review.full} .ready=${open.length === 0 && this.text.trim() !== ""}></partita-take>
-      ${renderMenu("examples", words.examples, this.exampleEntries())}
-      ${renderMenu("offers", words.addButton, this.offerEntries())}`;
+    const { kind, findings, scene, preview } = this;
+    const isScript = this.showsScript || kind === "lesson";
+    const isGood = findings.every((f) => f.kind === "good");
+    const elsewhere = isScript ? findings.filter((f) => f.line !== this.line && f.kind !== "good") : [];
+    const passed = findings.filter((f) => f.kind === "good" && (!isScript || f.line !== this.line));
+    const script = html`<div class="sheet">${this.editor.element}</div>
+      <div id="meaning" class="gloss" tabindex="0" role="region" aria-label=${words.meaning}>
+      <div class="elsewhere" role="status">${renderLinks(elsewhere, this.goTo)}</div>${renderPanel(
+        this.panel,
+        findings.filter((f) => f.line === this.line),
+        this,
+      )}</div>`;
+    return html`<section class="write"><header>${this.renderHeader()}</header>
+        ${isScript ? script : html`<div class="sheet">${renderSteps(this)}</div>`}</section>
+      <section class="see figure ${kind === "figure" ? "framed" : ""}" aria-label=${words.preview}>${scene ? renderScene(scene) : nothing}
+        ${preview.figure.inert ? html`<p class="outdated">${words.outdated}</p>` : nothing}${preview.figure}${kind === "figure" ? this.tools : nothing}</section>
+      ${this.renderOthers([...elsewhere, ...passed], isGood)}
+      <partita-take .text=${this.text} .full=${this.review.full} .ready=${isGood && this.text.trim() !== ""}></partita-take>
+      ${renderMenu("examples", words.examples, this.drafts.entries(this.open))}
+      ${renderMenu("offers", words.addButton, offerEntries(this.review.offers, this.buttons, this.setButtons, this.addOwnButton))}`;
   }
 }

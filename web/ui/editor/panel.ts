@@ -33,8 +33,17 @@ export const plainMeaning = (text: string): Meaning => ({
   missing: "",
 });
 
-function renderWarning(finding: Finding, actions: PanelActions): TemplateResult {
+/** Renders a button for each finding, which selects the finding's line. */
+export const renderLinks = (findings: Finding[], select: (line: number) => void): TemplateResult[] =>
+  findings.map(({ kind, line, headline, evidence }) => {
+    const text = kind === "good" ? evidence : headline;
+    return html`<button type="button" class=${kind} @click=${() => select(line)}>${line > 0 ? words.inLine(line, text) : text}</button>`;
+  });
+
+/** Renders an error, or a warning with its buttons. */
+export function renderFinding(finding: Finding, actions: PanelActions): TemplateResult {
   const { headline, evidence, repair } = finding;
+  if (finding.kind === "error") return html`<p class="error">${headline}</p>`;
   const repairButton = repair
     ? html`<button type="button" class="primary" title=${repair.button || repair.lines} @click=${() => actions.repair(finding)}>${repair.label}</button>`
     : nothing;
@@ -67,13 +76,13 @@ export function renderPanel(
   actions: PanelActions,
 ): TemplateResult {
   const warned = findings.find((f) => f.kind === "warning");
-  if (warned) return renderWarning(warned, actions);
+  if (warned) return renderFinding(warned, actions);
   const choices = renderSuggestions(suggestions, actions);
   if (findings.length === 0)
     return html`${meaning.text ? html`<h2>${meaning.text}</h2>` : nothing}${choices}${renderDetails(meaning)}`;
   return html`${choices}${findings.map((f) =>
     f.kind === "good"
       ? html`<h2 class="good">${f.headline}</h2><p>${f.evidence}</p>`
-      : html`<p class="error">${f.headline}</p>`,
+      : renderFinding(f, actions),
   )}<p>${meaning.text}</p>${renderDetails(meaning)}`;
 }

@@ -1,4 +1,4 @@
-// This file asks the engine to review a draft, and decodes the result. The format is in engine/course/editor/draft.go.
+// This file asks the engine to review a draft, and decodes the result. The format is in engine/room/editor/draft.go.
 
 import { translate } from "../lang/sentences.ts";
 import { Desk } from "../source/desk.ts";
@@ -34,6 +34,13 @@ export interface Scene {
   answers: { text: string; right: boolean }[];
 }
 
+/** A command in plain words, and the settings that these words leave out. */
+export interface Sentence {
+  line: string;
+  text: string;
+  settings: string;
+}
+
 export interface Review {
   text: string; // the draft that was reviewed
   done: boolean; // false while the engine still tries the goals
@@ -41,6 +48,7 @@ export interface Review {
   findings: Finding[];
   offers: Offer[];
   scenes: Scene[];
+  sentences: Sentence[];
 }
 
 export const emptyReview = (text: string): Review => ({
@@ -50,6 +58,7 @@ export const emptyReview = (text: string): Review => ({
   findings: [],
   offers: [],
   scenes: [],
+  sentences: [],
 });
 
 function offerOf([label = "", line = "", labelled]: string[]): Offer {
@@ -58,7 +67,7 @@ function offerOf([label = "", line = "", labelled]: string[]): Offer {
 
 /** Returns a copy of a review with the rows of an engine's answer added. */
 export function addRows(review: Review, rows: string): Review {
-  const { findings, offers, scenes } = (review = structuredClone(review));
+  const { findings, offers, scenes, sentences } = (review = structuredClone(review));
   for (const row of rows.split("\x1e")) {
     const [kind, ...fields] = row.split("\x1f").map(translate);
     const [first = "", a = "", b = "", c = ""] = fields;
@@ -68,6 +77,7 @@ export function addRows(review: Review, rows: string): Review {
     if (kind === "goal") findings.push({ kind: a ? "warning" : "good", line, headline: b, evidence: c });
     if (kind === "repair")
       findings.at(-1)!.repair = { label: a, lines: b, button: offerOf(fields.slice(3)).button };
+    if (kind === "line") sentences.push({ line: first, text: a, settings: b });
     if (kind === "offer") offers.push(offerOf(fields));
     if (kind === "scene") scenes.push({ line, heading: a, text: b, script: c, answers: [] });
     if (kind === "answer") scenes.at(-1)!.answers.push({ text: first, right: a !== "" });

@@ -20,7 +20,7 @@ export class Editor {
     const { field, list } = this;
     this.element.className = "editor";
     list.ariaHidden = "true";
-    field.ariaLabel = words.script;
+    field.ariaLabel = words.draft;
     field.spellcheck = false;
     field.autocapitalize = "off";
     field.setAttribute("autocorrect", "off");
@@ -44,10 +44,12 @@ export class Editor {
     return this.text.slice(0, this.field.selectionStart).split("\n").at(-1)!;
   }
 
-  /** Shows another draft, and puts the cursor at the end of a line. Undo does not go back beyond this call. */
-  open(text: string, line: number): void {
-    this.field.value = text;
-    this.select(line);
+  /** Shows a text, with the cursor in a line. If the text is new, the browser's undo does not go back beyond it. */
+  show(text: string, line: number): void {
+    if (text === this.text && line === this.line) return;
+    if (text !== this.text) this.field.value = text;
+    this.placeCursor(line);
+    this.draw();
   }
 
   /** Changes the text as one step that the author can undo. It puts the cursor at the end of a line. */
@@ -63,14 +65,14 @@ export class Editor {
     document.execCommand("insertText", false, text.slice(from));
     if (this.text !== text) this.field.value = text;
     if (focused !== this.field && matchMedia("(pointer: coarse)").matches) this.field.blur(); // no on-screen keyboard
-    this.select(line);
+    this.placeCursor(line);
+    this.update();
   }
 
   /** Puts the cursor at the end of a line. */
-  select(line: number): void {
+  private placeCursor(line: number): void {
     const at = this.text.split("\n").slice(0, line).join("\n").length;
     this.field.setSelectionRange(at, at);
-    this.update();
   }
 
   /** Focuses the field, and scrolls to the cursor's line. */
@@ -86,7 +88,7 @@ export class Editor {
 
   private update = (): void => {
     this.draw();
-    this.changed();
+    if (this.element.isConnected) this.changed();
   };
 
   private draw(): void {
@@ -106,10 +108,10 @@ export class Editor {
 /** Renders a script line with its first word emphasized. The <u> element holds the part that a finding underlines. */
 function highlight(line: string): TemplateResult {
   const [, first, sentence, rest] =
-    /^(\s*(?:#\s*(?:title|button)\s*:|[^\s#]*))(\s+(?:"[^"]*"\s+)?|)(.*)$/s.exec(line)!;
+    /^(\s*(?:#\s*(?:title|button|view|caption)\s*:|[^\s#]*))(\s+(?:"[^"]*"\s+)?|)(.*)$/s.exec(line)!;
   const command = /^\s*(?:goal|promise|#)/.test(line)
     ? html`<b>${first}</b>${sentence}<u>${rest}</u>`
     : html`<u><b>${first}</b>${sentence}${rest}</u>`;
-  const faint = /^\s*(?:#|\x60{3})/.test(line); // a comment, or the fence of a block
+  const faint = /^\s*(?:#(?!\s*caption)|\x60{3})/.test(line); // a comment, or the fence of a block
   return html`<span class=${faint ? "comment" : ""}>${command}</span>`;
 }

@@ -80,7 +80,7 @@ export function nextLines(before: string[]): { label: string; line: string }[] {
     { label: words.timePasses, line: "advance 12s" },
     { label: words.aGoal, line: `goal "${words.goalText(members)}" group ${group} members=${members}` },
     { label: words.aTitle, line: `# title: ${words.titleText(topic)}` },
-    { label: words.aCaption, line: `# caption: ${words.captionText}` },
+    { label: words.aCaption, line: "# caption:" },
     newTopic,
   ];
 }

@@ -20,6 +20,7 @@ import { EngineSource } from "../source/engine-source.ts";
 import { type Frame, type Goal, Tone } from "../source/frame.ts";
 import type { Head } from "../source/messages.ts";
 import { type Answer, Session } from "../source/session.ts";
+import { fileSize } from "../stage/figure-height.ts";
 import type { Thing } from "../stage/item.ts";
 import { buttonsOf, checkButtons, earlyButtons } from "./buttons.ts";
 import { choices, choosable, withLine } from "./consumer-actions.ts";
@@ -43,6 +44,14 @@ const seenFrom = 0.3;
 /** Reports whether a frame has steps that the reader has not seen to their end. */
 const isTelling = (frame: Frame | null): boolean => !!frame?.story.captions.length && !hasEnded(frame);
 
+/** What the editor does in place of the figure. Such a figure also has the layout of its saved file. */
+interface Editing {
+  renderButtons(actions: Action[], press: (action: Action) => void): TemplateResult;
+  pick(thing: Thing): void;
+  act(line: string): Promise<string>;
+  see(frame: Frame): void;
+}
+
 /**
  * A figure that is embedded in another site. It shows the stage, the latest event, and a row of playback and
  * action buttons. The user can also click a consumer to act on it.
@@ -52,9 +61,7 @@ export class PartitaFigure extends StageHost {
   @state() private trouble = "";
   @state() private playground = ""; // the URL of the playground, for the link that opens this run there
   @state() private chosen: Thing | null = null; // the consumer that the user clicked, while its actions are offered
-  /** Renders the action buttons in place of the usual ones. The editor sets it, to make them editable. */
-  @state() renderButtons: ((actions: Action[], press: (action: Action) => void) => TemplateResult) | null =
-    null;
+  @state() editing: Editing | null = null;
   @state() private early: string | null = null; // the author's button that was pressed before the engine ran
   private full = !wantsSmallEngine(); // true if the figure runs the full engine
   private head: Head | undefined; // of the picture that the reader sees until the engine runs
@@ -63,6 +70,8 @@ export class PartitaFigure extends StageHost {
   private header: Header = headerOf("");
   private seen = false; // true if enough of the figure is visible to run it
   private height = 0; // the height last reported to the embedding page
+  private liked = 0; // the greatest height that the stage has liked in this run
+  private isHeld = false; // true while the old picture stays, because the new run is not at its place yet
   private printsDark = false; // true if the embedding page prints its background colours
   private opened: Promise<void> = Promise.resolve();
 
@@ -120,18 +129,22 @@ export class PartitaFigure extends StageHost {
     }
   }
 
-  /** Replaces the figure's script, and resolves when the new script has started. */
-  play(script: string): Promise<void> {
-    return (this.opened = this.opened.then(() => {
+  /** Replaces the figure's script. It resolves when the new script has started, and the given lines have run. */
+  play(script: string, lines = ""): Promise<void> {
+    return (this.opened = this.opened.then(async () => {
       this.script = script;
-      return this.begin().catch((error: Error) => this.fail(error.message));
+      this.isHeld = lines !== "";
+      await this.begin().catch((error: Error) => this.fail(error.message));
+      if (lines) await this.session?.run(lines);
+      if (lines && this.session?.state.kind === "open") await this.session.look();
+      this.isHeld = false;
     }));
   }
 
-  /** Stops the clock after the latest script has started. */
-  async pause(): Promise<void> {
-    await this.opened;
-    await this.session?.run("pause");
+  /** Runs lines after the latest script has started, and resolves with their first frame. */
+  async show(lines: string): Promise<void> {
+    await this.run(lines);
+    if (this.session?.state.kind === "open") await this.session.look();
   }
 
   /** Sends a read-only question to the figure's room (engine/room/query.go). */
@@ -160,7 +173,8 @@ export class PartitaFigure extends StageHost {
     this.requestUpdate();
     const parts = await busy(findParts(this.full));
     this.session?.close();
-    this.frame = null;
+    if (!this.editing) this.frame = null;
+    this.liked = 0;
     this.trouble = "";
     this.requestUpdate();
     await this.updateComplete;
@@ -209,8 +223,12 @@ export class PartitaFigure extends StageHost {
   }
 
   protected override draw(frame: Frame): void {
+    if (this.isHeld) return;
     const first = !this.frame;
     this.frame = frame;
+    this.liked = Math.max(this.liked, frame.stage.liked);
+    if (this.editing) this.stage.size = fileSize(this.clientWidth, this.liked);
+    this.editing?.see(frame);
     if (this.textThrottle.due(first || !this.seen)) {
       this.requestUpdate();
       this.performUpdate();
@@ -304,7 +322,8 @@ export class PartitaFigure extends StageHost {
 
   /** Handles a click on a consumer: offers its actions, or withdraws them on a second click. */
   private pick = ({ detail }: CustomEvent<Thing>): void => {
-    if (isTelling(this.frame)) return;
+    this.editing?.pick(detail);
+    if (this.editing || isTelling(this.frame)) return;
     const member = choosable(this.frame, detail);
     if (member && !showsTransport) return void this.act(choices(member)[0]!.line);
     this.chosen = member && member !== choosable(this.frame, this.chosen) ? detail : null;
@@ -353,7 +372,8 @@ export class PartitaFigure extends StageHost {
       : nothing;
     return html`${frame && this.header.title ? html`<p class="title">${this.header.title}</p>` : nothing}
       ${this.news(frame)}
-      <partita-stage .view=${this.header.view || "auto"} .selected=${this.chosen} .run=${showsTransport && !isTelling(frame) ? this.act : null}
+      <partita-stage .view=${this.header.view || "auto"} .selected=${this.chosen} .run=${showsTransport && !isTelling(frame) && !this.editing ? this.act : null}
+        .act=${this.editing?.act ?? null}
         @pick=${this.pick} @arranged=${this.arranged} @toggle-play=${this.toggle}></partita-stage>
       ${goalsElement}
       ${showsTransport ? this.row(frame) : nothing}`;
@@ -394,7 +414,7 @@ export class PartitaFigure extends StageHost {
       else this.early = action.line;
     };
     const actions = frame ? this.offers(frame) : this.trouble ? [] : earlyButtons(this.header.buttons ?? []);
-    const editable = !choosable(frame, this.chosen) && this.renderButtons?.(actions, press);
+    const editable = !choosable(frame, this.chosen) && this.editing?.renderButtons(actions, press);
     const actionButtons =
       editable ||
       actions.map(

@@ -7,7 +7,7 @@ export const words = {
   save: say("Save as"),
   link: say("Link|save"),
   embed: say("Make a figure"),
-  embedHint: say("A figure with this run, for your own text."),
+  embedHint: say("What you have just done, as steps for your own text or slides."),
   script: say("Script|save"),
   openFile: say("Open a saved run or script"),
   run: say("Recording"),

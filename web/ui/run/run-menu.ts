@@ -8,7 +8,8 @@ import { formatTime, liveClock } from "../common/format.ts";
 import type { DrawerName } from "../drawers/drawers.ts";
 import { words } from "../lang/run.ts";
 import { at, inTabs } from "../source/address.ts";
-import { builtUrl } from "../source/source.ts";
+import type { Answer } from "../source/session.ts";
+import { builtUrl, builtUrlIfAny } from "../source/source.ts";
 import css from "./run-menu.lazy.css";
 import { fragmentOf, type Wrong } from "./share-link.ts";
 
@@ -23,6 +24,7 @@ export interface RunMenuHost {
   picture(): Promise<void>;
   /** Runs a line without a console entry and returns its output. Rejects with the line's error. */
   ask(line: string): Promise<string>;
+  query(question: string): Promise<Answer>;
   share(): Promise<void>;
   /** Replaces the run with a script. If the script has an error, it keeps the run and returns the error. */
   play(script: string): Promise<Wrong | null>;
@@ -63,7 +65,7 @@ export function runItems(host: RunMenuHost): TemplateResult {
   return html`${own(one("compare", words.compare, () => host.compare(), words.compareHint))}
     ${asksClass ? one("class", words.askClass, () => void dispatchEvent(new Event("partita-choose")), words.askClassHint) : nothing}
     ${one("look", words.look, () => host.show("sentences"), words.lookHint)}
-    ${own(one("embed", words.embed, () => openAsFigure(host), words.embedHint))}
+    ${host.guest || !builtUrlIfAny("desk") ? nothing : one("embed", words.embed, () => openAsFigure(host), words.embedHint)}
     <div class="save" role="group" aria-label=${words.save}><span>${words.save}</span>
       ${own(html`${small("link", words.link, () => host.share())}
         ${small("script", words.script, saveOutput("show script", "run.partita", "text/plain"))}
@@ -75,10 +77,14 @@ export function runItems(host: RunMenuHost): TemplateResult {
         @change=${(e: Event) => void openFile(e.target as HTMLInputElement, host)}></label>`)}`;
 }
 
-/** Opens the run at the writing desk, in the view that the user sees. */
+/** Opens the run in the editor, which turns it into steps. The figure has the view that the user sees. */
 async function openAsFigure(host: RunMenuHost): Promise<void> {
-  const header = host.view ? `# view: ${host.view}\n` : "";
-  open(builtUrl("desk") + (await fragmentOf(header + (await host.ask("show script")))));
+  const header = /^(topic|brokers)$/.test(host.view) ? `# view: ${host.view}\n` : "";
+  const { failed, text } = host.live
+    ? await host.query("actions")
+    : { failed: false, text: await host.ask("show script") };
+  if (failed) throw new Error(text);
+  open(`${builtUrl("desk")}?run${await fragmentOf(header + text)}`);
 }
 
 /** Returns the name of the live room if the user is allowed to download its recording, and otherwise "". */

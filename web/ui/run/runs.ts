@@ -93,6 +93,7 @@ export class Runs {
         view: this.page.session?.frame?.stage.view ?? "",
         picture: this.savePicture,
         ask: this.outputOf,
+        query: (question) => this.page.session!.ask(question),
         share: this.share,
         play: this.replace,
         wrong: (wrong) => this.page.warn(wrong.why, wrong),

@@ -65,6 +65,10 @@ export const flightMs = 160;
 export const tickMs = 250;
 export const restMs = 4000;
 export const usualMs = 20000;
+/** The widths of the stage in a file for a laptop and for a phone, and the step of its height. */
+export const usualWidth = 768;
+export const narrowWidth = 360;
+export const sizeStep = 24;
 /** The fault of the engine for figures, if a script needs the full engine. */
 export const consoleNeeded = "the script needs the console";
 /** The names for consumers, separated by commas. */

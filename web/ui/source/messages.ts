@@ -23,7 +23,7 @@ export interface Start {
 }
 
 /** The functions of wasm/desk. Each takes a text and returns a text. */
-export type DeskFunction = "read" | "try" | "needsConsole" | "record" | "paint";
+export type DeskFunction = "read" | "try" | "fromRun" | "needsConsole" | "record" | "paint";
 
 export type ToWorker =
   | Start

@@ -1,4 +1,5 @@
 import { headerOf } from "../common/script-header.ts";
+import { narrowWidth, sizeStep, usualWidth } from "../shared/constants.ts";
 
 /** The usual limit for the height of a figure, in CSS pixels. More content is drawn smaller. */
 export const usualHeight = 470;
@@ -42,4 +43,9 @@ export function expectedHeight(script: string, width: number): number {
     (buttons && buttons.length > 1 && width < phone ? extra.buttons : 0) +
     (hasCopies && width < phone ? extra.brokers : 0)
   );
+}
+
+/** Returns the size of the stage in the saved file that suits a width best. See stage.HeightFor. */
+export function fileSize(width: number, liked: number): string {
+  return `${width > (usualWidth + narrowWidth) / 2 ? usualWidth : narrowWidth} ${liked + sizeStep - 1}`;
 }

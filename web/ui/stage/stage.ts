@@ -44,6 +44,9 @@ export class PartitaStage extends LightElement {
   /** The least enlargement of the picture, as far as the place is wide enough for the layout of a laptop. */
   @property({ type: Number }) zoom = 1;
 
+  /** The width and the height of the picture, as text. If it is set, the stage scales that picture to its place. */
+  @property({ attribute: false }) size: string | null = null;
+
   /** Runs the script lines of a button. It is null if the user is not allowed to. */
   @property({ attribute: false }) run: ((lines: string) => Promise<void>) | null = null;
   /** Runs a script line and returns its error. If it is null, offsets cannot be dragged. */
@@ -95,7 +98,8 @@ export class PartitaStage extends LightElement {
     const group = this.selected && "group" in this.selected ? this.selected.group : "";
     const scene = this.scene || this.view;
     if (!width) return "";
-    return `${Math.round(width / zoom)} ${Math.round(height / zoom)} ${scene}${scene.includes(" ") ? "" : ` ${group}`}`;
+    const size = this.size ?? `${Math.round(width / zoom)} ${Math.round(height / zoom)}`;
+    return `${size} ${scene}${scene.includes(" ") ? "" : ` ${group}`}`;
   }
 
   /** The height at which the stage shows everything well, in CSS pixels. */
@@ -306,13 +310,13 @@ export class PartitaStage extends LightElement {
     const isEmpty =
       !this.still && frame?.topics.length === 0 && (stage?.view === "topic" || frame.brokers.length === 0);
     return html`<div class="stage-caption">${frame && leftOut(frame, this.showTopic)}${this.aside}</div>
-      <div class="place"><div class="paper" data-view=${stage?.view ?? nothing} .style=${size}>
+      <div class="place" .style=${this.size && stage ? `aspect-ratio:${stage.width}/${stage.height}` : ""}><div class="paper" data-view=${stage?.view ?? nothing} .style=${size}>
         <svg class="pattern" aria-hidden="true">
           <pattern id="no-reader" width="7" height="7" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><path d="M3.5 0v7"></path></pattern></svg>
         <svg class="picture shapes" role=${isExplorable ? "application" : "img"} tabindex=${isExplorable ? 0 : nothing}
           aria-label=${isExplorable ? `${words.label} ${summary}` : summary} @keydown=${forward} @blur=${forward} @click=${forward}
           @pointerdown=${forward} @pointermove=${forward} @pointerleave=${forward}></svg>
-        ${stage && !this.still && scale > minControlScale ? safely(() => controls(this, stage)) : nothing}
+        ${stage && !this.still && (scale > minControlScale || this.size) ? safely(() => controls(this, stage)) : nothing}
         ${this.selectedKey ? html`<p class="outlined">${words.outlined(this.selectedKey)}</p>` : nothing}
         <div class="tip" hidden></div>
       </div>${isEmpty ? empty(frame, this.run) : nothing}</div>

@@ -18,7 +18,7 @@ import (
 )
 
 // SourcePackages lists the packages whose Go code contains user-visible sentences.
-var SourcePackages = []string{"engine/base/texts", "engine/console", "engine/cluster", "engine/sim", "engine/sim/timeline", "engine/sim/goal", "engine/sim/history", "engine/sim/ledger", "engine/sim/rebalance", "engine/explain/stage", "engine/explain/diagnosis", "engine/explain/frame", "engine/course/grader", "engine/course/lint", "engine/room", "engine/room/capture", "engine/room/compare", "engine/script", "engine/console/shell", "engine/console/tools", "engine/explain/remedy", "engine/explain/wait", "engine/explain/why", "web/live/class", "web/live/host", "web/realkafka"}
+var SourcePackages = []string{"engine/base/texts", "engine/console", "engine/cluster", "engine/sim", "engine/sim/timeline", "engine/sim/goal", "engine/sim/history", "engine/sim/ledger", "engine/sim/rebalance", "engine/explain/stage", "engine/explain/diagnosis", "engine/explain/frame", "engine/course/grader", "engine/course/lint", "engine/room", "engine/room/capture", "engine/room/compare", "engine/room/editor", "engine/script", "engine/console/shell", "engine/console/tools", "engine/explain/remedy", "engine/explain/wait", "engine/explain/why", "web/live/class", "web/live/host", "web/realkafka"}
 
 // tables lists the variables and constants whose strings are passed to texts.Say or texts.Fill as templates.
 var tables = []string{"brokerStates", "stateNames", "NoMemory", "violationHeadings"}

@@ -6,9 +6,10 @@
 //
 //	error    line, text                       a mistake; line 0 means the whole draft
 //	warning  line, headline, evidence         a line that runs, but is probably a mistake
+//	line     text, sentence, settings         a command of a figure in plain words, and its other settings
 //	offer    label, line, labelled            a button that the author can add (lint.Offer)
 //	goal     line, warns, headline, evidence  the result for a goal (lint.Goal)
-//	repair   line, label, lines, and an offer a tried change to the goal in that line (lint.Repair)
+//	repair   line, label, lines, and an offer a change to the line of the row before (lint.Repair)
 //	scene    line, heading, text, script      the learner's view while the cursor is in that line or below it
 //	answer   text, right                      an answer to the question of the preceding scene
 //
@@ -24,7 +25,7 @@ import (
 	"partita/engine/script"
 )
 
-// Read returns the part of the review that is quick to compute: mistakes in single lines, offers and scenes.
+// Read returns the part of the review that is quick to compute: sentences, mistakes in single lines, offers and scenes.
 func Read(text string) string {
 	var out review
 	if isLesson(text) {
@@ -35,8 +36,8 @@ func Read(text string) string {
 	return string(out)
 }
 
-// Try returns the part of the review that plays the draft several times: the results and repairs for a figure's
-// goals, or the problems that "partita lesson check" reports.
+// Try returns the part of the review that plays the draft several times: the checks of a figure's captions
+// and goals, or the problems that "partita lesson check" reports.
 func Try(text string) string {
 	var out review
 	if isLesson(text) {
@@ -47,6 +48,7 @@ func Try(text string) string {
 	if run := f.Start(); run.Err != nil || typosOf(f, run) != nil {
 		return "" // Read has reported the cause, and a verdict would blame the goal
 	}
+	out.checkCaptions(f.Lines)
 	for _, g := range f.Try() {
 		line := strconv.Itoa(g.Line)
 		doubtful := g.IsFaulty() || g.Verdict == lint.ByUndoing
@@ -94,11 +96,16 @@ func typosOf(f lint.Figure, run lint.Run) (rows review) {
 	return rows
 }
 
-// readFigure adds the first line that fails. If all lines run, it adds the typos, the offers and the buttons that
+// readFigure adds the sentences, and the first line that fails. If all lines run, it adds the typos, the offers and the buttons that
 // fail.
 func (r *review) readFigure(text string) {
 	f := lint.ParseFigure(text)
 	run := f.Start()
+	for _, line := range f.Lines {
+		if sentence, settings := sentenceOf(run.Runner, line); sentence != "" {
+			r.add("line", strings.TrimSpace(line), sentence, settings)
+		}
+	}
 	if run.Err != nil {
 		r.add("error", strconv.Itoa(run.Failed), texts.ErrorPhrase(run.Err))
 		return

@@ -1,0 +1,218 @@
+package editor
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"partita/engine/base/lists"
+	"partita/engine/base/texts"
+	"partita/engine/console"
+	"partita/engine/explain/frame"
+	"partita/engine/kafka/protocol"
+	"partita/engine/room"
+	"partita/engine/script"
+	"partita/engine/sim"
+)
+
+// This file turns a run into the steps of a figure.
+
+// action is a line of a run, and the time until the next line.
+type action struct {
+	line  string
+	gapMs protocol.Time
+}
+
+// maxActions is the number of a run's last actions that become steps. Earlier actions prepare the scene.
+const maxActions = 12
+
+// The longest waits of a figure, in ms: in the scene, after Kafka has reacted, and after a line with a slow effect.
+const sceneMs, afterMs, slowMs = 8000, 2000, 12_000
+
+// minReactionMs is the shortest reaction of Kafka that needs a line of its own. "settle owners" always takes a moment.
+const minReactionMs = 500
+
+// FromRun returns the figure of a run, which is the output of "show script" or of a live room's question "actions". Each
+// action becomes a step with Partita's own caption. The idle time goes, and so does each setting that changes no picture.
+func FromRun(run string) (string, error) {
+	if room.IsRecording(run) {
+		return "", texts.Refusal(texts.Say("A recording cannot become a figure. Use “Make a figure” in the live room itself."))
+	}
+	m := maker{Runner: console.NewRunner(1)}
+	actions := m.readActions(run)
+	first := firstStep(actions)
+	for _, a := range actions[:first] {
+		if m.do(a.line) && a.gapMs > 0 {
+			m.wait(a)
+		}
+	}
+	m.lines = append(m.lines, "# caption:")
+	for i := first; i < len(actions); i++ {
+		if !m.do(actions[i].line) {
+			continue
+		}
+		if i+1 == len(actions) || !belongsToNext(actions[i], actions[i+1]) {
+			m.finishStep(actions[i], i+1 == len(actions))
+		}
+	}
+	return strings.Join(dropUnusedSettings(m.lines), "\n") + "\n", nil
+}
+
+// maker runs the lines of a figure while it writes them.
+type maker struct {
+	*script.Runner
+	lines []string
+}
+
+// readActions keeps the comments with a meaning, and returns the commands.
+func (m *maker) readActions(run string) (actions []action) {
+	for _, line := range script.SplitLines(run, len(run)+1, m.Console) {
+		ms, waits := sim.WaitOf(line)
+		switch {
+		case waits && len(actions) > 0:
+			actions[len(actions)-1].gapMs += ms
+		case script.HeaderOf(line).View != "":
+			m.lines = append(m.lines, line)
+		case script.IsCommand(line) && !waits:
+			actions = append(actions, action{line: line})
+		}
+	}
+	return actions
+}
+
+// firstStep returns the index of the first action that the reader watches. The scene has at least a topic, and all
+// lines that came without a pause.
+func firstStep(actions []action) int {
+	first := 1 + slices.IndexFunc(actions, func(a action) bool { return strings.HasPrefix(a.line, "topic create") })
+	for first > 0 && first < len(actions) && actions[first-1].gapMs == 0 {
+		first++
+	}
+	return max(first, len(actions)-maxActions)
+}
+
+// belongsToNext reports whether an action has no step of its own.
+func belongsToNext(a, next action) bool {
+	isSend := func(a action) bool { return strings.HasPrefix(a.line, "send ") }
+	return a.gapMs == 0 || strings.HasPrefix(a.line, "picture") || isSend(a) && isSend(next) && a.gapMs < afterMs
+}
+
+// do runs a line, and keeps it unless it fails. A simulated consumer plays each tab and each real client.
+func (m *maker) do(line string) bool {
+	l, _ := script.Parse(line)
+	if len(l.Words) > 2 && l.Words[0] == "seat" {
+		l.Words[0], l.Words[1] = "consumer", strings.Replace(l.Words[1], "close", "leave", 1)
+		line = l.String()
+	}
+	if len(l.Words) > 3 && l.Words[0] == "group" && l.Words[1] == "add" {
+		if c := m.World.Consumer(l.Words[3]); c != nil && c.State() != sim.Running {
+			line = "consumer restart " + texts.Quote(c.Name)
+		} else if _, exists := m.World.Engine().Group(l.Words[2]); !exists { // the room's actions do not say what it reads
+			l.Settings = []script.Setting{{Name: "group", Value: l.Words[2]}, {Name: "topics", Value: room.TabsTopic}}
+			l.Words = []string{"consumer", "add", l.Words[3]}
+			line = l.String() + " " + script.RoomConsumer
+		}
+	}
+	_, err := m.Run(line)
+	if err == nil {
+		m.lines = append(m.lines, line)
+	}
+	return err == nil
+}
+
+// reactionMs returns the time that "settle owners" would take now, or sim.SettleMs if it would fail.
+func (m *maker) reactionMs() protocol.Time {
+	w := m.World.Capture().NewWorld()
+	if w.SettleOwners(m.Budget()/100) != "" {
+		return sim.SettleMs
+	}
+	return w.Now() - m.World.Now()
+}
+
+// wait adds the lines for the time after an action. It keeps a time that is too short for Kafka to react, because that
+// can be the point of the story.
+func (m *maker) wait(a action) {
+	limit := protocol.Time(slowMs)
+	if !slices.Contains(m.lines, "# caption:") {
+		limit = sceneMs
+	} else if !lists.Has([]string{" set ", " config ", " stop ", " pause ", "link ", " slow "}, func(word string) bool { return strings.Contains(a.line, word) }) {
+		limit = afterMs
+	}
+	switch reaction := m.reactionMs(); {
+	case reaction > a.gapMs:
+		limit = a.gapMs
+	case reaction > 2*m.arrivalMs()+minReactionMs:
+		m.do("settle owners")
+		a.gapMs -= reaction
+	}
+	isQuiet := len(m.World.Consumers()) == 0 && len(m.World.Producers()) == 0 && limit != slowMs
+	if seconds := min(a.gapMs, limit) / 1000; seconds > 0 && !isQuiet {
+		m.do("advance " + strconv.Itoa(int(seconds)) + "s")
+	}
+}
+
+// arrivalMs returns the time that a caption would take now.
+func (m *maker) arrivalMs() protocol.Time {
+	w := m.World.Capture().NewWorld()
+	w.Arrive(m.Budget() / 100)
+	return w.Now() - m.World.Now()
+}
+
+// finishStep adds the wait and the caption after an action. A failure that Kafka notices only later gets two steps. The
+// last action gets its result, also if the user has not waited for it.
+func (m *maker) finishStep(a action, isLast bool) {
+	reaction := m.reactionMs()
+	if isLast && reaction < sim.SettleMs {
+		a.gapMs = max(a.gapMs, reaction+afterMs)
+	}
+	if reaction <= a.gapMs && reaction > afterMs && (strings.Contains(a.line, " crash ") || strings.Contains(a.line, " freeze ")) {
+		m.do("# caption:")
+	}
+	m.wait(a)
+	m.do("# caption:")
+}
+
+// dropUnusedSettings removes each setting without which all steps have the same pictures and captions.
+func dropUnusedSettings(lines []string) []string {
+	var names []string
+	for _, text := range lines {
+		l, _ := script.Parse(text)
+		for _, s := range l.Settings {
+			if !slices.Contains(names, s.Name) && s.Name != "values" { // larger boxes would show the values
+				names = append(names, s.Name)
+			}
+		}
+	}
+	want := stillsOf(lines)
+	for _, name := range names {
+		if shorter := withoutSetting(lines, name); want != "" && stillsOf(shorter) == want {
+			lines = shorter
+		}
+	}
+	return lines
+}
+
+func withoutSetting(lines []string, name string) (shorter []string) {
+	for _, text := range lines {
+		l, _ := script.Parse(text)
+		c := command{l}
+		if c.take(name) != "" {
+			text = c.String()
+		}
+		if text != "cluster" {
+			shorter = append(shorter, text)
+		}
+	}
+	return shorter
+}
+
+// stillsOf returns a text that is equal for scripts with equal stills, or "" if a line fails.
+func stillsOf(lines []string) string {
+	var all []byte
+	err := eachStill(strings.Join(lines, "\n"), func(_ int, f *frame.Frame) {
+		all = frame.AppendFrame(all, &frame.Frame{Story: f.Story, Stage: frame.Stage{Shapes: f.Stage.Shapes}})
+	})
+	if err != nil {
+		return ""
+	}
+	return string(all)
+}
