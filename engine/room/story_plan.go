@@ -28,8 +28,8 @@ type plan struct {
 	text     []string
 	ahead    []script.Step // the steps whose lines have not all run
 	view     string
-	speed    int64  // the speed that the script has set, in thousandths; 0: none
-	headline string // Partita's headline at the previous still
+	speed    int64          // the speed that the script has set, in thousandths; 0: none
+	headline frame.Headline // Partita's headline at the previous still
 }
 
 // step is a script.Step whose lines have run.
@@ -76,7 +76,7 @@ func (r *Room) planLine() {
 	next := p.ahead[0]
 	isPrepared := len(p.steps) == 0 && (done == next.First || done == next.First+1 && !script.IsStart(p.text[max(0, next.First-1)]))
 	if isPrepared {
-		p.start, p.headline = t.Mark(), r.measureStill().Headline.Text
+		p.start, p.headline = t.Mark(), r.measureStill().Headline
 	}
 	if done == next.End {
 		f := r.measureStill()
@@ -84,7 +84,7 @@ func (r *Room) planLine() {
 		if next.HasCaption && next.Caption == "" {
 			planned.caption = r.ownCaption(f, next)
 		}
-		p.steps, p.ahead, p.headline = append(p.steps, planned), p.ahead[1:], f.Headline.Text
+		p.steps, p.ahead, p.headline = append(p.steps, planned), p.ahead[1:], f.Headline
 	}
 }
 
@@ -129,8 +129,10 @@ func (r *Room) ownCaption(f *frame.Frame, s script.Step) string {
 			return receipt
 		}
 	}
-	if text := f.Headline.Text; text != "" && text != p.headline {
-		return text
+	for _, text := range [...]string{f.Headline.Text, f.Headline.News} {
+		if text != "" && text != p.headline.Text && text != p.headline.News {
+			return text
+		}
 	}
 	if last != "" {
 		return r.runner.Explain(last).Text

@@ -171,34 +171,46 @@ func (m *maker) finishStep(a action, isLast bool) {
 	m.do("# caption:")
 }
 
+// namingSettings say what a figure is about. They stay even if a picture is too small to show them.
+var namingSettings = []string{"topic", "topics", "group", "partitions", "rate", "key", "keys", "value", "values"}
+
 // dropUnusedSettings removes each setting without which all steps have the same pictures and captions.
 func dropUnusedSettings(lines []string) []string {
 	var names []string
 	for _, text := range lines {
 		l, _ := script.Parse(text)
 		for _, s := range l.Settings {
-			if !slices.Contains(names, s.Name) && s.Name != "values" { // larger boxes would show the values
+			if !slices.Contains(names, s.Name) && !slices.Contains(namingSettings, s.Name) {
 				names = append(names, s.Name)
 			}
 		}
 	}
-	want := stillsOf(lines)
-	for _, name := range names {
-		if shorter := withoutSetting(lines, name); want != "" && stillsOf(shorter) == want {
-			lines = shorter
-		}
+	if want := stillsOf(lines); want != "" && len(names) > 0 {
+		return dropSome(lines, names, want)
 	}
 	return lines
 }
 
-func withoutSetting(lines []string, name string) (shorter []string) {
+// dropSome tries to remove all the named settings, and then each half of them. Each try plays the whole figure.
+func dropSome(lines, names []string, want string) []string {
+	if shorter := withoutSettings(lines, names); stillsOf(shorter) == want {
+		return shorter
+	}
+	if half := len(names) / 2; half > 0 {
+		return dropSome(dropSome(lines, names[:half], want), names[half:], want)
+	}
+	return lines
+}
+
+func withoutSettings(lines, names []string) (shorter []string) {
 	for _, text := range lines {
 		l, _ := script.Parse(text)
-		c := command{l}
-		if c.take(name) != "" {
-			text = c.String()
+		count := len(l.Settings)
+		l.Settings = lists.RemoveFunc(l.Settings, func(s script.Setting) bool { return slices.Contains(names, s.Name) })
+		if len(l.Settings) < count {
+			text = l.String()
 		}
-		if text != "cluster" {
+		if text != "cluster" && text != "link" {
 			shorter = append(shorter, text)
 		}
 	}

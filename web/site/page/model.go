@@ -66,7 +66,8 @@ func chrome(l i18n.Lang, kind, entry, title, description string) Chrome {
 	// their own explanations.
 	if kind == "playground" || kind == "room" {
 		c.Errors = codeNames()
-		c.Addresses = append(c.Addresses, Address{"partita-error", Codes(l)[0].URL()}, Address{"partita-article", ArticlePath}, Address{"partita-script", ScriptPath})
+		c.Addresses = append(c.Addresses, Address{"partita-error", Codes(l)[0].URL()}, Address{"partita-article", ArticlePath}, Address{"partita-script", ScriptPath},
+			Address{"partita-desk", EditorPath})
 	}
 	if kind == "playground" || kind == "room" || kind == "desk" {
 		c.Addresses = append(c.Addresses, Address{"partita-desk-worker", static.URL("desk-worker.js")}, Address{"partita-desk-wasm", static.EngineURL("desk.wasm")})
@@ -150,7 +151,6 @@ func playground(l i18n.Lang, entry string, frame *frame.Frame) PlaygroundView {
 		First: NewFirst(l, frame),
 		Frame: encodeInitialFrame(frame),
 	}
-	v.Addresses = append(v.Addresses, Address{"partita-desk", EditorPath})
 	return v
 }
 

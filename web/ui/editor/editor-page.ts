@@ -42,6 +42,7 @@ export class PartitaEditor extends LitElement implements StepListHost, PreviewHo
   @state() private scenes: Scene[] = []; // the scenes of the last lesson that could be parsed
   @state() private panel: Panel = { meaning: plainMeaning(""), suggestions: [] };
   @state() private notice = ""; // a problem with a link or with the browser's storage
+  @state() private isConverting = false; // true while a linked run becomes steps
   readonly sentences = new Map<string, Sentence>();
   private drafts!: Drafts;
   private versions = new Versions();
@@ -72,11 +73,16 @@ export class PartitaEditor extends LitElement implements StepListHost, PreviewHo
     );
     addEventListener("keydown", this.handleKey);
     this.text = this.drafts.last(); // an untouched example is not stored
-    this.open(this.text);
-    this.drafts.ofLink().then(
-      (text) => text !== null && this.open(text),
-      (error: Error) => (this.notice = error.message),
+    this.isConverting = new URLSearchParams(location.search).has("run");
+    if (!this.isConverting) this.open(this.text);
+    const opened = this.drafts.ofLink().then(
+      (text) => (text !== null || this.isConverting) && this.open(text ?? this.text),
+      (error: Error) => {
+        this.open(this.text);
+        this.notice = error.message;
+      },
     );
+    void opened.then(() => (this.isConverting = false));
   }
 
   private get kind(): Kind {
@@ -278,7 +284,14 @@ export class PartitaEditor extends LitElement implements StepListHost, PreviewHo
     const isWhole = this.kind === "figure" && !this.showsScript && this.line === lineOfStep(this.story, 0);
     this.preview.point(isWhole ? "" : (this.text.split("\n")[this.line - 1] ?? ""));
     this.ariaBusy = String(!this.review.done || this.review.text !== this.text);
-    if (changed.has("line")) this.querySelector(".step.on")?.scrollIntoView({ block: "nearest" });
+    const sheet = this.querySelector(".sheet");
+    // On a phone the page itself would scroll, away from the picture.
+    if (
+      (changed.has("line") || changed.has("showsScript")) &&
+      sheet &&
+      sheet.scrollHeight > sheet.clientHeight
+    )
+      sheet.querySelector(".on")?.scrollIntoView({ block: "nearest" });
   }
 
   private renderHeader(): TemplateResult {
@@ -316,6 +329,7 @@ export class PartitaEditor extends LitElement implements StepListHost, PreviewHo
   }
 
   protected override render(): TemplateResult {
+    if (this.isConverting) return html`<p class="converting" role="status">${words.converting}</p>`;
     const { kind, findings, scene, preview } = this;
     const isScript = this.showsScript || kind === "lesson";
     const isGood = findings.every((f) => f.kind === "good");

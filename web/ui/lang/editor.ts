@@ -25,6 +25,7 @@ export const words = {
   script: say("Script|editor"),
   undo: say("Undo|editor"),
   redo: say("Redo"),
+  converting: say("Turning your run into steps …"),
   newFigure: say("New figure"),
   atStart: say("At the start"),
   addStep: say("Add a step"),

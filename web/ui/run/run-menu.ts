@@ -65,7 +65,7 @@ export function runItems(host: RunMenuHost): TemplateResult {
   return html`${own(one("compare", words.compare, () => host.compare(), words.compareHint))}
     ${asksClass ? one("class", words.askClass, () => void dispatchEvent(new Event("partita-choose")), words.askClassHint) : nothing}
     ${one("look", words.look, () => host.show("sentences"), words.lookHint)}
-    ${host.guest || !builtUrlIfAny("desk") ? nothing : one("embed", words.embed, () => openAsFigure(host), words.embedHint)}
+    ${host.guest || !builtUrlIfAny("desk-wasm") ? nothing : one("embed", words.embed, () => openAsFigure(host), words.embedHint)}
     <div class="save" role="group" aria-label=${words.save}><span>${words.save}</span>
       ${own(html`${small("link", words.link, () => host.share())}
         ${small("script", words.script, saveOutput("show script", "run.partita", "text/plain"))}
