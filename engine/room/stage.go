@@ -13,7 +13,7 @@ import (
 // layOut adds the picture to the room's frame.
 func (r *Room) layOut(v stage.View) {
 	if r.shared != nil {
-		stage.LayoutShared(&r.frame.Stage, r.shared, v)
+		stage.LayoutShared(&r.frame.Stage, r.shared, v, r.config.NoControls)
 		return
 	}
 	r.needed |= stage.Needs(&r.frame)

@@ -65,7 +65,7 @@ func (a *audit) wantReplay(parts ...string) {
 	for step := range h.Replay(h.Last()) {
 		scene := fmt.Sprintf("replay:%d:%d", h.Last().Number, step+1)
 		s, linked := &a.r.Picture(24, "\n1224 480 "+scene+" billing").Stage, frame.Stage{}
-		if stage.LayoutShared(&linked, shared, stage.View{Width: 1224, Height: 480, Scene: scene}); linked.Title != s.Title {
+		if stage.LayoutShared(&linked, shared, stage.View{Width: 1224, Height: 480, Scene: scene}, false); linked.Title != s.Title {
 			a.t.Errorf("the link says %q, and the room says %q", texts.Plain(linked.Title), texts.Plain(s.Title))
 		}
 		text += texts.Plain(s.Title) + " | " + texts.Plain(s.Detail) + "\n"

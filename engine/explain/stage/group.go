@@ -43,7 +43,8 @@ func (l *layout) layoutReplay(step int) {
 }
 
 // LayoutShared fills a stage with the replay of a shared rebalance (rebalance.ParseShared). No cluster is needed.
-func LayoutShared(s *frame.Stage, h *rebalance.History, v View) {
+// A page says at the first step what the link has opened. A file shows only the sentences of its steps.
+func LayoutShared(s *frame.Stage, h *rebalance.History, v View, isFile bool) {
 	f := frame.Frame{}
 	for i, t := range h.Topics {
 		f.Topics = append(f.Topics, frame.Topic{Name: t.Name, Partitions: int32(len(t.Partitions)), InView: true})
@@ -55,7 +56,7 @@ func LayoutShared(s *frame.Stage, h *rebalance.History, v View) {
 	_, _, step := v.Parts()
 	l.layoutReplay(int(step))
 	l.Shared, l.More = true, nil
-	if l.Step == 1 {
+	if l.Step == 1 && !isFile {
 		l.Detail = join(texts.Say("This is a saved rebalance of the group {0}.", h.Group), l.Detail)
 	}
 }

@@ -267,7 +267,7 @@ func FuzzSharedReplay(f *testing.F) {
 		changed[int(at)%len(changed)] = word
 		if h := rebalance.ParseShared(strings.Join(changed, " ")); h != nil {
 			for step := range len(h.Last().Steps) {
-				stage.LayoutShared(&frame.Stage{}, h, stage.View{Width: 1224, Height: 480, Scene: fmt.Sprint("replay:2:", step+1)})
+				stage.LayoutShared(&frame.Stage{}, h, stage.View{Width: 1224, Height: 480, Scene: fmt.Sprint("replay:2:", step+1)}, false)
 			}
 		}
 	})

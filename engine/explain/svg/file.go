@@ -48,13 +48,13 @@ func (p *Picture) File() string {
 	for i := range lists {
 		lists[i] = p.compose(&p.Stills[i], l)
 	}
-	return p.write(lists, l, true)
+	return p.write(lists, l, readersPaper)
 }
 
 // StillFile returns the still of the last step as an SVG file.
 func (p *Picture) StillFile() string {
 	l := p.measure()
-	return p.write([][]frame.Shape{p.compose(&p.Stills[p.lastStep()], l)}, l, true)
+	return p.write([][]frame.Shape{p.compose(&p.Stills[p.lastStep()], l)}, l, readersPaper)
 }
 
 // lastStep returns the index of the last step's still, or of the last still in a picture without steps.
@@ -69,7 +69,7 @@ func (p *Picture) lastStep() int {
 func (p *Picture) Frames() (files []string) {
 	l := p.measure()
 	for i := range p.Stills {
-		files = append(files, p.write([][]frame.Shape{p.compose(&p.Stills[i], l)}, l, false))
+		files = append(files, p.write([][]frame.Shape{p.compose(&p.Stills[i], l)}, l, lightPaper))
 	}
 	return files
 }
@@ -80,24 +80,45 @@ func (p *Picture) Size() (width, height int32) {
 	return l.width, l.height
 }
 
-func (p *Picture) write(lists [][]frame.Shape, l layout, followsScheme bool) string {
-	body := writer{sheet: &sheet{byClasses: map[string]*style{}}}
+// paper is the background of a file.
+type paper uint8
+
+const (
+	readersPaper paper = iota // the file follows the reader's colour scheme
+	lightPaper
+	whitePaper // for slides and print
+)
+
+func (p *Picture) write(lists [][]frame.Shape, l layout, on paper) string {
+	body := newBody()
 	body.animate(lists, lists[min(p.lastStep(), len(lists)-1)])
-	var w writer
-	w.open("svg", "xmlns", "http://www.w3.org/2000/svg", "id", "still", "width", number(l.width), "height", number(l.height),
-		"viewBox", numbers(0, 0, l.width, l.height), "role", "img", "fill", "none")
-	w.WriteString("\n<title>" + escape(p.Alt()) + "</title>\n<style>" + body.sheet.css(false))
-	if followsScheme {
-		w.WriteString("\n@media screen and (prefers-color-scheme:dark){" + body.sheet.css(true) + "}")
+	return body.file(p.Alt(), l.width, l.height, on)
+}
+
+// newBody returns a writer for the content of a file.
+func newBody() *writer { return &writer{sheet: &sheet{byClasses: map[string]*style{}}} }
+
+// file returns an SVG file with the elements that w has written.
+func (w *writer) file(alt string, width, height int32, on paper) string {
+	var head writer
+	head.open("svg", "xmlns", "http://www.w3.org/2000/svg", "id", "still", "width", number(width), "height", number(height),
+		"viewBox", numbers(0, 0, width, height), "role", "img", "fill", "none")
+	head.WriteString("\n<title>" + escape(alt) + "</title>\n<style>" + w.sheet.css(false))
+	if on == readersPaper {
+		head.WriteString("\n@media screen and (prefers-color-scheme:dark){" + w.sheet.css(true) + "}")
 	}
-	if len(lists) > 1 {
-		w.WriteString("\n@media print,(prefers-reduced-motion:reduce){.moving{display:none}.still{display:inline!important}}" +
+	if w.stills > 1 {
+		head.WriteString("\n@media print,(prefers-reduced-motion:reduce){.moving{display:none}.still{display:inline!important}}" +
 			"\n:target .moving{display:none}:target .still{display:inline!important}")
 	}
-	w.WriteString("</style>\n" + `<pattern id="no-reader" width="7" height="7" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">` +
+	head.WriteString("</style>\n" + `<pattern id="no-reader" width="7" height="7" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">` +
 		`<path class="hatch" d="M3.5 0v7"/></pattern>`)
-	w.empty("rect", "class", "paper", "width", number(l.width), "height", number(l.height), "rx", "10")
-	return w.String() + "\n" + body.String() + "</svg>\n"
+	if on == whitePaper {
+		head.empty("rect", "fill", "#fff", "width", number(width), "height", number(height))
+	} else {
+		head.empty("rect", "class", "paper", "width", number(width), "height", number(height), "rx", "10")
+	}
+	return head.String() + "\n" + w.String() + "</svg>\n"
 }
 
 func (p *Picture) measure() (l layout) {

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"partita/engine/base/lists"
 	"partita/engine/base/texts"
 	"partita/engine/explain/frame"
 	"partita/engine/explain/stage"
@@ -30,6 +31,8 @@ type Options struct {
 	LengthMs int
 	// LastMs, if it is not 0, shows the last part of a script, instead of its steps or of what follows it.
 	LastMs int
+	// IsWhole asks for a replay that is as wide as the diagram of all its steps, unless Width is set.
+	IsWhole bool
 }
 
 // The length of a picture without captions, and the greatest length, in ms.
@@ -47,6 +50,9 @@ const cells = 24
 // Script returns the picture of a script, or the replay of a shared rebalance. Its errors are texts.Refusal.
 func Script(text string, o Options) (*svg.Picture, error) {
 	header := script.HeaderOf(text)
+	if o.IsWhole && o.Width == 0 && strings.HasPrefix(text, rebalance.SharedMark) {
+		o.Width, o.Height = o.wholeWidth(text), cmp.Or(o.Height, wholeHeight)
+	}
 	o.Width, o.Scene = cmp.Or(o.Width, stage.UsualWidth), cmp.Or(o.Scene, header.View, stage.SceneAuto)
 	if o.Height == 0 {
 		o.Height = 480
@@ -153,4 +159,24 @@ func replay(look func(scene string) *frame.Frame, see seeFunc) {
 			}
 		}
 	}
+}
+
+// The size of the stage for a replay with its whole diagram, in CSS pixels. A longer diagram still has several pages.
+const minWholeWidth, maxWholeWidth, wholeHeight = 1088, 1600, 504
+
+// wholeWidth returns the least width at which the last step of a replay still shows the column of the first step.
+func (o Options) wholeWidth(text string) int32 {
+	const widthStep = 64
+	o.Height = wholeHeight
+	for o.Width = minWholeWidth; o.Width < maxWholeWidth; o.Width += widthStep {
+		isWhole := false
+		err := o.play(text, func(f *frame.Frame, _ int) bool {
+			isWhole = lists.Has(f.Stage.Shapes, func(s frame.Shape) bool { return s.ID == "step 1" })
+			return isWhole
+		})
+		if isWhole || err != nil {
+			break
+		}
+	}
+	return o.Width
 }

@@ -106,6 +106,18 @@ func TestReplay(t *testing.T) {
 	if file := mustCapture(t, shared, Options{}).File(); !strings.Contains(file, "LeaveGroup") || !strings.Contains(file, "SyncGroup") {
 		t.Error("the picture of a replay does not name its requests")
 	}
+	steps := mustCapture(t, shared, Options{IsWhole: true}).StepFiles()
+	if len(steps) < 5 {
+		t.Fatalf("the replay has %d stills, want one for each of its steps", len(steps))
+	}
+	for i, s := range steps {
+		if !strings.Contains(s.Stage, "LeaveGroup") || !strings.Contains(s.Stage, "SyncGroup") {
+			t.Errorf("still %d lacks the first or the last request", i+1)
+		}
+		if strings.Contains(s.File, "saved rebalance") || i > 0 && s.Sentence == steps[i-1].Sentence {
+			t.Errorf("still %d says %q and %q, want the sentence of its own step", i+1, s.Sentence, s.Detail)
+		}
+	}
 }
 
 func TestErrorsSayWhatToDo(t *testing.T) {
