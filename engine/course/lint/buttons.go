@@ -201,27 +201,6 @@ func firstTopic(w *sim.World) (name string, partitions int) {
 	return name, partitions
 }
 
-// buttonsIn returns the figure's buttons. Without "# button:" lines, it returns the default buttons for the world
-// (web/ui/app/actions.ts), and the actions that a click on a consumer offers.
-func (f Figure) buttonsIn(w *sim.World) []string {
-	if f.Buttons != nil {
-		return f.Buttons
-	}
-	buttons := []string{"consumer add"}
-	for _, c := range w.Consumers() {
-		buttons = append(buttons, "consumer crash "+c.Name, "consumer leave "+c.Name)
-	}
-	if brokers := w.Engine().Brokers(nil); len(brokers) > 1 {
-		for _, b := range brokers {
-			buttons = append(buttons, "broker crash "+strconv.Itoa(int(b.ID)))
-		}
-		if lists.Has(brokers, func(b cluster.BrokerView) bool { return len(b.Cut) > 0 }) {
-			buttons = append(buttons, "link heal")
-		}
-	}
-	return buttons
-}
-
 // Offer is a button that an author can add to a figure.
 type Offer struct {
 	Label string // a translatable phrase
@@ -230,6 +209,8 @@ type Offer struct {
 	Labelled bool
 }
 
+var addConsumer = Offer{texts.Say("Add a consumer"), "consumer add", false}
+
 // offersEach is the maximum number of consumers, producers or brokers that get offers.
 const offersEach = 3
 
@@ -237,7 +218,7 @@ const offersEach = 3
 func Offers(w *sim.World) (offers []Offer) {
 	if topic, partitions := firstTopic(w); topic != "" {
 		offers = append(offers,
-			Offer{texts.Say("Add a consumer"), "consumer add", false},
+			addConsumer,
 			Offer{texts.Say("Add a partition"), "topic partitions " + topic + " " + strconv.Itoa(partitions+1), true},
 			Offer{texts.Say("Send a record"), "send " + topic + " cake key=ann", true})
 	}

@@ -17,7 +17,7 @@ import (
 // result of f.Start.
 func (f Figure) MisnamedGoals(r Run) (goals []Goal) {
 	words := f.creatingWords(true)
-	addsConsumers := slices.Contains(f.buttonsIn(r.World), "consumer add")
+	addsConsumers := slices.Contains(f.Buttons, "consumer add")
 	for i, g := range r.World.Goals.List {
 		for _, n := range r.NamesIn(g.Condition) {
 			if mentions(words, n.Text) || isInternal(n.Text) || addsConsumers && isChosenByButton(n.Text) {

@@ -68,7 +68,7 @@ func (g *Goal) Headline() string {
 // Figure is a script with the buttons of its reader.
 type Figure struct {
 	Lines   []string
-	Buttons []string // in the syntax of script.Header; nil means the default buttons
+	Buttons []string // in the syntax of script.Header; a figure with goals has no default buttons
 }
 
 // ParseFigure splits a script into lines, and reads its "# button:" lines.
@@ -132,7 +132,7 @@ func (f Figure) try(work *int64) []Goal {
 	if misnamed := f.MisnamedGoals(idle); misnamed != nil {
 		return misnamed
 	}
-	buttons, began := f.buttonsIn(idle.World), idle.World.Now()
+	buttons, began := f.Buttons, idle.World.Now()
 	if !lists.Has(idle.World.Goals.List, func(g goal.Goal) bool { return !g.Lasting }) {
 		return idle.tryPromises()
 	}

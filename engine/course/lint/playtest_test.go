@@ -28,8 +28,8 @@ func TestTry(t *testing.T) {
 		"after many minutes":              {`goal "g" topic orders records>=2000`, ByWaiting, "after 16 min"},
 		"in a paused figure":              {"pause\n" + `goal "g" topic orders records>=5`, ByWaiting, "after"},
 		"only promises":                   {`promise "g" ledger lost=0`, ByWaiting, "already reached"},
-		"a default button":                {"advance 9s\n" + `goal "g" group billing members=3`, ByButton, "20 min does not reach the goal. These buttons reach it: consumer add"},
-		"a click on a consumer":           {"advance 9s\n" + `goal "g" group billing members=1`, ByButton, "consumer crash c1"},
+		"no default buttons":              {"advance 9s\n" + `goal "g" group billing members=3`, ByNoButton, "no buttons"},
+		"one press":                       {"# button: consumer add\nadvance 9s\n" + `goal "g" group billing members=3`, ByButton, "20 min does not reach the goal. These buttons reach it: consumer add"},
 		"several presses":                 {"# button: consumer add\n" + `goal "g" group billing members=6 state=Stable`, ByButton, "consumer add ×4"},
 		"a second press restarts":         {"# button: consumer crash c1\nadvance 9s\n" + `goal "g" group billing members=2`, ByUndoing, "consumer crash c1 ×2"},
 		"two buttons together": {"# button: \"More\" topic partitions orders 4\n# button: consumer add\nadvance 9s\n" +
@@ -55,25 +55,16 @@ func TestTry(t *testing.T) {
 
 // TestPromiseBesideGoal checks that a promise may hold without the reader if the script also has a goal.
 func TestPromiseBesideGoal(t *testing.T) {
-	goals := ParseFigure(two + `promise "p" ledger lost=0` + "\n" + `goal "g" group billing members=3`).Try()
+	goals := ParseFigure(two + `promise "p" ledger lost=0` + "\n" + `goal "g" group billing members=3` + "\n# button: consumer add").Try()
 	if len(goals) != 1 || goals[0].Line != 6 || goals[0].Verdict != ByButton {
 		t.Errorf("got %+v, want only the goal in line 6, reached by a button", goals)
-	}
-}
-
-// TestRepairOfNetwork checks that the default buttons of a figure with a cut link can repair that link.
-func TestRepairOfNetwork(t *testing.T) {
-	goals := ParseFigure("cluster brokers=3\ntopic create orders replicas=102:103\nlink cut 102 103\nsend orders a\nadvance 2m\n" +
-		`goal "g" isr orders-0 102,103`).Try()
-	if len(goals) != 1 || !strings.HasSuffix(texts.Plain(goals[0].Evidence), "link heal") {
-		t.Errorf("got %+v, want a goal that the button \"link heal\" reaches", goals)
 	}
 }
 
 // TestWorkLimit checks that a search which runs out of work does not blame the goal.
 func TestWorkLimit(t *testing.T) {
 	work := int64(100)
-	goals := ParseFigure(two + `goal "g" group billing members=9`).try(&work)
+	goals := ParseFigure(two + `goal "g" group billing members=9` + "\n# button: consumer add").try(&work)
 	if len(goals) != 1 || goals[0].Verdict != Undecided || goals[0].IsFaulty() {
 		t.Errorf("got %+v, want one undecided goal", goals)
 	}
@@ -82,12 +73,12 @@ func TestWorkLimit(t *testing.T) {
 // TestRepair checks the repair of a faulty goal in the last line of a script.
 func TestRepair(t *testing.T) {
 	for _, c := range []struct{ script, label, lines, button string }{
-		{`goal "Two share the work" group billing members=2`, "Ask for members=3", `goal "Three share the work" group billing members=3`, ""},
+		{`goal "Two share the work" group billing members=2`, "Ask for members=3", `goal "Three share the work" group billing members=3`, "consumer add"},
 		{"advance 9s\n# button: consumer add\n" + `goal "g" group billing members=2`, "Ask for members=3", `goal "g" group billing members=3`, ""},
-		{`goal "2 or more" group billing members>=2 state=Stable`, "Ask for members>=3", `goal "3 or more" group billing members>=3 state=Stable`, ""},
+		{`goal "2 or more" group billing members>=2 state=Stable`, "Ask for members>=3", `goal "3 or more" group billing members>=3 state=Stable`, "consumer add"},
 		{"# button: none\n" + `goal "g" group billing members=3`, "Add the button “Add a consumer”", `goal "g" group billing members=3`, "consumer add"},
 		{"# button: none\n" + `goal "g" topic orders partitions=4`, "Add the button “Add a partition”", `goal "g" topic orders partitions=4`, "topic partitions orders 4"},
-		{"advance 12s\n" + `goal "g" group billing lag<=2`, "Begin without consumers", "consumer leave c1\nconsumer leave c2\nadvance 20s\n" + `goal "g" group billing lag<=2`, ""},
+		{"advance 12s\n" + `goal "g" group billing lag<=2`, "Begin without consumers", "consumer leave c1\nconsumer leave c2\nadvance 20s\n" + `goal "g" group billing lag<=2`, "consumer add"},
 		{`goal "g" topic orders records>=5`, "", "", ""},
 	} {
 		f := ParseFigure(two + c.script)

@@ -21,6 +21,9 @@ type Repair struct {
 func (f Figure) Repair(g Goal) (r Repair, ok bool) {
 	work := int64(pressWork)
 	for _, r := range f.proposeRepairs(g) {
+		if len(f.Buttons) == 0 && r.Button.Line == "" { // the reader needs a button for any goal
+			r.Button = addConsumer
+		}
 		changed := Figure{slices.Concat(f.Lines[:g.Line-1], r.Lines, f.Lines[g.Line:]), f.Buttons}
 		if r.Button.Line != "" {
 			changed.Buttons = []string{r.Button.Line}
@@ -47,7 +50,7 @@ func (f Figure) isReachedQuickly(line int, work *int64) bool {
 		return false
 	}
 	var plans [][]string
-	for _, b := range f.buttonsIn(idle.World) {
+	for _, b := range f.Buttons {
 		plans = append(plans, slices.Repeat([]string{b}, repairPresses))
 	}
 	if open, _ := f.pressButtons(plans, []int{i}, work, func(int, string) {}); len(open) > 0 {
