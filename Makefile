@@ -115,8 +115,8 @@ test-packed: npm-tools #: the site is built as it is published, within its size 
 	$(GO) build -o bin/partita ./cmd/partita
 	$(SUM) $(GOTEST) -tags=packed -run='Budget|Anywhere' ./cmd/bundle
 
-test-install: #: Chromium, Kafka clients and Apache Kafka are installed
-	$(INSTALL) browser clients kafka junit
+test-install: #: Chromium, LibreOffice, Kafka clients and Apache Kafka are installed
+	$(INSTALL) browser office clients kafka junit
 
 test-types: npm-tools #: TypeScript types of pages, workers and tests
 	web/ui/node_modules/.bin/tsc --noEmit -p web/ui/tsconfig.json
@@ -133,7 +133,7 @@ test-generated: #: the code that cmd/generate writes is up to date
 	$(GO) run ./cmd/generate -check
 
 test-vet: #: go vet, native and WebAssembly
-	$(GO) vet -tags=applications,bench,browsers,clients,hosts,packed,release,siege,slowhosts,swarm ./...
+	$(GO) vet -tags=applications,bench,browsers,clients,hosts,office,packed,release,siege,slowhosts,swarm ./...
 	GOOS=js GOARCH=wasm $(GO) vet ./engine/... ./wasm/...
 
 test-ui: #: TypeScript tests
@@ -198,7 +198,8 @@ test-smoke: #: the pages in Firefox and WebKit
 
 # With -short the tests take only the first and the last of each list of sizes, languages and other cases.
 test-e2e: #: the journeys of users, in Chromium
-	$(SUM) $(GOTEST) $(WAITING) -short -skip='^TestExtra' ./web/test/browser
+	$(INSTALL) office
+	$(SUM) $(GOTEST) $(WAITING) -short -tags=office -skip='^TestExtra' ./web/test/browser
 
 test-e2e-extra: #: the rarer paths in Chromium, and figures in the pages of authors' tools
 	$(INSTALL) tools
@@ -264,7 +265,7 @@ test: ## the quick tests of every package; they need nothing else
 	@$(SUBMAKE) $(STEPS:%=logged-%)
 	$(call finish,$(STEPS))
 
-test-change: ## what a change must pass; installs on Debian what that needs: Chromium, Java, Kafka clients, a C compiler
+test-change: ## what a change must pass; installs on Debian what that needs: Chromium, LibreOffice, Java, Kafka clients, a C compiler
 	@rm -rf $(LOGS)
 	@$(SUBMAKE) -j2 $(FIRST:%=logged-%)
 	@$(SUBMAKE) -j2 in-turn $(ASIDE:%=aside-%) IN_TURN="$(IN_TURN)"

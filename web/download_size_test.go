@@ -82,7 +82,7 @@ func checkPageBudget(t *testing.T, path string, maximum int, needs ...string) (p
 	}
 	t.Logf("%8d HTML (%d plain)", len(sent), len(html))
 	for _, name := range all {
-		if strings.HasSuffix(name, ".wasm") {
+		if strings.HasSuffix(name, ".wasm") || name == "office.js" { // the page loads that script only to save a file
 			continue
 		}
 		bytes := statictest.PackedSize(t, names[name].Name)

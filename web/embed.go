@@ -98,13 +98,15 @@ func embedFiles(ctx context.Context) map[string]content {
 // authorFiles returns the files that are the same on every site.
 var authorFiles = sync.OnceValue(func() map[string]content {
 	files := map[string]content{
-		page.CarriedPath:     engineScript(false),
-		page.FullCarriedPath: engineScript(true),
-		page.FolderPath:      sync.OnceValues(func() ([]byte, error) { return zipFolder(false) }),
-		page.FullFolderPath:  sync.OnceValues(func() ([]byte, error) { return zipFolder(true) }),
+		page.CarriedPath:       engineScript(false),
+		page.FullCarriedPath:   engineScript(true),
+		page.FolderPath:        sync.OnceValues(func() ([]byte, error) { return zipFolder(false) }),
+		page.FullFolderPath:    sync.OnceValues(func() ([]byte, error) { return zipFolder(true) }),
+		page.ScormManifestPath: func() ([]byte, error) { return fmt.Appendf(nil, scormManifest, "@ID@", "@TITLE@"), nil },
 	}
 	for _, l := range i18n.All() {
 		files[page.TemplatePath(l)] = func() ([]byte, error) { return singleTemplate(l) }
+		files[page.ScormTemplatePath(l)] = func() ([]byte, error) { return singleTemplate(l, "scorm.js") }
 	}
 	for _, p := range page.Pictures() {
 		for _, narrow := range []bool{false, true} {
@@ -112,6 +114,10 @@ var authorFiles = sync.OnceValue(func() map[string]content {
 				drawn, err := p.Draw(narrow)
 				return []byte(drawn.File), err
 			}
+		}
+		files[p.ThumbnailURL()] = func() ([]byte, error) {
+			drawn, err := p.Draw(false)
+			return []byte(drawn.Thumbnail), err
 		}
 	}
 	return files

@@ -61,7 +61,7 @@ func SingleLesson(l i18n.Lang, one *lesson.Lesson) (*Single, error) {
 		}
 		return nil, errors.New(l.Translate(err.Error()))
 	}
-	v.Steps = nil
+	v.Steps, v.IsHomework = nil, true
 	return &Single{Title: one.Question, lang: l, startScript: v.Start(), lesson: v}, nil
 }
 
@@ -79,8 +79,8 @@ func (s *Single) html(beside ...string) ([]byte, error) {
 }
 
 // singleTemplate returns the file of a figure with placeholders. web/ui/editor/single-file.ts fills them in.
-func singleTemplate(l i18n.Lang) ([]byte, error) {
-	return (&Single{Title: "@TITLE@", lang: l, startScript: "@SCRIPT@", picture: "@PICTURE@"}).render("@ENGINE@")
+func singleTemplate(l i18n.Lang, beside ...string) ([]byte, error) {
+	return (&Single{Title: "@TITLE@", lang: l, startScript: "@SCRIPT@", picture: "@PICTURE@"}).render("@ENGINE@", beside...)
 }
 
 func (s *Single) render(engine string, beside ...string) ([]byte, error) {

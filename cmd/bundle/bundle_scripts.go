@@ -14,15 +14,16 @@ import (
 )
 
 // pages lists the entry points in web/ui that may share chunks: one script for each page, and the style sheets.
-var pages = []string{"playground.ts", "tour.ts", "room.ts", "lesson.ts", "night.ts", "seat.ts", "about.ts", "style.css", "tour.css", "seat.css", "lesson.css", "night.css", "text.css", "figure.css", "editor.css"}
+var pages = []string{"playground.ts", "tour.ts", "room.ts", "lesson.ts", "night.ts", "seat.ts", "about.ts", "style.css", "tour.css", "seat.css", "lesson.css", "night.css", "text.css", "figure.css", "editor.css", "gallery.css"}
 
 // standaloneScripts lists the entry points that are each bundled into one plain script, not a module:
 //   - workers, so that they start without further requests
 //   - the theme and the translations, which must run before the page's module
 //   - figures and lessons, which may run in a sandbox or from a file, where modules do not load
 //   - embed.js, which runs on third-party pages
-//   - the editor, which would split the chunks that the other pages share
-var standaloneScripts = []string{"source/worker.ts", "source/shared-worker.ts", "head.ts", "lang/ko.ts", "embed.ts", "figure.ts", "figure-head.ts", "lesson-single.ts", "scorm.ts", "editor.ts", "source/desk-worker.ts"}
+//   - the editor and the gallery, which would split the chunks that the other pages share
+//   - the writers of slides and zip files, which both modules and plain scripts load on demand
+var standaloneScripts = []string{"source/worker.ts", "source/shared-worker.ts", "head.ts", "lang/ko.ts", "embed.ts", "figure.ts", "figure-head.ts", "lesson-single.ts", "scorm.ts", "editor.ts", "gallery.ts", "picture/office.ts", "source/desk-worker.ts"}
 
 // buildScripts bundles web/ui. Pages are modules that share chunks.
 func buildScripts(ui string, out *output) error {

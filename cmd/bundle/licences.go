@@ -91,7 +91,11 @@ func addLicences(root string, parts []part, out *output) error {
 			return err
 		}
 	}
-	for name := range out.packages {
+	packages := slices.Collect(maps.Keys(out.packages))
+	if out.packages["jszip"] { // Its file for browsers contains these packages, so esbuild does not report them.
+		packages = append(packages, "pako", "lie", "immediate", "setimmediate")
+	}
+	for _, name := range packages {
 		if err := all.addFolders(name, filepath.Join(root, "web", "ui", "node_modules", filepath.FromSlash(name))); err != nil {
 			return err
 		}

@@ -67,6 +67,10 @@ for what; do
 	browser) # The headless shell needs a quarter less processor time. Debian has it since version 12.
 		debian chromium-headless-shell has chromium-headless-shell || debian chromium has chromium chromium-browser google-chrome
 		;;
+	office) # LibreOffice opens the saved slides, and Poppler reads what it has made of them.
+		debian libreoffice-impress has soffice
+		debian poppler-utils has pdftoppm
+		;;
 	other-browsers)
 		debian firefox-esr has firefox-esr firefox
 		debian webkit2gtk-driver has WebKitWebDriver
@@ -104,7 +108,7 @@ for what; do
 		debian pandoc has pandoc
 		;;
 	*)
-		echo "Unknown: $what. Use: browser other-browsers clients kafka junit applications compiler tools slow-tools"
+		echo "Unknown: $what. Use: browser office other-browsers clients kafka junit applications compiler tools slow-tools"
 		exit 2
 		;;
 	esac

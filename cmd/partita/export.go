@@ -30,8 +30,8 @@ func (p *program) export() *cobra.Command {
 		Use:   "export FOLDER | export --svg FILE SCRIPT | export --single FILE SCRIPT",
 		Short: "Write a figure as an SVG or HTML file, or the whole site as static files",
 		Long: "With --svg, write a picture of a script. It moves by itself in a README or a page, and needs no\n" +
-			"other file. SCRIPT is a file, - for standard input, or a link to a run. The lines before the\n" +
-			"script's first \"# caption:\" run at once, and the picture shows the others.\n\n" +
+			"other file. SCRIPT is a file, - for standard input, or a link to a run. Each \"# caption:\" ends a step.\n" +
+			"Add --stills for one file of each step, or --sheet for all steps on one sheet.\n\n" +
 			"With --single, write an interactive figure as one HTML file, which also works offline.\n\n" +
 			"With --scorm, write the same for Moodle, Canvas and others that take SCORM 1.2. The score is the\n" +
 			"share of the script's goals that a learner reaches. The export refuses a goal that is reached by\n" +
@@ -40,6 +40,7 @@ func (p *program) export() *cobra.Command {
 			"Without these flags, write the whole site into FOLDER. Any web server can serve it, under any path.\n" +
 			"Its live room is shared by the tabs of one browser. Other people and Kafka clients need partita serve.",
 		Example: `  partita export --svg figure.svg run.partita
+  partita export --svg handout.svg --sheet run.partita
   partita export --single figure.html run.partita
   partita export --scorm consumers.zip --lesson idle-consumer
   partita export --figures docs/partita
@@ -99,6 +100,7 @@ func (p *program) export() *cobra.Command {
 	requireOneOf(cmd.Flags(), "lang", "the site has every language", "svg", "single", "scorm")
 	requireOneOf(cmd.Flags(), "lesson", "the site has all lessons, and takes your own with --lessons FOLDER", "single", "scorm")
 	cmd.MarkFlagsMutuallyExclusive("svg", "figures", "single", "scorm", "lessons")
+	cmd.MarkFlagsMutuallyExclusive("still", "stills", "sheet")
 	return cmd
 }
 

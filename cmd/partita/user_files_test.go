@@ -104,3 +104,19 @@ func TestFilesWithOddNames(t *testing.T) {
 		t.Errorf("got the settings %v and the error %v", s, err)
 	}
 }
+
+func TestExportWritesStillsAndSheet(t *testing.T) {
+	t.Chdir(t.TempDir())
+	putFiles(t, map[string]string{"a.partita": "topic create orders\n# caption: Empty.\nsend orders tea\n# caption: Tea is there.\n", "mine-2.svg": "mine"})
+	for _, flag := range []string{"--stills", "--sheet"} {
+		if _, err := output(t, "export", "--svg", "out.svg", flag, "a.partita"); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for file, want := range map[string]string{"out-1.svg": ">Empty.<", "out-2.svg": ">Tea is there.<", "out.svg": ">2. Tea is there.<"} {
+		if text, err := os.ReadFile(file); !strings.Contains(string(text), want) {
+			t.Errorf("%s lacks %s (error: %v)", file, want, err)
+		}
+	}
+	wantRefusal(t, "mine-2.svg", "not from Partita", "export", "--svg", "mine.svg", "--stills", "a.partita")
+}

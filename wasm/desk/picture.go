@@ -17,16 +17,16 @@ import (
 )
 
 // A page makes a picture in two calls, because only the page can translate. web/ui/picture/paint.ts is the other side.
-// Rows and fields end with ASCII's record and unit separators.
-const rowEnd, fieldEnd = "\x1e", "\x1f"
+// Lists, rows and fields end with ASCII's group, record and unit separators.
+const listEnd, rowEnd, fieldEnd = "\x1d", "\x1e", "\x1f"
 
 var (
 	picture *svg.Picture
 	phrases []string // the phrases of the picture, each once
 )
 
-// record captures what the n bytes in the input buffer describe. That is "script", the width, the scene, the ms for
-// Options.LastMs and a script, or "stage" and the fields that readStage reads. The output is an error, or an empty row
+// record captures what the n bytes in the input buffer describe. That is "script", the width or "whole", the scene,
+// the ms for Options.LastMs and a script, or "stage" and the fields that readStage reads. The output is an error, or an empty row
 // and the phrases to translate. record returns its length, or -1000 on failure.
 //
 //go:wasmexport record
@@ -37,7 +37,8 @@ func record(n int32) (code int32) {
 		picture = readStage(rest)
 	} else {
 		f := strings.SplitN(rest, fieldEnd, 4)
-		picture, err = capture.Script(f[3], capture.Options{Features: full.Features(), Limits: sim.Limits{Memory: room.LinkMemory}, Width: whole(f[0]), Scene: f[1], LastMs: int(whole(f[2]))})
+		picture, err = capture.Script(f[3], capture.Options{Features: full.Features(), Limits: sim.Limits{Memory: room.LinkMemory},
+			Width: whole(f[0]), IsWhole: f[0] == "whole", Scene: f[1], LastMs: int(whole(f[2]))})
 	}
 	if err != nil {
 		return port.Put([]byte(texts.ErrorPhrase(err)))
@@ -53,8 +54,8 @@ func record(n int32) (code int32) {
 	return port.Put([]byte(strings.Join(phrases, rowEnd) + rowEnd))
 }
 
-// paint writes the recorded picture. The input has the translations of record's rows. The output's rows are: an
-// error, the text alternative, the file, the still file, and each frame.
+// paint writes the recorded picture. The input has the translations of record's rows. The output is an error, or
+// four lists: the single files and facts, the frames, the pages, and the steps.
 //
 //go:wasmexport paint
 func paint(n int32) (code int32) {
@@ -68,8 +69,16 @@ func paint(n int32) (code int32) {
 	if err != nil {
 		return port.Put([]byte(texts.ErrorPhrase(err)))
 	}
-	rows := []string{"", picture.Alt(), file, picture.StillFile()}
-	return port.Put([]byte(strings.Join(append(rows, picture.Frames()...), rowEnd)))
+	pages, isLandscape := picture.Pages()
+	var steps []string
+	for _, s := range picture.StepFiles() {
+		steps = append(steps, strings.Join([]string{s.Sentence, s.Detail, s.Alt, s.File, s.Stage}, fieldEnd))
+	}
+	var lists []string
+	for _, rows := range [][]string{{"", picture.Alt(), file, picture.Sheet(), strconv.FormatBool(isLandscape)}, picture.Frames(), pages, steps} {
+		lists = append(lists, strings.Join(rows, rowEnd))
+	}
+	return port.Put([]byte(strings.Join(lists, listEnd)))
 }
 
 // readStage reads the stage that a page shows. The first row has its texts and its size. Each other row is a shape.

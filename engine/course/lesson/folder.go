@@ -25,6 +25,12 @@ func WithBuilt(own fs.FS) fs.FS {
 	return joinedFolder{own}
 }
 
+// IsBuilt reports whether one of Partita's own lessons has a name.
+func IsBuilt(name string) bool {
+	_, err := fs.Stat(Built(), name+".md")
+	return err == nil
+}
+
 // Limited is a folder whose lessons have other limits than the usual ones.
 type Limited interface{ Limits() sim.Limits }
 

@@ -27,8 +27,7 @@ func Editor(l i18n.Lang) EditorView {
 	v := EditorView{Recipes: RecipesIn(l), Examples: examplesIn(l), Chrome: chrome(l, "desk", "editor.js",
 		l.Text("Figures in your own text · Partita"), l.Text("Put a small live Kafka between two paragraphs, as you would put a picture there."))}
 	v.Wear = static.URL("editor.css")
-	v.Addresses = append(v.Addresses, Address{"partita-figure", FigurePath}, Address{"partita-folder", FolderPath}, Address{"partita-folder-full", FullFolderPath},
-		Address{"partita-single", TemplatePath(l)}, Address{"partita-carried", CarriedPath}, Address{"partita-carried-full", FullCarriedPath})
+	v.Addresses = append(v.Addresses, publishingAddresses(l)...)
 	return v
 }
 

@@ -28,6 +28,19 @@ const FigureRoom, FigureSeat = "embed-room", "embed-seat"
 // TemplatePath returns the URL path of the page from which the editor makes a figure as one HTML file.
 func TemplatePath(l i18n.Lang) string { return "/embed-template." + string(l) + ".txt" }
 
+// ScormTemplatePath returns the same for the page of a SCORM package.
+func ScormTemplatePath(l i18n.Lang) string { return "/embed-scorm." + string(l) + ".txt" }
+
+// ScormManifestPath is the URL path of the template for the manifest of a SCORM package.
+const ScormManifestPath = "/embed-scorm-manifest.txt"
+
+// publishingAddresses returns the files that a page needs to save a figure for a web page or a course system.
+func publishingAddresses(l i18n.Lang) []Address {
+	return []Address{{"partita-figure", FigurePath}, {"partita-folder", FolderPath}, {"partita-folder-full", FullFolderPath},
+		{"partita-single", TemplatePath(l)}, {"partita-scorm", ScormTemplatePath(l)}, {"partita-scorm-manifest", ScormManifestPath},
+		{"partita-carried", CarriedPath}, {"partita-carried-full", FullCarriedPath}}
+}
+
 // FigureView is the view model of the page at FigurePath. The HTML is the same for all languages; the page's
 // script reads the language from the URL.
 type FigureView struct {

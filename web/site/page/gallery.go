@@ -12,9 +12,11 @@ import (
 	"github.com/a-h/templ"
 
 	"partita/engine/course/lesson"
+	"partita/engine/explain/svg"
 	"partita/engine/room/capture"
 	"partita/engine/room/full"
 	"partita/engine/script"
+	"partita/static"
 	"partita/web/site/i18n"
 )
 
@@ -61,6 +63,7 @@ type Picture struct {
 // Drawn is the SVG file of a Picture.
 type Drawn struct {
 	File, Alt     string
+	Thumbnail     string // the stage of the last step
 	Width, Height int32
 }
 
@@ -77,15 +80,21 @@ func (p *Picture) Draw(narrow bool) (Drawn, error) {
 
 // URL returns the path of the file that Draw returns.
 func (p *Picture) URL(narrow bool) string {
-	path := GalleryPath + "/" + p.Name
 	if narrow {
-		path += ".narrow"
+		return p.pathOf(".narrow")
 	}
-	if p.lang != i18n.English {
-		path += "." + string(p.lang)
-	}
-	return path + ".svg"
+	return p.pathOf("")
 }
+
+func (p *Picture) pathOf(kind string) string {
+	if p.lang != i18n.English {
+		kind += "." + string(p.lang)
+	}
+	return GalleryPath + "/" + p.Name + kind + ".svg"
+}
+
+// ThumbnailURL returns the path of the wide file's thumbnail.
+func (p *Picture) ThumbnailURL() string { return p.pathOf(".small") }
 
 func newPicture(p Picture) *Picture {
 	for i, width := range [...]int32{p.width, narrowStage} {
@@ -96,15 +105,23 @@ func newPicture(p Picture) *Picture {
 	return &p
 }
 
-// DrawScript returns the SVG file of a script, or only its last still. Its errors are texts.Refusal.
-func DrawScript(l i18n.Lang, text string, o capture.Options, still bool) (d Drawn, err error) {
+// CaptureScript returns the picture of a script in a language. Its errors are texts.Refusal.
+func CaptureScript(l i18n.Lang, text string, o capture.Options) (*svg.Picture, error) {
 	o.Features = full.Features()
 	p, err := capture.Script(text, o)
+	if err == nil {
+		p.Translate(l.Translate)
+	}
+	return p, err
+}
+
+// DrawScript returns the SVG file of a script, or only its last still. Its errors are texts.Refusal.
+func DrawScript(l i18n.Lang, text string, o capture.Options, still bool) (d Drawn, err error) {
+	p, err := CaptureScript(l, text, o)
 	if err != nil {
 		return d, err
 	}
-	p.Translate(l.Translate)
-	d.Alt = p.Alt()
+	d.Alt, d.Thumbnail = p.Alt(), p.Thumbnail()
 	d.Width, d.Height = p.Size()
 	if still {
 		d.File = p.StillFile()
@@ -227,15 +244,12 @@ type GalleryView struct {
 
 // Gallery returns the view model of the page at GalleryPath.
 func Gallery(l i18n.Lang) GalleryView {
-	return GalleryView{Figures: picturesOf(l, false), Chrome: chrome(l, "gallery", plainEntry, l.Text("Ready figures · Partita"),
-		l.Text("Moving pictures of Kafka for your README, your pages and your slides. Each is one small file."))}
+	v := GalleryView{Figures: picturesOf(l, false), Chrome: chrome(l, "gallery", "gallery.js", l.Text("Ready figures · Partita"),
+		l.Text("Moving pictures of Kafka for your README, your slides, your handouts and your pages."))}
+	v.Wear = static.URL("gallery.css")
+	v.Addresses = append(v.Addresses, publishingAddresses(l)...)
+	return v
 }
 
 // title returns the title of a gallery's figure.
 func (p *Picture) title() string { return script.HeaderOf(p.Script).Title }
-
-// markdown returns the code that shows the picture's file beside a Markdown text.
-func (p *Picture) markdown() string {
-	d, _ := p.Draw(false)
-	return "![" + d.Alt + "](" + p.Name + ".svg)"
-}

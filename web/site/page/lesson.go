@@ -88,6 +88,8 @@ type LessonView struct {
 	Lesson *lesson.Lesson
 	First  First
 	Frame  string // the initial state as a base64-encoded frame
+	// IsHomework is true for an author's own lesson, and for a lesson as one file. See web/ui/learn/homework.ts.
+	IsHomework bool
 }
 
 // keywordPattern matches the search keywords in a lesson: emphasized terms such as *dead letter topic*, and the
@@ -130,10 +132,13 @@ func Lesson(l i18n.Lang, course *lesson.Course, name string, play func(script st
 			if part.Extra {
 				v.Place = l.Text("Extra {0} of {1}", number, of)
 			}
+			v.IsHomework = !lesson.IsBuilt(name)
 			switch {
 			case i+1 < len(part.Lessons):
 				v.Next = &all.Parts[p].Lessons[i+1]
-			case p+1 < len(course.Parts) && len(course.Parts[p+1].Lessons) > 0 && course.Parts[p+1].Extra == part.Extra:
+			case p+1 == len(course.Parts) || len(course.Parts[p+1].Lessons) == 0 || course.Parts[p+1].Extra != part.Extra:
+			case v.IsHomework && lesson.IsBuilt(course.Parts[p+1].Lessons[0].Name): // the author's course ends here
+			default:
 				v.Next = &all.Parts[p+1].Lessons[0]
 			}
 			r, err := play(v.Start(), one.Limits)

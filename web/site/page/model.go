@@ -68,8 +68,9 @@ func chrome(l i18n.Lang, kind, entry, title, description string) Chrome {
 		c.Errors = codeNames()
 		c.Addresses = append(c.Addresses, Address{"partita-error", Codes(l)[0].URL()}, Address{"partita-article", ArticlePath}, Address{"partita-script", ScriptPath})
 	}
-	if kind == "playground" || kind == "room" || kind == "desk" {
-		c.Addresses = append(c.Addresses, Address{"partita-desk-worker", static.URL("desk-worker.js")}, Address{"partita-desk-wasm", static.EngineURL("desk.wasm")})
+	if kind == "playground" || kind == "room" || kind == "desk" || kind == "gallery" {
+		c.Addresses = append(c.Addresses, Address{"partita-desk-worker", static.URL("desk-worker.js")}, Address{"partita-desk-wasm", static.EngineURL("desk.wasm")},
+			Address{"partita-office", static.URL("office.js")})
 	}
 	if kind == "seat" {
 		c.Wear = static.URL("seat.css")

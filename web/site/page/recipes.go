@@ -24,14 +24,13 @@ type Recipe struct {
 	Code string
 }
 
-// scriptTag is the HTML that loads embed.js, which turns code blocks and <partita-embed> elements into figures.
-const scriptTag = `<script src="` + placeholder + `embed.js" defer></script>`
+// scriptTag returns the HTML that loads embed.js from the folder for figures. The prefix leads to the site's root.
+func scriptTag(prefix string) string {
+	return `<script src="` + prefix + `partita/embed.js" defer></script>`
+}
 
-// mkdocs is the MkDocs configuration that loads embed.js. It also declares a custom fence, because MkDocs Material
-// would otherwise highlight a partita block as plain text and drop the language name.
-const mkdocs = `extra_javascript:
-  - ` + placeholder + `embed.js
-markdown_extensions:
+// superfences keeps the language of a partita block, which that extension of MkDocs would drop.
+const superfences = `markdown_extensions:
   - pymdownx.superfences:
       custom_fences:
         - name: partita
@@ -44,23 +43,28 @@ func RecipesIn(l i18n.Lang) (v Recipes) {
 		{l.Text("With a score"), l.Text("Goals that a learner reaches become the score. Moodle, Canvas and others take this file as a SCORM package. The script is a file, or a link to a run."),
 			"partita export --scorm course.zip run.partita"},
 	}
+	in := func(folder, file string) string { return l.Text("Put the folder into {0}. In {1}:", folder, file) }
+	withBase := func(folder, file string) string {
+		return l.Text("Put the folder into {0}. In {1}, with your site's own base in both lines:", folder, file)
+	}
 	v.Tools = []Recipe{
-		{"mdBook", l.Text("In theme/head.hbs:"), scriptTag},
-		{"VitePress", l.Text("In .vitepress/config.mts:"), "export default {\n  head: [[\"script\", { src: \"" + placeholder + "embed.js\", defer: \"\" }]],\n}"},
-		{"Docusaurus", l.Text("In docusaurus.config.js:"), `scripts: [{ src: "` + placeholder + `embed.js", defer: true }],`},
-		{"MkDocs", l.Text("In mkdocs.yml:"), mkdocs},
-		{"Hugo", l.Text("In the head of your theme, such as layouts/partials/head.html:"), scriptTag},
-		{"Jupyter Book", l.Text("In _config.yml:"), "sphinx:\n  config:\n    html_js_files:\n      - " + placeholder + "embed.js"},
-		{"Quarto", l.Text("In _quarto.yml:"), "format:\n  html:\n    include-in-header:\n      - text: |\n          " + scriptTag},
-		{"Slidev", l.Text("In index.html, beside the slides. They take the code for HTML, not the code for Markdown:"), "<head>\n  " + scriptTag + "\n</head>"},
-		{"Reveal.js", l.Text("After Reveal's own scripts. Slides in Markdown take the same block:"), scriptTag},
+		{"mdBook", in("src/", "theme/head.hbs"), scriptTag("{{ path_to_root }}")},
+		{"VitePress", withBase("public/", ".vitepress/config.mts"), "export default {\n  base: \"/course/\",\n  head: [[\"script\", { src: \"/course/partita/embed.js\", defer: \"\" }]],\n}"},
+		{"Docusaurus", withBase("static/", "docusaurus.config.js"), "baseUrl: \"/course/\",\nscripts: [{ src: \"/course/partita/embed.js\", defer: true }],"},
+		{"MkDocs", in("docs/", "mkdocs.yml"), "extra_javascript: [partita/embed.js]"},
+		{"MkDocs, pymdownx.superfences", l.Text("Add this only if your site uses that extension, from the package pymdown-extensions:"), superfences},
+		{"Hugo", in("static/", "layouts/partials/head.html"), `<script src="{{ relURL "partita/embed.js" }}" defer></script>`},
+		{"Jupyter Book", in("extra/", "_config.yml"), "sphinx:\n  config:\n    html_extra_path: [extra]\n    html_js_files: [../partita/embed.js]"},
+		{"Quarto", l.Text("Put the folder beside your pages. In _quarto.yml:"), "project:\n  resources: [partita/]\nformat:\n  html:\n    include-in-header:\n      - text: |\n          " + scriptTag("")},
+		{"Slidev", l.Text("Slidev takes the code for HTML, not the code for Markdown.") + " " + in("public/", "index.html"), "<head>\n  " + scriptTag("%BASE_URL%") + "\n</head>"},
+		{"Reveal.js", l.Text("Put the folder beside the slides. After Reveal's own scripts:"), scriptTag("")},
 	}
 	v.Others = []Recipe{
 		{"Jupyter", l.Text("In a cell:"), "from urllib.parse import quote\nfrom IPython.display import IFrame\n\nscript = \"\"\"\ntopic create orders partitions=3\nconsumer add c1 group=billing topics=orders\n\"\"\"\nIFrame(\"" + placeholder + "embed.html#script=\" + quote(script.strip()), 700, 400)"},
 		{l.Text("One file, without a network"), l.Text("It also works from a disk, and wherever a single HTML file can be uploaded:"), "partita export --single figure.html run.partita"},
 		{l.Text("Your own copy of everything"), l.Text("Files for any web server, embed.js among them:"), "partita export site"},
 		{l.Text("A live room"), l.Text("Everybody sees the same cluster. The server must allow your site to show it:"),
-			"partita serve --embed-from https://school.example\n\n<iframe src=\"" + placeholder + "room/main\" width=\"1000\" height=\"600\"></iframe>"},
+			"partita serve --embed-from https://school.example\n\n<iframe src=\"https://kafka.school.example/room/main\" width=\"1000\" height=\"600\"></iframe>"},
 	}
 	return v
 }

@@ -166,7 +166,7 @@ func editorHelp(v EditorView) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = marked(v.Lang.Text("The easiest way is a picture: one SVG file that moves by itself. It works in a README and wherever an image does. For slides, save it as a GIF.")).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = marked(v.Lang.Text("Below the figure, `Save for` asks where it goes: a README, slides, paper, a web page or a course system. Each choice shows what is saved.")).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -222,9 +222,9 @@ func editorHelp(v EditorView) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		var templ_7745c5c3_Var12 string
-		templ_7745c5c3_Var12, templ_7745c5c3_Err = templ.JoinStringErrs(v.Lang.Text("A page needs the script tag once, however many figures it has. These tools have a place for that tag:"))
+		templ_7745c5c3_Var12, templ_7745c5c3_Err = templ.JoinStringErrs(v.Lang.Text("A page needs the script tag once, however many figures it has. Each recipe uses the downloaded folder, and also works if your site is published under a path:"))
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/site/page/recipes.templ`, Line: 37, Col: 122}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/site/page/recipes.templ`, Line: 37, Col: 178}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var12))
 		if templ_7745c5c3_Err != nil {

@@ -16,6 +16,7 @@ import (
 	cdppage "github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 
+	"partita/web"
 	"partita/web/site/i18n"
 	"partita/web/site/page"
 )
@@ -50,14 +51,33 @@ func serveFiles(t *testing.T, dir string) *server {
 	return &server{url: host.URL}
 }
 
-// recipe returns the embedding snippet for a publishing tool, as shown on the /embed page. The snippet uses the
-// URL of the server s.
-func recipe(t *testing.T, tool string, s *server) string {
+// serveCourse serves dir under the path /course, as GitHub Pages serves a project. It has nothing outside that path.
+func serveCourse(t *testing.T, dir string) *server {
+	t.Helper()
+	host := httptest.NewServer(http.StripPrefix("/course", http.FileServer(http.Dir(dir))))
+	t.Cleanup(host.Close)
+	return &server{url: host.URL + "/course"}
+}
+
+// putFolder writes the folder for figures into another folder, as the recipes ask.
+func putFolder(t *testing.T, path ...string) {
+	t.Helper()
+	files, err := web.FigureFolder(false)
+	if err == nil {
+		err = web.WriteFiles(filepath.Join(append(path, "partita")...), files)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// recipe returns the code for a publishing tool, as the editor's help shows it.
+func recipe(t *testing.T, tool string) string {
 	t.Helper()
 	v := page.RecipesIn(i18n.English)
 	for _, r := range append(v.Tools, v.Others...) {
 		if r.Name == tool {
-			return strings.ReplaceAll(r.Code, "https://partita.example", s.url)
+			return r.Code
 		}
 	}
 	t.Fatalf("the help of the editor has no recipe for %s: add it to page.RecipesIn", tool)
@@ -73,9 +93,9 @@ const recordFigureEvents = `globalThis.heard = [];
 addEventListener("message", ({ data }) => data?.partita && heard.push(data.partita));
 addEventListener("partita-solved", ({ type }) => heard.push(type));`
 
-// openAuthorPage opens a page with embedded figures, and records the figures' events. The parameter host serves
-// the page, and the parameter partita serves the figures.
-func openAuthorPage(t *testing.T, host *server, path string, partita *server) *tab {
+// openAuthorPage opens a page with embedded figures, and records the figures' events. The tools decide
+// whether their pages have an icon.
+func openAuthorPage(t *testing.T, host *server, path string) *tab {
 	t.Helper()
 	v := visit(t, host).on(screen{1000, 700})
 	v.setupActions = append(v.setupActions, func(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
@@ -83,7 +103,7 @@ func openAuthorPage(t *testing.T, host *server, path string, partita *server) *t
 		return chromedp.Void{}, err
 	})
 	b := v.attachFor(t, "a page with figures")
-	b.watch.expect("asked another host: " + partita.url)
+	b.watch.expect("favicon.ico")
 	b.goTo(path)
 	return b
 }

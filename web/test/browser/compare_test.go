@@ -77,10 +77,10 @@ func TestExtraCompareProtocols(t *testing.T) {
 		b.check("the list has kept the focus", `document.activeElement.value === "6"`)
 		b.audit("a comparison of the protocols")
 		b.click(".group-actions button", "Save as a picture")
-		if file := string(b.savedPicture("svg")); !strings.Contains(file, "Cooperative") || !strings.Contains(file, `url("#no-reader")`) || !strings.Contains(file, "nine simulated runs") {
+		if file := string(b.savedPicture(".svg")); !strings.Contains(file, "Cooperative") || !strings.Contains(file, `url("#no-reader")`) || !strings.Contains(file, "nine simulated runs") {
 			t.Errorf("the picture of the comparison lacks a protocol, its pauses or its method: %.400s", file)
 		}
-		b.click(".save-picture header button", "")
+		b.click(".save-picture header form button", "")
 		b.click(".group-actions button", "Back to now")
 		b.check("the receipt is back", receiptIs("from offset"))
 		b.leave()

@@ -15,7 +15,7 @@ import (
 const (
 	editorText     = `document.querySelector(".editor textarea").value`
 	editorReviewed = `document.querySelector("partita-desk").ariaBusy === "false"`
-	editorCode     = `document.querySelector("partita-take pre").textContent`
+	editorCode     = `document.querySelector(".save-picture textarea").value`
 )
 
 // foreignPage is a third-party page that records the messages of its figures. The code of a figure follows it.
@@ -64,7 +64,8 @@ func TestEditorFromNothing(t *testing.T) {
 
 	b.goTo("/embed")
 	b.untilReviewed("# button: consumer add\ngoal \"Two reads\"")
-	b.click(".formats button", "HTML")
+	b.saveFor("page")
+	b.click(".save-picture [role=group] button", "HTML")
 	b.until("the code is HTML", editorCode+`.startsWith("<partita-embed>")`)
 	var code string
 	b.eval(&code, editorCode)
@@ -87,8 +88,9 @@ func TestExtraEditorInAnExport(t *testing.T) {
 	b := visit(t, &server{url: serveExport(t).URL + "/some/where"}).on(phone).open("/embed/")
 	b.until("the selected line is explained", `partitaTest.find(".gloss h2", "Heron") && partitaTest.find(".gloss code", "kafka-console-consumer")`)
 	b.until("its consumer has a ring", `partitaTest.find(".member[data-lit]", "Heron") && !partitaTest.find(".member[data-lit]", "Lynx")`)
-	b.click(".formats button", "Markdown")
+	b.saveFor("page")
 	b.until("the code names the folder", editorCode+`.includes('<script src="partita/embed.js"')`)
+	b.click(".save-picture header form button", "")
 	b.click(".row button", "Pause")
 	b.fits()
 	b.audit("the editor")
@@ -134,11 +136,12 @@ func TestExtraEditorFromPlayground(t *testing.T) {
 	editor := b.followNewTab("the editor", func() { b.click("#site-menu button", "Make a figure") })
 	editor.untilReviewed("topic create orders partitions=1")
 	editor.untilReviewed("# view: topic")
-	editor.click(".formats button", "iframe")
+	editor.saveFor("page")
+	editor.click(".save-picture [role=group] button", "iframe")
 	editor.until("the iframe is lower than usual", `Number(/^<iframe .* height="(\d+)"/.exec(`+editorCode+`)?.[1]) < 400`)
 	var code string
 	editor.eval(&code, editorCode)
-	file := editor.savedFile("partita-take p button", "Download the HTML file.")
+	file := editor.savedPicture(".html")
 	editor.close()
 	b.close()
 	site := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

@@ -128,9 +128,11 @@ func TestExtraReceiptMatchesThePicture(t *testing.T) {
 	b.audit("a replay")
 	b.click(".group-actions .more > summary", "")
 	b.click(".menu button", "Save as a picture")
-	if file := string(b.savedPicture("svg")); !strings.Contains(file, "LeaveGroup") || !strings.Contains(file, `class="moving"`) {
+	if file := b.savedZip(".zip")["rebalance.svg"]; !strings.Contains(file, "LeaveGroup") || !strings.Contains(file, `class="moving"`) {
 		t.Errorf("the picture of the replay does not move through its requests: %.400s", file)
 	}
+	b.saveFor("slides")
+	b.check("each step has a slide, and the first says what happened", `document.querySelectorAll(".slide").length > 4 && /^c2 /.test(document.querySelector(".slide b").textContent)`)
 }
 
 // TestExtraReplayEndsWithItsCluster checks that a page does not jump to a new cluster's rebalance with the same number.

@@ -70,16 +70,17 @@ func TestExtraRunFiles(t *testing.T) {
 	}
 	b.click(menuButton, "")
 	b.click("#site-menu button", "Picture")
-	if svg := string(b.savedPicture("svg")); !strings.Contains(svg, `class="moving"`) || !strings.Contains(svg, "billing") {
+	if svg := b.savedZip(".zip")["partita.svg"]; !strings.Contains(svg, `class="moving"`) || !strings.Contains(svg, "billing") {
 		t.Errorf("the saved SVG does not move, or lacks the group billing: %.300s", svg)
 	}
-	picture := b.savedPicture("png")
+	b.saveFor("slides")
+	picture := b.savedPicture(".png")
 	size, err := png.DecodeConfig(bytes.NewReader(picture))
 	if err != nil || size.Width < 800 || size.Height < 600 {
 		t.Fatalf("the saved PNG has %d by %d pixels (error: %v), want at least 800 by 600", size.Width, size.Height, err)
 	}
 	checkScreenshot(t, "saved as PNG", picture, screen{width: int64(size.Width), height: int64(size.Height)}, "light")
-	b.click(".save-picture header button", "")
+	b.click(".save-picture header form button", "")
 	open := func(name string, bytes []byte) {
 		b.click(menuButton, "")
 		b.openFile(name, bytes)

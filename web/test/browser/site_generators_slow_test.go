@@ -35,16 +35,17 @@ func siteFolder(t *testing.T, tool string) string {
 // TestDocusaurus checks that figures work in a Docusaurus site. Docusaurus renders each page again in the browser,
 // highlights code there, and navigates between pages without a full page load.
 func TestDocusaurus(t *testing.T) {
-	s, dir := serve(t), siteFolder(t, "docusaurus")
+	dir := siteFolder(t, "docusaurus")
+	putFolder(t, dir, "static")
 	write(t, `module.exports = {
-	title: "A course", url: "https://course.example", baseUrl: "/", onBrokenLinks: "throw",
+	title: "A course", url: "https://course.example", onBrokenLinks: "throw",
 	presets: [["classic", { docs: { routeBasePath: "/" }, blog: false }]],
-	`+recipe(t, "Docusaurus", s)+`
+	`+recipe(t, "Docusaurus")+`
 };`, dir, "docusaurus.config.js")
 	write(t, "---\nslug: /\n---\n# One\n\n"+fmt.Sprintf(block, sharingScript(3, 2)+threeShare)+"\n[On](./two.md)\n", dir, "docs", "one.md")
 	write(t, "# Two\n\nText.\n\n"+fmt.Sprintf(block, sharingScript(2, 2)+threeShare), dir, "docs", "two.md")
 	runInFolder(t, dir, filepath.Join("..", "node_modules", ".bin", "docusaurus"), "build")
-	b := openAuthorPage(t, serveFiles(t, filepath.Join(dir, "build")), "/", s)
+	b := openAuthorPage(t, serveCourse(t, filepath.Join(dir, "build")), "/")
 	b.solveFigure("partita-embed", "partita-solved")
 	b.click("article a", "On")
 	b.until("the next page is there", `partitaTest.find("h1", "Two") && document.querySelectorAll("partita-embed").length === 1`)
@@ -54,11 +55,12 @@ func TestDocusaurus(t *testing.T) {
 // TestSlidev checks that a figure works in a Slidev presentation. Slidev compiles the slides into an app, in which
 // the figure is an ordinary HTML element.
 func TestSlidev(t *testing.T) {
-	s, dir := serve(t), siteFolder(t, "slidev")
-	write(t, recipe(t, "Slidev", s), dir, "index.html")
+	dir := siteFolder(t, "slidev")
+	putFolder(t, dir, "public")
+	write(t, recipe(t, "Slidev"), dir, "index.html")
 	write(t, "---\nfonts: { provider: none }\nwakeLock: false\n---\n# One\n\n---\n\n# Two\n\n<partita-embed><pre>\n"+sharingScript(3, 2)+threeShare+"\n</pre></partita-embed>\n", dir, "slides.md")
-	runInFolder(t, dir, filepath.Join("..", "node_modules", ".bin", "slidev"), "build", "slides.md")
-	b := openAuthorPage(t, serveFiles(t, filepath.Join(dir, "dist")), "/", s)
+	runInFolder(t, dir, filepath.Join("..", "node_modules", ".bin", "slidev"), "build", "--base", "/course/", "slides.md")
+	b := openAuthorPage(t, serveCourse(t, filepath.Join(dir, "dist")), "/")
 	b.until("the slides are there", `partitaTest.find("h1", "One")`)
 	b.typeKeys(" ")
 	b.solveFigure("partita-embed", "partita-solved")
@@ -67,15 +69,15 @@ func TestSlidev(t *testing.T) {
 // TestQuarto checks the embedding instructions for Quarto. It runs Pandoc directly, because Quarto cannot be
 // installed everywhere. Quarto uses Pandoc to write its pages and passes include-in-header to it.
 func TestQuarto(t *testing.T) {
-	s, dir := serve(t), t.TempDir()
-	_, head, found := strings.Cut(recipe(t, "Quarto", s), "text: |\n")
+	dir := t.TempDir()
+	_, head, found := strings.Cut(recipe(t, "Quarto"), "text: |\n")
 	if !found {
 		t.Fatal("the Quarto example on the /embed page has no \"text: |\" block; restore the block or update this test")
 	}
+	putFolder(t, dir)
 	write(t, head, dir, "head.html")
 	write(t, "---\ntitle: One\n---\n\nText.\n\n"+fmt.Sprintf(block, sharingScript(3, 2)+threeShare), dir, "one.md")
 	runInFolder(t, dir, "pandoc", "--standalone", "--include-in-header=head.html", "--output=index.html", "one.md")
-	b := openAuthorPage(t, serveFiles(t, dir), "/", s)
-	b.watch.expect("/favicon.ico")
+	b := openAuthorPage(t, serveCourse(t, dir), "/")
 	b.solveFigure("partita-embed", "partita-solved")
 }

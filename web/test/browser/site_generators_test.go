@@ -33,6 +33,7 @@ func TestHosts(t *testing.T) {
 		"mdBook":              mdBook,
 		"VitePress":           vitePress,
 		"MkDocs":              mkDocs,
+		"MkDocs Material":     mkDocsMaterial,
 		"Hugo":                hugo,
 		"Jupyter Book":        jupyterBook,
 		"Reveal.js":           revealJS,
@@ -46,26 +47,26 @@ func TestHosts(t *testing.T) {
 
 // mdBook tests a figure in mdBook, which highlights code in the browser and adds a button to each code block.
 func mdBook(t *testing.T, dir string) {
-	s := serve(t)
+	putFolder(t, dir, "book", "src")
 	write(t, "[book]\ntitle = \"A book\"\n", dir, "book", "book.toml")
-	write(t, recipe(t, "mdBook", s), dir, "book", "theme", "head.hbs")
-	write(t, "- [One](one.md)\n", dir, "book", "src", "SUMMARY.md")
-	write(t, "# One\n\nText.\n\n"+fmt.Sprintf(block, sharingScript(3, 2)+threeShare), dir, "book", "src", "one.md")
+	write(t, recipe(t, "mdBook"), dir, "book", "theme", "head.hbs")
+	write(t, "- [One](part/one.md)\n", dir, "book", "src", "SUMMARY.md")
+	write(t, "# One\n\nText.\n\n"+fmt.Sprintf(block, sharingScript(3, 2)+threeShare), dir, "book", "src", "part", "one.md")
 	runPythonTool(t, filepath.Join(dir, "book"), "mdbook", "build")
-	b := openAuthorPage(t, serveFiles(t, filepath.Join(dir, "book", "book")), "/one.html", s)
+	b := openAuthorPage(t, serveCourse(t, filepath.Join(dir, "book", "book")), "/part/one.html")
 	b.solveFigure("partita-embed", "partita-solved")
 }
 
 // vitePress tests figures in VitePress, which renders its pages again in the browser and navigates without a page
 // load.
 func vitePress(t *testing.T, dir string) {
-	s := serve(t)
-	write(t, recipe(t, "VitePress", s), dir, "site", ".vitepress", "config.mts")
+	putFolder(t, dir, "site", "public")
+	write(t, recipe(t, "VitePress"), dir, "site", ".vitepress", "config.mts")
 	write(t, "# One\n\n"+fmt.Sprintf(block, sharingScript(3, 2)+threeShare)+"\n[On](./two)\n", dir, "site", "index.md")
 	write(t, "# Two\n\nText.\n\n"+fmt.Sprintf(block, sharingScript(2, 2)+threeShare), dir, "site", "two.md")
 	write(t, "", dir, "site", "public", "favicon.ico")
 	runInFolder(t, dir, filepath.Join("node_modules", ".bin", "vitepress"), "build", "site")
-	b := openAuthorPage(t, serveFiles(t, filepath.Join(dir, "site", ".vitepress", "dist")), "/", s)
+	b := openAuthorPage(t, serveCourse(t, filepath.Join(dir, "site", ".vitepress", "dist")), "/")
 	b.solveFigure("partita-embed", "partita-solved")
 	b.click("main a", "On")
 	b.until("the next page is there", `partitaTest.find("h1", "Two") && document.querySelectorAll("partita-embed").length === 1`)
@@ -92,14 +93,14 @@ const slides = `<!doctype html><html lang="en"><meta charset="utf-8"><title>Slid
 
 // revealJS tests a figure in Reveal.js, which scales its slides and stacks them vertically for printing.
 func revealJS(t *testing.T, dir string) {
-	s := serve(t)
-	write(t, fmt.Sprintf(slides, fmt.Sprintf(block, sharingScript(3, 2)+threeShare), recipe(t, "Reveal.js", s)), dir, "slides.html")
-	host := serveFiles(t, dir)
-	b := openAuthorPage(t, host, "/slides.html", s)
+	putFolder(t, dir)
+	write(t, fmt.Sprintf(slides, fmt.Sprintf(block, sharingScript(3, 2)+threeShare), recipe(t, "Reveal.js")), dir, "slides.html")
+	host := serveCourse(t, dir)
+	b := openAuthorPage(t, host, "/slides.html")
 	b.until("the slides are there", `partitaTest.find("h2", "One") && document.querySelector("partita-embed")`)
 	b.typeKeys(" ")
 	b.solveFigure("partita-embed", "partita-solved")
-	paper := openAuthorPage(t, host, "/slides.html?print-pdf", s)
+	paper := openAuthorPage(t, host, "/slides.html?print-pdf")
 	paper.until("the figure is on its page", `partitaTest.find(".pdf-page partita-embed")`)
 	paper.eval(nil, `document.querySelector("partita-embed").scrollIntoView()`)
 	paper.until("the figure is drawn", `heard.includes("ready")`)
@@ -115,7 +116,7 @@ func revealJS(t *testing.T, dir string) {
 // figure in that file.
 func jupyter(t *testing.T, dir string) {
 	s := serve(t)
-	before, rest, _ := strings.Cut(recipe(t, "Jupyter", s), "\"\"\"\n")
+	before, rest, _ := strings.Cut(strings.ReplaceAll(recipe(t, "Jupyter"), "https://partita.example", s.url), "\"\"\"\n")
 	_, after, _ := strings.Cut(rest, "\n\"\"\"")
 	notebook, err := json.Marshal(map[string]any{"nbformat": 4, "nbformat_minor": 4, "metadata": struct{}{}, "cells": []any{map[string]any{
 		"cell_type": "code", "metadata": struct{}{}, "execution_count": nil, "outputs": []any{},
@@ -126,7 +127,8 @@ func jupyter(t *testing.T, dir string) {
 	}
 	write(t, string(notebook), dir, "notebook.ipynb")
 	runInFolder(t, dir, "/usr/bin/python3", "-m", "nbconvert", "--execute", "--to", "html", "notebook.ipynb")
-	b := openAuthorPage(t, &server{url: "file://" + filepath.ToSlash(dir)}, "/notebook.html", s)
+	b := openAuthorPage(t, &server{url: "file://" + filepath.ToSlash(dir)}, "/notebook.html")
+	b.watch.expect("asked another host: " + s.url)
 	b.watch.expect("/usr/share/javascript/") // scripts for formulas, which this test does not need
 	b.solveFigure("iframe", "solved")
 }

@@ -82,8 +82,9 @@ func TestSmoke(t *testing.T) {
 			b.leave()
 
 			t.Log("a picture moves as an image")
-			b = g.open("/figures")
-			b.until("the picture is there", `document.querySelector("#rebalance img").scrollIntoView() ?? document.querySelector("#rebalance img").naturalWidth`)
+			b = g.open("/about")
+			b.eval(nil, `void (document.body.innerHTML = '<img src="/figures/rebalance.svg">')`)
+			b.until("the picture is there", `document.querySelector("img").naturalWidth`)
 			w := b.hands.(window)
 			seen := map[string]bool{} // Loading can cause a few different screenshots, but not six.
 			moves := func() bool {

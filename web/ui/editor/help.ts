@@ -1,4 +1,4 @@
-import { words } from "../lang/editor.ts";
+import { words } from "../lang/picture.ts";
 import { builtUrl } from "../source/source.ts";
 import { folder, isOnlyHere } from "./embed-code.ts";
 
@@ -11,7 +11,7 @@ const placeholder = "https://partita.example/";
  */
 export function prepareHelp(): void {
   const help = document.getElementById("help")!;
-  const home = isOnlyHere(builtUrl("figure")) ? `/${folder}` : new URL(".", builtUrl("figure")).href;
+  const home = isOnlyHere(builtUrl("figure")) ? folder : new URL(".", builtUrl("figure")).href;
   for (const example of help.querySelectorAll<HTMLElement>("pre.example")) {
     const text = example.textContent!.replaceAll(placeholder, home);
     example.firstElementChild!.textContent = text;

@@ -1,13 +1,12 @@
-// This file makes a figure as one HTML file, as "partita export --single" does. The site has the file's template and
-// its engine (web/export_single_file.go).
+// This file makes a figure as one HTML file or as a SCORM package, as "partita export" does. The site has the
+// templates and the engine (web/export_single_file.go).
 
 import { headerOf } from "../common/script-header.ts";
-import { words } from "../lang/editor.ts";
+import { words } from "../lang/picture.ts";
+import { escapeHTML, loadOffice } from "../picture/files.ts";
 import { paint, urlOf } from "../picture/paint.ts";
+import { sumOf } from "../run/share-link.ts";
 import { builtUrl } from "../source/source.ts";
-
-export const escapeHTML = (text: string): string =>
-  text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll('"', "&quot;");
 
 async function textAt(name: string): Promise<string> {
   const response = await fetch(builtUrl(name));
@@ -16,20 +15,35 @@ async function textAt(name: string): Promise<string> {
 }
 
 /** Returns the file. If `full` is true, it has the full engine. */
-export async function singleFile(script: string, full: boolean): Promise<string> {
+export async function singleFile(script: string, full: boolean, kind = "single"): Promise<string> {
   const [template, engine, picture] = await Promise.all([
-    textAt("single"),
+    textAt(kind),
     textAt(full ? "carried-full" : "carried"),
     paint({ script }).then(
       ({ file }) => file,
       () => "", // a figure works without its first picture
     ),
   ]);
-  const parts: Record<string, string> = {
-    TITLE: escapeHTML(headerOf(script).title || "Partita"),
+  return filled(template, {
+    TITLE: titleOf(script),
     SCRIPT: escapeHTML(script),
     PICTURE: urlOf(picture),
     ENGINE: engine,
-  };
-  return template.replace(/@(TITLE|SCRIPT|PICTURE|ENGINE)@/g, (_, name: string) => parts[name]!);
+  });
+}
+
+const titleOf = (script: string): string => escapeHTML(headerOf(script).title || "Partita");
+
+const filled = (template: string, parts: Record<string, string>): string =>
+  template.replace(/@([A-Z]+)@/g, (placeholder, name: string) => parts[name] ?? placeholder);
+
+/** Returns the SCORM package of a figure. */
+export async function scormPackage(script: string, full: boolean): Promise<Blob> {
+  const [page, manifest, { zipOf }] = await Promise.all([
+    singleFile(script, full, "scorm"),
+    textAt("scorm-manifest"),
+    loadOffice(),
+  ]);
+  const parts = { ID: sumOf(new TextEncoder().encode(script)), TITLE: titleOf(script) };
+  return zipOf({ "imsmanifest.xml": filled(manifest, parts), "index.html": page });
 }

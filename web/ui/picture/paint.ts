@@ -4,22 +4,37 @@ import { translate } from "../lang/sentences.ts";
 import { Desk } from "../source/desk.ts";
 import type { Shape, Stage } from "../source/frame.ts";
 
-const [rowEnd, fieldEnd] = ["\x1e", "\x1f"];
+const [listEnd, rowEnd, fieldEnd] = ["\x1d", "\x1e", "\x1f"];
 
 /** What a picture shows: a script, or the stage on the screen. */
 export type Subject =
   // With lastMs, the picture shows the script's end instead of what follows it. An empty scene is the script's view.
   { script: string; scene?: string; lastMs?: number } | { stage: Stage; sentence: string };
 
+/** The still of a step; see Step in engine/explain/svg. */
+export interface Step {
+  sentence: string;
+  detail: string;
+  alt: string;
+  file: string;
+  stage: string;
+}
+
 /** The SVG files of a picture. */
 export interface Painted {
   alt: string;
   file: string;
-  still: string;
   frames: string[]; // one for each tick, in light colours
+  steps: Step[];
+  sheet: string;
+  pages: string[]; // the sheet, cut for printing
+  isLandscape: boolean; // true if the pages are meant for landscape paper
 }
 
-const clean = (value: unknown): string => String(value).replace(/[\x1e\x1f]/g, " ");
+/** The width of a script's stage in px. 0 is the usual width. With "whole", a replay is as wide as its diagram. */
+export type Width = number | "whole";
+
+const clean = (value: unknown): string => String(value).replace(/[\x1d-\x1f]/g, " ");
 const row = (...fields: unknown[]): string => fields.map(clean).join(fieldEnd);
 
 const shapeRow = (s: Shape): string =>
@@ -41,7 +56,7 @@ const shapeRow = (s: Shape): string =>
     s.key,
   );
 
-function encode(subject: Subject, width: number): string {
+function encode(subject: Subject, width: Width): string {
   if ("script" in subject)
     return row("script", width, subject.scene ?? "", subject.lastMs ?? 0, subject.script);
   const { stage: s, sentence } = subject;
@@ -56,14 +71,20 @@ function rowsOf(answer: string): string[] {
   return rows;
 }
 
-/** Paints a picture. A script gets a stage of the given width, or of the usual width for 0. */
-export async function paint(subject: Subject, width = 0): Promise<Painted> {
+function stepOf(row: string): Step {
+  const [sentence = "", detail = "", alt = "", file = "", stage = ""] = row.split(fieldEnd);
+  return { sentence, detail, alt, file, stage };
+}
+
+export async function paint(subject: Subject, width: Width = 0): Promise<Painted> {
   const desk = new Desk();
   try {
     const phrases = rowsOf(await desk.call("record", encode(subject, width)));
     const answer = await desk.call("paint", phrases.map((phrase) => clean(translate(phrase))).join(rowEnd));
-    const [, alt = "", file = "", still = "", ...frames] = rowsOf(answer);
-    return { alt, file, still, frames };
+    const [head = "", ...lists] = answer.split(listEnd);
+    const [, alt = "", file = "", sheet = "", landscape] = rowsOf(head);
+    const [frames = [], pages = [], steps = []] = lists.map((list) => list.split(rowEnd));
+    return { alt, file, frames, steps: steps.map(stepOf), sheet, pages, isLandscape: landscape === "true" };
   } finally {
     desk.close();
   }
@@ -71,3 +92,8 @@ export async function paint(subject: Subject, width = 0): Promise<Painted> {
 
 /** Returns an SVG file as a URL. */
 export const urlOf = (svg: string): string => `data:image/svg+xml,${encodeURIComponent(svg)}`;
+
+export function sizeOf(svg: string): { width: number; height: number } {
+  const [, width, height] = /viewBox="0 0 (\d+) (\d+)"/.exec(svg)!;
+  return { width: Number(width), height: Number(height) };
+}

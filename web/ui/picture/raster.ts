@@ -5,12 +5,16 @@ import { restMs, tickMs } from "../shared/constants.ts";
 import { urlOf } from "./paint.ts";
 
 /** The number of pixels for each CSS pixel. A slide shows a picture larger than a page does. */
-const scale = { png: 2, gif: 1.5 };
+const scale = { png: 3, gif: 1.5 };
 
-async function draw(svg: string, by: number): Promise<CanvasRenderingContext2D> {
+/** The most pixels of a canvas that Safari paints. */
+const maxPixels = 16_000_000;
+
+async function draw(svg: string, wanted: number): Promise<CanvasRenderingContext2D> {
   const image = new Image();
   image.src = urlOf(svg);
   await image.decode();
+  const by = Math.min(wanted, Math.sqrt(maxPixels / image.width / image.height));
   const canvas = document.createElement("canvas");
   [canvas.width, canvas.height] = [Math.round(by * image.width), Math.round(by * image.height)];
   const context = canvas.getContext("2d", { willReadFrequently: true })!;
@@ -19,6 +23,9 @@ async function draw(svg: string, by: number): Promise<CanvasRenderingContext2D> 
   context.drawImage(image, 0, 0, canvas.width, canvas.height);
   return context;
 }
+
+export const pngURLOf = async (svg: string): Promise<string> =>
+  (await draw(svg, scale.png)).canvas.toDataURL();
 
 export async function pngOf(svg: string): Promise<Blob> {
   const { canvas } = await draw(svg, scale.png);

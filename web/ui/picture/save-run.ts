@@ -21,7 +21,7 @@ export async function saveRun(session: Session): Promise<void> {
     const [result] = await session.run("show script");
     // A saved recording begins with a line of its own, and has no lines that let time pass.
     if (result && !result.failed && /^advance /m.test(result.text))
-      return openPicture({ script: result.text, scene: stage.view, lastMs }, "partita", now);
+      return openPicture({ script: result.text, scene: stage.view, lastMs }, "partita", { now });
   }
   openPicture(now, "partita");
 }

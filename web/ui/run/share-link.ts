@@ -174,7 +174,7 @@ async function unpack(
 const shortSum = (bytes: Uint8Array): string => sumOf(bytes).padStart(4, "0").slice(-4);
 
 /** Returns the FNV-1a checksum of bytes in base 36. It detects links that were changed. */
-function sumOf(bytes: Uint8Array): string {
+export function sumOf(bytes: Uint8Array): string {
   let sum = 0x811c9dc5;
   for (const byte of bytes) sum = Math.imul(sum ^ byte, 0x01000193);
   return (sum >>> 0).toString(36);
