@@ -38,3 +38,18 @@ func TestBadLessonSpoilsNothing(t *testing.T) {
 		}
 	}
 }
+
+// TestOwnLessonsEndInTheirCourse checks that the last of an author's lessons does not lead into Partita's course.
+func TestOwnLessonsEndInTheirCourse(t *testing.T) {
+	s, err := New(Config{Lessons: fstest.MapFS{"a.md": {Data: lesson.First}, "b.md": {Data: lesson.First}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close()
+	for name, want := range map[string][2]bool{"a": {true, true}, "b": {true, false}, "idle-consumer": {false, true}} {
+		_, body := request(t, s.Handler(), "GET", "/learn/"+name)
+		if got := [2]bool{strings.Contains(body, " homework>"), strings.Contains(body, `data-part="next"`)}; got != want {
+			t.Errorf("%s: is homework and has a next lesson: got %v, want %v", name, got, want)
+		}
+	}
+}

@@ -57,14 +57,14 @@ func openForeignPageAt(t *testing.T, host *server, path, partita string) *tab {
 }
 
 // addConsumer clicks the "Add a consumer" button inside a figure's iframe. It clicks by coordinates: the button
-// follows the buttons for play, step and start again.
+// follows the buttons for play and start again.
 func (b *tab) addConsumer(figure string) {
 	b.t.Helper()
 	b.until("the figure can be reached", `partitaTest.still(partitaTest.find(`+quote(figure)+`))`)
 	var at [2]float64
 	b.eval(&at, fmt.Sprintf(`(() => {
 		const figure = partitaTest.find(%s), box = figure.getBoundingClientRect(), scale = box.width / figure.offsetWidth;
-		return [box.x + 218 * scale, box.bottom - 22 * scale];
+		return [box.x + 140 * scale, box.bottom - 22 * scale];
 	})()`, quote(figure)))
 	b.clickAt(at)
 }

@@ -21,13 +21,13 @@ func sharingScript(partitions, consumers int) string {
 	return strings.Join(append(lines, "advance 12s"), "\n")
 }
 
-const threeShare = "\ngoal \"Three consumers share the partitions\" group billing members=3 state=Stable"
+const threeShare = "\ngoal \"Three consumers share the partitions\" group billing members=3 state=Stable\n# button: consumer add"
 
 // TestFigureIsPlayed checks the controls of a figure. A click on a consumer shows its actions, and a second click
 // hides them. The test crashes the consumer, and then continues the same run in the playground.
 func TestFigureIsPlayed(t *testing.T) {
 	t.Parallel()
-	b := visit(t, serve(t)).on(screen{760, 400}).open(figure("start=click&lang=ko", sharingScript(3, 2)+threeShare))
+	b := visit(t, serve(t)).on(screen{760, 400}).open(figure("start=click&lang=ko", sharingScript(3, 2)))
 	b.check("it stands still, in Korean", `document.documentElement.lang === "ko" && partitaTest.find(".row button", "재생")`)
 	b.checkTextLayout("a figure")
 	b.audit("a figure")

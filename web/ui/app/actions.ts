@@ -171,7 +171,7 @@ function pictureMenus(host: StageState | null): unknown {
 }
 
 /** Renders the form that sends a record. */
-function sendForm(
+export function sendForm(
   person: Person,
   topic: string,
   isPrimary: boolean,

@@ -1,4 +1,4 @@
-import { headerOf } from "../common/script-header.ts";
+import { hasSteps, headerOf } from "../common/script-header.ts";
 import { wordsIn } from "../lang/embed.ts";
 import { expectedHeight, usualHeight } from "../stage/figure-height.ts";
 import { lookAt, watchLook } from "./host-theme.ts";
@@ -7,6 +7,8 @@ import type { FromFigure, PageKey, ToFigure } from "./messages.ts";
 import { watchPicture } from "./picture.ts";
 import { drawNext, queueForPrint } from "./print.ts";
 import { home, usual } from "./script-url.ts";
+import { sheetOf } from "./sheet.ts";
+import { slidesForPrint } from "./slides.ts";
 import type { PartitaEmbedElement, PartitaResult, PartitaState } from "./types.d.ts";
 
 /** If a loaded iframe sends no message within this time, in ms, the element shows the script as text. */
@@ -37,15 +39,18 @@ div:not(.wrong, .text) { height: 100%; }
 slot[name="picture"] { display: block; position: absolute; inset: 0 0 2.75rem; overflow: hidden; pointer-events: none; }
 .drawn slot[name="picture"] { display: none !important; }
 p { margin: 0 0 0.5em; }
-p:empty, .unseen { display: none; }
+p:empty, .unseen, .sheet { display: none; }
 @media print {
-  :host { height: auto !important; break-inside: avoid; }
+  :host { height: auto !important; }
+  :host > div:not(:has(> .sheet)) { break-inside: avoid; }
   .drawn { container-type: inline-size; height: auto !important; }
   .drawn slot[name] { display: block; height: calc(var(--height) * ${shrunk}); }
   .drawn ::slotted([slot]) { width: var(--width) !important; height: var(--height) !important; transform: scale(${shrunk}); transform-origin: 0 0; }
   div:not(.drawn) slot[name] { display: none; }
   div:not(.drawn, .wrong) slot[name="picture"] { display: block; position: static; }
   div:not(.drawn, .wrong) .unseen { display: block; }
+  .drawn > .sheet { display: block; }
+  .drawn:has(> .sheet) slot[name] { display: none; }
 }`;
 
 /** Returns text without the indentation that all its lines share. */
@@ -123,6 +128,7 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
     clearTimeout(this.timer);
     this.frame?.remove();
     this.frame = null;
+    this.body.querySelector(".sheet")?.remove();
     this.heard = false;
     this.body.className = "";
     this.there = this.newLoadPromise();
@@ -216,7 +222,8 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
     );
     this.frame = frame;
     this.append(frame);
-    if (!room.test(this.textContent!)) queueForPrint(this);
+    if (!room.test(this.textContent!))
+      queueForPrint(this, hasSteps(this.textContent!) || script.includes("caption"));
   }
 
   /** Loads the figure even if the user has not scrolled to it, so that it can be printed. */
@@ -290,6 +297,10 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
       this.waiting.delete(data.id);
       return;
     }
+    if (data.partita === "stills") {
+      this.keepStills(sheetOf(data.title, data.stills));
+      return;
+    }
     if (data.partita === "key") {
       this.press(data);
       return;
@@ -318,6 +329,15 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
     const { partita, ...detail } = data;
     this.dispatchEvent(new CustomEvent(`partita-${partita}`, { detail, bubbles: true, composed: true }));
   };
+
+  /** Prints a sheet in place of the figure. A slide has no room for it, and a page's policy can block its images. */
+  private keepStills(sheet: HTMLElement): void {
+    if (slidesForPrint) return;
+    sheet.querySelector("img")?.addEventListener("load", () => {
+      this.body.querySelector(".sheet")?.remove();
+      this.body.append(sheet);
+    });
+  }
 
   /**
    * Passes a key press that the figure does not use on to the embedding page, for example PageDown in a slide

@@ -1,6 +1,7 @@
 // The messages that a figure and its embedding page exchange through postMessage. The served file embed.d.ts has
 // the same types for authors of embedding pages.
 
+import type { Still } from "./sheet.ts";
 import type { PartitaDetails, PartitaResult, PartitaState } from "./types.d.ts";
 
 /** The name of an event, without the prefix "partita-" that the element adds. */
@@ -13,6 +14,7 @@ export type PageKey = Pick<KeyboardEvent, "key" | "code" | "keyCode" | "shiftKey
 export type FromFigure =
   | { [K in Told]: { partita: K } & PartitaDetails[K] }[Told]
   | { partita: "loading" } // the figure's page runs, and waits for the engine
+  | { partita: "stills"; title: string; stills: Still[] } // for a printout
   | ({ partita: "key" } & PageKey)
   | { partita: "answer"; id: number; answer: PartitaResult | PartitaState };
 

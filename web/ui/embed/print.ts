@@ -19,11 +19,14 @@ let busy = false;
 
 const { saveData = false } = (navigator as { connection?: { saveData?: boolean } }).connection ?? {};
 
-/** Adds a figure to the queue of figures to draw in advance. */
-export function queueForPrint(figure: Drawable): void {
+/**
+ * Adds a figure to the queue of figures to draw in advance. A figure with steps starts the queue even if the user has
+ * seen no figure, because its stills are a part of the text.
+ */
+export function queueForPrint(figure: Drawable, hasSteps: boolean): void {
   waiting.push(figure);
   keepSlideCentred(figure);
-  if (slidesForPrint) drawNext(); // most of these figures are out of view
+  if (slidesForPrint || hasSteps) drawNext();
 }
 
 /**

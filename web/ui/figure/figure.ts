@@ -3,6 +3,7 @@ import { customElement, state } from "lit/decorators.js";
 import { type Action, actionsFor, lineNow } from "../app/actions.ts";
 import type { Reached } from "../app/goals.ts";
 import type { ToFigure } from "../embed/messages.ts";
+import { sheetOf } from "../embed/sheet.ts";
 import type { PartitaResult } from "../embed/types.d.ts";
 import { words as app } from "../lang/app.ts";
 import { words } from "../lang/figure.ts";
@@ -25,8 +26,10 @@ import { buttonsOf, checkButtons, earlyButtons } from "./buttons.ts";
 import { choices, choosable, withLine } from "./consumer-actions.ts";
 import { policyViolation } from "./csp-violation.ts";
 import { alone, listen, notifyEmbedder, notifyHeight, stateOf } from "./embed-messaging.ts";
+import { handInButton } from "./hand-in.ts";
 import { findParts } from "./load-engine.ts";
 import { forwardPageKeys, makeSingleTabStop } from "./scroll-and-focus.ts";
+import { stillsOf } from "./stills.ts";
 import {
   applyLook,
   language,
@@ -42,6 +45,9 @@ const seenFrom = 0.3;
 
 /** Reports whether a frame has steps that the reader has not seen to their end. */
 const isTelling = (frame: Frame | null): boolean => !!frame?.story.captions.length && !hasEnded(frame);
+
+/** Reports whether a figure is a task. The student then has only its author's buttons, and no way to other pages. */
+const isTask = (frame: Frame | null): boolean => !!frame?.goals.length;
 
 /**
  * A figure that is embedded in another site. It shows the stage, the latest event, and a row of playback and
@@ -114,10 +120,21 @@ export class PartitaFigure extends StageHost {
       const script = (await busy(scriptOf(location.hash))) ?? this.getAttribute("script");
       if (!script?.trim()) throw new Error(words.noScript);
       this.script = script;
+      addEventListener("hashchange", () => location.reload()); // a teacher opens one link after another
       await this.begin();
+      if (this.session?.frame?.story.captions.some(Boolean)) void this.prepareSheet();
     } catch (error) {
       this.fail(error instanceof Error ? error.message : String(error));
     }
+  }
+
+  /** Draws the stills that a printout shows in place of the figure. A browser does not wait for them when it prints. */
+  private async prepareSheet(): Promise<void> {
+    const { title, view } = this.header;
+    const stills = await stillsOf(this.script, view, await findParts(this.full));
+    if (stills.length < 2) return;
+    if (alone) this.after(sheetOf(title, stills));
+    else notifyEmbedder({ partita: "stills", title, stills });
   }
 
   /** Replaces the figure's script, and resolves when the new script has started. */
@@ -304,7 +321,7 @@ export class PartitaFigure extends StageHost {
 
   /** Handles a click on a consumer: offers its actions, or withdraws them on a second click. */
   private pick = ({ detail }: CustomEvent<Thing>): void => {
-    if (isTelling(this.frame)) return;
+    if (isTelling(this.frame) || isTask(this.frame)) return;
     const member = choosable(this.frame, detail);
     if (member && !showsTransport) return void this.act(choices(member)[0]!.line);
     this.chosen = member && member !== choosable(this.frame, this.chosen) ? detail : null;
@@ -353,7 +370,7 @@ export class PartitaFigure extends StageHost {
       : nothing;
     return html`${frame && this.header.title ? html`<p class="title">${this.header.title}</p>` : nothing}
       ${this.news(frame)}
-      <partita-stage .view=${this.header.view || "auto"} .selected=${this.chosen} .run=${showsTransport && !isTelling(frame) ? this.act : null}
+      <partita-stage .view=${this.header.view || "auto"} .selected=${this.chosen} .run=${showsTransport && !isTelling(frame) && !isTask(frame) ? this.act : null}
         @pick=${this.pick} @arranged=${this.arranged} @toggle-play=${this.toggle}></partita-stage>
       ${goalsElement}
       ${showsTransport ? this.row(frame) : nothing}`;
@@ -376,18 +393,18 @@ export class PartitaFigure extends StageHost {
 
   /**
    * Returns the action buttons. A clicked consumer's buttons have priority, then the author's buttons, then the
-   * defaults for the current state. A figure with steps has no defaults, because its author leads the reader.
+   * defaults for the current state. A figure with steps or goals has no defaults, because its author leads the reader.
    */
   private offers(frame: Frame): Action[] {
     const member = choosable(frame, this.chosen);
     if (member) return choices(member);
     if (this.header.buttons) return buttonsOf(frame, this.header.buttons);
-    return frame.story.captions.length > 0 ? [] : actionsFor(frame);
+    return frame.story.captions.length > 0 || isTask(frame) ? [] : actionsFor(frame);
   }
 
   private row(frame: Frame | null): TemplateResult {
     const paused = frame?.paused ?? startsByClick;
-    const named = this.header.buttons !== null || hasSteps(this.script);
+    const named = this.header.buttons !== null || hasSteps(this.script) || isTask(frame);
     const waits = frame ? isTelling(frame) : hasSteps(this.script);
     const press = (action: Action): void => {
       if (frame) void this.act(named ? action.line : lineNow(this.frame, action));
@@ -413,7 +430,7 @@ export class PartitaFigure extends StageHost {
     return html`<div class="row ${choosable(frame, this.chosen) ? "asks" : named ? "named" : ""}">
       ${transport}
       ${actionButtons}
-      ${playgroundLink}
+      ${isTask(frame) ? (actions.length > 0 && !waits ? handInButton(() => this.session!, this.header) : nothing) : playgroundLink}
     </div>`;
   }
 }

@@ -8,6 +8,11 @@ import { mark as markAnswered } from "./progress.ts";
 import type { LessonPage, Phase, Sequel } from "./sequel.ts";
 import { type Choice, partOf, type QuestionText, readQuestion } from "./text.ts";
 
+/** True in the iframe of a student's seat, where the class sees the result (seat/ballot.ts). */
+const isInClass = location.search === "?class";
+
+const hasRun = (): boolean => /^#(run|script)/.test(location.hash);
+
 /**
  * A lesson, shown beside the stage. The page contains the whole text, and this element shows one part at a time.
  * The simulated cluster decides which answer is correct. The code for the parts after the question is loaded when
@@ -17,12 +22,14 @@ import { type Choice, partOf, type QuestionText, readQuestion } from "./text.ts"
 export class PartitaLesson extends LitElement implements LessonPage {
   @property() name = "";
   @property() drawer = "";
+  readonly isHomework = !isInClass && (this.hasAttribute("homework") || !alone);
   @state() phase: Phase = "ask";
   @state() guess = -1;
   @state() truth = -1; // the index of the correct answer; -1 until it is known
   @state() trouble = "";
   text!: QuestionText;
   rest!: Element; // the part of the lesson text that follows the question
+  @state() private handedIn: TemplateResult | null = null; // replaces the lesson while a student's run replays
   private task: Sequel | null = null;
 
   protected override createRenderRoot(): HTMLElement {
@@ -38,7 +45,20 @@ export class PartitaLesson extends LitElement implements LessonPage {
     document.body.classList.toggle("framed", !alone);
     notifyEmbedder({ partita: "ready", height: this.clientHeight });
     this.send("partita-ready");
-    if (history.state) void this.choose(history.state.guess); // restore the answer after a reload
+    addEventListener("hashchange", () => hasRun() && location.reload());
+    if (hasRun()) void this.attempt(this.replayHandedIn);
+    else if (history.state) void this.choose(history.state.guess); // restore the answer after a reload
+  }
+
+  private replayHandedIn = async (): Promise<void> => {
+    const { replayHandedIn } = await busy(import("./homework.ts"));
+    this.phase = "done";
+    this.handedIn = html`${this.heard}`;
+    await replayHandedIn(this.stage, (goals) => (this.handedIn = html`${this.heard}${goals}`));
+  };
+
+  private get stage(): Stage {
+    return document.querySelector<HTMLElement>("partita-app") as Stage;
   }
 
   /** Dispatches a DOM event for other scripts in this page. */
@@ -78,7 +98,7 @@ export class PartitaLesson extends LitElement implements LessonPage {
         : busy(import("./task.ts")).then((m) => m.Task);
       this.guess = guess;
       await this.turn("watch");
-      this.task = new (await more)(this, document.querySelector<HTMLElement>("partita-app") as Stage);
+      this.task = new (await more)(this, this.stage);
       await this.task.begin();
     });
 
@@ -88,7 +108,9 @@ export class PartitaLesson extends LitElement implements LessonPage {
 
   protected override render(): TemplateResult {
     const { phase } = this;
-    const part = phase === "ask" ? this.ask() : phase === "watch" ? this.watch() : this.task!.part(phase);
+    const part =
+      this.handedIn ??
+      (phase === "ask" ? this.ask() : phase === "watch" ? this.watch() : this.task!.part(phase));
     return html`${part}${this.trouble ? html`<p class="trouble" role="alert">${this.trouble}</p>` : nothing}`;
   }
 

@@ -3,6 +3,7 @@ import { addStyles } from "../common/add-styles.ts";
 import { alone, notifyEmbedder } from "../figure/embed-messaging.ts";
 import { words } from "../lang/task.ts";
 import { Cluster, type Stage } from "./cluster.ts";
+import { handInOf } from "./homework.ts";
 import { makeLinesClickable } from "./lines.ts";
 import { answer, mark } from "./progress.ts";
 import css from "./task.lazy.css";
@@ -36,6 +37,7 @@ export type Phase =
 export interface LessonPage extends LitElement {
   readonly name: string;
   readonly drawer: string; // the name of the drawer that the task needs; empty for none
+  readonly isHomework: boolean; // see homework.ts
   readonly text: QuestionText;
   readonly rest: Element; // the part of the lesson text that follows the question
   readonly phase: Phase;
@@ -157,15 +159,15 @@ export abstract class Sequel {
     return html`<h2 tabindex="-1">${this.lesson.guess === this.lesson.truth ? words.right : words.wrong}</h2><p><b>${right?.says}</b></p>${this.onward}`;
   }
 
-  /** Renders the link to the next lesson or to the lesson list. A lesson exported as a single file has neither. */
-  private get onward(): TemplateResult | typeof nothing {
-    const { next } = this.text;
-    const all = document.querySelector<HTMLAnchorElement>("a.steps");
-    return next
-      ? html`<a class="onward" href=${next.href}
-        target=${alone ? "_self" : "_blank"}><small>${words.next} · ${next.minutes}</small><span>${next.question}</span><i aria-hidden="true">→</i></a>`
-      : all
-        ? html`<a class="onward" href=${all.href}><span>${words.all}</span><i aria-hidden="true">→</i></a>`
-        : nothing;
+  /** Renders the link to the next lesson or to the lesson list. Homework leads only to its author's next lesson. */
+  private get onward(): TemplateResult {
+    const { isHomework } = this.lesson;
+    const next = alone ? this.text.next : null;
+    const all = isHomework ? null : document.querySelector<HTMLAnchorElement>("a.steps");
+    const link = next
+      ? html`<a class="onward" href=${next.href}><small>${words.next} · ${next.minutes}</small><span>${next.question}</span><i aria-hidden="true">→</i></a>`
+      : all &&
+        html`<a class="onward" href=${all.href}><span>${words.all}</span><i aria-hidden="true">→</i></a>`;
+    return html`${isHomework ? html`<div class="row">${handInOf(this.lesson, this.cluster.stage)}</div>` : nothing}${link}`;
   }
 }

@@ -11,6 +11,7 @@ import { words } from "../lang/task.ts";
 import type { Frame } from "../source/frame.ts";
 import type { Stage } from "./cluster.ts";
 import { Lights } from "./highlight.ts";
+import { handInOf, homeworkActions } from "./homework.ts";
 import { refusalOf } from "./refusal.ts";
 import { type LessonPage, type Phase, Sequel } from "./sequel.ts";
 
@@ -72,8 +73,9 @@ export class Task extends Sequel {
       this.lights.draw();
     });
     stage.commands.ondone = (lines) => void (asking.test(lines) || this.lesson.attempt(this.goOn));
-    stage.actions = (person, run) =>
-      actions(person, (line) => (this.needsForm(line) ? void this.open() : run(line)));
+    stage.actions = this.lesson.isHomework
+      ? homeworkActions(stage, this.text.solution)
+      : (person, run) => actions(person, (line) => (this.needsForm(line) ? void this.open() : run(line)));
     if (this.lesson.drawer === "settings")
       stage.settings = async () => {
         // If the learner's changes were just tested, rewind to before the test first. Otherwise that rewind would
@@ -307,7 +309,9 @@ export class Task extends Sequel {
 
   private do(): TemplateResult {
     const { task, trial, hints } = this.text;
-    const quiet = html`<button type="button" data-do="show" @click=${this.showMe}>${words.show}</button>`;
+    const quiet = this.lesson.isHomework
+      ? nothing
+      : html`<button type="button" data-do="show" @click=${this.showMe}>${words.show}</button>`;
     const drawerButton = this.lesson.drawer
       ? html`<button type="button" data-do="open" @click=${this.open}>${drawers[this.lesson.drawer as DrawerName]}</button>`
       : nothing;
@@ -320,7 +324,8 @@ export class Task extends Sequel {
       <div class="row">${drawerButton}
       ${trial.length > 0 ? html`<button type="button" class="primary" @click=${this.tryIt}>${words.tryIt}</button>` : nothing}
       ${hintButton}
-      ${trial.length > 0 ? nothing : html`<button type="button" @click=${this.skip}>${words.skip}</button>`}</div>`;
+      ${trial.length > 0 ? nothing : html`<button type="button" @click=${this.skip}>${words.skip}</button>`}
+      ${this.lesson.isHomework ? handInOf(this.lesson, this.cluster.stage) : nothing}</div>`;
   }
 
   private try(): TemplateResult {
@@ -341,6 +346,6 @@ export class Task extends Sequel {
 
   protected override get summary(): TemplateResult {
     const review = html`<div class="row"><button type="button" @click=${this.review}>${lesson.whatElse}</button></div>`;
-    return html`${this.list()}${super.summary}${this.troubled ? review : nothing}`;
+    return html`${this.list()}${super.summary}${this.troubled && !this.lesson.isHomework ? review : nothing}`;
   }
 }

@@ -114,7 +114,7 @@ function repair(
   const said =
     place === 1 ? words.first : place > 1 ? `${words.place(place)} ${first}` : `${words.yourTurn} ${first}`;
   return html`<section class="repair"><p role="status">${said}</p><p class="starting">${words.starting}</p>
-    <iframe inert title=${words.cluster} src=${at(`/learn/${lesson}`)}></iframe></section>`;
+    <iframe inert title=${words.cluster} src="${at(`/learn/${lesson}`)}?class"></iframe></section>`;
 }
 
 /** Returns the heading, the status of the student's vote, and an additional text for the current phase. */
