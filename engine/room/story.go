@@ -59,7 +59,7 @@ func (s *story) lengthMs() protocol.Time {
 	case !s.moves && step.caption == "":
 		return 0
 	case !s.moves:
-		return glanceMs + protocol.Time(texts.ReadingMs(step.caption))
+		return protocol.Time(glanceMs + texts.ReadingMs(step.caption))
 	case span == 0:
 		return fadeMs
 	case step.speed > 0:
@@ -74,7 +74,7 @@ func (r *Room) advanceStory(now protocol.Time, budget int) (more bool) {
 	r.clock = max(r.clock, now-maxStepMs)
 	for s.isPlayed() && !r.paused {
 		length := s.lengthMs()
-		spent := min(length, s.spent+max(0, now-r.clock))
+		spent := min(length, s.spent.Plus(max(0, now-r.clock)))
 		if s.moves && !r.playStep(spent, length, budget) {
 			return true
 		}
@@ -101,7 +101,7 @@ func (r *Room) playStep(spent, length protocol.Time, budget int) bool {
 	}
 	from, to := s.markOf(s.shown-1).Time(), s.markOf(s.shown)
 	const whole = 1 << 20 // a product of two long times could overflow
-	done := t.PlayTo(to, from+(to.Time()-from)*(spent*whole/length)/whole, budget)
+	done := t.PlayTo(to, from.Plus((to.Time()-from)*(spent*whole/length)/whole), budget)
 	s.here, r.changed = t.Mark(), true
 	return done
 }

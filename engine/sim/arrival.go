@@ -19,7 +19,7 @@ const arrivalMs, arrivalTrips, promptMs = 500, 12, 100
 // rebalance and no consumer's work. The budget limits the work, as in Advance.
 func (w *World) Arrive(budget int) {
 	began := w.now
-	w.advanceWhile(began.Plus(arrivalMs+arrivalTrips*w.latency), budget, func() bool {
+	w.advanceWhile(began.Plus(arrivalMs).Plus(arrivalTrips*w.latency), budget, func() bool {
 		return w.hasTraffic(w.now-began < promptMs)
 	})
 }

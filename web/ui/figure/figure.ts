@@ -3,8 +3,8 @@ import { customElement, state } from "lit/decorators.js";
 import { type Action, actionsFor, lineNow } from "../app/actions.ts";
 import type { Reached } from "../app/goals.ts";
 import type { ToFigure } from "../embed/messages.ts";
+import { sheetOf } from "../embed/sheet.ts";
 import type { PartitaResult } from "../embed/types.d.ts";
-import { words as app } from "../lang/app.ts";
 import { words } from "../lang/figure.ts";
 import { busy } from "../source/busy.ts";
 import { StageHost } from "../stage/stage-host.ts";
@@ -17,7 +17,7 @@ import { hasEnded, storyPlayer } from "../player/story.ts";
 import { fragmentOf, scriptOf } from "../run/share-link.ts";
 import { usualMs } from "../shared/constants.ts";
 import { EngineSource } from "../source/engine-source.ts";
-import { type Frame, type Goal, Tone } from "../source/frame.ts";
+import type { Frame, Goal } from "../source/frame.ts";
 import type { Head } from "../source/messages.ts";
 import { type Answer, Session } from "../source/session.ts";
 import { fileSize } from "../stage/figure-height.ts";
@@ -26,8 +26,11 @@ import { buttonsOf, checkButtons, earlyButtons } from "./buttons.ts";
 import { choices, choosable, withLine } from "./consumer-actions.ts";
 import { policyViolation } from "./csp-violation.ts";
 import { alone, listen, notifyEmbedder, notifyHeight, stateOf } from "./embed-messaging.ts";
+import { handInButton } from "./hand-in.ts";
 import { findParts } from "./load-engine.ts";
 import { forwardPageKeys, makeSingleTabStop } from "./scroll-and-focus.ts";
+import { renderSentence } from "./sentence.ts";
+import { stillsOf } from "./stills.ts";
 import {
   applyLook,
   language,
@@ -43,6 +46,9 @@ const seenFrom = 0.3;
 
 /** Reports whether a frame has steps that the reader has not seen to their end. */
 const isTelling = (frame: Frame | null): boolean => !!frame?.story.captions.length && !hasEnded(frame);
+
+/** Reports whether a figure is a task. The student then has only its author's buttons, and no way to other pages. */
+const isTask = (frame: Frame | null): boolean => !!frame?.goals.length;
 
 /** What the editor does in place of the figure. Such a figure also has the layout of its saved file. */
 interface Editing {
@@ -123,10 +129,22 @@ export class PartitaFigure extends StageHost {
       const script = (await busy(scriptOf(location.hash))) ?? this.getAttribute("script");
       if (!script?.trim()) throw new Error(words.noScript);
       this.script = script;
+      // A teacher opens one link after another.
+      addEventListener("hashchange", () => /^#(run|script)/.test(location.hash) && location.reload());
       await this.begin();
+      if (this.session?.frame?.story.captions.some(Boolean)) void this.prepareSheet();
     } catch (error) {
       this.fail(error instanceof Error ? error.message : String(error));
     }
+  }
+
+  /** Draws the stills that a printout shows in place of the figure. A browser does not wait for them when it prints. */
+  private async prepareSheet(): Promise<void> {
+    const { title, view } = this.header;
+    const stills = await stillsOf(this.script, view, await findParts(this.full));
+    if (stills.length < 2) return;
+    if (alone) this.after(sheetOf(title, stills));
+    else notifyEmbedder({ partita: "stills", title, stills });
   }
 
   /** Replaces the figure's script. It resolves when the new script has started, and the given lines have run. */
@@ -323,7 +341,7 @@ export class PartitaFigure extends StageHost {
   /** Handles a click on a consumer: offers its actions, or withdraws them on a second click. */
   private pick = ({ detail }: CustomEvent<Thing>): void => {
     this.editing?.pick(detail);
-    if (this.editing || isTelling(this.frame)) return;
+    if (this.editing || isTelling(this.frame) || isTask(this.frame)) return;
     const member = choosable(this.frame, detail);
     if (member && !showsTransport) return void this.act(choices(member)[0]!.line);
     this.chosen = member && member !== choosable(this.frame, this.chosen) ? detail : null;
@@ -371,43 +389,28 @@ export class PartitaFigure extends StageHost {
         @partita-solved=${() => notifyEmbedder({ partita: "solved", goals: frame.goals.length })}></partita-goals>`
       : nothing;
     return html`${frame && this.header.title ? html`<p class="title">${this.header.title}</p>` : nothing}
-      ${this.news(frame)}
-      <partita-stage .view=${this.header.view || "auto"} .selected=${this.chosen} .run=${showsTransport && !isTelling(frame) && !this.editing ? this.act : null}
+      ${renderSentence(frame, frame ? this.trouble : withLine(this.trouble, this.script), choosable(frame, this.chosen))}
+      <partita-stage .view=${this.header.view || "auto"} .selected=${this.chosen} .run=${showsTransport && !isTelling(frame) && !isTask(frame) && !this.editing ? this.act : null}
         .act=${this.editing?.act ?? null}
         @pick=${this.pick} @arranged=${this.arranged} @toggle-play=${this.toggle}></partita-stage>
       ${goalsElement}
       ${showsTransport ? this.row(frame) : nothing}`;
   }
 
-  /** Renders the sentence above the picture. The unseen captions give it the height of the longest one. */
-  private news(frame: Frame | null): TemplateResult {
-    const chosen = choosable(frame, this.chosen);
-    const trouble = frame ? this.trouble : withLine(this.trouble, this.script);
-    const captions = frame?.story.captions.filter(Boolean) ?? [];
-    const isCaption = captions.length > 0 && !frame!.story.left;
-    let text = frame?.stage.title || frame?.headline.text;
-    if (!text && !isCaption && frame?.topics.length)
-      text = frame.groups.length > 0 ? app.welcome : words.arrive;
-    const bad = trouble || (!chosen && frame?.headline.tone === Tone.bad);
-    return html`<div class="news ${bad ? "grave" : ""} ${captions.length > 0 ? "captions" : ""}">
-      <p role="status" class=${isCaption && !trouble ? "caption" : ""}>${chosen ? words.choose(chosen.name) : trouble || text || nothing}</p>
-      ${captions.map((caption) => html`<i aria-hidden="true" data-text=${caption}></i>`)}</div>`;
-  }
-
   /**
    * Returns the action buttons. A clicked consumer's buttons have priority, then the author's buttons, then the
-   * defaults for the current state. A figure with steps has no defaults, because its author leads the reader.
+   * defaults for the current state. A figure with steps or goals has no defaults, because its author leads the reader.
    */
   private offers(frame: Frame): Action[] {
     const member = choosable(frame, this.chosen);
     if (member) return choices(member);
     if (this.header.buttons) return buttonsOf(frame, this.header.buttons);
-    return frame.story.captions.length > 0 ? [] : actionsFor(frame);
+    return frame.story.captions.length > 0 || isTask(frame) ? [] : actionsFor(frame);
   }
 
   private row(frame: Frame | null): TemplateResult {
     const paused = frame?.paused ?? startsByClick;
-    const named = this.header.buttons !== null || hasSteps(this.script);
+    const named = this.header.buttons !== null || hasSteps(this.script) || isTask(frame);
     const waits = frame ? isTelling(frame) : hasSteps(this.script);
     const press = (action: Action): void => {
       if (frame) void this.act(named ? action.line : lineNow(this.frame, action));
@@ -433,7 +436,7 @@ export class PartitaFigure extends StageHost {
     return html`<div class="row ${choosable(frame, this.chosen) ? "asks" : named ? "named" : ""}">
       ${transport}
       ${actionButtons}
-      ${playgroundLink}
+      ${isTask(frame) ? (actions.length > 0 && !waits ? handInButton(() => this.session!, this.header) : nothing) : playgroundLink}
     </div>`;
   }
 }
