@@ -16,6 +16,9 @@ import (
 // Without idempotence, a retried batch can be written twice. It can also be written after a later batch, unless
 // max.in.flight.requests.per.connection is 1.
 type Producer struct {
+	// NotesEachChoice turns choiceMs off. The picture of records that were sent one by one must show the newest.
+	NotesEachChoice bool
+
 	cfg   ProducerConfig
 	parts Partitioner
 	clock
@@ -279,7 +282,7 @@ func (p *Producer) add(t *producerTopic, now protocol.Time, partition int32, e *
 	if partition < 0 {
 		p.parts.Wrote(t.id, protocol.Partition(chosen), grown, !b.open, t.count)
 	}
-	if c := &p.view.Choice; c.Topic == 0 || now-c.At >= choiceMs {
+	if c := &p.view.Choice; c.Topic == 0 || now-c.At >= choiceMs || p.NotesEachChoice {
 		*c = Choice{At: now, Topic: t.id, Partition: protocol.Partition(chosen), Key: string(e.Key[max(0, len(e.Key)-maxChoiceKey):])}
 		if partition < 0 {
 			c.Of = t.count

@@ -89,6 +89,7 @@ func (p *Producer) makeRecord() {
 		e.Key = p.key
 	}
 	p.world.Spend(int64(len(e.Key)+len(e.Value)) / bytesPerWork)
+	p.machine.NotesEachChoice = false
 	if p.machine.SendEntry(now, p.gen.Topic, -1, &e) != nil {
 		p.failed++
 	}

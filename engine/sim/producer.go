@@ -183,6 +183,7 @@ func (p *Producer) Send(topic string, part protocol.Partition, key, value []byte
 		at = int64(p.machine.Wall(p.world.now))
 	}
 	entry := batch.Entry{Timestamp: at, Key: key, Value: value}
+	p.machine.NotesEachChoice = true
 	err := p.machine.SendEntry(p.world.now, topic, int32(part), &entry)
 	if err == nil {
 		p.world.History.NoteSend(protocol.TopicPartition{Topic: topic, Partition: part}, &entry)
