@@ -55,6 +55,9 @@ func (w *World) SettleOwners(budget int) (why string) {
 		why = w.pendingOwners()
 		return why != ""
 	})
+	if why == "" {
+		w.Advance(w.now.Plus(arrivalTrips*w.latency), budget) // A new owner asks for its offsets before it reads.
+	}
 	return why
 }
 
