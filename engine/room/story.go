@@ -26,6 +26,7 @@ type story struct {
 // Times of a story, in ms of the caller's time.
 const (
 	minMotionMs, maxMotionMs = 1000, 4000 // the lines of a step, unless the script sets a speed
+	maxPlainMs               = 12_000     // the same in a story without captions, whose reader follows the headline meanwhile
 	fadeMs                   = 250        // a step in which no time passes
 	glanceMs                 = 1000       // a still, besides the time to read its caption
 	startMs                  = 500        // the scene before the first step
@@ -64,6 +65,8 @@ func (s *story) lengthMs() protocol.Time {
 		return fadeMs
 	case step.speed > 0:
 		return max(1, span*1000/protocol.Time(step.speed))
+	case !s.hasCaptions:
+		return min(max(span, minMotionMs), maxPlainMs)
 	}
 	return min(max(span, minMotionMs), maxMotionMs)
 }

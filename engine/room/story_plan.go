@@ -183,6 +183,8 @@ func (r *Room) tellStory(now protocol.Time, who *Visitor, s *Script) {
 		return
 	}
 	r.paused, r.story.space.IsBare = true, false // a lesson keeps its legend
+	s.next++                                     // The first line lets no time pass, so the run equals the run of the other lines.
+	r.planLine()
 	r.Run(now, who, s, func() bool {
 		r.planLine()
 		return lists.Has(s.Results, func(result Result) bool { return result.Error != "" })
