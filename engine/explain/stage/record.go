@@ -159,6 +159,9 @@ func setRecordTexts(box *frame.Shape, cell *frame.Cell, width, font int32) {
 	width -= 4
 	box.Size = max(SmallFont, min(font, (width-5)*10/max(1, monoTenths(value))))
 	box.Key, box.Text = shorten(key, KeyFont(font), width), shorten(value, box.Size, width)
+	if !cell.IsRecord() && box.Key != key {
+		box.Key = "" // Only a user's text can end in an ellipsis.
+	}
 	if value == "" {
 		box.Text = " " // without a text, a box shows its offset
 	}
