@@ -104,7 +104,7 @@ var (
 // English key from catalogue lines.
 func koreanTexts(t *testing.T) (texts []koreanText) {
 	t.Helper()
-	for _, pattern := range []string{"ko/*.json", "../../ui/lang/ko/*.ts", "../../../engine/course/lesson/course/*.ko.md", "../../../engine/course/lesson/course/ORDER", "../docs/*.ko.md", "../page/text/*.ko.md", "../page/text/errors/*.ko.md"} {
+	for _, pattern := range []string{"ko/*.json", "../../ui/lang/ko/*.ts", "../../../engine/course/lesson/course/*.ko.md", "../../../engine/course/lesson/course/ORDER", "../docs/*.ko.md", "../page/text/*.ko.md", "../page/text/gallery/*", "../page/text/errors/*.ko.md"} {
 		names, err := filepath.Glob(pattern)
 		if err != nil || len(names) == 0 {
 			t.Fatalf("the pattern %s matches %d files (error: %v): update the list in koreanTexts", pattern, len(names), err)

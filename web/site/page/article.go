@@ -12,7 +12,7 @@ import (
 // ArticlePath is the URL path of the article that explains Kafka to beginners.
 const ArticlePath = "/article"
 
-// texts holds the Markdown of the article and the error pages, with one file per language.
+// texts holds the Markdown of the article and the error pages, with one file per language, and the gallery's scripts.
 //
 //go:embed text
 var textFiles embed.FS

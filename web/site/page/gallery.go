@@ -1,7 +1,6 @@
 package page
 
 import (
-	"cmp"
 	"context"
 	"regexp"
 	"slices"
@@ -11,7 +10,6 @@ import (
 
 	"github.com/a-h/templ"
 
-	"partita/engine/course/lesson"
 	"partita/engine/room/capture"
 	"partita/engine/room/full"
 	"partita/engine/script"
@@ -27,26 +25,8 @@ const RebalanceFigure = "rebalance"
 // tabsElement is the HTML of that figure.
 const tabsElement = "<partita-embed>room</partita-embed>"
 
-// rebalanceLesson is the lesson for which the gallery has RebalanceFigure.
-const rebalanceLesson = "silent-crash"
-
 // customersAndGoods holds the settings with which the shop sends the orders of all its customers.
 const customersAndGoods = "keys=" + script.Customers + " values=" + script.Goods
-
-// rebalanceScript has the cluster of the live room, with three partitions.
-const rebalanceScript = `picture show=coordinator,ribbon
-topic create orders partitions=3
-producer add shop topic=orders rate=2/s ` + customersAndGoods + `
-consumer add Heron group=billing topics=orders process=200ms auto.offset.reset=earliest partition.assignment.strategy=cooperative-sticky
-consumer add Lynx group=billing topics=orders process=200ms auto.offset.reset=earliest partition.assignment.strategy=cooperative-sticky
-consumer add Otter group=billing topics=orders process=200ms auto.offset.reset=earliest partition.assignment.strategy=cooperative-sticky
-advance 31s
-# caption: CAPTION
-consumer leave Lynx
-settle owners
-advance 3s
-# caption:
-`
 
 // Picture is a script that the site serves as an SVG file.
 type Picture struct {
@@ -127,74 +107,66 @@ func picturesOf(l i18n.Lang, ofArticle bool) []*Picture {
 	return slices.DeleteFunc(slices.Clone(Pictures()), func(p *Picture) bool { return p.lang != l || strings.HasPrefix(p.Name, "article-") != ofArticle })
 }
 
-// galleryPictures returns a figure for each lesson of the course but the last, which needs terminals.
+// galleryFolder has a script for each figure of the gallery. A file's name is its place in the gallery and its name, as
+// in 12-rebalance.partita. Authors see the script without three kinds of lines:
+//   - "# learned:" says what the figure teaches.
+//   - "# ko:" translates the line above it.
+//   - "expect" proves the caption above it, in a test.
+const galleryFolder = "text/gallery"
+
 func galleryPictures(l i18n.Lang) (list []*Picture) {
-	course, err := lesson.Load(lesson.Built(), string(l))
-	if err != nil {
-		panic(err) // the lessons are embedded, and a test loads them
-	}
-	lessons := course.Parts[0].Lessons
-	for _, one := range lessons[:len(lessons)-1] {
-		p := Picture{Name: one.Name, Script: figureOf(one.Question, one, one.Start, one.Ask.Lines), lang: l, learned: one.Learned}
-		if one.Name == "two-groups" { // only its task has two groups
-			p.Script = figureOf(one.Question, one, one.TaskStart(), one.Played(&one.Ways[1]))
-		}
-		if one.Name == rebalanceLesson {
-			p.Name, p.Script = RebalanceFigure, "# title: "+one.Question+"\n"+
-				strings.Replace(rebalanceScript, "CAPTION", l.Text("Three consumers share three partitions. Lynx will now close."), 1)
-		}
-		if one.Name == "at-least-once" {
-			list = append(list, deliveryPictures(l, one)...)
-			continue
+	files, _ := textFiles.ReadDir(galleryFolder) // the files are embedded, and a test counts them
+	for _, file := range files {
+		text, _ := textFiles.ReadFile(galleryFolder + "/" + file.Name())
+		_, name, _ := strings.Cut(strings.TrimSuffix(file.Name(), ".partita"), "-")
+		p := Picture{Name: name, lang: l}
+		for _, line := range translatedLines(l, string(text)) {
+			if learned, ok := strings.CutPrefix(line, "# learned: "); ok {
+				p.learned = learned
+			} else if !strings.HasPrefix(line, "expect ") {
+				p.Script += line + "\n"
+			}
 		}
 		list = append(list, newPicture(p))
 	}
 	return list
 }
 
-// deliveryPictures returns the two figures of the lesson on delivery semantics. With their buttons, a reader gives
-// the consumer new work, and crashes it again.
-func deliveryPictures(l i18n.Lang, one *lesson.Lesson) []*Picture {
-	buttons := "# button: " + strconv.Quote(l.Text("More orders")) + " producer set shop rate=2/s " + customersAndGoods + "\n# button: consumer crash Heron\n"
-	way := &one.Ways[0]
-	_, why, _ := strings.Cut(way.Result.Markdown, "\n\n")
-	return []*Picture{
-		newPicture(Picture{Name: one.Name, lang: l, learned: one.Learned,
-			Script: figureOf(l.Text("Bill first, then commit (at least once)"), one, one.Start, one.Ask.Lines) + buttons}),
-		newPicture(Picture{Name: "at-most-once", lang: l, learned: why, Script: figureOf(way.Says, one, one.TaskStart(), one.Played(way)) + buttons}),
-	}
-}
-
-// figureOf returns the script of a figure that begins after the lines start of a lesson, and plays its lines played.
-func figureOf(title string, one *lesson.Lesson, start, played []lesson.Line) string {
-	lines := []string{"# title: " + title, "# view: " + cmp.Or(one.View, "topic")}
-	lines = append(lines, slices.DeleteFunc(lesson.Texts(start), func(line string) bool { return strings.HasPrefix(line, "#") })...)
-	lines = append(lines, "# caption: "+lastCaption(start))
-	for _, line := range lesson.Texts(played) {
-		if caption, ok := lesson.Caption(line); ok {
-			line = "# caption: " + caption
+// translatedLines returns the lines of a gallery's file in one language.
+func translatedLines(l i18n.Lang, text string) (lines []string) {
+	for line := range strings.SplitSeq(strings.TrimSpace(text), "\n") {
+		field, sentence, _ := strings.Cut(line, ": ")
+		if field == "# "+string(l) {
+			above, _, _ := strings.Cut(lines[len(lines)-1], ": ")
+			lines[len(lines)-1] = above + ": " + sentence
+		} else if !slices.Contains(i18n.All(), i18n.Lang(strings.TrimPrefix(field, "# "))) {
+			lines = append(lines, line)
 		}
-		lines = append(lines, line)
 	}
-	return strings.Join(lines, "\n") + "\n"
+	return lines
 }
 
-// articleFigure matches a figure in the Markdown of the article: its height and its script.
-var articleFigure = regexp.MustCompile("(?s)```partita height=\"(\\d+)\"[^\n]*\n(.*?)\n```")
+// articleFigure matches a figure in the Markdown of the article: its height, its buttons and its script.
+var articleFigure = regexp.MustCompile("(?s)```partita height=\"(\\d+)\" buttons=\"([^\n]*)\"\n(.*?)\n```")
 
 // articleStage is the width of the stage in the article's column.
 const articleStage = 816
 
 func articlePictures(l i18n.Lang) (list []*Picture) {
-	const below, legend, legendFrom, phone = 88, 28, 360, 24 // what a figure has besides its stage; see web/ui/figure.css
+	const row, secondRow = 53, 48 // the heights of a figure's buttons; see web/ui/figure.css
 	_, text := textOf(l, "article")
 	for i, match := range articleFigure.FindAllStringSubmatch(text, -1) {
 		height, _ := strconv.Atoi(match[1])
-		wide := int32(height - below)
-		if height >= legendFrom {
-			wide -= legend
+		buttons, hasSteps := match[2], strings.Contains(match[3], "# caption:")
+		wide, narrow := 43, 41 // the heights of the sentence above the stage
+		if hasSteps {
+			wide, narrow = 64, 77
 		}
-		list = append(list, newPicture(Picture{Name: "article-" + strconv.Itoa(i+1), Script: match[2], lang: l, width: articleStage, heights: [2]int32{wide, wide - phone}}))
+		if hasSteps && buttons != "" || strings.Contains(buttons, ";") {
+			narrow += secondRow
+		}
+		heights := [2]int32{int32(height - row - wide), int32(height - row - narrow)}
+		list = append(list, newPicture(Picture{Name: "article-" + strconv.Itoa(i+1), Script: match[3], lang: l, width: articleStage, heights: heights}))
 	}
 	return list
 }

@@ -3,9 +3,13 @@ package page
 import (
 	"flag"
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
+	"partita/engine/console"
+	"partita/engine/script"
+	"partita/engine/sim"
 	"partita/web/site/i18n"
 )
 
@@ -19,8 +23,32 @@ func TestPictures(t *testing.T) {
 			}
 		}
 	}
-	if n := len(picturesOf(i18n.Korean, false)); n != 12 {
-		t.Errorf("the gallery has %d figures, want one for each lesson of the course but the last, and at-most-once", n)
+}
+
+// TestGalleryCaptions runs the gallery's files with their expect lines, which must follow each caption.
+func TestGalleryCaptions(t *testing.T) {
+	files, _ := filepath.Glob(galleryFolder + "/*")
+	if len(files) != 24 {
+		t.Errorf("the gallery has %d figures, want 24", len(files))
+	}
+	for _, file := range files {
+		text, _ := os.ReadFile(file)
+		lines, korean := translatedLines(i18n.English, string(text)), translatedLines(i18n.Korean, string(text))
+		if n := len(script.StepsOf(lines)); n < 2 || n > 5 {
+			t.Errorf("%s has %d steps, want 2 to 5", file, n)
+		}
+		r := script.NewStandalone(1, console.New(), sim.Limits{})
+		for i, line := range lines {
+			if _, err := r.Run(line); err != nil {
+				t.Errorf("%s: %s: %v", file, line, err)
+			}
+			if _, ok := script.Caption(line); ok && !strings.HasPrefix(append(lines, "")[i+1], "expect ") {
+				t.Errorf("%s: no expect line proves %s", file, line)
+			}
+			if strings.HasPrefix(line, "# ") && line == korean[i] {
+				t.Errorf("%s: a line \"# ko:\" must follow %s", file, line)
+			}
+		}
 	}
 }
 

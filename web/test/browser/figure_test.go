@@ -5,6 +5,8 @@ import (
 	"net/url"
 	"strings"
 	"testing"
+
+	"github.com/chromedp/chromedp/kb"
 )
 
 // figure returns the URL path of a figure that runs script.
@@ -48,6 +50,20 @@ func TestFigureIsPlayed(t *testing.T) {
 	b.watch.expect("no verb")
 	b.goTo(figure("", "topic create orders\nnonsense"))
 	b.check("it says what is wrong with a script, and where", `partitaTest.find(".news.grave", "› nonsense")`)
+}
+
+// TestFigureSteps pauses a figure, goes back and goes on. The author's button must wait for the last step.
+func TestFigureSteps(t *testing.T) {
+	t.Parallel()
+	b := visit(t, serve(t)).withMotion().open(figure("", sharingScript(2, 2)+
+		"\n# caption: Both read.\nconsumer crash c2\n# caption: c2 is dead.\nsettle owners\n# caption: c1 reads all.\n# button: consumer add"))
+	b.click(".player .toggle", "Pause")
+	b.click(".player .dots button", "Step 2")
+	b.until("the second step stands", `partitaTest.find(".news", "c2 is dead.") && document.querySelector(".picture .is-stopped")`)
+	b.typeKeys(kb.ArrowLeft)
+	b.until("c2 runs again", `partitaTest.find(".news", "Both read.") && !document.querySelector(".picture .is-stopped, .act:enabled")`)
+	b.typeKeys(".")
+	b.until("it has played to its end", `partitaTest.find(".news", "c1 reads all.") && document.querySelector(".act:enabled")`)
 }
 
 // TestExtraNamedButtons checks that a figure has exactly the buttons that its author lists. A quoted text before a
@@ -121,9 +137,8 @@ func TestExtraArticle(t *testing.T) {
 		return [...document.querySelectorAll("article em")].map((e) => e.textContent).every((text) => !/^(Add|Crash)/.test(text) || named.includes(text));
 	})()`)
 	b.eval(nil, `document.querySelectorAll("partita-embed")[5].scrollIntoView({ block: "center", behavior: "instant" })`)
-	b.clickInFrame(5, ".row button", "Crash Heron")
-	b.check("Heron can be started again", inFrame(5, ".row button", "Start Heron again"))
-	b.until("four records are read twice", inFrame(5, ".news", "Lynx processes 4 records"))
+	b.clickInFrame(5, ".dots button", "Step 3")
+	b.until("four records are read twice", inFrame(5, ".picture text", "processed twice"))
 	b.resize(phone)
 	b.fits()
 	b.audit("the article on a phone")

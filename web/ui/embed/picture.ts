@@ -1,6 +1,8 @@
 // A <partita-embed> can contain the SVG file of its figure, as <img> or <picture>. Readers without JavaScript and
 // forges show that picture. Everybody else sees it until the engine runs.
 
+import { captionLine } from "../common/script-header.ts";
+
 /**
  * Shows the picture of an element above its figure. It resolves with the time at which the picture began to move, in
  * Unix ms, and never without a picture. An <img> has no clock, but browsers start it when they first paint it.
@@ -10,9 +12,9 @@ export function watchPicture(element: HTMLElement): Promise<number> {
     const image = element.querySelector("img");
     if (!image) return;
     (image.closest("picture") ?? image).slot = "picture";
-    // The file has a margin of 8 by 16 pixels, which the figure has not.
-    image.style.cssText =
-      "display: block; max-width: none; width: calc(100% + 32px); height: auto; margin: -8px -16px";
+    // The file has margins, which the figure has not. But without captions, the figure reserves a second line instead.
+    const top = captionLine.test(element.textContent!) ? -12 : 0;
+    image.style.cssText = `display: block; max-width: none; width: calc(100% + 32px); height: auto; margin: ${top}px -16px -8px`;
     const observer = new IntersectionObserver((entries) => {
       if (!entries.at(-1)!.isIntersecting) return;
       observer.disconnect();

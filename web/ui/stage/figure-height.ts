@@ -1,4 +1,4 @@
-import { headerOf } from "../common/script-header.ts";
+import { captionLine, headerOf } from "../common/script-header.ts";
 
 /** The usual limit for the height of a figure, in CSS pixels. More content is drawn smaller. */
 export const usualHeight = 470;
@@ -11,10 +11,10 @@ const around = 84;
 const goals = { wide: 10, phone: 32 };
 const phone = 480;
 /**
- * The height of a title, and the extra heights that a phone needs: for the programs above and below the brokers, and
+ * The height of a title, the extra height of captions with their player, and the extra heights that a phone needs: for the programs above and below the brokers, and
  * for a second row of the author's buttons.
  */
-const extra = { title: 28, brokers: 140, buttons: 52 };
+const extra = { title: 28, brokers: 140, buttons: 52, captions: 32 };
 /** Typical heights on the stage: the heading with the legend, a row, and the line of each of several groups in a row. */
 const typical = { frame: 80, row: 104, line: 25, least: 220 };
 
@@ -36,10 +36,12 @@ export function expectedHeight(script: string, width: number): number {
   );
   const below = lines("goal").length === 0 ? 0 : width < phone ? goals.phone : goals.wide;
   const { title, buttons } = headerOf(script);
+  const hasCaptions = captionLine.test(script);
   return (
     (rows === 0 ? usualHeight : Math.min(usualHeight, stage + around + below)) + // without rows, the topics come later
+    (hasCaptions ? extra.captions : 0) +
     (title ? extra.title : 0) +
-    (buttons && buttons.length > 1 && width < phone ? extra.buttons : 0) +
+    (buttons && buttons.length > (hasCaptions ? 0 : 1) && width < phone ? extra.buttons : 0) +
     (hasCopies && width < phone ? extra.brokers : 0)
   );
 }
