@@ -25,7 +25,7 @@ func (r *review) readLesson(text string) {
 	if !r.parsed(err) {
 		return
 	}
-	pause := []lesson.Line{{Text: "pause"}}
+	pause := []lesson.Line{{Text: "pause"}, {Text: "fork forget"}} // a scene shows the result of its lines, and not their first step
 	r.addScene(1, l.Question, l.Intro.Markdown+"\n\n"+l.Before.Markdown, l.Start, pause)
 	r.addAnswers(l.Ask.Options, nil)
 	asked := slices.Concat(l.Start, l.Ask.Lines)

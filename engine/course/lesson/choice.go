@@ -35,8 +35,10 @@ func (l *Lesson) TaskStart() []Line {
 // Played returns the lines that play after the learner has chosen a way.
 func (l *Lesson) Played(way *TaskWay) []Line { return slices.Concat(way.Lines, l.Trial) }
 
-// Caption returns the sentence of a line such as "# Heron crashes.", which the page shows above the picture.
-func Caption(line string) (sentence string, ok bool) { return strings.CutPrefix(line, "# ") }
+func isCaption(line string) bool {
+	_, ok := script.Caption(line)
+	return ok
+}
 
 // parseWay parses a block "way": its label, its lines, and the expect lines at its end.
 func (p *parser) parseWay(lines []Line) TaskWay {
@@ -73,6 +75,11 @@ func (p *parser) checkChoiceComplete() {
 	}
 	if p.seen[solution] > 0 || l.Hints != nil {
 		p.addProblem(p.seen[way], "a lesson with ways has no hints and no solution: the way that reaches the goals is the solution")
+	}
+	for _, line := range l.lines() {
+		if text, ok := strings.CutPrefix(line.Text, "#"); ok && !isCaption(line.Text) {
+			p.addProblem(line.Number, "learners do not see a plain comment: write it below the lines that it describes, as in: # caption: "+strings.TrimSpace(text))
+		}
 	}
 	for _, w := range l.Ways {
 		if w.Result.Markdown == "" {

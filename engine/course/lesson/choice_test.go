@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"partita/engine/script"
 )
 
 // manualChoice returns a lesson whose task is the choice that the manual shows.
@@ -32,8 +34,9 @@ func TestChoiceProblems(t *testing.T) {
 		"this way has no expect line":        {"expect key orders ann 2\n", ""},
 		"a way must begin with its label":    {"? Send an order of ann\n", ""},
 		"the result of this way is missing":  {"still empty\n\nThe same key goes to the same partition.", ""},
-		"needs a part ```partita task":       {"```partita task\n# Partition 2 is still empty.\n```", ""},
+		"needs a part ```partita task":       {"```partita task\n# caption: Partition 2 is still empty.\n```", ""},
 		"two or three parts":                 {"```partita way\n? Send an order of ann", "```partita solution\n"},
+		"as in: # caption: Partition 2 is":   {"# caption: Partition 2 is", "# Partition 2 is"},
 		"leaves HTML out":                    {"Another key has", "<b>Another</b> key has"},
 	} {
 		got := proved(t, fstest.MapFS{"x.md": {Data: []byte(strings.NewReplacer(change...).Replace(valid))}})
@@ -46,7 +49,7 @@ func TestChoiceProblems(t *testing.T) {
 // TestChoiceTranslation checks that a translation can change a choice's captions, but not its lines.
 func TestChoiceTranslation(t *testing.T) {
 	valid := manualChoice(t)
-	for want, change := range map[string][]string{"": {"# Partition 2 is still empty.", "# 비어 있습니다."}, "a different line": {"key=ann", "key=egg"}} {
+	for want, change := range map[string][]string{"": {"# caption: Partition 2 is still empty.", "# caption: 비어 있습니다."}, "a different line": {"key=ann", "key=egg"}} {
 		got := proved(t, fstest.MapFS{"x.md": {Data: []byte(valid)}, "x.ko.md": {Data: []byte(strings.NewReplacer(change...).Replace(valid))}})
 		if want == "" && got != "\n\n" || !strings.Contains(got, want) {
 			t.Errorf("after the change %q\n got %q\nwant %q", change, got, want)
@@ -82,7 +85,7 @@ func TestCourseExplainsItsWords(t *testing.T) {
 			text += "\n" + part.Markdown
 		}
 		for _, line := range l.lines() {
-			if caption, ok := Caption(line.Text); ok {
+			if caption, ok := script.Caption(line.Text); ok {
 				text += "\n" + caption
 			}
 		}

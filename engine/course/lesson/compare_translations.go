@@ -63,7 +63,10 @@ func (c *Choice) lines(all []Line) []Line {
 
 // withoutSentence removes the sentence from a caption, a goal or a promise. It returns other lines unchanged.
 func withoutSentence(line string) string {
-	if _, ok := Caption(line); ok {
+	if isCaption(line) {
+		return "# caption:"
+	}
+	if strings.HasPrefix(line, "#") {
 		return "#"
 	}
 	if before, rest, ok := strings.Cut(line, ` "`); ok && (before == "goal" || before == "promise") {

@@ -40,9 +40,10 @@
 //	way, text  the other ways
 //	---        a line of three dashes, followed by further explanation, shown afterwards
 //
-// In such a lesson, a script line such as "# Heron crashes." is a caption. It stands above the picture until the next
-// caption, and the clock waits while the learner reads it. With "drawer: terminals", the page shows terminals, and
-// waits at each caption until the learner runs the terminal lines that follow.
+// The lines of ask, trial, way and solution play as a story (see script.Step): a line such as "# caption: Heron has
+// crashed." ends a step, and describes its result. In a lesson with ways, the last caption of start and of task stands
+// above the prepared scene, and a plain comment is an error. With "drawer: terminals", the page shows terminals, and
+// waits at each caption of ask until the learner runs the terminal lines that follow.
 //
 // In the front matter, lines that begin with # are comments. Text may contain tables, and pictures from the
 // lesson's folder: ![description](picture.png).

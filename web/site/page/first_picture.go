@@ -23,7 +23,7 @@ type firstSizes [2]struct{ width, height int32 }
 var (
 	usualSizes  = firstSizes{{1224, 432}, {360, 480}}
 	tourSizes   = firstSizes{{1008, 288}, {360, 360}} // a laptop enlarges it by 1.2
-	choiceSizes = firstSizes{{816, 576}, {360, 264}}
+	choiceSizes = firstSizes{{816, 504}, {360, 264}}
 
 	sizeClasses = [2]string{"wide", "narrow"}
 )

@@ -1239,7 +1239,7 @@ func taught(v *LessonView) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = templruntime.RenderAttributes(ctx, templ_7745c5c3_Buffer, templ_7745c5c3_ElementWriter, "partita-app", v.caption())
+			templ_7745c5c3_Err = templruntime.RenderAttributes(ctx, templ_7745c5c3_Buffer, templ_7745c5c3_ElementWriter, "partita-app", v.scene())
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

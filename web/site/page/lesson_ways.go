@@ -11,18 +11,18 @@ import (
 	"partita/engine/script"
 )
 
-// caption returns the attribute that makes the page show captions instead of controls, if the lesson has ways.
-func (v *LessonView) caption() templ.Attributes {
+// scene returns the attribute that makes the page show captions instead of controls, if the lesson has ways.
+func (v *LessonView) scene() templ.Attributes {
 	if !v.Lesson.IsChoice() {
 		return nil
 	}
-	return templ.Attributes{"caption": v.First.Sentence}
+	return templ.Attributes{"scene": v.First.Sentence}
 }
 
 // lastCaption returns the last caption among the lines, or "".
 func lastCaption(lines []lesson.Line) (last string) {
 	for _, line := range lines {
-		if sentence, ok := lesson.Caption(line.Text); ok {
+		if sentence, ok := script.Caption(line.Text); ok {
 			last = sentence
 		}
 	}

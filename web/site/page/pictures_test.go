@@ -57,7 +57,7 @@ func moments(t *testing.T) (all []moment) {
 		t.Fatal(err)
 	}
 	lines := func(lists ...[]lesson.Line) string {
-		return strings.Join(lesson.Texts(slices.Concat(lists...)), "\n") + "\npause"
+		return strings.Join(lesson.Texts(slices.Concat(lists...)), "\n") + "\npause\nfork forget"
 	}
 	for _, l := range course.Lessons() {
 		all = append(all, moment{name: l.Name + " begins", script: lines(l.Start), view: l.View, text: l.Intro.Markdown},

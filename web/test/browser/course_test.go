@@ -18,6 +18,14 @@ func (b *tab) untilPhase(phase string) {
 	b.until("the lesson is in the phase "+phase, `document.querySelector("partita-lesson[data-phase=`+phase+`]")`)
 }
 
+// pressNextUntil goes through the stills of a lesson, which wait for Next with reduced motion, until a condition holds.
+func (b *tab) pressNextUntil(what, condition string) {
+	b.t.Helper()
+	b.until(what, condition+` || (matchMedia("(prefers-reduced-motion)").matches && document.querySelector(".player .next")?.click())`)
+}
+
+const answerIsShown = `document.querySelector("partita-lesson[data-phase=seen]")`
+
 // choose plays the way with an index, and waits until its card shows the result that the lesson's file has.
 func (l person) choose(one *lesson.Lesson, i int) {
 	l.t.Helper()
@@ -27,7 +35,7 @@ func (l person) choose(one *lesson.Lesson, i int) {
 		result = strings.Replace(result, "✗", "✓", 1)
 	}
 	l.press(card, "")
-	l.until("the card says "+result, fmt.Sprintf(`partitaTest.find("%s[aria-disabled=false] b", %s)`, card, quote(result)))
+	l.pressNextUntil("the card says "+result, fmt.Sprintf(`partitaTest.find("%s[aria-disabled=false] b", %s)`, card, quote(result)))
 }
 
 // TestWholeCourse walks from the first view to the end of the course, with the red button and the choices alone. In
@@ -62,7 +70,7 @@ func TestWholeCourse(t *testing.T) {
 			}
 			l.until("the terminals have answered", `/--list\s+orders\s[^]*1 tea\s+3 pie\s+2 egg\s+4 rice/.test(document.querySelector("partita-terminals").innerText)`)
 		}
-		l.untilPhase("seen")
+		l.pressNextUntil("the answer is shown", answerIsShown)
 		l.click(redButton, "Your turn")
 		l.choose(one, (one.Winner()+1)%len(one.Ways))
 		l.check("a wrong way does not lead on", `!document.querySelector("`+redButton+`")`)
@@ -80,6 +88,25 @@ func TestWholeCourse(t *testing.T) {
 	if played == len(lessons) {
 		l.check("the list sums up all twelve", `[...document.querySelectorAll(".course .learned")].filter((e) => e.checkVisibility()).length === 12`)
 	}
+}
+
+// TestLessonSteps pauses a lesson, goes back and goes on. The answer must wait for the last step, and the stage must
+// keep its place.
+func TestLessonSteps(t *testing.T) {
+	t.Parallel()
+	b := visit(t, serve(t)).on(phone).withMotion().open("/learn/at-least-once")
+	const place = `JSON.stringify(document.querySelector("partita-stage").getBoundingClientRect())`
+	b.eval(nil, `window.placeBefore = `+place)
+	b.click(".bets button", "")
+	b.click(".player .toggle", "Pause")
+	b.click(".player .dots button", "Step 2")
+	b.until("the step stands", `partitaTest.find(".headline", "Heron has started again") && !`+answerIsShown)
+	b.typeKeys(kb.ArrowLeft)
+	b.until("the step before stands", `partitaTest.find(".headline", "has forgotten") && placeBefore === `+place)
+	b.typeKeys(".")
+	b.until("the answer is that of the end", answerIsShown+` && partitaTest.find(".told b", "the first three again")`)
+	b.click(".player .previous", "")
+	b.until("the learner can still go back", `partitaTest.find(".headline", "Heron has started again") && `+answerIsShown)
 }
 
 // TestExtraChoiceByKeyboard plays a choice in Korean on a phone, with the keyboard and with animations. It opens the lesson

@@ -151,7 +151,7 @@ func openOnPlatform(t *testing.T, dir, name string) (b, window *tab) {
 func lessonOnPlatform(t *testing.T, dir string) {
 	b, window := openOnPlatform(t, dir, "which-partition")
 	window.click("partita-lesson .bets button", "")
-	window.untilPhase("seen")
+	window.pressNextUntil("the answer is shown", answerIsShown)
 	window.click(redButton, "Your turn")
 	window.click(".ways button", "Use the customer")
 	b.until("the right way passes", `core().lesson_status === "passed" && core().score.raw === "100"`)

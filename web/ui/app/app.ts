@@ -8,6 +8,7 @@ import type { FormName } from "../drawers/form-lines.ts";
 import type { GroupPage } from "../group/group-page.ts";
 import type { Helps } from "../helps/what-helps.ts";
 import { firstFrame, headStart, movingPicture } from "../page/first-picture.ts";
+import type { storyPlayer } from "../player/story.ts";
 import type { PartitaCompare } from "../run/compare.ts";
 import { Runs } from "../run/runs.ts";
 import type { Wrong } from "../run/share-link.ts";
@@ -60,8 +61,8 @@ export class PartitaApp extends StageHost {
   @property() cluster = "";
   /** The view of the stage. A lesson without one lets the cluster decide. */
   @property() view: ViewName | "" = "";
-  /** The sentence above the picture in a lesson that plays by itself. If it is set, the page has no controls. */
-  @property() caption: string | null = null;
+  /** The caption of the picture before a lesson's steps. If it is set, the page has no controls but the player. */
+  @property() scene: string | null = null;
   /** What such a lesson shows below the picture. */
   @property({ attribute: false }) results: unknown = nothing;
   /** Renders the action row below the stage. The row is empty until the page sets this property. */
@@ -80,6 +81,7 @@ export class PartitaApp extends StageHost {
   @state() private spot = ""; // describes the keyboard focus on the stage, for screen readers
   @state() standing: number = Standing.owner;
   @state() private group: GroupPage | null = null; // null until the page needs it
+  @state() private storyPlayer: typeof storyPlayer | null = null; // null until a run has steps
   helps: Helps | null = null; // the view "What helps?"; null until the view first opens
   private loading: Promise<void> | null = null; // the buttons of a live room
   private version = 0;
@@ -351,7 +353,7 @@ export class PartitaApp extends StageHost {
       stage.style.setProperty("--covered", `${isBelow ? 0 : covered}px`);
     }
     fitHeadline(this.querySelector(".headline"));
-    if (this.caption !== null || this.hasAttribute("tour")) return;
+    if (this.scene !== null || this.hasAttribute("tour")) return;
     drawRunBar({
       live: this.live,
       ofRoom: this.ofRoom,
@@ -389,6 +391,14 @@ export class PartitaApp extends StageHost {
       @say=${this.say} @toggle-play=${this.toggle}></partita-compare>`;
   }
 
+  /** Renders the player while the run follows its steps. */
+  private player(frame: Frame | null): TemplateResult | undefined {
+    if (!frame?.story.captions.length || frame.story.left) return;
+    if (!this.storyPlayer)
+      void busy(import("../player/story.ts")).then((m) => (this.storyPlayer = m.storyPlayer));
+    return this.storyPlayer?.(frame, (lines) => this.commands.quietly(lines));
+  }
+
   private async loadComparison(): Promise<void> {
     await busy(import("../run/compare.ts"));
     this.session?.refresh();
@@ -414,9 +424,9 @@ export class PartitaApp extends StageHost {
       : this.keepsConsole
         ? html`<partita-console .commands=${commands} .entries=${commands.entries} .version=${version}
           .topic=${frame?.topics[0]?.name}></partita-console>`
-        : html`<partita-terminals .commands=${commands} .version=${version} .frame=${frame} .guest=${this.guest} .follows=${this.caption !== null}
+        : html`<partita-terminals .commands=${commands} .version=${version} .frame=${frame} .guest=${this.guest} .follows=${this.scene !== null}
           .showTopic=${this.showTopic} @close=${this.opened.turnConsole}></partita-terminals>`;
-    if (this.caption !== null) return html`${this.results}${console}`;
+    if (this.scene !== null) return html`${this.results}${console}`;
     if (this.hasGroupBar) return console ?? nothing;
     if (console && this.taught) return console;
     return html`${this.actions?.(this, (line) => void this.run(line)) ?? html`<section class="actions"></section>`}${console}`;
@@ -443,10 +453,8 @@ export class PartitaApp extends StageHost {
 
   private picture(): TemplateResult {
     const { opened, group, hasGroupBar } = this;
-    if (this.caption !== null)
-      return html`<partita-stage .view=${this.view || "auto"} still></partita-stage>`;
-    const scene = this.tour?.scene;
-    return html`<partita-stage .view=${scene || this.view || "auto"} .zoom=${this.zoom} .selected=${opened.selectionIn(false)}
+    if (this.scene !== null) return html`<partita-stage .view=${this.view || "auto"} still></partita-stage>`;
+    return html`<partita-stage .view=${this.tour?.scene || this.view || "auto"} .zoom=${this.zoom} .selected=${opened.selectionIn(false)}
       .run=${this.guest ? null : this.run} .act=${this.act} .same=${this.same} .ask=${this.answer}
       .showTopic=${this.showTopic} .aside=${this.taught ? this.views : nothing}
       .bar=${this.taught ? null : (stage: PartitaStage) => (hasGroupBar ? group!.bar(stage) : html``)}
@@ -459,9 +467,9 @@ export class PartitaApp extends StageHost {
     const banner = this.banner.content(frame);
     if (!this.drawn) return banner;
     const topLine =
-      (this.caption === null
+      (this.scene === null
         ? null
-        : html`<section class="headline"><div><p role="status">${this.caption}</p></div></section>`) ??
+        : html`<section class="headline"><div><p role="status">${frame?.story.step ? frame.story.caption : this.scene}</p></div></section>`) ??
       tour?.headline() ??
       (frame && !this.helps?.isOpen ? this.group?.headline(frame) : null) ??
       safely(() =>
@@ -488,9 +496,9 @@ export class PartitaApp extends StageHost {
       ${this.group?.join()}
       ${keyed(
         this.session,
-        this.caption !== null
-          ? nothing
-          : html`<partita-transport .commands=${this.commands} .spot=${this.spot || (tour?.spoken ?? "")} .notes=${tour ? noNotes : this.notes}
+        this.scene !== null
+          ? html`<div class="transport-place">${this.player(frame)}</div>`
+          : html`<partita-transport .player=${this.player(frame)} .commands=${this.commands} .spot=${this.spot || (tour?.spoken ?? "")} .notes=${tour ? noNotes : this.notes}
         @undo=${() => this.run("undo")} .undoes=${!live && !this.taught} .live=${live} .paused=${frame?.paused ?? false} .speed=${frame?.speed ?? 1000} .time=${frame?.time ?? 0}></partita-transport>`,
       )}`;
   }

@@ -21,6 +21,8 @@ const speeds = [0.01, 0.05, 0.1, 0.25, 0.5, 1, 2, 5, 10, 50, 100];
 export class PartitaTransport extends LightElement {
   @property({ attribute: false }) commands!: Commands;
   @property({ attribute: false }) notes: Note[] = [];
+  /** The player of a story. It replaces the buttons, and the story sets the speed. */
+  @property({ attribute: false }) player: TemplateResult | undefined;
   @property({ type: Boolean }) live = false;
   /** Whether the clock has the button Undo. */
   @property({ type: Boolean }) undoes = false;
@@ -75,9 +77,9 @@ export class PartitaTransport extends LightElement {
 
   protected override render(): TemplateResult {
     return html`
-      ${this.live ? nothing : html`${this.transport()}${this.undoes ? this.undo() : nothing}<partita-timeline .commands=${this.commands} .notes=${this.notes} .time=${this.time}></partita-timeline>`}
+      ${this.live ? nothing : html`${this.player ?? [this.transport(), this.undoes ? this.undo() : nothing]}<partita-timeline .commands=${this.commands} .notes=${this.notes} .time=${this.time}></partita-timeline>`}
       <output class="now">${formatTime(this.time, this.live)}</output>
-      ${this.live ? nothing : this.speeds()}
+      ${this.live || this.player ? nothing : this.speeds()}
       <p class="unseen" role="log" aria-live="polite" aria-atomic="true">${this.said}</p>`;
   }
 

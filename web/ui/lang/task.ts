@@ -19,7 +19,6 @@ export const words = {
   restart: say("Start again"),
   skip: say("Skip ahead"),
   yourTurn: say("Your turn"),
-  once: say("Watch it again"),
   plays: say("plays now"),
   tryAnother: say("Try another way."),
   conclude: say("Go on|course"),

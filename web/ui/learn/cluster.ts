@@ -1,7 +1,10 @@
 import type { actions } from "../app/actions.ts";
+import { captionLine } from "../common/script-header.ts";
 import type { Commands } from "../console/commands.ts";
 import type { DrawerName } from "../drawers/drawers.ts";
 import type { Helps } from "../helps/what-helps.ts";
+import { playsByItself } from "../player/player.ts";
+import { hasEnded } from "../player/story.ts";
 import type { Frame } from "../source/frame.ts";
 import type { Session } from "../source/session.ts";
 
@@ -11,7 +14,7 @@ export interface Stage extends HTMLElement {
   readonly commands: Commands;
   actions: typeof actions | null;
   aim: string;
-  caption: string | null;
+  scene: string | null;
   results: unknown;
   keepsConsole: boolean;
   readonly helps: Helps | null;
@@ -28,30 +31,9 @@ export interface Stage extends HTMLElement {
   show(drawer: DrawerName | "", owner?: string, name?: string): Promise<void>;
 }
 
-const units = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
-/** The maximum real time for playing one line, in ms. A longer `advance` is played at a higher speed. */
-const seenMs = 8000;
-/** The shortest step in which an `advance` is skipped, in ms. */
-const minSkipMs = 30_000;
-const speeds = [1, 2, 5, 10, 50, 100];
-
-/** Returns the duration of an `advance` line in ms, or 0 for any other line. */
-export function advanceDuration(line: string): number {
-  const [, n, unit] = /^advance ([\d.]+)(ms|s|m|h)$/.exec(line) ?? [];
-  return n ? Number(n) * units[unit as keyof typeof units] : 0;
-}
-
-/**
- * Returns the slowest speed that plays the given simulated duration within the real-time limit seenMs. The maximum
- * speed is 100.
- */
-export const paceOf = (ms: number): number => speeds.find((speed) => ms / speed <= seenMs) ?? 100;
-
-/**
- * Controls the cluster of a lesson. It plays script lines at a watchable speed and has the engine check
- * conditions.
- */
+/** Controls the cluster of a lesson. It has the room play script lines as a story, and check conditions. */
 export class Cluster {
+  private toEnd = "pause"; // the line that goes to the end of the newest story
   private began = 0; // the cluster's time when the current part of the lesson began
 
   constructor(readonly stage: Stage) {}
@@ -103,52 +85,43 @@ export class Cluster {
   }
 
   /**
-   * Runs script lines one by one, and waits for the callback `begins` before each line. It animates `advance` lines,
-   * unless the user prefers reduced motion.
+   * Plays lines as a story, and returns when the learner has first reached its end. It begins with its motion, with
+   * the still of its first step, or at its end.
    */
-  async play(lines: string[], begins: (index: number) => unknown = () => {}): Promise<void> {
-    const still = matchMedia("(prefers-reduced-motion: reduce)").matches;
-    for (const [i, line] of lines.entries()) {
-      await begins(i);
-      const ms = advanceDuration(line);
-      if (ms === 0) await this.run(line);
-      else if (still) await this.skip(ms);
-      else await this.animate(ms);
-    }
-  }
-
-  private async animate(ms: number): Promise<void> {
-    const { time } = await this.look();
-    await this.do(`speed ${paceOf(ms)}`, `play for ${ms}ms`);
-    await this.waitUntil(time + ms);
-    await this.do("pause", "speed 1");
-  }
-
-  /** Advances the clock in up to ten steps, because the page stops an engine that works too long on one line. */
-  private async skip(ms: number): Promise<void> {
-    const step = Math.max(minSkipMs, Math.ceil(ms / 10));
-    for (let left = ms; left > 0; left -= step) await this.do(`advance ${Math.min(left, step)}ms`);
-  }
-
-  /** Runs a line. A tool in a terminal runs as if the user had typed it, so that the terminal shows its answer. */
-  private async run(line: string): Promise<void> {
-    const [, terminal, tool] = /^terminal (\d) (kafka-.*)/.exec(line) ?? [];
-    if (!tool) return this.do(line);
-    const wrong = await this.stage.commands.run(tool, { terminal: Number(terminal) });
-    if (wrong) throw new Error(wrong);
-  }
-
-  /** Waits until the cluster's clock reaches the given time. */
-  private waitUntil(time: number): Promise<void> {
-    return new Promise((resolve) => {
-      const see = (event: Event): void => {
-        if ((event as CustomEvent<Frame>).detail.time < time) return;
+  async play(
+    lines: string[],
+    begins: "motion" | "still" | "end" = playsByItself() ? "motion" : "still",
+  ): Promise<void> {
+    const results = await this.stage.session!.run(["# start", ...lines].join("\n"));
+    const wrong = results.find((r) => r.failed);
+    if (wrong) throw new Error(wrong.text);
+    // The run does not keep a tool that only looks. So the tool runs again in its terminal when its step is reached.
+    const unkept = results.filter((r) => r.text && !r.sequel).map((r) => r.line - 2);
+    const stepOf = (index: number): number =>
+      1 + lines.slice(0, index).filter((l) => captionLine.test(l)).length;
+    const steps = (await this.look()).story.captions.length;
+    this.toEnd = steps > 0 ? `story go ${steps}` : "pause";
+    if (begins === "end") return this.do(this.toEnd);
+    if (begins === "still" && steps > 0) await this.do("story go 1");
+    await new Promise<void>((resolve) => {
+      const see = async (): Promise<void> => {
+        const frame = await this.look(); // the frame of the event can be older than the story
+        while (unkept.length > 0 && stepOf(unkept[0]!) <= frame.story.step) {
+          const [, terminal, tool] = /^terminal (\d) (.*)/.exec(lines[unkept.shift()!]!) ?? [];
+          if (tool) void this.stage.commands.run(tool, { terminal: Number(terminal) });
+        }
+        if (!hasEnded(frame)) return;
         this.stage.removeEventListener("frame", see);
         resolve();
       };
       this.stage.addEventListener("frame", see);
+      void see();
     });
+    await this.do(this.toEnd);
   }
+
+  /** Lets the clock run on from the end of the story. */
+  runOn = (): Promise<void> => this.do(this.toEnd, "play");
 
   /** Checks an `expect` line. Returns the reason why it fails, or "" if it passes. */
   async checkCondition(expect: string): Promise<string> {
@@ -156,12 +129,14 @@ export class Cluster {
     return result?.failed ? result.text : "";
   }
 
-  /** Returns the index of the first option whose conditions are all true, or -1. */
+  /**
+   * Returns the index of the first option whose conditions are all true, or -1. In a story, they are checked at its
+   * end. One script goes there and checks them, so the learner cannot go back in between.
+   */
   async findTrueOption(options: { conditions: string[] }[]): Promise<number> {
-    for (const [i, { conditions }] of options.entries()) {
-      const lacking = await Promise.all(conditions.map((line) => this.checkCondition(line)));
-      if (lacking.every((text) => !text)) return i;
-    }
+    const toEnd = (await this.look()).story.captions.length > 0 ? [this.toEnd] : [];
+    for (const [i, { conditions }] of options.entries())
+      if (!(await this.stage.commands.quietly([...toEnd, ...conditions].join("\n")))) return i;
     return -1;
   }
 }

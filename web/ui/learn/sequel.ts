@@ -106,7 +106,7 @@ export abstract class Sequel {
     this.lesson.attempt(async () => {
       this.lesson.guess = this.lesson.truth = -1;
       await this.cluster.stage.replay([...this.text.recall!.lines, "pause", "fork forget"].join("\n"));
-      this.cluster.stage.caption &&= "";
+      this.cluster.stage.scene &&= "";
       this.cluster.stage.results = nothing;
       await this.lesson.turn("recall");
     });

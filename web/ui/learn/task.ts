@@ -40,7 +40,6 @@ const maxMoments = 200;
 /** A task in which the learner acts freely, until the goals are reached. */
 export class Task extends Sequel {
   private hints = 0; // the number of hints that the learner has opened
-  private line = -1; // the index of the solution line that is playing
   private goals: GoalState[] = [];
   private credited: boolean[] = []; // for each goal, whether it was reported as reached
   private refusal = ""; // why the engine has refused the learner's win; empty otherwise
@@ -220,12 +219,6 @@ export class Task extends Sequel {
       if (!this.allMet || !(await this.claimWin())) await this.lesson.turn("tried");
     });
 
-  /** Highlights the solution line that is playing. */
-  private highlightSolutionLine(line: number): void {
-    this.line = line;
-    this.lesson.requestUpdate();
-  }
-
   /** Checks the goals after the trial. */
   private async checkGoals(): Promise<void> {
     const { goals } = this.text;
@@ -257,10 +250,7 @@ export class Task extends Sequel {
       this.shown = true;
       await this.cluster.restartPart();
       await this.lesson.turn("show");
-      await this.cluster.play(["advance 1s", ...solution, ...trial], (i) =>
-        this.highlightSolutionLine(i - 1),
-      );
-      this.highlightSolutionLine(solution.length);
+      await this.cluster.play(["advance 1s", ...solution, ...trial]);
       if (trial.length > 0) await this.checkGoals();
       else await this.runUntilGoalsMet();
       await this.finish();
@@ -333,10 +323,7 @@ export class Task extends Sequel {
   }
 
   private show(): TemplateResult {
-    return html`<h2 tabindex="-1">${words.showing}</h2><ol class="solution">${this.text.solution.map(
-      (line, i) =>
-        html`<li class=${i < this.line ? "past" : i === this.line ? "now" : ""}><code>${line}</code></li>`,
-    )}</ol>${this.list()}`;
+    return html`<h2 tabindex="-1">${words.showing}</h2><ol class="solution">${this.text.solution.map((line) => html`<li><code>${line}</code></li>`)}</ol>${this.list()}`;
   }
 
   protected override get summary(): TemplateResult {

@@ -1,8 +1,11 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { addStyles } from "../common/add-styles.ts";
+import { captionLine } from "../common/script-header.ts";
 import { notifyEmbedder } from "../figure/embed-messaging.ts";
 import { words as lesson } from "../lang/lesson.ts";
 import { words } from "../lang/task.ts";
+import { playsByItself } from "../player/player.ts";
+import type { Frame } from "../source/frame.ts";
 import { unbroken } from "./lines.ts";
 import { type Phase, Sequel } from "./sequel.ts";
 import { linesOf, nodesOf, partOf, textOf } from "./text.ts";
@@ -29,24 +32,18 @@ const readWay = (li: HTMLElement): Way => ({
   why: [...nodesOf(li, "why"), ...nodesOf(li, "settings")],
 });
 
-const captionOf = (line: string): string | undefined => /^# (.*)/.exec(line)?.[1];
-const typedIn = (line: string): RegExpExecArray | null => /^terminal (\d) (.*)/.exec(line);
-
-/** Returns how long the clock waits at a caption, in ms. The reader can finish the caption while the picture moves. */
-const readingMs = (caption: string): number => Math.min(900 + 25 * caption.length, 3000);
+const captionOf = (line: string): string | undefined => captionLine.exec(line)?.[1]!.trim();
 
 /** A task that is a choice. The engine plays each way that the learner picks, until one reaches the goals. */
 export class Ways extends Sequel {
   private list = partOf(this.lesson.rest, "ways")!;
   private ways = [...this.list.children].map((li) => readWay(li as HTMLElement));
-  private opening = linesOf(this.cluster.stage.getAttribute("script")); // leads to the question
   private start = linesOf(this.list.dataset["lines"]); // leads to the task
   private situation = nodesOf(this.lesson.rest, "turn");
   private shown: Way | null = null; // the way on the stage
   private playing = false;
   private prepared: Promise<void> | null = null; // ends when the stage shows the beginning of the task
-  /** The terminal lines that wait for the learner, and the function that lets them run. */
-  private waiting: { lines: RegExpExecArray[]; run(): void } | null = null;
+  private step = 0; // the step of the question whose picture stands; -1 while lines play
 
   get marks(): boolean[] {
     return this.text.goals.map(() => this.ways.some((way) => way.won));
@@ -58,54 +55,33 @@ export class Ways extends Sequel {
 
   async begin(): Promise<void> {
     const wasSeen = history.state !== null; // the learner has reloaded the page, or has come back to it
-    await this.answerQuestion((lines) =>
-      wasSeen
-        ? this.jumpTo([...this.opening, ...lines])
-        : this.play(lines, this.lesson.drawer === "terminals"),
-    );
+    await this.answerQuestion(async (lines) => {
+      if (wasSeen) await this.cluster.play(lines, "end");
+      else if (this.lesson.drawer === "terminals") await this.instruct(lines);
+      else await this.cluster.play(lines);
+    });
     await this.lesson.turn("seen");
   }
 
-  /** Plays lines and shows their captions. If `typed` is true, the learner starts the terminal lines of each caption. */
-  private play(lines: string[], typed = false): Promise<void> {
-    return this.cluster.play(lines, async (i) => {
-      const caption = captionOf(lines[i]!);
-      if (caption === undefined) return;
-      this.cluster.stage.caption = caption;
-      const following = lines.slice(i + 1);
-      const end = following.findIndex(captionOf);
-      const commands = following
-        .slice(0, end < 0 ? undefined : end)
-        .flatMap((line) => [typedIn(line)].filter((m) => m !== null));
-      if (typed && commands.length > 0) await this.waitForLearner(commands);
-      else if (following.length > 0) await new Promise((read) => setTimeout(read, readingMs(caption)));
-    });
-  }
-
-  private async waitForLearner(lines: RegExpExecArray[]): Promise<void> {
-    await new Promise<void>((run) => {
-      this.waiting = { lines, run };
+  /** Plays lines that the learner types into terminals, one step at a time. */
+  private async instruct(lines: string[]): Promise<void> {
+    const follow = (event: Event): void => {
+      const { step, moves } = (event as CustomEvent<Frame>).detail.story;
+      this.step = moves ? -1 : step;
       this.lesson.requestUpdate();
-      if (this.lesson.phase !== "type") void this.lesson.turn("type");
-    });
-    this.waiting = null;
-    this.lesson.requestUpdate();
+    };
+    this.cluster.stage.addEventListener("frame", follow);
+    await this.lesson.turn("type");
+    await this.cluster.play(lines, "still");
+    this.cluster.stage.removeEventListener("frame", follow);
   }
 
   /** Replaces the cluster with the result of some lines, at once. */
   private async jumpTo(lines: string[]): Promise<void> {
     this.cluster.stage.commands.entries = [];
     await this.cluster.stage.replay([...lines, "pause", "fork forget"].join("\n"));
-    this.cluster.stage.caption = lines.map(captionOf).filter(Boolean).at(-1) ?? "";
+    this.cluster.stage.scene = lines.map(captionOf).filter(Boolean).at(-1) ?? "";
   }
-
-  private watchAgain = (): Promise<void> =>
-    this.lesson.attempt(async () => {
-      await this.lesson.turn("watch");
-      await this.jumpTo(this.opening);
-      await this.play(this.text.ask.lines);
-      await this.lesson.turn("seen");
-    });
 
   private takeTurn = (): Promise<void> =>
     this.lesson.attempt(async () => {
@@ -116,7 +92,6 @@ export class Ways extends Sequel {
   /** Makes a way the present one. The other ways that were played keep their last pictures below the stage. */
   private show(way: Way): void {
     const { stage } = this.cluster;
-    if (this.shown) this.shown.picture = copyOf(stage.querySelector("svg.picture")!);
     this.shown = way;
     const others = this.ways.filter((other) => other !== way && other.picture);
     const figure = (other: Way): TemplateResult =>
@@ -133,7 +108,10 @@ export class Ways extends Sequel {
         this.show(way);
         this.lesson.requestUpdate();
         await (isFirst ? this.prepared : this.jumpTo(this.start));
-        await this.play(way.lines);
+        await this.cluster.play(way.lines);
+        await this.cluster.look();
+        await new Promise(requestAnimationFrame); // the last picture is drawn now; later the learner can go back
+        way.picture = copyOf(this.cluster.stage.querySelector("svg.picture")!);
         await this.judge(way);
       } finally {
         this.playing = false;
@@ -161,23 +139,25 @@ export class Ways extends Sequel {
       const winner = this.ways.find((way) => way.won)!;
       if (this.shown !== winner) {
         this.show(winner);
-        await this.jumpTo([...this.start, ...winner.lines]);
+        await this.jumpTo(this.start);
+        await this.cluster.play(winner.lines, "end");
       }
-      if (this.lesson.drawer === "terminals") await this.cluster.do("play");
+      if (this.lesson.drawer === "terminals") await this.cluster.runOn();
       await this.lesson.turn("done");
     });
 
   private type(): TemplateResult {
-    const lines = this.waiting?.lines ?? [];
+    const steps = this.text.ask.lines.join("\n").split(/^#.*/m);
+    const lines = this.step > 0 ? [...(steps[this.step] ?? "").matchAll(/^terminal (\d) (.*)/gm)] : [];
+    const next = playsByItself() ? "story next" : `story go ${this.step + 1}`;
     return html`<h2 tabindex="-1">${lines.length > 0 ? words.inTerminal(lines[0]![1]!) : lesson.watch}</h2>
       <ol class="solution">${lines.map((line) => html`<li><code>${unbroken(line[2]!)}</code></li>`)}</ol>
-      <div class="row"><button type="button" class="primary" aria-disabled=${!this.waiting} @click=${() => this.waiting?.run()}>${words.type}</button></div>`;
+      <div class="row"><button type="button" class="primary" aria-disabled=${this.step < 1} @click=${() => this.step > 0 && this.cluster.do(next)}>${words.type}</button></div>`;
   }
 
   private seen(): TemplateResult {
     return html`<div tabindex="-1">${this.outcome}</div><div class="row">
-      <button type="button" class="primary" @click=${this.takeTurn}>${words.yourTurn}</button>
-      <button type="button" @click=${this.watchAgain}>${words.once}</button></div>`;
+      <button type="button" class="primary" @click=${this.takeTurn}>${words.yourTurn}</button></div>`;
   }
 
   private choose(): TemplateResult {
