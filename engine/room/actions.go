@@ -100,7 +100,7 @@ func (r *Room) actionScript() (string, error) {
 		if i+1 < len(r.actions.list) {
 			next = r.actions.list[i+1].at
 		}
-		if a.at <= r.actions.list[0].at+warmUp && next <= r.actions.list[0].at+warmUp {
+		if next-r.actions.list[0].at <= warmUp {
 			next = a.at // the room's own first lines
 		}
 		lines = append(lines, a.line, "advance "+itoa(int32(min(next-a.at, maxGapMs)))+"ms")

@@ -102,6 +102,8 @@
 //	group add billing
 //	    One more consumer joins billing, with a free name and the settings of the others. A new group reads from the
 //	    earliest offset.
+//	group add billing Otter
+//	    Otter joins billing, with the settings of the others.
 //	group protocol billing cooperative
 //	    The simulated consumers and tabs of billing restart with the protocol cooperative. Protocols: eager,
 //	    cooperative, and consumer for KIP-848. With the name of a member at the end, only that member restarts.

@@ -70,7 +70,8 @@ func (m *maker) readActions(run string) (actions []action) {
 		ms, waits := sim.WaitOf(line)
 		switch {
 		case waits && len(actions) > 0:
-			actions[len(actions)-1].gapMs += ms
+			last := &actions[len(actions)-1]
+			last.gapMs = last.gapMs.Plus(ms)
 		case script.HeaderOf(line).View != "":
 			m.lines = append(m.lines, line)
 		case script.IsCommand(line) && !waits:
@@ -140,7 +141,7 @@ func (m *maker) wait(a action) {
 	switch reaction := m.reactionMs(); {
 	case reaction > a.gapMs:
 		limit = a.gapMs
-	case reaction > 2*m.arrivalMs()+minReactionMs:
+	case reaction-minReactionMs > 2*m.arrivalMs():
 		m.do("settle owners")
 		a.gapMs -= reaction
 	}
@@ -162,7 +163,7 @@ func (m *maker) arrivalMs() protocol.Time {
 func (m *maker) finishStep(a action, isLast bool) {
 	reaction := m.reactionMs()
 	if isLast && reaction < sim.SettleMs {
-		a.gapMs = max(a.gapMs, reaction+afterMs)
+		a.gapMs = max(a.gapMs, reaction.Plus(afterMs))
 	}
 	if reaction <= a.gapMs && reaction > afterMs && (strings.Contains(a.line, " crash ") || strings.Contains(a.line, " freeze ")) {
 		m.do("# caption:")

@@ -428,8 +428,8 @@ export class PartitaFigure extends StageHost {
       ? html`<a href="${this.playground}${location.hash}" target="_blank" rel="noopener" @pointerenter=${this.updatePlaygroundLink}
         @focus=${this.updatePlaygroundLink}><span class=${named ? "unseen" : ""}>${words.open}</span> ${panelIcons.out()}</a>`
       : nothing;
-    const transport = frame?.story.captions.length
-      ? storyPlayer(frame, (lines) => this.run(lines))
+    const transport = (frame ? frame.story.captions.length > 0 : hasSteps(this.script))
+      ? frame && storyPlayer(frame, (lines) => this.run(lines))
       : html`<button type="button" aria-label=${paused ? words.play : words.pause} @click=${this.toggle}>${paused ? icons.play() : icons.pause()}</button>
       ${named ? nothing : html`<button type="button" aria-label=${words.on} @click=${this.step}>${icons.on()}</button>`}
       <button type="button" class="again" aria-label=${words.again} title=${words.again} @click=${this.startAgain}>↺</button>`;

@@ -39,7 +39,7 @@ export async function replayHandedIn(stage: Stage, show: (goals: TemplateResult)
   addStyles(css);
   const script = await scriptOf(location.hash);
   if (!stage.session) await new Promise((begins) => stage.addEventListener("frame", begins, { once: true }));
-  stage.caption = null; // a page with a caption has no timeline
+  stage.scene = null; // a page with a scene has no timeline
   stage.addEventListener("frame", (event) => {
     const goals = (event as CustomEvent<Frame>).detail.goals.map((goal) => ({
       ...goal,
