@@ -32,7 +32,7 @@ const readWay = (li: HTMLElement): Way => ({
   why: [...nodesOf(li, "why"), ...nodesOf(li, "settings")],
 });
 
-const captionOf = (line: string): string | undefined => captionLine.exec(line)?.[1]!.trim();
+const captionOf = (line: string): string | undefined => captionLine.exec(line)?.[1]?.trim();
 
 /** A task that is a choice. The engine plays each way that the learner picks, until one reaches the goals. */
 export class Ways extends Sequel {
