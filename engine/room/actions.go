@@ -85,8 +85,8 @@ func (r *Room) noteMember(ev *protocol.Event) {
 	l.members = slices.Delete(l.members, i, i+1)
 }
 
-// actionScript answers the question "actions" with a script in the form of "show script".
-func (r *Room) actionScript() (string, error) {
+// ActionScript answers the question "actions" with a script in the form of "show script".
+func (r *Room) ActionScript() (string, error) {
 	if r.actions.isFull() {
 		return "", texts.Refusal(texts.Say("Too much has happened in this room for one figure. Start the room again, and repeat what the figure should show."))
 	}

@@ -22,6 +22,8 @@ type Features struct {
 	NewComparisons func() Comparisons
 	// NewGrader returns a grader for a task in the form of grader.Task.String. It returns nil for any other text.
 	NewGrader func(task string) Grader
+	// ActionScript is Room.ActionScript.
+	ActionScript func(r *Room) (string, error)
 }
 
 // ConsoleNeeded is the fault of an engine without Features for a script that needs them; see script.NeedsConsole.

@@ -57,7 +57,9 @@ func (r *Room) Ask(question string) (answer string, err error) {
 	case "share":
 		return shareRebalance(world.Ledger.GroupHistory, rest)
 	case "actions":
-		return r.actionScript()
+		if f.ActionScript != nil {
+			return f.ActionScript(r)
+		}
 	case "waits":
 		return r.recentReport().RebalanceWait(rest), nil
 	case "members":

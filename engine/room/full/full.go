@@ -15,7 +15,7 @@ import (
 // Features returns the value for room.Config.Features.
 func Features() room.Features {
 	return room.Features{Console: console.New(), Complete: console.Complete, Why: askWhy, StartTrials: startTrials, NewGrader: newGrader,
-		NewComparisons: func() room.Comparisons { return new(compare.Set) }}
+		ActionScript: (*room.Room).ActionScript, NewComparisons: func() room.Comparisons { return new(compare.Set) }}
 }
 
 func askWhy(w *sim.World, open func(batches []byte) []byte, question string) (string, error) {
