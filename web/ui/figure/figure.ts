@@ -174,6 +174,7 @@ export class PartitaFigure extends StageHost {
 
   /** Lets the run go on from a picture that has moved since the given time, in Unix ms. */
   private followPicture(since: number): void {
+    this.classList.add("covered");
     if (!this.session && !startsByClick && !matchMedia("(prefers-reduced-motion: reduce)").matches)
       this.head = { since, maxMs: usualMs };
   }
