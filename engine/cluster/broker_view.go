@@ -13,6 +13,7 @@ type BrokerView struct {
 	Rack       string
 	State      BrokerState
 	Fenced     bool // the controller considers the broker dead
+	Heard      bool // its heartbeats reach the active controller
 	Controller bool
 	SlowMs     int64
 	DiskFull   bool
@@ -67,7 +68,7 @@ func (e *Engine) Quorum() Quorum {
 func (e *Engine) Brokers(dst []BrokerView) []BrokerView {
 	for i := range e.cluster.brokers {
 		b := &e.cluster.brokers[i]
-		v := BrokerView{ID: b.id, Rack: b.rack, State: b.state, Fenced: b.fenced, Controller: b.id == e.cluster.controller, SlowMs: int64(b.slow), DiskFull: b.diskFull}
+		v := BrokerView{ID: b.id, Rack: b.rack, State: b.state, Fenced: b.fenced, Heard: e.getsHeartbeats(b), Controller: b.id == e.cluster.controller, SlowMs: int64(b.slow), DiskFull: b.diskFull}
 		for j := range e.cluster.brokers {
 			if o := &e.cluster.brokers[j]; o != b && b.cut&o.bit() != 0 {
 				v.Cut = append(v.Cut, o.id)

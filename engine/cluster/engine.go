@@ -140,5 +140,8 @@ func (e *Engine) Ask(at protocol.Time, to int32, from protocol.Session, tok prot
 // CheckCommit returns the error code with which a group would reject a member's commit now, or None.
 func (e *Engine) CheckCommit(c *protocol.OffsetCommit) protocol.Code { return e.groups.CheckCommit(c) }
 
+// HasUnseenCommit reports whether a committed offset will change as soon as its record is replicated.
+func (e *Engine) HasUnseenCommit() bool { return e.groups.HasUnseenCommit() }
+
 // SetDate replaces Config.Date. Timers are not affected.
 func (e *Engine) SetDate(date protocol.Time) { e.k.Date = date }

@@ -133,6 +133,16 @@ func (e *Engine) Peek(id protocol.TopicID, index protocol.Partition, offset prot
 	return records
 }
 
+// PeekDiverged returns the first batches that a broker's replica has from ReplicaView.Diverged on, for display.
+func (e *Engine) PeekDiverged(id protocol.TopicID, index protocol.Partition, broker int32, limit int) (records []byte) {
+	if p := e.partitionAt(id, index); p != nil && p.rep != nil {
+		if r := p.rep.at(broker); r != nil && r.tail != nil {
+			records, _ = r.tail.Read(r.tail.Start, min(r.leo, r.tail.End), int64(limit))
+		}
+	}
+	return records
+}
+
 // Segments returns the base offset of each segment in a partition's log. An empty log has one segment, as in Kafka.
 func (e *Engine) Segments(id protocol.TopicID, index protocol.Partition) []int64 {
 	p := e.partitionAt(id, index)

@@ -128,3 +128,15 @@ func (co *Coordinator) publishReplicatedOffsets(log PartitionID) {
 		s.unseen = nil
 	}
 }
+
+// HasUnseenCommit reports whether a committed offset will change as soon as its record is replicated.
+func (co *Coordinator) HasUnseenCommit() bool {
+	for i := range co.shards {
+		for _, u := range co.shards[i].unseen {
+			if seen, _ := co.Committed(u.group, u.topic, u.partition); seen.Offset != u.value.offset {
+				return true
+			}
+		}
+	}
+	return false
+}

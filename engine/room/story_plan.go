@@ -121,6 +121,12 @@ func (r *Room) ownCaption(f *frame.Frame, s script.Step) string {
 	if sent := frame.SentByHand(f); sent != "" && strings.HasPrefix(last, "send ") {
 		return sent
 	}
+	if strings.HasPrefix(last, "producer add ") && len(f.Producers) > 0 && f.Producers[len(f.Producers)-1].Rate == 0 {
+		return texts.Say("The producer {0} is ready.", f.Producers[len(f.Producers)-1].Name)
+	}
+	if last == "" && f.Picture.Key != "" && lists.Has(lines, func(line string) bool { return strings.HasPrefix(line, "picture key=") }) {
+		return texts.Say("The outlined records have the key {0}.", f.Picture.Key)
+	}
 	began := r.story.markOf(len(p.steps)).Time()
 	for i := range f.Groups {
 		h := r.world.Ledger.GroupHistory(f.Groups[i].Name)

@@ -170,7 +170,7 @@
 //	link cut c1 102 direction=out
 //	    The network between c1 and broker 102 is cut.
 //	link cut 101
-//	    The network between 101 and all brokers is cut. Name a client or a broker.
+//	    The network between 101 and all brokers is cut.
 //	link heal c1 102
 //	    The cut network of c1 works again.
 //	link heal
@@ -221,6 +221,8 @@
 //	settle owners
 //	    Time jumps ahead until Kafka has noticed each failure, and all rebalances have ended. Producers can go on
 //	    meanwhile.
+//	settle traffic
+//	    The records and requests that are on their way arrive, as at a caption.
 //	play
 //	    The clock runs.
 //	play for 6s

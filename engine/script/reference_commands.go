@@ -80,7 +80,7 @@ var commandMeanings = [...]commandSection{
 	{"Network and clocks", []commandRow{
 		{"link", "latency=50ms", "latency", "Each request and each response of a simulated client travels for {0}."},
 		{"link cut", "c1 102 direction=out", "", "The network between {0} and broker {1} is cut."},
-		{"link cut", "101", "", "The network between {0} and all brokers is cut. Name a client or a broker."},
+		{"link cut", "101", "", "The network between {0} and all brokers is cut."},
 		{"link heal", "c1 102", "0", "The cut network of {0} works again."},
 		{"link heal", "", "", "All cuts and faults of the network end."},
 		{"link drop", "p1 10%", "$ 0 ~%", "The network loses {0} of the packets of {1}. A broker's id before the percentage limits the fault to that broker."},
@@ -106,6 +106,7 @@ var commandMeanings = [...]commandSection{
 		{"advance", "500ms", "", "Time jumps ahead by {0}. Everything that is due in between happens."},
 		{"settle", "", "", "Time jumps ahead until only heartbeats are left, by at most 10 minutes."},
 		{"settle owners", "", "", "Time jumps ahead until Kafka has noticed each failure, and all rebalances have ended. Producers can go on meanwhile."},
+		{"settle traffic", "", "", "The records and requests that are on their way arrive, as at a caption."},
 		{"play", "", "", "The clock runs."},
 		{"play for", "6s", "", "The clock runs for {0} and then pauses, so that the reader can watch."},
 		{"pause", "", "", "The clock stops."},

@@ -11,6 +11,7 @@ import (
 var timeVerbs = []verb{
 	{words: "advance", form: "w", time: true, run: advance},
 	{words: "settle owners", time: true, run: settleOwners},
+	{words: "settle traffic", time: true, run: func(r *Runner, _ *args) { r.World.Arrive(r.Budget()) }},
 	{words: "settle", time: true, run: settle},
 	{words: "play for", form: "w", time: true, run: playFor},
 	{words: "play", time: true, run: func(r *Runner, _ *args) { r.clock(Clock.Play) }},

@@ -5,7 +5,6 @@ import (
 
 	"partita/engine/base/lists"
 	"partita/engine/client"
-	"partita/engine/cluster"
 	"partita/engine/kafka/protocol"
 )
 
@@ -44,7 +43,7 @@ func (w *World) hasTraffic(all bool) bool {
 	}
 	fetching := false
 	w.Flights(func(f *Flight) { fetching = fetching || f.Consumer != nil })
-	return all && (fetching || w.pendingReplication() != "")
+	return w.engine.HasUnseenCommit() || all && (fetching || w.pendingReplication() != "")
 }
 
 // isBeginning reports whether a consumer starts, closes, or looks up the offset at which it begins to read.
@@ -85,7 +84,7 @@ func (w *World) pendingOwners() string {
 	}
 	w.brokers = w.engine.Brokers(w.brokers[:0])
 	for _, b := range w.brokers {
-		if (b.State == cluster.BrokerRunning) == b.Fenced && len(b.Cut) == 0 && w.engine.Quorum().Leader >= 0 {
+		if b.Heard == b.Fenced && w.engine.Quorum().Leader >= 0 {
 			return "the controller has not noticed the state of broker " + strconv.Itoa(int(b.ID))
 		}
 	}

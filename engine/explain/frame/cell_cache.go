@@ -161,6 +161,23 @@ func (b *Builder) ReadCells(log *Log, first int64, n int) []Cell {
 	return cells
 }
 
+// divergedCells returns the first records of a replica that its leader does not have.
+func (b *Builder) divergedCells(id protocol.TopicID, p protocol.Partition, v *cluster.ReplicaView) []Cell {
+	const maxCells, maxBytes = 32, 4096
+	cells := make([]Cell, min(maxCells, v.LEO-v.Diverged))
+	var r batch.Record
+	rest := b.world.Engine().PeekDiverged(id, p, v.Broker, maxBytes)
+	for h, err := batch.Parse(rest); err == nil; h, err = batch.Parse(rest) {
+		for it := batch.Records(b.readable(&h, rest[:h.Size()])); !h.IsControl() && it.Next(&r); {
+			if i := h.BaseOffset + int64(r.OffsetDelta) - int64(v.Diverged); i >= 0 && i < int64(len(cells)) {
+				cells[i] = NewCell(r.Key, r.Value)
+			}
+		}
+		rest = rest[h.Size():]
+	}
+	return cells
+}
+
 // readable returns a batch as users see it: decompressed if possible, and with hidden content masked.
 func (b *Builder) readable(h *batch.Header, bytes []byte) []byte {
 	if h.Codec() != batch.None && b.Open != nil {

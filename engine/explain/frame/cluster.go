@@ -30,6 +30,9 @@ func (b *Builder) buildReplicas(s *Log, id protocol.TopicID, p protocol.Partitio
 	for i := range b.replicas {
 		v := &b.replicas[i]
 		r := Replica{Broker: v.Broker, LEO: int64(v.LEO), LogStart: int64(v.LogStart), InSync: v.InSync, Diverged: int64(v.Diverged)}
+		if v.Diverged >= 0 {
+			r.Own = b.divergedCells(id, p, v)
+		}
 		switch {
 		case !v.Online:
 			r.State = ReplicaOffline

@@ -224,7 +224,8 @@ type Replica struct {
 	LogStart int64 `wire:"-"`
 	InSync   bool  // the replica is in the ISR
 	State    ReplicaState
-	Diverged int64 // the first offset at which the log differs from the leader's log; -1: none
+	Diverged int64  // the first offset at which the log differs from the leader's log; -1: none
+	Own      []Cell `wire:"-"` // its first records from that offset on
 }
 
 // ReplicaState is the role or condition of a replica in its partition.

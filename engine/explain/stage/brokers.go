@@ -115,6 +115,9 @@ func (v *brokers) waitingProducerCard(p *frame.Producer) card {
 		c.status = []string{texts.Say("waits for a reply"), texts.Say("waits")}
 	case p.Queued <= 2 && p.Txn != "IN_TRANSACTION":
 		c.status = []string{texts.Say("producer")}
+		if p.Rate == 0 && p.Sent > 0 && p.Acks != 0 {
+			c.status = []string{texts.Say("{0} acknowledged", number(p.Sent)), texts.Say("producer")}
+		}
 	}
 	return c
 }

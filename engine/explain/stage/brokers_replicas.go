@@ -139,8 +139,11 @@ func (v *brokers) drawCopy(index int, r *frame.Replica, id string, at Rect, stop
 		switch {
 		case o >= r.LEO:
 			look, color, under = frame.LookLost, 0, 0
-		case r.Diverged >= 0 && o >= r.Diverged || o >= log.LEO: // the frame has only the leader's records
+		case r.Diverged >= 0 && o >= r.Diverged || o >= log.LEO:
 			look, color, under, cell = frame.LookDiverged, 0, 0, &frame.Cell{}
+			if i := o - r.Diverged; i >= 0 && i < int64(len(r.Own)) {
+				cell = &r.Own[i]
+			}
 		case stopped:
 			look, color, under = frame.LookOffline, 0, 0
 		}

@@ -68,7 +68,7 @@ func (l *layout) drawFlights(boxes bool, way func(f *frame.Flight) path) {
 	for i := 0; i < len(f.Flights) && len(drawn) < maxFlights; i++ {
 		flight := &f.Flights[i]
 		p := way(flight)
-		if p == nil || flight.Lasts == 0 {
+		if p == nil || flight.Lasts == 0 || l.isStrayFlight(flight) {
 			continue
 		}
 		lasts, now := int64(flight.Lasts), int64(flight.Progress)

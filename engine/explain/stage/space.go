@@ -49,6 +49,13 @@ func (l *layout) isBare() bool {
 	return l.space.IsBare && !l.Frame.Picture.Shown.Has(picture.Legend)
 }
 
+// isStrayFlight reports whether a still leaves out a flight. A producer with a rate always has records on their way,
+// and they would cover what the caption is about.
+func (l *layout) isStrayFlight(flight *frame.Flight) bool {
+	f := l.Frame
+	return f.Story.Caption != "" && flight.Kind == frame.FlightProduce && int(flight.Producer) < len(f.Producers) && f.Producers[flight.Producer].Rate > 0
+}
+
 // fitIntoStory makes each picture of a story ask for the same height. A caption replaces the picture's own headline.
 func (l *layout) fitIntoStory() {
 	liked := l.space.liked[0]

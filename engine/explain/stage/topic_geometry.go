@@ -214,12 +214,15 @@ func (t *topicView) planWidths() {
 	if !t.plain && (t.space.records >= fewPlaces || lists.Has(t.partitions, func(p partition) bool { return p.end >= fewPlaces })) {
 		t.pitch = min(t.pitch, max(t.Width/17, 52)) // more boxes, once a row has filled up
 	}
+	if t.space.IsBare && !t.space.hasGroup && len(t.scenes) == 0 && t.textPitch() > width/5 { // no consumer will come
+		width = t.right - t.left - t.inset - 12
+	}
 	t.pitch = max(t.pitch, min(width/5, t.textPitch()))
 	t.pitch = width / max(1, width/t.pitch)
 }
 
 // textPitch returns the pitch that the newest keys and values need. A text beyond six letters counts only if most of
-// its row is as long, so that the pitch rarely changes.
+// its row is as long, so that the pitch rarely changes. The author of a figure wants each text whole.
 func (t *topicView) textPitch() int32 {
 	const usual, longest = 6, 10
 	letters := int32(0)
@@ -230,7 +233,7 @@ func (t *topicView) textPitch() int32 {
 			counts[min(longest, max(monoTenths(cells[j].Key), monoTenths(cells[j].Value))/6)]++
 		}
 		for n, atLeast := int32(longest), 0; n > letters; n-- {
-			if atLeast += counts[n]; 2*atLeast > len(cells) || n <= usual && atLeast > 0 {
+			if atLeast += counts[n]; 2*atLeast > len(cells) || (n <= usual || t.space.IsBare) && atLeast > 0 {
 				letters = n
 			}
 		}

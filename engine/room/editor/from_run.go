@@ -29,6 +29,9 @@ const maxActions = 12
 // The longest waits of a figure, in ms: in the scene, after Kafka has reacted, and after a line with a slow effect.
 const sceneMs, afterMs, slowMs = 8000, 2000, 12_000
 
+// A scene can grow in steps of sceneStepMs, up to maxSceneMs.
+const sceneStepMs, maxSceneMs = 1000, 15_000
+
 // minReactionMs is the shortest reaction of Kafka that needs a line of its own. "settle owners" always takes a moment.
 const minReactionMs = 500
 
@@ -38,7 +41,24 @@ func FromRun(run string) (string, error) {
 	if room.IsRecording(run) {
 		return "", texts.Refusal(texts.Say("A recording cannot become a figure. Use “Make a figure” in the live room itself."))
 	}
-	m := maker{Runner: console.NewRunner(1)}
+	return strings.Join(dropUnusedSettings(keepHarm(run).lines), "\n") + "\n", nil
+}
+
+// keepHarm makes the figure with the shortest scene that has the run's kinds of harm. Whether a failure repeats or loses
+// records depends on its moment.
+func keepHarm(run string) *maker {
+	want, m := harmOfRun(run), makeFigure(run, sceneMs)
+	for ms := sceneMs + sceneStepMs; harmOf(m.World).kinds() != want && ms <= maxSceneMs; ms += sceneStepMs {
+		if other := makeFigure(run, protocol.Time(ms)); harmOf(other.World).kinds() == want {
+			m = other
+		}
+	}
+	return m
+}
+
+// makeFigure writes the steps of a run, after a scene that waits at most the given time after each line.
+func makeFigure(run string, sceneMs protocol.Time) *maker {
+	m := &maker{Runner: console.NewRunner(1), sceneMs: sceneMs}
 	actions := m.readActions(run)
 	first := firstStep(actions)
 	for _, a := range actions[:first] {
@@ -55,13 +75,14 @@ func FromRun(run string) (string, error) {
 			m.finishStep(actions[i], i+1 == len(actions))
 		}
 	}
-	return strings.Join(dropUnusedSettings(m.lines), "\n") + "\n", nil
+	return m
 }
 
 // maker runs the lines of a figure while it writes them.
 type maker struct {
 	*script.Runner
-	lines []string
+	lines   []string
+	sceneMs protocol.Time
 }
 
 // readActions keeps the comments with a meaning, and returns the commands.
@@ -134,7 +155,7 @@ func (m *maker) reactionMs() protocol.Time {
 func (m *maker) wait(a action) {
 	limit := protocol.Time(slowMs)
 	if !slices.Contains(m.lines, "# caption:") {
-		limit = sceneMs
+		limit = m.sceneMs
 	} else if !lists.Has([]string{" set ", " config ", " stop ", " pause ", "link ", " slow "}, func(word string) bool { return strings.Contains(a.line, word) }) {
 		limit = afterMs
 	}
@@ -161,7 +182,7 @@ func (m *maker) arrivalMs() protocol.Time {
 // finishStep adds the wait and the caption after an action. A failure that Kafka notices only later gets two steps. The
 // last action gets its result, also if the user has not waited for it.
 func (m *maker) finishStep(a action, isLast bool) {
-	reaction := m.reactionMs()
+	reaction, began := m.reactionMs(), m.World.Now()
 	if isLast && reaction < sim.SettleMs {
 		a.gapMs = max(a.gapMs, reaction.Plus(afterMs))
 	}
@@ -170,6 +191,10 @@ func (m *maker) finishStep(a action, isLast bool) {
 	}
 	m.wait(a)
 	m.do("# caption:")
+	if seconds := m.secondsToHarm(began.Plus(a.gapMs)); seconds > 0 {
+		m.do("advance " + strconv.Itoa(seconds) + "s")
+		m.do("# caption:")
+	}
 }
 
 // namingSettings say what a figure is about. They stay even if a picture is too small to show them.

@@ -1,6 +1,7 @@
 package editor
 
 import (
+	"strconv"
 	"strings"
 	"testing"
 
@@ -78,4 +79,25 @@ func TestFigureOfALiveRoom(t *testing.T) {
 		t.Fatal(err)
 	}
 	checkFigure(t, run, "billing", "Lynx closed", "kcat joined", "kcat", "kcat")
+}
+
+// TestFigureKeepsItsRepeats crashes a consumer at several moments. Each repeat that the user has seen must get a caption.
+func TestFigureKeepsItsRepeats(t *testing.T) {
+	seen := 0
+	for ms := 31_000; ms < 37_000; ms += 700 {
+		run := script.Opening + "\nadvance " + strconv.Itoa(ms) + "ms\nconsumer crash Heron\nadvance 40s"
+		want, figure := harmOfRun(run).repeated > 0, strings.Join(keepHarm(run).lines, "\n")
+		captions := ""
+		if err := eachStill(figure, func(_ int, f *frame.Frame) { captions += texts.Plain(f.Story.Caption) + "\n" }); err != nil {
+			t.Fatal(err)
+		}
+		if got := strings.Contains(captions, "again") || strings.Contains(captions, "twice"); got != want {
+			t.Errorf("the run has repeats: %t. But its figure has the captions\n%sand the script\n%s", want, captions, figure)
+		} else if want {
+			seen++
+		}
+	}
+	if seen == 0 {
+		t.Error("no run has repeats")
+	}
 }

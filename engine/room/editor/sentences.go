@@ -96,9 +96,18 @@ func (c *command) clusterSentence() string {
 	case "cluster":
 		return texts.Say("Settings of the cluster")
 	case "picture":
+		if key := c.take("key"); key != "" {
+			return texts.Say("Outline the key {0}", key)
+		}
 		return texts.Say("Change what the picture shows")
 	case "settle owners":
 		return texts.Say("Wait until Kafka has reacted")
+	case "settle traffic":
+		return texts.Say("Let it arrive")
+	case "link cut":
+		if c.word(3) == "" {
+			return texts.Say("Cut off {0}", name)
+		}
 	case "topic create":
 		return texts.Say("The topic {0}, with {1}", name, count(c.take("partitions")))
 	case "topic partitions":

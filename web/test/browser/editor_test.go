@@ -35,7 +35,7 @@ func TestEditorFromNothing(t *testing.T) {
 	s := serve(t)
 	b := visit(t, s).on(laptop).open("/embed")
 	b.click(".segments button", "Script")
-	b.click(".tools button", "Examples")
+	b.click(".tools button", "Open")
 	b.click("#examples button", "An empty page")
 	for _, next := range [][2]string{{"A topic", "topic create"}, {"A producer", "producer add"}, {"A consumer", "consumer add c1"}} {
 		b.click(".gloss button", next[0])
@@ -108,7 +108,7 @@ func TestExtraEditorLesson(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).on(laptop).open("/embed#script=" + url.PathEscape("topic create mine"))
 	b.untilReviewed("topic create mine")
-	b.click(".tools button", "Examples")
+	b.click(".tools button", "Open")
 	b.click("#examples button", "A lesson")
 	b.untilReviewed("partita solution")
 	b.until("the lesson is checked", `partitaTest.find(".others .good") && partitaTest.find(".scene", "Where will it be?")`)
@@ -124,11 +124,11 @@ func TestExtraEditorLesson(t *testing.T) {
 	b.until("the problem is in its line", `partitaTest.find(".gloss .error", "expected 3") && partitaTest.find(".others button", "none of these answers is right")`)
 	b.click(".write button", "Write a figure")
 	b.untilReviewed("topic create mine")
-	b.click(".tools button", "Examples")
+	b.click(".tools button", "Open")
 	b.click("#examples button", "A broker dies")
 	b.until("the example replaces the draft", editorText+`.includes("cluster brokers=3")`)
-	b.click(".tools button", "Examples")
-	b.click("#examples button", "Your earlier figure")
+	b.click(".tools button", "Open")
+	b.click("#examples button", "Your figure")
 	b.until("the draft is back", editorText+`.includes("topic create mine")`)
 }
 

@@ -96,6 +96,11 @@ export function addChoices(frame: Frame, story: Story, topic: Topic | undefined)
       hint: words.producerHint,
       lines: `${producer} rate=1/s keys=ann,bob,dan,kim,mia,sam values=tea,pie,egg,jam,bun,rice`,
     },
+    ...(topic.replicas > 1 ? ["1", "all"] : []).map((acks) => ({
+      label: words.addSender(acks),
+      hint: words.senderHint,
+      lines: `${producer} rate=0 acks=${acks}`,
+    })),
     addPartition(topic),
     newTopic,
     ...(topic.replicas > 1 ? [] : [replicate(topic)]),
@@ -140,7 +145,7 @@ function consumerChoices(member: Member, done: string[]): Choice[] {
   ];
 }
 
-function producerChoices({ name, paused, rate, transactionalId, txn }: Producer): Choice[] {
+function producerChoices({ name, paused, rate, transactionalId, txn, lines }: Producer): Choice[] {
   const line = (verb: string, settings = {}): string => lineOf(["producer", verb, name], settings);
   const list: Choice[] = [];
   if (rate > 0) {
@@ -160,6 +165,9 @@ function producerChoices({ name, paused, rate, transactionalId, txn }: Producer)
   else if (transactionalId) list.push({ label: words.beginTransaction, lines: line("begin") });
   else
     list.push({ label: words.useTransactions, lines: line("set", { "transactional.id": name, rate: "0" }) });
+  for (const acks of ["0", "1", "all"])
+    if (!transactionalId && !lines.includes(`acks=${acks}`))
+      list.push({ label: `acks=${acks}`, lines: line("set", { acks }) });
   return [...list, { label: actions.crash(name), lines: line("crash") }];
 }
 

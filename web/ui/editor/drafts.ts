@@ -1,5 +1,6 @@
 // The drafts are kept in localStorage, so that they survive a reload. They never leave the browser.
 
+import { headerOf } from "../common/script-header.ts";
 import { words } from "../lang/editor.ts";
 import { translate } from "../lang/sentences.ts";
 import { scriptOf } from "../run/share-link.ts";
@@ -11,10 +12,10 @@ import { type Kind, kindOf } from "./text.ts";
 
 /**
  * The name of a stored value. "figure" and "lesson" are the two drafts, and "open" is the kind that was edited
- * last. An earlier draft is the author's draft that another text has replaced. "left" lists the dismissed warnings,
+ * last. "earlier" lists the author's drafts that other texts have replaced. "left" lists the dismissed warnings,
  * and "view" is "steps" or "script".
  */
-type Slot = Kind | "open" | `earlier-${Kind}` | "left" | "view";
+type Slot = Kind | "open" | "earlier" | "left" | "view";
 
 const inMemory = new Map<Slot, string>(); // used if the browser refuses storage
 
@@ -32,6 +33,18 @@ export function storeDraft(text: string): boolean {
   store("open", kindOf(text));
   return store(kindOf(text), text);
 }
+
+/** The maximum number of earlier drafts. A control character separates them, which no script has. */
+const [maxEarlier, separator] = [30, "\x1e"];
+
+/** Returns the earlier drafts, the newest first. */
+const earlier = (): string[] => load("earlier")?.split(separator).filter(Boolean) ?? [];
+
+/** Returns a draft's title, or else its first caption or heading. */
+const nameOf = (text: string): string =>
+  headerOf(text).title ||
+  (kindOf(text) === "lesson" ? /^# (.+)/m : /^# caption: (.+)/m).exec(text)?.[1] ||
+  words.own[kindOf(text)];
 
 interface Example {
   name: string;
@@ -65,11 +78,13 @@ export class Drafts {
     return this.stored(load("open") === "lesson" ? "lesson" : "figure");
   }
 
-  /** Keeps the author's stored draft as the earlier draft, if the given text is about to replace it. */
+  /** Keeps the author's stored draft as an earlier draft, if the given text is about to replace it. */
   backUp(text: string): void {
     const old = load(kindOf(text));
-    if (old?.trim() && old !== text && old !== this.blank && !this.examples.some((e) => e.text === old))
-      store(`earlier-${kindOf(text)}`, old);
+    const isOwn = old?.trim() && old !== this.blank && !this.examples.some((e) => e.text === old);
+    const all = new Set(isOwn ? [old!, ...earlier()] : earlier());
+    all.delete(text);
+    store("earlier", [...all].slice(0, maxEarlier).join(separator));
   }
 
   /** Returns the script in the page's address, or null. With the parameter "run", a run is turned into steps. */
@@ -91,14 +106,30 @@ export class Drafts {
     return figure;
   }
 
-  /** Returns the entries of the menu "Examples". */
+  /** Returns the entries of the menu "Open": the author's other drafts, a file, and the examples. */
   entries(open: (text: string) => void): Entry[] {
-    const all = [...this.examples, { name: words.empty, about: words.emptyAbout, text: "" }];
-    for (const kind of ["figure", "lesson"] as const) {
-      const [own, earlier] = [load(kind), load(`earlier-${kind}`)];
-      if (own && load("open") !== kind) all.push({ name: words.own[kind], about: words.ownAbout, text: own });
-      if (earlier) all.push({ name: words.earlier[kind], about: words.earlierAbout, text: earlier });
-    }
-    return all.map(({ name, about, text }) => ({ label: name, detail: about, choose: () => open(text) }));
+    const other = load(load("open") === "lesson" ? "figure" : "lesson");
+    const entry = ({ name, about, text }: Example): Entry => ({
+      label: name,
+      detail: about,
+      choose: () => open(text),
+    });
+    return [
+      ...[...(other ? [other] : []), ...earlier()].map((text) =>
+        entry({ name: nameOf(text), about: words.ownAbout, text }),
+      ),
+      { label: words.openFile, detail: words.openFileAbout, choose: () => chooseFile(open) },
+      ...[...this.examples, { name: words.empty, about: words.emptyAbout, text: "" }].map(entry),
+    ];
   }
+}
+
+/** Lets the author choose a text file. */
+function chooseFile(open: (text: string) => void): void {
+  const input = Object.assign(document.createElement("input"), { type: "file", accept: ".partita,.md,.txt" });
+  input.addEventListener(
+    "change",
+    () => void input.files?.[0]?.text().then((text) => open(text.replaceAll("\r\n", "\n"))),
+  );
+  input.click();
 }

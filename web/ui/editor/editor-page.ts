@@ -138,8 +138,9 @@ export class PartitaEditor extends LitElement implements StepListHost, PreviewHo
     const old = this.text;
     this.edit((story) => {
       const { step, index } = rowsOf(story)[this.line - 1] ?? { step: story.steps.length - 1, index: -1 };
-      for (const [i, line] of lines?.split("\n").entries() ?? [])
-        addLine(story, step, index < 0 ? -1 : index + i, line);
+      const { length } = story.steps[step]!.lines;
+      for (const line of lines?.split("\n") ?? [])
+        addLine(story, step, index < 0 ? -1 : index + story.steps[step]!.lines.length - length, line);
       prepare?.(story);
       return step;
     });

@@ -27,19 +27,20 @@ export class PartitaTake extends LightElement {
   /** The name of the figure's files, without extension. By default it follows from the title. */
   @property() name = "";
 
-  private open(first: DestinationName): void {
-    const draft = { script: this.text.trim(), full: this.full, ready: this.ready };
-    const titleWords = headerOf(draft.script)
+  private get fileName(): string {
+    const titleWords = headerOf(this.text)
       .title.toLowerCase()
       .match(/[\p{L}\d]+/gu);
+    return this.name || (titleWords?.slice(0, 6).join("-") ?? "figure");
+  }
+
+  private open(first: DestinationName): void {
+    const draft = { script: this.text.trim(), full: this.full, ready: this.ready };
     const more = {
       page: (saving: Saving) => webPage(saving, draft),
       course: (saving: Saving) => courseSystem(saving, draft),
     };
-    openPicture({ script: draft.script }, this.name || (titleWords?.slice(0, 6).join("-") ?? "figure"), {
-      first,
-      more,
-    });
+    openPicture({ script: draft.script }, this.fileName, { first, more });
   }
 
   protected override render(): TemplateResult {
@@ -51,6 +52,8 @@ export class PartitaTake extends LightElement {
     const button = (name: DestinationName, i: number): TemplateResult =>
       html`<button type="button" class=${i ? "" : next} data-for=${name} ?disabled=${!text.trim()} aria-haspopup="dialog"
         aria-describedby="save-for" @click=${() => this.open(name)}>${words.destinations[name]}</button>`;
-    return html`<span id="save-for">${words.saveFor}</span>${(Object.keys(words.destinations) as DestinationName[]).map(button)}`;
+    const later = html`<button type="button" class="bare" title=${words.laterHint} aria-describedby="save-for"
+      @click=${() => downloadFile(`${this.fileName}.partita`, text, "text/plain")}>${words.later}</button>`;
+    return html`<span id="save-for">${words.saveFor}</span>${(Object.keys(words.destinations) as DestinationName[]).map(button)}${this.name ? "" : later}`;
   }
 }

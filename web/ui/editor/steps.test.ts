@@ -51,3 +51,10 @@ test("a new name reaches partitions and settings, and no longer name", () => {
   );
   assert.equal(text, "consumer add c assign=rides-0 group=orders2 topics=a,rides\n");
 });
+
+test("an action does not overtake the record that the author has seen arrive", () => {
+  const text = edited(`${scene}# caption:\n`, (story) => {
+    for (const line of ["send orders a", "send orders b", "broker crash 101"]) addLine(story, 1, -1, line);
+  });
+  assert.match(text, /send orders a\nsend orders b\nsettle traffic\nbroker crash 101/);
+});

@@ -87,6 +87,8 @@ export function mergeInto(lines: string[], line: string): boolean {
   return at >= 0;
 }
 
+const isSend = (line: string): boolean => /^(producer )?send /.test(line);
+
 /** Adds a command to a step, after the line with an index. With -1, it follows the step's last command. */
 export function addLine({ steps }: Story, step: number, index: number, line: string): void {
   const { lines } = steps[step]!;
@@ -95,7 +97,9 @@ export function addLine({ steps }: Story, step: number, index: number, line: str
   );
   if (line.startsWith("picture") && opposite >= 0) lines.splice(opposite, 1);
   const after = index >= 0 ? index : lines.findLastIndex((l) => isCommand(l) || /^#\s*(title|view)/.test(l));
-  if (!mergeInto(lines, line)) lines.splice(after + 1, 0, line);
+  // The author acts on a picture in which the records have arrived.
+  const overtakes = isSend(lines[after] ?? "") && !isSend(line) && !/^(advance|settle|picture)/.test(line);
+  if (!mergeInto(lines, line)) lines.splice(after + 1, 0, ...(overtakes ? ["settle traffic", line] : [line]));
 }
 
 /** Adds settings to the line "cluster", which must be the first command. */

@@ -14,6 +14,8 @@ export const words = {
 
   addTopic: say("Add a topic"),
   addProducer: say("Add a producer"),
+  addSender: (acks: string) => say("Add a producer with acks={0}", acks),
+  senderHint: say("It sends the records that you type."),
   producerHint: say("It sends one record each second, while time passes."),
   addConsumerTo: (group: string) => say("Add a consumer to {0}", group),
   addGroup: (group: string) => say("Add a consumer in a new group, {0}", group),

@@ -2,6 +2,8 @@ import { say } from "./lang.ts";
 
 /** Texts of the dialog that saves a figure for its destination. */
 export const words = {
+  later: say("later|save"),
+  laterHint: say("The script, as a file that “Open” reads."),
   saveFor: say("Save for"),
   destinations: {
     readme: say("a README"),

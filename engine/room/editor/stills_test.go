@@ -1,0 +1,64 @@
+package editor
+
+import (
+	"strings"
+	"testing"
+
+	"partita/engine/base/texts"
+	"partita/engine/explain/frame"
+)
+
+// TestStills checks that first drafts draw what their authors expect. Each caption lists texts of its picture.
+func TestStills(t *testing.T) {
+	const replicated = "cluster brokers=3 controllers=3\ntopic create orders partitions=1 replication=3 min.insync.replicas=2\n"
+	for _, draft := range []string{
+		replicated + `producer add shop topic=orders rate=0 acks=1
+			link cut 101
+			producer send shop pie key=bob
+			# caption: pie | 1 acknowledged | cut off
+			broker crash 101
+			settle owners
+			# caption: pie | will delete offset 0 | lost: offset 0`,
+		replicated + `send orders tea key=ann
+			settle traffic
+			broker crash 101
+			settle owners
+			# caption: tea | follower, down`,
+		replicated + `producer add shop topic=orders rate=1/s acks=all
+			broker stop 103
+			broker stop 102
+			advance 6s
+			# caption: refused | too few`,
+		`cluster log.cleaner.backoff.ms=1s
+			topic create prices partitions=1 cleanup.policy=compact segment.ms=2s min.cleanable.dirty.ratio=0.01
+			send prices 3 key=tea
+			send prices 4 key=tea
+			advance 4s
+			send prices 1 key=jam
+			# caption: jam | segment 0
+			advance 3s
+			# caption: removed by compaction`,
+		`topic create accounts partitions=2
+			send accounts open key=ann
+			send accounts delivered key=ann
+			# caption: open | delivered | hash(ann) % 2 = 0
+			topic partitions accounts 3
+			send accounts close key=ann
+			# caption: close | hash(ann) % 3 = 2`,
+	} {
+		err := eachStill(draft, func(_ int, f *frame.Frame) {
+			drawn := ""
+			for _, s := range f.Stage.Shapes {
+				drawn += texts.Plain(s.Text) + " " + s.Key + "\n"
+			}
+			for want := range strings.SplitSeq(texts.Plain(f.Story.Caption), " | ") {
+				if !strings.Contains(drawn, want) {
+					t.Errorf("the picture lacks %q. It has %q, in:\n%s", want, strings.Fields(drawn), draft)
+				}
+			}
+		})
+		if err != nil {
+			t.Errorf("%v in:\n%s", err, draft)
+		}
+	}
+}
