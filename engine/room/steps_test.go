@@ -114,6 +114,8 @@ func TestOwnCaptions(t *testing.T) {
 		"topic partitions orders 3":          "orders has 3 partitions now.",
 		"consumer leave Lynx\nsettle owners": "Lynx closed. Heron took partition 1",
 		"consumer pause Heron orders-0":      "Heron gets no records of orders-0",
+		"send orders a\nsend orders b":       "The producer has sent 2 records.",
+		"send orders key=ann value=null":     "A tombstone marks the key ann",
 		"advance 5s":                         "5 s later.",
 	} {
 		scene, _, _ := strings.Cut(threeSteps, "# start")

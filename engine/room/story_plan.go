@@ -25,11 +25,11 @@ type plan struct {
 	runsOn      bool // the script ends with "play", so the clock runs after the last step
 
 	// These fields are needed only while the lines run.
-	text     []string
-	ahead    []script.Step // the steps whose lines have not all run
-	view     string
-	speed    int64          // the speed that the script has set, in thousandths; 0: none
-	headline frame.Headline // Partita's headline at the previous still
+	text   []string
+	ahead  []script.Step // the steps whose lines have not all run
+	view   string
+	speed  int64   // the speed that the script has set, in thousandths; 0: none
+	before summary // of the previous still
 }
 
 // step is a script.Step whose lines have run.
@@ -76,7 +76,7 @@ func (r *Room) planLine() {
 	next := p.ahead[0]
 	isPrepared := len(p.steps) == 0 && (done == next.First || done == next.First+1 && !script.IsStart(p.text[max(0, next.First-1)]))
 	if isPrepared {
-		p.start, p.headline = t.Mark(), r.measureStill().Headline
+		p.start, p.before = t.Mark(), summarize(r.measureStill())
 	}
 	if done == next.End {
 		f := r.measureStill()
@@ -84,7 +84,7 @@ func (r *Room) planLine() {
 		if next.HasCaption && next.Caption == "" {
 			planned.caption = r.ownCaption(f, next)
 		}
-		p.steps, p.ahead, p.headline = append(p.steps, planned), p.ahead[1:], f.Headline
+		p.steps, p.ahead, p.before = append(p.steps, planned), p.ahead[1:], summarize(f)
 	}
 }
 
@@ -100,53 +100,6 @@ func (r *Room) measureStill() *frame.Frame {
 	f.Headline = headline
 	f.Headline.Text = cmp.Or(f.Stage.Title, headline.Text)
 	return f
-}
-
-// ownCaption returns Partita's sentence about a step that has just ended.
-func (r *Room) ownCaption(f *frame.Frame, s script.Step) string {
-	p := &r.story.plan
-	lines := p.text[s.First:s.CaptionAt]
-	if len(p.steps) == 0 && len(f.Topics) > 0 && !lists.Has(lines, script.IsCommand) {
-		if len(f.Groups) > 0 {
-			return texts.Say("The group {0} reads the topic {1}.", f.Groups[0].Name, f.Topics[0].Name)
-		}
-		return texts.Say("The topic {0} has {1}.", f.Topics[0].Name, texts.Count(int64(f.Topics[0].Partitions), "{0} partition", "{0} partitions"))
-	}
-	last := ""
-	for _, line := range lines {
-		if word, _, _ := strings.Cut(strings.TrimSpace(line), " "); script.IsCommand(line) && !slices.Contains([]string{"advance", "settle", "speed", "picture"}, word) {
-			last = strings.TrimSpace(line)
-		}
-	}
-	if sent := frame.SentByHand(f); sent != "" && strings.HasPrefix(last, "send ") {
-		return sent
-	}
-	if strings.HasPrefix(last, "producer add ") && len(f.Producers) > 0 && f.Producers[len(f.Producers)-1].Rate == 0 {
-		return texts.Say("The producer {0} is ready.", f.Producers[len(f.Producers)-1].Name)
-	}
-	if last == "" && f.Picture.Key != "" && lists.Has(lines, func(line string) bool { return strings.HasPrefix(line, "picture key=") }) {
-		return texts.Say("The outlined records have the key {0}.", f.Picture.Key)
-	}
-	began := r.story.markOf(len(p.steps)).Time()
-	for i := range f.Groups {
-		h := r.world.Ledger.GroupHistory(f.Groups[i].Name)
-		if h != nil && h.Last() != nil && h.Last().Done && h.Last().Ended > began {
-			receipt, _ := h.Receipt(h.Last())
-			return receipt
-		}
-	}
-	for _, text := range [...]string{f.Headline.Text, f.Headline.News} {
-		if text != "" && text != p.headline.Text && text != p.headline.News {
-			return text
-		}
-	}
-	if last != "" {
-		return r.runner.Explain(last).Text
-	}
-	if span := r.world.Now() - began; span >= 1000 {
-		return texts.Say("{0} later.", texts.Span(int64(span-span%1000)))
-	}
-	return texts.Say("Watch what happens next.")
 }
 
 // stepOfLine returns the number of the step that has the line with an index, or 0.

@@ -138,6 +138,7 @@ type Choice struct {
 	AgeMs    int64
 	Of       int32  // the partitions among which the partitioner chose; 0 if the application chose
 	Key      string // see Cell.Key
+	Refusal  string // see Producer.Refusal
 }
 
 // Difference is one statistic with two values. The field Here is its value in the main simulation, and the field

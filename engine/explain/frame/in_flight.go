@@ -20,10 +20,7 @@ func (b *Builder) buildProducers(f *Frame) {
 		gen, view := p.Generator(), p.View()
 		*out = Producer{Name: p.Name, Topic: gen.Topic, Lines: append(out.Lines[:0], keysLine(&gen), "acks="+acksText(p.Config().Acks)),
 			Rate: int32(gen.Rate), Sent: p.Sent(), Failed: p.Failed(), Paused: p.Paused(), ProducerID: -1,
-			Acks: int32(p.Config().Acks), Queued: view.Queued, InFlight: view.InFlight}
-		if retry := &view.Retry; view.Queued+view.InFlight > 0 && retry.Code == protocol.NotEnoughReplicas && b.world.Now()-retry.At <= refusalMs {
-			out.Refusal = retry.Code.String()
-		}
+			Acks: int32(p.Config().Acks), Queued: view.Queued, InFlight: view.InFlight, Refusal: b.refusalOf(p)}
 		if view.ProducerID >= 0 {
 			out.ProducerID, out.Epoch = view.ProducerID, int32(view.Epoch)
 			out.TransactionalID = p.Config().TransactionalID
@@ -37,6 +34,14 @@ func (b *Builder) buildProducers(f *Frame) {
 	}
 }
 
+// refusalOf returns Producer.Refusal.
+func (b *Builder) refusalOf(p *sim.Producer) string {
+	if v := p.View(); v.Queued+v.InFlight > 0 && v.Retry.Code == protocol.NotEnoughReplicas && b.world.Now()-v.Retry.At <= refusalMs {
+		return v.Retry.Code.String()
+	}
+	return ""
+}
+
 // buildChoices notes to which partition each producer has given a recent record.
 func (b *Builder) buildChoices(f *Frame) {
 	f.Choices = f.Choices[:0]
@@ -46,7 +51,8 @@ func (b *Builder) buildChoices(f *Frame) {
 			c.Of, c.Key = 0, "" // the record may be one of the hidden ones
 		}
 		if log := b.logIndex(f, slices.Index(b.topicAt, c.Topic), c.Partition); log >= 0 {
-			f.Choices = append(f.Choices, Choice{Producer: index, Log: uint16(log), AgeMs: int64(b.world.Now() - c.At), Of: c.Of, Key: CellText([]byte(c.Key))})
+			f.Choices = append(f.Choices, Choice{Producer: index, Log: uint16(log), AgeMs: int64(b.world.Now() - c.At), Of: c.Of, Key: CellText([]byte(c.Key)),
+				Refusal: b.refusalOf(p)})
 		}
 	}
 	for i, p := range b.world.Producers() {

@@ -125,16 +125,5 @@ func readers(f *Frame, a *Answer) (read, waits []string) {
 	return read, waits
 }
 
-// SentByHand says where the newest record went that a script has sent by hand. It returns "" without such a record.
-func SentByHand(f *Frame) string {
-	for i := range f.Choices {
-		c := &f.Choices[i]
-		if c.Producer == ByHand && c.Key != "" {
-			return texts.Say("A record with the key {0} goes to {1}.", c.Key, logName(f, int(c.Log)))
-		}
-		if c.Producer == ByHand {
-			return texts.Say("A record without a key goes to {0}.", logName(f, int(c.Log)))
-		}
-	}
-	return ""
-}
+// NameOfLog returns the words with which a sentence names the log with an index, such as "partition 2".
+func NameOfLog(f *Frame, log int) string { return logName(f, log) }

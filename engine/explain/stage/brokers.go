@@ -84,6 +84,13 @@ func (v *brokers) addPrograms() {
 	for i := range f.Producers {
 		v.producers = append(v.producers, v.waitingProducerCard(&f.Producers[i]))
 	}
+	if len(f.Producers) == 0 && v.space.IsBare && v.space.hasProducer { // the producer of a figure's "send" lines
+		c := card{id: "producer by hand", name: texts.Say("producer"), status: []string{"acks=all"}}
+		for i := range f.Choices {
+			c = c.refused(f.Choices[i].Refusal)
+		}
+		v.producers = append(v.producers, c)
+	}
 	for _, s := range t.scenes {
 		for i := range s.windows {
 			w := &s.windows[i]
@@ -248,7 +255,11 @@ func (v *brokers) drawPrograms() {
 		if !v.sideways {
 			area := Rect{1, 1 + int32(side)*(v.table.bottom()+programGap), v.Width - 2, v.programHeight()}
 			*cards = faultyFirst(*cards, area.W/82)
-			v.places[side] = v.drawCards(*cards, area, 76, 180)
+			widest := int32(180)
+			if v.space.IsBare {
+				widest = 230 // for the name of an error
+			}
+			v.places[side] = v.drawCards(*cards, area, 76, widest)
 			continue
 		}
 		*cards = faultyFirst(*cards, v.table.H/30)

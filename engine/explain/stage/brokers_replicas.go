@@ -65,6 +65,9 @@ func (v *brokers) drawWires(index int, id string, at Rect, blocked bool) {
 			v.drawPath("wire "+id+" "+p.Name, look, 0, v.produceWay(p.Name, at))
 		}
 	}
+	if len(f.Producers) == 0 && len(v.producers) > 0 {
+		v.drawPath("wire "+id+" by hand", look, 0, v.produceWay(v.producers[0].name, at))
+	}
 	for i := range f.Marks {
 		if m := &f.Marks[i]; int(m.Log) == index && m.Member >= 0 {
 			member := &f.Groups[m.Group].Members[m.Member]

@@ -204,7 +204,7 @@ func producerCard(p *frame.Producer) card {
 	case c.stopped:
 		c.status = []string{texts.Say("frozen")}
 	case p.Refusal != "":
-		c.status = []string{texts.Say("refused: {0}", p.Refusal), p.Refusal, texts.Say("is refused")}
+		c = c.refused(p.Refusal)
 	case p.Queued > 2:
 		c.status = []string{texts.Say("{0} to send", number(p.Queued))}
 	case p.Txn == "IN_TRANSACTION":
@@ -213,6 +213,14 @@ func producerCard(p *frame.Producer) card {
 		c.status = []string{texts.Say("paused")}
 	default:
 		c.status = []string{texts.Say("{0} sent", number(p.Sent)), texts.Say("sends")}
+	}
+	return c
+}
+
+// refused returns a producer's card with the error that its records get, if there is one.
+func (c card) refused(code string) card {
+	if code != "" {
+		c.faulty, c.status = true, []string{texts.Say("refused: {0}", code), code, texts.Say("is refused")}
 	}
 	return c
 }

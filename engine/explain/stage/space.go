@@ -37,7 +37,7 @@ func (s *Space) Reserve(from Source, scene string) {
 	s.hasProducer = s.hasProducer || len(f.Producers)+len(f.Choices) > 0
 	s.hasGroup = s.hasGroup || len(f.Groups) > 0
 	s.hasFollowers = s.hasFollowers || hasFollowers(f)
-	from.Space, from.Captioned = &Space{IsBare: s.IsBare}, false
+	from.Space, from.Captioned = &Space{IsBare: s.IsBare, hasProducer: s.hasProducer}, false
 	for i, width := range [...]int32{UsualWidth, NarrowWidth} {
 		Layout(from, View{Width: width, Height: maxLiked, Scene: cmp.Or(scene, SceneAuto)})
 		s.liked[i] = max(s.liked[i], f.Stage.Liked)

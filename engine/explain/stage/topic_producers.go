@@ -44,7 +44,7 @@ func (t *topicView) sendersOf(topic *frame.Topic) (senders []sender) {
 		}
 		isOld := c.Producer == frame.ByHand && (c.AgeMs >= handShownMs || c.Of > 0 && c.Of < topic.Partitions)
 		if c.Producer == frame.ByHand && (!isOld || len(senders) == 0) {
-			senders = append(senders, sender{card: t.handCard(), index: frame.ByHand})
+			senders = append(senders, sender{card: t.handCard().refused(c.Refusal), index: frame.ByHand})
 		}
 		if at := slices.IndexFunc(senders, func(s sender) bool { return s.index == c.Producer }); at >= 0 && !isOld {
 			senders[at].choice = c

@@ -71,7 +71,11 @@ func Script(text string, o Options) (*svg.Picture, error) {
 		if step > lastStep {
 			p.Steps, lastStep = append(p.Steps, len(p.Stills)), step
 		}
-		p.Add(&f.Stage, sentenceOf(f), f.Stage.Detail)
+		sentence, detail := sentenceOf(f), f.Stage.Detail
+		if s := &f.Story; sentence == "" && s.Moves && len(s.Captions) > 1 { // a file has no player with dots
+			detail = texts.Say("Step {0} of {1} …", strconv.Itoa(int(s.Step)), strconv.Itoa(len(s.Captions)))
+		}
+		p.Add(&f.Stage, sentence, detail)
 		shapes += len(f.Stage.Shapes)
 		return shapes <= maxShapes
 	})

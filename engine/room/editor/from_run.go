@@ -27,7 +27,7 @@ type action struct {
 const maxActions = 12
 
 // The longest waits of a figure, in ms: in the scene, after Kafka has reacted, and after a line with a slow effect.
-const sceneMs, afterMs, slowMs = 8000, 2000, 12_000
+const sceneMs, afterMs, slowMs = 8000, 3000, 12_000
 
 // A scene can grow in steps of sceneStepMs, up to maxSceneMs.
 const sceneStepMs, maxSceneMs = 1000, 15_000
@@ -164,7 +164,7 @@ func (m *maker) wait(a action) {
 		limit = a.gapMs
 	case reaction-minReactionMs > 2*m.arrivalMs():
 		m.do("settle owners")
-		a.gapMs -= reaction
+		a.gapMs = max(a.gapMs-reaction, afterMs) // the new owner shows its colour
 	}
 	isQuiet := len(m.World.Consumers()) == 0 && len(m.World.Producers()) == 0 && limit != slowMs
 	if seconds := min(a.gapMs, limit) / 1000; seconds > 0 && !isQuiet {

@@ -22,6 +22,13 @@ func checkFigure(t *testing.T, run string, want ...string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
+	checkCaptions(t, figure, want...)
+	return figure
+}
+
+// checkCaptions checks that each caption of a figure has a text.
+func checkCaptions(t *testing.T, figure string, want ...string) {
+	t.Helper()
 	var got []string
 	if err := eachStill(figure, func(_ int, f *frame.Frame) { got = append(got, texts.Plain(f.Story.Caption)) }); err != nil {
 		t.Fatalf("%v in:\n%s", err, figure)
@@ -33,7 +40,6 @@ func checkFigure(t *testing.T, run string, want ...string) string {
 	if isWrong {
 		t.Errorf("got the captions\n%s\nwant %q, of:\n%s", strings.Join(got, "\n"), want, figure)
 	}
-	return figure
 }
 
 func TestFigureOfThePlayground(t *testing.T) {

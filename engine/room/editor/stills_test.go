@@ -28,7 +28,12 @@ func TestStills(t *testing.T) {
 			broker stop 103
 			broker stop 102
 			advance 6s
-			# caption: refused | too few`,
+			# caption: NOT_ENOUGH_REPLICAS | too few`,
+		replicated + `broker stop 103
+			broker stop 102
+			settle owners
+			send orders jam key=eve
+			# caption: NOT_ENOUGH_REPLICAS`,
 		`cluster log.cleaner.backoff.ms=1s
 			topic create prices partitions=1 cleanup.policy=compact segment.ms=2s min.cleanable.dirty.ratio=0.01
 			send prices 3 key=tea
@@ -61,4 +66,30 @@ func TestStills(t *testing.T) {
 			t.Errorf("%v in:\n%s", err, draft)
 		}
 	}
+}
+
+// TestCaptionsNameTheChange checks Partita's own captions for what the brokers do.
+func TestCaptionsNameTheChange(t *testing.T) {
+	checkCaptions(t, `cluster brokers=3 controllers=3 log.cleaner.backoff.ms=1s
+		topic create orders partitions=1 replication=3 min.insync.replicas=2 cleanup.policy=compact segment.ms=1s min.cleanable.dirty.ratio=0.01
+		# start
+		send orders tea key=ann
+		send orders pie key=ann
+		# caption:
+		advance 2s
+		send orders egg key=bob
+		advance 3s
+		# caption:
+		broker crash 103
+		settle owners
+		send orders bun key=mia
+		# caption:
+		broker stop 102
+		settle owners
+		send orders jam key=eve
+		# caption:
+		broker start 102
+		settle owners
+		advance 2s
+		# caption:`, "sent 2 records", "Compaction has removed 1 record", "103", "refuses the record: NOT_ENOUGH_REPLICAS", "102 is in sync again")
 }

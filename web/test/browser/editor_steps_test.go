@@ -52,6 +52,12 @@ func TestFigureByClicks(t *testing.T) {
 	b.typeWith(chromedp.ModifierCtrl, "z")
 	b.untilReviewed("send orders tea key=ann")
 
+	b.click(".step button", "Show step 2")
+	b.click(".step.on button", "Do it earlier")
+	b.untilReviewed("settle owners\nconsumer add Heron")
+	b.click(".write button", "Undo")
+	b.untilReviewed("commit=after\nsettle owners")
+
 	b.reload()
 	b.untilCaption("A record with the key ann")
 	b.check("the first picture has no consumer", `!partitaTest.find(".picture", "Heron")`)

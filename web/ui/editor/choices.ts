@@ -107,9 +107,29 @@ export function addChoices(frame: Frame, story: Story, topic: Topic | undefined)
   ];
 }
 
-export const waitChoices = (): Choice[] => [
+/** Returns the waits for the cleaner and for retention, if a topic has these. */
+function cleanUpChoices(story: Story, { name, partitions }: Topic): Choice[] {
+  const created =
+    rowsOf(story).find(({ text }) => text.startsWith(`topic create ${word(name)} `))?.text ?? "";
+  const key = unusedName(story, ["kim", "mia", "sam", "dan"]);
+  const sends = Array.from({ length: partitions }, (_, p) =>
+    lineOf(["send", name, "new"], partitions > 1 ? { key: `${key}${p}`, partition: String(p) } : { key }),
+  );
+  const compact = {
+    label: words.untilCompacted,
+    hint: words.untilCompactedHint,
+    lines: ["advance 2s", ...sends, "advance 3s"].join("\n"),
+  };
+  return [
+    ...(created.includes("cleanup.policy=compact") ? [compact] : []),
+    ...(created.includes("retention.ms=10s") ? [{ label: words.untilDeleted, lines: "advance 12s" }] : []),
+  ];
+}
+
+export const waitChoices = (story: Story, topic: Topic | undefined): Choice[] => [
   ...[1, 2, 5, 10, 60].map((s) => ({ label: words.seconds(s), lines: `advance ${s}s` })),
   { label: words.untilSettled, hint: words.untilSettledHint, lines: "settle owners" },
+  ...(topic ? cleanUpChoices(story, topic) : []),
 ];
 
 function consumerChoices(member: Member, done: string[]): Choice[] {
@@ -187,7 +207,7 @@ function brokerChoices(frame: Frame, id: number): Choice[] {
   ];
 }
 
-function topicChoices(topic: Topic): Choice[] {
+function topicChoices(story: Story, topic: Topic): Choice[] {
   const { name, partitions } = topic;
   const fewer: Choice = {
     label: words.fewerPartitions,
@@ -196,6 +216,7 @@ function topicChoices(topic: Topic): Choice[] {
       story.steps.some(({ lines }) => mergeInto(lines, `topic partitions ${word(name)} ${partitions - 1}`)),
   };
   return [
+    ...cleanUpChoices(story, topic),
     addPartition(topic),
     ...(partitions > 1 ? [fewer] : []),
     ...(topic.replicas > 1 ? [] : [replicate(topic)]),
@@ -274,5 +295,7 @@ export function menuOf(frame: Frame, story: Story, line: number, thing: Thing): 
   if (thing.kind === "group") return { name, owner: "", choices: groupChoices(frame, story, name) };
   const ofRecord = thing.kind === "cell" && recordOf(frame, thing) ? recordChoices(frame, thing) : [];
   if (ofRecord.length > 0) return { name: "", owner: "", choices: ofRecord };
-  return topic ? { name: topic.name, owner: `topic ${topic.name}`, choices: topicChoices(topic) } : null;
+  return topic
+    ? { name: topic.name, owner: `topic ${topic.name}`, choices: topicChoices(story, topic) }
+    : null;
 }

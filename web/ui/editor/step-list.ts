@@ -29,6 +29,8 @@ const iconButton = (label: string, content: unknown, press: () => void, disabled
     press();
   }}>${content}</button>`;
 
+const upIcon = (): unknown => icon(stroke("M8 13V3M4 7l4-4 4 4"));
+
 function renderLine(host: StepListHost, { text, step, index }: Row, number: number): TemplateResult {
   const said = host.sentences.get(text.trim());
   const select = (event: Event): void => {
@@ -40,8 +42,15 @@ function renderLine(host: StepListHost, { text, step, index }: Row, number: numb
       steps[step]!.lines.splice(index, 1);
       return step;
     });
+  const above = host.story.steps[step]!.lines.slice(0, index).findLastIndex(isCommand);
+  const moveUp = (): void =>
+    host.edit(({ steps }) => {
+      steps[step]!.lines.splice(above, 0, ...steps[step]!.lines.splice(index, 1));
+      return step;
+    });
   return html`<li><button type="button" class="said" title=${text} aria-pressed=${number === host.line && number !== lineOfStep(host.story, step)}
     @click=${select}>${said?.text ?? html`<code>${text}</code>`}${said?.settings ? html` <code class="settings">${said.settings}</code>` : nothing}</button>
+    ${above < 0 ? nothing : iconButton(words.earlier(said?.text ?? text), upIcon(), moveUp)}
     ${iconButton(words.removeLine(said?.text ?? text), panelIcons.close(), remove)}</li>`;
 }
 
@@ -85,7 +94,7 @@ function renderMoves(host: StepListHost, step: number): TemplateResult {
       steps.splice(step, 1);
       return Math.min(step, steps.length - 1);
     });
-  return html`<span class="moves">${iconButton(words.moveUp(step), icon(stroke("M8 13V3M4 7l4-4 4 4")), move(step - 1), step === 1)}
+  return html`<span class="moves">${iconButton(words.moveUp(step), upIcon(), move(step - 1), step === 1)}
     ${iconButton(words.moveDown(step), icon(stroke("M8 3v10M4 9l4 4 4-4")), move(step + 1), step === host.story.steps.length - 1)}
     ${iconButton(words.removeStep(step), panelIcons.close(), remove)}</span>`;
 }

@@ -105,12 +105,13 @@ export class PartitaTools extends LightElement {
     const send = (event: SubmitEvent): void => {
       event.preventDefault();
       const data = new FormData(event.target as HTMLFormElement);
+      const [key, value] = [String(data.get("key")).trim(), String(data.get("value"))];
       void this.choose({
-        lines: `${target} ${lineOf([String(data.get("value"))], { key: String(data.get("key")).trim() })}`,
+        lines: `${target} ${value ? lineOf([value], { key }) : lineOf([], { key, value: "null" }).trim()}`,
       });
     };
     const field = (name: string, label: string, value: string): TemplateResult =>
-      html`<label>${label} <input name=${name} value=${value} autocomplete="off" spellcheck="false" maxlength="200"
+      html`<label>${label} <input name=${name} value=${value} placeholder="∅" autocomplete="off" spellcheck="false" maxlength="200"
         @focus=${(e: FocusEvent) => (e.target as HTMLInputElement).select()}></label>`;
     const list = html`<select aria-label=${words.target} @change=${(e: Event) => (this.target = (e.target as HTMLSelectElement).value)}>${[
       ...targets,
@@ -141,7 +142,7 @@ export class PartitaTools extends LightElement {
     const topic = frame.topics.find((t) => target === lineOf(["send", t.name])) ?? frame.topics[0];
     return html`${this.renderSend(targets, target)}
       ${pullDown("add", actions.add, this.renderEntries(addChoices(frame, this.host.story, topic)))}
-      ${pullDown("wait", words.wait, this.renderEntries(waitChoices()))}
+      ${pullDown("wait", words.wait, this.renderEntries(waitChoices(this.host.story, topic)))}
       <small>${words.orClick}</small>${this.renderShow(frame)}
       <p class=${this.refusal ? "error" : ""} role="alert">${this.refusal}</p>
       <div id="thing" class="menu" popover role="dialog" aria-label=${this.menu?.name || words.record}>${this.menu && this.renderMenu(this.menu)}</div>`;

@@ -25,7 +25,10 @@ export const words = {
   replicate: say("Three brokers, each with a replica"),
   replicateHint: say("From the start, with min.insync.replicas=2."),
   compact: say("Compact this topic"),
-  compactHint: say("From the start. To close a segment, wait and then send another record."),
+  compactHint: say("From the start. The menu “Wait” then runs the cleaner."),
+  untilCompacted: say("Wait until the cleaner has run"),
+  untilCompactedHint: say("It sends one more record first, because the active segment is never compacted."),
+  untilDeleted: say("Wait until old records are deleted"),
   retain: say("Keep records for only 10 s"),
   retainHint: say("From the start. Kafka deletes whole segments."),
 

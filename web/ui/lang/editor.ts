@@ -37,6 +37,7 @@ export const words = {
   moveUp: (step: number) => say("Move step {0} up", step),
   moveDown: (step: number) => say("Move step {0} down", step),
   removeStep: (step: number) => say("Delete step {0}", step),
+  earlier: (line: string) => say("Do it earlier: {0}", line),
   removeLine: (line: string) => say("Delete: {0}", line),
   own: { figure: say("Your figure"), lesson: say("Your lesson") },
   ownAbout: say("Your draft. This browser keeps it."),
