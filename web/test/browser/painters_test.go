@@ -27,10 +27,11 @@ type part struct {
 	X, Y, W          float64
 }
 
-// matches allows for the rounding of positions, and for texts that each painter has shortened in its own way.
+// matches allows for the rounding of positions, and for texts that each painter has shortened or broken in its own way.
 func (p part) matches(q part) bool {
 	near := func(a, b, by float64) bool { return max(a-b, b-a) <= by }
-	if p.Name == "text" && strings.Contains(p.Text+q.Text, "…") {
+	hasMoreWords := func(a, b string) bool { return strings.HasPrefix(a, b+" ") || strings.HasSuffix(a, " "+b) }
+	if p.Name == "text" && (strings.Contains(p.Text+q.Text, "…") || hasMoreWords(p.Text, q.Text) || hasMoreWords(q.Text, p.Text)) {
 		return q.Name == p.Name && p.Look == q.Look && near(p.Y, q.Y, 3)
 	}
 	slack := 2.0
@@ -80,9 +81,9 @@ func (b *tab) compareWithFile(view string) {
 	}
 	b.eval(&got, `(() => {
 		const describe = `+describeShapes+`, picture = document.querySelector("svg.picture"), at = picture.getBoundingClientRect();
-		return { Stage: describe(picture, at.x, at.y), File: describe(file.querySelector(".moving"), 16, 700), Sentence: document.querySelector(".news").textContent };
+		return { Stage: describe(picture, at.x, at.y), File: describe(file.querySelector(".moving"), 16, 700), Sentence: document.querySelector(".news p").textContent.trim() };
 	})()`)
-	// The stage begins below the file's title and legend, so find the distance at which most parts agree.
+	// The stage begins below the file's title and sentence, so find the distance at which most parts agree.
 	missing, top := got.Stage, 0.0
 	for y := 8.0; y < 120; y++ {
 		left := slices.DeleteFunc(slices.Clone(got.Stage), func(p part) bool { p.Y += y; return slices.ContainsFunc(got.File, p.matches) })
@@ -90,15 +91,12 @@ func (b *tab) compareWithFile(view string) {
 			missing, top = left, y
 		}
 	}
-	sentence, bottom := "", 0.0
-	for _, p := range got.Stage {
-		bottom = max(bottom, p.Y+top+4)
-	}
+	sentence := ""
 	extra := slices.DeleteFunc(slices.Clone(got.File), func(q part) bool {
-		if q.Y > bottom {
+		if q.Y < top {
 			sentence += q.Text + " "
 		}
-		return q.Y < top || q.Y > bottom || slices.ContainsFunc(got.Stage, func(p part) bool { p.Y += top; return p.matches(q) })
+		return q.Y < top || slices.ContainsFunc(got.Stage, func(p part) bool { p.Y += top; return p.matches(q) })
 	})
 	if len(got.Stage) < 8 || len(missing)+len(extra) > 0 || got.Sentence == "" || !strings.HasPrefix(sentence, got.Sentence) {
 		b.t.Errorf("in the view %s the stage has %d parts and says %q. The file says %q, lacks %v, and adds %v", view, len(got.Stage), got.Sentence, sentence, missing, extra)
