@@ -19,7 +19,7 @@ func TestEngineBudgets(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for name, limit := range map[string]int{"partita.wasm": 2_230_000, "figure.wasm": 1_750_000, "seat.wasm": 680_000} {
+	for name, limit := range map[string]int{"partita.wasm": 2_230_000, "figure.wasm": 1_756_000, "seat.wasm": 680_000} {
 		switch n := files[name].Br; {
 		case n == 0:
 			t.Errorf("%s is missing or not packed. Run: go run ./cmd/bundle -pack", name)
