@@ -25,6 +25,7 @@ import { type ViewName, viewSwitch, views } from "../stage/view-switch.ts";
 import type { actions } from "./actions.ts";
 import { Banner } from "./error-banner.ts";
 import { fitHeadline } from "./fit-headline.ts";
+import { goals } from "./goals-loader.ts";
 import { type HelpsOffer, headline } from "./headline.ts";
 import { Opened } from "./open-panels.ts";
 import type { ofRoom } from "./room-bar.ts";
@@ -35,13 +36,6 @@ import "./playback-controls.ts";
 
 const notesKept = 300;
 const noNotes: Note[] = [];
-
-/** Renders the goals of the run, if it has any. */
-function goals(frame: Frame | null): TemplateResult | typeof nothing {
-  if (!frame?.goals.length) return nothing;
-  if (!customElements.get("partita-goals")) void busy(import("./goals.ts"));
-  return html`<partita-goals .goals=${frame.goals}></partita-goals>`;
-}
 
 /** Gap between a drawer and the stage content next to it, in px. */
 const besideDrawer = 14;
