@@ -51,7 +51,11 @@ func TestStills(t *testing.T) {
 			send accounts close key=ann
 			# caption: close | hash(ann) % 3 = 2`,
 	} {
+		seen := 0
 		err := eachStill(draft, func(_ int, f *frame.Frame) {
+			if f.Story.Caption != "" {
+				seen++
+			}
 			drawn := ""
 			for _, s := range f.Stage.Shapes {
 				drawn += texts.Plain(s.Text) + " " + s.Key + "\n"
@@ -62,8 +66,8 @@ func TestStills(t *testing.T) {
 				}
 			}
 		})
-		if err != nil {
-			t.Errorf("%v in:\n%s", err, draft)
+		if want := strings.Count(draft, "# caption:"); err != nil || seen != want {
+			t.Errorf("got %d stills with a caption and the error %v, want %d, in:\n%s", seen, err, want, draft)
 		}
 	}
 }
